@@ -77,7 +77,8 @@ struct AllClearTests {
   ]
 
   /// Asked at once, before anything may have shown, and again later.
-  @Test(arguments: Repository.sweep(troubles, takingEvery: 4))
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: Repository.sweep(troubles, takingEvery: 4))
   func aBrokenOneIsNeverCalledFine(trouble: String) throws {
     var timeline = try Clusters.shop()
     try timeline.perform(trouble)

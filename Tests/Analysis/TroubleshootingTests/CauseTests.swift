@@ -150,6 +150,7 @@ struct CauseTests {
 
   /// Each drill has a known cause.
   @Test(
+    .enabled(if: Repository.playsLongTests),
     arguments: Repository.sweep(
       try DrillLibrary().drills.filter { !$0.isTask }.map(\.id), takingEvery: 6))
   func everyDrillsBreakageIsNamed(id: String) throws {

@@ -11,7 +11,9 @@ import Testing
 
 /// Sets up each incident and asks why. The repair that is offered must work on the cluster itself.
 struct RepairTests {
-  @Test(arguments: Repository.sweep(Incident.all, takingEvery: 4))
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(Incident.all, takingEvery: 4))
   func theOfferedRepairEndsTheProblem(_ incident: Incident) throws {
     for var timeline in Clusters.booted(zones: incident.hasZones ? 2 : 1) {
       let diagnosis = try timeline.suffer(incident)

@@ -114,7 +114,8 @@ private struct Cell: CustomStringConvertible {
 }
 
 struct SingleMistakeTests {
-  @Test func whyNamesTheFieldAndNearlyAlwaysItsEdit() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func whyNamesTheFieldAndNearlyAlwaysItsEdit() throws {
     let all = Cell.Mistake.allCases.flatMap { mistake in
       Cell.Kind.allCases.map { Cell(mistake: mistake, server: $0, caller: .deployment) }
         + Cell.Caller.allCases.filter { $0 != .deployment }.map {

@@ -3,6 +3,7 @@ import Foundation
 import KubeAPI
 import Manifests
 import Scenarios
+import TestSupport
 import Testing
 
 @testable import WhatIf
@@ -22,7 +23,8 @@ struct CheckTests {
   private static let single = report(
     WhatIfTests.deployment("api", replicas: 1), triesRemedies: true)
 
-  @Test func whatAChartExpectsIsStoodInAndWhatDoesNotStartFails() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func whatAChartExpectsIsStoodInAndWhatDoesNotStartFails() {
     let report = Self.report(
       WhatIfTests.deployment(
         "api", replicas: 3,
@@ -69,7 +71,8 @@ struct CheckTests {
     #expect(Self.report(pair.joined() + Self.service("web", "tier: web")).breach == nil)
   }
 
-  @Test func aServiceOfOnePodAndAMajorityAreJudged() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aServiceOfOnePodAndAMajorityAreJudged() throws {
     let report = Self.report(
       WhatIfTests.deployment("db", replicas: 3).replacing("Deployment", with: "StatefulSet")
         + Self.service("write", "statefulset.kubernetes.io/pod-name: db-0"))
@@ -90,7 +93,8 @@ struct CheckTests {
     #expect(WhatIfTests.baseline(text).services.map(\.service.key.name) == ["kube-dns"])
   }
 
-  @Test func anUpgradeOutrunsSlowPodsUnlessTheyHaveABudget() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func anUpgradeOutrunsSlowPodsUnlessTheyHaveABudget() throws {
     let slow = WhatIfTests.deployment("api", replicas: 2).replacing(
       "name: app,",
       with: "name: app, readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 120},")
@@ -116,7 +120,8 @@ struct CheckTests {
     }
   }
 
-  @Test func aBaselineAndAnAnnotationAcceptAFinding() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aBaselineAndAnAnnotationAcceptAFinding() {
     var report = Self.single
     #expect(report.breach != nil)
     let json = report.json

@@ -122,21 +122,24 @@ struct BadInputTests {
       try OrreryCommand(["run", "-"], input: Data(text.utf8)), ":5", "no host \"worker-9\"")
   }
 
-  @Test(arguments: [
-    (["--seed", "many"], "--seed"), (["--seed", "-1"], "--seed"),
-    (["--workers", "-3"], "--workers"),
-    (["--workers", "5001"], "--workers"), (["--masters", "0"], "--masters"),
-    (["--zones", "0"], "--zones"), (["--etcd", "zetcd"], "--etcd"),
-    (["--etcd-members", "8"], "--etcd-members"), (["--until", "tuesday"], "--until"),
-    (["--for", "ever"], "--for"), (["--output", "xml"], "--output"), (["--nonsense"], "--nonsense"),
-    (["--flag", "quota"], "COMPONENT.NAME=VALUE"), (["--flag", "etcdd.x=1"], "no component"),
-    (["--flag", "etcd.quota-backend-byts=1"], "quota-backend-bytes"),
-    (["--flag", "kube-apiserver.event-ttl=soon"], "a duration"),
-    (["--flag", "etcd.heartbeat-interval=250"], "at least as 5 times"),
-    (["--flag", "etcd.heartbeat-interval=0"], "milliseconds"),
-    (["--flag", "etcd.election-timeout=60000"], "too long"),
-    (["--flag", "kubelet.nonsense=1"], "kubelet has no flag"),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      (["--seed", "many"], "--seed"), (["--seed", "-1"], "--seed"),
+      (["--workers", "-3"], "--workers"),
+      (["--workers", "5001"], "--workers"), (["--masters", "0"], "--masters"),
+      (["--zones", "0"], "--zones"), (["--etcd", "zetcd"], "--etcd"),
+      (["--etcd-members", "8"], "--etcd-members"), (["--until", "tuesday"], "--until"),
+      (["--for", "ever"], "--for"), (["--output", "xml"], "--output"),
+      (["--nonsense"], "--nonsense"),
+      (["--flag", "quota"], "COMPONENT.NAME=VALUE"), (["--flag", "etcdd.x=1"], "no component"),
+      (["--flag", "etcd.quota-backend-byts=1"], "quota-backend-bytes"),
+      (["--flag", "kube-apiserver.event-ttl=soon"], "a duration"),
+      (["--flag", "etcd.heartbeat-interval=250"], "at least as 5 times"),
+      (["--flag", "etcd.heartbeat-interval=0"], "milliseconds"),
+      (["--flag", "etcd.election-timeout=60000"], "too long"),
+      (["--flag", "kubelet.nonsense=1"], "kubelet has no flag"),
+    ])
   func option(_ arguments: [String], _ name: String) throws {
     let command = try OrreryCommand(["run", dataFile("k8s/shop.yaml")] + arguments)
     #expect(command.exitCode == 2)

@@ -45,7 +45,8 @@ struct DownloadTests {
     #expect(folder.read("log").ranges(of: "GET /map.yaml").count == 3)
   }
 
-  @Test func aLargeManifestIsDownloadedEditedAndApplied() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aLargeManifestIsDownloadedEditedAndApplied() throws {
     let output = try run(
       """
       seq -f '# %0998g' 1200 | cat ../site/map.yaml - >../site/large.yaml
@@ -57,7 +58,8 @@ struct DownloadTests {
     #expect(folder.read("home/large.yaml.1") == folder.read("site/large.yaml"))
   }
 
-  @Test func nothingElseDownloads() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func nothingElseDownloads() throws {
     let output = try run(
       """
       echo 'kubectl apply -f \(url)/map.yaml' >script.sh

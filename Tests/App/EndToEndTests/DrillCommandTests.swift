@@ -21,7 +21,7 @@ struct DrillCommandTests {
     #expect(output.contains(/"network-1",5,false,solved,\d+,1,\d+/), "\(output)")
   }
 
-  @Test(arguments: [false, true])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [false, true])
   func anExamGoesOnAfterAQuitOrAKill(isKilled: Bool) throws {
     let folder = try TemporaryFolder()
     let script = """

@@ -26,7 +26,8 @@ struct HelpTests {
     #expect(listed.suffix(2) == ["bench", "fuzz"])
   }
 
-  @Test func theManPageHasTheHelpOfEverySubcommand() async throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func theManPageHasTheHelpOfEverySubcommand() async throws {
     let made = try await Tool.run(
       Repository.root.appending(path: ".ci/man-page"), [Repository.binary.path], timeout: 600)
     #expect(made.exitCode == 0, "\(made.errors)")

@@ -62,7 +62,8 @@ struct ManualTests {
     return command
   }
 
-  @Test(arguments: examples.filter { $0.language == "yaml" })
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: examples.filter { $0.language == "yaml" })
   func aFileWorks(example: Example) throws {
     let text = example.text
     if text.contains("kind: Lesson") {
@@ -95,7 +96,8 @@ struct ManualTests {
     }
   }
 
-  @Test(arguments: examples.filter { !$0.commands.isEmpty })
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: examples.filter { !$0.commands.isEmpty })
   func dashboardCommandsWork(example: Example) throws {
     let command = try run(
       "orrery --plain --paused < lines",
@@ -104,7 +106,9 @@ struct ManualTests {
     #expect(command.output.contains(/default +Active/), "\(command.output)")
   }
 
-  @Test(arguments: examples.filter { !$0.headlessLines.isEmpty })
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: examples.filter { !$0.headlessLines.isEmpty })
   func shellLinesWork(example: Example) throws {
     _ = try run(example.headlessLines.joined(separator: "\n"))
   }
@@ -138,7 +142,9 @@ struct ManualTests {
     }
   }
 
-  @Test(arguments: topics) func aPageIsBuiltInAndListed(topic: String) throws {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: topics) func aPageIsBuiltInAndListed(
+    topic: String
+  ) throws {
     let title = Self.text("Sources/Manual/\(topic).md").dropFirst(2).prefix { $0 != "\n" }
     #expect(try run("orrery manual \(topic)").output.hasPrefix(title + "\n="))
     #expect(Self.text("README.md").contains("(Sources/Manual/\(topic).md)"))

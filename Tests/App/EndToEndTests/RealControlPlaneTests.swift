@@ -6,6 +6,7 @@ import Testing
 @Suite(.serialized, .enabled(if: Tool.find("python3") != nil, "needs python3"))
 struct RealControlPlaneTests {
   @Test(
+    .enabled(if: Repository.playsLongTests),
     .enabled(
       if: FileManager.default.fileExists(atPath: Repository.shared("oracle/masters")),
       "needs ../shared"))
@@ -13,7 +14,8 @@ struct RealControlPlaneTests {
     try await replay(Repository.isThorough ? ["first", "second"] : ["etcd-stopped", "two-off"])
   }
 
-  @Test func theRepositorysRecordingsAgree() async throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func theRepositorysRecordingsAgree() async throws {
     try await replay(Repository.isThorough ? ["third"] : ["external-quorum", "force-new-cluster"])
   }
 

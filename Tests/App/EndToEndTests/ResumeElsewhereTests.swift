@@ -34,7 +34,8 @@ struct ResumeElsewhereTests {
     #expect(folder.read("other/b") == "theirs\n" && folder.read("other/a").isEmpty)
   }
 
-  @Test func anExamOutlivesItsFolder() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func anExamOutlivesItsFolder() throws {
     let output = try run(
       """
       mkdir k; echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: given}}' >k/m.yaml

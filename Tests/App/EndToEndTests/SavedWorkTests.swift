@@ -41,7 +41,8 @@ struct SavedWorkTests {
     return process
   }
 
-  @Test func resumeKeepsBranchesBookmarksAndTheNamespace() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func resumeKeepsBranchesBookmarksAndTheNamespace() throws {
     let first = try plain(
       small, "create namespace lab", "config set-context --current --namespace lab", "goto 2m",
       "mark before", "goto 3m", "create configmap undone", "goto 2m30s", "create configmap mine")
@@ -72,7 +73,8 @@ struct SavedWorkTests {
     }
   }
 
-  @Test func runsAreListedAndOpenedByName() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func runsAreListedAndOpenedByName() throws {
     #expect(try plain(small, "get pods", "etcdctl get a").errors == "")
     let nothing = try plain(["--resume"])
     #expect(nothing.exitCode == 2 && nothing.errors.contains("no run is saved"))
@@ -88,7 +90,8 @@ struct SavedWorkTests {
     #expect(runs.count == 1)
   }
 
-  @Test func onlyOldRunsWithoutANameAreDeleted() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func onlyOldRunsWithoutANameAreDeleted() throws {
     try plain(small, "save kept")
     try plain(small, "etcdctl put a b")
     try edit("run.json", /"savedAt" : [0-9.]+/, "\"savedAt\" : 1000")
@@ -182,7 +185,8 @@ struct SavedWorkTests {
     #expect(run.exitCode == 2 && run.errors.contains("the recording is incomplete"))
   }
 
-  @Test func aRecordingOfMoreThan16MiBIsRead() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aRecordingOfMoreThan16MiBIsRead() throws {
     let day = home.url.path + "/day.yaml"
     try plain(small + ["--record", day], "create configmap mine")
     let padding = String(

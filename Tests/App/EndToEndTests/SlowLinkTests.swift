@@ -1,10 +1,12 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The bytes that ncurses writes to a 200x60 terminal in 24-bit colour.
 @Suite struct SlowLinkTests {
   @Test(
     "every view of a steady cluster keeps within 10 kB/s at 4 pictures a second",
+    .enabled(if: Repository.playsLongTests),
     arguments: ["link-200x60", "link-200x60-1000-nodes"])
   func steady(benchmark: String) throws {
     let output = try OrreryCommand(["bench", benchmark]).output

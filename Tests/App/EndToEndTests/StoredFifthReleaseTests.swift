@@ -13,7 +13,8 @@ struct StoredFifthReleaseTests {
     #expect(check.wait() == 0, "\(check.output)\(check.errors)")
   }
 
-  @Test func everySampleOpensWhole() throws { try check("run", "exam", "mock", "marks") }
+  @Test(.enabled(if: Repository.playsLongTests))
+  func everySampleOpensWhole() throws { try check("run", "exam", "mock", "marks") }
 
   @Test(.enabled(if: Tool.find("unzip") != nil, "needs unzip"))
   func aLearnersDownloadOpens() throws { try check("download") }

@@ -5,7 +5,8 @@ import Testing
 /// Each file of release 0.4.0 with engine revision 4 gives what `notes.txt` beside it says. The
 /// gateways' tests resume the class.
 struct StoredFourthReleaseTests {
-  @Test func everySampleOpensWhole() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func everySampleOpensWhole() throws {
     let script = Repository.path("Tests/Stored/139a6a24/check.sh")
     let check = try ChildProcess(
       URL(fileURLWithPath: "/bin/bash"), [script, "run", "bare", "what_if", "results", "marks"],

@@ -23,7 +23,8 @@ struct StoredSecondReleaseTests {
         == 15)
   }
 
-  @Test func recording() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func recording() throws {
     let run = try orrery("run -", input: text("recording.yaml") + text("recording-checks.txt"))
     #expect(!run.output.contains("FAIL"))
     let skipped = run.output.split(separator: "\n").filter { $0.contains("not applied") }

@@ -6,7 +6,8 @@ import Testing
 @Suite(.serialized) struct StoredThirdReleaseTests {
   private let stored = Repository.path("Tests/Stored/a1a19f88")
 
-  @Test func everySampleOpensWhole() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func everySampleOpensWhole() throws {
     let check = try ChildProcess(
       URL(fileURLWithPath: "/bin/bash"), [stored + "/check.sh"], input: Data(),
       environment: ["ORRERY": Repository.binary.path])

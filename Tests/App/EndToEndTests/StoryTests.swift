@@ -1,6 +1,7 @@
 import Foundation
 import Ncurses
 import TerminalCore
+import TestSupport
 import Testing
 
 /// Runs each story in `Stories` with its own process and terminal.
@@ -8,9 +9,16 @@ import Testing
   /// Terminal modes that only the program under test turns on.
   private static let ownModes: Set<Int> = [1000, 1002, 1004, 1006, 1049, 2004]
 
+  /// Without `--all`, a sample from all over the list.
+  private static var stories: [Story] {
+    let isChosen = ProcessInfo.processInfo.environment["STORY"] != nil
+    let step = Repository.playsLongTests || isChosen ? 1 : 8
+    return Story.all.enumerated().filter { $0.offset % step == 0 }.map(\.element)
+  }
+
   /// A story that times out is retried, because other tests may be overloading the machine. Wrong
   /// output is never retried.
-  @Test("a person's story", arguments: Story.all)
+  @Test("a person's story", arguments: stories)
   func play(story: Story) throws {
     #expect(!story.title.isEmpty && !story.steps.isEmpty)
     var found = try problems(of: story)

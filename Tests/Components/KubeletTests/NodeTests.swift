@@ -1,6 +1,7 @@
 import Basics
 import ControllerRuntime
 import KubeAPI
+import TestSupport
 import Testing
 
 @testable import Kubelet
@@ -73,7 +74,8 @@ import Testing
     }
   }
 
-  @Test(arguments: 1...12) func computationsThatAreLeftOutWouldHaveToldNothing(seed: UInt64) {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 1...12)
+  func computationsThatAreLeftOutWouldHaveToldNothing(seed: UInt64) {
     let (resting, restless) = (Lab(seed: seed), Lab(seed: seed) { $0.restsBetweenReports = false })
     for lab in [resting, restless] {
       trouble(lab)

@@ -2,6 +2,7 @@ import Basics
 import ContainerModel
 import Foundation
 import KubeAPI
+import TestSupport
 import Testing
 
 struct ShellTests {
@@ -110,10 +111,12 @@ struct ShellTests {
     #expect((10..<200).contains(started))
   }
 
-  @Test(arguments: [
-    "while :; do echo x; done", "x=a; while :; do x=$x$x; done", "f() { f | f & }; f; sleep 99",
-    "echo x > f; while :; do cat f f >> f; done", "while :; do mkdir d; cd d; done",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "while :; do echo x; done", "x=a; while :; do x=$x$x; done", "f() { f | f & }; f; sleep 99",
+      "echo x > f; while :; do cat f f >> f; done", "while :; do mkdir d; cd d; done",
+    ])
   func runawayScriptsAreBounded(script: String) {
     let run = run(script, for: .seconds(1))
     #expect(run.exitCode == nil && run.wakes < 20)
@@ -121,7 +124,8 @@ struct ShellTests {
   }
 
   /// Splices the recorded scripts together with edge-case tokens.
-  @Test func mangledScriptsAreDeterministic() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func mangledScriptsAreDeterministic() throws {
     let scripts = try recordedCases().map { $0[0].components(separatedBy: " ") }
     let awkward =
       "-9223372036854775808 9223372036854775807 -1 0 '' / .. é ${ $(( ) \\ ` & | < nan - -- % [ *"

@@ -237,7 +237,8 @@ struct IsolationTests {
         #expect(try socket.request("\(method) /\(name)", headers: headers).status == 404)
       }
     }
-    for name in names where name != "join" {
+    // A page has buttons with these names, which move only its own learner.
+    for name in names where !["join", "next", "back"].contains(name) {
       let page = try Learner(cookie: eve.cookie, at: served.link)
       try page.send(["type": name, "text": "1", "number": 1])
       try page.hear("not understood")

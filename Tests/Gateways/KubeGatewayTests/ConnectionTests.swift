@@ -98,11 +98,11 @@ struct ConnectionTests {
           openssl req -new -nodes -keyout $1.key -subj /CN=$1/O=$2 -newkey $3 -out csr 2>/dev/null
           printf '%s\\n' --- "{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest,
             metadata: {name: $1}, spec: {request: $(openssl base64 -A <csr), usages: [client auth],
-            signerName: kubernetes.io/kube-apiserver-client}}" | kubectl create -f - >&2
+            signerName: kubernetes.io/kube-apiserver-client}}" | kubectl create -f - >&2 || return
           kubectl certificate approve $1 >&2
         }
-        approve root system:masters rsa:2048
-        kubectl wait csr/root --for condition=Failed >&2
+        approve root system:masters rsa:2048 2>refusal || true
+        grep 'system:masters group is not allowed' refusal >&2
         approve ann dev rsa:2048
         approve bob ops 'ec -pkeyopt ec_paramgen_curve:P-256'
         for user in ann bob; do

@@ -43,6 +43,9 @@ struct ActingSettingsTests {
       line: "etcdctl --endpoints=master-2:2379 member add extra --peer-urls=https://extra:2380")
     world.run(&addition, for: .seconds(10))
     seen.append(addition.errorOutput)
+    // master-1 falls behind by more entries than etcd keeps for it.
+    seen.append(world.kubectl("scale deployment web --replicas=60", for: .seconds(10)).text)
+    world.advance(to: world.now + .seconds(15))
     change(.healAll, then: 20)
     change(.fail(Fault(.host("worker-2"))), then: 60)
     seen.append(world.kubectl("get pods -o yaml", for: .seconds(5)).text)
@@ -73,7 +76,8 @@ struct ActingSettingsTests {
       return list.split(separator: ", ").map { "\(name).\($0)" }
     } + ClusterSpec.ComponentFlag.kubeletFields.map { "kubelet." + $0.value }
 
-  @Test(arguments: Repository.sweep(acting, takingEvery: 4))
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: Repository.sweep(acting, takingEvery: 4))
   func aFlagChangesTheRun(name: String) throws {
     let flag = try #require(ClusterSpec.ComponentFlag(name + "="))
     let candidates = (Self.values[flag.name].map { [$0] } ?? ["2", "2s"]).compactMap {

@@ -1,6 +1,7 @@
 import ClusterDefinition
 import Engine
 import KubeAPI
+import TestSupport
 import Testing
 
 @testable import NodeOS
@@ -12,9 +13,11 @@ struct ComponentFlagTests {
   ]
 
   /// A flag that names a file must stop the component if that is missing. Any other must let it start.
-  @Test(arguments: [
-    ProcessRole.apiServer, .controllerManager, .cloudControllerManager, .scheduler, .etcd,
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ProcessRole.apiServer, .controllerManager, .cloudControllerManager, .scheduler, .etcd,
+    ])
   func eachFlagActsOrSaysThatItDoesNot(role: ProcessRole) throws {
     var world = try expectPasses("- until: converged").world
     let master = try #require(world.host(named: "master-1")).id

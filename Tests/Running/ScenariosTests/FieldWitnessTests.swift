@@ -3,6 +3,7 @@ import Engine
 import Foundation
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 /// Every field that `field-support.txt` marks as acting makes a difference.
@@ -29,7 +30,7 @@ struct FieldWitnessTests {
     #expect(unmarked.sorted() == [])
   }
 
-  @Test(arguments: try chosen())
+  @Test(.enabled(if: Repository.playsLongTests), arguments: try chosen())
   func eachFieldChangesAnObservation(witness: Witness) throws {
     var usual = ScenarioRunner(try witness.scenario(), world: try Self.cluster.get())
     var worlds: [World] = []

@@ -3,6 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 struct KubeadmTests {
@@ -46,7 +47,8 @@ struct KubeadmTests {
   }
 
   /// Plays the inputs again, and asks the application and the API as it goes.
-  @Test func anUpgradeLosesNoRequests() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func anUpgradeLosesNoRequests() throws {
     var runner = try runner("upgrade")
     var world = runner.world
     try finish(&runner)

@@ -3,6 +3,7 @@ import Engine
 @testable import Explain
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 struct NodeShellTests {
@@ -15,14 +16,16 @@ struct NodeShellTests {
       + (output.isEmpty ? "}" : ", output: \(JSONValue.string(output).text())}")
   }
 
-  @Test(arguments: [
-    ("kube-scheduler", "s/leader-elect=/leader-elekt=/", "Error: unknown flag: --leader-elekt"),
-    ("kube-scheduler", "s/- kube-scheduler/- kube-schedule/", "executable file not found"),
-    ("kube-scheduler", "s/config=.*/&x/", "scheduler.confx: no such file"),
-    ("kube-apiserver", "s/1:2379/1:2380/", "127.0.0.1:2380: connect: connection refused"),
-    ("kube-apiserver", "s,etcd/ca.crt,ca.crt,", "signed by unknown authority"),
-    ("etcd", "s/--name=/--nam=/", "flag provided but not defined: -nam"),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("kube-scheduler", "s/leader-elect=/leader-elekt=/", "Error: unknown flag: --leader-elekt"),
+      ("kube-scheduler", "s/- kube-scheduler/- kube-schedule/", "executable file not found"),
+      ("kube-scheduler", "s/config=.*/&x/", "scheduler.confx: no such file"),
+      ("kube-apiserver", "s/1:2379/1:2380/", "127.0.0.1:2380: connect: connection refused"),
+      ("kube-apiserver", "s,etcd/ca.crt,ca.crt,", "signed by unknown authority"),
+      ("etcd", "s/--name=/--nam=/", "flag provided but not defined: -nam"),
+    ])
   func aMistypedManifestFailsUntilItIsCorrected(name: String, edit: String, error: String) throws {
     let file = "\(Self.manifests)/\(name).yaml"
     let breakage = """

@@ -15,12 +15,13 @@ struct RecordedPodTests {
       .filter { $0.hasSuffix(".yaml") }.map { String($0.dropLast(".yaml".count)) }
   }
 
-  @Test(arguments: manifests(in: DataFile.path("Pods")))
+  @Test(.enabled(if: Repository.playsLongTests), arguments: manifests(in: DataFile.path("Pods")))
   func agreesWithTheRealNode(name: String) throws {
     try compare(name, in: DataFile.path("Pods"))
   }
 
   @Test(
+    .enabled(if: Repository.playsLongTests),
     .enabled(if: !manifests(in: shared).isEmpty, "needs ../shared"),
     arguments: manifests(in: shared))
   func agreesWithTheSharedRecordings(name: String) throws {

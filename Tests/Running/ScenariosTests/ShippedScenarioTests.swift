@@ -1,10 +1,13 @@
 import Engine
 import Scenarios
+import TestSupport
 import Testing
 
 /// The scenario files beside these tests, as they ship.
 struct ShippedScenarioTests {
-  @Test(arguments: ["lose-a-worker.yaml", "lose-the-leader.yaml"])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: ["lose-a-worker.yaml", "lose-the-leader.yaml"])
   func holds(_ file: String) throws {
     var runner = ScenarioRunner(try ScenarioReader.read(path: DataFile.path(file)))
     try runner.run()

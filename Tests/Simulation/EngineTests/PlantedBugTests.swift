@@ -41,7 +41,7 @@ struct PlantedBugTests {
     Case(rule: .objectsWrittenByAPIServers, bug: .writePastAPIServer, provoke: goOn),
   ]
 
-  @Test(arguments: cases)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: cases)
   func isCaught(_ planted: Case) throws {
     var found: [InvariantMonitor.Violation] = []
     for seed in planted.seeds {

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import KubeAPI
+import TestSupport
 import Testing
 
 /// Rewinding, replaying and branching always reproduce past states exactly.
@@ -36,7 +37,8 @@ struct TimelineTests {
     return request
   }
 
-  @Test func everyPastStateIsTheStateThatWas() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func everyPastStateIsTheStateThatWas() throws {
     var (timeline, digests) = try eventful()
     #expect(timeline.keyframeCount >= 12)
     for (tick, digest) in digests.reversed() {

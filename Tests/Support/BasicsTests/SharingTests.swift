@@ -1,4 +1,5 @@
 import Basics
+import TestSupport
 import Testing
 
 @testable import PersistentCollections
@@ -103,7 +104,7 @@ import Testing
 
   /// A client's map and a server's map hold the same objects under different keys. The client lags
   /// a little and sometimes misses an update.
-  @Test(arguments: 0..<8 as Range<UInt64>)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 0..<8 as Range<UInt64>)
   func valuesAreSharedBetweenMapsOfOtherKeys(seed: UInt64) {
     var random = PRNG(seed: seed)
     var server = PersistentMap<Int, Box>()

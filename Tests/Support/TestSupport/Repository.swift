@@ -23,6 +23,10 @@ package enum Repository {
     return URL(fileURLWithPath: own).deletingLastPathComponent().appendingPathComponent("orrery")
   }
 
+  /// Whether the tests that take more than a few seconds run, as with `Tests/run --all`.
+  package static let playsLongTests: Bool =
+    isThorough || ProcessInfo.processInfo.environment["ORRERY_LONG_TESTS"] == "1"
+
   /// Whether the long sweeps are whole, as with `Tests/run --all`.
   package static let isThorough: Bool =
     ProcessInfo.processInfo.environment["ORRERY_ALL_SEEDS"] == "1"

@@ -34,7 +34,8 @@ import Testing
     return try Drill(DrillLibrary(bytes: Array(text.utf8), file: "mine.yaml").drills[0], seed: seed)
   }
 
-  @Test(arguments: played, Repository.sweep(1...2, cutTo: 1))
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: played, Repository.sweep(1...2, cutTo: 1))
   func isBrokenStaysBrokenAndIsCured(id: String, seed: UInt64) throws {
     let check = try DrillCheck(Drill(#require(Self.builtIn.first { $0.id == id }), seed: seed))
     #expect(check.passed, "\(check.lines)")

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Manifests
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -18,18 +19,20 @@ struct ApplicationTests {
     return desk
   }
 
-  @Test(arguments: [
-    ("set selector service web app=wbe", "The Service selects app=wbe, which no pod has"),
-    (#"patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"#, "✗ ■"),
-    ("fail node/worker-2 cut", "vw4dn cut off"),
-    ("create deployment bad --image=busybox -- false", "restart"),
-    ("create ingress shop --rule=shop.example/*=web:80", "Ingress"),
-    (
-      "create pdb keep --selector=app=web --min-available=5",
-      "budget keep: needs 5, allows 1 eviction"
-    ),
-    ("autoscale deployment web --min=6 --max=9", "autoscaler web:"),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("set selector service web app=wbe", "The Service selects app=wbe, which no pod has"),
+      (#"patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"#, "✗ ■"),
+      ("fail node/worker-2 cut", "vw4dn cut off"),
+      ("create deployment bad --image=busybox -- false", "restart"),
+      ("create ingress shop --rule=shop.example/*=web:80", "Ingress"),
+      (
+        "create pdb keep --selector=app=web --min-available=5",
+        "budget keep: needs 5, allows 1 eviction"
+      ),
+      ("autoscale deployment web --min=6 --max=9", "autoscaler web:"),
+    ])
   func aChangeShowsInThePicture(command: String, sign: String) {
     let desk = desk(command)
     #expect(desk.text.contains(sign), "\(desk.text)")
@@ -126,7 +129,8 @@ struct ApplicationTests {
   }
 
   /// Online Boutique has this shape.
-  @Test func twelveServicesStartWithinNinetySeconds() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func twelveServicesStartWithinNinetySeconds() throws {
     let text = (1...12).map {
       """
       {apiVersion: v1, kind: Service, metadata: {name: s\($0)}, spec: {selector: {app: s\($0)}, ports: [{port: 80}]}}
@@ -151,7 +155,8 @@ struct ApplicationTests {
     #expect(desk.state.observation.pods.readyCount == 12)
   }
 
-  @Test func eachFirstStoryTakesAtMostAMinute() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func eachFirstStoryTakesAtMostAMinute() {
     var desk = Desk(opening: (80, 24))
     #expect(duration(&desk) <= 60)
     desk.command("set image deployment/web nginx=nginx:1.28")

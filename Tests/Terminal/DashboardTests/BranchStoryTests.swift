@@ -1,11 +1,14 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Dashboard
 
 /// Compares a branch in which a worker loses power with one in which it is drained.
 @Suite struct BranchStoryTests {
-  @Test("two branchs are compared at the moment shown, with what people look for first")
+  @Test(
+    "two branchs are compared at the moment shown, with what people look for first",
+    .enabled(if: Repository.playsLongTests))
   func compared() throws {
     var desk = Desk(width: 120, height: 40)
     for line in ["goto 1m", "fail node/worker-5", "goto 12m", "goto 59s"] { desk.command(line) }
@@ -34,7 +37,9 @@ import Testing
     #expect(desk.text.contains("none: the branches have not diverged yet"))
   }
 
-  @Test("a branch that has just begun is compared where the other one has come to")
+  @Test(
+    "a branch that has just begun is compared where the other one has come to",
+    .enabled(if: Repository.playsLongTests))
   func young() throws {
     var desk = Desk(width: 120, height: 40)
     for line in ["goto 1m", "fail node/worker-5", "goto 8m", "goto 59s"] { desk.command(line) }

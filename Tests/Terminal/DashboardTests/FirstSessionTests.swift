@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -38,7 +39,9 @@ import Testing
     #expect(why(kubelet, desk).contains("when you heal it"))
   }
 
-  @Test("w on what is to come tells what it comes from, in its own words")
+  @Test(
+    "w on what is to come tells what it comes from, in its own words",
+    .enabled(if: Repository.playsLongTests))
   func origins() {
     var desk = Desk(width: 120, height: 40)
     desk.press("9")

@@ -33,7 +33,8 @@ struct FiveMinutesTests {
     #expect((1...8).contains(Set(keys).count), "\(keys)")
   }
 
-  @Test func theStepsWorkAsWritten() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func theStepsWorkAsWritten() throws {
     let steps = try steps(in: "README.md") + steps(in: "Sources/Manual/views.md")
     try #require(steps.count == Self.promises.count)
     var desk = Desk(opening: (80, 24))

@@ -1,10 +1,13 @@
+import TestSupport
 import Testing
 
 @testable import Dashboard
 
 /// The main loop against a clock that moves only while the loop waits or writes.
 @Suite struct FrameRateTests {
-  @Test("fewer pictures don't make time slower", arguments: [1, 2, 4, 30, 60])
+  @Test(
+    "fewer pictures don't make time slower", .enabled(if: Repository.playsLongTests),
+    arguments: [1, 2, 4, 30, 60])
   func keepsTime(fps: Int) {
     var desk = Desk(isPaused: false)
     let (terminal, before) = (IdleTerminal(from: desk.now, seconds: 20), desk.microseconds)

@@ -1,4 +1,5 @@
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -6,7 +7,9 @@ import Testing
 /// Golden screenshots, with a fixed seed and a stopped clock.
 @Suite struct GoldenTests {
   /// Every view at every size in every colour mode, one file a view and size.
-  @Test(arguments: ScreenID.allCases, [(80, 24), (120, 40), (200, 60)])
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: ScreenID.allCases,
+    [(80, 24), (120, 40), (200, 60)])
   func view(screen: ScreenID, size: (width: Int, height: Int)) {
     let buffers = GoldenModes.depths.map { depth in
       var desk = Desk(width: size.width, height: size.height, depth: depth)

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Foundation
 import Scenarios
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -38,7 +39,8 @@ struct GuidedPaceTests {
     #expect(captions.allSatisfy { $0.count <= 150 })
   }
 
-  @Test func backReturnsToTheStepBefore() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func backReturnsToTheStepBefore() {
     var desk = Desk(picture: (80, 24))
     desk.press("j f")
     let captions = desk.step(until: "are evicted")
@@ -62,7 +64,7 @@ struct GuidedPaceTests {
       ], "\(captions)")
   }
 
-  @Test(arguments: ["", "+ +", "-"])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: ["", "+ +", "-"])
   func theRunDoesNotDependOnThePace(keys: String) throws {
     var desk = Desk(picture: (80, 24))
     desk.press("j f space " + keys)

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -67,7 +68,8 @@ struct KubectlLineTests {
     #expect(!desk.text.contains("watching;"))
   }
 
-  @Test func theNewestOfAWatchIsInSight() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func theNewestOfAWatchIsInSight() {
     var desk = Desk(width: 80, height: 18)
     desk.command("get events -w")
     #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"), "the last line")
@@ -97,7 +99,8 @@ struct KubectlLineTests {
     #expect(desk.text.contains("deployment \"web\" successfully rolled out"), "\(desk.text)")
   }
 
-  @Test func aRolloutThatGetsStuckIsWaitedForUntilItsDeadline() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aRolloutThatGetsStuckIsWaitedForUntilItsDeadline() {
     var desk = Desk(width: 120, height: 40)
     desk.press(":")
     desk.type("set image deployment/web nginx=none.invalid/x:1")

@@ -58,7 +58,8 @@ extension Desk {
     #expect(desk.text.contains("End of the lesson. Predictions right: 0 of"))
   }
 
-  @Test(arguments: lessons, Repository.sweep(1...2, cutTo: 1))
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: lessons, Repository.sweep(1...2, cutTo: 1))
   func aLessonPassesAndEveryFocusIsOnTheScreen(id: String, seed: UInt64) throws {
     var lesson = try LessonLibrary.load(id)
     lesson.seed = seed

@@ -3,6 +3,7 @@ import Engine
 import Foundation
 import Inspection
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -10,7 +11,9 @@ import Testing
 
 /// Classroom demonstrations, and what a student must be able to see in them.
 @Suite struct LessonTests {
-  @Test("the guided pace leaves each decisive sentence long enough to be read")
+  @Test(
+    "the guided pace leaves each decisive sentence long enough to be read",
+    .enabled(if: Repository.playsLongTests))
   func sentences() {
     var desk = Desk()
     desk.press("j f a space")
@@ -67,17 +70,17 @@ import Testing
     var desk = Desk()
     desk.press("g f j f y")
     #expect(desk.lines[0].contains("NO ETCD QUORUM"))
+    #expect(desk.text.contains("0 of 3 up"), "\(desk.text)")
     let struck = desk.microseconds
-    desk.press("N")
-    desk.settle()
-    #expect(desk.text.contains("0 of 3 API servers are ready (was 1)"), "\(desk.text)")
-    #expect(desk.microseconds < struck + 5_000_000)
     desk.loop.edit { state in
       state.timeline.advance(to: state.timeline.now + .seconds(20))
       state.refresh()
     }
     desk.press("[")
     #expect(desk.microseconds < struck + 5_000_000, "pre-votes are no change")
+    desk.press("N")
+    desk.settle()
+    #expect(desk.text.contains("kube-apiserver on master-3 was restarted"), "\(desk.text)")
   }
 
   @Test("a search that finds nothing leaves time where it was")
@@ -188,7 +191,7 @@ import Testing
     #expect(told == ["service web has 0 ready endpoints (was 6)"])
   }
 
-  @Test("the guided pace tells that a rollout is bad")
+  @Test("the guided pace tells that a rollout is bad", .enabled(if: Repository.playsLongTests))
   func badRollout() {
     var desk = Desk()
     desk.press("a")
@@ -215,7 +218,9 @@ import Testing
     #expect(desk.text.contains("until you act"), "\(desk.text)")
   }
 
-  @Test("the guided pace tells what a command does while it does it, also where time stands")
+  @Test(
+    "the guided pace tells what a command does while it does it, also where time stands",
+    .enabled(if: Repository.playsLongTests))
   func drainInSlowMotion() {
     var desk = Desk()
     desk.press("a :")

@@ -1,5 +1,6 @@
 import Engine
 import Inspection
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -37,7 +38,8 @@ struct NodeCommandTests {
     #expect(desk.text.contains("worker-1 is leaving the cluster (same as `:node remove`)"))
   }
 
-  @Test func everyViewSurvivesAChangeOfMastersAndItsRewind() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func everyViewSurvivesAChangeOfMastersAndItsRewind() {
     var desk = Desk(width: 200, height: 60)
     let start = desk.microseconds
     desk.press(".")

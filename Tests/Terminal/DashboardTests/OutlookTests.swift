@@ -222,7 +222,7 @@ struct OutlookTests {
       now: "web has its maximum of 10 pods, but its load", next: "will read the load of web in"),
   ]
 
-  @Test(arguments: situations)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: situations)
   func theTwoLinesSayWhyAndWhoActs(situation: Situation) {
     let desk = situation.play()
     #expect(desk.present.contains(situation.now), "\(desk.text)")
@@ -250,7 +250,9 @@ struct OutlookTests {
     #expect(waiting == Set(Self.situations.compactMap(\.controller)))
   }
 
-  @Test(arguments: ["will scale web down in", "will force a volume off worker-1 in"])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: ["will scale web down in", "will force a volume off worker-1 in"])
   func theGuidedClockRacesThroughALongWait(next: String) throws {
     var desk = try #require(Self.situations.first { $0.next == next }).play()
     let due = try #require(desk.state.snapshot.health.next?.wait).due
@@ -259,7 +261,8 @@ struct OutlookTests {
     #expect(desk.state.timeline.now >= due, "\(desk.text)")
   }
 
-  @Test func whatEndsByItselfIsNotLeftToTheUser() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func whatEndsByItselfIsNotLeftToTheUser() {
     var desk = Desk(picture: (80, 24))
     desk.inject("process/master-3/kube-apiserver stop")
     desk.pass(.seconds(75))
@@ -282,7 +285,8 @@ struct OutlookTests {
     #expect(desk.text.contains("the selector does not match"), "\(desk.text)")
   }
 
-  @Test func aCrashLoopAlwaysShowsItsNextRestart() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aCrashLoopAlwaysShowsItsNextRestart() {
     let crashing = "image: busybox, command: ['false']"
     var desk = Situation(
       steps: [Self.workload("Deployment", container: crashing), "45"], now: "", next: ""

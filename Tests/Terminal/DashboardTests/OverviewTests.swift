@@ -1,5 +1,6 @@
 import Engine
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -65,7 +66,9 @@ struct OverviewTests {
     #expect(desk.text.contains(/master-1 +Ready +on\b/))
   }
 
-  @Test(arguments: [("", "all"), (" --bump-revision 1000000000 --mark-compacted", "control-plane")])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [("", "all"), (" --bump-revision 1000000000 --mark-compacted", "control-plane")])
   func aRestoreLeavesStaleCachesUntilARestart(flags: String, scope: String) {
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID()).db")
     defer { try? FileManager.default.removeItem(at: file) }

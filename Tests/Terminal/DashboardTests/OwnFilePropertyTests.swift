@@ -97,17 +97,19 @@ struct OwnFilePropertyTests {
     return nil
   }
 
-  @Test(arguments: Repository.sweep(1...12, cutTo: 1))
+  @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...12, cutTo: 1))
   func nothingIsLostOrSilentlyUnsaved(seed: UInt64) throws {
     #expect(try violation(seed: seed) == nil)
   }
 
   #if PlantedBugs
-    @Test(arguments: [
-      (UserMachine.PlantedBug.keepsNoCopy, "bytes are lost"),
-      (.ignoresOutsideEdits, "bytes are lost"),
-      (.followsLinksOut, "a file that must stay"), (.savesSilently, "a write vanished"),
-    ])
+    @Test(
+      .enabled(if: Repository.playsLongTests),
+      arguments: [
+        (UserMachine.PlantedBug.keepsNoCopy, "bytes are lost"),
+        (.ignoresOutsideEdits, "bytes are lost"),
+        (.followsLinksOut, "a file that must stay"), (.savesSilently, "a write vanished"),
+      ])
     func aPlantedBugIsFound(bug: UserMachine.PlantedBug, finding: String) throws {
       var found: String?
       for seed in UInt64(1)...30 where found == nil { found = try violation(seed: seed, bug: bug) }

@@ -3,13 +3,14 @@ import Engine
 import Inspection
 import KubeAPI
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
 @testable import Session
 
 struct PictureTests {
-  @Test(arguments: [(80, 24), (120, 40), (200, 60)])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [(80, 24), (120, 40), (200, 60)])
   func aLostWorker(width: Int, height: Int) {
     var desk = Desk(picture: (width, height)) { $0.isBig = width == 120 }
     desk.press("j f")
@@ -56,7 +57,8 @@ struct PictureTests {
     #expect(desk.text.contains("a pod that is not listening"), "\(desk.text)")
   }
 
-  @Test func aTileNeverCutsANameWithoutAnEllipsis() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aTileNeverCutsANameWithoutAnEllipsis() {
     var desk = Desk(picture: (80, 24))
     desk.command("create deployment recommendations --image nginx:1.27 --replicas 5")
     desk.command("set image deployment/web nginx=nginx:1.28")
@@ -81,7 +83,8 @@ struct PictureTests {
     #expect(seen.contains("web") && seen.contains { $0.hasSuffix("…") }, "\(seen)")
   }
 
-  @Test func whatHasJustBeenDoneIsNotAlsoNext() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func whatHasJustBeenDoneIsNotAlsoNext() {
     var desk = Desk(picture: (80, 24))
     desk.press("j f space + +")
     var seen: Set<String> = []
@@ -122,7 +125,8 @@ struct PictureTests {
     #expect(["■", "◍", "colour", "requests"].allSatisfy(help.map(\.sign).contains))
   }
 
-  @Test func aPodThatRunsAlthoughItWasDeletedIsAnOutline() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aPodThatRunsAlthoughItWasDeletedIsAnOutline() throws {
     var desk = Desk(picture: (120, 40))
     let pod = try #require(desk.state.observation.pods.userPods.first { $0.node == "worker-2" })
     desk.command("fail process/worker-2/kubelet")
@@ -155,7 +159,9 @@ struct PictureTests {
     expectGolden(desk.text, "picture-large-80x24")
   }
 
-  @Test("tiles, counts and bars agree with the world under random faults", arguments: 1...4)
+  @Test(
+    "tiles, counts and bars agree with the world under random faults",
+    .enabled(if: Repository.playsLongTests), arguments: 1...4)
   func thePictureIsTrue(seed: UInt64) throws {
     var desk = Desk(picture: (200, 60)) { $0.spec.seed = seed }
     var prng = PRNG(seed: seed)

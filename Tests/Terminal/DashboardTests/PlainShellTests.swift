@@ -1,5 +1,6 @@
 import Engine
 import Session
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -42,7 +43,8 @@ struct PlainShellTests {
     }
   }
 
-  @Test func aLineThatDoesNotEndIsShownInPieces() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aLineThatDoesNotEndIsShownInPieces() {
     let text = transcript(
       "kubectl run -it --rm --restart=Never box --image=busybox -- sh -c "
         + "'sleep 1; for i in $(seq 80); do sleep 0.1; printf OK!; done'")

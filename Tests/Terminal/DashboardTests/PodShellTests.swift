@@ -1,5 +1,6 @@
 import Engine
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -64,7 +65,8 @@ struct PodShellTests {
     #expect(desk.text.contains("red ^[]0;title end"))
   }
 
-  @Test mutating func anEndlessPasteIsCut() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  mutating func anEndlessPasteIsCut() {
     enter("sleep 1000")
     desk.frame(keys: [.paste(String(repeating: "x", count: 1 << 20))])
     #expect(desk.text.contains("the paste was cut"))

@@ -32,7 +32,9 @@ import Testing
     return Repository.sweep(first...first + 3, cutTo: 1)
   }
 
-  @Test("random keys, lines, mouse and sizes over random worlds", arguments: seeds)
+  @Test(
+    "random keys, lines, mouse and sizes over random worlds",
+    .enabled(if: Repository.playsLongTests), arguments: seeds)
   func session(seed: UInt64) throws {
     var monkey = try Monkey(seed: seed)
     defer { monkey.cleanUp() }
@@ -47,7 +49,9 @@ import Testing
   }
 
   /// `ORRERY_REPLAY_RUNS=200` sets the number of runs.
-  @Test(arguments: 0..<(number("ORRERY_REPLAY_RUNS") ?? (Repository.isThorough ? 3 : 1)))
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: 0..<(number("ORRERY_REPLAY_RUNS") ?? (Repository.isThorough ? 3 : 1)))
   func recordedRunsReplay(run: Int) throws {
     var monkey = try Monkey(seed: Self.seeds[0] + UInt64(run))
     defer { monkey.cleanUp() }

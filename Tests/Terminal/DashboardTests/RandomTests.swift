@@ -14,7 +14,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Repository.sweep(1...3, cutTo: 1))
+  @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...3, cutTo: 1))
   func keysAndSizes(seed: UInt64) {
     var dice = Dice(state: seed)
     var desk = Desk()

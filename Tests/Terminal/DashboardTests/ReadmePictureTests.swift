@@ -19,7 +19,8 @@ struct ReadmePictureTests {
     desk.loop.edit { $0.notice = nil }
   }
 
-  @Test func theMovingPictureOfALostWorker() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func theMovingPictureOfALostWorker() throws {
     var desk = Desk(picture: (96, 26))
     desk.press("j space")
     perform("cast \(folder.url.path)/lost.svg", &desk)
@@ -33,9 +34,12 @@ struct ReadmePictureTests {
     expectGolden(svg, path: "../../../Sources/Manual/lost-worker.svg")
   }
 
-  @Test(arguments: [
-    ("1", "overview"), ("2", "map"), ("4", "pods"), ("5", "etcd"), ("7", "network"), ("8", "trace"),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("1", "overview"), ("2", "map"), ("4", "pods"), ("5", "etcd"), ("7", "network"),
+      ("8", "trace"),
+    ])
   func aView(key: String, name: String) throws {
     var desk = Desk(picture: (96, 26))
     desk.press("j f")

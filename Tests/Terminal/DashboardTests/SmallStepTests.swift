@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -75,7 +76,9 @@ import Testing
       ])
   }
 
-  @Test("without a controller manager there is no reconcile, and time stays")
+  @Test(
+    "without a controller manager there is no reconcile, and time stays",
+    .enabled(if: Repository.playsLongTests))
   func nobodyReconciles() {
     var desk = Desk()
     for master in desk.state.masters {

@@ -1,6 +1,7 @@
 import Engine
 import Foundation
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -205,7 +206,9 @@ import Testing
       })
   }
 
-  @Test("a disaster drill by keys alone: save, two disks lost, restore, the members rejoin")
+  @Test(
+    "a disaster drill by keys alone: save, two disks lost, restore, the members rejoin",
+    .enabled(if: Repository.playsLongTests))
   func disasterDrill() throws {
     let path = FileManager.default.temporaryDirectory
       .appendingPathComponent("orrery-drill-\(UUID().uuidString).db").path
@@ -247,7 +250,9 @@ import Testing
     #expect(desk.state.observation.violations.isEmpty)
   }
 
-  @Test("a full etcd: the alarm is seen, and the three steps out of it are typed")
+  @Test(
+    "a full etcd: the alarm is seen, and the three steps out of it are typed",
+    .enabled(if: Repository.playsLongTests))
   func noSpace() throws {
     var options = Desk.options
     options.manifests = []

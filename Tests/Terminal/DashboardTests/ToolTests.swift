@@ -5,6 +5,7 @@ import Foundation
 import Manifests
 import Scenarios
 import TerminalCore
+import TestSupport
 import Testing
 import Themes
 
@@ -189,7 +190,7 @@ import Themes
     }
   }
 
-  @Test("sentences instead of a screen")
+  @Test("sentences instead of a screen", .enabled(if: Repository.playsLongTests))
   func plain() {
     var options = Desk.options
     options.isPaused = false
@@ -256,7 +257,9 @@ import Themes
     #expect(done.contains("master-2 loses power (heal node/master-2)"))
   }
 
-  @Test("without a screen, what is typed after goto waits until time has come there")
+  @Test(
+    "without a screen, what is typed after goto waits until time has come there",
+    .enabled(if: Repository.playsLongTests))
   func plainGoTo() {
     var options = Desk.options
     options.world = Desk().state.timeline.world
@@ -273,7 +276,9 @@ import Themes
     #expect(loss.hasPrefix("0:02:00"), "\(said)")
   }
 
-  @Test("a turns the guided pace on: waits run quickly, and each step has its caption")
+  @Test(
+    "a turns the guided pace on: waits run quickly, and each step has its caption",
+    .enabled(if: Repository.playsLongTests))
   func guidedPace() {
     var desk = Desk()
     desk.press("a j f space")
@@ -287,7 +292,9 @@ import Themes
     #expect(desk.text.contains("GUIDED"))
   }
 
-  @Test("in steady running a slow link is enough: at most 10 kB/s at 4 pictures a second")
+  @Test(
+    "in steady running a slow link is enough: at most 10 kB/s at 4 pictures a second",
+    .enabled(if: Repository.playsLongTests))
   func slowLink() {
     var desk = Desk(width: 80, height: 24, isPaused: false)
     desk.watch(seconds: 2)

@@ -32,25 +32,27 @@ import Testing
   }
 
   /// Each list of signs is in one frame, and the frames come in this order.
-  @Test(arguments: [
-    (
-      "The API server",
-      [
-        ["kubectl", "PATCH", "kube-apiserver"], ["reads the current"], ["appends entry"],
-        ["MODIFIED"],
-      ]
-    ),
-    ("Who writes to etcd?", [["✖ kube-apiserver ──╯", "├ ● kube-scheduler", "★ etcd"]]),
-    ("Give the pod a node", [["tainted", "wrong labels"], ["╰score", "╰best"]]),
-    ("Services and endpoints", [["6 endpoints"], ["8 endpoints", "─▶ ■ web-"]]),
-    (
-      "Service accounts and tokens",
-      [["/registry/serviceaccounts/shop/default", "/registry/secrets/shop/token"]]
-    ),
-    ("The cloud controller manager", [["✖ cloud-ctrl-mgr"], ["★ cloud-ctrl-mgr", "1 LB"]]),
-    ("A write is replicated", [["leader", "follower", "Raft log", "create"], ["commit"]]),
-    ("Snapshot and restore", [["snapshot file", "master-2"], ["restored"]]),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      (
+        "The API server",
+        [
+          ["kubectl", "PATCH", "kube-apiserver"], ["reads the current"], ["appends entry"],
+          ["MODIFIED"],
+        ]
+      ),
+      ("Who writes to etcd?", [["✖ kube-apiserver ──╯", "├ ● kube-scheduler", "★ etcd"]]),
+      ("Give the pod a node", [["tainted", "wrong labels"], ["╰score", "╰best"]]),
+      ("Services and endpoints", [["6 endpoints"], ["8 endpoints", "─▶ ■ web-"]]),
+      (
+        "Service accounts and tokens",
+        [["/registry/serviceaccounts/shop/default", "/registry/secrets/shop/token"]]
+      ),
+      ("The cloud controller manager", [["✖ cloud-ctrl-mgr"], ["★ cloud-ctrl-mgr", "1 LB"]]),
+      ("A write is replicated", [["leader", "follower", "Raft log", "create"], ["commit"]]),
+      ("Snapshot and restore", [["snapshot file", "master-2"], ["restored"]]),
+    ])
   func aStatementIsSeen(scene: String, signs: [[String]]) throws {
     var rest = try pictures(of: scene)[...]
     let all = rest.reduce(into: [String]()) { if $0.last != $1 { $0.append($1) } }

@@ -1,4 +1,5 @@
 import Engine
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -23,7 +24,9 @@ import Testing
     return desk
   }
 
-  @Test("a branch that catches up is compared where it arrives")
+  @Test(
+    "a branch that catches up is compared where it arrives", .enabled(if: Repository.playsLongTests)
+  )
   func compared() {
     var (hasty, patient) = (catchingUp(), catchingUp())
     patient.settle()
@@ -51,7 +54,9 @@ import Testing
     #expect(desk.state.timeline.branch.name == "main" && !desk.state.timeline.isInPast)
   }
 
-  @Test("a third branch repeats all that the second was to repeat")
+  @Test(
+    "a third branch repeats all that the second was to repeat",
+    .enabled(if: Repository.playsLongTests))
   func thereAndBack() {
     var desk = catchingUp()
     desk.command("topology stacked")

@@ -8,7 +8,8 @@ import Testing
 struct TypedSolutionTests {
   private static let lessons = ["tour"] + (1...24).map { ($0 < 10 ? "L0" : "L") + String($0) }
 
-  @Test(arguments: Repository.sweep(lessons, takingEvery: 4))
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: Repository.sweep(lessons, takingEvery: 4))
   func aTaskIsTicked(id: String) throws {
     let lesson = try LessonLibrary.load(id)
     for (index, scene) in lesson.scenes.enumerated() where scene.task != nil {

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -201,7 +202,9 @@ import Testing
     #expect(desk.text.contains("Caches by revision"))
   }
 
-  @Test("pods that fit nowhere stand in the scheduler's queue, with who refused them")
+  @Test(
+    "pods that fit nowhere stand in the scheduler's queue, with who refused them",
+    .enabled(if: Repository.playsLongTests))
   func stuck() {
     var desk = Desk(width: 120, height: 40)
     desk.press(":")

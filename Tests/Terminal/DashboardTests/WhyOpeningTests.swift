@@ -4,6 +4,7 @@ import Foundation
 import Inspection
 import KubeAPI
 import Session
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -19,7 +20,8 @@ import Testing
     desk.command("goto \(Int(desk.microseconds / 1_000_000) + seconds)s")
   }
 
-  @Test func aPoweredOffNodeAndItsTerminatingPod() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aPoweredOffNodeAndItsTerminatingPod() throws {
     var desk = Desk(width: 80, height: 24)
     let pod = try #require(desk.state.observation.pods.first { $0.node == "worker-2" })
     desk.press("j f w")
@@ -41,7 +43,8 @@ import Testing
     #expect(!prose(desk).contains("applied manifests"))
   }
 
-  @Test func aMissingNodeLabelIsNamed() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aMissingNodeLabelIsNamed() throws {
     var desk = Desk(width: 80, height: 24)
     desk.command(
       #"patch deploy web -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'"#)
@@ -59,7 +62,8 @@ import Testing
     #expect(prose(desk).contains("bound pod \(pod.key.text) to worker-3"))
   }
 
-  @Test func aServiceThatFailsAfterARestore() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aServiceThatFailsAfterARestore() {
     let path = FileManager.default.temporaryDirectory.appendingPathComponent(
       "orrery-why-\(UUID().uuidString).db"
     ).path

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -23,7 +24,9 @@ import Testing
     #expect(!healed.contains { line in line.runs.contains { $0.text.contains("FAULT") } })
   }
 
-  @Test("`:why` asks any question by words, each is answered in a sheet")
+  @Test(
+    "`:why` asks any question by words, each is answered in a sheet",
+    .enabled(if: Repository.playsLongTests))
   func words() {
     var desk = Desk(width: 120, height: 40)
     for (line, question) in [
@@ -243,7 +246,9 @@ import Testing
     #expect(without.contains("True"), "\(desk.text)")
   }
 
-  @Test("r, or the last line, runs the world again without the cause", arguments: ["r", "G enter"])
+  @Test(
+    "r, or the last line, runs the world again without the cause",
+    .enabled(if: Repository.playsLongTests), arguments: ["r", "G enter"])
   func without(_ keys: String) {
     var desk = Desk(width: 120, height: 40)
     desk.press("j f")

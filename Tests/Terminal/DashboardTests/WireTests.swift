@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Inspection
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -8,7 +9,9 @@ import Testing
 
 /// The overview's wires and panes, for every shape of cluster.
 struct WireTests {
-  @Test(arguments: [(1, false), (2, false), (5, false), (7, false), (3, true), (7, true)])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [(1, false), (2, false), (5, false), (7, false), (3, true), (7, true)])
   func everyPaneAndMemberIsThereAtEverySize(masters: Int, isExternal: Bool) {
     var desk = Desk(picture: (80, 24)) {
       $0.spec = ClusterSpec(masters: masters, workers: 3, etcd: isExternal ? .external : .stacked)

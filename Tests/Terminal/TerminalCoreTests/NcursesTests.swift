@@ -2,6 +2,7 @@ import Foundation
 import Ncurses
 import Synchronization
 import TerminalCore
+import TestSupport
 import Testing
 
 /// ncurses keeps its state per process, so these run one after the other.
@@ -65,16 +66,18 @@ import Testing
     return nil
   }
 
-  @Test(arguments: [
-    ("xterm-256color", "truecolor", ColorDepth.trueColor),
-    ("xterm-256color", "", .indexed256),
-    ("tmux-256color", "truecolor", .trueColor),
-    ("xterm", "", .ansi8),
-    ("linux", "", .ansi8),
-    ("screen", "", .ansi8),
-    ("vt100", "", .mono),
-    ("rxvt-unicode-256color", "rxvt-xpm", .indexed256),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("xterm-256color", "truecolor", ColorDepth.trueColor),
+      ("xterm-256color", "", .indexed256),
+      ("tmux-256color", "truecolor", .trueColor),
+      ("xterm", "", .ansi8),
+      ("linux", "", .ansi8),
+      ("screen", "", .ansi8),
+      ("vt100", "", .mono),
+      ("rxvt-unicode-256color", "rxvt-xpm", .indexed256),
+    ])
   func whatIsPresentedIsShown(type: String, colorTerm: String, depth: ColorDepth) throws {
     for (width, height) in [(80, 24), (300, 60), (7, 3)] {
       let screen = try #require(

@@ -23,13 +23,16 @@ struct FuzzTests {
     1001, 1005, 1038,
   ]
 
-  @Test(arguments: Repository.sweep(regressions, takingEvery: 3))
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(regressions, takingEvery: 3))
   func onceWrong(_ seed: UInt64) {
     let result = Fuzzer(seed: seed, span: .minutes(10)).run()
     #expect(result.isGood, "\(result.text)")
   }
 
-  @Test func sameSeedSameRun() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func sameSeedSameRun() {
     let one = Fuzzer(seed: 77, span: .minutes(2)).run()
     let two = Fuzzer(seed: 77, span: .minutes(2)).run()
     #expect(one.digest == two.digest)
@@ -60,7 +63,8 @@ struct FuzzTests {
   }
 
   /// The first seed whose scenario has each of these inputs passes, and its scenario repeats it.
-  @Test func directWritesPinnedPodsRestoresAndNodeEditsRaiseNoAlarm() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func directWritesPinnedPodsRestoresAndNodeEditsRaiseNoAlarm() throws {
     var inputs = ["--prefix", "nodeName:", "zlib", "sed -i"]
     for seed in 1...20 as ClosedRange<UInt64> where !inputs.isEmpty {
       let result = Fuzzer(seed: seed, span: .minutes(2)).run()

@@ -5,14 +5,16 @@ import TestSupport
 import Testing
 
 struct SweepTests {
-  @Test(.enabled(if: Repository.isEngineOptimised), arguments: Repository.sweep(1...4, cutTo: 1))
+  @Test(
+    .enabled(if: Repository.playsLongTests), .enabled(if: Repository.isEngineOptimised),
+    arguments: Repository.sweep(1...4, cutTo: 1))
   func nothingOnTheScreenIsFalse(seed: UInt64) {
     let result = SweepResult(seed: seed)
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
   }
 
   #if PlantedBugs
-    @Test(arguments: [
+    static let bugs: [(PlantedBug, String, Sweep.Falsehood.Kind, Sweep.View)] = [
       (PlantedBug.captionNeverRetired, "", Sweep.Falsehood.Kind.falseClaim, Sweep.View.overview),
       (.everyFaultSilencesNode, "clock/worker-2 rate 1050000", .brokenPromise, .overview),
       (.presentUntold, "", .unexplained, .overview),
@@ -23,7 +25,9 @@ struct SweepTests {
       (.podStatusIsPhase, "", .falseClaim, .pods),
       (.leaderSeemsFollower, "", .falseClaim, .etcd),
       (.whyTestsThePast, "node/worker-2 power", .falseClaim, .why),
-    ])
+    ]
+
+    @Test(arguments: Repository.playsLongTests ? bugs : Array(bugs.prefix(1)))
     func aPlantedBugIsFound(
       bug: PlantedBug, fault: String, kind: Sweep.Falsehood.Kind, view: Sweep.View
     ) throws {

@@ -24,7 +24,7 @@ package struct NotableState: Sendable {
   /// How many ready endpoints each Service has.
   private var services: [ObjectKey: Int]
   private var leaders: [String: String]
-  private var processes: [ProcessID: (name: String, isUp: Bool)]
+  private var processes: [ProcessID: ProcessState]
   private var faults: Set<Fault.Target>
   let milestones: StartupMilestones?
   private let hasQuorum: Bool
@@ -32,6 +32,18 @@ package struct NotableState: Sendable {
   private let isWritten: Bool
   /// The numbers of ready (per `/readyz`) and total API servers.
   private let servers: (ready: Int, all: Int)
+
+  private struct ProcessState: Sendable {
+    let name: String
+    let isUp: Bool
+    var restarts: Int = 0
+
+    /// A kubelet restarts a container at once the first time, so it is never seen to be down.
+    func change(since old: ProcessState?) -> String? {
+      guard let old, old.isUp == isUp else { return name + (isUp ? " is up" : " is down") }
+      return isUp && restarts > old.restarts ? name + " was restarted" : nil
+    }
+  }
 
   private struct NodeState: Hashable, Sendable {
     let status: String
@@ -147,11 +159,13 @@ package struct NotableState: Sendable {
     processes = [:]
     for member in observation.members {
       if member.state == .running, member.role == .leader { leaders["etcd"] = member.name }
-      processes[member.process] = ("etcd on \(member.name)", member.state == .running)
+      processes[member.process] = ProcessState(
+        name: "etcd on \(member.name)", isUp: member.state == .running)
     }
     for process in observation.control {
       let name = "\(process.role.name) on \(process.host)"
-      processes[process.process] = (name, process.state == .running)
+      processes[process.process] = ProcessState(
+        name: name, isUp: process.state == .running, restarts: process.restarts)
     }
     for lease in observation.leases where !lease.holder.isEmpty {
       leaders[lease.lease] = lease.holderHost
@@ -192,8 +206,8 @@ package struct NotableState: Sendable {
           ObjectReference(.node, ObjectKey(name: name))))
     }
     for id in processes.keys.sorted() {
-      guard let now = processes[id], old.processes[id]?.isUp != now.isUp else { continue }
-      found.append(Change(now.name + (now.isUp ? " is up" : " is down")))
+      guard let change = processes[id]?.change(since: old.processes[id]) else { continue }
+      found.append(Change(change))
     }
     addWorkloads(since: old, to: &found)
     if found.isEmpty, faults != old.faults { found.append(Change("faults changed")) }

@@ -46,7 +46,8 @@ import Testing
       let kinds = try await cluster.shell("kubectl api-resources --verbs=list -o name")
         .split(separator: "\n").map(String.init).filter { !$0.hasSuffix("metrics.k8s.io") }
       let lines = try await KubectlLines(kubectl: kubectl, kinds: kinds)
-      for line in lines.all where line.contains(only) {
+      let chosen = lines.all.filter { $0.contains(only) }
+      for line in Repository.sweep(chosen, takingEvery: chosen.count < lines.all.count ? 1 : 5) {
         let own = try builtInAnswer(to: line)
         #expect(!line.contains("-l sample") || !own.errors.hasPrefix("No resources"), "\(line)")
         let isExplained = explained.contains { line.contains($0) }

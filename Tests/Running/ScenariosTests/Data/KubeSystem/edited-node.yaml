@@ -15,7 +15,8 @@ timeline:
   - wait: 20s
   - {kubectl: *get, output: CrashLoopBackOff}
   - {ssh: master-1, run: sed -i s/elekt/elect/ /etc/kubernetes/manifests/kube-scheduler.yaml}
-  - wait: 5s
+  # Its startup probe first runs after ten seconds.
+  - wait: 25s
   - {kubectl: *get, output: 1/1   Running   0}
 
   # New pods need a CNI configuration.
