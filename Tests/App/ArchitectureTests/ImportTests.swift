@@ -14,7 +14,7 @@ struct ImportTests {
     let sources = Self.root.appending(path: "Sources")
     var imports = ["Themes": try Self.imports(in: Self.root.appending(path: "themes"))]
     for role in try FileManager.default.contentsOfDirectory(atPath: sources.path)
-    where role != "Manual" && role != "run" && !role.contains(".") {
+    where !["Examples", "Manual", "run"].contains(role) && !role.contains(".") {
       let folder = sources.appending(path: role)
       for name in try FileManager.default.contentsOfDirectory(atPath: folder.path) {
         imports[name] = try Self.imports(in: folder.appending(path: name))

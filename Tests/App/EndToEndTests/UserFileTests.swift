@@ -27,7 +27,8 @@ import Testing
 
   /// Runs a command line in the folder `work`, on the smallest cluster.
   func orrery(_ line: String) throws -> OrreryCommand {
-    let size = line.hasPrefix("fuzz") ? "" : " --masters 1 --workers 1"
+    let hasNoCluster = line.hasPrefix("fuzz") || line.hasPrefix("examples")
+    let size = hasNoCluster ? "" : " --masters 1 --workers 1"
     return try OrreryCommand(
       (line + size).components(separatedBy: " "), after: "cd '\(folder.url.path)/work'")
   }
@@ -123,7 +124,8 @@ import Testing
     try write("prod/kustomization.yaml", "resources: [../work]\n")
     let run = try orrery("run " + path)
     #expect(run.exitCode == 2 && run.errorLines.count == 1)
-    #expect(run.errors.hasSuffix("kubectl kustomize ../prod | orrery run -\n"))
+    #expect(
+      run.errors.hasSuffix("kubectl kustomize ../prod | orrery run - --masters 1 --workers 1\n"))
   }
 
   @Test func aFolderOpensWithoutTheFilesOfOtherTools() throws {

@@ -70,17 +70,18 @@ import Testing
     var desk = Desk()
     desk.press("g f j f y")
     #expect(desk.lines[0].contains("NO ETCD QUORUM"))
-    #expect(desk.text.contains("0 of 3 up"), "\(desk.text)")
+    #expect(desk.text.contains("0 of 3 ready"), "\(desk.text)")
     let struck = desk.microseconds
+    var ahead = desk
+    ahead.press("N")
+    ahead.settle()
+    #expect(ahead.text.contains("kube-apiserver on master-3 was restarted"), "\(ahead.text)")
     desk.loop.edit { state in
       state.timeline.advance(to: state.timeline.now + .seconds(20))
       state.refresh()
     }
     desk.press("[")
     #expect(desk.microseconds < struck + 5_000_000, "pre-votes are no change")
-    desk.press("N")
-    desk.settle()
-    #expect(desk.text.contains("kube-apiserver on master-3 was restarted"), "\(desk.text)")
   }
 
   @Test("a search that finds nothing leaves time where it was")
