@@ -30,7 +30,9 @@ extension World {
     guard !reached.isEmpty else { return chain.answer(recovery(of: members[0])) }
 
     let election = whyNoEtcdLeader()
-    let isLed = etcdAccess(of: server.id) == .working && reached.contains { etcd.members[$0.index].leader != 0 }
+    let isLed =
+      etcdAccess(of: server.id) == .working
+      && reached.contains { etcd.members[$0.index].leader != 0 }
     chain.require(
       isLed, "its etcd member has a leader", else: "its etcd member has no leader",
       election.obstacle)
