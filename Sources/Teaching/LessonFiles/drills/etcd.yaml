@@ -5,6 +5,8 @@ metadata: {name: etcd-1, title: Deleted by mistake, topic: etcd, level: 1}
 uses: [licence]
 setup:
   - kubectl: create configmap licence --from-literal=key=$(key)
+  # Otherwise the backup has pods that are not ready, and their kubelets would need a restart too.
+  - until: converged
   - {ssh: $(master), run: mkdir -p /var/backups; $(etcdctl) snapshot save /var/backups/nightly.db}
 break:
   - kubectl: delete configmap licence
