@@ -105,6 +105,7 @@ public struct LessonPlayer: Sendable {
 
   /// The task's checkpoints as they stand now, or as the last attempt left them if the learner has
   /// changed nothing since. Nil for one that only a run of the scene can decide.
+  @_optimize(none)  // The optimiser of Swift 6.3.1 crashes on this function.
   public func checkpoints(on timeline: Timeline) -> [ScriptRun.Checkpoint?] {
     if let failedRun, submitted.map(Mark.init) == Mark(timeline) { return failedRun.checkpoints }
     let preview = script(on: timeline).preview(in: timeline.world)
@@ -127,6 +128,7 @@ public struct LessonPlayer: Sendable {
     isSolving && !solved.contains(index) && hasActed(on: timeline)
   }
 
+  @_optimize(none)  // See `checkpoints`.
   private func maySucceed(in world: World) -> Bool {
     !script(on: world).preview(in: world).contains { $0?.holds == false }
   }
@@ -134,6 +136,7 @@ public struct LessonPlayer: Sendable {
   /// Call it once a frame. It records the task as solved once the checks hold.
   ///
   /// - Parameter isSteady: the learner's command has ended, and the clock stands still.
+  @_optimize(none)  // See `checkpoints`.
   public mutating func judge(_ timeline: Timeline, isSteady: Bool, hasTime: () -> Bool) {
     let mayLook = lastLook.map {
       isSteady
@@ -151,6 +154,7 @@ public struct LessonPlayer: Sendable {
   }
 
   /// Starts to find out where the learner's change leads, since the paused cluster does not show it.
+  @_optimize(none)  // See `checkpoints`.
   public mutating func followUpChange(on timeline: Timeline) {
     guard isSolving, !maySucceed(in: timeline.world) else { return }
     reactionEnd = settlingTime(on: timeline)
