@@ -268,7 +268,7 @@ let package: Package = Package(
       [
         "APIServer", "Basics", "Branching", "ControllerRuntime", "Controllers", "Engine", "Etcd",
         "Inspection", "KubeAPI", "KubeProxy", "KubeScheduler", "Kubelet", "MVCC",
-        "SimulationKernel",
+        "Raft", "SimulationKernel",
       ]),
 
     module(
@@ -361,8 +361,8 @@ let package: Package = Package(
     module(
       "Tools/ScreenSweep",
       [
-        "Basics", "Branching", "Dashboard", "Engine", "Fuzzing", "Inspection", "KubeAPI", "Kubectl",
-        "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore",
+        "Basics", "Branching", "Dashboard", "Engine", "Explain", "Fuzzing", "Inspection", "KubeAPI", "Kubectl",
+        "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore", "Troubleshooting",
       ]),
     module("Tools/Linearizability", ["Basics"]),
 

@@ -13,6 +13,7 @@ BEGIN { tailLength = 30 }
     closingLines = closingLines $0 "\n"
     isShown = 0
   } else if (/^[^ ]+ +Test / && !/^[^ ]+ +Test case /) {
+    if (/ started\.$/) started++
     if (/ passed after /) passed++
     if (/ failed after /) failed++
     if (/ skipped: "needs /) lackSomething++
@@ -28,7 +29,9 @@ isShown && show == "result" && status != 0 {
 
 END {
   if (show == "progress") {
-    printf "Testing: %d passed%s\n", passed, failed ? ", " failed " failed" : ""
+    # Tests that run side by side may all report near the end.
+    if (passed + failed == 0) printf "Testing: %d started, and results come near the end\n", started
+    else printf "Testing: %d passed%s\n", passed, failed ? ", " failed " failed" : ""
     exit
   }
   isUnexplained = status != 0 && !shown

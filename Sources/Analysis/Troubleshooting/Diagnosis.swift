@@ -29,6 +29,7 @@ package struct Finding: Sendable {
   let severity: Severity
   /// The bottom of its chain of requirements, and that chain's facts and untried advice.
   var reason: String?
+  package internal(set) var obstacle: Obstacle?
   var details: [String] = []
   var advice: Advice?
   package internal(set) var evidence: String?

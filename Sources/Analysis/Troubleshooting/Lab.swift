@@ -63,6 +63,7 @@ struct Lab {
         .fails("kubectl does not work on \(node)", severity: .kubectlOnNode), result.output.lastLine
       )
     case .newPods: return startPod(on: &world)
+    case .pages(let ingress): return (fetchPages(of: ingress, on: &world), nil)
     default: return write(on: &world)
     }
   }
@@ -91,6 +92,26 @@ struct Lab {
     }
     guard slowest >= .milliseconds(500) else { return (.works, nil) }
     return (.fails("writes are slow: one took \(slowest.brief)", severity: .slowWrites), nil)
+  }
+
+  /// Only the application knows which of its paths should exist, so an error's status is reported
+  /// and is no failure.
+  private mutating func fetchPages(of reference: ObjectReference, on world: inout World) -> Reading {
+    let (mostPaths, firstErrorStatus) = (3, 400)
+    guard let object = world.object(reference.kind, reference.key),
+      world.reach(of: object)?.percent == 100,
+      let address = object.json()["status"]?["loadBalancer"]?.items("ingress").first?.string("ip")
+    else { return .absent }
+    for route in Ingress(object).routes.prefix(mostPaths) {
+      let name = route.host.isEmpty ? [] : ["-H", "Host: " + route.host]
+      let curl = ["curl", "-s", "-m", "2", "-o", "/dev/null", "-w", "%{http_code}"]
+      let line = ShellWords.line(curl + name + ["http://\(address)\(route.path)"])
+      let result = charging(&world) { $0.run(line, on: NodeLogin.workstation, for: .seconds(3)) }
+      guard let status = Int(result.output.suffix(3)), status >= firstErrorStatus else { continue }
+      return .assumed(
+        "\(reference.phrase) is meant to answer \(route.host)\(route.path) with HTTP \(status)")
+    }
+    return .absent
   }
 
   private mutating func startPod(on world: inout World) -> (Reading, String?) {

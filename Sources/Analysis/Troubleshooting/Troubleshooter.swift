@@ -106,8 +106,9 @@ struct Troubleshooter {
   private func explain(_ finding: inout Finding) {
     let chain = world.chain(for: finding.symptom).flatMap { $0.isFailing ? $0 : nil }
     finding.reason = chain?.rootProblem ?? finding.reason
-    finding.details = chain?.unmet?.details ?? []
+    finding.details = chain?.facts ?? []
     finding.advice = chain?.suggestion
+    finding.obstacle = chain?.rootObstacle
     func advice(_ role: Process.Role, on name: String) -> Advice? {
       world.host(named: name).flatMap { world.process(role, on: $0.id) }.flatMap(
         world.misconfiguration)?.advice
@@ -135,7 +136,11 @@ struct Troubleshooter {
       finding.reason =
         world.nearMiss(of: access, by: user) ?? "no role that is bound to them allows it"
     case .process(let role, let name): finding.advice = advice(role, on: name) ?? finding.advice
-    case .node(let name): finding.advice = advice(.kubelet, on: name)
+    case .node(let name):
+      let join = world.host(named: name).flatMap { ControlPlaneDiagnosis(world).blockedJoin(of: $0.id) }
+      finding.reason = join?.long
+      finding.advice = join?.advice ?? advice(.kubelet, on: name)
+    case .oneEtcd: finding.advice = ControlPlaneDiagnosis(world).split?.advice
     default: break
     }
   }

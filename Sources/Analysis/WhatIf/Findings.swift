@@ -214,7 +214,7 @@ extension Trial {
     of finding: Impact, _ entry: Watched, _ workload: Baseline.Workload, canEvict: Bool
   ) -> [String] {
     func summary(_ answer: WhyNot) -> String? {
-      canEvict || answer.rootObstacle != .tolerationPeriod ? answer.summary : nil
+      if case .tolerationPeriod? = answer.rootObstacle, !canEvict { nil } else { answer.summary }
     }
     let placement = finding.severity >= .belowBudget ? [placement(of: workload)] : []
     if finding.recovers {

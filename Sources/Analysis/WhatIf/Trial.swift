@@ -262,8 +262,9 @@ struct Trial {
   private mutating func explainRouting() {
     guard let dead = watched.lazy.flatMap(\.replicas).first(where: isStranded) else { return }
     let answer = world.whyNot(.markedNotReady(dead.pod.spec.nodeName))
+    let isInGrace = if case .nodeGracePeriod? = answer.rootObstacle { true } else { false }
     routingCause =
-      failure.kind == "zone" && answer.rootObstacle == .nodeGracePeriod
+      failure.kind == "zone" && isInGrace
       ? "The zone's nodes are off, but stay Ready until their grace period ends." : answer.summary
   }
 

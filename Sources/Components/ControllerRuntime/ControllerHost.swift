@@ -66,6 +66,10 @@ public struct ControllerHost: Sendable {
   public var kindsInUse: [ResourceKind] = []
   /// How many entries of `kindsInUse` this process has handled.
   var kindsSeen: Int = 0
+  /// The controllers whose work the user does. They watch and queue, and act on nothing.
+  public var standingAside: [String] = []
+  /// The timers of those controllers that have run out meanwhile.
+  private var heldTimers: [TimerID] = []
   private var hasStartedInformers = false
   private var isOver = false
   /// The revision at which this process took the lease.
@@ -127,6 +131,7 @@ public struct ControllerHost: Sendable {
     case .watchClosed(let id, let status): closed(id, status)
     case .disconnected(let reason): disconnected(reason)
     }
+    if !heldTimers.isEmpty { retryHeldTimers() }
     if elector.isLeader { runAll() }
   }
 
@@ -169,6 +174,7 @@ public struct ControllerHost: Sendable {
     interested = KindTable(repeating: [])
     informerRequests = KindTable(repeating: 0)
     kindsSeen = 0
+    heldTimers = []
     let all: [any Controller] = makeControllers()
     controllers = []
     dormant = all.filter { !$0.activatedBy.isEmpty }
@@ -380,11 +386,12 @@ public struct ControllerHost: Sendable {
       context.lanes[lane].queue.promote(at: context.now)
       if let wakeAt = context.lanes[lane].wakeAt, wakeAt <= context.now {
         context.lanes[lane].wakeAt = nil
-        if context.lanes[lane].isStarted { run(lane) }
+        if context.lanes[lane].isStarted, !standsAside(lane) { run(lane) }
       }
     case Self.periodicTag:
       let lane = Int(timer.payload >> 32)
       guard lane < controllers.count else { return }
+      guard !standsAside(lane) else { return heldTimers.append(timer) }
       enter(lane, nil)
       controllers[lane].timer(UInt32(truncatingIfNeeded: timer.payload), &context)
     case Self.eventRetryTag: retryEvent(timer)
@@ -443,6 +450,18 @@ public struct ControllerHost: Sendable {
         controllerAnswered(lane, pending.tag, .status(.transport(reason)))
       }
     }
+  }
+
+  // MARK: Standing aside
+
+  private func standsAside(_ lane: Int) -> Bool {
+    !standingAside.isEmpty && standingAside.contains(context.lanes[lane].name)
+  }
+
+  private mutating func retryHeldTimers() {
+    let held = heldTimers
+    heldTimers = []
+    for timer in held { handle(timer) }
   }
 
   // MARK: Workers
@@ -512,7 +531,7 @@ public struct ControllerHost: Sendable {
   /// scheduling. Changes that arrive in the meantime are coalesced.
   private mutating func wake(_ lane: Int) {
     let waiting = context.lanes.withUnsafeBufferPointer { $0[lane].queue.count }
-    guard waiting > 0, context.lanes[lane].wakeAt == nil,
+    guard waiting > 0, context.lanes[lane].wakeAt == nil, !standsAside(lane),
       context.lanes[lane].running.count < context.lanes[lane].workers
     else { return }
     var draws = Draws(config.seed, 0x7761_6B65 << 8 | UInt64(lane), context.now.microseconds)

@@ -30,6 +30,8 @@ public struct ControllerManager: Sendable, Digestible {
     /// `--leader-elect-lease-duration`, `--leader-elect-renew-deadline` and
     /// `--leader-elect-retry-period`.
     public var election = LeaderElector.Timing()
+    /// `--controllers`
+    public var selection: ControllerSelection = .all
     public init(identity: String, seed: UInt64) {
       self.identity = identity
       self.seed = seed
@@ -95,7 +97,7 @@ public struct ControllerManager: Sendable, Digestible {
       controllers.append(
         NodeIPAMController(cluster: config.clusterCIDR, maskSize: config.nodeCIDRMaskSize))
     }
-    return controllers
+    return controllers.filter { config.selection.enables($0.name) }
   }
 
   /// Handles one event. This is the process's only entry point.
@@ -116,6 +118,12 @@ public struct ControllerManager: Sendable, Digestible {
   public var kindsInUse: [ResourceKind] {
     get { host.kindsInUse }
     set { host.kindsInUse = newValue }
+  }
+
+  /// The controllers whose work the user does.
+  public var standingAside: [String] {
+    get { host.standingAside }
+    set { host.standingAside = newValue }
   }
 
   public var isLeader: Bool { host.isLeader }

@@ -101,6 +101,8 @@ public struct SchedulerProcess: Sendable {
   /// The non-essential built-in kinds that have had objects. The owner only appends to it.
   public var kindsInUse: [ResourceKind] = []
   var kindsSeen: Int = 0
+  /// While the user does its work, it keeps its Lease and its queue, and binds nothing.
+  public var standsAside: Bool = false
   /// Scheduling pauses for a late informer's first list, which a real scheduler would have had.
   var isAwaitingLists: Bool = false
   /// The preemptions in progress, oldest first.

@@ -46,6 +46,7 @@ public struct ClusterSession: Sendable {
   package internal(set) var meter: SpeedMeter = SpeedMeter()
   package internal(set) var seek: Seek?
   package internal(set) var guidedPace: GuidedPace?
+  @Shared var foresight: Foresight = Foresight()
   /// Whether the last frame simulated less virtual time than the speed required.
   var fellShort: Bool = false
   /// The fraction of virtual time carried to the next frame, in thousandths of a microsecond.

@@ -20,6 +20,9 @@ package enum SessionCommand: Sendable {
   case nextEvent
   case nextWrite
   case nextReconcile
+  /// The step that NEXT names.
+  case nextStep
+  /// At the guided pace, the same. At a steady speed, the next change that a table shows.
   case nextMoment
   case rewind(Basics.Span)
   case forward(Basics.Span)
@@ -65,11 +68,12 @@ extension ClusterSession {
     guidedPace?.follow(timeline)
     defer {
       guidedPace?.follow(timeline)
+      dropStaleLookAhead()
       podShell?.endIfRewound(timeline)
     }
     switch request {
     case .nextWrite where isSearching, .nextReconcile where isSearching,
-      .nextMoment where isSearching:
+      .nextMoment where isSearching, .nextStep where isSearching:
       break
     case .toggleRun: toggleRun()
     case .pause: pause()
@@ -81,8 +85,9 @@ extension ClusterSession {
     case .nextReconcile: startSeek(.reconcile(Search(from: self)))
     case .changePace(let change): changePace(by: change)
     case .finishSetup: finishSetup()
-    case .nextMoment where isPlayingScene && guidedPace != nil: seekSceneStep()
-    case .nextMoment where guidedPace != nil: startSeek(.step(Search(from: self)))
+    case .nextStep where isPlayingScene && guidedPace != nil: seekSceneStep()
+    case .nextStep: startSeek(.outlook)
+    case .nextMoment where guidedPace != nil: perform(.nextStep)
     case .nextMoment: startSeek(.moment(NotableState(timeline.world), Search(from: self)))
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))

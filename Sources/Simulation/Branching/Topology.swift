@@ -100,9 +100,8 @@ private struct Counterparts {
     case .etcdJoin(let host): .etcdJoin(host: member(host))
     case .etcdRestore(let restore): .etcdRestore(counterpart(of: restore))
     case .etcdForceNewCluster(let host): .etcdForceNewCluster(host: member(host))
-    case .request, .hangUp, .terminal, .ssh, .files, .load, .healAll, .etcdRequest, .etcdClose,
-      .addMachine,
-      .removeMachine:
+    case .request, .hangUp, .terminal, .ssh, .files, .load, .role, .healAll, .etcdRequest,
+      .etcdClose, .addMachine, .removeMachine:
       input
     case .deliver, .hold, .drop: nil
     }

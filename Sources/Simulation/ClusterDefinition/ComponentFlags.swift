@@ -1,4 +1,5 @@
 import Basics
+import KubeAPI
 import Kubelet
 
 extension ClusterSpec.ComponentFlag {
@@ -14,6 +15,7 @@ extension ClusterSpec.ComponentFlag {
     case seconds
     case truth
     case text
+    case controllers
 
     func admits(_ text: String) -> Bool {
       switch self {
@@ -24,6 +26,7 @@ extension ClusterSpec.ComponentFlag {
       case .seconds: Int64(text).map { $0 >= 0 } ?? false
       case .truth: text == "true" || text == "false"
       case .text: true
+      case .controllers: ControllerSelection(text) != nil
       }
     }
 
@@ -36,6 +39,7 @@ extension ClusterSpec.ComponentFlag {
       case .seconds: "whole seconds"
       case .truth: "true or false"
       case .text: "text"
+      case .controllers: "a list of known controllers, such as *,-replicaset-controller"
       }
     }
   }
@@ -72,8 +76,10 @@ extension ClusterSpec.ComponentFlag {
     ("kube-scheduler", client + election),
     (
       "kube-controller-manager",
-      [("node-monitor-grace-period", .duration), ("node-monitor-period", .duration)] + client
-        + election
+      [
+        ("node-monitor-grace-period", .duration), ("node-monitor-period", .duration),
+        ("controllers", .controllers),
+      ] + client + election
     ),
     ("cloud-controller-manager", client + election),
   ]

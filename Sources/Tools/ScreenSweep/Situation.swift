@@ -16,16 +16,16 @@ package struct Situation: Sendable {
   /// How long to go on after the last input.
   let tail: Span
 
-  /// One fault, one failing workload, one drill and one run of the fuzzer. Consecutive seeds go
-  /// through each list, so a hundred cover all.
+  /// One fault, failing workload, story, drill and run of the fuzzer, and some scenes of a lesson.
+  /// Consecutive seeds go through each list, so a hundred cover all.
   package static func all(seed: UInt64) throws -> [Situation] {
     let base = try shop(seed: seed)
     let faults = faults(in: base)
     return [
       try fault(faults[Int(seed % UInt64(faults.count))], in: base),
       try workload(Int(seed % UInt64(failingSpecs.count)), in: base), try drill(seed: seed),
-      try fuzzed(seed: seed),
-    ]
+      try fuzzed(seed: seed), try story(Int(seed % 1_000), in: base),
+    ] + (try scenes(seed: seed))
   }
 
   /// A converged cluster with one application.
@@ -148,12 +148,12 @@ package struct Situation: Sendable {
 }
 
 extension APIAccess {
-  fileprivate mutating func type(_ line: String) {
+  mutating func type(_ line: String) {
     var invocation = KubectlInvocation(line: line)
     run(&invocation, for: .seconds(30))
   }
 
-  fileprivate mutating func apply(manifest: String) throws {
+  mutating func apply(manifest: String) throws {
     var invocation = KubectlInvocation.apply(
       try ManifestReader.read(text: "---\n" + manifest, file: "sweep.yaml"))
     run(&invocation, for: .seconds(30))

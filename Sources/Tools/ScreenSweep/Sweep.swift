@@ -1,4 +1,5 @@
 import Basics
+import Branching
 import Dashboard
 import Engine
 import Inspection
@@ -20,7 +21,11 @@ package struct Sweep {
     package enum Kind: String, Sendable {
       case falseClaim = "false claim"
       case brokenPromise = "never comes true"
-      case earlyPromise = "comes true too early"
+      case wrongNext = "not the next step"
+      case falseQuiet = "not as quiet as announced"
+      case effectAboveCause = "an effect above its cause"
+      case noReason = "no reason"
+      case otherObstacle = "NOW and Why disagree"
       case unexplained = "unexplained"
     }
 
@@ -36,11 +41,12 @@ package struct Sweep {
   package private(set) var claims: Int = 0
   private let situation: Situation
   private let size: (width: Int, height: Int)
-  private var loop: DashboardLoop
+  private(set) var loop: DashboardLoop
   /// What has been checked once and need not be again.
   private var settled: Set<Statement> = []
   private var overview: [Statement] = []
-  private var promised: Set<String> = []
+  /// What has been said about the future, and has been tried on a copy.
+  var tried: Set<String> = []
 
   private static let frameTime: UInt64 = 250_000
   private static let frameLimit: Int = 1_200
@@ -61,6 +67,8 @@ package struct Sweep {
       let frame = loop.frame(keys: [], width: width, height: height) { time }
       check(frame, of: .overview)
       checkThatTroubleIsTold(frame)
+      checkNext(frame)
+      checkActions(frame)
       if frames % 8 == 0 || !falsehoods.isEmpty { visit([.nodes, .pods, .etcd]) }
       // Why runs many copies of the cluster, so it is asked only halfway and at the end.
       if world.now >= middle {
@@ -85,12 +93,15 @@ package struct Sweep {
       var other = loop
       other.press(view.rawValue)
       check(other.draw(width: size.width, height: size.height), of: view)
+      guard let diagnosis = other.state.diagnosis else { continue }
+      checkObstacle(loop.draw(width: size.width, height: size.height), against: diagnosis)
     }
   }
 
-  private var world: World { loop.state.session.timeline.world }
+  var timeline: Timeline { loop.state.session.timeline }
+  var world: World { timeline.world }
 
-  private mutating func report(
+  mutating func report(
     _ kind: Falsehood.Kind, _ text: String, _ frame: MainScreen.Frame, of view: View = .overview
   ) {
     guard !falsehoods.contains(where: { $0.text.hasSuffix(text) }) else { return }
@@ -111,7 +122,7 @@ package struct Sweep {
       if statement.revision != nil { settled.insert(statement) }
       // These run a copy of the cluster.
       let isCostly = statement.claims.contains {
-        $0 == .converged || $0 == .not(.writable) || $0 == Trouble.noAPIServer.statement.claims[0]
+        $0 == .converged || $0 == .not(.writable) || $0 == .any([.not(.writable), .not(.serverReady)])
       }
       for claim in statement.claims where !isCostly || frames % 4 == 0 {
         claims += 1
@@ -119,11 +130,13 @@ package struct Sweep {
           report(.falseClaim, "\"\(statement.text)\" (\(claim))", frame, of: view)
         }
       }
-      guard view == .overview, let promise = statement.promise,
-        promised.insert("\(statement.text) \(loop.state.session.timeline.seen)").inserted
+      guard view == .overview, case .follows(let claim, let key)? = statement.promise,
+        tried.insert("\(statement.text) \(timeline.seen)").inserted
       else { continue }
-      if let breach = breach(of: promise, by: statement) {
-        report(breach, "\"\(statement.text)\"", frame)
+      var other = loop
+      other.press(key)
+      if !other.state.session.timeline.world.bearsOut(claim) {
+        report(.brokenPromise, "\"\(statement.text)\"", frame)
       }
     }
   }
@@ -133,28 +146,6 @@ package struct Sweep {
       return
     }
     report(.unexplained, missing, frame)
-  }
-
-  /// Tries a promise on a copy that is left alone.
-  private func breach(of promise: Statement.Promise, by statement: Statement) -> Falsehood.Kind? {
-    var copy = world
-    switch promise {
-    case .comes(let claim, let earliest, let latest):
-      let comes = copy.advance(to: max(latest, copy.now), every: .milliseconds(200)) {
-        $0.bearsOut(claim)
-      }
-      return !comes ? .brokenPromise : copy.now < earliest ? .earlyPromise : nil
-    case .stays:
-      let lasting = statement.claims.filter(\.isSteady)
-      let ends = copy.advance(to: copy.now + .minutes(2), every: .seconds(10)) { world in
-        !lasting.allSatisfy { world.bearsOut($0) }
-      }
-      return ends ? .brokenPromise : nil
-    case .follows(let claim, let key):
-      var other = loop
-      other.press(key)
-      return other.state.session.timeline.world.bearsOut(claim) ? nil : .brokenPromise
-    }
   }
 }
 

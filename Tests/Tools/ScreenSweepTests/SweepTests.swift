@@ -16,11 +16,14 @@ struct SweepTests {
   #if PlantedBugs
     static let bugs: [(PlantedBug, String, Sweep.Falsehood.Kind, Sweep.View)] = [
       (PlantedBug.captionNeverRetired, "", Sweep.Falsehood.Kind.falseClaim, Sweep.View.overview),
-      (.everyFaultSilencesNode, "clock/worker-2 rate 1050000", .brokenPromise, .overview),
       (.presentUntold, "", .unexplained, .overview),
       (.podStatusIsPhase, "", .falseClaim, .overview),
-      (.waitsSeemLonger, "node/worker-2 power", .earlyPromise, .overview),
-      (.waitsUntold, "node/worker-2 power", .brokenPromise, .overview),
+      (.nextSkipsAStep, "node/worker-2 power", .wrongNext, .overview),
+      (.nextSeemsLater, "node/worker-2 power", .wrongNext, .overview),
+      (.nextFindsNothing, "node/worker-2 power", .falseQuiet, .overview),
+      (.actionsOutOfOrder, "", .effectAboveCause, .overview),
+      (.stepsLackReasons, "", .noReason, .overview),
+      (.nowGuessesObstacle, "", .otherObstacle, .overview),
       (.unknownNodeSeemsReady, "node/worker-2 power", .falseClaim, .nodes),
       (.podStatusIsPhase, "", .falseClaim, .pods),
       (.leaderSeemsFollower, "", .falseClaim, .etcd),
@@ -36,7 +39,7 @@ struct SweepTests {
       func found() throws -> [Sweep.Falsehood] {
         let situation =
           fault.isEmpty
-          ? try Situation.workload(kind == .falseClaim ? 0 : 8, in: world)
+          ? try Situation.workload([.unexplained, .otherObstacle].contains(kind) ? 8 : 0, in: world)
           : try Situation.fault(Fault(words: words.map(String.init)), in: world)
         return Sweep(situation, width: 80, height: 24).falsehoods
       }

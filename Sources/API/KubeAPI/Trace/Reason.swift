@@ -38,6 +38,8 @@ extension Note {
     indirect case addressAssigned(ip: String)
     indirect case containerStarted(String)
     indirect case containerExited(String, code: Int, reason: String)
+    /// The kubelet stops a container of a pod that goes on.
+    indirect case containerKilled(String, KillReason)
 
     // Clients. A request is given as its verb and path.
     indirect case loadChanged(rate: Int)
@@ -48,6 +50,8 @@ extension Note {
     indirect case requestSlow(String, latency: Span, client: String)
     indirect case requestUnanswered(String, error: String, client: String)
     indirect case etcdRequestSent(command: String, member: String)
+    /// The user begins to do a component's work, or gives it back.
+    indirect case roleChanged(PlayedRole, isTaken: Bool)
 
     // Faults. A target is given in scenario syntax, such as `node/worker-2`.
     indirect case faultInjected(target: String, description: String)
@@ -85,6 +89,16 @@ extension Note {
     /// A line of the process's own log.
     case logged(String)
     case syncedRules(services: Int, endpoints: Int)
+  }
+
+  /// Why the kubelet stops a container.
+  public enum KillReason: Sendable, Equatable {
+    case livenessProbe(failures: Int)
+    case startupProbe(failures: Int)
+    case postStartHook
+    case changedDefinition
+    /// Another container's exit matched a `RestartAllContainers` rule.
+    case restartRule
   }
 
   /// What the user did to a message in flight.

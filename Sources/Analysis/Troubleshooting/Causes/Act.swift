@@ -43,6 +43,12 @@ struct Act: Sendable {
     } ?? true
   }
 
+  /// A line that keeps running may still act later, unless all that it does is sleep.
+  fileprivate var onlyWaits: Bool {
+    let words = line?.split(separator: " ") ?? []
+    return words.count == 2 && words[0] == "sleep" && effects.allSatisfy { $0 == .keptRunning }
+  }
+
   /// Whether a shell ran it, so that only its effects tell whether it changed anything.
   fileprivate var isInShell: Bool {
     if case .request(let request) = first, case .exec? = request.body {
@@ -113,6 +119,6 @@ extension Timeline {
       if let owner { acts[owner].effects.append(reported.effect) }
     }
     assert(acts.allSatisfy { !$0.inputs.isEmpty && $0.inputs == $0.inputs.sorted() })
-    return acts.filter { !$0.isInShell || !$0.effects.isEmpty }
+    return acts.filter { !$0.isInShell || !$0.effects.isEmpty && !$0.onlyWaits }
   }
 }

@@ -17,10 +17,9 @@ extension World {
     }
     var found: [Symptom] = components.map { .process($0.role, host: hosts[$0.host].name) }
     guard !masterHosts.isEmpty else { return found }
-    found += [.writes, .staleCaches, .names(from: nil), .newPods] + machines.map { .node($0.name) }
-    found += masterHosts.filter { nodes.contains($0) && hosts[$0].isPowered }.map {
-      .kubectl(onNode: hosts[$0].name)
-    }
+    found += [.writes, .oneEtcd, .staleCaches, .names(from: nil), .newPods] + machines.map { .node($0.name) }
+    found += masterHosts.filter(expectsKubectl).map { .kubectl(onNode: hosts[$0].name) }
+    found += objects(.ingress).prefix(Self.mostFetchedIngresses).map { .pages($0.reference) }
     found += (proxyRoutes + userObjects(.service)).filter { $0.key != Self.apiService }.map {
       .requests($0.reference)
     }
@@ -50,6 +49,14 @@ extension World {
     }
     found += objects(.horizontalPodAutoscaler).map { .goal(.autoscaled($0.key), $0.reference) }
     return found + recentDenials
+  }
+
+  private static let mostFetchedIngresses: Int = 5
+
+  /// On a machine that the user has set up, kubectl has a configuration only if they gave it one.
+  private func expectsKubectl(on master: Int) -> Bool {
+    guard nodes.contains(master), hosts[master].isPowered else { return false }
+    return !spec.isBare || self[filesOf: master].exists("/root/.kube/config")
   }
 
   private func isOverdue(_ object: APIObject) -> Bool {
@@ -101,7 +108,8 @@ extension World {
     var pods = pods(behind: reference)
     switch reference.kind {
     case .node: return own + symptoms(aboutMachine: reference.key.name)
-    case .service, .ingress, .httpRoute: own.append(.requests(reference))
+    case .service, .httpRoute: own.append(.requests(reference))
+    case .ingress: own += [.requests(reference), .pages(reference)]
     case .pod, .replicaSet:
       if let process = found.pod.flatMap(process(runBy:)) { return symptoms(about: process) }
       own += symptoms(ofWorkload: workload(of: found))

@@ -6,6 +6,9 @@ import KubeAPI
 extension World {
   /// - Parameter symptom: one whose reading is `works`.
   func ground(of symptom: Symptom) -> Reading {
+    if let setting = unsimulatedSetting(behind: symptom) {
+      return .assumed("\(setting) is harmless (not simulated)")
+    }
     guard let subject = symptom.subject, let found = object(subject.kind, subject.key) else {
       return .works
     }
@@ -56,5 +59,17 @@ extension World {
             ?? ""))
     default: return .works
     }
+  }
+
+  /// The first setting of a component that Orrery has said that it does not act on.
+  private func unsimulatedSetting(behind symptom: Symptom) -> String? {
+    let (role, name): (Process.Role, String)
+    switch symptom {
+    case .process(let own, let host): (role, name) = (own, host)
+    case .node(let node): (role, name) = (.kubelet, node)
+    default: return nil
+    }
+    guard let host = host(named: name), let process = process(role, on: host.id) else { return nil }
+    return nodes[host.id]?.launches[process.id]?.unsimulated.first.map { "\($0) on \(name)" }
   }
 }

@@ -10,7 +10,9 @@ extension World {
     switch symptom {
     case .writes: return whyNot(.committed)
     case .process(.apiServer, let host): return whyNot(.serving(host))
-    case .kubectl, .process, .node, .newPods, .access, .staleCaches, .configuration: return nil
+    case .kubectl, .process, .node, .newPods, .access, .staleCaches, .oneEtcd, .pages,
+      .configuration:
+      return nil
     case .names(let client): return failedLookup(by: client)
     case .requests(let target): return whyNot(.served(TrafficProbe(target)))
     case .request(let client, let service):
@@ -21,8 +23,7 @@ extension World {
       return failingCall(of: client).flatMap(service(calledBy:)).flatMap {
         chain(for: .request(from: client, to: $0.key))
       }
-    case .workload(let object):
-      return whyNot(object.kind == .pod ? .running(object.key) : .reconciled(object))
+    case .workload(let object): return whyNot(WhyNotGoal(working: object))
     case .deletion(let object, _): return whyNot(.gone(object))
     case .goal(let goal, _): return whyNot(goal)
     }

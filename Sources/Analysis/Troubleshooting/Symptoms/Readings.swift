@@ -9,7 +9,7 @@ import KubeAPI
 extension World {
   func reading(of symptom: Symptom) -> Reading {
     switch symptom {
-    case .writes, .kubectl, .newPods: return .unknown
+    case .writes, .kubectl, .newPods, .pages: return .unknown
     case .process(let role, let name):
       guard let host = host(named: name), let process = process(role, on: host.id) else {
         return .absent
@@ -68,12 +68,11 @@ extension World {
       return found.metadata.deletionTimestamp == nil
         ? .absent : .fails("\(reference.phrase) is still terminating", severity: .stillTerminating)
     case .staleCaches:
-      let stale = staleCaches().map(\.name).joined(separator: ", ")
+      let stale = staleCaches()
       return stale.isEmpty
-        ? .works
-        : .fails(
-          "the caches of \(stale) hold the state from before the etcd restore",
-          severity: .staleCaches)
+        ? .works : .fails(Obstacle.ControlPlane.staleCaches(stale).long, severity: .staleCaches)
+    case .oneEtcd:
+      return ControlPlaneDiagnosis(self).split.map { .fails($0.long, severity: .splitEtcd) } ?? .works
     case .goal(let goal, let reference):
       guard object(reference.kind, reference.key) != nil else { return .absent }
       let answer = whyNot(goal)

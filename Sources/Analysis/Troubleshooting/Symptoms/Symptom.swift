@@ -31,6 +31,10 @@ package enum Symptom: Sendable, Equatable {
   /// A deleted object goes away.
   case deletion(ObjectReference, UID)
   case staleCaches
+  /// etcd's members form one cluster.
+  case oneEtcd
+  /// An Ingress's paths are fetched, and the answers' HTTP statuses read.
+  case pages(ObjectReference)
   /// Whatever a chain of requirements decides about an object.
   case goal(WhyNotGoal, ObjectReference)
 
@@ -39,7 +43,7 @@ package enum Symptom: Sendable, Equatable {
     switch self {
     case .requests(let object), .request(let object, _), .ownCalls(let object),
       .workload(let object), .configuration(let object), .deletion(let object, _),
-      .goal(_, let object), .names(let object?):
+      .goal(_, let object), .names(let object?), .pages(let object):
       object
     case .node(let name): ObjectReference(.node, ObjectKey(name: name))
     default: nil
@@ -49,7 +53,7 @@ package enum Symptom: Sendable, Equatable {
   /// Whether a test has to run a copy of the cluster.
   var isCostly: Bool {
     switch self {
-    case .writes, .kubectl, .newPods: true
+    case .writes, .kubectl, .newPods, .pages: true
     default: false
     }
   }
@@ -58,11 +62,11 @@ package enum Symptom: Sendable, Equatable {
   var topic: String {
     switch self {
     case .writes, .kubectl: "writes"
-    case .process, .staleCaches: "components"
+    case .process, .staleCaches, .oneEtcd: "components"
     case .node: "nodes"
     case .newPods: "starting a pod"
     case .names: "DNS"
-    case .requests, .request: "requests"
+    case .requests, .request, .pages: "requests"
     case .ownCalls: "the pods' own calls"
     case .workload: "workloads"
     case .configuration: "no stale configuration"

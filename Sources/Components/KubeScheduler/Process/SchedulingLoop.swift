@@ -5,9 +5,11 @@ import KubeAPI
 /// The main loop: runs a scheduling cycle for one pod at a time, then binds it
 /// (`pkg/scheduler/schedule_one.go`).
 extension SchedulerProcess {
+  private var maySchedule: Bool { isLeading && !isAwaitingLists && !standsAside }
+
   /// Runs cycles while there are pods and the loop is not busy with the last one.
   mutating func runCycles(at time: HostTime, into effects: inout Effects) {
-    guard isLeading, !isAwaitingLists else { return }
+    guard maySchedule else { return }
     let now = time.monotonic
     while now >= busyUntil, let pod = queue.pop() {
       busyUntil = now + config.cycleTime
@@ -17,7 +19,7 @@ extension SchedulerProcess {
 
   mutating func armQueueTimers(at time: HostTime, into effects: inout Effects) {
     let now = time.monotonic
-    if isLeading, !isAwaitingLists, queue.hasNext, !isCycleArmed {
+    if maySchedule, queue.hasNext, !isCycleArmed {
       isCycleArmed = true
       effects.arm(TimerID(tag: TimerTag.cycle), after: busyUntil - now)
     }

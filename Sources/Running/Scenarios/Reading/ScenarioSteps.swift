@@ -14,7 +14,7 @@ extension ScenarioParser {
     /// These verbs are used by recordings.
     case reach, fault, request, message, client, terminal, login, files
     case etcdClients, etcdctl, etcdutl, etcd
-    case addNode, removeNode, load, hangUp
+    case addNode, removeNode, load, hangUp, takeOver, handBack
 
     static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
 
@@ -32,7 +32,7 @@ extension ScenarioParser {
       case .load: ["rate"]
       case .etcdClients: ["seed"]
       case .heal, .kill, .fault, .request, .hangUp, .client, .terminal, .login, .files: ["command"]
-      case .wait, .message, .addNode, .removeNode: []
+      case .wait, .message, .addNode, .removeNode, .takeOver, .handBack: []
       }
     }
   }
@@ -134,6 +134,12 @@ extension ScenarioParser {
     case .addNode: return .input(.addMachine(try addedMachine(value)))
     case .removeNode: return .input(.removeMachine(name: try text(value)))
     case .load: return .input(.load(try load(value, beside: step)))
+    case .takeOver, .handBack:
+      guard let role = PlayedRole(rawValue: try text(value)) else {
+        let names = PlayedRole.allCases.map(\.rawValue).joined(separator: ", ")
+        throw problem(value, "expected one of " + names)
+      }
+      return .input(.role(role, isTaken: verb == .takeOver))
     case .wait: return .wait(try span(value))
     case .until:
       let timeout = try limit(step, value) ?? ScenarioStep.defaultTimeout

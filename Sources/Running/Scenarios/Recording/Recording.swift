@@ -155,6 +155,7 @@ public struct Recording: Sendable {
     case .ssh(let login): "login: \(Self.yaml(login.recorded))"
     case .files(let delivery): "files: \(Self.yaml(delivery.recorded))"
     case .load(let load): "load: \(Self.quoted(load.target.text))\n    rate: \(load.rate)"
+    case .role(let role, let isTaken): "\(isTaken ? "takeOver" : "handBack"): \(role.rawValue)"
     case .kill(let host, let process): "kill: \(Self.quoted("process/\(host)/\(process)"))"
     case .deliver(let id): "message: [deliver, \(Self.place(id))]"
     case .hold(let id): "message: [hold, \(Self.place(id))]"

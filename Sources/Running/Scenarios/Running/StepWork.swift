@@ -129,6 +129,7 @@ extension Input {
     case .ssh(let login):
       "ssh \(login.host)" + (login.command.isEmpty ? "" : " " + login.command.prefix { $0 != "\n" })
     case .load(let load): "set the load on \(load.target.text) to \(load.rate) requests/s"
+    case .role(let role, let isTaken): "\(isTaken ? "take over" : "hand back") the \(role.title)"
     case .etcdRestore(let restore): "restore etcd on \(restore.host)"
     case .addMachine(let machine): "add a \(machine.role.rawValue)"
     case .removeMachine(let name): "remove \(name)"

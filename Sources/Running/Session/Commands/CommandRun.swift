@@ -152,6 +152,12 @@ package struct CommandRun: Sendable {
   /// Whether the command needs virtual time to pass in order to finish.
   package var isAwaited: Bool { !isFinished && !isEndless && draft == nil && nodeDraft == nil }
 
+  /// Whether it will change the cluster further, and a copy of it would touch no file.
+  package var isForeseeable: Bool {
+    guard case .kubectl(let driver) = program else { return false }
+    return isAwaited && !isReading && !driver.invocation.arguments.contains("cp")
+  }
+
   package var isOnNode: Bool { if case .ssh = program { true } else { false } }
 
   var isOnWorkstation: Bool {

@@ -59,7 +59,7 @@ extension ClusterSession {
     if !playback.pacing.skipsAhead, allowance > .zero {
       advance(&playback.player, &pace, to: timeline.now + allowance, hasTime)
     }
-    if playback.pacing.seeksStep, pace?.lit != nil {
+    if playback.pacing.seeksStep, pace?.showsNews == true {
       playback.pacing.seeksStep = false
       pause()
     }

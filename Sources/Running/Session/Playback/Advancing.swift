@@ -43,6 +43,7 @@ extension ClusterSession {
     followWorkstation()
     judgeTask(hasTime)
     followDrill(now: now)
+    defer { dropStaleLookAhead() }
     return receiveRequests()
   }
 
@@ -172,5 +173,7 @@ extension ClusterSession {
   package mutating func pass(_ span: Basics.Span) {
     timeline.advance(to: timeline.now + span)
     noteSecond()
+    guidedPace?.follow(timeline)
+    dropStaleLookAhead()
   }
 }

@@ -11,29 +11,28 @@ package struct GuidedPace: Sendable {
   /// The step that is lit: the shown one, or a later repeat of an earlier one.
   package private(set) var lit: Step?
   /// Steps that have happened and wait for their turn.
-  private var queue: [(step: Step, isRepeat: Bool)] = []
-  @Shared private var story: Story
-  /// The last repeat that `N` has passed over since the shown step.
-  fileprivate var skipped: Step?
+  private(set) var queue: [Story.Entry] = []
+  @Shared private(set) var story: Story
+  /// Counts how often something else has moved the clock.
+  private(set) var telling: Int = 0
   /// Real microseconds for which the lit step is still held.
   private var hold: UInt64 = 0
   private var wholeHold: UInt64 = 0
   /// Real microseconds for which `step` keeps its caption.
   private var captionTime: UInt64 = 0
   /// Virtual microseconds per 1,000 real ones between steps.
-  package private(set) var perMille: UInt64 = 1_000
-  /// Real microseconds until `perMille` is chosen again.
-  private var untilReview: UInt64 = 0
-  @Shared private var health: ClusterHealth = ClusterHealth()
+  package private(set) var perMille: UInt64 = GuidedPace.realTime
   private var remainder: UInt64 = 0
   /// The deliveries after the last frame. If they differ now, something else has moved the clock.
   private var reached: (events: UInt64, branch: BranchID)
   /// An index into `paces`.
-  fileprivate var level: Int
+  private var level: Int = GuidedPace.normalLevel
 
   private static let paces: [(text: String, percent: UInt64)] = [
     ("1/4", 25), ("1/2", 50), ("1", 100), ("2", 200), ("4", 400), ("8", 800),
   ]
+  private static let normalLevel: Int = 2
+  private static let realTime: UInt64 = 1_000
   private static let glance: UInt64 = 250_000
   /// Real microseconds for each word of a caption: 250 words a minute.
   private static let wordTime: UInt64 = 240_000
@@ -41,17 +40,18 @@ package struct GuidedPace: Sendable {
   private static let linger: UInt64 = 2_000_000
   /// How long a wait takes on screen, in real microseconds.
   private static let waitTime: UInt64 = 5_000_000
-  /// A decision's write is committed within this time, so the picture then shows its effect.
-  static let settleTime: TimeSpan = .milliseconds(20)
+  /// In a burst of hundreds of like decisions, only so many get a glance.
+  private static let mostGlances: Int = 12
+  /// A retry that has come this often is no longer worth racing to.
+  private static let mostRacedRetries: Int = 8
 
   /// - Parameter isSetup: whether the user's writes that follow at once are really the setup's.
-  init(_ timeline: Timeline, level: Int = 2, isSetup: Bool = false) {
+  init(_ timeline: Timeline, isSetup: Bool = false) {
     story = Story(
       after: TraceID(timeline.world.trace.total),
       setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
     reached = (timeline.world.events, timeline.branchID)
-    self.level = level
-    story.watch(timeline.world)
+    story.catchUp(with: timeline)
   }
 
   /// In real microseconds.
@@ -60,8 +60,17 @@ package struct GuidedPace: Sendable {
   }
 
   package var isHolding: Bool { hold > 0 || !queue.isEmpty }
+  /// Whether the lit step is new, and not a repeat.
+  var showsNews: Bool { lit != nil && lit == step }
   /// How much of the lit step's hold has passed, in thousandths.
   package var progress: Int { Int(1000 - hold * 1000 / max(wholeHold, 1)) }
+  /// `pace 2`; nil at the normal pace.
+  package var paceText: String? {
+    level == Self.normalLevel ? nil : "pace " + Self.paces[level].text
+  }
+  /// The first record that the viewer has not been shown yet.
+  package var firstUnshown: TraceID? { queue.first?.step.id }
+
   /// The caption of the latest step, for as long as it is fresh and true.
   package func caption(in world: World) -> Statement? {
     guard let caption = step?.caption, captionTime > 0 else { return nil }
@@ -69,30 +78,48 @@ package struct GuidedPace: Sendable {
       || caption.claims.allSatisfy({ world.bearsOut($0) }) ? caption : nil
   }
 
-  /// `pace 2`; nil at the normal pace.
-  package var paceText: String? { level == 2 ? nil : "pace " + Self.paces[level].text }
-  /// The first record that the viewer has not been shown yet.
-  package var firstUnshown: TraceID? { queue.first?.step.id }
+  // MARK: Following the cluster
 
   /// Queues the steps of the new records. Returns whether any are waiting.
   @discardableResult
   mutating func notice(_ timeline: Timeline) -> Bool {
-    if story.isBehind(timeline.world.trace.total) { queue += story.read(timeline.world) }
-    // In a burst of hundreds of like decisions, only some get a glance.
-    if queue.count > 12 { queue.removeAll(where: \.isRepeat) }
-    if queue.count > 24 { queue.removeFirst(queue.count - 24) }
+    if story.position.rawValue < timeline.world.trace.total {
+      queue += story.read(timeline)
+      thinQueue()
+    }
     reached = (timeline.world.events, timeline.branchID)
     return !queue.isEmpty
+  }
+
+  private mutating func thinQueue() {
+    guard queue.count > Self.mostGlances, let newest = queue.popLast() else { return }
+    queue = queue.filter { !$0.isRepeat }.suffix(2 * Self.mostGlances) + [newest]
   }
 
   /// Starts over if something else has moved the clock, so that no step is shown late.
   mutating func follow(_ timeline: Timeline) {
     guard reached.events != timeline.world.events else { return }
-    let last = Self.story(before: timeline, records: 300).steps.last
-    self = GuidedPace(timeline, level: level)
+    let isLater = reached.branch == timeline.branchID && reached.events < timeline.world.events
+    let canReadOn = isLater && story.canCatchUp(with: timeline)
+    let known = canReadOn ? queue.last { !$0.isRepeat }?.step ?? step : nil
+    let last = restart(with: canReadOn ? story : Story(before: timeline), in: timeline).last ?? known
     step = last.flatMap { timeline.now - $0.at < .seconds(10) ? $0 : nil }
     captionTime = Self.linger
   }
+
+  /// Returns the new steps that the story had yet to read.
+  private mutating func restart(with earlier: Story, in timeline: Timeline) -> [Step] {
+    story = earlier
+    telling += 1
+    queue = []
+    lit = nil
+    hold = 0
+    perMille = Self.realTime
+    reached = (timeline.world.events, timeline.branchID)
+    return story.catchUp(with: timeline).filter { !$0.isRepeat }.map(\.step)
+  }
+
+  // MARK: Letting time pass
 
   /// Lets real time pass, and shows the next step once the hold is over.
   ///
@@ -103,102 +130,77 @@ package struct GuidedPace: Sendable {
     hold -= min(hold, elapsed)
     captionTime -= min(captionTime, elapsed)
     // Nobody has to read a caption that has been taken back.
-    if hold > 0, lit == step, caption(in: timeline.world) == nil { (hold, captionTime) = (0, 0) }
+    if hold > 0, showsNews, caption(in: timeline.world) == nil { (hold, captionTime) = (0, 0) }
     if hold == 0 { showNext() }
     guard queue.isEmpty else { return .zero }
-    untilReview -= min(untilReview, elapsed)
-    if hold == 0, untilReview == 0 { review(timeline.world) }
-    // During a hold, messages are seen in flight. A vote takes less than a millisecond.
-    let perMillion =
-      hold == 0 ? perMille * 1000 : lit?.isElection == true ? 125 : lit == step ? 8_000 : 40_000
-    let owed = elapsed * perMillion + remainder
+    let owed = elapsed * (hold == 0 ? perMille * 1000 : perMillionDuringHold) + remainder
     remainder = owed % 1_000_000
     return TimeSpan(microseconds: Int64(owed / 1_000_000))
   }
 
-  private mutating func showNext() {
-    lit = nil
-    guard !queue.isEmpty else { return }
-    let (next, isRepeat) = queue.removeFirst()
-    let repeats = story.steps.last { $0.actor == next.actor }?.count ?? 1
-    (lit, skipped) = (next, nil)
-    if !isRepeat { step = next }
-    hold = !isRepeat ? Self.readingTime(of: next.caption.text) : repeats > 12 ? 0 : Self.glance
-    wholeHold = hold
-    if !isRepeat { captionTime = hold + Self.linger }
-    untilReview = 0
+  /// During a hold, messages are seen in flight. A vote takes less than a millisecond.
+  private var perMillionDuringHold: UInt64 {
+    if lit?.isElection == true { return 125 }
+    return showsNews ? 8_000 : 40_000
   }
 
-  /// Chooses the speed at which the wait that comes next takes `waitTime`.
-  private mutating func review(_ world: World) {
-    untilReview = 500_000
-    let observation = world.observe()
-    health.update(world, observation)
-    // Racing to a CronJob's next run or the end of a `sleep` would only take time from the user.
-    let wait = health.next?.wait.flatMap {
-      $0.kind == .background || $0.remaining(at: world.now) > Search.horizon ? nil : $0
-    }
-    let isStarting = observation.pods.userTally.byStatus.contains {
-      $0.status == "ContainerCreating"
-    }
-    if let wait {
-      let slowest: UInt64 = wait.kind == .election ? 100 : 1_000
-      perMille = max(
-        UInt64(min(wait.length, Search.horizon).microseconds) * 1000 / Self.waitTime, slowest)
-    } else {
+  /// Chooses the speed at which the wait for the next step takes `waitTime`.
+  mutating func aim(at outlook: Outlook, _ timeline: Timeline) {
+    switch outlook {
+    case .step(let entry, _) where entry.step.isTrouble && entry.repeats > Self.mostRacedRetries:
+      perMille = Self.realTime
+    case .step(let entry, let countdown):
+      let slowest = entry.step.isElection ? Self.realTime / 10 : Self.realTime
+      perMille = max(UInt64(countdown.length.microseconds) * 1000 / Self.waitTime, slowest)
+    case .quiet:
       // Nothing happens between a story's last step and "converged".
-      perMille =
-        health.isConverged || isStarting ? 1_000 : health.outstanding.isEmpty ? 10_000 : 5_000
+      let isSettling = timeline.now - timeline.world.lastWorkAt < Convergence.quietSpan
+      perMille = isSettling ? 10 * Self.realTime : Self.realTime
+    case .unknown, .looking, .sceneEnds: perMille = Self.realTime
     }
-  }
-
-  /// Shows the next step that is not a repeat, if one is queued.
-  fileprivate mutating func skipToQueuedStep() -> Bool {
-    skipped = queue.prefix(while: \.isRepeat).last { !$0.step.isTrouble }?.step ?? skipped
-    queue = Array(queue.drop(while: \.isRepeat))
-    guard !queue.isEmpty else { return false }
-    showNext()
-    return true
-  }
-
-  fileprivate mutating func show(_ shown: Step, in timeline: Timeline) {
-    restart(in: timeline)
-    queue = story.steps.filter { $0.id >= shown.id }.map { ($0, false) }
-    showNext()
-  }
-
-  /// The story must know the earlier steps, or it would take their repeats for new ones.
-  fileprivate mutating func restart(in timeline: Timeline) {
-    self = GuidedPace(timeline, level: level)
-    story = Self.story(before: timeline)
-    story.watch(timeline.world)
-  }
-
-  /// Shows a repeat as a step of its own.
-  fileprivate mutating func showLast(_ last: Step, in timeline: Timeline) {
-    self = GuidedPace(timeline, level: level)
-    queue = [(last, false)]
-    showNext()
-  }
-
-  /// A caption must not stand under a clock that has run on.
-  fileprivate mutating func retireCaption(after start: Tick, in timeline: Timeline) {
-    if timeline.now - start > .seconds(5) { (lit, hold, captionTime) = (nil, 0, 0) }
   }
 
   fileprivate mutating func changePace(by change: Int) {
     level = min(max(level + change, 0), Self.paces.count - 1)
   }
 
-  private static func story(before timeline: Timeline, records: UInt64 = 20_000) -> Story {
-    var story = Story(
-      after: TraceID(timeline.world.trace.total - min(timeline.world.trace.total, records)))
-    story.read(timeline.world)
-    return story
+  // MARK: Showing steps
+
+  private mutating func showNext() {
+    lit = nil
+    guard !queue.isEmpty else { return }
+    let next = queue.removeFirst()
+    guard next.isRepeat else { return tell(next.step) }
+    lit = next.step
+    hold = next.repeats > Self.mostGlances ? 0 : Self.glance
+    wholeHold = hold
   }
 
-  fileprivate static func steps(before timeline: Timeline) -> [Step] {
-    story(before: timeline).steps
+  private mutating func tell(_ news: Step) {
+    step = news
+    lit = news
+    hold = Self.readingTime(of: news.caption.text)
+    wholeHold = hold
+    captionTime = hold + Self.linger
+    perMille = Self.realTime
+  }
+
+  /// What the user does during a pause has happened, so it must not be announced as next.
+  mutating func showOwnSteps() {
+    while queue.first?.step.actor == .user { tell(queue.removeFirst().step) }
+  }
+
+  /// Passes over the repeats before a queued step, and tells that step even if it is one too.
+  mutating func skip(to goal: Story.Entry) {
+    queue = Array(queue.drop { $0.isRepeat && $0.step.id < goal.step.id })
+    if !queue.isEmpty { tell(queue.removeFirst().step) }
+  }
+
+  /// Tells a step of the past, to which the timeline has just gone back.
+  mutating func show(_ shown: Step, in timeline: Timeline) {
+    let later = restart(with: Story(before: timeline), in: timeline).filter { $0.id > shown.id }
+    queue = later.map { Story.Entry($0) }
+    tell(shown)
   }
 }
 
@@ -232,101 +234,9 @@ extension ClusterSession {
   mutating func advance(_ pace: inout GuidedPace, to end: Tick, _ hasTime: () -> Bool) {
     repeat {
       for _ in 0..<64 {
-        let isDelivery = timeline.step(through: end)
-        if !isDelivery { timeline.advance(to: end) }
-        pump()
+        let isDelivery = deliverEvent(through: end)
         if pace.notice(timeline) || !isDelivery { return }
       }
     } while hasTime()
-  }
-
-  /// Goes on to the next step, a little each frame. The seek ends when that is shown.
-  mutating func seekStep(_ search: Search, _ hasTime: () -> Bool) {
-    guard var pace = guidedPace.take() else { return seek = nil }
-    defer { guidedPace = pace }
-    pace.follow(timeline)
-    pace.notice(timeline)
-    let horizon = search.since + Search.horizon
-    while !pace.skipToQueuedStep() {
-      guard timeline.now < horizon, !isAtRest(since: search.since) else {
-        if showEnding(&pace, of: search) { return }
-        let isWell =
-          timeline.world.convergence().missing.isEmpty
-          && timeline.world.usersReach?.percent ?? 100 == 100
-        let what = isWell ? "nothing happens" : "nothing new happens"
-        let advice = isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
-        if timeline.now < horizon {
-          seek = nil
-          _ = search.undo(&self)
-          say("\(what) until you act: \(advice)")
-        } else {
-          giveUp(search, what, advice: advice)
-        }
-        pace.restart(in: timeline)
-        return
-      }
-      guard hasTime() else { return }
-      pace.retireCaption(after: search.since, in: timeline)
-      advance(&pace, to: min(horizon, timeline.now + .seconds(15)), hasTime)
-    }
-    seek = nil
-    // An election's next message is less than a millisecond away, and has its own step.
-    if pace.firstUnshown == nil, pace.step?.isElection != true {
-      advance(&pace, to: timeline.now + GuidedPace.settleTime) { true }
-    }
-    emit(.arrived)
-  }
-
-  /// Whether a search has gone on for a while, and only the user can make anything happen.
-  private func isAtRest(since start: Tick) -> Bool {
-    timeline.now - start >= .seconds(15) && timeline.seen == timeline.inputs.count && gateway == nil
-      && command?.isFinished != false && timeline.world.awaitsUser
-  }
-
-  /// A story can end in repeats, or in requests that recover, and stopping short of those would
-  /// leave its picture unfinished. Goes back to that end. Returns false if the search passed none.
-  private mutating func showEnding(_ pace: inout GuidedPace, of search: Search) -> Bool {
-    // kube-proxy takes up to a second to follow, and requests are sampled once a second.
-    let lag = TimeSpan.seconds(2)
-    let requests = [search.since, search.since + lag].map {
-      track.moments(upTo: $0, seconds: 1).last?.requests
-    }
-    let passed = pace.skipped.flatMap { $0.at > search.since ? $0 : nil }
-    let isRecovering = requests[0] != 100 && requests[1] == 100
-    // The way there is replayed within one frame, so it must be short.
-    guard let last = passed ?? (isRecovering ? pace.step : nil),
-      last.at < search.since + .minutes(1), search.undo(&self)
-    else { return false }
-    let end = max(last.at, search.since) + lag
-    while timeline.now < end {
-      timeline.advance(to: min(end, timeline.now + .milliseconds(100)))
-      pump()
-    }
-    pace.showLast(last, in: timeline)
-    seek = nil
-    emit(.arrived)
-    return true
-  }
-
-  /// Rewinds to the step before the one that is shown. Returns false if there is none.
-  mutating func stepBack() -> Bool {
-    guard var pace = guidedPace else { return false }
-    pace.follow(timeline)
-    let steps = GuidedPace.steps(before: timeline)
-    // Long after a step, going back means going to that step.
-    let shown = pace.step.flatMap { timeline.now - $0.at > .seconds(1) ? nil : $0.id }
-    guard
-      let index = steps.lastIndex(where: { $0.id < shown ?? pace.firstUnshown ?? TraceID(.max) }),
-      steps[index].at >= max(appliedAt ?? openedAt ?? .zero, timeline.start)
-    else { return false }
-    let next = steps.dropFirst(index + 1).first?.at ?? timeline.now
-    prepareForJump()
-    timeline.rewind(
-      to: max(
-        steps[index].at, min(steps[index].at + GuidedPace.settleTime, next - .microseconds(1))))
-    pace.show(steps[index], in: timeline)
-    guidedPace = pace
-    emit(.worldChanged)
-    return true
   }
 }

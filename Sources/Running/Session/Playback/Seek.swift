@@ -9,8 +9,9 @@ extension ClusterSession {
   /// A search or a forward jump, which runs in slices between frames.
   package enum Seek: Sendable {
     case write(Search)
-    /// The next step of the guided pace.
-    case step(Search)
+    /// Waits for the copy that runs ahead to find the next step.
+    case outlook
+    case step(Story.Entry, since: Tick)
     case reconcile(Search)
     case moment(NotableState, Search)
     /// Advances to a time. `then` is a command that was deferred until arrival.
@@ -83,7 +84,7 @@ extension ClusterSession {
   /// Whether a search is in progress. Restarting one midway could skip a match.
   var isSearching: Bool {
     switch seek {
-    case .write?, .step?, .reconcile?, .moment?: true
+    case .write?, .outlook?, .step?, .reconcile?, .moment?: true
     case .time?, .comparison?, nil: false
     }
   }
@@ -105,7 +106,8 @@ extension ClusterSession {
   mutating func continueSeek(_ hasTime: () -> Bool) {
     switch seek {
     case .time(let tick, let request): goOn(to: tick, then: request, hasTime)
-    case .step(let search): seekStep(search, hasTime)
+    case .outlook: findStep(hasTime)
+    case .step(let goal, let start): goOn(to: goal, since: start, hasTime)
     case .write(let search): seekWrite(search, hasTime)
     case .reconcile(let search): seekReconcile(search, hasTime)
     case .moment(let baseline, let search): seekMoment(baseline, search, hasTime)
@@ -228,16 +230,14 @@ extension ClusterSession {
 
   /// Ends a search that found nothing. Restores the clock if possible, so that the user can still
   /// inspect the starting state.
-  mutating func giveUp(
-    _ search: Search, _ what: String, advice: String = "the clock has not moved"
-  ) {
+  mutating func giveUp(_ search: Search, _ what: String) {
     seek = nil
     guard timeline.now >= search.since + Search.horizon else {
       return say("no events are pending", .warn)
     }
     let span = Search.horizon.humanDuration
     if search.undo(&self) {
-      say("\(what) in the next \(span): \(advice)")
+      say("\(what) in the next \(span): the clock has not moved")
     } else {
       say("\(what) in \(span); press [ to rewind to the last change")
     }

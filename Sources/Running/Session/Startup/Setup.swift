@@ -31,6 +31,9 @@ package struct Setup: Sendable {
     self.isFast = isFast
   }
 
+  /// Whether it has sent its last request.
+  var hasApplied: Bool { stage == .settling || stage == .done }
+
   /// Moves to the next stage if the current one is complete.
   package mutating func poll(_ timeline: inout Timeline) {
     if command != nil { command?.pump(&timeline) }

@@ -18,6 +18,7 @@ extension World {
     case .healAll:
       for fault in activeFaults.reversed() where isFailed(fault.target) { try heal(fault.target) }
     case .load(let load): try setLoad(load)
+    case .role(let role, let isTaken): setRole(role, isTaken: isTaken)
     case .terminal(let id, let input): send(input, toTerminal: id)
     case .ssh(let login): try logIn(login)
     case .files(let delivery):

@@ -38,14 +38,20 @@ public enum PlantedBug: Sendable, Equatable {
   case timersArmedTwice
   /// A caption stays on the screen after its claims have stopped holding.
   case captionNeverRetired
-  /// A node is announced to become NotReady whenever it has any fault.
-  case everyFaultSilencesNode
   /// Nothing describes the present.
   case presentUntold
-  /// Every wait is announced to last twenty seconds longer than it does.
-  case waitsSeemLonger
-  /// No wait is announced, so it seems that nobody will act.
-  case waitsUntold
+  /// NEXT names the step after the next one.
+  case nextSkipsAStep
+  /// NEXT gives a time that is twenty seconds too late.
+  case nextSeemsLater
+  /// The copy that runs ahead finds no step, so it seems that nobody will act.
+  case nextFindsNothing
+  /// A new action is listed above the one before it.
+  case actionsOutOfOrder
+  /// The steps leave out their reasons.
+  case stepsLackReasons
+  /// NOW blames every pod's trouble on its image.
+  case nowGuessesObstacle
   /// A node whose Ready condition is Unknown is shown as Ready.
   case unknownNodeSeemsReady
   /// A pod's phase is shown as its status.

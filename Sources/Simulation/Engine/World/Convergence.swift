@@ -81,7 +81,7 @@ extension World {
     where !masterHosts.contains(where: { host in
       process(role, on: host).map { $0.isRunning && believesToLead($0) } == true
     }) {
-      miss("\(role.name) has no leader")
+      if outsideLeader(of: role) == nil { miss("\(role.name) has no leader") }
     }
     if addons.isExpectedSoon { miss("kubeadm has not installed CoreDNS and kube-proxy") }
     for deployment in userObjects(.deployment).compactMap(\.deployment) {

@@ -128,9 +128,11 @@ extension World {
     switch processes[id].role {
     case .scheduler:
       schedulers[index].kindsInUse = activatedKinds
+      schedulers[index].standsAside = playedRoles.contains(.scheduler)
       schedulers[index].step(event, at: time, into: &effects)
     case .controllerManager:
       if !activatedKinds.isEmpty { controllerManagers[index].kindsInUse = activatedKinds }
+      controllerManagers[index].standingAside = playedRoles.compactMap(\.controller)
       controllerManagers[index].step(event, at: time, into: &effects)
     case .kubeProxy: proxies[index].step(event, at: time, into: &effects)
     case .user: user.step(event, at: now, into: &effects)

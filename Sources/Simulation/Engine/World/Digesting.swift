@@ -12,6 +12,7 @@ extension World {
     network.digest(into: &digest)
     loadBalancer.digest(into: &digest)
     for load in loads { digest.combine(load.rate) }
+    for role in playedRoles { digest.combine(role.rawValue.utf8.count) }
     for host in hosts {
       digest.combine(host.isPowered)
       host.clock.digest(into: &digest)

@@ -137,6 +137,8 @@ extension World {
     config.clusterCIDR = founding?.podNetwork ?? podNetwork
     config.allocateNodeCIDRs = !spec.isBare || founding?.podNetwork != nil
     config.runsProxyControllers = !spec.hasCloud
+    let selection = spec.flags.last { $0.component == component && $0.name == "controllers" }
+    config.selection = selection.flatMap { ControllerSelection($0.value) } ?? .all
     if let span = spec.duration(component, "node-monitor-period") {
       config.nodeLifecycle.monitorPeriod = span
     }

@@ -17,6 +17,8 @@ public enum Input: Sendable {
   case healAll
   /// Sets the requests per second on a Service or workload.
   indirect case load(Load)
+  /// The user takes a component's place, or hands it back.
+  case role(PlayedRole, isTaken: Bool)
   /// What the client of an exec or attach sends.
   indirect case terminal(UInt64, TerminalInput)
   /// Opens a shell on a machine. `terminal` inputs type into it.

@@ -37,6 +37,8 @@ public struct World: Sendable {
   public var activeFaults: [Fault] { faultState.active }
   /// The loads that the user has turned on, the last changed at the end.
   public internal(set) var loads: [Load] = []
+  /// The components whose work the user does, the latest at the end.
+  public internal(set) var playedRoles: [PlayedRole] = []
 
   /// All inputs in order, each with its trace record.
   public internal(set) var recordedInputs = PersistentLog<RecordedInput>()

@@ -19,6 +19,8 @@ extension Input {
     case .healAll: return "\(actor) healed all faults"
     case .load(let load):
       return "\(actor) set the load on \(load.target.key.name) to \(load.rate) requests/s"
+    case .role(let role, let isTaken):
+      return "\(actor) \(isTaken ? "took over" : "handed back") the \(role.title)"
     case .etcdRestore: return "\(actor) restored an etcd snapshot"
     case .addMachine(let machine): return "\(actor) added \(machine.name)"
     case .removeMachine(let name): return "\(actor) removed \(name)"

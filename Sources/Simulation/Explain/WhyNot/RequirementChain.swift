@@ -14,13 +14,27 @@ struct RequirementChain {
 
   /// - Parameter problem: must read well alone, because it opens the answer.
   mutating func fail(
-    _ problem: String, _ details: [String] = [], cause: String? = nil, advice: Advice? = nil,
-    obstacle: WhyNot.Obstacle? = nil
+    _ problem: String, _ details: [String] = [], cause: String? = nil, advice: Advice? = nil
   ) {
     requirements.append(
-      WhyNot.Requirement(
-        words: problem, isMet: false, details: details, cause: cause, advice: advice,
-        obstacle: obstacle))
+      WhyNot.Requirement(words: problem, isMet: false, details: details, cause: cause, advice: advice)
+    )
+  }
+
+  /// - Parameters:
+  ///   - cause: a remark on how the obstacle came about.
+  ///   - advice: for this cluster, in place of the obstacle's own.
+  mutating func fail(
+    _ obstacle: Obstacle, _ details: [String] = [], cause: String? = nil, advice: Advice? = nil
+  ) {
+    fail(obstacle.long, details, cause: cause, advice: advice)
+    requirements[requirements.count - 1].obstacle = obstacle
+  }
+
+  /// Records a problem that follows from an obstacle, if there is one.
+  mutating func fail(_ problem: String, _ details: [String], behind obstacle: Obstacle?) {
+    fail(problem, details, cause: obstacle?.long)
+    requirements[requirements.count - 1].obstacle = obstacle
   }
 
   /// Records why the goal is not reached, where that is as it should be.
@@ -37,9 +51,12 @@ struct RequirementChain {
 
   /// Records a problem that follows from another goal not being reached.
   mutating func fail(_ problem: String, because other: WhyNot, _ details: [String]? = nil) {
-    fail(
-      problem, details ?? other.obstacle, cause: other.rootProblem,
-      advice: other.unmet?.advice, obstacle: other.rootObstacle)
+    let root = other.unmet
+    let rootDetails = root?.cause == nil ? root?.details : root?.rootDetails
+    requirements.append(
+      WhyNot.Requirement(
+        words: problem, isMet: false, details: details ?? other.obstacle, cause: other.rootProblem,
+        advice: root?.advice, obstacle: root?.obstacle, rootDetails: rootDetails ?? []))
   }
 
   @discardableResult
@@ -75,6 +92,20 @@ struct RequirementChain {
   ) -> WhyNot {
     var chain = self
     chain.fail(problem, details, cause: cause, advice: advice)
+    return chain.answer(waiter)
+  }
+
+  /// Ends the chain with an obstacle that only the user can remove.
+  func blocked(_ obstacle: Obstacle, _ details: [String] = []) -> WhyNot {
+    waiting(obstacle, details, for: .user(obstacle.advice))
+  }
+
+  /// Ends the chain with an obstacle, and who acts on it next.
+  func waiting(
+    _ obstacle: Obstacle, _ details: [String] = [], cause: String? = nil, for waiter: WhyNot.Waiter?
+  ) -> WhyNot {
+    var chain = self
+    chain.fail(obstacle, details, cause: cause)
     return chain.answer(waiter)
   }
 

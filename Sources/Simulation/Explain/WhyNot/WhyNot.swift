@@ -6,14 +6,6 @@ import KubeAPI
 /// An answer to "why not?": the goal's requirements in order, the first that is unmet, and who acts
 /// next.
 public struct WhyNot: Sendable {
-  /// The obstacles that other answers treat specially.
-  package enum Obstacle: Sendable, Equatable {
-    /// A silent node counts as Ready until its grace period ends.
-    case nodeGracePeriod
-    /// A pod tolerates its node's taint for a limited time.
-    case tolerationPeriod
-  }
-
   public struct Requirement: Sendable {
     /// What is true now, whether or not that meets the requirement.
     public let words: String
@@ -26,7 +18,9 @@ public struct WhyNot: Sendable {
     var advice: Advice?
     /// Whether it is normal for the requirement to be unmet.
     var isHarmless: Bool = false
+    /// The underlying problem as a value, and the facts that support it.
     var obstacle: Obstacle?
+    var rootDetails: [String] = []
   }
 
   /// Who acts next.
@@ -67,7 +61,19 @@ public struct WhyNot: Sendable {
   /// The problem at the bottom of the chain.
   package var rootProblem: String? { unmet.map { $0.cause ?? $0.words } }
 
-  package var rootObstacle: Obstacle? { unmet?.obstacle }
+  /// The problem at the bottom of the chain, as a value; nil if nothing is wrong.
+  package var rootObstacle: Obstacle? {
+    guard isFailing else { return nil }
+    return unmet?.obstacle ?? rootProblem.map(Obstacle.unmet)
+  }
+
+  /// The facts about the unmet requirement, and then those about the bottom of the chain.
+  package var facts: [String] {
+    guard let unmet else { return [] }
+    let repeatsRoot = { (line: String) in unmet.cause.map(line.hasSuffix) ?? false }
+    guard !unmet.rootDetails.isEmpty else { return unmet.details }
+    return (unmet.details.filter { !repeatsRoot($0) } + unmet.rootDetails).unique
+  }
 
   package var clause: String {
     guard let fact: Requirement = unmet ?? requirements.last else { return "" }
@@ -77,7 +83,7 @@ public struct WhyNot: Sendable {
   /// What may help; nobody has tried it.
   package var suggestion: Advice? {
     guard unmet?.advice == nil, let waiter, waiter.who == nil, !waiter.evidence.isEmpty else {
-      return unmet?.advice
+      return unmet?.advice ?? unmet?.obstacle?.advice
     }
     return Advice(text: waiter.evidence, commands: waiter.commands)
   }

@@ -20,8 +20,21 @@ extension World {
     controllerHosts.flatMap { $0.controllers.map(\.name) }.unique
   }
 
+  /// Why Orrery's own controller does not do its work, although a controller manager leads.
+  func absence(of controller: String) -> Obstacle? {
+    if let outsider = outsideLeader(of: .controllerManager) { return .controller(.outside(outsider)) }
+    if let role = playedRoles.first(where: { $0.controller == controller }) {
+      return .controller(.playedByUser(role))
+    }
+    let isEnabled = leadingControllerManager?.config.selection.enables(controller) ?? true
+    return isEnabled ? nil : .controller(.switchedOff(controller))
+  }
+
   func whyNotActing(_ controller: String) -> WhyNot {
     var chain = RequirementChain("why does \(controller) do nothing?")
+    if component(of: controller) != .cloudControllerManager, let absence = absence(of: controller) {
+      return chain.blocked(absence)
+    }
     guard let role = component(of: controller) else {
       return chain.blocked("there is no such controller", controllerNames, advice: "Check the name")
     }
@@ -113,7 +126,7 @@ extension World {
 
   /// The pending retry of a failed reconcile, and the error if the trace still has it.
   func failedReconcile(of object: ObjectReference) -> (
-    retry: PendingItem, problem: String, error: String?
+    retry: PendingItem, problem: Obstacle, error: String?
   )? {
     guard
       let retry: PendingItem = next({
@@ -128,8 +141,7 @@ extension World {
       last = error
       return true
     }
-    let problem = "\(controller) fails to reconcile \(object.text)"
-    return (retry, problem + (last.map { ": " + $0 } ?? ""), last)
+    return (retry, .controller(.refused(controller: controller, object, error: last)), last)
   }
 
   func whyNotReconciled(_ object: ObjectReference) -> WhyNot {
@@ -150,10 +162,10 @@ extension World {
         // Any write to a ReplicaSet makes its controller look at it again.
         let nudge = object.kubectl(
           "annotate", with: ["retried=\(now.microseconds / 1_000_000)s", "--overwrite"])
-        chain.fail(
-          "\(change), but \(retry.controller ?? retry.owner) is still backing off", [problem],
-          advice: object.kind == .replicaSet ? "Trigger a retry with \(nudge)" : nil)
-        return chain.answer(WhyNot.Waiter(retry))
+        let obstacle = Obstacle.Controller.backingOff(
+          controller: retry.controller ?? retry.owner, change: change,
+          nudge: object.kind == .replicaSet ? nudge : nil)
+        return chain.waiting(.controller(obstacle), [problem.long], for: WhyNot.Waiter(retry))
       }
       return chain.waiting(problem, for: WhyNot.Waiter(retry))
     }

@@ -12,20 +12,19 @@ extension World {
     let members: [Process] = processes.etcd.map { processes[$0] }
     let quorum: Int = etcdVoters / 2 + 1
     let healthy: Int = healthyMembers()
-    guard healthy >= quorum else {
+    if let lost = ControlPlaneDiagnosis(self).lostQuorum {
       let hasFault = members.contains { suppressor(of: $0) != nil }
       // Few details are shown, so the missing members come first.
       let ordered: [Process] = members.filter { !$0.isRunning } + members.filter(\.isRunning)
       return chain.waiting(
-        "etcd has no quorum (\(healthy) of \(etcdVoters) members available, \(quorum) needed)",
-        ordered.map(state), cause: hasFault ? nil : commonProblem(of: members),
+        .controlPlane(lost), ordered.map(state), cause: hasFault ? nil : commonProblem(of: members),
         for: recovery(of: members, needing: quorum))
     }
     chain.pass("etcd has quorum (\(healthy) of \(etcdVoters))")
     if let leader = leaders(of: "etcd").first {
       return chain.reached("\(leader) is the etcd leader")
     }
-    chain.fail("etcd is still electing a leader")
+    chain.fail(.controlPlane(.noEtcdLeader))
     return chain.answer(next(.election, among: members).map { WhyNot.Waiter($0) })
   }
 
@@ -49,12 +48,11 @@ extension World {
   /// An alarm stays raised after its cause is gone, until it is disarmed.
   private func checkAlarms(_ chain: inout RequirementChain) -> WhyNot.Waiter? {
     let alarms: [Alarm] = newestEtcdState?.alarms ?? []
-    let raised: String = alarms.map { "\($0.kind.name) on \(etcdMemberName($0.memberID))" }.joined(
-      separator: ", ")
-    if chain.require(alarms.isEmpty, "no alarm is raised", else: "etcd has raised alarm \(raised)")
-    {
+    guard let raised = ControlPlaneDiagnosis(self).alarm else {
+      chain.pass("no alarm is raised")
       return nil
     }
+    chain.fail(.controlPlane(raised))
     let revision: Int64 = newestEtcdState?.store.revision ?? 0
     let shrink: [Command] = [
       .etcdctl(["compaction", "\(revision)"]), .etcdctl(["defrag", "--cluster"]),
@@ -69,20 +67,18 @@ extension World {
 
   private func checkServers(_ chain: inout RequirementChain, isLocal: Bool) -> WhyNot.Waiter? {
     if !isLocal, let balancer: Process = process(.loadBalancer, on: 0), !balancer.isRunning {
-      chain.fail(
-        "the load balancer is down, so clients cannot reach an API server", [state(of: balancer)])
+      chain.fail(.controlPlane(.balancerDown), [state(of: balancer)])
       return recovery(of: balancer)
     }
     if !isLocal, let overload: WhyNot.Waiter = checkOverload(&chain) { return overload }
     let servers: [Process] = processes.apiServers.map { processes[$0] }
     let isUp: Bool =
       isLocal ? servers.contains(where: \.isRunning) : loadBalancer.backends.contains(where: \.isUp)
-    if chain.require(
-      isUp, "an API server is available", else: "no API server is available", servers.map(state),
-      cause: isUp ? nil : commonProblem(of: servers))
-    {
+    if isUp {
+      chain.pass("an API server is available")
       return checkCertificates(of: servers, &chain)
     }
+    chain.fail(.controlPlane(.noAPIServer), servers.map(state), cause: commonProblem(of: servers))
     if !isLocal, let balancer: Process = process(.loadBalancer, on: 0),
       suppressor(of: balancer) != nil
     {
@@ -165,6 +161,10 @@ extension World {
 
   func whyNoLeader(_ component: String) -> WhyNot {
     var chain: RequirementChain = RequirementChain("why does \(component) have no leader?")
+    let role = Process.Role.allCases.first { $0.name == component }
+    if let outsider = role.flatMap(outsideLeader) {
+      return chain.reached("\(outsider) is the leader, outside the simulation")
+    }
     let candidates: [Process] = installedProcesses.filter { $0.role.name == component }
     let running: [Process] = candidates.filter(\.isRunning)
     guard
@@ -184,7 +184,7 @@ extension World {
     if faulty.count == running.count {
       return chain.blocked(faulty[0].problem, advice: faulty[0].advice)
     }
-    chain.fail("no replica has taken over the leader lease yet")
+    chain.fail(.controlPlane(.noLeader(running[0].role)))
     let takeover: PendingItem? = next { item in
       item.topic == .lease && item.kind == .deadline && running.contains { $0.id == item.process }
     }

@@ -65,16 +65,16 @@ extension World {
           ? writes.waiter : asked.map { WhyNot.Waiter($0) } ?? .user("Run \(drain)"))
     }
     let leaving = wanted.filter { $0.metadata.deletionTimestamp != nil }
-    chain.require(
-      leaving.isEmpty, "the node is drained",
-      else: "the drain is waiting for \(Wording.count(leaving.count, "terminating pod"))",
-      leaving.prefix(4).map { "\($0.key.text): \(whatHolds($0))" }, cause: stuckCause(of: leaving))
+    guard !leaving.isEmpty else { return chain.reached("the node is drained") }
+    chain.fail(
+      "the drain is waiting for \(Wording.count(leaving.count, "terminating pod"))",
+      leaving.prefix(4).map { "\($0.key.text): \(whatHolds($0))" }, behind: stuckCause(of: leaving))
     return chain.answer(lastWaiter(of: leaving))
   }
 
   func whyNoDisruption(_ budget: PodDisruptionBudget, _ chain: RequirementChain) -> WhyNot {
     var chain: RequirementChain = chain
-    let problem: String = "disruption budget \(budget.key.name) allows no eviction"
+    let problem = Obstacle.deletion(.budget(budget.key.name))
     let reason: String = "it " + (budget.objection ?? "")
     guard budget.observedGeneration >= budget.metadata.generation || !budget.conditions.isEmpty
     else {
@@ -91,11 +91,12 @@ extension World {
       let unready = pods.first(where: { budget.covers($0) && !$0.status.conditions.isTrue("Ready") }
       )
     else {
-      return chain.blocked(problem, cause: reason, advice: "Add a replica, or relax the budget")
+      return chain.waiting(problem, cause: reason, for: .user("Add a replica, or relax the budget"))
     }
     let pod: WhyNot = whyNotRunning(unready.key)
-    return chain.waiting(
+    chain.fail(
       problem, ["\(unready.key.name): \(whatIsMissing(to: unready))"], cause: reason,
-      advice: pod.unmet?.advice, for: pod.waiter)
+      advice: pod.suggestion)
+    return chain.answer(pod.waiter)
   }
 }

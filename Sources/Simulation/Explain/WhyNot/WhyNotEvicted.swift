@@ -67,9 +67,8 @@ extension World {
     if silent.role == .containerRuntime { return whyNotReported(reference, silent, chain) }
     if let answer = requireManager(&chain) { return answer }
     let silence: String = silent.isRunning ? "\(name) is missing heartbeats" : problem(with: silent)
-    chain.fail(
-      "\(silence), but the node stays Ready until its grace period ends", obstacle: .nodeGracePeriod
-    )
+    if let absence = absence(of: "node-lifecycle-controller") { return chain.blocked(absence) }
+    chain.fail(.nodeGracePeriod(silence: silence))
     let grace = next { $0.topic == .grace && $0.subject == reference }
     return chain.answer(.next(grace, else: "node-lifecycle-controller", "checks the nodes"))
   }
@@ -174,12 +173,13 @@ extension World {
     let isTolerated = taints.allSatisfy { taint in
       pod.spec.tolerations.contains { $0.tolerates(taint) }
     }
-    let limit: String = seconds.map { "for now (tolerationSeconds \($0))" } ?? "indefinitely"
-    chain.fail(
-      isTolerated
-        ? "the pod tolerates the taint on \(pod.spec.nodeName) \(limit)"
-        : "the pod's eviction has not gone through yet",
-      obstacle: isTolerated && seconds != nil ? .tolerationPeriod : nil)
+    if !isTolerated {
+      chain.fail("the pod's eviction has not gone through yet")
+    } else if let seconds {
+      chain.fail(.tolerationPeriod(node: pod.spec.nodeName, seconds: seconds))
+    } else {
+      chain.fail("the pod tolerates the taint on \(pod.spec.nodeName) indefinitely")
+    }
     let due = next { $0.topic == .toleration && $0.subject == pod.reference && !$0.isRoutine }
     if let due { return chain.answer(WhyNot.Waiter(due)) }
     return chain.answer(

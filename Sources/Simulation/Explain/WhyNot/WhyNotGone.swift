@@ -30,7 +30,7 @@ extension World {
         $0.string("type").hasSuffix("Failure") && $0.string("status") == "True"
       }
       chain.fail(
-        "the deletion is waiting for finalizer \(finalizers.joined(separator: ", "))",
+        .deletion(.finalizers(finalizers)),
         cause: failure.map { "its controller reports: " + $0.string("message") })
       return chain.answer(waiter(for: first, on: object))
     }
@@ -43,9 +43,9 @@ extension World {
   }
 
   /// What blocks the first of these terminating pods that will not finish by itself.
-  func stuckCause(of pods: [Pod]) -> String? {
-    pods.lazy.filter { $0.metadata.deletionTimestamp != nil }.map { whyNotGone($0.reference) }.first
-    { $0.waiter?.who == nil }?.unmet?.words
+  func stuckCause(of pods: [Pod]) -> Obstacle? {
+    let leaving = pods.lazy.filter { $0.metadata.deletionTimestamp != nil }
+    return leaving.map { whyNotGone($0.reference) }.first { $0.waiter?.who == nil }?.rootObstacle
   }
 
   /// The waiter for the last of these pods to finish. A waiter without a scheduled time counts as
@@ -103,8 +103,14 @@ extension World {
         "\($0.reference.text) has finalizer \($0.metadata.finalizers.joined(separator: ", "))"
       }
     }
-    chain.fail(
-      "the namespace still contains " + counts(content), details, cause: stuckCause(of: pods))
+    let own = Obstacle.deletion(.namespaceNotEmpty(counts(content)))
+    // With no pod left, whatever has a finalizer holds the namespace.
+    let finalizers = pods.isEmpty ? held.first?.metadata.finalizers : nil
+    if let cause = stuckCause(of: pods) ?? finalizers.map({ .deletion(.finalizers($0)) }) {
+      chain.fail(own.long, details, behind: cause)
+    } else {
+      chain.fail(own, details)
+    }
     if !pods.isEmpty, pods.allSatisfy({ $0.metadata.deletionTimestamp != nil }) {
       return chain.answer(lastWaiter(of: pods))
     }
@@ -127,7 +133,7 @@ extension World {
   /// A pod whose Node object is gone is left to the pod garbage collector.
   func whyNotCollected(_ pod: Pod, _ chain: RequirementChain) -> WhyNot {
     var chain: RequirementChain = chain
-    chain.fail("the pod's node no longer exists, so the pod is waiting for garbage collection")
+    chain.fail(.deletion(.nodeGone))
     return chain.answer(
       WhyNot.Waiter(
         "pod-garbage-collector-controller", "deletes the pod", earliest: evictionDue(of: pod.key)))
@@ -143,20 +149,18 @@ extension World {
     let isHeard = kubelet.isRunning && isOpen(host.id, 0)
     guard isHeard else {
       if object(.node, ObjectKey(name: host.name)) == nil { return whyNotCollected(pod, chain) }
-      let subject: String = host.isPowered && !kubelet.isRunning ? "it" : "its kubelet"
-      return chain.waiting(
-        "\(problem(with: kubelet)), so \(subject) cannot confirm the deletion",
-        for: .user(
-          "Bring \(host.name) back, delete the node, or force-delete the pod",
-          after: suppressor(of: kubelet)))
+      let obstacle = Obstacle.deletion(
+        .unconfirmed(
+          pod: pod.key.name, node: host.name, problem: problem(with: kubelet),
+          isKubelet: host.isPowered && !kubelet.isRunning))
+      return chain.waiting(obstacle, for: .user(obstacle.advice, after: suppressor(of: kubelet)))
     }
     if let runtime = process(.containerRuntime, on: host.id), !runtime.isRunning {
-      chain.fail("\(problem(with: runtime)), so the kubelet cannot stop the containers")
+      chain.fail(.deletion(.runtimeDown(problem: problem(with: runtime))))
       return chain.answer(recovery(of: runtime))
     }
     let grace: Int = Int(pod.metadata.deletionGracePeriodSeconds ?? 30)
-    let preemption: String = self.preemption { $0 == pod.key }.map { " after " + $0 } ?? ""
-    chain.fail("the containers are still stopping (grace period \(grace)s)" + preemption)
+    chain.fail(.deletion(.stopping(graceSeconds: grace, preemption: preemption { $0 == pod.key })))
     let step = next { $0.subject == pod.reference && processes[$0.process].host == host.id }
     return chain.answer(
       .next(step, else: name(of: kubelet.id), "sees the deletion and stops its containers"))

@@ -14,18 +14,15 @@ extension World {
     let failed: [String] = pods.filter { $0.status.phase == "Failed" }.prefix(4)
       .map { "\($0.key.name): \(PodSummary($0).status)" }
     if let target: Condition = job.conditions["FailureTarget"], target.status == "True" {
-      let again: String = "Fix the cause, then delete the job and create it again"
       let isDeleting: Bool =
         job.object.workload?.template.spec.restartPolicy == "OnFailure" && failed.isEmpty
-      return chain.blocked(
-        "it has failed: \(target.message)" + (lastExit(in: job).map { "; " + $0 } ?? ""), failed,
-        advice: isDeleting
-          ? "With restartPolicy OnFailure, the job deletes its pod and the logs; Never keeps them. \(again)"
-          : "\(again)")
+      let failure = Obstacle.Controller.jobFailed(
+        message: target.message, lastExit: lastExit(in: job), losesLogs: isDeleting)
+      return chain.blocked(.controller(failure), failed)
     }
     guard job.outcome == nil else { return chain.reached("it has ended") }
     if job.isSuspended {
-      return chain.blocked("it is suspended", advice: Self.resume(job.reference))
+      return chain.blocked(.controller(.suspended(job.reference)))
     }
     if job.parallelism == 0 { return chain.blocked("its parallelism is 0", advice: "Raise it") }
     if job.isManagedElsewhere {
@@ -53,20 +50,19 @@ extension World {
       plannedStep(for: job.reference) ?? WhyNot.Waiter("job-controller", "acts when a pod ends"))
   }
 
-  /// The last failure of one of the job's containers. The trace has it even if the pod is gone.
+  /// The last failure of one of the job's containers. The trace has it even if the pod is gone,
+  /// but only until etcd's history of that pod is compacted.
   private func lastExit(in job: Job) -> String? {
     var words: String?
     _ = trace.newest(1, scanning: .max) { entry in
       guard case .containerExited(let name, let code, let reason) = entry.record.note.reason,
-        code != 0, let pod: ObjectKey = entry.record.note.subject?.key,
-        pod.namespace == job.key.namespace, pod.name.hasPrefix(job.key.name + "-"),
-        pod.name.dropFirst(job.key.name.count).split(separator: "-").count
-          == (job.isIndexed ? 2 : 1)
+        code != 0, let pod = entry.record.note.subject, pod.key.namespace == job.key.namespace,
+        lastKnown(pod)?.metadata.controller?.uid == job.metadata.uid
       else { return false }
       // Deleting the pod kills its container, which is not why the job failed.
       let isKilled: Bool = [137, 143].contains(code) && reason != "OOMKilled"
       if words == nil || !isKilled {
-        words = "container \(name) exited with code \(code) (\(reason))"
+        words = "the container \(name) exited with code \(code)" + (reason == "Error" ? "" : ", " + reason)
       }
       return !isKilled
     }
@@ -76,7 +72,7 @@ extension World {
   func whyNoRun(_ cron: CronJob, _ chain: RequirementChain) -> WhyNot {
     var chain = chain
     if cron.spec.isTrue("suspend") {
-      return chain.blocked("it is suspended", advice: Self.resume(cron.reference))
+      return chain.blocked(.controller(.suspended(cron.reference)))
     }
     // A job's name ends in its scheduled time.
     let last = objects(.job, in: cron.key.namespace).last {
@@ -92,9 +88,5 @@ extension World {
     }
     chain.excuse("no run is due (schedule \"\(cron.schedule)\")")
     return chain.answer(plannedStep(for: cron.reference))
-  }
-
-  private static func resume(_ object: ObjectReference) -> Advice {
-    "Set spec.suspend to false with \(object.patchSpec(#""suspend":false"#))"
   }
 }

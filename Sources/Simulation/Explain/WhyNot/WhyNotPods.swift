@@ -19,9 +19,7 @@ extension World {
     guard let host: Host = host(named: pod.spec.nodeName),
       let kubelet: Process = process(.kubelet, on: host.id)
     else {
-      return chain.blocked(
-        "there is no machine named \(pod.spec.nodeName)",
-        advice: "Recreate the pod with a valid nodeName")
+      return chain.blocked(.pod(.noSuchMachine(pod.spec.nodeName)))
     }
     guard kubelet.isRunning else { return stalled(pod, without: kubelet, chain) }
     chain.pass("its kubelet is running")
@@ -42,7 +40,7 @@ extension World {
   private func stalled(_ pod: Pod, without missing: Process, _ chain: RequirementChain) -> WhyNot {
     var chain: RequirementChain = chain
     chain.fail(
-      "\(problem(with: missing)), so the pod cannot be started or checked", [state(of: missing)],
+      .pod(.processDown(problem: problem(with: missing))), [state(of: missing)],
       advice: misconfiguration(of: missing)?.advice)
     guard restart(of: missing) == nil, var eviction = whyNotEvicted(pod.key).waiter,
       eviction.who != nil
@@ -53,15 +51,12 @@ extension World {
 
   private func whyNotStarted(_ pod: Pod, by kubelet: Process, _ chain: RequirementChain) -> WhyNot {
     var chain: RequirementChain = chain
+    let node = pod.spec.nodeName
     if pod.wasEvictedForItsLimit {
-      return chain.blocked(
-        "the kubelet on \(pod.spec.nodeName) evicted the pod: \(pod.status.message)",
-        advice: "Raise that limit, or let the program write less")
+      return chain.blocked(.pod(.evictedForItsLimit(node: node, message: pod.status.message)))
     }
     if pod.status.reason == "Evicted" {
-      return chain.blocked(
-        "the kubelet on \(pod.spec.nodeName) evicted the pod", [pod.status.message],
-        advice: "Free the node's memory or disk, and request what the pod really uses")
+      return chain.blocked(.pod(.evictedForShortage(node: node)), [pod.status.message])
     }
     if let component: Process = process(runBy: pod),
       !component.isRunning || misconfiguration(of: component) != nil
@@ -70,14 +65,12 @@ extension World {
       return chain.answer(recovery(of: component))
     }
     if pod.status.phase == "Succeeded" || pod.status.phase == "Failed" {
-      return chain.blocked(
-        "the pod has finished with status \(PodSummary(pod).status)",
-        advice: "Recreate it to run it again")
+      return chain.blocked(.pod(.finished(status: PodSummary(pod).status)))
     }
     let view: KubeletView = kubelets[kubelet.index].view(at: time(of: kubelet.id).monotonic)
     guard let worker: KubeletView.Pod = view.pods.first(where: { $0.uid == pod.metadata.uid })
     else {
-      chain.fail("the kubelet on \(pod.spec.nodeName) has not received the pod")
+      chain.fail(.pod(isSilenced(kubelet.host) ? .processDown(problem: problem(with: kubelet)) : .notReceived(node: node)))
       let message: PendingItem? = next { $0.process == kubelet.id && $0.subject == pod.reference }
       return chain.answer(
         message.map { WhyNot.Waiter($0) }
@@ -100,25 +93,20 @@ extension World {
       "container \($0.name): \(Self.words($0, of: pod))"
     }
     if worker.operation == .mounting, let error: String = worker.mountProblem {
-      chain.fail("the kubelet cannot mount a volume: \(error)", states)
+      chain.fail(.pod(.mountFails(error: error)), states)
     } else if let first: KubeletView.Container = unready.first {
-      chain.fail("the container \(first.name) \(Self.headline(for: first))", states)
+      chain.fail(.pod(.container(first.name, Self.problem(with: first, of: pod))), states)
     } else if let done: KubeletView.Container = regular.first(where: {
       Self.hasFinished($0, of: pod)
     }) {
       if let running: KubeletView.Container = regular.first(where: \.state.isRunning) {
-        return chain.blocked(
-          "the container \(running.name) is still running, although \(done.name) has finished",
-          advice:
-            "If \(running.name) never exits, make it a sidecar: move it to initContainers with restartPolicy: Always"
-        )
+        return chain.blocked(.pod(.outlived(running: running.name, finished: done.name)))
       }
-      chain.fail("the containers have finished, but the pod's status does not say so yet")
-    } else if chain.require(
-      pod.status.conditions.isTrue("Ready"), "the pod is running and ready",
-      else: "the containers are ready, but the pod's status does not say so yet")
-    {
-      return chain.answer(nil)
+      chain.fail(.pod(.statusLags(hasFinished: true)))
+    } else if pod.status.conditions.isTrue("Ready") {
+      return chain.reached("the pod is running and ready")
+    } else {
+      chain.fail(.pod(isSilenced(kubelet.host) ? .unheard(node: node) : .statusLags(hasFinished: false)))
     }
     let step: PendingItem? = next { item in
       guard processes[item.process].host == kubelet.host else { return false }
@@ -138,24 +126,26 @@ extension World {
     return end.exitCode == 0 && (container.isInit || pod.spec.restartPolicy != "Always")
   }
 
-  private static func headline(for container: KubeletView.Container) -> String {
-    if container.wasKilledByLiveness { return "was killed for failing its liveness probe" }
+  private static func problem(with container: KubeletView.Container, of pod: Pod)
+    -> Obstacle.ContainerProblem
+  {
+    if container.wasKilledByLiveness { return .killedByLiveness }
     switch container.state {
     case .waiting("ErrImagePull", _), .waiting("ImagePullBackOff", _):
-      return "cannot pull its image (ImagePullBackOff)"
-    case .waiting("CrashLoopBackOff", _): return "keeps exiting (CrashLoopBackOff)"
-    case .waiting(let reason, _): return "is waiting (\(reason))"
-    case .terminated(let end): return "exited with code \(end.exitCode) (\(end.reason))"
-    case .running where container.probeProblem != nil: return "is failing a probe"
-    case .running:
-      return container.isInit ? "(an init container) is still running" : "is not ready yet"
-    default: return "has not been created yet"
+      return .cannotPull(image: pod.container(named: container.name)?.image ?? "")
+    case .waiting("CrashLoopBackOff", _): return .keepsExiting
+    case .waiting(let reason, let message): return .waiting(reason: reason, message: message)
+    case .terminated(let end): return .exited(code: Int(end.exitCode), reason: end.reason)
+    case .running where container.probeProblem != nil:
+      let probe = pod.awaitedProbe(of: container.name)
+      return .failsProbe(kind: probe.kind, port: probe.port)
+    case .running: return container.isInit ? .initializing : .notReady
+    default: return .notCreated
     }
   }
 
   private static func words(_ container: KubeletView.Container, of pod: Pod) -> String {
-    let specs = pod.spec.containers + pod.spec.initContainers
-    let spec = specs.first { $0.name == container.name }
+    let spec = pod.container(named: container.name)
     let found = words(ofProblem: container.probeProblem)
     var killed = ""
     if container.wasKilledByLiveness {
@@ -169,11 +159,7 @@ extension World {
       return killed + "exited with code \(end.exitCode) (\(end.reason))"
     case .running:
       if !killed.isEmpty { return killed + "running again, not ready yet" }
-      // Other probes do not run until the startup probe has passed.
-      let statuses = pod.status.containerStatuses + pod.status.initContainerStatuses
-      let isStarted = statuses.first { $0.name == container.name }?.started ?? false
-      let probe = spec?.startupProbe != nil && !isStarted ? "startup" : "readiness"
-      return "running, its \(probe) probe "
+      return "running, its \(pod.awaitedProbe(of: container.name).kind) probe "
         + (container.probeProblem == nil ? "has not passed" : "fails\(found)")
     default: return "not created yet"
     }
@@ -187,6 +173,20 @@ extension World {
 }
 
 extension Pod {
+  fileprivate func container(named name: String) -> Container? {
+    (spec.containers + spec.initContainers).first { $0.name == name }
+  }
+
+  /// Other probes do not run until the startup probe has passed.
+  fileprivate func awaitedProbe(of name: String) -> (kind: String, port: String?) {
+    let statuses = status.containerStatuses + status.initContainerStatuses
+    let isStarted = statuses.first { $0.name == name }?.started ?? false
+    let startup = isStarted ? nil : container(named: name)?.startupProbe
+    let probe = startup ?? container(named: name)?.readinessProbe
+    let port = ["httpGet", "tcpSocket", "grpc"].compactMap { probe?.carried[$0]?["port"] }.first
+    return (startup == nil ? "readiness" : "startup", port.map { $0.stringValue ?? $0.text() })
+  }
+
   /// As opposed to a shortage on its node.
   package var wasEvictedForItsLimit: Bool {
     status.reason == "Evicted" && Complaint(status.message) == .limitExceeded

@@ -38,10 +38,10 @@ extension World {
       return chain.answer(
         .user("Restart the control plane, the kubelets and kube-proxy with \(restart)"))
     }
-    if let (retry, error, _) = failedReconcile(of: service.reference) {
+    if let (retry, obstacle, _) = failedReconcile(of: service.reference) {
       let restart = Command.restart(includesNodes: false)
       return chain.waiting(
-        problem, cause: error,
+        problem, cause: obstacle.long,
         advice: wasRolledBack
           ? "Restart \(retry.owner) to clear its state from before the restore: \(restart)" : nil,
         for: WhyNot.Waiter(retry))

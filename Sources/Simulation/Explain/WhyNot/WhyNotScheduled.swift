@@ -8,6 +8,10 @@ import KubeScheduler
 extension World {
   func whyNotScheduled(_ pod: Pod, _ chain: RequirementChain) -> WhyNot {
     var chain: RequirementChain = chain
+    if let outsider = outsideLeader(of: .scheduler) {
+      return chain.waiting(
+        .scheduling(.outsideScheduler(outsider)), for: WhyNot.Waiter(outsider, "binds the pod"))
+    }
     guard let leader: String = leaders(of: "kube-scheduler").first,
       let host: Host = host(named: leader), let process: Process = process(.scheduler, on: host.id)
     else {
@@ -16,52 +20,48 @@ extension World {
     chain.pass("the scheduler on \(leader) is active")
     if let unbound: WhyNot = claimObstacle(of: pod, chain) { return unbound }
     if let forbidden: WhyNot = bindingForbidden(pod, for: process, chain) { return forbidden }
-    let scheduler: SchedulerProcess = schedulers[process.index]
-    guard let waiting = scheduler.waiting(pod.metadata.uid) else {
-      let wanted = pod.spec.schedulerName
-      if !["", "default-scheduler"].contains(wanted) {
-        return chain.blocked("the pod asks for the scheduler \(wanted), and none has that name")
-      }
-      chain.fail("the pod is not in the scheduler's queue")
-      let message: PendingItem? = next {
+    guard ["", SchedulerProcess.schedulerName].contains(pod.spec.schedulerName) else {
+      return chain.blocked(.scheduling(.otherScheduler(pod.spec.schedulerName)))
+    }
+    guard let waiting = schedulers[process.index].waiting(pod.metadata.uid) else {
+      let message = next {
         $0.process == process.id && ($0.subject == pod.reference || $0.topic == .watch)
       }
-      return chain.answer(
-        .next(message, else: name(of: process.id), "receives the pod, or finishes binding it"))
+      return chain.waiting(
+        .scheduling(.notQueued),
+        for: .next(message, else: name(of: process.id), "receives the pod, or finishes binding it"))
     }
-    if let gate = waiting.gate {
-      return chain.blocked(
-        "the pod is gated: \(gate)",
-        advice: "Remove its scheduling gates, or wait for any preemption to finish")
-    }
-    let nodes: [Decision.NodeVerdict] = scheduler.verdicts(for: pod.key)?.nodes ?? []
-    let retry: PendingItem? = next { $0.process == process.id && $0.subject == pod.reference }
-    let feasible: Int = nodes.count(where: \.isFeasible)
+    if let gate = waiting.gate { return chain.blocked(.scheduling(.gated(gate.name))) }
+    return whyNotPlaced(pod, by: process, chain)
+  }
+
+  /// The scheduler has the pod in its queue, so its own verdicts tell the rest.
+  private func whyNotPlaced(_ pod: Pod, by process: Process, _ chain: RequirementChain) -> WhyNot {
+    var chain = chain
+    let nodes = schedulers[process.index].verdicts(for: pod.key)?.nodes ?? []
+    let retry = next { $0.process == process.id && $0.subject == pod.reference }
+    let feasible = nodes.count(where: \.isFeasible)
     if feasible > 0 {
       chain.pass("\(feasible) of \(nodes.count) nodes pass every filter")
-      chain.fail("the pod is waiting its turn in the scheduler's queue")
-      let cycle: PendingItem? = next {
-        $0.process == process.id && $0.topic == .scheduling && $0.kind == .timer
+      if playedRoles.contains(.scheduler) { return chain.blocked(.scheduling(.playedByUser)) }
+      let cycle = next { $0.process == process.id && $0.topic == .scheduling && $0.kind == .timer }
+      return chain.waiting(.scheduling(.queued), for: (retry ?? cycle).map { WhyNot.Waiter($0) })
+    }
+    let diagnosis = SchedulingDiagnosis(pod: pod, verdicts: nodes, world: self)
+    let obstacle: Obstacle.Scheduling =
+      if !pod.status.nominatedNodeName.isEmpty {
+        .awaitsVictims(node: pod.status.nominatedNodeName)
+      } else if let preemption = preemption(ofPodLike: pod) {
+        .preempted(clause: preemption, diagnosis.rejection)
+      } else {
+        .unschedulable(diagnosis.rejection)
       }
-      return chain.answer((retry ?? cycle).map { WhyNot.Waiter($0) })
-    }
-    let (problem, advice) = diagnosis(of: pod, nodes)
-    if !pod.status.nominatedNodeName.isEmpty {
-      chain.fail(
-        "the pod is waiting for the lower-priority pods that it preempted on "
-          + "\(pod.status.nominatedNodeName) to terminate", refusals(nodes, of: pod))
-    } else if let preemption: String = preemption(ofPodLike: pod) {
-      chain.fail(
-        "\(preemption), and now \(problem)", refusals(nodes, of: pod),
-        advice: "Give the pod a priorityClassName that is at least as high, or make room for both")
-    } else {
-      chain.fail(problem, refusals(nodes, of: pod), advice: advice)
-    }
     let evidence =
       "retries when a node is added or changed, or a pod is deleted"
       + (retry.map { "; otherwise " + $0.words } ?? "")
-    return chain.answer(
-      WhyNot.Waiter(name(of: process.id), evidence, earliest: retry?.due, item: retry))
+    return chain.waiting(
+      .scheduling(obstacle), refusals(diagnosis),
+      for: WhyNot.Waiter(name(of: process.id), evidence, earliest: retry?.due, item: retry))
   }
 
   /// The entries of the pod's node selector that a node lacks.
@@ -73,24 +73,17 @@ extension World {
   }
 
   /// Each rejection reason with its nodes, most common first.
-  private func refusals(_ nodes: [Decision.NodeVerdict], of pod: Pod) -> [String] {
-    let groups = nodes.filter { !$0.isFeasible }.grouped { node in
-      "\(node.plugin?.name ?? "PreFilter"): " + node.reasons.joined(separator: ", ")
-        + (node.plugin == .taintToleration ? untolerated(by: pod, on: node.name) : "")
-        + (node.plugin == .nodeAffinity ? missingLabels(of: pod, on: node.name) : "")
+  private func refusals(_ diagnosis: SchedulingDiagnosis) -> [String] {
+    let groups = diagnosis.verdicts.filter { !$0.isFeasible }.grouped { node in
+      let taint = node.plugin == .taintToleration ? diagnosis.untoleratedTaint(on: node.name) : nil
+      return "\(node.plugin?.name ?? "PreFilter"): " + node.reasons.joined(separator: ", ")
+        + (taint.map { " (\($0.text))" } ?? "")
+        + (node.plugin == .nodeAffinity ? missingLabels(of: diagnosis.pod, on: node.name) : "")
     }
     return groups.sorted { $0.members.count > $1.members.count }.map { words, nodes in
       let few = nodes.prefix(3).map(\.name).joined(separator: ", ") + (nodes.count > 3 ? ", …" : "")
       return "\(nodes.count == 1 ? "" : "\(nodes.count) nodes, ")\(few): \(words)"
     }
-  }
-
-  /// The taint that the pod does not tolerate, in `kubectl taint` format. The scheduler's own
-  /// message does not name it.
-  private func untolerated(by pod: Pod, on node: String) -> String {
-    let taints = object(.node, ObjectKey(name: node))?.node?.spec.taints ?? []
-    let first = TaintToleration.firstUntolerated(pod.spec.tolerations, taints)
-    return first.map { " (\($0.text))" } ?? ""
   }
 
   func whyNotRescheduled(_ key: ObjectKey) -> WhyNot {

@@ -14,13 +14,13 @@ extension World {
 
   /// Ends a chain with a step that a controller is about to take, or with what stops it.
   private func awaiting(
-    _ controller: String, in manager: String = "kube-controller-manager", _ problem: String,
+    _ controller: String, in manager: String = "kube-controller-manager", _ obstacle: Obstacle,
     about subject: ObjectReference, _ chain: RequirementChain
   ) -> WhyNot {
     var chain: RequirementChain = chain
     let election: WhyNot = whyNoLeader(manager)
-    guard election.unmet == nil else { return chain.blocked(problem, because: election) }
-    chain.fail(problem, cause: failedReconcile(of: subject)?.problem)
+    guard election.unmet == nil else { return chain.blocked(obstacle.long, because: election) }
+    chain.fail(obstacle, cause: failedReconcile(of: subject)?.problem.long)
     let turn: PendingItem? = next { $0.subject == subject && $0.controller == controller }
     return chain.answer(.next(turn, else: controller))
   }
@@ -32,7 +32,7 @@ extension World {
     for use in pod.claims {
       guard let claim: PersistentVolumeClaim = object(.persistentVolumeClaim, use.key)?.view()
       else {
-        let problem: String = "claim \(use.key.name) does not exist"
+        let problem = Obstacle.claim(use.key, .missing)
         return use.template == nil
           ? chain.blocked(problem)
           : awaiting("ephemeral-volume-controller", problem, about: pod.reference, chain)
@@ -50,23 +50,18 @@ extension World {
   }
 
   func whyNotBound(_ claim: PersistentVolumeClaim, _ chain: RequirementChain) -> WhyNot {
-    let name: String = "claim \(claim.key.name)"
-    if claim.phase == "Lost" {
-      return chain.blocked(
-        "\(name) has lost its volume \(claim.volumeName)")
-    }
+    func obstacle(_ problem: Obstacle.Storage.Problem) -> Obstacle { .claim(claim.key, problem) }
+    if claim.phase == "Lost" { return chain.blocked(obstacle(.lostVolume(claim.volumeName))) }
     if awaitsScheduler(claim) {
-      let problem: String =
-        "\(name) is bound only when a pod is scheduled with it (WaitForFirstConsumer)"
       guard let pod: Pod = pods(using: claim.key).first(where: \.spec.nodeName.isEmpty) else {
         let free = objects(.persistentVolume).map(PersistentVolume.init).filter { $0.claim == nil }
         return chain.blocked(
-          problem,
+          obstacle(.awaitsConsumer),
           free.prefix(4).compactMap { volume in
             volume.mismatch(with: claim).map {
               "the free volume \(volume.key.name) is not used: \($0)"
             }
-          }, advice: "Create a pod that uses the claim and has no nodeName")
+          })
       }
       return whyNotScheduled(pod, chain)
     }
@@ -83,8 +78,7 @@ extension World {
         }
         let absent: Bool = storageClass == nil && !claim.className.isEmpty
         return chain.blocked(
-          "no volume matches \(name)"
-            + (absent ? ", and there is no StorageClass \(claim.className)" : ""),
+          obstacle(.noVolume(missingClass: absent ? claim.className : nil)),
           volumes.prefix(4).map { volume in
             let other: String =
               volume.claim.map { "\(volume.phase), claimed by \($0.text)" } ?? "labels do not match"
@@ -92,17 +86,15 @@ extension World {
           })
       }
       guard CloudDriver.serves(storageClass.provisioner) else {
-        return chain.blocked(
-          "\(name) needs provisioner \(storageClass.provisioner), which does not run in this cluster",
-          advice: "Use provisioner \(CloudDriver.name), or create a matching PersistentVolume")
+        return chain.blocked(obstacle(.noProvisioner(storageClass.provisioner)))
       }
       if claim.provisioner != nil {
         return awaiting(
-          "csi-provisioner", in: "cloud-controller-manager", "\(name) has no volume yet",
+          "csi-provisioner", in: "cloud-controller-manager", obstacle(.awaitsProvisioner),
           about: claim.reference, chain)
       }
     }
-    return awaiting(Self.binder, "\(name) is not bound yet", about: claim.reference, chain)
+    return awaiting(Self.binder, obstacle(.awaitsBinding), about: claim.reference, chain)
   }
 
   /// Nil unless a volume would match the claim but for its `claimRef`.
@@ -113,18 +105,17 @@ extension World {
       guard let holder: ObjectKey = volume.claim,
         claim.selector?.matches(volume.metadata.labels) != false
       else { continue }
-      let name: String = "the volume \(volume.key.name)"
       if !volume.claimUID.isNone, volume.reclaimPolicy == "Retain" || volume.phase == "Failed",
         object(.persistentVolumeClaim, holder)?.metadata.uid != volume.claimUID
       {
         return chain.blocked(
-          "\(name) is \(volume.phase), and its claimRef still names the deleted claim \(holder.text)",
-          advice:
-            "To reuse it with its data, run \(volume.reference.patchSpec(#""claimRef":null"#))")
+          .claim(
+            claim.key,
+            .released(volume: volume.reference, phase: volume.phase, formerClaim: holder.text)))
       }
       if !claim.volumeName.isEmpty {
         return chain.blocked(
-          "\(name) is reserved: its claimRef names claim \(holder.text)")
+          .claim(claim.key, .reserved(volume: volume.key.name, otherClaim: holder.text)))
       }
     }
     return nil
@@ -136,17 +127,11 @@ extension World {
   {
     guard !claim.namesClass, claim.volumeName.isEmpty else { return nil }
     let classes: [StorageClass] = objects(.storageClass).map(StorageClass.init)
-    let name: String = "claim \(claim.key.name)"
     if classes.contains(where: \.isDefault) {
-      return awaiting(Self.binder, "\(name) has no class yet", about: claim.reference, chain)
+      return awaiting(Self.binder, .claim(claim.key, .awaitsClass), about: claim.reference, chain)
     }
-    let command = classes.first { CloudDriver.serves($0.provisioner) }?.reference
-      .kubectl("annotate", with: ["\(StorageAnnotation.defaultClass)=true", "--overwrite"])
-    return chain.blocked(
-      "\(name) names no StorageClass, and the cluster has no default",
-      advice: command.map { "Mark one as the default with \($0)" }
-        ?? "Create a default StorageClass with provisioner \(CloudDriver.name), or a matching PersistentVolume"
-    )
+    let usable = classes.first { CloudDriver.serves($0.provisioner) }?.reference
+    return chain.blocked(.claim(claim.key, .noDefaultClass(usable: usable)))
   }
 
   // MARK: Attaching
@@ -162,22 +147,18 @@ extension World {
       guard let volume: PersistentVolume = object(.persistentVolume, claim.volumeKey)?.view(),
         let csi: CSIVolume = volume.csi
       else { continue }
-      let name: String = "the volume of claim \(use.key.name)"
       if status.volumesAttached.contains(csi.uniqueName) {
         if status.volumesInUse.contains(csi.uniqueName) { continue }
-        var chain: RequirementChain = chain
-        chain.fail("\(name) is attached, but the kubelet has not reported it as in use yet")
-        return chain.answer(
-          WhyNot.Waiter("kubelet@\(node)", "mounts it after its next node status update"))
+        return chain.waiting(
+          .claim(use.key, .awaitsReportOfUse),
+          for: WhyNot.Waiter("kubelet@\(node)", "mounts it after its next node status update"))
       }
       guard csi.driver == CloudDriver.name else {
-        return chain.blocked(
-          "\(name) needs CSI driver \(csi.driver), which does not run in this cluster",
-          advice: "Use a claim of the default class")
+        return chain.blocked(.claim(use.key, .noDriver(csi.driver)))
       }
       let attachments: [VolumeAttachment] = objects(.volumeAttachment).map(VolumeAttachment.init)
         .filter { $0.volumeKey == volume.key && ($0.node == node || volume.isSingleNode) }
-      let problem: String = "\(name) is not attached to \(node) yet"
+      let problem = Obstacle.claim(use.key, .awaitsAttachment(node: node))
       if let busy: VolumeAttachment = attachments.first(where: { $0.isDeleted || !$0.isAttached }) {
         return awaiting(
           "csi-attacher", in: "cloud-controller-manager", problem, about: busy.reference, chain)
@@ -195,24 +176,23 @@ extension World {
   )
     -> WhyNot
   {
-    var chain: RequirementChain = chain
     let volume: ObjectReference = ObjectReference(.persistentVolume, claim.volumeKey)
-    let problem: String =
-      "the ReadWriteOnce volume of claim \(claim.key.name) is still attached to \(holder)"
+    let conditions = object(.node, ObjectKey(name: holder))?.node?.status.conditions
+    let isHolderReady = conditions?.isTrue("Ready") ?? true
+    let problem = Obstacle.claim(
+      claim.key, .attachedElsewhere(node: holder, isNodeReady: isHolderReady))
     let user: Pod? = pods(using: claim.key).first {
       $0.spec.nodeName == holder && !["Succeeded", "Failed"].contains($0.status.phase)
     }
     let details: [String] = user.map { ["pod \($0.metadata.name) on \(holder) uses it"] } ?? []
-    if object(.node, ObjectKey(name: holder))?.node?.status.conditions.isTrue("Ready") == false {
-      let advice: Advice =
-        "Repair \(holder) or, if it is powered off, run \(Command.markOutOfService(holder))"
-      chain.fail(problem + ", which is not Ready", details, advice: advice)
-      let forced: PendingItem? = next { $0.subject == volume && $0.controller == Self.attachDetach }
-      return chain.answer(forced.map { WhyNot.Waiter($0) } ?? .user(advice))
+    guard isHolderReady else {
+      let forced = next { $0.subject == volume && $0.controller == Self.attachDetach }
+      return chain.waiting(
+        problem, details, for: forced.map { WhyNot.Waiter($0) } ?? .user(problem.advice))
     }
     guard let user else { return awaiting(Self.attachDetach, problem, about: volume, chain) }
     guard user.metadata.deletionTimestamp != nil else {
-      return chain.blocked(problem, details, advice: advice(toMoveVolumeFrom: user, to: pod))
+      return chain.waiting(problem, details, for: .user(advice(toMoveVolumeFrom: user, to: pod)))
     }
     return chain.waiting(problem, details, for: whyNotGone(user.reference).waiter)
   }
@@ -239,14 +219,13 @@ extension World {
     if let volume: PersistentVolume = found.view(), volume.phase == "Bound",
       let claim: ObjectKey = volume.claim
     {
-      return chain.blocked(
-        "the volume is still bound to claim \(claim.text)", advice: "Delete that claim")
+      return chain.blocked(.deletion(.volumeBound(claim: claim.text)))
     }
     guard found.kind == .persistentVolumeClaim,
       let pod: Pod = pods(using: found.key).first(where: { $0.holds(found.key) })
     else { return nil }
     var chain: RequirementChain = chain
-    chain.fail("the claim is still used by pod \(pod.metadata.name)")
+    chain.fail(.deletion(.claimInUse(pod: pod.metadata.name)))
     let advice: Advice =
       pod.metadata.controller == nil
       ? "Delete that pod with \(pod.reference.kubectl("delete"))" : "Delete that pod or its owner"

@@ -29,9 +29,7 @@ extension World {
     let job: Job? = workload.object.view()
     if let answer = job.flatMap({ whyNotRunnable($0, own, chain) }) { return answer }
     if workload.object.deployment?.spec.paused == true {
-      return chain.blocked(
-        "the deployment is paused",
-        advice: "Resume it with \(reference.kubectl("rollout", "resume"))")
+      return chain.blocked(.controller(.paused(reference)))
     }
     if let answer = requireManager(&chain) { return answer }
     if let cron: CronJob = workload.object.view() { return whyNoRun(cron, chain) }
@@ -41,19 +39,17 @@ extension World {
       failedReconcile(of: creator.reference) == nil ? nil : whyNotReconciled(creator.reference)
     if job == nil, failure == nil || kind == .deployment {
       let generation = workload.metadata.generation
-      guard
-        chain.require(
-          workload.progress?.isObserved != false,
-          "the controller has seen generation \(generation)",
-          else: "the controller has not seen generation \(generation) yet")
-      else { return chain.answer(.next(work, else: controller)) }
+      guard workload.progress?.isObserved != false else {
+        if let absence = absence(of: controller) { return chain.blocked(absence) }
+        return chain.waiting(
+          .controller(.generationNotObserved(generation)), for: .next(work, else: controller))
+      }
+      chain.pass("the controller has seen generation \(generation)")
     }
     let wanted = Int(workload.desired ?? 1)
     let skipped = kind == .daemonSet ? skippedNodes(of: workload, own) : []
     if kind == .daemonSet, wanted == 0, failure == nil {
-      return chain.blocked(
-        "no node matches its nodeSelector and affinity and has only taints that it tolerates",
-        skipped)
+      return chain.blocked(.controller(.noNodeForDaemon), skipped)
     }
     let current = own.filter(\.isLive)
     if let answer = whyNotReady(current, of: workload, chain) { return answer }
@@ -64,6 +60,11 @@ extension World {
     if kind != .deployment, let first = leaving.first, job != nil || current.count < wanted {
       return chain.blocked(
         "its pod \(first.key.name) is still terminating", because: whyNotGone(first.reference))
+    }
+    let podsController = kind == .deployment ? "replicaset-controller" : controller
+    let hasItsPods = job == nil ? current.count == wanted : !current.isEmpty
+    if !hasItsPods, let absence = absence(of: podsController) {
+      return chain.blocked(absence, ["\(current.count) of \(wanted) new pods exist"])
     }
     if let job { return whyNotComplete(job, own, chain) }
     let limits = workload.object.deployment.map {
@@ -78,13 +79,16 @@ extension World {
       }
     }
     let outdated = kind == .deployment ? old.count : Int(workload.progress?.outdated ?? 0)
-    chain.require(
-      outdated == 0, "the rollout is complete",
-      else: "the rollout is waiting for \(Wording.count(outdated, "old pod")) to terminate",
-      old.prefix(4).map {
-        "\($0.key.name): "
-          + ($0.metadata.deletionTimestamp == nil ? "not deleted yet" : whatHolds($0))
-      }, cause: stuckCause(of: old))
+    if outdated == 0 {
+      chain.pass("the rollout is complete")
+    } else {
+      chain.fail(
+        "the rollout is waiting for \(Wording.count(outdated, "old pod")) to terminate",
+        old.prefix(4).map {
+          "\($0.key.name): "
+            + ($0.metadata.deletionTimestamp == nil ? "not deleted yet" : whatHolds($0))
+        }, behind: stuckCause(of: old))
+    }
     guard current.count < wanted || outdated > 0 else {
       if !skipped.isEmpty {
         chain.excuse("it skips \(Wording.count(skipped.count, "worker"))", Array(skipped.prefix(4)))
@@ -113,15 +117,15 @@ extension World {
     -> WhyNot?
   {
     let waiting = pods.filter { !$0.status.conditions.isTrue("Ready") }
-    guard let stuck = waiting.first else { return nil }
+    // A pod that fails says more than one that is merely starting.
+    let failing = waiting.first { PodHealth(status: PodSummary($0).status, isReady: false) == .failing }
+    guard let stuck = failing ?? waiting.first else { return nil }
     if let set: StatefulSet = workload.object.view(), set.isOrdered, set.isRollingUpdate,
       set.ordinal(ofPod: stuck.key.name) ?? 0 >= Int(set.partition ?? 0),
       stuck.metadata.labels[ControllerRevision.podLabel] != set.status.string("updateRevision")
     {
       return chain.blocked(
-        "pod \(stuck.key.name) has an old template, and is not replaced until it is ready",
-        [whatIsMissing(to: stuck)],
-        advice: "If it cannot become ready, delete it with \(stuck.reference.kubectl("delete"))")
+        .controller(.outdatedPodNotReady(stuck.reference)), [whatIsMissing(to: stuck)])
     }
     let adjective = workload.reference.kind == .deployment ? "new " : ""
     return chain.blocked(

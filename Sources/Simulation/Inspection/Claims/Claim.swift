@@ -20,9 +20,8 @@ package indirect enum Claim: Sendable, Hashable {
   case unscheduled(atLeast: Int)
   case endpoint(ObjectKey, pod: String)
   case available(ObjectReference, Int, of: Int)
-  /// A workload's `spec.replicas`.
-  case wants(ObjectReference, Int)
-  case jobPods(ObjectReference, atLeast: Int)
+  /// So many of a workload's pods are ready, and not being deleted.
+  case readyPods(ObjectReference, Int)
   case jobFailed(ObjectReference)
   /// A workload's pods are all up to date and available.
   case rolledOut(ObjectReference)
@@ -59,12 +58,8 @@ package indirect enum Claim: Sendable, Hashable {
 
 /// Words on the screen, with all that they assert.
 package struct Statement: Sendable, Hashable {
-  /// What is said about the future, if nobody interferes.
+  /// What is said about the future.
   package enum Promise: Sendable, Hashable {
-    /// It comes to hold between the two times.
-    case comes(Claim, from: Tick, by: Tick)
-    /// The statement's claims go on holding.
-    case stays
     /// Pressing the key makes it so.
     case follows(Claim, key: String)
   }

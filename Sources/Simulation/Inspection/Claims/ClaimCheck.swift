@@ -66,11 +66,13 @@ extension World {
         number($0, "status", "availableReplicas") == count
           && number($0, "spec", "replicas") == wanted
       }
-    case .wants(let object, let count):
-      return test(object) { number($0, "spec", "replicas") == count }
-    case .jobPods(let job, let count):
-      return stored(ResourceKind.pod.registryPrefix + job.key.namespace + "/", isPrefix: true).map {
-        $0.count { $0.metadata.controller?.name == job.key.name } >= count
+    case .readyPods(let workload, let count):
+      let path = ResourceKind.pod.registryPrefix + workload.key.namespace + "/"
+      return stored(path, isPrefix: true).map { pods in
+        let ready = pods.filter {
+          $0.pod?.isLive == true && $0.pod?.status.conditions.isTrue("Ready") == true
+        }
+        return ready.count { self.workload(of: $0) == workload } == count
       }
     case .jobFailed(let job): return test(job) { Job($0).conditions.isTrue("Failed") }
     case .rolledOut(let object):

@@ -73,8 +73,4 @@ extension ClusterView {
     else { return nil }
     return hosts[processes[connection.server].host].name
   }
-
-  package func hindrance(ofPod key: ObjectKey) -> Hindrance? {
-    object(.pod, key)?.pod.flatMap(world.hindrance)
-  }
 }

@@ -32,35 +32,36 @@ extension World {
     objects(.pod, in: namespace).compactMap(\.pod).filter(\.isLive)
   }
 
-  /// The name of a pod's workload, even just after the pod was deleted.
-  func workloadName(ofPod pod: ObjectReference) -> String {
-    if let known = object(pod.kind, pod.key) ?? revisions(of: pod).compactMap(\.object).last {
-      return workload(of: known).key.name
-    }
-    // After a compaction only its name is left, which begins with its workload's.
-    let words = pod.key.name.split(separator: "-")
-    let stems = (1...2).map { words.dropLast($0).joined(separator: "-") }.reversed()
-    return stems.first { stem in
-      Workload.kinds.contains {
-        object($0, ObjectKey(namespace: pod.key.namespace, name: stem)) != nil
-      }
-    } ?? pod.key.name
+  /// The object, or its last state if it has been deleted since the last compaction.
+  package func lastKnown(_ reference: ObjectReference) -> APIObject? {
+    object(reference.kind, reference.key) ?? revisions(of: reference).compactMap(\.object).last
   }
 
-  /// ` v2` for a pod of a Deployment that has had several templates; otherwise empty.
-  func versionSuffix(ofPod pod: ObjectReference) -> String {
-    guard let pod = object(pod.kind, pod.key) ?? revisions(of: pod).compactMap(\.object).last
-    else { return "" }
-    let (owner, revision) = (workload(of: pod), templateRevision(of: pod))
+  /// Which of its Deployment's templates a pod has; nil unless there have been several.
+  func version(ofPod reference: ObjectReference) -> Int? {
+    guard let pod = lastKnown(reference) else { return nil }
+    let owner = workload(of: pod)
+    let revision = templateRevision(of: pod)
     let newest = max(object(owner.kind, owner.key)?.rolloutRevision ?? 1, revision)
-    return owner.kind == .deployment && newest > 1 ? " v\(revision)" : ""
+    return owner.kind == .deployment && newest > 1 ? revision : nil
   }
-
 }
 
 extension Pod {
   package var isLive: Bool {
     metadata.deletionTimestamp == nil && status.phase != "Succeeded" && status.phase != "Failed"
+  }
+
+  /// What its node selector and its first required term ask of a node's labels.
+  package var wantedLabels: [(key: String, text: String)] {
+    let signs = ["In": "=", "NotIn": "!=", "Gt": ">", "Lt": "<"]
+    let expressions = spec.affinity?.nodeAffinity?.required?.first?.matchExpressions ?? []
+    return spec.nodeSelector.entries.map { ($0.key, "\($0.key)=\($0.value)") }
+      + expressions.map { wish in
+        let values = wish.values.joined(separator: "|")
+        let text = signs[wish.operatorName].map { wish.key + $0 + values }
+        return (wish.key, text ?? (wish.operatorName == "Exists" ? wish.key : "!" + wish.key))
+      }
   }
 }
 

@@ -1,4 +1,5 @@
 import Basics
+import Branching
 import Engine
 
 /// The steps as the rows of a list, in the order in which they happened.
@@ -7,10 +8,15 @@ import Engine
 /// belong to one burst, in which several pods go through the same stages side by side.
 package struct ActionLog: Sendable {
   package struct Row: Sendable {
-    /// The first step, with the words for all of them.
+    /// The first step, standing for all of them.
     package fileprivate(set) var step: Step
     /// Which round of its rollout the row begins.
-    package fileprivate(set) var round: Int?
+    package let round: Int?
+    /// The step's words, which every frame needs.
+    package fileprivate(set) var action: Statement
+    package fileprivate(set) var reason: String
+    /// The `id` and the cause of each of its first steps.
+    package fileprivate(set) var members: [(id: TraceID, cause: TraceID?)]
     fileprivate var last: (id: TraceID, at: Tick)
 
     package func holds(_ other: Step) -> Bool {
@@ -24,78 +30,92 @@ package struct ActionLog: Sendable {
   /// The rounds so far of each rollout that is under way.
   private var rounds: [String: Int] = [:]
 
-  private static let limit: Int = 400
+  private static let mostRows: Int = 400
+  private static let mostMembers: Int = 100
+  /// How many rows a step may pass on its way to a like one.
+  private static let reach: Int = 12
   private static let burst: Span = .seconds(1)
 
   package init() {}
 
-  /// - Parameter setupEnd: the user's writes before this time were made by the setup.
-  package mutating func read(_ world: World, setupEnd: Tick?) {
+  /// - Parameters:
+  ///   - inputs: those that the world has had, for the user's command lines.
+  ///   - setupEnd: the user's writes before this time were made by the setup.
+  package mutating func read(
+    _ world: World, inputs: ArraySlice<Timeline.Recorded>, setupEnd: Tick?
+  ) {
     reader.setupEnd = setupEnd
-    for step in reader.read(world) { add(step) }
+    let steps = reader.read(world, inputs: inputs)
+    guard let first = steps.first else { return }
+    for step in steps { add(step) }
+    for index in rows.indices where rows[index].last.id >= first.id {
+      rows[index].action = rows[index].step.action
+      rows[index].reason = world.isPlanted(.stepsLackReasons) ? "" : rows[index].step.reason
+    }
+    if world.isPlanted(.actionsOutOfOrder), rows.count > 1 {
+      rows.swapAt(rows.count - 1, rows.count - 2)
+    }
   }
 
   private mutating func add(_ step: Step) {
     guard let index = neighbour(of: step) else {
-      if rows.count >= Self.limit * 2 { rows.removeFirst(Self.limit) }
-      return rows.append(Row(step: step, round: round(of: step), last: (step.id, step.at)))
+      if rows.count >= Self.mostRows * 2 { rows.removeFirst(Self.mostRows) }
+      let row = Row(
+        step: step, round: round(of: step), action: Statement(""), reason: "",
+        members: [(step.id, step.cause)], last: (step.id, step.at))
+      return rows.append(row)
     }
-    var merged = rows[index].step
-    merged.count += 1
-    if merged.subjects.count < 100 { merged.subjects += step.subjects }
-    if step.workloads != merged.workloads || step.goal != merged.goal, step.ground != merged.ground
-    {
-      merged.ground = ""
+    rows[index].step.merge(step)
+    rows[index].last = (step.id, step.at)
+    if rows[index].members.count < Self.mostMembers {
+      rows[index].members.append((step.id, step.cause))
     }
-    merged.workloads += step.workloads.filter { !merged.workloads.contains($0) }
-    let names = merged.workloads
-    if let plural = step.plural {
-      merged.action.text = plural.replacing("#", with: String(merged.count))
-        .replacing("^", with: String(merged.origin ?? 0))
-        .replacing(
-          "@", with: names.count > 2 ? "\(names.count) workloads" : names.joined(separator: " and ")
-        )
-    }
-    (rows[index].step, rows[index].last) = (merged, (step.id, step.at))
   }
 
   private func neighbour(of step: Step) -> Int? {
-    for index in rows.indices.suffix(12).reversed() {
+    for index in rows.indices.suffix(Self.reach).reversed() {
       let other = rows[index].step
-      let isLast = index == rows.count - 1
-      if other.form == step.form, step.origin == nil || other.workloads == step.workloads {
+      if other.form == step.form, !step.isScaling || other.workloads == step.workloads {
+        let isDirect = index == rows.count - 1 || step.isCanvass
+        let window = step.actor == .user ? Self.burst : step.window
         let isNear =
-          isLast || step.isCanvass
-          ? step.at - rows[index].last.at < (step.actor == .user ? Self.burst : step.window)
-          : step.at - other.at < Self.burst
+          isDirect ? step.at - rows[index].last.at < window : step.at - other.at < Self.burst
         return isNear ? index : nil
       }
-      if step.isCanvass, other.isCanvass { continue }
-      // What the step may follow from must stay before it.
-      let isMilestone =
-        other.role == .kubelet && other.workloads.contains(where: step.workloads.contains)
-      if isMilestone || other.actor == .user || other.isTrouble || step.isTrouble
-        || step.subjects.contains(where: { $0.kind == .pod && other.subjects.contains($0) })
-        || step.at - other.at >= Self.burst
-      {
-        return nil
-      }
+      if mustStayAbove(rows[index], step) { return nil }
     }
     return nil
   }
 
+  /// Whether the step may follow from the row, and so must not join one above it.
+  private func mustStayAbove(_ row: Row, _ step: Step) -> Bool {
+    let other = row.step
+    if step.isCanvass, other.isCanvass { return false }
+    guard step.at - other.at < Self.burst, other.actor != .user, !other.isTrouble, !step.isTrouble
+    else { return true }
+    let isCause = row.members.contains { $0.id == step.cause }
+    let isMilestone = other.role == .kubelet && other.workloads.contains(where: step.workloads.contains)
+    let sharesPod = step.targets.contains { $0.reference.kind == .pod && other.targets.contains($0) }
+    return isCause || isMilestone || sharesPod
+  }
+
   private mutating func round(of step: Step) -> Int? {
     guard let name = step.workloads.first else { return nil }
-    if step.form == Step.Words.newSetForm || step.form == Step.Words.rolledOutForm {
-      rounds[name] = nil
+    switch step.kind {
+    case .createsReplicaSet, .reportsRolledOut: rounds[name] = nil
+    case .scalesReplicaSet(let scaling):
+      // A round begins when the rollout may add pods.
+      guard case .maxSurge = scaling.rule else { return nil }
+      rounds[name, default: 0] += 1
+      return rounds[name]
+    default: break
     }
-    guard step.isSurge else { return nil }
-    rounds[name, default: 0] += 1
-    return rounds[name]
+    return nil
   }
 }
 
 extension Step {
+  fileprivate var isScaling: Bool { if case .scalesReplicaSet = kind { true } else { false } }
   /// Members without a leader ask for pre-votes by turns, for as long as they have no majority.
   fileprivate var isCanvass: Bool { isElection && isTrouble }
 }

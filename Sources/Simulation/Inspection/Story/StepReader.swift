@@ -1,25 +1,48 @@
 import Basics
+import Branching
 import Engine
 import KubeAPI
+import MVCC
 
 /// Turns a trace into steps, a piece at a time, and leaves out the housekeeping.
 ///
-/// A step is told when it happens: a write at its commit, one that is not stored as an attempt, and
-/// a restart when the container starts.
+/// A write is a step once etcd has committed it, and one that is not stored is an attempt. No step
+/// is told before the one that caused it.
 struct StepReader: Sendable {
+  private struct Uncommitted: Sendable {
+    let step: Step
+    var isToldAsAttempt: Bool = false
+  }
+
+  /// A step about a pod whose creation has not been recorded yet. One API server may pass the pod
+  /// to its watchers before another has answered the write.
+  private struct Early: Sendable {
+    var step: Step
+    let creation: Int64
+    var isReleased: Bool = false
+  }
+
   /// The user's writes before this time were made by the setup.
   var setupEnd: Tick?
-  private var seen: TraceID
-  /// The decisions whose writes have not been committed, each with its words as an attempt until
-  /// those have been told.
-  private var uncommitted: [(step: Step, attempt: String?)] = []
-  /// The containers that have run before.
-  private var started: [ObjectKey: Set<String>] = [:]
-  /// The share of the users' requests that succeeded at the last look; nil unless dips are told.
-  private var usersPercent: Int??
+  private(set) var seen: TraceID
+  private var uncommitted: [Uncommitted] = []
+  private var early: [Early] = []
+  /// For each container that has run before, why it last ended.
+  private var lastEnds: [ObjectKey: [String: Step.RestartReason]] = [:]
+  /// The `id` of each recent step, by the records that it was made of.
+  private var stepsByRecord: [TraceID: TraceID] = [:]
+  private var watchesRequests: Bool = false
+  /// The entrance at which the users' requests failed at the last look.
+  private var failingEntrance: ObjectReference?
+  private var didAllSucceed: Bool = false
 
   /// A write that takes longer is told as an attempt.
   private static let patience: Span = .seconds(2)
+  private static let mostUncommitted: Int = 200
+  private static let mostCauses: Int = 2_000
+  /// How many records may lie between a step and its cause.
+  private static let causeDistance: Int = 16
+  private static let mostWatchedHosts: Int = 30
 
   /// - Parameter start: the last record to leave out.
   init(after start: TraceID) { seen = start }
@@ -27,94 +50,173 @@ struct StepReader: Sendable {
   /// Starts from this world's present. From now on, a dip in the users' requests is a step too. That
   /// needs a `read` after each event.
   mutating func watch(_ world: World) {
-    guard world.hosts.count <= 30 else { return }
-    usersPercent = .some(world.usersReach?.percent)
+    guard world.hosts.count <= Self.mostWatchedHosts else { return }
+    watchesRequests = true
+    let reach = world.usersReach
+    didAllSucceed = reach?.percent == 100
+    failingEntrance = didAllSucceed ? nil : reach?.target
     for pod in world.userObjects(.pod).compactMap(\.pod) {
-      let statuses = pod.status.containerStatuses + pod.status.initContainerStatuses
-      started[pod.key, default: []].formUnion(
-        statuses.filter { !$0.containerID.isEmpty }.map(\.name))
+      for status in pod.status.containerStatuses + pod.status.initContainerStatuses
+      where !status.containerID.isEmpty && lastEnds[pod.key]?[status.name] == nil {
+        lastEnds[pod.key, default: [:]][status.name] = .stopped
+      }
     }
   }
 
   func isBehind(_ records: UInt64) -> Bool { records > seen.rawValue }
 
-  mutating func read(_ world: World) -> [Step] {
+  /// - Parameter inputs: those that the world has had, for the user's command lines.
+  mutating func read(_ world: World, inputs: ArraySlice<Timeline.Recorded>) -> [Step] {
     guard isBehind(world.trace.total) else { return [] }
     defer { seen = TraceID(world.trace.total) }
     var found: [Step] = []
     var mover: Trace.Entry?
     for entry in world.trace.after(seen) {
       if entry.record.note.movesTraffic { mover = entry }
-      if let step = committed(by: entry, in: world) ?? step(of: entry, in: world)
-        ?? attempt(at: entry)
-      {
-        found.append(step)
-      }
+      if !early.isEmpty { found += releaseEarlySteps(at: entry) }
+      let step =
+        committed(by: entry, in: world) ?? step(of: entry, in: world, inputs) ?? attempt(at: entry)
+      guard let step else { continue }
+      found.append(step)
+      remember(step)
     }
-    if let mover, let before = usersPercent {
-      let reach = world.usersReach
-      usersPercent = .some(reach?.percent)
-      if before == 100, let reach, reach.percent < 100 {
-        found.append(Step(dip: reach, after: mover, in: world))
-      }
+    if let mover, watchesRequests, let step = changeOfRequests(after: mover, in: world) {
+      found.append(step)
     }
     return found
   }
 
-  private mutating func step(of entry: Trace.Entry, in world: World) -> Step? {
-    if isFirstStart(entry.record.note) { return nil }
+  private mutating func step(
+    of entry: Trace.Entry, in world: World, _ inputs: ArraySlice<Timeline.Recorded>
+  ) -> Step? {
+    let note = entry.record.note
+    guard !note.isRoutine || note.subject?.kind == .event else { return nil }
     let isSetup = setupEnd.map { entry.at < $0 } ?? false
-    guard let (step, attempt) = Step.told(entry, in: world, isSetup: isSetup) else { return nil }
-    guard attempt != nil else { return step }
+    let reading = RecordReading(
+      entry: entry, world: world, inputs: inputs, user: isSetup ? .setup : .user,
+      lastEnd: followContainer(in: note))
+    guard let (read, precedesWrite) = reading.step() else { return nil }
+    var step = read
+    step.cause = world.trace.chain(from: entry.cause, limit: Self.causeDistance).lazy
+      .compactMap { [stepsByRecord] in stepsByRecord[$0.id] }.first
+    if let creation = unrecordedCreation(before: step, in: world) {
+      early.append(Early(step: step, creation: creation))
+      return nil
+    }
+    guard precedesWrite else { return step }
     // A controller that tries again has given up its earlier write.
     uncommitted.removeAll {
       entry.at - $0.step.at > .minutes(2)
-        || $0.step.subjects == step.subjects && $0.step.form == step.form
+        || $0.step.targets == step.targets && $0.step.form == step.form
     }
-    if uncommitted.count < 200 { uncommitted.append((step, attempt)) }
+    if uncommitted.count < Self.mostUncommitted { uncommitted.append(Uncommitted(step: step)) }
     return nil
   }
 
-  private mutating func isFirstStart(_ note: Note) -> Bool {
-    guard let pod = note.subject, pod.kind == .pod else { return false }
+  private mutating func remember(_ step: Step) {
+    if stepsByRecord.count > Self.mostCauses { stepsByRecord = [:] }
+    stepsByRecord[step.record] = step.id
+    stepsByRecord[step.id] = step.id
+  }
+
+  /// Returns why the record's container last ended; nil at its first start.
+  private mutating func followContainer(in note: Note) -> Step.RestartReason? {
+    guard let pod = note.subject, pod.kind == .pod else { return nil }
     switch note.reason {
-    case .containerStarted(let name): return started[pod.key, default: []].insert(name).inserted
-    case .containerExited(let name, _, _): started[pod.key, default: []].insert(name)
+    case .containerStarted(let name):
+      return lastEnds[pod.key, default: [:]].updateValue(.stopped, forKey: name)
+    case .containerKilled(let name, let reason):
+      lastEnds[pod.key, default: [:]][name] = .killed(reason)
+    case .containerExited(let name, let code, _):
+      if case .killed(let reason)? = lastEnds[pod.key]?[name] { return .killed(reason) }
+      lastEnds[pod.key, default: [:]][name] = .exited(code: code)
     // A StatefulSet's next pod has the same name.
-    case .podTerminated, .write(.created, _): started[pod.key] = nil
+    case .podTerminated, .write(.created, _): lastEnds[pod.key] = nil
     default: break
     }
-    return false
+    return nil
   }
+
+  // MARK: Effects that are recorded before their causes
+
+  private func unrecordedCreation(before step: Step, in world: World) -> Int64? {
+    guard let pod = step.scheduledPod,
+      let stored = world.store?.get(Key(World.storageKey(of: ObjectReference(.pod, pod))))
+    else { return nil }
+    guard let record = world.causeOf(revision: stored.createRevision) else {
+      return stored.modRevision == stored.createRevision ? stored.createRevision : nil
+    }
+    let isJustAfter = world.trace[record].map { $0.at - step.at < Self.patience } == true
+    return record > step.id && isJustAfter ? stored.createRevision : nil
+  }
+
+  /// A step is told at the first record after its cause.
+  private mutating func releaseEarlySteps(at entry: Trace.Entry) -> [Step] {
+    func isDue(_ held: Early) -> Bool { held.isReleased || entry.at - held.step.at > Self.patience }
+    var due = early.filter(isDue).map(\.step)
+    early.removeAll(where: isDue)
+    for index in due.indices {
+      due[index].id = entry.id
+      due[index].at = entry.at
+      remember(due[index])
+    }
+    for index in early.indices where early[index].creation == entry.record.note.revision {
+      early[index].isReleased = true
+      early[index].step.cause = entry.id
+    }
+    return due
+  }
+
+  // MARK: Decisions and their writes
 
   private mutating func committed(by entry: Trace.Entry, in world: World) -> Step? {
     let note = entry.record.note
     guard !uncommitted.isEmpty, note.kind == .write, !note.isRoutine else { return nil }
     let causes = world.trace.chain(from: entry.cause, limit: 2).map(\.id)
     let author = ActionText.author(of: note)
-    guard
-      let index = uncommitted.firstIndex(where: {
-        author == $0.step.role
-          && (causes.contains($0.step.id) || $0.step.subjects.last == note.subject)
-      })
-    else { return nil }
+    let index = uncommitted.firstIndex {
+      author == $0.step.role
+        && (causes.contains($0.step.id) || $0.step.subjects.last == note.subject)
+    }
+    guard let index else { return nil }
     var step = uncommitted.remove(at: index).step
-    (step.id, step.at) = (entry.id, entry.at)
+    step.id = entry.id
+    step.at = entry.at
     return step
   }
 
   private mutating func attempt(at entry: Trace.Entry) -> Step? {
-    guard
-      let index = uncommitted.firstIndex(where: {
-        $0.attempt != nil && entry.at - $0.step.at > Self.patience
-      }), let deed = uncommitted[index].attempt.take()
-    else { return nil }
-    var step = uncommitted[index].step
-    (step.id, step.at, step.isTrouble) = (entry.id, entry.at, true)
-    (step.form, step.plural) = ("attempt " + step.form, nil)
-    (step.action, step.ground) = (Statement("tries to \(deed), but that is not stored"), "")
-    step.caption = Statement("The \(step.actor.title) tries to \(deed), but that is not stored.")
+    let index = uncommitted.firstIndex {
+      !$0.isToldAsAttempt && entry.at - $0.step.at > Self.patience
+    }
+    guard let index else { return nil }
+    uncommitted[index].isToldAsAttempt = true
+    var step = uncommitted[index].step.asAttempt()
+    step.id = entry.id
+    step.at = entry.at
     return step
+  }
+
+  // MARK: The users' requests
+
+  private mutating func changeOfRequests(after entry: Trace.Entry, in world: World) -> Step? {
+    let reach = world.usersReach
+    let doAllSucceed = reach?.percent == 100
+    defer { didAllSucceed = doAllSucceed }
+    func step(_ kind: Step.Kind, _ entrance: ObjectReference) -> Step {
+      var step = Step(
+        kind, by: .callers, about: [Step.Target(entrance)], record: entry.id, at: entry.at)
+      // The share goes on changing while the nodes' rules catch up, so the words give none.
+      step.claims = [Claim.requests(entrance, percent: 100).holding(doAllSucceed)]
+      return step
+    }
+    if doAllSucceed { return failingEntrance.take().map { step(.seesRequestsRecover, $0) } }
+    guard didAllSucceed, let reach else { return nil }
+    failingEntrance = reach.target
+    let pod = entry.record.note.subject.flatMap { world.object($0.kind, $0.key)?.pod }
+    let hasStopped = reach.failure == .refused && pod?.metadata.deletionTimestamp != nil
+    let reason = hasStopped ? "a pod has stopped, and its route is still there" : reach.reason
+    return step(.seesRequestsFail(reason: reason), reach.target)
   }
 }
 

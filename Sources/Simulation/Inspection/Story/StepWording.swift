@@ -2,258 +2,232 @@ import Basics
 import Engine
 import KubeAPI
 
-/// Decides which trace records are steps, and words them.
-extension Step {
-  /// The words of a step, before it is known when and where it happened.
-  struct Words {
-    var action: String
-    var caption: String
-    /// What the caption says about the present.
-    var claims: [Claim]
-    var ground: String
-    var form: String?
-    var plural: String?
-    var workload: String?
-    var machine: String?
-    var isTrouble: Bool = false
-    /// For a write, which does not name its controller.
-    var actor: Actor?
-    /// For a decision that is noted before its write: what it tries to do.
-    var attempt: String?
-    var origin: Int?
-    var goal: Int?
-    var isSurge: Bool = false
+// The one wording of each kind of step.
+extension Step.Kind {
+  func phrase(about names: TargetNames) -> Phrase {
+    let objects = names.objects
+    switch self {
+    case .writes(let change): return change.phrase(about: names)
+    case .runsCommand(let line): return Phrase("run", line)
+    case .evictionRefused:
+      return Phrase("try", "to evict \(objects)", because: "a disruption budget refuses that")
+    case .requestRefused(let code, let message):
+      return Phrase("get", "error \(code) from the API server", because: message)
+    case .requestUnanswered(let error):
+      return Phrase("get", "no answer from the API server", because: error)
+    case .injectsFault(let fault): return fault.phrase
+    case .heals(let target): return Phrase("heal", target)
+    case .killsProcess(let process):
+      return Phrase("kill", process.map { "\($0.name) on \($0.host)" } ?? "several processes")
+    case .addsMachine: return Phrase("add", "\(objects) with kubeadm join")
+    case .removesMachine: return Phrase("remove", "\(objects) with kubeadm reset")
+    case .setsLoad(0): return Phrase("turn", "off the load on \(objects)")
+    case .setsLoad(let rate): return Phrase("send", "\(rate) requests a second to \(objects)")
+    case .takesRole(let role): return Phrase("take", "the place of the \(role.title)")
+    case .handsBackRole(let role): return Phrase("give", "the \(role.title) its work back")
 
-    static let readyForm: String = "kubelet reports # pods of @ ready"
-    static let newSetForm: String = "deployment creates ReplicaSets for @"
-    static let rolledOutForm: String = "deployment reports @ rolled out"
+    case .createsReplicaSet:
+      return Phrase(
+        "create", "\(names.isPlural ? "ReplicaSets" : "a ReplicaSet") for \(names.workloads)",
+        because: "the pod template is new")
+    case .scalesReplicaSet(let scaling):
+      return Phrase(
+        "scale", "\(scaling.setName) of \(names.workloads) from \(scaling.from) to \(scaling.to)",
+        because: scaling.reason)
+    case .createsPod(let missing): return Phrase("create", objects, because: missing?.reason)
+    case .deletesPod(let tally):
+      return Phrase("delete", objects, because: tally?.reason ?? "there are too many")
+    case .reportsRolledOut: return Phrase("report", "\(names.workloads) rolled out")
+    case .reportsStalled:
+      return Phrase(
+        "report", "\(names.workloads) as stalled",
+        because: "the progress deadline has passed. Nothing is rolled back")
+    case .failsToReconcile(let reason):
+      return Phrase("fail", "to reconcile \(names.workloads)", because: reason)
+    case .addsEndpoint(let service):
+      return Phrase(
+        "add", "\(objects) to \(Self.name(ofService: service))",
+        because: names.isPlural ? "they are ready" : "it is ready")
+    case .removesEndpoint(let service, let loss):
+      return Phrase(
+        "take", "\(objects) out of \(Self.name(ofService: service))",
+        because: loss?.reason(isPlural: names.isPlural))
 
-    init(
-      _ action: String, _ caption: String, _ claims: [Claim] = [], saw ground: String = "",
-      like form: String? = nil, plural: String? = nil, of workload: String? = nil,
-      machine: String? = nil, by controller: String? = nil, trying attempt: String? = nil,
-      isTrouble: Bool = false
-    ) {
-      (self.action, self.caption, self.claims, self.ground) = (action, caption, claims, ground)
-      (self.form, self.plural) = (form ?? plural, plural)
-      (self.workload, self.machine, self.isTrouble) = (workload, machine, isTrouble)
-      (actor, self.attempt) = (controller.map(Actor.init(controller:)), attempt)
+    case .marksNotReady(let silence):
+      let time = silence.map { "for \($0.wholeSeconds) seconds" } ?? "in time"
+      return Phrase("mark", "\(objects) NotReady", because: "no heartbeat came \(time)")
+    case .schedulesEviction(let node, let delay):
+      let time = delay?.humanDuration ?? "a limited time"
+      return Phrase(
+        "schedule", "the eviction of \(objects)",
+        because: "\(node)'s taint is tolerated for \(time)")
+    case .evicts(let node, let tolerated):
+      let reason =
+        switch tolerated {
+        case nil: "the node is tainted"
+        case Span.zero?: "the node's taint is not tolerated"
+        case let span?: "the toleration of \(span.humanDuration) has run out"
+        }
+      return Phrase("evict", "\(objects) from \(node)", because: reason)
+    case .cancelsEviction(let node):
+      return Phrase(
+        "cancel", "the eviction of \(objects)", because: "the taint is gone from \(node)")
+
+    case .picksNode(nil): return Phrase("pick", "nodes for \(objects)")
+    case .picksNode(let choice?):
+      let verb = choice.feasible == 1 ? "fits" : "fit"
+      return Phrase(
+        "pick", "\(choice.node) for \(objects)",
+        because: "\(choice.feasible) of \(counted(choice.total, "node")) \(verb)")
+    case .findsNoNode(let message): return Phrase("find", "no node for \(objects)", because: message)
+    case .preempts(let preemptor, let node):
+      return Phrase(
+        "preempt", "\(objects) on \(node)",
+        because: "\(preemptor) has a higher priority, and needs the room")
+
+    case .reportsReady(let isProbed):
+      let reason = isProbed.map { $0 ? "the readiness probe passes" : "all containers run" }
+      return Phrase("report", "\(objects) ready", because: reason)
+    case .reportsNotReady: return Phrase("report", "\(objects) not ready")
+    case .reportsCompleted:
+      return Phrase("report", "\(objects) completed", because: "all containers have succeeded")
+    case .seesExit(let code, let isOutOfMemory):
+      return Phrase(
+        "see", "\(objects) exit with code \(code)",
+        because: isOutOfMemory ? "a container ran out of memory (OOMKilled)" : nil)
+    case .seesProbeFail(let probe, let output):
+      return Phrase(
+        "see", "the \(probe) probe of \(objects) fail", because: output.isEmpty ? nil : output)
+    case .stopsContainer(let name, let reason):
+      return Phrase("stop", "the container \(name) in \(objects)", because: reason.text)
+    case .restarts(let reason): return Phrase("restart", objects, because: (reason ?? .stopped).text)
+    case .delaysRestart:
+      return Phrase(
+        "delay", "the next restart of \(objects)",
+        because: "a container keeps exiting (CrashLoopBackOff)")
+    case .failsToPull(let image): return Phrase("fail", "to pull \(image) for \(objects)")
+    case .failsToStart(let status): return Phrase("fail", "to start \(objects) (\(status))")
+    case .rejectsPod(let message): return Phrase("reject", objects, because: message)
+    case .stopsDeletedPod:
+      return Phrase("stop", objects, because: "the API server no longer has the pod")
+    case .removesPod: return Phrase("remove", objects, because: "no container runs any more")
+    case .registersNode: return Phrase("register", objects + " with the API server")
+    case .reportsNodeReady: return Phrase("report", "\(objects) Ready")
+    case .reportsNodeProblem(let condition, let message):
+      return Phrase("report", "\(condition) on \(objects)", because: message)
+
+    case .takesLease: return Phrase("take", "the Lease as the new leader", because: "it is free")
+    case .losesLease: return Phrase("exit", "as the leader", because: "it cannot renew its Lease")
+    case .skipsServer:
+      return Phrase("stop", "sending to \(objects)", because: "the health checks fail")
+    case .usesServer: return Phrase("send", "to \(objects)", because: "the health checks pass")
+    case .asksForPreVotes(let hearsNoLeader):
+      return Phrase("ask", "for pre-votes", because: hearsNoLeader ? "it hears no leader" : nil)
+    case .campaigns(let term): return Phrase("ask", "for votes in term \(term)")
+    case .leads(let term):
+      return Phrase("lead", "term \(term)", because: "it has a majority of the votes")
+    case .stepsDown: return Phrase("step", "down", because: "it hears from no majority")
+    case .dropsUncommittedEntries:
+      return Phrase("drop", "its uncommitted entries", because: "the leader's log differs")
+
+    case .seesRequestsFail(let reason):
+      return Phrase("see", "requests to \(objects) fail", because: reason)
+    case .seesRequestsRecover: return Phrase("see", "all requests to \(objects) succeed")
+    case .other(let phrase, _, _): return phrase
     }
   }
 
-  /// A record's step, and what it attempts if its write is yet to come. Nil for housekeeping.
-  static func told(_ entry: Trace.Entry, in world: World, isSetup: Bool)
-    -> (step: Step, attempt: String?)?
-  {
-    let note = entry.record.note
-    let isUser = note.kind == .input || ActionText.author(of: note) == .user
-    guard !note.isRoutine || note.subject?.kind == .event,
-      isUser || note.subject?.key.isSystemComponent != true
-    else { return nil }
-    let process = entry.record.process.map { world.processes[$0] }
-    var host = process.map { world.hosts[$0.host].name } ?? ""
-    guard
-      let words = Words(
-        entry, by: process, on: host, user: isSetup ? "The setup" : "You", in: world)
-    else { return nil }
-    let role = isUser ? nil : ActionText.author(of: note) ?? process?.role
-    if role == .kubelet, note.kind == .write { host = ActionText.place(of: world.action(entry)) }
-    let actor =
-      isUser && isSetup
-      ? .setup
-      : note.controller.map(Actor.init(controller:)) ?? words.actor ?? role.map(Actor.init)
-        ?? (isUser ? .user : .machine)
-    // A row is history. Only a write leaves a state that it can be checked against.
-    var action = Statement(words.action, note.kind == .write ? words.claims : [])
-    if note.kind == .write { action.revision = note.revision }
-    let step = Step(
-      id: entry.id, at: entry.at, record: entry.id, actor: actor, role: role, host: host,
-      subjects: [words.machine.map(Claim.node), note.subject].compactMap { $0 }, action: action,
-      ground: words.ground, caption: Statement(words.caption, words.claims),
-      isTrouble: words.isTrouble,
-      isWrite: note.kind == .write || words.attempt != nil || words.origin != nil,
-      form: actor.name + " " + (words.form ?? "\(words.action) \(isUser ? entry.id.rawValue : 0)"),
-      plural: words.plural, origin: words.origin, goal: words.goal, isSurge: words.isSurge,
-      workloads: words.workload.map { [$0] } ?? [])
-    return (step, role == .kubelet ? nil : words.attempt)
-  }
-
-  /// The users' requests have begun to fail.
-  init(dip reach: Reach, after entry: Trace.Entry, in world: World) {
-    let name = reach.target.key.name
-    let pod = entry.record.note.subject.flatMap { world.object($0.kind, $0.key)?.pod }
-    let hasStopped = reach.failure == .refused && pod?.metadata.deletionTimestamp != nil
-    let reason = hasStopped ? "a pod has stopped, and its route is still there" : reach.reason
-    // The share goes on changing while the nodes' rules catch up, so the caption gives none.
-    var caption = Trouble.requests(reach).statement
-    caption.text = "Requests to \(name) begin to fail: \(reason)."
-    caption.claims = [.not(.requests(reach.target, percent: 100))]
-    self.init(
-      id: entry.id, at: entry.at, record: entry.id, actor: .callers, role: nil, host: "",
-      subjects: [reach.target], action: Statement("see requests to \(name) fail"), ground: reason,
-      caption: caption, isTrouble: true, isWrite: false, form: "dip \(reach.target.text)",
-      plural: nil, origin: nil, goal: nil, isSurge: false, workloads: [])
+  private static func name(ofService service: String?) -> String {
+    service.map { "the Service " + $0 } ?? "their Services"
   }
 }
 
-extension Step.Words {
-  /// - Parameter user: the subject of a sentence about an input or the administrator's write.
-  fileprivate init?(
-    _ entry: Trace.Entry, by process: Process?, on host: String, user: String, in world: World
-  ) {
-    let (note, time) = (entry.record.note, entry.at)
-    let name = note.subject?.key.name ?? ""
-    let role = process?.role
-    func workload() -> String { note.subject.map(world.workloadName(ofPod:)) ?? name }
-    switch note.reason {
-    case .write: self.init(write: note, user: user, in: world)
-    case .controller(let controller, let action): self.init(action, of: controller, note, in: world)
-    case .member(let member, let event):
-      // A member that starts goes through its log again.
-      let isReplay =
-        process.map { time - $0.startedAt < .seconds(3) && time >= $0.startedAt } ?? false
-      self.init(event, of: member, note, isReplay: isReplay, in: world)
-    case .faultInjected(let text, _), .faultHealed(let text):
-      let target = Fault.Target(text)
-      let machine = target.flatMap { [.host, .process].contains($0.kind) ? $0.place : nil }
-      if case .faultHealed = note.reason {
-        let what = target?.noun ?? "all faults"
-        self.init("healed " + what, "\(user) heal \(what).", machine: machine)
-      } else {
-        let input = world.recordedInputs.suffix(50).last { $0.record == entry.id }?.input
-        let deed = if case .fail(let fault)? = input { fault.deed } else { String?.none }
-        self.init(deed ?? "caused a fault: " + note.summary, note.summary + ".", machine: machine)
-      }
-    case .nodeChosen(let choice):
-      self.init(
-        "picks \(choice.node) for \(name)",
-        "The scheduler picks \(choice.node) for a pod of \(workload()): \(choice.feasible) of \(counted(choice.total, "node")) \(choice.feasible == 1 ? "fits" : "fit").",
-        saw:
-          "\(choice.feasible) of \(counted(choice.total, "node")) \(choice.feasible == 1 ? "fits" : "fit")",
-        plural: "picks nodes for # pods of @", of: workload())
-    case .unschedulable(let message):
-      let reasons = Complaint.withoutPreemption(message)
-      self.init(
-        "finds no node for \(name)",
-        "The scheduler finds no node for a pod of \(workload()). \(reasons)",
-        [.unscheduled(atLeast: 1)], saw: reasons, like: "unschedulable " + workload(),
-        of: workload(),
-        isTrouble: true)
-    case .leaderElected where role != .cloudControllerManager:
-      self.init(
-        "\(host) takes the Lease and leads",
-        "The \(role?.plainName ?? "") on \(host) takes the free Lease and leads.",
-        role.map { [.leads($0, on: host)] } ?? [])
-    case .leadershipLost where role != .cloudControllerManager:
-      self.init(
-        "\(host) cannot renew the Lease and exits",
-        "The \(role?.plainName ?? "") on \(host) cannot renew its Lease, so it exits.",
-        isTrouble: true)
-    case .backendDown(let master, _):
-      self.init(
-        "stops sending to \(master)",
-        "\(master) fails its health checks, so the load balancer skips it.",
-        saw: "health checks fail", plural: "stops sending to # API servers", machine: master)
-    case .backendUp(let master):
-      self.init(
-        "sends to \(master)", "\(master) passes its health checks, so the load balancer uses it.",
-        saw: "health checks pass", plural: "sends to # API servers", machine: master)
-    case .containerExited(let container, let code, let reason) where code != 0:
-      guard let pod = note.subject.flatMap({ world.object(.pod, $0.key) }),
-        pod.metadata.deletionTimestamp == nil
-      else { return nil }
-      self.init(
-        "sees \(name) exit with code \(code)",
-        "The container \(container) of \(name) exits with code \(code)\(reason == "Error" ? "" : " (\(reason))").",
-        like: "exit \(workload()) \(code)",
-        plural: "sees containers of @ exit with code \(code), # times",
-        of: workload(), isTrouble: true)
-    // `StepReader` has left out first starts.
-    case .containerStarted:
-      self.init(
-        "restarts \(name)", "The kubelet on \(host) restarts \(name) by itself.",
-        saw: "a container has stopped", like: "restart " + workload(),
-        plural: "restarts containers of @, # times", of: workload(), isTrouble: true)
-    case .process(let program, let place, .killed):
-      self.init(
-        note.kind == .input ? "killed \(program) on \(place)" : "on \(place) is killed",
-        note.message + ".", like: note.kind == .input ? "killed" : nil,
-        plural: note.kind == .input ? "killed # processes" : nil)
-    case .process(_, let place, .exited), .process(_, let place, .failedProbe):
-      self.init(
-        "on \(place) \(note.summary)", note.message + (note.message.last == "." ? "" : "."),
-        isTrouble: note.kind == .failure)
-    case .machineAdded(let machine, _):
-      self.init("added \(machine) with kubeadm join", note.message + ".", machine: machine)
-    case .machineRemoved(let machine):
-      self.init("removed \(machine) with kubeadm reset", note.message + ".", machine: machine)
-    case .loadChanged(let rate):
-      let deed =
-        rate == 0 ? "turned off the load on \(name)" : "sent \(rate) requests a second to \(name)"
-      self.init(deed, "\(user) \(deed).")
-    case .etcdRequestSent: self.init("ran " + note.summary, note.message + ".")
-    case .requestRefused(_, 429, _, _) where note.subject?.kind == .pod:
-      self.init(
-        "tried to evict \(name)", "A disruption budget forbids evicting \(name).",
-        saw: "a budget refuses", plural: "tried to evict pods, # times", isTrouble: true)
-    case .preempting, .podRejected, .nodeRegistered, .valueCorrupted, .nodeAction,
-      .messageIntercepted, .requestRefused, .requestUnanswered:
-      self.init(
-        note.summary, note.message + (note.message.hasSuffix(".") ? "" : "."),
-        isTrouble: note.kind == .failure)
-    default: return nil
+extension Step.Change {
+  fileprivate func phrase(about names: TargetNames) -> Phrase {
+    switch self {
+    case .create: Phrase("create", names.kindsAndNames)
+    case .edit: Phrase("change", names.kindsAndNames)
+    case .delete: Phrase("delete", names.kindsAndNames)
+    case .evict: Phrase("evict", names.kindsAndNames, because: "no disruption budget objects")
+    case .cordon: Phrase("cordon", names.objects)
+    case .uncordon: Phrase("uncordon", names.objects)
+    case .scale(let replicas): Phrase("scale", "\(names.kindsAndNames) to \(replicas)")
+    case .bind(let node): Phrase("bind", "\(names.objects) to \(node ?? "nodes")")
+    }
+  }
+}
+
+extension Step.Scaling {
+  /// The rule tells which it is. The revisions do not, because a rollback renumbers them.
+  var setName: String {
+    switch rule {
+    case .maxSurge: "the new ReplicaSet"
+    case .minAvailable, .unavailable, .rolloutComplete: "the old ReplicaSet"
+    case .recreate: to > from ? "the new ReplicaSet" : "the old ReplicaSet"
+    case .replicas: "the ReplicaSet"
+    case .proportional: "a ReplicaSet"
     }
   }
 
-  private init?(
-    _ event: Note.MemberEvent, of member: String, _ note: Note, isReplay: Bool, in world: World
-  ) {
-    switch event {
-    case .preVote(_, let trigger):
-      let hasTimedOut = if case .timeout = trigger { true } else { false }
-      let cause = hasTimedOut ? "hears no leader" : "wants to lead"
-      self.init(
-        "\(member) asks for pre-votes",
-        "etcd on \(member) \(cause), and asks who would vote for it.",
-        saw: hasTimedOut ? "it hears no leader" : "", like: "pre-vote " + member, isTrouble: true)
-    case .campaign(let term, _):
-      self.init(
-        "\(member) stands for term \(term)", "\(member) starts term \(term) and asks for votes.")
-    case .becameLeader(let term):
-      self.init(
-        "\(member) leads term \(term)",
-        "\(member) has the votes of a majority, and leads term \(term).",
-        [.leads(.etcd, on: member)], saw: "it has a majority of the votes")
-    case .lostQuorum:
-      self.init(
-        "\(member) steps down", "etcd on \(member) hears from no majority, so it steps down.",
-        [.not(.leads(.etcd, on: member))], saw: "it hears from no majority", isTrouble: true)
-    case .entriesReplaced:
-      self.init(
-        "\(member) drops its uncommitted entries",
-        "\(member) drops what it never committed, and copies the leader's entries.")
-    case .memberAdded, .memberPromoted, .memberRemoved:
-      guard !isReplay else { return nil }
-      self.init("\(member) \(note.summary)", note.message + ".", like: note.summary)
-    case .alarmRaised:
-      self.init(
-        "\(member) \(note.summary)", note.message + ".", like: note.summary, isTrouble: true)
-    case .restored, .forcedNewCluster, .snapshotInstalled, .transfersLeadership, .lostElection:
-      self.init("\(member) \(note.summary)", note.message + ".")
-    default: return nil
+  fileprivate var reason: String? {
+    switch rule {
+    case .maxSurge(let limit, _): "\(counted(limit, "pod")) may exist"
+    case .minAvailable(let minimum, _): "\(minimum) must stay available"
+    case .unavailable: "its pods are not available"
+    case .recreate: "the strategy is Recreate"
+    case .rolloutComplete: "the new one is complete"
+    case .replicas, .proportional: nil
+    }
+  }
+}
+
+extension Step.Tally {
+  fileprivate var reason: String {
+    let set = version.map { "v\($0)" } ?? "it"
+    return "\(set) wants \(desired)" + (current.map { " and counts \($0)" } ?? "")
+  }
+}
+
+extension Step.MissingPod {
+  fileprivate var reason: String {
+    switch self {
+    case .replica(let tally): tally.reason
+    case .completion: "a completion is missing"
+    case .ordinal: "that ordinal has no pod"
+    case .daemon: "a node has none"
+    }
+  }
+}
+
+extension Step.EndpointLoss {
+  fileprivate func reason(isPlural: Bool) -> String {
+    switch self {
+    case .notReady: "\(isPlural ? "they are" : "it is") no longer ready"
+    case .notSelected: "the selector does not match"
+    case .serviceDeleted: "the Service is gone"
+    }
+  }
+}
+
+extension Step.RestartReason {
+  fileprivate var text: String {
+    switch self {
+    case .exited(let code): "a container exited with code \(code)"
+    case .killed(let reason): reason.text
+    case .stopped: "a container had stopped"
     }
   }
 }
 
 extension Fault {
-  /// What the user does, for the commonest faults.
-  fileprivate var deed: String? {
+  fileprivate var phrase: Phrase {
     switch (target, effect) {
-    case (.host(let name), .powerOff): "cut the power of \(name)"
-    case (.host(let name), .cut): "cut \(name) off the network"
-    case (.process(let host, let name), .stop): "stopped \(name) on \(host)"
-    case (.link(let from, let to, _), .cut): "cut the link from \(from) to \(to)"
-    default: nil
+    case (.host(let name), .powerOff): Phrase("cut", "the power of \(name)")
+    case (.host(let name), .cut): Phrase("cut", "\(name) off the network")
+    case (.process(let host, let name), .stop): Phrase("stop", "\(name) on \(host)")
+    case (.process(let host, let name), .pause): Phrase("pause", "\(name) on \(host)")
+    case (.link(let from, let to, _), .cut): Phrase("cut", "the link from \(from) to \(to)")
+    default: Phrase("cause", "a fault (\(text))")
     }
   }
 }

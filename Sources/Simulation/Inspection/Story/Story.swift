@@ -1,15 +1,39 @@
 import Basics
+import Branching
 import Engine
 
-/// The steps that the guided pace tells. A step that repeats a recent one is not told again.
+/// Reads steps, and tells those that are news from those that repeat a recent one.
 package struct Story: Sendable {
-  /// Oldest first, without the repeats.
-  package private(set) var steps: [Step] = []
-  private var reader: StepReader
-  /// When each form last occurred.
-  private var recent: [String: Tick] = [:]
+  package struct Entry: Sendable {
+    package let step: Step
+    /// How many like steps have come just before it. With 0, it is news.
+    package let repeats: Int
 
-  private static let limit: Int = 400
+    package init(_ step: Step, repeats: Int = 0) {
+      self.step = step
+      self.repeats = repeats
+    }
+
+    package var isRepeat: Bool { repeats > 0 }
+  }
+
+  private struct Occurrence: Sendable {
+    let at: Tick
+    let repeats: Int
+    /// The workload that it is bad news about.
+    let troubled: String?
+  }
+
+  private var reader: StepReader
+  /// The last occurrence of each form.
+  private var recent: [String: Occurrence] = [:]
+  package private(set) var lastStepAt: Tick?
+  package private(set) var lastNewsAt: Tick?
+  private var isWatching: Bool = false
+
+  private static let mostForms: Int = 400
+  /// So many records reach back far enough to know a retry from news.
+  private static let memory: UInt64 = 4_000
 
   /// - Parameters:
   ///   - start: the last record to leave out.
@@ -19,42 +43,59 @@ package struct Story: Sendable {
     reader.setupEnd = setupEnd
   }
 
-  /// From now on, a dip in the users' requests is a step too. That needs a `read` after each event.
-  package mutating func watch(_ world: World) { reader.watch(world) }
-
-  package func isBehind(_ records: UInt64) -> Bool { reader.isBehind(records) }
-
-  /// Reads the new records. Returns their steps, and whether each repeats an earlier one.
-  @discardableResult
-  package mutating func read(_ world: World) -> [(step: Step, isRepeat: Bool)] {
-    reader.read(world).map { ($0, add($0)) }
+  /// A story that has the timeline's recent past yet to read.
+  package init(before timeline: Timeline) {
+    let total = timeline.world.trace.total
+    self.init(after: TraceID(total - min(total, Self.memory)))
   }
 
-  private mutating func add(_ step: Step) -> Bool {
+  /// The last record that has been read.
+  package var position: TraceID { reader.seen }
+
+  /// Whether reading on costs no more than starting afresh.
+  package func canCatchUp(with timeline: Timeline) -> Bool {
+    (position.rawValue...position.rawValue + Self.memory).contains(timeline.world.trace.total)
+  }
+
+  /// Reads the past. From now on, a dip in the users' requests is a step too, if a `read` follows
+  /// each event.
+  @discardableResult
+  package mutating func catchUp(with timeline: Timeline) -> [Entry] {
+    let entries = read(timeline)
+    if !isWatching { reader.watch(timeline.world) }
+    isWatching = true
+    return entries
+  }
+
+  /// Reads the new records.
+  @discardableResult
+  package mutating func read(_ timeline: Timeline) -> [Entry] {
+    guard reader.isBehind(timeline.world.trace.total) else { return [] }
+    return reader.read(timeline.world, inputs: timeline.inputs[..<timeline.seen]).map { add($0) }
+  }
+
+  private mutating func add(_ step: Step) -> Entry {
     // What the user does starts a new story, even if it is like the last one.
-    let isNewStory =
-      step.actor == .user && steps.last.map { step.at - $0.at > .seconds(1) } != false
-    if isNewStory || recent.count > Self.limit { recent = recent.filter { $0.key == step.form } }
-    if step.form == Step.Words.readyForm, let name = step.workloads.first {
+    let followsPause = lastNewsAt.map { step.at - $0 > .seconds(1) } ?? true
+    let isNewStory = step.actor == .user && !step.isTrouble && followsPause
+    if isNewStory || recent.count > Self.mostForms { recent = [:] }
+    if case .reportsReady = step.kind, let workload = step.workloads.first {
       // After good news, the same bad news is news again.
-      for other in steps.suffix(30) where other.isTrouble && other.workloads == [name] {
-        recent[other.form] = nil
-      }
+      recent = recent.filter { $0.value.troubled != workload }
     }
-    let isRecent = recent.updateValue(step.at, forKey: step.form).map { step.at - $0 < step.window }
-    guard isRecent == true, let index = steps.lastIndex(where: { $0.form == step.form }) else {
-      if steps.count >= Self.limit * 2 { steps.removeFirst(Self.limit) }
-      steps.append(step)
-      return false
-    }
-    steps[index].count += 1
-    if steps[index].subjects.count < 100 { steps[index].subjects += step.subjects }
-    return true
+    let last = recent[step.form].flatMap { step.at - $0.at < step.window ? $0 : nil }
+    let repeats = last.map { $0.repeats + 1 } ?? 0
+    let isAboutPods = step.isTrouble && step.actor != .callers
+    recent[step.form] = Occurrence(
+      at: step.at, repeats: repeats, troubled: isAboutPods ? step.workloads.first : nil)
+    lastStepAt = step.at
+    if repeats == 0 { lastNewsAt = step.at }
+    return Entry(step, repeats: repeats)
   }
 }
 
 extension Step {
   /// A like step within this time is a repeat. Retries go on for as long as the trouble lasts, at
   /// growing intervals.
-  var window: Span { isTrouble ? .minutes(6) : .seconds(12) }
+  var window: Span { isTrouble || actor == .callers ? .minutes(6) : .seconds(12) }
 }

@@ -43,6 +43,22 @@ package enum Complaint: Equatable {
     }
   }
 
+  /// Why the API server refused a controller's request, as a short clause.
+  package static func refusal(in error: String) -> String {
+    switch Complaint(error) {
+    case .quota(let name, _)?: "the quota \(name) refuses new pods"
+    case .noServiceAccount(let name)?: "the ServiceAccount \(name) does not exist"
+    case .noPriorityClass(let name)?: "the PriorityClass \(name) does not exist"
+    default: error.split(separator: " is forbidden: ").last.map(String.init) ?? error
+    }
+  }
+
+  /// The parts of an Event's message such as `Liveness probe failed: connection refused`.
+  static func probeFailure(in message: String) -> (probe: String, output: String) {
+    let output = message.split(separator: ": ", maxSplits: 1).dropFirst().joined()
+    return (message.prefix { $0 != " " }.lowercased(), output)
+  }
+
   /// Whether a line of a container's log tells of a failure.
   package static func isFailure(logLine: Substring) -> Bool {
     let line = logLine.lowercased()

@@ -234,3 +234,22 @@ extension Array {
     count <= limit ? self : (0..<limit).map { self[$0 * count / limit] }
   }
 }
+
+extension Reach {
+  /// `33% of requests to web fail: they reach a pod that is not listening.`
+  package var sentence: String {
+    "\(percent == 0 ? "All" : "\(100 - percent)% of") requests to \(target.key.name) fail: \(reason)."
+  }
+
+  package var reason: String {
+    switch failure {
+    case .refused: "they reach a pod that is not listening"
+    case .noEndpoint: "it has no endpoint"
+    case .denied: "a NetworkPolicy drops them"
+    case .noAddress: "it has no address"
+    case .noBackend: "its Service or port does not exist"
+    case .noRules: "kube-proxy has no rule for it"
+    default: "they time out"
+    }
+  }
+}

@@ -1,10 +1,12 @@
 import Basics
 import Branching
 import Engine
+import Explain
 import Inspection
 import KubeAPI
 import Session
 import TerminalCore
+import Troubleshooting
 import Widgets
 
 /// The dashboard's state: the simulated world with its timeline, and the state of the views.
@@ -80,6 +82,8 @@ public struct AppState: Sendable {
   /// A question to ask as soon as a jump arrives at its time.
   var pendingWhy: (row: RowID, at: Tick)?
   var whyInProgress: WhyInProgress?
+  /// What Why found when it was last asked.
+  package internal(set) var diagnosis: Diagnosis?
   var whatIf: WhatIfState?
   /// The key bindings in effect.
   var keys = KeyTable()
@@ -139,8 +143,7 @@ public struct AppState: Sendable {
   public init(_ options: Options, session existing: ClusterSession? = nil) {
     let session = existing ?? ClusterSession(options.session)
     boxedSession = Shared(wrappedValue: session)
-    boxedSnapshot = Shared(
-      wrappedValue: Snapshot(session.timeline.world, branch: session.timeline.branchID))
+    boxedSnapshot = Shared(wrappedValue: Snapshot(session.timeline))
     themeName = options.themeName
     themeNames = options.themeNames
     keys = options.keys
@@ -156,6 +159,8 @@ public struct AppState: Sendable {
   }
 
   var observation: Observation { snapshot.observation }
+  package var health: ClusterHealth { snapshot.health }
+
   mutating func say(_ text: String, _ role: Role = .info) {
     notice = Notice(text: keys.naming(text), role: role, since: realNow)
   }

@@ -27,11 +27,9 @@ public protocol DashboardTerminal {
 
 /// The single-threaded main loop: it handles keys, advances time and draws frames.
 public struct DashboardLoop {
-  public internal(set) var state: AppState {
-    didSet { underPrompt = nil }
-  }
-  /// The last frame without its command line, if nothing has changed since. Typing into a paused
-  /// cluster draws only that line again, which matters with a hundred learners on one machine.
+  public internal(set) var state: AppState
+  /// The last frame without its command line. Typing draws only that line again, so that no key
+  /// waits for the simulation, even with a hundred learners on one machine.
   private var underPrompt: MainScreen.Frame?
   var theme: Theme
   let depth: ColorDepth
@@ -118,23 +116,18 @@ public struct DashboardLoop {
 
   /// Modifies the state, then runs any commands that the change queued.
   package mutating func edit(_ change: (inout AppState) -> Void) {
+    underPrompt = nil
     change(&state)
     state.run(state.takeCommands())
   }
 
   /// Notes a learner's work, which changes nothing on the screen.
-  package mutating func save(_ work: inout Coursework) -> Coursework.Files {
-    let kept = underPrompt
-    defer { underPrompt = kept }
-    return state.save(&work)
-  }
+  package mutating func save(_ work: inout Coursework) -> Coursework.Files { state.save(&work) }
 
   /// If the loop would only wait for a key, does a slice of the work of opening the next scene.
   /// Returns whether to call it again.
   package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
     guard keyTimeout(at: lastDraw, isStale: isStale) < 0 else { return false }
-    let kept = underPrompt
-    defer { underPrompt = kept }
     return state.session.prepareNextScene(while: hasTime)
   }
 
@@ -163,6 +156,7 @@ public struct DashboardLoop {
     state.finishWhy()
     let start = clock()
     state.advance(now: start) { clock() < start + Self.worldBudget }
+    if !state.isBusy { state.lookAhead { true } }
     return draw(width: width, height: height)
   }
 
@@ -202,7 +196,11 @@ public struct DashboardLoop {
     let opensEditor = hostEffects == nil && state.draft != nil
     let keys = Self.keys(
       from: terminal, within: opensEditor ? 0 : keyTimeout(at: clock(), isStale: isStale))
-    let kept = leavesFrameAlone(keys) ? underPrompt : nil
+    if let below = underPrompt, onlyTypes(keys, at: clock()), terminal.size == state.screenSize {
+      _ = handle(keys)
+      presentPrompt(over: below, on: terminal)
+      return true
+    }
     guard handle(keys) else {
       state.run([.closeShell])
       state.session.concludeTask(isHandedIn: true)
@@ -214,22 +212,30 @@ public struct DashboardLoop {
     pollWhatIf()
     state.pollWhy()
     let wasBooting: Bool = state.isBooting
+    let wasOnlyLookingAhead = isOnlyLookingAhead
     let hasClientWaiting: Bool = advance(clock, until: isKeyWaiting)
+    // A frame would show nothing new, and take the copy's time.
+    if keys.isEmpty, wasOnlyLookingAhead, isOnlyLookingAhead, !hasClientWaiting { return true }
     let mayWait = state.isBusy || hasClientWaiting || isStale
     let interval: UInt64 = state.isBooting ? max(frameTime, Self.bootFrameTime) : frameTime
     isStale =
       keys.isEmpty && mayWait && wasBooting == state.isBooting && clock() < lastDraw + interval
-    if state.isStill { underPrompt = kept }
     if !isStale { present(on: terminal, clock) }
     return true
   }
 
-  private func leavesFrameAlone(_ keys: [Key]) -> Bool {
-    analysis == nil
-      && keys.allSatisfy { key in
-        guard state.prompt != nil, case .character(let scalar, []) = key else { return false }
-        return scalar >= " "
-      }
+  private var isOnlyLookingAhead: Bool {
+    state.session.isLookingAhead && !state.isBusy && !isStale && state.whyInProgress == nil
+  }
+
+  /// Whether the keys change only the command line, and the rest of the frame can wait.
+  private func onlyTypes(_ keys: [Key], at now: UInt64) -> Bool {
+    let isFrameOverdue = state.isBusy && now > lastDraw + 2 * frameTime
+    guard state.prompt != nil, state.drawsPromptAlone, !keys.isEmpty, !isFrameOverdue, cast == nil
+    else { return false }
+    return keys.allSatisfy { key in
+      if case .character(let scalar, []) = key { scalar >= " " } else { false }
+    }
   }
 
   /// Gives the world and its external clients one turn. Returns whether a client is active.
@@ -281,7 +287,7 @@ public struct DashboardLoop {
 
   /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
   private func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
-    if state.needsFullSpeed { return 0 }
+    if state.needsFullSpeed || state.session.isLookingAhead { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
     let isAsking = state.whyInProgress != nil || state.nextRequestStepAt != nil
@@ -316,40 +322,42 @@ public struct DashboardLoop {
 
   private mutating func present(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
     let size = terminal.size
-    var below: MainScreen.Frame?
-    if state.isStill, size.width >= ScreenLayout.minimum.width,
-      size.height >= ScreenLayout.minimum.height
-    {
-      below = size == state.screenSize ? underPrompt : nil
-      if below == nil {
-        state.narration.hidesPrompt = true
-        below = draw(width: size.width, height: size.height)
-        state.narration.hidesPrompt = false
-      }
-    }
-    var frame = below ?? draw(width: size.width, height: size.height)
-    if below != nil {
-      let layout = ScreenLayout(width: size.width, height: size.height)
-      Footer(state: state).renderPrompt(into: &frame, layout: layout, theme: theme)
-    }
-    terminal.present(frame.buffer, cursor: frame.cursor)
-    lastDraw = clock()
-    if updateOutputFiles(frame.buffer, now: lastDraw) {
-      let again = draw(width: size.width, height: size.height)
-      terminal.present(again.buffer, cursor: again.cursor)
+    let fits =
+      size.width >= ScreenLayout.minimum.width && size.height >= ScreenLayout.minimum.height
+    let keepsPromptApart = fits && state.prompt != nil && state.drawsPromptAlone
+    state.narration.hidesPrompt = keepsPromptApart
+    var frame = draw(width: size.width, height: size.height)
+    state.narration.hidesPrompt = false
+    underPrompt = keepsPromptApart ? frame : nil
+    if keepsPromptApart {
+      frame = presentPrompt(over: frame, on: terminal)
     } else {
-      underPrompt = below
+      terminal.present(frame.buffer, cursor: frame.cursor)
     }
+    lastDraw = clock()
+    guard updateOutputFiles(frame.buffer, now: lastDraw) else { return }
+    let again = draw(width: size.width, height: size.height)
+    terminal.present(again.buffer, cursor: again.cursor)
+    underPrompt = nil
+  }
+
+  @discardableResult
+  private func presentPrompt(over below: MainScreen.Frame, on terminal: some DashboardTerminal)
+    -> MainScreen.Frame
+  {
+    var frame = below
+    let layout = ScreenLayout(width: below.buffer.width, height: below.buffer.height)
+    Footer(state: state).renderPrompt(into: &frame, layout: layout, theme: theme)
+    terminal.present(frame.buffer, cursor: frame.cursor)
+    return frame
   }
 }
 
 extension AppState {
-  /// Whether nothing on the screen can move by itself, or by typing into the command line.
-  fileprivate var isStill: Bool {
-    (prompt == nil || promptKind == .command) && notice == nil && !isBusy && !isBig && !isOnCall
-      && session.gateway == nil && session.command?.isFinished != false && podShell == nil
-      && whyInProgress == nil
-      && nextRequestStepAt == nil
+  /// Whether typing into the command line leaves the rest of the screen as it is.
+  fileprivate var drawsPromptAlone: Bool {
+    promptKind == .command && notice == nil && !isBig && !isOnCall && podShell == nil
+      && typingGuard == nil && session.gateway == nil
   }
 }
 

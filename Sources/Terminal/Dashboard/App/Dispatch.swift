@@ -33,6 +33,7 @@ extension AppState {
     let clients = session.clients
     var isActive = false
     updateSession { isActive = $0.advance(now: now, hasTime: hasTime) }
+    lookAhead(while: hasTime)
     showDownload()
     if session.clients != clients { updateSheets() }
     commandLog.expire(now: realNow, isBusy: isBusy)
@@ -45,7 +46,9 @@ extension AppState {
     let risk = typingAtRisk
     change(&session)
     // A caption replaces whatever was said before it.
-    if shown.0 != guidedPace?.step?.id, guidedPace?.step != nil, notice?.role != .error {
+    if let step = guidedPace?.step, step.id != shown.0, notice?.role != .error,
+      step.actor != .user || isBusy
+    {
       notice = nil
     }
     defer {
@@ -124,7 +127,7 @@ extension AppState {
     if isOtherBranch || snapshot.isStale(timeline.world) || observation.now != timeline.now {
       screens[screen]?.willRefresh()
       snapshot.setupEnd = session.setupEnd
-      snapshot.refresh(timeline.world, branch: timeline.branchID)
+      snapshot.refresh(timeline)
       session.noteMoment(turns: snapshot.turns, requests: snapshot.health.reach?.percent)
       updateSheets()
       readRows()

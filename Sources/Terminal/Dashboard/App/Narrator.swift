@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Explain
 import Inspection
 import KubeAPI
 import Session

@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import Explain
 import Inspection
 import KubeAPI
 
@@ -28,15 +29,19 @@ struct Snapshot: Sendable {
 
   private static let actionLimit = 500
 
-  init(_ world: World, branch: BranchID = 0) {
-    self.branch = branch
+  init(_ timeline: Timeline) {
+    self.init(timeline.world, inputs: timeline.inputs[..<timeline.seen])
+    branch = timeline.branchID
+  }
+
+  private init(_ world: World, inputs: ArraySlice<Timeline.Recorded>) {
     observation = world.observe()
     masters = Self.masters(of: world)
-    readActions(world)
+    readActions(world, inputs)
     health.update(world, observation)
   }
 
-  init(_ cluster: ClusterView) { self.init(cluster.world) }
+  init(_ cluster: ClusterView) { self.init(cluster.world, inputs: []) }
 
   /// Whether the world has changed since this snapshot was read.
   func isStale(_ world: World) -> Bool {
@@ -44,7 +49,8 @@ struct Snapshot: Sendable {
   }
 
   /// Updates the snapshot from the world.
-  mutating func refresh(_ world: World, branch now: BranchID) {
+  mutating func refresh(_ timeline: Timeline) {
+    let (world, now) = (timeline.world, timeline.branchID)
     // After a rewind or a branch switch the history is different, so read everything again.
     let isOther =
       now != branch || world.now < observation.now || world.trace.total < lastTrace.rawValue
@@ -62,7 +68,7 @@ struct Snapshot: Sendable {
     } else {
       world.update(&observation)
     }
-    readActions(world)
+    readActions(world, timeline.inputs[..<timeline.seen])
     health.update(world, observation)
   }
 
@@ -73,9 +79,9 @@ struct Snapshot: Sendable {
   /// Updates the Event index, for views that show the selected object's Events.
   mutating func readEvents(_ world: World) { events.update(from: world) }
 
-  private mutating func readActions(_ world: World) {
+  private mutating func readActions(_ world: World, _ inputs: ArraySlice<Timeline.Recorded>) {
     turns = []
-    log.read(world, setupEnd: setupEnd)
+    log.read(world, inputs: inputs, setupEnd: setupEnd)
     for entry in world.trace.after(lastTrace) {
       if entry.record.note.isTurn { turns.append(entry.at) }
       let isListed: Bool = entry.record.note.isListedAsAction && !entry.record.note.isRoutine

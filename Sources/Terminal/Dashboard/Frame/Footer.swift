@@ -1,7 +1,9 @@
 import Basics
 import Engine
+import Explain
 import Inspection
 import KubeAPI
+import Session
 import TerminalCore
 import Widgets
 
@@ -9,23 +11,36 @@ import Widgets
 struct Footer {
   let state: AppState
 
-  /// The height of the command log and notice. On a narrow screen, every single-step notice gets
-  /// two rows, so that the panes don't jump from step to step.
-  func messageRows(width: Int) -> Int {
-    let isLong = state.guidedPace != nil || state.notice?.isSmallStep == true && width < 140
-    let own = isFlexible ? 1 + coveredRows(width: width) : isLong ? 2 : 1
-    return CommandLogView(state: state).height + own
+  /// The rows above NOW and NEXT in which the guided pace tells its steps; 0 if it does so below.
+  func captionRows(width: Int, height: Int) -> Int {
+    let (leastHeight, widthForOneRow) = (22, 140)
+    guard isFlexible, state.guidedPace != nil, !state.isZoomed, height >= leastHeight else {
+      return 0
+    }
+    return width >= widthForOneRow ? 1 : 2
   }
 
-  /// Under a picture, a second row is taken only while a text needs it.
+  /// The height of the command log and notice. On a narrow screen, every single-step notice gets
+  /// two rows, so that the panes don't jump from step to step.
+  func messageRows(width: Int, height: Int) -> Int {
+    let log = CommandLogView(state: state).height
+    guard isFlexible else {
+      let isLong = state.guidedPace != nil || state.notice?.isSmallStep == true && width < 140
+      return log + (isLong ? 2 : 1)
+    }
+    let keptRows = captionRows(width: width, height: height) > 0 ? 0 : 1
+    return log + keptRows + coveredRows(width: width, height: height)
+  }
+
+  /// Under a picture, a row is taken only while a text needs it.
   private var isFlexible: Bool { state.showsPicture && !state.narration.hidesTabs }
 
   /// The rows that the message takes from a picture.
-  func coveredRows(width: Int) -> Int {
-    guard isFlexible, let text = state.notice?.text ?? (isCurrent ? caption?.text : nil) else {
-      return 0
-    }
-    return TextWidth.of(text) > width - 2 ? 1 : 0
+  func coveredRows(width: Int, height: Int) -> Int {
+    guard isFlexible else { return 0 }
+    let isCaptionAbove = captionRows(width: width, height: height) > 0
+    guard let text = state.notice?.text ?? (isCaptionAbove ? nil : caption?.text) else { return 0 }
+    return (isCaptionAbove ? 1 : 0) + (TextWidth.of(text) > width - 2 ? 1 : 0)
   }
 
   func render(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
@@ -34,19 +49,13 @@ struct Footer {
     log.render(into: &frame.buffer, in: dock, theme: theme)
     let message: Rect = below.inset(horizontal: 1)
     if let notice = state.notice {
-      for (row, line) in Self.lines(of: notice.text, in: message).enumerated() {
-        frame.buffer.line(
-          line, in: message, row: row, style: theme[notice.role], ellipsis: theme.glyphs.ellipsis)
-      }
-    } else if let caption, isCurrent {
-      frame.statements.append(caption)
-      for (row, line) in Self.lines(of: caption.text.escapingControls, in: message).enumerated() {
-        frame.buffer.line(
-          line, in: message, row: row,
-          style: Style(foreground: theme[.text].foreground, attributes: .bold),
-          ellipsis: theme.glyphs.ellipsis)
-      }
-    } else {
+      render(notice.text, theme[notice.role], into: &frame, in: message, theme)
+    }
+    if !layout.caption.isEmpty {
+      renderAbove(into: &frame, in: layout.caption, theme)
+    } else if state.notice == nil, let caption {
+      render(caption, into: &frame, in: message, theme)
+    } else if state.notice == nil {
       renderPresent(into: &frame, in: message, theme)
     }
     let hints =
@@ -63,25 +72,51 @@ struct Footer {
   }
 
   private var caption: Statement? {
-    isSilent ? nil : state.guidedPace?.caption(in: state.timeline.world)
+    // After a pause or a jump, what is wrong now matters more than the last step.
+    let isCurrent = state.isRunning || state.guidedPace?.lit != nil || state.snapshot.health.isWell
+    return isSilent || !isCurrent ? nil : state.guidedPace?.caption(in: state.timeline.world)
   }
 
-  /// After a pause or a jump, what is wrong now matters more than the last step.
-  private var isCurrent: Bool {
-    state.isRunning || state.guidedPace?.lit != nil || state.snapshot.health.isWell
+  /// The last step, with a label like those of NOW and NEXT. Between stories, a suggestion.
+  private func renderAbove(into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme) {
+    guard let caption else {
+      return renderPresent(into: &frame, in: rect.row(rect.height - 1).inset(horizontal: 1), theme)
+    }
+    let isShort = TextWidth.of(caption.text) <= rect.width - OutlookLines.labelWidth
+    let (label, text) = (isShort ? rect.row(rect.height - 1) : rect).cut(
+      left: OutlookLines.labelWidth)
+    let style = Style(foreground: theme[.changed].foreground, attributes: [.bold, .reverse])
+    frame.buffer.spans([Span(" LAST ", style)], in: label)
+    render(caption, into: &frame, in: text, theme)
+  }
+
+  private func render(
+    _ caption: Statement, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme
+  ) {
+    frame.statements.append(caption)
+    let style = Style(foreground: theme[.text].foreground, attributes: .bold)
+    render(caption.text.escapingControls, style, into: &frame, in: rect, theme)
+  }
+
+  private func render(
+    _ text: String, _ style: Style, into frame: inout MainScreen.Frame, in rect: Rect,
+    _ theme: Theme
+  ) {
+    for (row, line) in Self.lines(of: text, in: rect).enumerated() {
+      frame.buffer.line(line, in: rect, row: row, style: style, ellipsis: theme.glyphs.ellipsis)
+    }
   }
 
   /// NOW and NEXT in one line, from the longest form to the shortest. Empty if nothing is wrong.
   private var outlook: [Statement] {
     let health = state.snapshot.health
     guard !isSilent, !state.isBooting, !health.isWell else { return [] }
-    guard let move = health.next, move.wait != nil || move.isUsers, var next = move.sentences.first
+    let next = state.next
+    guard state.showsOutlook, let countdown = next.countdown(at: state.timeline.now),
+      let words = next.sentences.last
     else { return health.present }
-    let left = move.wait?.remaining(at: state.timeline.now) ?? .zero
-    next.text =
-      (move.isUsers ? "Next: " : "") + next.text
-      + (left >= .seconds(1) ? " in \(left.humanDuration)." : ".")
-    return health.present.map { $0.followed(by: next) } + health.present
+    let coming = Statement("\(words) in \(countdown.remaining(at: state.timeline.now).humanDuration).")
+    return health.present.map { $0.followed(by: coming) } + health.present
   }
 
   /// Describes what is wrong, and suggests what to try. In a single row the suggestion comes first,
@@ -122,11 +157,16 @@ struct Footer {
       return ([Span("\(broken.rule): \(broken.evidence)", theme[.error])], nil)
     }
     guard state.overlays.isEmpty, !state.isInShell, state.lesson == nil, state.session.drill == nil,
-      !isSilent, let hint = state.hint
+      !isSilent, !isStoryPlaying, let hint = state.hint
     else { return ([], nil) }
     return (
       [Span("Try: ", theme[.hintKey]), Span(state.keys.naming(hint.text), theme[.text])], hint
     )
+  }
+
+  private var isStoryPlaying: Bool {
+    guard state.isRunning, let pace = state.guidedPace else { return false }
+    return pace.isHolding || state.session.outlook.hasNews
   }
 
   /// The longest greeting for new users that fits.

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Explain
 import Inspection
 import TerminalCore
 import Widgets
@@ -167,8 +168,12 @@ struct Header {
       segments.append(StatusLine.Segment([Span("INVARIANT VIOLATED", theme[.error])], priority: 9))
     }
     if !observation.hasQuorum, !state.isBooting, !observation.hasNoEtcd {
-      let isAlone =
-        if case .masterOff? = state.snapshot.health.outstanding.first { true } else { false }
+      var isAlone = false
+      if case .controlPlane(.noQuorum(let quorum))? = state.snapshot.health.obstacle,
+        case .onlyMasterOff = quorum.cause
+      {
+        isAlone = true
+      }
       let quorum =
         state.observation.isEtcdStarting
         ? Span("\(theme.glyphs.pending) etcd starting, no quorum yet", theme[.pending])

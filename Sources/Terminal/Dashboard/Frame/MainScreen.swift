@@ -17,6 +17,11 @@ public enum MainScreen {
     /// Whether NOW and NEXT stand at the top, and what NOW says.
     package var hasOutlook: Bool = false
     package var now: Statement?
+    /// Whether NOW has the colour that means that all is well.
+    package var isGreen: Bool = false
+    package var next: NextWords?
+    /// The rows of the actions, from the top.
+    package var actions: [ActionLog.Row] = []
   }
 
   /// Renders the screen, or a one-line message if the size is too small.
@@ -50,12 +55,13 @@ public enum MainScreen {
     let footer = Footer(state: state)
     let layout = ScreenLayout(
       width: width, height: height,
-      messageRows: state.narration.hidesMessages ? 0 : footer.messageRows(width: width),
-      isPicture: state.showsPicture,
+      messageRows: state.narration.hidesMessages
+        ? 0 : footer.messageRows(width: width, height: height),
+      captionRows: footer.captionRows(width: width, height: height), isPicture: state.showsPicture,
       hasTabs: !state.narration.hidesTabs && (keepsTabs || !state.showsPicture || height >= 28))
     var canvas = Canvas(
       context: ScreenContext(state), frame: frame, theme: theme, style: layout.style)
-    canvas.coveredRows = footer.coveredRows(width: width)
+    canvas.coveredRows = footer.coveredRows(width: width, height: height)
     frame.buffer = CellBuffer(width: 0, height: 0)
     renderView(state, &canvas, layout)
     frame = canvas.frame

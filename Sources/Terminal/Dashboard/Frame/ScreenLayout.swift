@@ -7,6 +7,8 @@ struct ScreenLayout: Sendable, Hashable {
   var header = Rect.zero
   /// The row of view tabs.
   var screens = Rect.zero
+  /// Where the caption stands above NOW and NEXT. Empty if it stands in `message`.
+  var caption: Rect = .zero
   /// The area for the open view.
   var main = Rect.zero
   /// The timeline strip. Empty on small screens.
@@ -19,13 +21,15 @@ struct ScreenLayout: Sendable, Hashable {
 
   /// - Parameter isPicture: the overview's pictures give the rows of the boxes to their panes, and
   ///   on a short screen those of the timeline too.
-  init(width: Int, height: Int, messageRows: Int = 1, isPicture: Bool = false, hasTabs: Bool = true)
+  init(width: Int, height: Int, messageRows: Int = 1, captionRows: Int = 0, isPicture: Bool = false, hasTabs: Bool = true)
   {
     let screen = Rect(x: 0, y: 0, width: width, height: height)
     let (top, below) = screen.cut(top: 1)
     header = top
-    let (second, rest) = below.cut(top: hasTabs ? 1 : 0)
+    let (second, belowTabs) = below.cut(top: hasTabs ? 1 : 0)
     screens = second
+    let (third, rest) = belowTabs.cut(top: captionRows)
+    caption = third
     let (upper, hintRow) = rest.cut(bottom: 1)
     hints = hintRow
     let (content, messageRow) = upper.cut(bottom: messageRows)

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Explain
 import Inspection
 import KubeAPI
 import Session
@@ -13,10 +14,10 @@ extension AppState {
     if let advice = staleCacheAdvice { return Statement(advice) }
     if let name = unseenDeployment { return Statement("press N to follow deployment \(name)") }
     let health = snapshot.health
-    if health.outstanding.first == .noCluster, let master = observation.nodes.first {
+    if health.outstanding.first == .controlPlane(.noCluster), let master = observation.nodes.first {
       return Statement(":ssh \(master.name) to install the packages, or :lesson L23 to see how")
     }
-    if health.outstanding.contains(.noPodNetwork),
+    if health.outstanding.contains(.controlPlane(.noPodNetwork)),
       !timeline.world.objects(.daemonSet).contains(where: { $0.key.name != "kube-proxy" })
     {
       return Statement("apply the network add-on that kubeadm init named")
@@ -30,11 +31,9 @@ extension AppState {
     let isFailing = observation.pods.userTally.byStatus.contains {
       PodHealth(status: $0.status, isReady: $0.state.isReady) == .failing
     }
-    let isMoving =
-      health.waits.contains { [.probe, .deadline, .termination].contains($0.kind) }
-      || timeline.now - timeline.world.lastWorkAt < .seconds(3)
+    let isMoving = session.outlook.entry.map { !$0.isRepeat && !$0.step.isTrouble } ?? false
     if !health.isWell, observation.faults.isEmpty, observation.alarms.isEmpty, !isComparing,
-      !isFailing, isMoving, health.next?.isUsers == false
+      !isFailing, isMoving
     {
       return Statement("press N to see what happens next")
     }

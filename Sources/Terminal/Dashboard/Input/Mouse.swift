@@ -4,9 +4,17 @@ import Widgets
 /// Mouse handling: clicks and drags.
 extension AppState {
   func row(at point: Point) -> RowID? {
+    if let component = component(at: point) { return component }
+    if let spot = geometry.spots.first(where: { $0.rect.contains(point) }) {
+      return row(spot.pane, spot.index)
+    }
     guard let pane = pane(at: point), let index = geometry.tables[pane]?.row(at: point)
     else { return nil }
     return row(pane, index)
+  }
+
+  private func component(at point: Point) -> RowID? {
+    geometry.components.first { $0.key.contains(point) }?.value
   }
 
   private func pane(at point: Point) -> Pane? {
@@ -55,6 +63,11 @@ extension AppState {
     if let tab = geometry.tabs.first(where: { $0.value.contains(point) }) {
       focus = tab.key
       return
+    }
+    if let component = component(at: point) {
+      focus = .control
+      cursors[.control].id = component
+      return settleCursors()
     }
     if let spot = geometry.spots.first(where: { $0.rect.contains(point) }) {
       focus = spot.pane

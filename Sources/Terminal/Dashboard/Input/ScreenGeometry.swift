@@ -26,6 +26,8 @@ struct ScreenGeometry: Sendable, Hashable {
   var sheetHidden = 0
   /// If spots overlap, the smaller ones come first.
   var spots: [Spot] = []
+  /// The control plane's components on the masters' cards.
+  var components: [Rect: RowID] = [:]
   /// The tabs of the views.
   var screens: [ScreenID: Rect] = [:]
   /// Whether the caches are drawn beside the controllers.

@@ -32,6 +32,9 @@ extension AppState {
 
   public mutating func play(_ player: LessonPlayer) { updateSession { $0.play(player) } }
 
+  /// While a question is open, nothing on the screen may forecast its answer.
+  var hidesForecasts: Bool { lesson?.phase == .intro && lesson?.scene.prediction != nil }
+
   var banner: LessonBanner? {
     LessonBanner(self, width: screenSize.width, height: screenSize.height)
   }
@@ -142,7 +145,7 @@ extension AppState {
 
   /// Discards everything read from the previous timeline, and opens the scene's view.
   mutating func adoptTimeline() {
-    snapshot = Snapshot(timeline.world)
+    snapshot = Snapshot(timeline)
     let layout = narration.ownLayout ?? self[OverviewScreen.self].layout
     (screens, lastFocus, filters, cursors) = (Self.freshScreens, [:], [:], PaneCursors())
     (overlays, diffBase, isZoomed, isNew) = ([], nil, false, false)

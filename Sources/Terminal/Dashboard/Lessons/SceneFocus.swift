@@ -134,13 +134,22 @@ extension AppState {
 
   /// Pages through each pane from its end, and stays where all the targets are in sight.
   private mutating func scroll(to targets: [SceneFocus]) {
+    let mostTries = 40
     let before = (focus, cursors)
     for pane in screen.panes {
-      let page: Int = max((geometry.rows[pane] ?? 2) / 2, 1)
-      for index in stride(from: rowCount(pane) - 1, through: 0, by: -page).prefix(40) {
+      // A small screen shows only the table that has the focus.
+      if geometry.panes[pane] == nil {
         focus = pane
-        select(pane, index: index)
         if shows(targets) { return }
+      }
+      // Each try draws a frame, so a pane that shows all its rows is left alone.
+      if let visible = geometry.rows[pane], rowCount(pane) > visible {
+        let page = max(visible / 2, 1)
+        for index in stride(from: rowCount(pane) - 1, through: 0, by: -page).prefix(mostTries) {
+          focus = pane
+          select(pane, index: index)
+          if shows(targets) { return }
+        }
       }
       (focus, cursors) = before
     }
@@ -154,6 +163,7 @@ extension AppState {
   /// Draws a frame as the main loop would, at 80x24 if it has drawn none yet.
   mutating func renderOffScreen() -> MainScreen.Frame {
     if screenSize.width == 0 { screenSize = (80, 24) }
+    lookAhead { false }
     let (width, height) = screenSize
     let theme: Theme = Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false)
     let frame: MainScreen.Frame = MainScreen.render(

@@ -18,6 +18,7 @@ struct SceneScreens {
     state = AppState(options)
     state.screenSize = (80, 24)
     state.play(player)
+    state.lookAhead { true }
     opening = state.renderOffScreen()
     if !player.scene.steps.isEmpty {
       state.run([.lesson(player.isSolving ? .showSolution : .forward), .lesson(.forward)])

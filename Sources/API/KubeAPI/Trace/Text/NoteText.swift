@@ -79,6 +79,10 @@ extension Note {
     case .containerStarted(let container): "container \(container) of pod \(key) started"
     case .containerExited(let container, let code, let reason):
       "container \(container) of pod \(key) exited with code \(code) (\(reason))"
+    case .containerKilled(let container, let reason):
+      "stops container \(container) of pod \(key): \(reason.text)"
+    case .roleChanged(let role, let isTaken):
+      isTaken ? "you take the \(role.title)'s place" : "the \(role.title) takes over again"
     case .loadChanged(let rate): "set the load on \(objectText) to \(rate) requests/s"
     case .requestSent(let request, _): request
     case .requestRefused(let request, let code, let message, _):
@@ -153,6 +157,19 @@ extension Note.Interception {
     case .held: "is held back"
     case .dropped: "is lost"
     case .connectionReset: "is lost and its connection is reset"
+    }
+  }
+}
+
+extension Note.KillReason {
+  public var text: String {
+    func times(_ count: Int) -> String { count == 1 ? "once" : "\(count) times" }
+    return switch self {
+    case .livenessProbe(let failures): "its liveness probe failed \(times(failures))"
+    case .startupProbe(let failures): "its startup probe failed \(times(failures))"
+    case .postStartHook: "its postStart hook failed"
+    case .changedDefinition: "its definition has changed"
+    case .restartRule: "a restart rule restarts all containers"
     }
   }
 }

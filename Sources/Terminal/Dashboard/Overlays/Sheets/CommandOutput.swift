@@ -81,7 +81,9 @@ extension AppState {
       let health = snapshot.health
       let trouble = (health.outstanding + health.lasting).first {
         switch $0 {
-        case .noQuorum, .noLastingQuorum, .noAPIServer, .noLeader(.etcd), .membersDown: true
+        case .controlPlane(.noQuorum), .controlPlane(.noAPIServer), .controlPlane(.balancerDown),
+          .controlPlane(.noEtcdLeader), .membersDown:
+          true
         default: false
         }
       }

@@ -160,7 +160,9 @@ extension AppState {
     if !sheet.followsSelection { sheet.selected = nil }
     sheet.update(open.answer.lines(diagnosis))
     overlays[open.place] = .sheet(sheet)
-    if diagnosis.isComplete { whyInProgress = nil }
+    guard diagnosis.isComplete else { return }
+    self.diagnosis = diagnosis
+    whyInProgress = nil
   }
 
   /// Runs the tests on this thread.

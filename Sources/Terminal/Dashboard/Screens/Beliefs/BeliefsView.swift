@@ -24,14 +24,17 @@ struct BeliefsView {
           : canvas.span("\(differing) of \(beliefs.rows.count) differ from etcd", .warn)
       ])
     let (head, body) = inner.cut(top: 2)
-    renderTruth(beliefs.truth, &canvas, in: head)
+    renderStored(beliefs.truth, &canvas, in: head)
+    if let reality = canvas.context.cluster.reality(of: subject) {
+      canvas.line([canvas.span(" in truth, ", .dim), canvas.span(reality, .title)], in: head, row: 1)
+    }
     let (list, last) = body.cut(
       bottom: max(min(max(body.height / 4, 4), 12), body.height - max(beliefs.rows.count, 1) - 2))
     renderTable(beliefs, &canvas, in: list)
     renderDifferences(&canvas, in: last)
   }
 
-  private func renderTruth(_ truth: Belief, _ canvas: inout Canvas, in rect: Rect) {
+  private func renderStored(_ truth: Belief, _ canvas: inout Canvas, in rect: Rect) {
     canvas.line(
       [
         canvas.span(" etcd holds ", .dim),

@@ -125,7 +125,8 @@ struct APIWires {
     else { return }
     let next =
       ends.first { $0.place.y == end.place.y && $0.place.x > end.place.x }?.place.x ?? clip.right
-    let forms = ["silent for " + age.humanDuration, age.humanDuration, ""]
+    let word = node.isPowered ? "unheard" : "silent"
+    let forms = ["\(word) for \(age.humanDuration)", age.humanDuration, ""]
     canvas.put(
       Span(forms.fitting(next - end.place.x - 3), sign.style),
       at: Point(x: end.place.x + 2, y: end.place.y), clip: clip)

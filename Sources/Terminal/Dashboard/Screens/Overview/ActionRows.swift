@@ -3,7 +3,7 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// The actions pane of the picture: when, who, what it did, and what it saw that made it do so.
+/// The actions pane of the picture: when, who, what it did, and why.
 struct ActionRows {
   let rows: [ActionLog.Row]
 
@@ -11,8 +11,8 @@ struct ActionRows {
   private struct Columns {
     let actor: Int
     let action: Int
-    /// Nil if what was seen follows the action in one text.
-    var ground: Int?
+    /// Nil if the reason follows the action in one text.
+    var reason: Int?
     let isBrief: Bool
   }
 
@@ -20,17 +20,15 @@ struct ActionRows {
     // The last row looks ahead. A short pane leaves it out if it would only repeat NEXT, or if the
     // actions are being read.
     let least = canvas.frame.hasOutlook ? 6 : canvas.isFocused(.actions) ? 4 : 2
-    let move =
-      rect.height >= least && !canvas.context.isBooting
-      ? canvas.context.snapshot.health.next : nil
+    let next = rect.height >= least && !canvas.context.isBooting ? canvas.context.next : nil
     let (heading, below) = rect.cut(top: rect.height >= 8 && rect.width >= 100 ? 1 : 0)
-    let list = below.cut(bottom: move == nil ? 0 : 1).rest
+    let list = below.cut(bottom: next == nil ? 0 : 1).rest
     let cursor = canvas.context.cursor(.actions)
     let fitted = ListCursor(selected: cursor.index, offset: cursor.offset).fitted(
       count: rows.count, visible: list.height)
     canvas.frame.geometry.rows[.actions] = list.height
     var shown = rows.indices.dropFirst(fitted.offset).prefix(list.height)
-    let columns = columns(for: rows[shown], next: move, width: rect.width)
+    let columns = columns(for: rows[shown], next: next?.actor, width: rect.width)
     // A long action takes a second row, and the oldest ones give way.
     func lines(_ index: Int) -> [String] {
       let (text, room) = (text(of: rows[index]), max(rect.width - columns.action, 1))
@@ -52,34 +50,34 @@ struct ActionRows {
       }
       rest = rest.cut(top: own.count).rest
     }
-    guard let move else { return }
+    guard let next, let actor = next.actor else { return }
     let row = below.row(list.height - rest.height)
-    renderLead("next", move.isUsers ? "nobody" : move.actor.name, columns, &canvas, in: row)
-    canvas.move(
-      move.rows, of: move, ending: "", style: canvas.colour(.pending),
+    renderLead("next", actor, columns, &canvas, in: row)
+    canvas.announce(
+      next.actions, of: next, ending: "", style: canvas.colour(.pending),
       in: row.cut(left: columns.action).rest)
   }
 
   private func text(of row: ActionLog.Row) -> String {
-    ((row.round.map { "round \($0): " } ?? "") + row.step.action.text).escapingControls
+    ((row.round.map { "round \($0): " } ?? "") + row.action.text).escapingControls
   }
 
-  private func columns(for shown: ArraySlice<ActionLog.Row>, next: Move?, width: Int) -> Columns {
+  private func columns(for shown: ArraySlice<ActionLog.Row>, next: String?, width: Int) -> Columns {
     let isBrief = width < 100 && rows.last.map { $0.step.at < .zero + .minutes(60) } != false
     let actor = isBrief ? 7 : 9
-    let names = shown.map(\.step.actor.name.count) + [next?.actor.name.count ?? 0]
+    let names = shown.map(\.step.actor.name.count) + [next?.count ?? 0]
     let action =
       actor + min(max(names.max() ?? 0, width < 100 ? 10 : 15), width / 4) + (width < 100 ? 1 : 2)
     var columns = Columns(actor: actor, action: action, isBrief: isBrief)
-    let longest = shown.filter { !$0.step.ground.isEmpty }.map { text(of: $0).count }.max() ?? 0
+    let longest = shown.filter { !$0.reason.isEmpty }.map { text(of: $0).count }.max() ?? 0
     let start = action + max(longest + 3, width >= 160 ? 70 : 52)
-    if start + 24 <= width { columns.ground = start }
+    if start + 24 <= width { columns.reason = start }
     return columns
   }
 
   private func renderHeading(_ columns: Columns, _ canvas: inout Canvas, in row: Rect) {
     let headings = [(1, "when"), (columns.actor, "who"), (columns.action, "did")]
-    for (x, text) in headings + (columns.ground.map { [($0, "because it saw")] } ?? []) {
+    for (x, text) in headings + (columns.reason.map { [($0, "because")] } ?? []) {
       canvas.line(text, .header, in: row.cut(left: x).rest)
     }
   }
@@ -106,16 +104,17 @@ struct ActionRows {
     for (index, line) in lines.enumerated() {
       canvas.line([Span(line, style)], in: area, row: index)
     }
-    canvas.frame.statements.append(step.action)
+    canvas.frame.statements.append(row.action)
+    canvas.frame.actions.append(row)
     canvas.spot(.action(step.record), of: .actions, in: rect)
-    guard !step.ground.isEmpty else { return }
-    // What was seen is left out rather than cut.
-    let (ground, last) = (step.ground.escapingControls, rect.row(lines.count - 1))
+    guard !row.reason.isEmpty else { return }
+    let (reason, last) = (row.reason.escapingControls, rect.row(lines.count - 1))
     let end = columns.action + TextWidth.of(lines[lines.count - 1])
-    if let x = columns.ground, end < x, x + ground.count <= last.width {
-      canvas.line(ground, .accent3, in: last.cut(left: x).rest)
-    } else if end + 2 + ground.count <= last.width {
-      canvas.line(": " + ground, .accent3, in: last.cut(left: end).rest)
+    let leastRoom = 24
+    if let x = columns.reason, end < x, x + reason.count <= last.width {
+      canvas.line(reason, .accent3, in: last.cut(left: x).rest)
+    } else if end + 2 + min(reason.count, leastRoom) <= last.width {
+      canvas.line(": " + reason, .accent3, in: last.cut(left: end).rest)
     }
   }
 }

@@ -287,7 +287,7 @@ struct BandView {
       guard let wait = picture.waits.first(where: { $0.pod == tile.key }), rest.width >= 18 else {
         return min(spans.width, rect.width)
       }
-      canvas.waitBar(wait, labels: wait.kind.labels, in: rest)
+      canvas.waitBar(wait, in: rest)
       return rect.width
     }
     return nil

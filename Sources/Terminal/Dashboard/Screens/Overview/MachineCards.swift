@@ -92,7 +92,7 @@ struct MachineCards {
       let row = takeRow(leaving: wait.kind == .termination ? rows.capacity : 1)
     {
       canvas.frame.buffer.fill(row, canvas.theme.base)
-      canvas.waitBar(wait, labels: wait.kind.labels, in: row)
+      canvas.waitBar(wait, in: row)
     }
     var belief = node.belief(in: canvas.context)
     // The scheduler's verdict may say the same.
@@ -109,6 +109,10 @@ struct MachineCards {
       if let row = takeRow(leaving: min(max(tiles.count, 1), 2)) {
         canvas.line(forms.fitting(row.width), role, in: row)
       }
+    } else if let forms = restarts(among: tiles.compactMap(\.self), canvas) {
+      if let row = takeRow(leaving: max(tiles.count, 1)) {
+        canvas.line(forms.fitting(row.width), .warn, in: row)
+      }
     } else if let forms = labels(of: node, canvas) {
       if let row = takeRow(leaving: max(tiles.count, 1)) {
         canvas.line(forms.fitting(row.width), .info, in: row)
@@ -121,6 +125,14 @@ struct MachineCards {
     guard picture.hasTiles else { return canvas.line(counted(node.pods, "pod"), in: inner) }
     Tiles(picture: picture).draw(
       tiles, capacity: belief == nil ? rows.capacity : 0, &canvas, in: inner)
+  }
+
+  /// How often the card's most troubled pod has been restarted; nil if none has.
+  private func restarts(among tiles: [ClusterPicture.Tile], _ canvas: borrowing Canvas) -> [String]? {
+    let pods = canvas.context.observation.pods
+    let counts = tiles.compactMap { pods[$0.uid] }.map { ($0.key.name, $0.summary.restarts) }
+    guard let (name, count) = counts.max(by: { $0.1 < $1.1 }), count > 0 else { return nil }
+    return ["\(name): \(counted(count, "restart"))", counted(count, "restart")]
   }
 
   /// The node's values of the labels that pods ask for.

@@ -72,8 +72,8 @@ struct MasterCard {
       in: bottom.cut(right: bottom.width >= 21 ? 14 : 5).rest)
     if let spans = spans(of: .apiServer, columns: bottom.width - taken - 2, canvas) {
       let label = [Span(" ")] + spans + [Span(" ")]
-      canvas.line(
-        label, in: bottom.cut(left: max(lowerTap - bottom.x - (label.width - 1) / 2, taken)).rest)
+      let start = max(lowerTap - bottom.x - (label.width - 1) / 2, taken)
+      draw(label, of: .apiServer, &canvas, in: bottom.cut(left: start).rest)
     }
     guard !isNarrow else { return }
     let edge = rect.row(0).cut(left: upperTap - 1 - rect.x).rest
@@ -96,8 +96,8 @@ struct MasterCard {
     for (role, place) in [(first, left), (second, right)] {
       guard let spans = spans(of: role, columns: place.width, canvas) else { continue }
       let isLeft = role == first
-      canvas.line(
-        spans, in: isLeft ? place.cut(right: max(spans.width, min(11, place.width))).right : place)
+      let aligned = isLeft ? place.cut(right: max(spans.width, min(11, place.width))).right : place
+      draw(spans, of: role, &canvas, in: aligned)
       guard hasLegs, margin == 4 else { continue }
       let isLit = isWriting && canvas.context.isActing(role, on: node.name)
       canvas.put(
@@ -119,7 +119,7 @@ struct MasterCard {
     let waits = rows.picture.waits.filter { $0.host == node.name && $0.kind != .election }
     // A Lease matters more than the node's own status.
     if let wait = waits.first(where: { $0.kind != .heartbeat }) ?? waits.first {
-      canvas.waitBar(wait, labels: wait.kind.labels, in: takeRow())
+      canvas.waitBar(wait, in: takeRow())
     }
     if let (forms, role) = node.belief(in: canvas.context) {
       canvas.line(forms.fitting(area.width), role, in: takeRow())
@@ -131,8 +131,15 @@ struct MasterCard {
 
   private func render(_ role: Process.Role, _ canvas: inout Canvas, in rect: Rect) {
     guard let spans = spans(of: role, columns: rect.width, canvas) else { return }
-    canvas.frame.buffer.spans(spans, in: rect)
+    draw(spans, of: role, &canvas, in: rect)
+  }
+
+  /// Draws a component, and lets a click select it.
+  private func draw(_ spans: [Span], of role: Process.Role, _ canvas: inout Canvas, in rect: Rect) {
+    canvas.line(spans, in: rect)
     if role == .etcd { canvas.spot(.member(node.name), of: .etcd, in: rect) }
+    guard PaneRows.controlRoles.contains(role) else { return }
+    canvas.frame.geometry.components[rect.cut(left: spans.width).left] = .control(role, host: node.name)
   }
 
   /// A component's mark and the longest name that fits; nil if the machine has no such component.

@@ -73,7 +73,7 @@ struct MemberRows {
     canvas.spot(.member(member.name), of: .etcd, in: rect)
     let rest = rect.cut(left: head.width).rest
     if let wait = picture.waits.first(where: { $0.kind == .election && $0.host == member.name }) {
-      return canvas.waitBar(wait, labels: wait.kind.labels, in: rest)
+      return canvas.waitBar(wait, in: rest)
     }
     let last = canvas.context.observation.members.map(\.lastIndex).max() ?? 0
     let label = rest.width >= 24 ? " entry " : " #"

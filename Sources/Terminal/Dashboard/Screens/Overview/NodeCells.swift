@@ -49,7 +49,7 @@ struct NodeCells {
         roles[index], in: words.cut(right: 1).rest)
       canvas.spot(.node(node.name), of: .nodes, in: words)
       if let wait = picture.waits.first(where: { $0.host == node.name }) {
-        canvas.waitBar(wait, labels: wait.kind.labels, in: bar)
+        canvas.waitBar(wait, in: bar)
       }
     }
     let name =

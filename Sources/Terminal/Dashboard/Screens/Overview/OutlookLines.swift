@@ -1,56 +1,72 @@
 import Basics
+import Explain
 import Inspection
+import Session
 import TerminalCore
 
 /// NOW and NEXT: what is so, and who acts next and when.
 struct OutlookLines {
   static let rows: Int = 2
+  static let labelWidth: Int = 7
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    let health = canvas.context.snapshot.health
-    let (labels, lines) = rect.cut(left: 7)
-    let isBooting = canvas.context.isBooting
-    let mood: Role = isBooting ? .pending : health.isWell ? .ok : .warn
-    for (row, label) in [" NOW  ", " NEXT "].enumerated() {
-      let style = canvas.colour(row == 0 ? mood : .info).adding([.bold, .reverse])
+    let context = canvas.context
+    let (labels, lines) = rect.cut(left: Self.labelWidth)
+    for (row, (label, role)) in [(" NOW  ", mood(context)), (" NEXT ", .info)].enumerated() {
+      let style = canvas.colour(role).adding([.bold, .reverse])
       canvas.line([Span(label, style)], in: labels, row: row)
     }
     canvas.frame.hasOutlook = true
+    canvas.frame.isGreen = mood(context) == .ok
     let strong = canvas.colour(.text).adding(.bold)
-    guard !isBooting else {
+    guard !context.isBooting else {
       canvas.line([Span("The cluster is starting.", strong)], in: lines)
       return canvas.line(
         "Each component starts once those that it needs are up.", in: lines, row: 1)
     }
-    if let now = health.present.fitting(lines.width) {
+    if let now = present(context).fitting(lines.width) {
       canvas.frame.statements.append(now)
       canvas.frame.now = now
       canvas.line([Span(now.text.escapingControls, strong)], in: lines)
     }
-    guard let move = health.next else { return }
-    canvas.move(move.sentences, of: move, ending: ".", style: strong, in: lines.row(1))
+    guard let next = context.next else {
+      return canvas.line("What do you expect?", .info, in: lines, row: 1)
+    }
+    canvas.frame.next = next
+    canvas.announce(next.sentences, of: next, ending: ".", style: strong, in: lines.row(1))
+  }
+
+  private func mood(_ context: ScreenContext) -> Role {
+    guard !context.isBooting else { return .pending }
+    guard context.snapshot.health.isWell else { return .warn }
+    return context.runningCommand == nil ? .ok : .pending
+  }
+
+  private func present(_ context: ScreenContext) -> [Statement] {
+    let health = context.snapshot.health
+    guard health.isWell, let command = context.runningCommand else { return health.present }
+    return [Statement("\(command) is still running."), Statement("Your command is still running.")]
   }
 }
 
 extension Canvas {
-  /// Draws the longest form of a move that fits, and then its time and its bar.
-  mutating func move(
-    _ forms: [Statement], of move: Move, ending: String, style: Style, in rect: Rect
+  /// Draws the longest form that fits. A step is followed by its time and a bar, or by `ending`.
+  mutating func announce(
+    _ forms: [String], of next: NextWords, ending: String, style: Style, in rect: Rect
   ) {
-    let left = move.wait?.remaining(at: context.cluster.now)
-    let time = move.wait.map {
-      left == .zero ? " at any moment" : " in " + padded(countdown($0), $0.timeWidth)
-    }
-    let tail = time ?? ending
-    guard let words = forms.fitting(rect.width - tail.count - (time == nil ? 0 : 5)) else { return }
-    frame.statements.append(words)
+    let leastBar = 5
+    let countdown = next.countdown(at: context.cluster.now)
+    let time = countdown.map { " in " + padded(self.text(of: $0), $0.timeWidth) }
+    let tail = time ?? (next.outlook.entry == nil ? "" : ending)
+    let words = forms.fitting(rect.width - tail.count - (time == nil ? 0 : leastBar))
     let text = TextWidth.truncated(
-      words.text.escapingControls, columns: max(rect.width - tail.count, 1),
-      ellipsis: glyphs.ellipsis)
+      words.escapingControls.replacing("…", with: glyphs.ellipsis),
+      columns: max(rect.width - tail.count, 1), ellipsis: glyphs.ellipsis)
     let spans = [Span(text, style), Span(tail, time == nil ? style : colour(.warn).adding(.bold))]
     line(spans, in: rect)
-    guard let wait = move.wait, left != .zero else { return }
-    bar(of: wait, in: rect.cut(left: spans.width + 1).rest.cut(right: 1).rest.cut(left: 40).left)
+    guard let countdown else { return }
+    let rest = rect.cut(left: spans.width + 1).rest.cut(right: 1).rest
+    bar(of: countdown, in: rest.cut(left: 40).left)
   }
 }
 

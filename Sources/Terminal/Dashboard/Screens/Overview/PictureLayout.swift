@@ -60,6 +60,13 @@ struct PictureLayout {
     share(needs, isCrowded: isCrowded, isAlone: context.isZoomed)
   }
 
+  /// Something covers the lowest rows. The middle pane gives way, so that the actions stay in sight.
+  mutating func keepActions(within visible: Rect) {
+    let (usefulRows, leastApplicationRows) = (6, 7)
+    let missing = min(actionsPlace.height, usefulRows) - (visible.bottom - actionsPlace.y)
+    middle = max(middle - max(missing, 0), hasMachines ? 0 : min(middle, leastApplicationRows))
+  }
+
   private mutating func share(_ needs: Needs, isCrowded: Bool, isAlone: Bool) {
     (plan.columns, plan.workerRows) = (needs.columns, needs.workerRows)
     func other(_ rows: Int) -> Int { isAlone ? 0 : rows }

@@ -13,11 +13,12 @@ struct PictureView {
 
   func render(_ canvas: inout Canvas, in visible: Rect) {
     let context = canvas.context
-    // The command log and a long caption cover the lowest rows, so that the picture stays still.
+    // The command log and a notice take no rows from the machines, so that these stay still.
     let rect = Rect(
       x: visible.x, y: visible.y, width: visible.width,
       height: visible.height + (context.isZoomed ? 0 : context.dockRows + canvas.coveredRows))
-    let layout = PictureLayout(rows, context, in: rect)
+    var layout = PictureLayout(rows, context, in: rect)
+    if context.dockRows > 0 { layout.keepActions(within: visible) }
     var places: [Pane: Rect] = [context.focus == .control ? .nodes : context.focus: rect]
     var slots = Rect.zero
     if !context.isZoomed {
@@ -104,8 +105,10 @@ struct PictureView {
     }
     guard let first = picture.queue.first else { return 0 }
     var wish = ""
-    if case .noNode(.labels(let labels))? = canvas.context.cluster.hindrance(ofPod: first.key) {
-      wish = "wants \(labels) "
+    if let labels = canvas.context.cluster.object(.pod, first.key)?.pod?.spec.nodeSelector,
+      !labels.isEmpty
+    {
+      wish = "wants \(labels.text) "
     }
     let label = say(["waiting for a node:"], .pending) - 1
     if label + wish.count + 8 > rect.width { wish = "" }

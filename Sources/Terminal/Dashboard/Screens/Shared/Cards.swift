@@ -39,30 +39,31 @@ extension Canvas {
   }
 
   /// Draws the longest label that fits, the time left, and a bar that drains.
-  mutating func waitBar(_ wait: Wait, labels: [String], in rect: Rect) {
-    let label = labels.first {
-      $0.count + wait.timeWidth + 2 + max(rect.width / 4, 3) <= rect.width
+  mutating func waitBar(_ wait: Wait, in rect: Rect) {
+    let timeWidth = wait.countdown.timeWidth
+    let label = wait.kind.labels.first {
+      $0.count + timeWidth + 2 + max(rect.width / 4, 3) <= rect.width
     }
-    let text = (label.map { $0 + " " } ?? "") + padded(countdown(wait), wait.timeWidth) + " "
+    let text = (label.map { $0 + " " } ?? "") + padded(self.text(of: wait.countdown), timeWidth) + " "
     let (words, rest) = rect.cut(left: text.count)
     line(text, .warn, in: words)
-    bar(of: wait, in: rest)
+    bar(of: wait.countdown, in: rest)
   }
 
   /// The time left, rounded up: `1.2s`, `28s`, `4:10`.
-  func countdown(_ wait: Wait) -> String {
-    let left = wait.remaining(at: context.cluster.now)
-    if left < .seconds(2), wait.length < .seconds(5) { return left.brief }
+  func text(of countdown: Countdown) -> String {
+    let left = countdown.remaining(at: context.cluster.now)
+    if left < .seconds(2), countdown.length < .seconds(5) { return left.brief }
     let seconds = (left + .microseconds(999_999)).wholeSeconds
     if seconds >= 3_600 { return left.humanDuration }
     return seconds < 60
       ? "\(seconds)s" : "\(seconds / 60):\(String(100 + seconds % 60).dropFirst())"
   }
 
-  mutating func bar(of wait: Wait, in rect: Rect) {
+  mutating func bar(of countdown: Countdown, in rect: Rect) {
     frame.buffer.bar(
-      rect, value: Int(wait.remaining(at: context.cluster.now).microseconds / 1000),
-      of: max(Int(wait.length.microseconds / 1000), 1), glyphs: glyphs, style: colour(.warn),
+      rect, value: Int(countdown.remaining(at: context.cluster.now).microseconds / 1000),
+      of: max(Int(countdown.length.microseconds / 1000), 1), glyphs: glyphs, style: colour(.warn),
       trackStyle: theme[.barTrack], thin: true)
   }
 
@@ -74,8 +75,8 @@ extension Canvas {
   }
 }
 
-extension Wait {
-  /// The columns of its countdown, so that its bar does not move with the digits.
+extension Countdown {
+  /// The columns of its time, so that its bar does not move with the digits.
   var timeWidth: Int {
     length >= .minutes(10) || length < .seconds(5) ? 5 : length >= .minutes(1) ? 4 : 3
   }
@@ -93,9 +94,6 @@ extension Wait.Kind {
     case .probe: ["first probe in", "probe in", "probe"]
     case .backOff: ["back-off ends in", "retry in", "retry"]
     case .termination: ["pod must stop in", "stop in", "stop"]
-    case .start: ["starts in", "start"]
-    case .stall: ["stalled in", "stall"]
-    case .deadline, .background: ["wait ends in", "wait"]
     }
   }
 }

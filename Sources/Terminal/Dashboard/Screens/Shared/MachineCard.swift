@@ -1,4 +1,5 @@
 import Basics
+import Explain
 import Inspection
 import KubeAPI
 import TerminalCore
@@ -77,6 +78,9 @@ extension Observation.Node {
   /// Ready and that is true.
   func belief(in context: ScreenContext) -> (forms: [String], role: Role)? {
     if ready.isEmpty { return (["not registered", "no Node"], isPowered ? .pending : .dim) }
+    if ready != "True", context.cluster.runsPodsUnseen(host) {
+      return (["NotReady, but its pods run", "NotReady, pods run", "NotReady"], .error)
+    }
     if ready != "True" { return (["NotReady"], isJoining ? .pending : .error) }
     // While nothing can be written, every heartbeat is late.
     let isSilent = heartbeatAge ?? .zero > .seconds(15) && context.snapshot.health.frozenBy == nil
@@ -86,6 +90,7 @@ extension Observation.Node {
       return (["still marked Ready", "marked Ready", "Ready?"], .warn)
     }
     if isCordoned { return (["cordoned"], .warn) }
+    if let taint = ownTaint { return (["taint " + taint.text, "taint " + taint.key, "tainted"], .warn) }
     return taints.first { $0.key.hasSuffix("-pressure") }.map { ([$0.shortKey], .warn) }
   }
 }

@@ -1,4 +1,5 @@
 import Basics
+import Explain
 import Inspection
 import KubeAPI
 import Session
@@ -26,6 +27,10 @@ final class ScreenContext {
   let firstUnshownStep: TraceID?
   /// How far the lit step's message has travelled, in thousandths.
   let stepProgress: Int
+  /// Nil while it would give away the answer to a question.
+  let next: NextWords?
+  /// The user's command, while it goes on changing the cluster.
+  let runningCommand: String?
   let isBooting: Bool
   /// Whether a lesson's text leaves the view only a part of a short screen.
   let isUnderNarration: Bool
@@ -60,6 +65,8 @@ final class ScreenContext {
     }
     (step, firstUnshownStep) = (state.guidedPace?.lit ?? recent, state.guidedPace?.firstUnshown)
     stepProgress = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
+    next = state.hidesForecasts ? nil : state.next
+    runningCommand = state.command.flatMap { $0.isForeseeable ? $0.title : nil }
     (isBooting, isUnderNarration) = (state.isBooting, state.narration.hidesTabs)
     prefersPictures = state[OverviewScreen.self].layout != .tables
     dockRows = CommandLogView(state: state).height
@@ -80,7 +87,7 @@ final class ScreenContext {
   var selectedRow: RowID? { rows.selected(in: focus) }
   func selectedRow(in pane: Pane) -> RowID? { rows.selected(in: pane) }
   func picture(after last: ClusterPicture?) -> ClusterPicture {
-    cluster.picture(observation, waits: snapshot.health.waits, after: last)
+    cluster.picture(observation, waits: next == nil ? [] : snapshot.health.waits, after: last)
   }
 
   func cursor(_ pane: Pane) -> PaneCursor { rows.cursors[pane] }

@@ -101,7 +101,7 @@ extension TopologyMap {
     if let wait = waits.first(where: { $0.kind != .heartbeat }) ?? waits.first,
       let row = takeRow(leaving: 2)
     {
-      canvas.waitBar(wait, labels: wait.kind.labels, in: row)
+      canvas.waitBar(wait, in: row)
     }
     if let (forms, role) = node.belief(in: context), let row = takeRow(leaving: 0) {
       canvas.line(forms.first { $0.count <= row.width } ?? forms[forms.count - 1], role, in: row)

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import SimulationKernel
 
 extension World {
   /// The input that keeps a process from working now.
@@ -46,9 +47,21 @@ extension World {
         + (exit == nil ? condition ?? "" : "")
     case .paused: return "\(name) is paused"
     case .running:
+      if let problem = deadEndpoint(of: process) { return "\(name) \(problem)" }
       return isOpen(host.id, 0) && isOpen(0, host.id)
         ? "\(name) is running, but nothing is heard from it" : "\(host.name) is unreachable"
     }
+  }
+
+  /// If a process's kubeconfig names one master, and that does not answer: a predicate that says so.
+  package func deadEndpoint(of process: Process) -> String? {
+    guard let launch = nodes[process.host]?.launches[process.id], let address = launch.client?.server,
+      let endpoint = launch.endpoint, hosts[HostID(endpoint)].role == .master,
+      case let master = hosts[HostID(endpoint)], master.id != process.host,
+      self.process(.apiServer, on: master.id)?.isRunning != true
+    else { return nil }
+    let state = master.isPowered ? "has no API server running" : "is off"
+    return "dials \(address), which is \(master.name) alone, and that \(state)"
   }
 
   private func lastError(of process: Process) -> String? {

@@ -1,0 +1,117 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+
+/// What a session keeps in order to know its next step.
+struct Foresight: Sendable {
+  var lookAhead: LookAhead?
+  /// The steps so far, while there is no guided pace to read them.
+  var story: (read: Story, branch: BranchID, events: UInt64)?
+  /// What the last copy found. It stands in while real clients keep reading, because each read is an
+  /// input, but hardly changes the future.
+  var earlier: (outlook: Outlook, inputs: Int, at: Tick)?
+  /// Whether the copy needs more real time.
+  var isWorking: Bool = false
+}
+
+/// Starts, feeds and drops the copy that runs ahead.
+extension ClusterSession {
+  package var isLookingAhead: Bool { foresight.isWorking }
+
+  package var outlook: Outlook {
+    let queued = guidedPace?.queue ?? []
+    if let news = queued.first(where: { !$0.isRepeat }) {
+      return .step(news, Countdown(due: news.step.at, length: .zero))
+    }
+    guard let lookAhead = foresight.lookAhead else { return standInOutlook ?? .unknown }
+    let found = lookAhead.outlook(at: timeline.now, after: queued)
+    if case .looking = found { return standInOutlook ?? found }
+    return found
+  }
+
+  /// Lets the copy run for as long as there is time, if anything needs it.
+  ///
+  /// - Parameter isShown: whether the screen says what comes next.
+  package mutating func lookAhead(isShown: Bool, while hasTime: () -> Bool) {
+    foresight.isWorking = false
+    guard !isBooting, seek == nil else { return }
+    guidedPace?.notice(timeline)
+    if !isBusy { guidedPace?.showOwnSteps() }
+    if let distance = distanceToLook(isShown: isShown) { runAhead(by: distance, while: hasTime) }
+    if guidedPace != nil {
+      let outlook = outlook
+      guidedPace?.aim(at: outlook, timeline)
+    }
+  }
+
+  private func distanceToLook(isShown: Bool) -> TimeSpan? {
+    let (restBetweenReads, electionTime): (TimeSpan, TimeSpan) = (.seconds(5), .seconds(3))
+    if isRunning, foresight.lookAhead == nil, standInOutlook != nil,
+      let last = foresight.earlier?.at, timeline.now - last < restBetweenReads
+    {
+      return nil
+    }
+    if isShown { return Outlook.horizon }
+    guard isRunning, let pace = guidedPace else { return nil }
+    guard isPlayingScene || isReplayingDrill else { return Outlook.horizon }
+    // A script's long waits speed up by themselves. Only an election must be seen coming.
+    return pace.step.flatMap { timeline.now - $0.at < electionTime ? electionTime : nil }
+  }
+
+  mutating func runAhead(by distance: TimeSpan, while hasTime: () -> Bool) {
+    dropStaleLookAhead()
+    guard guidedPace?.queue.contains(where: { !$0.isRepeat }) != true else { return }
+    // The margin lasts until the next frame, even if the clock races.
+    let horizon = timeline.now + distance + distance / 30
+    var lookAhead = foresight.lookAhead.take() ?? startLookAhead()
+    lookAhead.run(to: horizon, while: hasTime)
+    foresight.isWorking = !lookAhead.isFinished(at: horizon)
+    foresight.lookAhead = lookAhead
+    if gateway != nil, !foresight.isWorking {
+      foresight.earlier = (outlook, timeline.seen, timeline.now)
+    }
+  }
+
+  mutating func dropStaleLookAhead() {
+    guard foresight.lookAhead != nil else { return }
+    let (basis, real) = (lookAheadBasis, timeline)
+    if foresight.lookAhead?.basis == basis, foresight.lookAhead?.follow(real) == true { return }
+    foresight.lookAhead = nil
+  }
+
+  private var foreseeableCommand: CommandRun? { command?.isForeseeable == true ? command : nil }
+
+  private var lookAheadBasis: LookAhead.Basis {
+    LookAhead.Basis(
+      branch: timeline.branchID, command: foreseeableCommand?.number,
+      isPlayingScene: isPlayingScene, telling: guidedPace?.telling)
+  }
+
+  private mutating func startLookAhead() -> LookAhead {
+    let story = guidedPace?.story ?? storySoFar()
+    return LookAhead(
+      timeline, basis: lookAheadBasis, story: story, command: foreseeableCommand,
+      setup: setup?.hasApplied == false ? setup : nil, scene: isPlayingScene ? lesson : nil)
+  }
+
+  private mutating func storySoFar() -> Story {
+    var story = Story(before: timeline)
+    if let last = foresight.story, last.branch == timeline.branchID,
+      last.events <= timeline.world.events, last.read.canCatchUp(with: timeline)
+    {
+      story = last.read
+    }
+    story.catchUp(with: timeline)
+    foresight.story = (story, timeline.branchID, timeline.world.events)
+    return story
+  }
+
+  private var standInOutlook: Outlook? {
+    guard let earlier = foresight.earlier, earlier.at <= timeline.now,
+      earlier.inputs <= timeline.seen, earlier.outlook.entry?.step.at ?? .distantFuture > timeline.now,
+      !timeline.inputs[earlier.inputs..<timeline.seen].contains(where: \.input.isChange)
+    else { return nil }
+    return earlier.outlook
+  }
+}

@@ -1,0 +1,220 @@
+import Basics
+import Controllers
+import Engine
+import Inspection
+import KubeAPI
+
+/// Finds what is unmet in the objects that etcd holds.
+struct ObjectTroubles {
+  let world: World
+  let observation: Observation
+
+  /// What keeps the cluster from converging, most important first.
+  var outstanding: [Trouble] {
+    let found = nodes + deployments + dns + otherWorkloads + pods
+    return found.isEmpty ? world.unmetGoals().map(Trouble.other) : found
+  }
+
+  /// What falls short of the user's wishes although every controller may have done its work.
+  var lasting: [Trouble] {
+    blockedDrain + heldBackWorkloads + failedJobs + failingSystemPods + deletions
+  }
+
+  // MARK: Nodes
+
+  private var nodes: [Trouble] {
+    func trouble(_ state: Trouble.NodeState, where matches: (Observation.Node) -> Bool) -> Trouble? {
+      let names = observation.nodes.filter(matches).map(\.name)
+      return names.isEmpty ? nil : .nodes(names, state)
+    }
+    let lacksNetwork =
+      world.spec.isBare
+      && observation.nodes.contains { $0.age != nil && !world.isNetworkConfigured(on: $0.host) }
+    let found = [
+      trouble(.off) { !$0.isPowered && $0.ready == "True" },
+      trouble(.unregistered) { $0.isPowered && $0.age == nil && world.hasJoined($0.host) },
+      lacksNetwork ? .controlPlane(.noPodNetwork) : nil,
+      trouble(.notReady) { node in
+        // A node that is off is outstanding only until the controllers have reacted with a taint.
+        let isTainted = node.taints.contains { $0.key.hasPrefix("node.kubernetes.io/") }
+        return node.age != nil && node.ready != "True" && (node.isPowered || !isTainted)
+      },
+    ]
+    return found.compactMap { $0 }
+  }
+
+  // MARK: Workloads
+
+  private var deployments: [Trouble] {
+    world.userObjects(.deployment).compactMap(\.deployment).compactMap { deployment in
+      shortfall(of: deployment).map { .workload(deployment.reference, $0) }
+    }
+  }
+
+  private func shortfall(of deployment: Deployment) -> Trouble.Shortfall? {
+    let status = deployment.status
+    let desired = deployment.spec.replicas ?? 1
+    let isObserved = status.observedGeneration >= deployment.metadata.generation
+    let hasOldPods = status.replicas > status.updatedReplicas
+    let isCurrent = isObserved && !hasOldPods && status.updatedReplicas == desired
+    let isAvailable = status.availableReplicas == desired
+    if isAvailable, let reason = reasonForIdleness(of: deployment.boxed) {
+      return isCurrent ? nil : reason
+    }
+    // While old pods remain, the number of available ones swings around the desired one.
+    if !hasOldPods, !isAvailable {
+      return count(deployment.reference, available: status.availableReplicas, desired: desired)
+    }
+    guard !isCurrent else { return nil }
+    let isStalled = isObserved && status.conditions["Progressing"]?.status == "False"
+    return isStalled ? .stalled : .rollingOut
+  }
+
+  private var otherWorkloads: [Trouble] {
+    world.unsettledWorkloads.compactMap { reference, state in
+      guard let object = world.object(reference.kind, reference.key) else { return nil }
+      return .workload(reference, shortfall(of: object) ?? .other(state))
+    }
+  }
+
+  private func shortfall(of object: APIObject) -> Trouble.Shortfall? {
+    if let job: Job = object.view() {
+      return .completions(
+        done: Int(job.succeeded), desired: Int(job.completions ?? 1), failed: Int(job.failed))
+    }
+    guard let progress = object.workload?.progress else { return nil }
+    if object.kind == .statefulSet, progress.available < progress.desired {
+      return count(object.reference, available: progress.available, desired: progress.desired)
+    }
+    return progress.available < progress.desired ? nil : reasonForIdleness(of: object)
+  }
+
+  /// Why a workload that is not up to date is not rolling out either.
+  private func reasonForIdleness(of workload: APIObject) -> Trouble.Shortfall? {
+    if workload.metadata.deletionTimestamp != nil { return .beingDeleted }
+    if workload.deployment?.spec.paused == true { return .paused }
+    return workload.workload?.progress?.isObserved == false ? .generationNotObserved : nil
+  }
+
+  private func count(_ workload: ObjectReference, available: Int32, desired: Int32)
+    -> Trouble.Shortfall
+  {
+    // A large cluster has too many pods to count for each workload.
+    let ready =
+      observation.isLarge
+      ? Int(available)
+      : world.pods(of: workload).count { $0.isLive && $0.status.conditions.isTrue("Ready") }
+    return .pods(ready: ready, available: Int(available), desired: Int(desired))
+  }
+
+  private var dns: [Trouble] {
+    guard let coreDNS = world.object(.deployment, Trouble.coreDNS)?.deployment else { return [] }
+    return coreDNS.status.availableReplicas == 0 && coreDNS.spec.replicas != 0 ? [.noDNS] : []
+  }
+
+  private var pods: [Trouble] {
+    let history = world.failedJobPodStatuses
+    return observation.pods.userTally.byStatus.compactMap { entry in
+      let count = entry.count - history.count { $0 == entry.status }
+      let health = PodHealth(status: entry.status, isReady: entry.state.isReady)
+      guard count > 0, entry.status != "Evicted", health == .starting || health == .failing,
+        let pod = observation.pods.userPods.first(where: { $0.summary.status == entry.status })
+      else { return nil }
+      return .pods(count, status: entry.status, example: pod.key)
+    }
+  }
+
+  // MARK: What can last
+
+  /// Convergence leaves the cluster's own workloads out.
+  private var failingSystemPods: [Trouble] {
+    let failing = world.pods(of: ObjectReference(.deployment, Trouble.coreDNS)).first { pod in
+      pod.isLive && pod.status.containerStatuses.contains { !$0.ready && $0.restartCount > 2 }
+    }
+    return failing.map { [.systemPodsFail(world.workload(of: $0.boxed))] } ?? []
+  }
+
+  /// The calls of the pods' own programs, as Why reads them.
+  var failingCalls: [Trouble] {
+    guard let call = world.calls.last(where: { !$0.isTyped && world.isFailing($0) }),
+      let pod = world.object(.pod, call.pod)
+    else { return [] }
+    return [.callsFail(world.workload(of: pod), to: call.destination, error: call.error ?? "")]
+  }
+
+  private var failedJobs: [Trouble] {
+    world.userObjects(.job).map(Job.init)
+      .filter { $0.metadata.controller == nil && $0.outcome?.type == "Failed" }
+      .map { .jobFailed($0.reference) }
+  }
+
+  /// A drain repeats its request every five seconds.
+  private var blockedDrain: [Trouble] {
+    let recent = world.recordedInputs.reversed().prefix(50).prefix { world.now - $0.at < .seconds(8) }
+    for recorded in recent {
+      guard case .request(let request) = recorded.input, request.subresource == .eviction,
+        let pod = world.object(.pod, request.key)?.pod, pod.isSubjectToBudgets,
+        let budget = world.objects(.podDisruptionBudget, in: pod.key.namespace)
+          .map(PodDisruptionBudget.init).first(where: { $0.covers(pod) }),
+        budget.disruptionsAllowed == 0, !budget.exempts(pod),
+        budget.disruptedPods[pod.key.name] == nil
+      else { continue }
+      return [.drainBlocked(node: pod.spec.nodeName)]
+    }
+    return []
+  }
+
+  private var heldBackWorkloads: [Trouble] {
+    let scalers = world.objects(.horizontalPodAutoscaler).map(HorizontalPodAutoscaler.init)
+    guard !scalers.isEmpty else { return [] }
+    let waiting = world.controllerWaits.compactMap { _, wait -> Trouble? in
+      guard wait.current != wait.desired,
+        let scaler = scalers.first(where: { $0.reference == wait.subject }),
+        let target = scaler.target(in: world.registry)
+      else { return nil }
+      return .misscaled(
+        target, has: wait.current, needs: wait.desired, metrics: scaler.metricsSummary)
+    }
+    let capped = scalers.filter(\.isCapped).compactMap { scaler in
+      scaler.target(in: world.registry).map {
+        Trouble.atMaximum($0, Int(scaler.maxReplicas), metrics: scaler.metricsSummary)
+      }
+    }
+    return waiting + capped
+  }
+
+  /// Pods come last, because whatever else is being deleted may be waiting for them.
+  private var deletions: [Trouble] {
+    let others: [ResourceKind] =
+      observation.isLarge
+      ? [.namespace] : world.kindsInUse.filter { ![.pod, .event, .lease].contains($0) }
+    var deleted = others.flatMap(world.objects).filter { $0.metadata.deletionTimestamp != nil }
+      .map(\.reference)
+    if observation.pods.userTally.byStatus.contains(where: { $0.status == "Terminating" }) {
+      deleted += observation.pods.userPods.filter(\.isTerminating).map {
+        ObjectReference(.pod, $0.key)
+      }
+    }
+    let example = deleted.first { $0.kind == .namespace } ?? deleted.first
+    return example.map { [.deleting(deleted.count, example: $0)] } ?? []
+  }
+}
+
+extension Observation {
+  /// Whether a scan of all objects is too slow for every frame.
+  package var isLarge: Bool { pods.count + nodes.count > 600 }
+}
+
+extension HorizontalPodAutoscaler {
+  fileprivate var isCapped: Bool {
+    conditions["ScalingLimited"]?.reason == "TooManyReplicas" && conditions.isTrue("ScalingActive")
+      && currentReplicas == maxReplicas && metrics.contains(where: \.isAboveTarget)
+  }
+}
+
+extension AutoscalingMetric {
+  /// Taken to be so for a metric that is not a utilization.
+  fileprivate var isAboveTarget: Bool {
+    utilization.map { (current.field("averageUtilization") as Int32) > $0 } ?? true
+  }
+}

@@ -1,0 +1,149 @@
+import Engine
+import Inspection
+import KubeAPI
+
+/// The words of NOW: the main trouble with its obstacle, or that all is well.
+struct Present {
+  let health: ClusterHealth
+  let world: World
+  let observation: Observation
+
+  /// From the longest form to the shortest. Each names the obstacle, if there is one.
+  var forms: [Statement] {
+    guard let trouble = health.main else { return calm }
+    let (full, short) = statements(about: trouble)
+    let isCauseNamed = trouble.namesItsCause || health.obstacle?.namesAFault == true
+    guard let fault = isCauseNamed ? nil : newestFault else {
+      return [full.followed(by: effect), short.followed(by: effect), full, short]
+    }
+    return [
+      fault.followed(by: full).followed(by: effect), fault.followed(by: short).followed(by: effect),
+      fault.followed(by: full), fault.followed(by: short), full, short,
+    ]
+  }
+
+  private func statements(about trouble: Trouble) -> (full: Statement, short: Statement) {
+    var full = trouble.statement
+    var short = full
+    short.text = trouble.clause.asSentence
+    guard trouble.goal != nil, let obstacle = health.obstacle else { return (full, short) }
+    full.text = "\(trouble.clause): \(obstacle.short)".asSentence
+    full.claims += obstacle.claims
+    short = full
+    short.text = (trouble.subject.map { $0.key.name + ": " } ?? "") + obstacle.short + "."
+    return (full, short)
+  }
+
+  /// What the application's users notice, or what goes on in spite of the trouble.
+  private var effect: Statement? {
+    for case .requests(let reach) in health.lasting where health.main != .requests(reach) {
+      return Trouble.requests(reach).statement
+    }
+    return comfort ?? straySelector
+  }
+
+  private var comfort: Statement? {
+    switch health.main {
+    case .controlPlane(.noQuorum)?, .controlPlane(.noAPIServer)?, .controlPlane(.balancerDown)?:
+      let hasWorker = observation.nodes.contains { $0.isPowered && $0.roles != "control-plane" }
+      return hasWorker && observation.pods.readyCount > 0 ? Statement("Pods keep running.") : nil
+    default: return nil
+    }
+  }
+
+  private var straySelector: Statement? {
+    guard case .requests(let reach)? = health.main, reach.failure == .noEndpoint,
+      let service = world.object(reach.target.kind, reach.target.key)?.service,
+      !service.spec.selector.isEmpty,
+      !world.livePods(in: service.key.namespace).contains(where: service.selects)
+    else { return nil }
+    return Statement("No pod has \(service.spec.selector.text).")
+  }
+
+  /// What the user has broken.
+  private var newestFault: Statement? {
+    guard let newest = observation.faults.last else { return nil }
+    let like = observation.faults.filter {
+      $0.effect == newest.effect && $0.target.kind == newest.target.kind
+        && $0.target.role == newest.target.role
+    }
+    let places = like.map(\.target.place)
+    let list = places.count > 2 ? "\(places.count) machines" : places.joined(separator: " and ")
+    let verb = places.count == 1 ? "is" : "are"
+    let text =
+      switch (newest.target, newest.effect, newest.use?.impact) {
+      case (.host, .powerOff, _): "\(list) \(verb) off."
+      case (.host(let name), .cut, _) where places.count == 1 && runsPods(name):
+        "\(name) is cut off, and its pods still run."
+      case (.host, .cut, _): "\(list) \(verb) cut off."
+      case (.zone(let zone), .powerOff, _): "The zone \(zone) is off."
+      case (.process(_, let name), _, .stops?):
+        "\(name) is \(newest.effect == .pause ? "paused" : "stopped") on \(list)."
+      case (.link(let from, let to, _), .cut, _): "The link from \(from) to \(to) is cut."
+      default: "There is a fault: \(newest.words.joined(separator: " "))."
+      }
+    return Statement(text, like.prefix(3).map { .fault($0.target) })
+  }
+
+  private func runsPods(_ machine: String) -> Bool {
+    guard let host = world.host(named: machine), host.isPowered else { return false }
+    return world.runningPods(on: host).contains { !$0.key.isSystemComponent }
+  }
+
+  // MARK: When nothing is unmet
+
+  private var calm: [Statement] {
+    let running = world.userObjects(.job).lazy.map(Job.init).first {
+      $0.outcome == nil && $0.active > 0
+    }
+    let progress = running.map { job in
+      let completions = counted(Int(job.completions ?? 1), "completion")
+      return "The Job \(job.key.name) is running: \(job.succeeded) of \(completions)."
+    }
+    let verdict = Statement(
+      progress ?? "The cluster has all that was asked for.", health.isConverged ? [.converged] : [])
+    guard let remark = newestFault ?? outsideLeaders ?? closedNodes else {
+      return [verdict.followed(by: readyPods), verdict]
+    }
+    return [
+      remark.followed(by: verdict).followed(by: readyPods), remark.followed(by: verdict),
+      remark.followed(by: readyPods), remark,
+    ]
+  }
+
+  private var readyPods: Statement {
+    guard observation.pods.userCount > 0 else { return Statement("There is no application yet.") }
+    let ready = observation.pods.readyCount
+    guard ready > 0 else { return Statement("No pod has to run.") }
+    return Statement("\(counted(ready, "pod")) \(ready == 1 ? "is" : "are") ready.")
+  }
+
+  private var outsideLeaders: Statement? {
+    let names = [Process.Role.scheduler, .controllerManager].compactMap(world.outsideLeader).unique
+    guard !names.isEmpty else { return nil }
+    let list = names.map { Actor(outside: $0).name }.joined(separator: " and ")
+    return Statement("\(list) \(names.count == 1 ? "leads" : "lead") from outside.")
+  }
+
+  /// The nodes that the user has closed to new pods.
+  private var closedNodes: Statement? {
+    let cordoned = observation.nodes.filter(\.isCordoned).map(\.name)
+    if let first = cordoned.first {
+      return Statement((cordoned.count == 1 ? "\(first) is" : "\(cordoned.count) nodes are") + " cordoned.")
+    }
+    for node in observation.nodes.prefix(200) {
+      if let taint = node.ownTaint { return Statement("\(node.name) has the taint \(taint.text).") }
+    }
+    return nil
+  }
+}
+
+extension Observation.Node {
+  /// The first taint that somebody has set by hand, and that keeps pods away.
+  package var ownTaint: Taint? {
+    let automatic = ["node.kubernetes.io/", "node-role.kubernetes.io/", "node.cloudprovider."]
+    return taints.first { taint in
+      taint.effect != "PreferNoSchedule" && !automatic.contains { taint.key.hasPrefix($0) }
+    }
+  }
+}

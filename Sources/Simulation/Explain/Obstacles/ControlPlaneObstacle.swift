@@ -1,0 +1,177 @@
+import Engine
+import Inspection
+import KubeAPI
+import Raft
+
+extension Obstacle {
+  /// Why the control plane does not do its work.
+  package enum ControlPlane: Sendable, Equatable {
+    /// Bare machines, on which `kubeadm init` has not run.
+    case noCluster
+    case starting
+    case noPodNetwork
+    case noQuorum(Quorum)
+    case noEtcdLeader
+    /// The member that takes itself for etcd's leader reaches no other.
+    case leaderCutOff(String, term: UInt64)
+    /// The members of each cluster, of which there should be one.
+    case splitEtcd([[String]])
+    /// etcd takes no new member while these are out of reach.
+    case joinBlocked(machine: String, by: [String])
+    /// The kind of the first alarm, and a list of them with their members.
+    case alarm(String, list: String)
+    /// The members have started again with empty disks.
+    case dataLost
+    case staleCaches([Process.Role])
+    case balancerDown
+    case noAPIServer
+    case noLeader(Process.Role)
+  }
+
+  package struct Quorum: Sendable, Equatable {
+    package enum Cause: Sendable, Equatable {
+      case onlyMasterOff(String)
+      /// The quorum depends on a member that exits soon after each start.
+      case fullDisk(String)
+      case membersDown
+    }
+
+    package let healthy: Int
+    package let voters: Int
+    package let cause: Cause
+
+    var needed: Int { voters / 2 + 1 }
+  }
+}
+
+extension Obstacle.ControlPlane: ObstacleWords {
+  /// A few words for the header.
+  package var brief: String {
+    switch self {
+    case .noCluster: "no cluster yet"
+    case .starting: "no control plane yet"
+    case .noPodNetwork: "no pod network"
+    case .noQuorum(let quorum):
+      if case .onlyMasterOff = quorum.cause { "no control plane" } else { "no quorum" }
+    case .noEtcdLeader: "no etcd leader"
+    case .leaderCutOff: "etcd leader cut off"
+    case .splitEtcd(let clusters): "\(clusters.count) etcd clusters"
+    case .joinBlocked(let machine, _): "\(machine) cannot join"
+    case .alarm(let kind, _): "alarm " + kind
+    case .dataLost: "etcd lost its data"
+    case .staleCaches: "stale caches"
+    case .balancerDown, .noAPIServer: "no API server"
+    case .noLeader(let role):
+      "no \(role == .controllerManager ? "controller" : role.plainName) leader"
+    }
+  }
+
+  package var short: String {
+    switch self {
+    case .noCluster: "there is no cluster until kubeadm init has run on a master"
+    case .starting: "the kubelet has yet to start the control plane's pods"
+    case .noPodNetwork: "the nodes stay NotReady until a network add-on configures them"
+    case .noQuorum(let quorum):
+      switch quorum.cause {
+      case .onlyMasterOff(let name): "\(name), the only master, is off"
+      case .fullDisk(let name): "etcd keeps exiting on \(name), whose disk is full"
+      case .membersDown: "etcd has \(quorum.healthy) of \(quorum.voters) members and no quorum"
+      }
+    case .noEtcdLeader: "etcd has no leader"
+    case .leaderCutOff(let name, _): "\(name) is cut off, but still thinks that it leads etcd"
+    case .splitEtcd(let clusters): "etcd's members form \(clusters.count) separate clusters"
+    case .joinBlocked(let machine, let members):
+      "\(machine) cannot join etcd while \(members.joined(separator: " and ")) cannot be reached"
+    case .alarm(let kind, _): "etcd has raised the alarm \(kind)"
+    case .dataLost: "etcd has lost its data"
+    case .staleCaches: "the components still hold the state from before the restore"
+    case .balancerDown: "the load balancer is down"
+    case .noAPIServer: "no API server is ready and within reach"
+    case .noLeader(let role): "no \(role.plainName) leads"
+    }
+  }
+
+  package var long: String {
+    switch self {
+    case .noQuorum(let quorum):
+      return
+        "etcd has no quorum (\(quorum.healthy) of \(quorum.voters) members available, \(quorum.needed) needed)"
+    case .noEtcdLeader: return "etcd is still electing a leader"
+    case .splitEtcd(let clusters):
+      let list = clusters.map { $0.joined(separator: " and ") }.joined(separator: "; ")
+      return "etcd has split into \(clusters.count) clusters with different cluster IDs (\(list))"
+    case .joinBlocked(_, let members):
+      return "etcd takes no new member while its member \(members.joined(separator: " and ")) "
+        + "is unhealthy"
+    case .alarm(_, let list): return "etcd has raised alarm \(list)"
+    case .staleCaches(let roles):
+      let names = roles.map(\.name).joined(separator: ", ")
+      return "the caches of \(names) hold the state from before the etcd restore"
+    case .balancerDown: return "the load balancer is down, so clients cannot reach an API server"
+    case .noAPIServer: return "no API server is available"
+    case .noLeader: return "no replica has taken over the leader lease yet"
+    case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .dataLost: return short
+    }
+  }
+
+  /// What follows from it, as a clause.
+  var consequence: String? {
+    switch self {
+    case .noQuorum(let quorum):
+      switch quorum.cause {
+      case .onlyMasterOff: "nothing can be changed"
+      case .fullDisk: "no quorum lasts"
+      case .membersDown: "nothing can be written"
+      }
+    case .noEtcdLeader: "writes must wait"
+    case .splitEtcd: "each API server may give another answer"
+    case .alarm: "it refuses writes"
+    case .dataLost: "the objects shown are those that it had"
+    case .balancerDown: "no worker or client reaches an API server"
+    case .noLeader(.scheduler): "new pods get no node"
+    case .noLeader: "nothing is repaired"
+    case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .joinBlocked, .staleCaches,
+      .noAPIServer:
+      nil
+    }
+  }
+
+  package var claims: [Claim] {
+    switch self {
+    case .noQuorum(let quorum):
+      switch quorum.cause {
+      case .onlyMasterOff(let name): [.not(.powered(name)), .not(.writable)]
+      case .fullDisk(let name): [.fault(.disk(name))]
+      case .membersDown: [.not(.writable)]
+      }
+    case .alarm, .noCluster: [.not(.writable)]
+    case .noEtcdLeader: [.not(.leads(.etcd, on: nil))]
+    case .leaderCutOff(let name, let term): [.member(name, .leader, term: term)]
+    case .balancerDown, .noAPIServer: [.any([.not(.writable), .not(.serverReady)])]
+    case .noLeader(let role): [.not(.leads(role, on: nil))]
+    case .starting, .noPodNetwork, .splitEtcd, .joinBlocked, .dataLost, .staleCaches: []
+    }
+  }
+
+  package var advice: Advice? {
+    switch self {
+    case .noCluster: "Run kubeadm init on a master"
+    case .noPodNetwork: "Apply a network add-on"
+    case .noQuorum(let quorum):
+      switch quorum.cause {
+      case .onlyMasterOff(let name): "Power \(name) on"
+      case .fullDisk(let name): "Free the disk of \(name)"
+      case .membersDown: "Bring back \(counted(quorum.needed - quorum.healthy, "etcd member"))"
+      }
+    case .splitEtcd: "Restore the same snapshot on every member, as one cluster"
+    case .joinBlocked: "Repair that member, or remove it with etcdctl member remove"
+    case .alarm: "Clear the cause, and disarm the alarm"
+    case .dataLost: "Restore a snapshot"
+    case .staleCaches: "Restart the components"
+    case .balancerDown: "Start the load balancer"
+    case .noAPIServer: "Bring an API server back within reach"
+    case .noLeader(let role): "Start a \(role.plainName)"
+    case .starting, .noEtcdLeader, .leaderCutOff: nil
+    }
+  }
+}

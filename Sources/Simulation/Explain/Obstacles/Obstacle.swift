@@ -1,0 +1,79 @@
+import Engine
+import Inspection
+import KubeAPI
+
+/// The words for an obstacle. Each is a switch without `default`, so a new obstacle does not compile
+/// until it has them.
+package protocol ObstacleWords {
+  /// A clause for NOW.
+  var short: String { get }
+  /// A clause for Why.
+  var long: String { get }
+  /// What the words assert.
+  var claims: [Claim] { get }
+  /// What the user might do; nil if waiting is enough, or if it depends on something else.
+  var advice: Advice? { get }
+}
+
+/// What holds an object up. The header, NOW, Why and what-if all name this one.
+package enum Obstacle: Sendable, Equatable {
+  case scheduling(Scheduling)
+  case controller(Controller)
+  case storage(Storage)
+  case pod(Pod)
+  case deletion(Deletion)
+  case controlPlane(ControlPlane)
+  /// A silent node counts as Ready until its grace period ends.
+  case nodeGracePeriod(silence: String)
+  /// A pod tolerates its node's taint for a limited time.
+  case tolerationPeriod(node: String, seconds: Int64)
+  /// Any other unmet requirement, which has only one form.
+  case unmet(String)
+
+  private var words: any ObstacleWords {
+    switch self {
+    case .scheduling(let words): words
+    case .controller(let words): words
+    case .storage(let words): words
+    case .pod(let words): words
+    case .deletion(let words): words
+    case .controlPlane(let words): words
+    case .nodeGracePeriod(let silence):
+      Clause("\(silence), but the node stays Ready until its grace period ends")
+    case .tolerationPeriod(let node, let seconds):
+      Clause("the pod tolerates the taint on \(node) for now (tolerationSeconds \(seconds))")
+    case .unmet(let clause): Clause(clause)
+    }
+  }
+
+  /// Whether it names the machine or the process that the user has broken.
+  var namesAFault: Bool {
+    switch self {
+    case .pod(.processDown), .pod(.unheard), .deletion(.unconfirmed): true
+    default: false
+    }
+  }
+}
+
+extension Obstacle: ObstacleWords {
+  package var short: String { words.short }
+  package var long: String { words.long }
+  package var claims: [Claim] { words.claims }
+  package var advice: Advice? { words.advice }
+}
+
+private struct Clause: ObstacleWords {
+  let long: String
+  var short: String { long }
+  var claims: [Claim] { [] }
+  var advice: Advice? { nil }
+
+  init(_ clause: String) { long = clause }
+}
+
+extension WhyNotGoal {
+  /// The goal whose obstacle holds an object up: a workload's pods are up to date and ready.
+  package init(working object: ObjectReference) {
+    self = object.kind == .pod ? .running(object.key) : .reconciled(object)
+  }
+}

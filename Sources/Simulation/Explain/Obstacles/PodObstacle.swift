@@ -1,0 +1,124 @@
+import Engine
+import Inspection
+import KubeAPI
+
+extension Obstacle {
+  /// Why a pod that has a node is not running and ready.
+  package enum Pod: Sendable, Equatable {
+    case noSuchMachine(String)
+    /// Its kubelet or its container runtime is down, as the clause says.
+    case processDown(problem: String)
+    /// Its containers are well, but its kubelet's reports do not arrive.
+    case unheard(node: String)
+    case notReceived(node: String)
+    case evictedForItsLimit(node: String, message: String)
+    case evictedForShortage(node: String)
+    case finished(status: String)
+    case mountFails(error: String)
+    case container(String, ContainerProblem)
+    /// One container has done its work, and another keeps the pod from finishing.
+    case outlived(running: String, finished: String)
+    case statusLags(hasFinished: Bool)
+  }
+
+  package enum ContainerProblem: Sendable, Equatable {
+    case notCreated
+    case cannotPull(image: String)
+    /// With the reason and the message of its status.
+    case waiting(reason: String, message: String)
+    case keepsExiting
+    case exited(code: Int, reason: String)
+    case killedByLiveness
+    case failsProbe(kind: String, port: String?)
+    case initializing
+    case notReady
+  }
+}
+
+extension Obstacle.Pod: ObstacleWords {
+  package var short: String {
+    switch self {
+    case .noSuchMachine(let name): "there is no machine named \(name)"
+    case .processDown(let problem): problem
+    case .unheard(let node): "a pod still runs on \(node), whose reports do not arrive"
+    case .notReceived: "a pod is starting"
+    case .evictedForItsLimit: "a pod was evicted for exceeding its limit"
+    case .evictedForShortage(let node): "\(node) ran short, and evicted a pod"
+    case .finished(let status): "a pod has finished (\(status))"
+    case .mountFails(let error): "a volume cannot be mounted (\(error))"
+    case .container(let name, let problem): problem.short(container: name)
+    case .outlived(let running, _): "the container \(running) does not exit"
+    case .statusLags: "the kubelet is about to report"
+    }
+  }
+
+  package var long: String {
+    switch self {
+    case .noSuchMachine(let name): "there is no machine named \(name)"
+    case .processDown(let problem): "\(problem), so the pod cannot be started or checked"
+    case .unheard(let node):
+      "the pod still runs on \(node), but the API server does not hear from its kubelet"
+    case .notReceived(let node): "the kubelet on \(node) has not received the pod"
+    case .evictedForItsLimit(let node, let message):
+      "the kubelet on \(node) evicted the pod: \(message)"
+    case .evictedForShortage(let node): "the kubelet on \(node) evicted the pod"
+    case .finished(let status): "the pod has finished with status \(status)"
+    case .mountFails(let error): "the kubelet cannot mount a volume: \(error)"
+    case .container(let name, let problem): "the container \(name) \(problem.predicate)"
+    case .outlived(let running, let finished):
+      "the container \(running) is still running, although \(finished) has finished"
+    case .statusLags(let hasFinished):
+      "the containers \(hasFinished ? "have finished" : "are ready"), but the pod's status does not say so yet"
+    }
+  }
+
+  package var claims: [Claim] {
+    switch self {
+    case .unheard(let node): [.powered(node)]
+    case .noSuchMachine, .processDown, .notReceived, .evictedForItsLimit, .evictedForShortage,
+      .finished, .mountFails, .container, .outlived, .statusLags:
+      []
+    }
+  }
+
+  package var advice: Advice? {
+    switch self {
+    case .noSuchMachine: "Recreate the pod with a valid nodeName"
+    case .evictedForItsLimit: "Raise that limit, or let the program write less"
+    case .evictedForShortage: "Free the node's memory or disk, and request what the pod really uses"
+    case .finished: "Recreate it to run it again"
+    case .outlived(let running, _):
+      "If \(running) never exits, make it a sidecar: move it to initContainers with restartPolicy: Always"
+    case .processDown, .unheard, .notReceived, .mountFails, .container, .statusLags: nil
+    }
+  }
+}
+
+extension Obstacle.ContainerProblem {
+  fileprivate func short(container: String) -> String {
+    switch self {
+    case .notCreated, .waiting("ContainerCreating", _), .waiting("PodInitializing", _):
+      "a pod is starting"
+    case .cannotPull(let image): "the image \(image) cannot be pulled"
+    case .waiting(let reason, let message): message.isEmpty ? "a pod shows " + reason : message
+    case .killedByLiveness: "\(container) fails its liveness probe"
+    case .failsProbe(let kind, let port):
+      "\(container) fails its \(kind) probe" + (port.map { " on port " + $0 } ?? "")
+    case .keepsExiting, .exited, .initializing, .notReady: "the container \(container) \(predicate)"
+    }
+  }
+
+  fileprivate var predicate: String {
+    switch self {
+    case .notCreated: "has not been created yet"
+    case .cannotPull: "cannot pull its image (ImagePullBackOff)"
+    case .waiting(let reason, _): "is waiting (\(reason))"
+    case .keepsExiting: "keeps exiting (CrashLoopBackOff)"
+    case .exited(let code, let reason): "exited with code \(code) (\(reason))"
+    case .killedByLiveness: "was killed for failing its liveness probe"
+    case .failsProbe: "is failing a probe"
+    case .initializing: "(an init container) is still running"
+    case .notReady: "is not ready yet"
+    }
+  }
+}

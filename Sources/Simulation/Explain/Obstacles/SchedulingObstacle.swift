@@ -1,0 +1,164 @@
+import Engine
+import Inspection
+import KubeAPI
+
+extension Obstacle {
+  /// Why a pod has no node.
+  package enum Scheduling: Sendable, Equatable {
+    case otherScheduler(String)
+    /// A program outside the simulation holds the scheduler's Lease.
+    case outsideScheduler(String)
+    case playedByUser
+    case notQueued
+    case gated(String)
+    case queued
+    case awaitsVictims(node: String)
+    /// The clause says by whom, and the rejection why it finds no other node.
+    case preempted(clause: String, Rejection)
+    case unschedulable(Rejection)
+  }
+
+  /// The scheduler's verdict that matters.
+  package enum Rejection: Sendable, Equatable {
+    case noNodes
+    case noNodeWithLabels(String)
+    case volumeOutOfReach(claim: String, place: String)
+    case closest(ClosestNode)
+  }
+
+  /// The node that came closest to fitting.
+  package struct ClosestNode: Sendable, Equatable {
+    package enum Problem: Sendable, Equatable {
+      /// With `isOnly`, it would fit without the cordon.
+      case cordon(isOnly: Bool)
+      case taint(String)
+      case lacks(resource: String)
+      case labels(String)
+      /// A pod of this Deployment's old template holds what the new one needs.
+      case oldPod(of: ObjectReference)
+      case other
+    }
+
+    /// Why the pod has few nodes to choose from.
+    package enum Limit: Sendable, Equatable {
+      case selector(String)
+      case affinity
+      case volume(claim: String, place: String)
+    }
+
+    package let name: String
+    package let problem: Problem
+    /// The scheduler's own words.
+    package let reasons: String
+    package let limit: Limit?
+  }
+}
+
+extension Obstacle.Scheduling: ObstacleWords {
+  package var short: String {
+    switch self {
+    case .otherScheduler(let name): "no scheduler here is named \(name)"
+    case .outsideScheduler(let name): "a pod waits for \(name) to choose a node"
+    case .playedByUser: "a pod waits for you to choose a node"
+    case .notQueued, .queued: "a pod waits for the scheduler"
+    case .gated: "a pod has a scheduling gate"
+    case .awaitsVictims(let node): "a pod waits for those that it preempted on \(node) to stop"
+    case .preempted(_, let rejection): "a pod was preempted, and \(rejection.short)"
+    case .unschedulable(let rejection): rejection.short
+    }
+  }
+
+  package var long: String {
+    switch self {
+    case .otherScheduler(let name): "the pod asks for the scheduler \(name), and none has that name"
+    case .outsideScheduler(let name):
+      "the scheduler is \(name), outside the simulation, and it has not bound the pod"
+    case .playedByUser: "you have taken the scheduler's place, and have not bound the pod"
+    case .notQueued: "the pod is not in the scheduler's queue"
+    case .gated(let gate): "the pod is gated: \(gate)"
+    case .queued: "the pod is waiting its turn in the scheduler's queue"
+    case .awaitsVictims(let node):
+      "the pod is waiting for the lower-priority pods that it preempted on \(node) to terminate"
+    case .preempted(let clause, let rejection): "\(clause), and now \(rejection.long)"
+    case .unschedulable(let rejection): rejection.long
+    }
+  }
+
+  package var claims: [Claim] { [.unscheduled(atLeast: 1)] }
+
+  package var advice: Advice? {
+    switch self {
+    case .otherScheduler: "Name a scheduler that exists, or bind the pod yourself"
+    case .playedByUser: "Bind the pod, or hand the work back"
+    case .outsideScheduler, .notQueued, .queued, .awaitsVictims: nil
+    case .gated: "Remove its scheduling gates, or wait for any preemption to finish"
+    case .preempted: "Give the pod a priorityClassName that is at least as high, or make room for both"
+    case .unschedulable(let rejection): rejection.advice
+    }
+  }
+}
+
+extension Obstacle.Rejection {
+  fileprivate var short: String {
+    switch self {
+    case .noNodes: "there is no node"
+    case .noNodeWithLabels(let labels): "no node has \(labels)"
+    case .volumeOutOfReach(let claim, _): "no node can reach the volume of \(claim)"
+    case .closest(let node): node.short
+    }
+  }
+
+  fileprivate var long: String {
+    switch self {
+    case .noNodes: "no node is available"
+    case .noNodeWithLabels(let labels): "the pod needs \(labels); no node has it"
+    case .volumeOutOfReach(let claim, let place):
+      "the volume of claim \(claim) is \(place), where the pod has no node to run on"
+    case .closest(let node): node.long
+    }
+  }
+
+  fileprivate var advice: Advice? {
+    switch self {
+    case .noNodes, .volumeOutOfReach: nil
+    case .noNodeWithLabels: "Label a node, or change the pod"
+    case .closest(let node): node.advice
+    }
+  }
+}
+
+extension Obstacle.ClosestNode {
+  fileprivate var short: String {
+    switch problem {
+    case .cordon: "no node fits, and \(name) is cordoned"
+    case .taint(let taint): "no node fits, and \(name) has the taint \(taint)"
+    case .lacks(let resource): "no suitable node has enough \(resource)"
+    case .labels(let labels): "no node has \(labels)"
+    case .oldPod: "an old pod is in the way on \(name)"
+    case .other: "no node fits (\(reasons))"
+    }
+  }
+
+  fileprivate var long: String {
+    let state = if case .cordon = problem { "is cordoned" } else { "does not fit the pod: \(reasons)" }
+    return switch limit {
+    case nil: "no node fits the pod: \(reasons)"
+    case .selector(let labels)?: "no node with \(labels) fits the pod: \(reasons)"
+    case .affinity?: "the pod can run only on \(name), and \(name) \(state)"
+    case .volume(let claim, let place)?:
+      "the volume of claim \(claim) is \(place), and \(name) \(state)"
+    }
+  }
+
+  fileprivate var advice: Advice? {
+    let oldPodsFirst = #""strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}"#
+    return switch problem {
+    case .cordon(isOnly: true): "Uncordon \(name) with \(Command.kubectl(["uncordon", name]))"
+    case .lacks: "Make room on a node, or request less"
+    case .labels: "Label a node, or change the pod"
+    case .oldPod(let rollout):
+      "An old pod is in the way; let it go first with \(rollout.patchSpec(oldPodsFirst))"
+    case .cordon(isOnly: false), .taint, .other: nil
+    }
+  }
+}

@@ -1,0 +1,35 @@
+import Engine
+import KubeAPI
+import SimulationKernel
+
+extension ClusterView {
+  /// What is really so about a node or a pod, whatever etcd holds. Other objects exist only in etcd.
+  package func reality(of subject: ObjectReference) -> String? {
+    switch subject.kind {
+    case .node: host(named: subject.key.name).map(reality(of:))
+    case .pod: reality(ofPod: subject.key)
+    default: nil
+    }
+  }
+
+  private func reality(of machine: Host) -> String {
+    guard machine.isPowered else { return "the machine is off" }
+    let kubelet = process(.kubelet, on: machine.id)?.isRunning == true ? "runs" : "does not run"
+    let link = network.isIsolated(machine.id) ? "on, but cut off" : "on"
+    return "the machine is \(link), and its kubelet \(kubelet)"
+  }
+
+  private func reality(ofPod key: ObjectKey) -> String {
+    let nodeName = object(.pod, key)?.pod?.spec.nodeName
+    let candidates = nodeName.flatMap(host(named:)).map { [$0] } ?? Array(hosts.prefix(200))
+    let machine = candidates.first { world.runningPods(on: $0).contains { $0.key == key } }
+    guard let machine else { return "none of its containers runs" }
+    return "it runs on \(machine.name)" + (network.isIsolated(machine.id) ? ", which is cut off" : "")
+  }
+
+  /// Whether a machine that nobody can reach still runs pods of the user.
+  package func runsPodsUnseen(_ machine: HostID) -> Bool {
+    network.isIsolated(machine)
+      && world.runningPods(on: hosts[machine]).contains { !$0.key.isSystemComponent }
+  }
+}

@@ -1,0 +1,80 @@
+import Engine
+
+/// Who acts: a controller, a component, the user, or a program outside the simulation.
+package struct Actor: Sendable, Hashable {
+  /// The form of the verb that goes with it. What the user has done is told in the past tense.
+  enum Grammar: Sendable { case singular, plural, past }
+
+  /// For a column: `replicaset`, `kubelet`.
+  package let name: String
+  /// For the start of a sentence: `The ReplicaSet controller`, `etcd`, `You`.
+  package let subject: String
+  package private(set) var isController: Bool = false
+  package private(set) var isOutside: Bool = false
+  private(set) var grammar: Grammar = .singular
+  /// Whether each master has one, which acts by itself.
+  private(set) var hasReplicasOfItsOwn: Bool = false
+
+  package static let user: Actor = Actor("you", "You", .past)
+  package static let setup: Actor = Actor("setup", "The setup", .past)
+  package static let machine: Actor = Actor("machine", "The machine", .singular)
+  /// Those who send requests to the application.
+  package static let callers: Actor = Actor("users", "Users", .plural)
+
+  private static let kinds: [String] = [
+    "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "EndpointSlice",
+  ]
+  /// The controllers that the documentation of Kubernetes does not call by their own names.
+  private static let knownAs: [String: String] = [
+    "node-lifecycle": "node controller", "horizontal-pod-autoscaler": "autoscaler",
+    "kubelet": "kubelet", "garbage-collector": "garbage collector",
+    "pod-garbage-collector": "pod collector",
+  ]
+  private static let longestOutsideName: Int = 32
+
+  private init(_ name: String, _ subject: String, _ grammar: Grammar) {
+    self.name = name
+    self.subject = subject
+    self.grammar = grammar
+  }
+
+  package init(_ role: Process.Role) {
+    let hasProperName = [.etcd, .kubeProxy, .containerRuntime].contains(role)
+    self.init(role.plainName, (hasProperName ? "" : "The ") + role.plainName, .singular)
+    hasReplicasOfItsOwn = ![.kubelet, .loadBalancer, .cloud, .user].contains(role)
+  }
+
+  /// - Parameter controller: its name in the controller manager, such as `replicaset-controller`.
+  package init(controller: String) {
+    let stem = controller.replacing("-controller", with: "")
+    let words = stem == "attachdetach" ? "attach-detach" : stem.replacing("-", with: " ")
+    let kind = Self.kinds.first { $0.lowercased() == stem }
+    let title = Self.knownAs[stem] ?? (kind ?? words) + " controller"
+    let name = Self.knownAs[stem] ?? (stem == "attachdetach" ? words : stem)
+    self.init(name, "The " + title, .singular)
+    isController = stem != "kubelet"
+  }
+
+  /// - Parameter program: the name that the client gave itself, which may be any text.
+  package init(outside program: String) {
+    let printable = program.unicodeScalars.lazy.filter { $0 >= " " && $0 < "\u{7F}" }
+    let name = String(String.UnicodeScalarView(printable.prefix(Self.longestOutsideName)))
+    self.init(name, name, .singular)
+    isOutside = true
+  }
+}
+
+extension Process.Role {
+  /// As the documentation of Kubernetes writes it in a sentence.
+  package var plainName: String {
+    switch self {
+    case .apiServer: "API server"
+    case .scheduler: "scheduler"
+    case .controllerManager: "controller manager"
+    case .cloudControllerManager: "cloud controller manager"
+    case .loadBalancer: "load balancer"
+    case .user: "you"
+    default: name
+    }
+  }
+}

@@ -1,0 +1,82 @@
+/// An English verb, from which every tense is derived.
+package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
+  package let base: String
+
+  private static let irregularPasts: KeyValuePairs<String, String> = [
+    "be": "were", "bind": "bound", "cut": "cut", "drop": "dropped", "get": "got", "give": "gave",
+    "lose": "lost", "make": "made", "put": "put", "reset": "reset", "run": "ran", "send": "sent",
+    "set": "set", "stop": "stopped", "take": "took", "write": "wrote",
+  ]
+  /// The verbs that the trace writes in the past tense.
+  private static let tracedInPast: [Verb] = [
+    "attach", "create", "detach", "expand", "install", "lose", "provision", "raise", "save",
+    "scale", "find", "start",
+  ]
+
+  package init(stringLiteral base: String) { self.base = base }
+
+  /// From the third person, or from one of the trace's past forms.
+  init(conjugated word: String) {
+    if let known = Self.tracedInPast.first(where: { $0.past == word }) {
+      self = known
+    } else if word == "is" {
+      base = "be"
+    } else if word.hasSuffix("ies") {
+      base = word.dropLast(3) + "y"
+    } else if word.hasSuffix("es"), Self.takesEs(word.dropLast(2)) {
+      base = String(word.dropLast(2))
+    } else {
+      base = word.hasSuffix("s") ? String(word.dropLast()) : word
+    }
+  }
+
+  var thirdPerson: String {
+    if base == "be" { return "is" }
+    if endsInConsonantAndY { return base.dropLast() + "ies" }
+    return base + (Self.takesEs(base[...]) ? "es" : "s")
+  }
+
+  var past: String {
+    if let irregular = Self.irregularPasts.first(where: { $0.key == base }) {
+      return irregular.value
+    }
+    if endsInConsonantAndY { return base.dropLast() + "ied" }
+    return base + (base.last == "e" ? "d" : "ed")
+  }
+
+  private var endsInConsonantAndY: Bool {
+    base.last == "y" && !"aeiou".contains(base.dropLast().last ?? "a")
+  }
+
+  private static func takesEs(_ stem: Substring) -> Bool {
+    ["ss", "sh", "ch", "x"].contains { stem.hasSuffix($0) }
+  }
+}
+
+/// What somebody does and why, without its subject and its tense.
+package struct Phrase: Sendable, Equatable {
+  package let verb: Verb
+  /// All that follows the verb.
+  package let object: String
+  /// A clause that could follow "because".
+  package let reason: String?
+
+  package init(_ verb: Verb, _ object: String, because reason: String? = nil) {
+    self.verb = verb
+    self.object = object
+    self.reason = reason
+  }
+
+  /// From a trace record's summary, such as `deletes pod web-1: its node no longer exists`.
+  init(summary: String) {
+    let parts = summary.split(separator: ": ", maxSplits: 1)
+    let reason = parts.dropFirst().first.map(String.init)
+    let words = (parts.first ?? "").split(separator: " ", maxSplits: 1).map(String.init)
+    let rest = words.dropFirst().joined()
+    switch words.first ?? "" {
+    case "will": self.init("plan", "to " + rest, because: reason)
+    case "cannot": self.init("fail", "to " + rest, because: reason)
+    case let verb: self.init(Verb(conjugated: verb), rest, because: reason)
+    }
+  }
+}

@@ -1,0 +1,199 @@
+import Basics
+import Engine
+import KubeAPI
+
+extension Step {
+  /// What is done. A particular that is optional is nil in a row whose steps differ in it.
+  package enum Kind: Sendable, Equatable {
+    // The user, or a program outside the simulation
+    case writes(Change)
+    case runsCommand(String)
+    case evictionRefused
+    case requestRefused(code: Int, message: String)
+    case requestUnanswered(error: String)
+    case injectsFault(Fault)
+    case heals(String)
+    case killsProcess(ProcessName?)
+    case addsMachine
+    case removesMachine
+    case setsLoad(rate: Int)
+    case takesRole(PlayedRole)
+    case handsBackRole(PlayedRole)
+
+    // Workload controllers
+    case createsReplicaSet
+    case scalesReplicaSet(Scaling)
+    case createsPod(MissingPod?)
+    case deletesPod(Tally?)
+    case reportsRolledOut
+    case reportsStalled
+    case failsToReconcile(reason: String)
+    case addsEndpoint(service: String?)
+    case removesEndpoint(service: String?, reason: EndpointLoss?)
+
+    // Node controllers
+    case marksNotReady(silence: Span?)
+    case schedulesEviction(node: String, delay: Span?)
+    case evicts(node: String, tolerated: Span?)
+    case cancelsEviction(node: String)
+
+    // The scheduler
+    case picksNode(Placement?)
+    case findsNoNode(message: String)
+    case preempts(preemptor: String, node: String)
+
+    // The kubelet
+    case reportsReady(isProbed: Bool?)
+    case reportsNotReady
+    case reportsCompleted
+    case seesExit(code: Int, isOutOfMemory: Bool)
+    case seesProbeFail(probe: String, output: String)
+    case stopsContainer(String, Note.KillReason)
+    case restarts(RestartReason?)
+    case delaysRestart
+    case failsToPull(image: String)
+    case failsToStart(status: String)
+    case rejectsPod(message: String)
+    case stopsDeletedPod
+    case removesPod
+    case registersNode
+    case reportsNodeReady
+    case reportsNodeProblem(condition: String, message: String)
+
+    // The control plane's processes
+    case takesLease
+    case losesLease
+    case skipsServer
+    case usesServer
+    case asksForPreVotes(hearsNoLeader: Bool)
+    case campaigns(term: UInt64)
+    case leads(term: UInt64)
+    case stepsDown
+    case dropsUncommittedEntries
+
+    // The application's users
+    case seesRequestsFail(reason: String)
+    case seesRequestsRecover
+
+    /// Any other record, in its component's own words. Steps with one `topic` are alike.
+    case other(Phrase, topic: String, isTrouble: Bool)
+  }
+
+  package enum Change: Sendable, Equatable {
+    case create, edit, delete, evict, cordon, uncordon
+    case scale(replicas: Int)
+    case bind(node: String?)
+  }
+
+  package struct ProcessName: Sendable, Equatable {
+    package let name: String
+    package let host: String
+  }
+
+  package struct Scaling: Sendable, Equatable {
+    package var from: Int
+    package var to: Int
+    package var rule: Note.ScalingRule
+  }
+
+  /// How many pods a ReplicaSet wants and has.
+  package struct Tally: Sendable, Equatable {
+    package let desired: Int
+    package let current: Int?
+    /// Which template of its Deployment it has, if there have been several.
+    package let version: Int?
+  }
+
+  /// Why a controller creates a pod.
+  package enum MissingPod: Sendable, Equatable {
+    case replica(Tally)
+    case completion, ordinal, daemon
+  }
+
+  package enum EndpointLoss: Sendable, Equatable { case notReady, notSelected, serviceDeleted }
+
+  package struct Placement: Sendable, Equatable {
+    package let node: String
+    package let feasible: Int
+    package let total: Int
+  }
+
+  package enum RestartReason: Sendable, Equatable {
+    case exited(code: Int)
+    case killed(Note.KillReason)
+    /// Its end is not in the part of the trace that was read.
+    case stopped
+  }
+}
+
+// Which steps are bad news, which are alike, and what is true of two that are.
+extension Step.Kind {
+  var isTrouble: Bool {
+    switch self {
+    case .evictionRefused, .requestRefused, .requestUnanswered, .reportsStalled, .failsToReconcile,
+      .findsNoNode, .reportsNotReady, .seesExit, .seesProbeFail, .stopsContainer, .restarts,
+      .delaysRestart, .failsToPull, .failsToStart, .rejectsPod, .reportsNodeProblem, .losesLease,
+      .asksForPreVotes, .stepsDown, .seesRequestsFail:
+      true
+    case .other(_, _, let isTrouble): isTrouble
+    default: false
+    }
+  }
+
+  /// Whether it matters which of a component's replicas does it.
+  var namesItsHost: Bool {
+    switch self {
+    case .takesLease, .losesLease, .asksForPreVotes, .campaigns, .leads, .stepsDown,
+      .dropsUncommittedEntries:
+      true
+    default: false
+    }
+  }
+
+  /// Equal for steps that differ only in the pod or, unless they are bad news, in the workload.
+  func topic(on host: String, about target: Step.Target?) -> String {
+    let name = target?.reference.key.name ?? ""
+    switch self {
+    case .other(_, let topic, _): return topic
+    case .createsPod(.ordinal?): return "creates " + name
+    case .scalesReplicaSet(let scaling):
+      return "scales \(scaling.setName) \(scaling.to > scaling.from ? "up" : "down")"
+    default:
+      let phrase = general.phrase(about: TargetNames.anonymous)
+      let scope = namesItsHost ? host : isTrouble ? target?.workload ?? name : ""
+      return "\(phrase.verb.base) \(phrase.object) \(scope)"
+    }
+  }
+
+  func merged(with other: Self, ofSameWorkload isSameWorkload: Bool) -> Self {
+    switch (self, other) {
+    case (.scalesReplicaSet(var first), .scalesReplicaSet(let last)):
+      first.to = last.to
+      return .scalesReplicaSet(first)
+    // The first count is the one that the ReplicaSet acted on.
+    case (.createsPod(.replica(let first)?), .createsPod(.replica(let last)?)),
+      (.deletesPod(let first?), .deletesPod(let last?)):
+      return isSameWorkload && first.desired == last.desired ? self : general
+    default: return self == other ? self : general
+    }
+  }
+
+  /// The kind without the particulars in which like steps may differ.
+  private var general: Self {
+    switch self {
+    case .writes(.bind): .writes(.bind(node: nil))
+    case .killsProcess: .killsProcess(nil)
+    case .createsPod: .createsPod(nil)
+    case .deletesPod: .deletesPod(nil)
+    case .addsEndpoint: .addsEndpoint(service: nil)
+    case .removesEndpoint: .removesEndpoint(service: nil, reason: nil)
+    case .marksNotReady: .marksNotReady(silence: nil)
+    case .schedulesEviction(let node, _): .schedulesEviction(node: node, delay: nil)
+    case .evicts(let node, _): .evicts(node: node, tolerated: nil)
+    case .picksNode: .picksNode(nil)
+    case .reportsReady: .reportsReady(isProbed: nil)
+    case .restarts: .restarts(nil)
+    default: self
+    }
+  }
+}

@@ -1,0 +1,80 @@
+import Engine
+
+// A step's one phrase, in the tense of an action row, of a caption and of NEXT.
+extension Step {
+  /// What the actor did, for a list that has the actor in a column: `creates 3 pods of web`.
+  package var action: Statement {
+    let phrase = phrase(isExact: true)
+    let place = kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther ? host + " " : ""
+    // A row is history. Only a write leaves a state that it can be checked against.
+    var statement = Statement(place + predicate(phrase) + repeats, revision == nil ? [] : claims)
+    statement.revision = revision
+    return statement
+  }
+
+  /// What made the actor do it. It is empty if that is not known, or differs among like steps.
+  package var reason: String { isAttempt ? "" : phrase(isExact: true).reason ?? "" }
+
+  /// Who does what and why, from the longest form to the shortest.
+  package var captions: [Statement] {
+    let phrase = phrase(isExact: false)
+    let because = isAttempt ? nil : phrase.reason.map { ": " + $0 }
+    let endings = because.map { [$0, ""] } ?? [""]
+    return endings.flatMap { ending in
+      subjectForms.map { Statement("\($0) \(predicate(phrase))\(ending)".withFullStop, claims) }
+    }
+  }
+
+  package var caption: Statement { captions[0] }
+
+  /// The step in the future, from the longest form to the shortest, without a full stop.
+  package func announcements(isRepeat: Bool) -> [String] {
+    subjectForms.map { "\($0) \(futureAction(isRepeat: isRepeat))" }
+  }
+
+  /// `will create a pod of web`.
+  package func futureAction(isRepeat: Bool) -> String {
+    let phrase = phrase(isExact: false)
+    let again = isRepeat && isTrouble ? " again" : ""
+    return "will \(isAttempt ? "try to " : "")\(phrase.verb.base) \(phrase.object)\(again)"
+  }
+
+  private func phrase(isExact: Bool) -> Phrase {
+    kind.phrase(about: TargetNames(targets, count: targetCount, isExact: isExact))
+  }
+
+  private func predicate(_ phrase: Phrase) -> String {
+    guard !isAttempt else {
+      return "tries to \(phrase.verb.base) \(phrase.object), but that is not stored"
+    }
+    let verb =
+      switch actor.grammar {
+      case .past: phrase.verb.past
+      case .plural: phrase.verb.base
+      case .singular: phrase.verb.thirdPerson
+      }
+    return verb + " " + phrase.object
+  }
+
+  private var isOther: Bool { if case .other = kind { true } else { false } }
+
+  /// From the longest form to the shortest.
+  private var subjectForms: [String] {
+    let placed = "\(actor.subject) on \(host)"
+    if kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther { return [placed] }
+    return role == .kubelet && !host.isEmpty ? [placed, actor.subject] : [actor.subject]
+  }
+
+  /// What a row adds if its words do not count the steps that it stands for.
+  private var repeats: String {
+    switch kind {
+    case _ where count == 1, .scalesReplicaSet, .runsCommand, .killsProcess: ""
+    case .other where targets.count > 1: ", and \(count - 1) more"
+    default: targets.count > 1 ? "" : ", \(count) times"
+    }
+  }
+}
+
+extension String {
+  fileprivate var withFullStop: String { last == "." ? self : self + "." }
+}

@@ -1,0 +1,84 @@
+import Basics
+import Inspection
+import Session
+
+/// What NEXT says, and the last row of the actions.
+package struct NextWords: Sendable {
+  package let outlook: Outlook
+  /// What Why suggests for the obstacle that NOW names.
+  let advice: String?
+  let hasClients: Bool
+  let isRunning: Bool
+
+  /// Nil unless the step is far enough away for its time to matter.
+  func countdown(at now: Tick) -> Countdown? {
+    guard case .step(_, let countdown) = outlook, countdown.remaining(at: now) >= .seconds(1) else {
+      return nil
+    }
+    return countdown
+  }
+
+  /// From the longest form to the shortest. A step's forms lack their time and their full stop.
+  var sentences: [String] {
+    switch outlook {
+    case .step(let entry, _): entry.step.announcements(isRepeat: entry.isRepeat)
+    case .quiet(let span): forms(ofQuiet: span)
+    case .sceneEnds: ["The scene is about to end."]
+    case .looking: ["Looking ahead…"]
+    case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
+    }
+  }
+
+  /// For the column of actors; nil if there is nothing to list.
+  var actor: String? {
+    switch outlook {
+    case .step(let entry, _): entry.step.actor.name
+    case .quiet: "nobody"
+    case .sceneEnds, .looking, .unknown: nil
+    }
+  }
+
+  /// What follows the actor, from the longest form to the shortest.
+  var actions: [String] {
+    outlook.entry.map { [$0.step.futureAction(isRepeat: $0.isRepeat)] } ?? sentences
+  }
+
+  private func forms(ofQuiet span: TimeSpan) -> [String] {
+    let time = Self.words(for: span)
+    let condition = hasClients ? ", unless a client acts" : ""
+    let verdict = "Nothing changes in the next \(time)\(condition)."
+    guard span >= Outlook.horizon else {
+      return [verdict + " Orrery has looked no further.", verdict]
+    }
+    guard let advice else { return [verdict] }
+    return ["\(verdict) \(advice)", "Nothing for \(time). \(advice)", verdict]
+  }
+
+  /// Rounded down, so that it stays true.
+  private static func words(for span: TimeSpan) -> String {
+    let seconds = span.wholeSeconds
+    return seconds >= 120 ? "\(seconds / 60) minutes" : counted(seconds, "second")
+  }
+}
+
+extension AppState {
+  /// Whether any line on the screen says what comes next.
+  var showsOutlook: Bool {
+    let fastestSpeed = 20_000
+    let isTooFast = observation.isLarge || speed.perMille ?? .max > fastestSpeed
+    guard session.hasScreen, !isBlind, !isOnCall, !hidesForecasts else { return false }
+    guard !(isRunning && guidedPace == nil && isTooFast) else { return false }
+    return showsPicture || !snapshot.health.isWell && lesson == nil
+  }
+
+  var next: NextWords {
+    NextWords(
+      outlook: session.outlook.planting(timeline.world), advice: snapshot.health.advice,
+      hasClients: !session.clients.isEmpty, isRunning: isRunning)
+  }
+
+  package mutating func lookAhead(while hasTime: () -> Bool) {
+    let isShown = showsOutlook
+    updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
+  }
+}

@@ -1,0 +1,121 @@
+import Basics
+import Dashboard
+import Explain
+import Inspection
+import Session
+import Troubleshooting
+
+// Checks that NEXT, the actions, NOW and Why tell one story.
+extension Sweep {
+  // MARK: NEXT
+
+  mutating func checkNext(_ frame: MainScreen.Frame) {
+    guard let outlook = frame.next?.outlook, let line = frame.line(labelled: "NEXT") else { return }
+    switch outlook {
+    case .step(let entry, _):
+      guard tried.insert("step \(entry.step.id.rawValue)").inserted else { return }
+      if let problem = problem(withAnnouncement: line) { report(.wrongNext, problem, frame) }
+    case .quiet:
+      guard tried.insert("quiet \(timeline.seen) \(world.lastWorkAt)").inserted,
+        let step = firstStep(within: Self.quietSpan(in: line))
+      else { return }
+      report(.falseQuiet, "\"\(line)\", but at \(step.at.clock): \(step.caption.text)", frame)
+    case .unknown, .looking, .sceneEnds: break
+    }
+  }
+
+  /// Presses `N` on a copy of the dashboard, and compares what it shows with the line.
+  private func problem(withAnnouncement line: String) -> String? {
+    let tolerance = Span.milliseconds(1_100)
+    var other = loop
+    other.press("N")
+    while other.state.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
+    guard let shown = other.state.session.guidedPace?.step else {
+      return "\"\(line)\", but N shows nothing"
+    }
+    let (words, time) = Self.split(announcement: line)
+    let forms = [false, true].flatMap(shown.announcements)
+    let wait = max(shown.at - world.now, .zero)
+    guard forms.contains(where: { $0.hasPrefix(words) }) else {
+      return "\"\(line)\", but N shows \"\(shown.caption.text)\""
+    }
+    let isOnTime = wait - time < tolerance && time - wait < tolerance
+    return isOnTime ? nil : "\"\(line)\", but it takes \(wait.humanDuration)"
+  }
+
+  /// Reads `The scheduler will pick a node in 4:10 ━━━`.
+  private static func split(announcement line: String) -> (words: String, time: Span) {
+    let ending = line.firstMatch(of: /\ in\ (?:(\d+):(\d\d)|([\d.]+)s)(?:\ +[━╸─]*)?$/)
+    let words = line[..<(ending?.range.lowerBound ?? line.endIndex)].prefix { $0 != "…" }
+    guard let ending else { return (String(words.dropLast()), .zero) }
+    let minutes = ending.1.flatMap { Double($0) } ?? 0
+    let seconds = (ending.2 ?? ending.3).flatMap { Double($0) } ?? 0
+    return (String(words), .milliseconds(Int((minutes * 60 + seconds) * 1000)))
+  }
+
+  private static func quietSpan(in line: String) -> Span {
+    guard let match = line.firstMatch(of: /(\d+) (minute|second)/), let count = Int(match.1) else {
+      return .zero
+    }
+    return match.2 == "minute" ? .minutes(count) : .seconds(count)
+  }
+
+  /// Lets a copy run, and reads it with a reader of its own.
+  private func firstStep(within span: Span) -> Step? {
+    var copy = timeline
+    var story = Story(before: copy)
+    story.catchUp(with: copy)
+    let end = copy.now + span
+    while copy.skipToRecord(through: end, atMost: 1_000) {
+      if let entry = story.read(copy).first { return entry.step }
+    }
+    return nil
+  }
+
+  // MARK: The actions
+
+  mutating func checkActions(_ frame: MainScreen.Frame) {
+    for (index, row) in frame.actions.enumerated() {
+      if row.step.kind.needsReason, !row.step.isAttempt, row.reason.isEmpty {
+        report(.noReason, "\"\(row.action.text)\"", frame)
+      }
+      let causes = Set(row.members.compactMap(\.cause))
+      for later in frame.actions[(index + 1)...] where later.members.contains(where: { causes.contains($0.id) }) {
+        report(.effectAboveCause, "\"\(row.action.text)\" above \"\(later.action.text)\"", frame)
+      }
+    }
+  }
+
+  // MARK: NOW and Why
+
+  /// - Parameter frame: the overview at the moment when Why was asked.
+  mutating func checkObstacle(_ frame: MainScreen.Frame, against diagnosis: Diagnosis) {
+    guard diagnosis.delay == nil, let now = frame.now else { return }
+    let health = loop.state.health
+    for finding in diagnosis.findings {
+      guard let found = finding.obstacle else { continue }
+      if frame.isGreen { report(.otherObstacle, "NOW is green, but \(found.long)", frame) }
+      guard case .workload(let object) = finding.symptom,
+        health.main?.goal == WhyNotGoal(working: object), !now.text.contains(found.short)
+      else { continue }
+      report(.otherObstacle, "\"\(now.text)\", but Why says that \(found.long)", frame)
+    }
+  }
+}
+
+extension Step.Kind {
+  fileprivate var needsReason: Bool {
+    switch self {
+    case .stopsContainer, .restarts, .evicts, .preempts, .writes(.evict), .rejectsPod: true
+    default: false
+    }
+  }
+}
+
+extension MainScreen.Frame {
+  /// The drawn text after a label in the left margin.
+  fileprivate func line(labelled label: String) -> String? {
+    let row = buffer.plainText().split(separator: "\n").first { $0.hasPrefix(" \(label) ") }
+    return row.map { $0.dropFirst(label.count + 1).split(separator: " ").joined(separator: " ") }
+  }
+}
