@@ -16,6 +16,8 @@ package struct WorkloadName: Sendable, Hashable {
 
   static let controlPlane: WorkloadName = WorkloadName(
     namespace: "kube-system", kind: "ControlPlane", name: "")
+  static let clusterDNS: WorkloadName = WorkloadName(
+    namespace: "kube-system", kind: "Deployment", name: "coredns")
 
   package var text: String {
     self == .controlPlane

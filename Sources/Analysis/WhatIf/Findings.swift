@@ -39,7 +39,7 @@ extension Trial {
     {
       for index in findings.indices
       where findings[index].workload == .controlPlane
-        || findings[index].workload.text == "Deployment kube-system/coredns"
+        || findings[index].workload == .clusterDNS
       {
         findings[index].accepted = "The cluster was made with only one master."
       }

@@ -128,7 +128,7 @@ struct ClassCommand: ParsableCommand {
 
     /// The lesson that the arguments name, if they do.
     private func lesson() throws -> String? {
-      guard let name = files.first else { return nil }
+      guard let name = files.first.map(LessonLibrary.storedName) else { return nil }
       if LessonLibrary.id(matching: name) == nil {
         guard let status = FileStatus(name) else {
           throw ClassProblem("\(name): no such lesson or file; `orrery lessons` lists the lessons")

@@ -13,14 +13,26 @@ struct LessonsCommand: ParsableCommand {
 
   func run() throws {
     let progress: LessonProgress = .saved
-    for id in LessonLibrary.ids {
-      let lesson: Lesson = try LessonLibrary.load(id)
-      let gap: String = String(repeating: " ", count: max(1, 6 - id.count))
-      let summary: String = progress.summary(of: lesson)
-      print(
-        id + gap + lesson.title + (lesson.minutes.map { " (\($0) min)" } ?? "")
-          + (summary.isEmpty ? "" : "  [\(summary)]"))
+    let lessons = try LessonLibrary.ids.map { try LessonLibrary.load($0) }
+    let byLevel = Lesson.Level.allCases.map { level in (level, lessons.filter { $0.level == level }) }
+    for (level, group) in byLevel {
+      print(level.rawValue.prefix(1).uppercased() + level.rawValue.dropFirst())
+      for lesson in group { print(line(about: lesson, progress)) }
+      print()
     }
+    let firstTour = try LessonLibrary.load(LessonLibrary.firstTour)
+    if progress[firstTour] != nil {
+      print("The first edition of the tour\n\(line(about: firstTour, progress))\n")
+    }
+    let next = byLevel.flatMap(\.1).first { progress[$0]?.isFinished != true }
+    print(next.map { "Next: orrery lesson \($0.name)" } ?? "You have finished every lesson.")
+  }
+
+  private func line(about lesson: Lesson, _ progress: LessonProgress) -> String {
+    let summary = progress.summary(of: lesson)
+    let gap = String(repeating: " ", count: max(1, 6 - lesson.name.count))
+    return lesson.name + gap + lesson.title + (lesson.minutes.map { " (\($0) min)" } ?? "")
+      + (summary.isEmpty ? "" : "  [\(summary)]")
   }
 }
 
@@ -65,6 +77,10 @@ struct LessonCommand: ParsableCommand {
   }
 
   func run() throws {
+    var lesson = LessonLibrary.storedName(ofTyped: lesson)
+    if lesson == LessonLibrary.tour, let answers, AnswersFile.continuesFirstTour(answers) {
+      lesson = LessonLibrary.firstTour
+    }
     do {
       if source {
         let text: String = String(decoding: try LessonLibrary.source(lesson), as: UTF8.self)

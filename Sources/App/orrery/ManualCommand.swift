@@ -1,4 +1,5 @@
 import ArgumentParser
+import Lessons
 import ManualFiles
 
 /// `orrery manual [TOPIC]`: the pages of `Sources/Manual`.
@@ -6,9 +7,8 @@ struct ManualCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "manual", abstract: "Show a page of the manual, or list the topics.")
 
-  private static let topics: [String] = (0..<orrery_page_count()).map {
-    String(cString: orrery_page_topic($0))
-  }
+  private static let topics: [String] =
+    (0..<orrery_page_count()).map { String(cString: orrery_page_topic($0)) } + ["glossary"]
 
   /// Each group, by the topic that it starts with.
   private static let groups: [String: String] = [
@@ -24,9 +24,8 @@ struct ManualCommand: ParsableCommand {
   @Argument(help: "A topic, or a word of its title.", completion: .list(topics)) var topic: String?
 
   func run() {
-    let pages: [ManualPage] = Self.topics.indices.map {
-      ManualPage(markdown: String(cString: orrery_page_text($0)))
-    }
+    let written = (0..<orrery_page_count()).map { String(cString: orrery_page_text($0)) }
+    let pages = (written + [Glossary.page]).map(ManualPage.init)
     guard let word: String = topic?.lowercased() else {
       // Scripts read the topic from the first column.
       let rows = zip(Self.topics, pages).map { [$0, Self.groups[$0] ?? "", $1.title] }

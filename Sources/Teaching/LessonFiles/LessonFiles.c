@@ -3,7 +3,7 @@
 
 // In teaching order. A new lesson also needs its #embed below.
 #define LESSONS(X)                                                \
-  X(tour) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L08) X(L09) \
+  X(tour) X(tour2) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L08) X(L09) \
   X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L16) X(L17) X(L18) X(L19) X(L20) X(L21) X(L22) \
   X(L23) X(L24)
 
@@ -12,6 +12,12 @@
 
 static const unsigned char tour[] = {
 #embed "data/tour.yaml" suffix(, 0)
+};
+static const unsigned char tour2[] = {
+#embed "data/tour2.yaml" suffix(, 0)
+};
+static const unsigned char glossary[] = {
+#embed "data/glossary.yaml" suffix(, 0)
 };
 static const unsigned char L01[] = {
 #embed "data/L01.yaml" suffix(, 0)
@@ -95,6 +101,7 @@ static const unsigned char L22[] = {
   extern const unsigned char id[] __asm__("lesson_" #id) __attribute__((visibility("hidden")));
 
 LESSONS(EMBED)
+EMBED(glossary)
 
 #endif
 
@@ -105,6 +112,7 @@ static const struct {
   const unsigned char *text;
 } lessons[] = {LESSONS(ENTRY)};
 
+const char *orrery_glossary_text(void) { return (const char *)glossary; }
 long orrery_lesson_count(void) { return sizeof lessons / sizeof lessons[0]; }
 const char *orrery_lesson_id(long index) { return lessons[index].id; }
 const char *orrery_lesson_text(long index) { return (const char *)lessons[index].text; }

@@ -5,18 +5,34 @@ import Scenarios
 /// The lessons that are embedded in the binary.
 public enum LessonLibrary {
   /// In teaching order.
-  public static let ids: [String] = (0..<orrery_lesson_count()).map {
+  public static let ids: [String] = embedded.filter { $0 != firstTour }
+
+  private static let embedded: [String] = (0..<orrery_lesson_count()).map {
     String(cString: orrery_lesson_id($0))
+  }
+
+  /// Saved work calls the first edition of the tour `tour`. To users, that name means the present
+  /// edition, and the first one is `tour1`.
+  public static let firstTour: String = "tour"
+  public static let tour: String = "tour2"
+  private static let names: [String: String] = [firstTour: "tour1", tour: "tour"]
+
+  /// What users type and see.
+  public static func name(ofID id: String) -> String { names[id] ?? id }
+
+  /// The ID or the path that a user means. The other functions take that.
+  public static func storedName(ofTyped name: String) -> String {
+    embedded.first { self.name(ofID: $0).lowercased() == name.lowercased() } ?? name
   }
 
   /// The built-in ID that matches `name`, ignoring case.
   public static func id(matching name: String) -> String? {
-    ids.first { $0.lowercased() == name.lowercased() }
+    embedded.first { $0.lowercased() == name.lowercased() }
   }
 
   /// The YAML of a built-in lesson, or else of the file at that path.
   public static func source(_ name: String) throws(ManifestProblem) -> [UInt8] {
-    if let index: Int = id(matching: name).flatMap(ids.firstIndex(of:)) {
+    if let index: Int = id(matching: name).flatMap(embedded.firstIndex(of:)) {
       return Array(String(cString: orrery_lesson_text(index)).utf8)
     }
     do throws(ManifestProblem) { return try ManifestReader.bytes(path: name) } catch {

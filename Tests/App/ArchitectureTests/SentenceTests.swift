@@ -20,13 +20,14 @@ struct SentenceTests {
 
   @Test func onlyTheListedFilesSearchTextForWords() throws {
     let sources = Repository.root.appending(path: "Sources")
-    let search = /\.(?:replacing|hasPrefix|hasSuffix|contains)\(\s*#*"[^"\n]* [^"\n]*"/
+    let searched = /\.(?:replacing|hasPrefix|hasSuffix|contains)\(\s*#*"[^"\n]* [^"\n]*"/
+    let compared = /(?:[=!]=|\bcase)\s*#*"[^"\n]*\w \w[^"\n]*"/
     var found: Set<String> = []
     for path in try FileManager.default.subpathsOfDirectory(atPath: sources.path) {
       let parts = path.split(separator: "/").map(String.init)
-      guard path.hasSuffix(".swift"), !Self.targets.isDisjoint(with: parts),
-        try String(contentsOf: sources.appending(path: path), encoding: .utf8).contains(search)
-      else { continue }
+      guard path.hasSuffix(".swift"), !Self.targets.isDisjoint(with: parts) else { continue }
+      let text = try String(contentsOf: sources.appending(path: path), encoding: .utf8)
+      guard text.contains(searched) || text.contains(compared) else { continue }
       found.insert(parts[parts.count - 1])
     }
     let listed = Self.exceptions.union([Self.classifier])

@@ -98,6 +98,7 @@ struct InputCodingTests {
     ]
     let message = DeliveryID(due: .zero + .seconds(1), order: 2, process: 3)
     var inputs: [Input] = [
+      .role(.scheduler, isTaken: true), .role(.nodeController, isTaken: false),
       .healAll, .kill(host: "a", process: "etcd"), .etcdOpen(member: "a"), .etcdClose(client: 2),
       .hangUp(command: 5),
       .deliver(message), .hold(message), .drop(DeliveryID(due: .zero, order: 0, process: 0)),

@@ -18,7 +18,7 @@ struct ActionLogTests {
     var desk = Desk(picture: (120, 60))
     desk.command("set image deployment/web nginx=nginx:1.28")
     desk.pass(.seconds(20))
-    let rows = Array(desk.actions.drop { !$0.contains("you patched") })
+    let rows = Array(desk.actions.drop { !$0.contains("you ran kubectl set image") })
     let firstReady = rows.firstIndex { $0.contains("ready") && $0.hasPrefix("kubelet") } ?? .max
     let lastDeletion = rows.lastIndex { $0.hasPrefix("replicaset deletes") } ?? 0
     #expect(firstReady < lastDeletion && !rows.contains { $0.contains("6 pods") }, "\(rows)")
@@ -45,7 +45,7 @@ struct ActionLogTests {
     }
     desk.inject("node/worker-1")
     desk.pass(.seconds(1))
-    let due = desk.state.snapshot.health.next?.wait?.due ?? .zero
+    let due = desk.nextStep?.at ?? .zero
     desk.pass(due - desk.state.timeline.now - .seconds(2))
     desk.inject("node/etcd-1")
     desk.inject("node/etcd-2")

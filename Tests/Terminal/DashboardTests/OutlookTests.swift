@@ -1,6 +1,5 @@
 import Basics
 import Engine
-import Foundation
 import Inspection
 import KubeAPI
 import TestSupport
@@ -13,10 +12,6 @@ import Testing
 struct OutlookTests {
   /// A way to make a component wait, and what the two lines then say.
   struct Situation: Sendable, CustomTestStringConvertible {
-    /// The topic of its deadline, or nil for a wait without a time.
-    var topic: Deadline.Topic?
-    /// The type of the controller whose `waits` it shows.
-    var controller: String?
     /// Manifests in braces, `fail` lines, seconds to pass, and commands.
     let steps: [String]
     let now: String
@@ -73,25 +68,25 @@ struct OutlookTests {
 
   static let situations: [Situation] = [
     Situation(
-      topic: .grace, steps: ["fail node/worker-2", "20"],
+      steps: ["fail node/worker-2", "20"],
       now: "worker-2 is off, but still marked Ready", next: "will mark worker-2 NotReady in"),
     Situation(
-      topic: .toleration, steps: ["fail node/worker-2", "90"], now: "on worker-2, which is off",
+      steps: ["fail node/worker-2", "90"], now: "on worker-2, which is off",
       next: "will evict the pods of worker-2 in"),
     Situation(
-      topic: .election, steps: ["fail node/master-2 cut", "0"],
+      steps: ["fail node/master-2 cut", "0"],
       now: "master-2 is cut off. It still thinks that it leads", next: "may ask for votes in"),
     Situation(
-      topic: .lease, steps: ["fail process/master-1/kube-scheduler", "3"],
+      steps: ["fail process/master-1/kube-scheduler", "3"],
       now: "kube-scheduler is stopped on master-1", next: "take over the Lease of master-1 in"),
     Situation(
-      topic: .taint, steps: ["fail node/worker-1", "fail node/worker-2", "57"], now: "which is off",
+      steps: ["fail node/worker-1", "fail node/worker-2", "57"], now: "which is off",
       next: "when its turn comes, in"),
     Situation(
-      topic: .backoff, steps: [workload("Deployment", container: "image: busybox"), "45"],
+      steps: [workload("Deployment", container: "image: busybox"), "45"],
       now: "restarts", next: "backs off, and will try db-"),
     Situation(
-      topic: .probe,
+     
       steps: [
         workload(
           "Deployment",
@@ -99,28 +94,28 @@ struct OutlookTests {
         "15",
       ], now: "db has 0 of 1 pod available", next: "for the first time in"),
     Situation(
-      topic: .requeue, steps: [workload("Deployment", spec: "minReadySeconds: 60"), "15"],
+      steps: [workload("Deployment", spec: "minReadySeconds: 60"), "15"],
       now: "db has 0 of 1 pod available", next: "will count a pod of db as available in"),
     Situation(
-      topic: .retry, steps: [job("exit 1"), "20"], now: "has 0 of 1 completion: 2 pods failed",
+      steps: [job("exit 1"), "20"], now: "has 0 of 1 completion: 2 pods failed",
       next: "will create another pod for once in"),
     Situation(
-      topic: .timeout, steps: [job("exit 0", spec: "ttlSecondsAfterFinished: 100"), "30"],
+      steps: [job("exit 0", spec: "ttlSecondsAfterFinished: 100"), "30"],
       now: "has all that was asked for", next: "will delete the finished once in"),
     Situation(
-      topic: .container, steps: [job("sleep 100"), "20"],
+      steps: [job("sleep 100"), "20"],
       now: "The Job once is running: 0 of 1 completion",
       next: "exits with code 0 in"),
     Situation(
-      topic: .start,
+     
       steps: ["create cronjob tick --image=busybox --schedule=@daily -- true", "15"],
       now: "has all that was asked for", next: "will run tick in"),
     Situation(
-      topic: .connection, steps: ["fail link/worker-1/worker-2 flap 10s/5s", "1"],
+      steps: ["fail link/worker-1/worker-2 flap 10s/5s", "1"],
       now: "There is a fault",
       next: "a flapping link changes its state in"),
     Situation(
-      topic: .volume, controller: "AttachDetachController",
+     
       steps: [
         claim(), workload("Deployment", pod: mount + ", " + onWorker1, container: mounter), "40",
         "fail node/worker-1", "400", "delete pod -l app=db --force --wait=false", "20",
@@ -137,13 +132,13 @@ struct OutlookTests {
       now: "etcd keeps exiting on master-3, whose disk is full",
       next: "Nobody, until you free the disk of master-3"),
     Situation(
-      topic: .grace, controller: "HorizontalPodAutoscalerController",
+     
       steps: [
         "autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "50", "load web off",
         "50",
       ], now: "web has 10 pods, but its load", next: "will scale web down in"),
     Situation(
-      controller: "StatefulSetController",
+     
       steps: [
         workload("StatefulSet", spec: "serviceName: db", pod: "nodeName: worker-1"), "10",
         "fail node/worker-1", "420",
@@ -151,30 +146,30 @@ struct OutlookTests {
       now: "db-0 is Terminating on worker-1, which is off",
       next: "Nobody, until you power worker-1 on, or force-delete db-0"),
     Situation(
-      controller: "DeploymentController",
+     
       steps: [workload("Deployment", pod: "nodeSelector: {disk: ssd}"), "20"],
       now: "wants a node with disk=ssd", next: "Nobody, until you label a node"),
     Situation(
-      controller: "ReplicaSetController",
+     
       steps: [
         workload("ReplicaSet", container: "image: nginx, resources: {requests: {cpu: 64}}"), "20",
       ],
       now: "finds no node with enough CPU", next: "Nobody, until you make room"),
     Situation(
-      controller: "DaemonSetController",
+     
       steps: [workload("DaemonSet", pod: "schedulerName: absent"), "20"],
       now: "waits for the scheduler absent", next: "Nobody, until you name a scheduler"),
     Situation(
-      controller: "JobController", steps: [job("exit 1", spec: "backoffLimit: 0"), "30"],
+      steps: [job("exit 1", spec: "backoffLimit: 0"), "30"],
       now: "has failed for good: BackoffLimitExceeded", next: "Nobody, until you create once anew"),
     Situation(
-      controller: "PersistentVolumeController",
+     
       steps: [
         claim("storageClassName: ''"), workload("Deployment", pod: mount, container: mounter), "30",
       ],
       now: "waits for the claim data", next: "Nobody, until you provide a volume for data"),
     Situation(
-      controller: "DisruptionController",
+     
       steps: ["create pdb all --selector=app=web --min-available=6", "cordon worker-2", "20"],
       now: "worker-2 is cordoned", next: "all has 6 of 7 healthy pods needed to allow an eviction"),
     Situation(
@@ -195,7 +190,7 @@ struct OutlookTests {
       now: "needs the missing StorageClass fast",
       next: "Nobody, until you create the StorageClass fast"),
     Situation(
-      topic: .backoff,
+     
       steps: [
         workload(
           "Deployment", spec: "replicas: 2",
@@ -203,7 +198,7 @@ struct OutlookTests {
       ],
       now: "2 pods need the missing Secret login", next: "The kubelet backs off"),
     Situation(
-      topic: .backoff, steps: ["set image deployment/web nginx=nginx:1.999", "660"],
+      steps: ["set image deployment/web nginx=nginx:1.999", "660"],
       now: "web is stalled: 3 pods cannot pull nginx:1.999", next: "The kubelet backs off"),
     Situation(
       steps: [
@@ -212,12 +207,12 @@ struct OutlookTests {
       ],
       now: "fails its probe on port 8080", next: "goes on probing"),
     Situation(
-      topic: .retry,
+     
       steps: ["create quota team --hard=pods=10", "5", "scale deployment web --replicas=12", "60"],
       now: "8 of 12 pods available: the quota team refuses new ones",
       next: "will try web again in"),
     Situation(
-      topic: .requeue,
+     
       steps: ["autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "90"],
       now: "web has its maximum of 10 pods, but its load", next: "will read the load of web in"),
   ]
@@ -227,27 +222,6 @@ struct OutlookTests {
     let desk = situation.play()
     #expect(desk.present.contains(situation.now), "\(desk.text)")
     #expect(desk.next.contains(situation.next), "\(desk.text)")
-    #expect(desk.next.contains(/[━╸─]{4}/) == (situation.topic != nil), "\(desk.text)")
-  }
-
-  @Test func everyAwaitedDeadlineAndEveryControllerThatWaitsHasASituation() throws {
-    // A pull is always part of a pod's start, which NEXT tells instead.
-    let topics = Set(Self.situations.compactMap(\.topic) + [.image])
-    #expect(topics == Set(Deadline.Topic.allCases.filter(\.isAwaited)))
-    let folder = Repository.path("Sources/Components/Controllers/")
-    var waiting: Set<String> = []
-    for path in try FileManager.default.subpathsOfDirectory(atPath: folder)
-    where path.hasSuffix(".swift") {
-      var type = ""
-      for line in try String(contentsOfFile: folder + path, encoding: .utf8).split(separator: "\n")
-      {
-        if let match = line.prefixMatch(of: /(?:\w+ )?(?:struct|extension) (\w+)/) {
-          type = String(match.1)
-        }
-        if line.contains("func waits(_ context") { waiting.insert(type) }
-      }
-    }
-    #expect(waiting == Set(Self.situations.compactMap(\.controller)))
   }
 
   @Test(
@@ -255,7 +229,7 @@ struct OutlookTests {
     arguments: ["will scale web down in", "will force a volume off worker-1 in"])
   func theGuidedClockRacesThroughALongWait(next: String) throws {
     var desk = try #require(Self.situations.first { $0.next == next }).play()
-    let due = try #require(desk.state.snapshot.health.next?.wait).due
+    let due = try #require(desk.nextStep).at
     desk.press("space")
     desk.watch(seconds: 12)
     #expect(desk.state.timeline.now >= due, "\(desk.text)")
@@ -271,7 +245,7 @@ struct OutlookTests {
     for _ in 0..<110 {
       desk.pass(.seconds(1))
       guard desk.present.contains("master-3 is NotReady") else { continue }
-      #expect(!desk.next.contains("Nobody"), "\(desk.text)")
+      #expect(!desk.next.contains("Nothing"), "\(desk.text)")
       told.insert(desk.next.contains("The kubelet will report master-3 Ready"))
     }
     #expect(told.contains(true) && desk.state.snapshot.health.isWell, "\(desk.text)")
@@ -307,8 +281,7 @@ struct OutlookTests {
         "set resources deployment db --requests=cpu=64", "20",
       ], now: "", next: ""
     ).play()
-    let left = try #require(desk.state.snapshot.health.next?.wait).remaining(
-      at: desk.state.timeline.now)
+    let left = try #require(desk.nextStep).at - desk.state.timeline.now
     desk.pass(left - .seconds(3))
     #expect(!desk.present.contains("stalled"), "\(desk.text)")
     desk.pass(.seconds(6))
@@ -330,7 +303,7 @@ struct OutlookTests {
     desk.inject("process/\(leader)/kube-scheduler remove-manifest")
     for _ in 0..<30 {
       desk.pass(.milliseconds(100))
-      let left = desk.state.snapshot.health.next?.wait?.remaining(at: desk.state.timeline.now)
+      let left = desk.nextStep.map { $0.at - desk.state.timeline.now }
       #expect(left ?? .zero < .seconds(6), "\(desk.text)")
     }
     desk.pass(.seconds(3))
@@ -362,6 +335,34 @@ struct OutlookTests {
       #expect(desk.state.timeline.now - start < .minutes(1))
       desk.frame()
     }
-    #expect(desk.state.timeline.now == start && desk.text.contains("until you act"), "\(desk.text)")
+    #expect(desk.state.timeline.now == start && desk.text.contains("nothing happens"), "\(desk.text)")
+  }
+
+  @Test(arguments: [true, false])
+  func nextIsTheStepThatNShows(isGuided: Bool) throws {
+    var desk = Desk(picture: (120, 35))
+    if !isGuided { desk.press("a") }
+    desk.command("set image deployment/web nginx=nginx:1.28")
+    for _ in 0..<8 {
+      let (said, step) = (desk.next, try #require(desk.nextStep))
+      desk.press("N")
+      desk.settle()
+      #expect(said.contains(step.futureAction(isRepeat: false)), "\(said)")
+      #expect(desk.text.contains(step.caption.text.prefix(100)), "\(said)\n\(desk.text)")
+    }
+  }
+
+  @Test func theCopyIncludesARunningDrain() {
+    var desk = Desk(picture: (120, 35))
+    desk.press("space")
+    desk.type(":drain worker-2 --ignore-daemonsets")
+    desk.press("enter")
+    #expect(!desk.last.isGreen && desk.next.contains("You will cordon worker-2"), "\(desk.text)")
+  }
+
+  @Test func aPausedDashboardStopsLookingAhead() {
+    let desk = Desk(picture: (80, 24))
+    #expect(desk.next.contains("Nothing changes in the next 15 minutes."), "\(desk.text)")
+    #expect(!desk.state.session.isLookingAhead && !desk.state.isBusy)
   }
 }

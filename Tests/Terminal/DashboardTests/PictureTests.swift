@@ -212,16 +212,16 @@ struct PictureTests {
         func isReady() -> Bool? {
           later.object(.node, ObjectKey(name: wait.host))?.node?.status.conditions.isTrue("Ready")
         }
-        later.advance(to: max(wait.due - .milliseconds(1), later.now))
+        later.advance(to: max(wait.countdown.due - .milliseconds(1), later.now))
         #expect(isReady() == true)
         // A heartbeat that the monitor has not seen yet, or a new leader, restarts the wait.
-        later.advance(to: wait.due + .seconds(90))
+        later.advance(to: wait.countdown.due + .seconds(90))
         #expect(isReady() == false)
       }
       for wait in picture.waits where wait.kind == .eviction {
         #expect(
-          wait.pod.flatMap(world.evictionDue) == wait.due
-            && wait.remaining(at: world.now) <= wait.length)
+          wait.pod.flatMap(world.evictionDue) == wait.countdown.due
+            && wait.countdown.remaining(at: world.now) <= wait.countdown.length)
       }
     }
   }

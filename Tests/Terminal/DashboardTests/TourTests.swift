@@ -8,57 +8,92 @@ import Testing
 
 /// The textbook's statements about the architecture must be seen, and not only told.
 @Suite(.enabled(if: Repository.isEngineOptimised)) struct TourTests {
-  /// Every frame of a scene at 80x24, without its narration, caption and keys.
-  private func pictures(of title: String) throws -> [String] {
-    let tour = try LessonLibrary.load("tour")
-    let scene: Int = try #require(tour.scenes.firstIndex { $0.title == title })
+  private func desk(at title: String, size: (Int, Int) = (80, 24)) throws -> Desk {
+    let tour = try LessonLibrary.load(LessonLibrary.tour)
+    let scene = try #require(tour.scenes.firstIndex { $0.title == title })
     let player = try LessonPlayer(tour, scene: scene)
     var desk = Desk(cold: Desk.options, overview: .picture)
+    (desk.width, desk.height) = size
     desk.loop.edit { $0.play(player) }
     desk.reading = 0
     desk.frame()
-    if player.scene.prediction != nil { desk.press("a") }
-    while desk.state.lesson?.hasHintsLeft == true { desk.press("ctrl-g") }
-    desk.press(player.isSolving ? "ctrl-x" : "page-down")
-    var pictures: [String] = []
-    repeat {
-      desk.sleep(microseconds: 400_000)
-      desk.frame()
-      let below = desk.lines.drop { !$0.contains(/^ \S+ (PAUSE|GUIDED|RUN)/) }.dropFirst()
-      pictures.append(below.prefix(desk.state.geometry.view.height).joined(separator: "\n"))
-    } while (desk.state.lesson?.phase == .running || desk.state.nextRequestStepAt != nil)
-      && pictures.count < 500
-    return pictures
+    return desk
+  }
+
+  private func picture(_ desk: Desk) -> String {
+    desk.lines.drop { !$0.contains(/^ \S+ (PAUSE|GUIDED|RUN)/) }.dropLast().joined(separator: "\n")
   }
 
   /// Each list of signs is in one frame, and the frames come in this order.
   @Test(
     .enabled(if: Repository.playsLongTests),
     arguments: [
-      (
-        "The API server",
-        [
-          ["kubectl", "PATCH", "kube-apiserver"], ["reads the current"], ["appends entry"],
-          ["MODIFIED"],
-        ]
-      ),
-      ("Who writes to etcd?", [["✖ kube-apiserver ──╯", "├ ● kube-scheduler", "★ etcd"]]),
-      ("Give the pod a node", [["tainted", "wrong labels"], ["╰score", "╰best"]]),
-      ("Services and endpoints", [["6 endpoints"], ["8 endpoints", "─▶ ■ web-"]]),
-      (
-        "Service accounts and tokens",
-        [["/registry/serviceaccounts/shop/default", "/registry/secrets/shop/token"]]
-      ),
-      ("The cloud controller manager", [["✖ cloud-ctrl-mgr"], ["★ cloud-ctrl-mgr", "1 LB"]]),
-      ("A write is replicated", [["leader", "follower", "Raft log", "create"], ["commit"]]),
-      ("Snapshot and restore", [["snapshot file", "master-2"], ["restored"]]),
+      ("The kubelet", [["● kubelet", "● runtime", "1 restart"], ["2 restarts"]]),
+      ("etcd", [["● etcd", "│"], ["✖ etcd", "▲ API server"]]),
+      ("The scheduler", [["waiting for a node"], ["tainted", "wrong labels"]]),
+      ("The worker dies again", [["♥"], ["NotReady"], ["want 4, ready 4"]]),
+      ("A Service", [["kube-proxy"], ["3 endpoints", "─▶ ■ web-"]]),
+      ("Reaching it from outside", [["0 load balancers"], ["1 load balancer"]]),
+      ("Three copies must agree", [["Raft", "leader", "follower"], ["OFF", "leader"]]),
     ])
   func aStatementIsSeen(scene: String, signs: [[String]]) throws {
-    var rest = try pictures(of: scene)[...]
-    let all = rest.reduce(into: [String]()) { if $0.last != $1 { $0.append($1) } }
+    var desk = try desk(at: scene)
+    var all = [picture(desk)]
+    while desk.state.lesson?.hasHintsLeft == true { desk.press("ctrl-g") }
+    desk.press(desk.state.lesson?.isSolving == true ? "ctrl-x" : "page-down")
+    for _ in 0..<500 where desk.state.lesson?.phase == .running {
+      desk.sleep(microseconds: 400_000)
+      desk.frame()
+      if all.last != picture(desk) { all.append(picture(desk)) }
+    }
+    var rest = all[...]
     for group in signs {
       rest = rest.drop { picture in !group.allSatisfy(picture.contains) }
       try #require(!rest.isEmpty, "\(group) is in none of\n\(all.joined(separator: "\n\n"))")
     }
+  }
+
+  @Test func theFirstSceneHasOneMachineAndOneKeyShowsTheRest() throws {
+    var desk = try desk(at: "A container crashes")
+    expectGolden(desk.text, "tour-first-80x24")
+    #expect(!desk.text.contains("master") && !desk.text.contains("kubelet"))
+    desk.press("?")
+    #expect(desk.text.contains("runtime: The program on each node"), "\(desk.text)")
+    desk.press("esc ctrl-t")
+    #expect(desk.text.contains("master-1") && desk.text.contains("NOW"), "\(desk.text)")
+  }
+
+  @Test func aStageFitsAPhone() throws {
+    let desk = try desk(at: "A manifest", size: (44, 40))
+    expectGolden(desk.text, "tour-phone-44x40")
+    #expect(desk.text.contains("worker-2") && desk.text.contains("API server"))
+  }
+
+  @Test func aClickExplainsAWord() throws {
+    var desk = try desk(at: "The kubelet")
+    let row = try #require(desk.lines.firstIndex { $0.contains("That something is the kubelet") })
+    let point = Point(x: " That something is the k".count, y: row)
+    #expect(desk.state.meaning(ofWordAt: point)?.hasPrefix("kubelet: Kubernetes' agent") == true)
+    desk.frame(keys: [.mouse(MouseEvent(.press, at: point))])
+    #expect(desk.text.contains("kubelet: Kubernetes' agent"), "\(desk.text)")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [("A worker dies", "f"), ("Three masters", "f"), ("The quorum", "f y")])
+  func aMachineIsFailedByKey(scene: String, keys: String) throws {
+    var desk = try desk(at: scene)
+    desk.press(keys)
+    desk.settle()
+    let player = try #require(desk.state.lesson)
+    #expect(player.solved.contains(player.index), "\(desk.text)")
+  }
+
+  @Test func anOpenQuestionHidesEveryForecast() throws {
+    var desk = Desk(cold: Desk.options, overview: .picture)
+    let player = try LessonPlayer(LessonLibrary.load("L03"), scene: 1)
+    desk.loop.edit { $0.play(player) }
+    desk.press("ctrl-t")
+    #expect(!desk.text.contains("NotReady") && !desk.text.contains("can lose"), "\(desk.text)")
+    desk.press("9")
+    #expect(desk.state.screen == .overview && desk.text.contains("give the answer away"))
   }
 }

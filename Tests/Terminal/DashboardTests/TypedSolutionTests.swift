@@ -6,7 +6,7 @@ import Testing
 
 /// Each built-in task's solution, typed as a learner would, is ticked with no further key.
 struct TypedSolutionTests {
-  private static let lessons = ["tour"] + (1...24).map { ($0 < 10 ? "L0" : "L") + String($0) }
+  private static let lessons = LessonLibrary.ids
 
   @Test(
     .enabled(if: Repository.playsLongTests), arguments: Repository.sweep(lessons, takingEvery: 4))

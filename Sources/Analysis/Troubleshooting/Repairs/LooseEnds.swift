@@ -203,7 +203,7 @@ extension World {
           path, value, "\(service.reference.phrase) has no such port",
           ports.map { text.replacing(call.destination, with: host + $0).json })
       }
-      guard call.error == "no such name" else { return }
+      guard call.isToUnknownName else { return }
       let meant = services(meantBy: call).filter { !$0.spec.isHeadless }.map {
         $0.key.name + "." + $0.key.namespace
       }

@@ -57,14 +57,14 @@ extension World {
       if !same.isEmpty, same.allSatisfy({ $0.protocolName == "UDP" }) {
         return "\(service.reference.phrase) has port \(port) only for UDP"
       }
-      guard calls.error == "timed out", !service.spec.isHeadless, !ports.contains(port),
+      guard calls.hasTimedOut, !service.spec.isHeadless, !ports.contains(port),
         parts.count > 1 || !ports.contains("443")
       else { return nil }
       return
         "\(service.reference.phrase) has no port \(port), only \(ports.joined(separator: ", "))"
     }
     let labels = (parts.first ?? "").split(separator: ".").map(String.init)
-    guard calls.error == "no such name", let name = labels.first, failedLookup(by: client) == nil,
+    guard calls.isToUnknownName, let name = labels.first, failedLookup(by: client) == nil,
       labels.count <= 3 || labels.contains("svc")
     else { return nil }
     if calls.destination.contains("$(") {

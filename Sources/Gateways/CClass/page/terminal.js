@@ -9,8 +9,8 @@ const keyboard = find("keyboard", HTMLTextAreaElement);
 const grid = new Grid(pane, part("screen"));
 export const projector = new Grid(part("projector"), part("projected"));
 
-/** The dashboard's smallest screen. A smaller window scrolls, because smaller text cannot be read. */
-const least = { columns: 60, rows: 16, textSize: 13 };
+/** The smallest stage. Where a screen is wider than the window, it scrolls, because smaller text cannot be read. */
+const least = { columns: 40, rows: 16, textSize: 13 };
 
 /** Chooses the text size, and returns how many cells fit. */
 export function fit() {

@@ -79,7 +79,10 @@ struct Stage: Encodable, Equatable {
   /// Identifies the question, so that a late vote does not count for the next one.
   var key: String = ""
   var question: String = ""
+  /// In the order in which they are shown.
   var options: [String] = []
+  /// For each of those, the number that a vote for it stores.
+  var order: [Int] = []
 }
 
 extension Encodable {

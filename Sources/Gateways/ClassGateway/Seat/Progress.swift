@@ -44,7 +44,7 @@ extension SeatStatus {
   }
 
   private mutating func describe(_ player: LessonPlayer, in session: ClusterSession) {
-    place = "\(player.lesson.id) \(player.index + 1)/\(player.lesson.scenes.count)"
+    place = "\(player.lesson.name) \(player.index + 1)/\(player.lesson.scenes.count)"
     (isWorking, hints) = (
       player.isSolving && !player.solved.contains(player.index), player.hintsShown
     )

@@ -9,17 +9,18 @@ extension Room {
 
   var counts: [Int] {
     let votes = register.learners.compactMap { learner in question.flatMap { learner.votes[$0] } }
-    return stage.options.indices.map { option in votes.count { $0 == option } }
+    return stage.order.map { option in votes.count { $0 == option } }
   }
 
   var isRevealed: Bool { question.map(register.revealed.contains) ?? false }
 
   /// A vote with the page's buttons.
   func vote(_ input: PageInput, from seat: Int, _ desk: Desk) {
-    guard let question, input.name == stage.key, let option = input.number,
-      stage.options.indices.contains(option)
+    guard let question, input.name == stage.key, let position = input.number,
+      stage.order.indices.contains(position)
     else { return refuseVote(on: nil, desk) }
     guard canVote(seat, on: question) else { return refuseVote(on: question, desk) }
+    let option = stage.order[position]
     register[seat: seat]?.votes[question] = option
     desk.process?.send(.choose(question, option: option))
     tell(seat)

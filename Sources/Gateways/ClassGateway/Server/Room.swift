@@ -168,7 +168,7 @@ final class Room {
     let output = PageOutput.room(
       state: PageOutput.Room(
         name: learner.name, hasHandUp: desk.handUpAt != nil, notice: notice, stage: stage,
-        vote: question.flatMap { learner.votes[$0] },
+        vote: question.flatMap { learner.votes[$0] }.flatMap(stage.order.firstIndex),
         canVote: question.map { canVote(seat, on: $0) } ?? false, counts: isRevealed ? counts : [],
         canJoin: isElsewhere == true && scene != nil && scene == course.assignment?.scene,
         isInExam: learner.isInExam == true, isPaused: isPaused, isShared: projection != nil,

@@ -177,13 +177,14 @@ extension Stage {
     paragraphs = state.paragraphs
     guard state.session.question != nil, let prediction = player.scene.prediction else { return }
     (key, question) = ("\(lesson.id) \(player.index)", figures.fill(prediction.question))
-    options = prediction.options.indices.map { figures.fill(prediction.label($0)) }
+    order = prediction.order
+    options = order.map { figures.fill(prediction.label($0)) }
   }
 }
 
 extension AppState {
   var sceneTitle: String {
-    lesson.map { "\($0.lesson.id) \($0.index + 1)/\($0.lesson.scenes.count): \($0.scene.title)" }
+    lesson.map { "\($0.lesson.name) \($0.index + 1)/\($0.lesson.scenes.count): \($0.scene.title)" }
       ?? ""
   }
 }

@@ -28,6 +28,13 @@ public struct AnswersFile: Sendable {
     try file.write(text)
   }
 
+  /// Whether a file has answers to the first edition of the tour, and none to the present one.
+  public static func continuesFirstTour(_ path: String) -> Bool {
+    let sheets = try? AnswerSheet.all(bytes: InputFile.read(path), file: path)
+    let ids = (sheets ?? []).map(\.lessonID)
+    return ids.contains(LessonLibrary.firstTour) && !ids.contains(LessonLibrary.tour)
+  }
+
   public func sheet(for lesson: Lesson) -> AnswerSheet? {
     sheets.first(where: AnswerSheet(lesson).isSameLesson)
   }

@@ -137,7 +137,8 @@ extension ClusterSession {
       pause()
       isRunning = isPlayingScene
       lessonPlayback?.pacing = ScenePacing()
-      if isPlayingScene { guidedPace = GuidedPace(timeline) }
+      guard isPlayingScene, let scene = lesson?.scene else { return }
+      guidedPace = GuidedPace(timeline) { scene.stage == nil || scene.caption(of: $0) != nil }
     } catch {
       emit(.refused(error.description))
     }
@@ -145,7 +146,7 @@ extension ClusterSession {
 
   private mutating func startLesson(_ name: String) throws(ManifestProblem) {
     guard name != "-" else { return say("Expected a lesson ID or a file", .warn) }
-    let lesson: Lesson = try LessonLibrary.load(name)
+    let lesson: Lesson = try LessonLibrary.load(LessonLibrary.storedName(ofTyped: name))
     let player: LessonPlayer = try LessonPlayer(lesson, progress: lessonProgress[lesson])
     dropCommand()
     dropStream()

@@ -46,11 +46,12 @@ package struct GuidedPace: Sendable {
   private static let mostRacedRetries: Int = 8
 
   /// - Parameter isSetup: whether the user's writes that follow at once are really the setup's.
-  init(_ timeline: Timeline, isSetup: Bool = false) {
+  init(_ timeline: Timeline, isSetup: Bool = false, telling isTold: (@Sendable (Step) -> Bool)? = nil) {
     story = Story(
       after: TraceID(timeline.world.trace.total),
       setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
     reached = (timeline.world.events, timeline.branchID)
+    story.isTold = isTold
     story.catchUp(with: timeline)
   }
 
@@ -109,7 +110,9 @@ package struct GuidedPace: Sendable {
 
   /// Returns the new steps that the story had yet to read.
   private mutating func restart(with earlier: Story, in timeline: Timeline) -> [Step] {
+    let isTold = story.isTold
     story = earlier
+    story.isTold = isTold
     telling += 1
     queue = []
     lit = nil

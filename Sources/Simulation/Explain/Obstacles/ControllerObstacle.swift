@@ -30,7 +30,7 @@ extension Obstacle.Controller: ObstacleWords {
     case .switchedOff(let name): "\(name) is switched off"
     case .playedByUser(let role): "the \(role.title)'s work waits for you"
     case .outside(let name): "\(name) has yet to act"
-    case .generationNotObserved: "its controller has not seen the change yet"
+    case .generationNotObserved: "its controller has yet to report on the change"
     case .paused: "the rollout is paused"
     case .suspended: "it is suspended"
     case .refused(let controller, _, let error):

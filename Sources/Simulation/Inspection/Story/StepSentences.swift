@@ -29,7 +29,9 @@ extension Step {
 
   /// The step in the future, from the longest form to the shortest, without a full stop.
   package func announcements(isRepeat: Bool) -> [String] {
-    subjectForms.map { "\($0) \(futureAction(isRepeat: isRepeat))" }
+    let shortest = subjectForms.last?.trimmingPrefix("The").drop { $0 == " " } ?? ""
+    let subjects = subjectForms + (actor.isController ? [shortest.prefix(1).uppercased() + shortest.dropFirst()] : [])
+    return subjects.map { "\($0) \(futureAction(isRepeat: isRepeat))" }
   }
 
   /// `will create a pod of web`.

@@ -227,6 +227,7 @@ extension Fault {
     case (.process(let host, let name), .stop): Phrase("stop", "\(name) on \(host)")
     case (.process(let host, let name), .pause): Phrase("pause", "\(name) on \(host)")
     case (.link(let from, let to, _), .cut): Phrase("cut", "the link from \(from) to \(to)")
+    case (.container(let pod, _), .crash): Phrase("crash", "a container of \(pod.name)")
     default: Phrase("cause", "a fault (\(text))")
     }
   }

@@ -24,6 +24,8 @@ package struct Story: Sendable {
     let troubled: String?
   }
 
+  /// Leaves steps out, such as those of a component that a lesson has not introduced.
+  package var isTold: (@Sendable (Step) -> Bool)?
   private var reader: StepReader
   /// The last occurrence of each form.
   private var recent: [String: Occurrence] = [:]
@@ -71,7 +73,8 @@ package struct Story: Sendable {
   @discardableResult
   package mutating func read(_ timeline: Timeline) -> [Entry] {
     guard reader.isBehind(timeline.world.trace.total) else { return [] }
-    return reader.read(timeline.world, inputs: timeline.inputs[..<timeline.seen]).map { add($0) }
+    let steps = reader.read(timeline.world, inputs: timeline.inputs[..<timeline.seen])
+    return (isTold.map { steps.filter($0) } ?? steps).map { add($0) }
   }
 
   private mutating func add(_ step: Step) -> Entry {

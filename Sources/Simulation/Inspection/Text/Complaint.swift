@@ -1,3 +1,5 @@
+import Engine
+
 /// What an API error, an Event or a status message says. Kubernetes gives these and the logs only as
 /// text, so this is the one file that matches their words.
 package enum Complaint: Equatable {
@@ -72,4 +74,9 @@ package enum Complaint: Equatable {
   package static func withoutPreemption(_ message: String) -> String {
     String(message.split(separator: /\s(no new claims to|preemption:)/).first ?? "")
   }
+}
+
+extension PodCall {
+  package var hasTimedOut: Bool { error == "timed out" }
+  package var isToUnknownName: Bool { error == "no such name" }
 }

@@ -5,11 +5,13 @@ metadata:
   title: Life of a Deployment
   description: Name the components that turn a Deployment into running pods, in order.
   minutes: 8
+  level: beginner
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: What kubectl does
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, node-status,
+      workloads, actions]
     focus: want 3, ready 0
     say: We create a Deployment with three replicas, and stop the clock when kubectl returns.
     predict:
@@ -30,7 +32,6 @@ scenes:
 
   - title: The Deployment controller
     view: overview
-    layout: picture
     focus: [creates a ReplicaSet, creates 3 pods]
     setup:
       - let: {scheduler: {leader: kube-scheduler}}
@@ -58,7 +59,7 @@ scenes:
 
   - title: From a record to a container
     view: overview
-    layout: picture
+    stage: {add: [kubelet]}
     focus: want 3, ready 3
     say: >
       The pods are only records. We resume the scheduler, which gives each pod a node. That node
@@ -83,7 +84,7 @@ scenes:
 
   - title: Make it reachable
     view: overview
-    layout: application
+    stage: [application, actions, requests]
     focus: [Service web, 100%]
     say: The pods run, but their addresses change whenever they are replaced.
     task: Create a Service named web on port 80. Type a colon to enter a command.
@@ -105,7 +106,7 @@ scenes:
     filter: extra
     focus: [pod/extra, Pending, worker-2]
     say: >
-      We cordon worker-1 and worker-3, stop worker-2's kubelet, and create one more pod, named
+      We [[cordon]] worker-1 and worker-3, stop worker-2's kubelet, and create one more pod, named
       extra.
     predict:
       question: What state is the pod in after 20 seconds?

@@ -5,11 +5,13 @@ metadata:
   title: One component at a time
   description: Say what each component adds, by starting a cluster piece by piece.
   minutes: 10
+  level: beginner
 cluster: {masters: 1, workers: 1}
 scenes:
   - title: etcd alone
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet, runtime,
+      kube-proxy, node-status, workloads, actions]
     focus: [etcd/master-1]
     setup:
       - fail: process/master-1/kube-controller-manager
@@ -36,7 +38,6 @@ scenes:
 
   - title: Add the API server
     view: overview
-    layout: picture
     focus: [API server, "want 2, ready 0"]
     say: We start the API server, then create a Deployment with two replicas and a Service.
     predict:
@@ -61,7 +62,6 @@ scenes:
 
   - title: Add the controller manager
     view: overview
-    layout: picture
     focus: [waiting for a node]
     say: We start the controller manager, which was off when we created the Deployment.
     predict:
@@ -108,6 +108,7 @@ scenes:
       question: What works now?
       options: [Nothing new, The pods and the Service, The pods but not the Service]
       answer: c
+      shown: [a, b, {c: Only the pods}]
       feedback:
         a: The kubelet finds the pods that are bound to its node, and starts them.
         b: A Service needs routing rules on the nodes, and nothing has written them.

@@ -5,11 +5,13 @@ metadata:
   title: Kill a worker
   description: Say how long each stage of recovery from a node failure takes, and why.
   minutes: 10
+  level: beginner
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: The first seconds
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet,
+      heartbeats, node-status, workloads, actions, requests]
     focus: [node/worker-2, still marked Ready, "want 6, alive 4"]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
@@ -36,7 +38,6 @@ scenes:
 
   - title: The heartbeats stop
     view: overview
-    layout: picture
     focus: [node/worker-2, NotReady, requests 100%]
     say: A kubelet renews its node's Lease every 10 seconds. worker-2 has stopped doing so.
     predict:
@@ -85,7 +86,7 @@ scenes:
 
   - title: The node returns
     view: overview
-    layout: picture
+    stage: {drop: [requests]}
     focus: node/worker-2
     cluster:
       masters: 3
@@ -120,7 +121,7 @@ scenes:
 
   - title: Rebalance
     view: overview
-    layout: picture
+    stage: {drop: [kubelet]}
     focus: node/worker-2
     cluster: new
     setup:

@@ -5,12 +5,14 @@ metadata:
   title: Control plane down
   description: Say what keeps working without a control plane, and what does not.
   minutes: 8
+  level: beginner
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: All masters lose power
     view: overview
-    layout: picture
-    focus: [requests 100%, The control plane is down]
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, leaders, raft,
+      heartbeats, node-status, workloads, actions, requests, health]
+    focus: [requests 100%, node/master-1]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
@@ -45,6 +47,7 @@ scenes:
       question: Is it restarted?
       options: ["Yes, within seconds", Only when the masters return, Never]
       answer: a
+      shown: [b, a, c]
       feedback:
         b: The kubelet restarts containers. It needs no permission from a master.
         c: "A Deployment's pods have restartPolicy: Always."
@@ -60,7 +63,6 @@ scenes:
 
   - title: A worker fails too
     view: overview
-    layout: picture
     focus: [node/worker-3, "want 6, alive 4"]
     say: The masters are still down, and worker-3 loses power.
     predict:
@@ -83,7 +85,6 @@ scenes:
 
   - title: Bring it back
     view: overview
-    layout: picture
     focus: [node/worker-3, NotReady, requests 100%]
     cluster: new
     setup:

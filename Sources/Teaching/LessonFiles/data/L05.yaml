@@ -5,10 +5,11 @@ metadata:
   title: Three leaders, three clocks
   description: Tell the three leader elections apart, and say how fast each one fails over.
   minutes: 8
+  level: intermediate
 cluster: {masters: 3, workers: 1, etcd: external}
 scenes:
   - title: The etcd leader
-    view: topology
+    view: map
     focus: [etcd/$(new)]
     setup:
       - let:
@@ -17,7 +18,7 @@ scenes:
           scheduler: {leader: kube-scheduler}
     say: >
       Each ★ is a leader: $(etcd) for etcd, $(manager) for the controller managers and $(scheduler)
-      for the schedulers. Ignore cloud-ctrl-mgr here.
+      for the schedulers. Ignore the cloud controllers here.
     predict:
       question: We kill the etcd leader. Which leaders change?
       options: [Only etcd's, All three, None]
@@ -38,7 +39,8 @@ scenes:
 
   - title: The controller manager
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, leaders, raft,
+      node-status, actions]
     focus: [node/$(successor)]
     say: etcd failed over in $(raft). Now we kill the controller manager on $(manager).
     predict:
@@ -59,7 +61,6 @@ scenes:
 
   - title: The scheduler
     view: overview
-    layout: picture
     focus: [node/$(heir)]
     say: The scheduler uses the same kind of Lease. We stop it gracefully, with SIGTERM.
     predict:
@@ -79,7 +80,6 @@ scenes:
 
   - title: The API servers
     view: overview
-    layout: picture
     focus: [API server, namespace/shop created]
     say: Finally we kill two of the three API servers.
     predict:

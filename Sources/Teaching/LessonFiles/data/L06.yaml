@@ -5,6 +5,7 @@ metadata:
   title: Quorum arithmetic
   description: Work out how many failures an etcd cluster of any size survives.
   minutes: 8
+  level: intermediate
 cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: Three members

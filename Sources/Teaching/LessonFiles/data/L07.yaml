@@ -5,6 +5,7 @@ metadata:
   title: Restore is not rewind
   description: Restore etcd from a snapshot, and explain why the rest of the cluster must catch up.
   minutes: 10
+  level: advanced
 cluster: {masters: 3, workers: 2}
 scenes:
   - title: Take a snapshot
@@ -34,7 +35,8 @@ scenes:
 
   - title: A plain restore
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet,
+      node-status, workloads, actions]
     focus: [deleted]
     setup:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2
@@ -48,6 +50,7 @@ scenes:
       question: What happens to api?
       options: [It is gone and its containers stop, It is unchanged, It is gone but its containers run]
       answer: c
+      shown: [a, b, {c: Its containers outlive it}]
       feedback:
         a: A restore sends no delete events, so no kubelet is told to stop them.
         b: The snapshot is older than api, so etcd no longer has it.
@@ -66,7 +69,6 @@ scenes:
 
   - title: Restore with a revision bump
     view: overview
-    layout: picture
     focus: [node/worker-1, node/worker-2]
     cluster: new
     setup:
@@ -98,7 +100,7 @@ scenes:
 
   - title: Redo what was lost
     view: overview
-    layout: picture
+    stage: {drop: [kubelet]}
     focus: deployment/api
     cluster: new
     setup:

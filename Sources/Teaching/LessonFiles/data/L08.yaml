@@ -5,11 +5,13 @@ metadata:
   title: Unreachable is not dead
   description: Lose a node in three ways, and see why a StatefulSet does not fail over by itself.
   minutes: 10
+  level: intermediate
 cluster: {masters: 1, workers: 2}
 scenes:
   - title: The kubelet stops
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet,
+      heartbeats, node-status, workloads, actions]
     focus: [worker-2]
     setup: &deploy
       - kubectl: cordon worker-1
@@ -26,7 +28,7 @@ scenes:
       - until: {pods: {selector: app, ready: 2}}
       - kubectl: uncordon worker-1
     say: >
-      worker-2 runs two pods: one of the Deployment web, and db-0 of the StatefulSet db. We stop its
+      worker-2 runs two pods: one of the Deployment web, and db-0 of the [[StatefulSet]] db. We stop its
       kubelet.
     predict:
       question: What happens to the containers on worker-2?
@@ -57,6 +59,7 @@ scenes:
       question: What does the node's Ready condition say?
       options: ["False, because it is off", "Unknown, as before"]
       answer: b
+      shown: [b, a]
       feedback:
         a: Only the kubelet reports False, and it went down with the machine.
     run:
@@ -70,7 +73,6 @@ scenes:
   - title: The network fails
     cluster: new
     view: overview
-    layout: picture
     focus: [worker-1, statefulset/db]
     setup: *deploy
     say: >
@@ -96,7 +98,6 @@ scenes:
 
   - title: Force the deletion
     view: overview
-    layout: picture
     focus: [worker-1, worker-2, "[db-0]"]
     say: >
       The database is down, and someone runs kubectl delete pod db-0 --force. That removes the
@@ -118,7 +119,7 @@ scenes:
 
   - title: Back to one copy
     view: overview
-    layout: picture
+    stage: {drop: [kubelet]}
     focus: [worker-2, worker-1]
     say: No kubectl command can reach the old db-0 while worker-2 is cut off.
     task: Leave exactly one db-0 running.

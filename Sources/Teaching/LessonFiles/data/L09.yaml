@@ -5,6 +5,7 @@ metadata:
   title: Raft close-up
   description: Explain terms, elections and commits, and say which writes survive a failure.
   minutes: 10
+  level: advanced
 cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 5}
 scenes:
   - title: An election
@@ -65,6 +66,7 @@ scenes:
       question: What does it do with the write?
       options: [Commits it, Rejects it at once, Logs it but cannot commit it]
       answer: c
+      shown: [a, b, {c: Leaves it uncommitted}]
       feedback:
         a: A commit needs three of the five logs, and it can reach only its own.
         b: It does not know yet that it is cut off, so it accepts the write.

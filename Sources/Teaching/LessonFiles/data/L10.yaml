@@ -5,6 +5,7 @@ metadata:
   title: Why is my pod Pending?
   description: Read the scheduler's verdicts, and fix the common causes of a Pending pod.
   minutes: 12
+  level: beginner
 cluster:
   machines:
     - {name: master-1, role: master}
@@ -26,6 +27,7 @@ scenes:
       question: Pod big requests 2 CPUs. Where does it run?
       options: [On either worker, Across both workers, Nowhere]
       answer: c
+      shown: [c, b, a]
       feedback:
         a: The CPUs are idle, but 3 of the 4 on each worker are already requested.
         b: All of a pod's containers run on the same node.
@@ -47,7 +49,8 @@ scenes:
 
   - title: Make room
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, node-status,
+      workloads, actions]
     focus: [pod/big]
     say: Pod big is still waiting for a node.
     task: Get big running with one command.

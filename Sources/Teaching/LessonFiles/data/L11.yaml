@@ -5,6 +5,7 @@ metadata:
   title: The Service illusion
   description: Explain a Service as routing rules on every node, and recognize stale rules.
   minutes: 8
+  level: beginner
 cluster: {masters: 1, workers: 3}
 scenes:
   - title: Kill kube-proxy

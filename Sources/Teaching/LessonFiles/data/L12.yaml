@@ -5,10 +5,11 @@ metadata:
   title: Stacked and external etcd
   description: Compare how the two etcd topologies respond to the same failures.
   minutes: 8
+  level: intermediate
 cluster: {masters: 3, workers: 1}
 scenes:
   - title: Stacked, one member down
-    view: topology
+    view: map
     focus: [master-1, 2 of 3 API servers ready]
     say: In a stacked cluster, each master runs an etcd member. We stop the member on master-1.
     predict:

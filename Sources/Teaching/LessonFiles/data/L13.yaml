@@ -5,6 +5,7 @@ metadata:
   title: Rolling updates without errors
   description: Explain why a rollout drops requests, prevent it, and recover from a bad image.
   minutes: 10
+  level: intermediate
 cluster: {masters: 1, workers: 3}
 scenes:
   - title: A rolling update
@@ -114,7 +115,8 @@ scenes:
   - title: A bad image
     cluster: new
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, node-status,
+      workloads, actions]
     focus: [deployment/web, progress deadline]
     setup: [*web, *expose, *ready, {wait: 5s}]
     say: We roll out an image tag that does not exist.
@@ -122,6 +124,7 @@ scenes:
       question: What do we find ten minutes later?
       options: [An outage, A stuck rollout, An automatic rollback]
       answer: b
+      shown: [b, a, c]
       feedback:
         a: Only one old pod may go before a new one is ready.
         c: A Deployment only reports that it is stuck. Rolling back is up to you.
@@ -137,7 +140,6 @@ scenes:
   - title: Recover from the bad image
     cluster: new
     view: overview
-    layout: picture
     focus: [deployment/web]
     setup:
       - *web

@@ -5,11 +5,13 @@ metadata:
   title: Too many failures
   description: Explain why Kubernetes evicts fewer pods when more nodes fail.
   minutes: 10
+  level: advanced
 cluster: {masters: 3, workers: 5}
 scenes:
   - title: Four nodes of eight
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet,
+      heartbeats, node-status, workloads, actions]
     focus: [worker-1, worker-2, worker-3, worker-4, evict]
     setup: &web
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=10
@@ -73,14 +75,15 @@ scenes:
   - title: All eight nodes
     cluster: new
     view: overview
-    layout: picture
-    focus: [0 of 8 Ready, deployment/web, requests 0%]
+    stage: {add: [requests]}
+    focus: [NotReady, deployment/web, requests 0%]
     setup: *web
     say: This time all eight kubelets stop. The control plane and all web containers keep running.
     predict:
       question: What happens to the web pods?
       options: [They stay but get no traffic, They stay and keep serving, They are all evicted]
       answer: a
+      shown: [{a: They stay and get no traffic}, b, c]
       feedback:
         b: They still run, but a pod that is marked not ready gets no traffic.
         c: With every node down, there would be nowhere to move them.

@@ -5,6 +5,7 @@ metadata:
   title: Replace an etcd member
   description: Replace a failed member in the right order, without losing quorum.
   minutes: 10
+  level: advanced
 cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: Add first, without the safety check
@@ -76,7 +77,7 @@ scenes:
 
   - title: Add a learner
     focus: [learner, quorum 2]
-    say: We add etcd-3 back as a learner, and start it with an empty disk.
+    say: We add etcd-3 back as a [[learner]], and start it with an empty disk.
     predict:
       question: How many members vote now?
       options: [One, Two, Three]

@@ -5,11 +5,13 @@ metadata:
   title: Maintenance window
   description: Drain a node under a disruption budget, and restart the masters one at a time.
   minutes: 10
+  level: intermediate
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: A drain meets a budget
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, leaders, raft,
+      node-status, workloads, actions]
     focus: [node/$(node)]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3
@@ -19,7 +21,7 @@ scenes:
       - wait: 1s
       - let: {node: {nodeOf: app=web}}
     say: >
-      $(node) needs a new kernel, so we drain it. web has three pods, and its PodDisruptionBudget
+      $(node) needs a new kernel, so we drain it. web has three pods, and its [[PodDisruptionBudget]]
       says that three must stay available.
     predict:
       question: What happens to the web pod on $(node)?
@@ -38,7 +40,6 @@ scenes:
 
   - title: Unblock the drain
     view: overview
-    layout: picture
     focus: [node/$(node), ready 4]
     say: $(node) is cordoned, but still runs web. PgDn will drain it again.
     task: Let the drain finish with three pods ready throughout.
@@ -58,7 +59,6 @@ scenes:
 
   - title: A budget meets a crash
     view: overview
-    layout: picture
     focus: [node/$(victim), ready $(left)]
     setup:
       - kubectl: uncordon $(node)
@@ -82,7 +82,7 @@ scenes:
 
   - title: One master at a time
     view: overview
-    layout: picture
+    stage: {drop: [workloads]}
     focus: [node/master-1, node/master-2, node/master-3, configmap/without-master-3]
     cluster: {masters: 3, workers: 1}
     say: >

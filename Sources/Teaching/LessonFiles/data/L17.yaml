@@ -5,11 +5,13 @@ metadata:
   title: The cloud says it is gone
   description: Say what the cloud controller manager knows that the rest of the cluster cannot.
   minutes: 8
+  level: intermediate
 cluster: {masters: 1, workers: 3}
 scenes:
   - title: A silent node
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager,
+      cloud-controller-manager, kubelet, heartbeats, node-status, workloads, actions]
     focus: [node/worker-2]
     setup: &web
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
@@ -38,7 +40,7 @@ scenes:
 
   - title: A terminated instance
     view: overview
-    layout: picture
+    stage: {drop: [kubelet]}
     focus: [node/worker-2, not registered]
     cluster: new
     setup: *web
@@ -63,7 +65,7 @@ scenes:
       without waiting for their toleration.
 
   - title: A load balancer that never comes
-    view: topology
+    view: map
     focus: [cloud, EXTERNAL-IP]
     setup:
       - fail: process/master-1/cloud-controller-manager

@@ -5,6 +5,7 @@ metadata:
   title: Slow disk, full disk
   description: Explain how disks limit etcd, and recover from a NOSPACE alarm.
   minutes: 10
+  level: advanced
 cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: One slow disk
@@ -19,6 +20,7 @@ scenes:
       question: How long does a write to the leader take?
       options: [A few milliseconds, At least 400 ms, It fails]
       answer: a
+      shown: [c, b, a]
       feedback:
         b: The leader waits for a majority, not for every member.
         c: A slow member is no obstacle while two fast ones form a majority.
@@ -63,6 +65,7 @@ scenes:
       question: What happens at the quota?
       options: [etcd drops old data, etcd crashes, Writes fail but reads work]
       answer: c
+      shown: [a, b, {c: etcd refuses writes}]
       feedback:
         a: Reaching the quota deletes nothing. Only a compaction drops old revisions.
         b: The quota is there to stop writes before a full disk can crash etcd.
@@ -83,6 +86,7 @@ scenes:
       question: What happens to the database file?
       options: [It shrinks, It stays the same size]
       answer: b
+      shown: [b, a]
       feedback:
         a: Only defragmenting gives the freed pages back to the file system.
     run:

@@ -5,6 +5,7 @@ metadata:
   title: Gray failure
   description: Predict what a partly broken network does to etcd, and say what PreVote prevents.
   minutes: 10
+  level: advanced
 cluster: {masters: 3, workers: 1}
 scenes:
   - title: One broken link
@@ -32,7 +33,7 @@ scenes:
       as long as it hears from a leader.
 
   - title: The API servers
-    view: topology
+    view: map
     focus: [node/$(cut)]
     say: etcd has a leader and a quorum, and all three members are running.
     predict:

@@ -5,6 +5,7 @@ metadata:
   title: Game day
   description: Find and repair a hidden fault with nothing but kubectl.
   minutes: 25
+  level: advanced
 cluster: {masters: 1, workers: 3}
 scenes:
   - title: Scaling does nothing

@@ -5,6 +5,7 @@ metadata:
   title: Who may do what
   description: Grant a user just enough with RBAC, then take the scheduler's permissions away.
   minutes: 10
+  level: intermediate
 cluster: {masters: 1, workers: 2}
 scenes:
   - title: A new user
@@ -77,6 +78,7 @@ scenes:
       question: Is the binding created?
       options: ["Yes", "No"]
       answer: b
+      shown: [b, a]
       feedback:
         a: Then anyone who may create bindings could give themselves any permission.
     run:

@@ -5,11 +5,13 @@ metadata:
   title: Autoscaling
   description: Predict what a HorizontalPodAutoscaler does under load, and find out why one is stuck.
   minutes: 10
+  level: intermediate
 cluster: {masters: 1, workers: 2}
 scenes:
   - title: The load goes up
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, node-status,
+      workloads, actions, requests]
     focus: [ready 6, 48%/50%]
     setup:
       - apply:
@@ -26,7 +28,7 @@ scenes:
       - kubectl: autoscale deployment web --cpu=50% --min=1 --max=8
       - wait: 25s
     say: >
-      Each web pod requests 200m of CPU. An autoscaler keeps their average usage at 50% of that, with
+      Each web pod requests 200m of CPU. An [[autoscaler]] keeps their average usage at 50% of that, with
       1 to 8 pods. Now clients send enough requests to use 580m.
     predict:
       question: How many pods will there be?
@@ -47,7 +49,7 @@ scenes:
 
   - title: The load goes away
     view: overview
-    layout: picture
+    stage: {drop: [requests]}
     focus: ["want 1, ready 1"]
     say: >
       Scaling up took $(delay), as the autoscaler acts every 15s and at most doubles the pods, or
@@ -71,13 +73,13 @@ scenes:
 
   - title: Who does the scaling?
     view: overview
-    layout: picture
     focus: [controller manager, 580m, "want 1, ready 1"]
     say: We stop the only kube-controller-manager, and the clients come back.
     predict:
       question: What happens to web?
       options: [It scales up as before, It stays at one pod, Its pod stops]
       answer: b
+      shown: [a, c, b]
       feedback:
         a: The autoscaler is a loop in the controller manager, so it stopped too.
         c: The kubelet keeps the pod running without the controller manager.
@@ -93,7 +95,6 @@ scenes:
 
   - title: An autoscaler that does nothing
     view: overview
-    layout: picture
     focus: [want 4]
     cluster: new
     setup:

@@ -5,11 +5,13 @@ metadata:
   title: A cluster from bare machines
   description: Build a cluster with kubeadm, and say what each step adds.
   minutes: 12
+  level: advanced
 cluster: {masters: 1, workers: 2, bare: true}
 scenes:
   - title: Packages
     view: overview
-    layout: picture
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet, runtime,
+      node-status, actions]
     focus: kubelet
     say: >
       These machines have only an operating system. Each needs a container runtime, the kubelet,
@@ -72,6 +74,7 @@ scenes:
     explain: The node is Ready, and CoreDNS has its addresses.
 
   - title: Join a worker
+    stage: {add: [kube-proxy]}
     focus: worker-1
     setup:
       - ssh: workstation

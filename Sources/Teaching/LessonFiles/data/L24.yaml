@@ -5,11 +5,12 @@ metadata:
   title: From Ingress to Gateway
   description: Move an Ingress to the Gateway API, and release a canary by weight.
   minutes: 8
+  level: intermediate
 cluster: {masters: 1, workers: 3}
 scenes:
   - title: An Ingress
     view: overview
-    layout: application
+    stage: [application, actions, requests]
     focus: Ingress
     setup:
       - kubectl: create deployment shop --image=nginx:1.27 --port=80 --replicas=3
@@ -19,7 +20,7 @@ scenes:
       - until: {traffic: ingress/shop, atLeast: 100}
       - wait: 5s
     say: >
-      An Ingress holds the entrance and the routes in one object. The Gateway API splits them: a
+      An [[Ingress]] holds the entrance and the routes in one object. The Gateway API splits them: a
       Gateway listens, and HTTPRoutes attach to it. We create a Gateway.
     predict:
       question: What does the new Gateway answer for shop.example?
@@ -48,7 +49,6 @@ scenes:
     explain: It has its own address, and no route yet. The Ingress still serves the users.
 
   - title: Move the route
-    layout: application
     focus: HTTPRoute
     say: >
       An HTTPRoute names its Gateway, its hosts and its backends. We delete the Ingress only once
@@ -71,7 +71,6 @@ scenes:
     explain: Both served for a while, which is the time to move the DNS name to the new address.
 
   - title: A canary
-    layout: application
     focus: [90%, 10%]
     say: >
       A new release gets one pod beside the three old ones, and its own Service. We give it the
@@ -95,13 +94,13 @@ scenes:
     explain: The weights set the shares, however many pods there are.
 
   - title: The canary fails
-    layout: application
     focus: [10%, 0 endpoints]
     say: The canary's pod goes away, and its Service has no endpoint.
     predict:
       question: What do the users see?
       options: [Nothing, A tenth of their requests fail]
       answer: b
+      shown: [b, a]
       feedback:
         a: The proxy keeps to the weights, and does not try the other backend.
     run:

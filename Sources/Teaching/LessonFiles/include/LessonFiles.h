@@ -6,6 +6,8 @@ long orrery_lesson_count(void);
 const char *_Nonnull orrery_lesson_id(long index);
 const char *_Nonnull orrery_lesson_text(long index);
 
+const char *_Nonnull orrery_glossary_text(void);
+
 /// The files in drills/, likewise.
 long orrery_drill_file_count(void);
 const char *_Nonnull orrery_drill_file_name(long index);

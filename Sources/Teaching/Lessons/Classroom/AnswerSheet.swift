@@ -66,7 +66,7 @@ public struct AnswerSheet: Sendable {
 
   public func rightPredictions(in lesson: Lesson) -> Int {
     lesson.scenes.enumerated().count { index, scene in
-      scene.prediction != nil && scenes[index]?.prediction == scene.prediction?.answer
+      scene.prediction?.isRight(scenes[index]?.prediction) == true
     }
   }
 

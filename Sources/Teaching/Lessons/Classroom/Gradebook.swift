@@ -66,16 +66,10 @@ public struct Gradebook: Sendable {
     for (index, scene) in lesson.scenes.enumerated() {
       let entry: AnswerSheet.Entry? = sheet.scenes[index]
       var notes: [String] = []
-      if let vote = openVotes[index], scene.prediction?.options.indices.contains(vote) == true {
-        notes.append("predicted \(Prediction.letters[vote]) (not marked until the question closes)")
-        cells.append(Prediction.letters[vote])
-      } else if let answer: Int = scene.prediction?.answer {
-        notes.append(
-          entry?.prediction.map {
-            "predicted \(Prediction.letters[$0]) (\($0 == answer ? "right" : "wrong"))"
-          } ?? "no prediction")
-        cells.append(
-          entry?.prediction.map { Prediction.letters[$0] + ($0 == answer ? "*" : "") } ?? "")
+      if let prediction = scene.prediction {
+        let (note, cell) = prediction.mark(entry?.prediction, openVote: openVotes[index])
+        notes.append(note)
+        cells.append(cell)
       }
       var run: ScriptRun?
       if scene.task != nil, let attempt: AnswerSheet.Attempt = entry?.attempt {
@@ -114,7 +108,7 @@ public struct Gradebook: Sendable {
         let figures: Figures = try loader?.open(index).state.figures
       else { continue }
       lines += ["", "\(lesson.id), scene \(index + 1): " + figures.fill(prediction.question)]
-      let options: [Int?] = prediction.options.indices.map { $0 } + [nil]
+      let options: [Int?] = prediction.order + [nil]
       for option in options {
         let count: Int = sheets.count { $0.scenes[index]?.prediction == option }
         if option == nil, count == 0 { continue }
@@ -122,7 +116,7 @@ public struct Gradebook: Sendable {
         let bar: String = String(repeating: "#", count: length)
         let gap: String = String(repeating: " ", count: max(1, 24 - length - String(count).count))
         let label: String = option.map { figures.fill(prediction.label($0)) } ?? "no prediction"
-        lines.append("  \(bar)\(gap)\(count) \(option == prediction.answer ? "*" : " ") \(label)")
+        lines.append("  \(bar)\(gap)\(count) \(prediction.isRight(option) ? "*" : " ") \(label)")
       }
     }
     return lines
@@ -145,11 +139,26 @@ public struct Gradebook: Sendable {
 
 }
 
+extension Prediction {
+  /// What the report and the table say about a learner's choice.
+  fileprivate func mark(_ choice: Int?, openVote: Int?) -> (note: String, cell: String) {
+    if let openVote, options.indices.contains(openVote) {
+      let letter = letter(of: openVote)
+      return ("predicted \(letter) (not marked until the question closes)", letter)
+    }
+    guard let choice else { return (answer == nil ? "no vote" : "no prediction", "") }
+    let letter = letter(of: choice)
+    guard answer != nil else { return ("voted \(letter)", letter) }
+    return isRight(choice)
+      ? ("predicted \(letter) (right)", letter + "*") : ("predicted \(letter) (wrong)", letter)
+  }
+}
+
 extension Lesson {
   /// `Predictions right: 3 of 4. Tasks solved: 1 of 1.`
   public func score(predictions: Int, tasks: Int) -> String {
     let parts: [(name: String, count: Int, total: Int)] = [
-      ("Predictions right", predictions, scenes.count { $0.prediction != nil }),
+      ("Predictions right", predictions, scenes.count { $0.prediction?.answer != nil }),
       ("Tasks solved", tasks, scenes.count { $0.task != nil }),
     ]
     return parts.filter { $0.total > 0 }.map { "\($0.name): \($0.count) of \($0.total)." }

@@ -5,9 +5,9 @@ extension Lesson {
   /// A Markdown worksheet without the answers. Plays the lesson to fill in its measured values.
   public func handout() throws(ManifestProblem) -> String {
     var loader: SceneLoader = SceneLoader(self)
-    var blocks: [String] = ["# \(id): \(title)"]
+    var blocks: [String] = ["# \(name): \(title)"]
     if !objective.isEmpty { blocks.append(objective) }
-    let command: String = "orrery lesson \(file)" + (seed.map { " --seed \($0)" } ?? "")
+    let command: String = "orrery lesson \(isBuiltIn ? name : file)" + (seed.map { " --seed \($0)" } ?? "")
     blocks.append("Start with `\(command)`. PgDn goes forward and PgUp goes back.")
     let blank: String = String(repeating: "_", count: 50)
     for (index, scene) in scenes.enumerated() {
@@ -20,9 +20,9 @@ extension Lesson {
       }
       blocks.append(figures.fill(scene.narration))
       if let prediction: Prediction = scene.prediction {
-        let options: [String] = prediction.options.indices.map { "- [ ] " + prediction.label($0) }
+        let options: [String] = prediction.order.map { "- [ ] " + prediction.label($0) }
         blocks += [
-          "**Predict:** " + figures.fill(prediction.question),
+          (prediction.answer == nil ? "**Vote:** " : "**Predict:** ") + figures.fill(prediction.question),
           figures.fill(options.joined(separator: "\n")), "What happened, and why? " + blank,
         ]
       }

@@ -43,7 +43,7 @@ public struct LessonCheck: Sendable {
       passed = passed && run.passed && !brokeInvariant && misplaced.isEmpty
     }
     let total: Int = lesson.scenes.flatMap(\.checkpoints).count
-    lines.append("\(passed ? "PASS" : "FAIL") \(lesson.id): \(held) of \(total) checkpoints hold")
+    lines.append("\(passed ? "PASS" : "FAIL") \(lesson.name): \(held) of \(total) checkpoints hold")
     guard !misplaced.isEmpty else { return }
     lines[lines.count - 1] +=
       "; see the screen of scene \(misplaced.joined(separator: ", ")) with --check --screens"
@@ -58,11 +58,12 @@ public struct LessonCheck: Sendable {
     }
     lines += run.verdicts
     guard run.passed else { return lines }
-    if let prediction: Prediction = scene.prediction {
-      lines.append(figures.fill("\(prediction.question) \(prediction.label(prediction.answer))"))
+    if let prediction = scene.prediction, let answer = prediction.answer {
+      lines.append(figures.fill("\(prediction.question) \(prediction.label(answer))"))
     }
     if !scene.explanation.isEmpty { lines.append(run.state.figures.fill(scene.explanation)) }
-    return lines
+    if !scene.notes.isEmpty { lines.append("Notes: " + run.state.figures.fill(scene.notes)) }
+    return lines.flatMap { $0.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) }
   }
 }
 

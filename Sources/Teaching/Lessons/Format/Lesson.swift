@@ -6,18 +6,26 @@ import Scenarios
 
 /// A scenario divided into scenes, with narration, predictions, tasks and checkpoints.
 public struct Lesson: Sendable {
+  public enum Level: String, Sendable, CaseIterable { case beginner, intermediate, advanced }
+
+  /// What answers, progress and classes store.
   public let id: String
   public let title: String
   /// What the learner will be able to do afterwards.
   public let objective: String
   /// The estimated class time; nil if the file does not give one.
   public let minutes: Int?
+  public let level: Level?
   /// The path of its file, or the ID of a built-in lesson.
   public let file: String
   /// Replaces the seed of every cluster in the lesson.
   public var seed: UInt64?
   /// Never empty, and the first scene always has a cluster.
   public var scenes: [Scene]
+
+  public var isBuiltIn: Bool { file == id }
+  /// What users type and see.
+  public var name: String { isBuiltIn ? LessonLibrary.name(ofID: id) : id }
 }
 
 /// One part of a lesson: narration, a prediction or task, the steps to run, and an explanation.
@@ -27,6 +35,9 @@ public struct Scene: Sendable {
     case overview, topology, nodes, pods, etcd, control, network, trace, next, beliefs
     /// Shows the trace, and after the run the steps of the scene's last kubectl write.
     case request
+
+    /// The names on the screen that are not the cases' own.
+    static let titles: [String: View] = ["map": .topology, "control plane": .control, "net": .network]
   }
 
   public enum Layout: String, Sendable, CaseIterable { case picture, tables, application }
@@ -34,7 +45,11 @@ public struct Scene: Sendable {
   public var title: String
   /// Identifies the scene as written, so that saved answers notice an edit.
   var digest: String = ""
+  /// The heading of the part of the lesson that it belongs to.
+  public var part: String = ""
   public var view: View = .overview
+  /// Nil for the whole dashboard.
+  public var stage: Stage?
   /// Narrows the view, as the `/` key does.
   public var filter: String = ""
   /// The overview's layout; nil keeps the user's.
@@ -59,24 +74,16 @@ public struct Scene: Sendable {
   public var steps: [LessonStep] = []
   /// Shown only if every checkpoint holds.
   public var explanation: String = ""
+  /// For the teacher.
+  public var notes: String = ""
+  /// The terms that its narration and its explanation introduce.
+  public internal(set) var openingTerms: [Glossary.Term] = []
+  public internal(set) var resultTerms: [Glossary.Term] = []
+  /// The terms that the learner has not met by the time it runs.
+  public internal(set) var unknownTerms: [Glossary.Term] = []
 
   /// The names of the checkpoints, in order.
   public var checkpoints: [String] { steps.compactMap(\.checkpoint) }
-}
-
-/// A multiple-choice question that the learner answers before the scene runs.
-public struct Prediction: Sendable {
-  public static let letters: [String] = ["a", "b", "c", "d"]
-
-  public let question: String
-  public let options: [String]
-  /// An index into `options`.
-  public let answer: Int
-  /// Why an option is wrong, keyed by its index.
-  public var feedback: [Int: String] = [:]
-
-  /// `b) About a minute`
-  public func label(_ option: Int) -> String { "\(Self.letters[option])) \(options[option])" }
 }
 
 /// A step as written. It is validated when the file is read, and read again when it runs, because

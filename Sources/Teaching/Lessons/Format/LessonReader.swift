@@ -37,21 +37,33 @@ public struct LessonReader {
   private mutating func lesson(_ tree: YAMLTree) throws(ManifestProblem) -> Lesson {
     try syntax.check(tree, ["apiVersion", "kind", "metadata", "cluster", "scenes"])
     let metadata: YAMLTree = try syntax.required("metadata", in: tree)
-    try syntax.check(metadata, ["name", "title", "description", "minutes"])
+    try syntax.check(metadata, ["name", "title", "description", "minutes", "level"])
     let id: String = try prose(syntax.required("name", in: metadata))
     let title: String = try prose(syntax.required("title", in: metadata))
     let objective: String = try prose(metadata["description"])
     var minutes: Int?
     if let field: YAMLTree = metadata["minutes"] { minutes = try syntax.integer(field, 1...600) }
+    var level: Lesson.Level?
+    if let field = metadata["level"] { level = try syntax.choice(field) as Lesson.Level }
     var cluster: ClusterSpec = ClusterSpec()
     if let field: YAMLTree = tree["cluster"] { cluster = try syntax.cluster(field) }
     var scenes: [Scene] = []
+    var stage: Scene.Stage?
     for item in try syntax.list(syntax.required("scenes", in: tree), of: "scenes", 1...100) {
-      scenes.append(try scene(item, after: scenes.last, cluster: cluster))
+      var scene = try scene(item, after: scenes.last, cluster: cluster)
+      if let field = item["stage"] {
+        let current = (scenes + [scene]).compactMap(\.cluster).last ?? cluster
+        stage = try Scene.Stage.read(field, after: stage, cluster: current, syntax)
+      }
+      // The other views have a stage only if they ask for one.
+      if scene.view == .overview || item["stage"] != nil { scene.stage = stage }
+      scenes.append(scene)
     }
-    return Lesson(
-      id: id, title: title, objective: objective, minutes: minutes, file: syntax.file,
+    var lesson = Lesson(
+      id: id, title: title, objective: objective, minutes: minutes, level: level, file: syntax.file,
       scenes: scenes)
+    lesson.findUnknownTerms()
+    return lesson
   }
 
   private mutating func scene(
@@ -61,17 +73,19 @@ public struct LessonReader {
       tree,
       [
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
-        "explain", "blind", "focus", "layout", "keys", "hints",
+        "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     var digest = Digest()
     // Only what decides a mark.
     for field in ["cluster", "setup", "predict", "task", "run"] {
-      digest.combine(tree[field]?.json.text() ?? "")
+      digest.combine(tree[field].map(Self.withoutArrangement) ?? "")
     }
+    if let poll = tree["poll"] { digest.combine(Self.withoutArrangement(poll)) }
     scene.digest = digest.hexadecimal
     scene.view = previous?.view ?? .overview
-    if let view: YAMLTree = tree["view"] { scene.view = try syntax.choice(view) }
+    if let view: YAMLTree = tree["view"] { scene.view = try self.view(view) }
+    scene.part = tree["part"] == nil ? previous?.part ?? "" : try prose(tree["part"])
     if let layout: YAMLTree = tree["layout"] {
       let chosen: Scene.Layout = try syntax.choice(layout)
       guard scene.view == .overview else {
@@ -89,10 +103,14 @@ public struct LessonReader {
     }
     scene.setup = try steps(tree["setup"])
     scene.filter = try prose(tree["filter"])
-    scene.narration = try prose(syntax.required("say", in: tree))
-    if let field: YAMLTree = tree["predict"] { scene.prediction = try prediction(field) }
+    (scene.narration, scene.openingTerms) = Self.unmarking(try passage(syntax.required("say", in: tree)))
+    if let field = tree["predict"] { scene.prediction = try question(field, isPoll: false) }
+    if let field = tree["poll"] {
+      guard scene.prediction == nil else { throw syntax.problem(field, "expected predict or poll, not both") }
+      scene.prediction = try question(field, isPoll: true)
+    }
     if tree["task"] != nil || tree["solution"] != nil {
-      scene.task = try prose(syntax.required("task", in: tree))
+      scene.task = try passage(syntax.required("task", in: tree))
       // Discard the solution's figures: they do not exist when a learner solves the task.
       let shared: Figures = figures
       scene.solution = try steps(syntax.required("solution", in: tree))
@@ -104,7 +122,8 @@ public struct LessonReader {
     scene.hints = try texts(tree["hints"], of: "hints")
     scene.steps = try steps(tree["run"])
     scene.focus = try texts(tree["focus"], of: "names or texts")
-    scene.explanation = try prose(tree["explain"])
+    (scene.explanation, scene.resultTerms) = Self.unmarking(try passage(tree["explain"]))
+    scene.notes = try passage(tree["notes"])
     if let stray: LessonStep = (scene.setup + scene.solution).first(where: { $0.verb == "check" }) {
       throw syntax.problem(stray.tree, "expected until or expect; a check belongs under run")
     }
@@ -114,25 +133,21 @@ public struct LessonReader {
     return scene
   }
 
-  private func prediction(_ tree: YAMLTree) throws(ManifestProblem) -> Prediction {
-    try syntax.check(tree, ["question", "options", "answer", "feedback"])
-    var options: [String] = []
-    let list: YAMLTree = try syntax.required("options", in: tree)
-    for item in try syntax.list(list, of: "options", 2...Prediction.letters.count) {
-      options.append(try prose(item))
+  /// How a question's options are shown decides no mark.
+  private static func withoutArrangement(_ tree: YAMLTree) -> String {
+    guard case .object(var object) = tree.json, object["shown"] != nil else { return tree.json.text() }
+    object["shown"] = nil
+    return JSONValue.object(object).text()
+  }
+
+  /// By its name on the screen, or by its older one.
+  private func view(_ tree: YAMLTree) throws(ManifestProblem) -> Scene.View {
+    let name = tree.json.stringValue?.lowercased() ?? ""
+    guard let view = Scene.View.titles[name] ?? Scene.View(rawValue: name) else {
+      let names = Scene.View.allCases.map { $0 == .topology ? "map" : $0.rawValue }
+      throw syntax.problem(tree, "expected one of \(names.joined(separator: ", "))")
     }
-    var prediction: Prediction = Prediction(
-      question: try prose(syntax.required("question", in: tree)), options: options,
-      answer: try syntax.index(
-        syntax.required("answer", in: tree), in: Array(Prediction.letters.prefix(options.count))))
-    guard let feedback: YAMLTree = tree["feedback"] else { return prediction }
-    let wrong: [Int] = options.indices.filter { $0 != prediction.answer }
-    try syntax.check(feedback, wrong.map { Prediction.letters[$0] })
-    for option in wrong {
-      guard let text: YAMLTree = feedback[Prediction.letters[option]] else { continue }
-      prediction.feedback[option] = try prose(text)
-    }
-    return prediction
+    return view
   }
 
   /// One text, or a list of them.

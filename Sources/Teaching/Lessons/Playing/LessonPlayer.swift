@@ -100,6 +100,8 @@ public struct LessonPlayer: Sendable {
 
   /// The figures that are measured so far.
   public var figures: Figures { (run?.state ?? start.state).figures }
+  /// A question with a right answer is open, so nothing may forecast it.
+  public var isAsking: Bool { phase == .intro && scene.prediction?.answer != nil }
   /// The learner is working on a task.
   public var isSolving: Bool { phase == .intro && scene.task != nil }
 
@@ -254,7 +256,7 @@ public struct LessonPlayer: Sendable {
     switch phase {
     case .intro where isSolving && !hasActed(on: timeline):
       return solved.contains(index) ? try openNext() : nil
-    case .intro where !scene.steps.isEmpty:
+    case .intro where !scene.steps.isEmpty || scene.prediction != nil:
       begin(on: timeline, withSolution: false)
       // Actions that the learner has rewound must not replay during the run.
       return timeline.isInPast ? Timeline(timeline.world) : nil

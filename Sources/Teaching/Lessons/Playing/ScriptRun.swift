@@ -20,6 +20,8 @@ public struct ScriptRun: Sendable {
     public let output: String
     /// The step has `show: true`.
     public let showsOutput: Bool
+    /// Whether it is a command that a user could type, and not a fault.
+    public let isCommand: Bool
     let step: Int
   }
 
@@ -177,6 +179,7 @@ public struct ScriptRun: Sendable {
   private func commandLine(_ step: ScenarioStep) -> String? {
     switch step.action {
     case .apply: return "$ kubectl apply -f -"
+    case .ssh(NodeLogin.workstation, let command, _): return "$ " + command
     case .ssh(let host, let command, _): return "root@\(host):~# " + command
     case .kubectl, .etcdctl:
       return steps.first?.tree.fields.first.map {
@@ -211,7 +214,8 @@ public struct ScriptRun: Sendable {
         let text: String = commandLine(step) ?? act.text
         actions.append(
           Action(
-            text: text, output: shown(act.output), showsOutput: showsOutput, step: steps.startIndex)
+            text: text, output: shown(act.output), showsOutput: showsOutput,
+            isCommand: commandLine(step) != nil, step: steps.startIndex)
         )
       case .outcome(let outcome):
         guard !outcome.holds else { continue }

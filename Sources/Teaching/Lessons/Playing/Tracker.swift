@@ -55,7 +55,7 @@ extension Lesson {
       texts += scene.focus + scene.hints
       if let prediction: Prediction = scene.prediction {
         texts +=
-          [prediction.question] + prediction.options
+          [prediction.question] + prediction.order.map(prediction.wording)
           + prediction.feedback.sorted { $0.key < $1.key }.map(\.value)
       }
     }

@@ -165,6 +165,8 @@ public struct DashboardLoop {
     if theme.name != state.themeName {
       theme = Self.theme(state.themeName, themes, depth, isAscii)
     }
+    // A page scrolls sideways, so a phone gets the narrowest screen that there is.
+    let width = state.isInBrowser ? max(width, state.leastWidth) : width
     state.screenSize = (width, height)
     var frame = MainScreen.render(
       state, width: width, height: height, theme: theme, reusing: spare.take())

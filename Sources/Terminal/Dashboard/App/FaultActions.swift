@@ -11,6 +11,11 @@ extension AppState {
       guard case .details(let row) = sheet.content else { return nil }
       return Self.target(of: row)
     }
+    if case .node(let name)? = selectedRow, screen == .overview, let stage = sceneStage,
+      !stage.draws(machine: name, isWorker: !masters.contains(name))
+    {
+      return nil
+    }
     return selectedRow.flatMap(Self.target)
   }
 

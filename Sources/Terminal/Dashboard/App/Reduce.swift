@@ -20,9 +20,19 @@ extension AppState {
     if let line = lessonCommand(clickedBy: key) {
       ask(.command, text: line)
     } else if !hold(key) {
+      let meaning = clickedPoint(key).flatMap(meaning(ofWordAt:))
       take(belowBanner(key))
+      // A click that does nothing but select also explains the word under it.
+      if let meaning, commands.isEmpty, overlays.isEmpty, notice == nil { say(meaning) }
     }
     return takeCommands()
+  }
+
+  private func clickedPoint(_ key: Key) -> Point? {
+    guard case .mouse(let mouse) = key, mouse.action == .press, mouse.button == .left,
+      context == .main, prompt == nil, !isOnCall
+    else { return nil }
+    return mouse.position
   }
 
   /// Adds a command to the reducer's result.
@@ -81,6 +91,10 @@ extension AppState {
       return say("canceled: the last command had to be confirmed with y", .error)
     }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
+    switch intent {
+    case .move, .click, .focusNext, .failOrHeal: narration.showsSelection = true
+    default: break
+    }
     // The letters go through a picture's items in order, and the arrows go where they point.
     if case .special = key, case .move(let direction) = intent, moveInPicture(direction) { return }
     apply(intent)
@@ -88,7 +102,7 @@ extension AppState {
 
   /// In big mode, converts a mouse position to the coordinates of the view below the status board.
   private func inBody(_ key: Key) -> Key {
-    guard isBig, case .mouse(var mouse) = key,
+    guard isBig, sceneStage == nil, case .mouse(var mouse) = key,
       BigScreen.fits(width: screenSize.width, height: screenSize.height)
     else { return key }
     mouse.position = BigScreen.inner(mouse.position, height: screenSize.height)
@@ -111,6 +125,9 @@ extension AppState {
   mutating func apply(_ intent: Intent) {
     guard !isHidden(intent) else {
       return say(isOnCall ? Self.onCallRefusal : BlindScreen.refusal, .warn)
+    }
+    guard !hidesForecasts || !intent.looksAhead else {
+      return say("That would give the answer away. Predict, and play the scene first.", .warn)
     }
     let entersSetup = didReachSetup
     // Don't reset this on a click: a click on a hint calls `apply` again with the hint's intent.
@@ -163,6 +180,7 @@ extension AppState {
     case .runWithout: runWithout()
     case .doStep: send(.doScenarioStep)
     case .help: toggleHelp()
+    case .words: openWords()
     case .commandLog: toggleCommandLog()
     case .prompt: ask(.command)
     case .faultMenu: openFaultMenu()
@@ -211,6 +229,11 @@ extension AppState {
     themeName = themeNames[(index + 1) % themeNames.count]
     say("theme \(themeName)")
   }
+}
+
+extension Intent {
+  /// Whether it shows what the cluster is going to do.
+  fileprivate var looksAhead: Bool { [.whyCluster, .why, .whatIf, .view(.next)].contains(self) }
 }
 
 extension Key {

@@ -14,6 +14,12 @@ enum BigScreen {
     Point(x: point.x, y: max(point.y - boardRows(height: height), 0))
   }
 
+  static func embolden(_ buffer: inout CellBuffer, below top: Int, _ theme: Theme) {
+    let faint = [Role.dim, .border, .tab].map { theme[$0].foreground }
+    let text = theme[.text].over(theme.base).foreground
+    buffer.embolden(buffer.bounds.cut(top: top).rest, replacing: faint, with: text)
+  }
+
   static func render(_ state: AppState, width: Int, height: Int, theme: Theme) -> MainScreen.Frame {
     let top: Int = boardRows(height: height)
     var plain: AppState = state
@@ -23,10 +29,8 @@ enum BigScreen {
     var frame: MainScreen.Frame = body
     frame.buffer = CellBuffer(width: width, height: height, style: theme.base)
     frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + top) }
-    let faint: [Color] = [Role.dim, .border, .tab].map { theme[$0].foreground }
-    let text: Color = theme[.text].over(theme.base).foreground
     frame.buffer.copy(rows: 0..<body.buffer.height, of: body.buffer, x: 0, y: top)
-    frame.buffer.embolden(frame.buffer.bounds.cut(top: top).rest, replacing: faint, with: text)
+    embolden(&frame.buffer, below: top, theme)
     var board: Rect = frame.buffer.bounds.cut(top: top).top
     if top == 0, state.overlays.isEmpty, let tab: Rect = body.geometry.screens[.overview] {
       board = frame.buffer.bounds.row(tab.y)

@@ -24,6 +24,10 @@ struct Footer {
   /// two rows, so that the panes don't jump from step to step.
   func messageRows(width: Int, height: Int) -> Int {
     let log = CommandLogView(state: state).height
+    guard state.sceneStage == nil else {
+      let notice = state.notice.map { TextWidth.wrapped($0.text, columns: width - 2).count } ?? 0
+      return log + min(notice, 2)
+    }
     guard isFlexible else {
       let isLong = state.guidedPace != nil || state.notice?.isSmallStep == true && width < 140
       return log + (isLong ? 2 : 1)
@@ -37,6 +41,7 @@ struct Footer {
 
   /// The rows that the message takes from a picture.
   func coveredRows(width: Int, height: Int) -> Int {
+    guard state.sceneStage == nil else { return messageRows(width: width, height: height) }
     guard isFlexible else { return 0 }
     let isCaptionAbove = captionRows(width: width, height: height) > 0
     guard let text = state.notice?.text ?? (isCaptionAbove ? nil : caption?.text) else { return 0 }
@@ -46,6 +51,7 @@ struct Footer {
   func render(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
     let log: CommandLogView = CommandLogView(state: state)
     let (dock, below): (Rect, Rect) = layout.message.cut(top: log.height)
+    if state.sceneStage != nil { frame.buffer.fill(layout.message, theme.base) }
     log.render(into: &frame.buffer, in: dock, theme: theme)
     let message: Rect = below.inset(horizontal: 1)
     if let notice = state.notice {
@@ -129,7 +135,7 @@ struct Footer {
     let fitting =
       forms.first { TextWidth.of($0.text) <= columns } ?? (columns == rect.width ? forms.last : nil)
     guard let present = fitting else {
-      let greeting = state.isNew ? Self.greeting(columns: rect.width - words.width) : ""
+      let greeting = state.isNew ? greeting(columns: rect.width - words.width) : ""
       frame.buffer.spans([Span(greeting, theme[.info])] + words, in: rect)
       return
     }
@@ -170,12 +176,13 @@ struct Footer {
   }
 
   /// The longest greeting for new users that fits.
-  private static func greeting(columns: Int) -> String {
+  private func greeting(columns: Int) -> String {
     let forms = [
       "This is a simulated Kubernetes cluster in virtual time; ? opens help. ",
       "A simulated cluster in virtual time. ", "A simulated cluster. ",
     ]
-    return forms.first { $0.count <= columns } ?? ""
+    let offer = state.offersTour ? [state.keys.naming("New to Kubernetes? Press I for the tour. ")] : []
+    return (offer + forms).first { $0.count <= columns } ?? ""
   }
 
 }

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Explain
 import Inspection
+import Lessons
 import TerminalCore
 import Widgets
 
@@ -20,7 +21,7 @@ struct Header {
     }
     let (status, verdict) = convergence(columns: rect.width - used, theme)
     frame.statements += verdict
-    if !state.isBlind, let reach = state.snapshot.health.reach {
+    if !state.isBlind, has(.requests), let reach = state.snapshot.health.reach {
       frame.statements.append(
         Statement("requests \(reach.percent)%", [.requests(reach.target, percent: reach.percent)]))
     }
@@ -34,9 +35,11 @@ struct Header {
       .render(into: &frame.buffer, in: rect, theme: theme)
   }
 
+  private func has(_ part: Scene.Stage.Part) -> Bool { state.sceneStage?.has(part) ?? true }
+
   /// Whether the cluster has converged and, as far as it fits, what is outstanding.
   private func convergence(columns: Int, _ theme: Theme) -> ([StatusLine.Segment], [Statement]) {
-    guard !state.isBooting, !state.isBlind else { return ([], []) }
+    guard !state.isBooting, !state.isBlind, has(.health) else { return ([], []) }
     let health = state.snapshot.health
     let items = health.outstanding
     let verdict = health.isConverged ? "converged" : "settling"
@@ -96,7 +99,7 @@ struct Header {
       if let text = isRacing ? "\(pace.perMille / 1000)x" : pace.paceText {
         segments.append(StatusLine.Segment([Span(text, theme[.changed])], priority: 7))
       }
-    } else if !state.isBooting {
+    } else if !state.isBooting, state.sceneStage == nil || state.isRunning {
       var speed = [Span(state.session.isPlayingScene ? "auto" : state.speed.text)]
       if state.isRunning, let reached = state.meter.shortfall(of: state.speed) {
         speed.append(Span(" (reached \(reached))", theme[.warn]))
@@ -124,7 +127,7 @@ struct Header {
 
   /// The clock text. It includes milliseconds while paused or running slower than real time.
   private var clock: String {
-    if state.guidedPace != nil { return String(clockText(state.timeline.now).prefix { $0 != "." }) }
+    if state.guidedPace != nil || state.sceneStage != nil { return String(clockText(state.timeline.now).prefix { $0 != "." }) }
     let isSlow = state.speed.perMille.map { $0 < 1000 } ?? false
     let isStanding = !state.isRunning && !state.isBooting && state.seek == nil
     return isStanding || isSlow
@@ -134,7 +137,7 @@ struct Header {
   /// How many test requests succeed at the worst entrance, now and over the last minute.
   private func requests(_ theme: Theme, verb: String) -> [StatusLine.Segment] {
     let recent = state.track.moments(upTo: state.timeline.now, seconds: 60)
-    guard let reach = state.snapshot.health.reach else { return [] }
+    guard has(.requests), let reach = state.snapshot.health.reach else { return [] }
     let (percent, isWide) = (reach.percent, verb.count > " ok".count)
     let name = TextWidth.truncated(
       reach.target.key.name, columns: 14, ellipsis: theme.glyphs.ellipsis)
@@ -167,6 +170,7 @@ struct Header {
       // The evidence is too long for this line, and would push everything else out of it.
       segments.append(StatusLine.Segment([Span("INVARIANT VIOLATED", theme[.error])], priority: 9))
     }
+    guard has(.health) else { return segments + requests(theme, verb: verb) }
     if !observation.hasQuorum, !state.isBooting, !observation.hasNoEtcd {
       var isAlone = false
       if case .controlPlane(.noQuorum(let quorum))? = state.snapshot.health.obstacle,
@@ -187,6 +191,7 @@ struct Header {
           [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 7))
     }
     segments += requests(theme, verb: verb)
+    guard state.sceneStage == nil else { return segments }
     let faults = Span(state.faultsText, theme[state.faultsRole])
     segments.append(StatusLine.Segment([faults], priority: 5))
     segments.append(

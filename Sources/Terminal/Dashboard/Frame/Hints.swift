@@ -1,5 +1,6 @@
 import Engine
 import Inspection
+import Lessons
 import Session
 import TerminalCore
 import Widgets
@@ -34,7 +35,8 @@ extension AppState {
       case "pod-shell" where selectedPod == nil && selectedMachine == nil: continue
       case "pod-shell" where selectedPod == nil: title = "ssh"
       case "pod-shell": title = "Shell"
-      case "lessons" where isNew: priority = 9
+      case "tour" where offersTour: (title, priority) = ("Tour", 10)
+      case "lessons" where isNew && !offersTour: priority = 9
       case "next-moment" where isNarrow: title = "Next"
       case "slow-motion" where guidedPace != nil: title = "Steady"
       case "slow-motion" where lesson != nil || (isNew && isNarrow): continue
@@ -65,6 +67,9 @@ extension AppState {
     }
     return hints
   }
+
+  /// Until the first key of a user who has never opened a lesson.
+  var offersTour: Bool { isNew && session.lessonProgress == LessonProgress() && !isInBrowser }
 
   private var isInDetails: Bool {
     if case .details? = topSheet?.content { true } else { false }

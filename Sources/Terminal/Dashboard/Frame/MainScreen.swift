@@ -45,7 +45,7 @@ public enum MainScreen {
     var frame = Frame(buffer: spare.take() ?? CellBuffer(width: 0, height: 0))
     frame.buffer.reset(width: width, height: height, style: theme.base)
     let minimum = ScreenLayout.minimum
-    guard width >= minimum.width, height >= minimum.height || state.narration.isAbove else {
+    guard width >= state.leastWidth, height >= minimum.height || state.narration.isAbove else {
       let text = "too small: \(width)x\(height), needs \(minimum.width)x\(minimum.height)"
       frame.buffer.line(
         text, in: frame.buffer.bounds, row: max(height / 2, 0), style: theme[.warn],
@@ -58,6 +58,7 @@ public enum MainScreen {
       messageRows: state.narration.hidesMessages
         ? 0 : footer.messageRows(width: width, height: height),
       captionRows: footer.captionRows(width: width, height: height), isPicture: state.showsPicture,
+      hasTimeline: state.sceneStage == nil,
       hasTabs: !state.narration.hidesTabs && (keepsTabs || !state.showsPicture || height >= 28))
     var canvas = Canvas(
       context: ScreenContext(state), frame: frame, theme: theme, style: layout.style)
@@ -89,7 +90,6 @@ public enum MainScreen {
     let shell = ShellView(state: state)
     let (main, below) = layout.main.cut(
       bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
-    shell.render(&canvas, in: below)
     if state.showsListOnCall {
       if !main.isEmpty { state.openScreen.render(&canvas, in: main) }
     } else if state.isBlind {
@@ -111,6 +111,8 @@ public enum MainScreen {
       if below.isEmpty || !main.isEmpty { state.openScreen.render(&canvas, in: main) }
       TimelineStrip(state: state).render(&canvas, in: layout.strip)
     }
+    if !below.isEmpty { canvas.frame.buffer.fill(below, theme.base) }
+    shell.render(&canvas, in: below)
     Footer(state: state).render(into: &canvas.frame, layout: layout, theme: theme)
   }
 

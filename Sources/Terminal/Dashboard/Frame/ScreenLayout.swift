@@ -21,7 +21,7 @@ struct ScreenLayout: Sendable, Hashable {
 
   /// - Parameter isPicture: the overview's pictures give the rows of the boxes to their panes, and
   ///   on a short screen those of the timeline too.
-  init(width: Int, height: Int, messageRows: Int = 1, captionRows: Int = 0, isPicture: Bool = false, hasTabs: Bool = true)
+  init(width: Int, height: Int, messageRows: Int = 1, captionRows: Int = 0, isPicture: Bool = false, hasTimeline: Bool = true, hasTabs: Bool = true)
   {
     let screen = Rect(x: 0, y: 0, width: width, height: height)
     let (top, below) = screen.cut(top: 1)
@@ -33,8 +33,8 @@ struct ScreenLayout: Sendable, Hashable {
     let (upper, hintRow) = rest.cut(bottom: 1)
     hints = hintRow
     let (content, messageRow) = upper.cut(bottom: messageRows)
-    let (main, past) = content.cut(
-      bottom: height >= 50 ? 5 : height >= (isPicture ? 44 : 34) && width >= 76 ? 3 : 0)
+    let stripRows = height >= 50 ? 5 : height >= (isPicture ? 44 : 34) && width >= 76 ? 3 : 0
+    let (main, past) = content.cut(bottom: hasTimeline ? stripRows : 0)
     self.main = main
     strip = past
     message = messageRow

@@ -62,6 +62,8 @@ public enum Intent: Sendable, Hashable {
   /// Opens the workstation's terminal.
   case workstation
   case help
+  /// Explains the glossary's terms that are on the screen.
+  case words
   case prompt, commandLog
   case nextTheme
   case confirm

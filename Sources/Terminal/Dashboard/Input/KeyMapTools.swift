@@ -30,6 +30,8 @@ extension KeyMap {
     Entry("command-log", "Command log", program, [.char("L")], [.main, .popup], .commandLog),
     Entry("shell", "Your shell: kubectl, ssh", program, [.char("!")], [.main], .shell),
     Entry("lessons", "Lessons", program, [.char("P")], [.main], .lesson("")),
+    Entry("tour", "Take the tour", program, [.char("I")], [.main], .lesson("tour")),
+    Entry("words", "Words on this screen", program, [.char("D")], [.main, .popup], .words),
     Entry("copy", "Copy the selection", program, [.char("y")], [.main, .popup], .copy),
   ]
 }

@@ -1,3 +1,4 @@
+import Inspection
 import TerminalCore
 import Widgets
 
@@ -14,7 +15,10 @@ extension AppState {
   }
 
   private func component(at point: Point) -> RowID? {
-    geometry.components.first { $0.key.contains(point) }?.value
+    guard screen == .overview, let row = geometry.components.first(where: { $0.key.contains(point) })?.value,
+      case .control(let role, _) = row, PaneRows.controlRoles.contains(role)
+    else { return nil }
+    return row
   }
 
   private func pane(at point: Point) -> Pane? {

@@ -1,3 +1,4 @@
+import Inspection
 import TerminalCore
 import Widgets
 
@@ -26,7 +27,7 @@ struct ScreenGeometry: Sendable, Hashable {
   var sheetHidden = 0
   /// If spots overlap, the smaller ones come first.
   var spots: [Spot] = []
-  /// The control plane's components on the masters' cards.
+  /// The labels of the components in a picture.
   var components: [Rect: RowID] = [:]
   /// The tabs of the views.
   var screens: [ScreenID: Rect] = [:]

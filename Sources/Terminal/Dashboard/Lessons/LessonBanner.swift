@@ -1,5 +1,6 @@
 import Basics
 import Lessons
+import Session
 import TerminalCore
 import Widgets
 
@@ -16,21 +17,30 @@ struct LessonBanner {
   private let isTall: Bool
   private var page: Int { min(state.narration.page, pages.count - 1) }
 
+  /// The rows of text above a stage, which are kept so that it does not move.
+  private static let stageRows: Int = 6
+
   /// Nil without a lesson, or while its narration is hidden.
   init?(_ state: AppState, width: Int, height: Int) {
     let spare: Int = height - ScreenLayout.minimum.height
     guard !state.narration.isHidden, let player: LessonPlayer = state.lesson,
-      width >= ScreenLayout.minimum.width, spare >= 0
+      width >= state.leastWidth, spare >= 0
     else { return nil }
     self.state = state
     self.player = player
     isTall = height >= 36
     // If there is no space for both, the narration fills the screen until the user hides it.
     let fills: Bool = spare < 3
-    let most: Int = fills ? height - 2 : !isTall && player.phase == .running ? 2 : min(spare, 8)
+    let isStaged = state.sceneStage != nil
+    // A phone has rows to spare, and needs them.
+    let isPhone = isStaged && width < 70
+    let isBrief = !isTall && !isStaged && player.phase == .running
+    let most: Int = fills ? height - 2 : isBrief ? 2 : min(spare, isPhone ? 12 : 8)
+    let caption = isStaged ? state.stageCaption : nil
     func narration(_ choice: Int?) -> Narration {
       Narration(
-        player, choice: choice, on: state.timeline, columns: min(width - 2, 118), rows: most)
+        player, choice: choice, on: state.timeline, columns: min(width, StageView.widest) - 2,
+        rows: isStaged && player.phase == .running ? min(most, Self.stageRows) : most, caption: caption)
     }
     let own: Narration = narration(player.choice)
     var needed: Int = own.leastRows
@@ -38,7 +48,8 @@ struct LessonBanner {
       // Every learner gets the same view, whatever they chose.
       needed = prediction.options.indices.map { narration($0).leastRows }.max() ?? needed
     }
-    let text: Int = fills || isTall || player.phase == .running ? most : min(max(needed, 1), most)
+    let least = isStaged ? Self.stageRows : 1
+    let text: Int = fills || isTall || isBrief || isPhone ? most : min(max(needed, least), most)
     rows = fills ? height : text + (isTall ? 2 : 1)
     pages = Self.paginate(own.blocks, rows: text)
   }
@@ -67,18 +78,20 @@ struct LessonBanner {
     let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
     if rows < height {
       below.narration.isAbove = true
-      below.narration.hidesTabs = !isTall && !state.isBig
+      below.narration.hidesTabs = !isTall && !state.isBig || state.sceneStage != nil
+      if state.sceneStage != nil { below.isBig = false }
       below.narration.hidesMessages =
-        !isTall && state.prompt == nil && state.notice == nil && state.guidedPace == nil
-        && !state.commandLog.isVisible && state.observation.violations.isEmpty
+        (state.sceneStage != nil || !isTall && state.prompt == nil && state.guidedPace == nil)
+        && state.notice == nil && !state.commandLog.isVisible && state.observation.violations.isEmpty
       let body: MainScreen.Frame = MainScreen.render(
         below, width: width, height: height - rows, theme: theme)
       frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
       frame.geometry = body.geometry
+      if state.isBig, state.sceneStage != nil { BigScreen.embolden(&frame.buffer, below: rows, theme) }
       frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + rows) }
       // The projector's board moves the dashboard further down.
       let inner: Int = BigScreen.inner(Point(x: 0, y: height), height: height - rows).y
-      let top: Int = rows + (state.isBig ? height - inner : 0)
+      let top: Int = rows + (below.isBig ? height - inner : 0)
       if !state.isBlind {
         frame.geometry.evidence = [
           Rect(x: 0, y: top, width: width, height: 1), body.geometry.view.lowered(by: top),
@@ -101,7 +114,7 @@ struct LessonBanner {
   private func renderTitle(into frame: inout MainScreen.Frame, theme: Theme) {
     let lesson: Lesson = player.lesson
     let place: String = "\(player.index + 1)/\(lesson.scenes.count)  \(player.scene.title)"
-    let title: String = "\(lesson.id) \(player.phase == .summary ? lesson.title : place)"
+    let title: String = "\(lesson.name) \(player.phase == .summary ? lesson.title : place)"
     let bar: Rect = frame.buffer.bounds.row(0)
     frame.buffer.fill(bar, theme[.tabActive])
     let readings: [String] = readings
@@ -130,21 +143,28 @@ struct LessonBanner {
       return player.hasActed(on: state.timeline) ? "Solved" : "Solved earlier"
     }
     if player.isSolving, player.failedRun != nil { return "Not solved yet" }
+    if state.sceneStage != nil || !player.scene.part.isEmpty {
+      return state.screenSize.width < 70 ? "" : player.scene.part
+    }
     let tab = state.screen == .trace ? state[TraceScreen.self].tab : state.screen
     return isTall || state.isBlind ? "" : "\(tab.key) \(tab.title)"
   }
 
   private func renderText(into frame: inout MainScreen.Frame, theme: Theme) {
     for (row, line) in pages[page].enumerated() {
-      var x: Int = 1
+      var x: Int = 1 + (state.sceneStage == nil ? 0 : max(frame.buffer.width - StageView.widest, 0) / 2)
       for phrase in line {
         let style: Style = state.isBig ? theme[phrase.role].adding(.bold) : theme[phrase.role]
         let width: Int = frame.buffer.text(
           phrase.text, x: x, y: row + 1, style: style.over(theme.base))
         let area: Rect = Rect(x: x, y: row + 1, width: width, height: 1)
         if phrase.isOutput { frame.geometry.evidence.append(area) }
-        if let option: Int = phrase.option {
-          frame.geometry.lessonKeys[area] = Key(name: Prediction.letters[option])
+        if let option = phrase.option, let prediction = player.scene.prediction {
+          frame.geometry.lessonKeys[area] = Key(name: prediction.letter(of: option))
+        }
+        for columns in phrase.terms {
+          let place = Rect(x: x + columns.lowerBound, y: area.y, width: columns.count, height: 1)
+          frame.buffer.restyle(place, Style(foreground: theme[.changed].foreground, attributes: .bold))
         }
         for (columns, line) in phrase.commands {
           let place = Rect(x: x + columns.lowerBound, y: area.y, width: columns.count, height: 1)
@@ -158,7 +178,12 @@ struct LessonBanner {
 
   /// Replaces the dashboard's hints with the lesson's, followed by as many of its own as fit.
   private func renderKeys(into frame: inout MainScreen.Frame, theme: Theme) {
-    let own: [Hint] = keys + [Hint(state.label(ofReserved: "T"), "Hide", .ctrl("t"), priority: 6)]
+    let isStaged = state.sceneStage != nil
+    var own = keys + (isStaged ? [Hint("?", "Words", .char("?"), priority: 13)] : [])
+    own.append(Hint(state.label(ofReserved: "T"), isStaged ? "Dashboard" : "Hide", .ctrl("t"), priority: 6))
+    if !player.scene.notes.isEmpty, !state.isInBrowser {
+      own.append(Hint(state.label(ofReserved: "N"), "Notes", .ctrl("n"), priority: 4))
+    }
     var hints: [HintLine.Hint] = own.enumerated().map {
       HintLine.Hint($1.label, $1.title, priority: $1.priority, number: -1 - $0)
     }
@@ -171,8 +196,13 @@ struct LessonBanner {
       switch entry.intent {
       case .toggleRun where state.isRunning: add("Pause", 12)
       case .toggleRun where player.phase == .running: add("Resume", 12)
+      case .failOrHeal where state.sceneStage?.has(.selection) == true: add(hint.title, 14)
+      case .toggleRun where isStaged && !player.isSolving: continue
       case .toggleRun: add("Let time pass", player.isSolving ? 10 : 3)
       case .prompt where player.isSolving: add("Command", 12)
+      case .nextMoment where isStaged && player.phase == .running: add("Next step", 10)
+      case .quit where isStaged: add("Quit", 5)
+      case _ where isStaged: continue
       case .lesson: add("Lessons", 10)
       case .guidedPace where player.phase == .intro: continue
       // "N Next" would stand beside "PgDn Next".
@@ -217,9 +247,10 @@ struct LessonBanner {
     case .intro: break
     }
     var hints: [Hint] = []
-    if let count: Int = player.scene.prediction?.options.count {
-      let chosen: String = player.choice.map { "Predicted: \(Prediction.letters[$0])" } ?? "Predict"
-      hints = [Hint("a-\(Prediction.letters[count - 1])", chosen, nil)]
+    if let prediction = player.scene.prediction {
+      let (verb, done) = prediction.answer == nil ? ("Vote", "Voted") : ("Predict", "Predicted")
+      let chosen = player.choice.map { "\(done): \(prediction.letter(of: $0))" } ?? verb
+      hints = [Hint("a-\(Prediction.letters[prediction.options.count - 1])", chosen, nil)]
     }
     guard player.isSolving else {
       return hints + forward(player.scene.steps.isEmpty ? "Next" : "Play") + back
@@ -235,10 +266,18 @@ struct LessonBanner {
   }
 }
 
+extension AppState {
+  /// The step that is playing, in words that the lesson has introduced.
+  fileprivate var stageCaption: String? {
+    guard guidedPace?.caption(in: timeline.world) != nil, let step = guidedPace?.step else { return nil }
+    return lesson?.scene.caption(of: step)?.text
+  }
+}
+
 extension Scene {
   /// All that the learner reads before the scene runs.
   var openingText: String {
-    ([narration, task ?? "", prediction?.question ?? ""] + (prediction?.options ?? []))
+    ([narration, task ?? "", prediction?.question ?? ""] + (prediction.map { $0.order.map($0.wording) } ?? []))
       .joined(separator: " ")
   }
 }

@@ -14,6 +14,9 @@ struct NarrationState: Sendable {
   /// The user's layout of the overview, while a scene has its own.
   var ownLayout: OverviewLayout?
 
+  /// The user has moved the selection, so even a stage shows it.
+  var showsSelection: Bool = false
+
   /// The last key asked to quit a drill.
   var isLeaving: Bool = false
   /// The last command of a drill was begun with a letter, so the next may be too.
@@ -33,7 +36,19 @@ extension AppState {
   public mutating func play(_ player: LessonPlayer) { updateSession { $0.play(player) } }
 
   /// While a question is open, nothing on the screen may forecast its answer.
-  var hidesForecasts: Bool { lesson?.phase == .intro && lesson?.scene.prediction != nil }
+  var hidesForecasts: Bool { lesson?.isAsking == true }
+
+  /// The scene's stage, unless the user has asked for the whole dashboard or for another view.
+  var sceneStage: Scene.Stage? {
+    guard let lesson, lesson.phase != .summary, screen == narration.stage,
+      !narration.isHidden || narration.isAbove
+    else { return nil }
+    return lesson.scene.stage
+  }
+
+  var leastWidth: Int {
+    sceneStage != nil && screen == .overview ? StageView.narrowest : ScreenLayout.minimum.width
+  }
 
   var banner: LessonBanner? {
     LessonBanner(self, width: screenSize.width, height: screenSize.height)
@@ -67,7 +82,9 @@ extension AppState {
     guard let lesson, context != .question else { return false }
     switch key {
     case .pageDown where !overlays.isEmpty, .pageUp where !overlays.isEmpty: return false
-    case .pageDown where narration.isHidden, .ctrl("t"): narration.isHidden.toggle()
+    case .pageDown where narration.isHidden, .ctrl("t"):
+      narration.isHidden.toggle()
+      readRows()
     case .pageDown where narration.page + 1 < banner?.pages.count ?? 0: narration.page += 1
     case .pageDown
     where lesson.isSolving && !lesson.hasActed(on: timeline)
@@ -83,11 +100,12 @@ extension AppState {
     case .pageUp where narration.page > 0: narration.page -= 1
     case .pageUp: send(.lesson(.back))
     case .ctrl("r"): send(.lesson(.reset))
+    case .ctrl("n"): openNotes()
+    case .char("?") where sceneStage != nil && overlays.isEmpty: openWords()
     case .character(let letter, []) where lesson.phase == .intro && !narration.isHidden:
-      guard let prediction: Prediction = lesson.scene.prediction,
-        let option: Int = Prediction.letters.firstIndex(of: String(letter))
+      guard let prediction = lesson.scene.prediction, Prediction.letters.contains(String(letter))
       else { return false }
-      if option < prediction.options.count { send(.lesson(.choose(option))) }
+      if let option = prediction.option(lettered: String(letter)) { send(.lesson(.choose(option))) }
     default: return false
     }
     return true
@@ -119,7 +137,7 @@ extension AppState {
     let library: [MenuItem] = Self.builtInLessons.map {
       let progress: String = session.lessonProgress.summary(of: $0)
       let length: String = $0.minutes.map { "\($0) min" } ?? ""
-      return item("\($0.id) \($0.title)", progress.isEmpty ? length : progress, $0.id)
+      return item("\($0.name) \($0.title)", progress.isEmpty ? length : progress, $0.name)
     }
     guard let lesson else { return library }
     let scenes: [MenuItem] = lesson.lesson.scenes.enumerated().map {
@@ -164,8 +182,8 @@ extension AppState {
     refresh()
     guard let scene: Scene = lesson?.scene else { return }
     narration.stage = screen
-    if scene.layout != nil || !scene.keys.isEmpty { narration.ownLayout = layout }
-    if let own: Scene.Layout = scene.layout {
+    if scene.layout != nil || scene.stage != nil || !scene.keys.isEmpty { narration.ownLayout = layout }
+    if let own = scene.layout ?? (scene.stage == nil ? nil : .picture) {
       self[OverviewScreen.self].layout = OverviewLayout(rawValue: own.rawValue) ?? .picture
     }
     if screen == .overview, self[OverviewScreen.self].layout == .application { focus = .pods }

@@ -14,6 +14,8 @@ struct Narration {
     var isOutput: Bool = false
     /// The parts of it that a click puts on the command line.
     var commands: [(columns: Range<Int>, line: String)] = []
+    /// The columns of the terms that it introduces.
+    var terms: [Range<Int>] = []
   }
   typealias Line = [Phrase]
 
@@ -22,9 +24,10 @@ struct Narration {
   /// The rows that it needs. Feedback may push the explanation to a second page, to leave the rows
   /// to the view.
   private(set) var leastRows: Int = 0
-  private let columns: Int
+  private var columns: Int
 
-  init(_ player: LessonPlayer, choice: Int?, on timeline: WorldTimeline, columns: Int, rows: Int) {
+  /// - Parameter caption: the step that is playing, if it is told here and not under the picture.
+  init(_ player: LessonPlayer, choice: Int?, on timeline: WorldTimeline, columns: Int, rows: Int, caption: String? = nil) {
     self.columns = columns
     switch (player.phase, player.run) {
     case (.summary, _):
@@ -34,7 +37,9 @@ struct Narration {
         wrap("End of the lesson. \(score)", .title),
         wrap(player.lesson.objective.isEmpty ? "" : "Test yourself: " + player.lesson.objective),
       ]
-    case (.running, let run?): blocks = [progress(player, run, rows: rows)]
+    case (.running, let run?): 
+      let told = Array(wrap(caption ?? "", .changed).prefix(max(rows - 1, 0)))
+      blocks = [progress(player, run, rows: rows - told.count) + told]
     case (.result, let run?): blocks = run.passed ? result(player, run, choice) : failure(run)
     default: blocks = player.isSolving ? task(player, timeline, rows: rows) : intro(player)
     }
@@ -66,6 +71,53 @@ struct Narration {
     }
   }
 
+  /// A text that may have lists and code. Each term is marked where it first stands.
+  private func passage(_ text: String, introducing terms: [Glossary.Term]) -> [Line] {
+    var (lines, unmarked, isCode): ([Line], [Glossary.Term], Bool) = ([], terms, false)
+    for paragraph in text.split(separator: "\n").map(String.init) {
+      guard !paragraph.hasPrefix("```") else {
+        isCode.toggle()
+        continue
+      }
+      guard !isCode else {
+        lines += wrap("  " + paragraph, .info, isOutput: true)
+        continue
+      }
+      let first = lines.count
+      lines += item(paragraph)
+      mark(&unmarked, in: &lines[first...])
+    }
+    return lines
+  }
+
+  /// The later rows of a list's item hang under its first word.
+  private func item(_ paragraph: String) -> [Line] {
+    guard let bullet = paragraph.prefixMatch(of: /\s*(?:[-*]|\d+\.)\s/)?.0, bullet.count < columns / 2
+    else { return wrap(paragraph) }
+    var narrower = self
+    narrower.columns -= bullet.count
+    return narrower.wrap(String(paragraph.dropFirst(bullet.count))).enumerated().map { row, line in
+      [Phrase(text: row == 0 ? String(bullet) : padded("", bullet.count), role: .text)] + line
+    }
+  }
+
+  private func mark(_ terms: inout [Glossary.Term], in lines: inout ArraySlice<Line>) {
+    guard !terms.isEmpty else { return }
+    // The rows are joined, because a term may stand on two of them.
+    let joined = lines.map { $0.last?.text ?? "" }.joined(separator: " ")
+    for found in Glossary.occurrences(in: joined) where terms.contains(found.term) {
+      terms.removeAll { $0 == found.term }
+      var start = TextWidth.of(String(joined[..<found.range.lowerBound]))
+      let length = joined[found.range].count
+      for row in lines.indices {
+        let last = lines[row].count - 1
+        let width = TextWidth.of(lines[row][last].text)
+        lines[row][last].terms.append((start..<start + length).clamped(to: 0..<width))
+        start -= width + 1
+      }
+    }
+  }
+
   /// Puts phrases side by side for as long as they fit.
   private func flow(_ phrases: [Phrase]) -> [Line] {
     var lines: [Line] = []
@@ -86,9 +138,9 @@ struct Narration {
 
   private func intro(_ player: LessonPlayer) -> [[Line]] {
     let figures: Figures = player.start.state.figures
-    var blocks: [[Line]] = [wrap(figures.fill(player.scene.narration))]
+    var blocks: [[Line]] = [passage(figures.fill(player.scene.narration), introducing: player.scene.openingTerms)]
     if let prediction: Prediction = player.scene.prediction {
-      let options: [Phrase] = prediction.options.indices.map {
+      let options: [Phrase] = prediction.order.map {
         Phrase(
           text: figures.fill(prediction.label($0)), role: $0 == player.choice ? .selection : .info,
           option: $0)
@@ -124,6 +176,8 @@ struct Narration {
   private func checkpointLines(_ player: LessonPlayer, _ timeline: WorldTimeline) -> [Line] {
     let isBlind: Bool = player.scene.isBlind
     guard !isBlind || player.failedRun != nil else { return [] }
+    // A beginner reads the state off the stage.
+    let hidesDetails = isBlind || (player.scene.stage != nil && player.lesson.level == .beginner)
     var (failing, others): ([Line], [Line]) = ([], [])
     for (name, checkpoint) in zip(player.scene.checkpoints, player.checkpoints(on: timeline)) {
       guard let checkpoint else {
@@ -133,10 +187,9 @@ struct Narration {
       if checkpoint.holds {
         others += wrap("[x] " + checkpoint.name, .ok)
       } else {
-        let detail: String = (checkpoint.holds ? checkpoint.detail : checkpoint.state).split(
-          separator: "\n"
-        ).joined(separator: " ")
-        failing += wrap("[ ] " + checkpoint.name + (isBlind ? "" : ": " + detail), .warn).prefix(2)
+        let detail = checkpoint.state.split(separator: "\n").joined(separator: " ")
+        let text = "[ ] " + checkpoint.name + (hidesDetails ? "" : ": " + detail)
+        failing += wrap(text, .warn).prefix(2)
       }
     }
     return failing + others
@@ -147,7 +200,8 @@ struct Narration {
     let topic: String = player.scene.prediction?.question ?? player.scene.task ?? player.scene.title
     let heading: [Line] = Array(wrap(player.start.state.figures.fill(topic), .title).prefix(rows))
     var lines: [Line] = []
-    for action in run.actions.reversed() {
+    // On a stage, the caption tells a fault in plain words.
+    for action in run.actions.reversed() where player.scene.stage == nil || action.isCommand {
       let wrapped: [Line] = wrap(action.text, .info)
       guard heading.count + lines.count + wrapped.count <= rows else { break }
       lines = wrapped + lines
@@ -164,11 +218,13 @@ struct Narration {
       }
       verdict.append(
         Phrase(text: player.start.state.figures.fill(prediction.question), role: .title))
-      verdict.append(Phrase(text: "Answer: " + label(prediction.answer), role: .ok))
-      if choice == prediction.answer {
+      if let answer = prediction.answer {
+        verdict.append(Phrase(text: "Answer: " + label(answer), role: .ok))
+      }
+      if prediction.isRight(choice) {
         verdict.append(Phrase(text: "You were right.", role: .ok))
       } else if let choice {
-        verdict.append(Phrase(text: "You chose: " + label(choice), role: .warn))
+        verdict.append(Phrase(text: "You chose: " + label(choice), role: prediction.answer == nil ? .info : .warn))
         feedback = wrap(player.start.state.figures.fill(prediction.feedback[choice] ?? ""), .warn)
       }
     }
@@ -182,7 +238,8 @@ struct Narration {
       wrap($0.text, .info) + wrap($0.output, .info, isOutput: true)
     }
     return [
-      flow(verdict) + feedback, output, wrap(run.state.figures.fill(player.scene.explanation)),
+      flow(verdict) + feedback, output,
+      passage(run.state.figures.fill(player.scene.explanation), introducing: player.scene.resultTerms),
     ]
   }
 

@@ -204,9 +204,13 @@ extension AppState {
     }
   }
 
-  /// A pod's tile does not bear its name.
+  /// A pod's tile does not bear its name, and a component's label may have a shorter one.
   private func tiles(of target: SceneFocus, in geometry: ScreenGeometry) -> [Rect] {
-    geometry.spots.filter {
+    let labels = geometry.components.filter {
+      guard case .control(let role, _) = $0.value else { return false }
+      return [target.text, "kube-" + target.text].contains(role.name)
+    }
+    return Array(labels.keys) + geometry.spots.filter {
       guard case .pod(let uid)? = row($0.pane, $0.index) else { return false }
       return observation.pods[uid]?.key.name == target.text && !$0.rect.isEmpty
     }.map(\.rect)
@@ -245,7 +249,7 @@ extension AppState {
         return spots.last { $0.contains(point) }
           ?? Rect(x: pane.x, y: mark.y, width: pane.width, height: 1)
       }
-    if !isRunning, lesson.phase != .running, !lesson.isSolving, !view.isEmpty {
+    if sceneStage == nil, !isRunning, lesson.phase != .running, !lesson.isSolving, !view.isEmpty {
       let faint: Style = theme[.dim].over(theme.base)
       let alarming: [Color] = [Role.error, .warn].map { theme[$0].over(theme.base).foreground }
         .filter { $0 != theme[.text].over(theme.base).foreground }

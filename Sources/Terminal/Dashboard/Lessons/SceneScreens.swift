@@ -3,48 +3,76 @@ import Manifests
 import Session
 import TerminalCore
 
-/// A scene played with its model solution on an 80x24 screen, without a terminal.
+/// A scene played with its model solution on a screen of one size, without a terminal.
 struct SceneScreens {
-  private var state: AppState
+  typealias Size = (width: Int, height: Int)
+
+  /// The first is the one that every lesson must fit.
+  static let sizes: [Size] = [(80, 24), (100, 30), (200, 60)]
+
+  private let state: AppState
   private let opening: MainScreen.Frame
   /// One frame for each page of the result's text.
-  private var results: [MainScreen.Frame] = []
+  private let results: [MainScreen.Frame]
   private let player: LessonPlayer
+  private let size: Size
 
-  init(_ player: LessonPlayer) {
-    self.player = player
-    var options: AppState.Options = AppState.Options()
+  /// Plays the scene once, and draws it at each size.
+  static func all(_ player: LessonPlayer) -> [SceneScreens] {
+    var options = AppState.Options()
     options.session.world = player.start.world
-    state = AppState(options)
-    state.screenSize = (80, 24)
-    state.play(player)
-    state.lookAhead { true }
-    opening = state.renderOffScreen()
+    var before = AppState(options)
+    before.screenSize = sizes[0]
+    before.play(player)
+    before.lookAhead { true }
+    _ = before.renderOffScreen()
+    var after = before
     if !player.scene.steps.isEmpty {
-      state.run([.lesson(player.isSolving ? .showSolution : .forward), .lesson(.forward)])
-      state.advance(now: 1) { true }
+      after.run([.lesson(player.isSolving ? .showSolution : .forward), .lesson(.forward)])
+      after.advance(now: 1) { true }
     }
-    for page in 0..<(state.banner?.pages.count ?? 1) {
-      state.narration.page = page
-      results.append(state.renderOffScreen())
+    return sizes.map { SceneScreens(player, before: before, after: after, size: $0) }
+  }
+
+  private init(_ player: LessonPlayer, before: AppState, after: AppState, size: Size) {
+    var (before, after) = (before, after)
+    (before.screenSize, after.screenSize) = (size, size)
+    opening = before.renderOffScreen()
+    if size != Self.sizes[0] {
+      _ = after.renderOffScreen()
+      after.pointAtFocus()
+    }
+    results = (0..<(after.banner?.pages.count ?? 1)).map { page in
+      after.narration.page = page
+      return after.renderOffScreen()
+    }
+    state = after
+    self.player = player
+    self.size = size
+  }
+
+  private var place: String {
+    "the \(size.width)x\(size.height) screen "
+      + "(view \(state.screen), \(results[0].geometry.view.height) rows)"
+  }
+
+  var keyProblems: [String] {
+    player.scene.keys.filter { AppState.arrangingIntent($0) == nil }.map {
+      "keys: \"\($0)\" does not arrange a view; expected keys such as v, z, tab, j or page-down"
     }
   }
 
-  var problems: [String] {
-    let scene: Scene = player.scene
-    var problems: [String] = scene.keys.filter { AppState.arrangingIntent($0) == nil }.map {
-      "keys: \"\($0)\" does not arrange a view; expected keys such as v, z, tab, j or page-down"
-    }
-    guard !scene.focus.isEmpty, let figures: Figures = state.lesson?.figures else {
-      return problems
-    }
-    func isAtResult(_ target: SceneFocus) -> Bool {
-      results.contains { state.isShown(target, in: $0) }
-    }
-    let place: String =
-      "the 80x24 screen (view \(state.screen), \(results[0].geometry.view.height) rows)"
+  private func isAtResult(_ target: SceneFocus) -> Bool {
+    results.contains { state.isShown(target, in: $0) }
+  }
+
+  /// The focus, and the figures that the text cites, if they are not on the screen.
+  var focusProblems: [String] {
+    let scene = player.scene
+    guard !scene.focus.isEmpty, let figures = state.lesson?.figures else { return [] }
+    var problems: [String] = []
     for text in scene.focus.map(figures.fill) where !isAtResult(SceneFocus(text)) {
-      let advice: String =
+      let advice =
         state.isShown(SceneFocus(text), in: opening)
         ? "it is there when the scene opens, but the focus must be there at the result"
         : "spell it as the view does, change view, layout, keys or filter, or shorten the text"
@@ -57,7 +85,7 @@ struct SceneScreens {
     for (name, value) in before + after {
       guard let value, !isAtResult(SceneFocus(text: value)) else { continue }
       // A figure from before the run may be on the opening screen instead.
-      let isOld: Bool = player.figures.fill("$(\(name))") == value
+      let isOld = player.figures.fill("$(\(name))") == value
       if isOld, state.isShown(SceneFocus(text: value), in: opening) { continue }
       problems.append(
         "the text cites $(\(name)), which is \"\(value)\", but that is not on \(place): "
@@ -66,8 +94,34 @@ struct SceneScreens {
     return problems
   }
 
+  /// The terms that are on the screen before a lesson has introduced them.
+  var termProblems: [String] {
+    let scene = player.scene
+    let asides = scene.hints + (scene.prediction?.feedback.sorted { $0.key < $1.key }.map(\.value) ?? [])
+    let early = ([opening.buffer.runningText] + asides).joined(separator: " ")
+    let late = results.map(\.buffer.runningText).joined(separator: " ")
+    let stillUnknown = scene.unknownTerms.filter { !scene.resultTerms.contains($0) }
+    let found =
+      Glossary.terms(in: early, among: scene.unknownTerms) + Glossary.terms(in: late, among: stillUnknown)
+    return found.map {
+      "the term \"\($0.name)\" is on the screen before it is introduced: "
+        + "mark it as [[\($0.name)]] here or earlier, or take it off the stage"
+    }
+  }
+
+  /// The components that the scene's title and opening are about, if its stage lacks them.
+  var subjectProblems: [String] {
+    let scene = player.scene
+    guard let stage = scene.stage, scene.view == .overview, !scene.isBlind else { return [] }
+    let subjects = Glossary.terms(in: scene.title + ". " + scene.narration, among: Glossary.all)
+    return subjects.compactMap { term in
+      guard let part = term.part, !stage.has(part) else { return nil }
+      return "the text is about \"\(term.name)\", which is not drawn: add \(part.rawValue) to the stage"
+    }
+  }
+
   var lines: [String] {
-    let pages: [(String, MainScreen.Frame)] = results.enumerated().map {
+    let pages = results.enumerated().map {
       ("at its result" + (results.count > 1 ? ", page \($0 + 1)" : ""), $1)
     }
     return ([("as it opens", opening)] + (player.scene.steps.isEmpty ? [] : pages)).flatMap {
@@ -79,18 +133,24 @@ struct SceneScreens {
 }
 
 extension LessonCheck {
-  /// Also checks that each scene with a focus shows it, and the figures that it cites, at 80x24.
+  /// Also checks each scene's screens at three sizes. In a teacher's file, only what is missing at
+  /// 80x24 fails, and the rest is a warning.
   ///
-  /// - Parameter printsScreens: adds every scene's screens to the transcript.
+  /// - Parameter printsScreens: adds every scene's 80x24 screens to the transcript.
   public static func onScreen(_ lesson: Lesson, printsScreens: Bool = false)
     throws(ManifestProblem) -> LessonCheck
   {
-    try LessonCheck(lesson) { player in
-      guard printsScreens || !player.scene.focus.isEmpty || !player.scene.keys.isEmpty else {
-        return ([], [])
+    let isStrict = lesson.isBuiltIn && LessonLibrary.ids.contains(lesson.id)
+    return try LessonCheck(lesson) { player in
+      let screens = SceneScreens.all(player)
+      let basic = screens[0].keyProblems + screens[0].focusProblems
+      var further = screens[0].subjectProblems
+      for problem in screens.dropFirst().flatMap(\.focusProblems) + screens.flatMap(\.termProblems)
+      where !further.contains(problem) {
+        further.append(problem)
       }
-      let screens: SceneScreens = SceneScreens(player)
-      return (screens.problems, printsScreens ? screens.lines : [])
+      let warnings = isStrict ? [] : further.map { "   WARN  " + $0 }
+      return (basic + (isStrict ? further : []), warnings + (printsScreens ? screens[0].lines : []))
     }
   }
 }

@@ -72,6 +72,8 @@ struct Sheet: Sendable {
     case log
     /// What happened when earlier work was opened.
     case notices
+    /// The glossary's terms that are on the screen.
+    case words
     /// The list of commands.
     case commands
     /// A drill's complaint or debrief.

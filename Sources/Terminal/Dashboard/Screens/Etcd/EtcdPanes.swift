@@ -51,7 +51,7 @@ struct EtcdPanes {
       .etcd, in: rect, title: "Members",
       subtitle: [
         canvas.span(
-          context.observation.quorumLine(columns: rect.width - 16), context.observation.quorumRole)
+          context.quorumLine(columns: rect.width - 16), context.observation.quorumRole)
       ])
     EtcdMembers(model: model).render(&canvas, in: inner)
   }

@@ -18,7 +18,7 @@ struct RaftView {
     let step = max(digits + 1, rect.width >= 160 ? 9 : 6)
     let picture = context.cluster.raftPicture(entries: (rect.width - 2 - nameWidth) / step)
     let quorum = canvas.span(
-      context.observation.quorumLine(columns: rect.width - 16), context.observation.quorumRole)
+      context.quorumLine(columns: rect.width - 16), context.observation.quorumRole)
     let members = canvas.framed(.etcd, in: top, title: "Members", subtitle: [quorum])
     RaftMembers(picture: picture).render(&canvas, in: members.inset(horizontal: 1))
     guard below.height > frame else { return }

@@ -6,7 +6,7 @@ import Widgets
 
 /// The wires from the workers and kubectl to the API servers, with the nodes' heartbeats on them.
 ///
-/// In one row they are a single line. A second row has the heartbeats, and with four the load
+/// In one row they are a single line. A second row has the heartbeats, and with three or four the load
 /// balancer stands in the middle.
 struct APIWires {
   /// The wire of one worker, or the bundle of a zone's.
@@ -24,18 +24,16 @@ struct APIWires {
   var ends: [End] = []
 
   static let role: Role = .info
-  private static let balancer: String = "load balancer"
 
-  private var hasHub: Bool { rect.height >= 4 }
+  private var hasHub: Bool { rect.height >= 3 }
   private var hub: Int {
     masters.count % 2 == 1 ? masters[masters.count / 2].lowerTap : rect.middle.x
   }
   /// The row in which the workers' wires meet.
   private var busRow: Int { rect.y + (hasHub ? 2 : 0) }
 
-  /// Returns the free space beside the load balancer.
-  mutating func render(_ traffic: StepTraffic, _ canvas: inout Canvas, clip: Rect) -> Rect {
-    guard !rect.isEmpty, !masters.isEmpty else { return .zero }
+  mutating func render(_ traffic: StepTraffic, into circuit: inout Circuit, _ canvas: inout Canvas, clip: Rect) {
+    guard !rect.isEmpty, !masters.isEmpty else { return }
     for index in ends.indices where rect.height == 1 {
       // In a single row, a worker's mark must not be taken for a master's.
       if masters.contains(where: { abs($0.lowerTap - ends[index].place.x) < 2 }) {
@@ -54,7 +52,8 @@ struct APIWires {
       canvas.put(canvas.mark(.cut), at: Point(x: card.lowerTap, y: rect.y), clip: clip)
     }
     for end in ends { render(end, &canvas, clip: clip) }
-    let free = renderBalancer(traffic, &canvas)
+    renderHub(traffic, into: &circuit, &canvas)
+    if canvas.context.parts.isMap { record(in: &circuit) }
     let cells = route.filter(area.contains)
     if cells.count > 2 {
       let index = min(traffic.progress * (cells.count - 1) / 1000, cells.count - 2)
@@ -63,7 +62,17 @@ struct APIWires {
         Span(arrow, canvas.colour(.changed).adding([.bold, .reverse])), at: cells[index], clip: clip
       )
     }
-    return free
+  }
+
+  private func record(in circuit: inout Circuit) {
+    let middle = Point(x: hub, y: rect.y + 1)
+    for card in masters {
+      circuit.toBalancer[card.node.name] = way(fromHubTo: card).dropFirst().reversed()
+    }
+    for end in ends {
+      guard let name = end.node?.name else { continue }
+      circuit.toBalancer[name] = way(from: end, to: masters[0]).prefix { $0 != middle } + [middle]
+    }
   }
 
   private func way(fromHubTo master: MasterCard) -> [Point] {
@@ -115,12 +124,12 @@ struct APIWires {
     }
     canvas.join(Point(x: end.place.x, y: end.place.y + 1))
     let heartbeat = end.heartbeats[0]
-    guard heartbeat != .none else { return }
+    guard heartbeat != .none, canvas.context.parts.has(.heartbeats) || !node.isPowered else { return }
     var sign = canvas.mark(
       heartbeat == .stopped ? .cut : heartbeat == .late ? .lateHeartbeat : .heartbeat)
     if heartbeat == .fresh { sign.style = sign.style.adding([.bold, .reverse]) }
     canvas.put(sign, at: end.place, clip: clip)
-    guard rect.height > 1, end.place.y < rect.bottom, heartbeat == .stopped || heartbeat == .late,
+    guard canvas.context.parts.has(.heartbeats), end.place.y != busRow, end.place.y < rect.bottom, heartbeat == .stopped || heartbeat == .late,
       let age = node.heartbeatAge
     else { return }
     let next =
@@ -132,25 +141,24 @@ struct APIWires {
       at: Point(x: end.place.x + 2, y: end.place.y), clip: clip)
   }
 
-  private func renderBalancer(_ traffic: StepTraffic, _ canvas: inout Canvas) -> Rect {
-    let name = Span(Self.balancer, canvas.colour(wiring.hasBalancer ? .text : .error))
-    let label = (wiring.hasBalancer ? [] : [canvas.mark(.dead), Span(" ")]) + [name]
+  private func renderHub(_ traffic: StepTraffic, into circuit: inout Circuit, _ canvas: inout Canvas) {
     guard hasHub else {
-      guard !wiring.hasBalancer else { return .zero }
-      canvas.line(
-        [Span(" ")] + label + [Span(" ")],
-        in: rect.row(0).centered(width: label.width + 2, height: 1))
-      return .zero
+      guard !wiring.hasBalancer else { return }
+      let label = [Span(" "), canvas.mark(.dead), Span(" \(HubRow.balancer) ", canvas.colour(.error))]
+      return canvas.line(label, in: rect.row(0).centered(width: label.width, height: 1))
     }
+    HubRow(wiring: wiring, row: rect.row(1), hub: hub, isUserSending: traffic.isUsers)
+      .render(into: &circuit, &canvas)
+    guard let end = circuit.toCloud.last, let last = masters.last else { return }
+    // The cloud controller's wire leaves the masters at their right.
+    let start = Point(x: min(last.rect.right - 2, end.x), y: rect.y)
+    circuit.toCloud = start.x > last.lowerTap ? Point.path([start, end]) : [end]
     let isAscii = canvas.glyphs.alphabet == .ascii
-    let client = [
-      Span("kubectl", traffic.isUsers ? canvas.litStyle : canvas.colour(.text)),
-      Span(isAscii ? " --> " : " ──▶ ", canvas.colour(traffic.isUsers ? .changed : Self.role)),
-    ]
-    let (free, place) = rect.row(1).cut(left: hub - label.width / 2 - client.width - rect.x)
-    canvas.line(client + label, in: place)
-    return place.cut(left: client.width + label.width + 3).rest.width > free.width
-      ? place.cut(left: client.width + label.width + 3).rest : free.inset(horizontal: 1)
+    for point in circuit.toCloud {
+      let isEnd = point == start || point == end
+      let sign = isAscii ? "." : start == end ? "╎" : isEnd ? (point == end ? "╮" : "╰") : "╌"
+      canvas.put(Span(sign, canvas.colour(.accent6)), at: point, clip: rect)
+    }
   }
 }
 
@@ -166,7 +174,7 @@ struct StepTraffic {
   /// How far the message has come, in thousandths.
   let progress: Int
 
-  init(rows: PictureRows, context: ScreenContext) {
+  init(rows: MachineRows, context: ScreenContext) {
     progress = context.stepProgress
     let cluster = context.cluster
     guard let step = context.step, step.isWrite || rows.choice?.step == step.id else { return }

@@ -20,7 +20,8 @@ struct ActionRows {
     // The last row looks ahead. A short pane leaves it out if it would only repeat NEXT, or if the
     // actions are being read.
     let least = canvas.frame.hasOutlook ? 6 : canvas.isFocused(.actions) ? 4 : 2
-    let next = rect.height >= least && !canvas.context.isBooting ? canvas.context.next : nil
+    let hasNext = !canvas.context.isBooting && canvas.context.parts.has(.nowAndNext)
+    let next = rect.height >= least && hasNext ? canvas.context.next : nil
     let (heading, below) = rect.cut(top: rect.height >= 8 && rect.width >= 100 ? 1 : 0)
     let list = below.cut(bottom: next == nil ? 0 : 1).rest
     let cursor = canvas.context.cursor(.actions)

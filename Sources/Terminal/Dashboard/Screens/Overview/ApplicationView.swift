@@ -83,6 +83,8 @@ struct BandColumns {
   private(set) var pod: Int = Width.leastPod
   private(set) var group: Int = 0
   private(set) var owner: Int = "Deployment".count
+  /// A phone has no room for them.
+  let hasOwners: Bool
   /// The extra length of each wire.
   private var slack: Int = 0
 
@@ -111,6 +113,7 @@ struct BandColumns {
   var ownerStart: Int { group == 0 ? setStart : setTrunk + Width.branch + slack }
 
   init(_ bands: [BandView], width: Int) {
+    hasOwners = width >= ScreenLayout.minimum.width - 2
     func most(_ size: (BandView) -> Int?) -> Int { bands.compactMap(size).max() ?? 0 }
     let serviceName = most { $0.route?.service.key.name.count }
     let ownerName = most { $0.workload?.reference.key.name.count }

@@ -134,7 +134,7 @@ struct BandView {
       heads.append((point(columns.serviceStart - 2, middle), isLost ? route.reach?.failure : nil))
       claim(route, &canvas)
     }
-    let hasOwner = workload.map { $0.reference.kind != .pod } ?? false
+    let hasOwner = columns.hasOwners && workload.map { $0.reference.kind != .pod } ?? false
     for (index, group) in band.groups.enumerated() {
       let own = rows.indices.filter { rows[$0].group == index }.map { $0 + top }
       guard let first = own.first else { continue }
@@ -153,7 +153,7 @@ struct BandView {
           from: columns.podStart + width + 1, y, via: columns.podTrunk,
           to: max(end, columns.podTrunk + 1), level, .border)
       }
-      guard let set = group.replicaSet else { continue }
+      guard columns.hasOwners, let set = group.replicaSet else { continue }
       let role = Tiles.role(workload: band.workload ?? 0, revision: group.revision)
       var block = Block(lines: [
         ("ReplicaSet" + (hasVersions ? " v\(group.revision)" : ""), role, set)
@@ -259,7 +259,7 @@ struct BandView {
     guard let object else { return canvas.line(spans, in: rect) }
     let pod = object.kind == .pod ? canvas.context.observation.pods[object.key]?.uid : nil
     let row = pod.map(RowID.pod) ?? RowID(object)
-    let isSelected = canvas.isFocused(.pods) && canvas.context.selectedRow(in: .pods) == row
+    let isSelected = canvas.isSelected(row)
     let isLit = canvas.context.isActedOn(object.kind, object.key)
     canvas.line(
       spans.map {

@@ -12,7 +12,7 @@ struct EtcdWires {
   static let externalRows: (least: Int, most: Int) = (2, 5)
   private static let role: Role = .accent4
 
-  func render(_ canvas: inout Canvas, in rect: Rect) {
+  func render(into circuit: inout Circuit, _ canvas: inout Canvas, in rect: Rect) {
     guard !rect.isEmpty else { return }
     let members = canvas.context.observation.members.filter {
       !$0.isRemoved || $0.state == .running
@@ -24,6 +24,7 @@ struct EtcdWires {
       for (_, x) in taps where taps.count > 1 {
         canvas.join(Point(x: x, y: rect.bottom), "╨", Self.role)
       }
+      for (name, x) in taps { circuit.raftTaps[name] = Point(x: x, y: rect.y) }
       return renderRaft(taps.sorted { $0.1 < $1.1 }, &canvas, in: rect)
     }
     let (above, link) = rect.cut(bottom: 1)
@@ -31,6 +32,11 @@ struct EtcdWires {
     let slots = MachineCards.row(
       of: members.count, in: above.cut(top: hasCards ? 1 : 0).rest, widest: 60)
     let taps = zip(members, slots).map { ($0.name, $1.x + ($1.width - 1) / 2) }
+    for (name, x) in taps {
+      circuit.raftTaps[name] = Point(x: x, y: rect.y)
+      circuit.storeTaps[name] = Point(x: x - 3, y: link.y)
+    }
+    for card in masters { circuit.storeTaps[card.node.name] = Point(x: card.lowerTap, y: link.y) }
     renderRaft(taps, &canvas, in: above.row(0))
     for (member, slot) in zip(members, slots) {
       if hasCards {
@@ -69,7 +75,10 @@ struct EtcdWires {
       put(Span(arrow, style), x + (leader < x ? -2 : 2))
     }
     let room = canvas.context.hasExternalEtcd ? 26 : 11
-    if taps[1].x - first >= room { put(Span(" Raft ", style), (first + taps[1].x) / 2 - 2) }
+    let isLost = !canvas.context.observation.hasQuorum && !canvas.context.isBooting
+    let label = isLost ? Span(" no quorum ", canvas.colour(.error)) : Span(" Raft ", style)
+    guard taps[1].x - first >= room else { return }
+    put(label, (first + taps[1].x) / 2 + 1 - label.width / 2)
   }
 
   private func words(_ member: Observation.Member, _ canvas: borrowing Canvas) -> (
@@ -83,11 +92,10 @@ struct EtcdWires {
 
   private func renderCard(_ member: Observation.Member, _ canvas: inout Canvas, in rect: Rect) {
     let (mark, (badge, state)) = (Mark(member), words(member, canvas))
-    canvas.spot(.member(member.name), of: .etcd, in: rect)
+    spot(member, &canvas, in: rect)
     let inner = canvas.card(
       member.name, in: rect, border: member.isReachable ? .border : .error, badge: badge,
-      isSelected: canvas.isFocused(.etcd) && canvas.context.selectedRow == .member(member.name),
-      isLit: canvas.context.isActing(.etcd, on: member.name))
+      isSelected: isSelected(member, canvas), isLit: isActing(member, canvas))
     let text = ["etcd " + state, state].fitting(inner.width - 3)
     canvas.line([Span(" "), canvas.mark(mark), canvas.span(" " + text)], in: inner)
   }
@@ -95,13 +103,27 @@ struct EtcdWires {
   private func renderName(_ member: Observation.Member, _ canvas: inout Canvas, in slot: Rect) {
     let (mark, badge) = (Mark(member), words(member, canvas).badge)
     let text = [member.name + (badge.map { " " + $0 } ?? ""), member.name].fitting(slot.width - 5)
-    let isLit = canvas.context.isActing(.etcd, on: member.name)
-    let style =
-      isLit ? canvas.litStyle : canvas.colour(member.isReachable ? .title : .error).adding(.bold)
+    var style = canvas.colour(member.isReachable ? .title : .error).adding(.bold)
+    if isActing(member, canvas) { style = canvas.litStyle }
+    if isSelected(member, canvas) { style = canvas.theme.selected(style, active: true) }
     let spans = [Span(" "), canvas.mark(mark), Span(" " + text, style), Span(" ")]
     let place = slot.centered(width: min(spans.width, slot.width), height: 1)
     canvas.line(spans, in: place)
-    canvas.spot(.member(member.name), of: .etcd, in: place)
+    spot(member, &canvas, in: place)
+  }
+
+  private func isActing(_ member: Observation.Member, _ canvas: borrowing Canvas) -> Bool {
+    canvas.context.isActing(.etcd, on: member.name) || canvas.litProcesses.contains(member.process)
+  }
+
+  /// The Map can select an external member's machine too.
+  private func isSelected(_ member: Observation.Member, _ canvas: borrowing Canvas) -> Bool {
+    canvas.isSelected(.member(member.name)) || canvas.isSelected(.host(member.name))
+  }
+
+  private func spot(_ member: Observation.Member, _ canvas: inout Canvas, in rect: Rect) {
+    if canvas.context.parts.isMap { canvas.spot(.host(member.name), of: .map, in: rect) }
+    canvas.spot(.member(member.name), of: .etcd, in: rect)
   }
 
   /// The wire on which the API servers, and nothing else, reach external etcd.

@@ -8,32 +8,49 @@ import TerminalCore
 /// From the top: Raft, which joins the etcd members; the masters; the wires from everything else to
 /// the API servers; the workers.
 struct MachineCards {
-  let rows: PictureRows
+  let rows: MachineRows
   let plan: MachinePlan
 
   private var picture: ClusterPicture { rows.picture }
 
-  /// Returns the free space beside the load balancer; empty if that has no row of its own.
-  func render(_ canvas: inout Canvas, in rect: Rect) -> Rect {
-    let nodes = canvas.context.observation.nodes
+  func render(_ canvas: inout Canvas, in rect: Rect) -> Circuit {
+    let (nodes, parts) = (canvas.context.observation.nodes, canvas.context.parts)
     let (etcd, belowEtcd) = rect.cut(top: plan.etcd)
     let (top, belowMasters) = belowEtcd.cut(top: plan.master)
     let (wires, area) = belowMasters.cut(top: plan.bus)
     let traffic = StepTraffic(rows: rows, context: canvas.context)
     let masters = nodes.filter { !$0.isWorker }
-    let cards = zip(masters, Self.row(of: masters.count, in: top, widest: 60)).map {
+    let places = Self.row(of: masters.count, in: top, widest: MachinePlan.widestMaster)
+    let cards = zip(masters, places).filter { parts.draws($0.0) }.map {
       MasterCard(rows: rows, node: $0, rect: $1, isWriting: traffic.server == $0.name)
     }
+    var circuit = Circuit()
     for card in cards { card.render(&canvas) }
-    EtcdWires(wiring: rows.wiring, masters: cards).render(&canvas, in: etcd)
+    EtcdWires(wiring: rows.wiring, masters: cards).render(into: &circuit, &canvas, in: etcd)
     var bus = APIWires(wiring: rows.wiring, masters: cards, rect: wires)
     if let columns = plan.columns {
       renderWorkers(columns: columns, bus: &bus, &canvas, in: area)
     } else {
-      bus.ends = NodeCells(picture: picture, heartbeats: rows.wiring.heartbeats).render(
-        &canvas, in: area)
+      bus.ends = renderCells(&canvas, in: area)
     }
-    return bus.render(traffic, &canvas, clip: rect)
+    bus.render(traffic, into: &circuit, &canvas, clip: rect)
+    return circuit
+  }
+
+  /// Workers that are too many for cards. On the Map, one of them has its processes below.
+  private func renderCells(_ canvas: inout Canvas, in area: Rect) -> [APIWires.End] {
+    let context = canvas.context
+    let (cells, last) = area.cut(bottom: context.parts.isMap ? 1 : 0)
+    let ends = NodeCells(picture: picture, heartbeats: rows.wiring.heartbeats).render(&canvas, in: cells)
+    let selected = context.selectedMachine.flatMap(context.observation.nodes.named)
+    guard !last.isEmpty,
+      let node = selected?.isWorker == true ? selected : context.observation.nodes.first(where: \.isWorker)
+    else { return ends }
+    let (name, rest) = last.cut(left: node.name.count + 2)
+    canvas.line(" " + node.name, .title, in: name)
+    canvas.spot(.node(node.name), of: .map, in: name)
+    _ = AgentRows(node: node).render(&canvas, in: rest)
+    return ends
   }
 
   /// Cards side by side, in the middle of an area.
@@ -59,8 +76,8 @@ struct MachineCards {
     for first in stride(from: 0, to: workers.count, by: columns) {
       let own = workers[first...].prefix(columns)
       let places = Self.row(
-        of: own.count, in: rest.cut(top: plan.worker).top, widest: 48, columns: columns)
-      for (index, place) in zip(own, places) {
+        of: own.count, in: rest.cut(top: plan.worker).top, widest: MachinePlan.widestWorker, columns: columns)
+      for (index, place) in zip(own, places) where canvas.context.parts.draws(nodes[index]) {
         let node = nodes[index]
         renderWorker(node, &canvas, in: place)
         canvas.verdict(
@@ -78,6 +95,7 @@ struct MachineCards {
   private func renderWorker(_ node: Observation.Node, _ canvas: inout Canvas, in rect: Rect) {
     var inner = canvas.machineCard(node, in: rect)
     if canvas.installation(of: node, in: inner) { return }
+    inner = AgentRows(node: node).render(&canvas, in: inner)
     if inner.width >= 20 { inner = inner.inset(horizontal: 1) }
     let tiles = picture.tiles(on: node.name)
     var edge: Rect? = rect.row(rect.height - 1).inset(horizontal: 1)
@@ -102,10 +120,7 @@ struct MachineCards {
     }
     if let (forms, role) = belief {
       // A fault's own words are on the edge.
-      if node.isPowered, !node.faults.isEmpty, !canvas.context.cluster.network.isIsolated(node.host)
-      {
-        edge = nil
-      }
+      if canvas.badge(of: node) == "FAULT" { edge = nil }
       if let row = takeRow(leaving: min(max(tiles.count, 1), 2)) {
         canvas.line(forms.fitting(row.width), role, in: row)
       }
@@ -117,11 +132,13 @@ struct MachineCards {
       if let row = takeRow(leaving: max(tiles.count, 1)) {
         canvas.line(forms.fitting(row.width), .info, in: row)
       }
-    } else if inner.height > rows.capacity + 1, let row = takeRow(leaving: 0) {
+    } else if canvas.context.parts.stage == nil, inner.height > rows.capacity + 1, let row = takeRow(leaving: 0) {
       let (used, all) = (coresText(node.cpuRequested), coresText(node.cpuAllocatable))
       let forms = ["\(used) of \(all) CPUs requested", "requests \(used)/\(all) CPU", ""]
       canvas.line(forms.fitting(row.width), in: row)
     }
+    // Without a row for them, the pods are signs on the lower edge.
+    if inner.isEmpty, let edge { inner = edge.cut(right: min(2 * tiles.count, edge.width)).right }
     guard picture.hasTiles else { return canvas.line(counted(node.pods, "pod"), in: inner) }
     Tiles(picture: picture).draw(
       tiles, capacity: belief == nil ? rows.capacity : 0, &canvas, in: inner)
@@ -135,12 +152,15 @@ struct MachineCards {
     return ["\(name): \(counted(count, "restart"))", counted(count, "restart")]
   }
 
-  /// The node's values of the labels that pods ask for.
+  /// The node's values of the labels that pods ask for, or on a stage all that the user has set.
   private func labels(of node: Observation.Node, _ canvas: borrowing Canvas) -> [String]? {
-    guard !picture.wantedLabels.isEmpty,
+    let hasAll = canvas.context.parts.has(.labels)
+    guard hasAll || !picture.wantedLabels.isEmpty && canvas.context.parts.stage == nil,
       let own = canvas.context.cluster.object(.node, ObjectKey(name: node.name))?.metadata.labels
     else { return nil }
-    let found = picture.wantedLabels.filter { $0 != "kubernetes.io/hostname" }.compactMap { key in
+    // A label with a prefix is one of the cluster's own.
+    let keys = hasAll ? own.entries.map(\.key).filter { !$0.contains("/") } : Array(picture.wantedLabels)
+    let found = keys.filter { $0 != "kubernetes.io/hostname" }.compactMap { key in
       own[key].map { (key: key, value: $0) }
     }
     guard !found.isEmpty else { return nil }

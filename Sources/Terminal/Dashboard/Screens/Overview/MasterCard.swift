@@ -8,7 +8,7 @@ import TerminalCore
 ///     │  ★ scheduler ─╮ │ ╭─ ★ controllers  │
 ///     ╰──────────── ● API server ───────────╯
 struct MasterCard {
-  let rows: PictureRows
+  let rows: MachineRows
   let node: Observation.Node
   let rect: Rect
   /// Whether the lit step passes through its API server.
@@ -37,31 +37,36 @@ struct MasterCard {
     }
     renderEdges(&canvas)
     // The processes of a machine that is off say nothing, so its card has room for what is awaited.
-    guard node.isPowered else {
+    guard node.isPowered || context.parts.isMap else {
       _ = renderStatus(&canvas, in: inner)
       return
     }
+    inner = AgentRows(node: node).render(&canvas, in: inner)
     let last = inner.row(inner.height - 1)
     inner = inner.cut(bottom: 1).rest
+    let (above, cloudRow) = inner.cut(bottom: context.parts.has(.cloudControllerManager) ? 1 : 0)
+    defer { if !cloudRow.isEmpty { renderCloudController(&canvas, in: cloudRow) } }
     guard !isNarrow else {
       let (left, right) = last.cut(left: (last.width + 2) / 2)
       render(.scheduler, &canvas, in: left.cut(right: 1).rest)
       render(.controllerManager, &canvas, in: right)
-      render(.etcd, &canvas, in: inner.row(0))
-      _ = renderStatus(&canvas, in: inner.cut(top: 1).rest)
+      render(.etcd, &canvas, in: above.row(0))
+      _ = renderStatus(&canvas, in: above.cut(top: 1).rest)
       return
     }
-    let wire = canvas.colour(isWriting ? .changed : APIWires.role)
-    let vertical = Span(String(canvas.glyphs.box.vertical), wire)
-    let isStoring = rows.wiring.storers.contains(node.name)
     renderPair(.scheduler, .controllerManager, hasLegs: true, &canvas, in: last)
-    canvas.put(
-      isStoring ? vertical : canvas.mark(.cut), at: Point(x: lowerTap, y: last.y), clip: rect)
-    guard !inner.isEmpty, !renderStatus(&canvas, in: inner) else { return }
-    for y in inner.y..<inner.bottom {
-      canvas.put(vertical, at: Point(x: lowerTap, y: y), clip: rect)
-    }
-    renderPair(.kubelet, .cloudControllerManager, hasLegs: false, &canvas, in: inner.row(0))
+    let hasStatus = !above.isEmpty && renderStatus(&canvas, in: above)
+    renderWireToEtcd(&canvas, from: hasStatus ? above.bottom : inner.y, through: last.y)
+    guard context.parts.isOverview, !hasStatus, !above.isEmpty else { return }
+    renderPair(.kubelet, .cloudControllerManager, hasLegs: false, &canvas, in: above.row(0))
+  }
+
+  private func renderWireToEtcd(_ canvas: inout Canvas, from top: Int, through bottom: Int) {
+    guard canvas.context.parts.has(.etcd), top <= bottom else { return }
+    let wire = Span(String(canvas.glyphs.box.vertical), canvas.colour(isWriting ? .changed : APIWires.role))
+    for y in top...bottom { canvas.put(wire, at: Point(x: lowerTap, y: y), clip: rect) }
+    guard !rows.wiring.storers.contains(node.name) else { return }
+    canvas.put(canvas.mark(.cut), at: Point(x: lowerTap, y: bottom), clip: rect)
   }
 
   private func renderEdges(_ canvas: inout Canvas) {
@@ -70,18 +75,19 @@ struct MasterCard {
     let taken = canvas.verdict(
       on: node, of: rows.choice?.choice,
       in: bottom.cut(right: bottom.width >= 21 ? 14 : 5).rest)
-    if let spans = spans(of: .apiServer, columns: bottom.width - taken - 2, canvas) {
+    if var spans = canvas.label(of: .apiServer, on: node, columns: bottom.width - taken - 2) {
+      if isWriting, spans.count > 1, spans[1].style != canvas.litStyle {
+        spans[1].style = canvas.colour(.changed)
+      }
       let label = [Span(" ")] + spans + [Span(" ")]
       let start = max(lowerTap - bottom.x - (label.width - 1) / 2, taken)
-      draw(label, of: .apiServer, &canvas, in: bottom.cut(left: start).rest)
+      canvas.draw(label, of: .apiServer, on: node.name, in: bottom.cut(left: start).rest)
     }
     guard !isNarrow else { return }
     let edge = rect.row(0).cut(left: upperTap - 1 - rect.x).rest
       .cut(right: 1 + (canvas.badge(of: node).map { $0.count + 2 } ?? 0)).rest
-    guard let spans = spans(of: .etcd, columns: edge.width - 2, canvas) else { return }
-    canvas.frame.buffer.spans(
-      [Span(" ")] + spans + [Span(" ")], in: edge, base: canvas.theme[.text])
-    canvas.spot(.member(node.name), of: .etcd, in: edge.cut(left: spans.width + 1).left)
+    guard let spans = canvas.label(of: .etcd, on: node, columns: edge.width - 2) else { return }
+    canvas.draw([Span(" ")] + spans + [Span(" ")], of: .etcd, on: node.name, in: edge)
   }
 
   /// Two components, on either side of the wire to etcd.
@@ -94,10 +100,10 @@ struct MasterCard {
     let right = row.cut(left: lowerTap + margin + 1 - row.x).rest
     let isAscii = canvas.glyphs.alphabet == .ascii
     for (role, place) in [(first, left), (second, right)] {
-      guard let spans = spans(of: role, columns: place.width, canvas) else { continue }
+      guard let spans = canvas.label(of: role, on: node, columns: place.width) else { continue }
       let isLeft = role == first
       let aligned = isLeft ? place.cut(right: max(spans.width, min(11, place.width))).right : place
-      draw(spans, of: role, &canvas, in: aligned)
+      canvas.draw(spans, of: role, on: node.name, in: aligned)
       guard hasLegs, margin == 4 else { continue }
       let isLit = isWriting && canvas.context.isActing(role, on: node.name)
       canvas.put(
@@ -130,64 +136,16 @@ struct MasterCard {
   }
 
   private func render(_ role: Process.Role, _ canvas: inout Canvas, in rect: Rect) {
-    guard let spans = spans(of: role, columns: rect.width, canvas) else { return }
-    draw(spans, of: role, &canvas, in: rect)
+    guard let spans = canvas.label(of: role, on: node, columns: rect.width) else { return }
+    canvas.draw(spans, of: role, on: node.name, in: rect)
   }
 
-  /// Draws a component, and lets a click select it.
-  private func draw(_ spans: [Span], of role: Process.Role, _ canvas: inout Canvas, in rect: Rect) {
-    canvas.line(spans, in: rect)
-    if role == .etcd { canvas.spot(.member(node.name), of: .etcd, in: rect) }
-    guard PaneRows.controlRoles.contains(role) else { return }
-    canvas.frame.geometry.components[rect.cut(left: spans.width).left] = .control(role, host: node.name)
-  }
-
-  /// A component's mark and the longest name that fits; nil if the machine has no such component.
-  private func spans(of role: Process.Role, columns: Int, _ canvas: borrowing Canvas) -> [Span]? {
-    let context = canvas.context
-    guard let process = context.cluster.process(role, on: node.host),
-      !context.cluster.isAbsent(process)
-    else { return nil }
-    var names = Self.names(role)
-    var mark = Mark.up
-    if let member = context.observation.members.first(where: { $0.process == process.id }) {
-      mark = Mark(member)
-      // All members have their roles written out, or none.
-      if member.state == .running, columns >= "* etcd follower".count {
-        names.insert("etcd " + (member.isReachable ? EtcdPane.word(member) : "cut off"), at: 0)
-      }
-    } else if !process.isRunning {
-      mark = process.state == .stopped ? .dead : process.state == .paused ? .paused : .booting
-    } else if let control = context.observation.control.first(where: { $0.process == process.id }) {
-      mark =
-        control.isLeader
-        ? .leads : !control.isReady ? .notReady : role == .apiServer ? .up : .follows
-    }
-    // Only a single word may touch its mark.
-    let name =
-      names.first { $0.count + ($0.contains(where: \.isWhitespace) ? 2 : 1) <= columns } ?? ""
-    let label = (name.isEmpty || name.count + 2 > columns ? "" : " ") + name
-    let row = role == .etcd ? RowID.member(node.name) : .control(role, host: node.name)
-    if canvas.isFocused(.control), context.selectedRow(in: .control) == row {
-      return [
-        Span(
-          canvas.glyphs.selected + label, canvas.theme.selected(canvas.theme[.text], active: true))
-      ]
-    }
-    let isPlain = [.up, .leads, .follows].contains(mark)
-    let colour: Role = isWriting && role == .apiServer ? .changed : isPlain ? .text : mark.role
-    let spans = [canvas.mark(mark), Span(label, canvas.colour(colour))]
-    return context.isActing(role, on: node.name)
-      ? spans.map { Span($0.text, canvas.litStyle) } : spans
-  }
-
-  private static func names(_ role: Process.Role) -> [String] {
-    switch role {
-    case .apiServer: ["API server", "API"]
-    case .scheduler: ["scheduler", "sched", "sch"]
-    case .controllerManager: ["controller manager", "controllers", "ctrl", "ctl"]
-    case .cloudControllerManager: ["cloud controller", "cloud", "ccm"]
-    default: [role.name]
-    }
+  /// Beside the wire to etcd if there is room, and otherwise across it.
+  private func renderCloudController(_ canvas: inout Canvas, in row: Rect) {
+    let beside = row.cut(left: lowerTap + 5 - row.x).rest
+    let place = beside.width >= "* cloud controller".count ? beside : row
+    guard let spans = canvas.label(of: .cloudControllerManager, on: node, columns: place.width) else { return }
+    let aligned = place == row ? row.centered(width: spans.width, height: 1) : place
+    canvas.draw(spans, of: .cloudControllerManager, on: node.name, in: aligned)
   }
 }

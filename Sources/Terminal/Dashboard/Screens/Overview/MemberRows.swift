@@ -6,11 +6,13 @@ import TerminalCore
 struct MemberRows {
   let picture: ClusterPicture
 
+  private static let widthForTerms: Int = 48
+
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let observation = canvas.context.observation
     let members = observation.members
-    var quorum = observation.quorumLine(columns: rect.width - 14)
-    if members.count >= rect.height, observation.spareMembers >= 0, observation.alarms.isEmpty {
+    var quorum = canvas.context.quorumLine(columns: rect.width - 14)
+    if members.count >= rect.height, observation.spareMembers >= 0, observation.alarms.isEmpty, canvas.context.next != nil {
       let count = "\(observation.healthyMembers) of \(observation.voters)"
       quorum = ["\(count) up, can lose \(observation.spareMembers)", "\(count) up"].fitting(
         rect.width - 14)
@@ -49,7 +51,7 @@ struct MemberRows {
   private func head(_ member: Observation.Member, _ text: String, _ canvas: borrowing Canvas)
     -> [Span]
   {
-    let isSelected = canvas.isFocused(.etcd) && canvas.context.selectedRow == .member(member.name)
+    let isSelected = canvas.isSelected(.member(member.name))
     var (sign, style) = (canvas.mark(Mark(member)), canvas.theme[.text])
     if canvas.context.isActing(.etcd, on: member.name) { style = canvas.litStyle }
     if isSelected {
@@ -77,7 +79,8 @@ struct MemberRows {
     }
     let last = canvas.context.observation.members.map(\.lastIndex).max() ?? 0
     let label = rest.width >= 24 ? " entry " : " #"
-    let room = rest.width - String(last).count - label.count - 1
+    let term = rest.width >= Self.widthForTerms ? "  term \(member.term)" : ""
+    let room = rest.width - String(last).count - label.count - term.count - 1
     let count = min(UInt64(max(min(room, 24), 0)), last)
     guard count > 0, member.lastIndex > 0 else { return }
     var cells = ""
@@ -89,7 +92,7 @@ struct MemberRows {
     canvas.line(
       [
         Span(cells, canvas.colour(member.state == .running ? .info : .dim)),
-        canvas.span(label + String(member.lastIndex)),
+        canvas.span(label + String(member.lastIndex) + term),
       ],
       in: rest)
   }

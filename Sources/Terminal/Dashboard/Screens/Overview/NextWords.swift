@@ -1,5 +1,6 @@
 import Basics
 import Inspection
+import Lessons
 import Session
 
 /// What NEXT says, and the last row of the actions.
@@ -68,6 +69,7 @@ extension AppState {
     let isTooFast = observation.isLarge || speed.perMille ?? .max > fastestSpeed
     guard session.hasScreen, !isBlind, !isOnCall, !hidesForecasts else { return false }
     guard !(isRunning && guidedPace == nil && isTooFast) else { return false }
+    if let stage = sceneStage { return stage.has(.nowAndNext) }
     return showsPicture || !snapshot.health.isWell && lesson == nil
   }
 

@@ -27,7 +27,8 @@ struct NodeCells {
         zones.append((nodes[index].zone, [index]))
       }
     }
-    let selected = canvas.isFocused(.nodes) ? canvas.context.cursor(.nodes).index : -1
+    let isSelecting = canvas.isFocused(.nodes) || canvas.isFocused(.map)
+    let selected = (isSelecting ? canvas.context.selectedMachine.flatMap(nodes.place) : nil) ?? -1
     let (upper, legend) = area.inset(horizontal: 1).cut(bottom: 1)
     let (cells, named) = upper.cut(bottom: min(troubled.count, max(upper.height / 3, 1)))
     let perCell = renderCells(zones, roles, selected: selected, &canvas, in: cells)
@@ -102,8 +103,11 @@ struct NodeCells {
         canvas.frame.buffer.text(
           String(repeating: sign(roles[worst], canvas), count: place.width), x: place.x, y: place.y,
           style: members.contains(selected) ? style.adding(.reverse) : style, clip: body)
+        let row = RowID.node(canvas.context.observation.nodes[worst].name)
+        let isMap = canvas.context.parts.isMap
+        guard let index = isMap ? canvas.context.rows.index(of: row, in: .map) : worst else { continue }
         canvas.frame.geometry.spots.append(
-          ScreenGeometry.Spot(pane: .nodes, index: worst, rect: place))
+          ScreenGeometry.Spot(pane: isMap ? .map : .nodes, index: index, rect: place))
       }
     }
     return perCell

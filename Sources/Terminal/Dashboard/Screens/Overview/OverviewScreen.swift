@@ -18,6 +18,10 @@ struct OverviewScreen: Screen {
   }
 
   func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
+    guard context.parts.stage == nil else {
+      let advice = "The lesson chooses what is drawn here. Ctrl-T shows the whole dashboard."
+      return [.arrange, .zoom, Self.toggle].map { ScreenKey($0) { _ in [.say(advice)] } }
+    }
     let isApplication = layout == .application
     let layouts = [
       ScreenKey<Self>(.arrange, hint: layout == .tables ? "Picture" : "Tables", priority: 4) {
@@ -58,6 +62,9 @@ struct OverviewScreen: Screen {
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
+    if let rows, let stage = canvas.context.parts.stage {
+      return StageView(rows: rows, stage: stage).render(&canvas, in: rect)
+    }
     if let rows { return PictureView(rows: rows).render(&canvas, in: rect) }
     OverviewView(layout: TableLayout(canvas, in: rect)).render(&canvas)
   }

@@ -67,7 +67,7 @@ struct OverviewView {
     let view = EtcdPane(members: context.observation.members)
     guard canvas.style == .boxes else {
       let quorum = canvas.span(
-        context.observation.quorumLine(columns: rect.width - 14), context.observation.quorumRole)
+        context.quorumLine(columns: rect.width - 14), context.observation.quorumRole)
       let inner = canvas.framed(.etcd, in: rect, subtitle: [quorum])
       canvas.table(.etcd, view.columns, in: inner) { view.cell($0, $1, theme) }
       return
@@ -75,7 +75,7 @@ struct OverviewView {
     let (body, last) = canvas.framed(.etcd, in: rect).cut(bottom: 1)
     canvas.table(.etcd, view.columns, in: body) { view.cell($0, $1, theme) }
     canvas.line(
-      context.observation.quorumLine(columns: last.width - 2), context.observation.quorumRole,
+      context.quorumLine(columns: last.width - 2), context.observation.quorumRole,
       in: last.inset(horizontal: 1))
   }
 

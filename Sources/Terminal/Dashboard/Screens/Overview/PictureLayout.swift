@@ -1,22 +1,6 @@
 import Inspection
 import TerminalCore
 
-/// The rows of each part of the Nodes pane.
-struct MachinePlan {
-  /// What stands above the masters.
-  var etcd: Int = 0
-  var master: Int = 3
-  /// The wires to the API servers.
-  var bus: Int = 0
-  /// A row of workers' cards, or all of their cells.
-  var worker: Int = 3
-  /// The cards in a row; nil if the workers are cells.
-  var columns: Int?
-  var workerRows: Int = 1
-
-  var height: Int { etcd + master + bus + max(workerRows * (worker + 1) - 1, 0) }
-}
-
 /// Shares the picture's rows among its panes. Each pane starts with the least that it can use, and
 /// wishes are then granted in order. What remains goes to the actions.
 struct PictureLayout {
@@ -65,6 +49,8 @@ struct PictureLayout {
     let (usefulRows, leastApplicationRows) = (6, 7)
     let missing = min(actionsPlace.height, usefulRows) - (visible.bottom - actionsPlace.y)
     middle = max(middle - max(missing, 0), hasMachines ? 0 : min(middle, leastApplicationRows))
+    // A title rule alone is of no use.
+    if middle == 1 { middle = 0 }
   }
 
   private mutating func share(_ needs: Needs, isCrowded: Bool, isAlone: Bool) {
@@ -148,7 +134,7 @@ private struct Needs {
       counts[0] * 7 <= budget ? counts[0] : workers * 12 <= rect.width ? min(workers, 1) : counts[1]
     if lines <= 1 || lines * 5 <= budget {
       (columns, workerRows) = (max((workers + max(lines, 1) - 1) / max(lines, 1), 1), max(lines, 0))
-      let tiles = picture.hasTiles ? rows.capacity : 1
+      let tiles = picture.hasTiles ? rows.machines.capacity : 1
       worker = (
         max((tiles + 1) / 2, context.cluster.isBare ? 3 : 2) + 2, min(max(tiles, 2), 10) + 4
       )

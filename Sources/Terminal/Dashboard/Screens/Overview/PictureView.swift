@@ -61,7 +61,7 @@ struct PictureView {
   }
 
   /// The part of a pane's title rule that has no words.
-  private static func free(in pane: Rect, after title: String, before subtitle: [Span] = []) -> Rect
+  static func free(in pane: Rect, after title: String, before subtitle: [Span] = []) -> Rect
   {
     pane.row(0).cut(left: title.count + 4).rest.cut(
       right: subtitle.isEmpty ? 0 : subtitle.width + 3
@@ -79,47 +79,14 @@ struct PictureView {
     let isCurrent = health.frozenBy == nil && health.staleCaches.isEmpty
     let subtitle = isCurrent ? [canvas.span(counts)] : canvas.subtitle(counts: counts)
     let inner = canvas.framed(.nodes, in: rect, subtitle: subtitle)
-    let beside = MachineCards(rows: rows, plan: plan).render(&canvas, in: inner)
+    let beside = MachineCards(rows: rows.machines, plan: plan).render(&canvas, in: inner).besideBalancer
+    let notice = QueueNotice(rows: rows.machines)
     let rule = Self.free(in: rect, after: "[3] " + Pane.nodes.title, before: subtitle)
     guard beside.isEmpty else {
-      _ = renderNotice(&canvas, in: beside)
+      _ = notice.render(&canvas, in: beside)
       return rule
     }
-    return rule.cut(left: renderNotice(&canvas, in: rule)).rest
-  }
-
-  /// The scheduler's queue, or why there is none. Returns the columns that it takes.
-  private func renderNotice(_ canvas: inout Canvas, in rect: Rect) -> Int {
-    func say(_ forms: [String], _ role: Role) -> Int {
-      let text = " " + forms.fitting(rect.width - 2) + " "
-      canvas.line(text, role, in: rect)
-      return text.count + 1
-    }
-    if canvas.context.snapshot.health.frozenBy != nil {
-      return say(
-        ["The control plane is down. Pods keep running.", "The control plane is down."], .warn)
-    }
-    if rows.choice?.choice.chosen != nil {
-      return say(
-        ["Of the nodes that fit, the highest score wins.", "The highest score wins."], .info)
-    }
-    guard let first = picture.queue.first else { return 0 }
-    var wish = ""
-    if let labels = canvas.context.cluster.object(.pod, first.key)?.pod?.spec.nodeSelector,
-      !labels.isEmpty
-    {
-      wish = "wants \(labels.text) "
-    }
-    let label = say(["waiting for a node:"], .pending) - 1
-    if label + wish.count + 8 > rect.width { wish = "" }
-    let tiles = Tiles(picture: picture)
-    let wanted = picture.queue.count * ((picture.queue.map(tiles.labelWidth).max() ?? 0) + 3)
-    let (place, rest) = rect.cut(left: label).rest.cut(
-      left: min(wanted, rect.width - label - wish.count))
-    canvas.frame.buffer.fill(place, canvas.theme.base)
-    tiles.draw(picture.queue, capacity: 0, &canvas, in: place)
-    canvas.line(wish, .info, in: rest)
-    return label + place.width + wish.count + 1
+    return rule.cut(left: notice.render(&canvas, in: rule)).rest
   }
 
   private func renderPods(_ canvas: inout Canvas, in rect: Rect) -> Rect {

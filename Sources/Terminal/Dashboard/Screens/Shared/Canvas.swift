@@ -10,11 +10,17 @@ struct Canvas: ~Copyable {
   let style: ScreenLayout.Style
   /// The rows of the view that a long caption takes.
   var coveredRows: Int = 0
+  /// The processes that act in a step of a request that is replayed.
+  var litProcesses: [ProcessID] = []
   let drawnMarks: DrawnMarks = DrawnMarks()
 
   var glyphs: Glyphs { theme.glyphs }
 
   func isFocused(_ pane: Pane) -> Bool { pane == context.focus && !context.hasOverlay }
+
+  func isSelected(_ row: RowID) -> Bool {
+    context.showsSelection && !context.hasOverlay && context.selectedRow == row
+  }
 
   /// Draws a pane's frame, records its position, and returns the area inside.
   mutating func framed(
@@ -24,8 +30,8 @@ struct Canvas: ~Copyable {
     let narrowed = context.filter.isEmpty || !pane.isFilterable ? "" : " /\(context.filter)"
     return PaneFrame(
       title: (title ?? pane.title) + narrowed,
-      key: context.screen == .overview && pane != .actions ? "[\(pane.fullView.key)]" : "",
-      isFocused: isFocused(pane), style: style, subtitle: subtitle
+      key: context.screen == .overview && context.parts.isOverview && pane != .actions ? "[\(pane.fullView.key)]" : "",
+      isFocused: isFocused(pane) && context.showsSelection, style: style, subtitle: subtitle
     ).render(into: &frame.buffer, in: rect, theme: theme)
   }
 

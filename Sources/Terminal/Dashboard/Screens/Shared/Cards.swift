@@ -69,7 +69,8 @@ extension Canvas {
 
   /// Makes an area select a row when it is clicked.
   mutating func spot(_ row: RowID, of pane: Pane, in rect: Rect) {
-    guard let index = context.rows.index(of: row, in: pane) else { return }
+    let pane = context.parts.isMap ? .map : pane
+    guard context.screen.panes.contains(pane), let index = context.rows.index(of: row, in: pane) else { return }
     // Later spots lie on top of earlier ones.
     frame.geometry.spots.insert(ScreenGeometry.Spot(pane: pane, index: index, rect: rect), at: 0)
   }

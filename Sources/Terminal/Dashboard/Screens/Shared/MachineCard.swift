@@ -11,8 +11,13 @@ extension Canvas {
     if context.cluster.network.isIsolated(node.host) { return "CUT" }
     // These have their own marks, and a badge beside etcd's would seem to be about etcd.
     let marked: [Process.Role?] = [.scheduler, .controllerManager]
-    return node.faults.contains { !marked.contains($0.target.role) }
+    return faults(of: node).contains { !marked.contains($0.target.role) }
       ? "FAULT" : context.criticalMachines.contains(node.name) ? "RISK" : nil
+  }
+
+  /// A fault of a component that has its own mark on the card, or that is not drawn, is left out.
+  private func faults(of node: Observation.Node) -> [Fault] {
+    context.parts.isOverview ? node.faults : node.faults.filter { $0.target.role == nil }
   }
 
   /// Draws a node's frame and badge.
@@ -22,18 +27,19 @@ extension Canvas {
     let badge = badge(of: node)
     defer {
       // The badge alone would not say what is wrong.
-      if badge == "FAULT", node.isWorker, let fault = node.faults.first {
+      if badge == "FAULT", node.isWorker, let fault = faults(of: node).first {
         let edge = rect.row(rect.height - 1).inset(horizontal: 1)
         line(fault.cardForms.fitting(edge.width), .error, in: edge)
       }
     }
+    let health = context.parts.has(.nodeStatus) ? node.health : .ok
     spot(.node(node.name), of: .nodes, in: rect)
     return card(
       node.name, in: rect,
       border: !node.isPowered || isCut
-        ? .error : node.health != .ok ? node.health : isCritical ? .warn : .border,
+        ? .error : health != .ok ? health : isCritical ? .warn : .border,
       badge: badge,
-      isSelected: isFocused(.nodes) && context.selectedRow(in: .nodes) == .node(node.name),
+      isSelected: isSelected(.node(node.name)),
       isLit: context.isActing(.kubelet, on: node.name)
         || badge == nil && context.isActedOn(.node, ObjectKey(name: node.name)))
   }
@@ -45,7 +51,7 @@ extension Canvas {
   mutating func verdict(on node: Observation.Node, of choice: SchedulingChoice?, in edge: Rect)
     -> Int
   {
-    guard let choice, let verdict = choice.verdicts[node.name] else { return 0 }
+    guard context.parts.has(.scheduler), let choice, let verdict = choice.verdicts[node.name] else { return 0 }
     let span: Span
     switch verdict {
     case .ruledOut(let forms):
@@ -77,6 +83,7 @@ extension Observation.Node {
   /// What the cluster believes about the node, from the longest form to the shortest. Nil if it is
   /// Ready and that is true.
   func belief(in context: ScreenContext) -> (forms: [String], role: Role)? {
+    guard context.parts.has(.nodeStatus) else { return nil }
     if ready.isEmpty { return (["not registered", "no Node"], isPowered ? .pending : .dim) }
     if ready != "True", context.cluster.runsPodsUnseen(host) {
       return (["NotReady, but its pods run", "NotReady, pods run", "NotReady"], .error)

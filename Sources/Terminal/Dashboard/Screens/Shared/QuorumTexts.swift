@@ -43,9 +43,10 @@ extension Observation {
   }
 
   /// The longest form of the quorum line that fits.
-  func quorumLine(columns: Int) -> String {
+  fileprivate func quorumLine(columns: Int, forecasts: Bool) -> String {
     guard !hasNoEtcd else { return missingQuorum }
     let healthy = "\(healthyMembers)/\(voters) healthy"
+    guard forecasts || spareMembers < 0 || alarmText != nil else { return healthy }
     let rest =
       alarmText
       ?? (spareMembers >= 0 ? "can lose \(spareMembers)" : missingQuorum)
@@ -53,5 +54,12 @@ extension Observation {
       quorumText, "\(healthy), quorum \(quorum), \(rest)", "\(healthy), \(rest)",
     ]
     return lines.first { $0.count <= columns } ?? rest
+  }
+}
+
+extension ScreenContext {
+  /// While a question is open, it does not say how many members may fail.
+  func quorumLine(columns: Int) -> String {
+    observation.quorumLine(columns: columns, forecasts: next != nil)
   }
 }

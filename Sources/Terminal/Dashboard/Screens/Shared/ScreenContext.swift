@@ -2,6 +2,7 @@ import Basics
 import Explain
 import Inspection
 import KubeAPI
+import Lessons
 import Session
 
 /// What a screen may read. Like `ClusterView`, it lasts for one frame or key.
@@ -31,6 +32,11 @@ final class ScreenContext {
   let next: NextWords?
   /// The user's command, while it goes on changing the cluster.
   let runningCommand: String?
+  let parts: PictureParts
+  /// Whether a picture marks what is selected.
+  let showsSelection: Bool
+  /// Whether a step belongs on the screen, which on a stage not every one does.
+  let tells: (Step) -> Bool
   let isBooting: Bool
   /// Whether a lesson's text leaves the view only a part of a short screen.
   let isUnderNarration: Bool
@@ -65,6 +71,11 @@ final class ScreenContext {
     }
     (step, firstUnshownStep) = (state.guidedPace?.lit ?? recent, state.guidedPace?.firstUnshown)
     stepProgress = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
+    let stage = state.sceneStage
+    let isMap = state.screen == .topology || other != nil
+    parts = isMap ? .map : stage.map(PictureParts.stage) ?? .overview
+    showsSelection = other == nil && (isMap || stage?.has(.selection) != false || state.narration.showsSelection)
+    tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts ? nil : state.next
     runningCommand = state.command.flatMap { $0.isForeseeable ? $0.title : nil }
     (isBooting, isUnderNarration) = (state.isBooting, state.narration.hidesTabs)
@@ -85,9 +96,17 @@ final class ScreenContext {
   var observation: Observation { _read { yield rows.snapshot.observation } }
   var masters: [String] { rows.snapshot.masters }
   var selectedRow: RowID? { rows.selected(in: focus) }
+  /// The machine that is selected, or that runs the selected component.
+  var selectedMachine: String? {
+    switch selectedRow {
+    case .node(let name)?, .control(_, let name)?: name
+    default: nil
+    }
+  }
+
   func selectedRow(in pane: Pane) -> RowID? { rows.selected(in: pane) }
   func picture(after last: ClusterPicture?) -> ClusterPicture {
-    cluster.picture(observation, waits: next == nil ? [] : snapshot.health.waits, after: last)
+    cluster.picture(observation, waits: next != nil && parts.has(.nodeStatus) ? snapshot.health.waits : [], after: last)
   }
 
   func cursor(_ pane: Pane) -> PaneCursor { rows.cursors[pane] }

@@ -111,7 +111,9 @@ struct Tiles {
         let forms = [name, base + ordinal].flatMap { ["[\($0)] still runs", "[\($0)]"] }
         return Span(padded(forms.fitting(columns), columns), sign.style)
       }
-      let forms = [name + tail, base + ordinal + tail, name + version, base + ordinal + version]
+      let address = canvas.context.parts.has(.addresses) ? canvas.context.observation.pods[tile.uid]?.ip : nil
+      let addressed = address.map { ["\(name)\(tail)  \($0)", "\(base) \($0)"] } ?? []
+      let forms = addressed + [name + tail, base + ordinal + tail, name + version, base + ordinal + version]
       text = padded(fitted(forms, columns - 2), columns - 1)
     }
     switch tile.state {
@@ -143,8 +145,8 @@ struct Tiles {
     }
     // Where there is room, tiles grow, with a gap between them.
     var pitch = 1
-    if case .full = size { pitch = min((rect.height + 1) / max(capacity, tiles.count), 4) }
-    let selected = canvas.isFocused(.pods) ? canvas.context.selectedRow(in: .pods) : nil
+    if case .full = size { pitch = min((rect.height + 1) / max(capacity, tiles.count), canvas.context.parts.stage == nil ? 4 : 2) }
+    let selected = canvas.isFocused(.pods) && canvas.context.showsSelection ? canvas.context.selectedRow(in: .pods) : nil
     for case (let index, let tile?) in shown.enumerated() {
       var span = span(tile, size, canvas)
       if selected == .pod(tile.uid) {
@@ -159,7 +161,8 @@ struct Tiles {
       canvas.frame.buffer.spans([span], in: place)
       if place.height > 1, let pod = canvas.context.observation.pods[tile.uid] {
         let restarts = pod.summary.restarts > 0 ? counted(pod.summary.restarts, "restart") : ""
-        for (row, text) in [pod.ip, restarts].prefix(place.height - 1).enumerated() {
+        let address = canvas.context.parts.stage == nil ? pod.ip : ""
+        for (row, text) in [address, restarts].prefix(place.height - 1).enumerated() {
           let style = sign(tile, canvas).style.adding(
             tile.state == .ready || tile.state == .failing ? .reverse : [])
           canvas.frame.buffer.line(

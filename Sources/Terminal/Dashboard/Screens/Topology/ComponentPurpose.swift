@@ -70,20 +70,4 @@ extension Process.Role {
     }
   }
 
-  var runsOnEveryNode: Bool { self == .containerRuntime || self == .kubelet || self == .kubeProxy }
-
-  /// The longest name that fits.
-  func label(columns: Int) -> String {
-    let shorter: [String] =
-      switch self {
-      case .apiServer: ["apiserver", "api"]
-      case .controllerManager: ["controller-manager", "controller-mgr", "ctrl-mgr", "kcm"]
-      case .scheduler: ["scheduler", "sched"]
-      case .cloudControllerManager: ["cloud-ctrl-mgr", "cloud-mgr", "ccm"]
-      case .containerRuntime: ["runtime", "cri"]
-      case .kubeProxy: ["proxy"]
-      default: []
-      }
-    return ([name] + shorter).first { $0.count <= columns } ?? shorter.last ?? name
-  }
 }

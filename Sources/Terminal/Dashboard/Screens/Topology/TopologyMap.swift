@@ -2,148 +2,113 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// Draws the map in layers: frames, lines, labels, and then messages and link faults.
+/// The Overview's drawing of the machines with every part in it, and the messages on its wires.
 struct TopologyMap {
-  let layout: TopologyLayout
-  let context: ScreenContext
-  let picture: ClusterPicture
+  let rows: MachineRows
   let action: MapAction?
   /// False while the map replays a request: it then has no selection and no other messages.
   var isLive: Bool = true
-  /// The cells that hold text, which messages and fault marks must not cover.
-  var labels: [Rect] = []
-  /// The cell after each process's name.
-  var labelEnds: [ProcessID: Point] = [:]
 
-  var model: TopologyModel { layout.model }
-  var selection: RowID? { isLive ? context.selectedRow(in: .map) : nil }
-  private var wires: TopologyWires { TopologyWires(layout: layout) }
-  private var members: [TopologyModel.Box] { model.etcd.isEmpty ? model.masters : model.etcd }
-  private var boxes: [TopologyModel.Box] {
-    model.etcd + model.masters + (layout.summary.isEmpty ? model.workers : [])
+  /// From this height on, the cards have spare rows.
+  private static let roomyHeight: Int = 28
+
+  func plan(_ context: ScreenContext, in rect: Rect) -> MachinePlan {
+    MachinePlan(
+      rows, context, width: rect.width, height: rect.height, isRoomy: rect.height >= Self.roomyHeight)
   }
 
-  mutating func render(_ canvas: inout Canvas) {
-    for box in boxes { drawFrame(of: box, &canvas) }
-    if !layout.summary.isEmpty { drawWorkerSummary(&canvas) }
-    drawCloudLine(&canvas)
-    drawAPILines(&canvas)
-    drawRaftLine(&canvas)
-    for box in boxes { drawContents(of: box, &canvas) }
-    for box in model.middle { drawExternalHost(box, &canvas) }
+  func render(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
+    let area = rect.cut(top: plan.height).top
+    canvas.litProcesses = action?.actors ?? []
+    let circuit = MachineCards(rows: rows, plan: plan).render(&canvas, in: area)
+    let messages = MapMessages(circuit: circuit, area: area)
     if isLive {
-      for flight in Flight.all(in: context.cluster, limit: 400) { draw(flight, &canvas) }
-    }
-    drawLinkFaults(&canvas)
-    drawAction(&canvas)
-    // The parts that are shared with the overview have added spots for its panes.
-    let isLive: Bool = isLive
-    canvas.frame.geometry.spots.removeAll { $0.pane != .map || !isLive }
-  }
-
-  // MARK: Lines
-
-  private func drawAPILines(_ canvas: inout Canvas) {
-    var strokes: StrokeGrid = StrokeGrid(layout.area)
-    let frames: [Rect] = (Array(layout.machines.values) + [layout.summary]).filter { $0.height > 1 }
-    let edges: Set<Int> = Set(frames.flatMap { [$0.y, $0.bottom - 1] })
-    func add(_ path: [Point], _ role: Role) {
-      strokes.add(path, role: role, upright: false)
-      // A line joins the frame that it meets.
-      for point in path
-      where edges.contains(point.y) && frames.contains(where: { $0.contains(point) }) {
-        strokes.add([point], role: role, upright: false)
+      for flight in Flight.all(in: canvas.context.cluster, limit: 400) {
+        messages.draw(flight, &canvas)
       }
     }
-    for box in boxes + model.middle + model.workers.prefix(1) {
-      add(wires.toBalancer(from: box), Flight.Kind.api.role)
+    messages.drawLinkFaults(&canvas)
+    if let action { messages.draw(action, wordsRow: area.y + plan.etcd + plan.master, &canvas) }
+  }
+}
+
+/// What is drawn on top of the map's wires.
+private struct MapMessages {
+  let circuit: Circuit
+  let area: Rect
+
+  func draw(_ flight: Flight, _ canvas: inout Canvas) {
+    let cluster = canvas.context.cluster
+    let (from, to) = (cluster.processes[flight.from], cluster.processes[flight.to])
+    let route = circuit.route(from: from, to: to, in: cluster)
+    let receiver = RowID(to.role, on: cluster.hosts[to.host].name)
+    var point = canvas.frame.geometry.components.first { $0.value == receiver }.map {
+      Point(x: $0.key.right, y: $0.key.y)
     }
-    for master in model.masters {
-      for path in wires.toLocalServer(on: master) { add(path, Flight.Kind.api.role) }
-      for member in model.etcd.isEmpty ? [master] : model.etcd {
-        add(wires.toEtcd(from: master, to: member), Flight.Kind.etcd.role)
-      }
-    }
-    for route in actionRoutes { add(route, .changed) }
-    strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)
+    if from.host != to.host { point = wireCell(of: route, at: flight.progress, canvas) }
+    if let point { canvas.put(flight.kind.badge(canvas.theme), at: point, clip: area) }
   }
 
-  /// A double line between the members.
-  private func drawRaftLine(_ canvas: inout Canvas) {
-    guard let first = members.first, let last = members.last else { return }
-    let isAscii: Bool = canvas.glyphs.alphabet == .ascii
-    // The points at which API server lines join the Raft line from below.
-    let joints: [Point] = model.etcd.isEmpty ? model.masters.compactMap(wires.etcdCorner) : []
-    let lit: Set<Point> = Set(actionRoutes.joined())
-    for point in wires.raft(from: first, to: last) {
-      let isJoint: Bool = joints.contains { $0.x == point.x }
-      canvas.frame.buffer.put(
-        isJoint ? (isAscii ? "+" : "╤") : (isAscii ? "=" : "═"), x: point.x, y: point.y,
-        style: canvas.theme[lit.contains(point) ? .changed : Flight.Kind.raft.role])
-    }
-  }
-
-  private func drawCloudLine(_ canvas: inout Canvas) {
-    let path: [Point] = model.masters.first.map(wires.toCloud) ?? []
-    let isAscii: Bool = canvas.glyphs.alphabet == .ascii
-    for point in path {
-      let glyph: Unicode.Scalar =
-        switch (point.y == path.first?.y, point.x == path.last?.x) {
-        case (true, true): isAscii ? "." : "╮"
-        case (true, false): isAscii ? "." : "╌"
-        case (false, _): isAscii ? ":" : "╎"
-        }
-      canvas.frame.buffer.put(
-        glyph, x: point.x, y: point.y, style: canvas.theme[Flight.Kind.cloud.role])
-    }
-  }
-
-  // MARK: Messages and faults
-
-  private func visible(_ path: [Point]) -> [Point] {
-    path.filter { point in !labels.contains { $0.contains(point) } }
-  }
-
-  private func draw(_ flight: Flight, _ canvas: inout Canvas) {
-    let processes = context.cluster.processes
-    guard let from = model.box(on: processes[flight.from].host),
-      let to = model.box(on: processes[flight.to].host)
-    else { return }
-    var point: Point? = labelEnds[flight.to]
-    if from.host != to.host {
-      let path: [Point] = wires.route(from: from, to: to, isRaft: flight.kind == .raft)
-      let passed: Int = min(flight.progress, 1000) * max(path.count - 1, 0) / 1000
-      let isFree: (Point) -> Bool = { point in !labels.contains { $0.contains(point) } }
-      point = path[passed...].first(where: isFree) ?? path.last(where: isFree)
-    }
-    if let point { mark(point, flight.kind.badge(canvas.theme), &canvas) }
-  }
-
-  private func drawLinkFaults(_ canvas: inout Canvas) {
-    let cluster = context.cluster
-    let cross: Span = canvas.span(canvas.glyphs.cross, .error)
+  func drawLinkFaults(_ canvas: inout Canvas) {
+    let cluster = canvas.context.cluster
     for (a, b, fault) in cluster.network.faultyDirections {
-      guard let from = model.box(on: min(a, b)), let to = model.box(on: max(a, b)) else { continue }
-      let isRaft: Bool = members.count { $0.host == a || $0.host == b } == 2
-      let path: [Point] = visible(wires.route(from: from, to: to, isRaft: isRaft))
-      guard !path.isEmpty else { continue }
-      let sign: Span = fault.isCut ? cross : canvas.span(fault.lossPercent > 0 ? "%" : "~", .warn)
-      mark(path[path.count / 2], sign, &canvas)
-    }
-    for box in boxes
-    where cluster.network.isIsolated(box.host) || !cluster.hosts[box.host].isPowered {
-      guard let rect: Rect = layout.machines[box.host] else { continue }
-      let paths: [[Point]] =
-        [wires.toBalancer(from: box)]
-        + members.filter { $0.host != box.host }.map { wires.raft(from: box, to: $0) }
-      for path in paths {
-        if let edge: Point = visible(path).last(where: rect.contains) { mark(edge, cross, &canvas) }
-      }
+      let (from, to) = (cluster.hosts[min(a, b)].name, cluster.hosts[max(a, b)].name)
+      let isRaft = circuit.raftTaps[from] != nil && circuit.raftTaps[to] != nil
+      let route = circuit.route(from: from, to: to, isRaft: isRaft)
+      guard let point = wireCell(of: route, at: 500, canvas) else { continue }
+      let sign = fault.isCut ? canvas.mark(.cut) : canvas.span(fault.lossPercent > 0 ? "%" : "~", .warn)
+      canvas.put(sign, at: point, clip: area)
     }
   }
 
-  func mark(_ point: Point, _ span: Span, _ canvas: inout Canvas) {
-    canvas.frame.buffer.text(
-      span.text, x: point.x, y: point.y, style: span.style, clip: layout.area)
+  /// Lights each route with an arrow on it, and puts the words under the masters, near the actor.
+  func draw(_ action: MapAction, wordsRow: Int, _ canvas: inout Canvas) {
+    let cluster = canvas.context.cluster
+    let style = action.isFailure ? canvas.colour(.error).adding([.bold, .reverse]) : canvas.litStyle
+    for route in action.hops.map({ self.route(of: $0, in: cluster) }) {
+      for point in route where isWire(point, canvas) {
+        let cell = Rect(x: point.x, y: point.y, width: 1, height: 1)
+        canvas.frame.buffer.restyle(cell, canvas.colour(.changed))
+      }
+      guard let point = wireCell(of: route.dropLast(), at: 500, canvas),
+        let index = route.firstIndex(of: point)
+      else { continue }
+      canvas.put(Span(canvas.arrow(from: point, to: route[index + 1]), style), at: point, clip: area)
+    }
+    let machine = action.actors.first.map { cluster.hosts[cluster.processes[$0].host].name } ?? ""
+    let middle = (circuit.toBalancer[machine]?.first ?? circuit.raftTaps[machine] ?? area.middle).x
+    let text = " \(action.words) ".escapingControls
+    let width = min(TextWidth.of(text), area.width)
+    let x = min(max(middle - width / 2, area.x), area.right - width)
+    canvas.frame.buffer.line(
+      text, in: Rect(x: x, y: wordsRow, width: width, height: 1), style: style,
+      ellipsis: canvas.glyphs.ellipsis)
+  }
+
+  /// A hop with an open end goes to the load balancer, or comes from it.
+  private func route(of hop: RequestSteps.Hop, in cluster: ClusterView) -> [Point] {
+    let ends = [hop.from, hop.to].compactMap { $0.map { cluster.processes[$0] } }
+    guard let first = ends.first else { return [] }
+    if ends.count == 2 { return circuit.route(from: first, to: ends[1], in: cluster) }
+    let host = cluster.hosts[first.host]
+    // A master's components talk to the API server beside them.
+    let path = host.role == .master ? [] : circuit.toBalancer[host.name] ?? []
+    return hop.from == nil ? path.reversed() : path
+  }
+
+  /// The cell at so many thousandths of a route, or the nearest one that has no words.
+  private func wireCell(of route: [Point], at progress: Int, _ canvas: borrowing Canvas) -> Point? {
+    let passed = min(progress, 1000) * max(route.count - 1, 0) / 1000
+    for point in route[passed...] + route[..<passed].reversed() where isWire(point, canvas) {
+      return point
+    }
+    return nil
+  }
+
+  private func isWire(_ point: Point, _ canvas: borrowing Canvas) -> Bool {
+    let boxDrawing: ClosedRange<UInt32> = 0x2500...0x257F
+    guard area.contains(point), canvas.frame.buffer.bounds.contains(point) else { return false }
+    let scalar = canvas.frame.buffer[point.x, point.y].scalar
+    return boxDrawing.contains(scalar) || "-|+=.".unicodeScalars.contains { $0.value == scalar }
   }
 }

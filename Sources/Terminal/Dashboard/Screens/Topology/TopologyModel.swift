@@ -27,14 +27,15 @@ struct TopologyModel: RowSource {
   private(set) var workers: [Box] = []
   /// The laptop, the load balancer and the cloud.
   private(set) var middle: [Box] = []
-  /// Columns for the longest worker name with its status sign.
-  private(set) var labelWidth: Int = 0
-  private var boxes: [Int: Box] = [:]
   private var rows: [RowID] = []
   private var places: [RowID: Int] = [:]
 
   /// With more workers than this, the map omits the workers' processes.
   static let workerLimit = 60
+
+  /// As a card has them, from its top to its bottom.
+  private static let readingOrder: [Process.Role] =
+    [.etcd] + AgentRows.roles + [.cloudControllerManager, .scheduler, .controllerManager, .apiServer]
 
   private let spec: ClusterSpec
   private let machinesVersion: UInt64
@@ -59,9 +60,7 @@ struct TopologyModel: RowSource {
       let box = Box(
         name: host.name, host: host.id, role: host.role,
         id: isNode ? .node(host.name) : .host(host.name),
-        processes: entries.filter { !$0.role.runsOnEveryNode }
-          + entries.filter(\.role.runsOnEveryNode))
-      boxes[host.id] = box
+        processes: Self.readingOrder.compactMap { role in entries.first { $0.role == role } })
       switch host.role {
       case .master: masters.append(box)
       case .etcd: etcd.append(box)
@@ -69,7 +68,6 @@ struct TopologyModel: RowSource {
       case .loadBalancer, .laptop, .cloud: middle.append(box)
       }
     }
-    labelWidth = (workers.map(\.name.count).max() ?? 0) + 3
     middle.sort { Self.place($0.role) < Self.place($1.role) }
     for box in etcd + masters + middle + workers {
       rows.append(box.id)
@@ -105,13 +103,6 @@ struct TopologyModel: RowSource {
 
   /// The boxes of each tier, from the top. Used to move left and right.
   private var tiers: [[Box]] { [etcd, masters, middle, workers].filter { !$0.isEmpty } }
-
-  func box(on host: Int) -> Box? { boxes[host] }
-
-  /// The box that a row is in.
-  func box(of id: RowID) -> Box? {
-    tiers.joined().first { $0.holds(id) }
-  }
 
   /// The row at the same position in the adjacent box of the tier, or nil at the edge.
   func beside(_ id: RowID, _ step: Int) -> RowID? {

@@ -6,10 +6,10 @@ struct TopologyScreen: Screen {
   static let id: ScreenID = .topology
 
   var rows: TopologyModel?
-  private var picture: ClusterPicture?
+  private var machines: MachineRows?
 
   mutating func read(_ context: ScreenContext) {
-    picture = context.picture(after: rows == nil ? nil : picture)
+    machines = MachineRows(context, hasVerdicts: false, after: rows == nil ? nil : machines)
     rows = .of(context.cluster, after: rows)
   }
 
@@ -24,9 +24,7 @@ struct TopologyScreen: Screen {
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    if let rows, let picture {
-      TopologyView(model: rows, picture: picture).render(&canvas, in: rect)
-    }
+    if let machines { TopologyView(rows: machines).render(&canvas, in: rect) }
   }
 }
 

@@ -4,28 +4,24 @@ import Widgets
 
 /// The cluster as an architecture diagram, with the messages in flight.
 struct TopologyView {
-  let model: TopologyModel
-  let picture: ClusterPicture
+  let rows: MachineRows
+
+  /// The rows for a sentence or two about the selection.
+  private static let descriptionRows: Int = 3
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     canvas.frame.geometry.panes[.map] = rect
-    // The smallest diagram needs all twelve rows.
-    let inner: Rect =
-      rect.height <= 12 ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas, rect))
+    let context = canvas.context
+    let map = TopologyMap(rows: rows, action: context.step.flatMap { MapAction($0, in: context.cluster) })
+    let least = map.plan(context, in: rect.row(0)).height
+    // The drawing comes before its title.
+    let inner = rect.height <= least ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas, rect))
     guard !inner.isEmpty else { return }
-    let layout: TopologyLayout = TopologyLayout.fitting(model, in: inner)
-    guard layout.bottom <= inner.bottom else {
-      return renderScrolled(&canvas, in: inner, height: layout.bottom - inner.y)
-    }
-    var map: TopologyMap = makeMap(layout, canvas.context)
-    map.render(&canvas)
-    renderDescription(&canvas, in: inner.cut(top: layout.bottom - inner.y + 1).rest)
-  }
-
-  private func makeMap(_ layout: TopologyLayout, _ context: ScreenContext) -> TopologyMap {
-    TopologyMap(
-      layout: layout, context: context, picture: picture,
-      action: context.step.flatMap { MapAction($0, in: context.cluster) })
+    let hasDescription = inner.height >= least + 2 * Self.descriptionRows
+    let plan = map.plan(context, in: inner.cut(bottom: hasDescription ? Self.descriptionRows : 0).rest)
+    guard plan.height <= inner.height else { return renderScrolled(map, plan, &canvas, in: inner) }
+    map.render(plan, &canvas, in: inner)
+    renderDescription(&canvas, in: inner.cut(top: plan.height + 1).rest)
   }
 
   /// Uses spare rows to say what the selected component does.
@@ -39,14 +35,13 @@ struct TopologyView {
   }
 
   /// Draws the whole map off screen and shows the part that holds the selection.
-  private func renderScrolled(_ canvas: inout Canvas, in rect: Rect, height: Int) {
+  private func renderScrolled(_ map: TopologyMap, _ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
+    let height = plan.height
     let frame: MainScreen.Frame = MainScreen.Frame(
       buffer: CellBuffer(width: rect.width, height: height, style: canvas.theme.base))
     var whole: Canvas = Canvas(
       context: canvas.context, frame: frame, theme: canvas.theme, style: canvas.style)
-    var map: TopologyMap = makeMap(
-      TopologyLayout(model, in: frame.buffer.bounds, .tightest), canvas.context)
-    map.render(&whole)
+    map.render(plan, &whole, in: frame.buffer.bounds)
     let index: Int = canvas.context.cursor(.map).index
     let bottom: Int = whole.frame.geometry.spots.last { $0.index == index }?.rect.bottom ?? 0
     let hidden: Int = min(max(bottom - rect.height, 0), height - rect.height)
@@ -73,13 +68,8 @@ struct TopologyView {
       let more: String = links.count > 1 ? " and \(links.count - 1) more" : ""
       items.append([canvas.span(first.text + more, .error)])
     }
-    let glyphs: Glyphs = canvas.glyphs
-    let signs: [(String, Role, String)] = [
-      (glyphs.ok, .ok, "up"), (glyphs.leader, .leader, "leader"), (glyphs.warn, .warn, "not ready"),
-      (glyphs.error, .error, "down"),
-    ]
-    for (sign, role, word) in signs {
-      items.append([canvas.span(sign, role), canvas.span(" " + word, .dim)])
+    for mark in [Mark.up, .leads, .follows, .dead] {
+      items.append([canvas.mark(mark), canvas.span(" " + mark.meaning.word, .dim)])
     }
     for kind in Flight.Kind.allCases {
       items.append([kind.badge(canvas.theme), canvas.span(" " + kind.rawValue, .dim)])

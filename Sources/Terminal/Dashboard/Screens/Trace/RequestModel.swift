@@ -13,8 +13,6 @@ struct RequestModel: RowSource {
   struct Map: Sendable {
     let cluster: ClusterView
     let snapshot: Snapshot
-    let model: TopologyModel
-    let picture: ClusterPicture
     let steps: Int
     /// The cluster at each step that happens inside etcd, by the step's index.
     private(set) var members: [Int: (cluster: ClusterView, snapshot: Snapshot)] = [:]
@@ -30,8 +28,7 @@ struct RequestModel: RowSource {
 
     init(_ followed: FollowedRequest) {
       (cluster, steps) = (followed.cluster, followed.steps.count)
-      (snapshot, model) = (Snapshot(cluster), TopologyModel(cluster))
-      picture = cluster.picture(snapshot.observation, waits: [], after: nil)
+      snapshot = Snapshot(cluster)
     }
   }
 

@@ -50,16 +50,16 @@ struct RequestView {
   /// Plays the step on the map. Returns false if the table is wanted, or the map does not fit.
   private func renderMap(_ step: RequestSteps.Step, _ canvas: inout Canvas, in rect: Rect) -> Bool {
     guard let then = model.map else { return false }
-    let layout: TopologyLayout = TopologyLayout.fitting(then.model, in: rect)
-    guard layout.bottom <= rect.bottom else { return false }
-    let action: MapAction = MapAction(
-      actors: step.actors, hops: step.hops, words: step.summary, isFailure: step.isFailure)
     let context = canvas.context.showing(then.cluster, then.snapshot)
-    var map: TopologyMap = TopologyMap(
-      layout: layout, context: context, picture: then.picture, action: action, isLive: false)
+    let action = MapAction(
+      actors: step.actors, hops: step.hops, words: step.summary, isFailure: step.isFailure)
+    let rows = MachineRows(context, hasVerdicts: false, after: nil)
+    let map = TopologyMap(rows: rows, action: action, isLive: false)
+    let plan = map.plan(context, in: rect)
+    guard plan.height <= rect.height else { return false }
     var past = Canvas(
       context: context, frame: canvas.frame, theme: canvas.theme, style: canvas.style)
-    map.render(&past)
+    map.render(plan, &past, in: rect)
     canvas.frame = past.frame
     return true
   }

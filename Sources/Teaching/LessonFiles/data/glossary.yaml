@@ -1,0 +1,225 @@
+# `also` has other ways to write a term; its plural in s is known. A form with a capital matches only
+# with that capital. `lesson` is the built-in lesson that marks the term. `part` must be on the stage
+# of a scene that is about it.
+apiVersion: orrery/v1
+kind: Glossary
+terms:
+  - term: container
+    means: A running program, packed with all that it needs, as Docker starts it.
+  - term: image
+    means: The package from which a container is started, such as nginx.
+  - term: node
+    lesson: tour2
+    means: A machine that is part of Kubernetes. It is either a worker or a master.
+  - term: worker
+    lesson: tour2
+    means: A node that runs your containers.
+  - term: runtime
+    also: [containerd]
+    lesson: tour2
+    part: runtime
+    means: The program on each node that pulls images, and starts and stops containers.
+  - term: kubelet
+    lesson: tour2
+    part: kubelet
+    means: Kubernetes' agent on each node. It keeps the node's pods running, and reports on them.
+  - term: pod
+    lesson: tour2
+    means: One or a few containers that run together on one node. It never moves to another.
+  - term: cluster
+    lesson: tour2
+    means: The nodes that Kubernetes manages as one.
+  - term: master
+    lesson: tour2
+    means: A node that manages the cluster. Kubernetes' own pages call it a control plane node.
+  - term: API server
+    also: [kube-apiserver]
+    lesson: tour2
+    part: api-server
+    means: The one place to ask. It checks every request, stores it in etcd, and tells those who watch.
+  - term: kubectl
+    lesson: tour2
+    means: The command that sends your requests to the API server.
+  - term: manifest
+    lesson: tour2
+    means: A YAML file that describes what you want, such as a pod.
+  - term: etcd
+    lesson: tour2
+    part: etcd
+    means: The database that holds all that the cluster knows. Only the API server talks to it.
+  - term: label
+    also: [labeled]
+    lesson: tour2
+    means: A name and a value on an object, such as disk=ssd, by which others select it.
+  - term: scheduler
+    lesson: tour2
+    part: scheduler
+    means: The component that chooses a node for each new pod. It starts nothing itself.
+  - term: taint
+    also: [tainted]
+    lesson: tour2
+    means: A mark on a node that keeps pods away, unless they tolerate it.
+  - term: controller manager
+    also: [controller-manager]
+    lesson: tour2
+    part: controller-manager
+    means: The component that runs the controllers. A narrow card calls it "controllers".
+  - term: controller
+    lesson: tour2
+    means: A loop that compares the desired state with the current one, and acts on the difference.
+  - term: desired state
+    lesson: tour2
+    means: What you have asked for. The current state is what there really is.
+  - term: Deployment
+    also: [deployment]
+    lesson: tour2
+    means: A request for a number of like pods, which are replaced when they are lost.
+  - term: replica
+    lesson: tour2
+    means: One of several like pods.
+  - term: ReplicaSet
+    also: [replicaset]
+    lesson: tour2
+    means: Keeps up the number of pods of one version. A Deployment makes one for each version.
+  - term: heartbeat
+    lesson: tour2
+    part: heartbeats
+    means: A regular sign of life. A kubelet sends one to the API server every 10 seconds.
+  - term: NotReady
+    lesson: tour2
+    means: The status of a node that has reported a problem, or sent no heartbeat for 50 seconds.
+  - term: eviction
+    also: [evict, evicts, evicted]
+    lesson: tour2
+    means: Deleting a pod to get it off its node. Its controller may then make another.
+  - term: namespace
+    lesson: tour2
+    means: A folder for objects. Without a name, commands use the namespace "default".
+  - term: service account
+    also: [serviceaccount, serviceaccounts]
+    lesson: tour2
+    means: The identity under which a pod's program talks to the API server.
+  - term: token
+    lesson: tour2
+    means: A signed piece of text that proves an identity to the API server.
+  - term: Service
+    lesson: tour2
+    means: One lasting address for a changing set of pods.
+  - term: endpoint
+    also: [EndpointSlice, endpointslice]
+    lesson: tour2
+    means: The address of one ready pod behind a Service. An EndpointSlice lists them.
+  - term: kube-proxy
+    also: [proxy]
+    lesson: tour2
+    part: kube-proxy
+    means: Writes the network rules on each node that send a Service's traffic to its endpoints.
+  - term: load balancer
+    lesson: tour2
+    means: One address that spreads requests over several machines, and skips those that are down.
+  - term: cloud controller manager
+    also: [cloud controller, cloud-controller-manager]
+    lesson: tour2
+    part: cloud-controller-manager
+    means: The component that orders load balancers and routes from a cloud provider.
+  - term: control plane
+    lesson: tour2
+    means: "What runs on the masters: the API server, etcd, the scheduler and the controller managers."
+  - term: high availability
+    also: [highly available]
+    lesson: tour2
+    means: Running several copies of the control plane, so that one may fail.
+  - term: Lease
+    lesson: tour2
+    means: A claim that runs out unless it is renewed. Whoever holds it leads, and the others stand by.
+  - term: member
+    lesson: tour2
+    means: One of etcd's servers. Each has a whole copy of the data.
+  - term: Raft
+    lesson: tour2
+    part: raft
+    means: The method by which etcd's members elect a leader, and agree on every write.
+  - term: leader
+    lesson: tour2
+    means: The one of several copies that does the work. In etcd, it orders all writes.
+  - term: follower
+    lesson: tour2
+    means: An etcd member that copies the leader's writes.
+  - term: term
+    lesson: tour2
+    means: The number of an etcd leader's time in office. Each election raises it.
+  - term: quorum
+    lesson: tour2
+    means: More than half of etcd's members. Without that many, nothing can be written.
+  - term: stacked
+    lesson: tour2
+    means: Said of etcd when its members run on the masters. External etcd has machines of its own.
+  - term: etcdctl
+    lesson: tour2
+    means: The command that talks to etcd directly.
+  - term: revision
+    lesson: tour2
+    means: The number of a write in etcd. The header shows the latest as "rev".
+  - term: compaction
+    also: [compact, compacted]
+    lesson: tour2
+    means: Discarding etcd's old revisions, to free their space.
+  - term: snapshot
+    lesson: tour2
+    means: A file with all that etcd held at one moment, from which it can be restored.
+  - term: cordon
+    also: [cordoned, uncordon]
+    lesson: L01
+    means: To close a node to new pods. Those that run there stay.
+  - term: StatefulSet
+    also: [statefulset]
+    lesson: L08
+    means: Like a Deployment, but each pod has a lasting name, and never runs twice.
+  - term: learner
+    lesson: L15
+    means: An etcd member that copies the data, but has no vote yet.
+  - term: disruption budget
+    also: [PodDisruptionBudget]
+    lesson: L16
+    means: Says how many pods must stay available while nodes are drained.
+  - term: autoscaler
+    also: [HorizontalPodAutoscaler]
+    lesson: L22
+    means: A controller that sets the number of replicas by their load.
+  - term: Ingress
+    lesson: L24
+    means: Rules that route web requests from outside to Services, by host and path.
+  - term: converged
+    means: Said of a cluster whose controllers have nothing left to do.
+  - term: seed
+    means: The number from which Orrery draws all chance. The same seed gives the same run.
+  - term: Pending
+    means: The status of a pod that has no node yet, or whose containers have not started.
+  - term: Terminating
+    means: The status of an object that has been deleted, but is not gone yet.
+  - term: CrashLoopBackOff
+    means: The status of a pod whose container keeps exiting, so that each restart waits longer.
+  - term: probe
+    means: A test that the kubelet repeats, to see whether a container is alive or ready.
+  - term: toleration
+    also: [tolerate, tolerates, tolerated]
+    means: A pod's permission to stay on a node with a taint, possibly for a limited time.
+  - term: rollout
+    also: [rolled out, rolling out]
+    means: Replacing a Deployment's pods with a new version, a few at a time.
+  - term: drain
+    also: [drained]
+    means: To cordon a node and evict its pods, before working on it.
+  - term: DaemonSet
+    means: Runs one pod on every node.
+  - term: Job
+    means: Runs pods until a number of them have succeeded.
+  - term: pre-vote
+    also: [PreVote]
+    means: An etcd member's question whether it could win, before it starts an election.
+  - term: committed
+    means: Said of a write once a quorum of etcd's members has stored it.
+  - term: RBAC
+    means: Role-based access control. Roles list what is allowed, and bindings give them to users.
+  - term: kubeadm
+    means: The tool that turns machines into a cluster.

@@ -1,0 +1,125 @@
+import Engine
+import Inspection
+import Manifests
+import Scenarios
+
+extension Scene {
+  /// What a scene draws. Everything else is absent.
+  public struct Stage: Sendable, Equatable {
+    public enum Part: String, Sendable, CaseIterable {
+      // Machines
+      case masters, workers, kubectl, cloud
+      case loadBalancer = "load-balancer"
+      // Components
+      case etcd, scheduler, kubelet, runtime
+      case apiServer = "api-server"
+      case controllerManager = "controller-manager"
+      case cloudControllerManager = "cloud-controller-manager"
+      case kubeProxy = "kube-proxy"
+      /// The masters' own kubelets, runtimes and proxies.
+      case masterAgents = "master-agents"
+      // Details
+      case raft, leaders, heartbeats, labels, addresses, selection
+      /// What the cluster believes about a node, and the deadlines on its card.
+      case nodeStatus = "node-status"
+      // Panes
+      case workloads, application, members, actions
+      case nowAndNext = "now-next"
+      // Figures in the header
+      case requests, health
+    }
+
+    public private(set) var parts: Set<Part> = []
+    /// Machines that are drawn although their tier is not.
+    public private(set) var machines: Set<String> = []
+
+    public func has(_ part: Part) -> Bool { parts.contains(part) }
+
+    public var hasMachines: Bool { has(.masters) || has(.workers) || !machines.isEmpty }
+
+    public func draws(machine name: String, isWorker: Bool) -> Bool {
+      has(isWorker ? .workers : .masters) || machines.contains(name)
+    }
+
+    public func draws(_ role: Process.Role) -> Bool { has(Part(role)) }
+
+    /// Whether the step's actor is on the stage. One without machines draws no actor, and has all.
+    func isAbout(_ step: Step) -> Bool {
+      switch step.kind {
+      // A script takes a component away, or brings it in, behind the scenes.
+      case .takesRole, .handsBackRole: return false
+      default: break
+      }
+      guard hasMachines, let role = step.role else { return true }
+      return has(role == .etcd ? .raft : Part(role))
+    }
+  }
+}
+
+extension Scene.Stage.Part {
+  init(_ role: Process.Role) {
+    self =
+      switch role {
+      case .etcd: .etcd
+      case .apiServer: .apiServer
+      case .scheduler: .scheduler
+      case .controllerManager: .controllerManager
+      case .cloudControllerManager: .cloudControllerManager
+      case .kubelet: .kubelet
+      case .containerRuntime: .runtime
+      case .kubeProxy: .kubeProxy
+      case .loadBalancer: .loadBalancer
+      case .cloud: .cloud
+      case .user: .kubectl
+      }
+  }
+}
+
+extension Scene.Stage {
+  /// Reads a list of parts, `{add: […], drop: […]}` or `none`.
+  static func read(
+    _ tree: YAMLTree, after previous: Self?, cluster: ClusterSpec, _ syntax: ScenarioSyntax
+  ) throws(ManifestProblem) -> Self? {
+    if tree.json == .string("none") { return nil }
+    var stage = Self()
+    guard case .object = tree.json else {
+      try stage.change(tree, isAdding: true, cluster, syntax)
+      return stage
+    }
+    try syntax.check(tree, ["add", "drop"])
+    guard let previous else {
+      throw syntax.problem(tree, "expected a list of parts, since the scene before has no stage")
+    }
+    stage = previous
+    for field in tree.fields {
+      try stage.change(field.tree, isAdding: field.key == "add", cluster, syntax)
+    }
+    return stage
+  }
+
+  private mutating func change(
+    _ list: YAMLTree, isAdding: Bool, _ cluster: ClusterSpec, _ syntax: ScenarioSyntax
+  ) throws(ManifestProblem) {
+    for item in try syntax.list(list, of: "parts", 0...100) {
+      let word = try syntax.text(item)
+      if let part = Part(rawValue: word) {
+        if isAdding { parts.insert(part) } else { parts.remove(part) }
+      } else if machines.contains(word) || cluster.machines.contains(where: { $0.name == word }) {
+        if isAdding { machines.insert(word) } else { machines.remove(word) }
+      } else {
+        let known = Part.allCases.map(\.rawValue).joined(separator: ", ")
+        throw syntax.problem(item, "expected the name of a machine, or one of \(known)")
+      }
+    }
+  }
+}
+
+extension Scene {
+  /// A step's fullest caption that uses no term before the lesson has introduced it. Nil if there is
+  /// none, or if the step's actor is not on the stage.
+  package func caption(of step: Step) -> Statement? {
+    guard let stage else { return step.caption }
+    guard stage.isAbout(step) else { return nil }
+    return step.captions.first { Glossary.terms(in: $0.text, among: unknownTerms).isEmpty }
+  }
+}

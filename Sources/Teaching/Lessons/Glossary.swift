@@ -1,0 +1,112 @@
+import LessonFiles
+import Manifests
+import Scenarios
+
+/// The terms of Kubernetes that the screen uses, from `glossary.yaml`.
+public enum Glossary {
+  public struct Term: Sendable, Equatable {
+    public let name: String
+    /// The ways to write it, the name first.
+    let forms: [String]
+    public let meaning: String
+    /// The built-in lesson that introduces it; nil if none does.
+    public let lesson: String?
+    /// What must be on a stage whose text is about it.
+    public let part: Scene.Stage.Part?
+  }
+
+  /// A term, and where a text has it.
+  public struct Occurrence: Sendable {
+    public let term: Term
+    public let range: Range<String.Index>
+  }
+
+  /// In the order in which the lessons introduce them.
+  public static let all: [Term] = {
+    do { return try read(String(cString: orrery_glossary_text())) } catch {
+      preconditionFailure("the built-in glossary is broken: \(error)")
+    }
+  }()
+
+  /// The term that is written exactly so, but for its first letter's case.
+  static func term(written word: String) -> Term? {
+    occurrences(in: word).first { $0.range == word.startIndex..<word.endIndex }?.term
+  }
+
+  public static func terms(in text: String, among candidates: [Term]) -> [Term] {
+    guard !candidates.isEmpty else { return [] }
+    let found = occurrences(in: text).map(\.term.name)
+    return candidates.filter { found.contains($0.name) }
+  }
+
+  /// Whole words only. Where forms overlap, as "controller manager" and "controller" do, the longest
+  /// counts.
+  public static func occurrences(in text: String) -> [Occurrence] {
+    let bytes = Array(text.utf8)
+    var found: [Occurrence] = []
+    var start = 0
+    while start < bytes.count {
+      let isWordStart = start == 0 || !isLetter(bytes[start - 1])
+      let candidates = isWordStart ? formsByInitial[lowercased(bytes[start])] ?? [] : []
+      guard let (form, term) = candidates.first(where: { matches($0.form, bytes, at: start) }) else {
+        start += 1
+        continue
+      }
+      let first = text.utf8.index(text.startIndex, offsetBy: start)
+      found.append(Occurrence(term: term, range: first..<text.utf8.index(first, offsetBy: form.count)))
+      start += form.count
+    }
+    return found
+  }
+
+  /// A form that starts with a small letter may also start a sentence.
+  private static func matches(_ form: [UInt8], _ text: [UInt8], at start: Int) -> Bool {
+    let end = start + form.count
+    guard end <= text.count, end == text.count || !isLetter(text[end]) else { return false }
+    return (text[start] == form[0] || lowercased(text[start]) == form[0])
+      && text[(start + 1)..<end].elementsEqual(form.dropFirst())
+  }
+
+  private static let formsByInitial: [UInt8: [(form: [UInt8], term: Term)]] = Dictionary(
+    grouping: all.flatMap { term in term.forms.map { (form: Array($0.utf8), term: term) } }
+      .sorted { $0.form.count > $1.form.count }
+  ) { lowercased($0.form[0]) }
+
+  private static func lowercased(_ byte: UInt8) -> UInt8 {
+    (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte + 32 : byte
+  }
+
+  private static func isLetter(_ byte: UInt8) -> Bool {
+    (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(lowercased(byte))
+  }
+
+  private static func read(_ text: String) throws(ManifestProblem) -> [Term] {
+    let syntax = ScenarioSyntax(file: "glossary.yaml")
+    let tree = try syntax.document(Array(text.utf8), kind: "Glossary")
+    var terms: [Term] = []
+    for item in try syntax.required("terms", in: tree).items {
+      try syntax.check(item, ["term", "also", "means", "lesson", "part"])
+      let name = try syntax.text(syntax.required("term", in: item))
+      var part: Scene.Stage.Part?
+      if let field = item["part"] { part = try syntax.choice(field) as Scene.Stage.Part }
+      let others = (item["also"]?.items ?? []).compactMap(\.json.stringValue)
+      terms.append(
+        Term(
+          name: name, forms: [name, name + "s"] + others,
+          meaning: try syntax.text(syntax.required("means", in: item)),
+          lesson: item["lesson"]?.json.stringValue, part: part))
+    }
+    return terms
+  }
+
+  /// A page of the manual, in Markdown.
+  public static var page: String {
+    let entries = all.sorted { $0.name.lowercased() < $1.name.lowercased() }.map { term in
+      let source = term.lesson.map { " (Lesson: \(LessonLibrary.name(ofID: $0)).)" } ?? ""
+      return "- **\(term.name)**: \(term.meaning)\(source)"
+    }
+    let introduction =
+      "On the dashboard, `D` explains the terms that are on the screen, and a click explains one."
+    return "# Glossary\n\n\(introduction)\n\n" + entries.joined(separator: "\n") + "\n"
+  }
+}

@@ -1,0 +1,39 @@
+import Basics
+import Inspection
+import KubeAPI
+
+/// What the drawing of the machines needs to know.
+struct MachineRows: Sendable {
+  let picture: ClusterPicture
+  let wiring: Wiring
+  /// The most tiles in one card.
+  let capacity: Int
+  /// The scheduler's verdicts for the lit step, or else for the first pod that waits for a node.
+  private(set) var choice: (step: TraceID?, choice: SchedulingChoice)?
+
+  /// - Parameter hasVerdicts: whether the scheduler's verdicts will be drawn.
+  init(_ context: ScreenContext, hasVerdicts: Bool, after last: MachineRows?) {
+    let picture = context.picture(after: last?.picture)
+    self.picture = picture
+    wiring = context.cluster.wiring(context.observation)
+    let nodes = context.observation.nodes.prefix(200)
+    capacity = Self.steady(nodes.map { picture.tiles(on: $0.name).count }.max() ?? 0, last?.capacity)
+    guard hasVerdicts else { return }
+    if let step = context.step, let pod = step.scheduledPod {
+      // The scheduler goes on to the next pods while the step is still shown.
+      choice =
+        last?.choice?.step == step.id
+        ? last?.choice : context.cluster.schedulingChoice(for: pod).map { (step.id, $0) }
+    } else if let pod = picture.queue.first,
+      let found = context.cluster.schedulingChoice(for: pod.key), found.chosen == nil,
+      !found.verdicts.values.contains(where: { if case .fits = $0 { true } else { false } })
+    {
+      choice = (nil, found)
+    }
+  }
+
+  /// A size that shrinks only when half is left over, so that the panes do not move with every pod.
+  static func steady(_ wanted: Int, _ before: Int?) -> Int {
+    before.flatMap { wanted * 2 >= $0 ? max($0, wanted) : nil } ?? wanted
+  }
+}

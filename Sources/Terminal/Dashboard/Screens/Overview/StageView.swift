@@ -1,0 +1,95 @@
+import Inspection
+import Lessons
+import TerminalCore
+
+/// The Overview's picture with only the parts that a lesson's scene asks for.
+struct StageView {
+  let rows: PictureRows
+  let stage: Scene.Stage
+
+  /// The text above a stage is no wider either.
+  static let widest: Int = 120
+  static let narrowest: Int = 40
+  /// From this height on, the cards have spare rows.
+  private static let roomyHeight: Int = 28
+  /// Below this width, two panes do not stand side by side.
+  private static let widthForTwoPanes: Int = 76
+
+  private var picture: ClusterPicture { rows.picture }
+
+  func render(_ canvas: inout Canvas, in visible: Rect) {
+    // Notices and the command log cover the lowest rows, so that the picture stays still.
+    let width = min(visible.width, Self.widest)
+    var rest = Rect(
+      x: visible.x + (visible.width - width) / 2, y: visible.y, width: width,
+      height: visible.height + canvas.coveredRows)
+    let isRoomy = rest.height >= Self.roomyHeight
+    func take(_ count: Int) -> Rect {
+      defer { rest = rest.cut(top: count).rest }
+      return rest.cut(top: count).top
+    }
+    if stage.has(.nowAndNext) { OutlookLines().render(&canvas, in: take(OutlookLines.rows)) }
+    let middle = middleHeight(canvas.context, width: width)
+    let leastActions = stage.has(.actions) ? 4 : 0
+    if stage.hasMachines {
+      let legendRows = middle + leastActions == 0 ? 1 : 0
+      let plan = MachinePlan(
+        rows.machines, canvas.context, width: width,
+        height: rest.height - middle - leastActions - legendRows, isRoomy: isRoomy)
+      renderMachines(plan, &canvas, in: take(plan.height))
+    }
+    let middleRows = min(middle, max(rest.height - leastActions, 2))
+    var legend = Legend()
+    legend.pods = renderMiddle(&canvas, in: take(middleRows))
+    if stage.has(.actions), rest.height > 1 {
+      let place = take(min(rest.height, 14))
+      ActionRows(rows: rows.actions).render(&canvas, in: canvas.framed(.actions, in: place))
+      legend.spare = PictureView.free(in: place, after: Pane.actions.title)
+    } else if !rest.isEmpty {
+      legend = Legend(spare: take(1))
+    }
+    legend.render(&canvas, remark: nil)
+  }
+
+  private func renderMachines(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
+    canvas.frame.geometry.panes[.nodes] = rect
+    let circuit = MachineCards(rows: rows.machines, plan: plan).render(&canvas, in: rect)
+    _ = QueueNotice(rows: rows.machines).render(&canvas, in: circuit.besideBalancer)
+  }
+
+  /// The rows of the workloads or the application, and of etcd's members, with their titles.
+  private func middleHeight(_ context: ScreenContext, width: Int) -> Int {
+    let members = stage.has(.members) ? context.observation.members.count + 1 : 0
+    return width >= Self.widthForTwoPanes ? max(podsHeight, members) : podsHeight + members
+  }
+
+  private var podsHeight: Int {
+    if stage.has(.application) { return rows.applicationHeight + (stage.hasMachines ? 0 : 1) }
+    return stage.has(.workloads) ? max(picture.workloads.count, 1) + 1 : 0
+  }
+
+  /// Returns the free part of a title rule.
+  private func renderMiddle(_ canvas: inout Canvas, in rect: Rect) -> Rect {
+    guard rect.height > 1 else { return .zero }
+    var (pods, members) = (rect, rect)
+    if stage.has(.members), podsHeight > 0, rect.width >= Self.widthForTwoPanes {
+      (pods, members) = rect.cut(right: rect.width / 2)
+      pods = pods.cut(right: 1).rest
+    } else if podsHeight > 0 {
+      (pods, members) = rect.cut(top: podsHeight)
+    }
+    if stage.has(.members), members.height > 1 {
+      MemberRows(picture: picture).render(&canvas, in: members)
+    }
+    if let application = rows.application {
+      let inner = canvas.framed(.pods, in: pods, title: "Application")
+      ApplicationView(picture: picture, application: application)
+        .render(&canvas, in: inner.inset(horizontal: 1))
+      return PictureView.free(in: pods, after: "Application")
+    }
+    guard podsHeight > 0 else { return rect.row(0).cut(left: 9).rest.cut(right: 52).rest }
+    let inner = canvas.framed(.pods, in: pods).cut(top: picture.workloads.count).top
+    if !inner.isEmpty { WorkloadSlots(picture: picture).render(&canvas, in: inner.cut(left: 1).rest) }
+    return PictureView.free(in: pods, after: Pane.pods.title)
+  }
+}

@@ -1,0 +1,87 @@
+import Testing
+
+@testable import Lessons
+
+/// The glossary, the questions and the texts of the built-in lessons.
+struct CourseTests {
+  private static let lessons = LessonLibrary.ids.compactMap { try? LessonLibrary.load($0) }
+
+  private func read(scene: String) throws -> Scene {
+    let text = "apiVersion: orrery/v1\nkind: Lesson\nmetadata: {name: a, title: A}\nscenes:\n" + scene
+    return try LessonReader.read(bytes: Array(text.utf8), file: "a.yaml").scenes[0]
+  }
+
+  @Test func eachTermIsMarkedOnceInTheLessonThatTheGlossaryNames() {
+    for term in Glossary.all {
+      let marks = Self.lessons.flatMap { lesson in
+        lesson.scenes.flatMap { $0.openingTerms + $0.resultTerms }.filter { $0 == term }.map { _ in lesson.id }
+      }
+      #expect(marks == [term.lesson].compactMap(\.self), "\(term.name)")
+    }
+  }
+
+  @Test func theLongestTermCounts() {
+    let found = Glossary.occurrences(in: "Pods, a service account, the controller manager, a tripod")
+    #expect(found.map(\.term.name) == ["pod", "service account", "controller manager"])
+  }
+
+  @Test func neitherPositionNorWordingGivesAnAnswerAway() {
+    let questions = Self.lessons.flatMap(\.scenes).compactMap(\.prediction)
+    for count in 2...3 {
+      let letters = questions.filter { $0.options.count == count }.compactMap { $0.answer.map($0.letter) }
+      for letter in Prediction.letters.prefix(count) {
+        #expect(abs(letters.count { $0 == letter } * count - letters.count) <= 2 * count, "\(letters)")
+      }
+    }
+    var uses: [Substring: [Bool]] = [:]
+    for question in questions {
+      for option in question.order {
+        for word in Set(question.wording(of: option).lowercased().split { !$0.isLetter }) {
+          uses[word, default: []].append(question.isRight(option))
+        }
+      }
+    }
+    #expect(uses.filter { $1.count >= 4 && !$1.contains(false) }.map(\.key) == [])
+  }
+
+  @Test func theLearnerActsInEverySecondSceneOfTheTour() throws {
+    let scenes = try LessonLibrary.load(LessonLibrary.storedName(ofTyped: "tour")).scenes
+    #expect(zip(scenes, scenes.dropFirst()).dropFirst().allSatisfy { $0.task != nil || $1.task != nil })
+    #expect(Set(scenes.map(\.part)).count == 2)
+  }
+
+  @Test func answersToTheFirstTourStillGrade() throws {
+    let text = AnswerSheet.header + "lesson: tour\nscenes:\n- {scene: 7, prediction: b}\n"
+    let sheet = try AnswerSheet(bytes: Array(text.utf8), file: "old.yaml")
+    var book = Gradebook(try LessonLibrary.load(sheet.lessonFile))
+    #expect(try book.grade(sheet, file: "old.yaml").contains("  7. A node goes silent: predicted b (right)"))
+  }
+
+  @Test func showingOptionsOtherwiseChangesNoStoredAnswer() throws {
+    func scene(_ shown: String) throws -> Scene {
+      try read(
+        scene: "- {title: T, say: S, run: [{check: c, that: {etcd: {quorum: true}}}],\n"
+          + "   predict: {question: Q, options: [Old, New], answer: b\(shown)}}")
+    }
+    let (plain, turned) = (try scene(""), try scene(", shown: [{b: Newer}, a]"))
+    #expect(plain.digest == turned.digest && turned.prediction?.isRight(1) == true)
+    #expect(turned.prediction?.label(1) == "a) Newer" && turned.prediction?.option(lettered: "b") == 0)
+  }
+
+  @Test func aTeachersTextKeepsItsLines() throws {
+    let scene = try read(
+      scene: """
+        - title: T
+          view: Control plane
+          say: |
+            A [[pod]] has:
+              - a name [[ -f x ]]
+          notes: Ask first.
+          poll: {question: Who has used it?, options: [I have, I have not]}
+        """)
+    #expect(scene.narration == "A pod has:\n  - a name [[ -f x ]]")
+    #expect(scene.openingTerms.map(\.name) == ["pod"] && scene.view == .control)
+    #expect(scene.prediction?.answer == nil && scene.prediction?.isRight(nil) == false)
+    #expect(throws: (any Error).self) { try read(scene: "- {title: T, say: S, stage: [kubelets]}") }
+  }
+}

@@ -1,0 +1,247 @@
+import Basics
+import Engine
+import Foundation
+import KubeAPI
+import TestSupport
+import Testing
+
+@testable import Explain
+@testable import Inspection
+
+/// One golden file has an example of every sentence that a step or an obstacle can make.
+struct WordingTests {
+  private static let web = ObjectReference(.deployment, ObjectKey(namespace: "default", name: "web"))
+  private static let data = ObjectKey(namespace: "default", name: "data")
+  private static let tally = Step.Tally(desired: 3, current: 2, version: 2)
+
+  private static func pod(_ suffix: String) -> Step.Target {
+    let key = ObjectKey(namespace: "default", name: "web-6d4b75cb6d-" + suffix)
+    return Step.Target(ObjectReference(.pod, key), of: "web")
+  }
+
+  private static func steps(
+    by actor: Actor, on host: String = "master-1", about target: Step.Target = pod("x7k2p"),
+    _ kinds: [Step.Kind]
+  ) -> [Step] {
+    kinds.map { kind in
+      var step = Step(kind, by: actor, on: host, about: [target])
+      if actor == Actor(.kubelet) { step.role = .kubelet }
+      return step
+    }
+  }
+
+  private static var usersSteps: [Step] {
+    let node = Step.Target(node: "worker-2")
+    let faults = [
+      "node/worker-2", "node/worker-2 cut", "process/master-1/etcd", "process/master-1/etcd pause",
+      "link/worker-1/worker-2", "container/default/web-0 crash", "disk/master-1 full",
+    ].compactMap { try? Fault(words: $0.split(separator: " ").map(String.init)) }
+    let process = Step.ProcessName(name: "kube-scheduler", host: "master-1")
+    return steps(
+      by: .user, about: Step.Target(web),
+      [
+        .writes(.create), .writes(.edit), .writes(.delete), .writes(.scale(replicas: 5)),
+        .runsCommand("kubectl set image deployment/web nginx=nginx:1.28"),
+        .requestRefused(code: 409, message: "deployments.apps \"web\" already exists"),
+        .requestUnanswered(error: "connection refused"), .setsLoad(rate: 100), .setsLoad(rate: 0),
+        .heals("all faults"), .killsProcess(process), .killsProcess(nil), .takesRole(.scheduler),
+        .handsBackRole(.scheduler),
+      ] + faults.map(Step.Kind.injectsFault))
+      + steps(by: .user, [.writes(.evict), .evictionRefused, .writes(.bind(node: "worker-2"))])
+      + steps(by: .user, about: node, [.writes(.cordon), .writes(.uncordon), .addsMachine, .removesMachine])
+  }
+
+  private static var controllersSteps: [Step] {
+    let rules: [(Int, Int, Note.ScalingRule)] = [
+      (3, 5, .replicas(5)), (0, 1, .maxSurge(limit: 4, current: 3)), (3, 2, .minAvailable(3, current: 4)),
+      (3, 0, .unavailable(3)), (3, 0, .recreate), (1, 0, .rolloutComplete),
+      (2, 3, .proportional(change: 2, desired: 5)),
+    ]
+    let scalings = rules.map { Step.Kind.scalesReplicaSet(Step.Scaling(from: $0, to: $1, rule: $2)) }
+    let losses: [Step.EndpointLoss] = [.notReady, .notSelected, .serviceDeleted]
+    let nodeController = Actor(controller: "node-lifecycle-controller")
+    return steps(
+      by: Actor(controller: "deployment"), about: Step.Target(web),
+      [.createsReplicaSet, .reportsRolledOut, .reportsStalled] + scalings)
+      + steps(
+        by: Actor(controller: "replicaset"),
+        [
+          .createsPod(.replica(tally)), .deletesPod(Step.Tally(desired: 3, current: 4, version: nil)),
+          .failsToReconcile(reason: "the quota team is exceeded"),
+        ])
+      + steps(by: Actor(controller: "job"), [.createsPod(.completion)])
+      + steps(by: Actor(controller: "statefulset"), [.createsPod(.ordinal)])
+      + steps(by: Actor(controller: "daemonset"), [.createsPod(.daemon)])
+      + steps(
+        by: Actor(controller: "endpointslice"),
+        [.addsEndpoint(service: "web")] + losses.map { .removesEndpoint(service: "web", reason: $0) })
+      + steps(by: nodeController, about: Step.Target(node: "worker-2"), [.marksNotReady(silence: .seconds(52))])
+      + steps(
+        by: Actor(controller: "taint-eviction-controller"),
+        [
+          .schedulesEviction(node: "worker-2", delay: .minutes(5)), .cancelsEviction(node: "worker-2"),
+          .evicts(node: "worker-2", tolerated: .minutes(5)), .evicts(node: "worker-2", tolerated: .zero),
+        ])
+      + steps(
+        by: Actor(controller: "garbage-collector-controller"),
+        [.other(Phrase(summary: "deletes pod web-1: its owner is gone"), topic: "", isTrouble: false)])
+  }
+
+  private static var componentsSteps: [Step] {
+    let kills: [Note.KillReason] = [
+      .livenessProbe(failures: 3), .startupProbe(failures: 30), .postStartHook, .changedDefinition, .restartRule,
+    ]
+    let node = Step.Target(node: "worker-2")
+    return steps(
+      by: Actor(.scheduler),
+      [
+        .picksNode(Step.Placement(node: "worker-2", feasible: 3, total: 4)),
+        .findsNoNode(message: "0/3 nodes are available: 3 Insufficient cpu"),
+        .preempts(preemptor: "vip", node: "worker-2"), .takesLease, .losesLease,
+      ])
+      + steps(
+        by: Actor(.kubelet), on: "worker-2",
+        [
+          .reportsReady(isProbed: true), .reportsReady(isProbed: false), .reportsNotReady, .reportsCompleted,
+          .seesExit(code: 1, isOutOfMemory: false), .seesExit(code: 137, isOutOfMemory: true),
+          .seesProbeFail(probe: "liveness", output: "connection refused"), .restarts(.exited(code: 1)),
+          .restarts(.killed(kills[0])), .restarts(.stopped), .delaysRestart, .failsToPull(image: "nginx:1.999"),
+          .failsToStart(status: "CreateContainerConfigError"),
+          .rejectsPod(message: "the node has too little CPU"), .stopsDeletedPod, .removesPod,
+        ] + kills.map { .stopsContainer("nginx", $0) })
+      + steps(
+        by: Actor(.kubelet), on: "worker-2", about: node,
+        [
+          .registersNode, .reportsNodeReady,
+          .reportsNodeProblem(condition: "DiskPressure", message: "kubelet has disk pressure"),
+        ])
+      + steps(by: Actor(.loadBalancer), about: Step.Target(node: "master-1"), [.skipsServer, .usesServer])
+      + steps(
+        by: Actor(.etcd),
+        [
+          .asksForPreVotes(hearsNoLeader: true), .campaigns(term: 3), .leads(term: 3), .stepsDown,
+          .dropsUncommittedEntries,
+        ])
+      + steps(
+        by: .callers, about: Step.Target(web),
+        [.seesRequestsFail(reason: "the Service has no endpoint"), .seesRequestsRecover])
+  }
+
+  private static var steps: [Step] {
+    let single = usersSteps + controllersSteps + componentsSteps
+    let merged = single.compactMap { step -> Step? in
+      guard step.targets == [pod("x7k2p")], !step.kind.namesItsHost else { return nil }
+      var (first, second) = (step, step)
+      second.targets = [pod("m9c4z")]
+      first.merge(second)
+      return first
+    }
+    return single + merged + [controllersSteps[0].asAttempt()]
+  }
+
+  private static var schedulingObstacles: [Obstacle] {
+    let problems: [(Obstacle.ClosestNode.Problem, String, Obstacle.ClosestNode.Limit?)] = [
+      (.cordon(isOnly: true), "node(s) were unschedulable", nil),
+      (.taint("gpu=yes:NoSchedule"), "node(s) had untolerated taint(s)", .selector("disk=ssd")),
+      (.lacks(resource: "cpu"), "Insufficient cpu", .affinity),
+      (.labels("disk=ssd"), "node(s) didn't match Pod's node affinity/selector", .volume(claim: "data", place: "zone-a")),
+      (.oldPod(of: web), "node(s) didn't have free ports for the requested pod ports", nil),
+      (.other, "node(s) didn't match pod topology spread constraints", nil),
+    ]
+    let rejections: [Obstacle.Rejection] =
+      [.noNodes, .noNodeWithLabels("disk=ssd"), .volumeOutOfReach(claim: "data", place: "zone-a")]
+      + problems.map { .closest(Obstacle.ClosestNode(name: "worker-1", problem: $0, reasons: $1, limit: $2)) }
+    let all: [Obstacle.Scheduling] = [
+      .otherScheduler("batch"), .outsideScheduler("kube-scheduler"), .playedByUser, .notQueued,
+      .gated("SchedulingGates"), .queued, .awaitsVictims(node: "worker-1"),
+      .preempted(clause: "the pod vip has preempted it", rejections[5]),
+    ]
+    return (all + rejections.map { .unschedulable($0) }).map(Obstacle.scheduling)
+  }
+
+  private static var workloadObstacles: [Obstacle] {
+    let volume = ObjectReference(.persistentVolume, ObjectKey(name: "disk-1"))
+    let controllers: [Obstacle.Controller] = [
+      .switchedOff("replicaset-controller"), .playedByUser(.replicaSetController),
+      .outside("kube-controller-manager"), .generationNotObserved(2), .paused(web),
+      .suspended(ObjectReference(.job, data)),
+      .refused(controller: "replicaset-controller", web, error: "pods \"web-\" is forbidden: exceeded quota: team"),
+      .backingOff(controller: "replicaset-controller", change: "the quota was raised", nudge: nil),
+      .noNodeForDaemon, .outdatedPodNotReady(pod("x7k2p").reference),
+      .jobFailed(message: "Job has reached the specified backoff limit", lastExit: "it exited with code 1", losesLogs: false),
+    ]
+    let claims: [Obstacle.Storage.Problem] = [
+      .missing, .lostVolume("disk-1"), .awaitsConsumer, .noVolume(missingClass: nil),
+      .noVolume(missingClass: "fast"), .noProvisioner("example.com/nfs"), .awaitsProvisioner, .awaitsBinding,
+      .awaitsClass, .noDefaultClass(usable: nil), .released(volume: volume, phase: "Released", formerClaim: "old"),
+      .reserved(volume: "disk-1", otherClaim: "old"), .noDriver("example.com/nfs"),
+      .awaitsAttachment(node: "worker-1"), .awaitsReportOfUse,
+      .attachedElsewhere(node: "worker-1", isNodeReady: true), .attachedElsewhere(node: "worker-1", isNodeReady: false),
+    ]
+    let containers: [Obstacle.ContainerProblem] = [
+      .notCreated, .cannotPull(image: "nginx:1.999"),
+      .waiting(reason: "CreateContainerConfigError", message: "secret \"login\" not found"), .keepsExiting,
+      .exited(code: 1, reason: "Error"), .killedByLiveness, .failsProbe(kind: "readiness", port: "8080"),
+      .initializing, .notReady,
+    ]
+    let pods: [Obstacle.Pod] = [
+      .noSuchMachine("worker-9"), .processDown(problem: "worker-2 is powered off"), .unheard(node: "worker-2"),
+      .notReceived(node: "worker-2"), .evictedForItsLimit(node: "worker-2", message: "its storage exceeds 1Gi"),
+      .evictedForShortage(node: "worker-2"), .finished(status: "Completed"),
+      .mountFails(error: "configmap \"settings\" not found"), .outlived(running: "proxy", finished: "main"),
+      .statusLags(hasFinished: false),
+    ]
+    let deletions: [Obstacle.Deletion] = [
+      .finalizers(["example.com/keep"]), .namespaceNotEmpty("1 pod"), .nodeGone,
+      .unconfirmed(pod: "db-0", node: "worker-2", problem: "worker-2 is powered off", isKubelet: false),
+      .runtimeDown(problem: "containerd on worker-2 is stopped"), .stopping(graceSeconds: 30, preemption: nil),
+      .volumeBound(claim: "data"), .claimInUse(pod: "db-0"), .budget("web"),
+    ]
+    var all = controllers.map(Obstacle.controller) + claims.map { Obstacle.claim(data, $0) }
+    all += (pods + containers.map { .container("nginx", $0) }).map(Obstacle.pod)
+    return all + deletions.map(Obstacle.deletion)
+  }
+
+  private static var obstacles: [Obstacle] {
+    let causes: [Obstacle.Quorum.Cause] = [.onlyMasterOff("master-1"), .fullDisk("master-1"), .membersDown]
+    let controlPlane: [Obstacle.ControlPlane] = [
+      .noCluster, .starting, .noPodNetwork, .noEtcdLeader, .leaderCutOff("master-1", term: 2),
+      .splitEtcd([["master-1"], ["master-2", "master-3"]]), .joinBlocked(machine: "master-4", by: ["master-1"]),
+      .alarm("NOSPACE", list: "NOSPACE on master-1"), .dataLost, .staleCaches([.scheduler]), .balancerDown,
+      .noAPIServer, .noLeader(.scheduler),
+    ]
+    let quorums = causes.map { Obstacle.ControlPlane.noQuorum(Obstacle.Quorum(healthy: 1, voters: 3, cause: $0)) }
+    return schedulingObstacles + workloadObstacles + (controlPlane + quorums).map(Obstacle.controlPlane) + [
+      .nodeGracePeriod(silence: "worker-2 is powered off"), .tolerationPeriod(node: "worker-2", seconds: 300),
+      .unmet("the Service selects no pod"),
+    ]
+  }
+
+  @Test func everySentence() {
+    let told = Self.steps.map { step in
+      let lines = [step.caption.text, "  " + step.announcements(isRepeat: false)[0] + "."]
+      return (lines + ["  \(step.actor.name)  \(step.action.text)"]).joined(separator: "\n")
+    }
+    let explained = Self.obstacles.map { obstacle in
+      ([obstacle.short, "  " + obstacle.long] + (obstacle.advice.map { ["  " + $0.text] } ?? []))
+        .joined(separator: "\n")
+    }
+    let sections =
+      ["# Steps: the caption, NEXT, and the row of the actions"] + told
+      + ["\n# Obstacles: for NOW, for Why, and the advice"] + explained
+    expectGolden(sections.joined(separator: "\n") + "\n", "sentences")
+  }
+
+  @Test func everyKindHasAnExample() throws {
+    let examples = String(describing: Self.steps.map(\.kind)) + String(describing: Self.obstacles)
+    let words = Set(examples.split { !$0.isLetter })
+    let folder = Repository.path("Sources/Simulation/Explain/Obstacles/")
+    let files =
+      try FileManager.default.contentsOfDirectory(atPath: folder).filter { $0.hasSuffix("Obstacle.swift") }
+      .map { folder + $0 } + [Repository.path("Sources/Simulation/Inspection/Story/StepKind.swift")]
+    for file in files {
+      let declared = try String(contentsOfFile: file, encoding: .utf8).matches(of: /\n +case ([a-z]\w*)/)
+      #expect(declared.map(\.1).filter { !words.contains($0) } == [], "\(file)")
+    }
+  }
+}
