@@ -166,7 +166,7 @@ let gatewayTargets: [Target] = [
     "Gateways/KubeGateway",
     [
       "Basics", "Branching", "CZlib", "Engine", "FileAccess", "GatewayCore", "KubeAPI",
-      "KubeGateway", "Scenarios", "Session",
+      "Inspection", "KubeGateway", "Scenarios", "Session",
     ] + nio
       + https,
     exclude: ["Data"]),
@@ -430,7 +430,7 @@ let package: Package = Package(
     tests(
       "Teaching/Lessons",
       [
-        "Basics", "Branching", "Engine", "Lessons", "Manifests",
+        "Basics", "Branching", "Engine", "KubeAPI", "Lessons", "Manifests", "Scenarios",
       ]),
     tests("Terminal/TerminalCore", ["Ncurses", "TerminalCore", "Themes", "Widgets"]),
     tests(

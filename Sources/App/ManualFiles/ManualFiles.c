@@ -11,6 +11,7 @@
   X(lessons_page, "lessons") \
   X(class_page, "class") \
   X(architecture_page, "architecture") \
+  X(roles_page, "roles") \
   X(writing_lessons_page, "writing-lessons") \
   X(writing_drills_page, "writing-drills") \
   X(drills_page, "drills") \
@@ -64,6 +65,9 @@ static const unsigned char class_page[] = {
 };
 static const unsigned char architecture_page[] = {
 #embed "../../Manual/architecture.md" suffix(, 0)
+};
+static const unsigned char roles_page[] = {
+#embed "../../Manual/roles.md" suffix(, 0)
 };
 static const unsigned char writing_lessons_page[] = {
 #embed "../../Manual/writing-lessons.md" suffix(, 0)

@@ -4,6 +4,7 @@ import ContainerModel
 import Engine
 import Etcdctl
 import Inspection
+import Lessons
 
 /// Everything a front end can ask of a session.
 package enum SessionCommand: Sendable {
@@ -40,6 +41,8 @@ package enum SessionCommand: Sendable {
 
   // The cluster
   case apply(Input, notice: String)
+  /// Does one piece of a component's work.
+  case makeMove(Move)
   case doScenarioStep
   case lesson(LessonAction)
   case drill(DrillAction)
@@ -105,6 +108,7 @@ extension ClusterSession {
       say("The topology of a lesson's cluster is fixed", .warn)
     case .changeTopology(let name): changeTopology(name)
     case .apply(let input, let notice): give(input, said: notice)
+    case .makeMove(let move): make(move)
     case .doScenarioStep: doStep()
     case .run(let line):
       lastLine = line

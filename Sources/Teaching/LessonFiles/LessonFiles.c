@@ -5,7 +5,7 @@
 #define LESSONS(X)                                                \
   X(tour) X(tour2) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L08) X(L09) \
   X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L16) X(L17) X(L18) X(L19) X(L20) X(L21) X(L22) \
-  X(L23) X(L24)
+  X(L23) X(L24) X(L25) X(L26)
 
 #if defined(__has_embed)
 #pragma clang diagnostic ignored "-Wc23-extensions"
@@ -90,6 +90,12 @@ static const unsigned char L24[] = {
 };
 static const unsigned char L22[] = {
 #embed "data/L22.yaml" suffix(, 0)
+};
+static const unsigned char L25[] = {
+#embed "data/L25.yaml" suffix(, 0)
+};
+static const unsigned char L26[] = {
+#embed "data/L26.yaml" suffix(, 0)
 };
 
 #else

@@ -106,7 +106,7 @@ public enum Glossary {
       return "- **\(term.name)**: \(term.meaning)\(source)"
     }
     let introduction =
-      "On the dashboard, `D` explains the terms that are on the screen, and a click explains one."
+      "On the dashboard, `K` explains the terms that are on the screen, and a click explains one."
     return "# Glossary\n\n\(introduction)\n\n" + entries.joined(separator: "\n") + "\n"
   }
 }

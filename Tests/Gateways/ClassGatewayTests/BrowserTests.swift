@@ -5,6 +5,25 @@ import Testing
 
 struct BrowserTests {
   @Test(.enabled(if: Tool.find("chromium") != nil, "needs chromium"))
+  func aClassVotesOnWhoActsNext() throws {
+    let folder = try TemporaryFolder()
+    let browser = try Browser(try #require(Tool.find("chromium")))
+    let teacher = try ServedClass("L25", in: folder)
+    let link = teacher.link
+    let phone = try Window(in: browser, isPhone: true, downloads: folder.url)
+    try phone.join("\(link.origin)/#\(link.code)", as: "Ada")
+    try phone.see("The shop is busy")
+    try teacher.command("fail process/worker-2/kubelet\nquiz", expecting: "who acts next")
+    try phone.see("Who acts next?")
+    try phone.click("b)")
+    try teacher.board(showing: /1 of 1 voted/)
+    try teacher.command("next", expecting: "the answer is shown")
+    try phone.see("1 vote")
+    try phone.picture("quiz-phone")
+    #expect(try grades(in: folder, as: "--gradebook").joined().contains("L25"))
+  }
+
+  @Test(.enabled(if: Tool.find("chromium") != nil, "needs chromium"))
   func aClassSurvivesItsServer() throws {
     let folder = try TemporaryFolder()
     let browser = try Browser(try #require(Tool.find("chromium")))

@@ -1,5 +1,6 @@
 import Engine
 import Foundation
+import Inspection
 import KubeAPI
 import TestSupport
 import Testing
@@ -119,6 +120,11 @@ struct RealClientTests {
         """)
       try await cluster.inTerminal("kopf run --standalone -n default greeter.py") {
         try await greet("world")
+        let actors = try await cluster.timeline { timeline in
+          var story = Story(before: timeline)
+          return story.catchUp(with: timeline).map(\.step.actor).filter(\.isOutside).map(\.name)
+        }
+        #expect(actors.contains("kopf"), "\(actors)")
         // Power off each master in turn, since one of them serves the operator's watch.
         for master in ["master-1", "master-2", "master-3"] {
           try await cluster.powerOff(master)
@@ -127,6 +133,29 @@ struct RealClientTests {
           try await cluster.timeline { try $0.apply(.healAll) }
           try await cluster.pass(seconds: 30)
         }
+      }
+    }
+  }
+
+  @Test(.needs("kube-scheduler", "kube-controller-manager", "tmux"), .enabled(if: Repository.playsLongTests))
+  func theRealComponentsTakeOver() async throws {
+    let binary = Bundle.main.bundleURL.appendingPathComponent("orrery").path
+    try await ServedCluster.with { host in
+      let flags = "--empty --masters 1 --workers 2 --listen 127.0.0.1:0 --etcd-listen 127.0.0.1:0 --record run.yaml"
+      try await host.inTerminal("SHELL=/bin/sh \"\(binary)\" --serve \(flags)") {
+        try await host.press("''", until: "converged")
+        try await host.press("':fail process/master-1/kube-scheduler' Enter", until: "1 fault")
+        try await host.press("':fail process/master-1/kube-controller-manager' Enter", until: "2 faults")
+        try await host.press("!", until: "Type exit")
+        let start = "for c in scheduler controller-manager; do "
+          + "timeout 240 kube-$c --kubeconfig $KUBECONFIG --secure-port 0 >$c.log 2>&1 & echo $! >>pids; done; exit"
+        try await host.press("'\(start)' Enter", until: "kube-scheduler and kube-controller-manager lead from outside")
+        try await host.press("':create deployment web --image=nginx --replicas=2' Enter", until: "want 2, ready 2")
+        try await host.press("':set image deployment/web nginx=nginx:1.28' Enter", until: "image updated")
+        try await host.press("''", until: "(?s)all that was asked for.*kube-scheduler +binds.*kube-controller-manager +deletes")
+        try await host.shell("! tmux -S tmux capture-pane -p | grep -E 'no leader|nothing is repaired| you +created [0-9]'; kill $(cat pids)")
+        try await host.press("q", until: "^")
+        try await host.shell("timeout 60 sh -c 'until grep -q digest run.yaml; do sleep 1; done'; '\(binary)' run run.yaml")
       }
     }
   }

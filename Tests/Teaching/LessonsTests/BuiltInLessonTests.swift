@@ -20,8 +20,8 @@ import Testing
     let faulty = whole.scenes.indices.filter {
       (whole.scenes[$0].setup + whole.scenes[$0].steps).contains(where: \.isFault)
     }
-    // These two build something, and break nothing.
-    #expect(faulty.isEmpty == ["L23", "L24"].contains(id))
+    // These build something, and break nothing.
+    #expect(faulty.isEmpty == ["L23", "L24", "L26"].contains(id))
     for index in faulty {
       var lesson = whole
       lesson.scenes[index].setup.removeAll(where: \.isFault)

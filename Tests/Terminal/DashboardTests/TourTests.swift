@@ -30,7 +30,7 @@ import Testing
     arguments: [
       ("The kubelet", [["● kubelet", "● runtime", "1 restart"], ["2 restarts"]]),
       ("etcd", [["● etcd", "│"], ["✖ etcd", "▲ API server"]]),
-      ("The scheduler", [["waiting for a node"], ["tainted", "wrong labels"]]),
+      ("The scheduler", [["waiting for a node"], ["taint", "labels do not match"]]),
       ("The worker dies again", [["♥"], ["NotReady"], ["want 4, ready 4"]]),
       ("A Service", [["kube-proxy"], ["3 endpoints", "─▶ ■ web-"]]),
       ("Reaching it from outside", [["0 load balancers"], ["1 load balancer"]]),

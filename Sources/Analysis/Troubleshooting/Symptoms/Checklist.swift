@@ -102,7 +102,10 @@ extension World {
 
   /// What must work for an object to need no attention. The object's own test comes first.
   package func symptoms(about reference: ObjectReference) -> [Symptom] {
-    guard let found = object(reference.kind, reference.key) else { return [] }
+    guard let found = object(reference.kind, reference.key) else {
+      // A machine that has no Node may be trying to join.
+      return reference.kind == .node ? [.node(reference.key.name)] : []
+    }
     var own: [Symptom] =
       found.metadata.deletionTimestamp == nil ? [] : [.deletion(reference, found.metadata.uid)]
     var pods = pods(behind: reference)

@@ -63,9 +63,17 @@ extension Teacher {
         return "the votes are revealed"
       }
       // The projector must not show the answer.
-      if state.lesson?.phase != .intro { state.run([.lesson(.reset)]) }
+      if state.quiz == nil, state.lesson?.phase != .intro { state.run([.lesson(.reset)]) }
       server.inRoom { $0.reopen() }
       return "the question is open"
+    case ("quiz", 0):
+      state.handle(Intent.quiz)
+      state.lookAhead { true }
+      return state.quiz == nil ? "the quiz is over" : "the class is asked who acts next"
+    case ("next", 0) where state.quiz != nil:
+      state.handle(Intent.nextMoment)
+      state.lookAhead { true }
+      return state.quiz?.question?.isRevealed == true ? "the answer is shown" : "the class is asked who acts next"
     case ("next", 0):
       guard let player = state.lesson else { throw ClassProblem("no lesson is open") }
       let room = roster

@@ -26,6 +26,8 @@ public final class Teacher {
   private var scene: QuestionID?
   private(set) var question: QuestionID?
   private var wasPlayed: Bool = false
+  /// Keeps the quiz's questions apart from those of an earlier meeting.
+  private let firstQuizNumber: Int = .random(in: 0..<1 << 40)
   private var projector: (encoder: FrameEncoder, at: UInt64)?
   /// A command that runs if it is given again, and since when.
   var unconfirmed: (command: TeacherCommand, at: UInt64)?
@@ -91,7 +93,12 @@ public final class Teacher {
     save(&state)
     var (new, asked) = (Stage(state), state.session.question)
     if case .drills(let plan)? = course.assignment { (new, asked) = (Stage(plan), nil) }
-    let isPlayed = state.lesson?.phase != .intro
+    var isPlayed = state.lesson?.phase != .intro
+    if let quiz = state.quiz?.question {
+      let number = firstQuizNumber + quiz.number
+      (new, asked) = (Stage(quiz, number: number), QuestionID(lesson: QuestionID.quiz, scene: number))
+      isPlayed = quiz.isRevealed
+    }
     guard new != stage || asked != question || isPlayed != wasPlayed else { return }
     (stage, question, wasPlayed) = (new, asked, isPlayed)
     let isUnanswered = server.inRoom { [new, scene, asked] room in
@@ -100,7 +107,7 @@ public final class Teacher {
       room.reveal()
       return !room.desks.isEmpty && room.counts.allSatisfy { $0 == 0 }
     }
-    guard isUnanswered == true else { return }
+    guard isUnanswered == true, state.quiz == nil else { return }
     state.announce("The question closed without votes; :class reopen opens it", isProblem: true)
   }
 
@@ -167,6 +174,13 @@ extension Stage {
       ? "Drill: " + plan.ids.joined(separator: ", ")
       : "Exam: " + counted(plan.ids.count, "question")
     paragraphs = ["Everyone works in their own cluster."]
+  }
+
+  fileprivate init(_ quiz: Quiz.Question, number: Int) {
+    self.init()
+    (title, key, question) = ("Look at the teacher's screen", "quiz \(number)", Quiz.text)
+    options = quiz.labels()
+    order = Array(options.indices)
   }
 
   fileprivate init(_ state: AppState) {

@@ -17,6 +17,7 @@ struct TeacherCommand: Equatable {
     Entry(usage: "reveal", summary: "show the votes, and close the question", key: "r"),
     Entry(usage: "reopen", summary: "open the question again", key: "o"),
     Entry(usage: "next", summary: "play your scene, or open the next one"),
+    Entry(usage: "quiz", summary: "ask who acts next in your cluster, or stop asking"),
     Entry(usage: "bring", summary: "bring everyone to your scene, even from a task", key: "g"),
     Entry(usage: "scene [LESSON] N", summary: "open a scene, and bring everyone to it"),
     Entry(

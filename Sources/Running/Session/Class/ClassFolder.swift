@@ -8,6 +8,9 @@ package struct QuestionID: Codable, Hashable, Sendable {
   package var lesson: String
   package var scene: Int
 
+  /// What stands for the lesson in a vote on "Who acts next?", which is not marked.
+  package static let quiz: String = "?"
+
   package init(lesson: String, scene: Int) { (self.lesson, self.scene) = (lesson, scene) }
 }
 

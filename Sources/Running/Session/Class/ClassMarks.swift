@@ -26,7 +26,8 @@ extension ClassFolder {
     /// The class's own lesson, and those that the learner has answered or voted in.
     package func lessons() throws(ManifestProblem) -> [String] {
       let answered = try read("answers.yaml", AnswerSheet.all).map(\.lessonFile)
-      return Set(answered + learner.votes.keys.map(\.lesson) + [lesson].compactMap { $0 }).sorted()
+      let voted = learner.votes.keys.map(\.lesson).filter { $0 != QuestionID.quiz }
+      return Set(answered + voted + [lesson].compactMap { $0 }).sorted()
     }
 
     package func sheet(for lesson: Lesson, named name: String) throws(ManifestProblem)

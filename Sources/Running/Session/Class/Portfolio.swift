@@ -34,7 +34,8 @@ extension Coursework {
     -> [String]
   {
     var lines: [String] = []
-    for file in Set(sheets.map(\.lessonFile) + votes.keys.map(\.lesson)).sorted() {
+    for file in Set(sheets.map(\.lessonFile) + votes.keys.map(\.lesson)).sorted()
+    where file != QuestionID.quiz {
       let lesson = try Lesson.inClass(file)
       var sheet = sheets.first { $0.lessonFile == file } ?? AnswerSheet(lesson)
       func options(isOpen: Bool) -> [Int: Int] {

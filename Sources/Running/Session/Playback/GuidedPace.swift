@@ -25,6 +25,8 @@ package struct GuidedPace: Sendable {
   private var remainder: UInt64 = 0
   /// The deliveries after the last frame. If they differ now, something else has moved the clock.
   private var reached: (events: UInt64, branch: BranchID)
+  /// The deliveries when `N` last arrived at a step.
+  var arrivedAt: UInt64?
   /// An index into `paces`.
   private var level: Int = GuidedPace.normalLevel
 
@@ -190,6 +192,7 @@ package struct GuidedPace: Sendable {
 
   /// What the user does during a pause has happened, so it must not be announced as next.
   mutating func showOwnSteps() {
+    guard arrivedAt != reached.events else { return }
     while queue.first?.step.actor == .user { tell(queue.removeFirst().step) }
   }
 

@@ -47,6 +47,7 @@ extension ClusterSession {
     if pace.firstUnshown == nil, !goal.step.isElection {
       advance(&pace, to: timeline.now + Self.settleTime) { true }
     }
+    pace.arrivedAt = timeline.world.events
     guidedPace = pace
     emit(.arrived)
   }

@@ -12,7 +12,9 @@ struct ObjectTroubles {
   /// What keeps the cluster from converging, most important first.
   var outstanding: [Trouble] {
     let found = nodes + deployments + dns + otherWorkloads + pods
-    return found.isEmpty ? world.unmetGoals().map(Trouble.other) : found
+    guard found.isEmpty else { return found }
+    let early = shortReplicaSets
+    return early.isEmpty ? world.unmetGoals().map(Trouble.other) : early
   }
 
   /// What falls short of the user's wishes although every controller may have done its work.
@@ -68,6 +70,13 @@ struct ObjectTroubles {
     guard !isCurrent else { return nil }
     let isStalled = isObserved && status.conditions["Progressing"]?.status == "False"
     return isStalled ? .stalled : .rollingOut
+  }
+
+  /// A ReplicaSet knows that it lacks a ready pod a moment before its Deployment does.
+  private var shortReplicaSets: [Trouble] {
+    world.userObjects(.replicaSet).compactMap(\.replicaSet)
+      .filter { $0.status.readyReplicas < $0.spec.replicas ?? 1 }
+      .map { .workload(world.workload(of: $0.boxed), .other("short of ready pods")) }
   }
 
   private var otherWorkloads: [Trouble] {
@@ -180,7 +189,7 @@ struct ObjectTroubles {
         Trouble.atMaximum($0, Int(scaler.maxReplicas), metrics: scaler.metricsSummary)
       }
     }
-    return waiting + capped
+    return waiting + capped + scalers.filter(\.isBlind).map { .notScaling($0.reference) }
   }
 
   /// Pods come last, because whatever else is being deleted may be waiting for them.
@@ -206,6 +215,10 @@ extension Observation {
 }
 
 extension HorizontalPodAutoscaler {
+  fileprivate var isBlind: Bool {
+    conditions.isEmpty || conditions.contains { $0.status == "False" && $0.type != "ScalingLimited" }
+  }
+
   fileprivate var isCapped: Bool {
     conditions["ScalingLimited"]?.reason == "TooManyReplicas" && conditions.isTrue("ScalingActive")
       && currentReplicas == maxReplicas && metrics.contains(where: \.isAboveTarget)

@@ -44,6 +44,8 @@ package enum Trouble: Sendable, Equatable {
   case misscaled(ObjectReference, has: Int, needs: Int, metrics: String)
   /// An autoscaler would add pods if it were allowed to.
   case atMaximum(ObjectReference, Int, metrics: String)
+  /// This autoscaler cannot read its metrics or its target.
+  case notScaling(ObjectReference)
   /// The user goes on asking for an eviction that is refused.
   case drainBlocked(node: String)
   /// So many objects are being deleted, of which this is one.
@@ -56,6 +58,7 @@ package enum Trouble: Sendable, Equatable {
     case .workload(let object, _), .jobFailed(let object), .systemPodsFail(let object):
       WhyNotGoal(working: object)
     case .pods(_, _, let pod): .running(pod)
+    case .notScaling(let autoscaler): .autoscaled(autoscaler.key)
     case .noDNS: .rolledOut(Self.coreDNS)
     case .drainBlocked(let node): .drained(node)
     case .controlPlane, .nodes, .other, .requests, .membersDown, .machinesOff, .callsFail,

@@ -21,6 +21,7 @@ extension Trouble {
     case .misscaled(let target, let has, let needs, _):
       "\(target.key.name) waits to scale \(needs > has ? "up" : "down")"
     case .atMaximum(let target, _, _): "\(target.key.name) at its maximum"
+    case .notScaling(let autoscaler): "\(autoscaler.key.name) not autoscaled"
     case .drainBlocked: "eviction blocked"
     case .deleting(let count, let example):
       (count == 1 ? "1 " + example.kind.singular : "\(count) objects") + " Terminating"
@@ -62,6 +63,7 @@ extension Trouble {
       "\(target.key.name) has \(counted(has, "pod")), but its load (\(metrics)) calls for \(needs)"
     case .atMaximum(let target, let most, let metrics):
       "\(target.key.name) has its maximum of \(counted(most, "pod")), but its load (\(metrics)) calls for more"
+    case .notScaling(let autoscaler): "the autoscaler \(autoscaler.key.name) cannot scale"
     case .drainBlocked(let node): "\(node) cannot be drained"
     case .deleting(1, let object): "the \(object.kind.singular) \(object.key.name) is being deleted"
     case .deleting(let count, let object):
@@ -80,7 +82,8 @@ extension Trouble {
     case .requests(let reach): [.requests(reach.target, percent: reach.percent)]
     case .machinesOff(let names): names.prefix(mostNodes).map { .not(.powered($0)) }
     case .jobFailed(let job): [.jobFailed(job)]
-    case .callsFail(let workload, _, _), .systemPodsFail(let workload): [.exists(workload)]
+    case .callsFail(let workload, _, _), .systemPodsFail(let workload), .notScaling(let workload):
+      [.exists(workload)]
     case .deleting(_, let object): [.terminating(object)]
     case .noDNS, .membersDown, .misscaled, .atMaximum, .drainBlocked: []
     }

@@ -81,7 +81,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .leaderCutOff(let name, _): "\(name) is cut off, but still thinks that it leads etcd"
     case .splitEtcd(let clusters): "etcd's members form \(clusters.count) separate clusters"
     case .joinBlocked(let machine, let members):
-      "\(machine) cannot join etcd while \(members.joined(separator: " and ")) cannot be reached"
+      "\(machine) cannot join while etcd's member on \(members.joined(separator: " and ")) cannot be reached"
     case .alarm(let kind, _): "etcd has raised the alarm \(kind)"
     case .dataLost: "etcd has lost its data"
     case .staleCaches: "the components still hold the state from before the restore"

@@ -74,7 +74,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .outsideScheduler(let name):
       "the scheduler is \(name), outside the simulation, and it has not bound the pod"
     case .playedByUser: "you have taken the scheduler's place, and have not bound the pod"
-    case .notQueued: "the pod is not in the scheduler's queue"
+    case .notQueued: "the pod has not reached the scheduler's queue"
     case .gated(let gate): "the pod is gated: \(gate)"
     case .queued: "the pod is waiting its turn in the scheduler's queue"
     case .awaitsVictims(let node):

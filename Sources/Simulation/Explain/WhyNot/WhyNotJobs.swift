@@ -44,7 +44,7 @@ extension World {
         "\(Wording.count(Int(job.failed), "pod")) failed so far (backoffLimit \(job.backoffLimit))",
         failed.prefix(4).map { "\($0.key.name): \(PodSummary($0).status)" })
     } else {
-      chain.fail(progress)
+      chain.fail("it has no pod yet for the next completion", [progress])
     }
     return chain.answer(
       plannedStep(for: job.reference) ?? WhyNot.Waiter("job-controller", "acts when a pod ends"))

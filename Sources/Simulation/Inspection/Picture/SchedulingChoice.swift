@@ -59,7 +59,9 @@ extension ClusterView {
       let process = process(.scheduler, on: host.id), process.isRunning
     else { return nil }
     let scheduler = world.schedulers[process.index]
-    if let last = scheduler.lastDecision, last.pod == pod, last.node != nil {
+    if let last = scheduler.lastDecision, last.pod == pod, last.node != nil,
+      !world.playedRoles.contains(.scheduler)
+    {
       return SchedulingChoice(last)
     }
     return scheduler.verdicts(for: pod).map(SchedulingChoice.init)

@@ -79,7 +79,8 @@ struct RecordReading {
     case .requestRefused(_, _, _, let name), .requestUnanswered(_, _, let name):
       return Client(actor: actor(ofClient: name), request: nil)
     case .write:
-      for cause in world.trace.chain(from: entry.cause, limit: 2) {
+      // Beyond another write lies the request that a component has only reacted to.
+      for cause in world.trace.chain(from: entry.cause, limit: 2).prefix(while: { $0.record.note.kind != .write }) {
         guard case .requestSent(_, let name) = cause.record.note.reason else { continue }
         return Client(actor: actor(ofClient: name), request: cause.id)
       }

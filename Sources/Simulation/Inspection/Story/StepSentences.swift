@@ -41,6 +41,13 @@ extension Step {
     return "will \(isAttempt ? "try to " : "")\(phrase.verb.base) \(phrase.object)\(again)"
   }
 
+  /// `The scheduler would pick worker-1 for web: …`
+  package var conditional: String {
+    let phrase = phrase(isExact: false)
+    let because = phrase.reason.map { ": " + $0 } ?? ""
+    return "\(actor.subject) would \(phrase.verb.base) \(phrase.object)\(because)".withFullStop
+  }
+
   private func phrase(isExact: Bool) -> Phrase {
     kind.phrase(about: TargetNames(targets, count: targetCount, isExact: isExact))
   }

@@ -116,7 +116,7 @@ extension Step.Kind {
     case .reportsNodeProblem(let condition, let message):
       return Phrase("report", "\(condition) on \(objects)", because: message)
 
-    case .takesLease: return Phrase("take", "the Lease as the new leader", because: "it is free")
+    case .takesLease: return Phrase("take", "the Lease as the new leader", because: "nobody else renews it")
     case .losesLease: return Phrase("exit", "as the leader", because: "it cannot renew its Lease")
     case .skipsServer:
       return Phrase("stop", "sending to \(objects)", because: "the health checks fail")
@@ -148,7 +148,7 @@ extension Step.Change {
     case .create: Phrase("create", names.kindsAndNames)
     case .edit: Phrase("change", names.kindsAndNames)
     case .delete: Phrase("delete", names.kindsAndNames)
-    case .evict: Phrase("evict", names.kindsAndNames, because: "no disruption budget objects")
+    case .evict: Phrase("evict", names.kindsAndNames, because: "no disruption budget forbids it")
     case .cordon: Phrase("cordon", names.objects)
     case .uncordon: Phrase("uncordon", names.objects)
     case .scale(let replicas): Phrase("scale", "\(names.kindsAndNames) to \(replicas)")

@@ -10,8 +10,8 @@ cluster: {masters: 1, workers: 1}
 scenes:
   - title: etcd alone
     view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet, runtime,
-      kube-proxy, node-status, workloads, actions]
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet,
+      runtime, kube-proxy, node-status, workloads, actions]
     focus: [etcd/master-1]
     setup:
       - fail: process/master-1/kube-controller-manager

@@ -92,7 +92,7 @@ scenes:
   - title: A binding is deleted
     view: trace
     filter: scheduler
-    focus: [kube-scheduler may not create]
+    focus: [kube-scheduler may not]
     say: We delete the ClusterRoleBinding system:kube-scheduler, then create a pod as the administrator.
     predict:
       question: What happens to the pod?

@@ -25,7 +25,7 @@ scenes:
           spec: {nodeName: worker-1, containers: [{name: web, image: nginx}]}
       - &webIsReady {until: {pods: {name: web, ready: 1}}}
     say: |
-      The box below is a machine, and web is a container that runs on it. The [[runtime]] started it, as Docker would. Kubernetes calls a machine a [[node]], and one that runs your containers a [[worker]].
+      The box below is a machine, and web is a container that runs on it. The [[runtime]], containerd, started it, as Docker would. Kubernetes calls a machine a [[node]], and one that runs your containers a [[worker]].
       Press PgDn, and web will crash.
     run:
       - fail: container/default/web
@@ -165,55 +165,58 @@ scenes:
 
   - title: A pod without a node
     cluster: new
-    stage: {add: [labels]}
-    focus: [waiting for a node, disk=ssd]
+    stage: {add: [labels, role]}
+    focus: [node/worker-2, pod/db]
     setup:
       - *web
       - *webIsReady
       - takeOver: scheduler
-      - ssh: workstation
-        run: |
-          cat > db.yaml <<END
+      - wait: 3s
+      - apply:
           apiVersion: v1
           kind: Pod
           metadata: {name: db}
-          spec:
-            nodeSelector: {disk: ssd}
-            containers: [{name: db, image: redis}]
-          END
+          spec: {nodeSelector: {disk: ssd}, containers: [{name: db, image: redis}]}
+      - wait: 1s
     say: >
-      So far we have named each pod's node. That does not work for a thousand pods. db.yaml names no
-      node: it only asks for one with the [[label]] disk=ssd.
-    task: Send it with `:kubectl apply -f db.yaml`, and see where db goes.
+      So far we have named each pod's node. The new pod db names none: it only asks for a node with
+      the [[label]] disk=ssd. No kubelet starts it until somebody chooses. For now, that is you.
+    task: Choose a node for db with the arrow keys, and press Enter.
     hints:
-      - Type the colon and the command, or click it, and press Enter.
+      - Each worker's box shows its label. If db is on the wrong one, Ctrl-R starts again.
     solution:
-      - {ssh: workstation, run: kubectl apply -f db.yaml}
+      - move: worker-2
     run:
-      - {check: db is stored, that: {pods: {name: db, count: 1, phase: Pending}}}
-      - wait: 3s
+      - {check: db runs where it should, that: {pods: {name: db, node: worker-2, ready: 1}}, within: 1m}
     explain: >
-      It goes nowhere. db is stored, but a kubelet starts only the pods that bear its node's name.
-      Somebody has to choose.
+      Your choice went to the API server, and the kubelet on worker-2 saw it there. But nobody wants
+      to do that for a thousand pods.
 
   - title: The scheduler
-    stage: {add: [scheduler]}
-    focus: [scheduler, pod/db]
+    stage: {add: [scheduler], drop: [role]}
+    focus: [scheduler, pod/cache]
+    setup:
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: cache}
+          spec: {nodeSelector: {disk: hdd}, containers: [{name: cache, image: redis}]}
+      - wait: 1s
     say: >
-      The [[scheduler]] chooses. It rules out the nodes that do not fit, such as the master, whose
-      [[taint]] keeps your pods away. Of the others, it takes the best.
+      The [[scheduler]] does it for you. It rules out the nodes that do not fit, such as the master,
+      whose [[taint]] keeps your pods away. Of the others, it takes the best.
     predict:
-      question: It chooses worker-2 for db. What does it do then?
-      options: [Starts db there, Calls that kubelet, Tells the API server]
+      question: It chooses worker-1 for the pod cache. What does it do then?
+      options: [Starts cache there, Calls that kubelet, Tells the API server]
       answer: c
       feedback:
         a: Only a kubelet has containers started.
         b: Look at the lines. The scheduler has only one, to the API server.
     run:
       - handBack: scheduler
-      - {check: db runs on worker-2, that: {pods: {name: db, node: worker-2, ready: 1}}, within: 1m}
+      - {check: cache runs, that: {pods: {name: cache, node: worker-1, ready: 1}}, within: 1m}
     explain: >
-      It only wrote the node's name into the pod. The kubelet on worker-2 saw that, and did the rest.
+      Like you, it only wrote the node's name into the pod. The kubelet on worker-1 did the rest.
 
   - title: No node fits
     focus: [pod/model, gpu=yes]
@@ -227,11 +230,11 @@ scenes:
     say: >
       The pod model asks for the label gpu=yes. The scheduler has ruled out every node, and each
       one's lower edge says why. The pod waits until something changes.
-    task: Give a worker that label, with `:kubectl label node worker-1 gpu=yes`.
+    task: Give a worker that label, with `:kubectl label node worker-2 gpu=yes`.
     hints:
       - Type the colon and the command, or click it, and press Enter.
     solution:
-      - kubectl: label node worker-1 gpu=yes
+      - kubectl: label node worker-2 gpu=yes
     run:
       - {check: model runs, that: {pods: {name: model, ready: 1}}, within: 1m}
     explain: Nobody told the scheduler to try again. It watches the API server, and saw the node change.
@@ -253,28 +256,39 @@ scenes:
 
   - title: Desired and current
     cluster: new
-    stage: {add: [controller-manager, workloads], drop: [selection]}
-    focus: [controller manager, "want 4, ready 4"]
+    stage: {add: [controller-manager, role], drop: [selection]}
+    focus: [controller manager, node/worker-1]
+    setup:
+      - takeOver: replicaset-controller
+      - wait: 3s
+      - kubectl: create deployment web --image=nginx --replicas=4
+      - wait: 1s
     say: >
-      So state a [[desired state]]. A [[Deployment]] says "I want four [[replicas]] of web". The
-      [[controller manager]] runs [[controllers]]: loops that compare what is wanted with what there
-      is, and act on the difference. The one for [[ReplicaSets]] counts pods.
-    task: Type `:kubectl create deployment web --image=nginx --replicas=4`.
+      So state a [[desired state]]: our [[Deployment]] wants four [[replicas]] of web. The
+      [[controller manager]] runs [[controllers]], loops that compare what is wanted with what there
+      is. The one for [[ReplicaSets]] counts pods. For now, that is you.
+    task: Press Enter until web has four pods.
     hints:
-      - Type the colon and the command, or click it, and press Enter.
+      - With "Create a pod" chosen, each Enter creates one pod.
     solution:
-      - &deployment {kubectl: create deployment web --image=nginx --replicas=4}
+      - &create {move: Create a pod}
+      - *create
+      - *create
+      - *create
     run:
-      - {check: Four pods are ready, that: {pods: {selector: app=web, ready: 4}}, within: 1m}
+      - {check: Four pods are ready, that: {pods: {selector: app=web, count: 4, ready: 4}}, within: 1m}
     explain: >
-      You created no pod. The Deployment's controller made a ReplicaSet, and that one's controller
-      counted 0 of 4 and made four. The scheduler and the kubelets did the rest.
+      You compared two numbers, and acted on the difference. That is all that a controller does. The
+      scheduler and the kubelets did the rest.
 
   - title: The worker dies again
-    stage: {add: [heartbeats, node-status]}
+    stage: {add: [heartbeats, node-status, workloads], drop: [role]}
     focus: [node/worker-2, "want 4, ready 4"]
+    setup:
+      - handBack: replicaset-controller
+      - wait: 3s
     say: >
-      Each kubelet sends a [[heartbeat]] (♥) every 10 seconds. If they stop, a controller marks the
+      The real controller is back. Each kubelet sends a [[heartbeat]] (♥) every 10 seconds. If they stop, a controller marks the
       node [[NotReady]], and later [[evicts]] its pods. worker-2 loses power.
     predict:
       question: When are four pods ready again?

@@ -7,6 +7,8 @@ import Scenarios
 enum Instruction: Sendable {
   /// A command or a fault, as in a scenario.
   case act(ScenarioStep, showsOutput: Bool)
+  /// The move with this label, in the role that the user has taken.
+  case move(String)
   case wait(Span)
   /// `until`, `expect` or, with a name, `check`.
   case require(Condition, within: Span, checkpoint: String?)
@@ -30,6 +32,9 @@ enum Instruction: Sendable {
     case "wait":
       try syntax.check(tree, ["wait"])
       self = .wait(try span(value))
+    case "move":
+      try syntax.check(tree, ["move"])
+      self = .move(try syntax.text(value))
     case "until", "expect", "check":
       let isCheck: Bool = step.verb == "check"
       try syntax.check(tree, [step.verb] + (isCheck ? ["that"] : []) + ["within", "timeout"])
@@ -63,7 +68,7 @@ enum Instruction: Sendable {
         self = .act(try syntax.step(tree), showsOutput: showsOutput)
       } catch {
         var problem: ManifestProblem = error
-        if problem.message.hasPrefix("unknown step") { problem.message += ", check, let, track" }
+        if problem.message.hasPrefix("unknown step") { problem.message += ", check, let, track, move" }
         throw problem
       }
     }

@@ -175,7 +175,7 @@ public struct LessonReader {
         for (name, measure) in measures { figures.values[name] = measure.standIn }
       case .track(let trackers):
         for tracker in trackers { figures.values[tracker.name] = tracker.measure.standIn }
-      case .act, .wait, .require: break
+      case .act, .move, .wait, .require: break
       }
     }
     return steps

@@ -25,6 +25,8 @@ extension Scene {
       // Panes
       case workloads, application, members, actions
       case nowAndNext = "now-next"
+      /// The bar in which the learner does the work of a component that stands aside.
+      case role
       // Figures in the header
       case requests, health
     }

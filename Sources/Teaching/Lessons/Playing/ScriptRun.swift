@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 import Manifests
 import Scenarios
@@ -106,6 +107,7 @@ public struct ScriptRun: Sendable {
   ) throws -> Bool {
     switch instruction {
     case .act(let step, let showsOutput): try act(step, showsOutput: showsOutput, &timeline)
+    case .move(let label): try makeMove(label, &timeline)
     case .wait(let span):
       if span == .zero { timeline.advance(to: timeline.now) }
       guard timeline.now < since + span else { return true }
@@ -152,7 +154,7 @@ public struct ScriptRun: Sendable {
     var found: [Checkpoint?] = []
     steps: for step in steps {
       switch try? Instruction(step, copy.state.figures) {
-      case .act?, nil: break steps
+      case .act?, .move?, nil: break steps
       case .wait?, .require(_, _, nil)?: continue
       case .measure(let measures)?:
         for (name, measure) in measures {
@@ -187,6 +189,18 @@ public struct ScriptRun: Sendable {
       }
     default: return nil
     }
+  }
+
+  private mutating func makeMove(_ label: String, _ timeline: inout some ScriptTarget) throws {
+    guard let role = timeline.world.playedRoles.last else { return stop("expected a takeOver before a move") }
+    let duty = Duty.next(for: role, in: timeline.world, nodes: timeline.world.observe().nodes)
+    guard let move = duty.moves.first(where: { $0.label == label }) else {
+      return stop("expected one of these moves: " + duty.moves.map(\.label).joined(separator: ", "))
+    }
+    _ = try timeline.run(move.requests.map { ScenarioStep(.request($0)) })
+    timeline.advance(to: timeline.now + move.duration)
+    guard let line = move.requestLine else { return }
+    actions.append(Action(text: line, output: "", showsOutput: false, isCommand: true, step: steps.startIndex))
   }
 
   private mutating func act(

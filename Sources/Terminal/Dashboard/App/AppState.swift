@@ -85,6 +85,9 @@ public struct AppState: Sendable {
   /// What Why found when it was last asked.
   package internal(set) var diagnosis: Diagnosis?
   var whatIf: WhatIfState?
+  var rolePlay: RolePlay = RolePlay()
+  package internal(set) var quiz: Quiz?
+  var questionsAsked: Int = 0
   /// The key bindings in effect.
   var keys = KeyTable()
   /// Side effects for the main loop to perform, in order.

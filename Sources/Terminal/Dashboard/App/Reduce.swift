@@ -83,7 +83,7 @@ extension AppState {
       return settleCursors()
     }
     if case .paste = key { return }
-    if takeLessonKey(key) || takeDrillKey(key) { return }
+    if takeQuizKey(key) || takeLessonKey(key) || takeDrillKey(key) { return }
     // Someone who types on has not seen the question, and their line must not be taken as keys.
     if context == .question, keys.intent(key, in: .main) == .prompt {
       overlays.removeLast()
@@ -91,6 +91,7 @@ extension AppState {
       return say("canceled: the last command had to be confirmed with y", .error)
     }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
+    if takeRoleIntent(intent) { return }
     switch intent {
     case .move, .click, .focusNext, .failOrHeal: narration.showsSelection = true
     default: break
@@ -127,7 +128,7 @@ extension AppState {
       return say(isOnCall ? Self.onCallRefusal : BlindScreen.refusal, .warn)
     }
     guard !hidesForecasts || !intent.looksAhead else {
-      return say("That would give the answer away. Predict, and play the scene first.", .warn)
+      return say("That would give the answer away. Answer the question first.", .warn)
     }
     let entersSetup = didReachSetup
     // Don't reset this on a click: a click on a hint calls `apply` again with the hint's intent.
@@ -139,6 +140,7 @@ extension AppState {
     case .nextEvent: send(.nextEvent)
     case .nextReconcile: send(.nextReconcile)
     case .nextWrite: send(.nextWrite)
+    case .nextMoment where quiz != nil: continueQuiz()
     case .nextMoment:
       // A finished command's output would cover the actions that it causes.
       if command?.isFinished == true, stream == nil { commandLog.isVisible = false }
@@ -171,6 +173,7 @@ extension AppState {
     case .zoom: isZoomed.toggle()
     case .open where isOnCall: describeSelection()
     case .open: open()
+    case .back where quiz != nil && overlays.isEmpty && !commandLog.isVisible: quiz = nil
     case .back: back()
     case .failOrHeal: failOrHeal()
     case .healAll: healAll()
@@ -181,6 +184,9 @@ extension AppState {
     case .doStep: send(.doScenarioStep)
     case .help: toggleHelp()
     case .words: openWords()
+    case .quiz: toggleQuiz()
+    case .role: toggleRole()
+    case .takeRole(let role): takeRole(role)
     case .commandLog: toggleCommandLog()
     case .prompt: ask(.command)
     case .faultMenu: openFaultMenu()

@@ -23,7 +23,7 @@ struct Footer {
   /// The height of the command log and notice. On a narrow screen, every single-step notice gets
   /// two rows, so that the panes don't jump from step to step.
   func messageRows(width: Int, height: Int) -> Int {
-    let log = CommandLogView(state: state).height
+    let log = CommandLogView(state: state).height + RoleBar(state: state).height
     guard state.sceneStage == nil else {
       let notice = state.notice.map { TextWidth.wrapped($0.text, columns: width - 2).count } ?? 0
       return log + min(notice, 2)
@@ -41,7 +41,9 @@ struct Footer {
 
   /// The rows that the message takes from a picture.
   func coveredRows(width: Int, height: Int) -> Int {
-    guard state.sceneStage == nil else { return messageRows(width: width, height: height) }
+    guard state.sceneStage == nil else {
+      return messageRows(width: width, height: height) - RoleBar(state: state).height
+    }
     guard isFlexible else { return 0 }
     let isCaptionAbove = captionRows(width: width, height: height) > 0
     guard let text = state.notice?.text ?? (isCaptionAbove ? nil : caption?.text) else { return 0 }
@@ -50,8 +52,11 @@ struct Footer {
 
   func render(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
     let log: CommandLogView = CommandLogView(state: state)
-    let (dock, below): (Rect, Rect) = layout.message.cut(top: log.height)
+    let bar = RoleBar(state: state)
+    let (above, barPlace) = layout.message.cut(bottom: bar.height)
+    let (dock, below): (Rect, Rect) = above.cut(top: log.height)
     if state.sceneStage != nil { frame.buffer.fill(layout.message, theme.base) }
+    bar.render(into: &frame, in: barPlace, theme: theme)
     log.render(into: &frame.buffer, in: dock, theme: theme)
     let message: Rect = below.inset(horizontal: 1)
     if let notice = state.notice {
@@ -116,7 +121,7 @@ struct Footer {
   /// NOW and NEXT in one line, from the longest form to the shortest. Empty if nothing is wrong.
   private var outlook: [Statement] {
     let health = state.snapshot.health
-    guard !isSilent, !state.isBooting, !health.isWell else { return [] }
+    guard !isSilent, !state.isBooting, !health.isWell, !state.isQuizzing else { return [] }
     let next = state.next
     guard state.showsOutlook, let countdown = next.countdown(at: state.timeline.now),
       let words = next.sentences.last
@@ -163,7 +168,7 @@ struct Footer {
       return ([Span("\(broken.rule): \(broken.evidence)", theme[.error])], nil)
     }
     guard state.overlays.isEmpty, !state.isInShell, state.lesson == nil, state.session.drill == nil,
-      !isSilent, !isStoryPlaying, let hint = state.hint
+      !isSilent, !isStoryPlaying, RoleBar(state: state).height == 0, let hint = state.hint
     else { return ([], nil) }
     return (
       [Span("Try: ", theme[.hintKey]), Span(state.keys.naming(hint.text), theme[.text])], hint

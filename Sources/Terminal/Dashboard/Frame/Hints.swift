@@ -18,6 +18,18 @@ extension AppState {
       var title = entry.title
       var priority = entry.priority
       switch entry.id {
+      case "right" where playedRole != nil && context == .main:
+        let label = Key.left.label(glyphs) + "/" + key.label(glyphs)
+        hints.append(HintLine.Hint(label, "Choose", priority: 12, number: index))
+        continue
+      case "open" where playedRole != nil && context == .main: (title, priority) = ("Do it", 12)
+      case "role" where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
+      case "role" where isRoleSelected: (title, priority) = ("Take over", 9)
+      case "quiz" where quiz != nil: (title, priority) = ("End the quiz", 11)
+      case "quiz" where showsPicture: (title, priority) = ("Quiz", 6)
+      case "next-moment" where quiz != nil:
+        (title, priority) = (isQuizzing && quiz?.question != nil ? "Show the answer" : "Next question", 12)
+      case "slow-motion" where quiz != nil: continue
       case _ where own[entry.intent].flatMap({ $0 }) != nil:
         title = own[entry.intent]??.title ?? title
         priority = own[entry.intent]??.priority ?? priority
@@ -70,6 +82,11 @@ extension AppState {
 
   /// Until the first key of a user who has never opened a lesson.
   var offersTour: Bool { isNew && session.lessonProgress == LessonProgress() && !isInBrowser }
+
+  private var isRoleSelected: Bool {
+    guard case .control(let role, _)? = selectedRow else { return false }
+    return role == .scheduler || role == .controllerManager
+  }
 
   private var isInDetails: Bool {
     if case .details? = topSheet?.content { true } else { false }

@@ -38,7 +38,10 @@ extension AppState {
       return Statement("press N to see what happens next")
     }
     if !health.outstanding.isEmpty && !isComparing || health.reach?.percent ?? 100 < 100 {
-      return Statement("press C to see what is wrong, and what repairs it")
+      guard case .workload(let workload, _)? = health.main else {
+        return Statement("press C to see what is wrong, and what repairs it")
+      }
+      return Statement("press C to see what holds up the \(workload.kind.kind) \(workload.key.name)")
     }
     if !observation.faults.isEmpty {
       let targets = observation.faults.map { Claim.fault($0.target) }

@@ -1,5 +1,6 @@
 import Basics
 import Branching
+import KubeAPI
 import TerminalCore
 
 /// A user action, independent of the key or click that triggered it.
@@ -64,6 +65,11 @@ public enum Intent: Sendable, Hashable {
   case help
   /// Explains the glossary's terms that are on the screen.
   case words
+  /// Starts or ends "Who acts next?".
+  case quiz
+  /// Takes the selected component's place, or hands it back.
+  case role
+  case takeRole(PlayedRole)
   case prompt, commandLog
   case nextTheme
   case confirm

@@ -14,6 +14,8 @@ extension KeyMap {
       priority: 5, .guidedPace),
     Entry("why-cluster", "What is wrong?", cluster, [.char("C")], [.main], .whyCluster),
     Entry("what-if", "What if? Try every failure", cluster, [.char("W")], [.main], .whatIf),
+    Entry("quiz", "Quiz: who acts next?", cluster, [.char("Q")], [.main], .quiz),
+    Entry("role", "Take over, or hand back", cluster, [.char("O")], [.main], .role),
     Entry("node-menu", "Add or remove a node", cluster, [.char("J")], [.main], .nodeMenu),
     Entry("load-up", "More load", cluster, [.char("u")], [.main], .turnLoad(isUp: true)),
     Entry("load-down", "Less load", cluster, [.char("U")], [.main], .turnLoad(isUp: false)),
@@ -31,7 +33,7 @@ extension KeyMap {
     Entry("shell", "Your shell: kubectl, ssh", program, [.char("!")], [.main], .shell),
     Entry("lessons", "Lessons", program, [.char("P")], [.main], .lesson("")),
     Entry("tour", "Take the tour", program, [.char("I")], [.main], .lesson("tour")),
-    Entry("words", "Words on this screen", program, [.char("D")], [.main, .popup], .words),
+    Entry("words", "Words on this screen", program, [.char("K")], [.main, .popup], .words),
     Entry("copy", "Copy the selection", program, [.char("y")], [.main, .popup], .copy),
   ]
 }

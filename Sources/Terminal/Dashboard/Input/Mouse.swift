@@ -39,10 +39,12 @@ extension AppState {
     if let hint = geometry.hints.first(where: { $0.value.contains(point) }),
       keys.entries.indices.contains(hint.key)
     {
-      return apply(keys.entries[hint.key].intent)
+      let intent = keys.entries[hint.key].intent
+      if !takeRoleIntent(intent) { apply(intent) }
+      return
     }
     if topSheet != nil { return clickSheet(point) }
-    guard overlays.isEmpty else { return }
+    guard overlays.isEmpty, !clickChoice(at: point) else { return }
     if let tick = moment(at: point) { return send(.jump(tick)) }
     if let tab = geometry.screens.first(where: { $0.value.contains(point) }) {
       return show(tab.key)

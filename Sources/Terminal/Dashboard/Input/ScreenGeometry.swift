@@ -29,6 +29,8 @@ struct ScreenGeometry: Sendable, Hashable {
   var spots: [Spot] = []
   /// The labels of the components in a picture.
   var components: [Rect: RowID] = [:]
+  /// The moves of a role, or the options of the quiz.
+  var choices: [Rect: Int] = [:]
   /// The tabs of the views.
   var screens: [ScreenID: Rect] = [:]
   /// Whether the caches are drawn beside the controllers.

@@ -82,6 +82,7 @@ struct LessonBanner {
       if state.sceneStage != nil { below.isBig = false }
       below.narration.hidesMessages =
         (state.sceneStage != nil || !isTall && state.prompt == nil && state.guidedPace == nil)
+        && RoleBar(state: state).height == 0
         && state.notice == nil && !state.commandLog.isVisible && state.observation.violations.isEmpty
       let body: MainScreen.Frame = MainScreen.render(
         below, width: width, height: height - rows, theme: theme)
@@ -189,11 +190,12 @@ struct LessonBanner {
     }
     for hint in state.hints(theme.glyphs) {
       let entry = state.keys.entries[hint.number]
-      guard let label: String = entry.keys.first?.label(theme.glyphs) else { continue }
       func add(_ title: String, _ priority: Int) {
-        hints.append(HintLine.Hint(label, title, priority: priority, number: hint.number))
+        hints.append(HintLine.Hint(hint.key, title, priority: priority, number: hint.number))
       }
       switch entry.intent {
+      case .move(.right) where state.playedRole != nil, .open where state.playedRole != nil:
+        add(hint.title, 21)
       case .toggleRun where state.isRunning: add("Pause", 12)
       case .toggleRun where player.phase == .running: add("Resume", 12)
       case .failOrHeal where state.sceneStage?.has(.selection) == true: add(hint.title, 14)

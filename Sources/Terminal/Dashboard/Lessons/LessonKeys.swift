@@ -36,7 +36,7 @@ extension AppState {
   public mutating func play(_ player: LessonPlayer) { updateSession { $0.play(player) } }
 
   /// While a question is open, nothing on the screen may forecast its answer.
-  var hidesForecasts: Bool { lesson?.isAsking == true }
+  var hidesForecasts: Bool { lesson?.isAsking == true || isQuizzing }
 
   /// The scene's stage, unless the user has asked for the whole dashboard or for another view.
   var sceneStage: Scene.Stage? {
@@ -90,7 +90,8 @@ extension AppState {
     where lesson.isSolving && !lesson.hasActed(on: timeline)
       && !lesson.solved.contains(lesson.index):
       let help: String = lesson.hasHintsLeft ? "Ctrl-G gives a hint" : "Ctrl-X plays the solution"
-      say("You have changed nothing yet. Type : and a command. \(help).")
+      let advice = playedRole == nil ? "Type : and a command" : "Choose a move, and press Enter"
+      say("You have changed nothing yet. \(advice). \(help).")
     case .pageDown: proceed(.forward)
     case .ctrl("g") where lesson.hasHintsLeft, .ctrl("x") where lesson.hasHintsLeft:
       (narration.isHidden, narration.page) = (false, 0)
@@ -170,7 +171,7 @@ extension AppState {
     self[OverviewScreen.self].layout = layout
     narration = NarrationState()
     commandLog = CommandLog()
-    whatIf = nil
+    (whatIf, quiz, rolePlay) = (nil, nil, RolePlay())
     queuedLines = []
     screen = lesson.map { ScreenID($0.scene.view) } ?? .overview
     // A request will be drawn on the map, so that is what to look at until it has been sent.

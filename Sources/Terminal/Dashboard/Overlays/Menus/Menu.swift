@@ -18,6 +18,7 @@ struct Menu: Sendable {
     case branches
     case lessons
     case nodes
+    case roles
   }
 
   let topic: Topic
@@ -199,6 +200,7 @@ extension AppState {
     case .broken: Menu(topic, title: "Active faults", items: brokenItems())
     case .branches: Menu(topic, title: "Branches", items: branchItems())
     case .nodes: Menu(topic, title: "Add or remove a node", items: nodeItems())
+    case .roles: Menu(topic, title: "Take a component's place", items: roleItems())
     case .lessons: Menu(topic, title: "Lessons", items: lessonItems(), isSearched: true)
     case .marks: Menu(topic, title: "Bookmarks", items: bookmarkItems())
     case .themes:

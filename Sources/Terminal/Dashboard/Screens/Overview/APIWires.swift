@@ -45,6 +45,9 @@ struct APIWires {
     for path in ends.map({ way(from: $0, to: masters[0]) }) + masters.map(way(fromHubTo:)) {
       strokes.add(path, role: Self.role, upright: true)
     }
+    for end in ends where end.node != nil {
+      strokes.add([end.place, Point(x: end.place.x, y: end.place.y + 1)], role: Self.role, upright: true)
+    }
     let route = route(of: traffic)
     strokes.add(route, role: .changed, upright: true)
     strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)

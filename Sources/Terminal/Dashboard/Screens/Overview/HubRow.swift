@@ -50,7 +50,7 @@ struct HubRow {
 
   private func clientLabel(_ canvas: borrowing Canvas) -> [Span] {
     let arrow = canvas.glyphs.alphabet == .ascii ? " --> " : " ──▶ "
-    let name = canvas.context.parts.isMap ? canvas.context.clientLabel : "kubectl"
+    let name = canvas.context.clientLabels.fitting(hub - row.x - arrow.count - Self.balancer.count / 2 - 1)
     return [
       Span(name, isUserSending ? canvas.litStyle : canvas.colour(.text)),
       Span(arrow, canvas.colour(isUserSending ? .changed : APIWires.role)),

@@ -80,8 +80,11 @@ struct MachineCards {
       for (index, place) in zip(own, places) where canvas.context.parts.draws(nodes[index]) {
         let node = nodes[index]
         renderWorker(node, &canvas, in: place)
-        canvas.verdict(
-          on: node, of: rows.choice?.choice, in: place.row(place.height - 1).inset(horizontal: 1))
+        // A wait may have taken the card's lower edge.
+        if !picture.waits.contains(where: { $0.host == node.name }) {
+          canvas.verdict(
+            on: node, of: rows.choice?.choice, in: place.row(place.height - 1).inset(horizontal: 1))
+        }
         let x = place.x + min(max(place.width / 2, node.name.count + 1), place.width - 2)
         bus.ends.append(
           APIWires.End(

@@ -72,9 +72,8 @@ struct MasterCard {
   private func renderEdges(_ canvas: inout Canvas) {
     let bottom = rect.row(rect.height - 1).inset(horizontal: 1)
     // The scheduler's verdict shares the edge, and moves the API server aside.
-    let taken = canvas.verdict(
-      on: node, of: rows.choice?.choice,
-      in: bottom.cut(right: bottom.width >= 21 ? 14 : 5).rest)
+    let left = bottom.cut(right: bottom.width >= 21 ? 14 : 5).rest
+    let taken = renderBelief(&canvas, in: left) ?? canvas.verdict(on: node, of: rows.choice?.choice, in: left)
     if var spans = canvas.label(of: .apiServer, on: node, columns: bottom.width - taken - 2) {
       if isWriting, spans.count > 1, spans[1].style != canvas.litStyle {
         spans[1].style = canvas.colour(.changed)
@@ -88,6 +87,16 @@ struct MasterCard {
       .cut(right: 1 + (canvas.badge(of: node).map { $0.count + 2 } ?? 0)).rest
     guard let spans = canvas.label(of: .etcd, on: node, columns: edge.width - 2) else { return }
     canvas.draw([Span(" ")] + spans + [Span(" ")], of: .etcd, on: node.name, in: edge)
+  }
+
+  /// On a stage, a card has no row for it. Returns the columns that it takes.
+  private func renderBelief(_ canvas: inout Canvas, in edge: Rect) -> Int? {
+    guard canvas.context.parts.stage != nil, node.isPowered, node.ready != "True", rect.height <= 3,
+      let (forms, role) = node.belief(in: canvas.context)
+    else { return nil }
+    let text = forms.fitting(edge.width)
+    canvas.line(text, role, in: edge)
+    return text.count
   }
 
   /// Two components, on either side of the wire to etcd.

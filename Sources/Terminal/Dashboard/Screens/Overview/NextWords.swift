@@ -8,7 +8,11 @@ package struct NextWords: Sendable {
   package let outlook: Outlook
   /// What Why suggests for the obstacle that NOW names.
   let advice: String?
+  /// What is wrong, in the header's words.
+  let trouble: String?
   let hasClients: Bool
+  /// The steps leave out the cluster's own pods, which a fault may affect too.
+  let hasFaults: Bool
   let isRunning: Bool
 
   /// Nil unless the step is far enough away for its time to matter.
@@ -35,13 +39,15 @@ package struct NextWords: Sendable {
     switch outlook {
     case .step(let entry, _): entry.step.actor.name
     case .quiet: "nobody"
-    case .sceneEnds, .looking, .unknown: nil
+    case .looking: "?"
+    case .sceneEnds, .unknown: nil
     }
   }
 
   /// What follows the actor, from the longest form to the shortest.
   var actions: [String] {
-    outlook.entry.map { [$0.step.futureAction(isRepeat: $0.isRepeat)] } ?? sentences
+    if case .looking = outlook, let trouble { return ["Looking ahead… (\(trouble))"] + sentences }
+    return outlook.entry.map { [$0.step.futureAction(isRepeat: $0.isRepeat)] } ?? sentences
   }
 
   private func forms(ofQuiet span: TimeSpan) -> [String] {
@@ -51,7 +57,9 @@ package struct NextWords: Sendable {
     guard span >= Outlook.horizon else {
       return [verdict + " Orrery has looked no further.", verdict]
     }
-    guard let advice else { return [verdict] }
+    guard let advice else {
+      return hasFaults ? [verdict.dropLast() + ", not counting system pods.", verdict] : [verdict]
+    }
     return ["\(verdict) \(advice)", "Nothing for \(time). \(advice)", verdict]
   }
 
@@ -76,11 +84,13 @@ extension AppState {
   var next: NextWords {
     NextWords(
       outlook: session.outlook.planting(timeline.world), advice: snapshot.health.advice,
-      hasClients: !session.clients.isEmpty, isRunning: isRunning)
+      trouble: snapshot.health.main?.brief, hasClients: !session.clients.isEmpty,
+      hasFaults: !observation.faults.isEmpty, isRunning: isRunning)
   }
 
   package mutating func lookAhead(while hasTime: () -> Bool) {
-    let isShown = showsOutlook
+    let isShown = showsOutlook || quiz != nil && !isRunning
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
+    followQuiz()
   }
 }

@@ -24,6 +24,10 @@ struct OutlookLines {
       return canvas.line(
         "Each component starts once those that it needs are up.", in: lines, row: 1)
     }
+    guard !context.isQuizzing else {
+      canvas.line("Read the picture. What is missing?", .info, in: lines)
+      return canvas.line([Span(Quiz.text, strong)], in: lines, row: 1)
+    }
     if let now = present(context).fitting(lines.width) {
       canvas.frame.statements.append(now)
       canvas.frame.now = now

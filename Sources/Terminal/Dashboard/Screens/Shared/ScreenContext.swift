@@ -30,6 +30,7 @@ final class ScreenContext {
   let stepProgress: Int
   /// Nil while it would give away the answer to a question.
   let next: NextWords?
+  let isQuizzing: Bool
   /// The user's command, while it goes on changing the cluster.
   let runningCommand: String?
   let parts: PictureParts
@@ -45,8 +46,8 @@ final class ScreenContext {
   let criticalMachines: Set<String>
   /// When the setup ended.
   let openedAt: Tick?
-  /// The connected external clients, short enough for the map.
-  let clientLabel: String
+  /// The connected external clients, from the longest form to the shortest.
+  let clientLabels: [String]
   /// Where the last frame drew things.
   let geometry: ScreenGeometry
   /// The object that the selected row is about.
@@ -77,13 +78,14 @@ final class ScreenContext {
     showsSelection = other == nil && (isMap || stage?.has(.selection) != false || state.narration.showsSelection)
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts ? nil : state.next
+    isQuizzing = state.isQuizzing
     runningCommand = state.command.flatMap { $0.isForeseeable ? $0.title : nil }
     (isBooting, isUnderNarration) = (state.isBooting, state.narration.hidesTabs)
     prefersPictures = state[OverviewScreen.self].layout != .tables
-    dockRows = CommandLogView(state: state).height
+    dockRows = CommandLogView(state: state).height + RoleBar(state: state).height
     hasOverlay = !state.overlays.isEmpty || state.isInShell
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
-    (track, clientLabel, geometry) = (state.track, state.clientLabel, state.geometry)
+    (track, clientLabels, geometry) = (state.track, state.clientLabels, state.geometry)
     criticalMachines = state.criticalMachines
     openedAt = state.session.openedAt
     selectedObject = { state.reference(of: state.selectedRow) }

@@ -1,0 +1,99 @@
+import Inspection
+import KubeAPI
+import Lessons
+import TerminalCore
+
+/// The rows above the footer in which the user plays a role, or answers "Who acts next?".
+struct RoleBar {
+  let state: AppState
+
+  private static let labelWidth: Int = OutlookLines.labelWidth
+  private static let gap: String = "  "
+
+  var height: Int {
+    if state.quiz != nil { return 2 }
+    guard state.playedRole != nil else { return 0 }
+    // A stage keeps the rows for a move's result, so that its picture stays still.
+    return state.lastMove != nil || state.sceneStage != nil ? 4 : 2
+  }
+
+  func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
+    guard !rect.isEmpty else { return }
+    frame.buffer.fill(rect, theme.base)
+    if let quiz = state.quiz { return render(quiz, into: &frame, in: rect, theme) }
+    guard let role = state.playedRole, let duty = state.duty else { return }
+    let lines = label(state.sceneStage == nil ? " YOU  " : " WORK ", into: &frame, in: rect, theme)
+    // A stage does not name a component that it has yet to introduce.
+    let isNamed = state.sceneStage == nil
+    let forms = (isNamed ? ["are the \(role.title). \(duty.situation)"] : []) + [duty.situation]
+    put(forms.fitting(lines.width), theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
+    renderChoices(duty.moves.map(\.label), chosen: state.chosenMove(of: duty), into: &frame, in: lines.row(1), theme)
+    guard let result = state.lastMove, rect.height >= 4 else { return }
+    let wide = rect.inset(horizontal: 1)
+    put("You sent " + result.request, theme[.info], into: &frame, in: wide.row(2), theme)
+    renderVerdict(result.verdict.isRight, result.verdict.reason, into: &frame, in: wide.row(3), theme)
+  }
+
+  private func render(_ quiz: Quiz, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme) {
+    let lines = label(" QUIZ ", into: &frame, in: rect, theme)
+    guard let question = quiz.question else {
+      let text = state.isRunning ? "Press N to stop the clock and be asked." : "Looking ahead…"
+      return put(text.replacing("…", with: theme.glyphs.ellipsis), theme[.info], into: &frame, in: lines, theme)
+    }
+    put(chain(of: question, columns: lines.width), theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
+    guard question.isRevealed else {
+      let isShort = question.labels().map { $0.count + 2 + Self.gap.count }.reduce(0, +) > lines.width
+      return renderChoices(question.labels(isShort: isShort), chosen: question.choice, into: &frame, in: lines.row(1), theme)
+    }
+    let room = rect.width - " Wrong. ".count - 1
+    let answer = question.step?.captions.fitting(room)?.text ?? "Nobody acts until you change something."
+    renderVerdict(question.choice.map { $0 == question.answer }, answer, into: &frame, in: rect.inset(horizontal: 1).row(1), theme)
+  }
+
+  /// `1 you  2 deployment  3 Who acts next?`, without its first links if it is too long.
+  private func chain(of question: Quiz.Question, columns: Int) -> String {
+    let last = question.isRevealed ? question.step?.actor.name ?? "nobody" : Quiz.text
+    guard !question.chain.isEmpty else { return Quiz.text }
+    let links = (question.chain.map(\.actor.name) + [last]).enumerated().map { "\($0 + 1) \($1)" }
+    return links.indices.map { links[$0...].joined(separator: " > ") }.fitting(columns)
+  }
+
+  /// Returns the area beside the label.
+  private func label(_ text: String, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme) -> Rect {
+    let (label, rest) = rect.cut(left: Self.labelWidth)
+    let style = Style(foreground: theme[.changed].foreground, attributes: [.bold, .reverse])
+    frame.buffer.spans([Span(text, style)], in: label)
+    return rest
+  }
+
+  /// Choices that do not fit scroll, so that the chosen one stays in view.
+  private func renderChoices(_ labels: [String], chosen: Int?, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme) {
+    let texts = labels.map { " " + $0.escapingControls + " " }
+    let margin = theme.glyphs.ellipsis.count
+    func width(from first: Int) -> Int { texts[first...(chosen ?? 0)].map { $0.count + 1 }.reduce(0, +) }
+    let first = (0...(chosen ?? 0)).first { width(from: $0) + 2 * margin <= row.width } ?? chosen ?? 0
+    var x = row.x + (first > 0 ? frame.buffer.text(theme.glyphs.ellipsis, x: row.x, y: row.y, style: theme[.dim]) : 0)
+    for index in first..<texts.count {
+      guard index == first || x + texts[index].count + margin <= row.right else {
+        _ = frame.buffer.text(theme.glyphs.ellipsis, x: x, y: row.y, style: theme[.dim])
+        return
+      }
+      let isChosen = index == chosen
+      let text = isChosen ? "[" + texts[index].dropFirst().dropLast() + "]" : texts[index]
+      let style = isChosen ? theme[.hintKey].adding([.bold, .reverse]) : theme[.text]
+      let columns = frame.buffer.text(text, x: x, y: row.y, style: style.over(theme.base))
+      frame.geometry.choices[Rect(x: x, y: row.y, width: columns, height: 1)] = index
+      x += columns + 1
+    }
+  }
+
+  private func renderVerdict(_ isRight: Bool?, _ reason: String, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme) {
+    let word = isRight.map { $0 ? "Right. " : "Wrong. " } ?? ""
+    frame.buffer.spans([Span(word, theme[isRight == true ? .ok : .error].adding(.bold))], in: row)
+    put(reason, theme[.text], into: &frame, in: row.cut(left: word.count).rest, theme)
+  }
+
+  private func put(_ text: String, _ style: Style, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme) {
+    frame.buffer.line(text.escapingControls, in: row, style: style, ellipsis: theme.glyphs.ellipsis)
+  }
+}
