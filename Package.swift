@@ -309,7 +309,7 @@ let package: Package = Package(
         "Basics", "Engine", "Explain", "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "MVCC",
         "Manifests", "Platform", "Scenarios", "SimulationKernel", "Troubleshooting",
       ]),
-    data("Teaching/LessonFiles", exclude: ["data", "drills"]),
+    data("Teaching/LessonFiles", exclude: ["data", "drills", "page"]),
     module(
       "Running/Session",
       [

@@ -4,11 +4,13 @@
 // #embed below.
 #define PAGES(X) \
   X(install_page, "install") \
+  X(how_it_works_page, "how-it-works") \
   X(keys_page, "keys") \
   X(overview_page, "overview") \
   X(views_page, "views") \
   X(why_page, "why") \
   X(lessons_page, "lessons") \
+  X(course_page, "course") \
   X(class_page, "class") \
   X(architecture_page, "architecture") \
   X(roles_page, "roles") \
@@ -37,6 +39,7 @@
   X(access_page, "access") \
   X(files_page, "files") \
   X(configuration_page, "configuration") \
+  X(accuracy_page, "accuracy") \
   X(performance_page, "performance")
 
 #if defined(__has_embed)
@@ -44,6 +47,15 @@
 
 static const unsigned char install_page[] = {
 #embed "../../Manual/install.md" suffix(, 0)
+};
+static const unsigned char how_it_works_page[] = {
+#embed "../../Manual/how-it-works.md" suffix(, 0)
+};
+static const unsigned char course_page[] = {
+#embed "../../Manual/course.md" suffix(, 0)
+};
+static const unsigned char accuracy_page[] = {
+#embed "../../Manual/accuracy.md" suffix(, 0)
 };
 static const unsigned char keys_page[] = {
 #embed "../../Manual/keys.md" suffix(, 0)

@@ -11,12 +11,17 @@ struct LessonsCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "lessons", abstract: "List the built-in lessons.")
 
+  @Option(help: ArgumentHelp("Write every lesson as a web page, with an index.", valueName: "folder"))
+  var html: String?
+  @Flag(help: "With --html: let a page replace any file.") var force: Bool = false
+
   func run() throws {
+    if let html { return try writeCourse(to: html) }
     let progress: LessonProgress = .saved
     let lessons = try LessonLibrary.ids.map { try LessonLibrary.load($0) }
     let byLevel = Lesson.Level.allCases.map { level in (level, lessons.filter { $0.level == level }) }
     for (level, group) in byLevel {
-      print(level.rawValue.prefix(1).uppercased() + level.rawValue.dropFirst())
+      print(level.title)
       for lesson in group { print(line(about: lesson, progress)) }
       print()
     }
@@ -26,6 +31,15 @@ struct LessonsCommand: ParsableCommand {
     }
     let next = byLevel.flatMap(\.1).first { progress[$0]?.isFinished != true }
     print(next.map { "Next: orrery lesson \($0.name)" } ?? "You have finished every lesson.")
+  }
+
+  private func writeCourse(to folder: String) throws {
+    do { try OutputFile.createFolder(folder) } catch { Failure.badInput("--html \(error)") }
+    let lessons = try LessonLibrary.ids.map { try LessonLibrary.load($0) }
+    for lesson in lessons {
+      try writePage(Paths.join(folder, lesson.name + ".html"), force: force) { try LessonPage(lesson).html }
+    }
+    try writePage(Paths.join(folder, "index.html"), force: force) { PageTemplate.index(of: lessons) }
   }
 
   private func line(about lesson: Lesson, _ progress: LessonProgress) -> String {
@@ -52,6 +66,9 @@ struct LessonCommand: ParsableCommand {
   @Flag(help: "Play the model solution without a screen.") var check: Bool = false
   @Flag(help: "With --check: print each scene's 80x24 screens.") var screens: Bool = false
   @Flag(help: "Print a worksheet in Markdown.") var handout: Bool = false
+  @Flag(help: "With --handout: add the answers and the notes.") var teacher: Bool = false
+  @Option(help: ArgumentHelp("Write the lesson as one web page.", valueName: "file")) var html: String?
+  @Flag(help: "With --html: let the page replace any file.") var force: Bool = false
   @Flag(help: "Print the lesson's YAML, as a start for your own.") var source: Bool = false
   @Option(help: "The random seed. Default: the lesson's own.") var seed: UInt64?
   @Option(help: "The scene to start at. Default: the one you reached last time.") var scene: Int?
@@ -65,8 +82,9 @@ struct LessonCommand: ParsableCommand {
   @Flag(help: .hidden) var paused: Bool = false
 
   func validate() throws {
-    let modes: Int = [check, handout, source].count { $0 }
-    guard modes <= 1 else { throw ValidationError("choose one of --check, --handout and --source") }
+    let modes: Int = [check, handout, source, html != nil].count { $0 }
+    guard modes <= 1 else { throw ValidationError("choose one of --check, --handout, --html and --source") }
+    guard handout || !teacher else { throw ValidationError("--teacher needs --handout") }
     guard check || !screens else { throw ValidationError("--screens needs --check") }
     guard modes == 0 || !serve else {
       throw ValidationError("--serve applies only to a lesson played on screen")
@@ -87,10 +105,11 @@ struct LessonCommand: ParsableCommand {
         return print(text.escapingControls, terminator: "")
       }
       var loaded: Lesson = try LessonLibrary.load(lesson) {
-        Console.disclose($0, asksFirst: !check && !handout)
+        Console.disclose($0, asksFirst: !check && !handout && html == nil)
       }
       loaded.seed = seed
-      if handout { return print(try loaded.handout().escapingControls) }
+      if handout { return print(try loaded.handout(isForTeacher: teacher).escapingControls) }
+      if let html { return try writePage(html, force: force) { try LessonPage(loaded).html } }
       guard check else { return try play(loaded) }
       let result: LessonCheck = try LessonCheck.onScreen(loaded, printsScreens: screens)
       for line in result.lines { print(line.escapingControls) }
@@ -120,6 +139,14 @@ struct LessonCommand: ParsableCommand {
       progress: LessonProgress.saved[lesson])
     dashboard.run(lesson: player, answers: file)
   }
+}
+
+/// Refuses a file of the user's before it makes the page, which takes a while.
+private func writePage(_ path: String, force: Bool, _ text: () throws -> String) throws {
+  let type = OutputType("a lesson's web page") { PageTemplate.isOwn($0) }
+  var outputs = OutputPaths(force: force)
+  outputs.claim("--html", path, as: type)?.writeOrExit(try text())
+  print("written: \(path)")
 }
 
 extension LessonProgress {

@@ -141,7 +141,7 @@ struct Monkey {
     let path: String
     switch effect {
     case .copy, .quit, .suspend: return true
-    case .shell, .whatIf, .investigate, .save: return false
+    case .shell, .whatIf, .investigate, .save, .saveLesson, .exportPane: return false
     case .record where keepsRecording: return false
     case .export(let to, _, _), .cast(let to, _), .record(let to, _): path = to
     }

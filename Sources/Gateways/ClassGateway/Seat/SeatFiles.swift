@@ -62,10 +62,13 @@ extension Seat {
       case .whatIf, .investigate: break
       case .copy(let text): page.copy(text)
       case .quit, .suspend: say("Close the tab to leave. Your work is saved")
-      case .cast, .record, .save:
+      case .cast, .record, .save, .saveLesson:
         say("A seat in a class has no files on the server", isProblem: true)
       case .export(let path, let format, _):
         let text = loop.screenshot(as: format, size: page.size)
+        page.send(.download(name: Paths.name(of: path), text: text))
+      case .exportPane(let path, let format, _):
+        let text = loop.screenshot(as: format, size: page.size, isPaneAlone: true)
         page.send(.download(name: Paths.name(of: path), text: text))
       case .shell:
         loop.edit { $0.openWorkstation() }

@@ -2,35 +2,65 @@ import Engine
 import Manifests
 
 extension Lesson {
-  /// A Markdown worksheet without the answers. Plays the lesson to fill in its measured values.
-  public func handout() throws(ManifestProblem) -> String {
-    var loader: SceneLoader = SceneLoader(self)
-    var blocks: [String] = ["# \(name): \(title)"]
+  /// A worksheet in Markdown. Plays the lesson to fill in its commands and measured values.
+  ///
+  /// - Parameter isForTeacher: adds the answers, the solutions and the speaker's notes.
+  public func handout(isForTeacher: Bool = false) throws(ManifestProblem) -> String {
+    var loader = SceneLoader(self)
+    var blocks = ["# \(name): \(title)" + (isForTeacher ? " (teacher's copy)" : "")]
     if !objective.isEmpty { blocks.append(objective) }
-    let command: String = "orrery lesson \(isBuiltIn ? name : file)" + (seed.map { " --seed \($0)" } ?? "")
-    blocks.append("Start with `\(command)`. PgDn goes forward and PgUp goes back.")
-    let blank: String = String(repeating: "_", count: 50)
+    blocks.append("Start with `\(startingCommand)`. PgDn goes forward and PgUp goes back.")
     for (index, scene) in scenes.enumerated() {
-      let figures: Figures = try loader.open(index).state.figures
+      let figures = try loader.open(index).state.figures
+      let run = try loader.playModel(index).run
       blocks.append("## \(index + 1). \(scene.title)")
       if let cluster: ClusterSpec = scene.cluster {
         blocks.append(Self.describe(cluster))
         let diagram: String = Self.diagram(cluster)
         if !blocks.contains(diagram) { blocks.append(diagram) }
       }
-      blocks.append(figures.fill(scene.narration))
-      if let prediction: Prediction = scene.prediction {
-        let options: [String] = prediction.order.map { "- [ ] " + prediction.label($0) }
-        blocks += [
-          (prediction.answer == nil ? "**Vote:** " : "**Predict:** ") + figures.fill(prediction.question),
-          figures.fill(options.joined(separator: "\n")), "What happened, and why? " + blank,
-        ]
-      }
-      if let task: String = scene.task {
-        blocks += ["**Task:** " + figures.fill(task), "What did you do? " + blank]
-      }
+      blocks += Self.exercise(scene, run).map(figures.fill)
+      blocks += isForTeacher ? Self.key(scene, run).map(run.state.figures.fill) : Self.blank(scene)
     }
     return blocks.joined(separator: "\n\n")
+  }
+
+  private static func exercise(_ scene: Scene, _ run: ScriptRun) -> [String] {
+    var blocks = [scene.narration]
+    // What a blind scene does is its secret, and what follows a task would give that away.
+    if !scene.isBlind, scene.task == nil, !run.actions.isEmpty {
+      blocks += ["The scene does this:", code(run.actions.map(\.text))]
+    }
+    if let prediction = scene.prediction {
+      blocks.append((prediction.answer == nil ? "**Vote:** " : "**Predict:** ") + prediction.question)
+      blocks.append(prediction.order.map { "- [ ] " + prediction.label($0) }.joined(separator: "\n"))
+    }
+    return blocks + (scene.task.map { ["**Task:** " + $0] } ?? [])
+  }
+
+  private static func blank(_ scene: Scene) -> [String] {
+    let question =
+      scene.task != nil
+      ? "What did you do?" : scene.steps.isEmpty ? "What do you see?" : "What happened, and why?"
+    return [question + " " + String(repeating: "_", count: 50)]
+  }
+
+  private static func key(_ scene: Scene, _ run: ScriptRun) -> [String] {
+    var blocks: [String] = []
+    if let prediction = scene.prediction, let answer = prediction.answer {
+      blocks.append("**Answer:** " + prediction.label(answer))
+      let feedback = prediction.order.compactMap { option in
+        prediction.feedback[option].map { "- Not \(prediction.letter(of: option)): \($0)" }
+      }
+      blocks.append(feedback.joined(separator: "\n"))
+    }
+    if !run.solutionActions.isEmpty { blocks += ["**Solution:**", code(run.solutionActions.map(\.text))] }
+    blocks += [scene.explanation, scene.notes.isEmpty ? "" : "**Notes:** " + scene.notes]
+    return blocks.filter { !$0.isEmpty }
+  }
+
+  private static func code(_ lines: [String]) -> String {
+    (["```"] + lines + ["```"]).joined(separator: "\n")
   }
 
   /// The machines as rows of boxes, for the learner to mark up.

@@ -6,7 +6,11 @@ import Scenarios
 
 /// A scenario divided into scenes, with narration, predictions, tasks and checkpoints.
 public struct Lesson: Sendable {
-  public enum Level: String, Sendable, CaseIterable { case beginner, intermediate, advanced }
+  public enum Level: String, Sendable, CaseIterable {
+    case beginner, intermediate, advanced
+
+    public var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
+  }
 
   /// What answers, progress and classes store.
   public let id: String
@@ -26,6 +30,12 @@ public struct Lesson: Sendable {
   public var isBuiltIn: Bool { file == id }
   /// What users type and see.
   public var name: String { isBuiltIn ? LessonLibrary.name(ofID: id) : id }
+
+  /// What a learner types to play it. It gives no folder away.
+  public var startingCommand: String {
+    let fileName = file.split(separator: "/").last.map(String.init) ?? file
+    return "orrery lesson \(isBuiltIn ? name : fileName)" + (seed.map { " --seed \($0)" } ?? "")
+  }
 }
 
 /// One part of a lesson: narration, a prediction or task, the steps to run, and an explanation.

@@ -14,6 +14,10 @@ public enum Effect: Sendable, Hashable {
   case copy(String)
   /// Saves a screenshot to a file.
   case export(path: String, ExportFormat, force: Bool)
+  /// Saves a picture of the pane that has the focus, or of the stage.
+  case exportPane(path: String, ExportFormat, force: Bool)
+  /// Saves what the user has done as a lesson.
+  case saveLesson(path: String, force: Bool)
   /// Starts recording an asciicast. An empty path stops it.
   case cast(path: String, force: Bool)
   /// Starts recording the user's actions as a scenario file. An empty path stops it.
@@ -55,7 +59,7 @@ public enum ExportFormat: String, Sendable, Hashable, CaseIterable {
 
 extension AppState {
   private static func outputPath(in words: [String]) -> String {
-    Paths.expanded(words.first { $0 != "--force" } ?? "")
+    Paths.expanded(words.first { $0 != "--force" && $0 != "--pane" } ?? "")
   }
 
   mutating func export(_ words: [String]) {
@@ -64,7 +68,19 @@ extension AppState {
     guard let format = ExportFormat(path: path) else {
       return say("export FILE: the name must end in .txt, .ansi, .svg or .html", .warn)
     }
-    effects.append(.export(path: path, format, force: words.contains("--force")))
+    let force = words.contains("--force")
+    effects.append(
+      words.contains("--pane") ? .exportPane(path: path, format, force: force) : .export(path: path, format, force: force))
+  }
+
+  mutating func saveLesson(_ words: [String]) {
+    let path = Self.outputPath(in: words)
+    guard !path.isEmpty else { return say("lesson save FILE.yaml", .warn) }
+    guard !isBooting else { return sayBooting() }
+    guard !session.isLessonCluster, timeline.initialSpec.preload.isEmpty else {
+      return say("Only your own cluster can be saved as a lesson, and not an imported one", .warn)
+    }
+    effects.append(.saveLesson(path: path, force: words.contains("--force")))
   }
 
   mutating func record(_ words: [String]) {

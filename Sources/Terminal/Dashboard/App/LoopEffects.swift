@@ -26,6 +26,12 @@ extension DashboardLoop {
         saveClipboard?(text)
       case .export(let path, let format, let force):
         export(path, format, force: force, size: terminal.size)
+      case .exportPane(let path, let format, let force):
+        export(path, format, force: force, size: terminal.size, isPaneAlone: true)
+      case .saveLesson(let path, let force):
+        let (text, isProblem) = files.saveLesson(state.session, to: path, force: force)
+        state.report(text, isProblem: isProblem)
+        state.openLongNotice()
       case .cast(let path, let force): startCast(path, force: force, size: terminal.size, clock())
       case .record(let path, let force): startRecording(path, force: force)
       case .save(let name):
@@ -35,11 +41,12 @@ extension DashboardLoop {
     }
   }
 
-  package mutating func screenshot(as format: ExportFormat, size: (width: Int, height: Int))
+  package mutating func screenshot(as format: ExportFormat, size: (width: Int, height: Int), isPaneAlone: Bool = false)
     -> String
   {
     // Draw a new frame, so that the screenshot does not show the `:export` prompt.
-    let buffer = draw(width: size.width, height: size.height).buffer
+    let whole = draw(width: size.width, height: size.height).buffer
+    let buffer = isPaneAlone ? state.paneAlone(size: size, theme: theme) : whole
     let text: String
     switch format {
     case .text: text = buffer.plainText()
@@ -54,9 +61,9 @@ extension DashboardLoop {
   }
 
   private mutating func export(
-    _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int)
+    _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int), isPaneAlone: Bool = false
   ) {
-    let text = screenshot(as: format, size: size)
+    let text = screenshot(as: format, size: size, isPaneAlone: isPaneAlone)
     do throws(FileProblem) {
       try OutputFile(path, as: format.outputType, force: force, inputs: files.inputPaths).write(
         text)

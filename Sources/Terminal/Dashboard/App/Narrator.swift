@@ -126,8 +126,10 @@ public struct Narrator {
     case .record(let path, let force):
       say(Self.sentence(files.record(state.session, to: path, force: force).text))
     case .save(let name): say(Self.sentence(files.save(state.session, as: name).text))
+    case .saveLesson(let path, let force):
+      say(Self.sentence(files.saveLesson(state.session, to: path, force: force).text))
     case .investigate: break
-    case .suspend, .shell, .copy, .export, .cast, .whatIf:
+    case .suspend, .shell, .copy, .export, .exportPane, .cast, .whatIf:
       say("That needs a screen, and plain mode has none.")
     }
   }

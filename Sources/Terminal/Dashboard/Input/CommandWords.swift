@@ -45,7 +45,7 @@ struct CommandWord: Sendable {
     CommandWord("log", "show the command log", needsMore: false),
     CommandWord("keys", "list the keys", needsMore: false),
     CommandWord("request", "step through the last kubectl write", needsMore: false),
-    CommandWord("lesson", "play a lesson: lesson tour, lesson off", needsMore: false),
+    CommandWord("lesson", "play a lesson: lesson tour, lesson off, lesson save FILE", needsMore: false),
     CommandWord("help", "list the commands", needsMore: false),
     CommandWord("quit", "exit Orrery", needsMore: false),
   ]
@@ -88,6 +88,7 @@ extension AppState {
     case "export" where !rest.contains(where: { $0.contains("=") }):
       export(rest)
     case "request": showLastRequest()
+    case "lesson" where rest.first == "save": saveLesson(Array(rest.dropFirst()))
     case "lesson", "lessons": lessonCommand(rest.joined(separator: " "))
     case "record" where session.isLessonCluster && rest != ["off"]:
       say("A lesson cannot be recorded; use --answers or :cast", .warn)

@@ -19,13 +19,7 @@ struct SceneScreens {
 
   /// Plays the scene once, and draws it at each size.
   static func all(_ player: LessonPlayer) -> [SceneScreens] {
-    var options = AppState.Options()
-    options.session.world = player.start.world
-    var before = AppState(options)
-    before.screenSize = sizes[0]
-    before.play(player)
-    before.lookAhead { true }
-    _ = before.renderOffScreen()
+    let before = AppState(opening: player, size: sizes[0])
     var after = before
     if !player.scene.steps.isEmpty {
       after.run([.lesson(player.isSolving ? .showSolution : .forward), .lesson(.forward)])
@@ -129,6 +123,19 @@ struct SceneScreens {
         + $1.buffer.plainText().split(separator: "\n", omittingEmptySubsequences: false).map(
           String.init)
     }
+  }
+}
+
+extension AppState {
+  /// A dashboard without a terminal, on which a scene has just opened.
+  init(opening player: LessonPlayer, size: SceneScreens.Size) {
+    var options = AppState.Options()
+    options.session.world = player.start.world
+    self.init(options)
+    screenSize = size
+    play(player)
+    lookAhead { true }
+    _ = renderOffScreen()
   }
 }
 

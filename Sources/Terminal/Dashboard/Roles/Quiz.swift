@@ -113,14 +113,14 @@ extension AppState {
     let shown = story.catchUp(with: timeline).filter { !$0.isRepeat && $0.step.id < limit }.map(\.step)
     let chain = shown.lastIndex { $0.actor == .user }.map { shown[$0...].filter { $0.actor != .callers } } ?? []
     questionsAsked += 1
-    quiz?.question = Quiz.Question(number: questionsAsked, step: step, chain: chain, at: moment)
+    quiz = Quiz(question: Quiz.Question(number: questionsAsked, step: step, chain: chain, at: moment))
     notice = nil
   }
 
   /// `N` shows the answer, and then asks again.
   mutating func continueQuiz() {
     guard let question = quiz?.question else { return send(.pause) }
-    guard !question.isRevealed else { return quiz?.question = nil }
+    guard !question.isRevealed else { return quiz = Quiz() }
     quiz?.question?.isRevealed = true
     commandLog.isVisible = false
     if question.step != nil { send(.nextStep) }

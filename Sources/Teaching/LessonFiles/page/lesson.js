@@ -1,0 +1,173 @@
+// Plays a lesson's recorded frames. Everything from the lesson is shown as text, never as markup.
+
+import { Grid } from "../../../Gateways/CClass/page/grid.js";
+import { find, make, part } from "../../../Gateways/CClass/page/parts.js";
+
+/**
+ * @typedef {import("../../../Gateways/CClass/page/grid.js").Run} Run
+ * @typedef {{text: string, meaning?: string, isCode?: boolean}} Phrase
+ * @typedef {{phrases: Phrase[], isCode: boolean}} Paragraph
+ * @typedef {{label: string, isRight?: boolean, feedback: string}} Option
+ * @typedef {{caption: string, rows: number[]}} Picture
+ * @typedef {{title: string, narration: Paragraph[], question: string, options: Option[],
+ *   task: Paragraph[], solution: string, result: Paragraph[], pictures: Picture[]}} Scene
+ * @typedef {{title: string, command: string, width: number, background: number, rows: Run[][],
+ *   scenes: Scene[]}} Lesson
+ */
+
+/** @type {Lesson} */
+const lesson = JSON.parse(part("lesson").textContent ?? "");
+const grid = new Grid(part("pane"), part("screen"));
+const solution = find("solution", HTMLDetailsElement);
+const millisecondsPerWord = 300;
+
+/**
+ * The option that was chosen in each scene.
+ * @type {Map<number, number>}
+ */
+const choices = new Map();
+let [sceneIndex, pictureIndex, timer] = [0, 0, 0];
+
+const scene = () => lesson.scenes[sceneIndex];
+const isAtResult = () => pictureIndex === scene().pictures.length - 1;
+
+/** @param {Phrase} phrase */
+function phraseNode({ text, meaning, isCode }) {
+  if (!meaning) return make(isCode ? "code" : "span", text);
+  const button = make("button", text);
+  button.className = "term";
+  button.onclick = () => { part("meaning").textContent = meaning; };
+  return button;
+}
+
+/**
+ * @param {string} id
+ * @param {Paragraph[]} paragraphs
+ */
+function showText(id, paragraphs) {
+  part(id).replaceChildren(...paragraphs.map(({ phrases, isCode }) => {
+    const block = make(isCode ? "pre" : "p");
+    block.append(...phrases.map(phraseNode));
+    return block;
+  }));
+}
+
+/** @param {number} option */
+function choose(option) {
+  if (pictureIndex > 0 || option >= scene().options.length) return;
+  choices.set(sceneIndex, option);
+  [...part("options").children].forEach((button, index) => button.setAttribute("aria-pressed", String(index === option)));
+}
+
+function showOptions() {
+  part("options").replaceChildren(...scene().options.map(({ label }, index) => {
+    const button = make("button", label);
+    button.disabled = pictureIndex > 0;
+    button.setAttribute("aria-pressed", String(index === choices.get(sceneIndex)));
+    button.onclick = () => choose(index);
+    return button;
+  }));
+}
+
+function verdict() {
+  const right = scene().options.find(({ isRight }) => isRight);
+  const chosen = scene().options[choices.get(sceneIndex) ?? -1];
+  if (!right || !isAtResult()) return "";
+  if (chosen === right) return "Your prediction was right.";
+  return `${chosen?.feedback ?? ""} The answer is ${right.label}.`;
+}
+
+function showPicture() {
+  const [smallest, largest, columnsPerSize] = [7, 20, 0.61];
+  const fitting = part("pane").clientWidth / lesson.width / columnsPerSize;
+  grid.setTextSize(Math.max(smallest, Math.min(largest, fitting)));
+  const { rows } = scene().pictures[pictureIndex];
+  grid.draw({
+    width: lesson.width, height: rows.length, background: lesson.background, cursor: null,
+    rows: rows.map((row, y) => [y, lesson.rows[row]]),
+  });
+}
+
+function show() {
+  const { title, narration, question, task, result, pictures } = scene();
+  document.title = `${title} - ${lesson.title}`;
+  part("title").textContent = title;
+  part("place").textContent = `${lesson.title}, scene ${sceneIndex + 1} of ${lesson.scenes.length}`;
+  showText("narration", pictureIndex === 0 ? narration : []);
+  part("question").textContent = question;
+  showOptions();
+  showText("task", task);
+  part("commands").textContent = scene().solution;
+  solution.hidden = !scene().solution;
+  solution.open = pictureIndex > 0;
+  part("caption").textContent = pictures[pictureIndex].caption;
+  part("verdict").textContent = verdict();
+  showText("result", isAtResult() ? result : []);
+  part("meaning").textContent = "";
+  part("play").textContent = timer ? "Pause" : "Play";
+  showPicture();
+}
+
+function stop() {
+  clearTimeout(timer);
+  timer = 0;
+}
+
+/** @param {1 | -1} direction */
+function step(direction) {
+  stop();
+  if (scene().pictures[pictureIndex + direction]) {
+    pictureIndex += direction;
+  } else if (lesson.scenes[sceneIndex + direction]) {
+    sceneIndex += direction;
+    pictureIndex = direction > 0 ? 0 : scene().pictures.length - 1;
+    history.replaceState(null, "", `#scene-${sceneIndex + 1}`);
+  }
+  show();
+}
+
+/** Plays the scene to its result, and holds each caption long enough to read. */
+function play() {
+  pictureIndex = isAtResult() ? 0 : pictureIndex + 1;
+  const words = Math.max(scene().pictures[pictureIndex].caption.split(" ").length, 4);
+  timer = isAtResult() ? 0 : setTimeout(play, words * millisecondsPerWord);
+  show();
+}
+
+function openLinkedScene() {
+  stop();
+  const linked = Number(location.hash.replace("#scene-", "")) - 1;
+  [sceneIndex, pictureIndex] = [lesson.scenes[linked] ? linked : 0, 0];
+  show();
+  scrollTo(0, 0);
+}
+
+/** @param {KeyboardEvent} event */
+function takeKey(event) {
+  if (event.altKey || event.ctrlKey || event.metaKey) return;
+  const option = ["a", "b", "c", "d"].indexOf(event.key);
+  if (["ArrowRight", "PageDown"].includes(event.key)) step(1);
+  else if (["ArrowLeft", "PageUp"].includes(event.key)) step(-1);
+  else if (option >= 0) choose(option);
+  else return;
+  event.preventDefault();
+}
+
+part("command").textContent = lesson.command;
+part("contents").append(...lesson.scenes.map(({ title }, index) => {
+  const [item, link] = [make("li"), make("a", title)];
+  link.href = `#scene-${index + 1}`;
+  item.append(link);
+  return item;
+}));
+part("back").onclick = () => step(-1);
+part("next").onclick = () => step(1);
+part("play").onclick = () => {
+  if (!timer) return play();
+  stop();
+  show();
+};
+addEventListener("keydown", takeKey);
+addEventListener("hashchange", openLinkedScene);
+addEventListener("resize", showPicture);
+openLinkedScene();

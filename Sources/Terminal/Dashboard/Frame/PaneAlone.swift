@@ -1,0 +1,18 @@
+import TerminalCore
+
+extension AppState {
+  /// The stage, or else the pane that has the focus, without the header and the keys.
+  func paneAlone(size: (width: Int, height: Int), theme: Theme) -> CellBuffer {
+    var shown = self
+    (shown.isBig, shown.notice, shown.overlays) = (false, nil, [])
+    shown.commandLog.isVisible = false
+    let frame = MainScreen.render(shown, width: size.width, height: size.height, theme: theme)
+    let pane = sceneStage == nil ? frame.geometry.panes[focus] : nil
+    let place = (pane ?? frame.geometry.view).lowered(by: shown.banner?.rows ?? 0)
+    let rows = place.y..<min(place.bottom, size.height)
+    let last = rows.last { y in frame.buffer.row(y).contains { $0.character != " " } } ?? place.y
+    var buffer = CellBuffer(width: place.width, height: last + 1 - place.y, style: theme.base)
+    buffer.copy(rows: place.y..<last + 1, of: frame.buffer, x: -place.x, y: 0)
+    return buffer
+  }
+}

@@ -1,0 +1,73 @@
+import Basics
+import Engine
+import KubeAPI
+import Lessons
+import TerminalCore
+import TestSupport
+import Testing
+
+@testable import Dashboard
+@testable import Session
+
+/// What a lecturer takes out of the terminal.
+struct LecturerTests {
+  private static let lines = [
+    "scale deployment web --replicas=3", "scale deployment cache --replicas=4", "cordon worker-1",
+    "set image deployment/web nginx=nginx:1.28", "fail node/worker-2", "fail node/master-1", "heal all",
+    "create deployment shop --image=nginx", "fail process/worker-3/kube-proxy", "mark a turn",
+  ]
+
+  private func outcome(_ world: World) -> [String] {
+    world.userObjects(.deployment).map { "\($0.key.name) \(String(describing: $0.workload?.progress))" }
+      + world.activeFaults.map(\.text) + world.convergence().missing
+  }
+
+  @Test(arguments: Repository.sweep(1...6, cutTo: 2))
+  func aSavedSessionEndsAsTheSessionDid(seed: UInt64) throws {
+    var chance = PRNG(seed: seed)
+    var desk = Desk(picture: (80, 24))
+    var lines = Self.lines
+    for _ in 0..<5 {
+      desk.command(lines.remove(at: Int(chance.below(UInt64(lines.count)))))
+      desk.pass(.seconds(25 + Int(chance.below(20))))
+    }
+    desk.pass(.seconds(60))
+    let draft = LessonDraft(desk.state.session, name: "demo")
+    let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
+    #expect(try LessonCheck.onScreen(lesson).passed && draft.omissions == [], "\(draft.text)")
+    #expect(lesson.scenes.count == 1 + desk.state.session.bookmarks.count)
+    var loader = SceneLoader(lesson)
+    let end = try loader.playModel(lesson.scenes.count - 1).world
+    #expect(outcome(end) == outcome(desk.state.timeline.world), "\(draft.text)")
+  }
+
+  @Test func aPageKeepsMarkupAsText() throws {
+    let text = """
+      apiVersion: orrery/v1
+      kind: Lesson
+      metadata: {name: a, title: "</script><b>A"}
+      cluster: {masters: 1, workers: 1}
+      scenes:
+        - title: T
+          say: "<!-- a pod"
+          run: [{kubectl: "create deployment web --image=nginx"}, {wait: 5s}]
+      """
+    let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html
+    #expect(html.ranges(of: "</script>").count == 2 && !html.contains("<b>") && !html.contains("<!--"))
+    #expect(html.contains("The scheduler picks") && html.contains("pod: One or a few containers"))
+  }
+
+  @Test func onlyTheTeachersHandoutHasTheAnswers() throws {
+    let lesson = try LessonLibrary.load("L26")
+    let (own, teachers) = (try lesson.handout(), try lesson.handout(isForTeacher: true))
+    #expect(own.ranges(of: "? ____").count == lesson.scenes.count)
+    #expect(own.contains("$ kubectl apply -f -") && !own.contains("-l disk=ssd") && !own.contains("Answer"))
+    #expect(teachers.contains("**Answer:** c) They wait") && teachers.contains("-l disk=ssd"))
+  }
+
+  @Test func aPaneIsExportedAlone() {
+    var desk = Desk(picture: (80, 24))
+    let text = desk.loop.screenshot(as: .text, size: (80, 24), isPaneAlone: true)
+    #expect(text.contains("worker-5") && !text.contains("PAUSE") && !text.contains("Quit"), "\(text)")
+  }
+}
