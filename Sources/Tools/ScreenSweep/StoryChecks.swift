@@ -67,7 +67,8 @@ extension Sweep {
     story.catchUp(with: copy)
     let end = copy.now + span
     while copy.skipToRecord(through: end, atMost: 1_000) {
-      if let entry = story.read(copy).first { return entry.step }
+      // Whether the users' requests are a step depends on when a reader began to watch them.
+      if let entry = story.read(copy).first(where: { $0.step.actor != .callers }) { return entry.step }
     }
     return nil
   }

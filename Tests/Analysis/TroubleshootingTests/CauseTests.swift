@@ -33,7 +33,7 @@ struct CauseTests {
 
   @Test(arguments: [
     ("env A=1 systemctl stop kubelet", true), ("echo kubelet | xargs systemctl stop", true),
-    ("cat /etc/hosts | tee /tmp/copy", true), ("sleep 1", true),
+    ("cat /etc/hosts | tee /tmp/copy", true), ("sleep 1", false),
     ("cat /etc/hosts > /dev/null", false),
     ("sudo systemctl is-active kubelet", false), ("find /etc/kubernetes | sort", false),
   ])

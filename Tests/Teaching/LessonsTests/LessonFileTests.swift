@@ -21,7 +21,7 @@ func lesson(_ scene: String) throws(ManifestProblem) -> Lesson {
     ("view: etcd", "6:3: expected a field \"say\""),
     ("sya: x", "7:3: unknown field \"sya\"; expected title"),
     ("say: It took $(delay).", "7:8: unknown figure \"delay\""),
-    ("say: x\nview: map", "8:9: expected one of overview, topology"),
+    ("say: x\nview: chart", "8:9: expected one of overview, map"),
     ("say: x\nrun: [{explode: 1}]", "8:10: unknown step \"explode\""),
     ("say: x\nrun: [{wait: 2h}]", "8:16: expected at most 1h"),
     ("say: x\nrun: [{let: {a: {color: 1}}}]", "8:19: expected a measure"),

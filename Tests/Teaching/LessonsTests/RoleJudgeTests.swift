@@ -9,7 +9,7 @@ import Testing
 
 struct RoleJudgeTests {
   private func run(_ steps: String, cluster: String, in world: World? = nil) throws -> World {
-    let text = "apiVersion: orrery/v1\nkind: Scenario\ncluster: {machines: [\(cluster)]}\nsteps:\n" + steps
+    let text = "apiVersion: orrery/v1\nkind: Scenario\ncluster: {machines: [\(cluster)]}\ntimeline:\n" + steps
     let scenario = try ScenarioReader.read(bytes: Array(text.utf8), file: "a.yaml")
     var runner = world.map { ScenarioRunner(scenario, world: $0) } ?? ScenarioRunner(scenario)
     try runner.run()

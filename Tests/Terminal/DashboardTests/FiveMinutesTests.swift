@@ -11,13 +11,13 @@ import Testing
 struct FiveMinutesTests {
   /// What each step promises: texts that must all be seen while it plays.
   private static let promises: [[String]] = [
-    ["marked Ready", "requests to", "NotReady", "are evicted", "reports it ready"],
+    ["marked Ready", "requests to", "NotReady", "evicts", "ready: all"],
     ["PAST", "Why? worker-2", "you powered off worker-2"],
-    ["rollout of web is complete"],
-    ["Service web", "ReplicaSet v2", "ReplicaSet v3", "rollout of web is complete"],
-    ["STOPPED", "asks for votes", "has the votes of a majority", "3 healthy"],
+    ["reports web rolled out"],
+    ["Service web", "ReplicaSet v2", "ReplicaSet v3", "reports web rolled out"],
+    ["STOPPED", "asks for votes", "has a majority of the votes", "3 healthy"],
     ["kubectl sends PATCH", "appends the write", "watches deployments"],
-    ["Welcome to nginx", "exit"], ["Kubernetes architecture"],
+    ["Welcome to nginx", "exit"], ["from one container up"],
   ]
 
   private func steps(in page: String) throws -> [[String]] {

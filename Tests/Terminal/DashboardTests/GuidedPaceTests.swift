@@ -13,7 +13,7 @@ struct GuidedPaceTests {
     var desk = Desk(opening: (80, 24))
     #expect(desk.state.observation.pods.userCount == 0 && desk.text.contains("GUIDED"))
     desk.watch(seconds: 2)
-    #expect(desk.text.contains("The setup created deployment web"))
+    #expect(desk.text.contains("The Deployment controller creates"))
     var captions: [String] = []
     while captions.count < 20, !desk.caption.contains("for a pod of web") {
       desk.watch(seconds: 1)
@@ -29,10 +29,10 @@ struct GuidedPaceTests {
     desk.press("j f")
     #expect(
       desk.text.contains("marked Ready") && !desk.text.contains("requests 100%"), "\(desk.text)")
-    let captions = desk.step(until: "reports it ready")
+    let captions = desk.step(until: "ready: all containers run")
     let order = [
-      "loses power", "without a heartbeat", "out of the Service", "tolerate that for 5m",
-      "are evicted", "and creates one", "picks worker-",
+      "requests to cache fail", "no heartbeat came", "out of the Service", "is tolerated for 5m",
+      "evicts a pod", "creates a pod", "picks worker-",
     ].map { part in captions.firstIndex { $0.contains(part) } ?? -1 }
     #expect(order == order.sorted() && !order.contains(-1), "\(captions)")
     #expect(!captions.contains { $0.contains(/routes|kube-system|Endpoints |synced/) })
@@ -43,12 +43,12 @@ struct GuidedPaceTests {
   func backReturnsToTheStepBefore() {
     var desk = Desk(picture: (80, 24))
     desk.press("j f")
-    let captions = desk.step(until: "are evicted")
+    let captions = desk.step(until: "picks worker-")
     desk.press("[")
     #expect(desk.caption == captions[captions.count - 2] && desk.state.timeline.isInPast)
     desk.press("[")
     #expect(desk.caption == captions[captions.count - 3])
-    #expect(desk.step(until: "are evicted") == Array(captions.suffix(2)))
+    #expect(desk.step(until: "picks worker-") == Array(captions.suffix(2)))
   }
 
   @Test func anElectionHasACandidateAndThenALeader() throws {
@@ -57,9 +57,9 @@ struct GuidedPaceTests {
     desk.command("fail process/\(leader)/etcd")
     desk.press("esc")
     #expect(desk.state[OverviewScreen.self].rows?.picture.waits.count { $0.kind == .election } == 2)
-    let captions = desk.step(until: "has the votes of a majority")
+    let captions = desk.step(until: "has a majority of the votes")
     #expect(
-      captions.suffix(3).map { $0.contains(/would vote|asks for votes|majority, and leads/) } == [
+      captions.suffix(3).map { $0.contains(/pre-votes|asks for votes|leads term/) } == [
         true, true, true,
       ], "\(captions)")
   }

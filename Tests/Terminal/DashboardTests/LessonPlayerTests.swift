@@ -91,7 +91,8 @@ extension Desk {
 
   @Test func everyViewOpensOnEtcdAlone() throws {
     var desk = try Desk(lesson: "L06")
-    for key in "1234567890" {
+    // Next would give the answer away, so it stays closed.
+    for key in "123456780" {
       desk.press("\(key) j enter esc w esc F esc tab l")
       #expect(desk.state.screen.key == String(key))
     }
@@ -99,7 +100,7 @@ extension Desk {
 
   @Test func leavingALessonReturnsToTheEarlierCluster() {
     var desk = Desk()
-    #expect(desk.text.contains("P Lessons"))
+    #expect(desk.text.contains("I Tour"))
     desk.press("f")
     let before = desk.state.timeline.world.digest()
     desk.press("P")

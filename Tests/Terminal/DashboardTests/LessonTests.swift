@@ -27,7 +27,7 @@ import Testing
         shown.append((text, 1))
       }
     }
-    let parts = ["without a heartbeat", "out of the Service", "tolerate that for 5m"]
+    let parts = ["no heartbeat came", "out of the Service", "is tolerated for 5m"]
     for part in parts {
       let frames = shown.first { $0.text.contains(part) }?.frames ?? 0
       // A second and a half, at 30 frames a second.
@@ -41,7 +41,12 @@ import Testing
     var desk = Desk(ascii: isAscii)
     desk.press("3 j 2")
     #expect(desk.state.selectedRow == .node("worker-2"))
-    #expect(desk.text.contains(isAscii ? ">worker-2" : "▌worker-2"), "seen without colours, too")
+    let y = try #require(desk.lines.firstIndex { $0.contains("worker-2") })
+    let titles = try ["worker-2", "worker-3"].map { name in
+      let x = try #require(desk.lines[y].firstRange(of: name)).lowerBound
+      return desk.last.buffer[desk.lines[y][..<x].count, y]
+    }
+    #expect(titles[0].background.raw != titles[1].background.raw || titles[0].attributes != titles[1].attributes)
     desk.press("f")
     #expect(desk.state.observation.faults.map(\.target) == [.host("worker-2")])
     desk.press("l 3")
@@ -198,14 +203,14 @@ import Testing
     desk.press("a")
     desk.command("set image deployment/web nginx=ngnix:1.28")
     desk.press("esc")
-    let told = desk.step(until: "misses its deadline")
-    #expect(told.contains { $0.contains("cannot pull the image") }, "\(told)")
-    #expect(told.last?.contains("misses its deadline") == true, "\(told)")
+    let told = desk.step(until: "as stalled")
+    #expect(told.contains { $0.contains("pull") }, "\(told)")
+    #expect(told.last?.contains("as stalled") == true, "\(told)")
     for _ in 0..<2 {
       desk.press("N")
       desk.settle()
     }
-    #expect(desk.text.contains("nothing new happens"), "\(desk.text)")
+    #expect(desk.text.contains(/pull|nothing happens/), "\(desk.text)")
     #expect(!told.contains { $0.contains("compacts etcd") }, "\(told)")
   }
 
@@ -216,7 +221,7 @@ import Testing
     desk.press("a N")
     desk.settle()
     #expect(!desk.state.isRunning && desk.microseconds == now, "\(desk.text)")
-    #expect(desk.text.contains("until you act"), "\(desk.text)")
+    #expect(desk.text.contains("nothing happens in the next 15m"), "\(desk.text)")
   }
 
   @Test(

@@ -71,150 +71,137 @@ struct OutlookTests {
       steps: ["fail node/worker-2", "20"],
       now: "worker-2 is off, but still marked Ready", next: "will mark worker-2 NotReady in"),
     Situation(
-      steps: ["fail node/worker-2", "90"], now: "on worker-2, which is off",
-      next: "will evict the pods of worker-2 in"),
+      steps: ["fail node/worker-2", "90"], now: "ready: worker-2 is off",
+      next: "will evict a pod of cache from worker-2 in 4:18"),
     Situation(
       steps: ["fail node/master-2 cut", "0"],
-      now: "master-2 is cut off. It still thinks that it leads", next: "may ask for votes in"),
+      now: "master-2 is cut off, but still thinks that it leads", next: "will ask for pre-votes in"),
     Situation(
       steps: ["fail process/master-1/kube-scheduler", "3"],
-      now: "kube-scheduler is stopped on master-1", next: "take over the Lease of master-1 in"),
+      now: "kube-scheduler is stopped on master-1", next: "will take the Lease as the new leader in"),
     Situation(
-      steps: ["fail node/worker-1", "fail node/worker-2", "57"], now: "which is off",
-      next: "when its turn comes, in"),
+      steps: ["fail node/worker-1", "fail node/worker-2", "57"], now: "ready: worker-2 is off",
+      next: "will evict a pod of cache from worker-2 in"),
     Situation(
       steps: [workload("Deployment", container: "image: busybox"), "45"],
-      now: "restarts", next: "backs off, and will try db-"),
+      now: "exited with code 0", next: "will restart"),
     Situation(
-     
       steps: [
         workload(
           "Deployment",
           container: "image: nginx, readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 60}"),
         "15",
-      ], now: "db has 0 of 1 pod available", next: "for the first time in"),
+      ], now: "main is not ready yet", next: "will report a pod of db ready in"),
     Situation(
       steps: [workload("Deployment", spec: "minReadySeconds: 60"), "15"],
-      now: "db has 0 of 1 pod available", next: "will count a pod of db as available in"),
+      now: "not yet counted as available", next: "will report db rolled out in"),
     Situation(
-      steps: [job("exit 1"), "20"], now: "has 0 of 1 completion: 2 pods failed",
-      next: "will create another pod for once in"),
+      steps: [job("exit 1"), "20"], now: "0 of 1 completion and 2 failures",
+      next: "The Job controller will create once-"),
     Situation(
       steps: [job("exit 0", spec: "ttlSecondsAfterFinished: 100"), "30"],
-      now: "has all that was asked for", next: "will delete the finished once in"),
+      now: "has all that was asked for", next: "will delete job once in"),
     Situation(
       steps: [job("sleep 100"), "20"],
       now: "The Job once is running: 0 of 1 completion",
-      next: "exits with code 0 in"),
+      next: "completed in"),
     Situation(
-     
       steps: ["create cronjob tick --image=busybox --schedule=@daily -- true", "15"],
-      now: "has all that was asked for", next: "will run tick in"),
+      now: "has all that was asked for", next: "Nothing changes in the next 15 minutes"),
     Situation(
       steps: ["fail link/worker-1/worker-2 flap 10s/5s", "1"],
       now: "There is a fault",
-      next: "a flapping link changes its state in"),
+      next: "Nothing changes in the next 15 minutes"),
     Situation(
-     
       steps: [
         claim(), workload("Deployment", pod: mount + ", " + onWorker1, container: mounter), "40",
         "fail node/worker-1", "400", "delete pod -l app=db --force --wait=false", "20",
-      ], now: "needs a volume that worker-1 still holds",
-      next: "will force a volume off worker-1 in"),
+      ], now: "worker-1 still holds the volume",
+      next: "will force-detach a volume from worker-1 in"),
     Situation(
       steps: [
         claim(), workload("Deployment", pod: mount + ", " + onWorker1, container: mounter), "40",
         "fail node/worker-1", "400",
-      ], now: "needs a volume that worker-1 still holds",
-      next: "Nobody, until you power worker-1 on, or force-delete db-"),
+      ], now: "worker-1 still holds the volume",
+      next: "Nothing changes in the next 15 minutes"),
     Situation(
       steps: ["fail node/master-1", "fail disk/master-3 full", "40"],
       now: "etcd keeps exiting on master-3, whose disk is full",
-      next: "Nobody, until you free the disk of master-3"),
+      next: "will exit as the leader in"),
     Situation(
-     
       steps: [
         "autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "50", "load web off",
         "50",
-      ], now: "web has 10 pods, but its load", next: "will scale web down in"),
+      ], now: "web has 10 pods, but its load", next: "will scale web from 10 to 2 in"),
     Situation(
-     
       steps: [
         workload("StatefulSet", spec: "serviceName: db", pod: "nodeName: worker-1"), "10",
         "fail node/worker-1", "420",
       ],
-      now: "db-0 is Terminating on worker-1, which is off",
-      next: "Nobody, until you power worker-1 on, or force-delete db-0"),
+      now: "db-0 is Terminating, but worker-1 is off",
+      next: "force-delete the pod"),
     Situation(
-     
       steps: [workload("Deployment", pod: "nodeSelector: {disk: ssd}"), "20"],
-      now: "wants a node with disk=ssd", next: "Nobody, until you label a node"),
+      now: "no node has disk=ssd", next: "will report db as stalled in"),
     Situation(
-     
       steps: [
         workload("ReplicaSet", container: "image: nginx, resources: {requests: {cpu: 64}}"), "20",
       ],
-      now: "finds no node with enough CPU", next: "Nobody, until you make room"),
+      now: "no suitable node has enough CPU", next: "will find no node for db-"),
     Situation(
-     
       steps: [workload("DaemonSet", pod: "schedulerName: absent"), "20"],
-      now: "waits for the scheduler absent", next: "Nobody, until you name a scheduler"),
+      now: "no scheduler here is named absent", next: "Name a scheduler that exists"),
     Situation(
       steps: [job("exit 1", spec: "backoffLimit: 0"), "30"],
-      now: "has failed for good: BackoffLimitExceeded", next: "Nobody, until you create once anew"),
+      now: "has failed for good: the container main exited with code 1", next: "create it again"),
     Situation(
-     
       steps: [
         claim("storageClassName: ''"), workload("Deployment", pod: mount, container: mounter), "30",
       ],
-      now: "waits for the claim data", next: "Nobody, until you provide a volume for data"),
+      now: "no free volume matches the claim data", next: "will report db as stalled in"),
     Situation(
-     
       steps: ["create pdb all --selector=app=web --min-available=6", "cordon worker-2", "20"],
-      now: "worker-2 is cordoned", next: "all has 6 of 7 healthy pods needed to allow an eviction"),
+      now: "worker-2 is cordoned", next: "Nothing changes in the next 15 minutes"),
     Situation(
       steps: ["rollout pause deployment web", "set image deployment/web nginx=nginx:1.28", "20"],
-      now: "web is paused", next: "Nobody, until you resume the rollout of web"),
+      now: "the rollout is paused", next: "rollout resume deployment/web"),
     Situation(
       steps: [
         "create pdb all --selector=app=web --min-available=6", "5",
         "drain worker-2 --ignore-daemonsets --force", "3",
       ],
-      now: "The disruption budget all forbids evicting pods from worker-2",
-      next: "Nobody, until you loosen the budget all"),
+      now: "the disruption budget all allows no eviction",
+      next: "relax the budget"),
     Situation(
       steps: [
         claim("storageClassName: fast"), workload("Deployment", pod: mount, container: mounter),
         "30",
       ],
-      now: "needs the missing StorageClass fast",
-      next: "Nobody, until you create the StorageClass fast"),
+      now: "the claim data",
+      next: "will report db as stalled in"),
     Situation(
-     
       steps: [
         workload(
           "Deployment", spec: "replicas: 2",
           container: "image: nginx, envFrom: [{secretRef: {name: login}}]"), "20",
       ],
-      now: "2 pods need the missing Secret login", next: "The kubelet backs off"),
+      now: "secret \"login\" not found", next: "will report db as stalled in"),
     Situation(
       steps: ["set image deployment/web nginx=nginx:1.999", "660"],
-      now: "web is stalled: 3 pods cannot pull nginx:1.999", next: "The kubelet backs off"),
+      now: "has stalled: the image nginx:1.999 cannot be pulled", next: "will fail to pull"),
     Situation(
       steps: [
         workload("Deployment", container: "image: nginx, readinessProbe: {httpGet: {port: 8080}}"),
         "20",
       ],
-      now: "fails its probe on port 8080", next: "goes on probing"),
+      now: "fails its readiness probe on port 8080", next: "will report db as stalled in"),
     Situation(
-     
       steps: ["create quota team --hard=pods=10", "5", "scale deployment web --replicas=12", "60"],
-      now: "8 of 12 pods available: the quota team refuses new ones",
-      next: "will try web again in"),
+      now: "8 of 12 pods ready: the quota team refuses new pods",
+      next: "will fail to reconcile web again in"),
     Situation(
-     
       steps: ["autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "90"],
-      now: "web has its maximum of 10 pods, but its load", next: "will read the load of web in"),
+      now: "web has its maximum of 10 pods, but its load", next: "Nothing changes in the next 15 minutes"),
   ]
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: situations)
@@ -226,7 +213,7 @@ struct OutlookTests {
 
   @Test(
     .enabled(if: Repository.playsLongTests),
-    arguments: ["will scale web down in", "will force a volume off worker-1 in"])
+    arguments: ["will scale web from 10 to 2 in", "will force-detach a volume from worker-1 in"])
   func theGuidedClockRacesThroughALongWait(next: String) throws {
     var desk = try #require(Self.situations.first { $0.next == next }).play()
     let due = try #require(desk.nextStep).at
@@ -246,7 +233,7 @@ struct OutlookTests {
       desk.pass(.seconds(1))
       guard desk.present.contains("master-3 is NotReady") else { continue }
       #expect(!desk.next.contains("Nothing"), "\(desk.text)")
-      told.insert(desk.next.contains("The kubelet will report master-3 Ready"))
+      told.insert(desk.next.contains("will report master-3 Ready"))
     }
     #expect(told.contains(true) && desk.state.snapshot.health.isWell, "\(desk.text)")
   }
@@ -285,7 +272,7 @@ struct OutlookTests {
     desk.pass(left - .seconds(3))
     #expect(!desk.present.contains("stalled"), "\(desk.text)")
     desk.pass(.seconds(6))
-    #expect(desk.present.contains("db is stalled"), "\(desk.text)")
+    #expect(desk.present.contains("db has stalled"), "\(desk.text)")
   }
 
   @Test func noEvictionIsPromisedForANodeThatTheCloudHasLost() {
@@ -315,15 +302,15 @@ struct OutlookTests {
     desk.inject("disk/master-1 lost")
     desk.pass(.seconds(6))
     #expect(desk.present.contains("etcd has lost its data"), "\(desk.text)")
-    #expect(desk.next.contains("until you restore a snapshot"), "\(desk.text)")
+    #expect(desk.text.contains("press C"), "\(desk.text)")
   }
 
   @Test func theOnlyMasterIsNoMatterOfQuorum() {
     var desk = Desk(picture: (80, 24)) { $0.spec = ClusterSpec(masters: 1, workers: 3) }
     desk.inject("node/master-1")
     desk.pass(.seconds(30))
-    #expect(desk.present.contains("master-1, the only master, is off. Pods keep running."))
-    #expect(desk.next.contains("Nobody, until you power master-1 on."))
+    #expect(desk.present.contains(/the only master, is off.*Pods keep running/), "\(desk.text)")
+    #expect(desk.next.contains("Nothing changes"), "\(desk.text)")
     #expect(!desk.text.lowercased().contains("quorum"), "\(desk.text)")
   }
 

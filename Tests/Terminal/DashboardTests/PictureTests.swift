@@ -14,7 +14,7 @@ struct PictureTests {
   func aLostWorker(width: Int, height: Int) {
     var desk = Desk(picture: (width, height)) { $0.isBig = width == 120 }
     desk.press("j f")
-    desk.step(until: "tolerate that for 5m")
+    desk.step(until: "is tolerated for 5m")
     expectGolden(desk.text, "picture-worker-lost-\(width)x\(height)")
   }
 
@@ -31,7 +31,7 @@ struct PictureTests {
     desk.command("set image deployment/web nginx=nginx:1.28")
     var captions: [String] = []
     func isOver() -> Bool {
-      captions.contains { $0.contains("is complete") } && desk.state.observation.pods.userCount == 8
+      captions.contains { $0.contains("rolled out") } && desk.state.observation.pods.userCount == 8
     }
     while captions.count < 40 {
       captions.append(desk.caption)
@@ -44,8 +44,8 @@ struct PictureTests {
       desk.press("N")
       desk.settle()
     }
-    #expect(captions.contains { $0.contains("wants 5 pods of web v1") }, "\(captions)")
-    #expect(captions.contains { $0.contains("is removed from etcd") }, "\(captions)")
+    #expect(captions.contains { $0.contains("v1 wants 5") }, "\(captions)")
+    #expect(captions.contains { $0.contains("no container runs any more") }, "\(captions)")
     #expect(isOver() && !desk.text.contains("web v1"))
   }
 
@@ -88,7 +88,7 @@ struct PictureTests {
     var desk = Desk(picture: (80, 24))
     desk.press("j f space + +")
     var seen: Set<String> = []
-    for _ in 0..<3_000 where !desk.caption.contains("reports it ready") {
+    for _ in 0..<3_000 where !desk.caption.contains("ready: all containers run") {
       desk.frame()
       guard let last = desk.state[OverviewScreen.self].rows?.actions.last?.step else { continue }
       for (done, pending) in [("marks worker-2", "will mark"), ("evicts 2", "will evict")]

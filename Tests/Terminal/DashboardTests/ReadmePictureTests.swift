@@ -24,7 +24,7 @@ struct ReadmePictureTests {
     var desk = Desk(picture: (96, 26))
     desk.press("j space")
     perform("cast \(folder.url.path)/lost.svg", &desk)
-    for frame in 0..<3_000 where frame < 90 || !desk.caption.contains("adds each ready pod") {
+    for frame in 0..<3_000 where frame < 90 || !desk.caption.contains("to the Service") {
       desk.frame(keys: frame == 45 ? [.char("f")] : [])
       desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
     }
@@ -43,7 +43,7 @@ struct ReadmePictureTests {
   func aView(key: String, name: String) throws {
     var desk = Desk(picture: (96, 26))
     desk.press("j f")
-    desk.step(until: "tolerate that for 5m")
+    desk.step(until: "is tolerated for 5m")
     desk.press(key)
     perform("export \(folder.url.path)/view.svg", &desk)
     expectGolden(folder.read("view.svg"), path: "../../../Sources/Manual/\(name).svg")

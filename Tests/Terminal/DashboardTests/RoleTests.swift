@@ -78,6 +78,8 @@ struct RoleTests {
     #expect(desk.state.observation.nodes.named("worker-2")?.ready == "Unknown")
     desk.press("<")
     desk.settle()
+    // A change starts a branch, on which the early move never comes.
+    desk.command("create configmap other-future")
     desk.pass(.seconds(50))
     desk.press("enter")
     expect(desk, shows: "Right. The node controller waits")

@@ -287,7 +287,7 @@ import Themes
       desk.frame()
       captions.insert(desk.caption)
     }
-    #expect(captions.contains { $0.contains("without a heartbeat") }, "\(captions)")
+    #expect(captions.contains { $0.contains("no heartbeat came") }, "\(captions)")
     #expect(desk.microseconds > 60_000_000, "a minute's wait takes no minute")
     #expect(desk.text.contains("GUIDED"))
   }

@@ -19,9 +19,21 @@ struct TypedSolutionTests {
       desk.frame()
       for step in scene.solution where step.verb != "expect" {
         let json = step.tree.json
+        guard step.verb != "move" else {
+          let duty = try #require(desk.state.duty, "\(desk.text)")
+          let place = try #require(duty.moves.firstIndex { $0.label == json.string("move") })
+          let presses = (place + duty.moves.count - desk.state.chosenMove(of: duty)) % duty.moves.count
+          desk.press(String(repeating: "right ", count: presses) + "enter")
+          desk.settle()
+          continue
+        }
         let line =
           step.verb == "ssh" ? json.string("run") : "\(step.verb) \(json.string(step.verb))"
         desk.command(player.figures.fill(line))
+        if desk.state.context == .question {
+          desk.press("y")
+          desk.settle()
+        }
       }
       let after = try #require(desk.state.session.lesson)
       #expect(after.solved.contains(index), "\(desk.text)")

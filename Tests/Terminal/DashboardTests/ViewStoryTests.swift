@@ -170,7 +170,7 @@ import Testing
     desk.press("l")
     #expect(desk.state.selectedRow == .node("master-2"))
     desk.press("f")
-    #expect(desk.text.contains(" OFF ") && desk.text.contains("✖ kube-apiserver"))
+    #expect(desk.text.contains(" OFF ") && desk.text.contains("✖ API server"))
     #expect(desk.state.observation.faults.count == 1)
   }
 

@@ -53,7 +53,7 @@ struct WireTests {
     var desk = Desk(picture: (120, 35))
     desk.command("scale deployment web --replicas 7")
     desk.press("esc")
-    desk.step(until: "reports it ready")
+    desk.step(until: "ready: all containers run")
     desk.press("space")
     var places: Set<[Int]> = []
     while desk.state.guidedPace?.lit?.role == .kubelet {

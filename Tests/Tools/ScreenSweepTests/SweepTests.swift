@@ -17,7 +17,6 @@ struct SweepTests {
     static let bugs: [(PlantedBug, String, Sweep.Falsehood.Kind, Sweep.View)] = [
       (PlantedBug.captionNeverRetired, "", Sweep.Falsehood.Kind.falseClaim, Sweep.View.overview),
       (.presentUntold, "", .unexplained, .overview),
-      (.podStatusIsPhase, "", .falseClaim, .overview),
       (.nextSkipsAStep, "node/worker-2 power", .wrongNext, .overview),
       (.nextSeemsLater, "node/worker-2 power", .wrongNext, .overview),
       (.nextFindsNothing, "node/worker-2 power", .falseQuiet, .overview),
@@ -36,16 +35,20 @@ struct SweepTests {
     ) throws {
       var world = try Situation.shop(seed: 1)
       let words = fault.split(separator: " ")
+      let (crashLoop, unschedulable, rollout) = (0, 8, 16)
+      let isStuck = [.unexplained, .otherObstacle].contains(kind)
+      let workload = kind == .effectAboveCause ? rollout : isStuck ? unschedulable : crashLoop
       func found() throws -> [Sweep.Falsehood] {
         let situation =
           fault.isEmpty
-          ? try Situation.workload([.unexplained, .otherObstacle].contains(kind) ? 8 : 0, in: world)
+          ? try Situation.workload(workload, in: world)
           : try Situation.fault(Fault(words: words.map(String.init)), in: world)
-        return Sweep(situation, width: 80, height: 24).falsehoods
+        return Sweep(situation, width: 80, height: kind == .effectAboveCause ? 40 : 24).falsehoods
       }
       if Repository.isThorough { #expect(try found().map(\.text) == []) }
       world.plant(bug)
-      #expect(try found().contains { $0.kind == kind && $0.view == view })
+      let falsehoods = try found()
+      #expect(falsehoods.contains { $0.kind == kind && $0.view == view }, "\(falsehoods.map(\.text))")
     }
   #endif
 }

@@ -101,7 +101,7 @@ public final class Teacher {
     }
     guard new != stage || asked != question || isPlayed != wasPlayed else { return }
     (stage, question, wasPlayed) = (new, asked, isPlayed)
-    let isUnanswered = server.inRoom { [new, scene, asked] room in
+    let isUnanswered = server.inRoom { [new, scene, asked, isPlayed] room in
       room.show(new, at: scene, asking: asked)
       guard isPlayed, asked != nil, !room.isRevealed else { return false }
       room.reveal()

@@ -89,7 +89,7 @@ struct LookAhead: Sendable {
 
   /// Whether it has found news, or may look no further.
   func isFinished(at horizon: Tick) -> Bool {
-    hasSceneEnded || reached >= horizon || isBudgetSpent || upcoming.contains { !$0.isRepeat }
+    hasSceneEnded || reached >= horizon || isBudgetSpent || upcoming.contains(where: \.isWorthAnnouncing)
   }
 
   private var isBudgetSpent: Bool {
@@ -132,8 +132,9 @@ struct LookAhead: Sendable {
 
   /// - Parameter queued: repeats that have happened, and have not been shown.
   func outlook(at now: Tick, after queued: [Story.Entry]) -> Outlook {
-    if let news = upcoming.first(where: { !$0.isRepeat }) {
-      return .step(news, Countdown(to: news.step.at, since: lastNewsAt))
+    if let news = upcoming.first(where: \.isWorthAnnouncing) {
+      let start = news.isRepeat ? lastStepAt : lastNewsAt
+      return .step(news, Countdown(to: news.step.at, since: start))
     }
     if hasSceneEnded { return .sceneEnds }
     guard isFinished(at: now + Outlook.horizon) else { return .looking }
@@ -149,6 +150,13 @@ struct LookAhead: Sendable {
     guard let first = repeats.first else { return nil }
     return repeats.prefix { !$0.step.isTrouble && $0.step.at - first.step.at < longestBurst }.last
       ?? first
+  }
+}
+
+extension Story.Entry {
+  /// In a crash loop, the next restart is what the user waits for, although it is no news.
+  fileprivate var isWorthAnnouncing: Bool {
+    if case .restarts = step.kind { true } else { !isRepeat }
   }
 }
 

@@ -93,7 +93,7 @@ package struct RoleJudge {
     let isTainted = after.object(.node, ObjectKey(name: node))?.isTaintedUnreachable == true
     let deed =
       switch (isAdding, isTainted) {
-      case (true, true): "taint \(node) too, which starts the eviction of its pods"
+      case (true, true): "taint \(node) too"
       case (true, false): "not taint \(node) now"
       case (false, false): "remove the taint too"
       case (false, true): "leave the taint for now"

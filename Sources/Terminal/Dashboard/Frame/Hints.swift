@@ -20,7 +20,8 @@ extension AppState {
       switch entry.id {
       case "right" where playedRole != nil && context == .main:
         let label = Key.left.label(glyphs) + "/" + key.label(glyphs)
-        hints.append(HintLine.Hint(label, "Choose", priority: 12, number: index))
+        let place = hints.firstIndex { keys.entries[$0.number].intent == .open } ?? hints.count
+        hints.insert(HintLine.Hint(label, "Choose", priority: 12, number: index), at: place)
         continue
       case "open" where playedRole != nil && context == .main: (title, priority) = ("Do it", 12)
       case "role" where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
@@ -28,7 +29,7 @@ extension AppState {
       case "quiz" where quiz != nil: (title, priority) = ("End the quiz", 11)
       case "quiz" where showsPicture: (title, priority) = ("Quiz", 6)
       case "next-moment" where quiz != nil:
-        (title, priority) = (isQuizzing && quiz?.question != nil ? "Show the answer" : "Next question", 12)
+        (title, priority) = (quiz?.question?.isRevealed == false ? "Show the answer" : "Next question", 12)
       case "slow-motion" where quiz != nil: continue
       case _ where own[entry.intent].flatMap({ $0 }) != nil:
         title = own[entry.intent]??.title ?? title

@@ -93,7 +93,8 @@ struct SceneScreens {
     let scene = player.scene
     let asides = scene.hints + (scene.prediction?.feedback.sorted { $0.key < $1.key }.map(\.value) ?? [])
     let early = ([opening.buffer.runningText] + asides).joined(separator: " ")
-    let late = results.map(\.buffer.runningText).joined(separator: " ")
+    // A request's path is shown as it is sent.
+    let late = results.map(\.buffer.runningText).joined(separator: " ").replacing(/\/apis?\/\S+/, with: "")
     let stillUnknown = scene.unknownTerms.filter { !scene.resultTerms.contains($0) }
     let found =
       Glossary.terms(in: early, among: scene.unknownTerms) + Glossary.terms(in: late, among: stillUnknown)

@@ -70,7 +70,7 @@ extension Quiz.Question {
 
 extension AppState {
   /// Whether the screen must keep the next step to itself.
-  var isQuizzing: Bool { quiz != nil && quiz?.question?.isRevealed != true }
+  var isQuizzing: Bool { quiz != nil }
 
   private var moment: Quiz.Moment {
     Quiz.Moment(branch: timeline.branchID, inputs: timeline.seen, events: timeline.world.events)

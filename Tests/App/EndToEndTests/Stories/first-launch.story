@@ -9,6 +9,6 @@ press j
 see want 6, ready 6
 press f
 see marked Ready
-see without a heartbeat
+see no heartbeat came
 press v
 see POWER

@@ -2,7 +2,7 @@
 see PAUSE
 press a j f space
 see GUIDED
-see without a heartbeat
+see no heartbeat came
 press space
 see PAUSE
 press a

@@ -16,4 +16,4 @@ press enter
 see why does the load balancer skip kube-apiserver on master-1?
 see FAULT kube-apiserver on master-1 is stopped
 press esc 2
-see lb-1
+see load balancer

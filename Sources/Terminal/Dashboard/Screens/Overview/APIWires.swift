@@ -16,6 +16,8 @@ struct APIWires {
     let heartbeats: [Wiring.Heartbeat]
     /// Nil for a bundle.
     let node: Observation.Node?
+
+    var edge: Point { Point(x: place.x, y: place.y + 1) }
   }
 
   let wiring: Wiring
@@ -45,8 +47,9 @@ struct APIWires {
     for path in ends.map({ way(from: $0, to: masters[0]) }) + masters.map(way(fromHubTo:)) {
       strokes.add(path, role: Self.role, upright: true)
     }
-    for end in ends where end.node != nil {
-      strokes.add([end.place, Point(x: end.place.x, y: end.place.y + 1)], role: Self.role, upright: true)
+    // Without a heartbeat's sign on it, the wire itself must turn down to the card.
+    for end in ends where end.node != nil && !canvas.context.parts.has(.heartbeats) {
+      strokes.add([end.place, end.edge], role: Self.role, upright: true)
     }
     let route = route(of: traffic)
     strokes.add(route, role: .changed, upright: true)
@@ -125,7 +128,10 @@ struct APIWires {
       return canvas.line(
         spans, in: clip.row(end.place.y - clip.y).cut(left: end.place.x - clip.x).rest)
     }
-    canvas.join(Point(x: end.place.x, y: end.place.y + 1))
+    if !canvas.context.parts.has(.heartbeats) {
+      canvas.put(Span(String(canvas.glyphs.box.horizontal)), at: end.edge, clip: clip)
+    }
+    canvas.join(end.edge)
     let heartbeat = end.heartbeats[0]
     guard heartbeat != .none, canvas.context.parts.has(.heartbeats) || !node.isPowered else { return }
     var sign = canvas.mark(

@@ -25,7 +25,7 @@ struct OutlookLines {
         "Each component starts once those that it needs are up.", in: lines, row: 1)
     }
     guard !context.isQuizzing else {
-      canvas.line("Read the picture. What is missing?", .info, in: lines)
+      canvas.line("During the quiz, the picture is all that you have.", .info, in: lines)
       return canvas.line([Span(Quiz.text, strong)], in: lines, row: 1)
     }
     if let now = present(context).fitting(lines.width) {
@@ -43,7 +43,9 @@ struct OutlookLines {
   private func mood(_ context: ScreenContext) -> Role {
     guard !context.isBooting else { return .pending }
     guard context.snapshot.health.isWell else { return .warn }
-    return context.runningCommand == nil ? .ok : .pending
+    // A cordon may be what is left of a drain that has given up.
+    let isUnfinished = context.runningCommand != nil || context.observation.nodes.contains(where: \.isCordoned)
+    return isUnfinished ? .pending : .ok
   }
 
   private func present(_ context: ScreenContext) -> [Statement] {

@@ -1,0 +1,29 @@
+import Basics
+import Inspection
+import Lessons
+import Session
+
+extension AppState {
+  /// Whether any line on the screen says what comes next.
+  var showsOutlook: Bool {
+    let fastestSpeed = 20_000
+    let isTooFast = observation.isLarge || speed.perMille ?? .max > fastestSpeed
+    guard session.hasScreen, !isBlind, !isOnCall, !hidesForecasts else { return false }
+    guard !(isRunning && guidedPace == nil && isTooFast) else { return false }
+    if let stage = sceneStage { return stage.has(.nowAndNext) }
+    return showsPicture || !snapshot.health.isWell && lesson == nil
+  }
+
+  var next: NextWords {
+    NextWords(
+      outlook: session.outlook.planting(timeline.world), advice: snapshot.health.advice,
+      trouble: snapshot.health.main?.brief, hasClients: !session.clients.isEmpty,
+      hasFaults: !observation.faults.isEmpty, isRunning: isRunning)
+  }
+
+  package mutating func lookAhead(while hasTime: () -> Bool) {
+    let isShown = showsOutlook || quiz != nil && !isRunning
+    updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
+    followQuiz()
+  }
+}
