@@ -152,9 +152,10 @@ struct RealClientTests {
         try await host.press("'\(start)' Enter", until: "kube-scheduler and kube-controller-manager lead from outside")
         try await host.press("':create deployment web --image=nginx --replicas=2' Enter", until: "want 2, ready 2")
         try await host.press("':set image deployment/web nginx=nginx:1.28' Enter", until: "image updated")
-        try await host.press("''", until: "(?s)all that was asked for.*kube-scheduler +binds.*kube-controller-manager +deletes")
+        try await host.press("''", until: "kube-scheduler +binds")
+        try await host.press("''", until: "(?s)all that was asked for.*kube-controller-manager +deletes")
         try await host.shell("! tmux -S tmux capture-pane -p | grep -E 'no leader|nothing is repaired| you +created [0-9]'; kill $(cat pids)")
-        try await host.press("q", until: "^")
+        try await host.shell("tmux -S tmux send-keys q")
         try await host.shell("timeout 60 sh -c 'until grep -q digest run.yaml; do sleep 1; done'; '\(binary)' run run.yaml")
       }
     }

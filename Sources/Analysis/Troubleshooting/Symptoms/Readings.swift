@@ -99,7 +99,7 @@ extension World {
     guard let host = host(named: name), !host.isRemoved else { return .absent }
     func fails(_ text: String) -> Reading { .fails(text, severity: .node) }
     guard host.isPowered else { return fails("\(name) is off") }
-    if let join = ControlPlaneDiagnosis(self).blockedJoin(of: host.id) { return fails(join.long) }
+    if let join = ControlPlaneDiagnosis(self).blockedJoin(of: host.id) { return fails(join.short) }
     let node = object(.node, ObjectKey(name: name))?.node
     let isReady = node?.status.conditions.isTrue("Ready") == true
     let state =

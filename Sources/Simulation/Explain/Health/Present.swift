@@ -102,7 +102,7 @@ struct Present {
     }
     let verdict = Statement(
       progress ?? "The cluster has all that was asked for.", health.isConverged ? [.converged] : [])
-    guard let remark = newestFault ?? outsideLeaders ?? closedNodes else {
+    guard let remark = outsideLeaders ?? newestFault ?? closedNodes else {
       return [verdict.followed(by: readyPods), verdict]
     }
     return [
