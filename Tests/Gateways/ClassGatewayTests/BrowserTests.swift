@@ -13,6 +13,7 @@ struct BrowserTests {
     let phone = try Window(in: browser, isPhone: true, downloads: folder.url)
     try phone.join("\(link.origin)/#\(link.code)", as: "Ada")
     try phone.see("The shop is busy")
+    try teacher.command("scene L26 4", expecting: "everyone is at L26 4/")
     try teacher.command("fail process/worker-2/kubelet\nquiz", expecting: "who acts next")
     try phone.see("Who acts next?")
     try phone.click("b)")

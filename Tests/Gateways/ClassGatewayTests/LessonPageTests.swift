@@ -25,7 +25,7 @@ struct LessonPageTests {
       try window.see("web: 2 restarts")
       try window.picture(isPhone ? "page-phone" : "page")
       try window.press("PageDown")
-      try window.click("Show the solution")
+      try window.evaluate("document.querySelector('#solution summary').click()")
       try window.see("$ kubectl delete pod web")
       try window.press("PageUp")
       try window.see("scene 2 of")

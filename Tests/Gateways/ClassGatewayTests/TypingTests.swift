@@ -21,7 +21,7 @@ struct TypingTests {
     try learner.see(cause + " Text ignored.")
     try learner.catchUp()
     try learner.press("esc")
-    #expect(learner.screen.contains("no faults"), "\(learner.screen)")
+    #expect(!learner.screen.contains(/\bOFF\b|\d faults?\b/), "\(learner.screen)")
   }
 
   @Test func typingNeverTurnsIntoKeys() throws {

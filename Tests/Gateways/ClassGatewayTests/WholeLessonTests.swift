@@ -64,7 +64,7 @@ struct WholeLessonTests {
     try teacher.command("scene 4\npause", expecting: "the class is paused")
     try teacher.command(
       "everyone fail process/master-2/kube-scheduler", expecting: "Done in 2 of 2")
-    for window in [ada, bo] { try window.see("1 fault") }
+    for window in [ada, bo] { try window.see("is stopped") }
     try ada.press("H")
     try ada.see("paused, so that was dropped")
     try ada.picture("lesson-4-paused")

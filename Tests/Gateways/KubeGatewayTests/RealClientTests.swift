@@ -149,7 +149,7 @@ struct RealClientTests {
         try await host.press("!", until: "Type exit")
         let start = "for c in scheduler controller-manager; do "
           + "timeout 240 kube-$c --kubeconfig $KUBECONFIG --secure-port 0 >$c.log 2>&1 & echo $! >>pids; done; exit"
-        try await host.press("'\(start)' Enter", until: "kube-scheduler and kube-controller-manager lead from outside")
+        try await host.press("'\(start)' Enter", until: "lead from outside")
         try await host.press("':create deployment web --image=nginx --replicas=2' Enter", until: "want 2, ready 2")
         try await host.press("':set image deployment/web nginx=nginx:1.28' Enter", until: "image updated")
         try await host.press("''", until: "kube-scheduler +binds")

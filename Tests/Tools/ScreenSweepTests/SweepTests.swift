@@ -35,9 +35,13 @@ struct SweepTests {
     ) throws {
       var world = try Situation.shop(seed: 1)
       let words = fault.split(separator: " ")
-      let (crashLoop, unschedulable, rollout) = (0, 8, 16)
-      let isStuck = [.unexplained, .otherObstacle].contains(kind)
-      let workload = kind == .effectAboveCause ? rollout : isStuck ? unschedulable : crashLoop
+      let (crashLoop, unschedulable) = (0, 8)
+      let workload = [.unexplained, .otherObstacle].contains(kind) ? unschedulable : crashLoop
+      if kind == .effectAboveCause {
+        // The bug swaps the last two rows, so those must be a cause and its effect.
+        world = try Situation.workload(unschedulable, in: world).timeline.world
+        world.advance(to: world.now + .milliseconds(500))
+      }
       func found() throws -> [Sweep.Falsehood] {
         let situation =
           fault.isEmpty

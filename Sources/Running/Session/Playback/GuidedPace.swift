@@ -12,6 +12,8 @@ package struct GuidedPace: Sendable {
   package private(set) var lit: Step?
   /// Steps that have happened and wait for their turn.
   private(set) var queue: [Story.Entry] = []
+  /// The latest steps that have been told, oldest first.
+  private(set) var told: [Step] = []
   @Shared private(set) var story: Story
   /// Counts how often something else has moved the clock.
   private(set) var telling: Int = 0
@@ -44,6 +46,7 @@ package struct GuidedPace: Sendable {
   private static let waitTime: UInt64 = 5_000_000
   /// In a burst of hundreds of like decisions, only so many get a glance.
   private static let mostGlances: Int = 12
+  private static let mostTold: Int = 50
   /// A retry that has come this often is no longer worth racing to.
   private static let mostRacedRetries: Int = 8
 
@@ -182,6 +185,7 @@ package struct GuidedPace: Sendable {
   }
 
   private mutating func tell(_ news: Step) {
+    told = told.filter { $0.id < news.id }.suffix(Self.mostTold) + [news]
     step = news
     lit = news
     hold = Self.readingTime(of: news.caption.text)

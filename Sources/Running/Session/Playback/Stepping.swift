@@ -79,7 +79,12 @@ extension ClusterSession {
     guard var pace = guidedPace else { return false }
     pace.follow(timeline)
     var story = Story(before: timeline)
-    let steps = story.catchUp(with: timeline).filter { !$0.isRepeat }.map(\.step)
+    let reread = story.catchUp(with: timeline).filter { !$0.isRepeat }.map(\.step)
+    // Some steps cannot be read afterwards, such as the eviction of a pod that is gone.
+    let missed = pace.told.filter { told in
+      timeline.world.trace[told.id]?.at == told.at && !reread.contains { $0.id == told.id }
+    }
+    let steps = (reread + missed).sorted { $0.id < $1.id }
     // Long after a step, going back means going to that step.
     let shown = pace.step.flatMap { timeline.now - $0.at > .seconds(1) ? nil : $0.id }
     let limit = shown ?? pace.firstUnshown ?? TraceID(.max)
