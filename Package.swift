@@ -361,7 +361,8 @@ let package: Package = Package(
     module(
       "Tools/ScreenSweep",
       [
-        "Basics", "Branching", "Dashboard", "Engine", "Explain", "Fuzzing", "Inspection", "KubeAPI", "Kubectl",
+        "Basics", "Branching", "Dashboard", "Engine", "Explain", "Fuzzing", "Inspection", "KubeAPI",
+        "Kubectl",
         "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore", "Troubleshooting",
       ]),
     module("Tools/Linearizability", ["Basics"]),

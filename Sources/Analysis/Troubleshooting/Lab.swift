@@ -96,7 +96,8 @@ struct Lab {
 
   /// Only the application knows which of its paths should exist, so an error's status is reported
   /// and is no failure.
-  private mutating func fetchPages(of reference: ObjectReference, on world: inout World) -> Reading {
+  private mutating func fetchPages(of reference: ObjectReference, on world: inout World) -> Reading
+  {
     let (mostPaths, firstErrorStatus) = (3, 400)
     guard let object = world.object(reference.kind, reference.key),
       world.reach(of: object)?.percent == 100,

@@ -137,7 +137,9 @@ struct Troubleshooter {
         world.nearMiss(of: access, by: user) ?? "no role that is bound to them allows it"
     case .process(let role, let name): finding.advice = advice(role, on: name) ?? finding.advice
     case .node(let name):
-      let join = world.host(named: name).flatMap { ControlPlaneDiagnosis(world).blockedJoin(of: $0.id) }
+      let join = world.host(named: name).flatMap {
+        ControlPlaneDiagnosis(world).blockedJoin(of: $0.id)
+      }
       finding.reason = join?.long
       finding.advice = join?.advice ?? advice(.kubelet, on: name)
     case .oneEtcd: finding.advice = ControlPlaneDiagnosis(world).split?.advice

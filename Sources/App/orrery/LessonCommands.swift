@@ -11,7 +11,8 @@ struct LessonsCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "lessons", abstract: "List the built-in lessons.")
 
-  @Option(help: ArgumentHelp("Write every lesson as a web page, with an index.", valueName: "folder"))
+  @Option(
+    help: ArgumentHelp("Write every lesson as a web page, with an index.", valueName: "folder"))
   var html: String?
   @Flag(help: "With --html: let a page replace any file.") var force: Bool = false
 
@@ -19,7 +20,8 @@ struct LessonsCommand: ParsableCommand {
     if let html { return try writeCourse(to: html) }
     let progress: LessonProgress = .saved
     let lessons = try LessonLibrary.ids.map { try LessonLibrary.load($0) }
-    let byLevel = Lesson.Level.allCases.map { level in (level, lessons.filter { $0.level == level }) }
+    let byLevel = Lesson.Level.allCases.map { level in (level, lessons.filter { $0.level == level })
+    }
     for (level, group) in byLevel {
       print(level.title)
       for lesson in group { print(line(about: lesson, progress)) }
@@ -37,9 +39,13 @@ struct LessonsCommand: ParsableCommand {
     do { try OutputFile.createFolder(folder) } catch { Failure.badInput("--html \(error)") }
     let lessons = try LessonLibrary.ids.map { try LessonLibrary.load($0) }
     for lesson in lessons {
-      try writePage(Paths.join(folder, lesson.name + ".html"), force: force) { try LessonPage(lesson).html }
+      try writePage(Paths.join(folder, lesson.name + ".html"), force: force) {
+        try LessonPage(lesson).html
+      }
     }
-    try writePage(Paths.join(folder, "index.html"), force: force) { PageTemplate.index(of: lessons) }
+    try writePage(Paths.join(folder, "index.html"), force: force) {
+      PageTemplate.index(of: lessons)
+    }
   }
 
   private func line(about lesson: Lesson, _ progress: LessonProgress) -> String {
@@ -67,7 +73,8 @@ struct LessonCommand: ParsableCommand {
   @Flag(help: "With --check: print each scene's 80x24 screens.") var screens: Bool = false
   @Flag(help: "Print a worksheet in Markdown.") var handout: Bool = false
   @Flag(help: "With --handout: add the answers and the notes.") var teacher: Bool = false
-  @Option(help: ArgumentHelp("Write the lesson as one web page.", valueName: "file")) var html: String?
+  @Option(help: ArgumentHelp("Write the lesson as one web page.", valueName: "file")) var html:
+    String?
   @Flag(help: "With --html: let the page replace any file.") var force: Bool = false
   @Flag(help: "Print the lesson's YAML, as a start for your own.") var source: Bool = false
   @Option(help: "The random seed. Default: the lesson's own.") var seed: UInt64?
@@ -83,7 +90,9 @@ struct LessonCommand: ParsableCommand {
 
   func validate() throws {
     let modes: Int = [check, handout, source, html != nil].count { $0 }
-    guard modes <= 1 else { throw ValidationError("choose one of --check, --handout, --html and --source") }
+    guard modes <= 1 else {
+      throw ValidationError("choose one of --check, --handout, --html and --source")
+    }
     guard handout || !teacher else { throw ValidationError("--teacher needs --handout") }
     guard check || !screens else { throw ValidationError("--screens needs --check") }
     guard modes == 0 || !serve else {

@@ -48,12 +48,14 @@ public enum Glossary {
     while start < bytes.count {
       let isWordStart = start == 0 || !isLetter(bytes[start - 1])
       let candidates = isWordStart ? formsByInitial[lowercased(bytes[start])] ?? [] : []
-      guard let (form, term) = candidates.first(where: { matches($0.form, bytes, at: start) }) else {
+      guard let (form, term) = candidates.first(where: { matches($0.form, bytes, at: start) })
+      else {
         start += 1
         continue
       }
       let first = text.utf8.index(text.startIndex, offsetBy: start)
-      found.append(Occurrence(term: term, range: first..<text.utf8.index(first, offsetBy: form.count)))
+      found.append(
+        Occurrence(term: term, range: first..<text.utf8.index(first, offsetBy: form.count)))
       start += form.count
     }
     return found

@@ -8,23 +8,36 @@ extension Situation {
   /// Manifests are in braces, and a number lets that many seconds pass.
   private static let stories: [[String]] = [
     ["drain worker-2 --ignore-daemonsets --force"],
-    ["create pdb all --selector=app=web --min-available=3", "5", "drain worker-1 --ignore-daemonsets"],
+    [
+      "create pdb all --selector=app=web --min-available=3", "5",
+      "drain worker-1 --ignore-daemonsets",
+    ],
     ["taint node worker-2 repair=yes:NoExecute", "20", "taint node worker-2 repair-"],
     ["create quota team --hard=pods=4", "5", "scale deployment web --replicas=6"],
     ["delete deployment web --wait=false"],
-    ["create namespace shop", "2", "run a -n shop --image=nginx", "10", "delete namespace shop --wait=false"],
+    [
+      "create namespace shop", "2", "run a -n shop --image=nginx", "10",
+      "delete namespace shop --wait=false",
+    ],
     ["cordon worker-1", "cordon worker-2", "cordon worker-3", "scale deployment web --replicas=4"],
     [
-      pod("live", "image: busybox, args: [sh, -c, 'touch /tmp/ok; sleep 20; rm /tmp/ok; sleep 600'], "
-        + "livenessProbe: {exec: {command: [cat, /tmp/ok]}, periodSeconds: 5}")
+      pod(
+        "live",
+        "image: busybox, args: [sh, -c, 'touch /tmp/ok; sleep 20; rm /tmp/ok; sleep 600'], "
+          + "livenessProbe: {exec: {command: [cat, /tmp/ok]}, periodSeconds: 5}")
     ],
     [
       "create priorityclass vip --value=1000",
       pod("batch", "image: nginx, resources: {requests: {cpu: 3}}", pod: onWorker1), "10",
-      pod("vip", "image: nginx, resources: {requests: {cpu: 3}}", pod: onWorker1 + ", priorityClassName: vip"),
+      pod(
+        "vip", "image: nginx, resources: {requests: {cpu: 3}}",
+        pod: onWorker1 + ", priorityClassName: vip"),
     ],
-    ["{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, finalizers: [example.com/keep]}}", "2",
-      "delete configmap kept --wait=false"],
+    [
+      "{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, finalizers: [example.com/keep]}}",
+      "2",
+      "delete configmap kept --wait=false",
+    ],
     ["create job once --image=busybox -- sleep 20"],
   ]
   private static let onWorker1: String = "nodeSelector: {kubernetes.io/hostname: worker-1}"
@@ -63,7 +76,8 @@ extension Situation {
       var timeline = Timeline(start.world)
       var script = loader.script(index, from: start, on: timeline, withSolution: true)
       script.finish(on: &timeline)
-      return Situation(name: "\(lesson.id) scene \(index + 1)", timeline: timeline, tail: .seconds(2))
+      return Situation(
+        name: "\(lesson.id) scene \(index + 1)", timeline: timeline, tail: .seconds(2))
     }
   }
 }

@@ -68,7 +68,9 @@ extension Sweep {
     let end = copy.now + span
     while copy.skipToRecord(through: end, atMost: 1_000) {
       // Whether the users' requests are a step depends on when a reader began to watch them.
-      if let entry = story.read(copy).first(where: { $0.step.actor != .callers }) { return entry.step }
+      if let entry = story.read(copy).first(where: { $0.step.actor != .callers }) {
+        return entry.step
+      }
     }
     return nil
   }
@@ -81,7 +83,8 @@ extension Sweep {
         report(.noReason, "\"\(row.action.text)\"", frame)
       }
       let causes = Set(row.members.compactMap(\.cause))
-      for later in frame.actions[(index + 1)...] where later.members.contains(where: { causes.contains($0.id) }) {
+      for later in frame.actions[(index + 1)...]
+      where later.members.contains(where: { causes.contains($0.id) }) {
         report(.effectAboveCause, "\"\(row.action.text)\" above \"\(later.action.text)\"", frame)
       }
     }

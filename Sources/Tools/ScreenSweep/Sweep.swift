@@ -122,7 +122,8 @@ package struct Sweep {
       if statement.revision != nil { settled.insert(statement) }
       // These run a copy of the cluster.
       let isCostly = statement.claims.contains {
-        $0 == .converged || $0 == .not(.writable) || $0 == .any([.not(.writable), .not(.serverReady)])
+        $0 == .converged || $0 == .not(.writable)
+          || $0 == .any([.not(.writable), .not(.serverReady)])
       }
       for claim in statement.claims where !isCostly || frames % 4 == 0 {
         claims += 1

@@ -3,7 +3,9 @@ import TestSupport
 import Testing
 
 struct LessonPageTests {
-  @Test(.enabled(if: Tool.find("chromium") != nil, "needs chromium"), .enabled(if: Repository.playsLongTests))
+  @Test(
+    .enabled(if: Tool.find("chromium") != nil, "needs chromium"),
+    .enabled(if: Repository.playsLongTests))
   func theTourPlaysFromAFile() async throws {
     let folder = try TemporaryFolder()
     let page = folder.url.appending(path: "tour.html")
@@ -30,7 +32,8 @@ struct LessonPageTests {
       try window.press("PageUp")
       try window.see("scene 2 of")
       #expect(try window.evaluate("performance.getEntriesByType('resource').length") as? Int == 0)
-      #expect(try window.evaluate("document.documentElement.scrollWidth <= innerWidth") as? Bool == true)
+      #expect(
+        try window.evaluate("document.documentElement.scrollWidth <= innerWidth") as? Bool == true)
     }
   }
 }

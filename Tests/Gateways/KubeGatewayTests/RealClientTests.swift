@@ -137,26 +137,38 @@ struct RealClientTests {
     }
   }
 
-  @Test(.needs("kube-scheduler", "kube-controller-manager", "tmux"), .enabled(if: Repository.playsLongTests))
+  @Test(
+    .needs("kube-scheduler", "kube-controller-manager", "tmux"),
+    .enabled(if: Repository.playsLongTests))
   func theRealComponentsTakeOver() async throws {
     let binary = Bundle.main.bundleURL.appendingPathComponent("orrery").path
     try await ServedCluster.with { host in
-      let flags = "--empty --masters 1 --workers 2 --listen 127.0.0.1:0 --etcd-listen 127.0.0.1:0 --record run.yaml"
+      let flags =
+        "--empty --masters 1 --workers 2 --listen 127.0.0.1:0 --etcd-listen 127.0.0.1:0 --record run.yaml"
       try await host.inTerminal("SHELL=/bin/sh \"\(binary)\" --serve \(flags)") {
         try await host.press("''", until: "converged")
         try await host.press("':fail process/master-1/kube-scheduler' Enter", until: "1 fault")
-        try await host.press("':fail process/master-1/kube-controller-manager' Enter", until: "2 faults")
+        try await host.press(
+          "':fail process/master-1/kube-controller-manager' Enter", until: "2 faults")
         try await host.press("!", until: "Type exit")
-        let start = "for c in scheduler controller-manager; do "
+        let start =
+          "for c in scheduler controller-manager; do "
           + "timeout 240 kube-$c --kubeconfig $KUBECONFIG --secure-port 0 >$c.log 2>&1 & echo $! >>pids; done; exit"
         try await host.press("'\(start)' Enter", until: "lead from outside")
-        try await host.press("':create deployment web --image=nginx --replicas=2' Enter", until: "want 2, ready 2")
-        try await host.press("':set image deployment/web nginx=nginx:1.28' Enter", until: "image updated")
+        try await host.press(
+          "':create deployment web --image=nginx --replicas=2' Enter", until: "want 2, ready 2")
+        try await host.press(
+          "':set image deployment/web nginx=nginx:1.28' Enter", until: "image updated")
         try await host.press("''", until: "kube-scheduler +binds")
-        try await host.press("''", until: "(?s)all that was asked for.*kube-controller-manager +deletes")
-        try await host.shell("! tmux -S tmux capture-pane -p | grep -E 'no leader|nothing is repaired| you +created [0-9]'; kill $(cat pids)")
+        try await host.press(
+          "''", until: "(?s)all that was asked for.*kube-controller-manager +deletes")
+        try await host.shell(
+          "! tmux -S tmux capture-pane -p | grep -E 'no leader|nothing is repaired| you +created [0-9]'; kill $(cat pids)"
+        )
         try await host.shell("tmux -S tmux send-keys q")
-        try await host.shell("timeout 60 sh -c 'until grep -q digest run.yaml; do sleep 1; done'; '\(binary)' run run.yaml")
+        try await host.shell(
+          "timeout 60 sh -c 'until grep -q digest run.yaml; do sleep 1; done'; '\(binary)' run run.yaml"
+        )
       }
     }
   }

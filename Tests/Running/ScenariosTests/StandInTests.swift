@@ -4,7 +4,9 @@ import Testing
 /// A component that stands aside leaves its work undone, and takes it up again afterwards.
 struct StandInTests {
   private func expectPasses(cluster: String = "", _ steps: String) throws {
-    let text = "apiVersion: orrery/v1\nkind: Scenario\ncluster: {masters: 1, workers: 2\(cluster)}\ntimeline:\n" + steps
+    let text =
+      "apiVersion: orrery/v1\nkind: Scenario\ncluster: {masters: 1, workers: 2\(cluster)}\ntimeline:\n"
+      + steps
     var runner = ScenarioRunner(try ScenarioReader.read(bytes: Array(text.utf8), file: "a.yaml"))
     try runner.run()
     #expect(runner.outcomes.filter { !$0.holds }.map(\.text) == [])

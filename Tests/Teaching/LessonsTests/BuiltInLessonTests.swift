@@ -10,7 +10,10 @@ import Testing
   @Test func everyFileIsEmbeddedUnderItsOwnName() throws {
     let folder = Repository.path("Sources/Teaching/LessonFiles/data")
     let files = try FileManager.default.contentsOfDirectory(atPath: folder)
-    #expect(files.sorted() == (LessonLibrary.ids + [LessonLibrary.firstTour, "glossary"]).map { $0 + ".yaml" }.sorted())
+    #expect(
+      files.sorted()
+        == (LessonLibrary.ids + [LessonLibrary.firstTour, "glossary"]).map { $0 + ".yaml" }.sorted()
+    )
     for id in LessonLibrary.ids { #expect(try LessonLibrary.load(id.uppercased()).id == id) }
   }
 

@@ -7,30 +7,37 @@ struct CourseTests {
   private static let lessons = LessonLibrary.ids.compactMap { try? LessonLibrary.load($0) }
 
   private func read(scene: String) throws -> Scene {
-    let text = "apiVersion: orrery/v1\nkind: Lesson\nmetadata: {name: a, title: A}\nscenes:\n" + scene
+    let text =
+      "apiVersion: orrery/v1\nkind: Lesson\nmetadata: {name: a, title: A}\nscenes:\n" + scene
     return try LessonReader.read(bytes: Array(text.utf8), file: "a.yaml").scenes[0]
   }
 
   @Test func eachTermIsMarkedOnceInTheLessonThatTheGlossaryNames() {
     for term in Glossary.all {
       let marks = Self.lessons.flatMap { lesson in
-        lesson.scenes.flatMap { $0.openingTerms + $0.resultTerms }.filter { $0 == term }.map { _ in lesson.id }
+        lesson.scenes.flatMap { $0.openingTerms + $0.resultTerms }.filter { $0 == term }.map { _ in
+          lesson.id
+        }
       }
       #expect(marks == [term.lesson].compactMap(\.self), "\(term.name)")
     }
   }
 
   @Test func theLongestTermCounts() {
-    let found = Glossary.occurrences(in: "Pods, a service account, the controller manager, a tripod")
+    let found = Glossary.occurrences(
+      in: "Pods, a service account, the controller manager, a tripod")
     #expect(found.map(\.term.name) == ["pod", "service account", "controller manager"])
   }
 
   @Test func neitherPositionNorWordingGivesAnAnswerAway() {
     let questions = Self.lessons.flatMap(\.scenes).compactMap(\.prediction)
     for count in 2...3 {
-      let letters = questions.filter { $0.options.count == count }.compactMap { $0.answer.map($0.letter) }
+      let letters = questions.filter { $0.options.count == count }.compactMap {
+        $0.answer.map($0.letter)
+      }
       for letter in Prediction.letters.prefix(count) {
-        #expect(abs(letters.count { $0 == letter } * count - letters.count) <= 2 * count, "\(letters)")
+        #expect(
+          abs(letters.count { $0 == letter } * count - letters.count) <= 2 * count, "\(letters)")
       }
     }
     var uses: [Substring: [Bool]] = [:]
@@ -46,7 +53,8 @@ struct CourseTests {
 
   @Test func theLearnerActsInEverySecondSceneOfTheTour() throws {
     let scenes = try LessonLibrary.load(LessonLibrary.storedName(ofTyped: "tour")).scenes
-    #expect(zip(scenes, scenes.dropFirst()).dropFirst().allSatisfy { $0.task != nil || $1.task != nil })
+    #expect(
+      zip(scenes, scenes.dropFirst()).dropFirst().allSatisfy { $0.task != nil || $1.task != nil })
     #expect(Set(scenes.map(\.part)).count == 2)
   }
 
@@ -54,7 +62,9 @@ struct CourseTests {
     let text = AnswerSheet.header + "lesson: tour\nscenes:\n- {scene: 7, prediction: b}\n"
     let sheet = try AnswerSheet(bytes: Array(text.utf8), file: "old.yaml")
     var book = Gradebook(try LessonLibrary.load(sheet.lessonFile))
-    #expect(try book.grade(sheet, file: "old.yaml").contains("  7. A node goes silent: predicted b (right)"))
+    #expect(
+      try book.grade(sheet, file: "old.yaml").contains(
+        "  7. A node goes silent: predicted b (right)"))
   }
 
   @Test func showingOptionsOtherwiseChangesNoStoredAnswer() throws {
@@ -65,7 +75,8 @@ struct CourseTests {
     }
     let (plain, turned) = (try scene(""), try scene(", shown: [{b: Newer}, a]"))
     #expect(plain.digest == turned.digest && turned.prediction?.isRight(1) == true)
-    #expect(turned.prediction?.label(1) == "a) Newer" && turned.prediction?.option(lettered: "b") == 0)
+    #expect(
+      turned.prediction?.label(1) == "a) Newer" && turned.prediction?.option(lettered: "b") == 0)
   }
 
   @Test func aTeachersTextKeepsItsLines() throws {

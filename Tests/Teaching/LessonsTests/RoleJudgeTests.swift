@@ -9,7 +9,9 @@ import Testing
 
 struct RoleJudgeTests {
   private func run(_ steps: String, cluster: String, in world: World? = nil) throws -> World {
-    let text = "apiVersion: orrery/v1\nkind: Scenario\ncluster: {machines: [\(cluster)]}\ntimeline:\n" + steps
+    let text =
+      "apiVersion: orrery/v1\nkind: Scenario\ncluster: {machines: [\(cluster)]}\ntimeline:\n"
+      + steps
     let scenario = try ScenarioReader.read(bytes: Array(text.utf8), file: "a.yaml")
     var runner = world.map { ScenarioRunner(scenario, world: $0) } ?? ScenarioRunner(scenario)
     try runner.run()
@@ -39,9 +41,13 @@ struct RoleJudgeTests {
     #expect(moves.count == 6)
     for move in moves {
       let others = moves.map(\.label).filter { $0 != move.label }.joined(separator: " ")
-      let after = try run("- kubectl: cordon \(others)\n- handBack: scheduler\n- wait: 15s", cluster: cluster, in: world)
+      let after = try run(
+        "- kubectl: cordon \(others)\n- handBack: scheduler\n- wait: 15s", cluster: cluster,
+        in: world)
       let node = after.object(.pod, ObjectKey(namespace: "default", name: "db"))?.pod?.spec.nodeName
-      #expect(RoleJudge(.scheduler, in: world).verdict(on: move)?.isRight == (node == move.label), "\(move.label)")
+      #expect(
+        RoleJudge(.scheduler, in: world).verdict(on: move)?.isRight == (node == move.label),
+        "\(move.label)")
     }
   }
 }

@@ -13,12 +13,15 @@ import Testing
 struct LecturerTests {
   private static let lines = [
     "scale deployment web --replicas=3", "scale deployment cache --replicas=4", "cordon worker-1",
-    "set image deployment/web nginx=nginx:1.28", "fail node/worker-2", "fail node/master-1", "heal all",
+    "set image deployment/web nginx=nginx:1.28", "fail node/worker-2", "fail node/master-1",
+    "heal all",
     "create deployment shop --image=nginx", "fail process/worker-3/kube-proxy", "mark a turn",
   ]
 
   private func outcome(_ world: World) -> [String] {
-    world.userObjects(.deployment).map { "\($0.key.name) \(String(describing: $0.workload?.progress))" }
+    world.userObjects(.deployment).map {
+      "\($0.key.name) \(String(describing: $0.workload?.progress))"
+    }
       + world.activeFaults.map(\.text) + world.convergence().missing
   }
 
@@ -53,7 +56,8 @@ struct LecturerTests {
           run: [{kubectl: "create deployment web --image=nginx"}, {wait: 5s}]
       """
     let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html
-    #expect(html.ranges(of: "</script>").count == 2 && !html.contains("<b>") && !html.contains("<!--"))
+    #expect(
+      html.ranges(of: "</script>").count == 2 && !html.contains("<b>") && !html.contains("<!--"))
     #expect(html.contains("The scheduler picks") && html.contains("pod: One or a few containers"))
   }
 
@@ -61,13 +65,16 @@ struct LecturerTests {
     let lesson = try LessonLibrary.load("L26")
     let (own, teachers) = (try lesson.handout(), try lesson.handout(isForTeacher: true))
     #expect(own.ranges(of: "? ____").count == lesson.scenes.count)
-    #expect(own.contains("$ kubectl apply -f -") && !own.contains("-l disk=ssd") && !own.contains("Answer"))
+    #expect(
+      own.contains("$ kubectl apply -f -") && !own.contains("-l disk=ssd")
+        && !own.contains("Answer"))
     #expect(teachers.contains("**Answer:** c) They wait") && teachers.contains("-l disk=ssd"))
   }
 
   @Test func aPaneIsExportedAlone() {
     var desk = Desk(picture: (80, 24))
     let text = desk.loop.screenshot(as: .text, size: (80, 24), isPaneAlone: true)
-    #expect(text.contains("worker-5") && !text.contains("PAUSE") && !text.contains("Quit"), "\(text)")
+    #expect(
+      text.contains("worker-5") && !text.contains("PAUSE") && !text.contains("Quit"), "\(text)")
   }
 }

@@ -28,7 +28,8 @@ extension Desk {
 
   /// Whether all of a text is on the screen, however it is wrapped.
   fileprivate func showsWhole(_ sentence: String) -> Bool {
-    text.filter { !$0.isWhitespace }.contains(sentence.replacing("```", with: "").filter { !$0.isWhitespace })
+    text.filter { !$0.isWhitespace }.contains(
+      sentence.replacing("```", with: "").filter { !$0.isWhitespace })
   }
 }
 
@@ -44,7 +45,9 @@ extension Desk {
       for text in texts + (scene.prediction.map { $0.order.map($0.label) } ?? []) {
         try #require(desk.showsWhole(figures.fill(text)), "\(desk.text)")
       }
-      if let prediction = scene.prediction { desk.press(prediction.letter(of: prediction.answer == 0 ? 1 : 0)) }
+      if let prediction = scene.prediction {
+        desk.press(prediction.letter(of: prediction.answer == 0 ? 1 : 0))
+      }
       desk.runScene()
       let run = try #require(desk.state.lesson?.run)
       #expect(desk.text.contains("You chose") == (scene.prediction != nil))
@@ -59,7 +62,8 @@ extension Desk {
   }
 
   @Test(
-    .enabled(if: Repository.playsLongTests), arguments: lessons + [LessonLibrary.firstTour], Repository.sweep(1...2, cutTo: 1))
+    .enabled(if: Repository.playsLongTests), arguments: lessons + [LessonLibrary.firstTour],
+    Repository.sweep(1...2, cutTo: 1))
   func aLessonPassesAndEveryFocusIsOnTheScreen(id: String, seed: UInt64) throws {
     var lesson = try LessonLibrary.load(id)
     lesson.seed = seed

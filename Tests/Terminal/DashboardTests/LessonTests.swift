@@ -46,7 +46,9 @@ import Testing
       let x = try #require(desk.lines[y].firstRange(of: name)).lowerBound
       return desk.last.buffer[desk.lines[y][..<x].count, y]
     }
-    #expect(titles[0].background.raw != titles[1].background.raw || titles[0].attributes != titles[1].attributes)
+    #expect(
+      titles[0].background.raw != titles[1].background.raw
+        || titles[0].attributes != titles[1].attributes)
     desk.press("f")
     #expect(desk.state.observation.faults.map(\.target) == [.host("worker-2")])
     desk.press("l 3")

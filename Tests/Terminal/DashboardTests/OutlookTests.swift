@@ -78,7 +78,8 @@ struct OutlookTests {
       now: "master-2 is cut off, but still thinks that it leads", next: "will ask for pre-votes in"),
     Situation(
       steps: ["fail process/master-1/kube-scheduler", "3"],
-      now: "kube-scheduler is stopped on master-1", next: "will take the Lease as the new leader in"),
+      now: "kube-scheduler is stopped on master-1", next: "will take the Lease as the new leader in"
+    ),
     Situation(
       steps: ["fail node/worker-1", "fail node/worker-2", "57"], now: "ready: worker-2 is off",
       next: "will evict a pod of cache from worker-2 in"),
@@ -201,7 +202,8 @@ struct OutlookTests {
       next: "will fail to reconcile web again in"),
     Situation(
       steps: ["autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "90"],
-      now: "web has its maximum of 10 pods, but its load", next: "Nothing changes in the next 15 minutes"),
+      now: "web has its maximum of 10 pods, but its load",
+      next: "Nothing changes in the next 15 minutes"),
   ]
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: situations)
@@ -322,7 +324,8 @@ struct OutlookTests {
       #expect(desk.state.timeline.now - start < .minutes(1))
       desk.frame()
     }
-    #expect(desk.state.timeline.now == start && desk.text.contains("nothing happens"), "\(desk.text)")
+    #expect(
+      desk.state.timeline.now == start && desk.text.contains("nothing happens"), "\(desk.text)")
   }
 
   @Test(arguments: [true, false])

@@ -85,7 +85,8 @@ import Testing
     let steps = try #require(desk.state[TraceScreen.self].rows?.request).steps
     #expect(steps.contains { $0.stage == .read })
     for step in steps {
-      #expect(desk.text.contains("load balancer") && desk.text.contains(step.summary), "\(step.summary)")
+      #expect(
+        desk.text.contains("load balancer") && desk.text.contains(step.summary), "\(step.summary)")
       desk.press("j")
     }
     desk.press("v")

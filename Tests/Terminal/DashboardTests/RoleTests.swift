@@ -18,11 +18,17 @@ struct RoleTests {
   }
 
   private func pods(_ desk: Desk, named prefix: String) -> [Observation.Pod] {
-    desk.state.observation.pods.userPods.filter { $0.key.name.hasPrefix(prefix) && !$0.isTerminating }
+    desk.state.observation.pods.userPods.filter {
+      $0.key.name.hasPrefix(prefix) && !$0.isTerminating
+    }
   }
 
-  private func expect(_ desk: Desk, shows texts: String..., sourceLocation: SourceLocation = #_sourceLocation) {
-    for text in texts { #expect(desk.text.contains(text), "\(desk.text)", sourceLocation: sourceLocation) }
+  private func expect(
+    _ desk: Desk, shows texts: String..., sourceLocation: SourceLocation = #_sourceLocation
+  ) {
+    for text in texts {
+      #expect(desk.text.contains(text), "\(desk.text)", sourceLocation: sourceLocation)
+    }
   }
 
   @Test func theScheduler() {
@@ -34,7 +40,9 @@ struct RoleTests {
     desk.pass(.seconds(11))
     expect(desk, shows: "are the scheduler. db needs a node with disk=ssd.", "[master-1]")
     desk.press("right right right enter")
-    expect(desk, shows: "POST /api/v1/namespaces/default/pods/db/binding", "Wrong. The scheduler would have refused worker-1")
+    expect(
+      desk, shows: "POST /api/v1/namespaces/default/pods/db/binding",
+      "Wrong. The scheduler would have refused worker-1")
     expectGolden(desk.text, "role-scheduler-80x24")
     desk.pass(.seconds(2))
     #expect(pods(desk, named: "db").map(\.phase) == ["Failed"])
@@ -55,7 +63,8 @@ struct RoleTests {
     desk.pass(.seconds(11))
     expect(desk, shows: "wants 3 pods, and has 2.")
     desk.press("right enter")
-    expect(desk, shows: "DELETE /api/v1/", "Wrong. The ReplicaSet controller would create", "and has 1.")
+    expect(
+      desk, shows: "DELETE /api/v1/", "Wrong. The ReplicaSet controller would create", "and has 1.")
     desk.press("<")
     desk.settle()
     desk.press("left enter")
@@ -65,7 +74,8 @@ struct RoleTests {
     expect(desk, shows: "PATCH /apis/apps/v1/", "Right. ", "No work waits for you.")
     desk.press("O")
     desk.pass(.seconds(5))
-    #expect(pods(desk, named: "cache").map(\.isReady) == [true, true, true] && desk.state.health.isWell)
+    #expect(
+      pods(desk, named: "cache").map(\.isReady) == [true, true, true] && desk.state.health.isWell)
   }
 
   @Test func theNodeController() {

@@ -78,7 +78,9 @@ import Testing
     #expect(desk.text.contains("kubelet: Kubernetes' agent"), "\(desk.text)")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests), arguments: [("A worker dies", "f"), ("Three masters", "f"), ("The quorum", "f y")])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [("A worker dies", "f"), ("Three masters", "f"), ("The quorum", "f y")])
   func aMachineIsFailedByKey(scene: String, keys: String) throws {
     var desk = try desk(at: scene)
     desk.press(keys)

@@ -22,7 +22,8 @@ struct TypedSolutionTests {
         guard step.verb != "move" else {
           let duty = try #require(desk.state.duty, "\(desk.text)")
           let place = try #require(duty.moves.firstIndex { $0.label == json.string("move") })
-          let presses = (place + duty.moves.count - desk.state.chosenMove(of: duty)) % duty.moves.count
+          let presses =
+            (place + duty.moves.count - desk.state.chosenMove(of: duty)) % duty.moves.count
           desk.press(String(repeating: "right ", count: presses) + "enter")
           desk.settle()
           continue

@@ -10,7 +10,8 @@ import Testing
 
 /// One golden file has an example of every sentence that a step or an obstacle can make.
 struct WordingTests {
-  private static let web = ObjectReference(.deployment, ObjectKey(namespace: "default", name: "web"))
+  private static let web = ObjectReference(
+    .deployment, ObjectKey(namespace: "default", name: "web"))
   private static let data = ObjectKey(namespace: "default", name: "data")
   private static let tally = Step.Tally(desired: 3, current: 2, version: 2)
 
@@ -48,16 +49,21 @@ struct WordingTests {
         .handsBackRole(.scheduler),
       ] + faults.map(Step.Kind.injectsFault))
       + steps(by: .user, [.writes(.evict), .evictionRefused, .writes(.bind(node: "worker-2"))])
-      + steps(by: .user, about: node, [.writes(.cordon), .writes(.uncordon), .addsMachine, .removesMachine])
+      + steps(
+        by: .user, about: node,
+        [.writes(.cordon), .writes(.uncordon), .addsMachine, .removesMachine])
   }
 
   private static var controllersSteps: [Step] {
     let rules: [(Int, Int, Note.ScalingRule)] = [
-      (3, 5, .replicas(5)), (0, 1, .maxSurge(limit: 4, current: 3)), (3, 2, .minAvailable(3, current: 4)),
+      (3, 5, .replicas(5)), (0, 1, .maxSurge(limit: 4, current: 3)),
+      (3, 2, .minAvailable(3, current: 4)),
       (3, 0, .unavailable(3)), (3, 0, .recreate), (1, 0, .rolloutComplete),
       (2, 3, .proportional(change: 2, desired: 5)),
     ]
-    let scalings = rules.map { Step.Kind.scalesReplicaSet(Step.Scaling(from: $0, to: $1, rule: $2)) }
+    let scalings = rules.map {
+      Step.Kind.scalesReplicaSet(Step.Scaling(from: $0, to: $1, rule: $2))
+    }
     let losses: [Step.EndpointLoss] = [.notReady, .notSelected, .serviceDeleted]
     let nodeController = Actor(controller: "node-lifecycle-controller")
     return steps(
@@ -66,7 +72,8 @@ struct WordingTests {
       + steps(
         by: Actor(controller: "replicaset"),
         [
-          .createsPod(.replica(tally)), .deletesPod(Step.Tally(desired: 3, current: 4, version: nil)),
+          .createsPod(.replica(tally)),
+          .deletesPod(Step.Tally(desired: 3, current: 4, version: nil)),
           .failsToReconcile(reason: "the quota team is exceeded"),
         ])
       + steps(by: Actor(controller: "job"), [.createsPod(.completion)])
@@ -74,22 +81,31 @@ struct WordingTests {
       + steps(by: Actor(controller: "daemonset"), [.createsPod(.daemon)])
       + steps(
         by: Actor(controller: "endpointslice"),
-        [.addsEndpoint(service: "web")] + losses.map { .removesEndpoint(service: "web", reason: $0) })
-      + steps(by: nodeController, about: Step.Target(node: "worker-2"), [.marksNotReady(silence: .seconds(52))])
+        [.addsEndpoint(service: "web")]
+          + losses.map { .removesEndpoint(service: "web", reason: $0) })
+      + steps(
+        by: nodeController, about: Step.Target(node: "worker-2"),
+        [.marksNotReady(silence: .seconds(52))])
       + steps(
         by: Actor(controller: "taint-eviction-controller"),
         [
-          .schedulesEviction(node: "worker-2", delay: .minutes(5)), .cancelsEviction(node: "worker-2"),
-          .evicts(node: "worker-2", tolerated: .minutes(5)), .evicts(node: "worker-2", tolerated: .zero),
+          .schedulesEviction(node: "worker-2", delay: .minutes(5)),
+          .cancelsEviction(node: "worker-2"),
+          .evicts(node: "worker-2", tolerated: .minutes(5)),
+          .evicts(node: "worker-2", tolerated: .zero),
         ])
       + steps(
         by: Actor(controller: "garbage-collector-controller"),
-        [.other(Phrase(summary: "deletes pod web-1: its owner is gone"), topic: "", isTrouble: false)])
+        [
+          .other(
+            Phrase(summary: "deletes pod web-1: its owner is gone"), topic: "", isTrouble: false)
+        ])
   }
 
   private static var componentsSteps: [Step] {
     let kills: [Note.KillReason] = [
-      .livenessProbe(failures: 3), .startupProbe(failures: 30), .postStartHook, .changedDefinition, .restartRule,
+      .livenessProbe(failures: 3), .startupProbe(failures: 30), .postStartHook, .changedDefinition,
+      .restartRule,
     ]
     let node = Step.Target(node: "worker-2")
     return steps(
@@ -102,10 +118,13 @@ struct WordingTests {
       + steps(
         by: Actor(.kubelet), on: "worker-2",
         [
-          .reportsReady(isProbed: true), .reportsReady(isProbed: false), .reportsNotReady, .reportsCompleted,
+          .reportsReady(isProbed: true), .reportsReady(isProbed: false), .reportsNotReady,
+          .reportsCompleted,
           .seesExit(code: 1, isOutOfMemory: false), .seesExit(code: 137, isOutOfMemory: true),
-          .seesProbeFail(probe: "liveness", output: "connection refused"), .restarts(.exited(code: 1)),
-          .restarts(.killed(kills[0])), .restarts(.stopped), .delaysRestart, .failsToPull(image: "nginx:1.999"),
+          .seesProbeFail(probe: "liveness", output: "connection refused"),
+          .restarts(.exited(code: 1)),
+          .restarts(.killed(kills[0])), .restarts(.stopped), .delaysRestart,
+          .failsToPull(image: "nginx:1.999"),
           .failsToStart(status: "CreateContainerConfigError"),
           .rejectsPod(message: "the node has too little CPU"), .stopsDeletedPod, .removesPod,
         ] + kills.map { .stopsContainer("nginx", $0) })
@@ -115,7 +134,8 @@ struct WordingTests {
           .registersNode, .reportsNodeReady,
           .reportsNodeProblem(condition: "DiskPressure", message: "kubelet has disk pressure"),
         ])
-      + steps(by: Actor(.loadBalancer), about: Step.Target(node: "master-1"), [.skipsServer, .usesServer])
+      + steps(
+        by: Actor(.loadBalancer), about: Step.Target(node: "master-1"), [.skipsServer, .usesServer])
       + steps(
         by: Actor(.etcd),
         [
@@ -144,13 +164,18 @@ struct WordingTests {
       (.cordon(isOnly: true), "node(s) were unschedulable", nil),
       (.taint("gpu=yes:NoSchedule"), "node(s) had untolerated taint(s)", .selector("disk=ssd")),
       (.lacks(resource: "cpu"), "Insufficient cpu", .affinity),
-      (.labels("disk=ssd"), "node(s) didn't match Pod's node affinity/selector", .volume(claim: "data", place: "zone-a")),
+      (
+        .labels("disk=ssd"), "node(s) didn't match Pod's node affinity/selector",
+        .volume(claim: "data", place: "zone-a")
+      ),
       (.oldPod(of: web), "node(s) didn't have free ports for the requested pod ports", nil),
       (.other, "node(s) didn't match pod topology spread constraints", nil),
     ]
     let rejections: [Obstacle.Rejection] =
       [.noNodes, .noNodeWithLabels("disk=ssd"), .volumeOutOfReach(claim: "data", place: "zone-a")]
-      + problems.map { .closest(Obstacle.ClosestNode(name: "worker-1", problem: $0, reasons: $1, limit: $2)) }
+      + problems.map {
+        .closest(Obstacle.ClosestNode(name: "worker-1", problem: $0, reasons: $1, limit: $2))
+      }
     let all: [Obstacle.Scheduling] = [
       .otherScheduler("batch"), .outsideScheduler("kube-scheduler"), .playedByUser, .notQueued,
       .gated("SchedulingGates"), .queued, .awaitsVictims(node: "worker-1"),
@@ -165,36 +190,50 @@ struct WordingTests {
       .switchedOff("replicaset-controller"), .playedByUser(.replicaSetController),
       .outside("kube-controller-manager"), .generationNotObserved(2), .paused(web),
       .suspended(ObjectReference(.job, data)),
-      .refused(controller: "replicaset-controller", web, error: "pods \"web-\" is forbidden: exceeded quota: team"),
+      .refused(
+        controller: "replicaset-controller", web,
+        error: "pods \"web-\" is forbidden: exceeded quota: team"),
       .backingOff(controller: "replicaset-controller", change: "the quota was raised", nudge: nil),
       .noNodeForDaemon, .outdatedPodNotReady(pod("x7k2p").reference),
-      .jobFailed(message: "Job has reached the specified backoff limit", lastExit: "it exited with code 1", losesLogs: false),
+      .jobFailed(
+        message: "Job has reached the specified backoff limit", lastExit: "it exited with code 1",
+        losesLogs: false),
     ]
     let claims: [Obstacle.Storage.Problem] = [
       .missing, .lostVolume("disk-1"), .awaitsConsumer, .noVolume(missingClass: nil),
-      .noVolume(missingClass: "fast"), .noProvisioner("example.com/nfs"), .awaitsProvisioner, .awaitsBinding,
-      .awaitsClass, .noDefaultClass(usable: nil), .released(volume: volume, phase: "Released", formerClaim: "old"),
+      .noVolume(missingClass: "fast"), .noProvisioner("example.com/nfs"), .awaitsProvisioner,
+      .awaitsBinding,
+      .awaitsClass, .noDefaultClass(usable: nil),
+      .released(volume: volume, phase: "Released", formerClaim: "old"),
       .reserved(volume: "disk-1", otherClaim: "old"), .noDriver("example.com/nfs"),
       .awaitsAttachment(node: "worker-1"), .awaitsReportOfUse,
-      .attachedElsewhere(node: "worker-1", isNodeReady: true), .attachedElsewhere(node: "worker-1", isNodeReady: false),
+      .attachedElsewhere(node: "worker-1", isNodeReady: true),
+      .attachedElsewhere(node: "worker-1", isNodeReady: false),
     ]
     let containers: [Obstacle.ContainerProblem] = [
       .notCreated, .cannotPull(image: "nginx:1.999"),
-      .waiting(reason: "CreateContainerConfigError", message: "secret \"login\" not found"), .keepsExiting,
-      .exited(code: 1, reason: "Error"), .killedByLiveness, .failsProbe(kind: "readiness", port: "8080"),
+      .waiting(reason: "CreateContainerConfigError", message: "secret \"login\" not found"),
+      .keepsExiting,
+      .exited(code: 1, reason: "Error"), .killedByLiveness,
+      .failsProbe(kind: "readiness", port: "8080"),
       .initializing, .notReady,
     ]
     let pods: [Obstacle.Pod] = [
-      .noSuchMachine("worker-9"), .processDown(problem: "worker-2 is powered off"), .unheard(node: "worker-2"),
-      .notReceived(node: "worker-2"), .evictedForItsLimit(node: "worker-2", message: "its storage exceeds 1Gi"),
+      .noSuchMachine("worker-9"), .processDown(problem: "worker-2 is powered off"),
+      .unheard(node: "worker-2"),
+      .notReceived(node: "worker-2"),
+      .evictedForItsLimit(node: "worker-2", message: "its storage exceeds 1Gi"),
       .evictedForShortage(node: "worker-2"), .finished(status: "Completed"),
-      .mountFails(error: "configmap \"settings\" not found"), .outlived(running: "proxy", finished: "main"),
+      .mountFails(error: "configmap \"settings\" not found"),
+      .outlived(running: "proxy", finished: "main"),
       .statusLags(hasFinished: false),
     ]
     let deletions: [Obstacle.Deletion] = [
       .finalizers(["example.com/keep"]), .namespaceNotEmpty("1 pod"), .nodeGone,
-      .unconfirmed(pod: "db-0", node: "worker-2", problem: "worker-2 is powered off", isKubelet: false),
-      .runtimeDown(problem: "containerd on worker-2 is stopped"), .stopping(graceSeconds: 30, preemption: nil),
+      .unconfirmed(
+        pod: "db-0", node: "worker-2", problem: "worker-2 is powered off", isKubelet: false),
+      .runtimeDown(problem: "containerd on worker-2 is stopped"),
+      .stopping(graceSeconds: 30, preemption: nil),
       .volumeBound(claim: "data"), .claimInUse(pod: "db-0"), .budget("web"),
     ]
     var all = controllers.map(Obstacle.controller) + claims.map { Obstacle.claim(data, $0) }
@@ -203,18 +242,26 @@ struct WordingTests {
   }
 
   private static var obstacles: [Obstacle] {
-    let causes: [Obstacle.Quorum.Cause] = [.onlyMasterOff("master-1"), .fullDisk("master-1"), .membersDown]
+    let causes: [Obstacle.Quorum.Cause] = [
+      .onlyMasterOff("master-1"), .fullDisk("master-1"), .membersDown,
+    ]
     let controlPlane: [Obstacle.ControlPlane] = [
       .noCluster, .starting, .noPodNetwork, .noEtcdLeader, .leaderCutOff("master-1", term: 2),
-      .splitEtcd([["master-1"], ["master-2", "master-3"]]), .joinBlocked(machine: "master-4", by: ["master-1"]),
-      .alarm("NOSPACE", list: "NOSPACE on master-1"), .dataLost, .staleCaches([.scheduler]), .balancerDown,
+      .splitEtcd([["master-1"], ["master-2", "master-3"]]),
+      .joinBlocked(machine: "master-4", by: ["master-1"]),
+      .alarm("NOSPACE", list: "NOSPACE on master-1"), .dataLost, .staleCaches([.scheduler]),
+      .balancerDown,
       .noAPIServer, .noLeader(.scheduler),
     ]
-    let quorums = causes.map { Obstacle.ControlPlane.noQuorum(Obstacle.Quorum(healthy: 1, voters: 3, cause: $0)) }
-    return schedulingObstacles + workloadObstacles + (controlPlane + quorums).map(Obstacle.controlPlane) + [
-      .nodeGracePeriod(silence: "worker-2 is powered off"), .tolerationPeriod(node: "worker-2", seconds: 300),
-      .unmet("the Service selects no pod"),
-    ]
+    let quorums = causes.map {
+      Obstacle.ControlPlane.noQuorum(Obstacle.Quorum(healthy: 1, voters: 3, cause: $0))
+    }
+    return schedulingObstacles + workloadObstacles
+      + (controlPlane + quorums).map(Obstacle.controlPlane) + [
+        .nodeGracePeriod(silence: "worker-2 is powered off"),
+        .tolerationPeriod(node: "worker-2", seconds: 300),
+        .unmet("the Service selects no pod"),
+      ]
   }
 
   @Test func everySentence() {
@@ -237,10 +284,13 @@ struct WordingTests {
     let words = Set(examples.split { !$0.isLetter })
     let folder = Repository.path("Sources/Simulation/Explain/Obstacles/")
     let files =
-      try FileManager.default.contentsOfDirectory(atPath: folder).filter { $0.hasSuffix("Obstacle.swift") }
+      try FileManager.default.contentsOfDirectory(atPath: folder).filter {
+        $0.hasSuffix("Obstacle.swift")
+      }
       .map { folder + $0 } + [Repository.path("Sources/Simulation/Inspection/Story/StepKind.swift")]
     for file in files {
-      let declared = try String(contentsOfFile: file, encoding: .utf8).matches(of: /\n +case ([a-z]\w*)/)
+      let declared = try String(contentsOfFile: file, encoding: .utf8).matches(
+        of: /\n +case ([a-z]\w*)/)
       #expect(declared.map(\.1).filter { !words.contains($0) } == [], "\(file)")
     }
   }

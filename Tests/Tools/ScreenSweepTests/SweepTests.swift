@@ -52,7 +52,8 @@ struct SweepTests {
       if Repository.isThorough { #expect(try found().map(\.text) == []) }
       world.plant(bug)
       let falsehoods = try found()
-      #expect(falsehoods.contains { $0.kind == kind && $0.view == view }, "\(falsehoods.map(\.text))")
+      #expect(
+        falsehoods.contains { $0.kind == kind && $0.view == view }, "\(falsehoods.map(\.text))")
     }
   #endif
 }

@@ -17,7 +17,9 @@ extension World {
     }
     var found: [Symptom] = components.map { .process($0.role, host: hosts[$0.host].name) }
     guard !masterHosts.isEmpty else { return found }
-    found += [.writes, .oneEtcd, .staleCaches, .names(from: nil), .newPods] + machines.map { .node($0.name) }
+    found +=
+      [.writes, .oneEtcd, .staleCaches, .names(from: nil), .newPods]
+      + machines.map { .node($0.name) }
     found += masterHosts.filter(expectsKubectl).map { .kubectl(onNode: hosts[$0].name) }
     found += objects(.ingress).prefix(Self.mostFetchedIngresses).map { .pages($0.reference) }
     found += (proxyRoutes + userObjects(.service)).filter { $0.key != Self.apiService }.map {

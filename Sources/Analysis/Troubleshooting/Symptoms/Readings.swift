@@ -72,7 +72,8 @@ extension World {
       return stale.isEmpty
         ? .works : .fails(Obstacle.ControlPlane.staleCaches(stale).long, severity: .staleCaches)
     case .oneEtcd:
-      return ControlPlaneDiagnosis(self).split.map { .fails($0.long, severity: .splitEtcd) } ?? .works
+      return ControlPlaneDiagnosis(self).split.map { .fails($0.long, severity: .splitEtcd) }
+        ?? .works
     case .goal(let goal, let reference):
       guard object(reference.kind, reference.key) != nil else { return .absent }
       let answer = whyNot(goal)

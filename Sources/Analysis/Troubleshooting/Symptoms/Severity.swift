@@ -6,5 +6,6 @@ enum Severity: Sendable, Comparable {
   /// All requests from inside the cluster fail, or some from outside.
   case manyRequests
   case unstablePods, kubeProxy, allOutsideRequests, noPodReady
-  case component, node, newPods, clusterDNS, slowWrites, staleCaches, splitEtcd, someWrites, allWrites
+  case component, node, newPods, clusterDNS, slowWrites, staleCaches, splitEtcd, someWrites,
+    allWrites
 }

@@ -16,7 +16,8 @@ struct FrameEncoder {
     shownCursor = cursor
     let rows = changed.map { ($0, buffer.pageRuns(row: $0, base: base)) }
     return PageFrame(
-      width: buffer.width, height: buffer.height, background: CellBuffer.pageColours(of: base).background, cursor: cursor,
+      width: buffer.width, height: buffer.height,
+      background: CellBuffer.pageColours(of: base).background, cursor: cursor,
       rows: Dictionary(uniqueKeysWithValues: rows))
   }
 }

@@ -65,7 +65,8 @@ final class PageTerminal: DashboardTerminal {
     }
     guard let input = PageInput(json: packet.body) else { return }
     let cell = Point(
-      x: min(max(input.x ?? 0, 0), Limits.screen.width - 1), y: min(max(input.y ?? 0, 0), size.height - 1))
+      x: min(max(input.x ?? 0, 0), Limits.screen.width - 1),
+      y: min(max(input.y ?? 0, 0), size.height - 1))
     var new: [Key]
     switch input.type {
     case .key where ignoresKeys || !isVisible: return requests.append(.input(input.asDropped))

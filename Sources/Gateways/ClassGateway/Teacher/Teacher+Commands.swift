@@ -73,7 +73,8 @@ extension Teacher {
     case ("next", 0) where state.quiz != nil:
       state.handle(Intent.nextMoment)
       state.lookAhead { true }
-      return state.quiz?.question?.isRevealed == true ? "the answer is shown" : "the class is asked who acts next"
+      return state.quiz?.question?.isRevealed == true
+        ? "the answer is shown" : "the class is asked who acts next"
     case ("next", 0):
       guard let player = state.lesson else { throw ClassProblem("no lesson is open") }
       let room = roster

@@ -96,7 +96,9 @@ public final class Teacher {
     var isPlayed = state.lesson?.phase != .intro
     if let quiz = state.quiz?.question {
       let number = firstQuizNumber + quiz.number
-      (new, asked) = (Stage(quiz, number: number), QuestionID(lesson: QuestionID.quiz, scene: number))
+      (new, asked) = (
+        Stage(quiz, number: number), QuestionID(lesson: QuestionID.quiz, scene: number)
+      )
       isPlayed = quiz.isRevealed
     }
     guard new != stage || asked != question || isPlayed != wasPlayed else { return }

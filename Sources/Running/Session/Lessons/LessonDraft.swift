@@ -22,7 +22,9 @@ package struct LessonDraft {
   private static let firstLine: String = "# A lesson made by :lesson save. Edit it as you like.\n"
   private static let mostCaptions: Int = 3
   /// A command with one of these words reads something that the lesson would not have.
-  private static let wordsOfFiles: [String] = ["-f", "-k", "--filename", "--from-file", "edit", "cp"]
+  private static let wordsOfFiles: [String] = [
+    "-f", "-k", "--filename", "--from-file", "edit", "cp",
+  ]
 
   package init(_ session: ClusterSession, name: String) {
     self.init(session, name: name, keepsCommands: true)
@@ -38,7 +40,8 @@ package struct LessonDraft {
     captions = story.read(session.timeline).filter { !$0.isRepeat }.map {
       ($0.step.at, $0.step.actor == .user, $0.step.caption.text)
     }
-    let preamble = Recording(session.timeline.initialSpec).preamble(name: name).split(separator: "\n")
+    let preamble = Recording(session.timeline.initialSpec).preamble(name: name).split(
+      separator: "\n")
     text = Self.firstLine + "apiVersion: orrery/v1\nkind: Lesson\n"
     text += "metadata: {name: \(Self.quoted(name)), title: \(Self.quoted(name))}\n"
     text += preamble.drop { !$0.hasPrefix("cluster:") }.joined(separator: "\n") + "\nscenes:\n"
@@ -46,7 +49,9 @@ package struct LessonDraft {
   }
 
   private var passesCheck: Bool {
-    guard let lesson = try? LessonReader.read(bytes: Array(text.utf8), file: "draft.yaml") else { return false }
+    guard let lesson = try? LessonReader.read(bytes: Array(text.utf8), file: "draft.yaml") else {
+      return false
+    }
     return (try? LessonCheck(lesson))?.passed == true
   }
 
@@ -56,14 +61,18 @@ package struct LessonDraft {
     var start = min(session.openedAt ?? timeline.start, timeline.now)
     let setup = rest.prefix { $0.at < start }
     rest = rest.dropFirst(setup.count)
-    let marks = session.bookmarks.filter { $0.branch == timeline.branchID && (start..<timeline.now).contains($0.at) }
+    let marks = session.bookmarks.filter {
+      $0.branch == timeline.branchID && (start..<timeline.now).contains($0.at)
+    }
     var ends = marks.sorted { $0.at < $1.at }.map { (at: $0.at, title: $0.name) }
     ends.append((at: timeline.now, title: "What happens"))
     for (index, end) in ends.enumerated() {
       let own = index + 1 == ends.count ? rest : rest.prefix { $0.at < end.at }
       rest = rest.dropFirst(own.count)
       text += "  - title: \(Self.quoted(end.title))\n"
-      if index == 0, let first = setup.first { add("setup", steps(of: setup, from: first.at, to: start)) }
+      if index == 0, let first = setup.first {
+        add("setup", steps(of: setup, from: first.at, to: start))
+      }
       narrate(from: start, to: end.at)
       add("run", steps(of: own, from: start, to: end.at))
       start = end.at
@@ -72,20 +81,25 @@ package struct LessonDraft {
 
   private mutating func add(_ field: String, _ steps: [String]) {
     guard !steps.isEmpty else { return }
-    text += "    \(field):\n" + steps.map { "      - " + $0.replacing("\n    ", with: "\n        ") + "\n" }.joined()
+    text +=
+      "    \(field):\n"
+      + steps.map { "      - " + $0.replacing("\n    ", with: "\n        ") + "\n" }.joined()
   }
 
   private mutating func narrate(from start: Tick, to end: Tick) {
     func told(isUsers: Bool) -> String {
       let own = captions.filter { (start...end).contains($0.at) && $0.isUsers == isUsers }
-      return own.prefix(Self.mostCaptions).map(\.text).joined(separator: " ").replacing("$(", with: "$$(")
+      return own.prefix(Self.mostCaptions).map(\.text).joined(separator: " ").replacing(
+        "$(", with: "$$(")
     }
     let (deeds, effects) = (told(isUsers: true), told(isUsers: false))
     text += "    say: \(Self.quoted(deeds.isEmpty ? "Watch the cluster." : deeds))\n"
     if !effects.isEmpty { text += "    explain: \(Self.quoted(effects))\n" }
   }
 
-  private mutating func steps(of inputs: ArraySlice<Timeline.Recorded>, from start: Tick, to end: Tick) -> [String] {
+  private mutating func steps(
+    of inputs: ArraySlice<Timeline.Recorded>, from start: Tick, to end: Tick
+  ) -> [String] {
     var steps: [String] = []
     var (now, command): (Tick, RecordedCommand?) = (start, nil)
     for recorded in inputs {
@@ -93,8 +107,11 @@ package struct LessonDraft {
       if let command, recorded.command === command { continue }
       let typed = typedStep(of: recorded.command)
       command = typed == nil ? nil : recorded.command
-      steps += Self.waits(for: recorded.at - now) + [typed ?? step(of: recorded.input)].compactMap(\.self)
-      if case .request(let request) = recorded.input, request.kind == .pod, request.verb != .create, typed?.contains(request.name) != false {
+      steps +=
+        Self.waits(for: recorded.at - now) + [typed ?? step(of: recorded.input)].compactMap(\.self)
+      if case .request(let request) = recorded.input, request.kind == .pod, request.verb != .create,
+        typed?.contains(request.name) != false
+      {
         omit("it names the pod \(request.name), which may get another name in the lesson")
       }
     }
@@ -102,8 +119,11 @@ package struct LessonDraft {
   }
 
   private func typedStep(of command: RecordedCommand?) -> String? {
-    guard keepsCommands, let command, let program = command.words.first, ["kubectl", "etcdctl"].contains(program),
-      !command.words.contains(where: { word in Self.wordsOfFiles.contains(String(word.prefix { $0 != "=" })) })
+    guard keepsCommands, let command, let program = command.words.first,
+      ["kubectl", "etcdctl"].contains(program),
+      !command.words.contains(where: { word in
+        Self.wordsOfFiles.contains(String(word.prefix { $0 != "=" }))
+      })
     else { return nil }
     let namespace = command.namespace.isEmpty ? [] : ["-n", command.namespace]
     let line = ShellWords.line(namespace + command.words.dropFirst())
@@ -114,7 +134,9 @@ package struct LessonDraft {
     var recording = Recording(session.timeline.initialSpec)
     switch input {
     case .request(let request):
-      if keepsCommands, request.verb == .create, request.subresource == nil, case .object(let object)? = request.body {
+      if keepsCommands, request.verb == .create, request.subresource == nil,
+        case .object(let object)? = request.body
+      {
         return "apply: " + String(decoding: object.json().encoded(), as: UTF8.self)
       }
       var own = request.unconditional
@@ -139,7 +161,8 @@ package struct LessonDraft {
     let (hour, least): (Int64, Int64) = (3_600_000, 100)
     let milliseconds = span.microseconds / 1_000
     let rest = milliseconds % hour
-    let last = rest < least ? [] : ["wait: " + (rest < 2_000 ? "\(rest)ms" : "\((rest + 500) / 1_000)s")]
+    let last =
+      rest < least ? [] : ["wait: " + (rest < 2_000 ? "\(rest)ms" : "\((rest + 500) / 1_000)s")]
     return Array(repeating: "wait: 1h", count: Int(max(milliseconds / hour, 0))) + last
   }
 
@@ -150,9 +173,12 @@ package struct LessonDraft {
 
 extension SessionFiles {
   /// A lesson is there to be edited, so not even an earlier draft is replaced unasked.
-  package func saveLesson(_ session: ClusterSession, to path: String, force: Bool) -> (text: String, isProblem: Bool) {
+  package func saveLesson(_ session: ClusterSession, to path: String, force: Bool) -> (
+    text: String, isProblem: Bool
+  ) {
     do throws(FileProblem) {
-      let file = try OutputFile(path, as: OutputType("a new lesson") { _ in false }, force: force, inputs: inputPaths)
+      let file = try OutputFile(
+        path, as: OutputType("a new lesson") { _ in false }, force: force, inputs: inputPaths)
       let draft = LessonDraft(session, name: String(Paths.name(of: path).prefix { $0 != "." }))
       try file.write(draft.text)
       let note = draft.omissions.isEmpty ? "" : ", but " + draft.omissions.joined(separator: "; ")

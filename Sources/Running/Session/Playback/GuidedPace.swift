@@ -51,7 +51,9 @@ package struct GuidedPace: Sendable {
   private static let mostRacedRetries: Int = 8
 
   /// - Parameter isSetup: whether the user's writes that follow at once are really the setup's.
-  init(_ timeline: Timeline, isSetup: Bool = false, telling isTold: (@Sendable (Step) -> Bool)? = nil) {
+  init(
+    _ timeline: Timeline, isSetup: Bool = false, telling isTold: (@Sendable (Step) -> Bool)? = nil
+  ) {
     story = Story(
       after: TraceID(timeline.world.trace.total),
       setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
@@ -108,7 +110,8 @@ package struct GuidedPace: Sendable {
     let isLater = reached.branch == timeline.branchID && reached.events < timeline.world.events
     let canReadOn = isLater && story.canCatchUp(with: timeline)
     let known = canReadOn ? queue.last { !$0.isRepeat }?.step ?? step : nil
-    let last = restart(with: canReadOn ? story : Story(before: timeline), in: timeline).last ?? known
+    let last =
+      restart(with: canReadOn ? story : Story(before: timeline), in: timeline).last ?? known
     step = last.flatMap { timeline.now - $0.at < .seconds(10) ? $0 : nil }
     captionTime = Self.linger
   }

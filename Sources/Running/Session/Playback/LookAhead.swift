@@ -89,11 +89,14 @@ struct LookAhead: Sendable {
 
   /// Whether it has found news, or may look no further.
   func isFinished(at horizon: Tick) -> Bool {
-    hasSceneEnded || reached >= horizon || isBudgetSpent || upcoming.contains(where: \.isWorthAnnouncing)
+    hasSceneEnded || reached >= horizon || isBudgetSpent
+      || upcoming.contains(where: \.isWorthAnnouncing)
   }
 
   private var isBudgetSpent: Bool {
-    let (mostHosts, usualBudget, budgetOfLargeCluster): (Int, UInt64, UInt64) = (30, 400_000, 100_000)
+    let (mostHosts, usualBudget, budgetOfLargeCluster): (Int, UInt64, UInt64) = (
+      30, 400_000, 100_000
+    )
     let budget = copy.world.hosts.count > mostHosts ? budgetOfLargeCluster : usualBudget
     return copy.world.events - followed.events >= budget
   }

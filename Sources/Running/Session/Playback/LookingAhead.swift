@@ -109,7 +109,8 @@ extension ClusterSession {
 
   private var standInOutlook: Outlook? {
     guard let earlier = foresight.earlier, earlier.at <= timeline.now,
-      earlier.inputs <= timeline.seen, earlier.outlook.entry?.step.at ?? .distantFuture > timeline.now,
+      earlier.inputs <= timeline.seen,
+      earlier.outlook.entry?.step.at ?? .distantFuture > timeline.now,
       !timeline.inputs[earlier.inputs..<timeline.seen].contains(where: \.input.isChange)
     else { return nil }
     return earlier.outlook

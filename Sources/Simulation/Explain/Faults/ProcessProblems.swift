@@ -55,7 +55,8 @@ extension World {
 
   /// If a process's kubeconfig names one master, and that does not answer: a predicate that says so.
   package func deadEndpoint(of process: Process) -> String? {
-    guard let launch = nodes[process.host]?.launches[process.id], let address = launch.client?.server,
+    guard let launch = nodes[process.host]?.launches[process.id],
+      let address = launch.client?.server,
       let endpoint = launch.endpoint, hosts[HostID(endpoint)].role == .master,
       case let master = hosts[HostID(endpoint)], master.id != process.host,
       self.process(.apiServer, on: master.id)?.isRunning != true

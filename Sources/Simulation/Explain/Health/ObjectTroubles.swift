@@ -25,7 +25,8 @@ struct ObjectTroubles {
   // MARK: Nodes
 
   private var nodes: [Trouble] {
-    func trouble(_ state: Trouble.NodeState, where matches: (Observation.Node) -> Bool) -> Trouble? {
+    func trouble(_ state: Trouble.NodeState, where matches: (Observation.Node) -> Bool) -> Trouble?
+    {
       let names = observation.nodes.filter(matches).map(\.name)
       return names.isEmpty ? nil : .nodes(names, state)
     }
@@ -159,7 +160,9 @@ struct ObjectTroubles {
 
   /// A drain repeats its request every five seconds.
   private var blockedDrain: [Trouble] {
-    let recent = world.recordedInputs.reversed().prefix(50).prefix { world.now - $0.at < .seconds(8) }
+    let recent = world.recordedInputs.reversed().prefix(50).prefix {
+      world.now - $0.at < .seconds(8)
+    }
     for recorded in recent {
       guard case .request(let request) = recorded.input, request.subresource == .eviction,
         let pod = world.object(.pod, request.key)?.pod, pod.isSubjectToBudgets,
@@ -216,7 +219,8 @@ extension Observation {
 
 extension HorizontalPodAutoscaler {
   fileprivate var isBlind: Bool {
-    conditions.isEmpty || conditions.contains { $0.status == "False" && $0.type != "ScalingLimited" }
+    conditions.isEmpty
+      || conditions.contains { $0.status == "False" && $0.type != "ScalingLimited" }
   }
 
   fileprivate var isCapped: Bool {

@@ -129,7 +129,8 @@ struct Present {
   private var closedNodes: Statement? {
     let cordoned = observation.nodes.filter(\.isCordoned).map(\.name)
     if let first = cordoned.first {
-      return Statement((cordoned.count == 1 ? "\(first) is" : "\(cordoned.count) nodes are") + " cordoned.")
+      return Statement(
+        (cordoned.count == 1 ? "\(first) is" : "\(cordoned.count) nodes are") + " cordoned.")
     }
     for node in observation.nodes.prefix(200) {
       if let taint = node.ownTaint { return Statement("\(node.name) has the taint \(taint.text).") }

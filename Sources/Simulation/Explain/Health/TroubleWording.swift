@@ -53,7 +53,8 @@ extension Trouble {
       names.count == 1
         ? "etcd on \(names[0]) is out of the cluster's reach"
         : "\(names.count) etcd members are out of reach"
-    case .machinesOff(let names): "\(Self.name(ofNodes: names)) \(names.count == 1 ? "is" : "are") off"
+    case .machinesOff(let names):
+      "\(Self.name(ofNodes: names)) \(names.count == 1 ? "is" : "are") off"
     case .jobFailed(let job): "the Job \(job.key.name) has failed for good"
     case .callsFail(let client, let destination, let error):
       "calls from \(client.key.name) to \(destination) fail: \(error)"

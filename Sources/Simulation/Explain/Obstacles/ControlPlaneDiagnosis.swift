@@ -63,7 +63,9 @@ package struct ControlPlaneDiagnosis {
   package func blockedJoin(of host: HostID) -> Obstacle.ControlPlane? {
     guard world.machineChanges.phases[host] == .addingLearner else { return nil }
     let name = world.hosts[host].name
-    let away = world.observe().members.filter { !$0.isRemoved && !$0.isReachable && $0.name != name }
+    let away = world.observe().members.filter {
+      !$0.isRemoved && !$0.isReachable && $0.name != name
+    }
     let founded = away.filter { member in
       world.machineChanges.phases[world.processes[member.process].host] == nil
     }

@@ -50,7 +50,8 @@ struct SchedulingDiagnosis {
 
   private var boundVolumes: [(claim: String, volume: PersistentVolume)] {
     pod.claims.compactMap { use in
-      guard let claim: PersistentVolumeClaim = world.object(.persistentVolumeClaim, use.key)?.view(),
+      guard
+        let claim: PersistentVolumeClaim = world.object(.persistentVolumeClaim, use.key)?.view(),
         let volume: PersistentVolume = world.object(.persistentVolume, claim.volumeKey)?.view()
       else { return nil }
       return (use.key.name, volume)

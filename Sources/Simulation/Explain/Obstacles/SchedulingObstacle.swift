@@ -92,7 +92,8 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .playedByUser: "Bind the pod, or hand the work back"
     case .outsideScheduler, .notQueued, .queued, .awaitsVictims: nil
     case .gated: "Remove its scheduling gates, or wait for any preemption to finish"
-    case .preempted: "Give the pod a priorityClassName that is at least as high, or make room for both"
+    case .preempted:
+      "Give the pod a priorityClassName that is at least as high, or make room for both"
     case .unschedulable(let rejection): rejection.advice
     }
   }
@@ -140,7 +141,8 @@ extension Obstacle.ClosestNode {
   }
 
   fileprivate var long: String {
-    let state = if case .cordon = problem { "is cordoned" } else { "does not fit the pod: \(reasons)" }
+    let state =
+      if case .cordon = problem { "is cordoned" } else { "does not fit the pod: \(reasons)" }
     return switch limit {
     case nil: "no node fits the pod: \(reasons)"
     case .selector(let labels)?: "no node with \(labels) fits the pod: \(reasons)"

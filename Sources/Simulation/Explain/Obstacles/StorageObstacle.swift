@@ -59,7 +59,8 @@ extension Obstacle.Storage: ObstacleWords {
     case .awaitsConsumer:
       "\(name) is bound only when a pod is scheduled with it (WaitForFirstConsumer)"
     case .noVolume(let missingClass):
-      "no volume matches \(name)" + (missingClass.map { ", and there is no StorageClass \($0)" } ?? "")
+      "no volume matches \(name)"
+        + (missingClass.map { ", and there is no StorageClass \($0)" } ?? "")
     case .noProvisioner(let provisioner):
       "\(name) needs provisioner \(provisioner), which does not run in this cluster"
     case .awaitsProvisioner: "\(name) has no volume yet"
@@ -91,7 +92,8 @@ extension Obstacle.Storage: ObstacleWords {
     case .missing: "Create the \(name)"
     case .awaitsConsumer: "Create a pod that uses the claim and has no nodeName"
     case .noVolume: "Provide a volume that matches"
-    case .noProvisioner: "Use provisioner \(CloudDriver.name), or create a matching PersistentVolume"
+    case .noProvisioner:
+      "Use provisioner \(CloudDriver.name), or create a matching PersistentVolume"
     case .noDefaultClass(let usable?):
       "Mark one as the default with \(usable.kubectl("annotate", with: makeDefault))"
     case .noDefaultClass(nil):

@@ -17,7 +17,8 @@ struct RequirementChain {
     _ problem: String, _ details: [String] = [], cause: String? = nil, advice: Advice? = nil
   ) {
     requirements.append(
-      WhyNot.Requirement(words: problem, isMet: false, details: details, cause: cause, advice: advice)
+      WhyNot.Requirement(
+        words: problem, isMet: false, details: details, cause: cause, advice: advice)
     )
   }
 

@@ -22,7 +22,9 @@ extension World {
 
   /// Why Orrery's own controller does not do its work, although a controller manager leads.
   func absence(of controller: String) -> Obstacle? {
-    if let outsider = outsideLeader(of: .controllerManager) { return .controller(.outside(outsider)) }
+    if let outsider = outsideLeader(of: .controllerManager) {
+      return .controller(.outside(outsider))
+    }
     if let role = playedRoles.first(where: { $0.controller == controller }) {
       return .controller(.playedByUser(role))
     }

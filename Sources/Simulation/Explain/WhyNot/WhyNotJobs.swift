@@ -62,7 +62,9 @@ extension World {
       // Deleting the pod kills its container, which is not why the job failed.
       let isKilled: Bool = [137, 143].contains(code) && reason != "OOMKilled"
       if words == nil || !isKilled {
-        words = "the container \(name) exited with code \(code)" + (reason == "Error" ? "" : ", " + reason)
+        words =
+          "the container \(name) exited with code \(code)"
+          + (reason == "Error" ? "" : ", " + reason)
       }
       return !isKilled
     }

@@ -70,7 +70,10 @@ extension World {
     let view: KubeletView = kubelets[kubelet.index].view(at: time(of: kubelet.id).monotonic)
     guard let worker: KubeletView.Pod = view.pods.first(where: { $0.uid == pod.metadata.uid })
     else {
-      chain.fail(.pod(isSilenced(kubelet.host) ? .processDown(problem: problem(with: kubelet)) : .notReceived(node: node)))
+      chain.fail(
+        .pod(
+          isSilenced(kubelet.host)
+            ? .processDown(problem: problem(with: kubelet)) : .notReceived(node: node)))
       let message: PendingItem? = next { $0.process == kubelet.id && $0.subject == pod.reference }
       return chain.answer(
         message.map { WhyNot.Waiter($0) }
@@ -106,7 +109,8 @@ extension World {
     } else if pod.status.conditions.isTrue("Ready") {
       return chain.reached("the pod is running and ready")
     } else {
-      chain.fail(.pod(isSilenced(kubelet.host) ? .unheard(node: node) : .statusLags(hasFinished: false)))
+      chain.fail(
+        .pod(isSilenced(kubelet.host) ? .unheard(node: node) : .statusLags(hasFinished: false)))
     }
     let step: PendingItem? = next { item in
       guard processes[item.process].host == kubelet.host else { return false }

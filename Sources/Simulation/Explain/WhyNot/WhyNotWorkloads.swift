@@ -118,7 +118,9 @@ extension World {
   {
     let waiting = pods.filter { !$0.status.conditions.isTrue("Ready") }
     // A pod that fails says more than one that is merely starting.
-    let failing = waiting.first { PodHealth(status: PodSummary($0).status, isReady: false) == .failing }
+    let failing = waiting.first {
+      PodHealth(status: PodSummary($0).status, isReady: false) == .failing
+    }
     guard let stuck = failing ?? waiting.first else { return nil }
     if let set: StatefulSet = workload.object.view(), set.isOrdered, set.isRollingUpdate,
       set.ordinal(ofPod: stuck.key.name) ?? 0 >= Int(set.partition ?? 0),

@@ -24,7 +24,8 @@ extension ClusterView {
     let candidates = nodeName.flatMap(host(named:)).map { [$0] } ?? Array(hosts.prefix(200))
     let machine = candidates.first { world.runningPods(on: $0).contains { $0.key == key } }
     guard let machine else { return "none of its containers runs" }
-    return "it runs on \(machine.name)" + (network.isIsolated(machine.id) ? ", which is cut off" : "")
+    return "it runs on \(machine.name)"
+      + (network.isIsolated(machine.id) ? ", which is cut off" : "")
   }
 
   /// Whether a machine that nobody can reach still runs pods of the user.

@@ -94,8 +94,11 @@ package struct ActionLog: Sendable {
     guard step.at - other.at < Self.burst, other.actor != .user, !other.isTrouble, !step.isTrouble
     else { return true }
     let isCause = row.members.contains { $0.id == step.cause }
-    let isMilestone = other.role == .kubelet && other.workloads.contains(where: step.workloads.contains)
-    let sharesPod = step.targets.contains { $0.reference.kind == .pod && other.targets.contains($0) }
+    let isMilestone =
+      other.role == .kubelet && other.workloads.contains(where: step.workloads.contains)
+    let sharesPod = step.targets.contains {
+      $0.reference.kind == .pod && other.targets.contains($0)
+    }
     return isCause || isMilestone || sharesPod
   }
 

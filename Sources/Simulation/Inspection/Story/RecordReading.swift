@@ -80,7 +80,9 @@ struct RecordReading {
       return Client(actor: actor(ofClient: name), request: nil)
     case .write:
       // Beyond another write lies the request that a component has only reacted to.
-      for cause in world.trace.chain(from: entry.cause, limit: 2).prefix(while: { $0.record.note.kind != .write }) {
+      for cause in world.trace.chain(from: entry.cause, limit: 2).prefix(while: {
+        $0.record.note.kind != .write
+      }) {
         guard case .requestSent(_, let name) = cause.record.note.reason else { continue }
         return Client(actor: actor(ofClient: name), request: cause.id)
       }

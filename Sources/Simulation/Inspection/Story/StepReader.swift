@@ -97,7 +97,8 @@ struct StepReader: Sendable {
       lastEnd: followContainer(in: note))
     guard let (read, precedesWrite) = reading.step() else { return nil }
     var step = read
-    step.cause = world.trace.chain(from: entry.cause, limit: Self.causeDistance).lazy
+    step.cause =
+      world.trace.chain(from: entry.cause, limit: Self.causeDistance).lazy
       .compactMap { [stepsByRecord] in stepsByRecord[$0.id] }.first
     if let creation = unrecordedCreation(before: step, in: world) {
       early.append(Early(step: step, creation: creation))

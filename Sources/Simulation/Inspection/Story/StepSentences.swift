@@ -30,7 +30,9 @@ extension Step {
   /// The step in the future, from the longest form to the shortest, without a full stop.
   package func announcements(isRepeat: Bool) -> [String] {
     let shortest = subjectForms.last?.trimmingPrefix("The").drop { $0 == " " } ?? ""
-    let subjects = subjectForms + (actor.isController ? [shortest.prefix(1).uppercased() + shortest.dropFirst()] : [])
+    let subjects =
+      subjectForms
+      + (actor.isController ? [shortest.prefix(1).uppercased() + shortest.dropFirst()] : [])
     return subjects.map { "\($0) \(futureAction(isRepeat: isRepeat))" }
   }
 

@@ -79,7 +79,8 @@ extension Step.Kind {
       return Phrase(
         "pick", "\(choice.node) for \(objects)",
         because: "\(choice.feasible) of \(counted(choice.total, "node")) \(verb)")
-    case .findsNoNode(let message): return Phrase("find", "no node for \(objects)", because: message)
+    case .findsNoNode(let message):
+      return Phrase("find", "no node for \(objects)", because: message)
     case .preempts(let preemptor, let node):
       return Phrase(
         "preempt", "\(objects) on \(node)",
@@ -100,7 +101,8 @@ extension Step.Kind {
         "see", "the \(probe) probe of \(objects) fail", because: output.isEmpty ? nil : output)
     case .stopsContainer(let name, let reason):
       return Phrase("stop", "the container \(name) in \(objects)", because: reason.text)
-    case .restarts(let reason): return Phrase("restart", objects, because: (reason ?? .stopped).text)
+    case .restarts(let reason):
+      return Phrase("restart", objects, because: (reason ?? .stopped).text)
     case .delaysRestart:
       return Phrase(
         "delay", "the next restart of \(objects)",
@@ -116,7 +118,8 @@ extension Step.Kind {
     case .reportsNodeProblem(let condition, let message):
       return Phrase("report", "\(condition) on \(objects)", because: message)
 
-    case .takesLease: return Phrase("take", "the Lease as the new leader", because: "nobody else renews it")
+    case .takesLease:
+      return Phrase("take", "the Lease as the new leader", because: "nobody else renews it")
     case .losesLease: return Phrase("exit", "as the leader", because: "it cannot renew its Lease")
     case .skipsServer:
       return Phrase("stop", "sending to \(objects)", because: "the health checks fail")

@@ -71,7 +71,9 @@ extension RecordReading {
       return isControllers ? draft(from: old?.endpointSlice, to: slice) : nil
     }
     if let pod = new.pod {
-      guard let old = old?.pod else { return isControllers && !isStatus ? draft(created: pod) : nil }
+      guard let old = old?.pod else {
+        return isControllers && !isStatus ? draft(created: pod) : nil
+      }
       let isReport = author == .kubelet && pod.metadata.deletionTimestamp == nil
       return isReport ? draft(from: old, to: pod) : nil
     }
@@ -99,7 +101,8 @@ extension RecordReading {
       missing = tally(before: pod, in: .replicationController).map { .replica($0) }
     default: return nil
     }
-    return Draft(.createsPod(missing), claims: [.exists(pod.reference)], by: owner.kind.lowercased())
+    return Draft(
+      .createsPod(missing), claims: [.exists(pod.reference)], by: owner.kind.lowercased())
   }
 
   /// What the pod's owner wanted and had just before the write.

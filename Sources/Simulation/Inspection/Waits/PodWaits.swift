@@ -48,7 +48,8 @@ extension World {
         pod.summary.status.trimmingPrefix("Init:"))
       guard let due = syncs.first, !hasExited || pod.summary.restarts > 0 else { return nil }
       return Wait(
-        .backOff, on: pod.node, pod: pod.key, due: due, length: Wait.usualLength(atLeast: due - now))
+        .backOff, on: pod.node, pod: pod.key, due: due, length: Wait.usualLength(atLeast: due - now)
+      )
     }
   }
 

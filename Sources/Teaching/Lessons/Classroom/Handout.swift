@@ -32,8 +32,10 @@ extension Lesson {
       blocks += ["The scene does this:", code(run.actions.map(\.text))]
     }
     if let prediction = scene.prediction {
-      blocks.append((prediction.answer == nil ? "**Vote:** " : "**Predict:** ") + prediction.question)
-      blocks.append(prediction.order.map { "- [ ] " + prediction.label($0) }.joined(separator: "\n"))
+      blocks.append(
+        (prediction.answer == nil ? "**Vote:** " : "**Predict:** ") + prediction.question)
+      blocks.append(
+        prediction.order.map { "- [ ] " + prediction.label($0) }.joined(separator: "\n"))
     }
     return blocks + (scene.task.map { ["**Task:** " + $0] } ?? [])
   }
@@ -54,7 +56,9 @@ extension Lesson {
       }
       blocks.append(feedback.joined(separator: "\n"))
     }
-    if !run.solutionActions.isEmpty { blocks += ["**Solution:**", code(run.solutionActions.map(\.text))] }
+    if !run.solutionActions.isEmpty {
+      blocks += ["**Solution:**", code(run.solutionActions.map(\.text))]
+    }
     blocks += [scene.explanation, scene.notes.isEmpty ? "" : "**Notes:** " + scene.notes]
     return blocks.filter { !$0.isEmpty }
   }

@@ -63,7 +63,9 @@ public struct LessonCheck: Sendable {
     }
     if !scene.explanation.isEmpty { lines.append(run.state.figures.fill(scene.explanation)) }
     if !scene.notes.isEmpty { lines.append("Notes: " + run.state.figures.fill(scene.notes)) }
-    return lines.flatMap { $0.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) }
+    return lines.flatMap {
+      $0.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+    }
   }
 }
 

@@ -13,7 +13,9 @@ package enum PageTemplate {
 
   /// A page in a file cannot import, so the modules are joined into one.
   private static var script: String {
-    let modules = (0..<orrery_lesson_script_count()).map { String(cString: orrery_lesson_script($0)) }
+    let modules = (0..<orrery_lesson_script_count()).map {
+      String(cString: orrery_lesson_script($0))
+    }
     return modules.flatMap { $0.split(separator: "\n") }.filter { !$0.hasPrefix("import ") }
       .map { $0.trimmingPrefix("export ") + "\n" }.joined()
   }

@@ -68,7 +68,9 @@ enum Instruction: Sendable {
         self = .act(try syntax.step(tree), showsOutput: showsOutput)
       } catch {
         var problem: ManifestProblem = error
-        if problem.message.hasPrefix("unknown step") { problem.message += ", check, let, track, move" }
+        if problem.message.hasPrefix("unknown step") {
+          problem.message += ", check, let, track, move"
+        }
         throw problem
       }
     }

@@ -47,7 +47,9 @@ public struct Scene: Sendable {
     case request
 
     /// The names on the screen that are not the cases' own.
-    static let titles: [String: View] = ["map": .topology, "control plane": .control, "net": .network]
+    static let titles: [String: View] = [
+      "map": .topology, "control plane": .control, "net": .network,
+    ]
   }
 
   public enum Layout: String, Sendable, CaseIterable { case picture, tables, application }

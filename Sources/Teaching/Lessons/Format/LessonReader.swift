@@ -103,10 +103,13 @@ public struct LessonReader {
     }
     scene.setup = try steps(tree["setup"])
     scene.filter = try prose(tree["filter"])
-    (scene.narration, scene.openingTerms) = Self.unmarking(try passage(syntax.required("say", in: tree)))
+    (scene.narration, scene.openingTerms) = Self.unmarking(
+      try passage(syntax.required("say", in: tree)))
     if let field = tree["predict"] { scene.prediction = try question(field, isPoll: false) }
     if let field = tree["poll"] {
-      guard scene.prediction == nil else { throw syntax.problem(field, "expected predict or poll, not both") }
+      guard scene.prediction == nil else {
+        throw syntax.problem(field, "expected predict or poll, not both")
+      }
       scene.prediction = try question(field, isPoll: true)
     }
     if tree["task"] != nil || tree["solution"] != nil {
@@ -135,7 +138,9 @@ public struct LessonReader {
 
   /// How a question's options are shown decides no mark.
   private static func withoutArrangement(_ tree: YAMLTree) -> String {
-    guard case .object(var object) = tree.json, object["shown"] != nil else { return tree.json.text() }
+    guard case .object(var object) = tree.json, object["shown"] != nil else {
+      return tree.json.text()
+    }
     object["shown"] = nil
     return JSONValue.object(object).text()
   }

@@ -26,7 +26,9 @@ public struct Prediction: Sendable {
   public func isRight(_ option: Int?) -> Bool { option != nil && option == answer }
 
   /// The letter that the learner sees.
-  public func letter(of option: Int) -> String { Self.letters[order.firstIndex(of: option) ?? option] }
+  public func letter(of option: Int) -> String {
+    Self.letters[order.firstIndex(of: option) ?? option]
+  }
 
   public func option(lettered letter: String) -> Int? {
     order.first { self.letter(of: $0) == letter }

@@ -4,7 +4,8 @@ import Scenarios
 // Reads a scene's `predict` or `poll`.
 extension LessonReader {
   func question(_ tree: YAMLTree, isPoll: Bool) throws(ManifestProblem) -> Prediction {
-    try syntax.check(tree, ["question", "options", "shown"] + (isPoll ? [] : ["answer", "feedback"]))
+    try syntax.check(
+      tree, ["question", "options", "shown"] + (isPoll ? [] : ["answer", "feedback"]))
     var options: [String] = []
     let list = try syntax.required("options", in: tree)
     for item in try syntax.list(list, of: "options", 2...Prediction.letters.count) {

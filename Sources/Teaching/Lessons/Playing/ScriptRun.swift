@@ -192,7 +192,9 @@ public struct ScriptRun: Sendable {
   }
 
   private mutating func makeMove(_ label: String, _ timeline: inout some ScriptTarget) throws {
-    guard let role = timeline.world.playedRoles.last else { return stop("expected a takeOver before a move") }
+    guard let role = timeline.world.playedRoles.last else {
+      return stop("expected a takeOver before a move")
+    }
     let duty = Duty.next(for: role, in: timeline.world, nodes: timeline.world.observe().nodes)
     guard let move = duty.moves.first(where: { $0.label == label }) else {
       return stop("expected one of these moves: " + duty.moves.map(\.label).joined(separator: ", "))
@@ -200,7 +202,8 @@ public struct ScriptRun: Sendable {
     _ = try timeline.run(move.requests.map { ScenarioStep(.request($0)) })
     timeline.advance(to: timeline.now + move.duration)
     guard let line = move.requestLine else { return }
-    actions.append(Action(text: line, output: "", showsOutput: false, isCommand: true, step: steps.startIndex))
+    actions.append(
+      Action(text: line, output: "", showsOutput: false, isCommand: true, step: steps.startIndex))
   }
 
   private mutating func act(

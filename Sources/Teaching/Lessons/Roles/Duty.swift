@@ -13,11 +13,13 @@ package struct Duty: Sendable {
   private static let idle: Duty = Duty(situation: "No work waits for you.", moves: [.wait])
 
   /// - Parameter nodes: as observed in `world`.
-  package static func next(for role: PlayedRole, in world: World, nodes: [Observation.Node]) -> Duty {
+  package static func next(for role: PlayedRole, in world: World, nodes: [Observation.Node]) -> Duty
+  {
     let found =
       switch role {
       case .scheduler: placing(in: world)
-      case .replicaSetController: world.userObjects(.replicaSet).lazy.compactMap { counting($0, in: world) }.first
+      case .replicaSetController:
+        world.userObjects(.replicaSet).lazy.compactMap { counting($0, in: world) }.first
       case .nodeController: nodes.lazy.compactMap { watching($0, in: world) }.first
       }
     return found ?? idle
@@ -60,14 +62,17 @@ extension Duty {
         situation: "\(name) wants \(counted(desired, "pod")), and has \(pods.count).",
         moves: moves.compactMap(\.self) + [.wait])
     }
-    let isReported = progress.isObserved && Int(progress.current) == desired && Int(progress.ready) == ready
+    let isReported =
+      progress.isObserved && Int(progress.current) == desired && Int(progress.ready) == ready
     guard !isReported else { return nil }
     let status: JSONValue = .fields([
-      "replicas": JSONValue.integer(Int64(desired)), "readyReplicas": JSONValue.integer(Int64(ready)),
+      "replicas": JSONValue.integer(Int64(desired)),
+      "readyReplicas": JSONValue.integer(Int64(ready)),
       "availableReplicas": JSONValue.integer(Int64(ready)),
       "observedGeneration": JSONValue.integer(replicaSet.metadata.generation),
     ])
-    let report = Move(.reportStatus(replicaSet: replicaSet.key), [.patching(status: status, of: replicaSet)])
+    let report = Move(
+      .reportStatus(replicaSet: replicaSet.key), [.patching(status: status, of: replicaSet)])
     return Duty(
       situation: "\(name) has \(ready) of \(desired) pods ready; its status is behind.",
       moves: [report, .wait])
@@ -78,13 +83,15 @@ extension Duty {
     guard let template = json["spec"]?["template"] else { return nil }
     let owner: JSONValue = .fields([
       "apiVersion": "apps/v1", "kind": "ReplicaSet", "name": replicaSet.key.name,
-      "uid": json["metadata"]?["uid"] ?? JSONValue.null, "controller": true, "blockOwnerDeletion": true,
+      "uid": json["metadata"]?["uid"] ?? JSONValue.null, "controller": true,
+      "blockOwnerDeletion": true,
     ])
     let metadata: JSONValue = .fields([
       "generateName": replicaSet.key.name + "-", "namespace": replicaSet.key.namespace,
       "ownerReferences": JSONValue.array([owner]),
     ])
-    let pod = template.mergePatched(with: .fields(["apiVersion": "v1", "kind": "Pod", "metadata": metadata]))
+    let pod = template.mergePatched(
+      with: .fields(["apiVersion": "v1", "kind": "Pod", "metadata": metadata]))
     guard let object = try? APIObject(json: pod, as: .pod) else { return nil }
     var request = APIRequest(.create, .pod, namespace: replicaSet.key.namespace)
     request.body = .object(object)
@@ -106,7 +113,8 @@ extension Duty {
   private static func watching(_ node: Observation.Node, in world: World) -> Duty? {
     let silence = node.heartbeatAge ?? .zero
     let isSilent = silence > suspiciousSilence
-    guard isSilent || !node.taints.isEmpty, let object = world.object(.node, ObjectKey(name: node.name))
+    guard isSilent || !node.taints.isEmpty,
+      let object = world.object(.node, ObjectKey(name: node.name))
     else { return nil }
     switch (isSilent, object.isTaintedUnreachable) {
     case (true, false) where node.ready == "True":
@@ -120,18 +128,24 @@ extension Duty {
     case (false, true):
       return Duty(
         situation: "\(node.name) sends heartbeats again, and is still tainted.",
-        moves: [Move(.removeTaint(node: node.name), [setting(isTainted: false, on: object)]), .wait])
+        moves: [
+          Move(.removeTaint(node: node.name), [setting(isTainted: false, on: object)]), .wait,
+        ])
     case (true, true), (false, false): return nil
     }
   }
 
   /// The node's pods are marked too, which takes them out of their Services.
-  private static func markingNotReady(_ node: APIObject, after silence: Span, in world: World) -> Move {
+  private static func markingNotReady(_ node: APIObject, after silence: Span, in world: World)
+    -> Move
+  {
     func status(ready: String, reason: String) -> JSONValue {
       let condition: JSONValue = .fields(["type": "Ready", "status": ready, "reason": reason])
       return .fields(["conditions": JSONValue.array([condition])])
     }
-    let pods = world.objects(.pod).filter { $0.pod?.spec.nodeName == node.key.name && $0.pod?.isMarkedReady == true }
+    let pods = world.objects(.pod).filter {
+      $0.pod?.spec.nodeName == node.key.name && $0.pod?.isMarkedReady == true
+    }
     return Move(
       .markNotReady(node: node.key.name, silence: silence),
       [.patching(status: status(ready: "Unknown", reason: "NodeStatusUnknown"), of: node)]
@@ -144,7 +158,8 @@ extension Duty {
       taints.append(.fields(["key": APIObject.unreachable, "effect": effect]))
     }
     var request = APIRequest(.patch, .node, name: node.key.name)
-    request.body = .patch(Patch(.merge, .fields(["spec": JSONValue.fields(["taints": JSONValue.array(taints)])])))
+    request.body = .patch(
+      Patch(.merge, .fields(["spec": JSONValue.fields(["taints": JSONValue.array(taints)])])))
     return request
   }
 }
@@ -154,7 +169,9 @@ extension Duty {
 extension World {
   /// The pods that a ReplicaSet counts.
   func activePods(of replicaSet: APIObject) -> [Pod] {
-    objects(.pod).compactMap(\.pod).filter { $0.metadata.controller?.uid == replicaSet.metadata.uid && $0.isCounted }
+    objects(.pod).compactMap(\.pod).filter {
+      $0.metadata.controller?.uid == replicaSet.metadata.uid && $0.isCounted
+    }
   }
 }
 
@@ -167,7 +184,8 @@ extension Pod {
 
   fileprivate var waitsForScheduler: Bool {
     guard spec.nodeName.isEmpty, isCounted, let spec = boxed.json()["spec"] else { return false }
-    return spec.string("schedulerName") == "default-scheduler" && spec.items("schedulingGates").isEmpty
+    return spec.string("schedulerName") == "default-scheduler"
+      && spec.items("schedulingGates").isEmpty
   }
 }
 
@@ -181,7 +199,8 @@ extension APIObject {
 
 extension APIRequest {
   fileprivate static func patching(status: JSONValue, of object: APIObject) -> APIRequest {
-    var request = APIRequest(.patch, object.kind, namespace: object.key.namespace, name: object.key.name)
+    var request = APIRequest(
+      .patch, object.kind, namespace: object.key.namespace, name: object.key.name)
     request.subresource = .status
     request.body = .patch(Patch(.strategicMerge, .fields(["status": status])))
     return request

@@ -49,10 +49,13 @@ package struct RoleJudge {
     copy.advance(to: copy.now + .milliseconds(100))
     guard let choice = ClusterView(copy).schedulingChoice(for: pod) else { return noAnswer }
     switch choice.verdicts[node] {
-    case .fits?: return Verdict(isRight: true, reason: "\(node) passes all of the scheduler's filters.")
+    case .fits?:
+      return Verdict(isRight: true, reason: "\(node) passes all of the scheduler's filters.")
     case .ruledOut(let forms)?:
-      return Verdict(isRight: false, reason: "The scheduler would have refused \(node): \(forms[0]).")
-    case nil: return Verdict(isRight: false, reason: "The scheduler would not have considered \(node).")
+      return Verdict(
+        isRight: false, reason: "The scheduler would have refused \(node): \(forms[0]).")
+    case nil:
+      return Verdict(isRight: false, reason: "The scheduler would not have considered \(node).")
     }
   }
 
@@ -71,7 +74,9 @@ package struct RoleJudge {
 
   private func verdict(onStatusOf key: ObjectKey) -> Verdict {
     let after = handBack(for: Self.reactionTime) { _ in false }.world
-    guard after.object(.replicaSet, key)?.workload?.progress != world.object(.replicaSet, key)?.workload?.progress
+    guard
+      after.object(.replicaSet, key)?.workload?.progress
+        != world.object(.replicaSet, key)?.workload?.progress
     else { return noAnswer }
     return Verdict(isRight: true, reason: "The \(role.title) would write that status too.")
   }
@@ -106,7 +111,9 @@ package struct RoleJudge {
   }
 
   /// Returns the copy afterwards, and the first of its steps that matches.
-  private func handBack(for span: Span, isDoneAtMatch: Bool = false, matching matches: (Step) -> Bool)
+  private func handBack(
+    for span: Span, isDoneAtMatch: Bool = false, matching matches: (Step) -> Bool
+  )
     -> (world: World, step: Step?)
   {
     var copy = Timeline(world)

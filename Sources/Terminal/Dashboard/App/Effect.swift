@@ -70,7 +70,8 @@ extension AppState {
     }
     let force = words.contains("--force")
     effects.append(
-      words.contains("--pane") ? .exportPane(path: path, format, force: force) : .export(path: path, format, force: force))
+      words.contains("--pane")
+        ? .exportPane(path: path, format, force: force) : .export(path: path, format, force: force))
   }
 
   mutating func saveLesson(_ words: [String]) {

@@ -11,7 +11,9 @@ extension AppState {
   /// The connected clients, from the longest form to the shortest.
   var clientLabels: [String] {
     let mostNames = 3
-    let names = session.clients.filter { !$0.connections.isEmpty }.map { Actor(outside: $0.program).name }
+    let names = session.clients.filter { !$0.connections.isEmpty }.map {
+      Actor(outside: $0.program).name
+    }
     guard !names.isEmpty else { return ["kubectl"] }
     let summary = counted(names.count, "client")
     return names.count > mostNames ? [summary] : [names.joined(separator: ", "), summary]

@@ -41,7 +41,9 @@ extension DashboardLoop {
     }
   }
 
-  package mutating func screenshot(as format: ExportFormat, size: (width: Int, height: Int), isPaneAlone: Bool = false)
+  package mutating func screenshot(
+    as format: ExportFormat, size: (width: Int, height: Int), isPaneAlone: Bool = false
+  )
     -> String
   {
     // Draw a new frame, so that the screenshot does not show the `:export` prompt.
@@ -61,7 +63,8 @@ extension DashboardLoop {
   }
 
   private mutating func export(
-    _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int), isPaneAlone: Bool = false
+    _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int),
+    isPaneAlone: Bool = false
   ) {
     let text = screenshot(as: format, size: size, isPaneAlone: isPaneAlone)
     do throws(FileProblem) {

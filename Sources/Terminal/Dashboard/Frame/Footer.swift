@@ -126,7 +126,8 @@ struct Footer {
     guard state.showsOutlook, let countdown = next.countdown(at: state.timeline.now),
       let words = next.sentences.last
     else { return health.present }
-    let coming = Statement("\(words) in \(countdown.remaining(at: state.timeline.now).humanDuration).")
+    let coming = Statement(
+      "\(words) in \(countdown.remaining(at: state.timeline.now).humanDuration).")
     return health.present.map { $0.followed(by: coming) } + health.present
   }
 
@@ -186,7 +187,8 @@ struct Footer {
       "This is a simulated Kubernetes cluster in virtual time; ? opens help. ",
       "A simulated cluster in virtual time. ", "A simulated cluster. ",
     ]
-    let offer = state.offersTour ? [state.keys.naming("New to Kubernetes? Press I for the tour. ")] : []
+    let offer =
+      state.offersTour ? [state.keys.naming("New to Kubernetes? Press I for the tour. ")] : []
     return (offer + forms).first { $0.count <= columns } ?? ""
   }
 

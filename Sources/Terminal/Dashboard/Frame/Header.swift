@@ -127,7 +127,9 @@ struct Header {
 
   /// The clock text. It includes milliseconds while paused or running slower than real time.
   private var clock: String {
-    if state.guidedPace != nil || state.sceneStage != nil { return String(clockText(state.timeline.now).prefix { $0 != "." }) }
+    if state.guidedPace != nil || state.sceneStage != nil {
+      return String(clockText(state.timeline.now).prefix { $0 != "." })
+    }
     let isSlow = state.speed.perMille.map { $0 < 1000 } ?? false
     let isStanding = !state.isRunning && !state.isBooting && state.seek == nil
     return isStanding || isSlow

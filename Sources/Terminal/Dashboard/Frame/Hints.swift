@@ -29,7 +29,9 @@ extension AppState {
       case "quiz" where quiz != nil: (title, priority) = ("End the quiz", 11)
       case "quiz" where showsPicture: (title, priority) = ("Quiz", 6)
       case "next-moment" where quiz != nil:
-        (title, priority) = (quiz?.question?.isRevealed == false ? "Show the answer" : "Next question", 12)
+        (title, priority) = (
+          quiz?.question?.isRevealed == false ? "Show the answer" : "Next question", 12
+        )
       case "slow-motion" where quiz != nil: continue
       case _ where own[entry.intent].flatMap({ $0 }) != nil:
         title = own[entry.intent]??.title ?? title

@@ -21,8 +21,10 @@ struct ScreenLayout: Sendable, Hashable {
 
   /// - Parameter isPicture: the overview's pictures give the rows of the boxes to their panes, and
   ///   on a short screen those of the timeline too.
-  init(width: Int, height: Int, messageRows: Int = 1, captionRows: Int = 0, isPicture: Bool = false, hasTimeline: Bool = true, hasTabs: Bool = true)
-  {
+  init(
+    width: Int, height: Int, messageRows: Int = 1, captionRows: Int = 0, isPicture: Bool = false,
+    hasTimeline: Bool = true, hasTabs: Bool = true
+  ) {
     let screen = Rect(x: 0, y: 0, width: width, height: height)
     let (top, below) = screen.cut(top: 1)
     header = top

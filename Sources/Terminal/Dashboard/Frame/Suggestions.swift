@@ -41,7 +41,8 @@ extension AppState {
       guard case .workload(let workload, _)? = health.main else {
         return Statement("press C to see what is wrong, and what repairs it")
       }
-      return Statement("press C to see what holds up the \(workload.kind.kind) \(workload.key.name)")
+      return Statement(
+        "press C to see what holds up the \(workload.kind.kind) \(workload.key.name)")
     }
     if !observation.faults.isEmpty {
       let targets = observation.faults.map { Claim.fault($0.target) }

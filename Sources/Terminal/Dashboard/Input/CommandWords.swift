@@ -45,7 +45,8 @@ struct CommandWord: Sendable {
     CommandWord("log", "show the command log", needsMore: false),
     CommandWord("keys", "list the keys", needsMore: false),
     CommandWord("request", "step through the last kubectl write", needsMore: false),
-    CommandWord("lesson", "play a lesson: lesson tour, lesson off, lesson save FILE", needsMore: false),
+    CommandWord(
+      "lesson", "play a lesson: lesson tour, lesson off, lesson save FILE", needsMore: false),
     CommandWord("help", "list the commands", needsMore: false),
     CommandWord("quit", "exit Orrery", needsMore: false),
   ]

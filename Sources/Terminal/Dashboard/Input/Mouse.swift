@@ -15,7 +15,8 @@ extension AppState {
   }
 
   private func component(at point: Point) -> RowID? {
-    guard screen == .overview, let row = geometry.components.first(where: { $0.key.contains(point) })?.value,
+    guard screen == .overview,
+      let row = geometry.components.first(where: { $0.key.contains(point) })?.value,
       case .control(let role, _) = row, PaneRows.controlRoles.contains(role)
     else { return nil }
     return row

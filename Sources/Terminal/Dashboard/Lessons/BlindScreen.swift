@@ -45,7 +45,8 @@ extension AppState {
     switch intent {
     case .toggleRun, .tick, .faster, .slower, .rewind, .forward, .back, .lesson, .themes,
       .nextTheme,
-      .big, .help, .words, .prompt, .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed, .submit:
+      .big, .help, .words, .prompt, .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed,
+      .submit:
       return false
     case .podShell, .leaveShell: return !isShellOpen
     case .move, .scroll, .filter, .copy: return overlays.isEmpty

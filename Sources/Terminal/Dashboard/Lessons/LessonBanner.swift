@@ -40,7 +40,8 @@ struct LessonBanner {
     func narration(_ choice: Int?) -> Narration {
       Narration(
         player, choice: choice, on: state.timeline, columns: min(width, StageView.widest) - 2,
-        rows: isStaged && player.phase == .running ? min(most, Self.stageRows) : most, caption: caption)
+        rows: isStaged && player.phase == .running ? min(most, Self.stageRows) : most,
+        caption: caption)
     }
     let own: Narration = narration(player.choice)
     var needed: Int = own.leastRows
@@ -83,12 +84,15 @@ struct LessonBanner {
       below.narration.hidesMessages =
         (state.sceneStage != nil || !isTall && state.prompt == nil && state.guidedPace == nil)
         && RoleBar(state: state).height == 0
-        && state.notice == nil && !state.commandLog.isVisible && state.observation.violations.isEmpty
+        && state.notice == nil && !state.commandLog.isVisible
+        && state.observation.violations.isEmpty
       let body: MainScreen.Frame = MainScreen.render(
         below, width: width, height: height - rows, theme: theme)
       frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
       frame.geometry = body.geometry
-      if state.isBig, state.sceneStage != nil { BigScreen.embolden(&frame.buffer, below: rows, theme) }
+      if state.isBig, state.sceneStage != nil {
+        BigScreen.embolden(&frame.buffer, below: rows, theme)
+      }
       frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + rows) }
       // The projector's board moves the dashboard further down.
       let inner: Int = BigScreen.inner(Point(x: 0, y: height), height: height - rows).y
@@ -153,7 +157,8 @@ struct LessonBanner {
 
   private func renderText(into frame: inout MainScreen.Frame, theme: Theme) {
     for (row, line) in pages[page].enumerated() {
-      var x: Int = 1 + (state.sceneStage == nil ? 0 : max(frame.buffer.width - StageView.widest, 0) / 2)
+      var x: Int =
+        1 + (state.sceneStage == nil ? 0 : max(frame.buffer.width - StageView.widest, 0) / 2)
       for phrase in line {
         let style: Style = state.isBig ? theme[phrase.role].adding(.bold) : theme[phrase.role]
         let width: Int = frame.buffer.text(
@@ -165,7 +170,8 @@ struct LessonBanner {
         }
         for columns in phrase.terms {
           let place = Rect(x: x + columns.lowerBound, y: area.y, width: columns.count, height: 1)
-          frame.buffer.restyle(place, Style(foreground: theme[.changed].foreground, attributes: .bold))
+          frame.buffer.restyle(
+            place, Style(foreground: theme[.changed].foreground, attributes: .bold))
         }
         for (columns, line) in phrase.commands {
           let place = Rect(x: x + columns.lowerBound, y: area.y, width: columns.count, height: 1)
@@ -181,7 +187,8 @@ struct LessonBanner {
   private func renderKeys(into frame: inout MainScreen.Frame, theme: Theme) {
     let isStaged = state.sceneStage != nil
     var own = keys + (isStaged ? [Hint("?", "Words", .char("?"), priority: 13)] : [])
-    own.append(Hint(state.label(ofReserved: "T"), isStaged ? "Dashboard" : "Hide", .ctrl("t"), priority: 6))
+    own.append(
+      Hint(state.label(ofReserved: "T"), isStaged ? "Dashboard" : "Hide", .ctrl("t"), priority: 6))
     if !player.scene.notes.isEmpty, !state.isInBrowser {
       own.append(Hint(state.label(ofReserved: "N"), "Notes", .ctrl("n"), priority: 4))
     }
@@ -271,7 +278,9 @@ struct LessonBanner {
 extension AppState {
   /// The step that is playing, in words that the lesson has introduced.
   fileprivate var stageCaption: String? {
-    guard guidedPace?.caption(in: timeline.world) != nil, let step = guidedPace?.step else { return nil }
+    guard guidedPace?.caption(in: timeline.world) != nil, let step = guidedPace?.step else {
+      return nil
+    }
     return lesson?.scene.caption(of: step)?.text
   }
 }
@@ -279,7 +288,8 @@ extension AppState {
 extension Scene {
   /// All that the learner reads before the scene runs.
   var openingText: String {
-    ([narration, task ?? "", prediction?.question ?? ""] + (prediction.map { $0.order.map($0.wording) } ?? []))
+    ([narration, task ?? "", prediction?.question ?? ""]
+      + (prediction.map { $0.order.map($0.wording) } ?? []))
       .joined(separator: " ")
   }
 }

@@ -183,7 +183,9 @@ extension AppState {
     refresh()
     guard let scene: Scene = lesson?.scene else { return }
     narration.stage = screen
-    if scene.layout != nil || scene.stage != nil || !scene.keys.isEmpty { narration.ownLayout = layout }
+    if scene.layout != nil || scene.stage != nil || !scene.keys.isEmpty {
+      narration.ownLayout = layout
+    }
     if let own = scene.layout ?? (scene.stage == nil ? nil : .picture) {
       self[OverviewScreen.self].layout = OverviewLayout(rawValue: own.rawValue) ?? .picture
     }

@@ -17,7 +17,9 @@ package struct LessonPage {
   private static let size: (width: Int, height: Int) = (80, 24)
   /// After so many steps, a scene skips to its result.
   private static let mostSteps: Int = 12
-  private static var base: Style { Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false).base }
+  private static var base: Style {
+    Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false).base
+  }
 
   /// Plays the whole lesson with its model solution.
   package init(_ lesson: Lesson) throws(ManifestProblem) {
@@ -28,7 +30,8 @@ package struct LessonPage {
       return ([], [])
     }
     guard check.passed else {
-      throw ManifestProblem(SourceLocation(file: lesson.file), "the lesson fails; --check shows where")
+      throw ManifestProblem(
+        SourceLocation(file: lesson.file), "the lesson fails; --check shows where")
     }
     for player in players { record(player) }
   }
@@ -36,10 +39,12 @@ package struct LessonPage {
   package var html: String {
     let head: JSONValue = .fields([
       "title": lesson.title, "command": lesson.startingCommand, "width": Int64(Self.size.width),
-      "background": Int64(CellBuffer.pageColours(of: Self.base).background), "scenes": JSONValue.array(scenes),
+      "background": Int64(CellBuffer.pageColours(of: Self.base).background),
+      "scenes": JSONValue.array(scenes),
     ])
     let table = rows.map { "[\($0)]" }.joined(separator: ",")
-    return PageTemplate.page(around: String(decoding: head.encoded().dropLast(), as: UTF8.self) + ",\"rows\":[\(table)]}")
+    return PageTemplate.page(
+      around: String(decoding: head.encoded().dropLast(), as: UTF8.self) + ",\"rows\":[\(table)]}")
   }
 
   // MARK: Frames
@@ -80,22 +85,29 @@ package struct LessonPage {
 
   // MARK: Texts
 
-  private static func texts(of player: LessonPlayer, after: LessonPlayer?, pictures: [JSONValue]) -> JSONValue {
+  private static func texts(of player: LessonPlayer, after: LessonPlayer?, pictures: [JSONValue])
+    -> JSONValue
+  {
     let (scene, fill) = (player.scene, player.figures.fill as (String) -> String)
     let options: [JSONValue] = (scene.prediction?.order ?? []).map { option in
       .fields([
         "label": JSONValue.string(fill(scene.prediction?.label(option) ?? "")),
         "isRight": JSONValue.bool(scene.prediction?.isRight(option) == true),
-        "feedback": JSONValue.string(after?.figures.fill(scene.prediction?.feedback[option] ?? "") ?? ""),
+        "feedback": JSONValue.string(
+          after?.figures.fill(scene.prediction?.feedback[option] ?? "") ?? ""),
       ])
     }
-    let shown = (after?.run?.actions ?? []).filter(\.showsOutput).map { "```\n\($0.text)\n\($0.output)\n```\n" }
+    let shown = (after?.run?.actions ?? []).filter(\.showsOutput).map {
+      "```\n\($0.text)\n\($0.output)\n```\n"
+    }
     let explanation = after?.figures.fill(scene.explanation) ?? ""
     return .fields([
       "title": JSONValue.string(scene.title), "narration": paragraphs(fill(scene.narration)),
-      "question": JSONValue.string(fill(scene.prediction?.question ?? "")), "options": JSONValue.array(options),
+      "question": JSONValue.string(fill(scene.prediction?.question ?? "")),
+      "options": JSONValue.array(options),
       "task": paragraphs(scene.task.map { "Task: " + fill($0) } ?? ""),
-      "solution": JSONValue.string((after?.run?.solutionActions ?? []).map(\.text).joined(separator: "\n")),
+      "solution": JSONValue.string(
+        (after?.run?.solutionActions ?? []).map(\.text).joined(separator: "\n")),
       "result": paragraphs(shown.joined() + explanation), "pictures": JSONValue.array(pictures),
     ])
   }
@@ -103,12 +115,15 @@ package struct LessonPage {
   private static func paragraphs(_ text: String) -> JSONValue {
     var found: [JSONValue] = []
     var explained: [String] = []
-    for (index, block) in text.split(separator: "```", omittingEmptySubsequences: false).enumerated() {
+    for (index, block) in text.split(separator: "```", omittingEmptySubsequences: false)
+      .enumerated()
+    {
       let lines = block.split(separator: "\n").map(String.init)
       let isCode = index % 2 == 1
       for part in isCode ? [lines.joined(separator: "\n")] : lines {
         let parts = isCode ? [phrase(part)] : phrases(of: part, explained: &explained)
-        found.append(.fields(["phrases": JSONValue.array(parts), "isCode": JSONValue.bool(isCode)]))
+        found.append(
+          .fields(["phrases": JSONValue.array(parts), "isCode": JSONValue.bool(isCode)]))
       }
     }
     return .array(found)
@@ -117,7 +132,9 @@ package struct LessonPage {
   /// Splits a line at its commands, and at the first use of each term.
   private static func phrases(of line: String, explained: inout [String]) -> [JSONValue] {
     var found: [JSONValue] = []
-    for (index, piece) in line.split(separator: "`", omittingEmptySubsequences: false).map(String.init).enumerated() {
+    for (index, piece) in line.split(separator: "`", omittingEmptySubsequences: false).map(
+      String.init
+    ).enumerated() {
       guard index % 2 == 0 else {
         found.append(.fields(["text": JSONValue.string(piece), "isCode": JSONValue.bool(true)]))
         continue
@@ -126,7 +143,8 @@ package struct LessonPage {
       for use in Glossary.occurrences(in: piece) where !explained.contains(use.term.name) {
         explained.append(use.term.name)
         found.append(phrase(String(piece[start..<use.range.lowerBound])))
-        found.append(phrase(String(piece[use.range]), meaning: "\(use.term.name): \(use.term.meaning)"))
+        found.append(
+          phrase(String(piece[use.range]), meaning: "\(use.term.name): \(use.term.meaning)"))
         start = use.range.upperBound
       }
       found.append(phrase(String(piece[start...])))
@@ -135,6 +153,8 @@ package struct LessonPage {
   }
 
   private static func phrase(_ text: String, meaning: String? = nil) -> JSONValue {
-    .fields(["text": JSONValue.string(text), "meaning": meaning.map(JSONValue.string) ?? JSONValue.null])
+    .fields([
+      "text": JSONValue.string(text), "meaning": meaning.map(JSONValue.string) ?? JSONValue.null,
+    ])
   }
 }

@@ -27,7 +27,10 @@ struct Narration {
   private var columns: Int
 
   /// - Parameter caption: the step that is playing, if it is told here and not under the picture.
-  init(_ player: LessonPlayer, choice: Int?, on timeline: WorldTimeline, columns: Int, rows: Int, caption: String? = nil) {
+  init(
+    _ player: LessonPlayer, choice: Int?, on timeline: WorldTimeline, columns: Int, rows: Int,
+    caption: String? = nil
+  ) {
     self.columns = columns
     switch (player.phase, player.run) {
     case (.summary, _):
@@ -37,7 +40,7 @@ struct Narration {
         wrap("End of the lesson. \(score)", .title),
         wrap(player.lesson.objective.isEmpty ? "" : "Test yourself: " + player.lesson.objective),
       ]
-    case (.running, let run?): 
+    case (.running, let run?):
       let told = Array(wrap(caption ?? "", .changed).prefix(max(rows - 1, 0)))
       blocks = [progress(player, run, rows: rows - told.count) + told]
     case (.result, let run?): blocks = run.passed ? result(player, run, choice) : failure(run)
@@ -92,7 +95,8 @@ struct Narration {
 
   /// The later rows of a list's item hang under its first word.
   private func item(_ paragraph: String) -> [Line] {
-    guard let bullet = paragraph.prefixMatch(of: /\s*(?:[-*]|\d+\.)\s/)?.0, bullet.count < columns / 2
+    guard let bullet = paragraph.prefixMatch(of: /\s*(?:[-*]|\d+\.)\s/)?.0,
+      bullet.count < columns / 2
     else { return wrap(paragraph) }
     var narrower = self
     narrower.columns -= bullet.count
@@ -138,7 +142,9 @@ struct Narration {
 
   private func intro(_ player: LessonPlayer) -> [[Line]] {
     let figures: Figures = player.start.state.figures
-    var blocks: [[Line]] = [passage(figures.fill(player.scene.narration), introducing: player.scene.openingTerms)]
+    var blocks: [[Line]] = [
+      passage(figures.fill(player.scene.narration), introducing: player.scene.openingTerms)
+    ]
     if let prediction: Prediction = player.scene.prediction {
       let options: [Phrase] = prediction.order.map {
         Phrase(
@@ -224,7 +230,9 @@ struct Narration {
       if prediction.isRight(choice) {
         verdict.append(Phrase(text: "You were right.", role: .ok))
       } else if let choice {
-        verdict.append(Phrase(text: "You chose: " + label(choice), role: prediction.answer == nil ? .info : .warn))
+        verdict.append(
+          Phrase(
+            text: "You chose: " + label(choice), role: prediction.answer == nil ? .info : .warn))
         feedback = wrap(player.start.state.figures.fill(prediction.feedback[choice] ?? ""), .warn)
       }
     }
@@ -239,7 +247,8 @@ struct Narration {
     }
     return [
       flow(verdict) + feedback, output,
-      passage(run.state.figures.fill(player.scene.explanation), introducing: player.scene.resultTerms),
+      passage(
+        run.state.figures.fill(player.scene.explanation), introducing: player.scene.resultTerms),
     ]
   }
 

@@ -210,10 +210,11 @@ extension AppState {
       guard case .control(let role, _) = $0.value else { return false }
       return [target.text, "kube-" + target.text].contains(role.name)
     }
-    return Array(labels.keys) + geometry.spots.filter {
-      guard case .pod(let uid)? = row($0.pane, $0.index) else { return false }
-      return observation.pods[uid]?.key.name == target.text && !$0.rect.isEmpty
-    }.map(\.rect)
+    return Array(labels.keys)
+      + geometry.spots.filter {
+        guard case .pod(let uid)? = row($0.pane, $0.index) else { return false }
+        return observation.pods[uid]?.key.name == target.text && !$0.rect.isEmpty
+      }.map(\.rect)
   }
 
   /// Highlights the focus, keeps its card or row as it is, and dims all else but faults. Nothing is

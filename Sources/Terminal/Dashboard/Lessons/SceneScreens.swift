@@ -91,13 +91,16 @@ struct SceneScreens {
   /// The terms that are on the screen before a lesson has introduced them.
   var termProblems: [String] {
     let scene = player.scene
-    let asides = scene.hints + (scene.prediction?.feedback.sorted { $0.key < $1.key }.map(\.value) ?? [])
+    let asides =
+      scene.hints + (scene.prediction?.feedback.sorted { $0.key < $1.key }.map(\.value) ?? [])
     let early = ([opening.buffer.runningText] + asides).joined(separator: " ")
     // A request's path is shown as it is sent.
-    let late = results.map(\.buffer.runningText).joined(separator: " ").replacing(/\/apis?\/\S+/, with: "")
+    let late = results.map(\.buffer.runningText).joined(separator: " ").replacing(
+      /\/apis?\/\S+/, with: "")
     let stillUnknown = scene.unknownTerms.filter { !scene.resultTerms.contains($0) }
     let found =
-      Glossary.terms(in: early, among: scene.unknownTerms) + Glossary.terms(in: late, among: stillUnknown)
+      Glossary.terms(in: early, among: scene.unknownTerms)
+      + Glossary.terms(in: late, among: stillUnknown)
     return found.map {
       "the term \"\($0.name)\" is on the screen before it is introduced: "
         + "mark it as [[\($0.name)]] here or earlier, or take it off the stage"
@@ -111,7 +114,8 @@ struct SceneScreens {
     let subjects = Glossary.terms(in: scene.title + ". " + scene.narration, among: Glossary.all)
     return subjects.compactMap { term in
       guard let part = term.part, !stage.has(part) else { return nil }
-      return "the text is about \"\(term.name)\", which is not drawn: add \(part.rawValue) to the stage"
+      return
+        "the text is about \"\(term.name)\", which is not drawn: add \(part.rawValue) to the stage"
     }
   }
 

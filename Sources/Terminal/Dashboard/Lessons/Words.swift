@@ -31,7 +31,8 @@ extension AppState {
   }
 
   mutating func openNotes() {
-    guard classCommands == nil || !isInBrowser, let notes = lesson?.scene.notes, !notes.isEmpty else {
+    guard classCommands == nil || !isInBrowser, let notes = lesson?.scene.notes, !notes.isEmpty
+    else {
       return say("This scene has no speaker's notes.")
     }
     let lines = (lesson?.figures.fill(notes) ?? notes).split(separator: "\n")
@@ -41,5 +42,7 @@ extension AppState {
 
 extension CellBuffer {
   /// The text with single spaces, so that a term is found even where a line breaks inside it.
-  var runningText: String { plainText().split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+  var runningText: String {
+    plainText().split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
 }

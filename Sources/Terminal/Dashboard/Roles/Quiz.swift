@@ -53,8 +53,12 @@ extension Quiz.Question {
     }
     // An unusual actor has no place of its own, so it gets one by chance.
     let unusualPlace = Int(chance.below(UInt64(Self.usualActors.count)))
-    func place(_ actor: Actor?) -> Int { Self.usualActors.firstIndex { $0?.name == actor?.name } ?? unusualPlace }
-    self.init(number: number, options: options.sorted { place($0) < place($1) }, step: step, chain: chain, moment: moment)
+    func place(_ actor: Actor?) -> Int {
+      Self.usualActors.firstIndex { $0?.name == actor?.name } ?? unusualPlace
+    }
+    self.init(
+      number: number, options: options.sorted { place($0) < place($1) }, step: step, chain: chain,
+      moment: moment)
   }
 
   var answer: Int { options.firstIndex { $0?.name == step?.actor.name } ?? 0 }
@@ -92,7 +96,8 @@ extension AppState {
   mutating func followQuiz() {
     guard let current = quiz, seek == nil else { return }
     if let question = current.question {
-      let isRewound = moment.branch != question.moment.branch || moment.events < question.moment.events
+      let isRewound =
+        moment.branch != question.moment.branch || moment.events < question.moment.events
       let isOvertaken = question.isRevealed ? isRewound : moment != question.moment
       guard isOvertaken || isRunning else { return }
       quiz?.question = nil
@@ -100,7 +105,8 @@ extension AppState {
     guard !isRunning else { return }
     switch session.outlook {
     // Neither the user nor the application's users are components.
-    case .step(let entry, _) where [.user, .setup, .callers].contains(entry.step.actor): run([.nextStep])
+    case .step(let entry, _) where [.user, .setup, .callers].contains(entry.step.actor):
+      run([.nextStep])
     case .step(let entry, _): ask(about: entry.step)
     case .quiet: ask(about: nil)
     case .unknown, .looking, .sceneEnds: break
@@ -110,10 +116,14 @@ extension AppState {
   private mutating func ask(about step: Step?) {
     var story = Story(before: timeline)
     let limit = guidedPace?.firstUnshown ?? TraceID(.max)
-    let shown = story.catchUp(with: timeline).filter { !$0.isRepeat && $0.step.id < limit }.map(\.step)
-    let chain = shown.lastIndex { $0.actor == .user }.map { shown[$0...].filter { $0.actor != .callers } } ?? []
+    let shown = story.catchUp(with: timeline).filter { !$0.isRepeat && $0.step.id < limit }.map(
+      \.step)
+    let chain =
+      shown.lastIndex { $0.actor == .user }.map { shown[$0...].filter { $0.actor != .callers } }
+      ?? []
     questionsAsked += 1
-    quiz = Quiz(question: Quiz.Question(number: questionsAsked, step: step, chain: chain, at: moment))
+    quiz = Quiz(
+      question: Quiz.Question(number: questionsAsked, step: step, chain: chain, at: moment))
     notice = nil
   }
 
@@ -131,7 +141,11 @@ extension AppState {
     guard context == .main, let question = quiz?.question, case .character(let letter, []) = key,
       let option = Quiz.letters.firstIndex(of: letter)
     else { return false }
-    if question.isRevealed { say("Press N for the next question") } else { quiz?.question?.choice = option }
+    if question.isRevealed {
+      say("Press N for the next question")
+    } else {
+      quiz?.question?.choice = option
+    }
     return true
   }
 }

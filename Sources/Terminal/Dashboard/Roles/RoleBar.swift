@@ -26,28 +26,44 @@ struct RoleBar {
     // A stage does not name a component that it has yet to introduce.
     let isNamed = state.sceneStage == nil
     let forms = (isNamed ? ["are the \(role.title). \(duty.situation)"] : []) + [duty.situation]
-    put(forms.fitting(lines.width), theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
-    renderChoices(duty.moves.map(\.label), chosen: state.chosenMove(of: duty), into: &frame, in: lines.row(1), theme)
+    put(
+      forms.fitting(lines.width), theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
+    renderChoices(
+      duty.moves.map(\.label), chosen: state.chosenMove(of: duty), into: &frame, in: lines.row(1),
+      theme)
     guard let result = state.lastMove, rect.height >= 4 else { return }
     let wide = rect.inset(horizontal: 1)
     put("You sent " + result.request, theme[.info], into: &frame, in: wide.row(2), theme)
-    renderVerdict(result.verdict.isRight, result.verdict.reason, into: &frame, in: wide.row(3), theme)
+    renderVerdict(
+      result.verdict.isRight, result.verdict.reason, into: &frame, in: wide.row(3), theme)
   }
 
-  private func render(_ quiz: Quiz, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme) {
+  private func render(
+    _ quiz: Quiz, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme
+  ) {
     let lines = label(" QUIZ ", into: &frame, in: rect, theme)
     guard let question = quiz.question else {
       let text = state.isRunning ? "Press N to stop the clock and be asked." : "Looking ahead…"
-      return put(text.replacing("…", with: theme.glyphs.ellipsis), theme[.info], into: &frame, in: lines, theme)
+      return put(
+        text.replacing("…", with: theme.glyphs.ellipsis), theme[.info], into: &frame, in: lines,
+        theme)
     }
-    put(chain(of: question, columns: lines.width), theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
+    put(
+      chain(of: question, columns: lines.width), theme[.text].adding(.bold), into: &frame,
+      in: lines.row(0), theme)
     guard question.isRevealed else {
-      let isShort = question.labels().map { $0.count + 2 + Self.gap.count }.reduce(0, +) > lines.width
-      return renderChoices(question.labels(isShort: isShort), chosen: question.choice, into: &frame, in: lines.row(1), theme)
+      let isShort =
+        question.labels().map { $0.count + 2 + Self.gap.count }.reduce(0, +) > lines.width
+      return renderChoices(
+        question.labels(isShort: isShort), chosen: question.choice, into: &frame, in: lines.row(1),
+        theme)
     }
     let room = rect.width - " Wrong. ".count - 1
-    let answer = question.step?.captions.fitting(room)?.text ?? "Nobody acts until you change something."
-    renderVerdict(question.choice.map { $0 == question.answer }, answer, into: &frame, in: rect.inset(horizontal: 1).row(1), theme)
+    let answer =
+      question.step?.captions.fitting(room)?.text ?? "Nobody acts until you change something."
+    renderVerdict(
+      question.choice.map { $0 == question.answer }, answer, into: &frame,
+      in: rect.inset(horizontal: 1).row(1), theme)
   }
 
   /// `1 you  2 deployment  3 Who acts next?`, without its first links if it is too long.
@@ -59,7 +75,9 @@ struct RoleBar {
   }
 
   /// Returns the area beside the label.
-  private func label(_ text: String, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme) -> Rect {
+  private func label(
+    _ text: String, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme
+  ) -> Rect {
     let (label, rest) = rect.cut(left: Self.labelWidth)
     let style = Style(foreground: theme[.changed].foreground, attributes: [.bold, .reverse])
     frame.buffer.spans([Span(text, style)], in: label)
@@ -67,12 +85,21 @@ struct RoleBar {
   }
 
   /// Choices that do not fit scroll, so that the chosen one stays in view.
-  private func renderChoices(_ labels: [String], chosen: Int?, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme) {
+  private func renderChoices(
+    _ labels: [String], chosen: Int?, into frame: inout MainScreen.Frame, in row: Rect,
+    _ theme: Theme
+  ) {
     let texts = labels.map { " " + $0.escapingControls + " " }
     let margin = theme.glyphs.ellipsis.count
-    func width(from first: Int) -> Int { texts[first...(chosen ?? 0)].map { $0.count + 1 }.reduce(0, +) }
-    let first = (0...(chosen ?? 0)).first { width(from: $0) + 2 * margin <= row.width } ?? chosen ?? 0
-    var x = row.x + (first > 0 ? frame.buffer.text(theme.glyphs.ellipsis, x: row.x, y: row.y, style: theme[.dim]) : 0)
+    func width(from first: Int) -> Int {
+      texts[first...(chosen ?? 0)].map { $0.count + 1 }.reduce(0, +)
+    }
+    let first =
+      (0...(chosen ?? 0)).first { width(from: $0) + 2 * margin <= row.width } ?? chosen ?? 0
+    var x =
+      row.x
+      + (first > 0
+        ? frame.buffer.text(theme.glyphs.ellipsis, x: row.x, y: row.y, style: theme[.dim]) : 0)
     for index in first..<texts.count {
       guard index == first || x + texts[index].count + margin <= row.right else {
         _ = frame.buffer.text(theme.glyphs.ellipsis, x: x, y: row.y, style: theme[.dim])
@@ -87,13 +114,18 @@ struct RoleBar {
     }
   }
 
-  private func renderVerdict(_ isRight: Bool?, _ reason: String, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme) {
+  private func renderVerdict(
+    _ isRight: Bool?, _ reason: String, into frame: inout MainScreen.Frame, in row: Rect,
+    _ theme: Theme
+  ) {
     let word = isRight.map { $0 ? "Right. " : "Wrong. " } ?? ""
     frame.buffer.spans([Span(word, theme[isRight == true ? .ok : .error].adding(.bold))], in: row)
     put(reason, theme[.text], into: &frame, in: row.cut(left: word.count).rest, theme)
   }
 
-  private func put(_ text: String, _ style: Style, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme) {
+  private func put(
+    _ text: String, _ style: Style, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme
+  ) {
     frame.buffer.line(text.escapingControls, in: row, style: style, ellipsis: theme.glyphs.ellipsis)
   }
 }

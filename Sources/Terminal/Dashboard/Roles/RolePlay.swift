@@ -31,9 +31,13 @@ extension AppState {
     return sceneStage?.has(.role) == false ? nil : timeline.world.playedRoles.last
   }
 
-  var duty: Duty? { playedRole.map { Duty.next(for: $0, in: timeline.world, nodes: observation.nodes) } }
+  var duty: Duty? {
+    playedRole.map { Duty.next(for: $0, in: timeline.world, nodes: observation.nodes) }
+  }
 
-  func chosenMove(of duty: Duty) -> Int { duty.moves.firstIndex { $0.label == rolePlay.chosen } ?? 0 }
+  func chosenMove(of duty: Duty) -> Int {
+    duty.moves.firstIndex { $0.label == rolePlay.chosen } ?? 0
+  }
 
   /// Nil after a rewind to before the move.
   var lastMove: RolePlay.Result? {
@@ -61,12 +65,16 @@ extension AppState {
       ("r", .replicaSetController, "keep up the number of pods"),
       ("n", .nodeController, "notice a node that is silent"),
     ]
-    return roles.map { MenuItem($0.key, "Be the \($0.role.title)", $0.work, .intent(.takeRole($0.role))) }
+    return roles.map {
+      MenuItem($0.key, "Be the \($0.role.title)", $0.work, .intent(.takeRole($0.role)))
+    }
   }
 
   /// Returns false for an intent that the role leaves to the dashboard.
   mutating func takeRoleIntent(_ intent: Intent) -> Bool {
-    guard context == .main, [.move(.left), .move(.right), .open].contains(intent), let duty else { return false }
+    guard context == .main, [.move(.left), .move(.right), .open].contains(intent), let duty else {
+      return false
+    }
     let index = chosenMove(of: duty)
     switch intent {
     case .move(.left): choose(duty.moves[(index + duty.moves.count - 1) % duty.moves.count])
@@ -85,7 +93,9 @@ extension AppState {
     }
     guard let moves = duty?.moves else { return false }
     let clickedRow = row(at: point)
-    let move = moves.enumerated().first { $0.offset == index || clickedRow == .node($0.element.label) }?.element
+    let move = moves.enumerated().first {
+      $0.offset == index || clickedRow == .node($0.element.label)
+    }?.element
     guard let move else { return false }
     choose(move)
     make(move)
@@ -107,7 +117,8 @@ extension AppState {
     commandLog.isVisible = false
     run([.makeMove(move)])
     guard let request = move.requestLine, let verdict else { return rolePlay.result = nil }
-    rolePlay.result = RolePlay.Result(request: request, verdict: verdict, branch: timeline.branchID, at: before)
+    rolePlay.result = RolePlay.Result(
+      request: request, verdict: verdict, branch: timeline.branchID, at: before)
   }
 }
 

@@ -137,7 +137,8 @@ extension AppState {
       case .diff(let reference, let from, let to):
         sheet.update(diffLines(reference, from: from, to: to))
       case .log: sheet.update(commandLog.lines)
-      case .help, .firstKeys, .commands, .drill, .why, .comparison, .whatIf, .message, .notices, .words:
+      case .help, .firstKeys, .commands, .drill, .why, .comparison, .whatIf, .message, .notices,
+        .words:
         continue
       }
       overlays[index] = .sheet(sheet)

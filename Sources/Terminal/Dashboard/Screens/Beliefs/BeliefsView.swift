@@ -26,7 +26,8 @@ struct BeliefsView {
     let (head, body) = inner.cut(top: 2)
     renderStored(beliefs.truth, &canvas, in: head)
     if let reality = canvas.context.cluster.reality(of: subject) {
-      canvas.line([canvas.span(" in truth, ", .dim), canvas.span(reality, .title)], in: head, row: 1)
+      canvas.line(
+        [canvas.span(" in truth, ", .dim), canvas.span(reality, .title)], in: head, row: 1)
     }
     let (list, last) = body.cut(
       bottom: max(min(max(body.height / 4, 4), 12), body.height - max(beliefs.rows.count, 1) - 2))

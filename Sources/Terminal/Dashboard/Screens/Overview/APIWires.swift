@@ -34,7 +34,9 @@ struct APIWires {
   /// The row in which the workers' wires meet.
   private var busRow: Int { rect.y + (hasHub ? 2 : 0) }
 
-  mutating func render(_ traffic: StepTraffic, into circuit: inout Circuit, _ canvas: inout Canvas, clip: Rect) {
+  mutating func render(
+    _ traffic: StepTraffic, into circuit: inout Circuit, _ canvas: inout Canvas, clip: Rect
+  ) {
     guard !rect.isEmpty, !masters.isEmpty else { return }
     for index in ends.indices where rect.height == 1 {
       // In a single row, a worker's mark must not be taken for a master's.
@@ -133,12 +135,15 @@ struct APIWires {
     }
     canvas.join(end.edge)
     let heartbeat = end.heartbeats[0]
-    guard heartbeat != .none, canvas.context.parts.has(.heartbeats) || !node.isPowered else { return }
+    guard heartbeat != .none, canvas.context.parts.has(.heartbeats) || !node.isPowered else {
+      return
+    }
     var sign = canvas.mark(
       heartbeat == .stopped ? .cut : heartbeat == .late ? .lateHeartbeat : .heartbeat)
     if heartbeat == .fresh { sign.style = sign.style.adding([.bold, .reverse]) }
     canvas.put(sign, at: end.place, clip: clip)
-    guard canvas.context.parts.has(.heartbeats), end.place.y != busRow, end.place.y < rect.bottom, heartbeat == .stopped || heartbeat == .late,
+    guard canvas.context.parts.has(.heartbeats), end.place.y != busRow, end.place.y < rect.bottom,
+      heartbeat == .stopped || heartbeat == .late,
       let age = node.heartbeatAge
     else { return }
     let next =
@@ -150,10 +155,14 @@ struct APIWires {
       at: Point(x: end.place.x + 2, y: end.place.y), clip: clip)
   }
 
-  private func renderHub(_ traffic: StepTraffic, into circuit: inout Circuit, _ canvas: inout Canvas) {
+  private func renderHub(
+    _ traffic: StepTraffic, into circuit: inout Circuit, _ canvas: inout Canvas
+  ) {
     guard hasHub else {
       guard !wiring.hasBalancer else { return }
-      let label = [Span(" "), canvas.mark(.dead), Span(" \(HubRow.balancer) ", canvas.colour(.error))]
+      let label = [
+        Span(" "), canvas.mark(.dead), Span(" \(HubRow.balancer) ", canvas.colour(.error)),
+      ]
       return canvas.line(label, in: rect.row(0).centered(width: label.width, height: 1))
     }
     HubRow(wiring: wiring, row: rect.row(1), hub: hub, isUserSending: traffic.isUsers)

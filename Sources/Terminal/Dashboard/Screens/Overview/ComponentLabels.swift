@@ -10,7 +10,8 @@ extension Canvas {
     else { return nil }
     let (state, names) = markAndNames(of: process, columns: columns)
     // Only a single word may touch its mark.
-    let name = names.first { $0.count + ($0.contains(where: \.isWhitespace) ? 2 : 1) <= columns } ?? ""
+    let name =
+      names.first { $0.count + ($0.contains(where: \.isWhitespace) ? 2 : 1) <= columns } ?? ""
     let words = (name.isEmpty || name.count + 2 > columns ? "" : " ") + name
     if isSelected(RowID(role, on: node.name)), context.parts.isMap || role != .etcd {
       let sign = context.parts.isMap ? mark(state).text : glyphs.selected
@@ -33,12 +34,16 @@ extension Canvas {
   private func markAndNames(of process: Process, columns: Int) -> (Mark, [String]) {
     let names = process.role.cardNames
     let observation = context.observation
-    if context.parts.has(.raft), let member = observation.members.first(where: { $0.process == process.id }) {
+    if context.parts.has(.raft),
+      let member = observation.members.first(where: { $0.process == process.id })
+    {
       // All members have their roles written out, or none.
       guard member.state == .running, columns >= "* etcd follower".count else {
         return (Mark(member), names)
       }
-      return (Mark(member), ["etcd " + (member.isReachable ? EtcdPane.word(member) : "cut off")] + names)
+      return (
+        Mark(member), ["etcd " + (member.isReachable ? EtcdPane.word(member) : "cut off")] + names
+      )
     }
     switch process.state {
     case .stopped: return (.dead, names)

@@ -50,7 +50,8 @@ struct HubRow {
 
   private func clientLabel(_ canvas: borrowing Canvas) -> [Span] {
     let arrow = canvas.glyphs.alphabet == .ascii ? " --> " : " ──▶ "
-    let name = canvas.context.clientLabels.fitting(hub - row.x - arrow.count - Self.balancer.count / 2 - 1)
+    let name = canvas.context.clientLabels.fitting(
+      hub - row.x - arrow.count - Self.balancer.count / 2 - 1)
     return [
       Span(name, isUserSending ? canvas.litStyle : canvas.colour(.text)),
       Span(arrow, canvas.colour(isUserSending ? .changed : APIWires.role)),
@@ -80,7 +81,10 @@ struct HubRow {
     let whole = counted(count, Self.balancer)
     let forms =
       canvas.context.parts.isMap
-      ? ["\(whole)\(address), \(disks)", "\(whole), \(disks)", "\(count) LB, \(disks)", "\(count) LB"]
+      ? [
+        "\(whole)\(address), \(disks)", "\(whole), \(disks)", "\(count) LB, \(disks)",
+        "\(count) LB",
+      ]
       : [whole + address, whole, "\(count)"]
     let besideBalancer = canvas.context.parts.isMap ? 21 : 8
     let text = forms.fitting(row.right - hub - besideBalancer - "cloud:  ".count)

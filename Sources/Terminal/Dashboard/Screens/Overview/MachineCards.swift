@@ -41,10 +41,12 @@ struct MachineCards {
   private func renderCells(_ canvas: inout Canvas, in area: Rect) -> [APIWires.End] {
     let context = canvas.context
     let (cells, last) = area.cut(bottom: context.parts.isMap ? 1 : 0)
-    let ends = NodeCells(picture: picture, heartbeats: rows.wiring.heartbeats).render(&canvas, in: cells)
+    let ends = NodeCells(picture: picture, heartbeats: rows.wiring.heartbeats).render(
+      &canvas, in: cells)
     let selected = context.selectedMachine.flatMap(context.observation.nodes.named)
     guard !last.isEmpty,
-      let node = selected?.isWorker == true ? selected : context.observation.nodes.first(where: \.isWorker)
+      let node = selected?.isWorker == true
+        ? selected : context.observation.nodes.first(where: \.isWorker)
     else { return ends }
     let (name, rest) = last.cut(left: node.name.count + 2)
     canvas.line(" " + node.name, .title, in: name)
@@ -76,7 +78,8 @@ struct MachineCards {
     for first in stride(from: 0, to: workers.count, by: columns) {
       let own = workers[first...].prefix(columns)
       let places = Self.row(
-        of: own.count, in: rest.cut(top: plan.worker).top, widest: MachinePlan.widestWorker, columns: columns)
+        of: own.count, in: rest.cut(top: plan.worker).top, widest: MachinePlan.widestWorker,
+        columns: columns)
       for (index, place) in zip(own, places) where canvas.context.parts.draws(nodes[index]) {
         let node = nodes[index]
         renderWorker(node, &canvas, in: place)
@@ -135,7 +138,9 @@ struct MachineCards {
       if let row = takeRow(leaving: max(tiles.count, 1)) {
         canvas.line(forms.fitting(row.width), .info, in: row)
       }
-    } else if canvas.context.parts.stage == nil, inner.height > rows.capacity + 1, let row = takeRow(leaving: 0) {
+    } else if canvas.context.parts.stage == nil, inner.height > rows.capacity + 1,
+      let row = takeRow(leaving: 0)
+    {
       let (used, all) = (coresText(node.cpuRequested), coresText(node.cpuAllocatable))
       let forms = ["\(used) of \(all) CPUs requested", "requests \(used)/\(all) CPU", ""]
       canvas.line(forms.fitting(row.width), in: row)
@@ -148,7 +153,8 @@ struct MachineCards {
   }
 
   /// How often the card's most troubled pod has been restarted; nil if none has.
-  private func restarts(among tiles: [ClusterPicture.Tile], _ canvas: borrowing Canvas) -> [String]? {
+  private func restarts(among tiles: [ClusterPicture.Tile], _ canvas: borrowing Canvas) -> [String]?
+  {
     let pods = canvas.context.observation.pods
     let counts = tiles.compactMap { pods[$0.uid] }.map { ($0.key.name, $0.summary.restarts) }
     guard let (name, count) = counts.max(by: { $0.1 < $1.1 }), count > 0 else { return nil }
@@ -162,7 +168,8 @@ struct MachineCards {
       let own = canvas.context.cluster.object(.node, ObjectKey(name: node.name))?.metadata.labels
     else { return nil }
     // A label with a prefix is one of the cluster's own.
-    let keys = hasAll ? own.entries.map(\.key).filter { !$0.contains("/") } : Array(picture.wantedLabels)
+    let keys =
+      hasAll ? own.entries.map(\.key).filter { !$0.contains("/") } : Array(picture.wantedLabels)
     let found = keys.filter { $0 != "kubernetes.io/hostname" }.compactMap { key in
       own[key].map { (key: key, value: $0) }
     }

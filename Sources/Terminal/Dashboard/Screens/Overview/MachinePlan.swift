@@ -63,7 +63,8 @@ extension MachinePlan {
     let cardWidth = Self.cardWidth(context.masters.count, in: width, Self.widestMaster)
     let ownRows = [
       1, cardWidth < MasterCard.leastWidth ? 1 : 0, parts.has(.cloudControllerManager) ? 1 : 0,
-      AgentRows.height(of: parts.agents(onWorker: false), inCardOfWidth: cardWidth), isRoomy ? 1 : 0,
+      AgentRows.height(of: parts.agents(onWorker: false), inCardOfWidth: cardWidth),
+      isRoomy ? 1 : 0,
     ]
     master = context.masters.isEmpty ? 0 : Self.edges + ownRows.reduce(0, +)
   }

@@ -17,7 +17,8 @@ struct MachineRows: Sendable {
     self.picture = picture
     wiring = context.cluster.wiring(context.observation)
     let nodes = context.observation.nodes.prefix(200)
-    capacity = Self.steady(nodes.map { picture.tiles(on: $0.name).count }.max() ?? 0, last?.capacity)
+    capacity = Self.steady(
+      nodes.map { picture.tiles(on: $0.name).count }.max() ?? 0, last?.capacity)
     guard hasVerdicts else { return }
     if let step = context.step, let pod = step.scheduledPod {
       // The scheduler goes on to the next pods while the step is still shown.

@@ -63,7 +63,8 @@ struct MasterCard {
 
   private func renderWireToEtcd(_ canvas: inout Canvas, from top: Int, through bottom: Int) {
     guard canvas.context.parts.has(.etcd), top <= bottom else { return }
-    let wire = Span(String(canvas.glyphs.box.vertical), canvas.colour(isWriting ? .changed : APIWires.role))
+    let wire = Span(
+      String(canvas.glyphs.box.vertical), canvas.colour(isWriting ? .changed : APIWires.role))
     for y in top...bottom { canvas.put(wire, at: Point(x: lowerTap, y: y), clip: rect) }
     guard !rows.wiring.storers.contains(node.name) else { return }
     canvas.put(canvas.mark(.cut), at: Point(x: lowerTap, y: bottom), clip: rect)
@@ -73,7 +74,8 @@ struct MasterCard {
     let bottom = rect.row(rect.height - 1).inset(horizontal: 1)
     // The scheduler's verdict shares the edge, and moves the API server aside.
     let left = bottom.cut(right: bottom.width >= 21 ? 14 : 5).rest
-    let taken = renderBelief(&canvas, in: left) ?? canvas.verdict(on: node, of: rows.choice?.choice, in: left)
+    let taken =
+      renderBelief(&canvas, in: left) ?? canvas.verdict(on: node, of: rows.choice?.choice, in: left)
     if var spans = canvas.label(of: .apiServer, on: node, columns: bottom.width - taken - 2) {
       if isWriting, spans.count > 1, spans[1].style != canvas.litStyle {
         spans[1].style = canvas.colour(.changed)
@@ -153,7 +155,8 @@ struct MasterCard {
   private func renderCloudController(_ canvas: inout Canvas, in row: Rect) {
     let beside = row.cut(left: lowerTap + 5 - row.x).rest
     let place = beside.width >= "* cloud controller".count ? beside : row
-    guard let spans = canvas.label(of: .cloudControllerManager, on: node, columns: place.width) else { return }
+    guard let spans = canvas.label(of: .cloudControllerManager, on: node, columns: place.width)
+    else { return }
     let aligned = place == row ? row.centered(width: spans.width, height: 1) : place
     canvas.draw(spans, of: .cloudControllerManager, on: node.name, in: aligned)
   }

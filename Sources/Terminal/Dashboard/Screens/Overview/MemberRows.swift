@@ -12,7 +12,9 @@ struct MemberRows {
     let observation = canvas.context.observation
     let members = observation.members
     var quorum = canvas.context.quorumLine(columns: rect.width - 14)
-    if members.count >= rect.height, observation.spareMembers >= 0, observation.alarms.isEmpty, canvas.context.next != nil {
+    if members.count >= rect.height, observation.spareMembers >= 0, observation.alarms.isEmpty,
+      canvas.context.next != nil
+    {
       let count = "\(observation.healthyMembers) of \(observation.voters)"
       quorum = ["\(count) up, can lose \(observation.spareMembers)", "\(count) up"].fitting(
         rect.width - 14)

@@ -105,7 +105,9 @@ struct NodeCells {
           style: members.contains(selected) ? style.adding(.reverse) : style, clip: body)
         let row = RowID.node(canvas.context.observation.nodes[worst].name)
         let isMap = canvas.context.parts.isMap
-        guard let index = isMap ? canvas.context.rows.index(of: row, in: .map) : worst else { continue }
+        guard let index = isMap ? canvas.context.rows.index(of: row, in: .map) : worst else {
+          continue
+        }
         canvas.frame.geometry.spots.append(
           ScreenGeometry.Spot(pane: isMap ? .map : .nodes, index: index, rect: place))
       }

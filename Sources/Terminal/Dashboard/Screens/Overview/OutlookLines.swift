@@ -44,7 +44,8 @@ struct OutlookLines {
     guard !context.isBooting else { return .pending }
     guard context.snapshot.health.isWell else { return .warn }
     // A cordon may be what is left of a drain that has given up.
-    let isUnfinished = context.runningCommand != nil || context.observation.nodes.contains(where: \.isCordoned)
+    let isUnfinished =
+      context.runningCommand != nil || context.observation.nodes.contains(where: \.isCordoned)
     return isUnfinished ? .pending : .ok
   }
 

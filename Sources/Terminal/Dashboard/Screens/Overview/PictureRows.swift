@@ -27,8 +27,12 @@ struct PictureRows: RowSource {
     let hasApplication = stage?.has(.application) ?? (isApplicationAlone || isWide)
     let application = hasApplication ? context.cluster.application(picture) : nil
     self.application = application
-    let shown = context.snapshot.log.rows.prefix { $0.step.id < context.firstUnshownStep ?? TraceID(.max) }
-    actions = stage.map { $0.has(.actions) ? shown.suffix(40).filter { context.tells($0.step) } : [] } ?? Array(shown)
+    let shown = context.snapshot.log.rows.prefix {
+      $0.step.id < context.firstUnshownStep ?? TraceID(.max)
+    }
+    actions =
+      stage.map { $0.has(.actions) ? shown.suffix(40).filter { context.tells($0.step) } : [] }
+      ?? Array(shown)
     applicationHeight = MachineRows.steady(
       application.map { ApplicationView(picture: picture, application: $0).height } ?? 0,
       last?.applicationHeight)

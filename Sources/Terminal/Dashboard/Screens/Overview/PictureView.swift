@@ -61,8 +61,7 @@ struct PictureView {
   }
 
   /// The part of a pane's title rule that has no words.
-  static func free(in pane: Rect, after title: String, before subtitle: [Span] = []) -> Rect
-  {
+  static func free(in pane: Rect, after title: String, before subtitle: [Span] = []) -> Rect {
     pane.row(0).cut(left: title.count + 4).rest.cut(
       right: subtitle.isEmpty ? 0 : subtitle.width + 3
     ).rest
@@ -79,7 +78,8 @@ struct PictureView {
     let isCurrent = health.frozenBy == nil && health.staleCaches.isEmpty
     let subtitle = isCurrent ? [canvas.span(counts)] : canvas.subtitle(counts: counts)
     let inner = canvas.framed(.nodes, in: rect, subtitle: subtitle)
-    let beside = MachineCards(rows: rows.machines, plan: plan).render(&canvas, in: inner).besideBalancer
+    let beside = MachineCards(rows: rows.machines, plan: plan).render(&canvas, in: inner)
+      .besideBalancer
     let notice = QueueNotice(rows: rows.machines)
     let rule = Self.free(in: rect, after: "[3] " + Pane.nodes.title, before: subtitle)
     guard beside.isEmpty else {

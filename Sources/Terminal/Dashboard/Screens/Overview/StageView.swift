@@ -89,7 +89,9 @@ struct StageView {
     }
     guard podsHeight > 0 else { return rect.row(0).cut(left: 9).rest.cut(right: 52).rest }
     let inner = canvas.framed(.pods, in: pods).cut(top: picture.workloads.count).top
-    if !inner.isEmpty { WorkloadSlots(picture: picture).render(&canvas, in: inner.cut(left: 1).rest) }
+    if !inner.isEmpty {
+      WorkloadSlots(picture: picture).render(&canvas, in: inner.cut(left: 1).rest)
+    }
     return PictureView.free(in: pods, after: Pane.pods.title)
   }
 }

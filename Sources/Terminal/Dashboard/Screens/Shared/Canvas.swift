@@ -30,7 +30,8 @@ struct Canvas: ~Copyable {
     let narrowed = context.filter.isEmpty || !pane.isFilterable ? "" : " /\(context.filter)"
     return PaneFrame(
       title: (title ?? pane.title) + narrowed,
-      key: context.screen == .overview && context.parts.isOverview && pane != .actions ? "[\(pane.fullView.key)]" : "",
+      key: context.screen == .overview && context.parts.isOverview && pane != .actions
+        ? "[\(pane.fullView.key)]" : "",
       isFocused: isFocused(pane) && context.showsSelection, style: style, subtitle: subtitle
     ).render(into: &frame.buffer, in: rect, theme: theme)
   }

@@ -44,7 +44,8 @@ extension Canvas {
     let label = wait.kind.labels.first {
       $0.count + timeWidth + 2 + max(rect.width / 4, 3) <= rect.width
     }
-    let text = (label.map { $0 + " " } ?? "") + padded(self.text(of: wait.countdown), timeWidth) + " "
+    let text =
+      (label.map { $0 + " " } ?? "") + padded(self.text(of: wait.countdown), timeWidth) + " "
     let (words, rest) = rect.cut(left: text.count)
     line(text, .warn, in: words)
     bar(of: wait.countdown, in: rest)
@@ -70,7 +71,8 @@ extension Canvas {
   /// Makes an area select a row when it is clicked.
   mutating func spot(_ row: RowID, of pane: Pane, in rect: Rect) {
     let pane = context.parts.isMap ? .map : pane
-    guard context.screen.panes.contains(pane), let index = context.rows.index(of: row, in: pane) else { return }
+    guard context.screen.panes.contains(pane), let index = context.rows.index(of: row, in: pane)
+    else { return }
     // Later spots lie on top of earlier ones.
     frame.geometry.spots.insert(ScreenGeometry.Spot(pane: pane, index: index, rect: rect), at: 0)
   }

@@ -51,7 +51,9 @@ extension Canvas {
   mutating func verdict(on node: Observation.Node, of choice: SchedulingChoice?, in edge: Rect)
     -> Int
   {
-    guard context.parts.has(.scheduler), let choice, let verdict = choice.verdicts[node.name] else { return 0 }
+    guard context.parts.has(.scheduler), let choice, let verdict = choice.verdicts[node.name] else {
+      return 0
+    }
     let span: Span
     switch verdict {
     case .ruledOut(let forms):
@@ -97,7 +99,9 @@ extension Observation.Node {
       return (["still marked Ready", "marked Ready", "Ready?"], .warn)
     }
     if isCordoned { return (["cordoned"], .warn) }
-    if let taint = ownTaint { return (["taint " + taint.text, "taint " + taint.key, "tainted"], .warn) }
+    if let taint = ownTaint {
+      return (["taint " + taint.text, "taint " + taint.key, "tainted"], .warn)
+    }
     return taints.first { $0.key.hasSuffix("-pressure") }.map { ([$0.shortKey], .warn) }
   }
 }

@@ -75,7 +75,8 @@ final class ScreenContext {
     let stage = state.sceneStage
     let isMap = state.screen == .topology || other != nil
     parts = isMap ? .map : stage.map(PictureParts.stage) ?? .overview
-    showsSelection = other == nil && (isMap || stage?.has(.selection) != false || state.narration.showsSelection)
+    showsSelection =
+      other == nil && (isMap || stage?.has(.selection) != false || state.narration.showsSelection)
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts ? nil : state.next
     isQuizzing = state.isQuizzing
@@ -108,7 +109,9 @@ final class ScreenContext {
 
   func selectedRow(in pane: Pane) -> RowID? { rows.selected(in: pane) }
   func picture(after last: ClusterPicture?) -> ClusterPicture {
-    cluster.picture(observation, waits: next != nil && parts.has(.nodeStatus) ? snapshot.health.waits : [], after: last)
+    cluster.picture(
+      observation, waits: next != nil && parts.has(.nodeStatus) ? snapshot.health.waits : [],
+      after: last)
   }
 
   func cursor(_ pane: Pane) -> PaneCursor { rows.cursors[pane] }

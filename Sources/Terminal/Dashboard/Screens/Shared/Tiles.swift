@@ -111,9 +111,11 @@ struct Tiles {
         let forms = [name, base + ordinal].flatMap { ["[\($0)] still runs", "[\($0)]"] }
         return Span(padded(forms.fitting(columns), columns), sign.style)
       }
-      let address = canvas.context.parts.has(.addresses) ? canvas.context.observation.pods[tile.uid]?.ip : nil
+      let address =
+        canvas.context.parts.has(.addresses) ? canvas.context.observation.pods[tile.uid]?.ip : nil
       let addressed = address.map { ["\(name)\(tail)  \($0)", "\(base) \($0)"] } ?? []
-      let forms = addressed + [name + tail, base + ordinal + tail, name + version, base + ordinal + version]
+      let forms =
+        addressed + [name + tail, base + ordinal + tail, name + version, base + ordinal + version]
       text = padded(fitted(forms, columns - 2), columns - 1)
     }
     switch tile.state {
@@ -145,8 +147,13 @@ struct Tiles {
     }
     // Where there is room, tiles grow, with a gap between them.
     var pitch = 1
-    if case .full = size { pitch = min((rect.height + 1) / max(capacity, tiles.count), canvas.context.parts.stage == nil ? 4 : 2) }
-    let selected = canvas.isFocused(.pods) && canvas.context.showsSelection ? canvas.context.selectedRow(in: .pods) : nil
+    if case .full = size {
+      pitch = min(
+        (rect.height + 1) / max(capacity, tiles.count), canvas.context.parts.stage == nil ? 4 : 2)
+    }
+    let selected =
+      canvas.isFocused(.pods) && canvas.context.showsSelection
+      ? canvas.context.selectedRow(in: .pods) : nil
     for case (let index, let tile?) in shown.enumerated() {
       var span = span(tile, size, canvas)
       if selected == .pod(tile.uid) {

@@ -14,7 +14,8 @@ struct TopologyMap {
 
   func plan(_ context: ScreenContext, in rect: Rect) -> MachinePlan {
     MachinePlan(
-      rows, context, width: rect.width, height: rect.height, isRoomy: rect.height >= Self.roomyHeight)
+      rows, context, width: rect.width, height: rect.height,
+      isRoomy: rect.height >= Self.roomyHeight)
   }
 
   func render(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
@@ -56,7 +57,8 @@ private struct MapMessages {
       let isRaft = circuit.raftTaps[from] != nil && circuit.raftTaps[to] != nil
       let route = circuit.route(from: from, to: to, isRaft: isRaft)
       guard let point = wireCell(of: route, at: 500, canvas) else { continue }
-      let sign = fault.isCut ? canvas.mark(.cut) : canvas.span(fault.lossPercent > 0 ? "%" : "~", .warn)
+      let sign =
+        fault.isCut ? canvas.mark(.cut) : canvas.span(fault.lossPercent > 0 ? "%" : "~", .warn)
       canvas.put(sign, at: point, clip: area)
     }
   }
@@ -64,7 +66,8 @@ private struct MapMessages {
   /// Lights each route with an arrow on it, and puts the words under the masters, near the actor.
   func draw(_ action: MapAction, wordsRow: Int, _ canvas: inout Canvas) {
     let cluster = canvas.context.cluster
-    let style = action.isFailure ? canvas.colour(.error).adding([.bold, .reverse]) : canvas.litStyle
+    let style =
+      action.isFailure ? canvas.colour(.error).adding([.bold, .reverse]) : canvas.litStyle
     for route in action.hops.map({ self.route(of: $0, in: cluster) }) {
       for point in route where isWire(point, canvas) {
         let cell = Rect(x: point.x, y: point.y, width: 1, height: 1)
@@ -73,7 +76,8 @@ private struct MapMessages {
       guard let point = wireCell(of: route.dropLast(), at: 500, canvas),
         let index = route.firstIndex(of: point)
       else { continue }
-      canvas.put(Span(canvas.arrow(from: point, to: route[index + 1]), style), at: point, clip: area)
+      canvas.put(
+        Span(canvas.arrow(from: point, to: route[index + 1]), style), at: point, clip: area)
     }
     let machine = action.actors.first.map { cluster.hosts[cluster.processes[$0].host].name } ?? ""
     let middle = (circuit.toBalancer[machine]?.first ?? circuit.raftTaps[machine] ?? area.middle).x

@@ -35,7 +35,9 @@ struct TopologyModel: RowSource {
 
   /// As a card has them, from its top to its bottom.
   private static let readingOrder: [Process.Role] =
-    [.etcd] + AgentRows.roles + [.cloudControllerManager, .scheduler, .controllerManager, .apiServer]
+    [.etcd] + AgentRows.roles + [
+      .cloudControllerManager, .scheduler, .controllerManager, .apiServer,
+    ]
 
   private let spec: ClusterSpec
   private let machinesVersion: UInt64

@@ -12,13 +12,16 @@ struct TopologyView {
   func render(_ canvas: inout Canvas, in rect: Rect) {
     canvas.frame.geometry.panes[.map] = rect
     let context = canvas.context
-    let map = TopologyMap(rows: rows, action: context.step.flatMap { MapAction($0, in: context.cluster) })
+    let map = TopologyMap(
+      rows: rows, action: context.step.flatMap { MapAction($0, in: context.cluster) })
     let least = map.plan(context, in: rect.row(0)).height
     // The drawing comes before its title.
-    let inner = rect.height <= least ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas, rect))
+    let inner =
+      rect.height <= least ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas, rect))
     guard !inner.isEmpty else { return }
     let hasDescription = inner.height >= least + 2 * Self.descriptionRows
-    let plan = map.plan(context, in: inner.cut(bottom: hasDescription ? Self.descriptionRows : 0).rest)
+    let plan = map.plan(
+      context, in: inner.cut(bottom: hasDescription ? Self.descriptionRows : 0).rest)
     guard plan.height <= inner.height else { return renderScrolled(map, plan, &canvas, in: inner) }
     map.render(plan, &canvas, in: inner)
     renderDescription(&canvas, in: inner.cut(top: plan.height + 1).rest)
@@ -35,7 +38,9 @@ struct TopologyView {
   }
 
   /// Draws the whole map off screen and shows the part that holds the selection.
-  private func renderScrolled(_ map: TopologyMap, _ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
+  private func renderScrolled(
+    _ map: TopologyMap, _ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect
+  ) {
     let height = plan.height
     let frame: MainScreen.Frame = MainScreen.Frame(
       buffer: CellBuffer(width: rect.width, height: height, style: canvas.theme.base))
