@@ -32,6 +32,8 @@ scenes:
 
   - title: The Deployment controller
     view: overview
+    stage: none
+    layout: picture
     focus: [creates a ReplicaSet, creates 3 pods]
     setup:
       - let: {scheduler: {leader: kube-scheduler}}
@@ -59,7 +61,8 @@ scenes:
 
   - title: From a record to a container
     view: overview
-    stage: {add: [kubelet]}
+    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet, node-status,
+      workloads, actions]
     focus: want 3, ready 3
     say: >
       The pods are only records. We resume the scheduler, which gives each pod a node. That node

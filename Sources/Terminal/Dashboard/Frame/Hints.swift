@@ -83,8 +83,10 @@ extension AppState {
     return hints
   }
 
-  /// Until the first key of a user who has never opened a lesson.
-  var offersTour: Bool { isNew && session.lessonProgress == LessonProgress() && !isInBrowser }
+  /// Until the first key of a user who has neither opened a lesson nor changed a key's binding.
+  var offersTour: Bool {
+    isNew && !isInBrowser && !keys.isChanged && session.lessonProgress == LessonProgress()
+  }
 
   private var isRoleSelected: Bool {
     guard case .control(let role, _)? = selectedRow else { return false }

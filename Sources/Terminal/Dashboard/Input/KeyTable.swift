@@ -5,7 +5,7 @@ import Widgets
 public struct KeyTable: Sendable {
   private(set) var entries = KeyMap.entries
 
-  private var isChanged: Bool = false
+  private(set) var isChanged: Bool = false
   /// Other names for actions in `config.yaml`.
   private static let aliases: [String: String] = [
     "previous-change": "change-before", "next-change": "change-after", "faults": "broken",
