@@ -153,8 +153,10 @@ struct RealClientTests {
         try await host.press("!", until: "Type exit")
         let start =
           "for c in scheduler controller-manager; do "
-          + "timeout 240 kube-$c --kubeconfig $KUBECONFIG --secure-port 0 >$c.log 2>&1 & echo $! >>pids; done; exit"
-        try await host.press("'\(start)' Enter", until: "lead from outside")
+          + "timeout 240 kube-$c --kubeconfig $KUBECONFIG --secure-port 0 "
+          + "--leader-elect-lease-duration 90s --leader-elect-renew-deadline 60s "
+          + ">$c.log 2>&1 & echo $! >>pids; done; exit"
+        try await host.press("'\(start)' Enter", until: "leads? from outside")
         try await host.press(
           "':create deployment web --image=nginx --replicas=2' Enter", until: "want 2, ready 2")
         try await host.press(
@@ -163,7 +165,7 @@ struct RealClientTests {
         try await host.press(
           "''", until: "(?s)all that was asked for.*kube-controller-manager +deletes")
         try await host.shell(
-          "! tmux -S tmux capture-pane -p | grep -E 'no leader|nothing is repaired| you +created [0-9]'; kill $(cat pids)"
+          "! tmux -S tmux capture-pane -p | grep -E 'no leader|nothing is repaired| you +created [0-9]' && kill $(cat pids)"
         )
         try await host.shell("tmux -S tmux send-keys q")
         try await host.shell(
