@@ -20,7 +20,7 @@ extension Sweep {
         let step = firstStep(within: Self.quietSpan(in: line))
       else { return }
       report(.falseQuiet, "\"\(line)\", but at \(step.at.clock): \(step.caption.text)", frame)
-    case .unknown, .looking, .sceneEnds: break
+    case .unknown, .looking, .sceneEnds, .upTo: break
     }
   }
 

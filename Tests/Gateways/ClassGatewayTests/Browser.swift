@@ -10,6 +10,8 @@ final class Browser {
   private var calls: Int = 0
   /// The exceptions that scripts have thrown.
   private(set) var errors: [String] = []
+  /// What the browser itself has put on the console of a window that has called `Log.enable`.
+  private(set) var complaints: [String] = []
   /// How often a page has asked before it was left. The answer is always yes.
   private(set) var farewells: Int = 0
 
@@ -45,7 +47,13 @@ final class Browser {
     socket.send(try JSONSerialization.data(withJSONObject: request))
     while let bytes = try socket.receive(until: .now() + 60) {
       let message = try JSONSerialization.jsonObject(with: Data(bytes)) as? [String: Any] ?? [:]
-      if message["method"] as? String == "Runtime.exceptionThrown" { errors.append("\(message)") }
+      let isConsoleError =
+        message["method"] as? String == "Runtime.consoleAPICalled"
+        && (message["params"] as? [String: Any])?["type"] as? String == "error"
+      if message["method"] as? String == "Runtime.exceptionThrown" || isConsoleError {
+        errors.append("\(message)")
+      }
+      if message["method"] as? String == "Log.entryAdded" { complaints.append("\(message)") }
       if message["method"] as? String == "Page.javascriptDialogOpening" {
         farewells += 1
         let answer: [String: Any] = [

@@ -21,7 +21,25 @@ struct BrowserTests {
     try teacher.command("next", expecting: "the answer is shown")
     try phone.see("1 vote")
     try phone.picture("quiz-phone")
-    #expect(try grades(in: folder, as: "--gradebook").joined().contains("L25"))
+  }
+
+  @Test func theLessonsOnRolesAreGraded() throws {
+    let folder = try TemporaryFolder()
+    let teacher = try ServedClass("L25", in: folder)
+    let ada = try Learner("Ada", at: teacher)
+    try ada.see("Create a pod")
+    try ada.press("enter")
+    try ada.see("You sent")
+    try ada.press("enter")
+    try ada.see("Solved")
+    try teacher.command("scene L26 2", expecting: "everyone is at L26 2/")
+    try ada.see("Ten lines")
+    try ada.type("sed -i 's/-l LABEL/-l disk=ssd/' mine.sh && sh mine.sh")
+    try ada.see("[x] Both pods run")
+    try teacher.command("quit", expecting: "marks it")
+    let book = try grades(in: folder, as: "--gradebook").map { $0.components(separatedBy: ",") }
+    let marks = Dictionary(uniqueKeysWithValues: zip(book[0], book[1]))
+    for column in ["L25 T1", "L26 T2"] { #expect(marks["\"\(column)\""] == "yes", "\(book)") }
   }
 
   @Test(.enabled(if: Tool.find("chromium") != nil, "needs chromium"))

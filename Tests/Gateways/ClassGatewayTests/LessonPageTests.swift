@@ -3,19 +3,45 @@ import TestSupport
 import Testing
 
 struct LessonPageTests {
+  private func orrery(_ arguments: String...) async throws -> String {
+    let outcome = try await Tool.run(Repository.binary, arguments, timeout: 900)
+    try #require(outcome.exitCode == 0, "\(outcome.output)\(outcome.errors)")
+    return outcome.output
+  }
+
+  /// The rows of the frame that the page shows, without the empty ones.
+  private func rows(in window: Window) throws -> [String] {
+    let script = "[...document.getElementById('screen').children].map((row) => row.textContent)"
+    return Self.trimmed(try window.evaluate(script) as? [String] ?? [])
+  }
+
+  private static func trimmed(_ rows: [String]) -> [String] {
+    rows.map { $0.replacing(/\s+$/, with: "") }.filter { !$0.isEmpty }
+  }
+
   @Test(
     .enabled(if: Tool.find("chromium") != nil, "needs chromium"),
     .enabled(if: Repository.playsLongTests))
   func theTourPlaysFromAFile() async throws {
     let folder = try TemporaryFolder()
     let page = folder.url.appending(path: "tour.html")
-    let binary = Bundle.main.bundleURL.appendingPathComponent("orrery")
-    let outcome = try await Tool.run(binary, ["lesson", "tour", "--html", page.path], timeout: 900)
-    try #require(outcome.exitCode == 0, "\(outcome.errors)")
+    async let transcript = orrery("lesson", "tour", "--check", "--screens")
+    _ = try await orrery("lesson", "tour", "--html", page.path)
+    let openings = try await transcript.split(separator: /=== Scene \d+ as it opens ===/)
+      .dropFirst()
     #expect(try Data(contentsOf: page).count < 3_000_000)
     let browser = try Browser(try #require(Tool.find("chromium")))
     for isPhone in [false, true] {
       let window = try Window(in: browser, isPhone: isPhone, downloads: folder.url)
+      try window.call("Log.enable")
+      #expect(openings.count > 20)
+      for (index, screens) in openings.enumerated() {
+        try window.call("Page.navigate", ["url": page.absoluteString + "#scene-\(index + 1)"])
+        try window.see("scene \(index + 1) of")
+        let drawn = try rows(in: window)
+        let terminal = Self.trimmed(screens.components(separatedBy: "\n"))
+        #expect(!drawn.isEmpty && terminal.contains(drawn), "\(drawn)\n\(screens)")
+      }
       try window.call("Page.navigate", ["url": page.absoluteString + "#scene-2"])
       try window.see("What does the kubelet do?")
       try window.see("web: 1 restart")
@@ -35,5 +61,41 @@ struct LessonPageTests {
       #expect(
         try window.evaluate("document.documentElement.scrollWidth <= innerWidth") as? Bool == true)
     }
+    #expect(browser.errors + browser.complaints == [])
+  }
+
+  @Test(.enabled(if: Tool.find("chromium") != nil, "needs chromium"))
+  func markupStaysText() async throws {
+    func markup(_ place: String) -> String { "</script><img src=\(place)>" }
+    let lesson = """
+      apiVersion: orrery/v1
+      kind: Lesson
+      metadata: {name: markup, title: "\(markup("title"))"}
+      cluster: {masters: 1, workers: 1}
+      scenes:
+        - title: "\(markup("scene"))"
+          say: "\(markup("say")) <!--"
+          predict: {question: "\(markup("question"))", options: ["\(markup("option"))", "No"], answer: a}
+          run:
+            - kubectl: run box --image=busybox --restart=Never -- echo '\(markup("log"))'
+            - wait: 20s
+            - {kubectl: logs box, show: true}
+            - {kubectl: "label pod box 'x=\(markup("label"))'", error: invalid label, show: true}
+            - {check: "\(markup("check"))", that: {pods: {name: box, count: 1}}}
+          explain: "\(markup("explain"))"
+      """
+    let folder = try TemporaryFolder()
+    let page = folder.url.appending(path: "markup.html")
+    let file = try folder.write("markup.yaml", Data(lesson.utf8))
+    _ = try await orrery("lesson", file.path, "--html", page.path)
+    let browser = try Browser(try #require(Tool.find("chromium")))
+    let window = try Window(in: browser, downloads: folder.url)
+    try window.call("Log.enable")
+    try window.call("Page.navigate", ["url": page.absoluteString])
+    for place in ["title", "scene", "say", "question", "option"] { try window.see(markup(place)) }
+    for _ in 0..<20 { try window.press("PageDown") }
+    for place in ["log", "label", "explain"] { try window.see(markup(place)) }
+    #expect(try window.evaluate("document.images.length") as? Int == 0)
+    #expect(browser.errors + browser.complaints == [])
   }
 }

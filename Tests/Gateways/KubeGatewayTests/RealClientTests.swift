@@ -157,6 +157,7 @@ struct RealClientTests {
           + "--leader-elect-lease-duration 90s --leader-elect-renew-deadline 60s "
           + ">$c.log 2>&1 & echo $! >>pids; done; exit"
         try await host.press("'\(start)' Enter", until: "leads? from outside")
+        try await host.press("''", until: "cannot foresee what kube-controller-manager will do")
         try await host.press(
           "':create deployment web --image=nginx --replicas=2' Enter", until: "want 2, ready 2")
         try await host.press(

@@ -78,7 +78,7 @@ struct OutlookTests {
       now: "master-2 is cut off, but still thinks that it leads", next: "will ask for pre-votes in"),
     Situation(
       steps: ["fail process/master-1/kube-scheduler", "3"],
-      now: "kube-scheduler is stopped on master-1", next: "will take the Lease as the new leader in"
+      now: "kube-scheduler is stopped on master-1", next: "will take the leader's Lease in"
     ),
     Situation(
       steps: ["fail node/worker-1", "fail node/worker-2", "57"], now: "ready: worker-2 is off",
@@ -160,6 +160,15 @@ struct OutlookTests {
         claim("storageClassName: ''"), workload("Deployment", pod: mount, container: mounter), "30",
       ],
       now: "no free volume matches the claim data", next: "will report db as stalled in"),
+    Situation(
+      steps: [
+        claim("storageClassName: fast"), workload("Deployment", pod: mount, container: mounter),
+        "30",
+      ],
+      now: "there is no StorageClass fast", next: "Deployment controller will report db as stalled"),
+    Situation(
+      steps: ["create quota team --hard=pods=9", "5", "scale deployment web --replicas=9", "1"],
+      now: "quota", next: "will report a pod of web ready"),
     Situation(
       steps: ["create pdb all --selector=app=web --min-available=6", "cordon worker-2", "20"],
       now: "worker-2 is cordoned", next: "Nothing changes in the next 15 minutes"),

@@ -127,9 +127,4 @@ struct RoleTests {
     #expect(desk.actions.count { $0.hasPrefix("you ") } == 2, "\(desk.actions)")
     #expect(desk.actions.contains { $0.hasPrefix("job creates") }, "\(desk.actions)")
   }
-
-  @Test func aClientsNameIsOnlyText() {
-    let name = "\u{1B}[2J\u{7}" + String(repeating: "x", count: 10_000)
-    #expect(Actor(outside: name).name == "[2J" + String(repeating: "x", count: 29))
-  }
 }

@@ -96,9 +96,8 @@ public final class Teacher {
     var isPlayed = state.lesson?.phase != .intro
     if let quiz = state.quiz?.question {
       let number = firstQuizNumber + quiz.number
-      (new, asked) = (
-        Stage(quiz, number: number), QuestionID(lesson: QuestionID.quiz, scene: number)
-      )
+      new = Stage(quiz, number: number)
+      asked = QuestionID(lesson: QuestionID.quiz, scene: number)
       isPlayed = quiz.isRevealed
     }
     guard new != stage || asked != question || isPlayed != wasPlayed else { return }
@@ -180,7 +179,9 @@ extension Stage {
 
   fileprivate init(_ quiz: Quiz.Question, number: Int) {
     self.init()
-    (title, key, question) = ("Look at the teacher's screen", "quiz \(number)", Quiz.text)
+    title = "Look at the teacher's screen"
+    key = "quiz \(number)"
+    question = Quiz.text
     options = quiz.labels()
     order = Array(options.indices)
   }

@@ -92,8 +92,9 @@ package struct LessonDraft {
       return own.prefix(Self.mostCaptions).map(\.text).joined(separator: " ").replacing(
         "$(", with: "$$(")
     }
-    let (deeds, effects) = (told(isUsers: true), told(isUsers: false))
-    text += "    say: \(Self.quoted(deeds.isEmpty ? "Watch the cluster." : deeds))\n"
+    let actions = told(isUsers: true)
+    let effects = told(isUsers: false)
+    text += "    say: \(Self.quoted(actions.isEmpty ? "Watch the cluster." : actions))\n"
     if !effects.isEmpty { text += "    explain: \(Self.quoted(effects))\n" }
   }
 
@@ -101,14 +102,16 @@ package struct LessonDraft {
     of inputs: ArraySlice<Timeline.Recorded>, from start: Tick, to end: Tick
   ) -> [String] {
     var steps: [String] = []
-    var (now, command): (Tick, RecordedCommand?) = (start, nil)
+    var now = start
+    // The command whose further requests need no step of their own.
+    var command: RecordedCommand?
     for recorded in inputs {
       defer { now = recorded.at }
       if let command, recorded.command === command { continue }
       let typed = typedStep(of: recorded.command)
       command = typed == nil ? nil : recorded.command
-      steps +=
-        Self.waits(for: recorded.at - now) + [typed ?? step(of: recorded.input)].compactMap(\.self)
+      steps += Self.waits(for: recorded.at - now)
+      if let step = typed ?? step(of: recorded.input) { steps.append(step) }
       if case .request(let request) = recorded.input, request.kind == .pod, request.verb != .create,
         typed?.contains(request.name) != false
       {
@@ -140,7 +143,9 @@ package struct LessonDraft {
         return "apply: " + String(decoding: object.json().encoded(), as: UTF8.self)
       }
       var own = request.unconditional
-      (own.options.command, own.options.origin, own.dialsAnew) = (0, nil, true)
+      own.options.command = 0
+      own.options.origin = nil
+      own.dialsAnew = true
       return recording.action(.request(own)).replacing("$(", with: "$$(")
     case .fail, .heal, .healAll, .kill, .load, .role, .addMachine, .removeMachine:
       return recording.action(input)
@@ -158,12 +163,13 @@ package struct LessonDraft {
 
   /// A lesson's step may wait for an hour.
   private static func waits(for span: Basics.Span) -> [String] {
-    let (hour, least): (Int64, Int64) = (3_600_000, 100)
-    let milliseconds = span.microseconds / 1_000
-    let rest = milliseconds % hour
-    let last =
-      rest < least ? [] : ["wait: " + (rest < 2_000 ? "\(rest)ms" : "\((rest + 500) / 1_000)s")]
-    return Array(repeating: "wait: 1h", count: Int(max(milliseconds / hour, 0))) + last
+    guard span > .zero else { return [] }
+    let hours = span.wholeSeconds / 3_600
+    let wholeHours = Array(repeating: "wait: 1h", count: hours)
+    let rest = span - .minutes(60 * hours)
+    if rest < .milliseconds(100) { return wholeHours }
+    if rest < .seconds(2) { return wholeHours + ["wait: \(rest.microseconds / 1_000)ms"] }
+    return wholeHours + ["wait: \((rest + .milliseconds(500)).wholeSeconds)s"]
   }
 
   private static func quoted(_ text: String) -> String {

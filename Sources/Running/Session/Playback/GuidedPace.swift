@@ -167,7 +167,7 @@ package struct GuidedPace: Sendable {
       // Nothing happens between a story's last step and "converged".
       let isSettling = timeline.now - timeline.world.lastWorkAt < Convergence.quietSpan
       perMille = isSettling ? 10 * Self.realTime : Self.realTime
-    case .unknown, .looking, .sceneEnds: perMille = Self.realTime
+    case .unknown, .looking, .sceneEnds, .upTo: perMille = Self.realTime
     }
   }
 

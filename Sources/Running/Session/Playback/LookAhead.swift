@@ -39,6 +39,10 @@ struct LookAhead: Sendable {
   private var lastNewsAt: Tick
 
   private static let mostUpcoming: Int = 200
+  private static let mostHostsOfSmallCluster: Int = 30
+  // How many deliveries the copy may be ahead. Each costs more in a large cluster.
+  private static let deliveriesInSmallCluster: UInt64 = 400_000
+  private static let deliveriesInLargeCluster: UInt64 = 100_000
   /// Repeats that follow each other for longer than this have no last one worth going to.
   private static let longestBurst: TimeSpan = .minutes(1)
 
@@ -94,10 +98,8 @@ struct LookAhead: Sendable {
   }
 
   private var isBudgetSpent: Bool {
-    let (mostHosts, usualBudget, budgetOfLargeCluster): (Int, UInt64, UInt64) = (
-      30, 400_000, 100_000
-    )
-    let budget = copy.world.hosts.count > mostHosts ? budgetOfLargeCluster : usualBudget
+    let isLarge = copy.world.hosts.count > Self.mostHostsOfSmallCluster
+    let budget = isLarge ? Self.deliveriesInLargeCluster : Self.deliveriesInSmallCluster
     return copy.world.events - followed.events >= budget
   }
 

@@ -24,6 +24,7 @@ extension ClusterSession {
     if let news = queued.first(where: { !$0.isRepeat }) {
       return .step(news, Countdown(due: news.step.at, length: .zero))
     }
+    if let outsideLeader { return .upTo(outsideLeader) }
     guard let lookAhead = foresight.lookAhead else { return standInOutlook ?? .unknown }
     let found = lookAhead.outlook(at: timeline.now, after: queued)
     if case .looking = found { return standInOutlook ?? found }
@@ -46,7 +47,8 @@ extension ClusterSession {
   }
 
   private func distanceToLook(isShown: Bool) -> TimeSpan? {
-    let (restBetweenReads, electionTime): (TimeSpan, TimeSpan) = (.seconds(5), .seconds(3))
+    let restBetweenReads = TimeSpan.seconds(5)
+    let electionTime = TimeSpan.seconds(3)
     if isRunning, foresight.lookAhead == nil, standInOutlook != nil,
       let last = foresight.earlier?.at, timeline.now - last < restBetweenReads
     {
@@ -61,7 +63,8 @@ extension ClusterSession {
 
   mutating func runAhead(by distance: TimeSpan, while hasTime: () -> Bool) {
     dropStaleLookAhead()
-    guard guidedPace?.queue.contains(where: { !$0.isRepeat }) != true else { return }
+    let hasQueuedNews = guidedPace?.queue.contains { !$0.isRepeat } == true
+    guard !hasQueuedNews, outsideLeader == nil else { return }
     // The margin lasts until the next frame, even if the clock races.
     let horizon = timeline.now + distance + distance / 30
     var lookAhead = foresight.lookAhead.take() ?? startLookAhead()
@@ -78,6 +81,13 @@ extension ClusterSession {
     let (basis, real) = (lookAheadBasis, timeline)
     if foresight.lookAhead?.basis == basis, foresight.lookAhead?.follow(real) == true { return }
     foresight.lookAhead = nil
+  }
+
+  private var outsideLeader: Actor? {
+    guard gateway != nil else { return nil }
+    let names = [Process.Role.controllerManager, .scheduler].compactMap(
+      timeline.world.outsideLeader)
+    return names.first.map(Actor.init(outside:))
   }
 
   private var foreseeableCommand: CommandRun? { command?.isForeseeable == true ? command : nil }

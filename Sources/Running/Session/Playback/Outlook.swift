@@ -14,6 +14,8 @@ package enum Outlook: Sendable {
   case quiet(for: Basics.Span)
   /// The scene's script ends before the next step.
   case sceneEnds
+  /// A program outside the simulation does a component's work, and no copy can foresee that.
+  case upTo(Actor)
 
   /// How far a copy runs ahead. That exceeds the longest timer of any component, which is a
   /// Deployment's progress deadline of ten minutes.

@@ -28,6 +28,9 @@ extension ClusterSession {
       let advice = isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
       say("nothing happens in the next \(span.humanDuration): \(advice)")
     case .sceneEnds: seek = nil
+    case .upTo(let program):
+      seek = nil
+      say("\(program.name) acts in real time: press space to let it work")
     case .looking, .unknown: break
     }
   }

@@ -41,7 +41,8 @@ extension Obstacle.Storage: ObstacleWords {
     case .missing: "the \(name) does not exist"
     case .lostVolume: "the \(name) has lost its volume"
     case .awaitsConsumer: "the \(name) waits for a pod"
-    case .noVolume, .released, .reserved: "no free volume matches the \(name)"
+    case .noVolume(let missingClass?): "there is no StorageClass \(missingClass)"
+    case .noVolume(nil), .released, .reserved: "no free volume matches the \(name)"
     case .noProvisioner(let provisioner): "the provisioner \(provisioner) does not run here"
     case .awaitsProvisioner, .awaitsBinding, .awaitsClass: "the \(name) is not bound yet"
     case .noDefaultClass: "there is no default StorageClass"
@@ -91,7 +92,9 @@ extension Obstacle.Storage: ObstacleWords {
     return switch problem {
     case .missing: "Create the \(name)"
     case .awaitsConsumer: "Create a pod that uses the claim and has no nodeName"
-    case .noVolume: "Provide a volume that matches"
+    case .noVolume(let missingClass?):
+      "Create the StorageClass \(missingClass), or a volume that matches"
+    case .noVolume(nil): "Provide a volume that matches"
     case .noProvisioner:
       "Use provisioner \(CloudDriver.name), or create a matching PersistentVolume"
     case .noDefaultClass(let usable?):

@@ -52,7 +52,9 @@ extension World {
       return chain.blocked(.controller(.noNodeForDaemon), skipped)
     }
     let current = own.filter(\.isLive)
-    if let answer = whyNotReady(current, of: workload, chain) { return answer }
+    // A refused pod says more than one that is merely starting.
+    let arePodsToBlame = failure == nil || current.contains(where: \.isFailing)
+    if arePodsToBlame, let answer = whyNotReady(current, of: workload, chain) { return answer }
     if let failure {
       return chain.blocked("only \(current.count) of \(wanted) new pods exist", because: failure)
     }
@@ -118,10 +120,7 @@ extension World {
   {
     let waiting = pods.filter { !$0.status.conditions.isTrue("Ready") }
     // A pod that fails says more than one that is merely starting.
-    let failing = waiting.first {
-      PodHealth(status: PodSummary($0).status, isReady: false) == .failing
-    }
-    guard let stuck = failing ?? waiting.first else { return nil }
+    guard let stuck = waiting.first(where: \.isFailing) ?? waiting.first else { return nil }
     if let set: StatefulSet = workload.object.view(), set.isOrdered, set.isRollingUpdate,
       set.ordinal(ofPod: stuck.key.name) ?? 0 >= Int(set.partition ?? 0),
       stuck.metadata.labels[ControllerRevision.podLabel] != set.status.string("updateRevision")
@@ -152,5 +151,11 @@ extension World {
         + (taint.map { "it does not tolerate the taint \($0.text)" }
           ?? "its nodeSelector or affinity does not match")
     }
+  }
+}
+
+extension Pod {
+  fileprivate var isFailing: Bool {
+    PodHealth(status: PodSummary(self).status, isReady: false) == .failing
   }
 }

@@ -44,8 +44,8 @@ package struct ClusterPicture: Sendable {
     /// Its pods, oldest first. Empty in a large cluster.
     package internal(set) var tiles: [Tile] = []
     package internal(set) var newestRevision: Int = 1
-    /// A Job's verdict, or an autoscaler's load against its target, from the longest form to the
-    /// shortest.
+    /// A Job's verdict, a DaemonSet's surplus, or an autoscaler's load against its target, from the
+    /// longest form to the shortest.
     package internal(set) var remarks: [String] = []
     package internal(set) var hasFailed: Bool = false
 
@@ -196,6 +196,9 @@ extension ClusterPicture.Workload {
     self.init(
       reference: object.reference, desired: desired ?? 1, ready: ready ?? 0,
       newestRevision: object.rolloutRevision)
+    if let strays = number("status", "numberMisscheduled"), strays > 0 {
+      remarks = ["\(strays) on a node that no longer suits it", "\(strays) misscheduled"]
+    }
     guard let job: Job = object.view() else { return }
     hasFailed = job.outcome?.type == "Failed"
     remarks =

@@ -30,6 +30,15 @@ package struct Actor: Sendable, Hashable {
     "kubelet": "kubelet", "garbage-collector": "garbage collector",
     "pod-garbage-collector": "pod collector",
   ]
+  /// The names that are not spelt as plain words.
+  private static let spellings: [String: String] = [
+    "attachdetach": "attach-detach", "ttl-after-finished": "TTL-after-finished", "ttl": "TTL",
+    "persistentvolume": "PersistentVolume", "pv-protection": "PV protection",
+    "pvc-protection": "PVC protection", "resourcequota": "ResourceQuota",
+    "serviceaccount": "ServiceAccount", "serviceaccount-token": "token", "node-ipam": "node IPAM",
+    "clusterrole-aggregation": "ClusterRole aggregation", "service-lb": "service",
+    "endpointslice-mirroring": "EndpointSlice mirroring",
+  ]
   private static let longestOutsideName: Int = 32
 
   private init(_ name: String, _ subject: String, _ grammar: Grammar) {
@@ -47,7 +56,7 @@ package struct Actor: Sendable, Hashable {
   /// - Parameter controller: its name in the controller manager, such as `replicaset-controller`.
   package init(controller: String) {
     let stem = controller.replacing("-controller", with: "")
-    let words = stem == "attachdetach" ? "attach-detach" : stem.replacing("-", with: " ")
+    let words = Self.spellings[stem] ?? stem.replacing("-", with: " ")
     let kind = Self.kinds.first { $0.lowercased() == stem }
     let title = Self.knownAs[stem] ?? (kind ?? words) + " controller"
     let name = Self.knownAs[stem] ?? (stem == "attachdetach" ? words : stem)

@@ -4,7 +4,7 @@ import Engine
 extension Step {
   /// What the actor did, for a list that has the actor in a column: `creates 3 pods of web`.
   package var action: Statement {
-    let phrase = phrase(isExact: true)
+    let phrase = phrase(.exact)
     let place = kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther ? host + " " : ""
     // A row is history. Only a write leaves a state that it can be checked against.
     var statement = Statement(place + predicate(phrase) + repeats, revision == nil ? [] : claims)
@@ -13,11 +13,11 @@ extension Step {
   }
 
   /// What made the actor do it. It is empty if that is not known, or differs among like steps.
-  package var reason: String { isAttempt ? "" : phrase(isExact: true).reason ?? "" }
+  package var reason: String { isAttempt ? "" : phrase(.exact).reason ?? "" }
 
   /// Who does what and why, from the longest form to the shortest.
   package var captions: [Statement] {
-    let phrase = phrase(isExact: false)
+    let phrase = phrase(.byWorkload)
     let because = isAttempt ? nil : phrase.reason.map { ": " + $0 }
     let endings = because.map { [$0, ""] } ?? [""]
     return endings.flatMap { ending in
@@ -29,29 +29,36 @@ extension Step {
 
   /// The step in the future, from the longest form to the shortest, without a full stop.
   package func announcements(isRepeat: Bool) -> [String] {
-    let shortest = subjectForms.last?.trimmingPrefix("The").drop { $0 == " " } ?? ""
-    let subjects =
-      subjectForms
-      + (actor.isController ? [shortest.prefix(1).uppercased() + shortest.dropFirst()] : [])
-    return subjects.map { "\($0) \(futureAction(isRepeat: isRepeat))" }
+    let action = futureAction(isRepeat: isRepeat)
+    let withoutArticle = actor.subject.trimmingPrefix("The ")
+    let briefSubject = withoutArticle.prefix(1).uppercased() + withoutArticle.dropFirst()
+    let subjects = subjectForms + (actor.isController ? [briefSubject] : [])
+    let forms = subjects.map { "\($0) \(action)" }
+    let briefAction = futureAction(isRepeat: isRepeat, naming: .byKind)
+    guard briefAction.count < action.count, let subject = subjects.last else { return forms }
+    return forms + ["\(subject) \(briefAction)"]
   }
 
   /// `will create a pod of web`.
   package func futureAction(isRepeat: Bool) -> String {
-    let phrase = phrase(isExact: false)
+    futureAction(isRepeat: isRepeat, naming: .byWorkload)
+  }
+
+  private func futureAction(isRepeat: Bool, naming: TargetNames.Naming) -> String {
+    let phrase = phrase(naming)
     let again = isRepeat && isTrouble ? " again" : ""
     return "will \(isAttempt ? "try to " : "")\(phrase.verb.base) \(phrase.object)\(again)"
   }
 
   /// `The scheduler would pick worker-1 for web: …`
   package var conditional: String {
-    let phrase = phrase(isExact: false)
+    let phrase = phrase(.byWorkload)
     let because = phrase.reason.map { ": " + $0 } ?? ""
     return "\(actor.subject) would \(phrase.verb.base) \(phrase.object)\(because)".withFullStop
   }
 
-  private func phrase(isExact: Bool) -> Phrase {
-    kind.phrase(about: TargetNames(targets, count: targetCount, isExact: isExact))
+  private func phrase(_ naming: TargetNames.Naming) -> Phrase {
+    kind.phrase(about: TargetNames(targets, count: targetCount, naming: naming))
   }
 
   private func predicate(_ phrase: Phrase) -> String {
@@ -73,7 +80,9 @@ extension Step {
   private var subjectForms: [String] {
     let placed = "\(actor.subject) on \(host)"
     if kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther { return [placed] }
-    return role == .kubelet && !host.isEmpty ? [placed, actor.subject] : [actor.subject]
+    let isAboutItsNode = targets.first?.reference.kind == .node
+    let needsPlace = role == .kubelet && !host.isEmpty && !isAboutItsNode
+    return needsPlace ? [placed, actor.subject] : [actor.subject]
   }
 
   /// What a row adds if its words do not count the steps that it stands for.

@@ -115,11 +115,13 @@ extension Step.Kind {
     case .removesPod: return Phrase("remove", objects, because: "no container runs any more")
     case .registersNode: return Phrase("register", objects + " with the API server")
     case .reportsNodeReady: return Phrase("report", "\(objects) Ready")
+    case .reportsNodeProblem("NotReady", let message):
+      return Phrase("report", "\(objects) NotReady", because: message)
     case .reportsNodeProblem(let condition, let message):
       return Phrase("report", "\(condition) on \(objects)", because: message)
 
     case .takesLease:
-      return Phrase("take", "the Lease as the new leader", because: "nobody else renews it")
+      return Phrase("take", "the leader's Lease", because: "nobody else renews it")
     case .losesLease: return Phrase("exit", "as the leader", because: "it cannot renew its Lease")
     case .skipsServer:
       return Phrase("stop", "sending to \(objects)", because: "the health checks fail")

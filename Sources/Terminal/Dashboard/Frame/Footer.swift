@@ -56,7 +56,8 @@ struct Footer {
     let (above, barPlace) = layout.message.cut(bottom: bar.height)
     let (dock, below): (Rect, Rect) = above.cut(top: log.height)
     if state.sceneStage != nil { frame.buffer.fill(layout.message, theme.base) }
-    bar.render(into: &frame, in: barPlace, theme: theme)
+    let barUnderStage = place(ofHeight: bar.height, under: frame.geometry.stage, above: above.y)
+    bar.render(into: &frame, in: barUnderStage ?? barPlace, theme: theme)
     log.render(into: &frame.buffer, in: dock, theme: theme)
     let message: Rect = below.inset(horizontal: 1)
     if let notice = state.notice {
@@ -74,6 +75,12 @@ struct Footer {
     let places = HintLine(hints)
       .render(into: &frame.buffer, in: layout.hints, theme: theme)
     for (hint, area) in places { frame.geometry.hints[hint.number] = area }
+  }
+
+  /// On a tall screen, the footer is far from the picture. Nil if there is no room between them.
+  private func place(ofHeight height: Int, under stage: Rect, above limit: Int) -> Rect? {
+    let place = Rect(x: stage.x, y: stage.bottom + 1, width: stage.width, height: height)
+    return !stage.isEmpty && place.bottom <= limit ? place : nil
   }
 
   /// A request that is stepped through has its own text, and is in the past.

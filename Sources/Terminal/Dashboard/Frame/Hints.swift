@@ -27,7 +27,7 @@ extension AppState {
       case "role" where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
       case "role" where isRoleSelected: (title, priority) = ("Take over", 9)
       case "quiz" where quiz != nil: (title, priority) = ("End the quiz", 11)
-      case "quiz" where showsPicture: (title, priority) = ("Quiz", 6)
+      case "quiz" where showsPicture: (title, priority) = ("Quiz", 5)
       case "next-moment" where quiz != nil:
         (title, priority) = (
           quiz?.question?.isRevealed == false ? "Show the answer" : "Next question", 12

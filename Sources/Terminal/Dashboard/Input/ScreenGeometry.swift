@@ -50,6 +50,8 @@ struct ScreenGeometry: Sendable, Hashable {
   var hints: [Int: Rect] = [:]
   /// The area of the open view.
   var view = Rect.zero
+  /// The part of it that a lesson's stage fills.
+  var stage: Rect = .zero
   /// The area of the pod shell's output.
   var shell = Rect.zero
   /// A lesson's options and key hints, in the coordinates of the whole screen.

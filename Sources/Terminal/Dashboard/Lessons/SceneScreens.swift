@@ -29,8 +29,10 @@ struct SceneScreens {
   }
 
   private init(_ player: LessonPlayer, before: AppState, after: AppState, size: Size) {
-    var (before, after) = (before, after)
-    (before.screenSize, after.screenSize) = (size, size)
+    var before = before
+    var after = after
+    before.screenSize = size
+    after.screenSize = size
     opening = before.renderOffScreen()
     if size != Self.sizes[0] {
       _ = after.renderOffScreen()
@@ -120,14 +122,18 @@ struct SceneScreens {
   }
 
   var lines: [String] {
-    let pages = results.enumerated().map {
-      ("at its result" + (results.count > 1 ? ", page \($0 + 1)" : ""), $1)
+    var lines = transcript(of: opening, when: "as it opens")
+    guard !player.scene.steps.isEmpty else { return lines }
+    for (index, frame) in results.enumerated() {
+      let page = results.count > 1 ? ", page \(index + 1)" : ""
+      lines += transcript(of: frame, when: "at its result" + page)
     }
-    return ([("as it opens", opening)] + (player.scene.steps.isEmpty ? [] : pages)).flatMap {
-      ["", "=== Scene \(player.index + 1) \($0) ==="]
-        + $1.buffer.plainText().split(separator: "\n", omittingEmptySubsequences: false).map(
-          String.init)
-    }
+    return lines
+  }
+
+  private func transcript(of frame: MainScreen.Frame, when moment: String) -> [String] {
+    let rows = frame.buffer.plainText().split(separator: "\n", omittingEmptySubsequences: false)
+    return ["", "=== Scene \(player.index + 1) \(moment) ==="] + rows.map(String.init)
   }
 }
 

@@ -109,6 +109,9 @@ extension AppState {
       run([.nextStep])
     case .step(let entry, _): ask(about: entry.step)
     case .quiet: ask(about: nil)
+    case .upTo(let program):
+      quiz = nil
+      say("There is no quiz while \(program.name) leads: its steps cannot be foreseen", .warn)
     case .unknown, .looking, .sceneEnds: break
     }
   }

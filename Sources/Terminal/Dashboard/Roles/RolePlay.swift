@@ -27,8 +27,10 @@ extension AppState {
   /// The role that the user plays on this screen. A lesson may also take a component away unseen.
   var playedRole: PlayedRole? {
     let isInPicture = [.overview, .topology].contains(screen) && !isBlind && !isOnCall
-    guard isInPicture, quiz == nil, lesson == nil || lesson?.phase == .intro else { return nil }
-    return sceneStage?.has(.role) == false ? nil : timeline.world.playedRoles.last
+    let isUsersTurn = quiz == nil && (lesson == nil || lesson?.phase == .intro)
+    let isOffStage = sceneStage?.has(.role) == false
+    guard isInPicture, isUsersTurn, !isOffStage else { return nil }
+    return timeline.world.playedRoles.last
   }
 
   var duty: Duty? {
@@ -41,7 +43,8 @@ extension AppState {
 
   /// Nil after a rewind to before the move.
   var lastMove: RolePlay.Result? {
-    rolePlay.result.flatMap { $0.branch == timeline.branchID && $0.at < timeline.now ? $0 : nil }
+    guard let result = rolePlay.result, result.branch == timeline.branchID else { return nil }
+    return result.at < timeline.now ? result : nil
   }
 
   /// Hands the role back, or else takes that of the selected component.
@@ -55,7 +58,8 @@ extension AppState {
   }
 
   mutating func takeRole(_ role: PlayedRole) {
-    (rolePlay, quiz) = (RolePlay(), nil)
+    rolePlay = RolePlay()
+    quiz = nil
     give(.role(role, isTaken: true), said: "The \(role.title) stands aside. " + role.invitation)
   }
 
@@ -105,7 +109,8 @@ extension AppState {
   private mutating func choose(_ move: Move) {
     rolePlay.chosen = move.label
     guard case .bind(_, let node) = move.action, screen == .overview else { return }
-    (focus, narration.showsSelection) = (.nodes, true)
+    focus = .nodes
+    narration.showsSelection = true
     cursors[.nodes].id = .node(node)
     settleCursors()
   }

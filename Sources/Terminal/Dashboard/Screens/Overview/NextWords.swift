@@ -28,6 +28,8 @@ package struct NextWords: Sendable {
     case .step(let entry, _): entry.step.announcements(isRepeat: entry.isRepeat)
     case .quiet(let span): forms(ofQuiet: span)
     case .sceneEnds: ["The scene is about to end."]
+    case .upTo(let program):
+      ["Orrery cannot foresee what \(program.name) will do.", "That is up to \(program.name)."]
     case .looking: ["Looking ahead…"]
     case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
     }
@@ -39,7 +41,7 @@ package struct NextWords: Sendable {
     case .step(let entry, _): entry.step.actor.name
     case .quiet: "nobody"
     case .looking: "?"
-    case .sceneEnds, .unknown: nil
+    case .sceneEnds, .unknown, .upTo: nil
     }
   }
 

@@ -49,6 +49,8 @@ struct StageView {
       legend = Legend(spare: take(1))
     }
     legend.render(&canvas, remark: nil)
+    canvas.frame.geometry.stage = Rect(
+      x: rest.x, y: visible.y, width: width, height: rest.y - visible.y)
   }
 
   private func renderMachines(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {

@@ -55,7 +55,9 @@ extension Canvas {
   func text(of countdown: Countdown) -> String {
     let left = countdown.remaining(at: context.cluster.now)
     if left < .seconds(2), countdown.length < .seconds(5) { return left.brief }
-    let seconds = (left + .microseconds(999_999)).wholeSeconds
+    // A step is told a few milliseconds after its timer, and both must show the same time.
+    let roundsUpFrom = TimeSpan.milliseconds(50)
+    let seconds = max((left + .seconds(1) - roundsUpFrom).wholeSeconds, left > .zero ? 1 : 0)
     if seconds >= 3_600 { return left.humanDuration }
     return seconds < 60
       ? "\(seconds)s" : "\(seconds / 60):\(String(100 + seconds % 60).dropFirst())"

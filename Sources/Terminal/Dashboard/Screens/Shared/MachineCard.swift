@@ -32,12 +32,13 @@ extension Canvas {
         line(fault.cardForms.fitting(edge.width), .error, in: edge)
       }
     }
-    let health = context.parts.has(.nodeStatus) ? node.health : .ok
+    var border: Role = isCritical ? .warn : .border
+    if context.parts.has(.nodeStatus), node.health != .ok { border = node.health }
+    if !node.isPowered || isCut { border = .error }
     spot(.node(node.name), of: .nodes, in: rect)
     return card(
       node.name, in: rect,
-      border: !node.isPowered || isCut
-        ? .error : health != .ok ? health : isCritical ? .warn : .border,
+      border: border,
       badge: badge,
       isSelected: isSelected(.node(node.name)),
       isLit: context.isActing(.kubelet, on: node.name)

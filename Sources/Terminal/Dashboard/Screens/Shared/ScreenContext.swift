@@ -74,9 +74,10 @@ final class ScreenContext {
     stepProgress = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
     let stage = state.sceneStage
     let isMap = state.screen == .topology || other != nil
-    parts = isMap ? .map : stage.map(PictureParts.stage) ?? .overview
-    showsSelection =
-      other == nil && (isMap || stage?.has(.selection) != false || state.narration.showsSelection)
+    let ownParts = stage.map(PictureParts.stage) ?? .overview
+    parts = isMap ? .map : ownParts
+    let stageHidesSelection = stage?.has(.selection) == false && !state.narration.showsSelection
+    showsSelection = other == nil && (isMap || !stageHidesSelection)
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts ? nil : state.next
     isQuizzing = state.isQuizzing

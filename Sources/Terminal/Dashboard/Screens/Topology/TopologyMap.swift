@@ -80,7 +80,8 @@ private struct MapMessages {
         Span(canvas.arrow(from: point, to: route[index + 1]), style), at: point, clip: area)
     }
     let machine = action.actors.first.map { cluster.hosts[cluster.processes[$0].host].name } ?? ""
-    let middle = (circuit.toBalancer[machine]?.first ?? circuit.raftTaps[machine] ?? area.middle).x
+    let wireEnd = circuit.toBalancer[machine]?.first ?? circuit.raftTaps[machine]
+    let middle = (wireEnd ?? area.middle).x
     let text = " \(action.words) ".escapingControls
     let width = min(TextWidth.of(text), area.width)
     let x = min(max(middle - width / 2, area.x), area.right - width)
