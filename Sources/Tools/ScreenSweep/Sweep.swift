@@ -59,6 +59,8 @@ package struct Sweep {
     (options.isPaused, options.overview) = (true, layout)
     loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
     loop.replay(situation.timeline)
+    // Each step still gets a frame at four times the pace, but the frames between are fewer.
+    for _ in 0..<2 { loop.press("+") }
     let end = situation.timeline.now + situation.tail
     var middle = end - .microseconds(Int((end - world.now).microseconds / 2))
     while world.now < end, frames < Self.frameLimit, falsehoods.count < 3 {

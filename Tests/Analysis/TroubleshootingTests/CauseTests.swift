@@ -31,6 +31,29 @@ struct CauseTests {
       ))
   }
 
+  @Test func podsThatMissedACorrectionAreRestarted() throws {
+    func configuration(port: Int) -> String {
+      #"{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "conf"}, "#
+        + #""data": {"a": "server { listen \#(port); }"}}"#
+    }
+    let mount = #"{"name":"c","mountPath":"/etc/nginx/conf.d/default.conf","subPath":"a"}"#
+    let spec =
+      #"{"volumes":[{"name":"c","configMap":{"name":"conf"}}],"#
+      + #""containers":[{"name":"nginx","volumeMounts":[\#(mount)]}]}"#
+    let text = try answer(
+      configuration(port: 8080),
+      #"patch deployment web -p '{"spec":{"template":{"spec":\#(spec)}}}'"#,
+      ":sleep 60", configuration(port: 80), ":sleep 120")
+    #expect(text.contains("rollout restart") && !text.contains("targetPort: 8080"), "\(text)")
+  }
+
+  @Test func twoBudgetsHoldACordonedNode() throws {
+    let text = try answer(
+      "create pdb one --selector=app=web --min-available=1",
+      "create pdb two --selector=app=web --min-available=1", "cordon worker-1", ":sleep 10")
+    #expect(text.contains("worker-1") && !text.contains("nothing wrong"), "\(text)")
+  }
+
   @Test(arguments: [
     ("env A=1 systemctl stop kubelet", true), ("echo kubelet | xargs systemctl stop", true),
     ("cat /etc/hosts | tee /tmp/copy", true), ("sleep 1", false),

@@ -16,6 +16,7 @@ struct LecturerTests {
     "set image deployment/web nginx=nginx:1.28", "fail node/worker-2", "fail node/master-1",
     "heal all",
     "create deployment shop --image=nginx", "fail process/worker-3/kube-proxy", "mark a turn",
+    "get nodes",
   ]
 
   private func outcome(_ world: World) -> [String] {
@@ -38,10 +39,36 @@ struct LecturerTests {
     let draft = LessonDraft(desk.state.session, name: "demo")
     let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
     #expect(try LessonCheck.onScreen(lesson).passed && draft.omissions == [], "\(draft.text)")
-    #expect(lesson.scenes.count == 1 + desk.state.session.bookmarks.count)
+    #expect(lesson.scenes.count { $0.title == "a turn" } == desk.state.session.bookmarks.count)
     var loader = SceneLoader(lesson)
     let end = try loader.playModel(lesson.scenes.count - 1).world
     #expect(outcome(end) == outcome(desk.state.timeline.world), "\(draft.text)")
+  }
+
+  @Test func aBookmarkNamesTheSceneThatItBegins() throws {
+    var desk = Desk(picture: (80, 24))
+    for line in ["mark Look", "get nodes", "mark Grow", "scale deployment web --replicas=8"] {
+      desk.command(line)
+      desk.pass(.seconds(10))
+    }
+    let draft = LessonDraft(desk.state.session, name: "demo")
+    let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
+    #expect(
+      lesson.scenes.map(\.title) == ["Look", "Grow"] && draft.omissions == [], "\(draft.text)")
+    #expect(lesson.scenes.last?.narration == "You will scale deployment web to 8.")
+    #expect(draft.text.contains(#"{kubectl: "get nodes", show: true}"#), "\(draft.text)")
+    #expect(draft.text.split(separator: "\n").allSatisfy { !$0.contains("last-applied") })
+  }
+
+  @Test func theNotesCloseAsTheyOpen() {
+    var desk = Desk(picture: (80, 24))
+    desk.command("lesson tour")
+    for key in ["ctrl-n", "page-down"] {
+      desk.press("ctrl-n")
+      #expect(desk.text.contains("Speaker's notes"), "\(desk.text)")
+      desk.press(key)
+      #expect(!desk.text.contains("Speaker's notes"), "\(desk.text)")
+    }
   }
 
   @Test func aPageKeepsMarkupAsText() throws {

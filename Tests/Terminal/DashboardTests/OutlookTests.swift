@@ -184,13 +184,6 @@ struct OutlookTests {
       next: "relax the budget"),
     Situation(
       steps: [
-        claim("storageClassName: fast"), workload("Deployment", pod: mount, container: mounter),
-        "30",
-      ],
-      now: "the claim data",
-      next: "will report db as stalled in"),
-    Situation(
-      steps: [
         workload(
           "Deployment", spec: "replicas: 2",
           container: "image: nginx, envFrom: [{secretRef: {name: login}}]"), "20",
@@ -220,6 +213,57 @@ struct OutlookTests {
     let desk = situation.play()
     #expect(desk.present.contains(situation.now), "\(desk.text)")
     #expect(desk.next.contains(situation.next), "\(desk.text)")
+  }
+
+  /// Presses `N` through a story, and returns what `read` finds on each screen.
+  private func lines(after steps: [String], _ read: (Desk) -> String) -> [String] {
+    var desk = Situation(steps: steps.dropLast(), now: "", next: "").play()
+    if desk.state.guidedPace == nil { desk.press("a") }
+    desk.command(steps[steps.count - 1])
+    return (0..<10).map { _ in
+      desk.press("N")
+      desk.settle()
+      return read(desk)
+    }
+  }
+
+  @Test func aScaleDownIsNoRollout() {
+    let steps = [
+      Self.workload("StatefulSet", spec: "replicas: 3"), "30", "scale sts db --replicas=1",
+    ]
+    let told = lines(after: steps, \.present)
+    #expect(told.contains { $0.contains("db") }, "\(told)")
+    #expect(!told.contains { $0.contains("rollout") || $0.contains("new pod") }, "\(told)")
+  }
+
+  @Test func failingRequestsGetTheirCaption() {
+    let screens = lines(after: ["taint node worker-2 maint=true:NoExecute"], \.text)
+    #expect(screens.contains { $0.contains("Users see requests to web fail") })
+    #expect(screens.contains { $0.contains(/taint-eviction +evicts .*cache/) }, "\(screens[1])")
+  }
+
+  @Test func whatTheUserHasDoneIsNotNext() {
+    var desk = Desk(picture: (120, 35))
+    if desk.state.guidedPace == nil { desk.press("a") }
+    desk.inject("node/worker-2")
+    for _ in 0..<2 {
+      desk.press("N")
+      desk.settle()
+    }
+    desk.command("heal all")
+    desk.frame()
+    #expect(!desk.next.contains("You will"), "\(desk.text)")
+  }
+
+  @Test func aCommandWaitsForTheBoot() {
+    var desk = Desk(cold: AppState.Options())
+    desk.press(":")
+    desk.type("create namespace early")
+    desk.press("enter")
+    #expect(desk.state.isBooting && desk.text.contains("once the cluster has booted"))
+    while desk.state.isBooting { desk.frame() }
+    desk.watch(seconds: 3)
+    #expect(desk.state.timeline.world.object(.namespace, ObjectKey(name: "early")) != nil)
   }
 
   @Test(

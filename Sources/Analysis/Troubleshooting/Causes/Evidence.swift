@@ -58,7 +58,11 @@ extension World {
     let warnings = allEvents(about: object.kind, object.key).filter { $0.type == "Warning" }
     // A back-off only repeats that something else has failed.
     let telling = warnings.filter { $0.reason != "BackOff" && Complaint($0.message) != .imageState }
-    return telling.max { $0.resourceVersion < $1.resourceVersion }.map {
+    // A container that is killed for one probe usually fails its readiness probe too.
+    let killing = telling.filter { $0.reason == "Unhealthy" && !$0.message.hasPrefix("Readiness") }
+    let newest = telling.max { $0.resourceVersion < $1.resourceVersion }
+    let chosen = newest?.reason == "Unhealthy" ? killing.last ?? newest : newest
+    return chosen.map {
       "Its \($0.reason) event says: " + Complaint.withoutPreemption($0.message).clipped(to: 240)
     }
   }

@@ -34,8 +34,9 @@ struct RepairSearch {
     let ends = finding.outlook?.isLasting == true ? world.looseEnds(behind: finding.symptom) : []
     // An edit keeps what the user was adding, so it comes before deleting that.
     let isEditFirst = likely.first.map { $0.isUndo && $0.deletes } ?? true
-    var found =
-      (isEditFirst ? edit(ends) : nil) ?? first(of: likely, nudges: true)
+    var found = first(of: restartForChangedConfiguration, nudges: false)
+    found =
+      found ?? (isEditFirst ? edit(ends) : nil) ?? first(of: likely, nudges: true)
       ?? (isEditFirst ? nil : edit(ends))
       ?? first(
         of: world.usualRepairs(for: finding.symptom).filter {
@@ -51,6 +52,15 @@ struct RepairSearch {
     finding.repair = found?.cure
     finding.facts = found?.cure.edit.map { [$0.end.sentence] } ?? ends.map(\.sentence)
     return found?.copy
+  }
+
+  /// Pods that have missed a correction only need to start again. An edit that suits them as they are
+  /// would break at their next restart.
+  private var restartForChangedConfiguration: [Repair] {
+    guard let workload = world.suspect(of: finding.symptom)?.reference,
+      world.reading(ofConfigurationOf: workload).isFailure
+    else { return [] }
+    return [Repair([workload.kubectl("rollout", "restart")])]
   }
 
   /// The only edit of a single field that cures; nil if none or several do.

@@ -37,16 +37,17 @@ extension World {
     found += objects(.persistentVolumeClaim).filter(isUnusedAndStuck).map {
       .goal(.reconciled($0.reference), $0.reference)
     }
-    let budgets = objects(.podDisruptionBudget).map(PodDisruptionBudget.init).filter {
-      $0.objection != nil
-    }
+    let budgets = objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
     for node in objects(.node) where node.node?.spec.unschedulable == true && !budgets.isEmpty {
       let isHeld = objects(.pod).compactMap(\.pod).contains { pod in
-        pod.spec.nodeName == node.key.name && budgets.contains { $0.covers(pod) }
+        guard pod.spec.nodeName == node.key.name else { return false }
+        // The API server evicts no pod that has two budgets.
+        let own = budgets.filter { $0.covers(pod) }
+        return own.count > 1 || own.first?.objection != nil
       }
       if isHeld { found.append(.goal(.drained(node.key.name), node.reference)) }
     }
-    found += budgets.filter { $0.expectedPods == 0 }.map {
+    found += budgets.filter { $0.objection != nil && $0.expectedPods == 0 }.map {
       .goal(.reconciled($0.reference), $0.reference)
     }
     found += objects(.horizontalPodAutoscaler).map { .goal(.autoscaled($0.key), $0.reference) }

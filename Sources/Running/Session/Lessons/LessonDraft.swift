@@ -5,6 +5,7 @@ import FileAccess
 import Inspection
 import KubeAPI
 import Lessons
+import Manifests
 import Scenarios
 
 /// A session as a lesson that a person can edit: what was typed, with a scene for each bookmark, and
@@ -14,36 +15,49 @@ package struct LessonDraft {
   /// What the lesson lacks or may do differently.
   package private(set) var omissions: [String] = []
 
-  private let session: ClusterSession
-  private let captions: [(at: Tick, isUsers: Bool, text: String)]
-  /// If not, a command is replaced by the requests that it sent, which cannot fail a scene.
-  private let keepsCommands: Bool
+  /// How much of what was typed the lesson repeats. A command can fail a scene, and a request cannot.
+  private enum Fidelity { case allCommands, changingCommands, requestsOnly }
 
-  private static let firstLine: String = "# A lesson made by :lesson save. Edit it as you like.\n"
+  private let session: ClusterSession
+  private let story: [Step]
+  private let fidelity: Fidelity
+  /// The commands that have their step. Their further requests need none.
+  private var toldCommands: [RecordedCommand] = []
+
+  private static let opening: String = """
+    # A lesson made by :lesson save. Edit it as you like; `orrery manual writing-lessons` lists the fields.
+    # To ask a question, give a scene a prediction, and end its run with a check of the answer:
+    #   predict: {question: "Do the pods stay ready?", options: ["Yes", "No"], answer: a}
+    #   run:
+    #     - {check: They are ready, that: {pods: {selector: app=web, ready: 6}}}
+    apiVersion: orrery/v1
+    kind: Lesson
+
+    """
   private static let mostCaptions: Int = 3
-  /// A command with one of these words reads something that the lesson would not have.
-  private static let wordsOfFiles: [String] = [
-    "-f", "-k", "--filename", "--from-file", "edit", "cp",
+  /// A command with one of these words reads something that the lesson would not have, or never ends.
+  private static let unrepeatableWords: [String] = [
+    "-f", "-k", "--filename", "--from-file", "edit", "cp", "-w", "--watch", "watch", "--follow",
   ]
 
   package init(_ session: ClusterSession, name: String) {
-    self.init(session, name: name, keepsCommands: true)
+    self.init(session, name: name, .allCommands)
     guard !passesCheck else { return }
-    self.init(session, name: name, keepsCommands: false)
+    self.init(session, name: name, .changingCommands)
+    omit("the commands that only read are left out, because one fails when it is repeated")
+    guard !passesCheck else { return }
+    self.init(session, name: name, .requestsOnly)
     omit("a command fails when it is repeated, so the requests stand in place of all commands")
   }
 
-  private init(_ session: ClusterSession, name: String, keepsCommands: Bool) {
+  private init(_ session: ClusterSession, name: String, _ fidelity: Fidelity) {
     self.session = session
-    self.keepsCommands = keepsCommands
-    var story = Story(after: .none)
-    captions = story.read(session.timeline).filter { !$0.isRepeat }.map {
-      ($0.step.at, $0.step.actor == .user, $0.step.caption.text)
-    }
+    self.fidelity = fidelity
+    var reader = Story(after: .none)
+    story = reader.read(session.timeline).filter { !$0.isRepeat }.map(\.step)
     let preamble = Recording(session.timeline.initialSpec).preamble(name: name).split(
       separator: "\n")
-    text = Self.firstLine + "apiVersion: orrery/v1\nkind: Lesson\n"
-    text += "metadata: {name: \(Self.quoted(name)), title: \(Self.quoted(name))}\n"
+    text = Self.opening + "metadata: {name: \(Self.quoted(name)), title: \(Self.quoted(name))}\n"
     text += preamble.drop { !$0.hasPrefix("cluster:") }.joined(separator: "\n") + "\nscenes:\n"
     addScenes()
   }
@@ -57,26 +71,45 @@ package struct LessonDraft {
 
   private mutating func addScenes() {
     let timeline = session.timeline
-    var rest = timeline.inputs[..<timeline.seen].filter(\.input.isChange)[...]
-    var start = min(session.openedAt ?? timeline.start, timeline.now)
-    let setup = rest.prefix { $0.at < start }
-    rest = rest.dropFirst(setup.count)
-    let marks = session.bookmarks.filter {
-      $0.branch == timeline.branchID && (start..<timeline.now).contains($0.at)
-    }
-    var ends = marks.sorted { $0.at < $1.at }.map { (at: $0.at, title: $0.name) }
-    ends.append((at: timeline.now, title: "What happens"))
-    for (index, end) in ends.enumerated() {
-      let own = index + 1 == ends.count ? rest : rest.prefix { $0.at < end.at }
-      rest = rest.dropFirst(own.count)
-      text += "  - title: \(Self.quoted(end.title))\n"
+    let inputs = timeline.inputs[..<timeline.seen]
+    let starts = sceneStarts
+    let ends = starts.dropFirst().map(\.at) + [timeline.now]
+    let setup = inputs.filter { $0.at < starts[0].at && $0.input.isChange }
+    for (index, start) in starts.enumerated() {
+      let end = ends[index]
+      let isLast = index + 1 == starts.count
+      let own = inputs.filter { $0.at >= start.at && ($0.at < end || isLast) && isKept($0) }
+      let told = story.filter { (start.at...end).contains($0.at) }
+      text += "  - title: \(Self.quoted(start.title))\n"
+      add("say", Self.introduction(to: told))
+      add("run", steps(of: own, from: start.at, to: end))
+      add("explain", Self.explanation(of: told))
       if index == 0, let first = setup.first {
-        add("setup", steps(of: setup, from: first.at, to: start))
+        add("setup", steps(of: setup, from: first.at, to: start.at))
       }
-      narrate(from: start, to: end.at)
-      add("run", steps(of: own, from: start, to: end.at))
-      start = end.at
     }
+  }
+
+  /// A scene begins at each bookmark. What comes before the first is a scene if anything was typed.
+  private var sceneStarts: [(at: Tick, title: String)] {
+    let timeline = session.timeline
+    let opening = min(session.openedAt ?? timeline.start, timeline.now)
+    let marks = session.bookmarks.filter {
+      $0.branch == timeline.branchID && (opening..<timeline.now).contains($0.at)
+    }
+    let starts = marks.map { (at: $0.at, title: $0.name) }
+    guard let first = starts.first else { return [(opening, "What happens")] }
+    let hasPrelude = timeline.inputs.contains { (opening..<first.at).contains($0.at) && isKept($0) }
+    return hasPrelude ? [(opening, "The start")] + starts : starts
+  }
+
+  private func isKept(_ recorded: Timeline.Recorded) -> Bool {
+    recorded.input.isChange || fidelity == .allCommands && recorded.command != nil
+  }
+
+  private mutating func add(_ field: String, _ passage: String) {
+    guard !passage.isEmpty else { return }
+    text += "    \(field): \(Self.quoted(passage.replacing("$(", with: "$$(")))\n"
   }
 
   private mutating func add(_ field: String, _ steps: [String]) {
@@ -86,61 +119,82 @@ package struct LessonDraft {
       + steps.map { "      - " + $0.replacing("\n    ", with: "\n        ") + "\n" }.joined()
   }
 
-  private mutating func narrate(from start: Tick, to end: Tick) {
-    func told(isUsers: Bool) -> String {
-      let own = captions.filter { (start...end).contains($0.at) && $0.isUsers == isUsers }
-      return own.prefix(Self.mostCaptions).map(\.text).joined(separator: " ").replacing(
-        "$(", with: "$$(")
-    }
-    let actions = told(isUsers: true)
-    let effects = told(isUsers: false)
-    text += "    say: \(Self.quoted(actions.isEmpty ? "Watch the cluster." : actions))\n"
-    if !effects.isEmpty { text += "    explain: \(Self.quoted(effects))\n" }
+  private static func introduction(to told: [Step]) -> String {
+    let own = told.filter { $0.actor == .user }.prefix(mostCaptions)
+    let sentences = own.map { $0.announcements(isRepeat: false)[0] + "." }
+    return sentences.isEmpty ? "Watch the cluster." : sentences.joined(separator: " ")
   }
 
-  private mutating func steps(
-    of inputs: ArraySlice<Timeline.Recorded>, from start: Tick, to end: Tick
-  ) -> [String] {
+  /// How it began, and how it ended.
+  private static func explanation(of told: [Step]) -> String {
+    let effects = told.filter { $0.actor != .user }
+    let chosen = effects.dropLast().prefix(mostCaptions) + effects.suffix(1)
+    return chosen.map(\.caption.text).joined(separator: " ")
+  }
+
+  private mutating func steps(of inputs: [Timeline.Recorded], from start: Tick, to end: Tick)
+    -> [String]
+  {
     var steps: [String] = []
     var now = start
-    // The command whose further requests need no step of their own.
-    var command: RecordedCommand?
     for recorded in inputs {
       defer { now = recorded.at }
-      if let command, recorded.command === command { continue }
-      let typed = typedStep(of: recorded.command)
-      command = typed == nil ? nil : recorded.command
+      if toldCommands.contains(where: { $0 === recorded.command }) { continue }
       steps += Self.waits(for: recorded.at - now)
-      if let step = typed ?? step(of: recorded.input) { steps.append(step) }
-      if case .request(let request) = recorded.input, request.kind == .pod, request.verb != .create,
-        typed?.contains(request.name) != false
-      {
-        omit("it names the pod \(request.name), which may get another name in the lesson")
+      if let command = recorded.command, let typed = typedStep(of: command) {
+        toldCommands.append(command)
+        steps.append(typed)
+      } else if recorded.input.isChange {
+        if let step = step(of: recorded.input) { steps.append(step) }
+      } else if let command = recorded.command, onlyReads(command) {
+        omit("a command that watches, or that reads in a shell, is left out")
       }
+      noteNamedPod(in: recorded)
     }
     return steps + Self.waits(for: end - now)
   }
 
-  private func typedStep(of command: RecordedCommand?) -> String? {
-    guard keepsCommands, let command, let program = command.words.first,
-      ["kubectl", "etcdctl"].contains(program),
-      !command.words.contains(where: { word in
-        Self.wordsOfFiles.contains(String(word.prefix { $0 != "=" }))
-      })
+  private mutating func noteNamedPod(in recorded: Timeline.Recorded) {
+    guard case .request(let request) = recorded.input, request.kind == .pod,
+      request.verb != .create, recorded.input.isChange,
+      recorded.command?.words.contains(where: { $0.contains(request.name) }) != false
+    else { return }
+    omit("it names the pod \(request.name), which may get another name in the lesson")
+  }
+
+  private func onlyReads(_ command: RecordedCommand) -> Bool {
+    !session.timeline.inputs.contains { $0.command === command && $0.input.isChange }
+  }
+
+  private func typedStep(of command: RecordedCommand) -> String? {
+    let isRepeatable = !command.words.contains { word in
+      Self.unrepeatableWords.contains(String(word.prefix { $0 != "=" }))
+    }
+    guard fidelity != .requestsOnly, isRepeatable, let program = command.words.first,
+      ["kubectl", "etcdctl"].contains(program)
     else { return nil }
     let namespace = command.namespace.isEmpty ? [] : ["-n", command.namespace]
     let line = ShellWords.line(namespace + command.words.dropFirst())
-    return "\(program): " + Self.quoted(line.replacing("$(", with: "$$("))
+    let step = "\(program): " + Self.quoted(line.replacing("$(", with: "$$("))
+    return onlyReads(command) ? "{\(step), show: true}" : step
+  }
+
+  /// The manifest as the user wrote it, if kubectl has kept that, and as YAML.
+  private static func applyStep(for object: APIObject) -> String {
+    let written = object.metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]
+    let manifest = written.flatMap { try? JSONParser.parse(Array($0.utf8)) } ?? object.json()
+    let lines = manifest.yaml.split(separator: "\n", omittingEmptySubsequences: false)
+    return "apply:" + lines.dropLast(lines.last == "" ? 1 : 0).map { "\n      " + $0 }.joined()
   }
 
   private mutating func step(of input: Input) -> String? {
     var recording = Recording(session.timeline.initialSpec)
     switch input {
     case .request(let request):
-      if keepsCommands, request.verb == .create, request.subresource == nil,
+      if fidelity != .requestsOnly, request.verb == .create, request.subresource == nil,
         case .object(let object)? = request.body
       {
-        return "apply: " + String(decoding: object.json().encoded(), as: UTF8.self)
+        return Self.applyStep(for: object)
       }
       var own = request.unconditional
       own.options.command = 0
@@ -168,7 +222,7 @@ package struct LessonDraft {
     let wholeHours = Array(repeating: "wait: 1h", count: hours)
     let rest = span - .minutes(60 * hours)
     if rest < .milliseconds(100) { return wholeHours }
-    if rest < .seconds(2) { return wholeHours + ["wait: \(rest.microseconds / 1_000)ms"] }
+    if rest < .seconds(2) { return wholeHours + ["wait: \(rest.microseconds / 100_000 * 100)ms"] }
     return wholeHours + ["wait: \((rest + .milliseconds(500)).wholeSeconds)s"]
   }
 
@@ -183,8 +237,11 @@ extension SessionFiles {
     text: String, isProblem: Bool
   ) {
     do throws(FileProblem) {
-      let file = try OutputFile(
-        path, as: OutputType("a new lesson") { _ in false }, force: force, inputs: inputPaths)
+      guard force || FileStatus(path)?.isRegular != true else {
+        throw FileProblem(path, "the file exists", kind: .occupied)
+      }
+      let type = OutputType("a lesson") { _ in false }
+      let file = try OutputFile(path, as: type, force: force, inputs: inputPaths)
       let draft = LessonDraft(session, name: String(Paths.name(of: path).prefix { $0 != "." }))
       try file.write(draft.text)
       let note = draft.omissions.isEmpty ? "" : ", but " + draft.omissions.joined(separator: "; ")

@@ -27,8 +27,8 @@ package struct GuidedPace: Sendable {
   private var remainder: UInt64 = 0
   /// The deliveries after the last frame. If they differ now, something else has moved the clock.
   private var reached: (events: UInt64, branch: BranchID)
-  /// The deliveries when `N` last arrived at a step.
-  var arrivedAt: UInt64?
+  /// The last record when `N` last arrived at a step.
+  var arrivedAt: TraceID?
   /// An index into `paces`.
   private var level: Int = GuidedPace.normalLevel
 
@@ -199,7 +199,14 @@ package struct GuidedPace: Sendable {
 
   /// What the user does during a pause has happened, so it must not be announced as next.
   mutating func showOwnSteps() {
-    guard arrivedAt != reached.events else { return }
+    guard arrivedAt != story.position else { return }
+    // The user has gone on without waiting for the steps before theirs.
+    if let arrivedAt,
+      let own = queue.firstIndex(where: { $0.step.actor == .user && $0.step.id > arrivedAt })
+    {
+      queue.removeFirst(own)
+      self.arrivedAt = nil
+    }
     while queue.first?.step.actor == .user { tell(queue.removeFirst().step) }
   }
 

@@ -50,7 +50,7 @@ extension ClusterSession {
     if pace.firstUnshown == nil, !goal.step.isElection {
       advance(&pace, to: timeline.now + Self.settleTime) { true }
     }
-    pace.arrivedAt = timeline.world.events
+    pace.arrivedAt = pace.story.position
     guidedPace = pace
     emit(.arrived)
   }

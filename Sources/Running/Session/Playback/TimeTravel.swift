@@ -47,7 +47,8 @@ extension ClusterSession {
     bookmarks.removeAll { $0.at == timeline.now && $0.branch == branch }
     bookmarks.append(Bookmark(at: timeline.now, name: text, branch: branch))
     bookmarks.sort { ($0.at, $0.branch) < ($1.at, $1.branch) }
-    say("\(text) at \(clockText(timeline.now)); press ' to list bookmarks")
+    let label = name.isEmpty ? text : "marked \"\(name)\""
+    say("\(label) at \(clockText(timeline.now)); press ' to list bookmarks")
   }
 
   /// The bookmarks of the current branch, including those in the history that it shares with its

@@ -93,7 +93,7 @@ struct ObjectTroubles {
         done: Int(job.succeeded), desired: Int(job.completions ?? 1), failed: Int(job.failed))
     }
     guard let progress = object.workload?.progress else { return nil }
-    if object.kind == .statefulSet, progress.available < progress.desired {
+    if object.kind == .statefulSet, progress.available != progress.desired {
       return count(object.reference, available: progress.available, desired: progress.desired)
     }
     return progress.available < progress.desired ? nil : reasonForIdleness(of: object)

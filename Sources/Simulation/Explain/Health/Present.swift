@@ -30,8 +30,16 @@ struct Present {
     full.text = "\(trouble.clause): \(obstacle.short)".asSentence
     full.claims += obstacle.claims
     short = full
-    short.text = (trouble.subject.map { $0.key.name + ": " } ?? "") + obstacle.short + "."
+    short.text = (trouble.subject.map { shortName(of: $0) + ": " } ?? "") + obstacle.short + "."
     return (full, short)
+  }
+
+  /// A generated name would leave no room for the obstacle.
+  private func shortName(of subject: ObjectReference) -> String {
+    let longestName = 30
+    let pod = subject.kind == .pod ? world.object(.pod, subject.key) : nil
+    let name = (pod.map(world.workload(of:)) ?? subject).key.name
+    return name.count > longestName ? "A " + subject.kind.kind : name
   }
 
   /// What the application's users notice, or what goes on in spite of the trouble.

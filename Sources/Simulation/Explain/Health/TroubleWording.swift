@@ -51,8 +51,8 @@ extension Trouble {
     case .requests(let reach): String(reach.sentence.dropLast())
     case .membersDown(let names):
       names.count == 1
-        ? "etcd on \(names[0]) is out of the cluster's reach"
-        : "\(names.count) etcd members are out of reach"
+        ? "etcd on \(names[0]) is unavailable"
+        : "\(names.count) etcd members are unavailable"
     case .machinesOff(let names):
       "\(Self.name(ofNodes: names)) \(names.count == 1 ? "is" : "are") off"
     case .jobFailed(let job): "the Job \(job.key.name) has failed for good"

@@ -52,35 +52,45 @@ extension World {
       return chain.blocked(.controller(.noNodeForDaemon), skipped)
     }
     let current = own.filter(\.isLive)
+    let old = all.filter { pod in
+      sets.contains {
+        $0.metadata.uid != creator.metadata.uid && pod.metadata.controller?.uid == $0.metadata.uid
+      }
+    }
+    let tally = PodTally(existing: current.count, wanted: wanted, areNew: !old.isEmpty)
     // A refused pod says more than one that is merely starting.
     let arePodsToBlame = failure == nil || current.contains(where: \.isFailing)
-    if arePodsToBlame, let answer = whyNotReady(current, of: workload, chain) { return answer }
+    if arePodsToBlame, let answer = whyNotReady(current, tally, of: workload, chain) {
+      return answer
+    }
     if let failure {
-      return chain.blocked("only \(current.count) of \(wanted) new pods exist", because: failure)
+      return chain.blocked(tally.shortage, because: failure)
     }
     let leaving = own.filter { $0.metadata.deletionTimestamp != nil }
-    if kind != .deployment, let first = leaving.first, job != nil || current.count < wanted {
+    if kind != .deployment, let first = leaving.first,
+      job != nil || current.count != wanted || kind == .statefulSet
+    {
       return chain.blocked(
         "its pod \(first.key.name) is still terminating", because: whyNotGone(first.reference))
     }
     let podsController = kind == .deployment ? "replicaset-controller" : controller
     let hasItsPods = job == nil ? current.count == wanted : !current.isEmpty
     if !hasItsPods, let absence = absence(of: podsController) {
-      return chain.blocked(absence, ["\(current.count) of \(wanted) new pods exist"])
+      return chain.blocked(absence, [tally.text])
     }
     if let job { return whyNotComplete(job, own, chain) }
+    if kind == .statefulSet, current.count > wanted {
+      return chain.waiting(
+        "its controller removes one pod at a time", [tally.text], for: .next(work, else: controller)
+      )
+    }
     let limits = workload.object.deployment.map {
       " (maxUnavailable \($0.spec.maxUnavailable?.text ?? "25%"), maxSurge \($0.spec.maxSurge?.text ?? "25%"))"
     }
     chain.require(
       current.count >= wanted, "all new pods are ready",
-      else: "only \(current.count) of \(wanted) new pods exist" + (limits ?? ""))
-    let old = all.filter { pod in
-      sets.contains {
-        $0.metadata.uid != creator.metadata.uid && pod.metadata.controller?.uid == $0.metadata.uid
-      }
-    }
-    let outdated = kind == .deployment ? old.count : Int(workload.progress?.outdated ?? 0)
+      else: tally.shortage + (tally.areNew ? limits ?? "" : ""))
+    let outdated = kind == .deployment ? old.count : max(Int(workload.progress?.outdated ?? 0), 0)
     if outdated == 0 {
       chain.pass("the rollout is complete")
     } else {
@@ -115,9 +125,9 @@ extension World {
   }
 
   /// The chain of the first pod that is not ready; nil if all are.
-  private func whyNotReady(_ pods: [Pod], of workload: Workload, _ chain: RequirementChain)
-    -> WhyNot?
-  {
+  private func whyNotReady(
+    _ pods: [Pod], _ tally: PodTally, of workload: Workload, _ chain: RequirementChain
+  ) -> WhyNot? {
     let waiting = pods.filter { !$0.status.conditions.isTrue("Ready") }
     // A pod that fails says more than one that is merely starting.
     guard let stuck = waiting.first(where: \.isFailing) ?? waiting.first else { return nil }
@@ -128,9 +138,8 @@ extension World {
       return chain.blocked(
         .controller(.outdatedPodNotReady(stuck.reference)), [whatIsMissing(to: stuck)])
     }
-    let adjective = workload.reference.kind == .deployment ? "new " : ""
     return chain.blocked(
-      "\(waiting.count) of \(pods.count) \(adjective)pods are not ready",
+      tally.text(notReady: waiting.count),
       because: whyNotRunning(stuck.key),
       waiting.prefix(4).map { "\($0.metadata.name): \(whatIsMissing(to: $0))" })
   }
@@ -151,6 +160,26 @@ extension World {
         + (taint.map { "it does not tolerate the taint \($0.text)" }
           ?? "its nodeSelector or affinity does not match")
     }
+  }
+}
+
+/// How many pods of its newest template a workload has.
+private struct PodTally {
+  let existing: Int
+  let wanted: Int
+  /// Whether pods of an older template exist too.
+  let areNew: Bool
+
+  private var noun: String { areNew ? "new pod" : "pod" }
+
+  var text: String { "it has \(existing) of \(counted(wanted, noun))" }
+  var shortage: String {
+    existing == 0 ? "it has no \(noun)" : "it has only \(existing) of \(counted(wanted, noun))"
+  }
+
+  func text(notReady count: Int) -> String {
+    guard existing > 1 else { return "its \(noun) is not ready" }
+    return "\(count) of \(counted(existing, noun)) \(count == 1 ? "is" : "are") not ready"
   }
 }
 

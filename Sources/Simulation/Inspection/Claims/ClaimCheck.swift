@@ -158,12 +158,12 @@ extension World {
   }
 
   /// Connects as a pod's program would. Each connection takes one way at random, so only "all" and
-  /// "none" can be refuted that way. Any other share is computed again.
+  /// "none" can be refuted that way, and neither can be proved. So the share is computed again too.
   private func checkRequests(to target: ObjectReference, percent: Int) -> Bool? {
     guard let found = object(target.kind, target.key) else { return nil }
-    guard percent == 0 || percent == 100, found.kind != .httpRoute else {
-      return reach(of: found)?.percent == percent
-    }
+    let share = reach(of: found)?.percent
+    if let share, share != percent { return false }
+    guard percent == 0 || percent == 100, found.kind != .httpRoute else { return share == percent }
     guard let service = found.service else {
       let urls = Ingress(found).routes.filter { route in
         ingresses.route(for: route.text)?.text == route.text

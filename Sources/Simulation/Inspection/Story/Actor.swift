@@ -28,7 +28,8 @@ package struct Actor: Sendable, Hashable {
   private static let knownAs: [String: String] = [
     "node-lifecycle": "node controller", "horizontal-pod-autoscaler": "autoscaler",
     "kubelet": "kubelet", "garbage-collector": "garbage collector",
-    "pod-garbage-collector": "pod collector",
+    "pod-garbage-collector": "pod collector", "csi-provisioner": "CSI provisioner",
+    "csi-attacher": "CSI attacher",
   ]
   /// The names that are not spelt as plain words.
   private static let spellings: [String: String] = [

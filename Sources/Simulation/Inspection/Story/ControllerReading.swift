@@ -9,9 +9,8 @@ extension RecordReading {
     // It only mirrors the EndpointSlices.
     guard controller != "endpoints-controller" else { return nil }
     let object = note.subject.flatMap { world.object($0.kind, $0.key) }
-    let isLeaving = object?.metadata.deletionTimestamp != nil
     switch action {
-    case .schedulesEviction where isLeaving, .evicts where isLeaving: return nil
+    case .schedulesEviction where wasLeaving(object), .evicts where wasLeaving(object): return nil
     case .createsReplicaSet: return Draft(.createsReplicaSet, precedesWrite: true)
     case .scaled(_, let from, let to, let rule):
       return Draft(.scalesReplicaSet(Step.Scaling(from: from, to: to, rule: rule)))
@@ -25,7 +24,7 @@ extension RecordReading {
       return Draft(.schedulesEviction(node: node, delay: delay), machine: node)
     case .evicts(let node, let tolerated):
       return Draft(.evicts(node: node, tolerated: tolerated), machine: node, precedesWrite: true)
-    case .cancelsEviction(.taintsRemoved(let node)) where !isLeaving:
+    case .cancelsEviction(.taintsRemoved(let node)) where !wasLeaving(object):
       return Draft(.cancelsEviction(node: node))
     case .retries(let error):
       let complaint = Complaint(error)
@@ -43,14 +42,41 @@ extension RecordReading {
     }
   }
 
+  /// Whether its deletion began before this record. The world may be further on by now.
+  private func wasLeaving(_ object: APIObject?) -> Bool {
+    guard let object, object.metadata.deletionTimestamp != nil else { return false }
+    let deletion = world.revisions(of: object.reference).first {
+      $0.object?.metadata.uid == object.metadata.uid && $0.object?.metadata.deletionTimestamp != nil
+    }
+    return deletion?.write.map { $0 < entry.id } ?? true
+  }
+
+  /// NEXT gives a step's time, so a wait's length goes into the reason.
+  private func phrase(ofWait action: Note.ControllerAction, target: String) -> Phrase? {
+    guard case .other(let decision) = action else { return nil }
+    switch decision.base {
+    case WorkloadDecision.backsOff(let failures, let delay):
+      let reason = "it waits \(delay.brief) after \(counted(failures, "failed pod"))"
+      return Phrase("delay", "the next pod of \(target)", because: reason)
+    case AutoscalerDecision.holds(_, let current, let wanted, let span, let evidence):
+      let direction = wanted > current ? "up" : "down"
+      return Phrase(
+        "put", "off scaling \(target) \(direction)", because: "it waits \(span.brief) (\(evidence))"
+      )
+    default: return nil
+    }
+  }
+
   private func draftInOwnWords(_ action: Note.ControllerAction, about object: APIObject?) -> Draft {
     // An autoscaler's own decisions are about its target.
     let scaler: HorizontalPodAutoscaler? = if case .other = action { object?.view() } else { nil }
-    let summary = note.summary(calling: scaler?.targetName ?? note.subject?.key.name ?? "")
+    let name = scaler?.targetName ?? note.subject?.key.name ?? ""
+    let summary = note.summary(calling: name)
+    let phrase = phrase(ofWait: action, target: name) ?? Phrase(summary: summary)
     let workload = note.subject.flatMap { $0.kind == .pod ? world.target($0).workload : nil }
     let topic = workload.map { note.summary(calling: $0).filter { !$0.isNumber } } ?? summary
     return Draft(
-      .other(Phrase(summary: summary), topic: topic, isTrouble: note.kind == .failure),
+      .other(phrase, topic: topic, isTrouble: note.kind == .failure),
       precedesWrite: action.precedesWrite)
   }
 }

@@ -100,7 +100,7 @@ scenes:
       Open it with `:nano web.yaml`, and change worker-1 to worker-2.
       Then send it with `:kubectl apply -f web.yaml`.
     hints:
-      - Your own editor opens. If that is vi, press i to type, and then Esc :wq Enter.
+      - Your own editor opens. In nano, Ctrl-X and y save. In vi, press i to type, and then Esc :wq Enter.
       - If web runs on worker-1 already, delete it, and apply the file again.
     solution:
       - ssh: workstation
@@ -264,9 +264,9 @@ scenes:
       - kubectl: create deployment web --image=nginx --replicas=4
       - wait: 1s
     say: >
-      So state a [[desired state]]: our [[Deployment]] wants four [[replicas]] of web. The
-      [[controller manager]] runs [[controllers]], loops that compare what is wanted with what there
-      is. The one for [[ReplicaSets]] counts pods. For now, that is you.
+      So state a [[desired state]]: our [[Deployment]] wants four [[replicas]] of web, and keeps that
+      number in a [[ReplicaSet]]. The [[controller manager]] runs [[controllers]], loops that compare
+      what is wanted with what there is. For now, you are the ReplicaSet's.
     task: Press Enter until web has four pods.
     hints:
       - With "Create a pod" chosen, each Enter creates one pod.
@@ -330,7 +330,8 @@ scenes:
       - {kubectl: get serviceaccounts -n shop -o name, show: true}
       - {kubectl: exec app -n shop -- ls /var/run/secrets/kubernetes.io/serviceaccount, show: true}
     explain: >
-      A controller made the account, and the kubelet gave our new pod its token. That ends part 1.
+      A controller made the account. We then started a pod, app, and the kubelet gave it its token.
+      That ends part 1.
     notes: A good place for a break. The tour continues here the next time.
 
   - title: Addresses change
@@ -369,7 +370,7 @@ scenes:
       - {check: Requests succeed, that: {traffic: web, atLeast: 100}, within: 10s}
     explain: >
       Read the lowest picture from the left: users call the Service, and its rules pass each request
-      to one pod. The top line shows how many of Orrery's test requests succeed.
+      to one pod. Above, you see how many test requests succeed, with a bar of their history.
 
   - title: Reaching it from outside
     stage: {add: [cloud-controller-manager, cloud], drop: [application]}
@@ -387,7 +388,8 @@ scenes:
         that: {field: {kind: service, name: public, path: status.loadBalancer.ingress}}
         within: 3m
       - wait: 15s
-    explain: It is the only component that talks to the cloud. A cluster on your own machines may have none.
+    explain: >
+      Only the cloud controller talks to the cloud. A cluster on your own machines may have none.
 
   - title: The master dies
     cluster: new
@@ -428,8 +430,8 @@ scenes:
       - let: {old: {leader: kube-controller-manager}}
     say: >
       For [[high availability]] we run three masters. Like all nodes, they have a kubelet, a runtime
-      and a proxy. All API servers work at once, behind a load balancer. But only the scheduler and
-      the controllers that hold a [[Lease]] lead (★).
+      and a proxy. All API servers work at once, behind a load balancer. But schedulers and
+      controllers lead (★) only with a [[Lease]], a lock that expires.
     task: The controllers on $(old) lead. It is selected. Press f to cut its power.
     hints:
       - Select $(old) with the arrow keys, and press f.
@@ -452,7 +454,7 @@ scenes:
     say: >
       Each master has one [[member]] of etcd. They agree by [[Raft]]: they elect a [[leader]] (★) for
       a [[term]], and its [[followers]] copy each write, as an entry. It counts once a [[quorum]] has it,
-      which is more than half. The leader's master loses power.
+      which is more than half. $(old), its leader, loses power.
     predict:
       question: What happens to writes?
       options: [They stop until it returns, They pause for seconds, The last ones are lost]
@@ -570,7 +572,7 @@ scenes:
     focus: ["want 6, ready 6"]
     setup: *served
     say: >
-      This is Orrery's own screen, and you know its parts. Click a word to have it explained.
+      This is Orrery's own screen, and you know most of it. Click a word to have it explained.
     task: Type `:kubectl scale deployment web --replicas=6`, and see who acts.
     hints:
       - Type the colon and the command, or click it, and press Enter.

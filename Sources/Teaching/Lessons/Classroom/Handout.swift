@@ -7,9 +7,11 @@ extension Lesson {
   /// - Parameter isForTeacher: adds the answers, the solutions and the speaker's notes.
   public func handout(isForTeacher: Bool = false) throws(ManifestProblem) -> String {
     var loader = SceneLoader(self)
-    var blocks = ["# \(name): \(title)" + (isForTeacher ? " (teacher's copy)" : "")]
+    let heading = isBuiltIn ? "\(name): \(title)" : title
+    var blocks = ["# " + heading + (isForTeacher ? " (teacher's copy)" : "")]
     if !objective.isEmpty { blocks.append(objective) }
-    blocks.append("Start with `\(startingCommand)`. PgDn goes forward and PgUp goes back.")
+    let start = isBuiltIn ? "Start with" : "Get the lesson's file from your teacher, and start with"
+    blocks.append("\(start) `\(startingCommand)`. PgDn goes forward and PgUp goes back.")
     for (index, scene) in scenes.enumerated() {
       let figures = try loader.open(index).state.figures
       let run = try loader.playModel(index).run
@@ -17,19 +19,24 @@ extension Lesson {
       if let cluster: ClusterSpec = scene.cluster {
         blocks.append(Self.describe(cluster))
         let diagram: String = Self.diagram(cluster)
-        if !blocks.contains(diagram) { blocks.append(diagram) }
+        if !blocks.contains(diagram) {
+          blocks += ["As you go, write in where the pods run, and cross out what fails.", diagram]
+        }
       }
       blocks += Self.exercise(scene, run).map(figures.fill)
-      blocks += isForTeacher ? Self.key(scene, run).map(run.state.figures.fill) : Self.blank(scene)
+      blocks +=
+        isForTeacher ? Self.key(scene, run).map(run.state.figures.fill) : Self.blank(scene, run)
     }
     return blocks.joined(separator: "\n\n")
   }
 
   private static func exercise(_ scene: Scene, _ run: ScriptRun) -> [String] {
     var blocks = [scene.narration]
+    let terms = scene.openingTerms.map { "- *\($0.name):* \($0.meaning)" }
+    if !terms.isEmpty { blocks.append(terms.joined(separator: "\n")) }
     // What a blind scene does is its secret, and what follows a task would give that away.
     if !scene.isBlind, scene.task == nil, !run.actions.isEmpty {
-      blocks += ["The scene does this:", code(run.actions.map(\.text))]
+      blocks += ["The scene does this:", code(run.actions)]
     }
     if let prediction = scene.prediction {
       blocks.append(
@@ -40,11 +47,10 @@ extension Lesson {
     return blocks + (scene.task.map { ["**Task:** " + $0] } ?? [])
   }
 
-  private static func blank(_ scene: Scene) -> [String] {
-    let question =
-      scene.task != nil
-      ? "What did you do?" : scene.steps.isEmpty ? "What do you see?" : "What happened, and why?"
-    return [question + " " + String(repeating: "_", count: 50)]
+  private static func blank(_ scene: Scene, _ run: ScriptRun) -> [String] {
+    let observation = run.actions.isEmpty ? "What do you see?" : "What happened, and why?"
+    let question = scene.task == nil ? observation : "What did you do?"
+    return [question + " " + String(repeating: "_", count: 50), String(repeating: "_", count: 74)]
   }
 
   private static func key(_ scene: Scene, _ run: ScriptRun) -> [String] {
@@ -57,14 +63,16 @@ extension Lesson {
       blocks.append(feedback.joined(separator: "\n"))
     }
     if !run.solutionActions.isEmpty {
-      blocks += ["**Solution:**", code(run.solutionActions.map(\.text))]
+      blocks += ["**Solution:**", code(run.solutionActions)]
     }
     blocks += [scene.explanation, scene.notes.isEmpty ? "" : "**Notes:** " + scene.notes]
     return blocks.filter { !$0.isEmpty }
   }
 
-  private static func code(_ lines: [String]) -> String {
-    (["```"] + lines + ["```"]).joined(separator: "\n")
+  /// A fault is a comment, because nobody could type its words.
+  private static func code(_ actions: some Sequence<ScriptRun.Action>) -> String {
+    let lines = actions.map { $0.isCommand ? $0.text : "# " + $0.text }
+    return (["```"] + lines + ["```"]).joined(separator: "\n")
   }
 
   /// The machines as rows of boxes, for the learner to mark up.

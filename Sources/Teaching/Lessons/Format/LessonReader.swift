@@ -131,7 +131,9 @@ public struct LessonReader {
       throw syntax.problem(stray.tree, "expected until or expect; a check belongs under run")
     }
     if let claim: YAMLTree = tree["task"] ?? tree["predict"], scene.checkpoints.isEmpty {
-      throw syntax.problem(claim, "expected a check under run that verifies this")
+      let example = "{check: Three are ready, that: {pods: {selector: app=web, ready: 3}}}"
+      throw syntax.problem(
+        claim, "expected a check under run that verifies this, such as " + example)
     }
     return scene
   }

@@ -201,9 +201,10 @@ public struct ScriptRun: Sendable {
     }
     _ = try timeline.run(move.requests.map { ScenarioStep(.request($0)) })
     timeline.advance(to: timeline.now + move.duration)
-    guard let line = move.requestLine else { return }
+    guard move.requestLine != nil else { return }
+    let text = "Choose \"\(label)\""
     actions.append(
-      Action(text: line, output: "", showsOutput: false, isCommand: true, step: steps.startIndex))
+      Action(text: text, output: "", showsOutput: false, isCommand: true, step: steps.startIndex))
   }
 
   private mutating func act(

@@ -59,7 +59,8 @@ extension Duty {
       let spare = pods.first { !$0.isMarkedReady } ?? pods.last
       let moves = [creatingPod(of: replicaSet), spare.map { deleting($0, of: replicaSet) }]
       return Duty(
-        situation: "\(name) wants \(counted(desired, "pod")), and has \(pods.count).",
+        situation:
+          "The ReplicaSet \(name) wants \(counted(desired, "pod")), and has \(pods.count).",
         moves: moves.compactMap(\.self) + [.wait])
     }
     let isReported =

@@ -4,7 +4,10 @@ extension AppState {
   /// The stage, or else the pane that has the focus, without the header and the keys.
   func paneAlone(size: (width: Int, height: Int), theme: Theme) -> CellBuffer {
     var shown = self
-    (shown.isBig, shown.notice, shown.overlays) = (false, nil, [])
+    shown.isBig = false
+    shown.notice = nil
+    shown.overlays = []
+    shown.narration.isForSlide = true
     shown.commandLog.isVisible = false
     let frame = MainScreen.render(shown, width: size.width, height: size.height, theme: theme)
     let pane = sceneStage == nil ? frame.geometry.panes[focus] : nil

@@ -105,6 +105,10 @@ extension AppState {
     guard session.openDocument == nil else { return send(.run(line)) }
     let words: [String] = Array(ShellWords.split(line).drop { $0 == "$" })
     guard !words.isEmpty, !submitInClass(line, words) else { return }
+    guard !isBooting || !CommandWord.needsCluster(words[0]) else {
+      queuedLines.append(line)
+      return say("the command will run once the cluster has booted")
+    }
     let isForShell = line.contains { "|<>;&".contains($0) } && !CommandWord.names.contains(words[0])
     if isForShell {
       send(.run(line))

@@ -17,6 +17,12 @@ struct CommandWord: Sendable {
     self.needsMore = needsMore
   }
 
+  /// Whether a line that starts with this word has to wait until the cluster has booted.
+  static func needsCluster(_ word: String) -> Bool {
+    let onCluster = ["fail", "heal", "kill", "ssh", "restart", "node", "kubeadm", "load", "goto"]
+    return onCluster.contains(word) || !(names.contains(word) || word == "q!")
+  }
+
   static let all = [
     CommandWord("fail", "inject a fault: fail node/worker-2 cut"),
     CommandWord("heal", "remove a fault: heal node/worker-2, or all"),

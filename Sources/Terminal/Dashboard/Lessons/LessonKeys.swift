@@ -16,6 +16,8 @@ struct NarrationState: Sendable {
 
   /// The user has moved the selection, so even a stage shows it.
   var showsSelection: Bool = false
+  /// A picture for a slide marks nothing as selected.
+  var isForSlide: Bool = false
 
   /// The last key asked to quit a drill.
   var isLeaving: Bool = false
@@ -80,6 +82,10 @@ extension AppState {
   /// Returns false for a key that the lesson leaves to the dashboard.
   mutating func takeLessonKey(_ key: Key) -> Bool {
     guard let lesson, context != .question else { return false }
+    if showsNotes, [.ctrl("n"), .pageDown, .pageUp].contains(key) {
+      overlays.removeLast()
+      if key == .ctrl("n") { return true }
+    }
     switch key {
     case .pageDown where !overlays.isEmpty, .pageUp where !overlays.isEmpty: return false
     case .pageDown where narration.isHidden, .ctrl("t"):

@@ -141,6 +141,8 @@ package struct LessonPage {
       }
       var start = piece.startIndex
       for use in Glossary.occurrences(in: piece) where !explained.contains(use.term.name) {
+        let isPartOfName = piece[use.range.upperBound...].starts(with: /-\d/)
+        guard !isPartOfName else { continue }
         explained.append(use.term.name)
         found.append(phrase(String(piece[start..<use.range.lowerBound])))
         found.append(

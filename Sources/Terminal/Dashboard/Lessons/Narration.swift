@@ -187,7 +187,7 @@ struct Narration {
     var (failing, others): ([Line], [Line]) = ([], [])
     for (name, checkpoint) in zip(player.scene.checkpoints, player.checkpoints(on: timeline)) {
       guard let checkpoint else {
-        others += wrap("[?] \(player.figures.fill(name)): checked with PgDn", .dim)
+        others += wrap("[?] \(player.figures.fill(name)): PgDn checks this", .dim)
         continue
       }
       if checkpoint.holds {
@@ -203,7 +203,10 @@ struct Narration {
 
   /// The question, and as many of the latest actions as fit.
   private func progress(_ player: LessonPlayer, _ run: ScriptRun, rows: Int) -> [Line] {
-    let topic: String = player.scene.prediction?.question ?? player.scene.task ?? player.scene.title
+    let scene = player.scene
+    let isOneLine = wrap(scene.narration).count == 1
+    let topic =
+      scene.prediction?.question ?? scene.task ?? (isOneLine ? scene.narration : scene.title)
     let heading: [Line] = Array(wrap(player.start.state.figures.fill(topic), .title).prefix(rows))
     var lines: [Line] = []
     // On a stage, the caption tells a fault in plain words.

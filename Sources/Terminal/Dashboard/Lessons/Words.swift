@@ -30,13 +30,17 @@ extension AppState {
     return "\(found.term.name): \(found.term.meaning)"
   }
 
+  private static let notesTitle: String = "Speaker's notes"
+
+  var showsNotes: Bool { topSheet?.title == Self.notesTitle }
+
   mutating func openNotes() {
     guard classCommands == nil || !isInBrowser, let notes = lesson?.scene.notes, !notes.isEmpty
     else {
       return say("This scene has no speaker's notes.")
     }
     let lines = (lesson?.figures.fill(notes) ?? notes).split(separator: "\n")
-    openSheet(.notices, "Speaker's notes", lines.map { SheetLine(String($0)) })
+    openSheet(.notices, Self.notesTitle, lines.map { SheetLine(String($0)) })
   }
 }
 

@@ -77,7 +77,7 @@ final class ScreenContext {
     let ownParts = stage.map(PictureParts.stage) ?? .overview
     parts = isMap ? .map : ownParts
     let stageHidesSelection = stage?.has(.selection) == false && !state.narration.showsSelection
-    showsSelection = other == nil && (isMap || !stageHidesSelection)
+    showsSelection = other == nil && !state.narration.isForSlide && (isMap || !stageHidesSelection)
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts ? nil : state.next
     isQuizzing = state.isQuizzing
