@@ -17,6 +17,12 @@ package struct Sweep {
     case why = "C"
   }
 
+  package enum Pace: Sendable {
+    case normal
+    /// Each step still gets a frame, but the moments between steps get a quarter as many.
+    case fast
+  }
+
   package struct Falsehood: Sendable {
     package enum Kind: String, Sendable {
       case falseClaim = "false claim"
@@ -51,7 +57,10 @@ package struct Sweep {
   private static let frameTime: UInt64 = 250_000
   private static let frameLimit: Int = 1_200
 
-  package init(_ situation: Situation, width: Int, height: Int, layout: OverviewLayout = .picture) {
+  package init(
+    _ situation: Situation, width: Int, height: Int, layout: OverviewLayout = .picture,
+    pace: Pace = .normal
+  ) {
     self.situation = situation
     size = (width, height)
     var options = AppState.Options()
@@ -59,8 +68,7 @@ package struct Sweep {
     (options.isPaused, options.overview) = (true, layout)
     loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
     loop.replay(situation.timeline)
-    // Each step still gets a frame at four times the pace, but the frames between are fewer.
-    for _ in 0..<2 { loop.press("+") }
+    if pace == .fast { loop.press("++") }
     let end = situation.timeline.now + situation.tail
     var middle = end - .microseconds(Int((end - world.now).microseconds / 2))
     while world.now < end, frames < Self.frameLimit, falsehoods.count < 3 {
@@ -163,7 +171,8 @@ package struct SweepResult: Sendable {
     let layout: OverviewLayout = seed % 4 == 2 ? .application : .picture
     do {
       let sweeps = try Situation.all(seed: seed).map {
-        Sweep($0, width: width, height: height, layout: layout)
+        Sweep(
+          $0, width: width, height: height, layout: layout, pace: seed % 5 == 1 ? .normal : .fast)
       }
       falsehoods = sweeps.flatMap(\.falsehoods)
       text =

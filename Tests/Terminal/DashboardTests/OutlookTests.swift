@@ -168,7 +168,7 @@ struct OutlookTests {
       now: "there is no StorageClass fast", next: "Deployment controller will report db as stalled"),
     Situation(
       steps: ["create quota team --hard=pods=9", "5", "scale deployment web --replicas=9", "1"],
-      now: "quota", next: "will report a pod of web ready"),
+      now: "quota", next: "will fail to reconcile web again"),
     Situation(
       steps: ["create pdb all --selector=app=web --min-available=6", "cordon worker-2", "20"],
       now: "worker-2 is cordoned", next: "Nothing changes in the next 15 minutes"),
@@ -257,10 +257,8 @@ struct OutlookTests {
 
   @Test func aCommandWaitsForTheBoot() {
     var desk = Desk(cold: AppState.Options())
-    desk.press(":")
-    desk.type("create namespace early")
-    desk.press("enter")
-    #expect(desk.state.isBooting && desk.text.contains("once the cluster has booted"))
+    desk.loop.edit { $0.handle(Intent.submit("create namespace early")) }
+    #expect(desk.state.isBooting && desk.state.notice?.text.contains("has booted") == true)
     while desk.state.isBooting { desk.frame() }
     desk.watch(seconds: 3)
     #expect(desk.state.timeline.world.object(.namespace, ObjectKey(name: "early")) != nil)

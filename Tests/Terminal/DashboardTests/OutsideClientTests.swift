@@ -66,7 +66,8 @@ struct OutsideClientTests {
   @Test func aFewAreNamedAndManyAreCounted() {
     let few = desk(serving: ["helm", "k9s"], size: (200, 60))
     #expect(few.text.contains("helm, k9s"), "\(few.text)")
-    let many = desk(serving: (1...40).map { "operator-\($0)" }, size: (80, 24))
+    var many = desk(serving: (1...40).map { "operator-\($0)" }, size: (80, 24))
+    many.press("2")
     #expect(many.text.contains("40 clients"), "\(many.text)")
   }
 }
