@@ -152,7 +152,9 @@ package struct ClusterHealth: Sendable {
     // While a large cluster is busy, its obstacles change faster than they could be found.
     let isSettled = !observation.isLarge || world.now - world.lastWorkAt >= .seconds(1)
     guard let goal = main?.goal, isSettled else {
-      (obstacle, advice, obstacleCheckedAt) = (nil, nil, nil)
+      obstacle = nil
+      advice = nil
+      obstacleCheckedAt = nil
       return
     }
     let records = observation.isLarge ? world.lastWorkAt.microseconds : world.trace.total

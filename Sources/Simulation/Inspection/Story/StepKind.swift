@@ -160,7 +160,8 @@ extension Step.Kind {
       return "scales \(scaling.setName) \(scaling.to > scaling.from ? "up" : "down")"
     default:
       let phrase = general.phrase(about: TargetNames.anonymous)
-      let scope = namesItsHost ? host : isTrouble ? target?.workload ?? name : ""
+      let troubled = isTrouble ? target?.workload ?? name : ""
+      let scope = namesItsHost ? host : troubled
       return "\(phrase.verb.base) \(phrase.object) \(scope)"
     }
   }

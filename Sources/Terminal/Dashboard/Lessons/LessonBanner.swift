@@ -35,7 +35,9 @@ struct LessonBanner {
     // A phone has rows to spare, and needs them.
     let isPhone = isStaged && width < 70
     let isBrief = !isTall && !isStaged && player.phase == .running
-    let most: Int = fills ? height - 2 : isBrief ? 2 : min(spare, isPhone ? 12 : 8)
+    var most = min(spare, isPhone ? 12 : 8)
+    if isBrief { most = 2 }
+    if fills { most = height - 2 }
     let caption = isStaged ? state.stageCaption : nil
     func narration(_ choice: Int?) -> Narration {
       Narration(

@@ -177,7 +177,9 @@ extension AppState {
     self[OverviewScreen.self].layout = layout
     narration = NarrationState()
     commandLog = CommandLog()
-    (whatIf, quiz, rolePlay) = (nil, nil, RolePlay())
+    whatIf = nil
+    quiz = nil
+    rolePlay = RolePlay()
     queuedLines = []
     screen = lesson.map { ScreenID($0.scene.view) } ?? .overview
     // A request will be drawn on the map, so that is what to look at until it has been sent.

@@ -174,7 +174,14 @@ struct APIWires {
     let isAscii = canvas.glyphs.alphabet == .ascii
     for point in circuit.toCloud {
       let isEnd = point == start || point == end
-      let sign = isAscii ? "." : start == end ? "╎" : isEnd ? (point == end ? "╮" : "╰") : "╌"
+      let sign =
+        switch point {
+        case _ where isAscii: "."
+        case _ where start == end: "╎"
+        case _ where !isEnd: "╌"
+        case end: "╮"
+        default: "╰"
+        }
       canvas.put(Span(sign, canvas.colour(.accent6)), at: point, clip: rect)
     }
   }

@@ -56,7 +56,8 @@ extension Canvas {
     }
     let isElected = process.role != .apiServer && context.parts.has(.leaders)
     if isElected, control.isLeader { return (.leads, names) }
-    return (!control.isReady ? .notReady : isElected ? .follows : .up, names)
+    guard control.isReady else { return (.notReady, names) }
+    return (isElected ? .follows : .up, names)
   }
 }
 

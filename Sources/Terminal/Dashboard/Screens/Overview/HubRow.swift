@@ -66,7 +66,8 @@ struct HubRow {
     guard canvas.context.parts.isMap else { return [name] }
     let (ready, all) = canvas.context.observation.apiServerCounts
     let forms = [": \(ready) of \(all) API servers ready", ": \(ready)/\(all) ready", ""]
-    let role: Role = ready == all ? .ok : ready > 0 ? .warn : .error
+    let shortage: Role = ready > 0 ? .warn : .error
+    let role = ready == all ? .ok : shortage
     return [name, Span(forms.fitting(columns - Self.balancer.count), canvas.colour(role))]
   }
 
