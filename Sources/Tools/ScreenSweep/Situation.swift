@@ -136,7 +136,7 @@ package struct Situation: Sendable {
       timeline: try Lessons.Incident(Drill(source, seed: seed)).timeline, tail: .seconds(45))
   }
 
-  private static func fuzzed(seed: UInt64) throws -> Situation {
+  package static func fuzzed(seed: UInt64) throws -> Situation {
     let scenario = Fuzzer(seed: seed, span: .minutes(2), recovery: .seconds(30)).run().scenario
     var runner = ScenarioRunner(
       try ScenarioReader.read(bytes: Array(scenario.text.utf8), file: "fuzz.yaml"))

@@ -65,7 +65,7 @@ extension Situation {
   }
 
   /// A part of one lesson's scenes. A hundred consecutive seeds cover all scenes of all lessons.
-  static func scenes(seed: UInt64) throws -> [Situation] {
+  package static func scenes(seed: UInt64) throws -> [Situation] {
     let ids = LessonLibrary.ids
     let lesson = try LessonLibrary.load(ids[Int(seed % UInt64(ids.count))])
     let parts = 100 / ids.count

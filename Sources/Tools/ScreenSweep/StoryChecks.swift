@@ -98,7 +98,9 @@ extension Sweep {
     let health = loop.state.health
     for finding in diagnosis.findings {
       guard let found = finding.obstacle else { continue }
-      if frame.isGreen { report(.otherObstacle, "NOW is green, but \(found.long)", frame) }
+      if frame.isGreen {
+        report(.otherObstacle, "NOW is green, but \(found.long) (\(finding.symptom))", frame)
+      }
       guard case .workload(let object) = finding.symptom,
         health.main?.goal == WhyNotGoal(working: object), !now.text.contains(found.short)
       else { continue }

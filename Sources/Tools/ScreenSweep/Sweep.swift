@@ -153,6 +153,8 @@ package struct Sweep {
   }
 
   private mutating func checkThatTroubleIsTold(_ frame: MainScreen.Frame) {
+    // etcd alone needs no API server.
+    if world.spec.masters.isEmpty, world.etcdHealth.hasQuorum { return }
     guard frame.now?.isReason != true, let missing = world.convergence().missing.first else {
       return
     }
@@ -165,14 +167,15 @@ package struct SweepResult: Sendable {
   package let falsehoods: [Sweep.Falsehood]
   package let text: String
 
-  package init(seed: UInt64) {
+  /// - Parameter situations: makes those of the seed that are to be played.
+  package init(seed: UInt64, of situations: (UInt64) throws -> [Situation] = Situation.all) {
     // The larger screen shows the machines and the application together.
     let (width, height) = seed % 2 == 0 ? (80, 24) : (150, 40)
     let layout: OverviewLayout = seed % 4 == 2 ? .application : .picture
+    let pace: Sweep.Pace = seed % 5 == 1 ? .normal : .fast
     do {
-      let sweeps = try Situation.all(seed: seed).map {
-        Sweep(
-          $0, width: width, height: height, layout: layout, pace: seed % 5 == 1 ? .normal : .fast)
+      let sweeps = try situations(seed).map {
+        Sweep($0, width: width, height: height, layout: layout, pace: pace)
       }
       falsehoods = sweeps.flatMap(\.falsehoods)
       text =

@@ -13,6 +13,20 @@ struct SweepTests {
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
   }
 
+  /// etcd without Kubernetes, a node that is joining, and an autoscaler that has just reached its limit.
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [7002, 7016, 7069])
+  func scenesThatOnceMisled(seed: UInt64) {
+    let result = SweepResult(seed: seed, of: Situation.scenes)
+    #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
+  }
+
+  /// Two steps at one record, and DNS after a restore.
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [7056, 7067])
+  func fuzzedRunsThatOnceMisled(seed: UInt64) {
+    let result = SweepResult(seed: seed) { [try Situation.fuzzed(seed: $0)] }
+    #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
+  }
+
   #if PlantedBugs
     static let bugs: [(PlantedBug, String, Sweep.Falsehood.Kind, Sweep.View)] = [
       (PlantedBug.captionNeverRetired, "", Sweep.Falsehood.Kind.falseClaim, Sweep.View.overview),

@@ -212,7 +212,11 @@ package struct GuidedPace: Sendable {
 
   /// Passes over the repeats before a queued step, and tells that step even if it is one too.
   mutating func skip(to goal: Story.Entry) {
-    queue = Array(queue.drop { $0.isRepeat && $0.step.id < goal.step.id })
+    // One record may release a repeat and complete the goal.
+    func isBefore(_ step: Step) -> Bool {
+      goal.isRepeat ? step.id < goal.step.id : step.id <= goal.step.id
+    }
+    queue = Array(queue.drop { $0.isRepeat && isBefore($0.step) })
     if !queue.isEmpty { tell(queue.removeFirst().step) }
   }
 

@@ -57,6 +57,10 @@ package struct ClusterHealth: Sendable {
     outstanding = [outage, diagnosis.alarm].compactMap { $0.map(Trouble.controlPlane) }
     if outage == nil { addUnfinishedWork(in: world, observation) }
     lasting = lastingTroubles(observation)
+    // Any other trouble may be why lookups fail, and says more.
+    if isWell, !observation.isLarge {
+      lasting = ObjectTroubles(world: world, observation: observation).failingLookups
+    }
     if world.isPlanted(.presentUntold) { (outstanding, lasting) = ([], []) }
     isConverged = outstanding.isEmpty && world.now - world.lastWorkAt >= Convergence.quietSpan
     main = mainTrouble(in: world)
@@ -78,6 +82,7 @@ package struct ClusterHealth: Sendable {
         version, observation.nodes.count, observation.nodes.readyCount, observation.pods.readyCount,
         observation.nodes.count { $0.isPowered }, world.machineChanges.phases.sortedKeys.count,
         observation.control.count { $0.isLeader },
+        observation.isLarge ? 0 : world.hosts.count { world.hasJoined($0.id) },
       ], faults: observation.faults)
     let troubles = ObjectTroubles(world: world, observation: observation)
     if objects?.key != key { objects = (key, troubles.outstanding, troubles.lasting) }
@@ -157,7 +162,9 @@ package struct ClusterHealth: Sendable {
       obstacleCheckedAt = nil
       return
     }
-    let records = observation.isLarge ? world.lastWorkAt.microseconds : world.trace.total
+    // etcd applies a write a moment before the trace records it.
+    let changes = world.trace.total + UInt64(observation.revision)
+    let records = observation.isLarge ? world.lastWorkAt.microseconds : changes
     let lifetime: Span = observation.isLarge ? .seconds(10) : .seconds(1)
     if let last = obstacleCheckedAt, last.goal == goal, last.records == records,
       world.now - last.time < lifetime
@@ -175,7 +182,7 @@ package struct ClusterHealth: Sendable {
 }
 
 extension Observation {
-  fileprivate var isEtcdOnly: Bool { control.isEmpty && nodes.isEmpty }
+  var isEtcdOnly: Bool { control.isEmpty && nodes.isEmpty }
 
   /// Whether the newest leader has applied its whole log, and is still behind what etcd once held.
   fileprivate var hasLostData: Bool {

@@ -152,6 +152,12 @@ struct ObjectTroubles {
     return [.callsFail(world.workload(of: pod), to: call.destination, error: call.error ?? "")]
   }
 
+  /// CoreDNS may be ready, and yet out of some nodes' reach.
+  var failingLookups: [Trouble] {
+    let reach = world.object(.service, Trouble.dnsService).flatMap(world.reach(of:))
+    return reach?.failure == nil ? [] : [.lookupsFail]
+  }
+
   private var failedJobs: [Trouble] {
     world.userObjects(.job).map(Job.init)
       .filter { $0.metadata.controller == nil && $0.outcome?.type == "Failed" }
@@ -225,7 +231,7 @@ extension HorizontalPodAutoscaler {
 
   fileprivate var isCapped: Bool {
     conditions["ScalingLimited"]?.reason == "TooManyReplicas" && conditions.isTrue("ScalingActive")
-      && currentReplicas == maxReplicas && metrics.contains(where: \.isAboveTarget)
+      && desiredReplicas == maxReplicas && metrics.contains(where: \.isAboveTarget)
   }
 }
 

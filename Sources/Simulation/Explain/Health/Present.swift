@@ -101,6 +101,9 @@ struct Present {
   // MARK: When nothing is unmet
 
   private var calm: [Statement] {
+    guard !observation.isEtcdOnly else {
+      return [Statement("etcd runs here without Kubernetes, and has a leader.")]
+    }
     let running = world.userObjects(.job).lazy.map(Job.init).first {
       $0.outcome == nil && $0.active > 0
     }

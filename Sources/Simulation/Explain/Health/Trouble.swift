@@ -33,6 +33,8 @@ package enum Trouble: Sendable, Equatable {
 
   // These can last in a cluster that has converged.
   case requests(Reach)
+  /// Some requests to the cluster's DNS Service fail.
+  case lookupsFail
   case membersDown([String])
   case machinesOff([String])
   case jobFailed(ObjectReference)
@@ -60,6 +62,7 @@ package enum Trouble: Sendable, Equatable {
     case .pods(_, _, let pod): .running(pod)
     case .notScaling(let autoscaler): .autoscaled(autoscaler.key)
     case .noDNS: .rolledOut(Self.coreDNS)
+    case .lookupsFail: .reachable(Self.dnsService)
     case .drainBlocked(let node): .drained(node)
     case .controlPlane, .nodes, .other, .requests, .membersDown, .machinesOff, .callsFail,
       .misscaled, .atMaximum:
@@ -90,4 +93,5 @@ package enum Trouble: Sendable, Equatable {
   }
 
   static let coreDNS: ObjectKey = ObjectKey(namespace: "kube-system", name: "coredns")
+  static let dnsService: ObjectKey = ObjectKey(namespace: "kube-system", name: "kube-dns")
 }

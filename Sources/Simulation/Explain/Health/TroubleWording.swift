@@ -13,6 +13,7 @@ extension Trouble {
     case .noDNS: "CoreDNS unavailable"
     case .other(let text): text
     case .requests: "requests fail"
+    case .lookupsFail: "DNS lookups fail"
     case .membersDown(let names): counted(names.count, "etcd member") + " down"
     case .machinesOff(let names): Self.name(ofNodes: names) + " off"
     case .jobFailed(let job): "\(job.key.name) failed"
@@ -48,6 +49,7 @@ extension Trouble {
     case .pods(let count, let status, _): "\(count) pods show the status \(status)"
     case .noDNS: "CoreDNS has no available pod"
     case .other(let text): "the cluster has not converged: \(text)"
+    case .lookupsFail: "some DNS lookups fail"
     case .requests(let reach): String(reach.sentence.dropLast())
     case .membersDown(let names):
       names.count == 1
@@ -86,7 +88,7 @@ extension Trouble {
     case .callsFail(let workload, _, _), .systemPodsFail(let workload), .notScaling(let workload):
       [.exists(workload)]
     case .deleting(_, let object): [.terminating(object)]
-    case .noDNS, .membersDown, .misscaled, .atMaximum, .drainBlocked: []
+    case .noDNS, .lookupsFail, .membersDown, .misscaled, .atMaximum, .drainBlocked: []
     }
   }
 

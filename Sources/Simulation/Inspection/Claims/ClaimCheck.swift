@@ -129,6 +129,7 @@ extension World {
     case .serverReady: return masterHosts.contains { isAPIServerReady(on: hosts[$0].name) }
     case .writable: return isWritable
     case .requests(let target, let percent): return checkRequests(to: target, percent: percent)
+    case .converged where masterHosts.isEmpty: return etcdHealth.hasQuorum
     case .converged: return convergence().isConverged && isWritableSoon
     default: return nil
     }

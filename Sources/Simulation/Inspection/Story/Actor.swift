@@ -29,7 +29,7 @@ package struct Actor: Sendable, Hashable {
     "node-lifecycle": "node controller", "horizontal-pod-autoscaler": "autoscaler",
     "kubelet": "kubelet", "garbage-collector": "garbage collector",
     "pod-garbage-collector": "pod collector", "csi-provisioner": "CSI provisioner",
-    "csi-attacher": "CSI attacher",
+    "csi-attacher": "CSI attacher", "replicationcontroller": "replication controller",
   ]
   /// The names that are not spelt as plain words.
   private static let spellings: [String: String] = [
