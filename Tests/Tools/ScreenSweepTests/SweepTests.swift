@@ -20,8 +20,9 @@ struct SweepTests {
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
   }
 
-  /// Two steps at one record, and DNS after a restore.
-  @Test(.enabled(if: Repository.playsLongTests), arguments: [7056, 7067])
+  /// An evicted pod without a controller, a broken API server, two steps at one record, and DNS after
+  /// a restore.
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [7038, 7047, 7056, 7067])
   func fuzzedRunsThatOnceMisled(seed: UInt64) {
     let result = SweepResult(seed: seed) { [try Situation.fuzzed(seed: $0)] }
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")

@@ -57,9 +57,10 @@ package struct ClusterHealth: Sendable {
     outstanding = [outage, diagnosis.alarm].compactMap { $0.map(Trouble.controlPlane) }
     if outage == nil { addUnfinishedWork(in: world, observation) }
     lasting = lastingTroubles(observation)
-    // Any other trouble may be why lookups fail, and says more.
+    // These usually come with another trouble, which says more.
     if isWell, !observation.isLarge {
-      lasting = ObjectTroubles(world: world, observation: observation).failingLookups
+      let troubles = ObjectTroubles(world: world, observation: observation)
+      lasting = troubles.brokenComponents + troubles.failingLookups
     }
     if world.isPlanted(.presentUntold) { (outstanding, lasting) = ([], []) }
     isConverged = outstanding.isEmpty && world.now - world.lastWorkAt >= Convergence.quietSpan

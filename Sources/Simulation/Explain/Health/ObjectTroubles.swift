@@ -19,7 +19,7 @@ struct ObjectTroubles {
 
   /// What falls short of the user's wishes although every controller may have done its work.
   var lasting: [Trouble] {
-    blockedDrain + heldBackWorkloads + failedJobs + failingSystemPods + deletions
+    blockedDrain + heldBackWorkloads + failedJobs + evictedPods + failingSystemPods + deletions
   }
 
   // MARK: Nodes
@@ -152,10 +152,33 @@ struct ObjectTroubles {
     return [.callsFail(world.workload(of: pod), to: call.destination, error: call.error ?? "")]
   }
 
+  /// A master's component that its own files keep from running, while other masters do its work.
+  var brokenComponents: [Trouble] {
+    let roles: [Process.Role] = [.apiServer, .scheduler, .controllerManager]
+    let processes = world.masterHosts.flatMap { host in
+      roles.compactMap { world.process($0, on: host) }
+    }
+    return processes.filter { !$0.isRunning && world.misconfiguration(of: $0) != nil }.map {
+      .componentBroken($0.role, host: world.hosts[$0.host].name)
+    }
+  }
+
   /// CoreDNS may be ready, and yet out of some nodes' reach.
   var failingLookups: [Trouble] {
     let reach = world.object(.service, Trouble.dnsService).flatMap(world.reach(of:))
     return reach?.failure == nil ? [] : [.lookupsFail]
+  }
+
+  /// Nothing replaces an evicted pod that has no controller.
+  private var evictedPods: [Trouble] {
+    let status = "Evicted"
+    guard observation.pods.userTally.byStatus.contains(where: { $0.status == status }) else {
+      return []
+    }
+    let lost = observation.pods.userPods.filter {
+      $0.summary.status == status && world.object(.pod, $0.key)?.metadata.controller == nil
+    }
+    return lost.first.map { [.pods(lost.count, status: status, example: $0.key)] } ?? []
   }
 
   private var failedJobs: [Trouble] {

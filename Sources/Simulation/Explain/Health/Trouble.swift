@@ -35,6 +35,7 @@ package enum Trouble: Sendable, Equatable {
   case requests(Reach)
   /// Some requests to the cluster's DNS Service fail.
   case lookupsFail
+  case componentBroken(Process.Role, host: String)
   case membersDown([String])
   case machinesOff([String])
   case jobFailed(ObjectReference)
@@ -62,6 +63,7 @@ package enum Trouble: Sendable, Equatable {
     case .pods(_, _, let pod): .running(pod)
     case .notScaling(let autoscaler): .autoscaled(autoscaler.key)
     case .noDNS: .rolledOut(Self.coreDNS)
+    case .componentBroken(let role, let host): role == .apiServer ? .serving(host) : nil
     case .lookupsFail: .reachable(Self.dnsService)
     case .drainBlocked(let node): .drained(node)
     case .controlPlane, .nodes, .other, .requests, .membersDown, .machinesOff, .callsFail,

@@ -14,6 +14,7 @@ extension Trouble {
     case .other(let text): text
     case .requests: "requests fail"
     case .lookupsFail: "DNS lookups fail"
+    case .componentBroken(let role, _): "1 \(role.plainName) down"
     case .membersDown(let names): counted(names.count, "etcd member") + " down"
     case .machinesOff(let names): Self.name(ofNodes: names) + " off"
     case .jobFailed(let job): "\(job.key.name) failed"
@@ -49,6 +50,7 @@ extension Trouble {
     case .pods(let count, let status, _): "\(count) pods show the status \(status)"
     case .noDNS: "CoreDNS has no available pod"
     case .other(let text): "the cluster has not converged: \(text)"
+    case .componentBroken(let role, let host): "the \(role.plainName) on \(host) does not run"
     case .lookupsFail: "some DNS lookups fail"
     case .requests(let reach): String(reach.sentence.dropLast())
     case .membersDown(let names):
@@ -88,7 +90,9 @@ extension Trouble {
     case .callsFail(let workload, _, _), .systemPodsFail(let workload), .notScaling(let workload):
       [.exists(workload)]
     case .deleting(_, let object): [.terminating(object)]
-    case .noDNS, .lookupsFail, .membersDown, .misscaled, .atMaximum, .drainBlocked: []
+    case .noDNS, .lookupsFail, .componentBroken, .membersDown, .misscaled, .atMaximum,
+      .drainBlocked:
+      []
     }
   }
 
