@@ -159,13 +159,27 @@ function votingStatus({ stage, vote, canVote, counts }) {
 }
 
 /**
+ * A paragraph for each line of a lesson's text. Code, between fences, keeps its lines together.
+ * @param {string} text
+ */
+function blocksOf(text) {
+  return text.split("```").flatMap((piece, index) => {
+    const lines = piece.split("\n").filter(Boolean);
+    const isCode = index % 2 === 1;
+    /** @type {HTMLElement[]} */
+    const blocks = isCode ? [make("pre", lines.join("\n"))] : lines.map((line) => make("p", line));
+    return blocks;
+  });
+}
+
+/**
  * The teacher's scene, for a phone.
  * @param {Room} state
  */
 function showScene(state) {
   const { stage, counts } = state;
   part("scene").textContent = stage.title || "The teacher has no lesson open.";
-  part("narration").replaceChildren(...stage.paragraphs.map((text) => make("p", text)));
+  part("narration").replaceChildren(...stage.paragraphs.flatMap(blocksOf));
   part("question").textContent = stage.question;
   part("options").replaceChildren(...stage.options.map((label, number) => {
     const button = voteButton(state, label, number);

@@ -266,7 +266,7 @@ scenes:
     say: >
       So state a [[desired state]]: our [[Deployment]] wants four [[replicas]] of web, and keeps that
       number in a [[ReplicaSet]]. The [[controller manager]] runs [[controllers]], loops that compare
-      what is wanted with what there is. For now, you are the ReplicaSet's.
+      what is wanted with what there is. The one that counts pods is you, for now.
     task: Press Enter until web has four pods.
     hints:
       - With "Create a pod" chosen, each Enter creates one pod.
@@ -454,7 +454,7 @@ scenes:
     say: >
       Each master has one [[member]] of etcd. They agree by [[Raft]]: they elect a [[leader]] (★) for
       a [[term]], and its [[followers]] copy each write, as an entry. It counts once a [[quorum]] has it,
-      which is more than half. $(old), its leader, loses power.
+      which is more than half. The leader, $(old), loses power.
     predict:
       question: What happens to writes?
       options: [They stop until it returns, They pause for seconds, The last ones are lost]
