@@ -80,7 +80,7 @@ struct LessonPageTests {
             - kubectl: run box --image=busybox --restart=Never -- echo '\(markup("log"))'
             - wait: 20s
             - {kubectl: logs box, show: true}
-            - {kubectl: "label pod box 'x=\(markup("label"))'", error: invalid label, show: true}
+            - {kubectl: "label pod box 'x=\(markup("label"))'", exitCode: 1, show: true}
             - {check: "\(markup("check"))", that: {pods: {name: box, count: 1}}}
           explain: "\(markup("explain"))"
       """

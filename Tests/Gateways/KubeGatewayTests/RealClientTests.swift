@@ -23,8 +23,9 @@ extension ServedCluster {
       """)
     var failure: (any Error)?
     do { try await body() } catch { failure = error }
-    // tmux inherits this thread's blocked signals, so it would not obey kill-server.
-    _ = try? await shell("kill -9 $(tmux -S tmux display -p '#{pid} #{pane_pid}')")
+    // tmux inherits this thread's blocked signals, so it would not obey kill-server. It is gone
+    // already if the command has ended.
+    _ = try? await shell("kill -9 $(tmux -S tmux display -p '#{pid} #{pane_pid}') || true")
     if let failure { throw failure }
   }
 
