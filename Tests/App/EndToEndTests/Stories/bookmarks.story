@@ -3,7 +3,7 @@ see PAUSE
 press :
 type mark calm
 press enter
-see calm at
+see marked "calm" at
 press . . j f . .
 see 1 fault
 press '
