@@ -22,16 +22,16 @@ let hasClientGateways: Bool = hasWebServer && gateways != "class"
 /// The quick build has no planted bugs, benchmarks or fuzzers.
 let isQuick: Bool = environment["ORRERY_BUILD"] == "quick"
 
-/// The simulation's inner loops: little code, and most of the run time.
+/// Where an idle cluster spends its time. NEXT needs these to look minutes ahead within a second.
 let core: Set<String> = [
   "Basics", "PersistentCollections", "SimulationKernel", "Raft", "MVCC", "Etcd", "TerminalCore",
-  "Patterns",
+  "Patterns", "APIServer", "Engine",
 ]
 
 /// What the tests' long simulations run in.
 let engine: Set<String> = core.union([
-  "KubeAPI", "ControllerRuntime", "APIServer", "Controllers", "KubeScheduler", "Kubelet", "Engine",
-  "Branching", "ClusterDefinition", "Linearizability", "NodeOS",
+  "KubeAPI", "ControllerRuntime", "Controllers", "KubeScheduler", "Kubelet", "Branching",
+  "ClusterDefinition", "Linearizability", "NodeOS",
 ])
 
 /// A debug build optimises only some targets, because the optimiser takes six times as long as the

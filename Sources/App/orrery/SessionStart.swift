@@ -57,7 +57,10 @@ struct SessionStart {
       scenario.isRecording && files.map(Paths.canonical) == [work.record.map(Paths.canonical)]
     outputs = OutputPaths(force: work.force, inputs: isSameFile ? [] : input.paths)
     recordFile = outputs.claim("--record", work.record, as: .recording)
-    let progress = ProgressLine("reading the earlier run")
+    // Its thread would slow the whole session down: see `CReferenceCounts`.
+    let hasEarlierRun =
+      work.resume || scenario.isRecording || work.record.flatMap { FileStatus($0) } != nil
+    let progress = hasEarlierRun ? ProgressLine("reading the earlier run") : nil
     do {
       defer { progress?.finish() }
       if work.resume { try openRun(named: name, asksFirst: asksFirst) }

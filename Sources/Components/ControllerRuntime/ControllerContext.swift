@@ -31,6 +31,22 @@ struct ControllerLane: Sendable {
   var reconciles: UInt64 = 0
 }
 
+extension [ControllerLane] {
+  /// The first started lane with a key that is ready or delayed. Every event asks, so the lanes are
+  /// read in place.
+  func firstWithWork(from start: Int) -> Int? {
+    withUnsafeBufferPointer { buffer in
+      guard let lanes = buffer.baseAddress else { return nil }
+      var lane = start
+      while lane < buffer.count {
+        if lanes[lane].isStarted, lanes[lane].queue.hasWork { return lane }
+        lane += 1
+      }
+      return nil
+    }
+  }
+}
+
 /// A controller's interface to its host: the informers' caches, the clock, its queue, calls to the
 /// API server, Events and the trace.
 public struct ControllerContext: Sendable {

@@ -521,17 +521,19 @@ public struct ControllerHost: Sendable {
   }
 
   private mutating func runAll() {
-    for lane in context.lanes.indices where context.lanes[lane].isStarted {
+    var next = 0
+    while let lane = context.lanes.firstWithWork(from: next) {
       wake(lane)
       armQueue(lane)
+      next = lane + 1
     }
   }
 
   /// Schedules a worker after a short delay, which models informer handlers and goroutine
   /// scheduling. Changes that arrive in the meantime are coalesced.
   private mutating func wake(_ lane: Int) {
-    let waiting = context.lanes.withUnsafeBufferPointer { $0[lane].queue.count }
-    guard waiting > 0, context.lanes[lane].wakeAt == nil, !standsAside(lane),
+    guard context.lanes[lane].queue.count > 0, context.lanes[lane].wakeAt == nil,
+      !standsAside(lane),
       context.lanes[lane].running.count < context.lanes[lane].workers
     else { return }
     var draws = Draws(config.seed, 0x7761_6B65 << 8 | UInt64(lane), context.now.microseconds)

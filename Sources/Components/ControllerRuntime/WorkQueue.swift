@@ -35,6 +35,8 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
 
   /// Keys ready to be handled.
   public var count: Int { ready.count - head }
+  /// Whether a key is ready or delayed.
+  var hasWork: Bool { nextDue == nil ? count > 0 : true }
   public var inProgress: Int { processing.count }
   public var waiting: Int { delayedUntil.count }
   /// The keys at the front of the queue, for display.

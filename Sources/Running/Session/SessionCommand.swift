@@ -117,7 +117,7 @@ extension ClusterSession {
       start(line, isConfirmed: true)
       say(notice, .changed)
     case .interrupt: interrupt()
-    case .closeCommand: dropCommand()
+    case .closeCommand: abandonCommand()
     case .closeStream: dropStream()
     case .finishEdit(let text, let file): takeEdited(text, in: file)
     case .cancelEdit(let problem): dropDraft(problem)

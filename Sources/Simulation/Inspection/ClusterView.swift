@@ -15,9 +15,12 @@ import SimulationKernel
 package final class ClusterView: Sendable {
   private let timeline: Timeline
   /// For the queries of `Inspection` and `Explain`. Screens use those instead.
-  package var world: World { _read { yield timeline.world } }
+  package let world: World
 
-  package init(_ timeline: Timeline) { self.timeline = timeline }
+  package init(_ timeline: Timeline) {
+    self.timeline = timeline
+    world = timeline.world
+  }
 
   // MARK: Machines and processes
 

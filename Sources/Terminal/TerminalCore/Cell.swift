@@ -35,6 +35,13 @@
     apply(colors: style)
   }
 
+  mutating func show(_ character: Unicode.Scalar, in style: Style) {
+    scalar = character.value
+    mark = 0
+    attributes = style.attributes
+    apply(colors: style)
+  }
+
   @inlinable mutating func apply(colors style: Style) {
     if style.foreground != .inherit { foreground = style.foreground }
     if style.background != .inherit { background = style.background }

@@ -123,8 +123,9 @@ public struct CellBuffer: Hashable, Sendable {
   ///
   /// Control characters are dropped, because names and messages are untrusted input.
   @discardableResult
-  public mutating func text(
-    _ text: some StringProtocol, x: Int, y: Int, style: Style = .plain, clip: Rect? = nil
+  @_specialize(where Text == String)
+  public mutating func text<Text: StringProtocol>(
+    _ text: Text, x: Int, y: Int, style: Style = .plain, clip: Rect? = nil
   ) -> Int {
     let area = (clip ?? bounds).intersection(bounds)
     var column = x
@@ -137,17 +138,24 @@ public struct CellBuffer: Hashable, Sendable {
         continue
       }
       if visible && column >= area.x && column + columns <= area.right {
-        let index = y * width + column
-        var cell = Cell(
-          scalar: scalar.value, foreground: cells[index].foreground,
-          background: cells[index].background, attributes: style.attributes,
-          width: UInt8(columns))
-        cell.apply(colors: style)
-        set(cell, x: column, y: y)
+        paint(scalar, columns: columns, x: column, y: y, style: style)
       }
       column += columns
     }
     return column - x
+  }
+
+  /// Draws a character at a position in bounds. It keeps the colours that `style` does not set.
+  @inline(__always)
+  mutating func paint(_ scalar: Unicode.Scalar, columns: Int, x: Int, y: Int, style: Style) {
+    let index = y * width + x
+    guard columns == 1, cells[index].width == 1 else {
+      var cell = cells[index]
+      cell.show(scalar, in: style)
+      cell.width = UInt8(columns)
+      return set(cell, x: x, y: y)
+    }
+    cells[index].show(scalar, in: style)
   }
 
   private mutating func addMark(

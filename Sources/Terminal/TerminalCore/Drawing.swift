@@ -31,12 +31,7 @@ extension CellBuffer {
   /// Puts one scalar, one column wide, over what is there.
   public mutating func put(_ scalar: Unicode.Scalar, x: Int, y: Int, style: Style = .plain) {
     guard bounds.contains(Point(x: x, y: y)) else { return }
-    let old = self[x, y]
-    var cell = Cell(
-      scalar: scalar.value, foreground: old.foreground, background: old.background,
-      attributes: style.attributes)
-    cell.apply(colors: style)
-    set(cell, x: x, y: y)
+    paint(scalar, columns: 1, x: x, y: y, style: style)
   }
 
   /// Draws a horizontal bar in the top row of `rect`, filled to `value` out of `total`. The

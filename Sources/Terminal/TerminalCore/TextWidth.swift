@@ -18,7 +18,8 @@ public enum TextWidth {
   }
 
   /// The width of a text, ignoring characters that are not drawn.
-  public static func of(_ text: some StringProtocol) -> Int {
+  @_specialize(where Text == String)
+  public static func of<Text: StringProtocol>(_ text: Text) -> Int {
     var columns = 0
     for scalar in text.unicodeScalars { columns += max(of(scalar.value), 0) }
     return columns

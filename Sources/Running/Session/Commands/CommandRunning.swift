@@ -89,6 +89,12 @@ extension ClusterSession {
     command = nil
   }
 
+  /// Drops the foreground command at the user's word, and says so if it had more to change.
+  mutating func abandonCommand() {
+    if let run = command, run.isForeseeable { say("interrupted " + run.title, .warn) }
+    dropCommand()
+  }
+
   mutating func dropStream() {
     stream?.interrupt(&timeline)
     stream = nil
@@ -104,8 +110,8 @@ extension ClusterSession {
   }
 
   mutating func launch(_ started: CommandRun) {
-    if started.isEndless { dropCommand() } else { keepStream() }
-    dropCommand()
+    if !started.isEndless { keepStream() }
+    abandonCommand()
     var run: CommandRun = started
     commandCount += 1
     run.number = commandCount

@@ -29,8 +29,13 @@ struct LookAhead: Sendable {
 
   /// The copy's steps that the real cluster has yet to make.
   private var upcoming: [Story.Entry] = []
+  /// Whether one of them is worth announcing.
+  private var hasNews: Bool = false
   /// No other step comes before this time.
   private var reached: Tick
+  /// How many deliveries the copy has made, and how many it may be ahead.
+  private var delivered: UInt64
+  private let budget: UInt64
   private var hasSceneEnded: Bool = false
   /// Where the real cluster was at the last `follow`.
   private var followed: (events: UInt64, inputs: Int)
@@ -58,6 +63,9 @@ struct LookAhead: Sendable {
     self.scene = scene
     copy = timeline
     reached = timeline.now
+    delivered = timeline.world.events
+    let isLarge = timeline.world.hosts.count > Self.mostHostsOfSmallCluster
+    budget = isLarge ? Self.deliveriesInLargeCluster : Self.deliveriesInSmallCluster
     followed = (timeline.world.events, timeline.seen)
     lastStepAt = story.lastStepAt ?? timeline.now
     lastNewsAt = story.lastNewsAt ?? timeline.now
@@ -68,7 +76,7 @@ struct LookAhead: Sendable {
   /// Drops the steps that have come true. Returns false if the copy is no longer its future.
   mutating func follow(_ real: Timeline) -> Bool {
     let events = real.world.events
-    guard (followed.events...copy.world.events).contains(events), real.now <= reached,
+    guard (followed.events...delivered).contains(events), real.now <= reached,
       (followed.inputs...copy.seen).contains(real.seen), hasSameInputs(as: real)
     else { return false }
     followed = (events, real.seen)
@@ -77,6 +85,7 @@ struct LookAhead: Sendable {
       if !first.isRepeat { lastNewsAt = first.step.at }
       upcoming.removeFirst()
     }
+    hasNews = hasNews && upcoming.contains(where: \.isWorthAnnouncing)
     return true
   }
 
@@ -93,26 +102,27 @@ struct LookAhead: Sendable {
 
   /// Whether it has found news, or may look no further.
   func isFinished(at horizon: Tick) -> Bool {
-    hasSceneEnded || reached >= horizon || isBudgetSpent
-      || upcoming.contains(where: \.isWorthAnnouncing)
+    hasNews || hasSceneEnded || reached >= horizon || isBudgetSpent
   }
 
-  private var isBudgetSpent: Bool {
-    let isLarge = copy.world.hosts.count > Self.mostHostsOfSmallCluster
-    let budget = isLarge ? Self.deliveriesInLargeCluster : Self.deliveriesInSmallCluster
-    return copy.world.events - followed.events >= budget
-  }
+  private var isBudgetSpent: Bool { delivered - followed.events >= budget }
 
   /// Runs on while there is time. Most steps follow the last one at once, so the first deliveries
   /// are made in any case.
   mutating func run(to horizon: Tick, while hasTime: () -> Bool) {
     let certainDeliveries: UInt64 = 400
     while !isFinished(at: horizon) {
-      guard copy.world.events < followed.events + certainDeliveries || hasTime() else { return }
+      guard delivered < followed.events + certainDeliveries || hasTime() else { return }
       deliver(through: horizon)
-      upcoming += story.read(copy)
-      if upcoming.count > Self.mostUpcoming { upcoming.remove(at: Self.mostUpcoming / 2) }
+      note(story.read(copy))
     }
+  }
+
+  private mutating func note(_ found: [Story.Entry]) {
+    guard !found.isEmpty else { return }
+    upcoming += found
+    if upcoming.count > Self.mostUpcoming { upcoming.remove(at: Self.mostUpcoming / 2) }
+    hasNews = upcoming.contains(where: \.isWorthAnnouncing)
   }
 
   private mutating func deliver(through horizon: Tick) {
@@ -131,6 +141,7 @@ struct LookAhead: Sendable {
     if command?.isFinished == true { command = nil }
     setup?.poll(&copy)
     if setup?.hasApplied == true { setup = nil }
+    delivered = copy.world.events
   }
 
   // MARK: What it has found

@@ -10,7 +10,7 @@ extension Observation.Node {
   /// Whether the node is a worker, not a master.
   package var isWorker: Bool { roles == "<none>" }
   /// Whether `kubectl get nodes` shows the node as unschedulable.
-  package var isCordoned: Bool { status.contains("SchedulingDisabled") }
+  package var isCordoned: Bool { status.hasSuffix("SchedulingDisabled") }
 }
 
 extension [Observation.Member] {

@@ -108,15 +108,22 @@ extension AppState {
   }
 
   /// Refreshes the views from the world. While a large cluster runs, this is limited to four times
-  /// a second.
+  /// a second. While a small one only exchanges heartbeats, it is limited to ten.
   private mutating func refreshIfDue() {
     let isBig = observation.pods.count > 600
+    let mayWait = isBig ? realNow < lastRefresh + 250_000 : isNearlyFresh
     // Views read etcd's members live, so refresh at once when the healthy count changes to keep the
     // quorum line consistent with them.
     let isDue =
-      !isBig || !isRunning || realNow >= lastRefresh + 250_000
-      || timeline.world.etcdHealth.healthy != observation.healthyMembers
+      !isRunning || !mayWait || timeline.world.etcdHealth.healthy != observation.healthyMembers
     if isDue { refresh() }
+  }
+
+  /// Whether the snapshot is a moment old, and nothing that a viewer could follow has happened since.
+  private var isNearlyFresh: Bool {
+    guard !isSlow, guidedPace == nil, snapshot.hasEveryRecord(of: timeline) else { return false }
+    let age = timeline.now - observation.now
+    return age > .zero && age < .milliseconds(100)
   }
 
   mutating func refresh() {

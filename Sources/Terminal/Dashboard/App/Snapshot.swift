@@ -48,6 +48,10 @@ struct Snapshot: Sendable {
     world.events != observation.events || world.trace.total != lastTrace.rawValue
   }
 
+  func hasEveryRecord(of timeline: Timeline) -> Bool {
+    branch == timeline.branchID && lastTrace.rawValue == timeline.world.trace.total
+  }
+
   /// Updates the snapshot from the world.
   mutating func refresh(_ timeline: Timeline) {
     let (world, now) = (timeline.world, timeline.branchID)

@@ -8,18 +8,20 @@ import Widgets
 /// Renders the whole screen as a pure function of the state.
 public enum MainScreen {
   /// A rendered screen, with the text cursor's position and the geometry.
+  ///
+  /// Its large members are boxed. At each use of a `Canvas`, the compiler visits every field inside.
   public struct Frame: Sendable {
     public var buffer: CellBuffer
     public var cursor: Point?
-    var geometry = ScreenGeometry()
+    @Shared var geometry: ScreenGeometry = ScreenGeometry()
     /// What the captions, hints, rows and verdicts on it assert.
     package var statements: [Statement] = []
     /// Whether NOW and NEXT stand at the top, and what NOW says.
     package var hasOutlook: Bool = false
-    package var now: Statement?
+    @Shared package var now: Statement? = nil
     /// Whether NOW has the colour that means that all is well.
     package var isGreen: Bool = false
-    package var next: NextWords?
+    @Shared package var next: NextWords? = nil
     /// The rows of the actions, from the top.
     package var actions: [ActionLog.Row] = []
   }

@@ -29,22 +29,20 @@ struct ActionRows {
       count: rows.count, visible: list.height)
     canvas.frame.geometry.rows[.actions] = list.height
     var shown = rows.indices.dropFirst(fitted.offset).prefix(list.height)
-    let columns = columns(for: rows[shown], next: next?.actor, width: rect.width)
+    let texts = rows[shown].map(text)
+    let columns = columns(for: rows[shown], texts, next: next?.actor, width: rect.width)
     // A long action takes a second row, and the oldest ones give way.
-    func lines(_ index: Int) -> [String] {
-      let (text, room) = (text(of: rows[index]), max(rect.width - columns.action, 1))
-      guard list.height > 1, TextWidth.of(text) > room,
-        let first = TextWidth.wrapped(text, columns: room).first
-      else { return [text] }
-      return [first, String(text.dropFirst(first.count).drop { $0 == " " })]
-    }
+    let room = max(rect.width - columns.action, 1)
+    let wrapped = texts.map { list.height > 1 ? Self.lines(of: $0, columns: room) : [$0] }
+    func lines(_ index: Int) -> [String] { wrapped[index - fitted.offset] }
     while shown.count > 1, shown.reduce(0, { $0 + lines($1).count }) > list.height {
       shown = shown.first == fitted.selected ? shown.dropLast() : shown.dropFirst()
     }
     renderHeading(columns, &canvas, in: heading)
     var rest = list
     for index in shown {
-      let (own, place) = (lines(index), rest.cut(top: lines(index).count).top)
+      let own = lines(index)
+      let place = rest.cut(top: own.count).top
       render(rows[index], own, columns, &canvas, in: place)
       if canvas.isFocused(.actions), index == fitted.selected {
         canvas.frame.buffer.restyle(place, canvas.theme.selected(canvas.theme[.text], active: true))
@@ -63,14 +61,23 @@ struct ActionRows {
     ((row.round.map { "round \($0): " } ?? "") + row.action.text).escapingControls
   }
 
-  private func columns(for shown: ArraySlice<ActionLog.Row>, next: String?, width: Int) -> Columns {
+  private static func lines(of text: String, columns: Int) -> [String] {
+    guard TextWidth.of(text) > columns, let first = TextWidth.wrapped(text, columns: columns).first
+    else { return [text] }
+    return [first, String(text.dropFirst(first.count).drop { $0 == " " })]
+  }
+
+  private func columns(
+    for shown: ArraySlice<ActionLog.Row>, _ texts: [String], next: String?, width: Int
+  ) -> Columns {
     let isBrief = width < 100 && rows.last.map { $0.step.at < .zero + .minutes(60) } != false
     let actor = isBrief ? 7 : 9
     let names = shown.map(\.step.actor.name.count) + [next?.count ?? 0]
     let action =
       actor + min(max(names.max() ?? 0, width < 100 ? 10 : 15), width / 4) + (width < 100 ? 1 : 2)
     var columns = Columns(actor: actor, action: action, isBrief: isBrief)
-    let longest = shown.filter { !$0.reason.isEmpty }.map { text(of: $0).count }.max() ?? 0
+    let longest =
+      zip(shown, texts).map { row, text in row.reason.isEmpty ? 0 : text.count }.max() ?? 0
     let start = action + max(longest + 3, width >= 160 ? 70 : 52)
     if start + 24 <= width { columns.reason = start }
     return columns

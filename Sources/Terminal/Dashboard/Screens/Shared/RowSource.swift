@@ -9,10 +9,18 @@ protocol RowSource: Sendable {
 }
 
 /// The rows of every pane: the open screen's own, or else those of the observation.
-struct PaneRows {
+///
+/// It is a class, so that asking it does not copy the snapshot.
+final class PaneRows {
   let source: (any RowSource)?
-  var snapshot: Snapshot
+  let snapshot: Snapshot
   let cursors: PaneCursors
+
+  init(source: (any RowSource)?, snapshot: Snapshot, cursors: PaneCursors) {
+    self.source = source
+    self.snapshot = snapshot
+    self.cursors = cursors
+  }
 
   static let controlRoles: [Process.Role] = [
     .apiServer, .controllerManager, .scheduler, .cloudControllerManager,

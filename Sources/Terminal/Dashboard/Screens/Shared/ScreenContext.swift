@@ -60,9 +60,9 @@ final class ScreenContext {
 
   init(_ state: AppState, showing other: (cluster: ClusterView, snapshot: Snapshot)? = nil) {
     cluster = other?.cluster ?? ClusterView(state.timeline)
-    var rows = state.rows
-    if let other { rows.snapshot = other.snapshot }
-    self.rows = rows
+    rows = PaneRows(
+      source: state.openScreen.rows, snapshot: other?.snapshot ?? state.snapshot,
+      cursors: state.cursors)
     showing = { ScreenContext(state, showing: ($0, $1)) }
     (screen, focus, filter) = (state.screen, state.focus, state.filter)
     (isZoomed, isBig, isSlow) = (state.isZoomed, state.isBig, state.isSlow)
