@@ -16,4 +16,18 @@ import Testing
     #expect((19_800_000...20_200_000).contains(desk.microseconds - before))
     #expect((fps * 18...fps * 20 + 1).contains(terminal.pictures))
   }
+
+  @Test func aRunningClusterIsReadAfterEveryRecordAndTenTimesASecond() {
+    var desk = Desk(isPaused: false)
+    var skipped = 0
+    for _ in 0..<90 {
+      desk.frame()
+      let age = desk.microseconds - desk.state.observation.now.microseconds
+      #expect(age < 100_000 && desk.state.snapshot.hasEveryRecord(of: desk.state.timeline))
+      if age > 0 { skipped += 1 }
+    }
+    #expect(skipped > 20)
+    desk.press("space")
+    #expect(desk.state.observation.now == desk.state.timeline.now)
+  }
 }

@@ -35,13 +35,14 @@ struct RepairSearch {
     // An edit keeps what the user was adding, so it comes before deleting that.
     let isEditFirst = likely.first.map { $0.isUndo && $0.deletes } ?? true
     var found = first(of: restartForChangedConfiguration, nudges: false)
-    found =
-      found ?? (isEditFirst ? edit(ends) : nil) ?? first(of: likely, nudges: true)
-      ?? (isEditFirst ? nil : edit(ends))
-      ?? first(
-        of: world.usualRepairs(for: finding.symptom).filter {
-          !likely.map(\.text).contains($0.text)
-        }, nudges: false)
+    if found == nil, isEditFirst { found = edit(ends) }
+    if found == nil { found = first(of: likely, nudges: true) }
+    if found == nil, !isEditFirst { found = edit(ends) }
+    if found == nil {
+      let tried = likely.map(\.text)
+      let others = world.usualRepairs(for: finding.symptom).filter { !tried.contains($0.text) }
+      found = first(of: others, nudges: false)
+    }
     // A back-off, or a kubelet's distrust after a shortage, can last five minutes.
     if found == nil, finding.outlook?.isLasting == true, let undo = undoing.first,
       lab.budget > 120_000

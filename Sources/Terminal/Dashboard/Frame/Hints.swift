@@ -29,9 +29,8 @@ extension AppState {
       case "quiz" where quiz != nil: (title, priority) = ("End the quiz", 11)
       case "quiz" where showsPicture: (title, priority) = ("Quiz", 5)
       case "next-moment" where quiz != nil:
-        (title, priority) = (
-          quiz?.question?.isRevealed == false ? "Show the answer" : "Next question", 12
-        )
+        title = quiz?.question?.isRevealed == false ? "Show the answer" : "Next question"
+        priority = 12
       case "slow-motion" where quiz != nil: continue
       case _ where own[entry.intent].flatMap({ $0 }) != nil:
         title = own[entry.intent]??.title ?? title

@@ -35,7 +35,9 @@ struct ScreenLayout: Sendable, Hashable {
     let (upper, hintRow) = rest.cut(bottom: 1)
     hints = hintRow
     let (content, messageRow) = upper.cut(bottom: messageRows)
-    let stripRows = height >= 50 ? 5 : height >= (isPicture ? 44 : 34) && width >= 76 ? 3 : 0
+    let leastHeightForStrip = isPicture ? 44 : 34
+    let fitsShortStrip = height >= leastHeightForStrip && width >= 76
+    let stripRows = if height >= 50 { 5 } else if fitsShortStrip { 3 } else { 0 }
     let (main, past) = content.cut(bottom: hasTimeline ? stripRows : 0)
     self.main = main
     strip = past

@@ -94,8 +94,8 @@ struct RoleBar {
     func width(from first: Int) -> Int {
       texts[first...(chosen ?? 0)].map { $0.count + 1 }.reduce(0, +)
     }
-    let first =
-      (0...(chosen ?? 0)).first { width(from: $0) + 2 * margin <= row.width } ?? chosen ?? 0
+    let last = chosen ?? 0
+    let first = (0...last).first { width(from: $0) + 2 * margin <= row.width } ?? last
     var x =
       row.x
       + (first > 0

@@ -57,8 +57,8 @@ private struct MapMessages {
       let isRaft = circuit.raftTaps[from] != nil && circuit.raftTaps[to] != nil
       let route = circuit.route(from: from, to: to, isRaft: isRaft)
       guard let point = wireCell(of: route, at: 500, canvas) else { continue }
-      let sign =
-        fault.isCut ? canvas.mark(.cut) : canvas.span(fault.lossPercent > 0 ? "%" : "~", .warn)
+      let weakness = fault.lossPercent > 0 ? "%" : "~"
+      let sign = fault.isCut ? canvas.mark(.cut) : canvas.span(weakness, .warn)
       canvas.put(sign, at: point, clip: area)
     }
   }
