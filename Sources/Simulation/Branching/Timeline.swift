@@ -224,11 +224,13 @@ public struct Timeline: Sendable {
     return happened
   }
 
-  /// For a copy that is never rewound: goes on until a delivery leaves a trace record, or for at
-  /// most `count` deliveries. It takes no keyframes. Returns false at `deadline`.
-  package mutating func skipToRecord(through deadline: Tick, atMost count: Int) -> Bool {
+  /// `World.skipToRecord`, for a copy that is never rewound. It takes no keyframes.
+  package mutating func skipToRecord(
+    through deadline: Tick, wake: Tick = .distantFuture, atMost count: Int
+  ) -> Bool {
     guard seen == branchLog.inputs.count else { return step(through: deadline) }
-    return world.skipToRecord(through: deadline, atMost: count)
+    defer { branchLog.end = max(branchLog.end, world.now) }
+    return world.skipToRecord(through: deadline, wake: wake, atMost: count)
   }
 
   /// Shows the world as it was at `tick`, on this branch.
@@ -314,16 +316,6 @@ extension World {
       guard step(through: deadline) else { return true }
     }
     return false
-  }
-
-  fileprivate mutating func skipToRecord(through deadline: Tick, atMost count: Int) -> Bool {
-    let records = trace.total
-    var left = count
-    while left > 0, trace.total == records {
-      guard step(through: deadline) else { return false }
-      left -= 1
-    }
-    return true
   }
 
   /// Advances to an input's exact position: its tick and its delivery count.

@@ -131,10 +131,11 @@ struct LookAhead: Sendable {
     if scene != nil {
       scene?.step(on: &copy, through: horizon)
       hasSceneEnded = scene?.phase != .running
-    } else if command != nil || setup != nil {
+    } else if setup != nil {
       isAtHorizon = !copy.step(through: horizon)
     } else {
-      isAtHorizon = !copy.skipToRecord(through: horizon, atMost: deliveriesAtOnce)
+      let wake = command?.horizon(copy.now) ?? .distantFuture
+      isAtHorizon = !copy.skipToRecord(through: horizon, wake: wake, atMost: deliveriesAtOnce)
     }
     reached = max(reached, isAtHorizon ? horizon : copy.now)
     command?.pump(&copy)

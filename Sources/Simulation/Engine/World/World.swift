@@ -218,6 +218,24 @@ extension World {
     return true
   }
 
+  /// Goes on until a delivery leaves a trace record, reaches the user's client, or comes at `wake`
+  /// or later. It makes at most `count` deliveries. Returns false at `deadline`.
+  package mutating func skipToRecord(through deadline: Tick, wake: Tick, atMost count: Int) -> Bool
+  {
+    let records = trace.total
+    for _ in 0..<count {
+      guard let (tick, delivery) = wheel.next(through: deadline) else {
+        now = max(now, deadline)
+        return false
+      }
+      now = tick
+      deliver(delivery)
+      let isForUser = ProcessID(delivery.target) == processes.user
+      if trace.total != records || isForUser || tick >= wake { break }
+    }
+    return true
+  }
+
   /// Advances until `condition` holds, checking it after a delivery at most once per `interval`.
   /// Returns false if `deadline` comes first.
   @discardableResult

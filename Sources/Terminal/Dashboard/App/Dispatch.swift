@@ -41,7 +41,6 @@ extension AppState {
   }
 
   package mutating func updateSession(_ change: (inout ClusterSession) -> Void) {
-    let before: Tick = timeline.now
     let shown = (guidedPace?.step?.id, guidedPace?.firstUnshown, guidedPace?.lit?.id)
     let risk = typingAtRisk
     change(&session)
@@ -63,7 +62,7 @@ extension AppState {
     }
     if risk == .drillEnded, !isOnCall { guardTyping(ifLost: risk) }
     dropStaleWhatIf()
-    if timeline.now != before || snapshot.isStale(timeline.world) { refreshIfDue() }
+    if timeline.now != observation.now || snapshot.isStale(timeline.world) { refreshIfDue() }
     if let question = pendingWhy, seek == nil {
       pendingWhy = nil
       if timeline.now == question.at, overlays.isEmpty { why(about: question.row) }
