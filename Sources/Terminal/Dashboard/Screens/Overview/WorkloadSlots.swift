@@ -7,6 +7,13 @@ import TerminalCore
 struct WorkloadSlots {
   let picture: ClusterPicture
 
+  /// What all rows have in common, so that they line up.
+  private struct Columns {
+    let nameWidth: Int
+    let mostDesired: Int
+    let remarkWidth: Int
+  }
+
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let all = picture.workloads
     let pods = canvas.context.observation.pods
@@ -31,8 +38,11 @@ struct WorkloadSlots {
     let nameWidth = min(
       (order.map { all[$0].reference.key.name.count }.max() ?? 0) + 1,
       max(rect.width / 3, rect.width - 32))
+    let columns = Columns(
+      nameWidth: nameWidth, mostDesired: all.map { $0.desired }.max() ?? 0,
+      remarkWidth: all.compactMap { $0.remarks.last?.count }.max() ?? 0)
     for (row, index) in order.enumerated() {
-      render(index, nameWidth: nameWidth, &canvas, in: rect.row(row))
+      render(index, columns, &canvas, in: rect.row(row))
     }
     guard order.count < rect.height else { return }
     canvas.line(summary, .text, in: rect, row: order.count)
@@ -42,19 +52,19 @@ struct WorkloadSlots {
     workload.ready - workload.dead == workload.desired && !workload.isMixed
   }
 
-  private func render(_ index: Int, nameWidth: Int, _ canvas: inout Canvas, in rect: Rect) {
+  private func render(_ index: Int, _ columns: Columns, _ canvas: inout Canvas, in rect: Rect) {
     let workload = picture.workloads[index]
     let colour = canvas.colour(Tiles.role(workload: index, revision: workload.newestRevision))
-    let (name, rest) = rect.cut(left: nameWidth)
+    let (name, rest) = rect.cut(left: columns.nameWidth)
     let isLit = canvas.context.isActedOn(workload.reference.kind, workload.reference.key)
     canvas.frame.buffer.line(
       workload.reference.key.name, in: name.cut(right: 1).rest,
       style: colour.adding(isLit ? [.bold, .reverse] : .bold),
       ellipsis: canvas.glyphs.ellipsis)
     // The slots have room for a rollout's surge, so that the counts stay where they are.
-    let most = picture.workloads.map(\.desired).max() ?? 0
+    let most = columns.mostDesired
     let countsWidth = "want , ready ".count + 2 * String(most).count + 1
-    let remarkWidth = picture.workloads.compactMap(\.remarks.last?.count).max() ?? 0
+    let remarkWidth = columns.remarkWidth
     let (slots, words) = rest.cut(
       left: max(
         min(max(min(most, rest.width) * 3 + 1, 14), rest.width - countsWidth - remarkWidth), 4))
