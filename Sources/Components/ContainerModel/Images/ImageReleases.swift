@@ -1,12 +1,13 @@
 import KubeAPI
 
 extension ImageProfile {
-  /// Whether the tag of a known image can have been published. Any tag of another image can.
+  /// Whether the tag of a known image can have been published. Any tag of another image can,
+  /// unless it says "not found".
   public static func hasTag(_ tag: String, image: String, custom: [ImageProfile]) -> Bool {
     let repository = ImageLibrary.repository(of: image)
     let profile =
       custom.first { $0.names.contains(repository) } ?? ImageLibrary.shared.profile(of: image)
-    return profile?.hasTag(tag) ?? true
+    return profile?.hasTag(tag) ?? !image.isTaggedNotFound
   }
 
   private func hasTag(_ tag: String) -> Bool {

@@ -6,9 +6,9 @@ import Basics
 ///
 /// A registry host that ends in `.invalid` does not resolve. A repository whose name has the word
 /// `does-not-exist`, `nonexistent`, `no-such` or `invalid` gets Docker Hub's error for a private or
-/// missing repository. A tag that contains one of these words is not found. Misspelt official
-/// images and their impossible tags (`OfficialImages`) fail in the same ways, as do the unreleased
-/// versions of an image that has a profile.
+/// missing repository. A tag that contains one of these words is not found, nor is the tag `404` of
+/// a one-word name. Misspelt official images and their impossible tags (`OfficialImages`) fail in
+/// the same ways, as do the unreleased versions of an image that has a profile.
 public enum ImageCatalogue {
   private static let hub = "docker.io/"
 
