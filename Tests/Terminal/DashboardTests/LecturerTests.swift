@@ -5,6 +5,7 @@ import Lessons
 import TerminalCore
 import TestSupport
 import Testing
+import Themes
 
 @testable import Dashboard
 @testable import Session
@@ -58,6 +59,39 @@ struct LecturerTests {
     #expect(lesson.scenes.last?.narration == "You will scale deployment web to 8.")
     #expect(draft.text.contains(#"{kubectl: "get nodes", show: true}"#), "\(draft.text)")
     #expect(draft.text.split(separator: "\n").allSatisfy { !$0.contains("last-applied") })
+  }
+
+  @Test(arguments: [
+    ("fail node/master-3", "master-3 is powered on", "You will power on master-3."),
+    ("fail node/master-3 cut", "node/master-3 is healed", "You will heal master-3."),
+  ])
+  func onlyAMachineThatWasOffIsPoweredOn(fault: String, notice: String, narration: String) throws {
+    var desk = Desk(picture: (80, 24))
+    desk.command(fault)
+    desk.pass(.seconds(10))
+    desk.command("mark Back")
+    desk.command("heal node/master-3")
+    #expect(desk.state.notice?.text == notice)
+    desk.pass(.seconds(10))
+    let draft = LessonDraft(desk.state.session, name: "demo")
+    let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
+    #expect(lesson.scenes.last?.narration == narration, "\(draft.text)")
+  }
+
+  @Test(arguments: [("", false), ("focus: node/worker-1, ", true)])
+  func aPageMarksOnlyWhatItsSceneSelects(focus: String, isMarked: Bool) throws {
+    let text = """
+      apiVersion: orrery/v1
+      kind: Lesson
+      metadata: {name: a, title: A}
+      cluster: {masters: 1, workers: 1}
+      scenes:
+        - {title: T, \(focus)say: Look., run: [{wait: 5s}]}
+      """
+    let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html
+    let theme = Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false)
+    let mark = CellBuffer.pageColours(of: theme[.selection]).background
+    #expect(html.contains(",\(mark),") == isMarked)
   }
 
   @Test func theNotesCloseAsTheyOpen() {

@@ -86,6 +86,30 @@ extension Desk {
     #expect(desk.lines[0].contains("1/4"))
   }
 
+  @Test func feedbackAndExplanationShareAPageWhereThereIsRoom() throws {
+    let text = """
+      apiVersion: orrery/v1
+      kind: Lesson
+      metadata: {name: a, title: A}
+      cluster: {masters: 1, workers: 1}
+      scenes:
+        - title: T
+          say: Look.
+          predict: {question: Q, options: [One, Two], answer: a, feedback: {b: "No.\\nNot two."}}
+          run: [{check: None, that: {pods: {selector: app=web, count: 0}}}]
+          explain: "First.\\nSecond.\\nThird.\\nLast."
+      """
+    let player = try LessonPlayer(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml"))
+    for (height, isOnOnePage) in [(24, false), (30, true)] {
+      var desk = try Desk(lesson: "L06", size: (100, height))
+      desk.loop.edit { $0.play(player) }
+      desk.press("b")
+      desk.runScene()
+      #expect(desk.text.contains("Not two."), "\(desk.text)")
+      #expect(desk.text.contains("Last.") == isOnOnePage, "\(desk.text)")
+    }
+  }
+
   @Test func longTextIsPagedOnASmallScreen() throws {
     var desk = try Desk(lesson: "L06", size: (60, 19))
     #expect(desk.text.contains("PgDn More") && !desk.text.contains("a) None"))

@@ -46,7 +46,7 @@ struct WordingTests {
         .requestRefused(code: 409, message: "deployments.apps \"web\" already exists"),
         .requestUnanswered(error: "connection refused"), .setsLoad(rate: 100), .setsLoad(rate: 0),
         .heals("all faults"), .killsProcess(process), .killsProcess(nil), .takesRole(.scheduler),
-        .handsBackRole(.scheduler),
+        .handsBackRole(.scheduler), .powersOn(machine: "worker-2"),
       ] + faults.map(Step.Kind.injectsFault))
       + steps(by: .user, [.writes(.evict), .evictionRefused, .writes(.bind(node: "worker-2"))])
       + steps(

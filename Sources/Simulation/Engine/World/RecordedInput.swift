@@ -59,6 +59,21 @@ extension World {
     return nil
   }
 
+  /// The machine that `recorded` switches on again after a power cut or a shutdown; nil if the input
+  /// does anything else.
+  package func machinePoweredOn(by recorded: RecordedInput) -> String? {
+    guard case .heal(.host(let name)) = recorded.input else { return nil }
+    for earlier in recordedInputs.reversed() where earlier.record < recorded.record {
+      switch earlier.input {
+      case .heal(.host(name)), .healAll: return nil
+      case .fail(let fault) where fault.target == .host(name):
+        if fault.effect == .powerOff || fault.effect == .shutdown { return name }
+      default: break
+      }
+    }
+    return nil
+  }
+
   /// The record of the active disk fault that makes a member exit; nil if there is none. The exit
   /// is attributed to it, not to the write or start that detects it.
   func diskFaultRecord(_ member: Int) -> TraceID? {

@@ -5,7 +5,8 @@ import KubeAPI
 extension RecordedInput {
   /// What the user did, as a clause: `you powered off worker-2`.
   func clause(in world: World) -> String {
-    input.clause(by: "you") ?? "you made a change (\(text(in: world)))"
+    if let machine = world.machinePoweredOn(by: self) { return "you powered on \(machine)" }
+    return input.clause(by: "you") ?? "you made a change (\(text(in: world)))"
   }
 }
 

@@ -134,6 +134,9 @@ struct RecordReading {
       }
       return Draft(.injectsFault(fault), about: [], machine: Fault.Target(target)?.machine)
     case .faultHealed(let text):
+      if let machine = world.recordedInput(of: entry.id).flatMap(world.machinePoweredOn) {
+        return Draft(.powersOn(machine: machine), about: [], machine: machine)
+      }
       let target = Fault.Target(text)
       return Draft(.heals(target?.noun ?? "all faults"), about: [], machine: target?.machine)
     case .machineAdded(let name, _): return Draft(.addsMachine, about: [Step.Target(node: name)])

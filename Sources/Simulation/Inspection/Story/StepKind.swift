@@ -13,6 +13,7 @@ extension Step {
     case requestUnanswered(error: String)
     case injectsFault(Fault)
     case heals(String)
+    case powersOn(machine: String)
     case killsProcess(ProcessName?)
     case addsMachine
     case removesMachine

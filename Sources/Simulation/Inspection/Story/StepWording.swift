@@ -17,6 +17,7 @@ extension Step.Kind {
       return Phrase("get", "no answer from the API server", because: error)
     case .injectsFault(let fault): return fault.phrase
     case .heals(let target): return Phrase("heal", target)
+    case .powersOn(let machine): return Phrase("power", "on \(machine)")
     case .killsProcess(let process):
       return Phrase("kill", process.map { "\($0.name) on \($0.host)" } ?? "several processes")
     case .addsMachine: return Phrase("add", "\(objects) with kubeadm join")

@@ -53,7 +53,7 @@ extension AppState {
       }
       return say("f works on nodes, etcd members and processes; press F for pod faults", .warn)
     }
-    if isBroken(target) { return send(.heal(target)) }
+    if isBroken(target) { return send(healing(of: target)) }
     injectOrConfirm(Fault(target))
   }
 
@@ -75,6 +75,13 @@ extension AppState {
   func injection(of fault: Fault) -> SessionCommand {
     let cost: String = cost(of: fault)
     return .apply(.fail(fault), notice: fault.text + (cost.isEmpty ? "" : ": " + cost))
+  }
+
+  func healing(of target: Fault.Target) -> SessionCommand {
+    guard case .host(let name) = target, timeline.world.host(named: name)?.isPowered == false else {
+      return .heal(target)
+    }
+    return .apply(.heal(target), notice: "\(name) is powered on")
   }
 
   mutating func give(_ input: Input, said: String) { send(.apply(input, notice: said)) }

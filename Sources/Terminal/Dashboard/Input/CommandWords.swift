@@ -139,7 +139,7 @@ extension AppState {
     guard let target = Fault.Target(word) else {
       return say("\"\(word)\" is not a target; \(Fault.Target.forms)", .error)
     }
-    guard case .process("masters", let name) = target else { return send(.heal(target)) }
+    guard case .process("masters", let name) = target else { return send(healing(of: target)) }
     for host in snapshot.masters { send(.heal(.process(host: host, name: name))) }
   }
 

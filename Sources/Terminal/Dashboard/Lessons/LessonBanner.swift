@@ -19,6 +19,8 @@ struct LessonBanner {
 
   /// The rows of text above a stage, which are kept so that it does not move.
   private static let stageRows: Int = 6
+  /// From this height on, the view can spare the rows that feedback and explanation need together.
+  private static let roomyHeight: Int = 28
 
   /// Nil without a lesson, or while its narration is hidden.
   init?(_ state: AppState, width: Int, height: Int) {
@@ -49,7 +51,9 @@ struct LessonBanner {
     var needed: Int = own.leastRows
     if player.phase == .result, let prediction: Prediction = player.scene.prediction {
       // Every learner gets the same view, whatever they chose.
-      needed = prediction.options.indices.map { narration($0).leastRows }.max() ?? needed
+      let texts = prediction.options.indices.map(narration)
+      let hasRoom = height >= Self.roomyHeight
+      needed = texts.map { hasRoom ? $0.blocks.joined().count : $0.leastRows }.max() ?? needed
     }
     let least = isStaged ? Self.stageRows : 1
     let text: Int = fills || isTall || isBrief || isPhone ? most : min(max(needed, least), most)

@@ -16,7 +16,7 @@ struct NarrationState: Sendable {
 
   /// The user has moved the selection, so even a stage shows it.
   var showsSelection: Bool = false
-  /// A picture for a slide marks nothing as selected.
+  /// A picture for a slide or a web page marks nothing as selected.
   var isForSlide: Bool = false
 
   /// The last key asked to quit a drill.

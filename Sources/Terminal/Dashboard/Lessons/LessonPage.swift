@@ -69,6 +69,10 @@ package struct LessonPage {
 
   /// The screen between the lesson's text and its keys.
   private mutating func picture(of state: inout AppState, caption: String) -> JSONValue {
+    // A reader cannot move the selection, so it shows only where the scene has put it.
+    if let scene = state.lesson?.scene {
+      state.narration.isForSlide = scene.stage == nil && scene.focus.isEmpty && scene.keys.isEmpty
+    }
     let buffer = state.renderOffScreen().buffer
     let base = Self.base
     var numbers: [JSONValue] = []

@@ -14,7 +14,7 @@ extension MapAction {
   /// Nil for a fault, which no component causes.
   init?(_ step: Step, in cluster: ClusterView) {
     switch step.kind {
-    case .injectsFault, .heals: return nil
+    case .injectsFault, .heals, .powersOn: return nil
     default: break
     }
     let host =
