@@ -5,9 +5,9 @@ extension ImageProfile {
   /// unless it says "not found".
   public static func hasTag(_ tag: String, image: String, custom: [ImageProfile]) -> Bool {
     let repository = ImageLibrary.repository(of: image)
-    let profile =
-      custom.first { $0.names.contains(repository) } ?? ImageLibrary.shared.profile(of: image)
-    return profile?.hasTag(tag) ?? !image.isTaggedNotFound
+    if let own = custom.first(where: { $0.names.contains(repository) }) { return own.hasTag(tag) }
+    if image.isTaggedNotFound { return false }
+    return ImageLibrary.shared.profile(of: image)?.hasTag(tag) ?? true
   }
 
   private func hasTag(_ tag: String) -> Bool {
