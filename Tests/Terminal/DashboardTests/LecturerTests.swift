@@ -61,6 +61,58 @@ struct LecturerTests {
     #expect(draft.text.split(separator: "\n").allSatisfy { !$0.contains("last-applied") })
   }
 
+  private func scenes(_ session: ClusterSession) throws -> [String] {
+    let draft = LessonDraft(session, name: "demo")
+    let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
+    #expect(try LessonCheck(lesson).passed, "\(draft.text)")
+    return lesson.scenes.map { "\($0.title): \($0.narration)" }
+  }
+
+  private static let off = "You will shut down worker-4."
+  private static let on = "You will power on worker-4."
+  private static let cut = "You will cut worker-1 off the network."
+
+  @Test(
+    arguments: [
+      (["mark B", "heal node/worker-4"], ["A: \(off)", "B: \(on)"]),
+      (["heal node/worker-4", "mark B"], ["A: \(off) \(on)", "B: Watch the cluster."]),
+      (
+        ["heal node/worker-4", "mark B", "fail node/worker-1 cut"],
+        ["A: \(off) \(on)", "B: \(cut)"]
+      ),
+    ])
+  func whatIsTypedWhilePausedKeepsItsOrder(lines: [String], expected: [String]) throws {
+    var desk = Desk(picture: (80, 24))
+    desk.command("mark A")
+    desk.command("fail node/worker-4 shutdown")
+    desk.pass(.seconds(60))
+    let pausedAt = desk.state.timeline.now
+    for line in lines { desk.command(line) }
+    #expect(desk.state.timeline.now == pausedAt)
+    // A bookmark that nothing follows yet begins no scene.
+    let atOnce = lines.last == "mark B" ? [expected[0]] : expected
+    #expect(try scenes(desk.state.session) == atOnce)
+    desk.pass(.seconds(10))
+    #expect(try scenes(desk.state.session) == expected)
+    let saved = try #require(RunIndex(RunIndex(desk.state.session).text))
+    #expect(saved.bookmarks.map(\.bookmark) == desk.state.session.bookmarks)
+  }
+
+  @Test func aBranchKeepsTheScenesOfItsPast() throws {
+    var desk = Desk(picture: (80, 24))
+    desk.command("mark A")
+    desk.command("fail node/worker-4 shutdown")
+    desk.pass(.seconds(60))
+    desk.command("mark Undone")
+    let turn = desk.state.timeline.now.microseconds / 1_000_000 - 10
+    desk.command("goto \(turn)s")
+    desk.command("mark B")
+    desk.command("heal node/worker-4")
+    desk.pass(.seconds(20))
+    #expect(desk.state.timeline.branches.count == 2)
+    #expect(try scenes(desk.state.session) == ["A: \(Self.off)", "B: \(Self.on)"])
+  }
+
   @Test(arguments: [
     ("fail node/master-3", "master-3 is powered on", "You will power on master-3."),
     ("fail node/master-3 cut", "node/master-3 is healed", "You will heal master-3."),

@@ -172,9 +172,7 @@ extension ClusterSession {
     openedAt = saved.openedAt.map { Tick(microseconds: $0) }
     kubectlContext.namespace = saved.namespace
     seenKubeconfig = timeline.workstationFiles[NodePath.kubeconfig]
-    bookmarks = saved.bookmarks.map {
-      Bookmark(at: Tick(microseconds: $0.at), name: $0.name, branch: $0.branch)
-    }
+    bookmarks = saved.bookmarks.map(\.bookmark)
   }
 
   /// - Parameter count: how many of its inputs to replay.

@@ -73,16 +73,15 @@ package struct LessonDraft {
     let timeline = session.timeline
     let inputs = timeline.inputs[..<timeline.seen]
     let starts = sceneStarts
-    let ends = starts.dropFirst().map(\.at) + [timeline.now]
-    let setup = inputs.filter { $0.at < starts[0].at && $0.input.isChange }
-    for (index, start) in starts.enumerated() {
+    let ends = starts.dropFirst().map(\.cut) + [SessionCut(endOf: timeline)]
+    let setup = inputs[..<starts[0].cut.input].filter(\.input.isChange)
+    for (index, (title, start)) in starts.enumerated() {
       let end = ends[index]
-      let isLast = index + 1 == starts.count
-      let own = inputs.filter { $0.at >= start.at && ($0.at < end || isLast) && isKept($0) }
-      let told = story.filter { (start.at...end).contains($0.at) }
-      text += "  - title: \(Self.quoted(start.title))\n"
+      let own = inputs[start.input..<end.input].filter(isKept)
+      let told = story.filter { start.precedes($0) && !end.precedes($0) }
+      text += "  - title: \(Self.quoted(title))\n"
       add("say", Self.introduction(to: told))
-      add("run", steps(of: own, from: start.at, to: end))
+      add("run", steps(of: own, from: start.at, to: end.at))
       add("explain", Self.explanation(of: told))
       if index == 0, let first = setup.first {
         add("setup", steps(of: setup, from: first.at, to: start.at))
@@ -90,17 +89,23 @@ package struct LessonDraft {
     }
   }
 
-  /// A scene begins at each bookmark. What comes before the first is a scene if anything was typed.
-  private var sceneStarts: [(at: Tick, title: String)] {
+  /// A scene begins at each bookmark that something follows. What comes before the first is a scene if
+  /// anything was typed.
+  private var sceneStarts: [(title: String, cut: SessionCut)] {
     let timeline = session.timeline
-    let opening = min(session.openedAt ?? timeline.start, timeline.now)
-    let marks = session.bookmarks.filter {
-      $0.branch == timeline.branchID && (opening..<timeline.now).contains($0.at)
+    let openedAt = min(session.openedAt ?? timeline.start, timeline.now)
+    let opening = SessionCut(at: openedAt, afterChanges: 0, in: timeline)
+    var starts: [(title: String, cut: SessionCut)] = []
+    for mark in session.bookmarksHere where (openedAt...timeline.now).contains(mark.at) {
+      let cut = SessionCut(at: mark.at, afterChanges: mark.changesBefore, in: timeline)
+      guard cut.at < timeline.now || cut.input < timeline.seen else { continue }
+      // A branch's own bookmark replaces the one that it inherits at the same time.
+      starts.removeAll { $0.cut.at == cut.at }
+      starts.append((mark.name, cut))
     }
-    let starts = marks.map { (at: $0.at, title: $0.name) }
-    guard let first = starts.first else { return [(opening, "What happens")] }
-    let hasPrelude = timeline.inputs.contains { (opening..<first.at).contains($0.at) && isKept($0) }
-    return hasPrelude ? [(opening, "The start")] + starts : starts
+    guard let first = starts.first else { return [("What happens", opening)] }
+    let hasPrelude = timeline.inputs[opening.input..<first.cut.input].contains(where: isKept)
+    return hasPrelude ? [("The start", opening)] + starts : starts
   }
 
   private func isKept(_ recorded: Timeline.Recorded) -> Bool {

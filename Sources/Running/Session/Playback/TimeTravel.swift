@@ -45,7 +45,10 @@ extension ClusterSession {
     let text = name.isEmpty ? "mark \(bookmarks.count + 1)" : name
     let branch = timeline.branchID
     bookmarks.removeAll { $0.at == timeline.now && $0.branch == branch }
-    bookmarks.append(Bookmark(at: timeline.now, name: text, branch: branch))
+    let changes = timeline.inputs[..<timeline.seen].count {
+      $0.at == timeline.now && $0.input.isChange
+    }
+    bookmarks.append(Bookmark(at: timeline.now, name: text, branch: branch, changesBefore: changes))
     bookmarks.sort { ($0.at, $0.branch) < ($1.at, $1.branch) }
     let label = name.isEmpty ? text : "marked \"\(name)\""
     say("\(label) at \(clockText(timeline.now)); press ' to list bookmarks")
@@ -112,4 +115,6 @@ package struct Bookmark: Sendable, Hashable {
   package let name: String
   /// The branch it was made in.
   package let branch: BranchID
+  /// How many changes had been made at the same virtual time, as they can be while paused.
+  let changesBefore: Int
 }

@@ -155,9 +155,7 @@ public struct EarlierWork: Sendable {
     if options.isGuided { session.guidedPace = GuidedPace(session.timeline) }
     session.givenInputs = session.timeline.inputs.count
     session.openedAt = index.openedAt.map { Tick(microseconds: $0) }
-    session.bookmarks = index.bookmarks.map {
-      Bookmark(at: Tick(microseconds: $0.at), name: $0.name, branch: $0.branch)
-    }
+    session.bookmarks = index.bookmarks.map(\.bookmark)
     session.guide = guide ?? session.guide
     return session
   }

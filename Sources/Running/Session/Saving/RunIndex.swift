@@ -21,6 +21,8 @@ struct RunIndex: Codable, Equatable, Sendable {
     var at: UInt64
     var name: String
     var branch: BranchID
+    /// Nil stands for 0. Earlier releases did not note it.
+    var changesBefore: Int?
   }
 
   struct Progress: Codable, Equatable, Sendable {
@@ -71,9 +73,7 @@ extension RunIndex {
         end: $0.end.microseconds)
     }
     current = session.timeline.branchID
-    bookmarks = session.bookmarks.map {
-      Mark(at: $0.at.microseconds, name: $0.name, branch: $0.branch)
-    }
+    bookmarks = session.bookmarks.map(Mark.init)
     openedAt = session.openedAt?.microseconds
     namespace = session.kubectlContext.namespace
     folder = session.startingFolder
@@ -110,5 +110,18 @@ extension RunIndex {
         + [index.openedAt ?? 0]).allSatisfy({ $0 < 1 << 50 })
     else { return nil }
     self = index
+  }
+}
+
+extension RunIndex.Mark {
+  init(_ bookmark: Bookmark) {
+    self.init(
+      at: bookmark.at.microseconds, name: bookmark.name, branch: bookmark.branch,
+      changesBefore: bookmark.changesBefore > 0 ? bookmark.changesBefore : nil)
+  }
+
+  var bookmark: Bookmark {
+    Bookmark(
+      at: Tick(microseconds: at), name: name, branch: branch, changesBefore: changesBefore ?? 0)
   }
 }

@@ -5,7 +5,7 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
   private static let irregularPasts: KeyValuePairs<String, String> = [
     "be": "were", "bind": "bound", "cut": "cut", "drop": "dropped", "get": "got", "give": "gave",
     "lose": "lost", "make": "made", "put": "put", "reset": "reset", "run": "ran", "send": "sent",
-    "set": "set", "stop": "stopped", "take": "took", "write": "wrote",
+    "set": "set", "shut": "shut", "stop": "stopped", "take": "took", "write": "wrote",
   ]
   /// The verbs that the trace writes in the past tense.
   private static let tracedInPast: [Verb] = [

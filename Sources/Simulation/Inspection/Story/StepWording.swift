@@ -229,6 +229,7 @@ extension Fault {
   fileprivate var phrase: Phrase {
     switch (target, effect) {
     case (.host(let name), .powerOff): Phrase("cut", "the power of \(name)")
+    case (.host(let name), .shutdown): Phrase("shut", "down \(name)")
     case (.host(let name), .cut): Phrase("cut", "\(name) off the network")
     case (.process(let host, let name), .stop): Phrase("stop", "\(name) on \(host)")
     case (.process(let host, let name), .pause): Phrase("pause", "\(name) on \(host)")

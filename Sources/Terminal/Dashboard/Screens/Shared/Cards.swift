@@ -41,9 +41,11 @@ extension Canvas {
   /// Draws the longest label that fits, the time left, and a bar that drains.
   mutating func waitBar(_ wait: Wait, in rect: Rect) {
     let timeWidth = wait.countdown.timeWidth
-    let label = wait.kind.labels.first {
-      $0.count + timeWidth + 2 + max(rect.width / 4, 3) <= rect.width
-    }
+    let room = rect.width - timeWidth - 1
+    let roomBesideBar = room - 1 - max(rect.width / 4, 3)
+    let labels = wait.kind.labels
+    // A time without its label means nothing, so the bar gives way first.
+    let label = labels.first { $0.count <= roomBesideBar } ?? labels.last { $0.count <= room }
     let text =
       (label.map { $0 + " " } ?? "") + padded(self.text(of: wait.countdown), timeWidth) + " "
     let (words, rest) = rect.cut(left: text.count)
