@@ -84,6 +84,7 @@ struct RunCommand: ParsableCommand {
     let progress: ProgressLine? = ProgressLine("booting the cluster")
     var runner: ScenarioRunner = ScenarioRunner(scenario)
     runner.investigate = { $0.answer(about: $1) }
+    runner.explain = { $0.causes(in: $1) }
     let count: Int = scenario.steps.count
     runner.onProgress = { step, now in
       progress?.update("step \(step) of \(count), virtual time \(Int(now.seconds))s")

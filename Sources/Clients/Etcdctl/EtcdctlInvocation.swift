@@ -1,5 +1,4 @@
 import Basics
-import Branching
 import Engine
 import Etcd
 import FileAccess
@@ -37,14 +36,6 @@ extension World: EtcdAccess {
   public var hasKubernetes: Bool { !spec.masters.isEmpty }
   public func machine(at address: String) -> (name: String, ip: String)? {
     (host(named: address) ?? hosts.first { $0.ip == address }).map { ($0.name, $0.ip) }
-  }
-}
-
-extension Timeline: EtcdAccess {
-  public var hasKubernetes: Bool { world.hasKubernetes }
-  public var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }
-  public func machine(at address: String) -> (name: String, ip: String)? {
-    world.machine(at: address)
   }
 }
 

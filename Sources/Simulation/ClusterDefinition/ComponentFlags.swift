@@ -1,6 +1,5 @@
 import Basics
 import KubeAPI
-import Kubelet
 
 extension ClusterSpec.ComponentFlag {
   /// The type of a flag's value.

@@ -1,7 +1,6 @@
 import CKubeData
 import ClusterDefinition
 import ContainerModel
-import Controllers
 import KubeAPI
 import SimulationKernel
 

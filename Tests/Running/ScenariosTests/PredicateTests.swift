@@ -4,6 +4,7 @@ import KubeAPI
 import Manifests
 import Scenarios
 import Testing
+import Troubleshooting
 
 /// Evaluates predicates against one world, and checks their results and messages.
 struct PredicateTests {
@@ -112,6 +113,7 @@ struct ScenarioRunnerTests {
       "apiVersion: orrery/v1\nkind: Scenario\ncluster: {masters: 1, workers: 1, seed: 5}\n"
       + "timeline:\n" + steps
     var runner = ScenarioRunner(try ScenarioReader.read(bytes: Array(file.utf8), file: "r.yaml"))
+    runner.explain = { $0.causes(in: $1) }
     try runner.run()
     return runner
   }

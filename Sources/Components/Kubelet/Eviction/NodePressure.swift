@@ -1,14 +1,7 @@
 import Basics
 import KubeAPI
 
-/// A resource that a kubelet reclaims by evicting pods. The raw value is its name in a pod's requests.
-public enum NodeResource: String, Sendable, CaseIterable {
-  case memory
-  case disk = "ephemeral-storage"
-
-  /// The node condition that reports a shortage.
-  public var condition: String { self == .memory ? "MemoryPressure" : "DiskPressure" }
-  public var noun: String { self == .memory ? "memory" : "disk space" }
+extension NodeResource {
   var signal: String { self == .memory ? "memory.available" : "nodefs.available" }
 
   func amount(in usage: ResourceUsage) -> Int64 {

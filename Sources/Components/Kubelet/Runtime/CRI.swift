@@ -178,15 +178,6 @@ public struct ContainerExit: Sendable, Equatable {
   public var finishedAt: Timestamp
 }
 
-/// The probes of a container that fail because of an injected fault.
-public struct ProbeFaults: OptionSet, Sendable, Hashable {
-  public let rawValue: UInt8
-  public init(rawValue: UInt8) { self.rawValue = rawValue }
-  public static let liveness = ProbeFaults(rawValue: 1)
-  public static let readiness = ProbeFaults(rawValue: 2)
-  public static let startup = ProbeFaults(rawValue: 4)
-}
-
 /// A snapshot of a container runtime's state.
 public struct RuntimeSnapshot: Sendable {
   public struct Sandbox: Sendable {

@@ -222,7 +222,7 @@ extension PodsPredicate {
     return who + ": " + (words.isEmpty ? "some exist" : words.joined(separator: ", "))
   }
 
-  func matching(_ world: World) -> [Pod] {
+  package func matching(_ world: World) -> [Pod] {
     world.objects(.pod).compactMap(\.pod).filter { pod in
       pod.metadata.namespace == namespace && (name == nil || pod.metadata.name == name)
         && selector.matches(pod.metadata.labels) && (node == nil || pod.spec.nodeName == node)

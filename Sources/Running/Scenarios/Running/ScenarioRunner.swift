@@ -19,6 +19,8 @@ public struct ScenarioRunner: Sendable {
   public var onProgress: (@Sendable (Int, Tick) -> Void)?
   /// Gives the lines of Why's answer about an object, or about the cluster.
   public var investigate: (@Sendable (Timeline, ObjectReference?) -> [String])?
+  /// Gives the causes of an expectation that has failed.
+  public var explain: (@Sendable (Predicate, World) -> [String])?
   /// The world before the first step, from which Why replays. It is kept only for a `why` step.
   @Shared private var start: World? = nil
   private var next = 0
@@ -216,9 +218,8 @@ public struct ScenarioRunner: Sendable {
       advance(to: min(deadline, world.now + interval))
     }
     let finding = predicate.evaluate(world)
-    keep(
-      predicate.text, holds: finding.holds, found: finding.found,
-      causes: finding.holds ? [] : predicate.causes(in: world), step)
+    let causes: [String]? = finding.holds ? nil : explain?(predicate, world)
+    keep(predicate.text, holds: finding.holds, found: finding.found, causes: causes ?? [], step)
     return finding.holds
   }
 

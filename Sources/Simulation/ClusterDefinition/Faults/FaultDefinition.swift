@@ -1,5 +1,5 @@
 import Basics
-import Kubelet
+import KubeAPI
 
 extension Fault {
   /// Everything about an effect except its mechanics. `FaultEffects.swift` has one for each.

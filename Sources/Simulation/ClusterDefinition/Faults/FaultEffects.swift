@@ -1,5 +1,5 @@
 import Basics
-import Kubelet
+import KubeAPI
 
 // To add a fault, give it a case, an example and a definition here, its mechanics in
 // `World.inject`, and a row in `Manual/faults.md`.

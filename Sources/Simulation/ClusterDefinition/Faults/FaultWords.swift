@@ -1,6 +1,5 @@
 import Basics
 import KubeAPI
-import Kubelet
 
 /// The text form of faults, for the dashboard's command line and for recordings: `node/worker-2
 /// cut`, `link/master-1->master-2 delay 200ms`.

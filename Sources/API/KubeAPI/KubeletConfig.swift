@@ -1,6 +1,4 @@
 import Basics
-import ControllerRuntime
-import KubeAPI
 
 /// A kubelet's settings: `KubeletConfiguration` with its defaults, and the properties of its host.
 public struct KubeletConfig: Sendable {
@@ -34,7 +32,7 @@ public struct KubeletConfig: Sendable {
   public var nodeLeaseDurationSeconds: Int32 = 40
   /// Whether to skip node status computations that cannot find a change. Set to false only for
   /// comparison: the API server receives the same requests either way.
-  var restsBetweenReports = true
+  package var restsBetweenReports = true
   public var kubeAPIQPS = 50
   public var kubeAPIBurst = 100
   public var eventRecordQPS = 50
@@ -80,10 +78,10 @@ public struct KubeletConfig: Sendable {
   }
 
   /// `leaseDuration` × 0.25 (`nodeLeaseRenewIntervalFraction`).
-  var leaseRenewInterval: Span { .seconds(Int(nodeLeaseDurationSeconds)) / 4 }
+  package var leaseRenewInterval: Span { .seconds(Int(nodeLeaseDurationSeconds)) / 4 }
 
   /// `capacity` plus the `pods` limit.
-  var fullCapacity: ResourceList {
+  package var fullCapacity: ResourceList {
     var list = capacity
     list["pods"] = Quantity(maxPods)
     for entry in statedAllocatable.entries {
@@ -93,7 +91,7 @@ public struct KubeletConfig: Sendable {
   }
 
   /// The capacity less the hard eviction thresholds: 100 MiB of memory, 10 % of the disk.
-  var allocatable: ResourceList {
+  package var allocatable: ResourceList {
     var list = fullCapacity
     if let memory = list["memory"] {
       list["memory"] = Quantity(
@@ -104,29 +102,5 @@ public struct KubeletConfig: Sendable {
     }
     for entry in statedAllocatable.entries { list[entry.name] = entry.quantity }
     return list
-  }
-}
-
-/// Go's `time.Duration` as text.
-package enum GoDuration {
-  /// `1.5s`, `850ms`, `3m0s`.
-  package static func text(_ span: Span) -> String {
-    var micros = span.microseconds
-    if micros == 0 { return "0s" }
-    let sign = micros < 0 ? "-" : ""
-    micros = abs(micros)
-    if micros < 1000 { return sign + "\(micros)µs" }
-    if micros < 1_000_000 { return sign + decimal(micros, 1000) + "ms" }
-    let hours = micros / 3_600_000_000
-    let minutes = micros / 60_000_000 % 60
-    let seconds = decimal(micros % 60_000_000, 1_000_000) + "s"
-    if hours > 0 { return sign + "\(hours)h\(minutes)m\(seconds)" }
-    return sign + (minutes > 0 ? "\(minutes)m" : "") + seconds
-  }
-
-  private static func decimal(_ value: Int64, _ unit: Int64) -> String {
-    var digits = String(value % unit + unit).dropFirst()
-    while digits.last == "0" { digits.removeLast() }
-    return String(value / unit) + (digits.isEmpty ? "" : "." + digits)
   }
 }

@@ -3,12 +3,13 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Scenarios
 
 /// Explains why a predicate does not hold, using the same queries as the dashboard's `w` key.
 extension Predicate {
   /// The causes of the observed state, most direct first; empty if none is known. Unrelated recent
   /// events are not included.
-  func causes(in world: World) -> [String] {
+  package func causes(in world: World) -> [String] {
     for question in questions(world) {
       let lines =
         switch question {
