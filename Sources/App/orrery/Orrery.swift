@@ -1,6 +1,7 @@
 import ArgumentParser
 import Engine
 import Manifests
+import Ncurses
 import Platform
 import Scenarios
 
@@ -37,6 +38,7 @@ struct Orrery: ParsableCommand {
   static func main() {
     // Make exceeding the file size limit a write error instead of a fatal signal.
     signal(SIGXFSZ, SIG_IGN)
+    Terminal.obeySignalsAsProcessOne()
     SSHClient.runIfNamed()
     ClassCommand.runSeatIfNamed()
     HugePages.enable()

@@ -62,7 +62,7 @@ struct WhatIfCommand: ParsableCommand {
     for name in namespaces where world.object(.namespace, ObjectKey(name: name)) == nil {
       Failure.badInput("--only \(name): the cluster has no such namespace")
     }
-    signal(SIGINT) { _ in WhatIfCommand.analysis.cancel() }
+    let usualInterrupt = signal(SIGINT) { _ in WhatIfCommand.analysis.cancel() }
     func analyse(_ baseline: Baseline, triesRemedies: Bool) -> Report {
       let progress = ProgressLine("")
       defer { progress?.finish() }
@@ -79,7 +79,7 @@ struct WhatIfCommand: ParsableCommand {
       let earlier = analyse(Baseline(ScenarioRunner.atRest(unchanged).world), triesRemedies: false)
       if earlier.isComplete { report.compare(with: earlier) }
     }
-    signal(SIGINT, SIG_DFL)
+    signal(SIGINT, usualInterrupt)
     switch output {
     case .text:
       StandardStream.output.print(

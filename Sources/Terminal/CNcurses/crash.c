@@ -86,6 +86,19 @@ static void say_bug(int number) {
   say("\n");
 }
 
+/* The kernel drops a signal to a container's process 1 unless the process has a handler for it. */
+static bool is_process_one(void) { return getpid() == 1; }
+
+/* Exits with the status that a shell reports for a signal. */
+static void exit_as_if_by(int number) { _exit(128 + number); }
+
+void orrery_end_as_process_one(void) {
+  if (!is_process_one()) return;
+  static const int ending[] = {SIGTERM, SIGHUP, SIGINT, SIGQUIT};
+  for (size_t i = 0; i < sizeof ending / sizeof ending[0]; i++)
+    if (signal(ending[i], exit_as_if_by) == SIG_IGN) signal(ending[i], SIG_IGN);
+}
+
 static void on_fatal(int number) {
   int saved = errno;
   if (armed) {
@@ -109,6 +122,7 @@ static void on_fatal(int number) {
   errno = saved;
   raise(number);
   sigprocmask(SIG_UNBLOCK, &mine, NULL);
+  if (is_process_one()) exit_as_if_by(number);
 }
 
 static void (*wake_main_loop)(void);
@@ -157,6 +171,7 @@ void orrery_end_by(int number) {
   sigaddset(&mine, number);
   sigprocmask(SIG_UNBLOCK, &mine, NULL);
   raise(number);
+  if (is_process_one()) exit_as_if_by(number);
 }
 
 void orrery_crash_obey(void) { orrery_end_by(asked); }

@@ -84,7 +84,7 @@ void orrery_input_check_size(void) {
   was_continued = 0;
 }
 
-static void listen(int number, void (*handler)(int), struct sigaction *old) {
+static void catch_signal(int number, void (*handler)(int), struct sigaction *old) {
   struct sigaction action;
   memset(&action, 0, sizeof action);
   action.sa_handler = handler;
@@ -101,9 +101,9 @@ void orrery_input_signals(bool on) {
     sigaction(SIGCONT, &old_continue, NULL);
     return;
   }
-  listen(SIGWINCH, on_winch, &old_winch);
-  listen(SIGTSTP, on_stop, &old_stop);
-  listen(SIGCONT, on_continue, &old_continue);
+  catch_signal(SIGWINCH, on_winch, &old_winch);
+  catch_signal(SIGTSTP, on_stop, &old_stop);
+  catch_signal(SIGCONT, on_continue, &old_continue);
 }
 
 /* The pipe is never closed, because a thread may write to it while the screen closes. */

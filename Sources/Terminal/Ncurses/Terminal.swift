@@ -214,6 +214,9 @@ public final class Terminal {
     return code < 0 ? nil : code
   }
 
+  /// Lets Ctrl-C and termination signals end the process even if it is a container's process 1.
+  public static func obeySignalsAsProcessOne() { orrery_end_as_process_one() }
+
   /// Makes termination signals set `isAskedToEnd` instead of ending the process. For use without a
   /// screen.
   public static func listenForEnd() { orrery_end_listen() }

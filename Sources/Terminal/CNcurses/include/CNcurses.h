@@ -113,6 +113,8 @@ const char *orrery_term_paste(size_t *count);
 /* Ends a wait from any thread or signal handler. */
 void orrery_term_wake(void);
 
+/* Lets termination signals end the process even if it is process 1, as in a container. */
+void orrery_end_as_process_one(void);
 /* Records termination signals when no screen is open. A second signal ends the process. */
 void orrery_end_listen(void);
 /* The signal that asked the process to end, or 0. */
