@@ -19,42 +19,31 @@ let gateways: String = {
 let hasWebServer: Bool = gateways != "0"
 let hasClientGateways: Bool = hasWebServer && gateways != "class"
 
-/// The quick build has no planted bugs, benchmarks or fuzzers.
-let isQuick: Bool = environment["ORRERY_BUILD"] == "quick"
-
 /// Where an idle cluster spends its time. NEXT needs these to look minutes ahead within a second.
 let core: Set<String> = [
   "Basics", "PersistentCollections", "SimulationKernel", "Raft", "MVCC", "Etcd", "TerminalCore",
   "Patterns", "APIServer", "Engine",
 ]
 
-/// What the tests' long simulations run in.
+/// What the long simulations of `Tests/run --all` run in.
 let engine: Set<String> = core.union([
   "KubeAPI", "ControllerRuntime", "Controllers", "KubeScheduler", "Kubelet", "Branching",
   "ClusterDefinition", "Linearizability", "NodeOS",
 ])
 
-/// A debug build optimises only some targets, because the optimiser takes six times as long as the
-/// rest of the compiler. The optimiser needs a module as a whole. The scripts compile every module
-/// that way, with the flags in `.ci/compiler-flags.sh`.
-func optimisation(of name: String) -> [SwiftSetting] {
-  let optimised = environment["ORRERY_BUILD"] == "tests" ? engine : core
-  guard optimised.contains(name) else { return [] }
-  let flags = [
-    "-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode",
-    "-no-emit-module-separately-wmo",
-  ]
-  return [.unsafeFlags(flags, .when(configuration: .debug))]
-}
+/// A debug build optimises only these, because the optimiser takes six times as long as the rest
+/// of the compiler.
+let optimised: Set<String> = environment["ORRERY_BUILD"] == "tests" ? engine : core
 
+/// Every flag here suits both build systems. The others are in `.ci/compiler-flags.sh`.
 func settings(of name: String) -> [SwiftSetting] {
-  var settings: [SwiftSetting] = [.swiftLanguageMode(.v6)] + optimisation(of: name)
-  if !isQuick { settings.append(.define("PlantedBugs", .when(configuration: .debug))) }
+  let inDebug: BuildSettingCondition = .when(configuration: .debug)
+  var settings: [SwiftSetting] = [.define("PlantedBugs", inDebug)]
+  if optimised.contains(name) { settings.append(.unsafeFlags(["-O"], inDebug)) }
   // Only these two, so that adding the gateways recompiles nothing else.
   if name == "orrery" || name == "Benchmarks" {
     if hasClientGateways { settings.append(.define("Gateways")) }
     if hasWebServer { settings.append(.define("WebServer")) }
-    if !isQuick { settings.append(.define("DeveloperTools")) }
   }
   // Only in CI, so that a newer compiler's warning does not stop a user's build.
   if environment["ORRERY_STRICT"] != nil { settings.append(.treatAllWarnings(as: .error)) }
@@ -90,10 +79,34 @@ func library(_ path: String, pkgConfig: String, apt: String, brew: String) -> Ta
   #endif
 }
 
+/// The C wrapper of ncurses. On a Mac it uses Homebrew's, because Apple's is too old.
+///
+/// Homebrew's `unctrl.h` must not take the place of the one in Apple's `Darwin` module. So this
+/// target has the only path to it, and uses no modules. SwiftPM would pass the paths that
+/// pkg-config finds on to every Swift target above this one.
+func ncurses(_ path: String) -> Target {
+  #if arch(arm64)
+    let usualHomebrew = "/opt/homebrew"
+  #else
+    let usualHomebrew = "/usr/local"
+  #endif
+  let keg = (environment["HOMEBREW_PREFIX"] ?? usualHomebrew) + "/opt/ncurses"
+  let headers = ["-I\(keg)/include/ncursesw", "-I\(keg)/include", "-fno-modules"]
+  let onMac: BuildSettingCondition = .when(platforms: [.macOS])
+  return .target(
+    name: name(of: path), path: "Sources/" + path,
+    cSettings: [.unsafeFlags(headers, onMac), .define("_DARWIN_C_SOURCE", onMac)],
+    linkerSettings: [
+      .unsafeFlags(["-L\(keg)/lib"], onMac),
+      .linkedLibrary("ncursesw"),
+      .linkedLibrary("tinfo", .when(platforms: [.linux])),
+    ])
+}
+
 /// The tests in `Tests/ROLE/NAMETests`.
 func tests(_ path: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
   let name = name(of: path) + "Tests"
-  // SwiftPM needs an index of the tests. `Tests/run` turns indexing off for everything else.
+  // SwiftPM needs an index of the tests. The scripts turn indexing off for everything else.
   let index: [SwiftSetting] =
     environment["ORRERY_INDEX_STORE"].map {
       [.unsafeFlags(["-index-store-path", $0, "-index-ignore-system-modules"])]
@@ -179,7 +192,6 @@ let classTargets: [Target] = [
     "Gateways/ClassGateway",
     ["CClass", "CZlib", "Dashboard", "GatewayCore", "Platform", "Session"] + nio + http
       + products("NIOHTTP1", of: "swift-nio") + products("Crypto", of: "swift-crypto")),
-  tests("Gateways/ClassGateway", ["Benchmarks"]),
 ]
 
 // MARK: The package
@@ -234,13 +246,11 @@ let package: Package = Package(
 
     module("Simulation/SimulationKernel", ["Basics", "PersistentCollections"]),
     module(
-      "Simulation/ClusterDefinition",
-      ["Basics", "ContainerModel", "KubeAPI", "KubeRegistry", "Kubelet"]),
+      "Simulation/ClusterDefinition", ["Basics", "ContainerModel", "KubeAPI", "KubeRegistry"]),
     module(
       "Simulation/NodeOS",
       [
-        "Basics", "CKubeData", "ClusterDefinition", "ContainerModel", "Controllers", "Etcd",
-        "KubeAPI", "Kubelet",
+        "Basics", "CKubeData", "ClusterDefinition", "ContainerModel", "Etcd", "KubeAPI", "Kubelet",
         "SimulationKernel",
       ]),
     module(
@@ -274,8 +284,7 @@ let package: Package = Package(
     module(
       "Clients/Kubectl",
       ["Basics", "FileAccess", "KubeAPI", "KubeREST", "KubeRegistry", "Manifests", "Platform"]),
-    module(
-      "Clients/Etcdctl", ["Basics", "Branching", "Engine", "Etcd", "FileAccess", "KubeAPI", "MVCC"]),
+    module("Clients/Etcdctl", ["Basics", "Engine", "Etcd", "FileAccess", "KubeAPI", "MVCC"]),
 
     module(
       "Clients/NodeTools",
@@ -288,8 +297,8 @@ let package: Package = Package(
       "Running/Scenarios",
       [
         "APIServer", "Basics", "Branching", "CZlib", "ContainerModel", "Engine", "Etcd", "Etcdctl",
-        "Explain", "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC",
-        "Manifests", "NodeTools",
+        "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
+        "NodeTools",
       ]),
     module(
       "Teaching/Lessons",
@@ -321,13 +330,7 @@ let package: Package = Package(
     module("Terminal/TerminalCore"),
     module("Terminal/Widgets", ["TerminalCore"]),
     module("Terminal/Ncurses", ["CNcurses", "TerminalCore"]),
-    .target(
-      name: "CNcurses", dependencies: ["SystemNcurses"], path: "Sources/Terminal/CNcurses",
-      linkerSettings: [
-        .linkedLibrary("ncursesw"), .linkedLibrary("tinfo", .when(platforms: [.linux])),
-      ]),
-    library(
-      "Terminal/SystemNcurses", pkgConfig: "ncursesw", apt: "libncurses-dev", brew: "ncurses"),
+    ncurses("Terminal/CNcurses"),
     .target(
       name: "Themes", dependencies: ["Manifests", "TerminalCore"], path: "themes",
       resources: [.embedInCode("data")], swiftSettings: settings(of: "Themes")),
@@ -370,9 +373,10 @@ let package: Package = Package(
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "CReferenceCounts", "Dashboard", "Engine", "FileAccess", "Importing",
-        "Inspection", "KubeAPI", "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform",
-        "Scenarios", "Session", "TerminalCore", "Themes", "Troubleshooting", "WhatIf",
+        "Basics", "Benchmarks", "CReferenceCounts", "Dashboard", "Engine", "FileAccess", "Fuzzing",
+        "Importing", "Inspection", "KubeAPI", "Lessons", "Manifests", "ManualFiles", "Ncurses",
+        "Platform", "Scenarios", "ScreenSweep", "Session", "TerminalCore", "Themes",
+        "Troubleshooting", "WhatIf",
       ] + products("ArgumentParser", of: "swift-argument-parser"),
       path: "Sources/App/orrery", swiftSettings: settings(of: "orrery")),
     data("App/ManualFiles"),
@@ -413,7 +417,7 @@ let package: Package = Package(
       [
         "Basics", "Branching", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Etcdctl",
         "Explain", "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "Linearizability", "MVCC",
-        "Manifests", "Scenarios", "SimulationKernel",
+        "Manifests", "Scenarios", "SimulationKernel", "Troubleshooting",
       ], exclude: ["Data"]),
     tests(
       "Analysis/Troubleshooting",
@@ -456,8 +460,6 @@ let package: Package = Package(
   package.targets.first { $0.name == name }?.dependencies += dependencies
 }
 
-if !isQuick { add(["Benchmarks", "Fuzzing", "ScreenSweep"], to: "orrery") }
-
 if hasWebServer {
   package.dependencies += webServerPackages
   package.targets.append(module("Gateways/GatewayCore", ["FileAccess", "Platform"] + nio))
@@ -470,6 +472,9 @@ if hasWebServer {
 if hasClientGateways {
   package.dependencies += gatewayPackages
   package.targets += gatewayTargets
+  #if os(Linux)
+    package.targets.append(tests("Gateways/ClassGateway", ["Benchmarks"]))
+  #endif
   add(["EtcdGateway", "GatewayCore"] + grpc, to: "Benchmarks")
   add(["EtcdGateway", "GatewayCore", "KubeGateway"], to: "orrery")
 }

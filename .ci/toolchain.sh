@@ -26,14 +26,12 @@ require_swift() {
   fi
 }
 
-# Shows SwiftPM where Homebrew's libraries are. Homebrew keeps ncurses out of the usual folders.
+# Tells Package.swift where Homebrew is. Homebrew keeps ncurses out of the usual folders.
 use_homebrew_libraries() {
   [ "$(uname)" = Darwin ] || return 0
   command -v brew >/dev/null || return 0
-  local kegs
-  kegs=$(brew --prefix)/opt
-  local folders=$kegs/ncurses/lib/pkgconfig:$kegs/libyaml/lib/pkgconfig
-  export PKG_CONFIG_PATH=${PKG_CONFIG_PATH:+$PKG_CONFIG_PATH:}$folders
+  HOMEBREW_PREFIX=$(brew --prefix)
+  export HOMEBREW_PREFIX
 }
 
 # Gets everything ready that a build needs, and the named Debian packages, or exits.

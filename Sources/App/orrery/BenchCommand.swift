@@ -1,9 +1,6 @@
 import ArgumentParser
+import Benchmarks
 import Platform
-
-#if DeveloperTools
-  import Benchmarks
-#endif
 
 /// `orrery bench`: prints one JSON line per benchmark.
 struct BenchCommand: ParsableCommand {
@@ -12,23 +9,19 @@ struct BenchCommand: ParsableCommand {
 
   @Argument(help: "Names of benchmarks; none means all.") var names: [String] = []
 
-  #if DeveloperTools
-    mutating func validate() throws {
-      let known = (Benchmark.all + Benchmark.onRequest).map(\.name)
-      for name in names where !known.contains(name) {
-        throw ValidationError(
-          "no benchmark \"\(name)\"; there are " + known.joined(separator: ", "))
-      }
+  mutating func validate() throws {
+    let known = (Benchmark.all + Benchmark.onRequest).map(\.name)
+    for name in names where !known.contains(name) {
+      throw ValidationError(
+        "no benchmark \"\(name)\"; there are " + known.joined(separator: ", "))
     }
+  }
 
-    mutating func run() {
-      let chosen =
-        names.isEmpty
-        ? Benchmark.all
-        : (Benchmark.all + Benchmark.onRequest).filter { names.contains($0.name) }
-      for benchmark in chosen { StandardStream.output.print(benchmark.run().text + "\n") }
-    }
-  #else
-    func run() { Failure.badInput("the quick build has no benchmarks; use `Sources/run bench`") }
-  #endif
+  mutating func run() {
+    let chosen =
+      names.isEmpty
+      ? Benchmark.all
+      : (Benchmark.all + Benchmark.onRequest).filter { names.contains($0.name) }
+    for benchmark in chosen { StandardStream.output.print(benchmark.run().text + "\n") }
+  }
 }

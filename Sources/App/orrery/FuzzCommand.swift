@@ -2,13 +2,10 @@ import ArgumentParser
 import Basics
 import Engine
 import FileAccess
+import Fuzzing
 import Platform
 import Scenarios
-
-#if DeveloperTools
-  import Fuzzing
-  import ScreenSweep
-#endif
+import ScreenSweep
 
 /// `orrery fuzz`: checks invariants and convergence under random clusters, workloads and faults,
 /// and checks that standalone etcd is linearizable.
@@ -46,90 +43,86 @@ struct FuzzCommand: ParsableCommand {
     }
   }
 
-  #if DeveloperTools
-    mutating func run() throws {
-      guard !screens else { return try sweepScreens() }
-      do throws(FileProblem) { if try countFailures() == 0 { return } } catch {
-        Failure.badInput("--history \(error)")
-      }
-      throw ExitCode(3)
+  mutating func run() throws {
+    guard !screens else { return try sweepScreens() }
+    do throws(FileProblem) { if try countFailures() == 0 { return } } catch {
+      Failure.badInput("--history \(error)")
     }
+    throw ExitCode(3)
+  }
 
-    private func sweepScreens() throws {
-      var failures = 0
-      Parallel.map(count: seeds, threads: threads.count) { [seed] in
-        SweepResult(seed: seed + UInt64($0))
-      } deliver: { result in
+  private func sweepScreens() throws {
+    var failures = 0
+    Parallel.map(count: seeds, threads: threads.count) { [seed] in
+      SweepResult(seed: seed + UInt64($0))
+    } deliver: { result in
+      say(result.text)
+      guard let first = result.falsehoods.first else { return }
+      failures += 1
+      say(first.screen)
+    }
+    if failures > 0 { throw ExitCode(3) }
+  }
+
+  private func countFailures() throws(FileProblem) -> Int {
+    let length: Span = Span.option("--for", span, allowsZero: false)
+    var outputs: OutputPaths = OutputPaths(force: force)
+    let lines: AppendingFile? = try outputs.claim("--history", history, as: .history)?.open()
+    var failures = 0
+    let (first, hasCluster, replays) = (seed, !etcd && lines == nil, replay)
+    try Parallel.map(count: seeds, threads: threads.count) { index in
+      let number = first + UInt64(index)
+      let cluster = hasCluster ? Fuzzer(seed: number, span: length).run() : nil
+      return (
+        cluster: cluster,
+        difference: cluster.flatMap {
+          replays && $0.isGood ? $0.scenario.replayProblem(endingIn: $0.digest) : nil
+        },
+        etcd: EtcdFuzzer(seed: number).run(), seed: number
+      )
+    } deliver: { results throws(FileProblem) in
+      if let result = results.cluster {
         say(result.text)
-        guard let first = result.falsehoods.first else { return }
+        if !result.isGood {
+          failures += 1
+          save(result.scenario)
+        }
+      }
+      if let difference = results.difference {
         failures += 1
-        say(first.screen)
+        say("  FAILED to replay: " + difference)
       }
-      if failures > 0 { throw ExitCode(3) }
+      say(results.etcd.text)
+      if !results.etcd.isGood {
+        failures += 1
+        save(results.etcd.scenario)
+      }
+      try lines?.append(HistoryLines.text(results.etcd.history, seed: results.seed))
     }
+    return failures
+  }
 
-    private func countFailures() throws(FileProblem) -> Int {
-      let length: Span = Span.option("--for", span, allowsZero: false)
-      var outputs: OutputPaths = OutputPaths(force: force)
-      let lines: AppendingFile? = try outputs.claim("--history", history, as: .history)?.open()
-      var failures = 0
-      let (first, hasCluster, replays) = (seed, !etcd && lines == nil, replay)
-      try Parallel.map(count: seeds, threads: threads.count) { index in
-        let number = first + UInt64(index)
-        let cluster = hasCluster ? Fuzzer(seed: number, span: length).run() : nil
-        return (
-          cluster: cluster,
-          difference: cluster.flatMap {
-            replays && $0.isGood ? $0.scenario.replayProblem(endingIn: $0.digest) : nil
-          },
-          etcd: EtcdFuzzer(seed: number).run(), seed: number
-        )
-      } deliver: { results throws(FileProblem) in
-        if let result = results.cluster {
-          say(result.text)
-          if !result.isGood {
-            failures += 1
-            save(result.scenario)
-          }
-        }
-        if let difference = results.difference {
-          failures += 1
-          say("  FAILED to replay: " + difference)
-        }
-        say(results.etcd.text)
-        if !results.etcd.isGood {
-          failures += 1
-          save(results.etcd.scenario)
-        }
-        try lines?.append(HistoryLines.text(results.etcd.history, seed: results.seed))
-      }
-      return failures
+  /// Shrinks a failure, prints it, and writes it to a file that did not exist before.
+  private func save(_ scenario: FuzzScenario) {
+    say("  shrinking \(scenario.inputCount) faults, repairs and commands")
+    let shrunk: FuzzScenario? = scenario.shrunk()
+    say(shrunk.map { "  \($0.inputCount) left:" } ?? "  not shrunk: the scenario does not fail")
+    let text: String = (shrunk ?? scenario).text
+    say(text)
+    var path: String = scenario.name + ".yaml"
+    var copies: Int = 1
+    while FileManager.default.fileExists(atPath: path) {
+      copies += 1
+      path = "\(scenario.name)-\(copies).yaml"
     }
-
-    /// Shrinks a failure, prints it, and writes it to a file that did not exist before.
-    private func save(_ scenario: FuzzScenario) {
-      say("  shrinking \(scenario.inputCount) faults, repairs and commands")
-      let shrunk: FuzzScenario? = scenario.shrunk()
-      say(shrunk.map { "  \($0.inputCount) left:" } ?? "  not shrunk: the scenario does not fail")
-      let text: String = (shrunk ?? scenario).text
-      say(text)
-      var path: String = scenario.name + ".yaml"
-      var copies: Int = 1
-      while FileManager.default.fileExists(atPath: path) {
-        copies += 1
-        path = "\(scenario.name)-\(copies).yaml"
-      }
-      do {
-        try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .withoutOverwriting)
-        say("  to repeat it: orrery run \(path)")
-      } catch {
-        say("  cannot write \(path): \(String(cString: strerror(errno)))")
-      }
+    do {
+      try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .withoutOverwriting)
+      say("  to repeat it: orrery run \(path)")
+    } catch {
+      say("  cannot write \(path): \(String(cString: strerror(errno)))")
     }
+  }
 
-    /// Unbuffered, so that findings are visible even if the run is interrupted.
-    private func say(_ text: String) { StandardStream.output.print(text + "\n") }
-  #else
-    func run() { Failure.badInput("the quick build has no fuzzers; use `Sources/run fuzz`") }
-  #endif
+  /// Unbuffered, so that findings are visible even if the run is interrupted.
+  private func say(_ text: String) { StandardStream.output.print(text + "\n") }
 }

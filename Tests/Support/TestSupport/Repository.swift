@@ -15,12 +15,17 @@ package enum Repository {
     return folder + "/" + relative
   }
 
-  /// The `orrery` that was built with these tests.
+  /// The `orrery` that was built with these tests. Both build systems put it beside them.
   package static var binary: URL {
-    let own =
-      (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe"))
-      ?? CommandLine.arguments[0]
-    return URL(fileURLWithPath: own).deletingLastPathComponent().appendingPathComponent("orrery")
+    #if os(macOS)
+      // A program of the toolchain loads the tests, which are a bundle.
+      final class InThisBundle {}
+      let tests = Bundle(for: InThisBundle.self).bundleURL
+    #else
+      let own = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
+      let tests = URL(fileURLWithPath: own ?? CommandLine.arguments[0])
+    #endif
+    return tests.deletingLastPathComponent().appendingPathComponent("orrery")
   }
 
   /// Whether the tests that take more than a few seconds run, as with `Tests/run --all`.
@@ -48,12 +53,6 @@ package enum Repository {
     return sweep(first...first + UInt64(count - 1), cutTo: few)
   }
 
-  /// `Tests/run` optimises the engine. In a plain debug build the longest simulations are shortened.
-  package static var isEngineOptimised: Bool {
-    #if DEBUG
-      ProcessInfo.processInfo.environment["ORRERY_BUILD"] == "tests"
-    #else
-      true
-    #endif
-  }
+  /// Every build optimises the engine.
+  package static let isEngineOptimised: Bool = true
 }

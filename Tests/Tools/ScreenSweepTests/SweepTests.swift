@@ -5,9 +5,7 @@ import TestSupport
 import Testing
 
 struct SweepTests {
-  @Test(
-    .enabled(if: Repository.playsLongTests), .enabled(if: Repository.isEngineOptimised),
-    arguments: Repository.sweep(1...4, cutTo: 1))
+  @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...4, cutTo: 1))
   func nothingOnTheScreenIsFalse(seed: UInt64) {
     let result = SweepResult(seed: seed)
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
