@@ -24,14 +24,18 @@ REAL_TOOLS = """awk bash cat chmod dirname env find getconf grep head ln mkdir m
 SWIFT = r"""
 echo "$ORRERY_GATEWAYS swift $*" >>calls
 case "$*" in
-  --version) echo "Swift version ${VERSION:-6.3.1} (swift-RELEASE)"; exit ;;
-  *--show-bin-path) echo "$PWD/.build/tests/debug"; exit ;;
-  test*) cat test-output; exit "${TEST_STATUS:-0}" ;;
   *.build/quick*) folder=.build/quick/debug ;;
   *.build/tests*) folder=.build/tests/debug ;;
   *) folder=.build/release ;;
 esac
-mkdir -p $folder
+bin=$PWD/${folder%/*}/products/${folder##*/}
+case "$*" in
+  --version) echo "Swift version ${VERSION:-6.3.1} (swift-RELEASE)"; exit ;;
+  *"--build-system ${LACKS_BUILD_SYSTEM:-none}"*) exit 64 ;;
+  *--show-bin-path) echo "$bin"; exit ;;
+  test*) cat test-output; exit "${TEST_STATUS:-0}" ;;
+esac
+mkdir -p "$bin"
 cat manifest >$folder.yaml
 echo "Building for debugging..."
 echo "[1/3] Compiling Small Small.swift"
@@ -46,8 +50,8 @@ if [ -n "$BUILD_HANGS" ]; then
   echo $$ $! >processes
   wait
 fi
-printf '%s\n' '#!/bin/sh' 'echo "orrery ran: $*"' >$folder/orrery
-chmod +x $folder/orrery
+printf '%s\n' '#!/bin/sh' 'echo "orrery ran: $*"' >"$bin/orrery"
+chmod +x "$bin/orrery"
 """
 
 MANIFEST = """commands:
@@ -128,10 +132,13 @@ class Checkout:
         assert process.returncode == status, f"status {process.returncode}: {output}"
         return output
 
+    def build_calls(self) -> list[str]:
+        calls = self.read("calls").splitlines()
+        return [call for call in calls if "--product" in call or "--build-tests" in call]
+
     def builds(self) -> list[str]:
         """ORRERY_GATEWAYS, for each build so far."""
-        calls = self.read("calls").splitlines()
-        return [call.split()[0] for call in calls if "--product" in call or "--build-t" in call]
+        return [call.split()[0] for call in self.build_calls()]
 
 
 def eventually(condition: Callable[[], object]) -> None:
@@ -172,6 +179,32 @@ def test_the_quick_build_gains_gateways_and_keeps_them(checkout: Checkout) -> No
     checkout.write("Package.swift", "changed")
     checkout.run("Sources/run class")
     assert checkout.builds() == ["0", "class", "1", "1"], checkout.builds()
+
+
+def test_running_and_testing_share_one_build(checkout: Checkout) -> None:
+    for command in ["Sources/run", "Tests/run", "Sources/run class", "Tests/run"]:
+        checkout.run(command)
+    assert checkout.builds() == ["0", "0", "class", "class"], checkout.builds()
+    product, tests = checkout.build_calls()[:2]
+    assert product.replace("--product orrery", "--build-tests") == tests, (product, tests)
+    assert "--build-system native" in product
+
+
+def test_swift_build_gets_no_flags_of_the_native_system(checkout: Checkout) -> None:
+    for command in ["Sources/run", "Sources/run --optimised"]:
+        assert "orrery ran" in checkout.run(command, LACKS_BUILD_SYSTEM="native")
+    checkout.run("Tests/run", LACKS_BUILD_SYSTEM="native")
+    for call in checkout.build_calls():
+        assert "-Xswiftc" not in call and "--static-swift-stdlib" not in call, call
+
+
+def test_the_package_refuses_swift_build_before_it_compiles(checkout: Checkout) -> None:
+    checkout.fake("dpkg-deb", "")
+    checkout.fake("apt-get", "exit 1")
+    checkout.fake("dpkg-query", "echo installed")
+    output = checkout.run(".ci/package dist", status=1, LACKS_BUILD_SYSTEM="native")
+    assert "--build-system native" in output, output
+    assert checkout.builds() == []
 
 
 def test_the_optimised_build_has_all_gateways_or_none(checkout: Checkout) -> None:
@@ -244,9 +277,9 @@ def test_homebrews_libraries_are_found(checkout: Checkout) -> None:
     assert "  brew install libyaml ncurses\n" in checkout.run("Sources/run", status=1)
     for keg in ["libyaml", "ncurses"]:
         (checkout.root / "opt" / keg).mkdir(parents=True)
-    checkout.fake("swift", f'echo "$PKG_CONFIG_PATH" >found\n{SWIFT}')
+    checkout.fake("swift", f'echo "$HOMEBREW_PREFIX" >found\n{SWIFT}')
     checkout.run("Sources/run")
-    assert "/opt/ncurses/lib/pkgconfig" in checkout.read("found")
+    assert checkout.read("found") == f"{checkout.root}\n"
 
 
 def test_a_server_is_unpacked_and_not_installed(checkout: Checkout) -> None:
@@ -261,7 +294,7 @@ def test_a_server_is_unpacked_and_not_installed(checkout: Checkout) -> None:
 def test_passing_tests_print_little(checkout: Checkout) -> None:
     output = checkout.run("Tests/run")
     assert "Test run with 1 test" in output and "good()" not in output, output
-    assert checkout.read(".build/tests/tests.log") == PASSING
+    assert checkout.read(".build/quick/tests.log") == PASSING
     assert PASSING in checkout.run("Tests/run", CI="true")
     assert PASSING in checkout.run("Tests/run --filter Good")
 
@@ -283,6 +316,7 @@ def test_all_runs_the_gateways_alone(checkout: Checkout) -> None:
     assert first.endswith("--skip-build --skip GatewayTests"), first
     assert second.endswith("--skip-build --no-parallel --filter GatewayTests"), second
     assert checkout.builds() == ["1"]
+    assert "--scratch-path .build/tests" in first
 
 
 def failure_of(test: Callable[[Checkout], None]) -> Optional[str]:

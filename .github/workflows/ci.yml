@@ -1,4 +1,4 @@
-# Tests every change. A tag such as v0.6.0 also publishes the packages and the image.
+# Tests every change. A tag such as v0.7.0 also publishes the packages and the image.
 name: CI
 
 on:
@@ -33,6 +33,27 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: .ci/run
+
+  # These two jobs run the README's commands as a newcomer would.
+  newest-swift:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: swift:6.4
+      options: --init
+    steps:
+      - uses: actions/checkout@v5
+      - run: Sources/run lesson tour --check
+      - run: Tests/run
+
+  macos:
+    runs-on: macos-26
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - run: brew install libyaml ncurses tmux
+      - run: Sources/run lesson tour --check
+      - run: Tests/run
 
   package:
     if: github.ref_type == 'tag'
