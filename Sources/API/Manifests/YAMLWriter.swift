@@ -45,7 +45,7 @@ private struct YAMLWriter {
     if object.isEmpty { return put("{}") }
     for (index, field) in object.fields.enumerated() {
       if index > 0 || !isInline { newLine(indent) }
-      write(key: field.key)
+      write(key: field.key, indent: indent)
       switch field.value {
       case .object(let inner) where !inner.isEmpty:
         put(":")
@@ -73,17 +73,21 @@ private struct YAMLWriter {
 
   // MARK: Scalars
 
-  private mutating func write(key: String) {
+  private mutating func write(key: String, indent: Int) {
+    let written = spelling(ofKey: key)
+    guard written.utf8.count >= YAMLLimits.implicitKeyBytes else { return put(written) }
+    put("? " + written)
+    newLine(indent)
+  }
+
+  private func spelling(ofKey key: String) -> String {
     let shape = Shape(key)
     if key.isEmpty || YAMLScalar.isAmbiguous(key) || shape.isMultiline
       || !shape.allowsSingleQuotes
     {
-      put(doubleQuoted(key))
-    } else if shape.allowsPlain {
-      put(key)
-    } else {
-      put("'" + key.replacing("'", with: "''") + "'")
+      return doubleQuoted(key)
     }
+    return shape.allowsPlain ? key : singleQuoted(key)
   }
 
   private mutating func write(string: String, indent: Int) {
@@ -97,7 +101,7 @@ private struct YAMLWriter {
     } else if shape.allowsPlain {
       fold(string, indent: indent, isEscaped: false)
     } else {
-      fold("'" + string.replacing("'", with: "''") + "'", indent: indent, isEscaped: false)
+      fold(singleQuoted(string), indent: indent, isEscaped: false)
     }
   }
 
@@ -123,7 +127,8 @@ private struct YAMLWriter {
 
   private mutating func writeLiteral(_ string: String, indent: Int) {
     var header = "|"
-    if string.first == " " || string.first == "\n" { header += "2" }
+    let first = string.unicodeScalars.first
+    if first == " " || first == "\n" { header += "2" }
     if !string.hasSuffix("\n") {
       header += "-"
     } else if string.hasSuffix("\n\n") || string == "\n" {
@@ -141,6 +146,16 @@ private struct YAMLWriter {
         put(String(line))
       }
     }
+  }
+
+  /// Goes by scalars, because a quote with a combining mark is another `Character`.
+  private func singleQuoted(_ string: String) -> String {
+    var out = "'"
+    for scalar in string.unicodeScalars {
+      if scalar == "'" { out += "'" }
+      out.unicodeScalars.append(scalar)
+    }
+    return out + "'"
   }
 
   private func doubleQuoted(_ string: String) -> String {
@@ -235,11 +250,8 @@ private struct Shape {
     scalar == " " || scalar == "\t" || scalar == "\n" || scalar == "\r"
   }
 
+  /// A no-break space is escaped too, so that a reader can tell it from a space.
   static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
-    switch scalar.value {
-    case 0x20...0x7E, 0xA1...0xD7FF, 0xE000...0xFFFD: scalar.value != 0xFEFF
-    case 0x10000...0x10FFFF: true
-    default: false
-    }
+    YAMLLimits.isPrintable(scalar) && scalar != "\u{A0}"
   }
 }

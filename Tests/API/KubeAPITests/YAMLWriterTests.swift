@@ -39,18 +39,51 @@ import Testing
     #expect(try JSONParser.parse(json).yaml == yaml)
   }
 
-  @Test func whateverIsWrittenReadsBack() throws {
-    var random = PRNG(seed: 42)
-    for _ in 0..<400 {
-      let value = JSONValue.object(JSONObject([("v", Self.value(&random, depth: 3))])).sorted
-      let text = value.yaml
-      var back: JSONValue?
-      do { back = try YAMLTree.documents(text, file: "f").first?.json.sorted } catch {
+  /// Checks both styles. Values are compared as bytes, because `String` equates other spellings.
+  private func expectReadsBack(_ inner: JSONValue) {
+    let value = JSONValue.object(JSONObject([("v", inner)])).sorted
+    for text in [value.yaml, "v: \(inner.flowYAML)\n"] {
+      do {
+        let back = try YAMLTree.documents(text, file: "f").first?.json.sorted
+        #expect(back?.encoded() == value.encoded(), "\(text)")
+      } catch {
         Issue.record("\(error)\n\(text)\n\(value.text())")
       }
-      #expect(back == value, "\(text)")
     }
   }
+
+  @Test func whateverIsWrittenReadsBack() {
+    var random = PRNG(seed: 42)
+    for _ in 0..<600 { expectReadsBack(Self.value(&random, depth: 3)) }
+  }
+
+  @Test func everySpecialCharacterReadsBackInEveryPlace() {
+    for scalar in Self.specialScalars {
+      let texts = ["\(scalar)", "a\(scalar)b", "'\(scalar)", " \(scalar)\nb", "a\n\(scalar)b\n"]
+      expectReadsBack(.object(JSONObject(texts.map { ($0, .string($0)) })))
+    }
+  }
+
+  @Test(arguments: [1021, 1022, 1023, 1025, 3000]) func aLongKeyReadsBack(length: Int) {
+    let key = String(repeating: "k", count: length)
+    let values: [JSONValue] = [.string("a\nb"), .array([.null]), .fields([key: "c"])]
+    expectReadsBack(.array(values.map { .object(JSONObject([(key, $0), ("z", .null)])) }))
+  }
+
+  @Test func theFlowStyleIsJSONWhereYAMLAllowsIt() throws {
+    let json = #"{"b":[1,2.5,true,null],"a":"ü \"😀\"\n"}"#
+    #expect(try JSONParser.parse(json).flowYAML == json)
+    #expect("Ada\u{92}s".quotedYAML == #""Ada\u0092s""#)
+  }
+
+  /// The controls, YAML's line breaks, the edges of its ranges, and marks that join a neighbour.
+  private static let specialScalars: [Unicode.Scalar] = {
+    let ranges: [ClosedRange<UInt32>] = [
+      0...0x20, 0x7E...0xA1, 0x301...0x301, 0x600...0x600, 0x200D...0x200D, 0x2027...0x202A,
+      0xD7FF...0xE000, 0xFEFF...0xFEFF, 0xFFFD...0x10000, 0x10FFFF...0x10FFFF,
+    ]
+    return ranges.joined().compactMap { Unicode.Scalar($0) }
+  }()
 
   private static let pieces = [
     "a", "B", "1", "0", " ", "  ", "\n", ":", "#", "-", "'", "\"", "\\", "*", "&", "!", "{", "}",
@@ -78,6 +111,12 @@ import Testing
 
   private static func text(_ random: inout PRNG) -> String {
     let length = random.below(20) == 0 ? 60 : random.index(below: 6)
-    return (0..<length).map { _ in pieces[random.index(below: pieces.count)] }.joined()
+    return (0..<length).map { _ in piece(&random) }.joined()
+  }
+
+  private static func piece(_ random: inout PRNG) -> String {
+    let isSpecial = random.below(8) == 0
+    if isSpecial { return String(specialScalars[random.index(below: specialScalars.count)]) }
+    return pieces[random.index(below: pieces.count)]
   }
 }

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import KubeAPI
+import Manifests
 
 /// Writes a world's inputs as a scenario file that replays them bit for bit.
 ///
@@ -42,7 +43,7 @@ public struct Recording: Sendable {
     guard !spec.preload.isEmpty else { return preamble(name: name) + marks + "timeline:\n" }
     // A recording is recognised by its start, and an imported cluster's description is long.
     func list(_ items: [JSONValue]) -> String {
-      items.isEmpty ? " []\n" : "\n" + items.map { "  - \(Self.yaml($0))\n" }.joined()
+      items.isEmpty ? " []\n" : "\n" + items.map { "  - \($0.flowYAML)\n" }.joined()
     }
     return preamble(name: name, marks: marks) + "objects:"
       + list(spec.preload.objects.map { $0.json() }) + "pods:" + list(spec.preload.pods.map(\.json))
@@ -86,8 +87,8 @@ public struct Recording: Sendable {
     return """
       apiVersion: orrery/v1
       kind: Scenario
-      metadata: {name: \(Self.quoted(name))}
-      \(marks)cluster: \(Self.yaml(.object(cluster)))
+      metadata: {name: \(name.quotedYAML)}
+      \(marks)cluster: \(JSONValue.object(cluster).flowYAML)
 
       """
   }
@@ -135,7 +136,7 @@ public struct Recording: Sendable {
   public mutating func step(_ recorded: Timeline.Recorded) -> String {
     var text: String = "  - \(action(recorded.input))\n"
     if let command: RecordedCommand = recorded.command {
-      text += "    command: \(Self.yaml(commands.encode(command)))\n"
+      text += "    command: \(commands.encode(command).flowYAML)\n"
     }
     text += "    at: \(recorded.at.microseconds)us\n"
     // An input copied from a branch with another topology has no event count until it is replayed.
@@ -145,25 +146,25 @@ public struct Recording: Sendable {
   /// The first line of an input's step.
   package mutating func action(_ input: Input) -> String {
     switch input {
-    case .request(let request): "request: \(Self.yaml(RequestCoding.encode(request)))"
-    case .fail(let fault): "fault: \(Self.quoted(ShellWords.line(fault.words)))"
-    case .heal(let target): "heal: \(Self.quoted(target.text))"
+    case .request(let request): "request: \(RequestCoding.encode(request).flowYAML)"
+    case .fail(let fault): "fault: \(ShellWords.line(fault.words).quotedYAML)"
+    case .heal(let target): "heal: \(target.text.quotedYAML)"
     case .hangUp(let command): "hangUp: \(command)"
     case .healAll: "heal: all"
     case .terminal(let id, let input):
-      "terminal: \(Self.yaml(.array([.unsigned(id)] + input.recorded)))"
-    case .ssh(let login): "login: \(Self.yaml(login.recorded))"
-    case .files(let delivery): "files: \(Self.yaml(delivery.recorded))"
-    case .load(let load): "load: \(Self.quoted(load.target.text))\n    rate: \(load.rate)"
+      "terminal: \(JSONValue.array([.unsigned(id)] + input.recorded).flowYAML)"
+    case .ssh(let login): "login: \(login.recorded.flowYAML)"
+    case .files(let delivery): "files: \(delivery.recorded.flowYAML)"
+    case .load(let load): "load: \(load.target.text.quotedYAML)\n    rate: \(load.rate)"
     case .role(let role, let isTaken): "\(isTaken ? "takeOver" : "handBack"): \(role.rawValue)"
-    case .kill(let host, let process): "kill: \(Self.quoted("process/\(host)/\(process)"))"
+    case .kill(let host, let process): "kill: \("process/\(host)/\(process)".quotedYAML)"
     case .deliver(let id): "message: [deliver, \(Self.place(id))]"
     case .hold(let id): "message: [hold, \(Self.place(id))]"
     case .drop(let id): "message: [drop, \(Self.place(id))]"
-    case .addMachine(let machine): "addNode: \(Self.yaml(Self.machine(machine)))"
-    case .removeMachine(let name): "removeNode: \(Self.quoted(name))"
+    case .addMachine(let machine): "addNode: \(Self.machine(machine).flowYAML)"
+    case .removeMachine(let name): "removeNode: \(name.quotedYAML)"
     case .etcdOpen, .etcdRequest, .etcdClose, .etcdRestore, .etcdJoin, .etcdForceNewCluster:
-      "client: \(Self.yaml(EtcdCoding.encode(input, snapshots: &snapshots) ?? .null))"
+      "client: \((EtcdCoding.encode(input, snapshots: &snapshots) ?? .null).flowYAML)"
     }
   }
 
@@ -175,24 +176,6 @@ public struct Recording: Sendable {
   public func end(_ world: World) -> String {
     "  - reach: \(world.now.microseconds)us\n    events: \(world.events)\n"
       + "    digest: \"\(world.digest().hexadecimal)\"\n"
-  }
-
-  private static func quoted(_ text: String) -> String { yaml(.string(text)) }
-
-  /// JSON, with escapes for the characters that YAML refuses or reads as line breaks.
-  private static func yaml(_ json: JSONValue) -> String {
-    let text: String = json.text()
-    guard text.utf8.contains(where: { $0 >= 0x7F }) else { return text }
-    var escaped: String = ""
-    for scalar in text.unicodeScalars {
-      switch scalar.value {
-      case 0x7F...0x9F: escaped += "\\u00" + String(scalar.value, radix: 16)
-      case 0x2028, 0x2029, 0xFEFF, 0xFFFE, 0xFFFF:
-        escaped += "\\u" + String(scalar.value, radix: 16)
-      default: escaped.unicodeScalars.append(scalar)
-      }
-    }
-    return escaped
   }
 }
 

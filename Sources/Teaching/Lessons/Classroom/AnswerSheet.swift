@@ -114,8 +114,8 @@ public struct AnswerSheet: Sendable {
   }
 
   public var text: String {
-    var text: String = Self.header + "lesson: \(JSONValue.string(lessonID).text())\n"
-    if lessonFile != lessonID { text += "file: \(JSONValue.string(lessonFile).text())\n" }
+    var text: String = Self.header + "lesson: \(lessonID.quotedYAML)\n"
+    if lessonFile != lessonID { text += "file: \(lessonFile.quotedYAML)\n" }
     if let seed { text += "seed: \(seed)\n" }
     text += "engineRevision: \(engineRevision)\nscenes:\(scenes.isEmpty ? " []" : "")\n"
     for (index, entry) in scenes.sorted(by: { $0.key < $1.key }) {
@@ -123,7 +123,7 @@ public struct AnswerSheet: Sendable {
       for case (let key, let value?) in [
         ("title", entry.title), ("digest", entry.digest), ("option", entry.option),
       ] {
-        text += "  \(key): \(JSONValue.string(value).text())\n"
+        text += "  \(key): \(value.quotedYAML)\n"
       }
       if let option: Int = entry.prediction {
         text += "  prediction: \(Prediction.letters[option])\n"

@@ -51,7 +51,7 @@ extension DrillResult {
 
   public static func text(of results: [DrillResult]) -> String {
     results.reduce(header + "results:\(results.isEmpty ? " []" : "")\n") { text, result in
-      text + "- {drill: \(JSONValue.string(result.drill).text()), seed: \(result.seed), "
+      text + "- {drill: \(result.drill.quotedYAML), seed: \(result.seed), "
         + "exam: \(result.isExam), outcome: \(result.outcome.rawValue), "
         + "seconds: \(result.seconds), hints: \(result.hints), lost: \(result.lostRequests)"
         + (result.partialCredit > 0 ? ", credit: \(result.partialCredit)}\n" : "}\n")
