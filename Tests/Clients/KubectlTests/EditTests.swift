@@ -49,6 +49,16 @@ struct EditTests {
     #expect(done.errorOutput == "Edit cancelled, no changes made.\n" && done.exitCode == 0)
   }
 
+  @Test mutating func aCommentInABlockScalarIsData() {
+    let script = "#!/bin/sh\n# Say hello.\necho hello\n"
+    _ = edit("create configmap tools '--from-literal=run=\(script)'")
+    let untouched = edit("edit configmap tools") { $0 }
+    #expect(untouched.errorOutput == "Edit cancelled, no changes made.\n")
+    _ = edit("edit configmap tools") { $0.replacing("echo hello", with: "echo bye") }
+    let stored = edit("get configmap tools -o jsonpath={.data.run}")
+    #expect(stored.output == "#!/bin/sh\n# Say hello.\necho bye\n")
+  }
+
   @Test mutating func whatIsInvalidComesBack() {
     let done = edit("edit deployment web", Self.replicas("-3"), Self.replicas("2"))
     #expect(

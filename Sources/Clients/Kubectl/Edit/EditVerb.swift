@@ -80,9 +80,10 @@ struct EditVerb: KubectlVerb {
       }
     }
 
+    /// A line that is indented with spaces may belong to a block scalar, so it is left to the parser.
     static func withoutComments(_ text: String) -> String {
       text.split(separator: "\n", omittingEmptySubsequences: false).filter { line in
-        !line.drop(while: \.isWhitespace).hasPrefix("#")
+        !line.drop { $0 == "\t" }.hasPrefix("#")
       }.joined(separator: "\n")
     }
   }
