@@ -103,7 +103,9 @@ struct Replay: Sendable {
     _ recorded: Input, of step: ScenarioStep, _ world: inout World, _ log: inout InputLog
   ) {
     var input: Input = recorded
-    if !isExact, case .request(let request) = input { input = .request(request.unconditional) }
+    if !isExact, case .request(let request) = input {
+      input = .request(request.unconditional.withUIDs(of: world))
+    }
     log.command = step.command
     defer { log.command = nil }
     let name = step.command?.line ?? input.summary

@@ -23,6 +23,7 @@ package struct LessonDraft {
   private let fidelity: Fidelity
   /// The commands that have their step. Their further requests need none.
   private var toldCommands: [RecordedCommand] = []
+  private var hasRequestSteps: Bool = false
 
   private static let opening: String = """
     # A lesson made by :lesson save. Edit it as you like; `orrery manual writing-lessons` lists the fields.
@@ -39,15 +40,19 @@ package struct LessonDraft {
   private static let unrepeatableWords: [String] = [
     "-f", "-k", "--filename", "--from-file", "edit", "cp", "-w", "--watch", "watch", "--follow",
   ]
+  /// How long the next step waits for a request, which does not wait for its own answer.
+  private static let answerTime: Basics.Span = .milliseconds(100)
 
   package init(_ session: ClusterSession, name: String) {
     self.init(session, name: name, .allCommands)
-    guard !passesCheck else { return }
+    if check() { return }
     self.init(session, name: name, .changingCommands)
     omit("the commands that only read are left out, because one fails when it is repeated")
-    guard !passesCheck else { return }
+    if check() { return }
     self.init(session, name: name, .requestsOnly)
     omit("a command fails when it is repeated, so the requests stand in place of all commands")
+    if check() { return }
+    omit("a step still fails, which `orrery lesson FILE --check` shows")
   }
 
   private init(_ session: ClusterSession, name: String, _ fidelity: Fidelity) {
@@ -57,16 +62,20 @@ package struct LessonDraft {
     story = reader.read(session.timeline).filter { !$0.isRepeat }.map(\.step)
     let preamble = Recording(session.timeline.initialSpec).preamble(name: name).split(
       separator: "\n")
-    text = Self.opening + "metadata: {name: \(Self.quoted(name)), title: \(Self.quoted(name))}\n"
+    text = Self.opening + "metadata: {name: \(Self.literal(name)), title: \(Self.literal(name))}\n"
     text += preamble.drop { !$0.hasPrefix("cluster:") }.joined(separator: "\n") + "\nscenes:\n"
     addScenes()
   }
 
-  private var passesCheck: Bool {
-    guard let lesson = try? LessonReader.read(bytes: Array(text.utf8), file: "draft.yaml") else {
-      return false
+  /// Plays the lesson, and notes a request that has no effect in it. Returns whether it passes.
+  private mutating func check() -> Bool {
+    guard let lesson = try? LessonReader.read(bytes: Array(text.utf8), file: "draft.yaml"),
+      let result = try? LessonCheck(lesson)
+    else { return false }
+    if hasRequestSteps, let refusal = result.refusals.first {
+      omit("a request is refused when it is repeated (\(refusal.message))")
     }
-    return (try? LessonCheck(lesson))?.passed == true
+    return result.passed
   }
 
   private mutating func addScenes() {
@@ -79,7 +88,7 @@ package struct LessonDraft {
       let end = ends[index]
       let own = inputs[start.input..<end.input].filter(isKept)
       let told = story.filter { start.precedes($0) && !end.precedes($0) }
-      text += "  - title: \(Self.quoted(title))\n"
+      text += "  - title: \(title.quotedYAML)\n"
       add("say", Self.introduction(to: told))
       add("run", steps(of: own, from: start.at, to: end.at))
       add("explain", Self.explanation(of: told))
@@ -114,7 +123,7 @@ package struct LessonDraft {
 
   private mutating func add(_ field: String, _ passage: String) {
     guard !passage.isEmpty else { return }
-    text += "    \(field): \(Self.quoted(passage.replacing("$(", with: "$$(")))\n"
+    text += "    \(field): \(Self.literal(passage))\n"
   }
 
   private mutating func add(_ field: String, _ steps: [String]) {
@@ -142,21 +151,31 @@ package struct LessonDraft {
   {
     var steps: [String] = []
     var now = start
+    var awaitsAnswer = false
+    func waits(until tick: Tick) -> [String] {
+      let pause = tick - now
+      let mustWait = awaitsAnswer && pause > .zero
+      return Self.waits(for: mustWait ? max(pause, Self.answerTime) : pause)
+    }
     for recorded in inputs {
       defer { now = recorded.at }
       if toldCommands.contains(where: { $0 === recorded.command }) { continue }
-      steps += Self.waits(for: recorded.at - now)
+      steps += waits(until: recorded.at)
+      awaitsAnswer = false
       if let command = recorded.command, let typed = typedStep(of: command) {
         toldCommands.append(command)
         steps.append(typed)
       } else if recorded.input.isChange {
         if let step = step(of: recorded.input) { steps.append(step) }
+        if case .request(let request) = recorded.input {
+          awaitsAnswer = manifest(of: request) == nil
+        }
       } else if let command = recorded.command, onlyReads(command) {
         omit("a command that watches, or that reads in a shell, is left out")
       }
       noteNamedPod(in: recorded)
     }
-    return steps + Self.waits(for: end - now)
+    return steps + waits(until: end)
   }
 
   private mutating func noteNamedPod(in recorded: Timeline.Recorded) {
@@ -180,8 +199,19 @@ package struct LessonDraft {
     else { return nil }
     let namespace = command.namespace.isEmpty ? [] : ["-n", command.namespace]
     let line = ShellWords.line(namespace + command.words.dropFirst())
-    let step = "\(program): " + Self.quoted(line.replacing("$(", with: "$$("))
+    let step = "\(program): " + Self.literal(line)
     return onlyReads(command) ? "{\(step), show: true}" : step
+  }
+
+  /// The request's object, if applying it has the request's effect.
+  private func manifest(of request: APIRequest) -> APIObject? {
+    guard fidelity != .requestsOnly, request.verb == .create, request.subresource == nil,
+      request.kind != .binding, case .object(let object)? = request.body
+    else { return nil }
+    let hasName = !object.metadata.name.isEmpty
+    let hasOwners = !object.metadata.ownerReferences.isEmpty
+    let landsInItsNamespace = [object.metadata.namespace, "default"].contains(request.namespace)
+    return hasName && !hasOwners && landsInItsNamespace ? object : nil
   }
 
   /// The manifest as the user wrote it, if kubectl has kept that, and as YAML.
@@ -196,16 +226,13 @@ package struct LessonDraft {
     var recording = Recording(session.timeline.initialSpec)
     switch input {
     case .request(let request):
-      if fidelity != .requestsOnly, request.verb == .create, request.subresource == nil,
-        case .object(let object)? = request.body
-      {
-        return Self.applyStep(for: object)
-      }
+      if let object = manifest(of: request) { return Self.applyStep(for: object) }
+      hasRequestSteps = true
       var own = request.unconditional
       own.options.command = 0
       own.options.origin = nil
       own.dialsAnew = true
-      return recording.action(.request(own)).replacing("$(", with: "$$(")
+      return recording.action(.request(own))
     case .fail, .heal, .healAll, .kill, .load, .role, .addMachine, .removeMachine:
       return recording.action(input)
     case .ssh, .terminal, .files, .hangUp: omit("what was typed in a shell is left out")
@@ -231,8 +258,9 @@ package struct LessonDraft {
     return wholeHours + ["wait: \((rest + .milliseconds(500)).wholeSeconds)s"]
   }
 
-  private static func quoted(_ text: String) -> String {
-    String(decoding: JSONValue.string(text).encoded(), as: UTF8.self)
+  /// The text in quotes, for a field in which `$(name)` would be a figure.
+  private static func literal(_ text: String) -> String {
+    text.replacing("$(", with: "$$(").quotedYAML
   }
 }
 

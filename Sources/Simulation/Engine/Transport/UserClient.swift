@@ -44,6 +44,11 @@ package struct UserClient: Sendable {
     open.sortedKeys.compactMap { id in open[id].map { (id, $0) } }
   }
 
+  /// The refusals that nobody has taken, in the order of their requests.
+  package var unreadRefusals: [APIStatus] {
+    answers.sortedKeys.compactMap { answers[$0]?.refusal }
+  }
+
   mutating func step(_ event: ClientEvent, at now: Tick, into effects: inout Effects) {
     switch event {
     case .response(let id, let response):

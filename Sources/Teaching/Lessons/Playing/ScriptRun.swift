@@ -222,6 +222,10 @@ public struct ScriptRun: Sendable {
         folder = prefix
         entries = try timeline.run([redirected])
       }
+    } else if case .request(let request) = step.action {
+      var adapted = step
+      adapted.action = .request(request.withUIDs(of: timeline.world))
+      entries = try timeline.run([adapted])
     } else {
       entries = try timeline.run([step])
     }
