@@ -107,6 +107,8 @@ public struct AppState: Sendable {
   /// The last attempt to save the run failed.
   var isUnsaved: Bool = false
   var narration: NarrationState = NarrationState()
+  /// Those of the open lesson or drill. The user has been told which of their keys it takes.
+  var reservedKeys: ReservedKeys?
   public internal(set) var themeName: String
   let themeNames: [String]
   /// The positions from the last frame, used for paging and mouse clicks.

@@ -82,7 +82,9 @@ extension AppState {
       cursors[.actions].id = nil
       settleCursors()
     case .arrived: notice = nil
-    case .timelineReplaced: adoptTimeline()
+    case .timelineReplaced:
+      adoptTimeline()
+      warnOfReservedKeys()
     case .sceneFinished: showSceneResult()
     case .opened: startFresh()
     case .reachedSetup: didReachSetup = true

@@ -6,6 +6,8 @@ public struct KeyTable: Sendable {
   private(set) var entries = KeyMap.entries
 
   private(set) var isChanged: Bool = false
+  /// The keys to which the user has given another action than their default.
+  private(set) var ownKeys: [Key] = []
   /// Other names for actions in `config.yaml`.
   private static let aliases: [String: String] = [
     "previous-change": "change-before", "next-change": "change-after", "faults": "broken",
@@ -25,6 +27,7 @@ public struct KeyTable: Sendable {
       return "\(key.name ?? "that key") is reserved and cannot be rebound"
     }
     (entries[index].keys, isChanged) = (keys, true)
+    ownKeys += keys.filter { !KeyMap.entries[index].keys.contains($0) && !ownKeys.contains($0) }
     for other in entries.indices where other != index {
       guard !entries[other].contexts.isDisjoint(with: entries[index].contexts) else { continue }
       entries[other].keys.removeAll { keys.contains($0) }

@@ -192,10 +192,11 @@ struct LessonBanner {
   /// Replaces the dashboard's hints with the lesson's, followed by as many of its own as fit.
   private func renderKeys(into frame: inout MainScreen.Frame, theme: Theme) {
     let isStaged = state.sceneStage != nil
-    var own = keys + (isStaged ? [Hint("?", "Words", .char("?"), priority: 13)] : [])
+    let offersWords = isStaged && !state.keys.ownKeys.contains(.char("?"))
+    var own = keys + (offersWords ? [Hint("?", "Words", .char("?"), priority: 13)] : [])
     own.append(
       Hint(state.label(ofReserved: "T"), isStaged ? "Dashboard" : "Hide", .ctrl("t"), priority: 6))
-    if !player.scene.notes.isEmpty, !state.isInBrowser {
+    if !player.scene.notes.isEmpty, !state.isInBrowser, !state.keys.ownKeys.contains(.ctrl("n")) {
       own.append(Hint(state.label(ofReserved: "N"), "Notes", .ctrl("n"), priority: 4))
     }
     var hints: [HintLine.Hint] = own.enumerated().map {

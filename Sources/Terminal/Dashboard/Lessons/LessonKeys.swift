@@ -82,6 +82,8 @@ extension AppState {
   /// Returns false for a key that the lesson leaves to the dashboard.
   mutating func takeLessonKey(_ key: Key) -> Bool {
     guard let lesson, context != .question else { return false }
+    // The notes and the words can be opened in other ways, so their keys give way to the user's.
+    if [.ctrl("n"), .char("?")].contains(key), keys.ownKeys.contains(key) { return false }
     if showsNotes, [.ctrl("n"), .pageDown, .pageUp].contains(key) {
       overlays.removeLast()
       if key == .ctrl("n") { return true }
@@ -127,10 +129,11 @@ extension AppState {
     send(.lesson(action))
   }
 
-  /// `:lesson`, `:lesson ID|FILE`, `:lesson NUMBER` for a scene, and `:lesson off`.
+  /// `:lesson`, and `:lesson` with an ID, a file, the number of a scene, `notes` or `off`.
   mutating func lessonCommand(_ argument: String) {
     if argument.isEmpty { return open(.lessons) }
     if argument == "off" { return send(.lesson(.leave)) }
+    if lesson != nil, argument == "notes" { return openNotes() }
     if lesson != nil, let number: Int = Int(argument), number > 0 {
       return send(.lesson(.openScene(number - 1)))
     }

@@ -128,6 +128,7 @@ extension AppState {
     quiz = Quiz(
       question: Quiz.Question(number: questionsAsked, step: step, chain: chain, at: moment))
     notice = nil
+    if questionsAsked == 1, let text = ReservedKeys.quiz.notice(about: keys) { say(text, .warn) }
   }
 
   /// `N` shows the answer, and then asks again.
