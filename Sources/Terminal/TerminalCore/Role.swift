@@ -21,6 +21,32 @@ public enum Role: UInt8, CaseIterable, Sendable {
   case mark
   case tab
   case tabActive
+  /// A machine, slightly lifted from the background.
+  case card
+  /// A machine that is off: a red card with red text.
+  case cardOff
+  /// Blue: a component that works.
+  case box
+  /// A quieter blue, for a box that touches a `box`.
+  case boxQuiet
+  /// Gold: the etcd leader.
+  case boxLeader
+  /// Dull gold: a member that only thinks that it leads.
+  case boxStaleLeader
+  /// The theme's strongest contrast: the actor of a step.
+  case boxActor
+  /// Solid amber: something that waits.
+  case boxWaiting
+  /// Dull amber with amber text.
+  case boxUnwell
+  /// A solid red badge.
+  case boxAlarm
+  /// A small cell on a red card.
+  case boxOff
+  /// Neutral grey: the load balancer or a Service.
+  case boxPlain
+  /// A line between boxes. It has no background.
+  case wire
 
   /// The role to inherit from if a theme does not define this one.
   public var fallback: Role? {
@@ -45,6 +71,10 @@ public enum Role: UInt8, CaseIterable, Sendable {
     case .graphFill: .graph
     case .tab: .dim
     case .tabActive: .title
+    case .card, .cardOff, .box, .boxQuiet, .boxLeader, .boxStaleLeader, .boxActor, .boxWaiting,
+      .boxUnwell, .boxAlarm, .boxOff, .boxPlain:
+      nil
+    case .wire: .border
     }
   }
 

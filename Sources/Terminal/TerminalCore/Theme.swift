@@ -8,6 +8,8 @@ public struct Theme: Sendable {
   public let heat: [Style]
   /// The default style: plain text on the theme's background.
   public let base: Style
+  /// Whether cards have a background. That takes 256 colours and a known background.
+  public let fillsCards: Bool
   private let styles: [Style]
 
   /// Fits `definition` to `depth`; with `ascii` nothing outside ASCII is drawn.
@@ -21,7 +23,25 @@ public struct Theme: Sendable {
     if depth == .mono && !ascii { glyphs.boxFocused = .heavy }
     self.glyphs = glyphs
     let resolver = RoleResolver(definition: definition, depth: depth)
-    styles = Role.allCases.map(resolver.style)
+    let fillsCards = resolver.ground.luminance != nil
+    self.fillsCards = fillsCards
+    let sketch: [Role: (UInt32, UInt32)] = [
+      .card: (0xE4E8FB, 0x262837), .cardOff: (0xFF6B81, 0x451C28), .box: (0xE4E8FB, 0x3D59A1),
+      .boxQuiet: (0xE4E8FB, 0x2E4072), .boxLeader: (0x14141C, 0xF5C542),
+      .boxStaleLeader: (0xF5C542, 0x4D4127), .boxActor: (0x14141C, 0xFFFFFF),
+      .boxWaiting: (0x14141C, 0xFFB27A), .boxUnwell: (0xFFB27A, 0x514344),
+      .boxAlarm: (0x14141C, 0xFF6B81), .boxOff: (0xFF6B81, 0x662A38),
+      .boxPlain: (0xB9C0DC, 0x3A3D52),
+    ]
+    styles = Role.allCases.map { role in
+      guard let (ink, fill) = sketch[role] else { return resolver.style(role) }
+      guard fillsCards else {
+        return role == .card || role == .cardOff ? .plain : Style(attributes: .reverse)
+      }
+      return Style(
+        foreground: Color.rgb(ink).reduced(to: depth),
+        background: Color.rgb(fill).reduced(to: depth))
+    }
     base = resolver.style(.text).over(
       Style(foreground: .terminal, background: resolver.ground))
     heat = resolver.heat(definition.heat)
@@ -29,6 +49,13 @@ public struct Theme: Sendable {
 
   /// The style of a role; its background is `.inherit` unless the theme gives it one.
   public subscript(role: Role) -> Style { styles[role.index] }
+
+  /// A workload's colour as a filled tile and as text. Each pod template has the next `shade`.
+  public func workload(_ index: Int, shade: Int) -> (box: Style, text: Style) {
+    let color = Color.rgb(index % 2 == 0 ? 0x4FC3C7 : 0xC49AF0).reduced(to: depth)
+    let ink = Color.rgb(0x14141C).reduced(to: depth)
+    return (Style(foreground: ink, background: color), Style(foreground: color))
+  }
 
   /// The style for `value` on a scale of `total`.
   public func heat(_ value: Int, of total: Int) -> Style {
