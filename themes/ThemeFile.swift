@@ -9,7 +9,7 @@ public struct ThemeProblem: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String { "line \(line): \(message)" }
 }
 
-/// Reads a theme file: `name`, `appearance`, and the sections `palette`, `roles` and `glyphs`.
+/// Reads a theme file: its settings, and the sections `palette`, `roles` and `glyphs`.
 public struct ThemeFile {
   /// The theme, with whatever could be read.
   public private(set) var theme: ThemeDefinition
@@ -56,6 +56,7 @@ public struct ThemeFile {
       case "palette": define(entry)
       case "glyphs": glyph(entry)
       case _ where entry.key == "heat": ramp(entry.value)
+      case _ where entry.key == "workloads": workloads(entry.value)
       default: role(entry)
       }
     }
@@ -81,6 +82,11 @@ public struct ThemeFile {
         return report("appearance is dark, light or any, not \"\(text)\"")
       }
       theme.appearance = appearance
+    case "contrast":
+      guard let contrast = ThemeDefinition.Contrast(rawValue: text) else {
+        return report("contrast is normal or high, not \"\(text)\"")
+      }
+      theme.contrast = contrast
     default: report("unknown key \"\(entry.key)\"")
     }
   }
@@ -95,6 +101,9 @@ public struct ThemeFile {
       guard let color = color(text) else { return }
       if role == .bg {
         definition.background = color
+      } else if Role.filled.contains(role) {
+        definition.background = color
+        if color.slotIndex != nil { definition.ansiBackground = color }
       } else {
         definition.foreground = color
         if let slot = color.slotIndex, slot < 16 { definition.ansiForeground = color }
@@ -167,6 +176,17 @@ public struct ThemeFile {
         }
       default: report("bad \"\(part.key)\" in heat: it has ramp, steps and ansi")
       }
+    }
+  }
+
+  private mutating func workloads(_ value: ThemeValue) {
+    guard case .list(let items) = value else { return report("workloads needs a list of colours") }
+    theme.workloads = items.compactMap { item in
+      guard let text = scalar(item), text != "default" else {
+        report("a workload needs a colour")
+        return nil
+      }
+      return color(text)
     }
   }
 

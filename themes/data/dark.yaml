@@ -1,30 +1,28 @@
-# Calm pastels on a deep blue-grey ground.
+# Clear colours on a deep blue-grey ground.
 name: dark
 appearance: dark
 palette:
-  base: "#1e1e2e"
-  mantle: "#181825"
-  surface: "#313244"
-  surface2: "#45475a"
-  overlay: "#6c7086"
-  subtext: "#a6adc8"
-  text: "#cdd6f4"
-  lavender: "#b4befe"
-  blue: "#89b4fa"
+  base: "#16161e"
+  mantle: "#101017"
+  surface: "#262837"
+  surface2: "#3a3d52"
+  overlay: "#767ea6"
+  subtext: "#b9c0dc"
+  text: "#e4e8fb"
+  blue: "#7aa2f7"
   sapphire: "#74c7ec"
-  teal: "#94e2d5"
-  green: "#a6e3a1"
-  yellow: "#f9e2af"
-  peach: "#fab387"
-  maroon: "#eba0ac"
-  red: "#f38ba8"
-  mauve: "#cba6f7"
+  teal: "#4fc3c7"
+  green: "#9ece6a"
+  red: "#ff6b81"
+  mauve: "#c49af0"
+  gold: "#f5c542"
+  amber: "#ffa066"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
-  dim: { rgb: "#7f849c", ansi: bright-black, mono: dim }
-  title: { rgb: lavender, ansi: bright-white, style: bold }
-  border: { rgb: "#585b70", ansi: bright-black }
+  dim: { rgb: "#8d94b3", ansi: bright-black, mono: dim }
+  title: { rgb: text, ansi: bright-white, style: bold }
+  border: { rgb: "#464a63", ansi: bright-black }
   border-focused: { rgb: blue, ansi: bright-blue }
   header: { rgb: subtext, ansi: white, style: bold }
   hint: { rgb: subtext, ansi: default }
@@ -36,14 +34,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: black, on-ansi: white, mono: reverse }
   ghost: { rgb: overlay, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: yellow, style: bold, mono: bold }
+  warn: { rgb: amber, ansi: yellow, style: bold, mono: bold }
   error: { rgb: red, ansi: bright-red, mono: "bold reverse" }
   info: { rgb: sapphire, ansi: cyan, mono: "" }
-  leader: { rgb: lavender, ansi: bright-blue, style: bold }
-  follower: { rgb: teal, ansi: cyan }
-  candidate: { rgb: peach, ansi: bright-magenta }
-  terminating: { rgb: peach, ansi: magenta }
-  pending: { rgb: yellow, ansi: yellow }
+  leader: { rgb: gold, ansi: bright-yellow, style: bold }
+  follower: { rgb: subtext, ansi: default }
+  candidate: { rgb: amber, ansi: yellow }
+  terminating: { rgb: amber, ansi: yellow }
+  pending: { rgb: amber, ansi: yellow }
   changed: { rgb: mauve, ansi: bright-magenta, mono: bold }
   accent1: { rgb: blue, ansi: bright-blue }
   accent2: { rgb: mauve, ansi: magenta }
@@ -55,8 +53,22 @@ roles:
   graph-fill: { rgb: blue, ansi: blue }
   bar: { rgb: green, ansi: green }
   bar-track: { rgb: surface2, ansi: bright-black }
-  mark: { rgb: maroon, ansi: bright-red }
+  mark: { rgb: red, ansi: bright-red }
   tab: { rgb: overlay, ansi: bright-black }
   tab-active: { rgb: base, on: blue, ansi: black, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: ["#45475a", blue, green, yellow, red], steps: 16, ansi: [blue, cyan, yellow, red] }
+  card: surface
+  card-off: "#4d1b29"
+  box: "#3d59a1"
+  box-quiet: "#2e4072"
+  box-leader: gold
+  box-stale-leader: "#4d4127"
+  box-actor: "#ffffff"
+  box-waiting: amber
+  box-unwell: "#663c22"
+  box-alarm: red
+  box-off: "#702b3c"
+  box-plain: { rgb: subtext, on: surface2 }
+  wire: { rgb: "#69729c", ansi: bright-black }
+  workloads: [teal, mauve, "#f08cc3", "#5cc2f5", "#e070e8"]
+  heat: { ramp: [surface2, blue, green, amber, red], steps: 16, ansi: [blue, cyan, yellow, red] }
 glyphs: { set: unicode }

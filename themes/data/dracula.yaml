@@ -12,17 +12,17 @@ palette:
   text: "#f8f8f2"
   red: "#ff6e6e"
   green: "#50fa7b"
-  yellow: "#f1fa8c"
   blue: "#9aaef5"
   purple: "#bd93f9"
   cyan: "#8be9fd"
-  orange: "#ffb86c"
   pink: "#ff79c6"
+  gold: "#f5d547"
+  amber: "#ffa860"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
   dim: { rgb: dim, ansi: bright-black, mono: dim }
-  title: { rgb: pink, ansi: bright-white, style: bold }
+  title: { rgb: text, ansi: bright-white, style: bold }
   border: { rgb: line, ansi: bright-black }
   border-focused: { rgb: purple, ansi: bright-blue }
   header: { rgb: subtext, ansi: default, style: bold }
@@ -35,14 +35,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: black, on-ansi: white, mono: reverse }
   ghost: { rgb: dim, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: yellow, style: bold, mono: bold }
+  warn: { rgb: amber, ansi: yellow, style: bold, mono: bold }
   error: { rgb: red, ansi: bright-red, style: bold, mono: "bold reverse" }
   info: { rgb: cyan, ansi: cyan, mono: "" }
-  leader: { rgb: purple, ansi: bright-blue, style: bold }
+  leader: { rgb: gold, ansi: bright-yellow, style: bold }
   follower: { rgb: cyan, ansi: cyan }
-  candidate: { rgb: orange, ansi: magenta }
-  terminating: { rgb: orange, ansi: magenta }
-  pending: { rgb: yellow, ansi: yellow }
+  candidate: { rgb: amber, ansi: yellow }
+  terminating: { rgb: amber, ansi: yellow }
+  pending: { rgb: amber, ansi: yellow }
   changed: { rgb: purple, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }
   accent2: { rgb: purple, ansi: magenta }
@@ -57,4 +57,4 @@ roles:
   mark: { rgb: red, ansi: bright-red }
   tab: { rgb: dim, ansi: bright-black }
   tab-active: { rgb: base, on: purple, ansi: black, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: [line, blue, green, yellow, red], steps: 16, ansi: [blue, cyan, yellow, red] }
+  heat: { ramp: [line, blue, green, amber, red], steps: 16, ansi: [blue, cyan, yellow, red] }

@@ -12,18 +12,18 @@ palette:
   text: "#ebdbb2"
   red: "#fb6a55"
   green: "#b8bb26"
-  yellow: "#fabd2f"
   blue: "#83a598"
   purple: "#b9a0e8"
   cyan: "#8ec07c"
-  orange: "#fe8019"
+  gold: "#fac62f"
+  amber: "#fe9040"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
   dim: { rgb: dim, ansi: bright-black, mono: dim }
-  title: { rgb: yellow, ansi: bright-white, style: bold }
+  title: { rgb: text, ansi: bright-white, style: bold }
   border: { rgb: line, ansi: bright-black }
-  border-focused: { rgb: yellow, ansi: bright-blue }
+  border-focused: { rgb: blue, ansi: bright-blue }
   header: { rgb: subtext, ansi: default, style: bold }
   hint: { rgb: subtext, ansi: default }
   hint-key: { rgb: cyan, ansi: cyan, style: bold }
@@ -34,14 +34,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: black, on-ansi: white, mono: reverse }
   ghost: { rgb: dim, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: yellow, style: bold, mono: bold }
-  error: { rgb: red, ansi: bright-red, style: bold, mono: "bold reverse" }
+  warn: { rgb: amber, ansi: yellow, style: bold, mono: bold }
+  error: { rgb: red, ansi: bright-red, style: "bold underline", mono: "bold reverse" }
   info: { rgb: blue, ansi: cyan, mono: "" }
-  leader: { rgb: purple, ansi: bright-blue, style: bold }
+  leader: { rgb: gold, ansi: bright-yellow, style: bold }
   follower: { rgb: cyan, ansi: cyan }
-  candidate: { rgb: orange, ansi: magenta }
-  terminating: { rgb: orange, ansi: magenta }
-  pending: { rgb: yellow, ansi: yellow }
+  candidate: { rgb: amber, ansi: yellow }
+  terminating: { rgb: amber, ansi: yellow }
+  pending: { rgb: amber, ansi: yellow }
   changed: { rgb: purple, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }
   accent2: { rgb: purple, ansi: magenta }
@@ -55,5 +55,5 @@ roles:
   bar-track: { rgb: surface2, ansi: bright-black }
   mark: { rgb: red, ansi: bright-red }
   tab: { rgb: dim, ansi: bright-black }
-  tab-active: { rgb: base, on: yellow, ansi: black, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: [line, blue, green, yellow, red], steps: 16, ansi: [blue, cyan, yellow, red] }
+  tab-active: { rgb: base, on: blue, ansi: black, on-ansi: blue, style: bold, mono: "bold reverse" }
+  heat: { ramp: [line, blue, green, amber, red], steps: 16, ansi: [blue, cyan, yellow, red] }

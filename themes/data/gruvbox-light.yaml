@@ -12,18 +12,18 @@ palette:
   text: "#3c3836"
   red: "#9d0006"
   green: "#66630c"
-  yellow: "#8f5902"
   blue: "#076678"
   purple: "#5e45a3"
   cyan: "#3b6e50"
-  orange: "#af3a03"
+  gold: "#756000"
+  amber: "#a34400"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
   dim: { rgb: dim, ansi: bright-black, mono: dim }
   title: { rgb: text, ansi: default, style: bold }
   border: { rgb: line, ansi: bright-black }
-  border-focused: { rgb: orange, ansi: blue }
+  border-focused: { rgb: blue, ansi: blue }
   header: { rgb: subtext, ansi: default, style: bold }
   hint: { rgb: subtext, ansi: default }
   hint-key: { rgb: cyan, ansi: cyan, style: bold }
@@ -34,14 +34,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: white, on-ansi: black, mono: reverse }
   ghost: { rgb: dim, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: magenta, style: bold, mono: bold }
+  warn: { rgb: amber, ansi: magenta, style: bold, mono: bold }
   error: { rgb: red, ansi: red, style: "bold underline", mono: "bold reverse" }
   info: { rgb: blue, ansi: cyan, mono: "" }
-  leader: { rgb: purple, ansi: blue, style: bold }
+  leader: { rgb: gold, ansi: yellow, style: bold }
   follower: { rgb: cyan, ansi: cyan }
-  candidate: { rgb: orange, ansi: magenta }
-  terminating: { rgb: orange, ansi: magenta }
-  pending: { rgb: yellow, ansi: magenta }
+  candidate: { rgb: amber, ansi: magenta }
+  terminating: { rgb: amber, ansi: magenta }
+  pending: { rgb: amber, ansi: magenta }
   changed: { rgb: purple, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }
   accent2: { rgb: purple, ansi: magenta }
@@ -55,5 +55,5 @@ roles:
   bar-track: { rgb: surface2, ansi: bright-black }
   mark: { rgb: red, ansi: red }
   tab: { rgb: dim, ansi: bright-black }
-  tab-active: { rgb: base, on: orange, ansi: white, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: [line, blue, green, yellow, red], steps: 16, ansi: [blue, cyan, magenta, red] }
+  tab-active: { rgb: base, on: blue, ansi: white, on-ansi: blue, style: bold, mono: "bold reverse" }
+  heat: { ramp: [line, blue, green, amber, red], steps: 16, ansi: [blue, cyan, magenta, red] }

@@ -1,6 +1,7 @@
 # Black and strong colours on white: every text has a contrast of at least 7:1.
 name: high-contrast-light
 appearance: light
+contrast: high
 palette:
   base: "#ffffff"
   mantle: "#ffffff"
@@ -12,11 +13,11 @@ palette:
   text: "#000000"
   red: "#a00000"
   green: "#005000"
-  yellow: "#6b3d00"
   blue: "#0000a8"
   purple: "#6a0080"
   cyan: "#00505f"
-  orange: "#803000"
+  gold: "#524600"
+  amber: "#7a3000"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
@@ -34,14 +35,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: white, on-ansi: black, mono: reverse }
   ghost: { rgb: dim, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: magenta, style: bold, mono: bold }
+  warn: { rgb: amber, ansi: magenta, style: bold, mono: bold }
   error: { rgb: red, ansi: red, style: "bold underline", mono: "bold reverse" }
   info: { rgb: cyan, ansi: cyan, mono: "" }
-  leader: { rgb: purple, ansi: blue, style: bold }
+  leader: { rgb: gold, ansi: yellow, style: bold }
   follower: { rgb: cyan, ansi: cyan }
-  candidate: { rgb: orange, ansi: magenta }
-  terminating: { rgb: orange, ansi: magenta }
-  pending: { rgb: yellow, ansi: magenta }
+  candidate: { rgb: amber, ansi: magenta }
+  terminating: { rgb: amber, ansi: magenta }
+  pending: { rgb: amber, ansi: magenta }
   changed: { rgb: purple, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }
   accent2: { rgb: purple, ansi: magenta }
@@ -56,4 +57,4 @@ roles:
   mark: { rgb: red, ansi: red }
   tab: { rgb: dim, ansi: bright-black }
   tab-active: { rgb: base, on: blue, ansi: white, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: [line, blue, green, yellow, red], steps: 16, ansi: [blue, cyan, magenta, red] }
+  heat: { ramp: [line, blue, green, amber, red], steps: 16, ansi: [blue, cyan, magenta, red] }

@@ -1,25 +1,26 @@
 # Pure colours on black: every text has a contrast of at least 7:1.
 name: high-contrast
 appearance: dark
-palette: { ink: "#ffffff", grey: "#c0c0c0", sky: "#7fd4ff", lime: "#5cff5c", amber: "#ffd000", coral: "#ff8080", violet: "#d8a8ff" }
+contrast: high
+palette: { ink: "#ffffff", grey: "#c0c0c0", sky: "#7fd4ff", lime: "#5cff5c", gold: "#ffd700", amber: "#ffa858", coral: "#ff8080", violet: "#d8a8ff" }
 roles:
   bg: { rgb: "#000000" }
   text: { rgb: ink, ansi: bright-white }
   dim: { rgb: grey, ansi: white, mono: "" }
   title: { rgb: ink, ansi: bright-white, style: bold }
   border: { rgb: grey, ansi: white }
-  border-focused: { rgb: amber, ansi: bright-yellow, style: bold }
+  border-focused: { rgb: sky, ansi: bright-cyan, style: bold }
   header: { rgb: ink, ansi: bright-white, style: "bold underline" }
   hint-key: { rgb: sky, ansi: bright-cyan, style: bold }
-  selection: { rgb: "#000000", on: amber, ansi: black, on-ansi: yellow, style: bold, mono: reverse }
+  selection: { rgb: "#000000", on: sky, ansi: black, on-ansi: cyan, style: bold, mono: reverse }
   selection-inactive: { rgb: ink, on: "#404040", ansi: bright-white, mono: underline }
   input-cursor: { rgb: "#000000", on: ink, ansi: black, on-ansi: white, mono: reverse }
   ok: { rgb: lime, ansi: bright-green }
-  warn: { rgb: amber, ansi: bright-yellow, style: bold }
+  warn: { rgb: amber, ansi: yellow }
   error: { rgb: coral, ansi: bright-red, style: bold }
   info: { rgb: sky, ansi: bright-cyan }
-  leader: { rgb: violet, ansi: bright-magenta, style: bold }
-  terminating: { rgb: yellow, ansi: bright-yellow }
+  leader: { rgb: gold, ansi: bright-yellow, style: bold }
+  terminating: { rgb: amber, ansi: yellow }
   changed: { rgb: violet, ansi: bright-magenta }
   accent1: { rgb: sky, ansi: bright-cyan }
   accent2: { rgb: violet, ansi: bright-magenta }

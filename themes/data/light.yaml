@@ -13,11 +13,11 @@ palette:
   sapphire: "#136f87"
   teal: "#14767c"
   green: "#2f7d21"
-  yellow: "#96600b"
-  peach: "#b84a05"
   red: "#d20f39"
   maroon: "#c02f3e"
   mauve: "#8839ef"
+  gold: "#7a6400"
+  amber: "#a84400"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
@@ -35,14 +35,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: white, on-ansi: black, mono: reverse }
   ghost: { rgb: overlay, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: magenta, style: bold, mono: bold }
+  warn: { rgb: amber, ansi: magenta, style: bold, mono: bold }
   error: { rgb: red, ansi: red, style: "bold underline", mono: "bold reverse" }
   info: { rgb: sapphire, ansi: blue, mono: "" }
-  leader: { rgb: mauve, ansi: blue, style: bold }
+  leader: { rgb: gold, ansi: yellow, style: bold }
   follower: { rgb: teal, ansi: cyan }
-  candidate: { rgb: peach, ansi: magenta }
-  terminating: { rgb: peach, ansi: magenta }
-  pending: { rgb: yellow, ansi: magenta }
+  candidate: { rgb: amber, ansi: magenta }
+  terminating: { rgb: amber, ansi: magenta }
+  pending: { rgb: amber, ansi: magenta }
   changed: { rgb: mauve, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }
   accent2: { rgb: mauve, ansi: magenta }
@@ -57,5 +57,5 @@ roles:
   mark: { rgb: maroon, ansi: red }
   tab: { rgb: overlay, ansi: bright-black }
   tab-active: { rgb: base, on: blue, ansi: white, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: ["#bcc0cc", blue, green, yellow, red], steps: 16, ansi: [blue, cyan, magenta, red] }
+  heat: { ramp: ["#bcc0cc", blue, green, amber, red], steps: 16, ansi: [blue, cyan, magenta, red] }
 glyphs: { set: unicode }

@@ -12,11 +12,11 @@ palette:
   text: "#e5e9f0"
   red: "#dc868f"
   green: "#a3be8c"
-  yellow: "#ebcb8b"
   blue: "#88aed3"
   purple: "#b0a3e0"
   cyan: "#88c0d0"
-  orange: "#dd9a7f"
+  gold: "#ebcb60"
+  amber: "#f0a070"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
@@ -34,14 +34,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: black, on-ansi: white, mono: reverse }
   ghost: { rgb: dim, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: yellow, style: bold, mono: bold }
-  error: { rgb: red, ansi: bright-red, style: bold, mono: "bold reverse" }
+  warn: { rgb: amber, ansi: yellow, style: bold, mono: bold }
+  error: { rgb: red, ansi: bright-red, style: "bold underline", mono: "bold reverse" }
   info: { rgb: cyan, ansi: cyan, mono: "" }
-  leader: { rgb: purple, ansi: bright-blue, style: bold }
+  leader: { rgb: gold, ansi: bright-yellow, style: bold }
   follower: { rgb: cyan, ansi: cyan }
-  candidate: { rgb: orange, ansi: magenta }
-  terminating: { rgb: orange, ansi: magenta }
-  pending: { rgb: yellow, ansi: yellow }
+  candidate: { rgb: amber, ansi: yellow }
+  terminating: { rgb: amber, ansi: yellow }
+  pending: { rgb: amber, ansi: yellow }
   changed: { rgb: purple, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }
   accent2: { rgb: purple, ansi: magenta }
@@ -56,4 +56,4 @@ roles:
   mark: { rgb: red, ansi: bright-red }
   tab: { rgb: dim, ansi: bright-black }
   tab-active: { rgb: base, on: cyan, ansi: black, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: [line, blue, green, yellow, red], steps: 16, ansi: [blue, cyan, yellow, red] }
+  heat: { ramp: [line, blue, green, amber, red], steps: 16, ansi: [blue, cyan, yellow, red] }

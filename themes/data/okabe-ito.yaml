@@ -10,13 +10,13 @@ palette:
   dim: "#8f98a3"
   subtext: "#c5ccd4"
   text: "#eef1f4"
-  red: "#e0672a"
+  red: "#f0683c"
   green: "#56b4e9"
-  yellow: "#f0e442"
   blue: "#5aa0dc"
   purple: "#b59df0"
   cyan: "#2fbf95"
-  orange: "#e69f00"
+  gold: "#f0e442"
+  amber: "#e69f00"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
@@ -34,14 +34,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: black, on-ansi: white, mono: reverse }
   ghost: { rgb: dim, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: yellow, mono: bold }
+  warn: { rgb: amber, ansi: yellow, mono: bold }
   error: { rgb: red, ansi: bright-red, style: bold, mono: "bold reverse" }
   info: { rgb: cyan, ansi: cyan, mono: "" }
-  leader: { rgb: purple, ansi: bright-blue, style: bold }
+  leader: { rgb: gold, ansi: bright-yellow, style: bold }
   follower: { rgb: cyan, ansi: cyan }
-  candidate: { rgb: orange, ansi: magenta }
-  terminating: { rgb: orange, ansi: magenta }
-  pending: { rgb: yellow, ansi: yellow }
+  candidate: { rgb: amber, ansi: yellow }
+  terminating: { rgb: amber, ansi: yellow }
+  pending: { rgb: amber, ansi: yellow }
   changed: { rgb: purple, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }
   accent2: { rgb: purple, ansi: magenta }
@@ -56,4 +56,13 @@ roles:
   mark: { rgb: red, ansi: bright-red }
   tab: { rgb: dim, ansi: bright-black }
   tab-active: { rgb: base, on: blue, ansi: black, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: [line, blue, cyan, yellow, red], steps: 16, ansi: [blue, cyan, yellow, red] }
+  card-off: "#521c10"
+  box: "#0068a8"
+  box-quiet: "#0c4468"
+  box-leader: gold
+  box-stale-leader: "#5c5818"
+  box-waiting: "#eb9100"
+  box-unwell: "#503400"
+  box-alarm: "#c83c14"
+  workloads: ["#2fbfb5", "#a880ff", "#cc79a7", "#56b4e9", "#e070e8"]
+  heat: { ramp: [line, blue, cyan, amber, red], steps: 16, ansi: [blue, cyan, yellow, red] }

@@ -12,11 +12,11 @@ palette:
   text: "#c3cccc"
   red: "#f0625f"
   green: "#a3b81f"
-  yellow: "#d6a01b"
   blue: "#4ba3e3"
   purple: "#9a9ee0"
   cyan: "#3cb5ab"
-  orange: "#e8774a"
+  gold: "#dcb41e"
+  amber: "#f08f4a"
 roles:
   bg: { rgb: base }
   text: { rgb: text, ansi: default }
@@ -34,14 +34,14 @@ roles:
   input-cursor: { rgb: base, on: text, ansi: black, on-ansi: white, mono: reverse }
   ghost: { rgb: dim, ansi: bright-black }
   ok: { rgb: green, ansi: green, mono: "" }
-  warn: { rgb: yellow, ansi: yellow, style: bold, mono: bold }
-  error: { rgb: red, ansi: bright-red, style: bold, mono: "bold reverse" }
+  warn: { rgb: amber, ansi: yellow, style: bold, mono: bold }
+  error: { rgb: red, ansi: bright-red, style: "bold underline", mono: "bold reverse" }
   info: { rgb: cyan, ansi: cyan, mono: "" }
-  leader: { rgb: purple, ansi: bright-blue, style: bold }
+  leader: { rgb: gold, ansi: bright-yellow, style: bold }
   follower: { rgb: cyan, ansi: cyan }
-  candidate: { rgb: orange, ansi: magenta }
-  terminating: { rgb: orange, ansi: magenta }
-  pending: { rgb: yellow, ansi: yellow }
+  candidate: { rgb: amber, ansi: yellow }
+  terminating: { rgb: amber, ansi: yellow }
+  pending: { rgb: amber, ansi: yellow }
   changed: { rgb: purple, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }
   accent2: { rgb: purple, ansi: magenta }
@@ -56,4 +56,4 @@ roles:
   mark: { rgb: red, ansi: bright-red }
   tab: { rgb: dim, ansi: bright-black }
   tab-active: { rgb: base, on: blue, ansi: black, on-ansi: blue, style: bold, mono: "bold reverse" }
-  heat: { ramp: [line, blue, green, yellow, red], steps: 16, ansi: [blue, cyan, yellow, red] }
+  heat: { ramp: [line, blue, green, amber, red], steps: 16, ansi: [blue, cyan, yellow, red] }

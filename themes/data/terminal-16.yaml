@@ -16,9 +16,9 @@ roles:
   warn: yellow
   error: { rgb: red, ansi: red, style: bold }
   info: blue
-  leader: { rgb: blue, ansi: blue, style: bold }
+  leader: { rgb: bright-yellow, ansi: bright-yellow, style: bold }
   follower: cyan
-  terminating: magenta
+  terminating: yellow
   accent1: blue
   accent2: magenta
   accent3: cyan

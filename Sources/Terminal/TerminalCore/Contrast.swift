@@ -2,13 +2,16 @@ extension Color {
   /// The WCAG relative luminance, in 0...10000. Nil for the terminal's default colours, which are
   /// unknown.
   public var luminance: Int? {
-    guard let rgb = rgbValue ?? slotIndex.map(Color.rgbOfSlot) else { return nil }
+    guard let rgb = shownRGB else { return nil }
     func linear(_ shift: UInt32) -> Int { Self.linear[Int(rgb >> shift & 255)] }
     return (2126 * linear(16) + 7152 * linear(8) + 722 * linear(0)) / 1_000_000
   }
 
+  /// The stray light that WCAG adds to both luminances of a contrast.
+  static let flare: Int = 500
+
   /// The linear intensity of each sRGB channel value, in millionths.
-  private static let linear: [Int] = (0...255).map { step in
+  static let linear: [Int] = (0...255).map { step in
     let value = Double(step) / 255
     let light = value <= 0.03928 ? value / 12.92 : power12Fifths((value + 0.055) / 1.055)
     return Int((light * 1_000_000).rounded())
@@ -25,7 +28,7 @@ extension Color {
   /// one of them is not known.
   public func contrast(with other: Color) -> Int? {
     guard let a = luminance, let b = other.luminance else { return nil }
-    return (max(a, b) + 500) * 100 / (min(a, b) + 500)
+    return (max(a, b) + Self.flare) * 100 / (min(a, b) + Self.flare)
   }
 }
 

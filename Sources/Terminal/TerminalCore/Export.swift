@@ -33,7 +33,7 @@ extension CellBuffer {
   func svgOpening(background: UInt32) -> String {
     "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width * Self.cellWidth)\""
       + " height=\"\(height * Self.cellHeight)\" font-family=\"monospace\" font-size=\"15\""
-      + " xml:space=\"preserve\">\n"
+      + " shape-rendering=\"crispEdges\" xml:space=\"preserve\">\n"
       + "<rect width=\"100%\" height=\"100%\" fill=\"\(Self.hex(background))\"/>\n"
   }
 
@@ -43,10 +43,10 @@ extension CellBuffer {
     var x = 0
     while x < width {
       let first = line[line.startIndex + x]
-      var end = x
+      var end = x + 1
       while end < width {
         let cell = line[line.startIndex + end]
-        guard cell.width == 0 || cell.style == first.style else { break }
+        guard cell.width == 0 || Self.shareRun(first, cell) else { break }
         end += 1
       }
       let cells = Array(line.dropFirst(x).prefix(end - x))
@@ -56,6 +56,13 @@ extension CellBuffer {
       x = end
     }
     return out
+  }
+
+  /// A run has one style, and is either text or one rectangle.
+  private static func shareRun(_ first: Cell, _ next: Cell) -> Bool {
+    guard next.style == first.style else { return false }
+    guard let block = BlockShape(first.scalar) else { return BlockShape(next.scalar) == nil }
+    return block.joinsNeighbors && next.scalar == first.scalar
   }
 
   /// The stretches of text that have only single blanks inside. A browser collapses any other
@@ -75,20 +82,21 @@ extension CellBuffer {
   private static func svgRun(
     _ cells: [Cell], _ style: Style, x: Int, y: Int, foreground: UInt32, background: UInt32
   ) -> String {
-    var textColor = rgb(style.foreground, otherwise: foreground)
-    var ground = rgb(style.background, otherwise: background)
+    var textColor = style.foreground.shownRGB ?? foreground
+    var ground = style.background.shownRGB ?? background
     if style.attributes.contains(.reverse) { swap(&textColor, &ground) }
     var out = ""
-    if ground != background {
-      out +=
-        "<rect x=\"\(x)\" y=\"\(y)\" width=\"\(cells.count * cellWidth)\" height=\"\(cellHeight)\""
-        + " fill=\"\(hex(ground))\"/>\n"
+    let area = Rect(x: x, y: y, width: cells.count * cellWidth, height: cellHeight)
+    if ground != background { out += svgRect(area, fill: ground) }
+    let opacity = style.attributes.contains(.dim) ? " opacity=\"0.6\"" : ""
+    if let block = BlockShape(cells[0].scalar) {
+      return out + svgRect(part(of: area, filledBy: block), fill: textColor, more: opacity)
     }
     var more = ""
     if style.attributes.contains(.bold) { more += " font-weight=\"bold\"" }
     if style.attributes.contains(.italic) { more += " font-style=\"italic\"" }
     if style.attributes.contains(.underline) { more += " text-decoration=\"underline\"" }
-    if style.attributes.contains(.dim) { more += " opacity=\"0.6\"" }
+    more += opacity
     for phrase in phrases(in: cells) {
       let text = cells[phrase].filter { $0.width > 0 }.map(\.character).joined()
       out += "<text x=\"\(x + phrase.lowerBound * cellWidth)\" y=\"\(y + baseline)\""
@@ -98,8 +106,16 @@ extension CellBuffer {
     return out
   }
 
-  private static func rgb(_ color: Color, otherwise: UInt32) -> UInt32 {
-    color.rgbValue ?? color.slotIndex.map(Color.rgbOfSlot) ?? otherwise
+  private static func part(of area: Rect, filledBy block: BlockShape) -> Rect {
+    let top = area.height * block.rows.lowerBound / BlockShape.eighths
+    let bottom = area.height * block.rows.upperBound / BlockShape.eighths
+    let width = area.width * block.width / BlockShape.eighths
+    return Rect(x: area.x, y: area.y + top, width: width, height: bottom - top)
+  }
+
+  private static func svgRect(_ area: Rect, fill: UInt32, more: String = "") -> String {
+    "<rect x=\"\(area.x)\" y=\"\(area.y)\" width=\"\(area.width)\" height=\"\(area.height)\""
+      + " fill=\"\(hex(fill))\"\(more)/>\n"
   }
 
   private static func hex(_ rgb: UInt32) -> String {

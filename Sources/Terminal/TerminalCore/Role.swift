@@ -78,6 +78,12 @@ public enum Role: UInt8, CaseIterable, Sendable {
     }
   }
 
+  /// The cards and boxes. A theme that leaves one out gets colours derived from its other roles.
+  public static let filled: [Role] = [
+    .card, .cardOff, .box, .boxQuiet, .boxLeader, .boxStaleLeader, .boxActor, .boxWaiting,
+    .boxUnwell, .boxAlarm, .boxOff, .boxPlain,
+  ]
+
   /// Position in tables of styles.
   var index: Int { Int(rawValue) }
 

@@ -11,6 +11,8 @@ public struct Theme: Sendable {
   /// Whether cards have a background. That takes 256 colours and a known background.
   public let fillsCards: Bool
   private let styles: [Style]
+  /// For each workload's hue, its shades.
+  private let workloads: [[WorkloadStyle]]
 
   /// Fits `definition` to `depth`; with `ascii` nothing outside ASCII is drawn.
   public init(_ definition: ThemeDefinition, depth: ColorDepth, ascii: Bool = false) {
@@ -23,38 +25,27 @@ public struct Theme: Sendable {
     if depth == .mono && !ascii { glyphs.boxFocused = .heavy }
     self.glyphs = glyphs
     let resolver = RoleResolver(definition: definition, depth: depth)
-    let fillsCards = resolver.ground.luminance != nil
-    self.fillsCards = fillsCards
-    let sketch: [Role: (UInt32, UInt32)] = [
-      .card: (0xE4E8FB, 0x262837), .cardOff: (0xFF6B81, 0x451C28), .box: (0xE4E8FB, 0x3D59A1),
-      .boxQuiet: (0xE4E8FB, 0x2E4072), .boxLeader: (0x14141C, 0xF5C542),
-      .boxStaleLeader: (0xF5C542, 0x4D4127), .boxActor: (0x14141C, 0xFFFFFF),
-      .boxWaiting: (0x14141C, 0xFFB27A), .boxUnwell: (0xFFB27A, 0x514344),
-      .boxAlarm: (0x14141C, 0xFF6B81), .boxOff: (0xFF6B81, 0x662A38),
-      .boxPlain: (0xB9C0DC, 0x3A3D52),
-    ]
-    styles = Role.allCases.map { role in
-      guard let (ink, fill) = sketch[role] else { return resolver.style(role) }
-      guard fillsCards else {
-        return role == .card || role == .cardOff ? .plain : Style(attributes: .reverse)
-      }
-      return Style(
-        foreground: Color.rgb(ink).reduced(to: depth),
-        background: Color.rgb(fill).reduced(to: depth))
+    let picture: [Role: Style]
+    if let backdrop = Backdrop(definition, depth: depth) {
+      let filled = FilledPicture(definition, on: backdrop)
+      (fillsCards, picture, workloads) = (true, filled.styles, filled.workloads)
+    } else {
+      let framed = FramedPicture(resolver)
+      (fillsCards, picture, workloads) = (false, framed.styles, framed.workloads)
     }
-    base = resolver.style(.text).over(
-      Style(foreground: .terminal, background: resolver.ground))
+    styles = Role.allCases.map { picture[$0] ?? resolver.style($0) }
+    base = styles[Role.text.index].over(Style(foreground: .terminal, background: resolver.ground))
     heat = resolver.heat(definition.heat)
   }
 
   /// The style of a role; its background is `.inherit` unless the theme gives it one.
   public subscript(role: Role) -> Style { styles[role.index] }
 
-  /// A workload's colour as a filled tile and as text. Each pod template has the next `shade`.
+  /// A workload's colour as a filled tile and as text. Each new pod template takes the next
+  /// `shade`. Both numbers may be any that are not negative: hues and shades repeat.
   public func workload(_ index: Int, shade: Int) -> (box: Style, text: Style) {
-    let color = Color.rgb(index % 2 == 0 ? 0x4FC3C7 : 0xC49AF0).reduced(to: depth)
-    let ink = Color.rgb(0x14141C).reduced(to: depth)
-    return (Style(foreground: ink, background: color), Style(foreground: color))
+    let shades = workloads[index % workloads.count]
+    return shades[shade % shades.count]
   }
 
   /// The style for `value` on a scale of `total`.
@@ -83,7 +74,7 @@ extension ThemeDefinition {
       .selection: RoleDefinition(attributes: .reverse),
       .selectionInactive: RoleDefinition(attributes: .underline),
       .ok: textColor(2), .warn: textColor(3), .error: textColor(1, .bold), .info: textColor(4),
-      .leader: textColor(5),
+      .leader: textColor(11, .bold),
     ]
     theme.heat = RampDefinition(
       stops: [.slot(4), .slot(6), .slot(3), .slot(1)], steps: 4,

@@ -51,10 +51,21 @@ public struct ThemeDefinition: Sendable {
   /// The backgrounds it was made for.
   public enum Appearance: String, Sendable { case dark, light, any }
 
+  /// How much contrast the picture's text has.
+  public enum Contrast: String, Sendable {
+    case normal, high
+
+    /// In hundredths: WCAG's levels AA and AAA.
+    var ofText: Int { self == .high ? 700 : 450 }
+  }
+
   public var name: String
   public var appearance: Appearance
+  public var contrast: Contrast
   public var roles: [Role: RoleDefinition]
   public var heat: RampDefinition
+  /// The hues of the first workloads. The others have standard hues.
+  public var workloads: [Color]
   public var alphabet: Glyphs.Alphabet
   /// Glyphs that differ from the alphabet's, by name.
   public var glyphs: [(name: String, text: String)]
@@ -62,9 +73,19 @@ public struct ThemeDefinition: Sendable {
   public init(name: String, appearance: Appearance = .any) {
     self.name = name
     self.appearance = appearance
+    contrast = .normal
     roles = [:]
     heat = .standard
+    workloads = []
     alphabet = .unicode
     glyphs = []
+  }
+
+  /// Whether any role has a colour other than the terminal's default.
+  var hasColors: Bool {
+    roles.values.contains { role in
+      let colors = [role.foreground, role.background, role.ansiForeground, role.ansiBackground]
+      return colors.contains { $0?.shownRGB != nil }
+    }
   }
 }

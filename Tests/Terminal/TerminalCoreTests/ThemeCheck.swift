@@ -18,12 +18,14 @@ enum ThemeCheck {
   }
 
   /// Text needs a contrast of 4.5:1 against the screen and popup backgrounds (WCAG 2, level AA).
-  /// Faint roles need 3:1, borders 2:1, and bar tracks 1.3:1.
+  /// Faint roles need 3:1, borders 2:1, and bar tracks 1.3:1. `ThemePictureTests` checks wires.
   private static func contrast(_ definition: ThemeDefinition) -> [Finding] {
     let theme = definition.resolved(for: .trueColor)
     let popup = theme[.popup].over(theme.base)
     return Role.allCases.compactMap { role in
-      guard role != .bg else { return nil }
+      guard role != .bg, role != .wire else { return nil }
+      // The terminal's own palette decides how light this grey is.
+      if role == .boxPlain, !theme.fillsCards { return nil }
       let isDrawn = role == .barTrack || role == .border
       let found = (isDrawn ? [theme.base] : [theme.base, popup]).compactMap { ground in
         let style = theme[role].over(ground)
@@ -49,7 +51,7 @@ enum ThemeCheck {
       let theme = definition.resolved(for: depth)
       for role in Role.allCases where role != .bg {
         let style = theme[role]
-        if style.foreground != .inherit, style.foreground == style.background {
+        if style.foreground.slotIndex != nil, style.foreground == style.background {
           findings.append(Finding(role: role, message: "invisible with few colours"))
         }
       }

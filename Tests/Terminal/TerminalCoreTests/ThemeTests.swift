@@ -34,7 +34,7 @@ struct ThemeTests {
   func redOrangeAndPinkAreKeptForTrouble(name: String) throws {
     let theme = try #require(ThemeLibrary.theme(named: name)).resolved(for: .trueColor)
     let calm: [Role] = [
-      .accent1, .accent2, .accent3, .accent4, .accent5, .accent6, .leader, .follower, .changed,
+      .accent1, .accent2, .accent3, .accent4, .accent5, .accent6, .follower, .changed,
       .hintKey, .ok, .info,
     ]
     for role in calm {
@@ -49,13 +49,13 @@ struct ThemeTests {
       """
       roles:
         bg: "#101010"
-        text: "#303030"
+        hint-key: "#303030"
         ok: "#909040"
         error: "#a08040"
         warn: { rgb: "#ffffff", ansi: blue, on: "#000000", on-ansi: blue }
       """, name: "bad")
     let found = ThemeCheck.findings(file.theme)
-    #expect(found.contains { $0.role == .text && $0.message.hasPrefix("contrast") })
+    #expect(found.contains { $0.role == .hintKey && $0.message.hasPrefix("contrast") })
     #expect(found.contains { $0.role == .error && $0.message.contains("deuteranopia") })
   }
 
@@ -96,7 +96,8 @@ struct ThemeTests {
       #expect(theme.base.background == .terminal)
       for role in Role.allCases where role != .bg {
         let style = theme[role]
-        #expect(style.foreground == .inherit || style.foreground != style.background, "\(role)")
+        #expect(
+          style.foreground.slotIndex == nil || style.foreground != style.background, "\(role)")
         #expect(style.foreground.rgbValue == nil && style.background.rgbValue == nil)
         #expect(style.foreground.slotIndex.map { $0 < (depth == .ansi8 ? 8 : 16) } ?? true)
       }

@@ -10,16 +10,59 @@ import { make } from "./parts.js";
 
 const upright = /[│┃║]/;
 const frameAtEnd = /[\s\u2500-\u259f]+$/;
+const blockRun = /^[\u2580-\u258f]/;
+/** Each fills an eighth more of its cell than the one before. */
+const lowerBlocks = "▁▂▃▄▅▆▇";
+/** Each leaves an eighth more of its cell empty than the one before. */
+const leftBlocks = "▉▊▋▌▍▎▏";
 const rule = /^\s*[─━═┌┏╭╔└┗╰╚├┣]/;
 
 /** @param {number} rgb */
 const cssColor = (rgb) => `#${rgb.toString(16).padStart(6, "0")}`;
+
+/**
+ * The colour of a dim block: five parts of its own, and three of what is behind it.
+ * @param {number} front
+ * @param {number} back
+ */
+function dimmed(front, back) {
+  /** @param {number} shift */
+  const channel = (shift) => (5 * (front >> shift & 255) + 3 * (back >> shift & 255)) >> 3 << shift;
+  return channel(16) | channel(8) | channel(0);
+}
+
+/**
+ * Draws a run of one block element as a rectangle, because a font's glyphs leave gaps. A border
+ * lies on whole pixels, as a background does, so it leaves no seam. The text stays, to be selected.
+ * @param {CSSStyleDeclaration} style
+ * @param {string} block
+ * @param {string} front
+ * @param {string} back
+ */
+function drawBlock(style, block, front, back) {
+  style.color = "transparent";
+  style.boxSizing = "border-box";
+  style.background = front;
+  if (block === "▀") {
+    style.borderBottom = `calc(var(--row) / 2) solid ${back}`;
+  } else if (lowerBlocks.includes(block)) {
+    style.background = back;
+    style.borderBottom = `calc(var(--row) * ${lowerBlocks.indexOf(block) + 1} / 8) solid ${front}`;
+  } else if (leftBlocks.includes(block)) {
+    style.borderRight = `calc(var(--column) * ${leftBlocks.indexOf(block) + 1} / 8) solid ${back}`;
+  }
+}
 
 /** @param {Run} run */
 function span([text, columns, color, ground, attributes]) {
   const made = make("span", text);
   const [front, back] = attributes & 16 ? [ground, color] : [color, ground];
   made.style.width = `calc(${columns} * var(--column))`;
+  if (blockRun.test(text)) {
+    const fill = attributes & 2 ? dimmed(front, back) : front;
+    drawBlock(made.style, text[0], cssColor(fill), cssColor(back));
+    return made;
+  }
   made.style.color = cssColor(front) + (attributes & 2 ? "a0" : "");
   made.style.background = cssColor(back);
   if (attributes & 1) made.style.fontWeight = "bold";

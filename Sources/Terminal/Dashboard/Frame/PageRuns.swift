@@ -4,7 +4,7 @@ import TerminalCore
 extension CellBuffer {
   /// The colours that a page uses where a cell has none of its own.
   package static func pageColours(of base: Style) -> (foreground: UInt32, background: UInt32) {
-    (base.foreground.pageValue ?? 0xD0D0D0, base.background.pageValue ?? 0x101010)
+    (base.foreground.shownRGB ?? 0xD0D0D0, base.background.shownRGB ?? 0x101010)
   }
 
   /// A row's runs as JSON arrays: text, columns, foreground, background and attributes.
@@ -26,8 +26,8 @@ extension CellBuffer {
           }
           index += 1
         } while index < end && (cells[index].width == 0 || first.isContinued(by: cells[index]))
-        let foreground = first.foreground.pageValue ?? colours.foreground
-        let background = first.background.pageValue ?? colours.background
+        let foreground = first.foreground.shownRGB ?? colours.foreground
+        let background = first.background.shownRGB ?? colours.background
         runs.append(
           "[\"\(String(decoding: text, as: UTF8.self))\",\(index - start),"
             + "\(foreground),\(background),\(first.attributes.rawValue)]")
@@ -37,15 +37,19 @@ extension CellBuffer {
   }
 }
 
-extension Color {
-  fileprivate var pageValue: UInt32? { rgbValue ?? slotIndex.map(Color.rgbOfSlot) }
-}
-
 extension Cell {
-  /// Symbols come from fallback fonts of any width, so each gets a run, and with it a box, of its own.
   fileprivate func isContinued(by next: Cell) -> Bool {
     foreground.raw == next.foreground.raw && background.raw == next.background.raw
-      && attributes.rawValue == next.attributes.rawValue
-      && (scalar < 0x7F ? next.scalar < 0x7F : scalar >> 7 == 0x4A && next.scalar >> 7 == 0x4A)
+      && attributes.rawValue == next.attributes.rawValue && isDrawnTogether(with: next)
   }
+
+  /// Symbols come from fallback fonts of any width, so each gets a run, and with it a box, of its
+  /// own. Equal blocks make one rectangle.
+  private func isDrawnTogether(with next: Cell) -> Bool {
+    if scalar < 0x7F { return next.scalar < 0x7F }
+    if isLine { return next.isLine }
+    return scalar == next.scalar && BlockShape(scalar)?.joinsNeighbors == true
+  }
+
+  private var isLine: Bool { scalar >= 0x2500 && scalar < 0x2580 }
 }
