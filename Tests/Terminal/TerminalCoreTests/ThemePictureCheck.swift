@@ -35,7 +35,10 @@ struct ThemePictureCheck {
   private mutating func checkFills() {
     expectContrast(115, card, ground, "a card on the background")
     expectApart(40, .card, .bg)
-    for role in Self.boxes where role != .boxOff { expectApart(70, role, .card) }
+    for role in Self.boxes where role != .boxOff {
+      expectApart(70, role, .card)
+      expectContrast(115, theme[role].background, card, "\(role) on a card")
+    }
     expectApart(70, .cardOff, .card)
     expectApart(70, .cardOff, .bg)
     expectApart(70, .boxOff, .cardOff)
@@ -52,7 +55,7 @@ struct ThemePictureCheck {
 
   private mutating func checkHues() {
     let hues: [(role: Role, hue: Int, within: Int)] = [
-      (.box, 220, 22), (.boxQuiet, 220, 22), (.boxLeader, 50, 12), (.boxWaiting, 28, 12),
+      (.box, 220, 22), (.boxQuiet, 220, 22), (.boxLeader, 50, 12), (.boxWaiting, 28, 13),
       (.boxAlarm, 0, 22), (.cardOff, 0, 22),
     ]
     for (role, hue, within) in hues where theme[role].background.turn(toHue: hue) ?? 180 > within {

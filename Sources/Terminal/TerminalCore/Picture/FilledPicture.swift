@@ -11,7 +11,8 @@ struct FilledPicture {
 
   /// White or black must have this contrast with a card, or coloured text could not be read on it.
   private static let roomForColors: Int = 800
-  private static let leastCardContrast: Int = 115
+  /// A projector washes hues out, so a fill also differs in lightness from what it lies on.
+  private static let leastFillContrast: Int = 115
   private static let wireContrast: Int = 300
   /// Dim text may have this much less contrast than other text.
   private static let dimAllowance: Int = 100
@@ -53,7 +54,7 @@ struct FilledPicture {
     let room = ColorNeed.contrast(Self.roomForColors, with: backdrop.opposite)
     let lifted = backdrop.lift(neutral, backdrop.isDark ? 124 : 118, above: ground)
     let standsOut: [ColorNeed] = [
-      .contrast(Self.leastCardContrast, with: ground), .difference(Apart.slightly, from: [ground]),
+      .contrast(Self.leastFillContrast, with: ground), .difference(Apart.slightly, from: [ground]),
     ]
     setFill(.card, lifted, [room] + standsOut, hue: .neutral)
     let red = backdrop.lift(hues.red.saturated(62), backdrop.isDark ? 104 : 112, above: card)
@@ -98,7 +99,7 @@ struct FilledPicture {
 
   /// Boxes with a tint of a colour, and text in that colour.
   private mutating func addDullBoxes() {
-    let contrast = backdrop.isDark ? 145 : 112
+    let contrast = backdrop.isDark ? 145 : 120
     func tint(_ color: Color, above base: Color) -> Color {
       backdrop.lift(color.saturated(backdrop.isDark ? 56 : 40), contrast, above: base)
     }
@@ -129,6 +130,7 @@ struct FilledPicture {
       .difference(Apart.clearly, from: [card, backdrop.ground]),
       .difference(Apart.widely, from: rivals.map(fill)),
       .difference(Apart.slightly, from: boxFills + [fill(of: .cardOff)]),
+      .contrast(Self.leastFillContrast, with: card),
     ]
     setFill(role, wish, needs, hue: hue)
     setInk(role, ink ?? backdrop.ink(on: fill(of: role), text: text))
