@@ -1,0 +1,167 @@
+import TerminalCore
+
+/// A tree of boxes, laid out in a rectangle.
+///
+/// Each child is cut from what its earlier siblings have left of their parent. So siblings cannot
+/// overlap, and nothing leaves its parent.
+public struct Layout {
+  /// One line of text, and the cells that it takes.
+  public struct Words: Sendable {
+    public let spans: [Span]
+    public let frame: Rect
+  }
+
+  /// The frames of the boxes that have a tag and got any room. A parent comes before its children.
+  public private(set) var frames: [(tag: Int, frame: Rect)] = []
+  public private(set) var words: [Words] = []
+  private(set) var surfaces: [(surface: Box.Surface, frame: Rect)] = []
+  private(set) var rules: [(stroke: Unicode.Scalar, style: Style, frame: Rect)] = []
+  private(set) var drawings: [(draw: (inout CellBuffer, Rect) -> Void, frame: Rect)] = []
+  /// For each row, the columns that words, boxes and drawings take.
+  private var taken: [[Range<Int>]]
+  private let area: Rect
+  private let ellipsis: String
+
+  public init(_ root: Box, in area: Rect, ellipsis: String) {
+    self.area = area
+    self.ellipsis = ellipsis
+    taken = Array(repeating: [], count: area.height)
+    place(root, in: area, attributes: [])
+  }
+
+  /// Whether something may be drawn in a cell without hiding anything but a ground or a rule.
+  public func isFree(_ point: Point) -> Bool {
+    area.contains(point) && !taken[point.y - area.y].contains { $0.contains(point.x) }
+  }
+
+  /// - Parameter attributes: those of the surface below, which a text must repeat.
+  private mutating func place(_ box: Box, in frame: Rect, attributes: Attributes) {
+    guard !frame.isEmpty else { return }
+    if let tag = box.tag { frames.append((tag, frame)) }
+    var attributes = attributes
+    if let surface = box.surface {
+      surfaces.append((surface, frame))
+      switch surface {
+      case .filled(let style), .soft(let style):
+        attributes = style.attributes
+        take(frame)
+      case .ground, .outline: break
+      }
+    }
+    let inner = frame.inset(horizontal: box.padding.horizontal, vertical: box.padding.vertical)
+    guard !inner.isEmpty else { return }
+    switch box.content {
+    case .empty: break
+    case .text(let forms, let alignment): write(forms, alignment, in: inner, attributes: attributes)
+    case .row(let children, let gap): placeRow(children, gap, in: inner, attributes: attributes)
+    case .column(let children, let gap):
+      placeColumn(children, gap, in: inner, attributes: attributes)
+    case .choice(let options):
+      guard let option = options.first(where: { $0.fits(inner) }) ?? options.last else { return }
+      place(option, in: inner, attributes: attributes)
+    case .sized(let build):
+      place(build(inner.width, inner.height), in: inner, attributes: attributes)
+    case .rule(let stroke, let style): rules.append((stroke, style, inner.row(0)))
+    case .drawing(let draw):
+      drawings.append((draw, inner.row(0)))
+      take(inner.row(0))
+    }
+  }
+
+  private mutating func placeRow(
+    _ children: [Box], _ gap: Int, in frame: Rect, attributes: Attributes
+  ) {
+    var room = Room(frame.width, among: children.count, gap: gap)
+    let widths = room.divide(children.map(\.width)) { children[$0].neededWidth(isLeast: false) }
+    var x = frame.x
+    for index in children.indices {
+      let place = Rect(x: x, y: frame.y, width: widths[index], height: frame.height)
+      self.place(children[index], in: place.intersection(frame), attributes: attributes)
+      x += widths[index] + gap
+    }
+  }
+
+  private mutating func placeColumn(
+    _ children: [Box], _ gap: Int, in frame: Rect, attributes: Attributes
+  ) {
+    var room = Room(frame.height, among: children.count, gap: gap)
+    let heights = room.divide(children.map(\.height)) { children[$0].neededHeight }
+    var y = frame.y
+    for index in children.indices {
+      let place = Rect(x: frame.x, y: y, width: frame.width, height: heights[index])
+      self.place(children[index], in: place.intersection(frame), attributes: attributes)
+      y += heights[index] + gap
+    }
+  }
+
+  private mutating func write(
+    _ forms: [[Span]], _ alignment: Alignment, in frame: Rect, attributes: Attributes
+  ) {
+    var spans = forms.first { $0.width <= frame.width } ?? cut(forms.last ?? [], to: frame.width)
+    let width = spans.width
+    guard width > 0 else { return }
+    if !attributes.isEmpty {
+      for index in spans.indices { spans[index].style.attributes.formUnion(attributes) }
+    }
+    let indent =
+      switch alignment {
+      case .left: 0
+      case .center: (frame.width - width) / 2
+      case .right: frame.width - width
+      }
+    let place = Rect(x: frame.x + indent, y: frame.y, width: width, height: 1)
+    words.append(Words(spans: spans, frame: place))
+    take(place)
+  }
+
+  private func cut(_ spans: [Span], to columns: Int) -> [Span] {
+    var kept: [Span] = []
+    for span in spans {
+      let room = columns - kept.width
+      guard span.width < room else {
+        let text = TextWidth.truncated(span.text + "  ", columns: room, ellipsis: ellipsis)
+        return kept + [Span(text, span.style)]
+      }
+      kept.append(span)
+    }
+    return kept
+  }
+
+  private mutating func take(_ frame: Rect) {
+    for y in frame.y..<frame.bottom { taken[y - area.y].append(frame.x..<frame.right) }
+  }
+}
+
+/// The columns of a row, or the rows of a column, as they are handed out to its children.
+private struct Room {
+  private var left: Int
+
+  init(_ length: Int, among children: Int, gap: Int) {
+    left = max(length - gap * max(children - 1, 0), 0)
+  }
+
+  /// Exact lengths are granted first, then what contents need, and then the shares.
+  mutating func divide(_ extents: [Box.Extent], needed: (Int) -> Int) -> [Int] {
+    var lengths = [Int](repeating: 0, count: extents.count)
+    var shares = 0
+    for index in extents.indices {
+      if case .exactly(let length) = extents[index] { lengths[index] = grant(length) }
+      if case .share(let share) = extents[index] { shares += share }
+    }
+    for index in extents.indices {
+      if case .fit = extents[index] { lengths[index] = grant(needed(index)) }
+    }
+    for index in extents.indices {
+      guard case .share(let share) = extents[index], shares > 0 else { continue }
+      lengths[index] = grant(left * share / shares)
+      shares -= share
+    }
+    return lengths
+  }
+
+  private mutating func grant(_ wanted: Int) -> Int {
+    let granted = min(max(wanted, 0), left)
+    left -= granted
+    return granted
+  }
+}
