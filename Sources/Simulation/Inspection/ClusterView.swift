@@ -33,6 +33,7 @@ package final class ClusterView: Sendable {
   package var isCloudDown: Bool { world.cloud.outage != nil }
   /// Changes whenever a machine is added or removed.
   package var machinesVersion: UInt64 { world.machineChanges.version }
+  package func isPlanted(_ bug: PlantedBug) -> Bool { world.isPlanted(bug) }
   package func host(named name: String) -> Host? { world.host(named: name) }
   package func name(of process: ProcessID?) -> String { world.name(of: process) }
   package func believesToLead(_ process: Process) -> Bool { world.believesToLead(process) }

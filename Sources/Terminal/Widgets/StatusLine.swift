@@ -24,18 +24,21 @@ public struct StatusLine: Sendable {
     self.right = right
   }
 
-  public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
-    guard rect.width > 2, rect.height > 0 else { return }
+  /// Returns the free space between the two sides.
+  @discardableResult
+  public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Rect {
+    guard rect.width > 2, rect.height > 0 else { return .zero }
     let line = rect.cut(top: 1).top
     let base = theme[.text]
     if base.background != .inherit { buffer.fill(line, base.over(theme.base)) }
     let area = line.inset(horizontal: 1)
     let (leftKept, rightKept) = fitting(area.width)
     let separator = Span("  ")
-    buffer.spans(Self.joined(leftKept, separator), in: area, base: base)
+    let used = buffer.spans(Self.joined(leftKept, separator), in: area, base: base)
     let tail = Self.joined(rightKept, separator)
     let width = tail.width
     buffer.spans(tail, in: area.cut(right: width).right, base: base)
+    return area.cut(left: used).rest.cut(right: width).rest
   }
 
   private static func joined(_ segments: [Segment], _ separator: Span) -> [Span] {

@@ -6,6 +6,8 @@ public struct StrokeGrid {
   /// For each cell, a bit mask of its connected sides: up 1, right 2, down 4, left 8.
   private var sides: [UInt8]
   private var roles: [Role]
+  /// The indices of the cells that have a stroke.
+  private var marked: [Int] = []
 
   public init(_ area: Rect) {
     self.area = area
@@ -31,18 +33,24 @@ public struct StrokeGrid {
   private mutating func mark(_ point: Point, side: UInt8, _ role: Role) {
     guard area.contains(point) else { return }
     let index = (point.y - area.y) * area.width + point.x - area.x
+    if sides[index] == 0 { marked.append(index) }
     sides[index] |= side
     if role != .border { roles[index] = role }
   }
 
   /// Draws each cell as the line, corner or crossing that its strokes make.
-  public func render(into buffer: inout CellBuffer, theme: Theme) {
-    // The glyphs are indexed by the `sides` bit mask.
-    let ascii = theme.glyphs.alphabet == .ascii
-    let glyphs = Array((ascii ? " |-+||++-+-+++++" : " │─╰││╭├─╯─┴╮┤┬┼").unicodeScalars)
-    for (index, side) in sides.enumerated() where side != 0 {
+  public func render(
+    into buffer: inout CellBuffer, theme: Theme, where isFree: (Point) -> Bool = { _ in true }
+  ) {
+    let glyphs = theme.glyphs.alphabet == .ascii ? Self.asciiGlyphs : Self.glyphs
+    for index in marked {
       let point = Point(x: area.x + index % area.width, y: area.y + index / area.width)
-      buffer.put(glyphs[Int(side)], x: point.x, y: point.y, style: theme[roles[index]])
+      guard isFree(point) else { continue }
+      buffer.put(glyphs[Int(sides[index])], x: point.x, y: point.y, style: theme[roles[index]])
     }
   }
+
+  // Both are indexed by the bit mask of `sides`.
+  private static let glyphs: [Unicode.Scalar] = Array(" │─╰││╭├─╯─┴╮┤┬┼".unicodeScalars)
+  private static let asciiGlyphs: [Unicode.Scalar] = Array(" |-+||++-+-+++++".unicodeScalars)
 }

@@ -34,6 +34,15 @@ public enum TableCell: Sendable {
   case bar(value: Int, of: Int, Style)
   /// A tiny graph, newest value at the right; `ceiling` fills a cell.
   case spark([Int], ceiling: Int, Style)
+
+  /// Its words, if it has any.
+  public var words: String {
+    switch self {
+    case .text(let text, _): text
+    case .spans(let spans): spans.map(\.text).joined()
+    case .bar, .spark: ""
+    }
+  }
 }
 
 /// A table that requests cells only for its visible rows.

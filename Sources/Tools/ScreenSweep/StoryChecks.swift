@@ -121,7 +121,10 @@ extension Step.Kind {
 extension MainScreen.Frame {
   /// The drawn text after a label in the left margin.
   fileprivate func line(labelled label: String) -> String? {
-    let row = buffer.plainText().split(separator: "\n").first { $0.hasPrefix(" \(label) ") }
-    return row.map { $0.dropFirst(label.count + 1).split(separator: " ").joined(separator: " ") }
+    let rows = buffer.plainText().split(separator: "\n", omittingEmptySubsequences: false)
+    guard let first = rows.firstIndex(where: { $0.hasPrefix(" \(label) ") }) else { return nil }
+    let wrapped = rows[(first + 1)...].prefix(1).filter { $0.prefixMatch(of: /\ {7}\S/) != nil }
+    let text = ([rows[first].dropFirst(label.count + 1)] + wrapped).joined(separator: " ")
+    return text.split(separator: " ").joined(separator: " ")
   }
 }

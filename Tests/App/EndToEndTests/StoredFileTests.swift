@@ -56,8 +56,11 @@ struct StoredFileTests {
     story.width = 160
     story.arguments = ["--masters", "1", "--workers", "1", "--config", stored + "/config.yaml"]
     let session = try #require(try StorySession(story))
-    #expect(
-      session.wait { ["PAUSE", "10x", "^P"].allSatisfy($0.text.contains) }, "\(session.text)")
+    #expect(session.wait { ["PAUSE", "10x"].allSatisfy($0.text.contains) }, "\(session.text)")
+    session.type("??/search")
+    #expect(session.wait { $0.text.contains("^P  Search actions") }, "\(session.text)")
+    session.type("\r?")
+    #expect(session.wait { !$0.text.contains("Help: keys") }, "\(session.text)")
     let picture = session.folder.url.path + "/screen.ansi"
     session.type(":export \(picture)\r")
     #expect(

@@ -67,8 +67,11 @@ struct StoredSecondReleaseTests {
     story.arguments = ["--masters", "1", "--workers", "1", "--config", stored + "/config.yaml"]
     let session = try #require(try StorySession(story))
     #expect(
-      session.wait { ["PAUSE", "10x", "F3 Lessons", "L "].allSatisfy($0.text.contains) },
+      session.wait { ["PAUSE", "10x", "F3 Lessons"].allSatisfy($0.text.contains) },
       "\(session.text)")
+    // The picture names the leader in words, so the theme's mark for it is in the tables.
+    session.type("v")
+    #expect(session.wait { $0.text.contains("L master-1") }, "\(session.text)")
     session.type(":export \(session.folder.url.path)/screen.ansi\r")
     #expect(session.wait { $0.folder.read("screen.ansi").contains("48;2;17;34;51") })
     for (key, title) in [

@@ -35,13 +35,18 @@ struct LessonPageTests {
       let window = try Window(in: browser, isPhone: isPhone, downloads: folder.url)
       try window.call("Log.enable")
       #expect(openings.count > 20)
+      var narrowScenes = 0
       for (index, screens) in openings.enumerated() {
         try window.call("Page.navigate", ["url": page.absoluteString + "#scene-\(index + 1)"])
         try window.see("scene \(index + 1) of")
         let drawn = try rows(in: window)
         let terminal = Self.trimmed(screens.components(separatedBy: "\n"))
-        #expect(!drawn.isEmpty && terminal.contains(drawn), "\(drawn)\n\(screens)")
+        // A phone gets the picture's narrow form, and the terminal's frame only for other views.
+        let isNarrow = isPhone && drawn.allSatisfy { $0.count <= 46 }
+        narrowScenes += isNarrow ? 1 : 0
+        #expect(!drawn.isEmpty && (isNarrow || terminal.contains(drawn)), "\(drawn)\n\(screens)")
       }
+      #expect(!isPhone || narrowScenes > 20)
       try window.call("Page.navigate", ["url": page.absoluteString + "#scene-2"])
       try window.see("What does the kubelet do?")
       try window.see("web: 1 restart")

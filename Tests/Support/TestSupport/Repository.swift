@@ -52,7 +52,4 @@ package enum Repository {
     let first = ProcessInfo.processInfo.environment["ORRERY_FIRST_SEED"].flatMap { UInt64($0) } ?? 1
     return sweep(first...first + UInt64(count - 1), cutTo: few)
   }
-
-  /// Every build optimises the engine.
-  package static let isEngineOptimised: Bool = true
 }

@@ -22,6 +22,7 @@ struct ActionLogTests {
     let firstReady = rows.firstIndex { $0.contains("ready") && $0.hasPrefix("kubelet") } ?? .max
     let lastDeletion = rows.lastIndex { $0.hasPrefix("replicaset deletes") } ?? 0
     #expect(firstReady < lastDeletion && !rows.contains { $0.contains("6 pods") }, "\(rows)")
+    desk.press("tab tab tab tab z")
     #expect(desk.text.contains("round 2: scales the new ReplicaSet"), "\(desk.text)")
     let times = desk.state.snapshot.log.rows.map(\.step.at)
     #expect(times == times.sorted())
@@ -50,6 +51,7 @@ struct ActionLogTests {
     desk.inject("node/etcd-1")
     desk.inject("node/etcd-2")
     desk.pass(.seconds(12))
+    desk.press("tab tab tab tab z")
     #expect(
       desk.text.contains("tries to mark worker-1 NotReady, but that is not stored"), "\(desk.text)")
     #expect(!desk.actions.contains { $0.contains("marks worker-1") }, "\(desk.actions)")

@@ -59,7 +59,7 @@ struct ApplicationTests {
       desk.lines.firstIndex { $0.contains(name) }
     }
     #expect(try #require(rows[0]) < #require(rows[1]))
-    #expect(desk.text.contains("worker-5") && desk.text.contains("[4] Application"))
+    #expect(desk.text.contains("worker-5") && desk.text.contains(" Application ─"))
   }
 
   @Test func arrowsGoWhereTheyPointAndWhyWorksOnEachPart() {
@@ -67,7 +67,7 @@ struct ApplicationTests {
     desk.press("up")
     #expect(desk.state.selectedRow == .node("master-1"))
     desk.press("right down")
-    #expect(desk.state.selectedRow != .node("master-3") && desk.state.focus == .nodes)
+    #expect(desk.state.selectedRow == .member("master-2"))
     desk.press("p g w")
     #expect(
       desk.text.contains("Why? ")
@@ -85,9 +85,8 @@ struct ApplicationTests {
     desk.command("cordon worker-1")
     desk.command("run solo --image=nginx")
     if !desk.caption.contains("picks") { desk.step(until: "The scheduler picks") }
-    for part in ["╰tainted", "╰cordoned", "╰best "] {
-      #expect(desk.text.contains(part), "\(desk.text)")
-    }
+    #expect(desk.card(of: "worker-1").contains("cordoned"), "\(desk.text)")
+    #expect(desk.card(of: "worker-5").contains("best "), "\(desk.text)")
     #expect(desk.text.matches(of: /score \d+/).count == 3)
   }
 

@@ -46,6 +46,9 @@ struct Desk {
     frame()
   }
 
+  /// Too short for the three lines, so that `N` searches for the next change and tells it in a notice.
+  static var withoutStory: Desk { Desk(height: 21) }
+
   static var options: AppState.Options {
     var options = AppState.Options()
     options.manifests = DemoApplication.manifests

@@ -141,9 +141,7 @@ struct LecturerTests {
         - {title: T, \(focus)say: Look., run: [{wait: 5s}]}
       """
     let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html
-    let theme = Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false)
-    let mark = CellBuffer.pageColours(of: theme[.selection]).background
-    #expect(html.contains(",\(mark),") == isMarked)
+    #expect(html.contains("[\"\(Glyphs.unicode.selected)\",") == isMarked)
   }
 
   @Test func theNotesCloseAsTheyOpen() {

@@ -130,7 +130,7 @@ import Testing
     options.spec = ClusterSpec(workers: 150)
     var desk = Desk(cold: options)
     while desk.state.isBooting { desk.frame() }
-    desk.press("5")
+    desk.press("5 tab")
     let count = try #require(desk.state[EtcdScreen.self].rows).keys.first?.count ?? 0
     #expect(count > 1000 && desk.line(with: "/registry/").contains(" \(count) keys"))
   }

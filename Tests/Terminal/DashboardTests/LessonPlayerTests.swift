@@ -34,7 +34,7 @@ extension Desk {
 }
 
 @Suite struct LessonPlayerTests {
-  static let lessons = Repository.isEngineOptimised ? LessonLibrary.ids : ["L06"]
+  static let lessons = LessonLibrary.ids
 
   @Test(arguments: Repository.isThorough ? lessons : ["L06"], [false, true])
   func everySceneFitsOnOnePage(id: String, isBig: Bool) throws {
@@ -121,8 +121,12 @@ extension Desk {
     var desk = try Desk(lesson: "L06")
     // Next would give the answer away, so it stays closed.
     for key in "123456780" {
-      desk.press("\(key) j enter esc w esc F esc tab l")
-      #expect(desk.state.screen.key == String(key))
+      // Esc leads back to the scene's view if there is nothing to close.
+      for keys in ["j enter", "w", "F", "tab l"] {
+        desk.press("\(key) \(keys)")
+        #expect(desk.state.screen.key == String(key))
+        desk.press("esc")
+      }
     }
   }
 

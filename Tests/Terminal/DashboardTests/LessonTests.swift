@@ -41,14 +41,8 @@ import Testing
     var desk = Desk(ascii: isAscii)
     desk.press("3 j 2")
     #expect(desk.state.selectedRow == .node("worker-2"))
-    let y = try #require(desk.lines.firstIndex { $0.contains("worker-2") })
-    let titles = try ["worker-2", "worker-3"].map { name in
-      let x = try #require(desk.lines[y].firstRange(of: name)).lowerBound
-      return desk.last.buffer[desk.lines[y][..<x].count, y]
-    }
-    #expect(
-      titles[0].background.raw != titles[1].background.raw
-        || titles[0].attributes != titles[1].attributes)
+    let mark = desk.loop.theme.glyphs.selected
+    #expect(desk.card(of: "worker-2").hasPrefix(mark) && !desk.card(of: "worker-3").hasPrefix(mark))
     desk.press("f")
     #expect(desk.state.observation.faults.map(\.target) == [.host("worker-2")])
     desk.press("l 3")
@@ -80,6 +74,8 @@ import Testing
     #expect(desk.text.contains("0 of 3 ready"), "\(desk.text)")
     let struck = desk.microseconds
     var ahead = desk
+    ahead.height = Desk.withoutStory.height
+    ahead.frame()
     ahead.press("N")
     ahead.settle()
     #expect(ahead.text.contains("kube-apiserver on master-3 was restarted"), "\(ahead.text)")
@@ -98,6 +94,8 @@ import Testing
     options.spec = ClusterSpec(masters: 1, workers: 1, seed: 7)
     var desk = Desk(cold: options)
     for _ in 0..<5000 where desk.state.isBooting { desk.frame() }
+    desk.height = Desk.withoutStory.height
+    desk.frame()
     let now = desk.microseconds
     desk.press("N N n N")
     desk.settle()
@@ -124,7 +122,7 @@ import Testing
 
   @Test("N says who noticed")
   func whoNoticed() {
-    var desk = Desk()
+    var desk = Desk.withoutStory
     desk.press("j f N")
     desk.settle()
     let notice = desk.state.notice?.text ?? ""
@@ -134,7 +132,7 @@ import Testing
 
   @Test("N finds the next etcd leader, and no API server that waits for it a moment")
   func nextLeader() {
-    var desk = Desk()
+    var desk = Desk.withoutStory
     let leader = desk.state.observation.members.first { $0.role == .leader }?.name ?? ""
     desk.command("fail process/\(leader)/etcd")
     var told: [String] = []
@@ -149,7 +147,7 @@ import Testing
 
   @Test("N passes over the single steps of many pods that start")
   func manyPodsStart() {
-    var desk = Desk()
+    var desk = Desk.withoutStory
     desk.command("scale deployment/web --replicas=30")
     desk.press("esc")
     let before = desk.microseconds
@@ -164,7 +162,7 @@ import Testing
 
   @Test("N takes nobody for the author of what another has written")
   func authorsOfMoments() {
-    var desk = Desk()
+    var desk = Desk.withoutStory
     desk.command("scale deployment/web --replicas=9")
     desk.press("esc")
     var told: [String] = []

@@ -152,7 +152,7 @@ import Testing
     desk.press("2")
     let boxes = desk.lines.filter { $0.contains("API servers up") || $0.contains("kubectl") }
     desk.command("fail link/master-1/worker-3 cut")
-    #expect(desk.lines[2].contains("link master-1 - worker-3 is cut"))
+    #expect(desk.line(with: "Map").contains("link master-1 - worker-3 is cut"))
     #expect(desk.text.contains("✗"))
     #expect(
       desk.lines.filter { $0.contains("API servers up") || $0.contains("kubectl") } == boxes)
@@ -459,7 +459,7 @@ import Testing
     let leader = try #require(desk.state.timeline.world.leaders(of: "etcd").first)
     let others = ["master-1", "master-2", "master-3"].filter { $0 != leader }
     desk.command("fail link/\(leader)/\(others[0]) cut")
-    #expect(desk.text.contains("3 members, 2 healthy, quorum 2, can lose 0 more"))
+    #expect(desk.text.contains("2/3 healthy, quorum 2, can lose 0"))
     desk.command("fail node/\(others[1])")
     #expect(desk.text.contains("Quorum will be lost"))
     desk.press("esc")
@@ -481,7 +481,7 @@ import Testing
 
   @Test("what to try next leads through the first session")
   func suggestions() {
-    var desk = Desk()
+    var desk = Desk(width: 100, height: 34)
     func expect(_ text: String) {
       desk.press("esc")
       #expect(desk.text.contains("Try: " + text), "\(text): not in\n\(desk.text)")

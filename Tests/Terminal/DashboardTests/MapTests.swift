@@ -26,7 +26,8 @@ import Testing
       #expect(Set(desk.last.geometry.spots.map(\.index)).count == desk.state.rowCount(.map))
       #expect(desk.text.ranges(of: "kubelet").count >= 6)
       expectGolden(
-        desk.lines[2..<height - 2].joined(separator: "\n"), "map-\(etcd)-\(width)x\(height)")
+        desk.lines[desk.last.geometry.view.y..<height - 1].joined(separator: "\n"),
+        "map-\(etcd)-\(width)x\(height)")
     }
   }
 
@@ -46,7 +47,7 @@ import Testing
     desk.command("node add master")
     desk.command("node add worker")
     desk.press("esc 2")
-    #expect(desk.text.contains("╭master-4") && desk.text.contains("worker-6"))
+    #expect(desk.text.contains("master-4") && desk.text.contains("worker-6"))
     #expect(!desk.text.contains("─ cloud"))
   }
 
@@ -57,12 +58,12 @@ import Testing
     desk.settle()
     desk.press("2")
     #expect(desk.text.contains("0 of 3 API servers ready"))
-    #expect(desk.text.contains(" no quorum ") && !desk.text.contains("● etcd"))
+    #expect(desk.text.contains(" no quorum") && !desk.text.contains("etcd LEADER"))
     desk.press("7")
     #expect(desk.line(with: "Services").contains("frozen: no quorum"))
     desk.press("Z")
     #expect(
-      desk.lines[1].contains("nodes 6/8 frozen") && desk.lines[1].contains("etcd 1/3 no quorum"))
+      desk.lines[0].contains("nodes 6/8 frozen") && desk.lines[0].contains("etcd 1/3 no quorum"))
   }
 
   @Test("Enter says in two sentences what a component does")

@@ -17,11 +17,11 @@ struct OverviewTests {
     desk.press("esc")
   }
 
-  @Test func headerNamesWhatIsOutstandingAndActionsShowDecisions() {
+  @Test func nowNamesWhatIsOutstandingAndActionsShowDecisions() {
     var desk = Desk(width: 140, height: 40)
     #expect(desk.lines[0].contains("converged") && !desk.lines[0].contains("not"))
     run("scale deploy web --replicas=7", &desk)
-    #expect(desk.lines[0].contains("not converged: web 6/7 available"))
+    #expect(desk.lines[0].contains("not converged") && desk.present.contains("web"), "\(desk.text)")
     wait(20, &desk)
     #expect(desk.lines[0].contains("converged") && !desk.lines[0].contains("not"))
     #expect(desk.text.contains(/replicaset +7 pods +6 +created pod web-/))
@@ -30,14 +30,14 @@ struct OverviewTests {
   }
 
   @Test func theNewsOfALostNodeIsNotCut() {
-    var desk = Desk()
+    var desk = Desk.withoutStory
     desk.press("j f")
     #expect(desk.lines[0].contains("worker-2 off but Ready"))
     desk.press("N")
     desk.settle()
     #expect(desk.text.contains(/marks worker-2 Ready=Unknown: no heartbeat for \d+s/))
     #expect(!desk.lines[0].contains("off but Ready"))
-    expectGolden(desk.text, "overview-node-lost-80x24")
+    expectGolden(desk.text, "overview-node-lost-80x21")
   }
 
   @Test(arguments: [(80, 24), (80, 34), (99, 33), (100, 34), (130, 38), (200, 60)])
@@ -81,9 +81,8 @@ struct OverviewTests {
     desk.settle()
     desk.press("esc")
     wait(60, &desk)
-    #expect(
-      desk.lines[0].contains("stale caches") && desk.lines[2].contains("stale caches"),
-      "\(desk.text)")
+    #expect(desk.lines[0].contains("not converged"), "\(desk.text)")
+    #expect(desk.line(with: " Nodes ─").contains("stale caches"), "\(desk.text)")
     #expect(desk.text.contains(":restart \(scope)"))
     desk.press("A")
     #expect(!desk.text.contains("nothing is broken"))
@@ -113,6 +112,8 @@ struct OverviewTests {
     var options = Desk.options
     options.isCold = true
     var desk = Desk(cold: options)
+    desk.height = Desk.withoutStory.height
+    desk.frame()
     var stops: [String] = []
     while stops.count < 10, stops.last?.contains("converged") != true {
       desk.press("N")

@@ -49,7 +49,7 @@ import Testing
 
   @Test("a search in vain leaves no past behind")
   func searchInVain() {
-    var desk = Desk()
+    var desk = Desk.withoutStory
     let before = desk.state.track.moments
     desk.press("N")
     desk.settle()

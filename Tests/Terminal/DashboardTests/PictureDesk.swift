@@ -31,6 +31,25 @@ extension Desk {
     press("space esc")
   }
 
+  /// The characters in an area of the screen, row after row.
+  func text(in area: Rect) -> String {
+    (area.y..<area.bottom).map { y in
+      (area.x..<area.right).map { last.buffer[$0, y].character }.joined()
+    }.joined(separator: "\n")
+  }
+
+  /// The text on a node's card.
+  func card(of node: String) -> String {
+    let spot = last.geometry.spots.first { state.row($0.pane, $0.index) == .node(node) }
+    return text(in: spot?.rect ?? .zero)
+  }
+
+  /// The style with which a picture has drawn the first of its words that contain `text`.
+  func style(of text: String) -> Style? {
+    let words = last.words.first { $0.spans.map(\.text).joined().contains(text) }
+    return words.map { last.buffer[$0.frame.middle.x, $0.frame.y].style }
+  }
+
   var caption: String { state.guidedPace?.step?.caption.text ?? "" }
 
   var present: String { lines.first { $0.hasPrefix(" NOW ") } ?? "" }
@@ -45,7 +64,8 @@ extension Desk {
   mutating func pass(_ span: Basics.Span) {
     loop.edit { $0.send(.step(span)) }
     settle()
-    press("esc")
+    // With nothing to close, Esc would leave the view.
+    if state.screen == .overview || state.commandLog.isVisible { press("esc") } else { frame() }
   }
 
   mutating func inject(_ words: String) {

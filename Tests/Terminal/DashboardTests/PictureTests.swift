@@ -22,8 +22,10 @@ struct PictureTests {
     var desk = Desk(picture: (80, 24))
     desk.command("set image deployment/web nginx=nginx:1.28")
     desk.step(until: "scales the old ReplicaSet")
-    #expect(["▣web", "□web", "▣ old"].allSatisfy(desk.text.contains), "\(desk.text)")
-    #expect(Tiles.role(workload: 0, revision: 1) != Tiles.role(workload: 0, revision: 2))
+    #expect(["web v1", "□ web v2"].allSatisfy(desk.text.contains), "\(desk.text)")
+    let theme = desk.loop.theme
+    #expect(desk.style(of: "web v1")?.background == theme.workload(0, shade: 0).box.background)
+    #expect(desk.style(of: "□ web v2")?.foreground == theme.workload(0, shade: 1).text.foreground)
   }
 
   @Test func aRolloutIsToldToItsEnd() {
@@ -71,11 +73,15 @@ struct PictureTests {
       for size in [(80, 24), (96, 26), (120, 40), (160, 50)] {
         (desk.width, desk.height) = size
         desk.frame()
-        let cards = desk.lines.drop { !$0.contains("╭worker-1") }.dropFirst()
-          .prefix { !$0.contains("╰") }
-        for word in cards.joined().matches(of: /[\w…-]+/).map({ String($0.output) })
+        let tiles = desk.last.geometry.spots.filter { $0.pane == .pods }.map {
+          desk.text(in: $0.rect)
+        }
+        for word in tiles.joined(separator: " ").matches(of: /[\w…-]+/).map({ String($0.output) })
         where names.contains(where: { $0.hasPrefix(word.replacing("…", with: "")) }) {
-          #expect(names.contains(word) || word.hasSuffix("…") && word.count > 3, "\(desk.text)")
+          let isShortenedPod = word.contains(/\w-…\w{5}$/)
+          #expect(
+            names.contains(word) || isShortenedPod || word.hasSuffix("…") && word.count > 3,
+            "\(desk.text)")
           seen.insert(word)
         }
       }
@@ -101,28 +107,15 @@ struct PictureTests {
   }
 
   @Test func theMarksAndThePercentageAreExplained() {
-    var desk = Desk(picture: (80, 24))
+    let desk = Desk(picture: (80, 24))
     #expect(desk.lines[0].contains("requests 100% ok"), "\(desk.text)")
-    #expect(!desk.text.contains("✖ down") && !desk.text.contains("✗ cut off"), "\(desk.text)")
-    desk.press("j f")
-    for size in [(80, 24), (120, 35), (200, 60)] {
-      (desk.width, desk.height) = size
-      desk.frame()
-      let glyphs = desk.loop.theme.glyphs
-      for mark in Mark.allCases where mark.sign(glyphs).unicodeScalars.allSatisfy({ !$0.isASCII }) {
-        let (sign, picture) = (mark.sign(glyphs), desk.lines.dropFirst().joined())
-        #expect(
-          picture.contains(sign) == picture.contains("\(sign) \(mark.meaning.word)"),
-          "\(mark)\n\(desk.text)")
-      }
-    }
     for glyphs in [Glyphs.unicode, .ascii] {
-      // ASCII has one sign for a pod or a component that is starting, and one for any trouble.
+      // ASCII has one sign for any trouble.
       let repeats = Mark.allCases.count - Set(Mark.allCases.map { $0.sign(glyphs) }).count
-      #expect(repeats == (glyphs.alphabet == .ascii ? 2 : 0))
+      #expect(repeats == (glyphs.alphabet == .ascii ? 1 : 0))
     }
     let help = KeyTable().bindings(desk.loop.theme.glyphs, context: .main)
-    #expect(["■", "◍", "colour", "requests"].allSatisfy(help.map(\.sign).contains))
+    #expect(["■", "◍", "gold", "requests"].allSatisfy(help.map(\.sign).contains))
   }
 
   @Test(.enabled(if: Repository.playsLongTests))
@@ -155,7 +148,7 @@ struct PictureTests {
     desk.command("fail node/worker-33")
     desk.press("esc")
     #expect(
-      desk.text.contains("worker-33 OFF") && desk.text.contains("a Ready worker"), "\(desk.text)")
+      desk.text.contains("worker-33 OFF") && desk.text.contains("zone-3"), "\(desk.text)")
     expectGolden(desk.text, "picture-large-80x24")
   }
 

@@ -40,6 +40,8 @@ import Testing
     let leader = try #require(desk.state.observation.members.first { $0.role == .leader })
     #expect(desk.text.contains("Only \(leader.name) has it."))
     #expect(desk.text.contains("[ \(leader.term) ]"))
+    desk.height += 2
+    desk.frame()
     #expect(desk.text.contains("revision \(leader.revision) "))
     desk.press(".")
     desk.settle()

@@ -7,6 +7,7 @@ import Testing
 
 /// The pictures of the README and the manual are the dashboard's own exports.
 struct ReadmePictureTests {
+  private static let size: (width: Int, height: Int) = (104, 31)
   private let folder: TemporaryFolder
 
   init() throws { folder = try TemporaryFolder() }
@@ -20,18 +21,19 @@ struct ReadmePictureTests {
   }
 
   @Test(.enabled(if: Repository.playsLongTests))
-  func theMovingPictureOfALostWorker() throws {
-    var desk = Desk(picture: (96, 26))
-    desk.press("j space")
+  func theMovingPictureOfALostMaster() throws {
+    var desk = Desk(picture: Self.size)
+    desk.press("up right space")
     perform("cast \(folder.url.path)/lost.svg", &desk)
-    for frame in 0..<3_000 where frame < 90 || !desk.caption.contains("to the Service") {
+    for frame in 0..<3_000 where frame < 90 || !desk.caption.contains("marks master-2 NotReady") {
       desk.frame(keys: frame == 45 ? [.char("f")] : [])
       desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
     }
     perform("cast off", &desk)
     let svg = folder.read("lost.svg")
-    #expect(["<animate", "marked Ready", "NotReady", "evict"].allSatisfy(svg.contains))
-    expectGolden(svg, path: "../../../Sources/Manual/lost-worker.svg")
+    #expect(
+      ["<animate", "was the etcd leader", "asks for votes", "NEW LEADER"].allSatisfy(svg.contains))
+    expectGolden(svg, path: "../../../Sources/Manual/lost-master.svg")
   }
 
   @Test(
@@ -41,7 +43,7 @@ struct ReadmePictureTests {
       ("8", "trace"),
     ])
   func aView(key: String, name: String) throws {
-    var desk = Desk(picture: (96, 26))
+    var desk = Desk(picture: Self.size)
     desk.press("j f")
     desk.step(until: "is tolerated for 5m")
     desk.press(key)

@@ -86,7 +86,7 @@ import Testing
     var captions: Set<String> = []
     let start = watched.now
     while watched.state.lesson?.phase == .running, watched.now < start + 40_000_000 {
-      #expect(watched.state.geometry.view.height >= 16)
+      #expect(watched.state.geometry.view.height >= 15)
       if let step = watched.state.guidedPace?.lit { captions.insert(step.caption.text) }
       watched.sleep(microseconds: 200_000)
       watched.frame()
@@ -96,7 +96,7 @@ import Testing
     for part in ["When does anyone notice?", "A dead machine tells nobody.", "measured: delay"] {
       #expect(watched.text.contains(part), "\(watched.text)")
     }
-    #expect(watched.state.geometry.view.height >= 16)
+    #expect(watched.state.geometry.view.height >= 15)
   }
 
   @Test func aSecondAttemptCounts() throws {

@@ -49,7 +49,8 @@ import Testing
     for _ in 0..<12 {
       let said = steps(key, 1, on: &desk)[0]
       longest = max(longest, said.count)
-      let shown = desk.lines[21...22].flatMap { $0.split(separator: " ") }
+      let rows = desk.lines[(said.count > 78 ? 21 : 22)...22]
+      let shown = rows.flatMap { $0.split(separator: " ") }
       #expect(shown == said.split(separator: " "))
     }
     #expect(longest > 80)

@@ -19,6 +19,8 @@ import Testing
     var cold = Desk(cold: options)
     cold.watch(seconds: 8)
     #expect(cold.microseconds < 8_500_000 && cold.microseconds > 7_000_000)
+    cold.height = 60
+    cold.frame()
     #expect(cold.text.contains("containerd: started on"))
     #expect(!cold.text.contains("8 of 8 Ready"))
   }
@@ -46,12 +48,13 @@ import Testing
     #expect(desk.line(with: "worker-2").contains("Ready"))
     #expect(desk.text.contains("1 fault"))
     let cut = desk.microseconds
-    desk.press("N")
-    desk.settle()
-    #expect(desk.line(with: "worker-2").contains("NotReady"))
+    for _ in 0..<10 where !desk.text.contains("marks worker-2 NotReady") {
+      desk.press("N")
+      desk.settle()
+    }
+    #expect(desk.line(with: "✖ worker-2").contains("NotReady"))
     let noticed = (desk.microseconds - cut) / 1_000_000
     #expect((40...56).contains(noticed), "noticed after \(noticed) s")
-    #expect(desk.text.contains("NotReady (Unknown)"))
     desk.press("w")
     #expect(desk.text.contains("Why? worker-2"))
     desk.press("esc f")
@@ -120,7 +123,8 @@ import Testing
   func rewind() {
     var desk = Desk()
     desk.press("f . . .")
-    let text = desk.text
+    let nodes = desk.last.geometry.panes[.nodes] ?? .zero
+    let text = desk.text(in: nodes)
     let faults = desk.state.observation.faults.count
     desk.press("<")
     #expect(desk.state.observation.faults.isEmpty)
@@ -128,9 +132,7 @@ import Testing
     desk.press(">")
     desk.settle()
     #expect(desk.state.observation.faults.count == faults)
-    #expect(
-      desk.lines.dropFirst().prefix(15)
-        == text.split(separator: "\n").map(String.init).dropFirst().prefix(15))
+    #expect(desk.text(in: nodes) == text && text.contains("OFF"))
   }
 
   @Test("the next write and the tick stop time just there")

@@ -25,7 +25,7 @@ import Testing
   }
 
   @Test func aDeadNodeIsNamedWhenItsRowIsOffScreen() {
-    var desk = Desk(width: 70, height: 18)
+    var desk = Desk(width: 70, height: 17)
     desk.press("g")
     desk.command("fail node/worker-5")
     #expect(desk.text.contains("worker-5 OFF"), "\(desk.text)")

@@ -7,7 +7,7 @@ import Testing
 @testable import Dashboard
 
 /// The textbook's statements about the architecture must be seen, and not only told.
-@Suite(.enabled(if: Repository.isEngineOptimised)) struct TourTests {
+@Suite struct TourTests {
   private func desk(at title: String, size: (Int, Int) = (80, 24)) throws -> Desk {
     let tour = try LessonLibrary.load(LessonLibrary.tour)
     let scene = try #require(tour.scenes.firstIndex { $0.title == title })
@@ -28,11 +28,11 @@ import Testing
   @Test(
     .enabled(if: Repository.playsLongTests),
     arguments: [
-      ("The kubelet", [["● kubelet", "● runtime", "1 restart"], ["2 restarts"]]),
-      ("etcd", [["● etcd", "│"], ["✖ etcd", "▲ API server"]]),
-      ("The scheduler", [["waiting for a node"], ["taint", "labels do not match"]]),
+      ("The kubelet", [["kubelet", "runtime", "1 restart"], ["2 restarts"]]),
+      ("etcd", [["etcd", "│"], ["etcd is stopped", "API server not ready"]]),
+      ("The scheduler", [["waiting for a node"], ["tainted", "wrong labels"]]),
       ("The worker dies again", [["♥"], ["NotReady"], ["want 4, ready 4"]]),
-      ("A Service", [["kube-proxy"], ["3 endpoints", "─▶ ■ web-"]]),
+      ("A Service", [["proxy"], ["3 endpoints", "─▶ ■ web-"]]),
       ("Reaching it from outside", [["0 load balancers"], ["1 load balancer"]]),
       ("Three copies must agree", [["Raft", "leader", "follower"], ["OFF", "leader"]]),
     ])

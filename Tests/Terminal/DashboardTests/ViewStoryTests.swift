@@ -17,26 +17,26 @@ import Testing
     #expect(desk.text.contains("Ready,SchedulingDisabled"))
   }
 
-  @Test("f on a pod leads to the menu that has harm for it")
+  @Test("f on a pod crashes its container")
   func failingAPod() {
     var desk = Desk()
     desk.press("4 f")
-    #expect(desk.text.contains("press F to choose a pod fault"))
+    #expect(desk.text.contains("crashes with exit code 1"), "\(desk.text)")
   }
 
-  @Test("every view is a key away, named in the tab row, and opens by a click on its name")
+  @Test("every view is a key away, named in the header, and opens by a click on its name")
   func tabs() {
-    var desk = Desk()
+    var desk = Desk(width: 140)
     for screen in ScreenID.allCases {
       desk.press(screen.key)
       #expect(desk.state.screen == screen)
-      #expect(desk.lines[1].contains("\(screen.key) \(screen.shortTitle)"))
+      #expect(desk.lines[0].contains("\(screen.key) \(screen.title)"))
     }
-    let row = desk.lines[1]
+    let row = desk.lines[0]
     let at = row.firstRange(of: "5 etcd").map {
       row.distance(from: row.startIndex, to: $0.lowerBound)
     }
-    desk.frame(keys: [.mouse(MouseEvent(.press, at: Point(x: at ?? 0, y: 1)))])
+    desk.frame(keys: [.mouse(MouseEvent(.press, at: Point(x: at ?? 0, y: 0)))])
     #expect(desk.state.screen == .etcd)
   }
 
@@ -165,12 +165,12 @@ import Testing
   func topology() {
     var desk = Desk()
     desk.press("2 g")
-    #expect(desk.text.contains("★ etcd"))
+    #expect(desk.text.contains("etcd LEADER"))
     #expect(desk.text.contains("3 of 3 API servers ready"))
     desk.press("l")
     #expect(desk.state.selectedRow == .node("master-2"))
     desk.press("f")
-    #expect(desk.text.contains(" OFF ") && desk.text.contains("✖ API server"))
+    #expect(["OFF", "was the etcd leader"].allSatisfy(desk.card(of: "master-2").contains))
     #expect(desk.state.observation.faults.count == 1)
   }
 
@@ -267,7 +267,7 @@ import Testing
     desk.press("v v")
     #expect(desk.text.contains("Causes and effects"))
     desk.press("v")
-    #expect(desk.text.contains("─ Events ─"))
+    #expect(desk.text.contains(" Events ─"))
     #expect(desk.text.contains("Scheduled"))
     desk.press("v o")
     #expect(desk.text.contains("heartbeats are shown"))

@@ -137,7 +137,7 @@ import Testing
       state.refresh()
     }
     desk.press("2")
-    #expect(desk.text.contains("▲ API server"), "\(desk.text)")
+    #expect(desk.text.contains("API server not ready"), "\(desk.text)")
     let why = text(desk.state.whyLines(about: .control(.apiServer, host: "master-2")))
     #expect(why.contains("why is kube-apiserver on master-2 not ready?"))
     #expect(why.contains("The API server cannot reach etcd@master-2, the only member it uses."))

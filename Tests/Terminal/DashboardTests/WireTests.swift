@@ -20,14 +20,14 @@ struct WireTests {
     for size in [(60, 16), (80, 24), (120, 35), (200, 60)] {
       (desk.width, desk.height) = size
       desk.frame()
-      // On the smallest screen, many masters leave NOW and NEXT one line in the footer.
-      let outlook = size.1 > 16 || masters < 5 ? [" NOW ", " NEXT "] : []
-      let titles = outlook + ["Nodes", "Pods", "[5] etcd", "Controller actions"]
+      // The smallest screen has them in the footer, and only while something is wrong.
+      let outlook = size.1 > 16 ? [" NOW ", " NEXT "] : []
+      let titles = outlook + ["Nodes", "Pods", " etcd ─", "Controller actions"]
       #expect(titles.allSatisfy(desk.text.contains), "\(desk.text)")
       let shown = Set(desk.last.geometry.spots.filter { $0.pane == .etcd }.map(\.index))
       #expect(shown.count == members.count, "\(desk.text)")
       guard size.0 >= 80 else { continue }
-      let pane = desk.lines.drop { !$0.contains("[5] etcd") }.joined()
+      let pane = desk.lines.drop { !$0.contains(" etcd ─") }.joined()
       #expect(members.allSatisfy { pane.contains($0.name) }, "\(desk.text)")
       #expect(desk.text.contains("═") == (members.count > 1), "\(desk.text)")
       #expect(desk.text.count { $0 == "♥" } >= 3, "\(desk.text)")
@@ -35,18 +35,17 @@ struct WireTests {
   }
 
   @Test func aCutIsABrokenWire() throws {
-    var desk = Desk(picture: (80, 24))
-    func row(above name: String) -> String {
-      desk.lines[(desk.lines.firstIndex { $0.contains("╭" + name) } ?? 1) - 1]
-    }
+    var desk = Desk(picture: (120, 36))
     #expect(!desk.text.contains("✗"))
     desk.inject("node/worker-2 cut")
     desk.inject("node/master-3 cut")
     desk.pass(.seconds(3))
-    // One for the worker, and one for the master's API server.
-    #expect(row(above: "worker-1").count { $0 == "✗" } == 2, "\(desk.text)")
-    #expect(row(above: "worker-1").count { $0 == "♥" } == 4, "\(desk.text)")
-    #expect(row(above: "master-1").contains(/╔═◀═+ Raft ═+╗╌+✗/), "\(desk.text)")
+    let hub = try #require(desk.lines.firstIndex { $0.contains("load balancer for") })
+    #expect(desk.lines[hub + 1].filter { "♥✗".contains($0) } == "♥✗♥♥♥", "\(desk.text)")
+    // The master's own wires are crossed, and the shared ones are whole.
+    #expect(desk.lines[hub - 1].filter { "│✗".contains($0) } == "││✗", "\(desk.text)")
+    #expect(desk.card(of: "master-3").contains(/master-3 +✗/), "\(desk.text)")
+    #expect(desk.text.contains(/╔═+ Raft ═+╦═+╗/), "\(desk.text)")
   }
 
   @Test func aKubeletsReportTravelsToAnAPIServer() {
@@ -57,9 +56,12 @@ struct WireTests {
     desk.press("space")
     var places: Set<[Int]> = []
     while desk.state.guidedPace?.lit?.role == .kubelet {
-      let wires = desk.lines.enumerated().drop { !$1.contains("API server") }.dropFirst().prefix(4)
-      for (y, line) in wires where !line.contains("kubectl") {
-        for (x, sign) in line.enumerated() where "▲◀▶".contains(sign) { places.insert([x, y]) }
+      let wires = desk.lines.enumerated().drop { !$1.contains("API server") }.dropFirst().prefix(6)
+      for (y, line) in wires {
+        for (x, sign) in line.replacing("kubectl ▶", with: "kubectl  ").enumerated()
+        where "▲◀▶".contains(sign) {
+          places.insert([x, y])
+        }
       }
       desk.frame()
     }

@@ -38,6 +38,11 @@ final class PageTerminal: DashboardTerminal {
     return keys.isEmpty ? nil : keys.removeFirst()
   }
 
+  var nextFrame: FrameDemand {
+    guard isVisible else { return .unseen }
+    return requests.isEmpty ? .wanted : .later
+  }
+
   /// Whether anything has arrived that the seat has not taken yet.
   func hasInput(within milliseconds: Int = 0) -> Bool {
     guard keys.isEmpty, requests.isEmpty, unread.isEmpty else { return true }

@@ -89,6 +89,7 @@ extension World {
     }
     containerChanged(id, cause: cause)
     processes[id].endedAt = now
+    processes[id].endedAsLeader = processes[id].isAlive && believesToLead(processes[id])
     processes[id].endedBy = settled(cause)
     if processes[id].role == .etcd {
       rememberState(ofMember: processes[id].index)

@@ -27,6 +27,8 @@ public struct Process: Sendable {
   /// When it last exited or was stopped, and the trace record of the cause.
   public internal(set) var endedAt: Tick?
   public internal(set) var endedBy = TraceID.none
+  /// Whether it took itself for its component's leader when it last ended.
+  package internal(set) var endedAsLeader: Bool = false
   /// The trace record of this incarnation's start.
   public internal(set) var startedBy = TraceID.none
   /// The user stopped it, so its supervisor does not restart it.

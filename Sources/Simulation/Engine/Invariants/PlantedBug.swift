@@ -38,6 +38,8 @@ public enum PlantedBug: Sendable, Equatable {
   case timersArmedTwice
   /// A caption stays on the screen after its claims have stopped holding.
   case captionNeverRetired
+  /// The picture's wires run through whatever words are in their way.
+  case wiresCrossWords
   /// Nothing describes the present.
   case presentUntold
   /// NEXT names the step after the next one.

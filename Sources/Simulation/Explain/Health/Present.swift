@@ -85,6 +85,8 @@ struct Present {
         "\(name) is cut off, and its pods still run."
       case (.host, .cut, _): "\(list) \(verb) cut off."
       case (.zone(let zone), .powerOff, _): "The zone \(zone) is off."
+      case (.zone(let zone), .cut, _): "The zone \(zone) is cut off."
+      case (.host, .pressure(let resource), _): "\(list) \(verb) short of \(resource.noun)."
       case (.process(_, let name), _, .stops?):
         "\(name) is \(newest.effect == .pause ? "paused" : "stopped") on \(list)."
       case (.link(let from, let to, _), .cut, _): "The link from \(from) to \(to) is cut."

@@ -19,6 +19,8 @@ package struct ClusterPicture: Sendable {
       case ghost
     }
 
+    package enum Volume: Sendable { case bound, unbound }
+
     package let uid: UID
     package let key: ObjectKey
     package let node: String
@@ -32,6 +34,8 @@ package struct ClusterPicture: Sendable {
     package let workload: Int?
     /// Which of the workload's templates it has, counted from 1.
     package let revision: Int
+    /// The state of its claims; nil if it has none.
+    package fileprivate(set) var volume: Volume?
   }
 
   package struct Workload: Sendable {
@@ -122,10 +126,11 @@ package struct ClusterPicture: Sendable {
             reference: owner, desired: owner.kind == .pod && !pod.isTerminating ? 1 : 0, ready: 0))
       }
       guard let index = indices[owner] else { continue }
-      let tile = Tile(
+      var tile = Tile(
         pod, of: index, revision: world.templateRevision(of: object),
         isDark: darkNodes.contains(pod.node),
         isUnaware: pod.isTerminating && world.runsUnaware(pod))
+      tile.volume = object.pod.flatMap(world.volume)
       workloads[index].add(tile)
       longestName = max(longestName, pod.key.name.utf8.count)
       for (key, _) in object.pod?.wantedLabels ?? []
@@ -224,6 +229,13 @@ extension World {
       ($0, store?.get(Key(Self.storageKey(of: $0.reference)))?.createRevision ?? 0)
     }
     .sorted { $0.1 < $1.1 }.map(\.0)
+  }
+
+  fileprivate func volume(of pod: Pod) -> ClusterPicture.Tile.Volume? {
+    let claims = pod.claims.map { object(.persistentVolumeClaim, $0.key) }
+    guard !claims.isEmpty else { return nil }
+    return claims.allSatisfy { $0.map(PersistentVolumeClaim.init)?.isBound == true }
+      ? .bound : .unbound
   }
 
   fileprivate func runsUnaware(_ pod: Observation.Pod) -> Bool {

@@ -14,6 +14,8 @@ package struct RaftMessage: Sendable {
   package let to: Int
   /// What it says, from the longest form to the shortest.
   package let forms: [String]
+  /// Whether it gives the sender's vote, or promises it.
+  package let isVote: Bool
   let sentAt: Tick
   let due: Tick
 
@@ -66,6 +68,7 @@ extension World {
       found.append(
         RaftMessage(
           kind: kind, from: from, to: recipient.index, forms: forms,
+          isVote: (raft.type == .voteResp || raft.type == .preVoteResp) && !raft.reject,
           sentAt: message.sentAt == .zero ? now : message.sentAt, due: due))
       return found.count < 2000
     }

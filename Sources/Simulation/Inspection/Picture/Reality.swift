@@ -15,7 +15,7 @@ extension ClusterView {
   private func reality(of machine: Host) -> String {
     guard machine.isPowered else { return "the machine is off" }
     let kubelet = process(.kubelet, on: machine.id)?.isRunning == true ? "runs" : "does not run"
-    let link = network.isIsolated(machine.id) ? "on, but cut off" : "on"
+    let link = isCutOff(machine.id) ? "on, but cut off" : "on"
     return "the machine is \(link), and its kubelet \(kubelet)"
   }
 
@@ -25,12 +25,17 @@ extension ClusterView {
     let machine = candidates.first { world.runningPods(on: $0).contains { $0.key == key } }
     guard let machine else { return "none of its containers runs" }
     return "it runs on \(machine.name)"
-      + (network.isIsolated(machine.id) ? ", which is cut off" : "")
+      + (isCutOff(machine.id) ? ", which is cut off" : "")
+  }
+
+  /// Whether a machine is cut off from the main network, alone or with its zone.
+  package func isCutOff(_ machine: HostID) -> Bool {
+    network.isIsolated(machine) || network.island(of: machine) != 0
   }
 
   /// Whether a machine that nobody can reach still runs pods of the user.
   package func runsPodsUnseen(_ machine: HostID) -> Bool {
-    network.isIsolated(machine)
+    isCutOff(machine)
       && world.runningPods(on: hosts[machine]).contains { !$0.key.isSystemComponent }
   }
 }

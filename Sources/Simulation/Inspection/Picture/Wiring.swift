@@ -21,6 +21,8 @@ package struct Wiring: Sendable {
   package let leader: String?
   /// The etcd members that exchange messages with the leader or, without one, with any member.
   package let linkedMembers: Set<String>
+  /// The messages of an election that are on their way.
+  package let ballots: [RaftMessage]
   /// The masters whose API servers get requests from the load balancer.
   package let servers: Set<String>
   /// The masters whose API servers run, and reach an etcd member.
@@ -39,6 +41,11 @@ package struct Wiring: Sendable {
         let others = leader.flatMap { $0.name == member.name ? nil : [$0] } ?? up
         return others.contains { $0.name != member.name && world.isOpen(host(member), host($0)) }
       }.map(\.name))
+    let isElecting =
+      leader == nil || up.contains { $0.role == .candidate || $0.role == .preCandidate }
+    ballots =
+      isElecting
+      ? world.raftMessages(through: world.now + .seconds(2)).filter { $0.kind == .election } : []
     let running = world.processes.apiServers.map { world.processes[$0] }.filter(\.isRunning)
     let inRotation = world.loadBalancer.backends.filter(\.isUp).map(\.server)
     let served = running.filter { inRotation.contains($0.id) && world.isOpen(0, $0.host) }

@@ -96,5 +96,9 @@ extension Step {
 }
 
 extension String {
-  fileprivate var withFullStop: String { last == "." ? self : self + "." }
+  /// Some of Kubernetes' own messages end in a full stop and a space.
+  fileprivate var withFullStop: String {
+    if hasSuffix(". ") { return String(dropLast()) }
+    return last == "." ? self : self + "."
+  }
 }

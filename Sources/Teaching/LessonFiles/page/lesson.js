@@ -8,11 +8,11 @@ import { find, make, part } from "../../../Gateways/CClass/page/parts.js";
  * @typedef {{text: string, meaning?: string, isCode?: boolean}} Phrase
  * @typedef {{phrases: Phrase[], isCode: boolean}} Paragraph
  * @typedef {{label: string, isRight?: boolean, feedback: string}} Option
- * @typedef {{caption: string, rows: number[]}} Picture
+ * @typedef {{caption: string, rows: number[], phoneRows?: number[]}} Picture
  * @typedef {{title: string, narration: Paragraph[], question: string, options: Option[],
  *   task: Paragraph[], solution: string, result: Paragraph[], pictures: Picture[]}} Scene
- * @typedef {{title: string, command: string, width: number, background: number, rows: Run[][],
- *   scenes: Scene[]}} Lesson
+ * @typedef {{title: string, command: string, width: number, phoneWidth: number, background: number,
+ *   rows: Run[][], scenes: Scene[]}} Lesson
  */
 
 /** @type {Lesson} */
@@ -78,12 +78,15 @@ function verdict() {
 }
 
 function showPicture() {
-  const [smallest, largest, columnsPerSize] = [7, 20, 0.61];
-  const fitting = part("pane").clientWidth / lesson.width / columnsPerSize;
-  grid.setTextSize(Math.max(smallest, Math.min(largest, fitting)));
-  const { rows } = scene().pictures[pictureIndex];
+  const [smallest, readable, largest, columnsPerSize] = [7, 10, 20, 0.61];
+  const sizeFor = (/** @type {number} */ columns) => part("pane").clientWidth / columns / columnsPerSize;
+  const picture = scene().pictures[pictureIndex];
+  const phoneRows = sizeFor(lesson.width) < readable ? picture.phoneRows : undefined;
+  const rows = phoneRows ?? picture.rows;
+  const width = phoneRows ? lesson.phoneWidth : lesson.width;
+  grid.setTextSize(Math.max(smallest, Math.min(largest, sizeFor(width))));
   grid.draw({
-    width: lesson.width, height: rows.length, background: lesson.background, cursor: null,
+    width, height: rows.length, background: lesson.background, cursor: null,
     rows: rows.map((row, y) => [y, lesson.rows[row]]),
   });
 }

@@ -141,13 +141,17 @@ extension DashboardLoop {
   package var currentTheme: Theme { theme }
 
   /// The screen as it would look on another terminal.
-  package func picture(
+  package mutating func picture(
     width: Int, height: Int, theme name: String, depth: ColorDepth, isAscii: Bool, isBig: Bool
   ) -> CellBuffer {
     var shown = state
     (shown.isBig, shown.screenSize) = (isBig, (width, height))
+    let isKnown =
+      viewerTheme.map { $0.name == name && $0.theme.depth == depth && $0.isAscii == isAscii }
+      ?? false
+    if !isKnown { viewerTheme = (name, isAscii, Self.theme(name, [], depth, isAscii)) }
     return MainScreen.render(
-      shown, width: width, height: height, theme: Self.theme(name, [], depth, isAscii)
+      shown, width: width, height: height, theme: viewerTheme?.theme ?? currentTheme
     ).buffer
   }
 }

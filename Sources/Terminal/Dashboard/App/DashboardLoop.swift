@@ -23,6 +23,19 @@ public protocol DashboardTerminal {
   ///
   /// - Parameter meanwhile: called repeatedly; returns the milliseconds until its next call, or -1.
   func run(_ words: [String], meanwhile: () -> Int) -> Int32?
+  var nextFrame: FrameDemand { get }
+}
+
+/// Whether anybody would see the next frame.
+public enum FrameDemand: Sendable {
+  case wanted
+  /// Something has arrived that will change it at once.
+  case later
+  case unseen
+}
+
+extension DashboardTerminal {
+  public var nextFrame: FrameDemand { .wanted }
 }
 
 /// The single-threaded main loop: it handles keys, advances time and draws frames.
@@ -62,6 +75,8 @@ public struct DashboardLoop {
   /// The previous frame's buffer, reused for the next frame. Freed memory is taken by the growing
   /// world, and faulting in new pages for each frame would take as long as drawing it.
   private var spare: CellBuffer?
+  /// The theme of whoever watches this screen from elsewhere. Its colours take a while to derive.
+  var viewerTheme: (name: String, isAscii: Bool, theme: Theme)?
   /// The path of the kubeconfig, if the Kubernetes API is served.
   public var kubeconfig: String?
 
@@ -168,11 +183,7 @@ public struct DashboardLoop {
     // A page scrolls sideways, so a phone gets the narrowest screen that there is.
     let width = state.isInBrowser ? max(width, state.leastWidth) : width
     state.screenSize = (width, height)
-    var frame = MainScreen.render(
-      state, width: width, height: height, theme: theme, reusing: spare.take())
-    if state.adopt(frame.geometry) {
-      frame = MainScreen.render(state, width: width, height: height, theme: theme)
-    }
+    var frame = state.settledFrame(theme: theme, reusing: spare.take())
     state.renderTypingGuard(into: &frame, theme: theme)
     spare = frame.buffer
     return frame
@@ -222,7 +233,13 @@ public struct DashboardLoop {
     let interval: UInt64 = state.isBooting ? max(frameTime, Self.bootFrameTime) : frameTime
     isStale =
       keys.isEmpty && mayWait && wasBooting == state.isBooting && clock() < lastDraw + interval
-    if !isStale { present(on: terminal, clock) }
+    switch terminal.nextFrame {
+    case .wanted: if !isStale { present(on: terminal, clock) }
+    case .later: isStale = true
+    case .unseen:
+      isStale = false
+      lastDraw = clock()
+    }
     return true
   }
 
@@ -349,7 +366,8 @@ public struct DashboardLoop {
   {
     var frame = below
     let layout = ScreenLayout(width: below.buffer.width, height: below.buffer.height)
-    Footer(state: state).renderPrompt(into: &frame, layout: layout, theme: theme)
+    Footer(state: state, width: below.buffer.width, height: below.buffer.height).renderPrompt(
+      into: &frame, layout: layout, theme: theme)
     terminal.present(frame.buffer, cursor: frame.cursor)
     return frame
   }

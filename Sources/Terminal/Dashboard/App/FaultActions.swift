@@ -9,14 +9,23 @@ extension AppState {
     if let sheet = topSheet {
       if let target = sheet.selectedTarget { return target }
       guard case .details(let row) = sheet.content else { return nil }
-      return Self.target(of: row)
+      return failTarget(of: row)
     }
     if case .node(let name)? = selectedRow, screen == .overview, let stage = sceneStage,
       !stage.draws(machine: name, isWorker: !masters.contains(name))
     {
       return nil
     }
-    return selectedRow.flatMap(Self.target)
+    return selectedRow.flatMap(failTarget)
+  }
+
+  /// A pod fails with its first container.
+  private func failTarget(of row: RowID) -> Fault.Target? {
+    guard case .pod(let uid) = row else { return Self.target(of: row) }
+    guard let pod = observation.pods[uid], pod.phase == "Running",
+      let container = timeline.world.object(.pod, pod.key)?.pod?.spec.containers.first
+    else { return nil }
+    return .container(pod: pod.key, name: container.name)
   }
 
   static func target(of row: RowID) -> Fault.Target? {
@@ -45,13 +54,12 @@ extension AppState {
     guard !isBooting else { return sayBooting() }
     guard let target = failTarget else {
       if case .pod? = faultSubject {
-        return say(
-          "press F to choose a pod fault: crash, out of memory, bad image or delete", .warn)
+        return say("this pod runs no container to crash; press F for its other faults", .warn)
       }
       if topSheet == nil, selectedRow == nil, !filter.isEmpty {
         return say("nothing is selected: Esc clears the filter", .warn)
       }
-      return say("f works on nodes, etcd members and processes; press F for pod faults", .warn)
+      return say("f works on a machine, a component or a pod; select one first", .warn)
     }
     if isBroken(target) { return send(healing(of: target)) }
     injectOrConfirm(Fault(target))

@@ -11,13 +11,16 @@ extension AppState {
     guard session.hasScreen, !isBlind, !isOnCall, !hidesForecasts else { return false }
     guard !(isRunning && guidedPace == nil && isTooFast) else { return false }
     if let stage = sceneStage { return stage.has(.nowAndNext) }
-    return showsPicture || !snapshot.health.isWell && lesson == nil
+    return showsStory || !snapshot.health.isWell && lesson == nil
   }
+
+  /// Whether the screen tells steps, as a picture and the three lines do.
+  var showsStory: Bool { showsPicture || !geometry.story.isEmpty }
 
   var next: NextWords {
     NextWords(
       outlook: session.outlook.planting(timeline.world), advice: snapshot.health.advice,
-      trouble: snapshot.health.main?.brief, hasClients: !session.clients.isEmpty,
+      hasClients: !session.clients.isEmpty,
       hasFaults: !observation.faults.isEmpty, isRunning: isRunning)
   }
 

@@ -144,7 +144,7 @@ extension AppState {
     case .nextMoment:
       // A finished command's output would cover the actions that it causes.
       if command?.isFinished == true, stream == nil { commandLog.isVisible = false }
-      send(showsPicture ? .nextStep : .nextMoment)
+      send(showsStory ? .nextStep : .nextMoment)
     case .faster: send(.changePace(1))
     case .slower: send(.changePace(-1))
     case .rewind: send(.rewind(.seconds(10)))

@@ -2,8 +2,11 @@ import TerminalCore
 
 /// Projector mode: the whole view in bold and full contrast, under a status board.
 enum BigScreen {
-  /// A short screen has a one-line board in place of the tabs, so its view loses no rows.
-  private static func boardRows(height: Int) -> Int { height >= 28 ? StatusBoard.rows : 0 }
+  /// A short screen has a board of one row, and the shortest none.
+  private static func boardRows(height: Int) -> Int {
+    guard height > ScreenLayout.minimum.height else { return 0 }
+    return height >= 28 ? StatusBoard.rows : 1
+  }
 
   static func fits(width: Int, height: Int) -> Bool {
     width >= ScreenLayout.minimum.width && height >= ScreenLayout.minimum.height
@@ -24,18 +27,15 @@ enum BigScreen {
     let top: Int = boardRows(height: height)
     var plain: AppState = state
     plain.isBig = false
+    plain.narration.isUnderBoard = true
     let body: MainScreen.Frame = MainScreen.render(
-      plain, width: width, height: height - top, theme: theme, keepsTabs: top == 0)
+      plain, width: width, height: height - top, theme: theme)
     var frame: MainScreen.Frame = body
     frame.buffer = CellBuffer(width: width, height: height, style: theme.base)
     frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + top) }
     frame.buffer.copy(rows: 0..<body.buffer.height, of: body.buffer, x: 0, y: top)
     embolden(&frame.buffer, below: top, theme)
-    var board: Rect = frame.buffer.bounds.cut(top: top).top
-    if top == 0, state.overlays.isEmpty, let tab: Rect = body.geometry.screens[.overview] {
-      board = frame.buffer.bounds.row(tab.y)
-      frame.geometry.screens = [:]
-    }
+    let board: Rect = frame.buffer.bounds.cut(top: top).top
     StatusBoard(
       observation: state.observation, isFrozen: state.snapshot.health.frozenBy != nil,
       requests: state.snapshot.health.reach?.percent

@@ -10,47 +10,63 @@ import Widgets
 /// The bottom of the screen: a notice or suggestion, and the key hints.
 struct Footer {
   let state: AppState
+  /// The rows of LAST, NOW and NEXT on this screen.
+  let storyRows: Int
+  private let width: Int
+  private let height: Int
+  /// Whether the suggestion needs a row here, because NOW has taken the one above LAST.
+  private let suggestsBelow: Bool
 
-  /// The rows above NOW and NEXT in which the guided pace tells its steps; 0 if it does so below.
-  func captionRows(width: Int, height: Int) -> Int {
-    let (leastHeight, widthForOneRow) = (22, 140)
-    guard isFlexible, state.guidedPace != nil, !state.isZoomed, height >= leastHeight else {
-      return 0
-    }
-    return width >= widthForOneRow ? 1 : 2
+  private static let heightForOwnRow: Int = 34
+
+  init(state: AppState, width: Int, height: Int) {
+    self.state = state
+    self.width = width
+    self.height = height
+    let lines = StoryLines(state: state)
+    storyRows = lines.rows(width: width, height: height)
+    let losesSpareRow =
+      storyRows > 0 && height < Self.heightForOwnRow && lines.wrapsNow(width: width)
+    suggestsBelow =
+      losesSpareRow && state.sceneStage == nil && state.isSuggesting && state.hint != nil
   }
+
+  private var dockRows: Int { CommandLogView(state: state).height + RoleBar(state: state).height }
 
   /// The height of the command log and notice. On a narrow screen, every single-step notice gets
   /// two rows, so that the panes don't jump from step to step.
-  func messageRows(width: Int, height: Int) -> Int {
-    let log = CommandLogView(state: state).height + RoleBar(state: state).height
+  var messageRows: Int {
     guard state.sceneStage == nil else {
       let notice = state.notice.map { TextWidth.wrapped($0.text, columns: width - 2).count } ?? 0
-      return log + min(notice, 2)
+      return dockRows + min(notice, 2)
     }
-    guard isFlexible else {
-      let isLong = state.guidedPace != nil || state.notice?.isSmallStep == true && width < 140
-      return log + (isLong ? 2 : 1)
-    }
-    let keptRows = captionRows(width: width, height: height) > 0 ? 0 : 1
-    return log + keptRows + coveredRows(width: width, height: height)
+    guard !isFlexible else { return dockRows + keptRows + coveredRows }
+    let hasCaption = state.guidedPace != nil && storyRows == 0
+    let hasLongNotice = state.notice?.isSmallStep == true && width < 140
+    return dockRows + (hasCaption || hasLongNotice ? 2 : 1)
   }
 
-  /// Under a picture, a row is taken only while a text needs it.
-  private var isFlexible: Bool { state.showsPicture && !state.narration.hidesTabs }
+  /// Whether a row is taken only while a text needs it.
+  private var isFlexible: Bool { storyRows > 0 || state.showsPicture && !state.narration.hidesTabs }
 
-  /// The rows that the message takes from a picture.
-  func coveredRows(width: Int, height: Int) -> Int {
-    guard state.sceneStage == nil else {
-      return messageRows(width: width, height: height) - RoleBar(state: state).height
-    }
-    guard isFlexible else { return 0 }
-    let isCaptionAbove = captionRows(width: width, height: height) > 0
-    guard let text = state.notice?.text ?? (isCaptionAbove ? nil : caption?.text) else { return 0 }
-    return (isCaptionAbove ? 1 : 0) + (TextWidth.of(text) > width - 2 ? 1 : 0)
+  /// A short screen has its suggestion above LAST, and so keeps no row for it.
+  private var keptRows: Int {
+    let needsRow = storyRows == 0 || suggestsBelow && !state.showsPicture
+    return needsRow || height >= Self.heightForOwnRow ? 1 : 0
   }
 
-  func render(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
+  /// The rows that the message takes from the view. A picture is planned as if it had them.
+  var coveredRows: Int {
+    guard state.sceneStage == nil else { return messageRows - RoleBar(state: state).height }
+    guard isFlexible, let text = state.notice?.text ?? (storyRows > 0 ? nil : state.caption?.text)
+    else { return suggestsBelow ? 1 - keptRows : 0 }
+    return (TextWidth.of(text) > width - 2 ? 2 : 1) - keptRows
+  }
+
+  /// - Parameter spareRow: the row above LAST, if that is free.
+  func render(
+    into frame: inout MainScreen.Frame, layout: ScreenLayout, spareRow: Rect, theme: Theme
+  ) {
     let log: CommandLogView = CommandLogView(state: state)
     let bar = RoleBar(state: state)
     let (above, barPlace) = layout.message.cut(bottom: bar.height)
@@ -63,15 +79,16 @@ struct Footer {
     if let notice = state.notice {
       render(notice.text, theme[notice.role], into: &frame, in: message, theme)
     }
-    if !layout.caption.isEmpty {
-      renderAbove(into: &frame, in: layout.caption, theme)
-    } else if state.notice == nil, let caption {
+    if state.notice == nil, storyRows == 0, let caption = state.caption {
       render(caption, into: &frame, in: message, theme)
+    } else if message.isEmpty || keptRows == 0 && isFlexible && !suggestsBelow {
+      renderPresent(into: &frame, in: spareRow.inset(horizontal: 1), theme)
     } else if state.notice == nil {
       renderPresent(into: &frame, in: message, theme)
     }
     let hints =
-      state.isInShell ? ShellView(state: state).hints(theme.glyphs) : state.hints(theme.glyphs)
+      state.isInShell
+      ? ShellView(state: state).hints(theme.glyphs) : state.footerHints(theme.glyphs)
     let places = HintLine(hints)
       .render(into: &frame.buffer, in: layout.hints, theme: theme)
     for (hint, area) in places { frame.geometry.hints[hint.number] = area }
@@ -81,31 +98,6 @@ struct Footer {
   private func place(ofHeight height: Int, under stage: Rect, above limit: Int) -> Rect? {
     let place = Rect(x: stage.x, y: stage.bottom + 1, width: stage.width, height: height)
     return !stage.isEmpty && place.bottom <= limit ? place : nil
-  }
-
-  /// A request that is stepped through has its own text, and is in the past.
-  private var isSilent: Bool {
-    state.isBlind || state.isOnCall || !state.observation.violations.isEmpty
-      || state.screen == .trace && state[TraceScreen.self].isFollowingRequest
-  }
-
-  private var caption: Statement? {
-    // After a pause or a jump, what is wrong now matters more than the last step.
-    let isCurrent = state.isRunning || state.guidedPace?.lit != nil || state.snapshot.health.isWell
-    return isSilent || !isCurrent ? nil : state.guidedPace?.caption(in: state.timeline.world)
-  }
-
-  /// The last step, with a label like those of NOW and NEXT. Between stories, a suggestion.
-  private func renderAbove(into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme) {
-    guard let caption else {
-      return renderPresent(into: &frame, in: rect.row(rect.height - 1).inset(horizontal: 1), theme)
-    }
-    let isShort = TextWidth.of(caption.text) <= rect.width - OutlookLines.labelWidth
-    let (label, text) = (isShort ? rect.row(rect.height - 1) : rect).cut(
-      left: OutlookLines.labelWidth)
-    let style = Style(foreground: theme[.changed].foreground, attributes: [.bold, .reverse])
-    frame.buffer.spans([Span(" LAST ", style)], in: label)
-    render(caption, into: &frame, in: text, theme)
   }
 
   private func render(
@@ -128,7 +120,7 @@ struct Footer {
   /// NOW and NEXT in one line, from the longest form to the shortest. Empty if nothing is wrong.
   private var outlook: [Statement] {
     let health = state.snapshot.health
-    guard !isSilent, !state.isBooting, !health.isWell, !state.isQuizzing else { return [] }
+    guard !state.isSilent, !state.isBooting, !health.isWell, !state.isQuizzing else { return [] }
     let next = state.next
     guard state.showsOutlook, let countdown = next.countdown(at: state.timeline.now),
       let words = next.sentences.last
@@ -141,6 +133,7 @@ struct Footer {
   /// Describes what is wrong, and suggests what to try. In a single row the suggestion comes first,
   /// because the header names the trouble too.
   private func renderPresent(into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme) {
+    guard !rect.isEmpty else { return }
     let (words, hint) = proposal(theme)
     frame.statements += hint.map { [$0] } ?? []
     let forms = frame.hasOutlook ? [] : outlook
@@ -149,7 +142,9 @@ struct Footer {
       forms.first { TextWidth.of($0.text) <= columns } ?? (columns == rect.width ? forms.last : nil)
     guard let present = fitting else {
       let greeting = state.isNew ? greeting(columns: rect.width - words.width) : ""
-      frame.buffer.spans([Span(greeting, theme[.info])] + words, in: rect)
+      let line = Box.text([[Span(greeting, theme[.info])] + words])
+      Layout(line, in: rect, ellipsis: theme.glyphs.ellipsis).render(
+        into: &frame.buffer, theme: theme)
       return
     }
     frame.statements.append(present)
@@ -175,17 +170,10 @@ struct Footer {
     if let broken = state.observation.violations.first {
       return ([Span("\(broken.rule): \(broken.evidence)", theme[.error])], nil)
     }
-    guard state.overlays.isEmpty, !state.isInShell, state.lesson == nil, state.session.drill == nil,
-      !isSilent, !isStoryPlaying, RoleBar(state: state).height == 0, let hint = state.hint
-    else { return ([], nil) }
+    guard state.isSuggesting, let hint = state.hint else { return ([], nil) }
     return (
-      [Span("Try: ", theme[.hintKey]), Span(state.keys.naming(hint.text), theme[.text])], hint
+      [Span("Try: ", theme[.hintKey]), Span(state.keys.naming(hint.text), theme[.hint])], hint
     )
-  }
-
-  private var isStoryPlaying: Bool {
-    guard state.isRunning, let pace = state.guidedPace else { return false }
-    return pace.isHolding || state.session.outlook.hasNews
   }
 
   /// The longest greeting for new users that fits.
@@ -198,5 +186,35 @@ struct Footer {
       state.offersTour ? [state.keys.naming("New to Kubernetes? Press I for the tour. ")] : []
     return (offer + forms).first { $0.count <= columns } ?? ""
   }
+}
 
+extension AppState {
+  /// A request that is stepped through has its own text, and is in the past.
+  fileprivate var isSilent: Bool {
+    isBlind || isOnCall || !observation.violations.isEmpty
+      || screen == .trace && self[TraceScreen.self].isFollowingRequest
+  }
+
+  /// Whether this is a moment to suggest what to try.
+  var isSuggesting: Bool {
+    let isLed = lesson != nil || session.drill != nil || RoleBar(state: self).height > 0
+    return overlays.isEmpty && !isInShell && !isLed && !isSilent && !isStoryPlaying
+  }
+
+  private var isStoryPlaying: Bool {
+    guard isRunning, let pace = guidedPace else { return false }
+    return pace.isHolding || session.outlook.hasNews
+  }
+
+  /// The guided pace's words for its step, while they are fresh and true.
+  var caption: Statement? {
+    // After a pause or a jump, what is wrong now matters more than the last step.
+    let isCurrent = isRunning || guidedPace?.lit != nil || snapshot.health.isWell
+    return isSilent || !isCurrent ? nil : guidedPace?.caption(in: timeline.world)
+  }
+}
+
+extension [Statement] {
+  /// The first form that fits, or else the last.
+  func fitting(_ columns: Int) -> Statement? { first { TextWidth.of($0.text) <= columns } ?? last }
 }

@@ -6,17 +6,21 @@ import Lessons
 import TerminalCore
 import Widgets
 
-/// The top line: the clock, the speed and the cluster's health.
+/// The top line: the clock, the cluster's health, the tabs, users' requests and the faults.
 struct Header {
   let state: AppState
+  /// Whether NOW says what is wrong, so that one word on convergence is enough.
+  let isBrief: Bool
+
+  /// Where the tabs start if there is room, so that they stay still while the words before them change.
+  private static let tabsColumn: Int = 42
 
   func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
     let left: [StatusLine.Segment] = left(theme)
     func right(_ verb: String) -> [StatusLine.Segment] {
       state.isBlind ? [] : self.right(theme, verb: verb)
     }
-    // Don't count the revision and the seed, which are dropped to fit the convergence status.
-    let used: Int = (left + right("")).filter { $0.priority > 3 }.reduce(2) {
+    let used: Int = (left + right("")).reduce(2) {
       $0 + $1.spans.width + 2
     }
     let (status, verdict) = convergence(columns: rect.width - used, theme)
@@ -29,10 +33,21 @@ struct Header {
     let spare = rect.width - used - (status.first?.spans.width ?? 0)
     let words =
       state.snapshot.health.reach?.isAssumed == true
-      ? [" assumed", "?"] : [rect.width >= 100 ? " succeed" : " ok", " ok"]
+      ? [" assumed", "?"] : [rect.width >= 150 ? " succeed" : " ok", " ok"]
     let verb = words.first { $0.count + ($0.count > 3 ? "test ".count : 0) <= spare } ?? ""
-    StatusLine(left: left + status, right: right(verb))
+    let gap = StatusLine(left: left + status, right: right(verb))
       .render(into: &frame.buffer, in: rect, theme: theme)
+    guard !state.isBlind, !state.narration.hidesTabs else { return }
+    let indent = rect.width >= 140 ? max(Self.tabsColumn - gap.x, 1) : 1
+    TabRow(active: activeTab).render(into: &frame, in: gap.cut(left: indent).rest, theme: theme)
+  }
+
+  private var activeTab: ScreenID {
+    switch state.screen {
+    case .history: state[HistoryScreen.self].origin
+    case .trace: state[TraceScreen.self].tab
+    default: state.screen
+    }
   }
 
   private func has(_ part: Scene.Stage.Part) -> Bool { state.sceneStage?.has(part) ?? true }
@@ -67,11 +82,14 @@ struct Header {
       ]
       role = .warn
     }
+    if isBrief, !items.isEmpty { forms = [(Statement("not converged"), [])] }
     guard let (own, troubles) = forms.first(where: { TextWidth.of($0.own.text) <= columns }) else {
       return ([], [])
     }
     return (
-      [StatusLine.Segment([Span(own.text, theme[role])], priority: 6)],
+      [
+        StatusLine.Segment([Span(own.text, Style(foreground: theme[role].foreground))], priority: 6)
+      ],
       [own] + troubles.map(\.statement)
     )
   }
@@ -87,7 +105,7 @@ struct Header {
       mode = Span(
         "\(glyphs.running) \(state.guidedPace == nil ? "RUN" : "GUIDED")", theme[.ok].adding(.bold))
     } else {
-      mode = Span("\(glyphs.paused) PAUSE", theme[.warn].adding(.bold))
+      mode = Span("\(glyphs.paused) PAUSE", theme[.title].adding(.bold))
     }
     var segments = [
       StatusLine.Segment([mode], priority: 9),
@@ -136,9 +154,8 @@ struct Header {
       ? preciseClockText(state.timeline.now) : clockText(state.timeline.now)
   }
 
-  /// How many test requests succeed at the worst entrance, now and over the last minute.
+  /// How many test requests succeed at the worst entrance.
   private func requests(_ theme: Theme, verb: String) -> [StatusLine.Segment] {
-    let recent = state.track.moments(upTo: state.timeline.now, seconds: 60)
     guard has(.requests), let reach = state.snapshot.health.reach else { return [] }
     let (percent, isWide) = (reach.percent, verb.count > " ok".count)
     let name = TextWidth.truncated(
@@ -146,22 +163,13 @@ struct Header {
     func style(_ percent: Int) -> Style {
       Style(foreground: theme[percent == 100 ? .ok : .error].foreground)
     }
-    let sparks = theme.glyphs.sparks
-    let bars = stride(from: recent.startIndex, to: recent.endIndex, by: 10).compactMap {
-      first -> Span? in
-      recent[first...].prefix(10).compactMap(\.requests).min().map {
-        Span(String(sparks[max($0 * (sparks.count - 2) / 100, 1)]), style($0))
-      }
-    }
     return [
       StatusLine.Segment(
         [
           Span((percent < 100 ? name + " " : "") + (isWide ? "test requests " : "requests ")),
           Span("\(percent)%", style(percent).adding(.bold)), Span(verb),
         ],
-        priority: 7),
-      StatusLine.Segment(
-        [Span(String(repeating: " ", count: max(6 - bars.count, 0)))] + bars, priority: 3),
+        priority: 7)
     ]
   }
 
@@ -196,10 +204,6 @@ struct Header {
     guard state.sceneStage == nil else { return segments }
     let faults = Span(state.faultsText, theme[state.faultsRole])
     segments.append(StatusLine.Segment([faults], priority: 5))
-    segments.append(
-      StatusLine.Segment([Span("rev \(observation.revision)", theme[.dim])], priority: 2))
-    segments.append(
-      StatusLine.Segment([Span("seed \(observation.seed)", theme[.dim])], priority: 3))
     return segments
   }
 }

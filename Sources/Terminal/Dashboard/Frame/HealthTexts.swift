@@ -10,7 +10,7 @@ extension AppState {
     return exits.isEmpty ? "no faults" : "\(exits.count) down"
   }
 
-  var faultsRole: Role { observation.faults.isEmpty && exits.isEmpty ? .dim : .warn }
+  var faultsRole: Role { observation.faults.isEmpty && exits.isEmpty ? .dim : .error }
 
   /// The control plane processes that exited on their own and have not restarted yet, with their
   /// exit messages.

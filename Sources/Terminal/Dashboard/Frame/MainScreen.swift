@@ -22,17 +22,17 @@ public enum MainScreen {
     /// Whether NOW has the colour that means that all is well.
     package var isGreen: Bool = false
     @Shared package var next: NextWords? = nil
+    /// The words of its pictures, where their layouts have put them.
+    package var words: [Layout.Words] = []
     /// The rows of the actions, from the top.
     package var actions: [ActionLog.Row] = []
   }
 
   /// Renders the screen, or a one-line message if the size is too small.
   ///
-  /// - Parameters:
-  ///   - keepsTabs: whether the row of tabs stays even where the picture would take it.
-  ///   - spare: an old buffer whose memory can be reused.
+  /// - Parameter spare: an old buffer whose memory can be reused.
   public static func render(
-    _ state: AppState, width: Int, height: Int, theme: Theme, keepsTabs: Bool = false,
+    _ state: AppState, width: Int, height: Int, theme: Theme,
     reusing spare: consuming CellBuffer? = nil
   ) -> Frame {
     if let banner: LessonBanner = LessonBanner(state, width: width, height: height) {
@@ -54,19 +54,16 @@ public enum MainScreen {
         align: .center, ellipsis: theme.glyphs.ellipsis)
       return frame
     }
-    let footer = Footer(state: state)
+    let footer = Footer(state: state, width: width, height: height)
     let layout = ScreenLayout(
       width: width, height: height,
-      messageRows: state.narration.hidesMessages
-        ? 0 : footer.messageRows(width: width, height: height),
-      captionRows: footer.captionRows(width: width, height: height), isPicture: state.showsPicture,
-      hasTimeline: state.sceneStage == nil,
-      hasTabs: !state.narration.hidesTabs && (keepsTabs || !state.showsPicture || height >= 28))
-    var canvas = Canvas(
-      context: ScreenContext(state), frame: frame, theme: theme, style: layout.style)
-    canvas.coveredRows = footer.coveredRows(width: width, height: height)
+      messageRows: state.narration.hidesMessages ? 0 : footer.messageRows,
+      storyRows: footer.storyRows, isPicture: state.showsPicture,
+      hasTimeline: state.sceneStage == nil)
+    var canvas = Canvas(context: ScreenContext(state), frame: frame, theme: theme)
+    canvas.coveredRows = footer.coveredRows
     frame.buffer = CellBuffer(width: 0, height: 0)
-    renderView(state, &canvas, layout)
+    renderView(state, footer, &canvas, layout)
     frame = canvas.frame
     // Keep overlays above the notice line.
     let area = Rect(x: 0, y: 1, width: width, height: layout.message.y - 1)
@@ -79,16 +76,19 @@ public enum MainScreen {
       }
     }
     if !state.narration.hidesPrompt {
-      Footer(state: state).renderPrompt(into: &frame, layout: layout, theme: theme)
+      footer.renderPrompt(into: &frame, layout: layout, theme: theme)
     }
     return frame
   }
 
-  /// Draws everything below the overlays: the header, tabs, view and footer.
-  private static func renderView(_ state: AppState, _ canvas: inout Canvas, _ layout: ScreenLayout)
-  {
+  /// Draws everything below the overlays: the header, the three lines, the view and the footer.
+  private static func renderView(
+    _ state: AppState, _ footer: Footer, _ canvas: inout Canvas, _ layout: ScreenLayout
+  ) {
     let theme = canvas.theme
-    Header(state: state).render(into: &canvas.frame, in: layout.header, theme: theme)
+    Header(state: state, isBrief: !layout.story.isEmpty)
+      .render(into: &canvas.frame, in: layout.header, theme: theme)
+    let spareRow = StoryLines(state: state).render(&canvas, in: layout.story)
     let shell = ShellView(state: state)
     let (main, below) = layout.main.cut(
       bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
@@ -101,21 +101,13 @@ public enum MainScreen {
         state, &canvas,
         in: Rect(x: 0, y: 1, width: layout.header.width, height: bottom - 1))
     } else {
-      if !layout.screens.isEmpty {
-        let tab =
-          state.screen == .history
-          ? state[HistoryScreen.self].origin
-          : state.screen == .trace ? state[TraceScreen.self].tab : state.screen
-        canvas.frame.geometry.screens = TabRow(active: tab)
-          .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
-      }
       canvas.frame.geometry.view = main
       if below.isEmpty || !main.isEmpty { state.openScreen.render(&canvas, in: main) }
       TimelineStrip(state: state).render(&canvas, in: layout.strip)
     }
     if !below.isEmpty { canvas.frame.buffer.fill(below, theme.base) }
     shell.render(&canvas, in: below)
-    Footer(state: state).render(into: &canvas.frame, layout: layout, theme: theme)
+    footer.render(into: &canvas.frame, layout: layout, spareRow: spareRow, theme: theme)
   }
 
   private static func render(

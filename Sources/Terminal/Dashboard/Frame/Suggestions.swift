@@ -32,12 +32,13 @@ extension AppState {
       PodHealth(status: $0.status, isReady: $0.state.isReady) == .failing
     }
     let isMoving = session.outlook.entry.map { !$0.isRepeat && !$0.step.isTrouble } ?? false
+    let losesRequests = health.reach?.percent ?? 100 < 100
     if !health.isWell, observation.faults.isEmpty, observation.alarms.isEmpty, !isComparing,
-      !isFailing, isMoving
+      !isFailing, !losesRequests, isMoving
     {
       return Statement("press N to see what happens next")
     }
-    if !health.outstanding.isEmpty && !isComparing || health.reach?.percent ?? 100 < 100 {
+    if !health.outstanding.isEmpty && !isComparing || losesRequests {
       guard case .workload(let workload, _)? = health.main else {
         return Statement("press C to see what is wrong, and what repairs it")
       }

@@ -1,40 +1,46 @@
 import TerminalCore
 
-/// The row of view tabs.
+/// The views' tabs, in the header. Up to five have their own, and the others are behind "More".
 struct TabRow {
   let active: ScreenID
 
-  /// Draws the tabs with the longest titles that fit. Returns the area of each tab.
-  func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> [ScreenID: Rect] {
-    var places: [ScreenID: Rect] = [:]
-    let style = fittingStyle(rect.width)
-    var x = rect.x
-    for screen in ScreenID.allCases {
-      let isActive = screen == active
-      let title =
-        style == .bare && !isActive ? "" : style == .full ? screen.title : screen.shortTitle
-      let pad = style == .full ? " " : ""
-      let start = x
-      let ground = theme[isActive ? .tabActive : .tab]
-      x += buffer.text(
-        pad + screen.key, x: x, y: rect.y,
-        style: isActive ? ground : theme[.hintKey].on(ground.background), clip: rect)
-      if !title.isEmpty {
-        x += buffer.text(" " + title + pad, x: x, y: rect.y, style: ground, clip: rect)
-      }
-      places[screen] = Rect(x: start, y: rect.y, width: x - start, height: 1)
-      x += 1
+  private static let ownTabs: Int = 5
+
+  /// Draws the longest form that fits.
+  func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
+    let current = active.key.isEmpty ? [] : [active]
+    let leastTabs = 2
+    var forms: [(tabs: [ScreenID], more: (keys: String, title: String))] = []
+    for count in (leastTabs...Self.ownTabs).reversed() {
+      let own = Array(ScreenID.allCases.prefix(count))
+      forms.append((own + current.filter { !own.contains($0) }, ("\(count + 1)-0", "More")))
     }
-    return places
+    forms += [(current.filter { $0 != .overview }, ("1-0", "Views")), ([], ("1-0", "Views"))]
+    let form = forms.first { tabs, more in
+      tabs.reduce(more.keys.count + more.title.count + 4) { $0 + $1.title.count + 4 } <= rect.width
+    }
+    guard let (tabs, more) = form else { return }
+    var rest = rect
+    func draw(_ key: String, _ title: String, isActive: Bool) -> Rect {
+      let style = theme[isActive ? .tabActive : .tab]
+      let keyStyle = isActive ? style : theme[.hintKey].on(style.background)
+      let width = frame.buffer.spans(
+        [Span(" " + key, keyStyle), Span(" \(title) ", style)], in: rest)
+      defer { rest = rest.cut(left: width).rest }
+      return rest.cut(left: width).left
+    }
+    for screen in tabs {
+      let place = draw(screen.key, screen.title, isActive: screen == active)
+      frame.geometry.screens[screen] = place
+    }
+    let place = draw(more.keys, more.title, isActive: false)
+    frame.geometry.moreViews = place
   }
+}
 
-  private enum Style { case full, short, bare }
-
-  private func fittingStyle(_ width: Int) -> Style {
-    func needed(_ title: (ScreenID) -> Int, pad: Int) -> Int {
-      ScreenID.allCases.reduce(-1) { $0 + 2 + title($1) + 2 * pad + 1 }
-    }
-    if needed({ TextWidth.of($0.title) }, pad: 1) <= width { return .full }
-    return needed({ TextWidth.of($0.shortTitle) }, pad: 0) <= width ? .short : .bare
+extension MenuItem {
+  /// The menu behind "More".
+  static var views: [MenuItem] {
+    ScreenID.allCases.map { MenuItem($0.key.unicodeScalars.first, $0.title, .intent(.view($0))) }
   }
 }

@@ -87,7 +87,7 @@ enum KeyMap {
         .podShell),
       Entry("workstation", "Terminal", cluster, [.char("$")], [.main, .popup], .workstation),
       Entry("leave-shell", "Leave the shell", cluster, [.ctrl("]")], [.main], .leaveShell),
-      Entry("prompt", "Command", cluster, [.char(":")], [.main, .popup], priority: 7, .prompt),
+      Entry("prompt", "Command", cluster, [.char(":")], [.main, .popup], priority: 8, .prompt),
 
       Entry("up", "Up", view, [.up, .char("k")], [.main, .popup], .move(.up)),
       Entry("down", "Down", view, [.down, .char("j")], [.main, .popup], .move(.down)),

@@ -5,21 +5,12 @@ import Widgets
 /// Mouse handling: clicks and drags.
 extension AppState {
   func row(at point: Point) -> RowID? {
-    if let component = component(at: point) { return component }
-    if let spot = geometry.spots.first(where: { $0.rect.contains(point) }) {
+    if let spot = geometry.spots.last(where: { $0.rect.contains(point) }) {
       return row(spot.pane, spot.index)
     }
     guard let pane = pane(at: point), let index = geometry.tables[pane]?.row(at: point)
     else { return nil }
     return row(pane, index)
-  }
-
-  private func component(at point: Point) -> RowID? {
-    guard screen == .overview,
-      let row = geometry.components.first(where: { $0.key.contains(point) })?.value,
-      case .control(let role, _) = row, PaneRows.controlRoles.contains(role)
-    else { return nil }
-    return row
   }
 
   private func pane(at point: Point) -> Pane? {
@@ -50,6 +41,7 @@ extension AppState {
     if let tab = geometry.screens.first(where: { $0.value.contains(point) }) {
       return show(tab.key)
     }
+    if geometry.moreViews.contains(point) { return open(.views) }
     let before = selectedRow
     pick(point)
     // Clicking the selected row opens it.
@@ -71,12 +63,7 @@ extension AppState {
       focus = tab.key
       return
     }
-    if let component = component(at: point) {
-      focus = .control
-      cursors[.control].id = component
-      return settleCursors()
-    }
-    if let spot = geometry.spots.first(where: { $0.rect.contains(point) }) {
+    if let spot = geometry.spots.last(where: { $0.rect.contains(point) }) {
       focus = spot.pane
       return select(spot.pane, index: spot.index)
     }

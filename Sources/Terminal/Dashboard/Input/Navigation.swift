@@ -25,40 +25,23 @@ extension AppState {
   /// Selects the nearest item that is drawn in a direction. Returns false unless the focus is on a
   /// picture that shows its selection.
   mutating func moveInPicture(_ direction: Intent.Direction) -> Bool {
-    guard overlays.isEmpty, [.overview, .etcd].contains(screen), !isBlind,
+    guard overlays.isEmpty, [.overview, .topology, .etcd].contains(screen), !isBlind,
       geometry.tables[focus] == nil, !focus.followsNewest
     else { return false }
-    var seen: Set<Int> = []
-    let spots = geometry.spots.filter {
-      $0.pane == focus && !$0.rect.isEmpty && seen.insert($0.index).inserted
+    let arrows = PictureArrows(geometry.spots)
+    let selected = ScreenGeometry.Spot.Item(pane: focus, index: cursor(focus).index)
+    guard let here = arrows.spots.first(where: { $0.item == selected }) else { return false }
+    let move = arrows.move(from: here, direction, after: cursors.lastArrow)
+    cursors.lastArrow = move
+    if let move {
+      focus = move.to.pane
+      select(move.to.pane, index: move.to.index)
+      return true
     }
-    guard let here = spots.first(where: { $0.index == cursor(focus).index })?.rect else {
-      return false
-    }
+    // Without machines, the picture may have left rows out, or have a pane beside it.
+    guard !arrows.spots.contains(where: \.isMachine) else { return true }
     let isVertical = direction == .up || direction == .down
-    let candidates = spots.compactMap { spot -> (cost: Int, index: Int)? in
-      let rect = spot.rect
-      let gaps: [Intent.Direction: Int] = [
-        .up: here.y - rect.bottom, .down: rect.y - here.bottom, .left: here.x - rect.right,
-        .right: rect.x - here.right,
-      ]
-      guard let ahead = gaps[direction], ahead >= 0 else { return nil }
-      let sides: [Intent.Direction] = isVertical ? [.left, .right] : [.up, .down]
-      let aside = sides.compactMap { gaps[$0].map { max($0 + 1, 0) } }.max() ?? 0
-      // A cell is twice as high as it is wide, and staying in line counts for more than nearness.
-      let cost = isVertical ? ahead * 2 + aside * 3 : ahead + aside * 30
-      return (cost * 100 + abs(rect.x - here.x) / 4 + abs(rect.y - here.y), spot.index)
-    }
-    if let nearest = candidates.min(by: { $0 < $1 }) {
-      select(focus, index: nearest.index)
-    } else if spots.count < rowCount(focus) {
-      return false
-    } else if !isVertical {
-      focus = neighbour(direction == .left ? -1 : 1)
-    } else if focus == .nodes, direction == .down {
-      moveFocus(1)
-    }
-    return true
+    return isVertical && arrows.spots.count >= rowCount(focus)
   }
 
   /// Moves to the popup's next selectable line, or scrolls by one line if there is none. Left and

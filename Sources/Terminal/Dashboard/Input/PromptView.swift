@@ -45,8 +45,7 @@ extension Footer {
       x: line.x, y: line.y - shown.count - 1, width: line.width, height: shown.count + 1)
     frame.buffer.fill(area, theme.base)
     let inner: Rect = PaneFrame(
-      title: "Enter runs \(counted(count, "command")), Esc cancels", key: "", isFocused: true,
-      style: .rules
+      title: "Enter runs \(counted(count, "command")), Esc cancels", isFocused: true
     )
     .render(into: &frame.buffer, in: area, theme: theme)
     for (row, text) in shown.enumerated() {

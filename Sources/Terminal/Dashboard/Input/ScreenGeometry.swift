@@ -6,9 +6,18 @@ import Widgets
 struct ScreenGeometry: Sendable, Hashable {
   /// A clickable item that is not a table row.
   struct Spot: Sendable, Hashable {
+    struct Item: Sendable, Hashable {
+      let pane: Pane
+      let index: Int
+    }
+
     let pane: Pane
     let index: Int
     let rect: Rect
+    /// A machine's card holds other spots.
+    var isMachine: Bool = false
+
+    var item: Item { Item(pane: pane, index: index) }
   }
 
   var panes: [Pane: Rect] = [:]
@@ -25,14 +34,16 @@ struct ScreenGeometry: Sendable, Hashable {
   var sheetOffset = 0
   /// How many of the sheet's columns don't fit in its width.
   var sheetHidden = 0
-  /// If spots overlap, the smaller ones come first.
+  /// In the order of drawing, so that a later one lies on top of an earlier one.
   var spots: [Spot] = []
-  /// The labels of the components in a picture.
-  var components: [Rect: RowID] = [:]
   /// The moves of a role, or the options of the quiz.
   var choices: [Rect: Int] = [:]
   /// The tabs of the views.
   var screens: [ScreenID: Rect] = [:]
+  /// The tab that opens the list of all views.
+  var moreViews: Rect = .zero
+  /// The rows of LAST, NOW and NEXT.
+  var story: Rect = .zero
   /// Whether the caches are drawn beside the controllers.
   var hasCaches = false
   /// The track of the timeline strip.
@@ -60,19 +71,24 @@ struct ScreenGeometry: Sendable, Hashable {
   var lessonCommands: [Rect: String] = [:]
   /// Where a lesson's screen shows the cluster, and not the narration, in the same coordinates.
   var evidence: [Rect] = []
+  /// The texts of a scene's focus that are not shown, and the rows of lists that have them.
+  var missingFocus: [String] = []
+  var focusRows: [String: [FocusSearch.Row]] = [:]
 }
 
 extension AppState {
   /// Stores a frame's geometry. Returns true if that changed the cursors or hints, so that the
   /// frame must be drawn again.
   mutating func adopt(_ new: ScreenGeometry) -> Bool {
-    guard new != geometry else { return false }
+    guard new != geometry || narration.focusSearch != nil else { return false }
     let before = (cursors, openScreen.hints(ScreenContext(self)))
     let isResized = new.view.width != geometry.view.width || new.view.height != geometry.view.height
     geometry = new
     // A wide overview has more rows.
     if isResized, screen == .overview { readRows() }
     settleCursors()
-    return isResized || before != (cursors, openScreen.hints(ScreenContext(self)))
+    // A new size may change the rows, so the search waits for the next frame.
+    return isResized || followFocusSearch()
+      || before != (cursors, openScreen.hints(ScreenContext(self)))
   }
 }

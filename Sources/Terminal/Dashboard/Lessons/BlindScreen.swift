@@ -20,8 +20,7 @@ struct BlindScreen {
 
   static func render(_ state: AppState, _ canvas: inout Canvas, in rect: Rect) {
     let frame: PaneFrame = PaneFrame(
-      title: state.isOnCall ? "Commands" : "On call", key: "", isFocused: true, style: .rules,
-      subtitle: [])
+      title: state.isOnCall ? "Commands" : "On call", isFocused: true)
     let theme: Theme = canvas.theme
     let inner: Rect = frame.render(into: &canvas.frame.buffer, in: rect, theme: theme).inset(
       horizontal: 1)

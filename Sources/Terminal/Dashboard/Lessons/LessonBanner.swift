@@ -35,7 +35,7 @@ struct LessonBanner {
     let fills: Bool = spare < 3
     let isStaged = state.sceneStage != nil
     // A phone has rows to spare, and needs them.
-    let isPhone = isStaged && width < 70
+    let isPhone = isStaged && width < 70 || width < ScreenLayout.minimum.width
     let isBrief = !isTall && !isStaged && player.phase == .running
     var most = min(spare, isPhone ? 12 : 8)
     if isBrief { most = 2 }
@@ -105,7 +105,8 @@ struct LessonBanner {
       let top: Int = rows + (below.isBig ? height - inner : 0)
       if !state.isBlind {
         frame.geometry.evidence = [
-          Rect(x: 0, y: top, width: width, height: 1), body.geometry.view.lowered(by: top),
+          Rect(x: 0, y: top, width: width, height: 1), body.geometry.story.lowered(by: top),
+          body.geometry.view.lowered(by: top),
         ]
         if state.overlays.isEmpty { state.lightFocus(in: &frame, top: top, theme: theme) }
       }
@@ -114,6 +115,10 @@ struct LessonBanner {
     }
     renderTitle(into: &frame, theme: theme)
     renderText(into: &frame, theme: theme)
+    if state.narration.focusSearch != nil, state.overlays.isEmpty {
+      let missing = state.sceneFocus.filter { !state.isShown($0, in: frame) }
+      frame.geometry.missingFocus = missing.map(\.text)
+    }
     if isTall {
       let rule: String = String(repeating: String(theme.glyphs.box.horizontal), count: width)
       frame.buffer.text(rule, x: 0, y: rows - 1, style: theme[.border])

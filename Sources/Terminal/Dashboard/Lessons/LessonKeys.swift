@@ -14,6 +14,9 @@ struct NarrationState: Sendable {
   /// The user's layout of the overview, while a scene has its own.
   var ownLayout: OverviewLayout?
 
+  /// Nil once the scene's focus is in sight, or cannot be.
+  var focusSearch: FocusSearch?
+
   /// The user has moved the selection, so even a stage shows it.
   var showsSelection: Bool = false
   /// A picture for a slide or a web page marks nothing as selected.
@@ -26,6 +29,7 @@ struct NarrationState: Sendable {
 
   // The banner sets these on the copy of the state that draws the dashboard below it.
   var isAbove: Bool = false
+  var isUnderBoard: Bool = false
   var hidesTabs: Bool = false
   var hidesMessages: Bool = false
   /// The command line is drawn later, on top of the whole frame.
@@ -49,7 +53,7 @@ extension AppState {
   }
 
   var leastWidth: Int {
-    sceneStage != nil && screen == .overview ? StageView.narrowest : ScreenLayout.minimum.width
+    showsPicture ? ScreenLayout.leastPictureWidth : ScreenLayout.minimum.width
   }
 
   var banner: LessonBanner? {

@@ -4,22 +4,21 @@ import Lessons
 import Manifests
 import Session
 import TerminalCore
-import Themes
 
 /// A lesson as one web page: the frames that the dashboard draws, and the scenes' texts.
 package struct LessonPage {
   /// Each distinct row of any frame, as JSON.
   private var rows: [String] = []
-  private var rowNumbers: [String: Int] = [:]
+  private var numbersOfRows: [String: Int] = [:]
   private var scenes: [JSONValue] = []
   private let lesson: Lesson
 
   private static let size: (width: Int, height: Int) = (80, 24)
+  /// A phone gets the picture's narrow form, with the rows that a page can spare.
+  private static let phoneSize: (width: Int, height: Int) = (46, 46)
   /// After so many steps, a scene skips to its result.
   private static let mostSteps: Int = 12
-  private static var base: Style {
-    Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false).base
-  }
+  private static var base: Style { AppState.pageTheme.base }
 
   /// Plays the whole lesson with its model solution.
   package init(_ lesson: Lesson) throws(ManifestProblem) {
@@ -39,6 +38,7 @@ package struct LessonPage {
   package var html: String {
     let head: JSONValue = .fields([
       "title": lesson.title, "command": lesson.startingCommand, "width": Int64(Self.size.width),
+      "phoneWidth": Int64(Self.phoneSize.width),
       "background": Int64(CellBuffer.pageColours(of: Self.base).background),
       "scenes": JSONValue.array(scenes),
     ])
@@ -67,24 +67,34 @@ package struct LessonPage {
     scenes.append(Self.texts(of: player, after: state.lesson, pictures: pictures))
   }
 
-  /// The screen between the lesson's text and its keys.
   private mutating func picture(of state: inout AppState, caption: String) -> JSONValue {
     // A reader cannot move the selection, so it shows only where the scene has put it.
     if let scene = state.lesson?.scene {
       state.narration.isForSlide = scene.stage == nil && scene.focus.isEmpty && scene.keys.isEmpty
     }
+    let wide = rowNumbers(of: &state, dropsBlankRows: false)
+    var phone = state
+    phone.screenSize = Self.phoneSize
+    let narrow = phone.showsPicture ? rowNumbers(of: &phone, dropsBlankRows: true) : .null
+    return .fields(["caption": JSONValue.string(caption), "rows": wide, "phoneRows": narrow])
+  }
+
+  /// The rows of the screen between the lesson's text and its keys.
+  private mutating func rowNumbers(of state: inout AppState, dropsBlankRows: Bool) -> JSONValue {
     let buffer = state.renderOffScreen().buffer
-    let base = Self.base
-    var numbers: [JSONValue] = []
-    for y in min(state.banner?.rows ?? 0, buffer.height - 1)..<buffer.height - 1 {
-      let row = buffer.pageRuns(row: y, base: base)
-      if rowNumbers[row] == nil {
-        rowNumbers[row] = rows.count
-        rows.append(row)
-      }
-      numbers.append(.integer(Int64(rowNumbers[row] ?? 0)))
-    }
-    return .fields(["caption": JSONValue.string(caption), "rows": JSONValue.array(numbers)])
+    let blank = CellBuffer(width: buffer.width, height: 1, style: Self.base)
+      .pageRuns(row: 0, base: Self.base)
+    let first = min(state.banner?.rows ?? 0, buffer.height - 1)
+    var runs = (first..<buffer.height - 1).map { buffer.pageRuns(row: $0, base: Self.base) }
+    while dropsBlankRows, runs.last == blank { runs.removeLast() }
+    return .array(runs.map { .integer(Int64(number(of: $0))) })
+  }
+
+  private mutating func number(of row: String) -> Int {
+    if let known = numbersOfRows[row] { return known }
+    numbersOfRows[row] = rows.count
+    rows.append(row)
+    return rows.count - 1
   }
 
   // MARK: Texts

@@ -3,10 +3,9 @@ import Inspection
 import KubeAPI
 import Lessons
 import TerminalCore
-import Themes
 
 /// One thing that a scene points at. It is found in the drawn frame, so it works in any view.
-struct SceneFocus {
+struct SceneFocus: Sendable {
   /// The `pod` of `pod/web-1`; nil for plain text.
   let kind: String?
   let text: String
@@ -57,6 +56,12 @@ struct SceneFocus {
       }
     }
     return found
+  }
+
+  func isIn(_ line: String) -> Bool {
+    var buffer = CellBuffer(width: TextWidth.of(line), height: 1)
+    buffer.text(line, x: 0, y: 0)
+    return !matches(in: buffer, within: buffer.bounds).isEmpty
   }
 
   /// A quick test, because every frame searches every row.
@@ -116,7 +121,7 @@ extension AppState {
     (commands, notice, narration.stage) = (queued, nil, screen)
   }
 
-  /// Selects the first focus that is a row of the view, and scrolls to those that are out of sight.
+  /// Selects the first focus that is a row of the view, and starts to look for the others.
   mutating func pointAtFocus() {
     let targets: [SceneFocus] = sceneFocus
     for target in targets.reversed() {
@@ -126,50 +131,23 @@ extension AppState {
     }
     // Until the scene has run, a text may well not exist.
     guard lesson?.phase == .result || lesson?.scene.steps.isEmpty == true else { return }
-    // No scrolling brings it out from under a popup.
-    for (count, target) in targets.enumerated() where overlays.isEmpty && !shows([target]) {
-      scroll(to: targets.prefix(count).filter { shows([$0]) } + [target])
+    guard !targets.isEmpty else { return }
+    narration.focusSearch = FocusSearch(targets: targets.count, panes: screen.panes, focus: focus)
+  }
+
+  /// Acts on what the last frame has reported. Returns whether another must be drawn.
+  mutating func followFocusSearch() -> Bool {
+    guard var search = narration.focusSearch else { return false }
+    let action = search.next(after: geometry, cursors: cursors, focus: focus)
+    narration.focusSearch = search
+    switch action {
+    case .select(let row):
+      focus = row.pane
+      select(row.pane, index: row.index)
+    case .show(let pane): focus = pane
+    case .stop: narration.focusSearch = nil
     }
-  }
-
-  /// Pages through each pane from its end, and stays where all the targets are in sight.
-  private mutating func scroll(to targets: [SceneFocus]) {
-    let mostTries = 40
-    let before = (focus, cursors)
-    for pane in screen.panes {
-      // A small screen shows only the table that has the focus.
-      if geometry.panes[pane] == nil {
-        focus = pane
-        if shows(targets) { return }
-      }
-      // Each try draws a frame, so a pane that shows all its rows is left alone.
-      if let visible = geometry.rows[pane], rowCount(pane) > visible {
-        let page = max(visible / 2, 1)
-        for index in stride(from: rowCount(pane) - 1, through: 0, by: -page).prefix(mostTries) {
-          focus = pane
-          select(pane, index: index)
-          if shows(targets) { return }
-        }
-      }
-      (focus, cursors) = before
-    }
-  }
-
-  private mutating func shows(_ targets: [SceneFocus]) -> Bool {
-    let frame: MainScreen.Frame = renderOffScreen()
-    return targets.allSatisfy { isShown($0, in: frame) }
-  }
-
-  /// Draws a frame as the main loop would, at 80x24 if it has drawn none yet.
-  mutating func renderOffScreen() -> MainScreen.Frame {
-    if screenSize.width == 0 { screenSize = (80, 24) }
-    lookAhead { false }
-    let (width, height) = screenSize
-    let theme: Theme = Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false)
-    let frame: MainScreen.Frame = MainScreen.render(
-      self, width: width, height: height, theme: theme)
-    guard adopt(frame.geometry) else { return frame }
-    return MainScreen.render(self, width: width, height: height, theme: theme)
+    return narration.focusSearch != nil
   }
 
   func isShown(_ target: SceneFocus, in frame: MainScreen.Frame) -> Bool {
@@ -204,20 +182,23 @@ extension AppState {
     }
   }
 
-  /// A pod's tile does not bear its name, and a component's label may have a shorter one.
+  /// The frames of the boxes that the target names. A pod's tile does not bear its name, and a
+  /// component's box may have a shorter one.
   private func tiles(of target: SceneFocus, in geometry: ScreenGeometry) -> [Rect] {
-    let labels = geometry.components.filter {
-      guard case .control(let role, _) = $0.value else { return false }
-      return [target.text, "kube-" + target.text].contains(role.name)
-    }
-    return Array(labels.keys)
-      + geometry.spots.filter {
-        guard case .pod(let uid)? = row($0.pane, $0.index) else { return false }
-        return observation.pods[uid]?.key.name == target.text && !$0.rect.isEmpty
-      }.map(\.rect)
+    let rows: PaneRows = rows
+    let text = target.text.lowercased()
+    return geometry.spots.filter { spot in
+      switch rows.row(spot.pane, spot.index) {
+      case .pod(let uid)?: observation.pods[uid]?.key.name == target.text
+      case .control(let role, _)?:
+        role.name == "kube-" + text
+          || (role.boxNames.prefix(2) + [role.name]).contains { $0.lowercased() == text }
+      default: false
+      }
+    }.map(\.rect).filter { !$0.isEmpty }
   }
 
-  /// Highlights the focus, keeps its card or row as it is, and dims all else but faults. Nothing is
+  /// Highlights the focus, keeps its card or row as it is, and dims all else but faults and boxes. Nothing is
   /// dimmed while the cluster runs or the learner works, because then anything may matter.
   ///
   /// - Parameter top: the screen row at which the geometry's coordinates start.
@@ -247,21 +228,24 @@ extension AppState {
       + marks.map { mark in
         let point: Point = Point(x: mark.x, y: mark.y)
         let pane: Rect = panes.first { $0.contains(point) } ?? view
-        return spots.last { $0.contains(point) }
+        return spots.first { $0.contains(point) }
           ?? Rect(x: pane.x, y: mark.y, width: pane.width, height: 1)
       }
     if sceneStage == nil, !isRunning, lesson.phase != .running, !lesson.isSolving, !view.isEmpty {
       let faint: Style = theme[.dim].over(theme.base)
       let alarming: [Color] = [Role.error, .warn].map { theme[$0].over(theme.base).foreground }
         .filter { $0 != theme[.text].over(theme.base).foreground }
-      let hues: [Color] = Tiles.colours.map { theme[$0].over(theme.base).foreground }
+      let blocks: ClosedRange<UInt32> = 0x2580...0x259F
       for y in view.y..<view.bottom {
         for x in view.x..<view.right where !kept.contains(where: { $0.contains(Point(x: x, y: y)) })
         {
           var cell: Cell = frame.buffer[x, y]
           guard cell.width > 0, !alarming.contains(cell.foreground) else { continue }
-          // A tile stays in its workload's colour.
-          if !hues.contains(cell.foreground) { cell.foreground = faint.foreground }
+          // Cards and boxes keep their colours, which say what they are.
+          let isFilled = cell.background != theme.base.background || blocks.contains(cell.scalar)
+          let isPicture = showsPicture || screen == .topology || screen == .etcd
+          guard !(isPicture && (isFilled || cell.attributes.contains(.reverse))) else { continue }
+          cell.foreground = faint.foreground
           cell.background = faint.background
           cell.attributes = cell.attributes.intersection(.strike).union(faint.attributes)
           frame.buffer.set(cell, x: x, y: y)

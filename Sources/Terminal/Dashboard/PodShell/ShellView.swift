@@ -53,7 +53,7 @@ struct ShellView {
       columns: rect.width - 24,
       ellipsis: canvas.glyphs.ellipsis)
     let inner = PaneFrame(
-      title: title, key: "", isFocused: state.isInShell, style: canvas.style,
+      title: title, isFocused: state.isInShell,
       subtitle: [canvas.span(key, .hintKey), Span(effect)]
     ).render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme).inset(horizontal: 1)
     let status = shell.ending?.text ?? (shell.opening == nil ? nil : "connecting")

@@ -7,7 +7,7 @@ import TerminalCore
 struct RoleBar {
   let state: AppState
 
-  private static let labelWidth: Int = OutlookLines.labelWidth
+  private static let labelWidth: Int = StoryLines.labelWidth
   private static let gap: String = "  "
 
   var height: Int {

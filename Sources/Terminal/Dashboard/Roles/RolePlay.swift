@@ -96,7 +96,8 @@ extension AppState {
       return true
     }
     guard let moves = duty?.moves else { return false }
-    let clickedRow = row(at: point)
+    let card = geometry.spots.last { $0.isMachine && $0.rect.contains(point) }
+    let clickedRow = card.flatMap { row($0.pane, $0.index) } ?? row(at: point)
     let move = moves.enumerated().first {
       $0.offset == index || clickedRow == .node($0.element.label)
     }?.element

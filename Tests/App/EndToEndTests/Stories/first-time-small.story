@@ -5,7 +5,7 @@ see worker-2 loses power
 press esc
 see Try: press N: who notices that worker-2 is gone
 press N
-see worker-2 | NotReady
+see worker-2 | NotReady | OFF
 press esc
 see Try: press C
 press w

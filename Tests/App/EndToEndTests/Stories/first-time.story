@@ -8,7 +8,7 @@ see PAUSE
 press m . j f
 see worker-2 loses power
 press N
-see worker-2 | NotReady
+see worker-2 | NotReady | OFF
 press w
 see Why? worker-2
 see heartbeat

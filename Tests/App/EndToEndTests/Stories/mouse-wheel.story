@@ -1,7 +1,7 @@
 # The wheel moves the selection, and scrolls what is open.
 size 120 40
 see PAUSE
-mouse wheel-down 10 5
+mouse wheel-down 10 9
 press y
 see copied: worker-2
 press enter

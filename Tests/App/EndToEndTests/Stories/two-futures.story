@@ -2,7 +2,7 @@
 size 120 40
 see PAUSE
 press j f N
-see NotReady
+see worker-2 | NotReady | OFF
 press < < < < < <
 see PAST
 press j f

@@ -1,5 +1,5 @@
 # N shows who notices that a worker is gone.
 see PAUSE
 press j f N
-see worker-2 | NotReady
-see skipped
+see worker-2 | NotReady | OFF
+see s later: The node controller marks worker-2 NotReady

@@ -2,7 +2,7 @@
 size 120 40
 see PAUSE
 press j f N
-see worker-2 | NotReady
+see worker-2 | NotReady | OFF
 press :
 type goto 3m
 press enter

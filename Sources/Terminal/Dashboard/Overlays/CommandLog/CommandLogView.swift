@@ -44,7 +44,7 @@ struct CommandLogView {
       Span(key, theme[.hintKey]), Span(" Show all  "), Span("Esc", theme[.hintKey]), Span(" Close"),
     ]
     let inner: Rect = PaneFrame(
-      title: "Command log", key: "", isFocused: false, style: .rules, subtitle: hints
+      title: "Command log", isFocused: false, subtitle: hints
     )
     .render(into: &buffer, in: rect, theme: theme).inset(horizontal: 1)
     for (row, runs) in rows.enumerated() {

@@ -19,6 +19,7 @@ struct Menu: Sendable {
     case lessons
     case nodes
     case roles
+    case views
   }
 
   let topic: Topic
@@ -201,6 +202,7 @@ extension AppState {
     case .branches: Menu(topic, title: "Branches", items: branchItems())
     case .nodes: Menu(topic, title: "Add or remove a node", items: nodeItems())
     case .roles: Menu(topic, title: "Take a component's place", items: roleItems())
+    case .views: Menu(topic, title: "Views", items: MenuItem.views)
     case .lessons: Menu(topic, title: "Lessons", items: lessonItems(), isSearched: true)
     case .marks: Menu(topic, title: "Bookmarks", items: bookmarkItems())
     case .themes:

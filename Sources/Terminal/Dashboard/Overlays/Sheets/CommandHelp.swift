@@ -7,12 +7,13 @@ extension AppState {
     }
     let first = [
       (name("run"), "Let time run, or pause it"), (name("next-moment"), "Go one step forward"),
-      (name("change-before"), "Go one step back"), ("arrows", "Select a machine or a pod"),
+      (name("change-before"), "Go one step back"),
+      ("arrows", "Select a machine, a component or a pod"),
       (name("fail"), "Break what is selected, or repair it"),
       (name("why"), "Ask why it is in this state"),
       (name("application"), "Show the application, or the machines"),
       (name("prompt"), "Type a kubectl command, such as: get pods"),
-      (name("back"), "Close a window"), (name("quit"), "Quit"),
+      (name("back"), "Close a window, or go back to the Overview"), (name("quit"), "Quit"),
     ]
     let lines = first.map {
       SheetLine([TextRun("  " + padded($0 + " ", 9), .hintKey), TextRun($1)])
@@ -22,6 +23,8 @@ extension AppState {
       .firstKeys, "Help: ten keys to begin with",
       [
         SheetLine("This is a simulated Kubernetes cluster. You cannot break anything real."),
+        SheetLine(
+          "Its seed is \(observation.seed), and etcd is at revision \(observation.revision).", .dim),
         SheetLine(""),
       ]
         + lines + [SheetLine(""), SheetLine(more, .info)])

@@ -107,6 +107,9 @@ extension AppState {
     } else if isShellOpen {
       send(.closeShell)
     } else {
+      // A lesson's scene has a view of its own to come back to.
+      let home = lesson == nil ? .overview : narration.stage ?? screen
+      if whatIf == nil, !isOnCall, !isBlind { show(home) }
       notice = nil
       whatIf = nil
     }

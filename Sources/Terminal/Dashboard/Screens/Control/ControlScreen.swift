@@ -31,7 +31,7 @@ struct ControlScreen: Screen {
 
 extension ScreenID {
   public static let control: ScreenID = ScreenID(
-    "control", "Control plane", short: "Control", key: "6",
+    "control", "Control plane", key: "6",
     panes: [.controllers, .queue, .verdicts])
 }
 

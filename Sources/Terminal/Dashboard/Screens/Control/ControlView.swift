@@ -20,7 +20,7 @@ struct ControlView {
       }
       return
     }
-    let frame = canvas.style == .boxes ? 3 : 2
+    let frame = 2
     let isWide = rect.width >= 110
     let wanted = max(model.rows.count + frame, model.caches.count + frame)
     let (upper, lower) = rect.cut(top: min(wanted, rect.height * 55 / 100))
@@ -36,7 +36,7 @@ struct ControlView {
       renderControllers(&canvas, in: upper)
     }
     let parts = lower.cut(left: lower.width * (isWide ? 42 : 44) / 100)
-    renderQueue(&canvas, in: canvas.style == .boxes ? parts.left : parts.left.cut(right: 1).rest)
+    renderQueue(&canvas, in: parts.left.cut(right: 1).rest)
     renderVerdicts(&canvas, in: parts.rest)
   }
 
@@ -237,7 +237,7 @@ struct ControlView {
           TextWidth.truncatedMiddle(
             words,
             columns: max(
-              rect.width - (rect.width < 60 ? 22 : 31) - (canvas.style == .boxes ? 4 : 0), 8),
+              rect.width - (rect.width < 60 ? 22 : 31), 8),
             ellipsis: canvas.glyphs.ellipsis), .dim)
       ])
     let theme = canvas.theme

@@ -24,7 +24,7 @@ extension EtcdPanes {
 
   /// The keys, and below them the revisions of the selected one.
   func renderKeysAndRevisions(_ canvas: inout Canvas, in rect: Rect) {
-    let frame: Int = canvas.style == .boxes ? 2 : 1
+    let frame: Int = 1
     let share: Int = rect.height - min(max(rect.height * 2 / 5, 7), 14)
     let (keys, rest): (Rect, Rect) = rect.cut(
       top: max(min(model.keys.count + frame + 1, share), frame + 2))

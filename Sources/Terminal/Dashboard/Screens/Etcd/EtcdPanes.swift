@@ -18,8 +18,8 @@ struct EtcdPanes {
       return
     }
     let isWide = rect.width >= 110
-    let boxes = canvas.style == .boxes ? 2 : 1
-    let needed = EtcdMembers.rows + boxes
+    let titleRows = 1
+    let needed = EtcdMembers.rows + titleRows
     if isWide {
       let parts = rect.cut(left: rect.width * 58 / 100)
       let (upper, lower) = parts.left.cut(top: needed)
@@ -29,13 +29,13 @@ struct EtcdPanes {
       renderFigures(&canvas, in: figures)
       renderKeysAndRevisions(&canvas, in: keys)
     } else if context.focus == .keys || !context.filter.isEmpty {
-      let (members, below): (Rect, Rect) = rect.cut(top: rect.height >= 16 ? 2 + boxes : 0)
+      let (members, below): (Rect, Rect) = rect.cut(top: rect.height >= 16 ? 2 + titleRows : 0)
       if !members.isEmpty { renderMembers(&canvas, in: members) }
       renderRevisionBar(&canvas, in: below)
       renderKeysAndRevisions(&canvas, in: below.cut(top: 1).rest)
     } else {
       let rows = rect.height < 30 ? EtcdMembers.fewestRows : EtcdMembers.rows
-      let (upper, below) = rect.cut(top: min(rows + boxes, rect.height - 4))
+      let (upper, below) = rect.cut(top: min(rows + titleRows, rect.height - 4))
       renderMembers(&canvas, in: upper)
       let (logs, keys) = below.cut(
         top: below.height < 8 ? max(below.height - 1, 4) : max(below.height * 45 / 100, 4))

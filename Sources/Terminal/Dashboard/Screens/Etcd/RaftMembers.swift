@@ -6,6 +6,7 @@ import Widgets
 /// The members as cards joined by wires, with the messages that travel between them.
 struct RaftMembers {
   let picture: RaftPicture
+  let wiring: Wiring
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let layout = RaftLayout(members: picture.members.count, leader: picture.protagonist, in: rect)
@@ -19,14 +20,14 @@ struct RaftMembers {
     var strokes = StrokeGrid(rect)
     for from in all {
       for to in all where from < to && (layout.isWired(from, to) || isFaulty(from, to, canvas)) {
-        strokes.add(layout.stroke(from: from, to: to), role: .border, upright: false)
+        strokes.add(layout.stroke(from: from, to: to), role: .wire, upright: false)
       }
     }
     // At full speed, messages would only flicker.
     let messages = canvas.context.isSlow ? picture.messages.sorted { $0.kind < $1.kind } : []
     for message in messages where message.kind != .routine {
       strokes.add(
-        layout.stroke(from: message.from, to: message.to), role: message.kind.role, upright: false)
+        layout.stroke(from: message.from, to: message.to), role: .title, upright: false)
     }
     strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)
     for index in all { renderCard(index, &canvas, in: layout.cards[index].intersection(rect)) }
@@ -51,7 +52,7 @@ struct RaftMembers {
     let isRestored = last == restored
     canvas.frame.buffer.fill(place, canvas.theme.base)
     let inner = canvas.card(
-      "snapshot file", in: place, border: .info,
+      "snapshot file", in: place,
       isLit: canvas.context.cluster.now - last < .seconds(3))
     let arrow = canvas.arrow(from: Point(x: 0, y: 0), to: Point(x: isRestored ? -1 : 1, y: 0))
     let time = clockText(last).prefix { $0 != "." }
@@ -101,9 +102,8 @@ struct RaftMembers {
         rect.intersection(place) == place && taken.allSatisfy { $0.intersection(place).isEmpty }
       }
       guard let place else { continue }
-      let style = canvas.colour(message.kind.role)
       canvas.frame.buffer.line(
-        text, in: place, style: message.kind == .routine ? style : style.adding([.bold, .reverse]))
+        text, in: place, style: canvas.theme[message.kind == .routine ? .dim : .boxActor])
       return taken.append(place)
     }
   }
@@ -113,7 +113,6 @@ struct RaftMembers {
   private func renderCard(_ index: Int, _ canvas: inout Canvas, in rect: Rect) {
     let (context, member) = (canvas.context, picture.members[index])
     guard let observed = context.observation.members.named(member.name) else { return }
-    let role = EtcdPane.mark(observed, canvas.glyphs).1
     let badge: String? =
       if !context.cluster.hosts[member.host].isPowered {
         "OFF"
@@ -126,51 +125,58 @@ struct RaftMembers {
       }
     canvas.spot(.member(member.name), of: .etcd, in: rect)
     var inner = canvas.card(
-      member.name, in: rect, border: role == .follower ? .border : role, badge: badge,
-      isSelected: context.cursor(.etcd).index == index,
-      isLit: context.isActing(.etcd, on: member.name))
+      member.name, in: rect, badge: badge, isOff: !context.cluster.hosts[member.host].isPowered,
+      isSelected: context.cursor(.etcd).index == index && context.showsSelection)
     if inner.width >= 22 { inner = inner.inset(horizontal: 1) }
     guard let view = member.view else {
-      let lines =
+      let hasLed = context.cluster.processes[observed.process].endedAsLeader
+      let log =
         member.lastIndex == 0
         ? ["no log on disk"] : ["log kept on disk", "up to entry \(member.lastIndex)"]
-      for (row, line) in lines.enumerated() { canvas.line(line, .dim, in: inner, row: row) }
+      let lines = (hasLed && inner.height > log.count ? ["was the leader"] : []) + log
+      for (row, line) in lines.enumerated() { canvas.line(line, in: inner, row: row) }
       return
     }
+    let (body, last) = inner.cut(bottom: 1)
     let isStanding = view.role == .candidate || view.role == .preCandidate
-    var lines = [
-      title(view, canvas, width: inner.width), state(member, view, canvas, width: inner.width),
-    ]
-    if inner.height == 1, view.role == .candidate { lines.removeFirst() }
+    // The first row is the member's box.
+    var lines = [[], state(member, view, canvas, width: inner.width)]
+    let hasTitle = body.height > 1 || view.role != .candidate
+    if !hasTitle { lines.removeFirst() }
     // The vote of a member that has since stopped is no longer known.
     if view.role == .leader, picture.members.count > 3, member.votes >= context.observation.quorum {
       lines.insert(votes(member, view, canvas, width: inner.width), at: 1)
     }
-    lines += figures(view, canvas).prefix(max(inner.height - 1 - lines.count, 0))
-    for (row, line) in lines.enumerated() { canvas.line(line, in: inner, row: row) }
+    lines += figures(view, canvas).prefix(max(body.height - lines.count, 0))
+    for (row, line) in lines.enumerated() { canvas.line(line, in: body, row: row) }
+    if hasTitle { renderTitle(view, of: observed, &canvas, in: body.row(0)) }
     guard view.role != .leader, !view.isLearner else {
-      guard view.role == .leader, inner.height > lines.count else { return }
+      guard view.role == .leader else { return }
       let interval = context.cluster.raftTiming.heartbeat.brief
       let forms = ["a heartbeat every \(interval)", "heartbeat \(interval)"]
-      return canvas.line(forms.fitting(inner.width), .dim, in: inner, row: inner.height - 1)
+      return canvas.line(forms.fitting(last.width), .dim, in: last)
     }
-    let place =
-      inner.height > 2
-      ? inner.row(inner.height - 1) : rect.row(rect.height - 1).inset(horizontal: 1)
-    renderTimeout(view, isUrgent: isStanding || view.electionElapsed > 2, &canvas, in: place)
+    renderTimeout(view, isUrgent: isStanding || view.electionElapsed > 2, &canvas, in: last)
   }
 
-  private func title(_ view: EtcdContents.MemberView, _ canvas: borrowing Canvas, width: Int)
-    -> [Span]
-  {
-    let (word, role): (String, Role) =
+  /// The member's role and term, in the look that its box has in the overview.
+  private func renderTitle(
+    _ view: EtcdContents.MemberView, of member: Observation.Member, _ canvas: inout Canvas,
+    in rect: Rect
+  ) {
+    let words =
       switch view.role {
-      case .leader: (canvas.glyphs.leader + " leader", .leader)
-      case .follower: (view.isLearner ? "learner" : "follower", .text)
-      case .preCandidate: (width >= 22 ? "pre-candidate" : "pre-vote", .candidate)
-      case .candidate: ("candidate", .candidate)
+      case .leader: ["LEADER"]
+      case .follower: [view.isLearner ? "learner" : "follower"]
+      case .preCandidate: ["pre-candidate", "pre-vote"]
+      case .candidate: ["candidate"]
       }
-    return [canvas.span(word, role), canvas.span(", term \(view.term)")]
+    let host = canvas.context.cluster.processes[member.process].host
+    canvas.draw(in: rect) { picture in
+      let look = ComponentBox(.etcd, on: host, wiring, picture)?.style(isQuiet: false)
+      let forms = words.map { "\($0), term \(view.term)" } + words
+      return picture.label(forms, look ?? picture.theme[.box])
+    }
   }
 
   private func state(
@@ -240,16 +246,6 @@ struct RaftMembers {
       bar, value: left, of: max(2 * timing.electionTicks, 1), glyphs: canvas.glyphs,
       style: canvas.colour(isUrgent ? .warn : .info), trackStyle: canvas.theme[.barTrack],
       thin: true)
-  }
-}
-
-extension RaftMessage.Kind {
-  fileprivate var role: Role {
-    switch self {
-    case .election: .candidate
-    case .replication: .info
-    case .routine: .dim
-    }
   }
 }
 

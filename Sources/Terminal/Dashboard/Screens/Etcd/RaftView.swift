@@ -8,9 +8,11 @@ struct RaftView {
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let (context, count) = (canvas.context, model.members.count)
-    let frame = canvas.style == .boxes ? 2 : 1
-    let spare = rect.height - (count + 3 + frame)
-    let wanted = min(spare, max(rect.height * 3 / 5, 11), count <= 2 ? 11 : 30)
+    let frame = 1
+    let height = rect.height + canvas.coveredRows
+    // The log keeps a row for each member, one for the indices, and one for the newest entry.
+    let spare = height - (count + 2 + frame)
+    let wanted = min(spare, max(height * 3 / 5, 11), count <= 2 ? 11 : 30)
     let least = RaftLayout.leastHeight(members: count) + frame
     let (top, below) = rect.cut(top: context.isZoomed ? rect.height : max(wanted, least))
     let nameWidth = (model.members.map(\.count).max() ?? 0) + 4
@@ -20,7 +22,8 @@ struct RaftView {
     let quorum = canvas.span(
       context.quorumLine(columns: rect.width - 16), context.observation.quorumRole)
     let members = canvas.framed(.etcd, in: top, title: "Members", subtitle: [quorum])
-    RaftMembers(picture: picture).render(&canvas, in: members.inset(horizontal: 1))
+    RaftMembers(picture: picture, wiring: context.cluster.wiring(context.observation))
+      .render(&canvas, in: members.inset(horizontal: 1))
     guard below.height > frame else { return }
     let isAscii = canvas.glyphs.alphabet == .ascii
     let legend = "a cell shows its term  " + (isAscii ? "solid: committed" : "■ committed")
@@ -64,13 +67,15 @@ struct RaftView {
     for (column, index) in indices.enumerated() {
       guard let entry = member.log[index] else { continue }
       let place = rect.cut(left: column * step).rest.cut(left: step - 1).left
-      let role = member.view == nil ? .dim : Role.term(Int(entry.term))
+      // One term follows another in the other blue.
+      let fill: Role = entry.term % 2 == 0 ? .box : .boxQuiet
+      let committed = canvas.theme[member.view == nil ? .boxPlain : fill]
       let term = "\(entry.term)"
       let inside = padded(
         String(repeating: " ", count: max(step - 3 - term.count, 0) / 2) + term, step - 3)
       canvas.frame.buffer.line(
         entry.isCommitted ? " \(inside) " : "[\(inside)]", in: place,
-        style: canvas.colour(role).adding(entry.isCommitted ? [.reverse] : [.bold]))
+        style: entry.isCommitted ? committed : canvas.colour(.warn).adding(.bold))
     }
   }
 

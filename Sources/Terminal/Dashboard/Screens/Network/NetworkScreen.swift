@@ -23,7 +23,7 @@ struct NetworkScreen: Screen {
 
 extension ScreenID {
   public static let network: ScreenID = ScreenID(
-    "network", "Network", short: "Net", key: "7", panes: [.services, .proxies])
+    "network", "Network", key: "7", panes: [.services, .proxies])
 }
 
 extension Pane {

@@ -20,7 +20,7 @@ struct NetworkView {
       }
       return
     }
-    let frame = canvas.style == .boxes ? 3 : 2
+    let frame = 2
     let (upper, lower) = rect.cut(
       top: min(max(model.services.count + frame, 6), rect.height * 45 / 100))
     renderServices(&canvas, in: upper)

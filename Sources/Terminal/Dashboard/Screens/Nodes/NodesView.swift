@@ -19,10 +19,10 @@ struct NodesView {
       renderDetails(&canvas, in: parts.right)
     } else if !context.isZoomed, rect.height >= 16 {
       // Use the rows that the table leaves free for the selected node's details.
-      let boxes = canvas.style == .boxes
-      let rows = list.order.count + (boxes ? 3 : 2)
-      let wanted = max(rect.height - rows, boxes ? 9 : 8)
-      let parts = rect.cut(bottom: min(wanted, rect.height * (boxes ? 60 : 40) / 100))
+      let rows = list.order.count + 2
+      let wanted = max(rect.height - rows, 8)
+      let percent = rect.height >= 24 ? 60 : 40
+      let parts = rect.cut(bottom: min(wanted, rect.height * percent / 100))
       rest = parts.rest
       renderDetails(&canvas, in: parts.bottom)
     }

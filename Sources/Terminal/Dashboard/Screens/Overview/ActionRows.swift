@@ -11,50 +11,70 @@ struct ActionRows {
   private struct Columns {
     let actor: Int
     let action: Int
-    /// Nil if the reason follows the action in one text.
-    var reason: Int?
     let isBrief: Bool
   }
 
+  /// A pane that is tall and narrow has each reason in a row of its own, and gaps between actions.
+  private static let heightForReasonRows: Int = 16
+  private static let widthForReasonsInLine: Int = 100
+
+  private static let heightForWait: Int = 5
+
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    // The last row looks ahead. A short pane leaves it out if it would only repeat NEXT, or if the
-    // actions are being read.
-    let least = canvas.frame.hasOutlook ? 6 : canvas.isFocused(.actions) ? 4 : 2
-    let hasNext = !canvas.context.isBooting && canvas.context.parts.has(.nowAndNext)
-    let next = rect.height >= least && hasNext ? canvas.context.next : nil
-    let (heading, below) = rect.cut(top: rect.height >= 8 && rect.width >= 100 ? 1 : 0)
-    let list = below.cut(bottom: next == nil ? 0 : 1).rest
+    let wait = rect.height >= Self.heightForWait ? wait(canvas.context) : nil
+    let list = rect.cut(bottom: wait == nil ? 0 : 1).rest
     let cursor = canvas.context.cursor(.actions)
     let fitted = ListCursor(selected: cursor.index, offset: cursor.offset).fitted(
       count: rows.count, visible: list.height)
     canvas.frame.geometry.rows[.actions] = list.height
-    var shown = rows.indices.dropFirst(fitted.offset).prefix(list.height)
-    let texts = rows[shown].map(text)
-    let columns = columns(for: rows[shown], texts, next: next?.actor, width: rect.width)
+    canvas.reportFocus(in: .actions, count: rows.count) {
+      "\(rows[$0].step.actor.name) \(text(of: rows[$0])): \(rows[$0].reason)"
+    }
+    let visible = rows.indices.dropFirst(fitted.offset).prefix(list.height)
+    let columns = columns(for: rows[visible], width: list.width)
+    let room = max(list.width - columns.action - 1, 1)
+    let hasReasonRows =
+      list.height >= Self.heightForReasonRows && list.width < Self.widthForReasonsInLine
+    let gap = hasReasonRows ? 1 : 0
     // A long action takes a second row, and the oldest ones give way.
-    let room = max(rect.width - columns.action, 1)
-    let wrapped = texts.map { list.height > 1 ? Self.lines(of: $0, columns: room) : [$0] }
-    func lines(_ index: Int) -> [String] { wrapped[index - fitted.offset] }
-    while shown.count > 1, shown.reduce(0, { $0 + lines($1).count }) > list.height {
-      shown = shown.first == fitted.selected ? shown.dropLast() : shown.dropFirst()
-    }
-    renderHeading(columns, &canvas, in: heading)
-    var rest = list
-    for index in shown {
-      let own = lines(index)
-      let place = rest.cut(top: own.count).top
-      render(rows[index], own, columns, &canvas, in: place)
-      if canvas.isFocused(.actions), index == fitted.selected {
-        canvas.frame.buffer.restyle(place, canvas.theme.selected(canvas.theme[.text], active: true))
+    var shown: [(index: Int, lines: [String], height: Int)] = []
+    let isScrolled = fitted.selected == visible.first
+    for index in isScrolled ? Array(visible) : visible.reversed() {
+      let text = text(of: rows[index])
+      let lines = list.height > 1 ? Self.lines(of: text, columns: room) : [text]
+      let reasonRows = hasReasonRows && !rows[index].reason.isEmpty ? 1 : 0
+      let height = lines.count + reasonRows + gap
+      shown.append((index, lines, height))
+      while shown.count > 1, shown.reduce(0, { $0 + $1.height }) > list.height {
+        // The selected row is never the one to give way.
+        let isPastSelection = shown.dropLast().contains { $0.index == fitted.selected }
+        shown.remove(at: isPastSelection ? shown.count - 1 : 0)
       }
-      rest = rest.cut(top: own.count).rest
+      if shown.last?.index != index { break }
     }
-    guard let next, let actor = next.actor else { return }
-    let row = below.row(list.height - rest.height)
-    renderLead("next", actor, columns, &canvas, in: row)
-    canvas.announce(
-      next.actions, of: next, ending: "", style: canvas.colour(.pending),
-      in: row.cut(left: columns.action).rest)
+    var rest = list
+    for (index, lines, height) in shown.sorted(by: { $0.index < $1.index }) {
+      let place = rest.cut(top: height - gap).top
+      render(rows[index], lines, columns, &canvas, in: place.cut(right: 1).rest)
+      if canvas.isFocused(.actions), index == fitted.selected {
+        canvas.markSelection(inColumn: place.x, of: place)
+      }
+      rest = rest.cut(top: height).rest
+    }
+    guard let wait else { return }
+    let row = rect.row(list.height - rest.height)
+    renderLead("next", wait.actor, columns, &canvas, in: row)
+    canvas.line(wait.action.escapingControls, .dim, in: row.cut(left: columns.action).rest)
+  }
+
+  /// The next step, if it comes after a wait. The list would otherwise seem to have ended.
+  private func wait(_ context: ScreenContext) -> (actor: String, action: String)? {
+    guard context.parts.isOverview, !context.isBooting, !context.isQuizzing,
+      let next = context.next, let entry = next.outlook.entry,
+      let countdown = next.countdown(at: context.cluster.now)
+    else { return nil }
+    let action = entry.step.futureAction(isRepeat: entry.isRepeat)
+    return (entry.step.actor.name, "\(action) in \(context.timeLeft(of: countdown))")
   }
 
   private func text(of row: ActionLog.Row) -> String {
@@ -67,27 +87,16 @@ struct ActionRows {
     return [first, String(text.dropFirst(first.count).drop { $0 == " " })]
   }
 
-  private func columns(
-    for shown: ArraySlice<ActionLog.Row>, _ texts: [String], next: String?, width: Int
-  ) -> Columns {
-    let isBrief = width < 100 && rows.last.map { $0.step.at < .zero + .minutes(60) } != false
-    let actor = isBrief ? 7 : 9
-    let names = shown.map(\.step.actor.name.count) + [next?.count ?? 0]
-    let action =
-      actor + min(max(names.max() ?? 0, width < 100 ? 10 : 15), width / 4) + (width < 100 ? 1 : 2)
-    var columns = Columns(actor: actor, action: action, isBrief: isBrief)
-    let longest =
-      zip(shown, texts).map { row, text in row.reason.isEmpty ? 0 : text.count }.max() ?? 0
-    let start = action + max(longest + 3, width >= 160 ? 70 : 52)
-    if start + 24 <= width { columns.reason = start }
-    return columns
-  }
-
-  private func renderHeading(_ columns: Columns, _ canvas: inout Canvas, in row: Rect) {
-    let headings = [(1, "when"), (columns.actor, "who"), (columns.action, "did")]
-    for (x, text) in headings + (columns.reason.map { [($0, "because")] } ?? []) {
-      canvas.line(text, .header, in: row.cut(left: x).rest)
-    }
+  private func columns(for shown: ArraySlice<ActionLog.Row>, width: Int) -> Columns {
+    let isBrief = rows.last.map { $0.step.at < .zero + .minutes(60) } != false
+    let isEarly = rows.last.map { $0.step.at < .zero + .minutes(10) } != false
+    let actor = isEarly ? 6 : isBrief ? 7 : 9
+    let longestName = shown.map(\.step.actor.name.count).max() ?? 0
+    let isWide = width >= Self.widthForReasonsInLine
+    let longestProgram = "kube-controller-manager".count
+    let mostColumns = width >= 2 * longestProgram ? max(width / 4, longestProgram) : width / 4
+    let names = min(max(longestName, isWide ? 15 : 10), mostColumns)
+    return Columns(actor: actor, action: actor + names + (isWide ? 2 : 1), isBrief: isBrief)
   }
 
   private func renderLead(
@@ -96,7 +105,7 @@ struct ActionRows {
     let name = TextWidth.truncated(
       actor, columns: columns.action - columns.actor - 1, ellipsis: canvas.glyphs.ellipsis)
     let indent = String(repeating: " ", count: max(columns.actor - 1 - time.count, 0))
-    canvas.line([canvas.span(indent + time + " "), canvas.span(name, .info)], in: row)
+    canvas.line([canvas.span(indent + time + " ", .dim), canvas.span(name)], in: row)
   }
 
   private func render(
@@ -104,10 +113,13 @@ struct ActionRows {
     in rect: Rect
   ) {
     let step = row.step
-    let time = clockText(step.at).prefix { $0 != "." }.dropFirst(columns.isBrief ? 2 : 0)
+    var time = clockText(step.at).prefix { $0 != "." }
+    if columns.isBrief { time = time.dropFirst(time.hasPrefix("0:0") ? 3 : 2) }
     renderLead(String(time), step.actor.name, columns, &canvas, in: rect.row(0))
-    var style = canvas.colour(step.isTrouble ? .warn : step.role == nil ? .title : .text)
-    if canvas.context.step.map(row.holds) == true { style = style.adding([.bold, .underline]) }
+    var style = canvas.colour(step.isTrouble ? .warn : .text)
+    if canvas.context.step.map(row.holds) == true {
+      style = (step.isTrouble ? style : canvas.colour(.title)).adding([.bold, .underline])
+    }
     let area = rect.cut(left: columns.action).rest
     for (index, line) in lines.enumerated() {
       canvas.line([Span(line, style)], in: area, row: index)
@@ -119,10 +131,10 @@ struct ActionRows {
     let (reason, last) = (row.reason.escapingControls, rect.row(lines.count - 1))
     let end = columns.action + TextWidth.of(lines[lines.count - 1])
     let leastRoom = 24
-    if let x = columns.reason, end < x, x + reason.count <= last.width {
-      canvas.line(reason, .accent3, in: last.cut(left: x).rest)
+    if rect.height > lines.count {
+      canvas.line(reason, .dim, in: area, row: lines.count)
     } else if end + 2 + min(reason.count, leastRoom) <= last.width {
-      canvas.line(": " + reason, .accent3, in: last.cut(left: end).rest)
+      canvas.line(": " + reason, .dim, in: last.cut(left: end).rest)
     }
   }
 }

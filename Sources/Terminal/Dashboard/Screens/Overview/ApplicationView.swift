@@ -2,6 +2,7 @@ import Basics
 import Inspection
 import KubeAPI
 import TerminalCore
+import Widgets
 
 /// The application picture: requests come from the left, and ownership from the right. A workload
 /// gets a row for each pod where there is room, and otherwise one row.
@@ -17,15 +18,11 @@ struct ApplicationView {
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let bands = application.bands.map { BandView(band: $0, picture: picture) }
-    guard !bands.isEmpty else {
-      return canvas.line(
-        "No application yet. Try :create deployment web --image=nginx", .dim, in: rect)
-    }
+    guard !bands.isEmpty else { return renderInvitation(&canvas, in: rect) }
     let selected = canvas.isFocused(.pods) ? canvas.context.selectedRow(in: .pods) : nil
     let chosen = bands.firstIndex { band in selected.map(band.parts.contains) ?? false }
     let heights = Self.heights(of: bands, selected: chosen, rows: rect.height)
     let columns = BandColumns(zip(bands, heights).filter { $1 > 1 }.map(\.0), width: rect.width)
-    let longest = bands.compactMap(\.route?.service.key.name.count).max() ?? 0
     let spare = rect.height - heights.reduce(0, +) - (heights.contains(0) ? 1 : 0)
     let gap = spare >= heights.count { $0 > 1 } ? 1 : 0
     var rest = rect
@@ -34,11 +31,50 @@ struct ApplicationView {
       if height > 1 {
         band.render(columns, &canvas, in: place)
       } else {
-        band.renderRow(serviceWidth: min(longest + 8, rect.width * 3 / 8), &canvas, in: place)
+        renderStrips([band], among: bands, rows: 1, hasCounts: true, &canvas, in: place)
       }
       rest = rest.cut(top: height + (height > 1 ? gap : 0)).rest
     }
-    let hidden = zip(bands, heights).filter { $1 == 0 }.map(\.0.band)
+    renderRest(zip(bands, heights).filter { $1 == 0 }.map(\.0.band), &canvas, in: rect)
+  }
+
+  /// A line of boxes for each workload, below the machines.
+  func renderStrips(_ canvas: inout Canvas, in rect: Rect) {
+    let bands = application.bands.map { BandView(band: $0, picture: picture) }
+    guard !bands.isEmpty else { return renderInvitation(&canvas, in: rect) }
+    let rows = bands.count * BandStrip.tallRows <= rect.height ? BandStrip.tallRows : 1
+    let count = bands.count <= rect.height ? bands.count : max(rect.height - 1, 0)
+    renderStrips(
+      Array(bands.prefix(count)), among: bands, rows: rows, hasCounts: false, &canvas, in: rect)
+    renderRest(bands.dropFirst(count).map(\.band), &canvas, in: rect)
+  }
+
+  private func renderStrips(
+    _ shown: [BandView], among bands: [BandView], rows: Int, hasCounts: Bool,
+    _ canvas: inout Canvas,
+    in rect: Rect
+  ) {
+    let widths = (
+      service: bands.compactMap(\.route?.service.key.name.count).max() ?? 0,
+      owner: bands.compactMap(\.workload?.reference.key.name.count).max() ?? 0
+    )
+    canvas.draw(in: rect) { picture in
+      let strips = shown.map {
+        BandStrip(view: $0, picture: picture, rows: rows, nameWidths: widths, hasCounts: hasCounts)
+          .box
+      }
+      return .column(strips, gap: rows == 1 && 2 * shown.count <= rect.height ? 1 : 0)
+    }
+    for band in shown where band.isDetailed { band.claimRoute(&canvas) }
+  }
+
+  private func renderInvitation(_ canvas: inout Canvas, in rect: Rect) {
+    canvas.line("No application yet. Try :create deployment web --image=nginx", .dim, in: rect)
+  }
+
+  private func renderRest(
+    _ hidden: [ApplicationPicture.Band], _ canvas: inout Canvas, in rect: Rect
+  ) {
     guard !hidden.isEmpty else { return }
     let unhealthy = hidden.count { !$0.isHealthy }
     canvas.line(

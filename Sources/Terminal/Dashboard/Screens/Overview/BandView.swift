@@ -97,8 +97,6 @@ struct BandView {
     ]
   }
 
-  // MARK: A row for each pod
-
   func render(_ columns: BandColumns, _ canvas: inout Canvas, in rect: Rect) {
     let notes = footnotes.prefix(max(rect.height - 2, 0))
     let (area, below) = rect.cut(bottom: notes.count)
@@ -129,10 +127,11 @@ struct BandView {
           service(route, columns.service), at: middle, &canvas,
           in: cell(columns.serviceStart, columns.service))
       wire(
-        from: callerEnd + 1, middle, via: callerEnd + 2, to: columns.serviceStart - 2, middle, .dim)
+        from: callerEnd + 1, middle, via: callerEnd + 2, to: columns.serviceStart - 2, middle, .wire
+      )
       let isLost = [.noAddress, .noBackend, .noRoute].contains(route.reach?.failure)
       heads.append((point(columns.serviceStart - 2, middle), isLost ? route.reach?.failure : nil))
-      claim(route, &canvas)
+      claimRoute(&canvas)
     }
     let hasOwner = columns.hasOwners && workload.map { $0.reference.kind != .pod } ?? false
     for (index, group) in band.groups.enumerated() {
@@ -145,7 +144,7 @@ struct BandView {
         if case .pod(let tile) = rows[y - top].row, let link = route?.links[tile.key.name] {
           wire(
             from: serviceEnd + 1, middle, via: columns.requestTrunk, to: columns.podStart - 2, y,
-            .dim)
+            .wire)
           heads.append((point(columns.podStart - 2, y), link.failure))
         }
         guard hasOwner, let width else { continue }
@@ -154,9 +153,8 @@ struct BandView {
           to: max(end, columns.podTrunk + 1), level, .border)
       }
       guard columns.hasOwners, let set = group.replicaSet else { continue }
-      let role = Tiles.role(workload: band.workload ?? 0, revision: group.revision)
       var block = Block(lines: [
-        ("ReplicaSet" + (hasVersions ? " v\(group.revision)" : ""), role, set)
+        ("ReplicaSet" + (hasVersions ? " v\(group.revision)" : ""), .boxPlain, set)
       ])
       if band.groups.count == 1 || own.count > 1 {
         block.lines.append(("wants \(group.desired)", .dim, nil))
@@ -166,7 +164,11 @@ struct BandView {
         from: columns.setStart + width + 1, level, via: columns.setTrunk,
         to: max(columns.ownerStart - 2, columns.setTrunk + 1), middle, .border)
     }
-    strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)
+    // A wire ends at the margin of a box.
+    let (boxes, ground) = (canvas.frame.buffer, canvas.theme.base.background)
+    strokes.render(into: &canvas.frame.buffer, theme: canvas.theme) {
+      boxes[$0.x, $0.y].background == ground
+    }
     for (place, failure) in heads {
       let head = head(failure, canvas)
       canvas.frame.buffer.text(head.text, x: place.x, y: place.y, style: head.style, clip: area)
@@ -186,7 +188,7 @@ struct BandView {
 
   private func head(_ failure: ApplicationPicture.Failure?, _ canvas: borrowing Canvas) -> Span {
     failure == nil
-      ? Span(canvas.glyphs.alphabet == .ascii ? ">" : "▶", canvas.colour(.ok))
+      ? Span(canvas.glyphs.alphabet == .ascii ? ">" : "▶", canvas.colour(.text))
       : Span(canvas.glyphs.cross, canvas.colour(.error).adding(.bold))
   }
 
@@ -206,20 +208,19 @@ struct BandView {
   }
 
   private func service(_ route: ApplicationPicture.Route, _ width: Int) -> Block {
-    var block = named(route.service, .title, width)
+    var block = named(route.service, route.isHealthy ? .boxPlain : .boxUnwell, width)
     let count = route.links.count
     block.lines.append((counted(count, "endpoint"), count == 0 ? .error : .dim, nil))
     return block
   }
 
   private func owner(_ workload: ClusterPicture.Workload, _ width: Int) -> Block {
-    let role = Tiles.role(workload: band.workload ?? 0, revision: workload.newestRevision)
-    var block = named(workload.reference, role, width)
+    var block = named(workload.reference, .boxPlain, width)
     block.lines.append((counts(workload).fitting(width), band.isHealthy ? .dim : .warn, nil))
     return block
   }
 
-  private func counts(_ workload: ClusterPicture.Workload) -> [String] {
+  func counts(_ workload: ClusterPicture.Workload) -> [String] {
     let noun = workload.reference.kind == .job ? "done" : workload.dead > 0 ? "alive" : "ready"
     let working = workload.ready - workload.dead
     let forms = [
@@ -232,7 +233,7 @@ struct BandView {
     let whole = "\(object.kind.kind) \(object.key.name)"
     return whole.count <= width
       ? Block(lines: [(whole, role, object)])
-      : Block(lines: [(object.kind.kind, role, nil), (object.key.name, role, object)], wired: 1)
+      : Block(lines: [(object.kind.kind, .dim, nil), (object.key.name, role, object)], wired: 1)
   }
 
   /// Returns the width of the line that stands on the wire.
@@ -241,7 +242,9 @@ struct BandView {
     for (index, line) in block.lines.enumerated() {
       let y = row - block.wired + index
       guard (0..<rect.height).contains(y) else { continue }
-      draw([Span(line.text, canvas.colour(line.role))], line.object, &canvas, in: rect.row(y))
+      let fill = [.boxPlain, .boxUnwell].contains(line.role) ? canvas.theme[line.role] : nil
+      let spans = [Span(line.text, canvas.colour(line.role))]
+      draw(spans, line.object, fill: fill, &canvas, in: rect.row(y))
     }
     return min(block.lines[block.wired].text.count, rect.width)
   }
@@ -253,20 +256,24 @@ struct BandView {
   }
 
   /// Draws a part that can be selected, and lights it if the current step is about it.
+  ///
+  /// - Parameter fill: makes it a box, which also takes the blank column on either side.
   private func draw(
-    _ spans: [Span], _ object: ObjectReference?, _ canvas: inout Canvas, in rect: Rect
+    _ spans: [Span], _ object: ObjectReference?, fill: Style? = nil, _ canvas: inout Canvas,
+    in rect: Rect
   ) {
     guard let object else { return canvas.line(spans, in: rect) }
     let pod = object.kind == .pod ? canvas.context.observation.pods[object.key]?.uid : nil
     let row = pod.map(RowID.pod) ?? RowID(object)
-    let isSelected = canvas.isSelected(row)
+    let place = rect.cut(left: spans.width).left
+    canvas.line(spans, in: rect)
     let isLit = canvas.context.isActedOn(object.kind, object.key)
-    canvas.line(
-      spans.map {
-        let style = isSelected ? canvas.theme.selected($0.style, active: true) : $0.style
-        return Span($0.text, isLit ? style.adding([.bold, .reverse]) : style)
-      }, in: rect)
-    canvas.spot(row, of: .pods, in: rect.cut(left: spans.width).left)
+    if let fill = isLit ? canvas.theme[.boxActor] : fill {
+      canvas.frame.buffer.restyle(
+        Rect(x: place.x - 1, y: place.y, width: place.width + 2, height: place.height), fill)
+    }
+    if canvas.isSelected(row) { canvas.markSelection(inColumn: place.x - 1, of: place) }
+    canvas.spot(row, of: .pods, in: place)
   }
 
   /// Returns the width of a row that has an owner.
@@ -281,8 +288,11 @@ struct BandView {
       canvas.line(canvas.glyphs.alphabet == .ascii ? " `" : " ╰", .border, in: rect)
       draw(claim, &canvas, in: rect.cut(left: 3).rest)
     case .pod(let tile):
-      let spans = spans(of: tile, width: rect.width, canvas)
-      draw(spans, ObjectReference(.pod, tile.key), &canvas, in: rect)
+      let tiles = PodTiles(cluster: picture, picture: PictureContext(canvas))
+      let spans = spans(of: tile, sign: tiles.sign(tile), width: rect.width, canvas)
+      let isUnreachable = tile.state == .ready && route?.links[tile.key.name]?.failure != nil
+      let fill = isUnreachable ? canvas.theme[.boxUnwell] : tiles.fill(of: tile)
+      draw(spans, ObjectReference(.pod, tile.key), fill: fill, &canvas, in: rect)
       let rest = rect.cut(left: spans.width + 1).rest
       guard let wait = picture.waits.first(where: { $0.pod == tile.key }), rest.width >= 18 else {
         return min(spans.width, rect.width)
@@ -293,8 +303,9 @@ struct BandView {
     return nil
   }
 
-  private func spans(of tile: ClusterPicture.Tile, width: Int, _ canvas: borrowing Canvas) -> [Span]
-  {
+  private func spans(
+    of tile: ClusterPicture.Tile, sign: Span, width: Int, _ canvas: borrowing Canvas
+  ) -> [Span] {
     let link = route?.links[tile.key.name]
     var states: [String] =
       switch (tile.state, link?.failure) {
@@ -326,7 +337,7 @@ struct BandView {
     }
     let (name, base) = (tile.key.name, workload?.reference.key.name ?? "")
     let suffix = name.hasPrefix(base + "-") ? String(name.split(separator: "-").last ?? "") : name
-    let short = Tiles.shortened(name, of: base, canvas.glyphs)
+    let short = PodTiles.shortened(name, of: base, canvas.glyphs)
     // A StatefulSet's ordinal alone is no name. The node matters only if it is the trouble.
     let names = [name, short] + (short != name ? [canvas.glyphs.ellipsis + suffix] : [])
     let isNodeAtFault = tile.state == .dead || link?.failure == .unreachable
@@ -338,15 +349,16 @@ struct BandView {
       ?? (isNodeAtFault
         ? (names.last ?? "", tile.state == .dead ? "is down" : "cut off")
         : (states.isEmpty ? short : "", states.last ?? ""))
-    let sign = Tiles(picture: picture).sign(tile, canvas)
-    let role =
-      link?.failure != nil ? .error : Tiles.role(of: tile.state) ?? (restarts > 0 ? .warn : .dim)
+    var role = Mark(tile.state, isOld: false).role
+    if role == .text { role = restarts > 0 ? .warn : .dim }
+    if link?.failure != nil { role = .error }
     return [sign, Span(lead.isEmpty ? "" : " " + lead, sign.style)]
       + [Span(state.isEmpty ? "" : " " + state, canvas.colour(role))]
   }
 
   /// Records what the lines and the figure assert.
-  private func claim(_ route: ApplicationPicture.Route, _ canvas: inout Canvas) {
+  func claimRoute(_ canvas: inout Canvas) {
+    guard let route else { return }
     let service = route.service.key
     var claims = band.groups.flatMap(\.tiles).map { tile -> Claim in
       let endpoint = Claim.endpoint(service, pod: tile.key.name)
@@ -357,55 +369,6 @@ struct BandView {
     }
     if let reach = route.reach { claims.append(.requests(reach.target, percent: reach.percent)) }
     canvas.frame.statements.append(Statement("the lines of Service \(service.name)", claims))
-  }
-
-  // MARK: One row
-
-  func renderRow(serviceWidth: Int, _ canvas: inout Canvas, in rect: Rect) {
-    let dash = String(canvas.glyphs.box.horizontal)
-    let (caller, afterCaller) = rect.cut(left: 9)
-    let (service, afterService) = afterCaller.cut(left: serviceWidth + 4)
-    let (pods, owner) = afterService.cut(left: max(rect.width / 8, 8))
-    if let route {
-      let failure = route.isHealthy ? nil : route.reach?.failure ?? .noEndpoint
-      if let percent = route.reach?.percent, percent < 100 {
-        canvas.line("\(percent)% ok", .error, in: caller)
-      } else if route.isEntrance {
-        canvas.line(
-          [canvas.span("users "), canvas.span(dash, .dim), head(nil, canvas)], in: caller)
-      }
-      let name = ["Service " + route.service.key.name, route.service.key.name].fitting(serviceWidth)
-      draw(
-        [Span(name, canvas.colour(route.isHealthy ? .title : .error))], route.service, &canvas,
-        in: service.cut(left: serviceWidth).left)
-      let rest = service.cut(left: min(name.count, serviceWidth) + 1).rest
-      canvas.line(
-        [
-          canvas.span(String(repeating: dash, count: max(rest.width - 2, 0)), .dim),
-          head(failure, canvas),
-        ], in: rest)
-      if isDetailed { claim(route, &canvas) }
-    }
-    guard let workload else { return canvas.line("no pod", .warn, in: pods) }
-    let tiles =
-      workload.tiles.count * 2 <= pods.width
-      ? workload.tiles : workload.tiles.sorted { $0.state > $1.state }
-    let step = tiles.count * 2 <= pods.width ? 2 : 1
-    for (index, tile) in tiles.prefix((pods.width - 1) / step).enumerated() {
-      draw(
-        [Tiles(picture: picture).sign(tile, canvas)], ObjectReference(.pod, tile.key), &canvas,
-        in: pods.cut(left: index * step).rest)
-    }
-    let (kind, name) = (workload.reference.kind.kind, workload.reference.key.name)
-    let figure = counts(workload).fitting(owner.width >= 48 ? 20 : 0)
-    let (title, end) = owner.cut(
-      left: min(max(owner.width - figure.count - 1, 0), serviceWidth + 6))
-    let role = Tiles.role(workload: band.workload ?? 0, revision: workload.newestRevision)
-    let forms = [kind + " " + name, route?.service.key.name == name ? kind : name]
-    draw(
-      [Span(forms.fitting(title.width), canvas.colour(role))], workload.reference, &canvas,
-      in: title)
-    canvas.line(" " + figure, band.isHealthy ? .dim : .warn, in: end)
   }
 }
 

@@ -66,6 +66,14 @@ struct EtcdPane {
   }
 
   static func mark(_ member: Observation.Member, _ glyphs: Glyphs) -> (String, Role) {
-    (Mark(member).sign(glyphs), Mark(member).role)
+    if member.state == .starting, !member.isBackingOff { return (glyphs.pending, .pending) }
+    guard member.state == .running else { return (glyphs.error, .error) }
+    guard member.isReachable else { return (glyphs.cross, .error) }
+    return switch member.role {
+    case .leader: (glyphs.leader, .leader)
+    case .follower where member.leader.isEmpty: (glyphs.warn, .warn)
+    case .follower: (glyphs.follower, .follower)
+    case .candidate, .preCandidate: (glyphs.candidate, .candidate)
+    }
   }
 }

@@ -6,21 +6,14 @@ import TerminalCore
 struct MemberRows {
   let picture: ClusterPicture
 
-  private static let widthForTerms: Int = 48
+  private static let widthForFigures: Int = 28
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let observation = canvas.context.observation
     let members = observation.members
-    var quorum = canvas.context.quorumLine(columns: rect.width - 14)
-    if members.count >= rect.height, observation.spareMembers >= 0, observation.alarms.isEmpty,
-      canvas.context.next != nil
-    {
-      let count = "\(observation.healthyMembers) of \(observation.voters)"
-      quorum = ["\(count) up, can lose \(observation.spareMembers)", "\(count) up"].fitting(
-        rect.width - 14)
-    }
-    let inner = canvas.framed(
-      .etcd, in: rect, subtitle: [canvas.span(quorum, observation.quorumRole)])
+    let subtitle = canvas.span(
+      quorum(canvas.context, columns: rect.width - 9), observation.quorumRole)
+    let inner = canvas.framed(.etcd, in: rect, subtitle: [subtitle]).inset(horizontal: 1)
     guard members.count > inner.height else {
       for (row, member) in members.enumerated() { render(member, &canvas, in: inner.row(row)) }
       return
@@ -37,65 +30,102 @@ struct MemberRows {
     for (index, member) in others.enumerated() {
       let place = area.row(index / perRow).cut(left: index % perRow * width).rest.cut(left: width)
         .left
-      let short = canvas.glyphs.ellipsis + member.name.suffix(2)
-      let name = [member.name + " " + word(member), member.name, short, ""].fitting(width - 3)
-      canvas.line(head(member, name, canvas), in: place)
-      canvas.spot(.member(member.name), of: .etcd, in: place)
+      let forms = [
+        member.name + " " + word(member, canvas.context.cluster), member.name,
+        ControlPane.short(member.name),
+      ]
+      let style = canvas.colour(role(of: member))
+      draw([Span(forms.fitting(width - 1), style)], of: member, &canvas, in: place)
     }
   }
 
-  private func word(_ member: Observation.Member) -> String {
+  private func quorum(_ context: ScreenContext, columns: Int) -> String {
+    let observation = context.observation
+    // With one member, a quorum is not what is missing.
+    if observation.voters == 1, observation.healthyMembers == 0, !observation.hasNoEtcd {
+      return "0 of 1 up"
+    }
+    guard observation.spareMembers >= 0, observation.alarms.isEmpty, observation.learners == 0,
+      !observation.hasNoEtcd
+    else { return context.quorumLine(columns: columns) }
+    let isAnyCutOff = observation.members.contains { $0.state == .running && !$0.isReachable }
+    let count =
+      "\(observation.healthyMembers) of \(observation.voters) \(isAnyCutOff ? "connected" : "up")"
+    // While a question is open, it does not say how many members may fail.
+    guard context.next != nil else { return count }
+    return ["\(count), can lose \(observation.spareMembers)", count].fitting(columns)
+  }
+
+  private func word(_ member: Observation.Member, _ cluster: ClusterView) -> String {
     if member.isRemoved { return "removed" }
-    return member.state != .running
-      ? member.state.word : member.isReachable ? EtcdPane.word(member) : "cut off"
+    guard cluster.hosts[cluster.processes[member.process].host].isPowered else { return "off" }
+    guard member.state == .running else { return member.state.word }
+    return member.isReachable ? EtcdPane.word(member) : "cut off"
   }
 
-  private func head(_ member: Observation.Member, _ text: String, _ canvas: borrowing Canvas)
-    -> [Span]
-  {
-    let isSelected = canvas.isSelected(.member(member.name))
-    var (sign, style) = (canvas.mark(Mark(member)), canvas.theme[.text])
-    if canvas.context.isActing(.etcd, on: member.name) { style = canvas.litStyle }
-    if isSelected {
-      (sign, style) = (
-        Span(canvas.glyphs.selected, sign.style),
-        canvas.theme.selected(canvas.theme[.text], active: true)
-      )
+  private func role(of member: Observation.Member) -> Role {
+    let role = EtcdPane.mark(member, .unicode).1
+    return role == .follower ? .text : role
+  }
+
+  private func draw(
+    _ spans: [Span], of member: Observation.Member, _ canvas: inout Canvas, in rect: Rect
+  ) {
+    canvas.line(spans, in: rect)
+    canvas.spot(.member(member.name), of: .etcd, in: rect)
+    if canvas.isSelected(.member(member.name)) {
+      canvas.markSelection(inColumn: rect.x - 1, of: rect)
     }
-    return [sign, Span(" "), Span(text, style)]
   }
 
   private func render(_ member: Observation.Member, _ canvas: inout Canvas, in rect: Rect) {
     if canvas.context.cluster.isAbsent(canvas.context.cluster.processes[member.process]) {
-      return canvas.line("  \(member.name) has no member", .dim, in: rect)
+      return canvas.line("\(member.name) has no member", .dim, in: rect)
     }
-    let mark = Mark(member)
-    let head =
-      head(member, member.name, canvas)
-      + [Span(" " + padded(word(member), 10), canvas.colour(mark == .follows ? .text : mark.role))]
-    canvas.line(head, in: rect)
-    canvas.spot(.member(member.name), of: .etcd, in: rect)
+    let role = role(of: member)
+    let longestName = canvas.context.observation.members.map(\.name.count).max() ?? 0
+    let nameWidth = min(longestName, rect.width / 2)
+    let name = TextWidth.truncatedMiddle(
+      member.name, columns: nameWidth, ellipsis: canvas.glyphs.ellipsis)
+    let head = [
+      Span(padded(name, nameWidth + 1), canvas.colour(member.state == .running ? .text : .error)),
+      Span(
+        padded(word(member, canvas.context.cluster), 10),
+        canvas.colour(role).adding(role == .text ? [] : .bold)),
+    ]
+    draw(head, of: member, &canvas, in: rect)
     let rest = rect.cut(left: head.width).rest
     if let wait = picture.waits.first(where: { $0.kind == .election && $0.host == member.name }) {
       return canvas.waitBar(wait, in: rest)
     }
+    renderLog(of: member, &canvas, in: rest)
+  }
+
+  /// A cell for each of the newest entries. What a member lacks, or cannot commit, is the story.
+  private func renderLog(of member: Observation.Member, _ canvas: inout Canvas, in rect: Rect) {
+    let label = "log "
     let last = canvas.context.observation.members.map(\.lastIndex).max() ?? 0
-    let label = rest.width >= 24 ? " entry " : " #"
-    let term = rest.width >= Self.widthForTerms ? "  term \(member.term)" : ""
-    let room = rest.width - String(last).count - label.count - term.count - 1
-    let count = min(UInt64(max(min(room, 24), 0)), last)
+    let isStory = canvas.context.observation.members.contains { !$0.isReachable }
+    let figures = isStory && rect.width >= Self.widthForFigures ? " entry \(member.lastIndex)" : ""
+    let room = rect.width - label.count - (figures.isEmpty ? 0 : " entry \(last)".count)
+    let count = min(UInt64(max(room, 0)), last)
     guard count > 0, member.lastIndex > 0 else { return }
-    var cells = ""
-    for index in last - count + 1...last {
-      cells +=
-        index > member.lastIndex
-        ? " " : canvas.mark(index <= member.commit ? .committed : .uncommitted).text
+    let first = last - count
+    let held = Int(min(max(member.lastIndex, first), last) - first)
+    let committed = min(Int(max(member.commit, first) - first), held)
+    let isAscii = canvas.glyphs.alphabet == .ascii
+    func cells(_ sign: String, _ count: Int, _ style: Style) -> Span {
+      Span(String(repeating: sign, count: count), style)
     }
+    let blue = canvas.theme[.box].background
+    let solid =
+      member.state == .running && blue != .inherit ? Style(foreground: blue) : canvas.theme[.dim]
     canvas.line(
       [
-        Span(cells, canvas.colour(member.state == .running ? .info : .dim)),
-        canvas.span(label + String(member.lastIndex) + term),
-      ],
-      in: rest)
+        canvas.span(label, .dim), cells(isAscii ? "#" : "▇", committed, solid),
+        cells(isAscii ? "_" : "▁", held - committed, canvas.colour(.warn)),
+        cells(String(canvas.glyphs.barEmpty), Int(count) - held, canvas.theme[.barTrack]),
+        canvas.span(figures, .dim),
+      ], in: rect)
   }
 }

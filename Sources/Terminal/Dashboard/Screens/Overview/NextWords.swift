@@ -2,13 +2,11 @@ import Basics
 import Inspection
 import Session
 
-/// What NEXT says, and the last row of the actions.
+/// What NEXT says.
 package struct NextWords: Sendable {
   package let outlook: Outlook
   /// What Why suggests for the obstacle that NOW names.
   let advice: String?
-  /// What is wrong, in the header's words.
-  let trouble: String?
   let hasClients: Bool
   /// The steps leave out the cluster's own pods, which a fault may affect too.
   let hasFaults: Bool
@@ -33,22 +31,6 @@ package struct NextWords: Sendable {
     case .looking: ["Looking ahead…"]
     case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
     }
-  }
-
-  /// For the column of actors; nil if there is nothing to list.
-  var actor: String? {
-    switch outlook {
-    case .step(let entry, _): entry.step.actor.name
-    case .quiet: "nobody"
-    case .looking: "?"
-    case .sceneEnds, .unknown, .upTo: nil
-    }
-  }
-
-  /// What follows the actor, from the longest form to the shortest.
-  var actions: [String] {
-    if case .looking = outlook, let trouble { return ["Looking ahead… (\(trouble))"] + sentences }
-    return outlook.entry.map { [$0.step.futureAction(isRepeat: $0.isRepeat)] } ?? sentences
   }
 
   private func forms(ofQuiet span: TimeSpan) -> [String] {

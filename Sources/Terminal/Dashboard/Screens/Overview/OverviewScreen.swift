@@ -29,7 +29,8 @@ struct OverviewScreen: Screen {
         return []
       },
       ScreenKey<Self>(
-        Self.toggle, hint: isApplication ? "Machines" : "App", priority: layout == .tables ? 3 : 9
+        Self.toggle, hint: isApplication ? "Machines" : "App",
+        priority: layout == .tables ? 3 : isApplication ? 9 : 7
       ) {
         $0.layout = isApplication ? .picture : .application
         return [.focus(isApplication ? .nodes : .pods)]

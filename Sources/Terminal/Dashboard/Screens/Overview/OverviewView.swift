@@ -61,22 +61,14 @@ struct OverviewView {
     }
   }
 
-  /// The members, with the quorum in the frame's last row or in its title.
+  /// The members, with the quorum in the title.
   private func renderEtcd(_ canvas: inout Canvas, _ rect: Rect) {
     let (context, theme) = (canvas.context, canvas.theme)
     let view = EtcdPane(members: context.observation.members)
-    guard canvas.style == .boxes else {
-      let quorum = canvas.span(
-        context.quorumLine(columns: rect.width - 14), context.observation.quorumRole)
-      let inner = canvas.framed(.etcd, in: rect, subtitle: [quorum])
-      canvas.table(.etcd, view.columns, in: inner) { view.cell($0, $1, theme) }
-      return
-    }
-    let (body, last) = canvas.framed(.etcd, in: rect).cut(bottom: 1)
-    canvas.table(.etcd, view.columns, in: body) { view.cell($0, $1, theme) }
-    canvas.line(
-      context.quorumLine(columns: last.width - 2), context.observation.quorumRole,
-      in: last.inset(horizontal: 1))
+    let quorum = canvas.span(
+      context.quorumLine(columns: rect.width - 10), context.observation.quorumRole)
+    let inner = canvas.framed(.etcd, in: rect, subtitle: [quorum])
+    canvas.table(.etcd, view.columns, in: inner) { view.cell($0, $1, theme) }
   }
 
   private func renderControl(_ canvas: inout Canvas, _ rect: Rect) {
@@ -98,12 +90,12 @@ struct OverviewView {
     let (snapshot, theme) = (canvas.context.snapshot, canvas.theme)
     let cursor = canvas.context.cursor(.actions).index
     let view: ActionsPane = ActionsPane(
-      decisions: snapshot.decisions, width: canvas.style == .boxes ? rect.width - 2 : rect.width,
+      decisions: snapshot.decisions, width: rect.width,
       visible: (cursor - rect.height + 1)..<(cursor + rect.height))
     let subtitle: [Span] = [
       Span("\(snapshot.folded) writes and heartbeats folded; see [\(ScreenID.trace.key)]")
     ]
-    guard canvas.style == .rules, !view.hasColumns else {
+    guard !view.hasColumns else {
       let inner = canvas.framed(.actions, in: rect, subtitle: subtitle)
       canvas.table(.actions, view.columns, in: inner) {
         view.cell($0, $1, theme)

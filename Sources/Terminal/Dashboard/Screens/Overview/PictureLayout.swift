@@ -1,152 +1,161 @@
 import Inspection
 import TerminalCore
+import Widgets
 
-/// Shares the picture's rows among its panes. Each pane starts with the least that it can use, and
-/// wishes are then granted in order. What remains goes to the actions.
+/// Where the picture's four panes and the application are. Spare room goes to the machines first,
+/// and to old actions last.
 struct PictureLayout {
-  private(set) var plan: MachinePlan = MachinePlan()
-  private var outlook: Int = 0
-  /// These include the title rule.
-  private var middle: Int = 2
-  private var actions: Int = 2
-  private let rect: Rect
-  private let hasMachines: Bool
+  enum Place: Int { case nodes, application, pods, etcd, actions }
 
-  private var height: Int { outlook + (hasMachines ? 1 + plan.height : 0) + middle + actions }
+  /// Nil if the application is drawn instead of the machines.
+  private(set) var plan: MachinePlan?
+  private var frames: [Place: Rect] = [:]
 
-  var outlookPlace: Rect { rect.cut(top: outlook).top }
-  var nodesPlace: Rect {
-    rect.cut(top: outlook).rest.cut(top: hasMachines ? 1 + plan.height : 0).top
-  }
-  var middlePlace: Rect { rect.cut(top: nodesPlace.bottom - rect.y).rest.cut(top: middle).top }
-  var actionsPlace: Rect { rect.cut(top: middlePlace.bottom - rect.y).rest }
+  subscript(place: Place) -> Rect? { frames[place] }
 
-  init(_ rows: PictureRows, _ context: ScreenContext, in rect: Rect) {
-    self.rect = rect
-    hasMachines = !rows.isApplicationAlone
-    // Under a lesson's text, what the scene is about comes before NOW, NEXT and the actions.
-    let isCrowded = context.isUnderNarration
-    if isCrowded { actions = 0 }
-    let needs = hasMachines ? Needs(rows, context, in: rect) : nil
-    if let needs { plan.master = needs.master.least }
+  /// From this size on, the panes stand at the right of the machines.
+  static let sizeForSidePanes: (width: Int, height: Int) = (160, 24)
+  /// These count the pane's title too.
+  private static let leastActions: Int = 3
+  private static let leastMiddle: Int = 4
+  private static let leastPane: Int = 2
+  private static let heightForCommandLog: Int = 28
+
+  /// - Parameters:
+  ///   - whole: the view as it is without a notice or the command log. The machines are planned for
+  ///     it, so that a notice does not move them.
+  ///   - visible: what those leave of it.
+  init(_ rows: PictureRows, _ context: ScreenContext, whole: Rect, visible: Rect) {
+    let root: Box
     if context.isZoomed {
-      (middle, actions) = (0, 0)
-    } else if !isCrowded {
-      grant(\.outlook, OutlookLines.rows)
-    }
-    guard let needs else {
-      grow(\.middle, to: min(rows.applicationHeight + 1, 12))
-      grant(\.actions, 3)
-      grow(\.middle, to: rows.applicationHeight + 1)
-      grant(\.outlook, OutlookLines.rows)
-      return
-    }
-    share(needs, isCrowded: isCrowded, isAlone: context.isZoomed)
-  }
-
-  /// Something covers the lowest rows. The middle pane gives way, so that the actions stay in sight.
-  mutating func keepActions(within visible: Rect) {
-    let (usefulRows, leastApplicationRows) = (6, 7)
-    let missing = min(actionsPlace.height, usefulRows) - (visible.bottom - actionsPlace.y)
-    middle = max(middle - max(missing, 0), hasMachines ? 0 : min(middle, leastApplicationRows))
-    // A title rule alone is of no use.
-    if middle == 1 { middle = 0 }
-  }
-
-  private mutating func share(_ needs: Needs, isCrowded: Bool, isAlone: Bool) {
-    (plan.columns, plan.workerRows) = (needs.columns, needs.workerRows)
-    func other(_ rows: Int) -> Int { isAlone ? 0 : rows }
-    if isCrowded {
-      grant(\.plan.worker, 4)
-      grow(\.middle, to: other(4))
-      grant(\.plan.master, needs.master.useful)
-    }
-    grant(\.plan.bus, 1)
-    grant(\.plan.etcd, needs.etcd.least)
-    grant(\.plan.worker, 4)
-    grow(\.middle, to: other(min(needs.middle, 4)))
-    grant(\.actions, other(2))
-    grant(\.actions, other(3))
-    grant(\.plan.master, needs.master.useful)
-    grow(\.plan.worker, to: min(needs.worker.useful, 5))
-    grow(\.actions, to: other(4))
-    grant(\.outlook, other(OutlookLines.rows))
-    grow(\.actions, to: other(5))
-    grow(\.middle, to: other(min(needs.middle, 8)))
-    grow(\.plan.worker, to: needs.worker.useful)
-    grant(\.plan.bus, 2)
-    grow(\.actions, to: other(8))
-    grant(\.plan.bus, 4)
-    grow(\.middle, to: other(min(needs.middle, rect.height / 3)))
-    grow(\.plan.worker, to: min(needs.worker.most, 6))
-    grant(\.plan.etcd, needs.etcd.most)
-    grant(\.plan.master, needs.master.least + 1)
-    grow(\.actions, to: other(12))
-    grow(\.plan.worker, to: needs.worker.most)
-    grow(\.plan.master, to: needs.master.most)
-    grow(\.middle, to: other(needs.middle))
-    if isAlone { grow(\.plan.worker, to: rect.height) }
-  }
-
-  private mutating func grant(_ part: WritableKeyPath<Self, Int>, _ rows: Int) {
-    var granted = self
-    granted[keyPath: part] = max(rows, self[keyPath: part])
-    if granted.height <= rect.height { self = granted }
-  }
-
-  private mutating func grow(_ part: WritableKeyPath<Self, Int>, to rows: Int) {
-    for step in stride(from: self[keyPath: part] + 1, through: min(rows, rect.height), by: 1) {
-      grant(part, step)
-    }
-  }
-}
-
-/// The rows that each part could use.
-private struct Needs {
-  let etcd: (least: Int, most: Int)
-  let master: (least: Int, useful: Int, most: Int)
-  let worker: (useful: Int, most: Int)
-  let columns: Int?
-  let workerRows: Int
-  let middle: Int
-
-  init(_ rows: PictureRows, _ context: ScreenContext, in rect: Rect) {
-    let (observation, picture) = (context.observation, rows.picture)
-    let raft = observation.members.count > 1 ? 1 : 0
-    etcd = context.hasExternalEtcd ? EtcdWires.externalRows : (raft, raft)
-
-    let masters = observation.nodes.prefix(200).filter { !$0.isWorker }
-    let least = rect.width / max(masters.count, 1) < MasterCard.leastWidth ? 4 : 3
-    let guests = masters.map { picture.tiles(on: $0.name).count }.max() ?? 0
-    let hasNews = masters.contains { $0.isPowered && $0.status != "Ready" && !context.isBooting }
-    master = (
-      least, least + min(guests + (hasNews ? 1 : 0), context.cluster.isBare ? 2 : 1),
-      least + min(max(guests, 1), 6)
-    )
-
-    let workers = observation.nodes.count - context.masters.count
-    let budget = rect.height - (context.isZoomed ? 6 : 15)
-    // Cards are at least 13 columns wide, and 22 if there are rows for that.
-    let counts = [22, 13].map {
-      (workers + max((rect.width - 1) / $0, 1) - 1) / max((rect.width - 1) / $0, 1)
-    }
-    let lines =
-      counts[0] * 7 <= budget ? counts[0] : workers * 12 <= rect.width ? min(workers, 1) : counts[1]
-    if lines <= 1 || lines * 5 <= budget {
-      (columns, workerRows) = (max((workers + max(lines, 1) - 1) / max(lines, 1), 1), max(lines, 0))
-      let tiles = picture.hasTiles ? rows.machines.capacity : 1
-      worker = (
-        max((tiles + 1) / 2, context.cluster.isBare ? 3 : 2) + 2, min(max(tiles, 2), 10) + 4
-      )
+      root = zoomed(rows, context, in: whole)
+    } else if rows.isApplicationAlone {
+      let leastActions = context.isUnderNarration ? 0 : Self.leastActions
+      let height = max(min(rows.applicationHeight + 1, visible.height - leastActions), 2)
+      root = .column([Self.pane(.application).height(.exactly(height)), Self.pane(.actions)])
+    } else if Self.hasSidePanes(whole) {
+      root = withSidePanes(rows, context, in: whole)
     } else {
-      (columns, workerRows) = (nil, 1)
-      let filled = workers * 2 / max(rect.width, 1) + 5
-      worker = (min(filled, 8), min(filled + 2, rect.height / 3))
+      root = withPanesBelow(rows, context, in: whole, visibleRows: visible.height)
     }
+    for (tag, frame) in Layout(root, in: visible, ellipsis: "").frames where frame.height > 1 {
+      if let place = Place(rawValue: tag) { frames[place] = frame }
+    }
+  }
 
-    let (pods, members) = (picture.workloads.count + 2, max(observation.members.count, 3) + 1)
-    middle =
-      rows.application == nil
-      ? max(pods, members) : max(rows.applicationHeight + 1, min(pods, 8) + members)
+  static func hasSidePanes(_ view: Rect) -> Bool {
+    view.width >= sizeForSidePanes.width && view.height >= sizeForSidePanes.height
+  }
+
+  /// Where there is room, the machines make way for the command log.
+  private static func plannedHeight(of rect: Rect, _ context: ScreenContext) -> Int {
+    rect.height - (rect.height >= heightForCommandLog ? context.dockRows : 0)
+  }
+
+  private static func pane(_ place: Place) -> Box { Box.spacer.tagged(place.rawValue) }
+
+  /// Returns the rows of the Nodes pane.
+  private mutating func planMachines(
+    _ rows: PictureRows, _ context: ScreenContext, width: Int, most: Int, wanted: Int? = nil
+  ) -> Int {
+    let (titleRows, margins) = (1, 2)
+    let plan = MachinePlan.largest(
+      rows.machines, context, width: width - margins, most: most - titleRows,
+      wanted: wanted.map { $0 - titleRows })
+    self.plan = plan
+    return titleRows + plan.height
+  }
+
+  private mutating func zoomed(_ rows: PictureRows, _ context: ScreenContext, in rect: Rect) -> Box
+  {
+    switch context.focus {
+    case .pods: return Self.pane(rows.application == nil ? .pods : .application)
+    case .etcd: return Self.pane(.etcd)
+    case .actions: return Self.pane(.actions)
+    default:
+      _ = planMachines(rows, context, width: rect.width, most: rect.height)
+      return Self.pane(.nodes)
+    }
+  }
+
+  private mutating func withSidePanes(_ rows: PictureRows, _ context: ScreenContext, in rect: Rect)
+    -> Box
+  {
+    let sideWidth = min(max(rect.width / 3, 56), 76)
+    let bands = rows.application?.bands.count ?? 0
+    let mostBands = 3
+    let forApplication = bands == 0 ? 0 : 2 + min(bands, mostBands) * BandStrip.tallRows
+    let height = Self.plannedHeight(of: rect, context)
+    let machines = planMachines(
+      rows, context, width: rect.width - sideWidth - 1, most: height,
+      wanted: min(rect.height - forApplication, height))
+    var left = [Self.pane(.nodes).height(.exactly(machines))]
+    if rows.application != nil { left.append(Self.pane(.application)) }
+    let pods = min(rows.picture.workloads.count + 2, rect.height / 3)
+    let side = [
+      Self.pane(.pods).height(.exactly(pods)),
+      Self.pane(.etcd).height(.exactly(context.observation.members.count + 1)), Self.pane(.actions),
+    ]
+    return .row(
+      [.column(left, gap: 1), Box.column(side, gap: 1).width(.exactly(sideWidth))], gap: 1)
+  }
+
+  private mutating func withPanesBelow(
+    _ rows: PictureRows, _ context: ScreenContext, in rect: Rect, visibleRows: Int
+  ) -> Box {
+    let listed = max(rows.picture.workloads.count, context.observation.members.count) + 1
+    let wantedMiddle = max(listed, Self.leastMiddle)
+    // Under a lesson's text, what the scene is about comes before the actions.
+    let isCrowded = context.isUnderNarration && rect.height < 16
+    var leastBelow = Self.leastMiddle + (isCrowded ? 0 : Self.leastActions)
+    if context.isUnderNarration, Self.hasWorkerInTrouble(rows, context) {
+      // Its card needs two rows for its notes.
+      leastBelow = min(leastBelow, Self.leastMiddle + Self.leastActions - 2)
+    }
+    let usefulActions = context.isBig ? Self.leastActions : max(rect.height / 5, 5)
+    let height = Self.plannedHeight(of: rect, context)
+    let machines = planMachines(
+      rows, context, width: rect.width, most: height - leastBelow,
+      wanted: max(height - wantedMiddle - usefulActions - 1, min(height - leastBelow, 11)))
+    let below = height - machines
+    var middle = min(wantedMiddle, max(below - Self.leastActions, min(below, Self.leastMiddle)))
+    // On the smallest screen, each of the four panes keeps a row.
+    if !isCrowded, below - middle < Self.leastPane {
+      middle = max(below - Self.leastPane, Self.leastPane)
+    }
+    let gap = below > middle + usefulActions ? 1 : 0
+    if context.dockRows > 0, height == rect.height {
+      // The middle panes give way to the command log, so that the actions stay in sight.
+      let keptActions = min(below - middle, Self.leastActions + 1)
+      middle = max(min(middle, visibleRows - machines - gap - keptActions), 0)
+      if middle == 1 { middle = 0 }
+    }
+    let etcdWidth = min(max(rect.width * 2 / 5 + 4, 35), rect.width / 2)
+    let widthForTwoPanes = ScreenLayout.minimum.width
+    let pair =
+      rect.width >= widthForTwoPanes
+      ? Box.row([Self.pane(.pods), Self.pane(.etcd).width(.exactly(etcdWidth))]).height(
+        .exactly(middle))
+      : phonePanes(rows, context, room: below - gap - Self.leastActions)
+    return .column([
+      Self.pane(.nodes).height(.exactly(machines)), .blank(rows: gap), pair, Self.pane(.actions),
+    ])
+  }
+
+  private static func hasWorkerInTrouble(_ rows: PictureRows, _ context: ScreenContext) -> Bool {
+    context.observation.nodes.contains { node in
+      guard node.isWorker else { return false }
+      return !node.faults.isEmpty
+        || rows.picture.tiles(on: node.name).contains { $0?.state == .ghost }
+    }
+  }
+
+  /// A phone has no room for two panes side by side.
+  private func phonePanes(_ rows: PictureRows, _ context: ScreenContext, room: Int) -> Box {
+    let members = min(context.observation.members.count + 1, max(room / 2, 2))
+    let pods = min(rows.picture.workloads.count + 1, max(room - members, 2))
+    return .column([
+      Self.pane(.pods).height(.exactly(max(pods, 2))), Self.pane(.etcd).height(.exactly(members)),
+    ])
   }
 }

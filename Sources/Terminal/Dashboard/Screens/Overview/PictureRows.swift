@@ -14,6 +14,8 @@ struct PictureRows: RowSource {
   /// The rows that the application wants.
   let applicationHeight: Int
   private let parts: [RowID]
+  private let places: [RowID: Int]
+  private let components: ComponentRows
 
   var picture: ClusterPicture { machines.picture }
 
@@ -23,12 +25,15 @@ struct PictureRows: RowSource {
     machines = MachineRows(context, hasVerdicts: !isApplicationAlone, after: last?.machines)
     let picture = machines.picture
     let view = context.geometry.view
-    let isWide = view.width >= 150 && view.height + context.dockRows >= 34 && picture.hasTiles
+    let heightForApplication = 32
+    let isWide =
+      view.width >= PictureLayout.sizeForSidePanes.width && picture.hasTiles && !context.isBig
+      && view.height + context.dockRows >= heightForApplication
     let hasApplication = stage?.has(.application) ?? (isApplicationAlone || isWide)
     let application = hasApplication ? context.cluster.application(picture) : nil
     self.application = application
     let shown = context.snapshot.log.rows.prefix {
-      $0.step.id < context.firstUnshownStep ?? TraceID(.max)
+      $0.step.id < context.firstUnshownStep ?? TraceID(.max) || context.step.map($0.holds) == true
     }
     actions =
       stage.map { $0.has(.actions) ? shown.suffix(40).filter { context.tells($0.step) } : [] }
@@ -41,19 +46,31 @@ struct PictureRows: RowSource {
       application?.bands.flatMap { BandView(band: $0, picture: picture).parts }
       .filter { seen.insert($0).inserted }
       ?? picture.workloads.flatMap(\.tiles).map { .pod($0.uid) }
+    places = Dictionary(parts.enumerated().map { ($1, $0) }) { first, _ in first }
+    components = .of(context.cluster, after: last?.components)
   }
 
   func count(_ pane: Pane) -> Int? {
-    let hasParts = pane == .pods && (picture.hasTiles || application != nil)
-    return pane == .actions ? actions.count : hasParts ? parts.count : nil
+    switch pane {
+    case .actions: actions.count
+    case .control: components.rows.count
+    case .pods where picture.hasTiles || application != nil: parts.count
+    default: nil
+    }
   }
 
   func row(_ pane: Pane, _ index: Int) -> RowID? {
-    pane == .pods ? parts[index] : .action(actions[index].step.record)
+    switch pane {
+    case .pods: parts[index]
+    case .control: components.rows[index]
+    default: .action(actions[index].step.record)
+    }
   }
 
   func index(of id: RowID, in pane: Pane) -> Int? {
-    guard case .action(let record) = id else { return parts.firstIndex(of: id) }
+    guard case .action(let record) = id else {
+      return pane == .control ? components.index(of: id) : places[id]
+    }
     return actions.lastIndex { $0.step.record == record }
   }
 }

@@ -2,45 +2,48 @@ import Basics
 import Inspection
 import KubeAPI
 import TerminalCore
+import Widgets
 
 /// The pods that wait for a node, or why none can get one.
 struct QueueNotice {
   let rows: MachineRows
 
-  private var picture: ClusterPicture { rows.picture }
+  /// Takes the left end of a row, and clears what lies below it.
+  func render(_ canvas: inout Canvas, in rect: Rect) {
+    canvas.draw(in: rect) { picture in
+      guard let notice = notice(picture, columns: rect.width - 2) else { return .spacer }
+      let cleared = notice.padded(horizontal: 1).on(.ground(picture.theme.base))
+      return .row([cleared.width(.fit), .spacer])
+    }
+  }
 
-  /// Returns the columns that it takes.
-  func render(_ canvas: inout Canvas, in rect: Rect) -> Int {
-    guard !rect.isEmpty else { return 0 }
-    func say(_ forms: [String], _ role: Role) -> Int {
-      let text = " " + forms.fitting(rect.width - 2) + " "
-      canvas.line(text, role, in: rect)
-      return text.count + 1
+  private func notice(_ picture: PictureContext, columns: Int) -> Box? {
+    let context = picture.context
+    if context.snapshot.health.frozenBy != nil, picture.has(.health) {
+      let forms = ["The control plane is down. Pods keep running.", "The control plane is down."]
+      return forms.first { $0.count <= columns }.map { picture.note([$0], .warn) }
     }
-    if canvas.context.snapshot.health.frozenBy != nil, canvas.context.parts.has(.health) {
-      return say(
-        ["The control plane is down. Pods keep running.", "The control plane is down."], .warn)
+    let queue = rows.picture.queue
+    guard let first = queue.first else {
+      guard rows.choice?.choice.chosen != nil, picture.has(.scheduler) else { return nil }
+      let forms = ["Of the nodes that fit, the highest score wins.", "The highest score wins."]
+      return forms.first { $0.count <= columns }.map { picture.note([$0], .dim) }
     }
-    if rows.choice?.choice.chosen != nil, canvas.context.parts.has(.scheduler) {
-      return say(
-        ["Of the nodes that fit, the highest score wins.", "The highest score wins."], .info)
-    }
-    guard let first = picture.queue.first else { return 0 }
+    let words = ["waiting for a node:", "no node:"].fitting(columns - 2)
     var wish = ""
-    if let labels = canvas.context.cluster.object(.pod, first.key)?.pod?.spec.nodeSelector,
-      !labels.isEmpty
+    if let labels = context.cluster.object(.pod, first.key)?.pod?.spec.nodeSelector, !labels.isEmpty
     {
-      wish = "wants \(labels.text) "
+      wish = "wants " + labels.text
     }
-    let label = say(["waiting for a node:"], .pending) - 1
-    if label + wish.count + 8 > rect.width { wish = "" }
-    let tiles = Tiles(picture: picture)
-    let wanted = picture.queue.count * ((picture.queue.map(tiles.labelWidth).max() ?? 0) + 3)
-    let (place, rest) = rect.cut(left: label).rest.cut(
-      left: min(wanted, rect.width - label - wish.count))
-    canvas.frame.buffer.fill(place, canvas.theme.base)
-    tiles.draw(picture.queue, capacity: 0, &canvas, in: place)
-    canvas.line(wish, .info, in: rest)
-    return label + place.width + wish.count + 1
+    let leastTiles = 8
+    if words.count + wish.count + leastTiles > columns { wish = "" }
+    let tiles = PodTiles(cluster: rows.picture, picture: picture)
+    let widest =
+      queue.prefix(100).map { tiles.labelWidth(of: $0) + ($0.volume == nil ? 2 : 8) }.max() ?? 0
+    let room = columns - words.count - 1 - (wish.isEmpty ? 0 : wish.count + 1)
+    let pods = tiles.box(queue, capacity: 0).width(
+      .exactly(min(queue.count * (widest + 1) - 1, room)))
+    let boxes = [picture.note([words], .pending).width(.fit), pods]
+    return .row(boxes + (wish.isEmpty ? [] : [picture.note([wish], .info).width(.fit)]), gap: 1)
   }
 }

@@ -9,9 +9,6 @@ struct StageView {
 
   /// The text above a stage is no wider either.
   static let widest: Int = 120
-  static let narrowest: Int = 40
-  /// From this height on, the cards have spare rows.
-  private static let roomyHeight: Int = 28
   /// Below this width, two panes do not stand side by side.
   private static let widthForTwoPanes: Int = 76
 
@@ -23,40 +20,34 @@ struct StageView {
     var rest = Rect(
       x: visible.x + (visible.width - width) / 2, y: visible.y, width: width,
       height: visible.height + canvas.coveredRows)
-    let isRoomy = rest.height >= Self.roomyHeight
     func take(_ count: Int) -> Rect {
       defer { rest = rest.cut(top: count).rest }
       return rest.cut(top: count).top
     }
-    if stage.has(.nowAndNext) { OutlookLines().render(&canvas, in: take(OutlookLines.rows)) }
     let middle = middleHeight(canvas.context, width: width)
     let leastActions = stage.has(.actions) ? 4 : 0
     if stage.hasMachines {
-      let legendRows = middle + leastActions == 0 ? 1 : 0
-      let plan = MachinePlan(
-        rows.machines, canvas.context, width: width,
-        height: rest.height - middle - leastActions - legendRows, isRoomy: isRoomy)
-      renderMachines(plan, &canvas, in: take(plan.height))
+      let queueRows = 1
+      let room = rest.height - middle - leastActions
+      func largest(rows most: Int) -> MachinePlan {
+        MachinePlan.largest(rows.machines, canvas.context, width: width - 2, most: most)
+      }
+      let besideQueue = largest(rows: room - queueRows)
+      let plan = besideQueue.isSqueezed && picture.queue.isEmpty ? largest(rows: room) : besideQueue
+      let place = take(plan.height)
+      canvas.frame.geometry.panes[.nodes] = place
+      MachineDiagram(rows: rows.machines, plan: plan).render(
+        &canvas, in: place.inset(horizontal: 1))
+      let hasRoom = rest.height > middle + leastActions
+      if hasRoom { QueueNotice(rows: rows.machines).render(&canvas, in: take(queueRows)) }
     }
-    let middleRows = min(middle, max(rest.height - leastActions, 2))
-    var legend = Legend()
-    legend.pods = renderMiddle(&canvas, in: take(middleRows))
+    renderMiddle(&canvas, in: take(min(middle, max(rest.height - leastActions, 2))))
     if stage.has(.actions), rest.height > 1 {
       let place = take(min(rest.height, 14))
       ActionRows(rows: rows.actions).render(&canvas, in: canvas.framed(.actions, in: place))
-      legend.spare = PictureView.free(in: place, after: Pane.actions.title)
-    } else if !rest.isEmpty {
-      legend = Legend(spare: take(1))
     }
-    legend.render(&canvas, remark: nil)
     canvas.frame.geometry.stage = Rect(
       x: rest.x, y: visible.y, width: width, height: rest.y - visible.y)
-  }
-
-  private func renderMachines(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
-    canvas.frame.geometry.panes[.nodes] = rect
-    let circuit = MachineCards(rows: rows.machines, plan: plan).render(&canvas, in: rect)
-    _ = QueueNotice(rows: rows.machines).render(&canvas, in: circuit.besideBalancer)
   }
 
   /// The rows of the workloads or the application, and of etcd's members, with their titles.
@@ -70,9 +61,8 @@ struct StageView {
     return stage.has(.workloads) ? max(picture.workloads.count, 1) + 1 : 0
   }
 
-  /// Returns the free part of a title rule.
-  private func renderMiddle(_ canvas: inout Canvas, in rect: Rect) -> Rect {
-    guard rect.height > 1 else { return .zero }
+  private func renderMiddle(_ canvas: inout Canvas, in rect: Rect) {
+    guard rect.height > 1 else { return }
     var (pods, members) = (rect, rect)
     if stage.has(.members), podsHeight > 0, rect.width >= Self.widthForTwoPanes {
       (pods, members) = rect.cut(right: rect.width / 2)
@@ -87,13 +77,10 @@ struct StageView {
       let inner = canvas.framed(.pods, in: pods, title: "Application")
       ApplicationView(picture: picture, application: application)
         .render(&canvas, in: inner.inset(horizontal: 1))
-      return PictureView.free(in: pods, after: "Application")
+    } else if podsHeight > 0 {
+      let inner = canvas.framed(.pods, in: pods).cut(top: picture.workloads.count).top
+      guard !inner.isEmpty else { return }
+      WorkloadSlots(picture: picture).render(&canvas, in: inner.inset(horizontal: 1))
     }
-    guard podsHeight > 0 else { return rect.row(0).cut(left: 9).rest.cut(right: 52).rest }
-    let inner = canvas.framed(.pods, in: pods).cut(top: picture.workloads.count).top
-    if !inner.isEmpty {
-      WorkloadSlots(picture: picture).render(&canvas, in: inner.cut(left: 1).rest)
-    }
-    return PictureView.free(in: pods, after: Pane.pods.title)
   }
 }

@@ -5,11 +5,9 @@ struct TableLayout {
   /// The tabs of the smallest layout; empty in the others.
   private(set) var tabs: Rect = .zero
   private(set) var panes: [Pane: Rect] = [:]
-  private let style: ScreenLayout.Style
 
   init(_ canvas: borrowing Canvas, in main: Rect) {
     let (context, height) = (canvas.context, canvas.frame.buffer.height)
-    style = canvas.style
     if context.isZoomed {
       panes[context.focus] = main
     } else if main.width < 76 || height < 22 {
@@ -17,7 +15,7 @@ struct TableLayout {
     } else {
       let rows = max(context.observation.nodes.count, context.observation.pods.userCount)
       grid(
-        main, rows: min(rows, Self.listLimit(height: height)),
+        main, coveredRows: canvas.coveredRows, rows: min(rows, Self.listLimit(height: height)),
         members: context.observation.members.count)
     }
   }
@@ -40,11 +38,12 @@ struct TableLayout {
 
   /// Lays out nodes beside pods, and etcd beside the control plane. The actions get the remaining
   /// rows.
-  private mutating func grid(_ main: Rect, rows: Int, members: Int) {
-    let frame: Int = style == .boxes ? 3 : 2
-    // In a box, the quorum has a row of its own.
-    let middle: Int = max(style == .boxes ? min(members, 7) + 1 : min(members, 5), 4) + frame
-    let top: Int = max(min(max(rows, 4) + frame, main.height - middle - 4), 0)
+  private mutating func grid(_ main: Rect, coveredRows: Int, rows: Int, members: Int) {
+    let frame: Int = 2
+    let middle: Int = max(min(members, main.height >= 26 ? 7 : 5), 4) + frame
+    let leastActions: Int = 2
+    let room: Int = main.height + coveredRows - middle - leastActions
+    let top: Int = max(min(max(rows, 4) + frame, room), 0)
     let (upper, below): (Rect, Rect) = main.cut(top: top)
     let (between, lower): (Rect, Rect) = below.cut(top: middle)
     split(upper, .nodes, .pods)
@@ -57,7 +56,7 @@ struct TableLayout {
     let isTight: Bool = rect.width <= 80 && left == .nodes
     let parts: (left: Rect, rest: Rect) = rect.cut(
       left: isTight ? 37 : min(max(rect.width * 45 / 100, 38), 90))
-    panes[left] = style == .boxes || isTight ? parts.left : parts.left.cut(right: 1).rest
+    panes[left] = isTight ? parts.left : parts.left.cut(right: 1).rest
     panes[right] = parts.rest
   }
 }

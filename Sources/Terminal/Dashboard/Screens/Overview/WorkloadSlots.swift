@@ -41,25 +41,28 @@ struct WorkloadSlots {
     let columns = Columns(
       nameWidth: nameWidth, mostDesired: all.map { $0.desired }.max() ?? 0,
       remarkWidth: all.compactMap { $0.remarks.last?.count }.max() ?? 0)
+    let tiles = PodTiles(cluster: picture, picture: PictureContext(canvas))
     for (row, index) in order.enumerated() {
-      render(index, columns, &canvas, in: rect.row(row))
+      render(index, columns, tiles, &canvas, in: rect.row(row))
     }
     guard order.count < rect.height else { return }
-    canvas.line(summary, .text, in: rect, row: order.count)
+    canvas.line(summary, .dim, in: rect, row: order.count)
   }
 
   private static func isWhole(_ workload: ClusterPicture.Workload) -> Bool {
     workload.ready - workload.dead == workload.desired && !workload.isMixed
   }
 
-  private func render(_ index: Int, _ columns: Columns, _ canvas: inout Canvas, in rect: Rect) {
+  private func render(
+    _ index: Int, _ columns: Columns, _ tiles: PodTiles, _ canvas: inout Canvas, in rect: Rect
+  ) {
     let workload = picture.workloads[index]
-    let colour = canvas.colour(Tiles.role(workload: index, revision: workload.newestRevision))
+    let colour = canvas.theme.workload(index, revision: workload.newestRevision).text
     let (name, rest) = rect.cut(left: columns.nameWidth)
     let isLit = canvas.context.isActedOn(workload.reference.kind, workload.reference.key)
     canvas.frame.buffer.line(
       workload.reference.key.name, in: name.cut(right: 1).rest,
-      style: colour.adding(isLit ? [.bold, .reverse] : .bold),
+      style: (isLit ? canvas.theme[.boxActor] : colour).adding(.bold),
       ellipsis: canvas.glyphs.ellipsis)
     // The slots have room for a rollout's surge, so that the counts stay where they are.
     let most = columns.mostDesired
@@ -71,7 +74,7 @@ struct WorkloadSlots {
     let working = workload.ready - workload.dead
     let noun = workload.reference.kind == .job ? "done" : workload.dead > 0 ? "alive" : "ready"
     let role: Role =
-      working >= workload.desired ? .ok : workload.dead > 0 || working == 0 ? .error : .warn
+      working >= workload.desired ? .text : workload.dead > 0 || working == 0 ? .error : .warn
     canvas.line(
       [
         canvas.span("want \(workload.desired), \(noun) "),
@@ -80,12 +83,13 @@ struct WorkloadSlots {
       in: words)
     let remarks =
       workload.dead > 0
-      ? ["but ready in etcd: \(workload.ready)", "etcd says \(workload.ready)"] : workload.remarks
+      ? ["but etcd says \(workload.ready)", "etcd says \(workload.ready)"] : workload.remarks
     let end = words.cut(left: countsWidth).rest
     canvas.line(
       (remarks + [""]).fitting(end.width),
       workload.hasFailed ? .error : workload.dead > 0 ? .warn : .info, in: end)
-    let signs = picture.hasTiles ? signs(of: workload, columns: slots.width - 1, canvas) : nil
+    let signs =
+      picture.hasTiles ? signs(of: workload, tiles, columns: slots.width - 1, canvas) : nil
     guard let signs else {
       return canvas.frame.buffer.bar(
         slots.cut(right: 1).rest, value: working, of: max(workload.desired, 1),
@@ -95,11 +99,13 @@ struct WorkloadSlots {
   }
 
   /// Nil if they do not fit.
-  private func signs(of workload: ClusterPicture.Workload, columns: Int, _ canvas: borrowing Canvas)
+  private func signs(
+    of workload: ClusterPicture.Workload, _ tiles: PodTiles, columns: Int,
+    _ canvas: borrowing Canvas
+  )
     -> [Span]?
   {
     guard max(workload.desired, workload.tiles.count) <= columns else { return nil }
-    let tiles = Tiles(picture: picture)
     var signs: [Span] = []
     if workload.reference.kind == .statefulSet {
       // Each ordinal has one slot, which a pod keeps until it is gone.
@@ -109,18 +115,18 @@ struct WorkloadSlots {
       let isNumbered = ordinals.reduce(-1) { $0 + String($1).count + 2 } <= columns
       for ordinal in ordinals {
         let sign =
-          owners.firstIndex(of: ordinal).map { tiles.sign(workload.tiles[$0], canvas) }
+          owners.firstIndex(of: ordinal).map { tiles.sign(workload.tiles[$0]) }
           ?? canvas.mark(.missing)
         signs.append(Span(sign.text + (isNumbered ? String(ordinal) : ""), sign.style))
       }
     } else {
       // A pod that is going away no longer fills a slot, so it comes after the empty ones.
       let current = workload.tiles.filter { !$0.isTerminating }
-      for tile in current { signs.append(tiles.sign(tile, canvas)) }
+      for tile in current { signs.append(tiles.sign(tile)) }
       for _ in 0..<(workload.hasFailed ? 0 : max(workload.desired - current.count, 0)) {
         signs.append(canvas.mark(.missing))
       }
-      for tile in workload.tiles where tile.isTerminating { signs.append(tiles.sign(tile, canvas)) }
+      for tile in workload.tiles where tile.isTerminating { signs.append(tiles.sign(tile)) }
     }
     guard signs.width <= columns else { return nil }
     let gap = signs.width + signs.count - 1 <= columns ? " " : ""

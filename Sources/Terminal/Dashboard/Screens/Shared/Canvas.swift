@@ -7,12 +7,8 @@ struct Canvas: ~Copyable {
   let context: ScreenContext
   var frame: MainScreen.Frame
   let theme: Theme
-  let style: ScreenLayout.Style
   /// The rows of the view that a long caption takes.
   var coveredRows: Int = 0
-  /// The processes that act in a step of a request that is replayed.
-  var litProcesses: [ProcessID] = []
-  let drawnMarks: DrawnMarks = DrawnMarks()
 
   var glyphs: Glyphs { theme.glyphs }
 
@@ -29,10 +25,8 @@ struct Canvas: ~Copyable {
     frame.geometry.panes[pane] = rect
     let narrowed = context.filter.isEmpty || !pane.isFilterable ? "" : " /\(context.filter)"
     return PaneFrame(
-      title: (title ?? pane.title) + narrowed,
-      key: context.screen == .overview && context.parts.isOverview && pane != .actions
-        ? "[\(pane.fullView.key)]" : "",
-      isFocused: isFocused(pane) && context.showsSelection, style: style, subtitle: subtitle
+      title: (title ?? pane.title) + narrowed, isFocused: isFocused(pane) && context.showsSelection,
+      subtitle: subtitle
     ).render(into: &frame.buffer, in: rect, theme: theme)
   }
 
@@ -47,7 +41,7 @@ struct Canvas: ~Copyable {
 
   /// Draws a frame around content that cannot take the focus.
   mutating func framed(_ title: String, in rect: Rect, subtitle: [Span] = []) -> Rect {
-    PaneFrame(title: title, key: "", isFocused: false, style: style, subtitle: subtitle)
+    PaneFrame(title: title, isFocused: false, subtitle: subtitle)
       .render(into: &frame.buffer, in: rect, theme: theme)
   }
 
@@ -68,6 +62,9 @@ struct Canvas: ~Copyable {
       into: &frame.buffer, in: rect, theme: theme, rowStyle: rowStyle, cell: cell)
     frame.geometry.tables[pane] = geometry
     frame.geometry.rows[pane] = geometry.body.height
+    reportFocus(in: pane, count: table.rowCount) { row in
+      columns.indices.map { cell(row, $0).words }.joined(separator: " ")
+    }
   }
 
   /// Records what the visible rows of a pane's table assert.

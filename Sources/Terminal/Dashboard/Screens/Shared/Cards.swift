@@ -2,83 +2,65 @@ import Basics
 import Inspection
 import KubeAPI
 import TerminalCore
+import Widgets
 
-/// The parts that the pictures share: cards, lit names and draining bars.
+/// The parts that the pictures share: cards, draining bars and what can be selected.
 extension Canvas {
-  /// The style of the component that acts in the current step.
-  var litStyle: Style {
-    Style(foreground: theme[.text].foreground, attributes: [.bold, .reverse])
-  }
-
   /// A role's colour without its attributes, which some themes use to mark errors.
   func colour(_ role: Role) -> Style { Style(foreground: theme[role].foreground) }
 
-  /// Draws a card's frame and name, and returns the area inside.
+  /// Draws a card with its name, and returns the area below the name.
   ///
-  /// - Parameter badge: a word such as `OFF`, set into the top edge.
+  /// - Parameter badge: a word such as `OFF`, at the end of the name's row.
   mutating func card(
-    _ name: String, in rect: Rect, border: Role = .border, badge: String? = nil,
+    _ name: String, in rect: Rect, badge: String? = nil, isOff: Bool = false,
     isSelected: Bool = false, isLit: Bool = false
   ) -> Rect {
-    let role = isLit ? .text : isSelected && border == .border ? .borderFocused : border
-    frame.buffer.box(rect, lines: isSelected ? glyphs.boxFocused : glyphs.box, style: colour(role))
-    var top = rect.row(0).inset(horizontal: 1)
-    if let badge {
-      let text = TextWidth.of(name) + badge.count + 2 <= top.width ? " \(badge) " : badge
-      let (rest, place) = top.cut(right: text.count)
-      frame.buffer.line(text, in: place, style: colour(border).adding([.bold, .reverse]))
-      top = rest
+    draw(in: rect) { picture in
+      let title = Box.sized { width, _ in
+        let word = badge.flatMap { picture.badge([$0], picture.theme[.boxAlarm], columns: width) }
+        return CardTitle(name: name, picture: picture, isOff: isOff, isLit: isLit)
+          .followed(by: word, width: width)
+      }
+      // What the caller writes would cross the lower edge of an outline.
+      let lastRow = Box.drawing { _, _ in }
+      return picture.card(.column([title, lastRow]), isOff: isOff)
     }
-    let title = colour(border == .border ? .title : border).adding(.bold)
-    // The end of a machine's name tells it from the others.
-    let shown =
-      TextWidth.of(name) <= top.width ? name : glyphs.ellipsis + name.suffix(max(top.width - 1, 0))
-    frame.buffer.spans(
-      [Span(shown, isSelected ? theme.selected(title, active: true) : title)], in: top)
-    return rect.inset(horizontal: 1, vertical: 1)
+    if isSelected { markSelection(inColumn: rect.x, of: rect) }
+    return rect.inset(horizontal: 1).cut(top: 1).rest
   }
 
-  /// Draws the longest label that fits, the time left, and a bar that drains.
-  mutating func waitBar(_ wait: Wait, in rect: Rect) {
-    let timeWidth = wait.countdown.timeWidth
-    let room = rect.width - timeWidth - 1
-    let roomBesideBar = room - 1 - max(rect.width / 4, 3)
-    let labels = wait.kind.labels
-    // A time without its label means nothing, so the bar gives way first.
-    let label = labels.first { $0.count <= roomBesideBar } ?? labels.last { $0.count <= room }
-    let text =
-      (label.map { $0 + " " } ?? "") + padded(self.text(of: wait.countdown), timeWidth) + " "
-    let (words, rest) = rect.cut(left: text.count)
-    line(text, .warn, in: words)
-    bar(of: wait.countdown, in: rest)
+  /// The mark that stands beside whatever is selected, which keeps its own colours.
+  mutating func markSelection(inColumn x: Int, of place: Rect) {
+    let rightSign = glyphs.alphabet == .ascii ? "<" : "▐"
+    for y in place.y..<place.bottom {
+      frame.buffer.text(
+        x <= place.x ? glyphs.selected : rightSign, x: x, y: y,
+        style: colour(.borderFocused).adding(.bold))
+    }
   }
 
-  /// The time left, rounded up: `1.2s`, `28s`, `4:10`.
-  func text(of countdown: Countdown) -> String {
-    let left = countdown.remaining(at: context.cluster.now)
-    if left < .seconds(2), countdown.length < .seconds(5) { return left.brief }
-    // A step is told a few milliseconds after its timer, and both must show the same time.
-    let roundsUpFrom = TimeSpan.milliseconds(50)
-    let seconds = max((left + .seconds(1) - roundsUpFrom).wholeSeconds, left > .zero ? 1 : 0)
-    if seconds >= 3_600 { return left.humanDuration }
-    return seconds < 60
-      ? "\(seconds)s" : "\(seconds / 60):\(String(100 + seconds % 60).dropFirst())"
-  }
+  mutating func waitBar(_ wait: Wait, in rect: Rect) { draw(in: rect.row(0)) { $0.waitBar(wait) } }
 
-  mutating func bar(of countdown: Countdown, in rect: Rect) {
-    frame.buffer.bar(
-      rect, value: Int(countdown.remaining(at: context.cluster.now).microseconds / 1000),
-      of: max(Int(countdown.length.microseconds / 1000), 1), glyphs: glyphs, style: colour(.warn),
-      trackStyle: theme[.barTrack], thin: true)
-  }
-
-  /// Makes an area select a row when it is clicked.
+  /// Lets a click or an arrow select a row in an area.
   mutating func spot(_ row: RowID, of pane: Pane, in rect: Rect) {
     let pane = context.parts.isMap ? .map : pane
     guard context.screen.panes.contains(pane), let index = context.rows.index(of: row, in: pane)
     else { return }
-    // Later spots lie on top of earlier ones.
-    frame.geometry.spots.insert(ScreenGeometry.Spot(pane: pane, index: index, rect: rect), at: 0)
+    var isMachine = false
+    if case .node = row { isMachine = true }
+    if case .host(let name) = row { isMachine = context.cluster.host(named: name)?.role == .etcd }
+    frame.geometry.spots.append(
+      ScreenGeometry.Spot(pane: pane, index: index, rect: rect, isMachine: isMachine))
+  }
+
+  /// The same for a node, by its index. It spares a large cluster the search for its name.
+  mutating func spot(node index: Int, in rect: Rect) {
+    guard !context.parts.isMap else {
+      return spot(.node(context.observation.nodes[index].name), of: .map, in: rect)
+    }
+    frame.geometry.spots.append(
+      ScreenGeometry.Spot(pane: .nodes, index: index, rect: rect, isMachine: true))
   }
 }
 
@@ -97,7 +79,7 @@ extension Wait.Kind {
     case .eviction: ["pods evicted in", "evict in", "evict"]
     case .lease(let role):
       ["\(role == .scheduler ? "scheduler" : "controller") Lease", "Lease ends", "Lease"]
-    case .election: ["election in", "timeout", "vote"]
+    case .election: ["election in", "timeout"]
     case .probe: ["first probe in", "probe in", "probe"]
     case .backOff: ["back-off ends in", "retry in", "retry"]
     case .termination: ["pod must stop in", "stop in", "stop"]
@@ -114,5 +96,17 @@ extension ScreenContext {
   /// Whether the current step is about this object.
   func isActedOn(_ kind: ResourceKind, _ key: ObjectKey) -> Bool {
     step?.subjects.contains(ObjectReference(kind, key)) ?? false
+  }
+
+  /// Rounded up: `1.2s`, `28s`, `4:10`.
+  func timeLeft(of countdown: Countdown) -> String {
+    let left = countdown.remaining(at: cluster.now)
+    if left < .seconds(2), countdown.length < .seconds(5) { return left.brief }
+    // A step is told a few milliseconds after its timer, and both must show the same time.
+    let roundsUpFrom = TimeSpan.milliseconds(50)
+    let seconds = max((left + .seconds(1) - roundsUpFrom).wholeSeconds, left > .zero ? 1 : 0)
+    if seconds >= 3_600 { return left.humanDuration }
+    return seconds < 60
+      ? "\(seconds)s" : "\(seconds / 60):\(String(100 + seconds % 60).dropFirst())"
   }
 }

@@ -6,8 +6,7 @@ import Widgets
 enum Mark: CaseIterable {
   case ready, old, starting, stopping, failing, done, deleted, missing
   case dead, notReady
-  case up, leads, follows, candidate, booting, paused
-  case heartbeat, lateHeartbeat, cut, committed, uncommitted
+  case heartbeat, lateHeartbeat, cut
 
   init(_ state: ClusterPicture.Tile.State, isOld: Bool) {
     self =
@@ -23,25 +22,6 @@ enum Mark: CaseIterable {
       }
   }
 
-  init(_ member: Observation.Member) {
-    if member.state == .starting, !member.isBackingOff {
-      self = .booting
-    } else if member.state != .running || !member.isReachable {
-      self = member.state == .running ? .cut : .dead
-    } else {
-      self =
-        switch member.role {
-        case .leader: .leads
-        case .follower: member.leader.isEmpty ? .notReady : .follows
-        case .candidate, .preCandidate: .candidate
-        }
-    }
-  }
-
-  var isOfPods: Bool {
-    [.ready, .old, .starting, .stopping, .failing, .done, .deleted, .missing].contains(self)
-  }
-
   func sign(_ glyphs: Glyphs) -> String {
     let isAscii = glyphs.alphabet == .ascii
     return switch self {
@@ -55,17 +35,9 @@ enum Mark: CaseIterable {
     case .missing: isAscii ? "." : "·"
     case .dead: glyphs.error
     case .notReady: glyphs.warn
-    case .up: isAscii ? "@" : glyphs.ok
-    case .leads: glyphs.leader
-    case .follows: glyphs.follower
-    case .candidate: glyphs.candidate
-    case .booting: glyphs.pending
-    case .paused: glyphs.paused
     case .heartbeat: isAscii ? "^" : "♥"
     case .lateHeartbeat: isAscii ? ":" : "♡"
     case .cut: glyphs.cross
-    case .committed: isAscii ? "|" : "▮"
-    case .uncommitted: isAscii ? "_" : "▯"
     }
   }
 
@@ -75,66 +47,46 @@ enum Mark: CaseIterable {
     case .ready, .old, .starting: .text
     case .stopping, .done: .dim
     case .failing, .dead, .cut: .error
-    case .deleted, .missing, .notReady, .paused, .lateHeartbeat: .warn
-    case .up, .heartbeat: .ok
-    case .leads: .leader
-    case .follows: .follower
-    case .candidate: .candidate
-    case .booting: .pending
-    case .committed, .uncommitted: .info
+    case .deleted, .missing, .notReady, .lateHeartbeat: .warn
+    case .heartbeat: .ok
     }
   }
 
-  /// A word for the legend, and a phrase for the help.
-  var meaning: (word: String, phrase: String) {
+  private var meaning: String {
     switch self {
-    case .ready: ("ready", "ready pod (a solid tile)")
-    case .old: ("old", "ready pod of an older version")
-    case .starting: ("pending", "starting, or has no node yet")
-    case .stopping: ("stopping", "deleted, and stopping")
-    case .failing: ("failing", "failing pod")
-    case .done: ("done", "completed pod")
-    case .deleted: ("deleted", "deleted, but still runs: [web]")
-    case .missing: ("missing", "wanted, but there is no pod")
-    case .dead: ("down", "stopped, or its machine is off")
-    case .notReady: ("not ready", "running, but not ready")
-    case .up: ("up", "running component")
-    case .leads: ("leads", "leader")
-    case .follows: ("stands by", "follower, or standby")
-    case .candidate: ("candidate", "member that asks for votes")
-    case .booting: ("about to start", "component that is starting")
-    case .paused: ("paused", "paused process")
-    case .heartbeat: ("heartbeat", "a node's heartbeats arrive")
-    case .lateHeartbeat: ("late", "its heartbeats are not stored")
-    case .cut: ("cut off", "nothing gets through")
-    case .committed: ("committed", "committed entry of etcd's log")
-    case .uncommitted: ("not yet", "entry that is not committed")
+    case .ready: "ready pod"
+    case .old: "ready pod of an older version"
+    case .starting: "starting, or has no node yet"
+    case .stopping: "deleted, and stopping"
+    case .failing: "failing pod"
+    case .done: "completed pod"
+    case .deleted: "deleted, but still runs: [web]"
+    case .missing: "wanted, but there is no pod"
+    case .dead: "stopped, or its machine is off"
+    case .notReady: "running, but not ready"
+    case .heartbeat: "a node's heartbeats arrive"
+    case .lateHeartbeat: "its heartbeats are not stored"
+    case .cut: "nothing gets through"
     }
   }
 
-  /// The help's entries for the overview.
+  /// The help's entries for the picture.
   static func bindings(_ glyphs: Glyphs) -> [KeyBinding] {
     let others = [
-      ("colour", "one per workload and version"), ("v2", "version of the pod template"),
-      ("requests", "% of user requests that work"),
+      ("blue", "a component that works"), ("gold", "the etcd leader"),
+      ("white", "who acts, and what it changes"), ("amber", "waiting, or unwell"),
+      ("red", "off, or failing"), ("others", "one colour for each workload"),
+      ("v2", "version of the pod template"), ("requests", "% of user requests that work"),
     ]
-    return (allCases.map { ($0.sign(glyphs), $0.meaning.phrase) } + others).map { sign, meaning in
+    return (others + allCases.map { ($0.sign(glyphs), $0.meaning) }).map { sign, meaning in
       KeyBinding(meaning, group: "Overview legend", keys: [], sign: sign)
     }
   }
 }
 
-/// The marks that a frame has drawn. A reference, so that code which only measures can add to it.
-final class DrawnMarks {
-  var all: Set<Mark> = []
-}
-
 extension Canvas {
-  /// A mark in its own colour. The legend will explain it.
-  func mark(_ mark: Mark) -> Span {
-    drawnMarks.all.insert(mark)
-    return Span(mark.sign(glyphs), colour(mark.role))
-  }
+  /// A mark in its own colour.
+  func mark(_ mark: Mark) -> Span { Span(mark.sign(glyphs), colour(mark.role)) }
 
   /// Draws one cell.
   mutating func put(_ span: Span, at point: Point, clip: Rect) {

@@ -47,6 +47,8 @@ struct PaneCursor: Sendable, Hashable {
 /// Every pane's cursor. Screens that show the same pane share its selection.
 struct PaneCursors: Sendable, Hashable {
   private var cursors: [Pane: PaneCursor] = [:]
+  /// The move that the opposite arrow takes back.
+  var lastArrow: PictureArrows.Move?
 
   subscript(pane: Pane) -> PaneCursor {
     get { cursors[pane] ?? PaneCursor() }

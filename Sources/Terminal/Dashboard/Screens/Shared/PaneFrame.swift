@@ -1,41 +1,30 @@
 import TerminalCore
-import Widgets
 
-/// The frame of a pane: a box on large screens, or a title rule on small ones.
+/// The first row of a pane: its title, a rule, and a remark at the end.
 struct PaneFrame {
   let title: String
-  /// The key that opens this pane's full view. Empty outside the Overview.
-  let key: String
   let isFocused: Bool
-  let style: ScreenLayout.Style
   var subtitle: [Span] = []
 
-  /// Draws it; returns the area inside.
+  /// Draws it; returns the area below.
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Rect {
-    switch style {
-    case .boxes:
-      return Panel(title, key: key, subtitle: subtitle, focused: isFocused)
-        .render(into: &buffer, in: rect, theme: theme)
-    case .rules:
-      let (top, rest) = rect.cut(top: 1)
-      let border = theme[isFocused ? .borderFocused : .border]
-      buffer.rule(
-        top, isFocused ? theme.glyphs.boxFocused.horizontal : theme.glyphs.box.horizontal,
-        style: border)
-      var x = top.x + 1
-      x += buffer.spans(
-        [
-          Span(key.isEmpty ? " " : " \(key) ", theme[isFocused ? .hintKey : .dim]),
-          Span(
-            title + " ",
-            isFocused ? theme[.title].adding(.bold) : theme[.text].adding(theme[.title].attributes)),
-        ], in: Rect(x: x, y: top.y, width: max(top.right - x, 0), height: top.height))
-      let width = subtitle.width + 2
-      if width > 2, x + width + 1 <= top.right {
-        let place = Rect(x: top.right - width, y: top.y, width: width, height: top.height)
-        buffer.spans([Span(" ")] + subtitle + [Span(" ")], in: place, base: theme[.dim])
-      }
-      return rest
+    let (top, rest) = rect.cut(top: 1)
+    let row = top.inset(horizontal: 1)
+    let lines = isFocused ? theme.glyphs.boxFocused : theme.glyphs.box
+    buffer.rule(row, lines.horizontal, style: theme[isFocused ? .borderFocused : .border])
+    let style =
+      isFocused ? theme[.title].adding(.bold) : theme[.text].adding(theme[.title].attributes)
+    let used = buffer.spans([Span(title + " ", style)], in: row)
+    if !subtitle.isEmpty, used + subtitle.width + 2 <= row.width {
+      let remark = [Span(" ")] + subtitle
+      buffer.spans(remark, in: row.cut(right: remark.width).right, base: theme[.dim])
     }
+    return rest
+  }
+
+  /// The part of the rule that has no words.
+  func freeRule(in rect: Rect) -> Rect {
+    let remark = subtitle.isEmpty ? 1 : subtitle.width + 3
+    return rect.row(0).cut(left: TextWidth.of(title) + 3).rest.cut(right: remark).rest
   }
 }

@@ -60,16 +60,16 @@ public struct ScreenID: Sendable, Hashable, CustomStringConvertible {
   /// As lessons and `orrery bench` write it.
   public let description: String
   let title: String
-  /// The tab's title on narrow screens.
-  let shortTitle: String
   /// The key that opens it. Empty for a screen without a tab.
   let key: String
   /// In Tab order. The first one has the focus initially.
   let panes: [Pane]
 
-  init(_ name: String, _ title: String, short: String? = nil, key: String, panes: [Pane]) {
-    (description, self.title, shortTitle) = (name, title, short ?? title)
-    (self.key, self.panes) = (key, panes)
+  init(_ name: String, _ title: String, key: String, panes: [Pane]) {
+    description = name
+    self.title = title
+    self.key = key
+    self.panes = panes
   }
 
   public var keyStroke: Key { .char(key.unicodeScalars.first ?? " ") }

@@ -48,6 +48,9 @@ final class ScreenContext {
   let openedAt: Tick?
   /// The connected external clients, from the longest form to the shortest.
   let clientLabels: [String]
+  let hasClients: Bool
+  /// The parts of a scene's focus, while they are being brought into sight.
+  let soughtFocus: [SceneFocus]
   /// Where the last frame drew things.
   let geometry: ScreenGeometry
   /// The object that the selected row is about.
@@ -65,7 +68,9 @@ final class ScreenContext {
       cursors: state.cursors)
     showing = { ScreenContext(state, showing: ($0, $1)) }
     (screen, focus, filter) = (state.screen, state.focus, state.filter)
-    (isZoomed, isBig, isSlow) = (state.isZoomed, state.isBig, state.isSlow)
+    (isZoomed, isBig, isSlow) = (
+      state.isZoomed, state.isBig || state.narration.isUnderBoard, state.isSlow
+    )
     // A command that is given during a pause ends a moment after the last step that it causes.
     let recent = state.guidedPace?.step.flatMap {
       !state.isRunning && state.timeline.now - $0.at < .milliseconds(50) ? $0 : nil
@@ -88,7 +93,9 @@ final class ScreenContext {
     hasOverlay = !state.overlays.isEmpty || state.isInShell
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabels, geometry) = (state.track, state.clientLabels, state.geometry)
+    hasClients = state.session.clients.contains { !$0.connections.isEmpty }
     criticalMachines = state.criticalMachines
+    soughtFocus = state.narration.focusSearch == nil ? [] : state.sceneFocus
     openedAt = state.session.openedAt
     selectedObject = { state.reference(of: state.selectedRow) }
     podDetails = {

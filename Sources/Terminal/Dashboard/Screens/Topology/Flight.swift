@@ -57,21 +57,9 @@ extension Flight.Kind {
     }
   }
 
-  var role: Role {
-    switch self {
-    case .raft: .accent4
-    case .etcd: .accent4
-    case .api: .accent1
-    case .watch: .accent3
-    case .cri: .accent5
-    case .cloud: .accent6
-    case .probe: .dim
-    }
-  }
-
   /// A letter, so that a message cannot be mistaken for a status sign.
   func badge(_ theme: Theme) -> Span {
     Span(
-      self == .cloud ? "P" : rawValue.prefix(1).uppercased(), theme[role].adding([.bold, .reverse]))
+      self == .cloud ? "P" : rawValue.prefix(1).uppercased(), theme[.boxPlain].adding(.bold))
   }
 }

@@ -2,34 +2,33 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// The Overview's drawing of the machines with every part in it, and the messages on its wires.
+/// The diagram of the machines with every part in it, and the messages on its wires.
 struct TopologyMap {
   let rows: MachineRows
+  /// The step of a request that is replayed. The map then has no other messages.
   let action: MapAction?
-  /// False while the map replays a request: it then has no selection and no other messages.
-  var isLive: Bool = true
 
-  /// From this height on, the cards have spare rows.
-  private static let roomyHeight: Int = 28
+  /// The row in which a replayed step is named.
+  private var captionRows: Int { action == nil ? 0 : 1 }
 
-  func plan(_ context: ScreenContext, in rect: Rect) -> MachinePlan {
-    MachinePlan(
-      rows, context, width: rect.width, height: rect.height,
-      isRoomy: rect.height >= Self.roomyHeight)
+  func plan(_ context: ScreenContext, width: Int, most: Int, wanted: Int? = nil) -> MachinePlan {
+    MachinePlan.largest(rows, context, width: width - 2, most: most - captionRows, wanted: wanted)
   }
 
+  func fits(_ plan: MachinePlan, in rect: Rect) -> Bool { plan.height + captionRows <= rect.height }
+
   func render(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
-    let area = rect.cut(top: plan.height).top
-    canvas.litProcesses = action?.actors ?? []
-    let circuit = MachineCards(rows: rows, plan: plan).render(&canvas, in: area)
-    let messages = MapMessages(circuit: circuit, area: area)
-    if isLive {
+    let (area, below) = rect.inset(horizontal: 1).cut(top: plan.height)
+    let diagram = MachineDiagram(rows: rows, plan: plan, litProcesses: action?.actors ?? [])
+    let messages = MapMessages(circuit: diagram.render(&canvas, in: area), area: area)
+    if let action {
+      messages.draw(action, captionRow: below.row(0), &canvas)
+    } else {
       for flight in Flight.all(in: canvas.context.cluster, limit: 400) {
         messages.draw(flight, &canvas)
       }
     }
     messages.drawLinkFaults(&canvas)
-    if let action { messages.draw(action, wordsRow: area.y + plan.etcd + plan.master, &canvas) }
   }
 }
 
@@ -41,52 +40,41 @@ private struct MapMessages {
   func draw(_ flight: Flight, _ canvas: inout Canvas) {
     let cluster = canvas.context.cluster
     let (from, to) = (cluster.processes[flight.from], cluster.processes[flight.to])
-    let route = circuit.route(from: from, to: to, in: cluster)
-    let receiver = RowID(to.role, on: cluster.hosts[to.host].name)
-    var point = canvas.frame.geometry.components.first { $0.value == receiver }.map {
-      Point(x: $0.key.right, y: $0.key.y)
+    // Within one machine, the message stands at the end of its receiver's box.
+    var point = circuit.placed?[to.role, on: cluster.hosts[to.host].name].map {
+      Point(x: $0.right - 1, y: $0.y + ($0.height - 1) / 2)
     }
-    if from.host != to.host { point = wireCell(of: route, at: flight.progress, canvas) }
-    if let point { canvas.put(flight.kind.badge(canvas.theme), at: point, clip: area) }
+    if from.host != to.host {
+      point = circuit.cell(of: circuit.route(from: from, to: to, in: cluster), at: flight.progress)
+    }
+    guard let point, !canvas.hasWord(at: point) else { return }
+    canvas.put(flight.kind.badge(canvas.theme), at: point, clip: area)
   }
 
+  /// A link that is cut has its cross on the wire of one of its ends, where no other link passes.
   func drawLinkFaults(_ canvas: inout Canvas) {
     let cluster = canvas.context.cluster
     for (a, b, fault) in cluster.network.faultyDirections {
-      let (from, to) = (cluster.hosts[min(a, b)].name, cluster.hosts[max(a, b)].name)
+      let (from, to) = (cluster.hosts[max(a, b)].name, cluster.hosts[min(a, b)].name)
       let isRaft = circuit.raftTaps[from] != nil && circuit.raftTaps[to] != nil
-      let route = circuit.route(from: from, to: to, isRaft: isRaft)
-      guard let point = wireCell(of: route, at: 500, canvas) else { continue }
+      let port = circuit.placed?[.port(from)]?.middle
+      let ownCell = circuit.cell(of: circuit.route(from: from, to: to, isRaft: isRaft), at: 0)
+      guard let point = isRaft ? port ?? ownCell : ownCell else { continue }
       let weakness = fault.lossPercent > 0 ? "%" : "~"
       let sign = fault.isCut ? canvas.mark(.cut) : canvas.span(weakness, .warn)
       canvas.put(sign, at: point, clip: area)
     }
   }
 
-  /// Lights each route with an arrow on it, and puts the words under the masters, near the actor.
-  func draw(_ action: MapAction, wordsRow: Int, _ canvas: inout Canvas) {
+  /// Lights each route with an arrow on it, and names the step below the machines.
+  func draw(_ action: MapAction, captionRow: Rect, _ canvas: inout Canvas) {
     let cluster = canvas.context.cluster
-    let style =
-      action.isFailure ? canvas.colour(.error).adding([.bold, .reverse]) : canvas.litStyle
-    for route in action.hops.map({ self.route(of: $0, in: cluster) }) {
-      for point in route where isWire(point, canvas) {
-        let cell = Rect(x: point.x, y: point.y, width: 1, height: 1)
-        canvas.frame.buffer.restyle(cell, canvas.colour(.changed))
-      }
-      guard let point = wireCell(of: route.dropLast(), at: 500, canvas),
-        let index = route.firstIndex(of: point)
-      else { continue }
-      canvas.put(
-        Span(canvas.arrow(from: point, to: route[index + 1]), style), at: point, clip: area)
+    let style = canvas.theme[action.isFailure ? .boxAlarm : .boxActor]
+    for hop in action.hops {
+      canvas.light(route(of: hop, in: cluster), of: circuit, at: 500, arrow: style)
     }
-    let machine = action.actors.first.map { cluster.hosts[cluster.processes[$0].host].name } ?? ""
-    let wireEnd = circuit.toBalancer[machine]?.first ?? circuit.raftTaps[machine]
-    let middle = (wireEnd ?? area.middle).x
-    let text = " \(action.words) ".escapingControls
-    let width = min(TextWidth.of(text), area.width)
-    let x = min(max(middle - width / 2, area.x), area.right - width)
     canvas.frame.buffer.line(
-      text, in: Rect(x: x, y: wordsRow, width: width, height: 1), style: style,
+      " \(action.words) ".escapingControls, in: captionRow, style: style, align: .center,
       ellipsis: canvas.glyphs.ellipsis)
   }
 
@@ -97,23 +85,7 @@ private struct MapMessages {
     if ends.count == 2 { return circuit.route(from: first, to: ends[1], in: cluster) }
     let host = cluster.hosts[first.host]
     // A master's components talk to the API server beside them.
-    let path = host.role == .master ? [] : circuit.toBalancer[host.name] ?? []
+    let path = host.role == .master ? [] : circuit.toHub[host.name] ?? []
     return hop.from == nil ? path.reversed() : path
-  }
-
-  /// The cell at so many thousandths of a route, or the nearest one that has no words.
-  private func wireCell(of route: [Point], at progress: Int, _ canvas: borrowing Canvas) -> Point? {
-    let passed = min(progress, 1000) * max(route.count - 1, 0) / 1000
-    for point in route[passed...] + route[..<passed].reversed() where isWire(point, canvas) {
-      return point
-    }
-    return nil
-  }
-
-  private func isWire(_ point: Point, _ canvas: borrowing Canvas) -> Bool {
-    let boxDrawing: ClosedRange<UInt32> = 0x2500...0x257F
-    guard area.contains(point), canvas.frame.buffer.bounds.contains(point) else { return false }
-    let scalar = canvas.frame.buffer[point.x, point.y].scalar
-    return boxDrawing.contains(scalar) || "-|+=.".unicodeScalars.contains { $0.value == scalar }
   }
 }

@@ -35,7 +35,7 @@ struct TopologyModel: RowSource {
 
   /// As a card has them, from its top to its bottom.
   private static let readingOrder: [Process.Role] =
-    [.etcd] + AgentRows.roles + [
+    [.etcd] + Process.Role.nodeAgents + [
       .cloudControllerManager, .scheduler, .controllerManager, .apiServer,
     ]
 

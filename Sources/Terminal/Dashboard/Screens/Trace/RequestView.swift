@@ -40,8 +40,7 @@ struct RequestView {
   private func renderMembers(at index: Int, _ canvas: inout Canvas, in rect: Rect) -> Bool {
     guard model.showsRaft, let (cluster, snapshot) = model.map?.members[index] else { return false }
     var past = Canvas(
-      context: canvas.context.showing(cluster, snapshot), frame: canvas.frame, theme: canvas.theme,
-      style: canvas.style)
+      context: canvas.context.showing(cluster, snapshot), frame: canvas.frame, theme: canvas.theme)
     RaftView(model: cluster.etcdContents(.tree, open: [], filter: "")).render(&past, in: rect)
     canvas.frame.buffer = past.frame.buffer
     return true
@@ -54,11 +53,11 @@ struct RequestView {
     let action = MapAction(
       actors: step.actors, hops: step.hops, words: step.summary, isFailure: step.isFailure)
     let rows = MachineRows(context, hasVerdicts: false, after: nil)
-    let map = TopologyMap(rows: rows, action: action, isLive: false)
-    let plan = map.plan(context, in: rect)
-    guard plan.height <= rect.height else { return false }
+    let map = TopologyMap(rows: rows, action: action)
+    let plan = map.plan(context, width: rect.width, most: rect.height)
+    guard map.fits(plan, in: rect) else { return false }
     var past = Canvas(
-      context: context, frame: canvas.frame, theme: canvas.theme, style: canvas.style)
+      context: context, frame: canvas.frame, theme: canvas.theme)
     map.render(plan, &past, in: rect)
     canvas.frame = past.frame
     return true

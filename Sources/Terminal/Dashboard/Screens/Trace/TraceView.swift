@@ -35,7 +35,7 @@ struct TraceView {
     return TraceLegend.text(
       shown: model.shown, folded: model.folded,
       // Subtract the frame's padding around the title and subtitle.
-      columns: rect.width - taken - (canvas.style == .boxes ? 9 : 6), canvas.glyphs)
+      columns: rect.width - taken - 6, canvas.glyphs)
   }
 
   // MARK: Lanes

@@ -1,0 +1,189 @@
+import Basics
+import Explain
+import Inspection
+import Lessons
+import Session
+import TerminalCore
+import Widgets
+
+/// LAST, NOW and NEXT: what has just happened, what is so, and who acts next and when.
+struct StoryLines {
+  let state: AppState
+
+  static let labelWidth: Int = 7
+  private static let heightForSecondGap: Int = 34
+
+  /// One of the three.
+  private struct Line {
+    let label: String
+    var labelRole: Role = .dim
+    /// From the longest form to the shortest.
+    var forms: [Statement]
+    var style: Style
+    var countdown: Countdown?
+    /// What follows the words: a full stop, or a time.
+    var tail: Span = Span("")
+    var rows: Int = 1
+
+    /// The columns that the tail and the shortest bar take.
+    var tailWidth: Int { tail.width + (countdown == nil ? 0 : 5) }
+  }
+
+  /// The rows that they take of a screen, with those into which they wrap; 0 if there is no room.
+  func rows(width: Int, height: Int) -> Int {
+    guard !state.isBlind, !state.isOnCall else { return 0 }
+    if let stage = state.sceneStage { return stage.has(.nowAndNext) ? 2 : 0 }
+    // Under a lesson's text, a table needs the rows more.
+    let leastHeight = state.showsPicture ? 20 : state.narration.hidesTabs ? 26 : 22
+    guard height >= leastHeight else { return 0 }
+    let isPhone = width < ScreenLayout.minimum.width
+    if isPhone, height >= 28 { return 6 }
+    return 3 + (height >= 22 ? 1 : 0) + (height >= Self.heightForSecondGap ? 1 : 0)
+  }
+
+  /// Whether even the shortest form of NOW needs two rows.
+  func wrapsNow(width: Int) -> Bool {
+    let shortest = state.snapshot.health.present.last?.text ?? ""
+    return !state.isBooting && TextWidth.of(shortest) > width - Self.labelWidth - 1
+  }
+
+  /// Returns the row above the lines, if they have left it free.
+  func render(_ canvas: inout Canvas, in rect: Rect) -> Rect {
+    guard !rect.isEmpty else { return .zero }
+    let columns = rect.width - Self.labelWidth - 1
+    var lines = [present(&canvas), future(&canvas)]
+    if state.sceneStage == nil { lines.insert(past(canvas), at: 0) }
+    var spare = rect.height - lines.count
+    // The actions repeat an old LAST, so it leaves the only spare row to a suggestion.
+    let keepsRow = spare == 1 && state.caption == nil && state.notice == nil && state.isSuggesting
+    // A line that would be cut gets a second row first. Then LAST gets one for its reason.
+    for index in lines.indices.dropFirst(keepsRow ? 1 : 0).reversed()
+    where spare > 0 && needsWrap(lines[index], columns, isLeast: true) {
+      lines[index].rows = 2
+      spare -= 1
+    }
+    if spare > 0, !keepsRow, lines[0].rows == 1, needsWrap(lines[0], columns, isLeast: false) {
+      lines[0].rows = 2
+      spare -= 1
+    }
+    let hasGapBelow = rect.height > lines.count + 1 && spare > 0
+    let (free, used) = rect.cut(top: spare - (hasGapBelow ? 1 : 0))
+    var rest = used
+    for line in lines {
+      render(line, &canvas, in: rest.cut(top: line.rows).top)
+      rest = rest.cut(top: line.rows).rest
+    }
+    canvas.frame.hasOutlook = true
+    canvas.frame.geometry.story = rect
+    return free.row(0)
+  }
+
+  private func needsWrap(_ line: Line, _ columns: Int, isLeast: Bool) -> Bool {
+    let form = isLeast ? line.forms.last : line.forms.first
+    return TextWidth.of(form?.text ?? "") + line.tailWidth > columns
+  }
+
+  private func render(_ line: Line, _ canvas: inout Canvas, in rect: Rect) {
+    let (label, area) = rect.cut(right: 1).rest.cut(left: Self.labelWidth)
+    let labelStyle =
+      line.labelRole == .dim ? canvas.theme[.dim] : canvas.colour(line.labelRole).adding(.bold)
+    canvas.line([Span(" " + line.label, labelStyle)], in: label)
+    func pieces(_ form: Statement) -> [String] {
+      var text = form.text.escapingControls
+      if canvas.glyphs.ellipsis != "…" { text.replace("…", with: canvas.glyphs.ellipsis) }
+      guard line.rows > 1, TextWidth.of(text) + line.tailWidth > area.width else { return [text] }
+      // The time of a step never stands alone in its row.
+      let columns = TextWidth.of(text) > area.width ? area.width : TextWidth.of(text) - 1
+      let first = TextWidth.wrapped(text, columns: columns).first ?? ""
+      return [first, String(text.dropFirst(first.count).drop { $0 == " " })]
+    }
+    let fitting = line.forms.first {
+      TextWidth.of(pieces($0).last ?? "") + line.tailWidth <= area.width
+    }
+    guard let form = fitting ?? line.forms.last else { return }
+    if !form.claims.isEmpty || line.label == "NOW" { canvas.frame.statements.append(form) }
+    if line.label == "NOW", !state.isBooting, !state.isQuizzing { canvas.frame.now = form }
+    let texts = pieces(form)
+    for (row, text) in texts.dropLast().enumerated() {
+      canvas.line([Span(text, line.style)], in: area, row: row)
+    }
+    let end = TextWidth.truncated(
+      texts.last ?? "", columns: max(area.width - line.tail.width, 1),
+      ellipsis: canvas.glyphs.ellipsis)
+    let spans = [Span(end, line.style), line.tail]
+    let lastRow = area.row(texts.count - 1)
+    canvas.line(spans, in: lastRow)
+    guard let countdown = line.countdown else { return }
+    let longestBar = 24
+    canvas.draw(in: lastRow.cut(left: spans.width + 1).rest.cut(left: longestBar).left) {
+      $0.bar(of: countdown)
+    }
+  }
+
+  // MARK: The three lines
+
+  /// The guided pace's caption or, once that has had its time, the newest of the actions.
+  private func past(_ canvas: borrowing Canvas) -> Line {
+    if let step = state.guidedPace?.step, state.caption != nil {
+      let strong = canvas.colour(.title).adding(.bold)
+      return Line(label: "LAST", labelRole: .title, forms: step.captions, style: strong)
+    }
+    let unshown = state.guidedPace?.firstUnshown ?? TraceID(.max)
+    let row = state.snapshot.log.rows.last { $0.step.id < unshown }
+    let forms = row.map { row in
+      row.step.captions.map { caption in
+        var past = row.action
+        past.text = caption.text
+        return past
+      }
+    }
+    return Line(
+      label: "LAST", forms: forms ?? [Statement("Nothing has happened yet.")],
+      style: canvas.theme[.dim])
+  }
+
+  private func present(_ canvas: inout Canvas) -> Line {
+    let context = canvas.context
+    let health = context.snapshot.health
+    var line = Line(
+      label: "NOW", labelRole: mood(context), forms: health.present, style: canvas.colour(.text))
+    canvas.frame.isGreen = line.labelRole == .ok
+    if context.isBooting {
+      line.forms = [Statement("The cluster is starting.")]
+    } else if context.isQuizzing {
+      line.forms = [Statement("During the quiz, the picture is all that you have.")]
+    } else if health.isWell, let command = context.runningCommand {
+      line.forms = [
+        Statement("\(command) is still running."), Statement("Your command is still running."),
+      ]
+    }
+    return line
+  }
+
+  private func mood(_ context: ScreenContext) -> Role {
+    guard !context.isBooting else { return .pending }
+    guard context.snapshot.health.isWell else { return .warn }
+    // A cordon may be what is left of a drain that has given up.
+    let isUnfinished =
+      context.runningCommand != nil || context.observation.nodes.contains(where: \.isCordoned)
+    return isUnfinished ? .pending : .ok
+  }
+
+  private func future(_ canvas: inout Canvas) -> Line {
+    let context = canvas.context
+    func line(_ forms: [String]) -> Line {
+      Line(label: "NEXT", forms: forms.map { Statement($0) }, style: canvas.colour(.text))
+    }
+    if context.isBooting { return line(["Each component starts once those that it needs are up."]) }
+    if context.isQuizzing { return line([Quiz.text]) }
+    guard let next = context.next else { return line(["What do you expect?"]) }
+    canvas.frame.next = next
+    var announced = line(next.sentences)
+    if next.outlook.entry != nil { announced.tail = Span(".", announced.style) }
+    guard let countdown = next.countdown(at: context.cluster.now) else { return announced }
+    announced.countdown = countdown
+    let time = padded(context.timeLeft(of: countdown), countdown.timeWidth)
+    announced.tail = Span(" in " + time, canvas.colour(.warn).adding(.bold))
+    return announced
+  }
+}

@@ -1,0 +1,79 @@
+import TerminalCore
+
+/// Where an arrow leads in a picture, by the frames of what has been drawn.
+///
+/// A machine is where its name is. From there, Down enters its card, and the other arrows go from
+/// machine to machine. The opposite arrow always takes the last move back.
+struct PictureArrows {
+  typealias Spot = ScreenGeometry.Spot
+
+  struct Move: Sendable, Hashable {
+    let from: Spot.Item
+    let to: Spot.Item
+    let direction: Intent.Direction
+  }
+
+  /// Each item once, where it was first drawn.
+  let spots: [Spot]
+
+  init(_ drawn: [Spot]) {
+    var seen: Set<Spot.Item> = []
+    spots = drawn.filter {
+      !$0.pane.followsNewest && !$0.rect.isEmpty && seen.insert($0.item).inserted
+    }
+  }
+
+  /// Nil if nothing lies in that direction.
+  func move(from here: Spot, _ direction: Intent.Direction, after last: Move?) -> Move? {
+    if let last, last.to == here.item, last.direction == direction.opposite,
+      spots.contains(where: { $0.item == last.from })
+    {
+      return Move(from: here.item, to: last.from, direction: direction)
+    }
+    let staysOnMachines = here.isMachine && direction != .down
+    let costs = spots.compactMap { spot -> (cost: Int, item: Spot.Item)? in
+      guard spot.isMachine || !staysOnMachines else { return nil }
+      return Self.cost(from: here.anchor, to: spot.anchor, direction).map { ($0, spot.item) }
+    }
+    return costs.min { $0.cost < $1.cost }.map {
+      Move(from: here.item, to: $0.item, direction: direction)
+    }
+  }
+
+  /// Nil unless the other frame lies in that direction.
+  private static func cost(from here: Rect, to other: Rect, _ direction: Intent.Direction) -> Int? {
+    func gap(_ direction: Intent.Direction) -> Int {
+      switch direction {
+      case .up: here.y - other.bottom
+      case .down: other.y - here.bottom
+      case .left: here.x - other.right
+      case .right: other.x - here.right
+      }
+    }
+    let ahead = gap(direction)
+    guard ahead >= 0 else { return nil }
+    let isVertical = direction == .up || direction == .down
+    let aside = max((isVertical ? max(gap(.left), gap(.right)) : max(gap(.up), gap(.down))) + 1, 0)
+    let mostRowsAside = 2
+    guard isVertical || aside <= mostRowsAside else { return nil }
+    // A cell is twice as high as it is wide, and staying in line counts for more than nearness.
+    let distance = isVertical ? ahead * 4 + aside * 3 : ahead + aside * 30
+    let tieBreak = abs(other.middle.x - here.middle.x) + abs(other.y - here.y)
+    return distance * 1000 + tieBreak
+  }
+}
+
+extension ScreenGeometry.Spot {
+  fileprivate var anchor: Rect { isMachine ? rect.row(0) : rect }
+}
+
+extension Intent.Direction {
+  var opposite: Intent.Direction {
+    switch self {
+    case .up: .down
+    case .down: .up
+    case .left: .right
+    case .right: .left
+    }
+  }
+}

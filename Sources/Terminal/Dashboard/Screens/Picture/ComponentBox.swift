@@ -1,0 +1,180 @@
+import Basics
+import Inspection
+import TerminalCore
+import Widgets
+
+/// A component's box: its name, its state in words, and the look that means that state.
+struct ComponentBox {
+  enum Look {
+    case working, standingBy, leading, leadingAlone, acting, waiting, unwell, stopped
+  }
+
+  private let picture: PictureContext
+  private let process: Process
+  private let machine: String
+  private(set) var look: Look = .working
+  /// From the longest form to the shortest.
+  private var title: [String]
+  /// The second line of a tall box.
+  private var detail: [String] = []
+
+  /// Nil if the machine has no such component.
+  init?(_ role: Process.Role, on host: Int, _ wiring: Wiring, _ picture: PictureContext) {
+    let cluster = picture.context.cluster
+    guard let process = cluster.process(role, on: host), !cluster.isAbsent(process) else {
+      return nil
+    }
+    self.picture = picture
+    self.process = process
+    machine = cluster.hosts[host].name
+    title = role.boxNames
+    switch process.state {
+    case .stopped: describe(.stopped, "is stopped", sign: picture.theme.glyphs.error)
+    case .paused: describe(.unwell, "is paused", sign: picture.theme.glyphs.paused)
+    case .starting where picture.context.isBooting: describe(.standingBy, "starts")
+    case .starting: describe(.waiting, "restarts")
+    case .running where role == .etcd: describeMember(wiring)
+    case .running: describeRunning()
+    }
+    // Gold says more than white would.
+    if picture.isActing(process), look != .leading { look = .acting }
+  }
+
+  /// Whether it is worth a place on a card that has none for it otherwise.
+  var isNotable: Bool {
+    let isUnwell = [.unwell, .waiting, .stopped].contains(look)
+    return isUnwell || look == .acting || picture.selection == row
+  }
+
+  private var row: RowID { RowID(process.role, on: machine) }
+
+  /// - Parameter isQuiet: whether it takes the darker blue, which sets it off from a box that it touches.
+  func box(rows: Int, isQuiet: Bool = false) -> Box {
+    let isSoft = rows >= 3
+    let hasDetail = rows - (isSoft ? 2 : 0) > 1
+    let style = style(isQuiet: isQuiet)
+    let ink = look == .standingBy ? style : Style.plain
+    let isStrong = [.leading, .leadingAlone, .acting, .waiting, .stopped].contains(look)
+    var lines = [Box.text(roomyTitle, ink.adding(isStrong ? .bold : []), .center)]
+    if hasDetail { lines.append(.text(detail + [""], ink, .center)) }
+    let surface: Box.Surface = isSoft ? .soft(style) : .filled(style)
+    return Box.column(lines).padded(vertical: isSoft ? 1 : 0)
+      .on(look == .standingBy ? nil : surface)
+      .height(.exactly(rows)).tagged(picture.tag(.item(row)))
+  }
+
+  /// A name that has a good short form takes its long one only if that leaves a margin.
+  private var roomyTitle: [String] {
+    let hasShortName = process.role == .controllerManager || process.role == .kubeProxy
+    return hasShortName ? title.prefix(1).map { " \($0) " } + title.dropFirst() : title
+  }
+
+  /// The word for the row below a box that stands by.
+  var standbyNote: Box {
+    look == .standingBy ? picture.note(detail + [""], .dim) : .spacer
+  }
+
+  /// Its title without the name of etcd, for a box that has the machine's name instead.
+  var stateWords: [String] { title.filter { !$0.hasPrefix("etcd") } }
+
+  func style(isQuiet: Bool) -> Style {
+    let theme = picture.theme
+    return switch look {
+    case .working: theme[isQuiet ? .boxQuiet : .box]
+    case .standingBy: theme[.dim]
+    case .leading: theme[.boxLeader]
+    case .leadingAlone: theme[.boxStaleLeader]
+    case .acting: theme[.boxActor]
+    case .waiting: theme[.boxWaiting]
+    case .unwell: theme[.boxUnwell]
+    case .stopped: theme[.boxAlarm]
+    }
+  }
+
+  // MARK: States
+
+  private mutating func describe(_ look: Look, _ state: String, sign: String? = nil) {
+    self.look = look
+    let marked = sign.map { sign in title.flatMap { ["\(sign) \($0)", sign + $0] } } ?? title
+    title = title.prefix(2).map { "\($0) \(state)" } + marked
+  }
+
+  private mutating func describeRunning() {
+    let observation = picture.context.observation
+    guard let control = observation.control.first(where: { $0.process == process.id }) else {
+      return
+    }
+    guard control.isReady else { return describe(.unwell, "not ready") }
+    guard process.role != .apiServer, picture.has(.leaders) else { return }
+    look = control.isLeader ? .working : .standingBy
+    detail = [control.isLeader ? "active" : "standby"]
+  }
+
+  private mutating func describeMember(_ wiring: Wiring) {
+    let members = picture.context.observation.members
+    guard picture.has(.raft), let index = members.firstIndex(where: { $0.process == process.id })
+    else { return }
+    let member = members[index]
+    let isAboutToHear = wiring.leader != nil && wiring.linkedMembers.contains(member.name)
+    switch member.role {
+    case _ where member.isRemoved: say(.unwell, "is removed", "removed")
+    case .leader: describeLeader(member, wiring)
+    case _ where !member.isReachable: say(.unwell, "is cut off", "cut off")
+    case .candidate, .preCandidate:
+      say(.waiting, "asks for votes", "candidate")
+      detail = [member.role == .candidate ? "for term \(member.term)" : "in a trial round"]
+    case .follower where wiring.ballots.contains { $0.from == index && $0.isVote }:
+      say(.acting, "votes", "votes")
+    case .follower where member.leader.isEmpty && isAboutToHear:
+      say(.working, "follower", "etcd")
+      detail = ["awaits the result"]
+    case .follower where member.leader.isEmpty: say(.unwell, "has no leader", "no leader")
+    case .follower:
+      let cluster = picture.context.cluster
+      let hasLearners = picture.context.observation.learners > 0
+      let word =
+        hasLearners && cluster.etcdView(at: index)?.isLearner == true ? "learner" : "follower"
+      title = ["etcd " + word, word, "etcd"]
+      detail = ["follows " + member.leader]
+    }
+  }
+
+  private mutating func describeLeader(_ member: Observation.Member, _ wiring: Wiring) {
+    let observation = picture.context.observation
+    let isFollowed =
+      wiring.leader == member.name && wiring.linkedMembers.count >= observation.quorum
+    guard isFollowed || observation.voters == 1 else {
+      say(.leadingAlone, "thinks it leads", "leads?")
+      detail = ["term \(member.term), without a quorum", "term \(member.term)"]
+      return
+    }
+    look = .leading
+    title = ["etcd LEADER", "LEADER"]
+    detail = ["term \(member.term)"]
+    if case .leads? = picture.context.step?.kind, picture.context.step?.host == machine {
+      title.insert("etcd NEW LEADER", at: 0)
+    }
+  }
+
+  private mutating func say(_ look: Look, _ state: String, _ word: String) {
+    self.look = look
+    title = ["etcd " + state, state, word]
+  }
+}
+
+extension Process.Role {
+  /// From the longest form to the shortest.
+  var boxNames: [String] {
+    switch self {
+    case .apiServer: ["API server", "API"]
+    case .scheduler: ["scheduler", "sched", "sch"]
+    case .controllerManager: ["controller manager", "controllers", "ctrl", "ctl"]
+    case .cloudControllerManager:
+      ["cloud controller manager", "cloud controller", "cloud ctrl", "cloud", "ccm"]
+    case .kubelet: ["kubelet", "klet"]
+    case .containerRuntime: ["runtime", "run"]
+    case .kubeProxy: ["kube-proxy", "proxy", "prx"]
+    default: [name]
+    }
+  }
+}

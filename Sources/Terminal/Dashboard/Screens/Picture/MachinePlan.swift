@@ -1,0 +1,230 @@
+import Inspection
+import TerminalCore
+import Widgets
+
+/// How large the boxes of the picture are.
+enum PictureScale: Comparable, CaseIterable {
+  /// A row for each box, and one line for the load balancer.
+  case compact
+  /// As compact, with a row of wires above and below the load balancer.
+  case linked
+  /// With wires inside the masters, and each worker's kubelet.
+  case medium
+  /// With every component, in tall boxes that have a second line.
+  case tall
+}
+
+/// The form in which the machines are drawn: the largest that fits.
+struct MachinePlan {
+  enum Workers {
+    case cards(columns: Int, rows: Int)
+    case cells
+  }
+
+  let scale: PictureScale
+  /// Indices of the nodes that are drawn. The workers are in the order of their zones.
+  let masters: [Int]
+  let workers: [Int]
+  let master: MasterForm
+  let worker: WorkerForm
+  let workerWidth: Int
+  let arrangement: Workers
+  private(set) var hasRaftRow: Bool
+  /// The rows of an external etcd machine; 0 if there is none. With one row, it sits on Raft's wire.
+  let etcdRows: Int
+  let hasHub: Bool
+  /// The rows of a worker's card, or of a zone's.
+  private(set) var workerRows: Int
+  /// Whether it has had to give up rows that its smallest form has.
+  private(set) var isSqueezed: Bool = false
+  private let hasZones: Bool
+
+  static let widestMaster: Int = 49
+  static let widestWorker: Int = 37
+  private static let narrowestWorker: Int = 12
+  private static let wideWorker: Int = 21
+  private static let mostPodRows: Int = 8
+  private static let mostCellRows: Int = 10
+
+  /// Whether the wires to the load balancer have rows of their own.
+  var hasUplinks: Bool { hasHub && scale >= .linked }
+
+  var height: Int {
+    let external = etcdRows > 0 ? etcdRows + 1 : 0
+    let upper = masters.isEmpty ? 0 : topMargin + (hasRaftRow ? 1 : 0) + external + master.height
+    let hub = hasHub ? (hasUplinks ? 2 : 1) : 0
+    return upper + hub + lines * (workerRows + (hasUplinks ? 1 : 0)) + (lines - 1).atLeastZero
+      * lineGap
+  }
+
+  var topMargin: Int { scale == .tall ? 1 : 0 }
+
+  /// How many rows of cards the workers have.
+  private var lines: Int {
+    if case .cards(_, let rows) = arrangement { rows } else { 1 }
+  }
+
+  /// Without uplinks, a blank row parts one row of cards from the next.
+  var lineGap: Int { hasUplinks ? 0 : 1 }
+
+  /// - Parameters:
+  ///   - most: the rows that it may take. If even its least form needs more, it is higher.
+  ///   - wanted: the rows beyond which the workers' cards do not grow.
+  static func largest(
+    _ rows: MachineRows, _ context: ScreenContext, width: Int, most: Int, wanted: Int? = nil
+  ) -> MachinePlan {
+    let nodes = Nodes(rows, context)
+    let heightForThreeLines = 36
+    let mostLines = most >= heightForThreeLines ? 3 : 2
+    func plan(_ scale: PictureScale, _ arrangement: Workers) -> MachinePlan {
+      MachinePlan(scale, arrangement, nodes, context, width: width)
+    }
+    let scales = PictureScale.allCases.reversed().filter {
+      $0 < .tall
+        || cardWidth(nodes.masters.count, in: width, widestMaster) >= MasterForm.widthForPair
+    }
+    let cards = arrangements(of: nodes.workers.count, width: width, mostLines: mostLines)
+    let candidates =
+      scales.flatMap { scale in cards.map { (scale, $0) } } + scales.map { ($0, Workers.cells) }
+    let usable = candidates.filter { $0.1.isCards || cards.first?.isOneLine != true }
+    var chosen =
+      usable.lazy.map { plan($0.0, $0.1) }.first { $0.height <= most }
+      ?? plan(.compact, cards.first?.isOneLine == true ? cards[0] : .cells).squeezed(into: most)
+    chosen.growWorkers(rows, toward: min(wanted ?? most, most))
+    return chosen
+  }
+
+  private init(
+    _ scale: PictureScale, _ arrangement: Workers, _ nodes: Nodes, _ context: ScreenContext,
+    width: Int
+  ) {
+    let parts = context.parts
+    self.scale = scale
+    self.arrangement = arrangement
+    masters = nodes.masters
+    workers = nodes.workers
+    hasZones = nodes.hasZones
+    master = MasterForm(
+      scale, context, cardWidth: Self.cardWidth(masters.count, in: width, Self.widestMaster),
+      statusRows: min(nodes.statusRows, scale >= .medium ? Self.mostPodRows : 2))
+    var columns = 1
+    if case .cards(let count, _) = arrangement { columns = count }
+    workerWidth = Self.cardWidth(columns, in: width, Self.widestWorker)
+    worker = WorkerForm(scale, parts, cardWidth: workerWidth)
+    let isExternal = context.hasExternalEtcd && parts.has(.etcd)
+    let memberRows = scale == .tall ? 5 : scale >= .medium ? 2 : 1
+    etcdRows = isExternal ? memberRows : 0
+    hasRaftRow = parts.has(.raft) && context.observation.members.count > 1 && etcdRows != 1
+    hasHub = !masters.isEmpty
+    let leastPodRows = parts.isMap && scale < .medium ? 1 : scale >= .medium ? 3 : 2
+    let leastCellRows = scale >= .medium ? 6 : 3
+    workerRows = arrangement.isCards ? worker.fixedRows + leastPodRows : leastCellRows
+  }
+
+  /// Gives up the second row of pods, and then Raft's wire.
+  private func squeezed(into most: Int) -> MachinePlan {
+    var plan = self
+    plan.isSqueezed = true
+    plan.workerRows = max(
+      workerRows - (height - most), arrangement.isCards ? worker.fixedRows + 1 : 2)
+    if plan.height > most { plan.hasRaftRow = false }
+    return plan
+  }
+
+  private mutating func growWorkers(_ rows: MachineRows, toward height: Int) {
+    let noteRows = 1
+    let podRows = min(max(rows.capacity, 2), Self.mostPodRows) * (scale == .tall ? 2 : 1)
+    let useful = worker.fixedRows + podRows + noteRows + (scale >= .medium ? 1 : 0)
+    let spare = (height - self.height).atLeastZero / max(lines, 1)
+    workerRows = max(
+      min(workerRows + spare, arrangement.isCards ? useful : Self.mostCellRows), workerRows)
+  }
+
+  // MARK: Widths
+
+  /// Wide cards come before few rows. None if the workers are too many.
+  private static func arrangements(of workers: Int, width: Int, mostLines: Int) -> [Workers] {
+    guard workers > 0 else { return [.cards(columns: 1, rows: 0)] }
+    // The five workers of the usual cluster keep their cards on the smallest screen.
+    let narrowest = workers <= 5 ? narrowestWorker - 2 : narrowestWorker
+    let counts = [wideWorker, narrowest].map {
+      workers.dividedRoundingUp(by: max((width + 1) / ($0 + 1), 1))
+    }
+    // One row of narrow cards leaves the masters more room than two of wide ones.
+    let lines = counts[1] == 1 || counts[0] == counts[1] ? [counts[1]] : counts
+    return lines.filter { $0 <= mostLines }.map {
+      .cards(columns: workers.dividedRoundingUp(by: $0), rows: $0)
+    }
+  }
+
+  static func gap(between count: Int, in width: Int) -> Int {
+    let widthForWideGaps = 22
+    return width / max(count, 1) >= widthForWideGaps && width >= 100 ? 2 : 1
+  }
+
+  static func cardWidth(_ count: Int, in width: Int, _ widest: Int) -> Int {
+    let gap = gap(between: count, in: width)
+    return min((width + gap) / max(count, 1) - gap, widest)
+  }
+
+  // MARK: Zones
+
+  /// The name of a node's zone, and its short form. Empty if the cluster has one zone.
+  func zoneForms(of node: Observation.Node) -> [String] {
+    guard hasZones else { return [] }
+    return [
+      node.zone,
+      node.zone.hasPrefix("zone-") ? "z" + node.zone.dropFirst(5) : String(node.zone.suffix(2)),
+    ]
+  }
+
+  func zoneNote(of node: Observation.Node, _ picture: PictureContext) -> Box? {
+    hasZones ? picture.note(zoneForms(of: node) + [""], .dim, .right) : nil
+  }
+}
+
+extension MachinePlan.Workers {
+  fileprivate var isCards: Bool { if case .cards = self { true } else { false } }
+  fileprivate var isOneLine: Bool {
+    if case .cards(_, let rows) = self { rows <= 1 } else { false }
+  }
+}
+
+/// The nodes that are drawn, and what they need.
+private struct Nodes {
+  var masters: [Int] = []
+  var workers: [Int] = []
+  var hasZones: Bool = false
+  /// The rows that a master needs for the user's pods and for its notes.
+  var statusRows: Int = 0
+
+  init(_ rows: MachineRows, _ context: ScreenContext) {
+    let nodes = context.observation.nodes
+    let stage = context.parts.stage
+    for index in nodes.indices {
+      let isWorker = nodes[index].isWorker
+      guard stage?.draws(machine: nodes[index].name, isWorker: isWorker) ?? true else { continue }
+      if isWorker { workers.append(index) } else { masters.append(index) }
+      hasZones = hasZones || stage == nil && nodes[index].zone != nodes[0].zone
+    }
+    let mostCards = 60
+    if hasZones, workers.count <= mostCards {
+      workers.sort { (nodes[$0].zone, $0) < (nodes[$1].zone, $1) }
+    }
+    let running = masters.map { nodes[$0] }.filter(\.isPowered)
+    let guests = running.map { rows.picture.tiles(on: $0.name).count }.max() ?? 0
+    // The title has room for a note, unless a badge stands there.
+    let hasNews =
+      !context.isBooting
+      && running.contains { node in
+        let isAwaited = rows.picture.waits.contains { $0.host == node.name && $0.kind != .election }
+        return !node.faults.isEmpty && (isAwaited || node.ready != "True")
+      }
+    statusRows = max(guests, hasNews || context.cluster.isBare ? 1 : 0)
+  }
+}
+
+extension Int {
+  func dividedRoundingUp(by divisor: Int) -> Int { (self + divisor - 1) / Swift.max(divisor, 1) }
+  fileprivate var atLeastZero: Int { Swift.max(self, 0) }
+}

@@ -1,0 +1,150 @@
+import Inspection
+import TerminalCore
+import Widgets
+
+/// A master's card. etcd touches only the API server, and everything else reaches the API server.
+struct MasterCard {
+  let node: Observation.Node
+  let plan: MachinePlan
+  let cardWidth: Int
+  let rows: MachineRows
+  let picture: PictureContext
+
+  private var context: ScreenContext { picture.context }
+  private var notes: NodeNotes { NodeNotes(node: node, rows: rows, picture: picture) }
+
+  var box: Box {
+    let content = Box.sized { width, _ in
+      guard node.isPowered else { return .column([title(width: width, note: nil), offBody]) }
+      let runsSomething = context.observation.control.contains {
+        $0.host == node.name && $0.state == .running
+      }
+      if !runsSomething, let installation = notes.installation {
+        return .column([title(width: width, note: nil), installation])
+      }
+      return poweredContent(width: width)
+    }
+    return picture.card(content, isOff: !node.isPowered, width: cardWidth)
+      .tagged(picture.tag(.item(.node(node.name))))
+  }
+
+  private func title(width: Int, note: Box?) -> Box {
+    CardTitle(name: node.name, picture: picture, isOff: !node.isPowered, isLit: notes.isActedOn)
+      .withPort(width: width) { columns in
+        let zone = plan.zoneNote(of: node, picture)
+        guard let badge = notes.badge(columns: columns) else { return note ?? zone }
+        guard let zone, zone.longestWidth + badge.longestWidth < columns else { return badge }
+        return .row([zone.width(.fit), badge], gap: 1)
+      }
+  }
+
+  // MARK: A master that runs
+
+  private func poweredContent(width: Int) -> Box {
+    let form = plan.master
+    let ownNotes = notes.all(besides: form.roles)
+    var boxes = [title(width: width, note: form.hasStatus ? nil : ownNotes.first)]
+    var above: [ComponentBox?] = []
+    for tier in form.tiers {
+      switch tier {
+      case .wires: boxes.append(.blank(rows: 1))
+      case .components(let roles, let height):
+        let components = roles.map(component)
+        boxes.append(row(of: components, roles: roles, height: height, width: width))
+        above = height == 1 && roles.first == .scheduler ? components : []
+      case .status(let height):
+        boxes.append(status(ownNotes, below: above, width: width).height(.exactly(height)))
+      }
+    }
+    return .column(boxes)
+  }
+
+  private func component(_ role: Process.Role) -> ComponentBox? {
+    context.parts.draws(role) ? ComponentBox(role, on: node.host, rows.wiring, picture) : nil
+  }
+
+  private func row(of components: [ComponentBox?], roles: [Process.Role], height: Int, width: Int)
+    -> Box
+  {
+    let touchesOthers = plan.scale < .medium || cardWidth < MasterForm.widthForPair
+    let isBetweenOthers = roles == [.apiServer] || roles == [.controllerManager]
+    let isQuiet = roles.first == .containerRuntime || isBetweenOthers && touchesOthers
+    let boxes = components.map { $0?.box(rows: height, isQuiet: isQuiet) ?? .spacer }
+    return sideBySide(boxes, width: width, hasAisle: true).height(.exactly(height))
+  }
+
+  private func sideBySide(_ boxes: [Box], width: Int, hasAisle: Bool) -> Box {
+    guard boxes.count == 2 else { return .row(boxes) }
+    let widthForGaps = 31
+    let aisle = Box.blank(columns: 1)
+    let middle = hasAisle ? aisle.tagged(picture.tag(.aisle(node.name))) : aisle
+    return .row([boxes[0], middle, boxes[1]], gap: width >= widthForGaps ? 1 : 0)
+  }
+
+  /// The user's pods and the notes, or else the word for the components above that stand by.
+  private func status(_ notes: [Box], below above: [ComponentBox?], width: Int) -> Box {
+    let tiles = rows.picture.tiles(on: node.name)
+    guard !tiles.isEmpty || !notes.isEmpty else {
+      return sideBySide(above.map { $0?.standbyNote ?? .spacer }, width: width, hasAisle: false)
+    }
+    let pods = PodTiles(cluster: rows.picture, picture: picture).box(tiles, capacity: 0)
+    return .sized { width, height in
+      guard height == 1 else {
+        return .column([pods] + notes.prefix(height - (tiles.isEmpty ? 0 : 1)).reversed())
+      }
+      // A short note leaves the middle to the wire.
+      let shown = (tiles.isEmpty ? [] : [pods]) + notes
+      let halves = Box.row([shown[0], shown.dropFirst().first ?? .spacer], gap: 1)
+      let fitsHalf = tiles.isEmpty && shown[0].longestWidth > 0 && shown[0].longestWidth < width / 2
+      let isShared = shown.count > 1 && cardWidth >= MasterForm.widthForPair
+      return fitsHalf || isShared ? halves : shown[0]
+    }
+  }
+
+  // MARK: A master that is off
+
+  private var offBody: Box {
+    .sized { width, height in
+      let tiles = rows.picture.tiles(on: node.name)
+      let pods =
+        tiles.isEmpty
+        ? [] : [PodTiles(cluster: rows.picture, picture: picture).box(tiles, capacity: 0)]
+      let present = Array(
+        ([notes.wait, notes.belief].compactMap(\.self)).prefix(max(height - 1 - pods.count, 0)))
+      let room = height - present.count - pods.count
+      var lines = past(rows: room).map { picture.note($0, .error) }
+      // The name has left no room for the badge.
+      if CardTitle.columnsBesidePort(name: node.name, width: width) < "OFF".count {
+        lines.insert(picture.label(["OFF"], picture.theme[.boxAlarm]), at: 0)
+      }
+      let said = Box.column(Array(lines.prefix(room)))
+      return .column([.spacer, said] + pods + [.spacer] + present.reversed())
+    }
+  }
+
+  /// What the machine was when it went off: a line for each thing, or fewer if the rows are short.
+  private func past(rows: Int) -> [[String]] {
+    func hasLed(_ role: Process.Role) -> Bool {
+      context.parts.draws(role)
+        && context.cluster.process(role, on: node.host)?.endedAsLeader == true
+    }
+    var lines: [[String]] = []
+    if picture.has(.raft), hasLed(.etcd) {
+      lines.append(["was the etcd leader", "was the leader", "was leader", "led"])
+    }
+    let ran =
+      picture.has(.leaders) ? [Process.Role.scheduler, .controllerManager].filter(hasLed) : []
+    let own = ran.map { role -> [String] in
+      let name = role == .scheduler ? "scheduler" : "controllers"
+      return ["ran the " + name, "ran " + name, ""]
+    }
+    if own.count == 2, lines.count + own.count > rows {
+      lines.append(["ran the scheduler and the controllers"] + own[0])
+    } else {
+      lines += own
+    }
+    let wasMember = context.observation.members.contains { $0.name == node.name && !$0.isRemoved }
+    guard lines.isEmpty, picture.has(.raft), wasMember else { return lines }
+    return [["was an etcd follower", "was a follower", ""]]
+  }
+}

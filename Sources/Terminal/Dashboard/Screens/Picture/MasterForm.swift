@@ -1,0 +1,73 @@
+import Inspection
+
+/// The rows of a master's card below its name. All masters have one form, so that their boxes line up.
+///
+///     master-1     ║
+///           etcd follower
+///                  │
+///            API server
+///        │         │        │
+///     scheduler    │   controllers
+struct MasterForm {
+  enum Tier {
+    /// One component across the card, or two on either side of the API server's wire.
+    case components([Process.Role], rows: Int)
+    case wires
+    /// What is awaited or believed, and the user's pods.
+    case status(rows: Int)
+
+    var rows: Int {
+      switch self {
+      case .components(_, let rows), .status(let rows): rows
+      case .wires: 1
+      }
+    }
+  }
+
+  private(set) var tiers: [Tier] = []
+
+  /// Below this width, the names of the scheduler and the controllers do not fit side by side.
+  static let widthForPair: Int = 25
+
+  var height: Int { tiers.reduce(1) { $0 + $1.rows } }
+
+  var roles: [Process.Role] {
+    tiers.flatMap { tier -> [Process.Role] in
+      if case .components(let roles, _) = tier { roles } else { [] }
+    }
+  }
+
+  var hasStatus: Bool { if case .status? = tiers.last { true } else { false } }
+
+  init(_ scale: PictureScale, _ context: ScreenContext, cardWidth: Int, statusRows: Int) {
+    let parts = context.parts
+    let isTall = scale == .tall
+    let isStacked = cardWidth < Self.widthForPair && scale >= .medium
+    func add(_ roles: [Process.Role], rows: Int, isWired: Bool) {
+      guard roles.contains(where: parts.draws) else { return }
+      if isWired, !tiers.isEmpty, !isStacked { tiers.append(.wires) }
+      let groups = isStacked ? roles.filter(parts.draws).map { [$0] } : [roles]
+      tiers += groups.map { .components($0, rows: rows) }
+    }
+    /// A tall box has half a row above and below its lines.
+    func rows(lines: Int) -> Int { isTall ? lines + 2 : 1 }
+
+    let isWired = scale >= .medium
+    if !context.hasExternalEtcd {
+      add([.etcd], rows: rows(lines: parts.has(.raft) ? 2 : 1), isWired: isWired)
+    }
+    add([.apiServer], rows: rows(lines: 1), isWired: isWired)
+    let pairRows = rows(lines: parts.has(.leaders) ? 2 : 1)
+    add([.scheduler, .controllerManager], rows: pairRows, isWired: isWired)
+    if parts.drawsAgents(onWorker: false, at: scale) {
+      add([.kubelet, .cloudControllerManager], rows: 1, isWired: false)
+      add([.containerRuntime, .kubeProxy], rows: 1, isWired: false)
+    } else if !parts.isOverview, parts.has(.cloudControllerManager) {
+      tiers.append(.components([.cloudControllerManager], rows: 1))
+    }
+    let leastStatusRows = scale >= .medium || tiers.isEmpty ? 1 : 0
+    if max(statusRows, leastStatusRows) > 0 {
+      tiers.append(.status(rows: max(statusRows, leastStatusRows)))
+    }
+  }
+}

@@ -1,0 +1,197 @@
+import Basics
+import Explain
+import Inspection
+import KubeAPI
+import TerminalCore
+import Widgets
+
+/// What there is to say about a node besides its components and its pods. Each note is one row.
+struct NodeNotes {
+  let node: Observation.Node
+  let rows: MachineRows
+  let picture: PictureContext
+
+  private var context: ScreenContext { picture.context }
+  private var isCutOff: Bool { context.cluster.isCutOff(node.host) }
+
+  /// Whether the current step changes the Node itself.
+  var isActedOn: Bool {
+    node.isPowered && !isCutOff && context.isActedOn(.node, ObjectKey(name: node.name))
+  }
+
+  /// What is really wrong with the machine, in a word or two.
+  func badge(columns: Int) -> Box? {
+    let alarm = picture.theme[.boxAlarm]
+    if !node.isPowered { return picture.badge(["OFF"], alarm, columns: columns) }
+    if isCutOff { return picture.badge(["CUT OFF", "CUT"], alarm, columns: columns) }
+    if unseenFault != nil { return picture.badge(["FAULT"], alarm, columns: columns) }
+    guard context.criticalMachines.contains(node.name) else { return nil }
+    return picture.badge(["RISK"], picture.theme[.boxWaiting], columns: columns)
+  }
+
+  /// The most important first.
+  ///
+  /// - Parameter drawn: the components that have a place of their own on the card.
+  func all(besides drawn: [Process.Role]) -> [Box] {
+    components(besides: drawn)
+      + [wait, belief, ghosts, verdict, fault, restarts, labels, shortage].compactMap(\.self)
+  }
+
+  // MARK: The machine
+
+  private func components(besides drawn: [Process.Role]) -> [Box] {
+    guard node.isPowered, context.parts.isOverview else { return [] }
+    let roles: [Process.Role] = [.kubelet, .containerRuntime, .kubeProxy, .cloudControllerManager]
+    return roles.filter { !drawn.contains($0) }
+      .compactMap { ComponentBox($0, on: node.host, rows.wiring, picture) }
+      .filter(\.isNotable).map { $0.box(rows: 1) }
+  }
+
+  /// A fault that no component's box shows.
+  private var unseenFault: Fault? {
+    node.faults.first { fault in
+      guard let role = fault.target.role else { return true }
+      return context.parts.stage == nil
+        && context.cluster.process(role, on: node.host)?.isRunning == true
+    }
+  }
+
+  private var fault: Box? {
+    guard node.isPowered, !isCutOff, let fault = unseenFault else { return nil }
+    let effect = fault.words.dropFirst().first ?? "down"
+    guard case .process(_, let name) = fault.target else { return picture.note([effect], .error) }
+    return picture.note(["\(name): \(effect)", effect], .error)
+  }
+
+  /// What a bare machine has been given so far; nil once it is a node.
+  var installation: Box? {
+    guard context.cluster.isBare, node.age == nil, node.isPowered else { return nil }
+    let (done, obstacles) = context.cluster.installation(on: node.host)
+    return .sized { width, height in
+      let list = done.isEmpty ? "operating system only" : done.joined(separator: ", ")
+      let whole = TextWidth.wrapped(list, columns: width)
+      let trouble = obstacles.joined(separator: ", ")
+      let warnings = obstacles.count > 1 && trouble.count <= width ? [trouble] : obstacles
+      let short = done.last.map { "+ " + $0 } ?? "OS only"
+      let lines = whole.count + warnings.count <= height ? whole : [short]
+      return .column(
+        lines.map { picture.note([$0], done.isEmpty ? .dim : .text) }
+          + warnings.map { picture.note([$0], .warn) })
+    }
+  }
+
+  // MARK: What the cluster makes of it
+
+  var wait: Box? {
+    // In a rollout, a bar for each pod that stops would come and go all the time.
+    let own = rows.picture.waits.filter {
+      $0.host == node.name && $0.kind != .election && ($0.kind != .termination || isCrawling($0))
+    }
+    // A Lease matters more than the node's own status.
+    let lease = own.first { if case .lease = $0.kind { true } else { false } }
+    return (lease ?? own.first).map(picture.waitBar)
+  }
+
+  private func isCrawling(_ wait: Wait) -> Bool {
+    wait.countdown.length - wait.countdown.remaining(at: context.cluster.now) >= .seconds(2)
+  }
+
+  var belief: Box? { node.belief(in: context).map { picture.note($0.forms, $0.role) } }
+
+  /// What the scheduler has found of the node.
+  private var verdict: Box? {
+    guard picture.has(.scheduler), let choice = rows.choice?.choice,
+      let verdict = choice.verdicts[node.name]
+    else { return nil }
+    switch verdict {
+    case .ruledOut(let forms):
+      // Masters take no pods as a rule, which is worth saying only when nothing else does either.
+      let isUsual = !node.isWorker && choice.chosen != nil && context.parts.isOverview
+      guard !isUsual, forms != node.belief(in: context)?.forms else { return nil }
+      let isBrief = !node.isWorker || choice.chosen != nil
+      return picture.note(
+        isBrief ? Array(forms.suffix(forms.count > 2 ? 2 : 1)) : forms,
+        choice.chosen == nil ? .warn : .dim)
+    case .fits(let score):
+      let isChosen = choice.chosen == node.name
+      let words = score.map { "\(isChosen ? "best" : "score") \($0)" } ?? "fits"
+      return .text([words], picture.colour(.text).adding(isChosen ? .bold : []), .center)
+    }
+  }
+
+  private var ghosts: Box? {
+    let count = rows.picture.tiles(on: node.name).count { $0?.state == .ghost }
+    guard count > 0 else { return nil }
+    let whole = count == 1 ? "a deleted pod still runs" : "\(count) deleted pods still run"
+    return picture.note([whole, "deleted, but runs", "deleted"], .warn)
+  }
+
+  /// How often the node's most troubled pod has been restarted.
+  private var restarts: Box? {
+    let pods = rows.picture.tiles(on: node.name).compactMap { tile in
+      tile.flatMap { context.observation.pods[$0.uid] }
+    }
+    guard let pod = pods.max(by: { $0.summary.restarts < $1.summary.restarts }),
+      pod.summary.restarts > 0
+    else { return nil }
+    let count = counted(pod.summary.restarts, "restart")
+    return picture.note(["\(pod.key.name): \(count)", count], .warn)
+  }
+
+  /// The node's values of the labels that pods ask for, or on a stage all that the user has set.
+  private var labels: Box? {
+    let hasAll = picture.has(.labels)
+    let wanted = rows.picture.wantedLabels
+    guard hasAll || !wanted.isEmpty && context.parts.stage == nil,
+      let own = context.cluster.object(.node, ObjectKey(name: node.name))?.metadata.labels
+    else { return nil }
+    // A label with a prefix is one of the cluster's own.
+    let keys = hasAll ? own.entries.map(\.key).filter { !$0.contains("/") } : wanted
+    let found = keys.filter { $0 != "kubernetes.io/hostname" }.compactMap { key in
+      own[key].map { (key: key, value: $0) }
+    }
+    guard !found.isEmpty else { return nil }
+    let forms = [
+      found.map { "\($0.key)=\($0.value)" },
+      found.map { "\($0.key.split(separator: "/").last ?? "")=\($0.value)" }, found.map(\.value),
+    ]
+    return picture.note(forms.map { $0.joined(separator: " ") }, .info)
+  }
+
+  /// The CPU, once little of it is left.
+  private var shortage: Box? {
+    let shortPercent: Int64 = 85
+    guard context.parts.stage == nil, node.cpuAllocatable > 0,
+      node.cpuRequested * 100 >= node.cpuAllocatable * shortPercent
+    else { return nil }
+    let share = "\(coresText(node.cpuRequested)) of \(coresText(node.cpuAllocatable))"
+    return picture.note([share + " CPUs requested", share + " CPUs", "CPU is short"], .warn)
+  }
+}
+
+extension Observation.Node {
+  /// What the cluster believes about the node, from the longest form to the shortest. Nil if it is
+  /// Ready and that is true.
+  func belief(in context: ScreenContext) -> (forms: [String], role: Role)? {
+    guard context.parts.has(.nodeStatus) else { return nil }
+    if ready.isEmpty { return (["not registered", "no Node"], isPowered ? .pending : .dim) }
+    if ready != "True", context.cluster.runsPodsUnseen(host) {
+      return (["NotReady, but its pods run", "NotReady, pods run", "NotReady"], .error)
+    }
+    if ready != "True" {
+      return isJoining ? (["NotReady"], .pending) : (["marked NotReady", "NotReady"], .error)
+    }
+    // While nothing can be written, every heartbeat is late.
+    let isSilent = heartbeatAge ?? .zero > .seconds(15) && context.snapshot.health.frozenBy == nil
+    if !isPowered || isSilent
+      || context.snapshot.health.waits.contains(where: { $0.kind == .heartbeat && $0.host == name })
+    {
+      return (["still marked Ready", "marked Ready", "Ready?"], .warn)
+    }
+    if isCordoned { return (["cordoned"], .warn) }
+    if let taint = ownTaint {
+      return (["taint " + taint.text, "taint " + taint.key, "tainted"], .warn)
+    }
+    return taints.first { $0.key.hasSuffix("-pressure") }.map { ([$0.shortKey], .warn) }
+  }
+}

@@ -1,0 +1,223 @@
+import Inspection
+import KubeAPI
+import TerminalCore
+import Widgets
+
+/// Pods as tiles. A ready pod is filled with its workload's colour, and any other says what it is.
+struct PodTiles {
+  typealias Tile = ClusterPicture.Tile
+
+  let cluster: ClusterPicture
+  let picture: PictureContext
+
+  /// Tiles in rows, at the largest size at which `capacity` of them fit. A nil leaves a gap.
+  func box(_ tiles: [Tile?], capacity: Int) -> Box {
+    guard !tiles.isEmpty else { return .spacer }
+    return .sized { width, height in
+      let count = capacity <= height ? max(capacity, tiles.count) : tiles.count
+      // Gaps keep the other pods in their places, but not at the cost of the pods' names.
+      let shown = count <= height ? tiles : tiles.filter { $0 != nil }
+      guard shown.count > height else {
+        return oneToARow(shown, count: min(count, height), width: width, height: height)
+      }
+      return severalToARow(shown.compactMap(\.self), width: width, height: height)
+    }
+  }
+
+  private func oneToARow(_ tiles: [Tile?], count: Int, width: Int, height: Int) -> Box {
+    let widthForNames = 16
+    let boxes = tiles.map {
+      $0.map { tile($0, hasName: width >= widthForNames) } ?? .blank(rows: 1)
+    }
+    // The last row stays free, so that a note which comes and goes moves nothing.
+    let hasGaps = 2 * count <= height
+    return .column(boxes, gap: hasGaps ? 1 : 0)
+  }
+
+  private func severalToARow(_ tiles: [Tile], width: Int, height: Int) -> Box {
+    let perRow = tiles.count.dividedRoundingUp(by: height)
+    let columns = (width + 1) / perRow - 1
+    let natural = tiles.map { labelWidth(of: $0) + ($0.state == .ready ? 0 : 1) }
+    if height == 1, natural.contains(where: { $0 > columns }),
+      natural.reduce(tiles.count - 1, +) <= width
+    {
+      return .row(zip(tiles, natural).map { tile($0, hasName: false).width(.exactly($1)) }, gap: 1)
+    }
+    // A name that has to be cut keeps three letters.
+    let needed = tiles.map { min(label(of: $0).base.count, 4) + label(of: $0).ordinal.count + 1 }
+    guard columns >= needed.max() ?? 1 else { return signs(tiles) }
+    let lines = stride(from: 0, to: tiles.count, by: perRow).map { first in
+      let own = tiles[first...].prefix(perRow)
+      return Box.row(own.map { tile($0, hasName: false).width(.exactly(columns)) }, gap: 1)
+    }
+    return .column(lines)
+  }
+
+  /// A cell for each pod. Pods in trouble are never the ones left out.
+  func signs(_ tiles: [Tile], isCentered: Bool = false) -> Box {
+    .sized { width, height in
+      let gap = tiles.count <= (width + 1) / 2 * height ? 1 : 0
+      let perRow = (width + gap) / (1 + gap)
+      var shown = tiles
+      var rest: [Box] = []
+      if tiles.count > perRow * height {
+        let kept = max(perRow * height - String(tiles.count).count - 1, 0)
+        shown = Array(tiles.sorted { $0.state > $1.state }.prefix(kept))
+        rest = [picture.note(["+\(tiles.count - kept)", "+"], .dim, .right)]
+      }
+      var lines = stride(from: 0, to: shown.count, by: perRow).map { first in
+        shown[first...].prefix(perRow).map { tile in
+          Box.text([[sign(tile)]]).width(.exactly(1)).tagged(picture.tag(.item(.pod(tile.uid))))
+        }
+      }
+      if lines.count < height { lines.append([]) }
+      lines[lines.count - 1] += rest
+      let rows = lines.map { Box.row($0, gap: gap) }
+      return .column(isCentered ? rows.map { .row([.spacer, $0.width(.fit), .spacer]) } : rows)
+    }
+  }
+
+  // MARK: One pod
+
+  /// One cell for a pod.
+  func sign(_ tile: Tile) -> Span {
+    let mark = Mark(tile.state, isOld: isOld(tile))
+    let style =
+      switch tile.state {
+      case .ready, .starting, .unscheduled: hue(of: tile).text
+      case .completed, .terminating: picture.theme[.dim]
+      case .dead where tile.isTerminating: picture.colour(.dim)
+      default: picture.colour(mark.role)
+      }
+    return Span(mark.sign(picture.theme.glyphs), style)
+  }
+
+  /// The fill of a pod's tile; nil if it has none.
+  func fill(of tile: Tile) -> Style? {
+    let theme = picture.theme
+    if picture.context.isActedOn(.pod, tile.key) { return theme[.boxActor] }
+    return switch tile.state {
+    case .ready: hue(of: tile).box
+    case .notReady, .ghost: theme[.boxUnwell]
+    case .failing: theme[.boxAlarm]
+    case .unscheduled, .starting, .completed, .terminating, .dead: nil
+    }
+  }
+
+  /// - Parameter hasName: whether it has the pod's own name if that fits, or only the workload's.
+  func tile(_ tile: Tile, hasName: Bool, rows: Int = 1) -> Box {
+    let fill = fill(of: tile)
+    let isLit = picture.context.isActedOn(.pod, tile.key)
+    let ink = fill == nil ? sign(tile).style : Style(attributes: isLit ? .bold : [])
+    let words = Box.sized { width, _ in
+      .text([text(of: tile, hasName, columns: width)], ink, .center)
+    }
+    let isSoft = rows >= 3
+    let box = words.padded(vertical: isSoft ? 1 : 0).on(
+      fill.map { isSoft ? .soft($0) : .filled($0) }
+    )
+    .height(.exactly(rows)).tagged(picture.tag(.item(.pod(tile.uid))))
+    guard let volume = tile.volume else { return box }
+    return Box.sized { width, _ in
+      let room = width - labelWidth(of: tile) - 2
+      let style = picture.theme[volume == .bound ? .boxPlain : .boxUnwell]
+      let forms = volume == .bound ? ["volume", "vol", "v"] : ["no volume", "no vol", "v?"]
+      // Most of a wide tile is left to the pod's name.
+      let disk = picture.badge(forms, style, columns: min(room, max(width / 3, 3)))
+      return .row([box] + (disk.map { [$0.padded(vertical: isSoft ? 1 : 0)] } ?? []))
+    }.height(.exactly(rows))
+  }
+
+  private func hue(of tile: Tile) -> (box: Style, text: Style) {
+    picture.theme.workload(tile.workload ?? 0, revision: tile.revision)
+  }
+
+  // MARK: Words
+
+  private func text(of tile: Tile, _ hasName: Bool, columns: Int) -> String {
+    let (base, ordinal) = label(of: tile)
+    let version = ordinal.isEmpty || hasName ? version(of: tile) : ""
+    var names = [base + ordinal]
+    if hasName {
+      // All tiles of one width shorten their names alike.
+      let isWhole = cluster.longestName + 5 <= columns
+      let pod = tile.key.name
+      names.insert(isWhole ? pod : Self.shortened(pod, of: base, picture.theme.glyphs), at: 0)
+    }
+    if tile.state == .ghost {
+      let ellipsis = picture.theme.glyphs.ellipsis
+      return
+        "[\(TextWidth.truncatedMiddle(names.fitting(columns - 2), columns: columns - 2, ellipsis: ellipsis))]"
+    }
+    let mark = sign(tile).text
+    let leads = tile.state == .ready ? [""] : [mark + " ", mark]
+    var forms: [String] = []
+    if picture.has(.addresses), let address = picture.context.observation.pods[tile.uid]?.ip {
+      forms = names.map { "\(leads[0])\($0)  \(address)" }
+    }
+    for state in states(of: tile) { forms += names.map { "\(leads[0])\($0)\(version) \(state)" } }
+    forms += names.flatMap { name in leads.map { $0 + name + version } }
+    if let form = forms.first(where: { TextWidth.of($0) <= columns }) { return form }
+    // Without its version, only the mark tells an old pod from a new one.
+    let lead = tile.state == .ready && !isOld(tile) ? "" : mark
+    let room = max(columns - lead.count - ordinal.count, 1)
+    return lead + TextWidth.truncated(base, columns: room, ellipsis: picture.theme.glyphs.ellipsis)
+      + ordinal
+  }
+
+  private func states(of tile: Tile) -> [String] {
+    switch tile.state {
+    case .ready, .ghost: []
+    case .dead: tile.isTerminating ? [tile.status] : []
+    case .notReady: ["not ready"]
+    case .starting: ["starting", "new"]
+    case .terminating: [tile.status, "stops"]
+    case .completed: [tile.status, "done"]
+    case .failing: [tile.status, "fails"]
+    case .unscheduled: [tile.status]
+    }
+  }
+
+  /// `v2` for a pod whose workload has had several templates.
+  private func version(of tile: Tile) -> String {
+    let hasVersions = tile.workload.map { cluster.workloads[$0].newestRevision > 1 } ?? false
+    return hasVersions ? " v\(tile.revision)" : ""
+  }
+
+  private func isOld(_ tile: Tile) -> Bool {
+    tile.workload.map { cluster.workloads[$0].newestRevision != tile.revision } ?? false
+  }
+
+  /// `web-…rrk6s`. The ellipsis shows that kubectl would not find this name.
+  static func shortened(_ pod: String, of workload: String, _ glyphs: Glyphs) -> String {
+    let short = "\(workload)-\(glyphs.ellipsis)\(pod.split(separator: "-").last ?? "")"
+    return pod.hasPrefix(workload + "-") && short.count < pod.count ? short : pod
+  }
+
+  /// The columns that a small tile's words need.
+  func labelWidth(of tile: Tile) -> Int {
+    let (base, ordinal) = label(of: tile)
+    return base.count + (ordinal.isEmpty ? version(of: tile) : ordinal).count
+  }
+
+  /// A small tile's name, and the ordinal that tells a StatefulSet's pods apart.
+  private func label(of tile: Tile) -> (base: String, ordinal: String) {
+    let pod = tile.key.name
+    let owner = tile.workload.map { cluster.workloads[$0].reference }
+    let isOrdered = owner.map { $0.kind == .statefulSet } ?? true
+    if isOrdered, let dash = pod.lastIndex(of: "-"), UInt16(pod[dash...].dropFirst()) != nil {
+      return (String(pod[..<dash]), String(pod[dash...]))
+    }
+    if let owner { return (owner.key.name, "") }
+    // etcd no longer says whose pod a ghost is, but its name does.
+    let owners = cluster.workloads.map(\.reference.key.name).filter { pod.hasPrefix($0 + "-") }
+    return (owners.max { $0.count < $1.count } ?? pod, "")
+  }
+}
+
+extension Theme {
+  /// Each template of a workload has another shade, so a rollout is one shade replacing another.
+  func workload(_ index: Int, revision: Int) -> (box: Style, text: Style) {
+    workload(index, shade: max(revision - 1, 0))
+  }
+}

@@ -1,0 +1,169 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import TerminalCore
+import TestSupport
+import Testing
+import Widgets
+
+@testable import Dashboard
+@testable import Session
+
+/// Random clusters with random faults, drawn at random sizes.
+struct DiagramPropertyTests {
+  private struct Sample {
+    var desk: Desk
+    var chance: PRNG
+
+    init(seed: UInt64, workers: ClosedRange<Int>) {
+      var chance = PRNG(seed: seed)
+      func number(_ range: ClosedRange<Int>) -> Int {
+        range.lowerBound + Int(chance.below(UInt64(range.count)))
+      }
+      var spec = ClusterSpec(
+        masters: number(1...7), workers: number(workers), zones: [1, 1, 2, 3, 6][number(0...4)],
+        etcd: number(0...2) == 0 ? .external : .stacked, etcdMembers: [1, 3, 5][number(0...2)],
+        seed: seed)
+      if number(0...2) == 0 {
+        for index in spec.machines.indices {
+          spec.machines[index].name = "production-eu-west-pool-" + spec.machines[index].name
+        }
+      }
+      desk = Desk(picture: (80, 24)) { $0.spec = spec }
+      self.chance = chance
+    }
+
+    mutating func number(_ range: ClosedRange<Int>) -> Int {
+      range.lowerBound + Int(chance.below(UInt64(range.count)))
+    }
+
+    mutating func harm() {
+      let machines = desk.state.timeline.world.spec.machines
+      // The masters come first, and should not be lost among a thousand workers.
+      let last = number(0...1) == 0 ? machines.count - 1 : min(machines.count - 1, 7)
+      let machine = machines[number(0...last)]
+      let process = machine.role == .etcd ? "etcd" : "kubelet"
+      let faults = [
+        "node/\(machine.name)", "node/\(machine.name) cut", "process/\(machine.name)/\(process)",
+        "zone/\(machine.zone)",
+      ]
+      desk.inject(faults[number(0...3)])
+      desk.pass(.milliseconds([300, 1_500, 8_000, 55_000][number(0...3)]))
+    }
+
+    /// What is wrong with the frames at the smallest size, the largest, and some in between.
+    mutating func problems() -> [String] {
+      let random = (0..<3).map { _ in (number(80...250), number(24...70)) }
+      return ([(80, 24), (250, 70)] + random).flatMap { size in
+        (desk.width, desk.height) = size
+        desk.frame()
+        let found =
+          desk.overlaps + desk.overwrittenWords + desk.missingPanes + desk.unreachableSpots
+        return found.prefix(1).map { "\($0) at \(size)\n\(desk.text)" }
+      }
+    }
+  }
+
+  private func check(seed: UInt64, workers: ClosedRange<Int>) {
+    var sample = Sample(seed: seed, workers: workers)
+    for round in 0..<3 {
+      if round > 0 { sample.harm() }
+      if let problem = sample.problems().first { Issue.record("seed \(seed): \(problem)") }
+    }
+  }
+
+  @Test(arguments: 1...(Repository.isThorough ? 16 : 4) as ClosedRange<UInt64>)
+  func smallClusters(seed: UInt64) { check(seed: seed, workers: 1...14) }
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [(101, 15...60), (102, 15...60), (103, 100...200)])
+  func largeClusters(seed: UInt64, workers: ClosedRange<Int>) {
+    check(seed: seed, workers: workers)
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aThousandWorkers() {
+    var sample = Sample(seed: 104, workers: 1000...1000)
+    sample.desk.inject("zone/zone-1 power")
+    sample.desk.pass(.seconds(2))
+    #expect(sample.problems() == [])
+  }
+
+  #if PlantedBugs
+    @Test func wiresThatCrossWordsAreFound() {
+      var desk = Desk(picture: (120, 36))
+      #expect(desk.overwrittenWords == [])
+      desk.loop.edit {
+        var world = $0.timeline.world
+        world.plant(.wiresCrossWords)
+        $0.timeline = WorldTimeline(world)
+      }
+      desk.frame()
+      #expect(desk.overwrittenWords != [])
+    }
+  #endif
+}
+
+extension Desk {
+  private var pictureSpots: [ScreenGeometry.Spot] {
+    let area = last.geometry.panes[.nodes] ?? .zero
+    return last.geometry.spots.filter { !$0.rect.intersection(area).isEmpty }
+  }
+
+  /// A box may lie inside a machine's card, but may not touch any other.
+  fileprivate var overlaps: [String] {
+    let spots = pictureSpots
+    return spots.indices.flatMap { index in
+      spots[..<index].filter { earlier in
+        let common = earlier.rect.intersection(spots[index].rect)
+        let holdsIt = earlier.isMachine && !spots[index].isMachine && common == spots[index].rect
+        return !common.isEmpty && !holdsIt
+      }.map { "\($0.rect) overlaps \(spots[index].rect)" }
+    }
+  }
+
+  fileprivate var overwrittenWords: [String] {
+    last.words.compactMap { words in
+      let wanted = words.spans.map(\.text).joined()
+      let frame = words.frame
+      let drawn = (frame.x..<frame.right).map { last.buffer[$0, frame.y].character }.joined()
+      return drawn == wanted ? nil : "\"\(wanted)\" has become \"\(drawn)\""
+    }
+  }
+
+  fileprivate var missingPanes: [String] {
+    let titles = [" Nodes ─", " Pods ─", " etcd ─", " Controller actions ─"]
+    let nodes = state.observation.nodes
+    let drawn = Set(pictureSpots.filter { $0.pane == .nodes }.map(\.index))
+    // Among many workers, a cell may stand for several.
+    let lost = nodes.indices.filter {
+      !drawn.contains($0) && (!nodes[$0].isWorker || nodes.count < 22)
+    }
+    return (titles.filter { !text.contains($0) } + lost.map { nodes[$0].name }).map {
+      "\($0) is missing"
+    }
+  }
+
+  /// Follows every arrow from the selection. Each must be undone by its opposite.
+  fileprivate var unreachableSpots: [String] {
+    let arrows = PictureArrows(pictureSpots)
+    let spots = Dictionary(uniqueKeysWithValues: arrows.spots.map { ($0.item, $0) })
+    guard let start = arrows.spots.last(where: \.isMachine) else { return ["no machine"] }
+    var reached: Set = [start.item]
+    var pending = [start]
+    while let here = pending.popLast() {
+      for direction in [Intent.Direction.up, .down, .left, .right] {
+        guard let move = arrows.move(from: here, direction, after: nil), let there = spots[move.to]
+        else { continue }
+        guard reached.insert(there.item).inserted else { continue }
+        pending.append(there)
+        if arrows.move(from: there, direction.opposite, after: move)?.to != here.item {
+          return ["no way back from \(there.rect)"]
+        }
+      }
+    }
+    return arrows.spots.filter { !reached.contains($0.item) }.map { "no arrow reaches \($0.rect)" }
+  }
+}
