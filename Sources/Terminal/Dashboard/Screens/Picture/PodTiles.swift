@@ -124,7 +124,8 @@ struct PodTiles {
       let forms = volume == .bound ? ["volume", "vol", "v"] : ["no volume", "no vol", "v?"]
       // Most of a wide tile is left to the pod's name.
       let disk = picture.badge(forms, style, columns: min(room, max(width / 3, 3)))
-      return .row([box] + (disk.map { [$0.padded(vertical: isSoft ? 1 : 0)] } ?? []))
+      guard let disk else { return box }
+      return .row([box, isSoft ? disk.padded(vertical: 1).on(.soft(style)) : disk])
     }.height(.exactly(rows))
   }
 
