@@ -11,7 +11,7 @@ struct StoryLines {
   let state: AppState
 
   static let labelWidth: Int = 7
-  private static let heightForSecondGap: Int = 34
+  private static let heightsForSpareRows: [Int] = [22, 34]
 
   /// One of the three.
   private struct Line {
@@ -34,11 +34,13 @@ struct StoryLines {
     guard !state.isBlind, !state.isOnCall else { return 0 }
     if let stage = state.sceneStage { return stage.has(.nowAndNext) ? 2 : 0 }
     // Under a lesson's text, a table needs the rows more.
-    let leastHeight = state.showsPicture ? 20 : state.narration.hidesTabs ? 26 : 22
+    let leastForTable = state.narration.hidesTabs ? 26 : 22
+    let leastHeight = state.showsPicture ? 20 : leastForTable
     guard height >= leastHeight else { return 0 }
     let isPhone = width < ScreenLayout.minimum.width
     if isPhone, height >= 28 { return 6 }
-    return 3 + (height >= 22 ? 1 : 0) + (height >= Self.heightForSecondGap ? 1 : 0)
+    let spareRows = Self.heightsForSpareRows.count { height >= $0 }
+    return 3 + spareRows
   }
 
   /// Whether even the shortest form of NOW needs two rows.

@@ -56,8 +56,8 @@ struct BandStrip {
   }
 
   private func arrow(isBroken: Bool) -> [Span] {
-    let head =
-      isBroken ? picture.mark(.cut) : Span(picture.isAscii ? ">" : "▶", picture.colour(.text))
+    let rightHead = picture.isAscii ? ">" : "▶"
+    let head = isBroken ? picture.mark(.cut) : Span(rightHead, picture.colour(.text))
     return [Span(String(dash), wire), head]
   }
 
@@ -86,7 +86,9 @@ struct BandStrip {
     // The machines above have the pods that are going away.
     let current = workload.tiles.filter { !$0.isTerminating }
     var named = current.map { tile in
-      let extras = (tile.state == .ready ? 2 : 4) + (tile.volume == nil ? 0 : 5)
+      let marginsAndMark = tile.state == .ready ? 2 : 4
+      let volumeWidth = tile.volume == nil ? 0 : " vol ".count
+      let extras = marginsAndMark + volumeWidth
       return tiles.tile(tile, hasName: false, rows: rows).width(
         .exactly(tiles.labelWidth(of: tile) + extras))
     }
@@ -123,7 +125,8 @@ struct BandStrip {
     guard let workload = view.workload, workload.reference.kind != .pod || hasCounts else {
       return nil
     }
-    let (kind, name) = (workload.reference.kind.kind, workload.reference.key.name)
+    let kind = workload.reference.kind.kind
+    let name = workload.reference.key.name
     let names = ["\(kind) \(name)", view.route?.service.key.name == name ? kind : name]
     let figures =
       hasCounts ? view.counts(workload).map { ": " + $0 } : [", wants \(workload.desired)"]

@@ -51,8 +51,9 @@ struct MachinePlan {
 
   var height: Int {
     let external = etcdRows > 0 ? etcdRows + 1 : 0
-    let upper = masters.isEmpty ? 0 : topMargin + (hasRaftRow ? 1 : 0) + external + master.height
-    let hub = hasHub ? (hasUplinks ? 2 : 1) : 0
+    let raft = hasRaftRow ? 1 : 0
+    let upper = masters.isEmpty ? 0 : topMargin + raft + external + master.height
+    let hub = [hasHub, hasUplinks].count { $0 }
     return upper + hub + lines * (workerRows + (hasUplinks ? 1 : 0)) + (lines - 1).atLeastZero
       * lineGap
   }
@@ -112,11 +113,17 @@ struct MachinePlan {
     workerWidth = Self.cardWidth(columns, in: width, Self.widestWorker)
     worker = WorkerForm(scale, parts, cardWidth: workerWidth)
     let isExternal = context.hasExternalEtcd && parts.has(.etcd)
-    let memberRows = scale == .tall ? 5 : scale >= .medium ? 2 : 1
+    let memberRows =
+      switch scale {
+      case .compact, .linked: 1
+      case .medium: 2
+      case .tall: 5
+      }
     etcdRows = isExternal ? memberRows : 0
     hasRaftRow = parts.has(.raft) && context.observation.members.count > 1 && etcdRows != 1
     hasHub = !masters.isEmpty
-    let leastPodRows = parts.isMap && scale < .medium ? 1 : scale >= .medium ? 3 : 2
+    let podRowsOfSmallCard = parts.isMap ? 1 : 2
+    let leastPodRows = scale >= .medium ? 3 : podRowsOfSmallCard
     let leastCellRows = scale >= .medium ? 6 : 3
     workerRows = arrangement.isCards ? worker.fixedRows + leastPodRows : leastCellRows
   }

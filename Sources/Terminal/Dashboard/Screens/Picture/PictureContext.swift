@@ -77,16 +77,17 @@ final class PictureContext {
   func card(_ content: Box, isOff: Bool, width: Int = .max) -> Box {
     let widthForMargins = 13
     let isTight = width < widthForMargins
-    let surface: Box.Surface =
-      theme.fillsCards
-      ? .ground(theme[isOff ? .cardOff : .card]) : .outline(colour(isOff ? .error : .border))
+    let ground = theme[isOff ? .cardOff : .card]
+    let border = colour(isOff ? .error : .border)
+    let surface: Box.Surface = theme.fillsCards ? .ground(ground) : .outline(border)
     return content.padded(horizontal: isTight && theme.fillsCards ? 0 : 1).on(surface)
   }
 
   /// A machine's name, which loses its middle if it is too long.
   func name(_ name: String, columns: Int, isOff: Bool, isLit: Bool) -> Box {
     let text = TextWidth.truncatedMiddle(name, columns: columns, ellipsis: theme.glyphs.ellipsis)
-    let style = isLit ? theme[.boxActor] : colour(isOff ? .error : .title)
+    let usual = colour(isOff ? .error : .title)
+    let style = isLit ? theme[.boxActor] : usual
     return .text([text], style.adding(.bold))
   }
 

@@ -108,7 +108,8 @@ struct PodTiles {
   func tile(_ tile: Tile, hasName: Bool, rows: Int = 1) -> Box {
     let fill = fill(of: tile)
     let isLit = picture.context.isActedOn(.pod, tile.key)
-    let ink = fill == nil ? sign(tile).style : Style(attributes: isLit ? .bold : [])
+    let inkOnFill = Style(attributes: isLit ? .bold : [])
+    let ink = fill == nil ? sign(tile).style : inkOnFill
     let words = Box.sized { width, _ in
       .text([text(of: tile, hasName, columns: width)], ink, .center)
     }

@@ -224,7 +224,8 @@ struct ZoneCard {
         let isSelected = selected.map(members.contains) ?? false
         let role = health[worst]
         let sign = isSelected ? glyphs.selected : PodsPane.glyph(role, glyphs)
-        let style = picture.colour(isSelected ? .borderFocused : role == .ok ? .dim : role)
+        let usual: Role = role == .ok ? .dim : role
+        let style = picture.colour(isSelected ? .borderFocused : usual)
         let text = (spans.isEmpty ? "" : gap) + sign
         if spans.last?.style == style {
           spans[spans.count - 1].text += text

@@ -68,9 +68,9 @@ final class ScreenContext {
       cursors: state.cursors)
     showing = { ScreenContext(state, showing: ($0, $1)) }
     (screen, focus, filter) = (state.screen, state.focus, state.filter)
-    (isZoomed, isBig, isSlow) = (
-      state.isZoomed, state.isBig || state.narration.isUnderBoard, state.isSlow
-    )
+    isZoomed = state.isZoomed
+    isBig = state.isBig || state.narration.isUnderBoard
+    isSlow = state.isSlow
     // A command that is given during a pause ends a moment after the last step that it causes.
     let recent = state.guidedPace?.step.flatMap {
       !state.isRunning && state.timeline.now - $0.at < .milliseconds(50) ? $0 : nil
