@@ -7,9 +7,7 @@ import MVCC
 import Raft
 import SimulationKernel
 
-/// Follows one of the user's writes by running its part of the timeline again, on a copy.
-///
-/// The world is deterministic, so this observes what happened without any tracing in the live run.
+/// Follows one write, by anyone, from its client to its watchers.
 package struct RequestReplay: Sendable {
   package enum Event: Sendable {
     case sent
@@ -28,76 +26,132 @@ package struct RequestReplay: Sendable {
     case watched(WatchEvent)
   }
 
-  package let record: TraceID
-  package let request: APIRequest
-  package private(set) var events: [(at: Tick, process: ProcessID, event: Event)] = []
-  package private(set) var audit: RequestAudit?
-  /// The copy, as far as it has been replayed.
-  package private(set) var world: World
-  /// When to stop looking for further events.
-  package private(set) var deadline: Tick
+  package struct Moment: Sendable {
+    package let process: ProcessID
+    package let event: Event
+    /// The cluster at that moment.
+    @Shared package var world: World
+  }
 
+  package let request: APIRequest
+  package let client: ProcessID
+  /// Never empty.
+  package private(set) var moments: [Moment] = []
+  package private(set) var audit: RequestAudit?
+  package private(set) var server: ProcessID?
+  /// Whether its connection passes through the load balancer; nil if it reached no API server.
+  package private(set) var isBalanced: Bool?
+
+  @Shared private var rerun: Rerun
+  /// When to stop looking for further events.
+  private var deadline: Tick
   private let id: UInt64
-  private var nextInput: Int
-  private var server: ProcessID?
+  /// The record that the request and its transaction both have as their cause.
+  private let cause: TraceID
+  private var connection: ConnectionID?
   private var isAccepted: Bool = false
   private var isCommitted: Bool = false
   private var transaction: (number: UInt64, body: TxnRequest)?
   private var entry: (index: UInt64, term: UInt64)?
   private var followers: [ProcessID] = []
 
-  /// Nil unless `record` is a request that was sent on this branch, after the timeline began.
+  /// No client waits longer for its answer.
+  private static let patience: Span = .seconds(70)
+  /// Watchers and slow followers may receive a write after its client has the response.
+  private static let aftermath: Span = .seconds(1)
+  /// How many like requests are tried to find the one that made a revision.
+  private static let mostCandidates: Int = 8
+
+  /// Nil unless `record` is a request that the user sent on this branch, after the timeline began.
   package init?(of record: TraceID, in timeline: Timeline) {
-    let inputs: [Timeline.Recorded] = timeline.inputs
-    guard let index: Int = inputs[..<timeline.seen].lastIndex(where: { $0.record == record }),
-      case .request(let request) = inputs[index].input,
-      let keyframe: Keyframe = timeline.branchLog.keyframes.last(where: { $0.inputs <= index })
+    guard let index = timeline.inputs[..<timeline.seen].lastIndex(where: { $0.record == record }),
+      case .request(let request) = timeline.inputs[index].input,
+      let (rerun, id) = Rerun.giving(input: index, of: timeline)
     else { return nil }
-    var world: World = keyframe.world
-    var id: UInt64?
-    for input in inputs[keyframe.inputs...index] {
-      world.advance(to: input)
-      id = try? world.apply(input.input)
-    }
-    guard let id else { return nil }
-    self.record = record
-    self.request = request
-    self.world = world
-    self.id = id
-    nextInput = index + 1
-    deadline = world.now + .minutes(2)
-    add(.sent, world.processes.user)
+    self.init(request, id: id, from: rerun.world.processes.user, cause: record, rerun)
+    finish()
   }
 
-  /// Continues up to the timeline's present.
-  package mutating func catchUp(with timeline: Timeline) {
-    let present: UInt64 = timeline.world.events
-    while world.now <= deadline, world.events < present {
-      if nextInput < timeline.seen, timeline.inputs[nextInput].events <= world.events {
-        world.advance(to: timeline.inputs[nextInput])
-        _ = try? world.apply(timeline.inputs[nextInput].input)
-        nextInput += 1
-        continue
+  /// A component's write that reaches an API server within a period.
+  ///
+  /// - Parameters:
+  ///   - revision: the one that it made, if that is known. Otherwise the first write that matches is meant.
+  ///   - matches: whether a request of a client may be the one.
+  package init?(
+    during period: ClosedRange<Tick>, revision: Int64?, in timeline: Timeline,
+    matches: (APIRequest, Process) -> Bool
+  ) {
+    var rerun = Rerun(timeline, from: period.lowerBound)
+    var candidates: [(replay: RequestReplay, arrival: Delivery)] = []
+    while let delivery = rerun.next(through: period.upperBound) {
+      if case .apiRequest(let connection, let id, let request)? = rerun.message(in: delivery)?
+        .content,
+        request.isMutating, let client = rerun.world.api.connections[Int(connection)]?.client,
+        matches(request, rerun.world.processes[client])
+      {
+        let replay = RequestReplay(request, id: id, from: client, cause: delivery.cause, rerun)
+        candidates = candidates.suffix(Self.mostCandidates - 1) + [(replay, delivery)]
+        if revision == nil { break }
       }
-      guard let (tick, delivery) = world.wheel.next(through: .distantFuture) else { return }
-      world.now = tick
-      step(delivery)
+      rerun.world.deliver(delivery)
     }
+    var fallback: RequestReplay?
+    for (candidate, arrival) in candidates.reversed() {
+      var replay = candidate
+      replay.deliver(arrival)
+      replay.finish()
+      fallback = fallback ?? replay
+      guard replay.revision == revision else { continue }
+      self = replay
+      return
+    }
+    guard let fallback else { return nil }
+    self = fallback
+  }
+
+  private init(
+    _ request: APIRequest, id: UInt64, from client: ProcessID, cause: TraceID, _ rerun: Rerun
+  ) {
+    self.request = request
+    self.id = id
+    self.client = client
+    self.cause = cause
+    _rerun = Shared(wrappedValue: rerun)
+    deadline = rerun.world.now + Self.patience
+    add(.sent, client)
+  }
+
+  /// The revision that it made.
+  package var revision: Int64? {
+    for moment in moments {
+      if case .applied(let revision) = moment.event { return revision }
+    }
+    return nil
+  }
+
+  private var world: World { _read { yield rerun.world } }
+
+  private mutating func finish() {
+    while let delivery = rerun.next(through: deadline) { deliver(delivery) }
   }
 
   private mutating func add(_ event: Event, _ process: ProcessID) {
-    events.append((world.now, process, event))
+    // A thousand nodes may watch the same object, and they share one picture.
+    let isAnotherWatcher =
+      if case .watched = event { moments.count > Self.mostPictures } else { false }
+    let picture = isAnotherWatcher ? moments[moments.count - 1].world : world
+    moments.append(Moment(process: process, event: event, world: picture))
   }
 
-  private mutating func step(_ delivery: Delivery) {
-    let target: Process = world.processes[ProcessID(delivery.target)]
-    if target.isRunning, delivery.isFor(target.incarnation),
-      case .message(let message) = delivery.payload
-    {
-      observe(message.content, to: target, cause: delivery.cause)
+  private static let mostPictures: Int = 40
+
+  private mutating func deliver(_ delivery: Delivery) {
+    let target = world.processes[ProcessID(delivery.target)]
+    if let (content, _) = rerun.message(in: delivery) {
+      observe(content, to: target, cause: delivery.cause)
     }
-    let lastIndex: UInt64 = target.role == .etcd ? world.etcd.members[target.index].lastIndex : 0
-    world.deliver(delivery)
+    let lastIndex = target.role == .etcd ? world.etcd.members[target.index].lastIndex : 0
+    rerun.world.deliver(delivery)
     switch target.role {
     case .etcd: observeLog(of: target, after: lastIndex)
     case .apiServer where target.id == server:
@@ -105,46 +159,42 @@ package struct RequestReplay: Sendable {
       guard !isAccepted, world.apiServers[target.index].isAuditedRequestCommitting else { return }
       isAccepted = true
       add(.accepted, target.id)
-    case .user:
-      guard let answer: APIResponse = world.takeAnswer(id) else { return }
-      add(.answered(answer), target.id)
-      // Watchers and slow followers may receive a write after its client has the response.
-      deadline = world.now + (entry == nil ? .zero : .seconds(1))
+    case .user where target.id == client:
+      if let answer = rerun.world.takeAnswer(id) { receive(answer) }
     default: break
     }
+  }
+
+  private mutating func receive(_ answer: APIResponse) {
+    add(.answered(answer), client)
+    deadline = world.now + (entry == nil ? .zero : Self.aftermath)
   }
 
   private mutating func observe(
     _ message: World.Message.Content, to target: Process, cause: TraceID
   ) {
     switch message {
-    case .apiRequest(let connection, id, let request) where cause == record:
-      let time: HostTime = world.time(of: target.id)
+    case .apiRequest(let connection, id, let request) where cause == self.cause && server == nil:
+      let time = world.time(of: target.id)
       server = target.id
-      world.apiServers[target.index].beginAudit(of: request, connection, id, at: time)
+      self.connection = connection
+      isBalanced = world.api.connections[Int(connection)]?.via != nil
+      rerun.world.apiServers[target.index].beginAudit(of: request, connection, id, at: time)
       add(.received(user: world.apiServers[target.index].audit?.user), target.id)
+    case .apiResponse(let connection, id, let answer)
+    where connection == self.connection && target.role != .user:
+      receive(answer)
     case .etcd(let from, _, let number, .txn(let body))
-    where from == server && cause == record && isAccepted:
-      (transaction, entry, followers, isCommitted) = ((number, body), nil, [], false)
-      if let leader: Int = world.memberIndex(world.etcd.members[target.index].leader),
-        leader != target.index
-      {
-        add(.forwarded(to: world.etcdProcess(leader)), target.id)
-      }
-    case .peer(let message):
-      guard let entry, case .raft(let raft) = message.content, raft.type == .appResp, !raft.reject,
-        raft.index >= entry.index, let member: Int = world.memberIndex(message.from),
-        world.etcd.members[target.index].entryTerm(at: entry.index) == entry.term,
-        !followers.contains(world.etcdProcess(member))
-      else { return }
-      followers.append(world.etcdProcess(member))
-      add(.acknowledged(index: entry.index), world.etcdProcess(member))
+    where from == server && cause == self.cause && isAwaited(body):
+      begin(transaction: number, body, at: target)
+    case .peer(let message): observe(message, to: target)
     case .etcdEvent(.etcdResponse(let number, let response), _)
     where target.id == server && number == transaction?.number:
-      let member: ProcessID = world.etcdProcess(world.etcd.endpoints[target.index])
+      let member = world.etcdProcess(world.etcd.endpoints[target.index])
       switch response {
       case .txn(let result):
         add(result.succeeded ? .applied(revision: result.revision) : .conflict, member)
+        if !result.succeeded { transaction = nil }
       case .failure(let error): add(.storageFailed(error.message), member)
       default: break
       }
@@ -156,11 +206,40 @@ package struct RequestReplay: Sendable {
     }
   }
 
-  private mutating func observeLog(of process: Process, after lastIndex: UInt64) {
-    guard let sent: TxnRequest = transaction?.body, let key: Key = sent.compare.first?.key,
-      !isCommitted
+  /// Other requests of one batch have the same cause.
+  private func isAwaited(_ body: TxnRequest) -> Bool {
+    guard isAccepted, transaction == nil else { return false }
+    let key = body.compare.first?.key.text ?? ""
+    let isOfKind = key.hasPrefix(request.kind.registryPrefix) || request.kind == .binding
+    return isOfKind && key.hasSuffix(request.name)
+  }
+
+  private mutating func begin(transaction number: UInt64, _ body: TxnRequest, at member: Process) {
+    transaction = (number, body)
+    entry = nil
+    followers = []
+    isCommitted = false
+    guard let leader = world.memberIndex(world.etcd.members[member.index].leader),
+      leader != member.index
     else { return }
-    let member: EtcdMember = world.etcd.members[process.index]
+    add(.forwarded(to: world.etcdProcess(leader)), member.id)
+  }
+
+  private mutating func observe(_ message: PeerMessage, to target: Process) {
+    guard let entry, case .raft(let raft) = message.content, raft.type == .appResp, !raft.reject,
+      raft.index >= entry.index, let member = world.memberIndex(message.from),
+      world.etcd.members[target.index].entryTerm(at: entry.index) == entry.term,
+      !followers.contains(world.etcdProcess(member))
+    else { return }
+    followers.append(world.etcdProcess(member))
+    add(.acknowledged(index: entry.index), world.etcdProcess(member))
+  }
+
+  private mutating func observeLog(of process: Process, after lastIndex: UInt64) {
+    guard let sent = transaction?.body, let key = sent.compare.first?.key, !isCommitted else {
+      return
+    }
+    let member = world.etcd.members[process.index]
     if entry == nil, member.role == .leader, member.lastIndex > lastIndex {
       for case let new? in member.entries(lastIndex + 1...member.lastIndex) {
         guard case .txn(let body)? = new.operation, body.compare.first?.key == key,

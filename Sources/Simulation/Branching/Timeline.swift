@@ -240,6 +240,20 @@ public struct Timeline: Sendable {
     (world, seen) = branchLog.state(at: tick)
   }
 
+  /// Shows the world as it was just before one of this branch's inputs.
+  package mutating func rewind(toBeforeInput index: Int) {
+    guard inputs.indices.contains(index),
+      let keyframe = branchLog.keyframes.last(where: { $0.inputs <= index })
+    else { return }
+    world = keyframe.world
+    seen = keyframe.inputs
+    world.advance(to: inputs[seen])
+    while seen < index {
+      replay()
+      world.advance(to: inputs[seen])
+    }
+  }
+
   private mutating func replay() {
     // The input cannot fail: it was accepted before in the same state.
     let recorded = branchLog.inputs[seen]

@@ -122,44 +122,4 @@ package final class ClusterView: Sendable {
   package func messagesInFlight(limit: Int, through horizon: Tick) -> [PendingItem] {
     world.messagesInFlight(limit: limit, through: horizon)
   }
-
-  /// The record of the user's latest write.
-  package var lastWrite: TraceID? {
-    world.recordedInputs.last { recorded in
-      if case .request(let request) = recorded.input { request.isMutating } else { false }
-    }?.record
-  }
-
-  /// A request's steps up to the present. Nil if it was sent before this timeline began.
-  ///
-  /// - Parameter last: an earlier result, which is continued if it is for the same request.
-  package func steps(ofRequest record: TraceID, after last: FollowedRequest?) -> FollowedRequest? {
-    let earlier = last.flatMap {
-      $0.replay.record == record && $0.replay.world.events <= world.events ? $0 : nil
-    }
-    guard var replay = earlier?.replay ?? RequestReplay(of: record, in: timeline) else {
-      return nil
-    }
-    replay.catchUp(with: timeline)
-    let unchanged = earlier?.replay.events.count == replay.events.count ? earlier : nil
-    return FollowedRequest(replay: replay, steps: unchanged?.steps ?? RequestSteps(replay).steps)
-  }
-}
-
-/// One request, replayed to find out what happened to it.
-package final class FollowedRequest: Sendable {
-  fileprivate let replay: RequestReplay
-  package let steps: [RequestSteps.Step]
-
-  fileprivate init(replay: RequestReplay, steps: [RequestSteps.Step]) {
-    self.replay = replay
-    self.steps = steps
-  }
-
-  package var request: APIRequest { replay.request }
-  /// The cluster as it was at the request's last step.
-  package var cluster: ClusterView { ClusterView(Timeline(replay.world)) }
-  package var sentAt: Tick { replay.events[0].at }
-  /// No step happens after this time.
-  package var deadline: Tick { replay.deadline }
 }

@@ -39,6 +39,7 @@ extension Situation {
       "delete configmap kept --wait=false",
     ],
     ["create job once --image=busybox -- sleep 20"],
+    ["set image deployment/web *=nginx:1.28"],
   ]
   private static let onWorker1: String = "nodeSelector: {kubernetes.io/hostname: worker-1}"
 
@@ -48,7 +49,10 @@ extension Situation {
   }
 
   package static func story(_ number: Int, in world: World) throws -> Situation {
-    let lines = stories[number % stories.count]
+    try story(of: stories[number % stories.count], in: world)
+  }
+
+  package static func story(of lines: [String], in world: World) throws -> Situation {
     var timeline = Timeline(world)
     timeline.advance(to: timeline.now + .seconds(1))
     for line in lines {

@@ -34,7 +34,10 @@ extension Sweep {
       return "\"\(line)\", but N shows nothing"
     }
     let (words, time) = Self.split(announcement: line)
-    let forms = [false, true].flatMap(shown.announcements)
+    let rest = loop.state.session.outlook.entry.flatMap {
+      $0.step == shown ? $0.remainder(in: world) : nil
+    }
+    let forms = [false, true].flatMap((rest ?? shown).announcements)
     let wait = max(shown.at - world.now, .zero)
     guard forms.contains(where: { $0.hasPrefix(words) }) else {
       return "\"\(line)\", but N shows \"\(shown.caption.text)\""
@@ -65,10 +68,12 @@ extension Sweep {
     var copy = timeline
     var story = Story(before: copy)
     story.catchUp(with: copy)
+    _ = story.finish()
     let end = copy.now + span
     while copy.skipToRecord(through: end, atMost: 1_000) {
       // Whether the users' requests are a step depends on when a reader began to watch them.
-      if let entry = story.read(copy).first(where: { $0.step.actor != .callers }) {
+      if let entry = (story.read(copy) + story.finish()).first(where: { $0.step.actor != .callers })
+      {
         return entry.step
       }
     }

@@ -28,6 +28,9 @@ package struct Sweep {
       case falseClaim = "false claim"
       case brokenPromise = "never comes true"
       case wrongNext = "not the next step"
+      case lastNotShown = "LAST is not in the picture"
+      case nextShown = "NEXT is in the picture already"
+      case untoldPod = "a pod is ready whose creation was not told"
       case falseQuiet = "not as quiet as announced"
       case effectAboveCause = "an effect above its cause"
       case noReason = "no reason"
@@ -70,6 +73,7 @@ package struct Sweep {
     loop.replay(situation.timeline)
     if pace == .fast { loop.press("++") }
     let end = situation.timeline.now + situation.tail
+    checkSteps(width: width, height: height, until: end)
     var middle = end - .microseconds(Int((end - world.now).microseconds / 2))
     while world.now < end, frames < Self.frameLimit, falsehoods.count < 3 {
       frames += 1

@@ -68,5 +68,21 @@ struct SweepTests {
       #expect(
         falsehoods.contains { $0.kind == kind && $0.view == view }, "\(falsehoods.map(\.text))")
     }
+
+    @Test(arguments: [
+      (PlantedBug.stepToldEarly, Sweep.Falsehood.Kind.lastNotShown), (.stepOvershot, .nextShown),
+      (.repeatsGoByWording, .untoldPod),
+    ])
+    func aFrameOfTheWrongMomentIsFound(bug: PlantedBug, kind: Sweep.Falsehood.Kind) throws {
+      var world = try Situation.shop(seed: 1)
+      func found() throws -> [Sweep.Falsehood] {
+        let scaling = try Situation.story(of: ["scale deployment web --replicas=5"], in: world)
+        return Sweep(scaling, width: 80, height: 24, pace: .fast).falsehoods
+      }
+      if Repository.isThorough { #expect(try found().map(\.text) == []) }
+      world.plant(bug)
+      let falsehoods = try found()
+      #expect(falsehoods.contains { $0.kind == kind }, "\(falsehoods.map(\.text))")
+    }
   #endif
 }

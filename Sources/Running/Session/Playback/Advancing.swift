@@ -41,7 +41,8 @@ extension ClusterSession {
     if timeline.now != before || timeline.world.events != deliveries { pump() }
     if seek == nil { guidedPace?.follow(timeline) }
     followWorkstation()
-    judgeTask(hasTime)
+    judgeTask(after: elapsed, hasTime)
+    if lesson == nil { awaitWork() }
     followDrill(now: now)
     defer { dropStaleLookAhead() }
     return receiveRequests()
@@ -140,6 +141,8 @@ extension ClusterSession {
         return
       }
       if guidedPace != nil, !run.isReading {
+        // The user has gone on, so what was told before the command needs no more time.
+        guidedPace?.release(before: run.startedAt)
         // Narrate the command's effects as they happen, rather than at the end.
         runGuided(elapsed, hasTime)
         if !(command?.isAwaited ?? false) { answered(run) }

@@ -3,20 +3,28 @@ import Branching
 import Engine
 import Inspection
 
-/// Plays the cluster one decision at a time. Each step is held long enough to read, and waits run
+/// Plays the cluster one step at a time. Each step is held long enough to read, and waits run
 /// quickly. It only chooses how far virtual time advances in a frame, so it never changes the run.
 package struct GuidedPace: Sendable {
   /// The latest step that has been told.
   package private(set) var step: Step?
-  /// The step that is lit: the shown one, or a later repeat of an earlier one.
+  /// Other news that the same moment shows already, and that is told with it.
+  package private(set) var alongside: [Step] = []
+  /// The step that is lit: the told one, or a later repeat of an earlier one.
   package private(set) var lit: Step?
-  /// Steps that have happened and wait for their turn.
+  /// Steps that have ended, and wait for their turn.
   private(set) var queue: [Story.Entry] = []
   /// The latest steps that have been told, oldest first.
-  private(set) var told: [Step] = []
+  private(set) var told: [Story.Entry] = []
   @Shared private(set) var story: Story
   /// Counts how often something else has moved the clock.
   private(set) var telling: Int = 0
+  /// The end of the last step that was queued. Both readers find each step, and it is told once.
+  private var passed: (id: TraceID, at: Tick)
+  /// Whether a step has been read, and only the future can tell whether it has ended.
+  var isUndecided: Bool = false
+  /// How far the clock may go while the lit step is held.
+  private(set) var quietUntil: Tick = .zero
   /// Real microseconds for which the lit step is still held.
   private var hold: UInt64 = 0
   private var wholeHold: UInt64 = 0
@@ -27,8 +35,6 @@ package struct GuidedPace: Sendable {
   private var remainder: UInt64 = 0
   /// The deliveries after the last frame. If they differ now, something else has moved the clock.
   private var reached: (events: UInt64, branch: BranchID)
-  /// The last record when `N` last arrived at a step.
-  var arrivedAt: TraceID?
   /// An index into `paces`.
   private var level: Int = GuidedPace.normalLevel
 
@@ -44,8 +50,12 @@ package struct GuidedPace: Sendable {
   private static let linger: UInt64 = 2_000_000
   /// How long a wait takes on screen, in real microseconds.
   private static let waitTime: UInt64 = 5_000_000
-  /// In a burst of hundreds of like decisions, only so many get a glance.
+  /// A vote takes less than a millisecond, and is seen in flight while its step is held.
+  private static let perMillionDuringHold: UInt64 = 125
+  private static let perMillionForAnswers: UInt64 = 20_000
+  /// After so many like steps, one more gets no time at all.
   private static let mostGlances: Int = 12
+  private static let mostQueued: Int = 24
   private static let mostTold: Int = 50
   /// A retry that has come this often is no longer worth racing to.
   private static let mostRacedRetries: Int = 8
@@ -54,9 +64,8 @@ package struct GuidedPace: Sendable {
   init(
     _ timeline: Timeline, isSetup: Bool = false, telling isTold: (@Sendable (Step) -> Bool)? = nil
   ) {
-    story = Story(
-      after: TraceID(timeline.world.trace.total),
-      setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
+    passed = (TraceID(timeline.world.trace.total), timeline.now)
+    story = Story(after: passed.id, setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
     reached = (timeline.world.events, timeline.branchID)
     story.isTold = isTold
     story.catchUp(with: timeline)
@@ -67,7 +76,7 @@ package struct GuidedPace: Sendable {
     UInt64(min(max(text.split(separator: " ").count, 4), 30)) * wordTime
   }
 
-  package var isHolding: Bool { hold > 0 || !queue.isEmpty }
+  package var isHolding: Bool { hold > 0 || !queue.isEmpty || isUndecided }
   /// Whether the lit step is new, and not a repeat.
   var showsNews: Bool { lit != nil && lit == step }
   /// How much of the lit step's hold has passed, in thousandths.
@@ -88,20 +97,32 @@ package struct GuidedPace: Sendable {
 
   // MARK: Following the cluster
 
-  /// Queues the steps of the new records. Returns whether any are waiting.
+  /// Reads the new records. Returns whether the clock must stop for a step.
   @discardableResult
   mutating func notice(_ timeline: Timeline) -> Bool {
-    if story.position.rawValue < timeline.world.trace.total {
-      queue += story.read(timeline)
-      thinQueue()
-    }
+    let known = story.stepsRead
+    enqueue(story.read(timeline))
+    if story.stepsRead > known { isUndecided = true }
     reached = (timeline.world.events, timeline.branchID)
-    return !queue.isEmpty
+    return isUndecided || !queue.isEmpty
   }
 
-  private mutating func thinQueue() {
-    guard queue.count > Self.mostGlances, let newest = queue.popLast() else { return }
-    queue = queue.filter { !$0.isRepeat }.suffix(2 * Self.mostGlances) + [newest]
+  /// Takes steps that have ended, as either reader has found them.
+  mutating func enqueue(_ ended: [Story.Entry]) {
+    let fresh = ended.filter { $0.step.id > passed.id || $0.step.at > passed.at }
+    guard let last = fresh.last?.step else { return }
+    for entry in fresh { story.forget(entry) }
+    passed = (max(passed.id, last.id), last.at)
+    queue += fresh
+    if queue.count > Self.mostQueued {
+      queue = queue.filter { !$0.isRepeat }.suffix(Self.mostQueued)
+    }
+  }
+
+  /// Takes each step as it comes, because nobody can foresee the rest.
+  mutating func decideAlone() {
+    enqueue(story.finish())
+    isUndecided = false
   }
 
   /// Starts over if something else has moved the clock, so that no step is shown late.
@@ -110,55 +131,71 @@ package struct GuidedPace: Sendable {
     let isLater = reached.branch == timeline.branchID && reached.events < timeline.world.events
     let canReadOn = isLater && story.canCatchUp(with: timeline)
     let known = canReadOn ? queue.last { !$0.isRepeat }?.step ?? step : nil
-    let last =
-      restart(with: canReadOn ? story : Story(before: timeline), in: timeline).last ?? known
+    let missed = restart(with: canReadOn ? story : Story(before: timeline), in: timeline)
+    let last = missed.last?.step ?? known
     step = last.flatMap { timeline.now - $0.at < .seconds(10) ? $0 : nil }
     captionTime = Self.linger
   }
 
-  /// Returns the new steps that the story had yet to read.
-  private mutating func restart(with earlier: Story, in timeline: Timeline) -> [Step] {
+  /// Returns the news that the story had yet to read.
+  private mutating func restart(with earlier: Story, in timeline: Timeline) -> [Story.Entry] {
     let isTold = story.isTold
     story = earlier
     story.isTold = isTold
     telling += 1
     queue = []
+    alongside = []
     lit = nil
     hold = 0
+    isUndecided = false
     perMille = Self.realTime
+    passed = (TraceID(timeline.world.trace.total), timeline.now)
     reached = (timeline.world.events, timeline.branchID)
-    return story.catchUp(with: timeline).filter { !$0.isRepeat }.map(\.step)
+    let complete = story.catchUp(with: timeline)
+    // What is still open stays so, since more may join it.
+    var rest = story
+    return (complete + rest.finish()).filter { !$0.isRepeat }
   }
 
   // MARK: Letting time pass
 
-  /// Lets real time pass, and shows the next step once the hold is over.
-  ///
-  /// - Returns: how much virtual time may pass in this frame.
-  mutating func allowance(after elapsed: UInt64, _ timeline: Timeline) -> TimeSpan {
-    let elapsed = elapsed * Self.paces[level].percent / 100
-    notice(timeline)
-    hold -= min(hold, elapsed)
-    captionTime -= min(captionTime, elapsed)
+  /// Lets real time pass. Returns whether the next step is due to be shown.
+  mutating func wait(_ elapsed: UInt64, in world: World) -> Bool {
+    let paced = elapsed * Self.paces[level].percent / 100
+    hold -= min(hold, paced)
+    captionTime -= min(captionTime, paced)
     // Nobody has to read a caption that has been taken back.
-    if hold > 0, showsNews, caption(in: timeline.world) == nil { (hold, captionTime) = (0, 0) }
-    if hold == 0 { showNext() }
-    guard queue.isEmpty else { return .zero }
-    let owed = elapsed * (hold == 0 ? perMille * 1000 : perMillionDuringHold) + remainder
-    remainder = owed % 1_000_000
-    return TimeSpan(microseconds: Int64(owed / 1_000_000))
+    if hold > 0, showsNews, caption(in: world) == nil {
+      hold = 0
+      captionTime = 0
+    }
+    if hold == 0 { lit = nil }
+    return hold == 0 && !queue.isEmpty
   }
 
-  /// During a hold, messages are seen in flight. A vote takes less than a millisecond.
-  private var perMillionDuringHold: UInt64 {
-    if lit?.isElection == true { return 125 }
-    return showsNews ? 8_000 : 40_000
+  /// Ends the hold of a step that is not later than a time.
+  mutating func release(before time: Tick) {
+    queue.removeAll { $0.step.at <= time && $0.step.actor != .user }
+    if let lit, lit.at <= time { hold = 0 }
+  }
+
+  /// How much virtual time may pass in this frame.
+  ///
+  /// - Parameter isAwaited: somebody waits for an answer, which a hold may only slow down.
+  mutating func allowance(after elapsed: UInt64, at now: Tick, isAwaited: Bool) -> TimeSpan {
+    guard queue.isEmpty, !isUndecided else { return .zero }
+    let paced = elapsed * Self.paces[level].percent / 100
+    let duringHold = isAwaited ? Self.perMillionForAnswers : Self.perMillionDuringHold
+    let owed = paced * (hold == 0 ? perMille * 1000 : duringHold) + remainder
+    remainder = owed % 1_000_000
+    let span = TimeSpan(microseconds: Int64(owed / 1_000_000))
+    return hold == 0 || isAwaited ? span : max(min(span, quietUntil - now), .zero)
   }
 
   /// Chooses the speed at which the wait for the next step takes `waitTime`.
   mutating func aim(at outlook: Outlook, _ timeline: Timeline) {
     switch outlook {
-    case .step(let entry, _) where entry.step.isTrouble && entry.repeats > Self.mostRacedRetries:
+    case .step(let entry, _) where entry.isRepeat && entry.predecessors > Self.mostRacedRetries:
       perMille = Self.realTime
     case .step(let entry, let countdown):
       let slowest = entry.step.isElection ? Self.realTime / 10 : Self.realTime
@@ -171,43 +208,21 @@ package struct GuidedPace: Sendable {
     }
   }
 
-  fileprivate mutating func changePace(by change: Int) {
+  mutating func changePace(by change: Int) {
     level = min(max(level + change, 0), Self.paces.count - 1)
   }
 
   // MARK: Showing steps
 
-  private mutating func showNext() {
-    lit = nil
+  /// Shows the first step of the queue. A repeat only gets a glance.
+  mutating func showNext() {
     guard !queue.isEmpty else { return }
     let next = queue.removeFirst()
-    guard next.isRepeat else { return tell(next.step) }
+    guard next.isRepeat else { return tell(next) }
     lit = next.step
-    hold = next.repeats > Self.mostGlances ? 0 : Self.glance
+    quietUntil = next.quietUntil
+    hold = next.predecessors > Self.mostGlances ? 0 : Self.glance
     wholeHold = hold
-  }
-
-  private mutating func tell(_ news: Step) {
-    told = told.filter { $0.id < news.id }.suffix(Self.mostTold) + [news]
-    step = news
-    lit = news
-    hold = Self.readingTime(of: news.caption.text)
-    wholeHold = hold
-    captionTime = hold + Self.linger
-    perMille = Self.realTime
-  }
-
-  /// What the user does during a pause has happened, so it must not be announced as next.
-  mutating func showOwnSteps() {
-    guard arrivedAt != story.position else { return }
-    // The user has gone on without waiting for the steps before theirs.
-    if let arrivedAt,
-      let own = queue.firstIndex(where: { $0.step.actor == .user && $0.step.id > arrivedAt })
-    {
-      queue.removeFirst(own)
-      self.arrivedAt = nil
-    }
-    while queue.first?.step.actor == .user { tell(queue.removeFirst().step) }
   }
 
   /// Passes over the repeats before a queued step, and tells that step even if it is one too.
@@ -217,50 +232,60 @@ package struct GuidedPace: Sendable {
       goal.isRepeat ? step.id < goal.step.id : step.id <= goal.step.id
     }
     queue = Array(queue.drop { $0.isRepeat && isBefore($0.step) })
-    if !queue.isEmpty { tell(queue.removeFirst().step) }
+    if !queue.isEmpty { tell(queue.removeFirst()) }
   }
 
-  /// Tells a step of the past, to which the timeline has just gone back.
-  mutating func show(_ shown: Step, in timeline: Timeline) {
-    let later = restart(with: Story(before: timeline), in: timeline).filter { $0.id > shown.id }
-    queue = later.map { Story.Entry($0) }
+  /// Tells the queued steps of the same instant with the lit one. Returns whether there were any.
+  mutating func showSimultaneous() -> Bool {
+    let instant = TimeSpan.milliseconds(25)
+    guard let shown = lit, let next = queue.first, next.step.at - shown.at < instant else {
+      return false
+    }
+    queue.removeFirst()
+    quietUntil = next.quietUntil
+    guard !next.isRepeat else { return true }
+    guard showsNews else {
+      tell(next)
+      return true
+    }
+    alongside.append(next.step)
+    hold += Self.holdTime(of: next)
+    wholeHold = hold
+    captionTime = hold + Self.linger
+    return true
+  }
+
+  /// What the user does during a pause has happened, so it must not be announced as next. The user has
+  /// gone on without waiting for the steps before theirs.
+  mutating func showOwnSteps() {
+    guard let own = queue.lastIndex(where: { $0.step.actor == .user }) else { return }
+    queue.removeFirst(own)
+    tell(queue.removeFirst())
+  }
+
+  /// Tells a step of the past, to whose end the timeline has just gone back.
+  mutating func show(_ shown: Story.Entry, in timeline: Timeline) {
+    _ = restart(with: Story(before: timeline), in: timeline)
+    story.forget(shown)
     tell(shown)
   }
-}
 
-extension ClusterSession {
-  mutating func toggleGuidedPace() {
-    guidedPace = guidedPace == nil ? GuidedPace(timeline) : nil
-    say(
-      guidedPace == nil
-        ? "speed \(speed.text); press a for the guided pace"
-        : "guided pace: one decision at a time, and waits run quickly; press a to stop")
+  private mutating func tell(_ news: Story.Entry) {
+    told = told.filter { $0.step.id < news.step.id }.suffix(Self.mostTold) + [news]
+    step = news.step
+    lit = news.step
+    alongside = []
+    quietUntil = news.quietUntil
+    hold = Self.holdTime(of: news)
+    wholeHold = hold
+    captionTime = hold + Self.linger
+    perMille = Self.realTime
   }
 
-  mutating func changePace(by change: Int) {
-    guard guidedPace != nil else { return setSpeed(change > 0 ? speed.faster : speed.slower) }
-    guidedPace?.changePace(by: change)
-    say((guidedPace?.paceText ?? "normal pace") + "; press a for a steady speed")
-  }
-
-  mutating func runGuided(_ elapsed: UInt64, _ hasTime: () -> Bool) {
-    guard var pace = guidedPace.take() else { return }
-    defer { guidedPace = pace }
-    pace.follow(timeline)
-    let end = clampedToGuideWait(timeline.now + pace.allowance(after: elapsed, timeline))
-    fellShort = false
-    guard end > timeline.now else { return }
-    advance(&pace, to: end, hasTime)
-    _ = pausesForGuide()
-  }
-
-  /// Delivers one event at a time, to stop exactly at the next step.
-  mutating func advance(_ pace: inout GuidedPace, to end: Tick, _ hasTime: () -> Bool) {
-    repeat {
-      for _ in 0..<64 {
-        let isDelivery = deliverEvent(through: end)
-        if pace.notice(timeline) || !isDelivery { return }
-      }
-    } while hasTime()
+  /// A sentence that has just been read, as in the second round of a rollout, takes less time.
+  private static func holdTime(of news: Story.Entry) -> UInt64 {
+    guard news.predecessors <= mostGlances else { return glance / 4 }
+    let familiarity = UInt64(news.predecessors + 1)
+    return max(readingTime(of: news.step.caption.text) / familiarity, glance)
   }
 }

@@ -27,15 +27,20 @@ struct LookAhead: Sendable {
   private var setup: Setup?
   private var scene: LessonPlayer?
 
-  /// The copy's steps that the real cluster has yet to make.
+  /// The copy's steps that the real cluster has yet to complete.
   private var upcoming: [Story.Entry] = []
-  /// Whether one of them is worth announcing.
-  private var hasNews: Bool = false
+  /// Those that it has completed since they were last taken.
+  private var ended: [Story.Entry] = []
+  /// When the first of the upcoming steps that is worth announcing ends.
+  private var newsAt: Tick?
+  /// The time of the step after which a recovery has been looked for.
+  private var soughtRecoveryAfter: Tick?
   /// No other step comes before this time.
   private var reached: Tick
   /// How many deliveries the copy has made, and how many it may be ahead.
   private var delivered: UInt64
   private let budget: UInt64
+  private let isLarge: Bool
   private var hasSceneEnded: Bool = false
   /// Where the real cluster was at the last `follow`.
   private var followed: (events: UInt64, inputs: Int)
@@ -43,17 +48,20 @@ struct LookAhead: Sendable {
   private var lastStepAt: Tick
   private var lastNewsAt: Tick
 
+  /// How far beyond a moment the copy must be to know each step that ends at it.
+  static let decisionTime: TimeSpan = Story.lag + .seconds(1)
   private static let mostUpcoming: Int = 200
   private static let mostHostsOfSmallCluster: Int = 30
   // How many deliveries the copy may be ahead. Each costs more in a large cluster.
   private static let deliveriesInSmallCluster: UInt64 = 400_000
   private static let deliveriesInLargeCluster: UInt64 = 100_000
-  /// Repeats that follow each other for longer than this have no last one worth going to.
-  private static let longestBurst: TimeSpan = .minutes(1)
 
-  /// - Parameter story: has read the real timeline up to its present.
+  /// - Parameters:
+  ///   - story: has read the real timeline up to its present.
+  ///   - lastStepAt: when the wait for the next step began.
   init(
-    _ timeline: Timeline, basis: Basis, story: Story, command: CommandRun?, setup: Setup?,
+    _ timeline: Timeline, basis: Basis, story: Story, lastStepAt: Tick, command: CommandRun?,
+    setup: Setup?,
     scene: LessonPlayer?
   ) {
     self.basis = basis
@@ -64,29 +72,35 @@ struct LookAhead: Sendable {
     copy = timeline
     reached = timeline.now
     delivered = timeline.world.events
-    let isLarge = timeline.world.hosts.count > Self.mostHostsOfSmallCluster
+    isLarge = timeline.world.hosts.count > Self.mostHostsOfSmallCluster
     budget = isLarge ? Self.deliveriesInLargeCluster : Self.deliveriesInSmallCluster
     followed = (timeline.world.events, timeline.seen)
-    lastStepAt = story.lastStepAt ?? timeline.now
-    lastNewsAt = story.lastNewsAt ?? timeline.now
+    self.lastStepAt = lastStepAt
+    lastNewsAt = lastStepAt
   }
 
   // MARK: Keeping up with the real cluster
 
-  /// Drops the steps that have come true. Returns false if the copy is no longer its future.
+  /// Sets aside the steps that have come true. Returns false if the copy is no longer its future.
   mutating func follow(_ real: Timeline) -> Bool {
     let events = real.world.events
     guard (followed.events...delivered).contains(events), real.now <= reached,
       (followed.inputs...copy.seen).contains(real.seen), hasSameInputs(as: real)
     else { return false }
     followed = (events, real.seen)
-    while let first = upcoming.first, first.step.id.rawValue <= real.world.trace.total {
+    let soon = real.now + .seconds(1)
+    while let first = upcoming.first, first.step.at < soon, first.remainder(in: real.world) == nil {
       lastStepAt = first.step.at
       if !first.isRepeat { lastNewsAt = first.step.at }
-      upcoming.removeFirst()
+      ended.append(upcoming.removeFirst())
+      newsAt = upcoming.first(where: \.isWorthAnnouncing)?.step.at
     }
-    hasNews = hasNews && upcoming.contains(where: \.isWorthAnnouncing)
     return true
+  }
+
+  mutating func takeEnded() -> [Story.Entry] {
+    defer { ended = [] }
+    return ended
   }
 
   private func hasSameInputs(as real: Timeline) -> Bool {
@@ -100,29 +114,43 @@ struct LookAhead: Sendable {
 
   // MARK: Running ahead
 
-  /// Whether it has found news, or may look no further.
+  /// Whether it has found news and all that comes in the same instant, or may look no further.
   func isFinished(at horizon: Tick) -> Bool {
-    hasNews || hasSceneEnded || reached >= horizon || isBudgetSpent
+    hasLooked(to: min(horizon, newsAt.map { $0 + Self.decisionTime } ?? horizon))
   }
+
+  func hasLooked(to time: Tick) -> Bool { reached >= time || hasSceneEnded || isBudgetSpent }
 
   private var isBudgetSpent: Bool { delivered - followed.events >= budget }
 
   /// Runs on while there is time. Most steps follow the last one at once, so the first deliveries
   /// are made in any case.
-  mutating func run(to horizon: Tick, while hasTime: () -> Bool) {
-    let certainDeliveries: UInt64 = 400
-    while !isFinished(at: horizon) {
+  ///
+  /// - Parameter stopsAtNews: whether it may stop before the horizon.
+  mutating func run(to horizon: Tick, stopsAtNews: Bool, while hasTime: () -> Bool) {
+    let certainDeliveries: UInt64 = isLarge ? 400 : 4_000
+    while !(stopsAtNews ? isFinished(at: horizon) : hasLooked(to: horizon)) {
       guard delivered < followed.events + certainDeliveries || hasTime() else { return }
-      deliver(through: horizon)
+      deliver(through: min(horizon, reached + Self.decisionTime))
       note(story.read(copy))
     }
+    if hasSceneEnded || isBudgetSpent { note(story.finish()) }
+  }
+
+  /// If no step is coming, looks whether a trouble of the real cluster ends by itself.
+  mutating func seekRecovery(of real: Timeline) {
+    let isQuiet = upcoming.isEmpty && reached - real.now >= Outlook.horizon
+    guard isQuiet, !isLarge, scene == nil, soughtRecoveryAfter != lastStepAt else { return }
+    soughtRecoveryAfter = lastStepAt
+    guard let step = Recovery(from: real, to: copy)?.step(before: reached) else { return }
+    note([Story.Entry(step)])
   }
 
   private mutating func note(_ found: [Story.Entry]) {
     guard !found.isEmpty else { return }
     upcoming += found
     if upcoming.count > Self.mostUpcoming { upcoming.remove(at: Self.mostUpcoming / 2) }
-    hasNews = upcoming.contains(where: \.isWorthAnnouncing)
+    newsAt = upcoming.first(where: \.isWorthAnnouncing)?.step.at
   }
 
   private mutating func deliver(through horizon: Tick) {
@@ -147,7 +175,7 @@ struct LookAhead: Sendable {
 
   // MARK: What it has found
 
-  /// - Parameter queued: repeats that have happened, and have not been shown.
+  /// - Parameter queued: repeats that have ended, and have not been shown.
   func outlook(at now: Tick, after queued: [Story.Entry]) -> Outlook {
     if let news = upcoming.first(where: \.isWorthAnnouncing) {
       let start = news.isRepeat ? lastStepAt : lastNewsAt
@@ -155,18 +183,10 @@ struct LookAhead: Sendable {
     }
     if hasSceneEnded { return .sceneEnds }
     guard isFinished(at: now + Outlook.horizon) else { return .looking }
-    guard let entry = Self.repeatWorthShowing(among: queued + upcoming) else {
+    guard let entry = (queued + upcoming).first else {
       return .quiet(for: min(reached - now, Outlook.horizon))
     }
     return .step(entry, Countdown(to: entry.step.at, since: lastStepAt))
-  }
-
-  /// Of retries, the first. Of a burst, such as the other pods getting ready, the last, because it
-  /// completes the picture.
-  private static func repeatWorthShowing(among repeats: [Story.Entry]) -> Story.Entry? {
-    guard let first = repeats.first else { return nil }
-    return repeats.prefix { !$0.step.isTrouble && $0.step.at - first.step.at < longestBurst }.last
-      ?? first
   }
 }
 

@@ -37,8 +37,10 @@ extension ClusterSession {
   package mutating func lookAhead(isShown: Bool, while hasTime: () -> Bool) {
     foresight.isWorking = false
     guard !isBooting, seek == nil else { return }
-    guidedPace?.notice(timeline)
-    if !isBusy { guidedPace?.showOwnSteps() }
+    findEndedSteps(while: hasTime)
+    foresight.isWorking = guidedPace?.isUndecided == true
+    guard !foresight.isWorking else { return }
+    if !isBusy || lesson?.isJudging == true && !isRunning { guidedPace?.showOwnSteps() }
     if let distance = distanceToLook(isShown: isShown) { runAhead(by: distance, while: hasTime) }
     if guidedPace != nil {
       let outlook = outlook
@@ -55,10 +57,27 @@ extension ClusterSession {
       return nil
     }
     if isShown { return Outlook.horizon }
-    guard isRunning, let pace = guidedPace else { return nil }
+    guard isRunning || isPlayingTask, let pace = guidedPace else { return nil }
     guard isPlayingScene || isReplayingDrill else { return Outlook.horizon }
     // A script's long waits speed up by themselves. Only an election must be seen coming.
     return pace.step.flatMap { timeline.now - $0.at < electionTime ? electionTime : nil }
+  }
+
+  /// Gives the guided pace the steps that have ended by now. Whether one has depends on what follows.
+  mutating func findEndedSteps(while hasTime: () -> Bool) {
+    guidedPace?.notice(timeline)
+    dropStaleLookAhead()
+    guard guidedPace?.isUndecided == true else { return }
+    guard outsideLeader == nil else {
+      guidedPace?.decideAlone()
+      return
+    }
+    let horizon = timeline.now + LookAhead.decisionTime
+    var lookAhead = foresight.lookAhead.take() ?? startLookAhead()
+    lookAhead.run(to: horizon, stopsAtNews: false, while: hasTime)
+    guidedPace?.isUndecided = !lookAhead.hasLooked(to: horizon)
+    foresight.lookAhead = lookAhead
+    dropStaleLookAhead()
   }
 
   mutating func runAhead(by distance: TimeSpan, while hasTime: () -> Bool) {
@@ -66,21 +85,33 @@ extension ClusterSession {
     let hasQueuedNews = guidedPace?.queue.contains { !$0.isRepeat } == true
     guard !hasQueuedNews, outsideLeader == nil else { return }
     // The margin lasts until the next frame, even if the clock races.
-    let horizon = timeline.now + distance + distance / 30
+    let horizon = timeline.now + distance + distance / 30 + LookAhead.decisionTime
     var lookAhead = foresight.lookAhead.take() ?? startLookAhead()
-    lookAhead.run(to: horizon, while: hasTime)
+    // The first steps that a new copy finds may have ended already.
+    repeat {
+      lookAhead.run(to: horizon, stopsAtNews: true, while: hasTime)
+      _ = lookAhead.follow(timeline)
+    } while !lookAhead.isFinished(at: horizon) && hasTime()
+    lookAhead.seekRecovery(of: timeline)
     foresight.isWorking = !lookAhead.isFinished(at: horizon)
+    let ended = lookAhead.takeEnded()
+    guidedPace?.enqueue(ended)
     foresight.lookAhead = lookAhead
     if gateway != nil, !foresight.isWorking {
       foresight.earlier = (outlook, timeline.seen, timeline.now)
     }
   }
 
+  /// Keeps the copy only while it is the real cluster's future, and takes the steps that have ended.
   mutating func dropStaleLookAhead() {
     guard foresight.lookAhead != nil else { return }
-    let (basis, real) = (lookAheadBasis, timeline)
-    if foresight.lookAhead?.basis == basis, foresight.lookAhead?.follow(real) == true { return }
-    foresight.lookAhead = nil
+    let basis = lookAheadBasis
+    let real = timeline
+    guard foresight.lookAhead?.basis == basis, foresight.lookAhead?.follow(real) == true else {
+      return foresight.lookAhead = nil
+    }
+    let ended = foresight.lookAhead?.takeEnded() ?? []
+    guidedPace?.enqueue(ended)
   }
 
   private var outsideLeader: Actor? {
@@ -101,7 +132,8 @@ extension ClusterSession {
   private mutating func startLookAhead() -> LookAhead {
     let story = guidedPace?.story ?? storySoFar()
     return LookAhead(
-      timeline, basis: lookAheadBasis, story: story, command: foreseeableCommand,
+      timeline, basis: lookAheadBasis, story: story, lastStepAt: story.lastStepAt ?? timeline.now,
+      command: foreseeableCommand,
       setup: setup?.hasApplied == false ? setup : nil, scene: isPlayingScene ? lesson : nil)
   }
 

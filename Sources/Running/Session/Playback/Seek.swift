@@ -1,7 +1,6 @@
 import Basics
 import Branching
 import Engine
-import Explain
 import Inspection
 import KubeAPI
 
@@ -13,7 +12,6 @@ extension ClusterSession {
     case outlook
     case step(Story.Entry, since: Tick)
     case reconcile(Search)
-    case moment(NotableState, Search)
     /// Advances to a time. `then` is a command that was deferred until arrival.
     case time(Tick, then: SessionCommand? = nil)
     case comparison(BranchCatchUp)
@@ -25,11 +23,7 @@ package struct Search: Sendable {
   let since: Tick
   /// The newest trace record examined.
   var seen: TraceID
-  /// It began during a cold start.
-  let isColdStart: Bool
   private let start: Start
-  /// When the search last polled the state that changes without a trace record.
-  private var lookedAt: Tick
 
   /// A search gives up after this much virtual time. It exceeds the longest component timer, a
   /// Deployment's progress deadline of ten minutes plus one second.
@@ -54,15 +48,6 @@ package struct Search: Sendable {
     since = state.timeline.now
     seen = TraceID(state.timeline.world.trace.total)
     start = Start(state)
-    isColdStart = state.setup != nil
-    lookedAt = since
-  }
-
-  /// Returns true at most once every 100 ms of virtual time.
-  mutating func isDue(_ now: Tick) -> Bool {
-    guard now >= lookedAt + .milliseconds(100) else { return false }
-    lookedAt = now
-    return true
   }
 
   /// Restores the state from the start of the search. Returns false if an input was applied since,
@@ -84,7 +69,7 @@ extension ClusterSession {
   /// Whether a search is in progress. Restarting one midway could skip a match.
   var isSearching: Bool {
     switch seek {
-    case .write?, .outlook?, .step?, .reconcile?, .moment?: true
+    case .write?, .outlook?, .step?, .reconcile?: true
     case .time?, .comparison?, nil: false
     }
   }
@@ -110,7 +95,6 @@ extension ClusterSession {
     case .step(let goal, let start): goOn(to: goal, since: start, hasTime)
     case .write(let search): seekWrite(search, hasTime)
     case .reconcile(let search): seekReconcile(search, hasTime)
-    case .moment(let baseline, let search): seekMoment(baseline, search, hasTime)
     case .comparison: continueCatchUp(hasTime)
     case nil: break
     }
@@ -145,66 +129,6 @@ extension ClusterSession {
       }
     } while hasTime()
     seek = .write(search)
-  }
-
-  private mutating func seekMoment(
-    _ baseline: NotableState, _ begun: Search, _ hasTime: () -> Bool
-  ) {
-    var search = begun
-    repeat {
-      for _ in 0..<256 {
-        guard let records = nextRecords(&search) else {
-          return giveUp(search, "no changes")
-        }
-        if search.isColdStart, setup == nil, !records.isEmpty, timeline.world.isConverged {
-          return end(search, with: "the cluster has converged")
-        }
-        // A snapshot scans the whole cluster, so take one only after a non-routine record or a
-        // change in API server readiness.
-        let isTold = records.contains { !$0.record.note.isRoutine }
-        let isUntold =
-          search.isDue(timeline.now) && !baseline.hasSameReadyServerCount(as: timeline.world)
-        guard isTold || isUntold else { continue }
-        let current: NotableState = NotableState(timeline.world)
-        let changes: [NotableState.Change] =
-          if search.isColdStart, let old = baseline.milestones, let new = current.milestones {
-            new.reached(since: old).map { NotableState.Change($0) }
-          } else {
-            current.changes(since: baseline)
-          }
-        if let first = changes.first {
-          return end(search, with: words(first, more: changes.count - 1))
-        }
-        // In a large cluster, one snapshot can take a whole frame.
-        guard hasTime() else { break }
-      }
-    } while hasTime()
-    seek = .moment(baseline, search)
-  }
-
-  /// Describes a change, prefixed with the component that caused it if known.
-  private func words(_ change: NotableState.Change, more: Int) -> String {
-    let head = change.subject.flatMap { author(of: $0) }.map { $0 + ": " } ?? ""
-    return head + change.text + (more > 0 ? " (and \(more) more)" : "")
-  }
-
-  /// The component that just wrote an object or made a decision about it, such as
-  /// `node-lifecycle-controller`.
-  private func author(of object: ObjectReference) -> String? {
-    let world = timeline.world
-    let record = world.trace.newest(1) { entry in
-      entry.record.note.subject == object && !entry.record.note.isRoutine
-        && entry.at + .seconds(1) > world.now
-    }
-    guard let newest = record.first else { return nil }
-    // A write is traced only when the API server receives etcd's response, so the newest traced
-    // write may be older than the visible change.
-    let note = newest.record.note
-    if note.kind == .write, note.revision != world.revisions(of: object).last?.revision {
-      return nil
-    }
-    guard let step = world.why(.record(newest.id)).steps.first else { return nil }
-    return String(step.who.prefix { $0 != "@" })
   }
 
   /// Delivers the next event and returns its trace records, usually none. Returns nil at the search

@@ -48,6 +48,12 @@ public enum PlantedBug: Sendable, Equatable {
   case nextSeemsLater
   /// The copy that runs ahead finds no step, so it seems that nobody will act.
   case nextFindsNothing
+  /// `N` stops just before its step.
+  case stepToldEarly
+  /// `N` goes on beyond the step that NEXT names.
+  case stepOvershot
+  /// The creation of a pod counts as a repeat of any earlier creation.
+  case repeatsGoByWording
   /// A new action is listed above the one before it.
   case actionsOutOfOrder
   /// The steps leave out their reasons.

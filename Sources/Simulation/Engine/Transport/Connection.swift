@@ -7,12 +7,12 @@ public typealias ConnectionID = UInt64
 /// A client's connection to an API server, straight or through the load balancer.
 package struct Connection: Sendable {
   let id: ConnectionID
-  let client: ProcessID
+  package let client: ProcessID
   let clientIncarnation: UInt32
   package let server: ProcessID
   let serverIncarnation: UInt32
   /// The load balancer's host, when the connection goes through it.
-  let via: HostID?
+  package let via: HostID?
   let openedAt: Tick
   /// The messages waiting for a cut link to recover.
   package var held: [Held] = []

@@ -90,7 +90,8 @@ struct ObjectTroubles {
   private func shortfall(of object: APIObject) -> Trouble.Shortfall? {
     if let job: Job = object.view() {
       return .completions(
-        done: Int(job.succeeded), desired: Int(job.completions ?? 1), failed: Int(job.failed))
+        done: world.completions(of: job), desired: Int(job.completions ?? 1),
+        failed: Int(job.failed))
     }
     guard let progress = object.workload?.progress else { return nil }
     if object.kind == .statefulSet, progress.available != progress.desired {

@@ -111,7 +111,7 @@ struct Present {
     }
     let progress = running.map { job in
       let completions = counted(Int(job.completions ?? 1), "completion")
-      return "The Job \(job.key.name) is running: \(job.succeeded) of \(completions)."
+      return "The Job \(job.key.name) is running: \(world.completions(of: job)) of \(completions)."
     }
     let verdict = Statement(
       progress ?? "The cluster has all that was asked for.", health.isConverged ? [.converged] : [])

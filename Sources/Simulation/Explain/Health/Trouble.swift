@@ -72,6 +72,11 @@ package enum Trouble: Sendable, Equatable {
     }
   }
 
+  /// Whether they differ at most in their figures.
+  package func isLike(_ other: Trouble) -> Bool {
+    brief == other.brief || subject != nil && subject == other.subject
+  }
+
   /// The object that a user would have changed to bring it about.
   var subject: ObjectReference? {
     switch self {

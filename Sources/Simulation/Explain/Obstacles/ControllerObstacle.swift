@@ -11,6 +11,8 @@ extension Obstacle {
     /// A program outside the simulation holds the controller manager's Lease.
     case outside(String)
     case generationNotObserved(Int64)
+    /// Nothing is in the way of the next pod.
+    case aboutToCreate
     case paused(ObjectReference)
     case suspended(ObjectReference)
     case refused(controller: String, ObjectReference, error: String?)
@@ -31,6 +33,7 @@ extension Obstacle.Controller: ObstacleWords {
     case .playedByUser(let role): "the \(role.title)'s work waits for you"
     case .outside(let name): "\(name) has yet to act"
     case .generationNotObserved: "its controller has yet to report on the change"
+    case .aboutToCreate: "its controller has yet to create the next"
     case .paused: "the rollout is paused"
     case .suspended: "it is suspended"
     case .refused(let controller, _, let error):
@@ -51,6 +54,7 @@ extension Obstacle.Controller: ObstacleWords {
       "the controller manager is \(name), outside the simulation, and it has yet to act"
     case .generationNotObserved(let generation):
       "the controller has not seen generation \(generation) yet"
+    case .aboutToCreate: "its controller has yet to create the next pod"
     case .paused: "the deployment is paused"
     case .suspended: "it is suspended"
     case .refused(let controller, let object, let error):
@@ -70,7 +74,7 @@ extension Obstacle.Controller: ObstacleWords {
     switch self {
     case .paused(let object), .suspended(let object), .refused(_, let object, _): [.exists(object)]
     case .outdatedPodNotReady(let pod): [.not(.ready(pod))]
-    case .switchedOff, .playedByUser, .outside, .generationNotObserved, .backingOff,
+    case .switchedOff, .playedByUser, .outside, .generationNotObserved, .aboutToCreate, .backingOff,
       .noNodeForDaemon, .jobFailed:
       []
     }
@@ -90,7 +94,7 @@ extension Obstacle.Controller: ObstacleWords {
     case .jobFailed(_, _, losesLogs: false): "\(again)"
     case .jobFailed(_, _, losesLogs: true):
       "With restartPolicy OnFailure, the job deletes its pod and the logs; Never keeps them. \(again)"
-    case .outside, .generationNotObserved, .refused, .noNodeForDaemon: nil
+    case .outside, .generationNotObserved, .aboutToCreate, .refused, .noNodeForDaemon: nil
     }
   }
 }

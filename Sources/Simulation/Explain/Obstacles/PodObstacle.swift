@@ -44,6 +44,7 @@ extension Obstacle.Pod: ObstacleWords {
     case .notReceived: "a pod is starting"
     case .evictedForItsLimit: "a pod was evicted for exceeding its limit"
     case .evictedForShortage(let node): "\(node) ran short, and evicted a pod"
+    case .finished(let status) where Complaint.isRejection(status): "a kubelet has rejected a pod"
     case .finished(let status): "a pod has finished (\(status))"
     case .mountFails(let error): "a volume cannot be mounted (\(error))"
     case .container(let name, let problem): problem.short(container: name)

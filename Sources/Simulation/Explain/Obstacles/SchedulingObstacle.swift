@@ -12,6 +12,7 @@ extension Obstacle {
     case notQueued
     case gated(String)
     case queued
+    case binding(node: String)
     case awaitsVictims(node: String)
     /// The clause says by whom, and the rejection why it finds no other node.
     case preempted(clause: String, Rejection)
@@ -61,6 +62,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .outsideScheduler(let name): "a pod waits for \(name) to choose a node"
     case .playedByUser: "a pod waits for you to choose a node"
     case .notQueued, .queued: "a pod waits for the scheduler"
+    case .binding(let node): "a pod is being bound to \(node)"
     case .gated: "a pod has a scheduling gate"
     case .awaitsVictims(let node): "a pod waits for those that it preempted on \(node) to stop"
     case .preempted(_, let rejection): "a pod was preempted, and \(rejection.short)"
@@ -77,6 +79,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .notQueued: "the pod has not reached the scheduler's queue"
     case .gated(let gate): "the pod is gated: \(gate)"
     case .queued: "the pod is waiting its turn in the scheduler's queue"
+    case .binding(let node): "the scheduler has chosen \(node), and has yet to bind the pod"
     case .awaitsVictims(let node):
       "the pod is waiting for the lower-priority pods that it preempted on \(node) to terminate"
     case .preempted(let clause, let rejection): "\(clause), and now \(rejection.long)"
@@ -90,7 +93,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     switch self {
     case .otherScheduler: "Name a scheduler that exists, or bind the pod yourself"
     case .playedByUser: "Bind the pod, or hand the work back"
-    case .outsideScheduler, .notQueued, .queued, .awaitsVictims: nil
+    case .outsideScheduler, .notQueued, .queued, .binding, .awaitsVictims: nil
     case .gated: "Remove its scheduling gates, or wait for any preemption to finish"
     case .preempted:
       "Give the pod a priorityClassName that is at least as high, or make room for both"

@@ -143,6 +143,8 @@ extension World {
       last = error
       return true
     }
+    // The controller is about to try again with the newer object.
+    guard last.flatMap(Complaint.init) != .conflict else { return nil }
     return (retry, .controller(.refused(controller: controller, object, error: last)), last)
   }
 

@@ -24,6 +24,13 @@ extension World {
       return chain.blocked(.scheduling(.otherScheduler(pod.spec.schedulerName)))
     }
     guard let waiting = schedulers[process.index].waiting(pod.metadata.uid) else {
+      if let last = schedulers[process.index].lastDecision, last.pod == pod.key,
+        let node = last.node
+      {
+        return chain.waiting(
+          .scheduling(.binding(node: node)),
+          for: WhyNot.Waiter(name(of: process.id), "binds the pod"))
+      }
       let message = next {
         $0.process == process.id && ($0.subject == pod.reference || $0.topic == .watch)
       }

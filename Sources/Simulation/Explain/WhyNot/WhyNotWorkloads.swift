@@ -87,9 +87,13 @@ extension World {
     let limits = workload.object.deployment.map {
       " (maxUnavailable \($0.spec.maxUnavailable?.text ?? "25%"), maxSurge \($0.spec.maxSurge?.text ?? "25%"))"
     }
-    chain.require(
-      current.count >= wanted, "all new pods are ready",
-      else: tally.shortage + (tally.areNew ? limits ?? "" : ""))
+    if current.count >= wanted {
+      chain.pass("all new pods are ready")
+    } else if tally.areNew {
+      chain.fail(tally.shortage + (limits ?? ""))
+    } else {
+      chain.fail(tally.shortage, [], behind: .controller(.aboutToCreate))
+    }
     let outdated = kind == .deployment ? old.count : max(Int(workload.progress?.outdated ?? 0), 0)
     if outdated == 0 {
       chain.pass("the rollout is complete")

@@ -71,6 +71,18 @@ package struct ApplicationPicture: Sendable {
   /// The unhealthy first, then those that are changing, then those that users call.
   package private(set) var bands: [Band] = []
 
+  /// The same, with a Service's band and route first.
+  package func leading(with service: ObjectReference?) -> ApplicationPicture {
+    guard let index = bands.firstIndex(where: { $0.routes.contains { $0.service == service } })
+    else { return self }
+    var picture = self
+    var band = picture.bands.remove(at: index)
+    band.routes =
+      band.routes.filter { $0.service == service } + band.routes.filter { $0.service != service }
+    picture.bands.insert(band, at: 0)
+    return picture
+  }
+
   /// How many Services are drawn.
   private static let serviceLimit: Int = 100
 

@@ -112,8 +112,10 @@ package struct ClusterPicture: Sendable {
     let pods = world.oldestFirst(
       observation.pods.userPods.compactMap { world.object(.pod, $0.key) })
     var placed: [String: [Tile]] = [:]
-    for index in workloads.indices where workloads[index].reference.kind != .job {
-      workloads[index].ready = 0
+    for index in workloads.indices {
+      let reference = workloads[index].reference
+      let job: Job? = world.object(reference.kind, reference.key)?.view()
+      workloads[index].ready = job.map(world.completions) ?? 0
     }
     for object in pods {
       guard let pod = observation.pods[object.key] else { continue }

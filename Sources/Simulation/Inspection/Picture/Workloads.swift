@@ -27,6 +27,12 @@ extension World {
       .filter { $0.reference == workload || self.workload(of: $0) == workload }.compactMap(\.pod)
   }
 
+  /// A Job's controller counts a completion up to a second after its pod has succeeded.
+  package func completions(of job: Job) -> Int {
+    let succeeded = pods(of: job.reference).count { $0.status.phase == "Succeeded" }
+    return max(Int(job.succeeded), min(succeeded, Int(job.completions ?? 1)))
+  }
+
   /// The pods that have neither finished nor been deleted.
   package func livePods(in namespace: String) -> [Pod] {
     objects(.pod, in: namespace).compactMap(\.pod).filter(\.isLive)

@@ -77,7 +77,7 @@ package struct ActionLog: Sendable {
       let other = rows[index].step
       if other.form == step.form, !step.isScaling || other.workloads == step.workloads {
         let isDirect = index == rows.count - 1 || step.isCanvass
-        let window = step.actor == .user ? Self.burst : step.window
+        let window = Self.window(for: step)
         let isNear =
           isDirect ? step.at - rows[index].last.at < window : step.at - other.at < Self.burst
         return isNear ? index : nil
@@ -85,6 +85,12 @@ package struct ActionLog: Sendable {
       if mustStayAbove(rows[index], step) { return nil }
     }
     return nil
+  }
+
+  /// How long after a like step it still shares that one's row. Retries come at growing intervals.
+  private static func window(for step: Step) -> Span {
+    if step.actor == .user { return burst }
+    return step.isTrouble ? Repeats.longestBackoff : Story.lag
   }
 
   /// Whether the step may follow from the row, and so must not join one above it.

@@ -18,6 +18,8 @@ package struct Actor: Sendable, Hashable {
   package static let user: Actor = Actor("you", "You", .past)
   package static let setup: Actor = Actor("setup", "The setup", .past)
   package static let machine: Actor = Actor("machine", "The machine", .singular)
+  package static let cluster: Actor = Actor("cluster", "The cluster", .singular)
+  package static let dns: Actor = Actor("CoreDNS", "CoreDNS", .singular)
   /// Those who send requests to the application.
   package static let callers: Actor = Actor("users", "Users", .plural)
 

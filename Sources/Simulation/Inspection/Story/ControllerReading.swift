@@ -29,18 +29,71 @@ extension RecordReading {
     case .retries(let error):
       let complaint = Complaint(error)
       guard complaint != .conflict, complaint != .notFound else { return nil }
-      return Draft(.failsToReconcile(reason: Complaint.refusal(in: error)))
+      return Draft(.failsToReconcile(error: error))
     case .zoneChanged(_, "Normal", _, _, _): return nil
+    case .zoneChanged(let zone, _, let notReady, let size, let interval):
+      return draft(ofZone: zone, notReady: notReady, size: size, evicts: interval != nil)
+    case .suspendsEvictions:
+      let phrase = Phrase("stop", "all evictions", because: "no node in any zone is Ready")
+      return Draft(.other(phrase, topic: note.summary, isTrouble: false))
+    case .resumesEvictions:
+      let phrase = Phrase("allow", "evictions again", because: "some nodes are Ready")
+      return Draft(.other(phrase, topic: note.summary, isTrouble: false))
     // The first two are told at their writes.
     case .createdReplica, .writesEndpoints, .createsMissing, .repairs, .addsTaint, .removesTaint,
       .assignsPodCIDR, .createsRoute, .initializesNode, .addsShutdownTaint, .removesShutdownTaint,
       .issuesToken, .cancelsEviction, .instanceLookupFailed, .awaitsEmptyNamespace,
       .awaitsDependents, .ensuresLoadBalancer:
       return nil
-    case .other(let decision) where decision.isToldAtWrite: return nil
+    case .other(let decision):
+      if case StorageDecision.binds(let volume) = decision.base { return draft(binding: volume) }
+      return isRoutine(decision) ? nil : draftInOwnWords(action, about: object)
     default: return draftInOwnWords(action, about: object)
     }
   }
+
+  private func draft(ofZone key: String, notReady: Int, size: Int, evicts: Bool) -> Draft {
+    // The controller's name for a zone begins with its region.
+    let zone = key.split(separator: ":").last.map(String.init) ?? "the zone"
+    let phrase =
+      notReady == size
+      ? Phrase("count", "\(zone) as lost", because: "none of its nodes is Ready")
+      : Phrase(
+        evicts ? "slow" : "stop", "the evictions in \(zone)",
+        because: "\(notReady) of its \(size) nodes are not Ready")
+    return Draft(.other(phrase, topic: note.summary, isTrouble: false))
+  }
+
+  // MARK: Storage
+
+  /// All that it takes to get a new volume is one step, which is about the pod that needs it.
+  private func draft(binding volume: String) -> Draft? {
+    guard let claim = note.subject else { return nil }
+    let users = world.objects(.pod, in: claim.key.namespace).compactMap(\.pod).filter {
+      $0.uses(claim: claim.key)
+    }
+    let annotations = world.object(.persistentVolume, ObjectKey(name: volume))?.metadata.annotations
+    return Draft(
+      .bindsVolume(isNew: annotations?[StorageAnnotation.provisionedBy] != nil),
+      about: [world.target(users.first?.reference ?? claim)], precedesWrite: true)
+  }
+
+  /// Whether another step tells what matters of it.
+  private func isRoutine(_ decision: AnyControllerDecision) -> Bool {
+    switch decision.base {
+    case WorkloadDecision.createdDaemonPod, WorkloadDecision.createdClaim,
+      WorkloadDecision.createdRevision, WorkloadDecision.awaitsReady,
+      WorkloadDecision.awaitsTermination, StorageDecision.requestsVolume,
+      StorageDecision.provisioned, StorageDecision.attaches, StorageDecision.attached,
+      StorageDecision.detached, StorageDecision.detaches(_, .unmounted),
+      StorageDecision.liftsProtection, StorageDecision.changesPhase(_, "Bound", _),
+      StorageDecision.changesPhase(_, "Available", _):
+      true
+    default: false
+    }
+  }
+
+  // MARK: Any other decision
 
   /// Whether its deletion began before this record. The world may be further on by now.
   private func wasLeaving(_ object: APIObject?) -> Bool {
@@ -81,12 +134,6 @@ extension RecordReading {
   }
 }
 
-extension AnyControllerDecision {
-  fileprivate var isToldAtWrite: Bool {
-    if case .createdDaemonPod? = base as? WorkloadDecision { true } else { false }
-  }
-}
-
 extension Note.ControllerAction {
   /// Whether the decision takes effect only once a write has been committed.
   fileprivate var precedesWrite: Bool {
@@ -97,8 +144,7 @@ extension Note.ControllerAction {
     case .other(let decision):
       switch decision.base {
       case WorkloadDecision.deletes, WorkloadDecision.completesJob, WorkloadDecision.failsJob,
-        AutoscalerDecision.scales, StorageDecision.binds, StorageDecision.attaches,
-        StorageDecision.detaches, StorageDecision.changesPhase:
+        AutoscalerDecision.scales, StorageDecision.detaches, StorageDecision.changesPhase:
         return true
       default: return false
       }

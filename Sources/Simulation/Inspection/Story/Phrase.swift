@@ -3,7 +3,8 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
   package let base: String
 
   private static let irregularPasts: KeyValuePairs<String, String> = [
-    "be": "were", "bind": "bound", "cut": "cut", "drop": "dropped", "get": "got", "give": "gave",
+    "be": "were", "bind": "bound", "break": "broke", "cut": "cut", "drop": "dropped", "get": "got",
+    "give": "gave",
     "lose": "lost", "make": "made", "put": "put", "reset": "reset", "run": "ran", "send": "sent",
     "set": "set", "shut": "shut", "stop": "stopped", "take": "took", "write": "wrote",
   ]
@@ -60,11 +61,16 @@ package struct Phrase: Sendable, Equatable {
   package let object: String
   /// A clause that could follow "because".
   package let reason: String?
+  /// The component's own message, which the list of actions has, and the three lines do not.
+  package var detail: String?
 
-  package init(_ verb: Verb, _ object: String, because reason: String? = nil) {
+  package init(
+    _ verb: Verb, _ object: String, because reason: String? = nil, detail: String? = nil
+  ) {
     self.verb = verb
     self.object = object
     self.reason = reason
+    self.detail = detail
   }
 
   /// From a trace record's summary, such as `deletes pod web-1: its node no longer exists`.

@@ -45,6 +45,11 @@ struct RecordReading {
   let user: Actor
   /// Why the record's container last ended, if it has run before.
   let lastEnd: Step.RestartReason?
+  /// When etcd last elected a leader, if that has been read.
+  let electedAt: Tick?
+
+  /// How many inputs are searched for the command behind a request.
+  static let recentInputs: Int = 200
 
   var note: Note { entry.record.note }
   private var process: Process? { entry.record.process.map { world.processes[$0] } }
@@ -70,14 +75,35 @@ struct RecordReading {
     step.claims = draft.claims
     step.revision = note.kind == .write ? note.revision : nil
     step.isWrite = note.kind == .write || draft.precedesWrite
-    if case .scalesReplicaSet = draft.kind { step.isWrite = true }
+    if case .scalesReplicaSet = draft.kind {
+      // The controller notes it once its write has been answered.
+      step.isWrite = true
+      step.revision = world.trace[entry.cause].flatMap(\.revisionWritten)
+    }
+    step.request = client?.request
+    if client?.actor == user { step.command = command(behind: client?.request ?? entry.id) }
     return (step, draft.precedesWrite && role != .kubelet)
+  }
+
+  /// The first record of the command line that has led to a record, or else of all that the user did
+  /// at that very moment.
+  private func command(behind record: TraceID) -> TraceID {
+    let recent = inputs.suffix(Self.recentInputs).filter { $0.record != TraceID.none }
+    guard let own = recent.last(where: { $0.record <= record }) else { return record }
+    let first =
+      own.command == nil
+      ? recent.first { $0.events == own.events }
+      : inputs.first { $0.command === own.command && $0.record != TraceID.none }
+    return first?.record ?? record
   }
 
   private func client() -> Client? {
     switch note.reason {
     case .requestRefused(_, _, _, let name), .requestUnanswered(_, _, let name):
-      return Client(actor: actor(ofClient: name), request: nil)
+      let sent = world.trace.chain(from: entry.cause, limit: 2).first {
+        if case .requestSent = $0.record.note.reason { true } else { false }
+      }
+      return Client(actor: actor(ofClient: name), request: sent?.id)
     case .write:
       // Beyond another write lies the request that a component has only reacted to.
       for cause in world.trace.chain(from: entry.cause, limit: 2).prefix(while: {
@@ -130,15 +156,12 @@ struct RecordReading {
     case .faultInjected(let target, let description):
       let recent = world.recordedInputs.suffix(50)
       guard case .fail(let fault)? = recent.last(where: { $0.record == entry.id })?.input else {
-        return other(Phrase("cause", "a fault (\(description))"))
+        return other(Phrase("break", "something", because: description))
       }
       return Draft(.injectsFault(fault), about: [], machine: Fault.Target(target)?.machine)
     case .faultHealed(let text):
-      if let machine = world.recordedInput(of: entry.id).flatMap(world.machinePoweredOn) {
-        return Draft(.powersOn(machine: machine), about: [], machine: machine)
-      }
-      let target = Fault.Target(text)
-      return Draft(.heals(target?.noun ?? "all faults"), about: [], machine: target?.machine)
+      guard let target = Fault.Target(text) else { return Draft(.repairs(nil), about: []) }
+      return Draft(.repairs(lastFault(of: target)), about: [], machine: target.machine)
     case .machineAdded(let name, _): return Draft(.addsMachine, about: [Step.Target(node: name)])
     case .machineRemoved(let name): return Draft(.removesMachine, about: [Step.Target(node: name)])
     case .loadChanged(let rate): return Draft(.setsLoad(rate: rate))
@@ -153,14 +176,24 @@ struct RecordReading {
     }
   }
 
+  private func lastFault(of target: Fault.Target) -> Fault {
+    var faults: [Fault] = []
+    for earlier in world.recordedInputs.reversed() where earlier.record < entry.id {
+      if case .heal(target) = earlier.input, !faults.isEmpty { break }
+      if case .fail(let fault) = earlier.input, fault.target == target { faults.append(fault) }
+    }
+    // A machine that is off has no other trouble that matters.
+    return (faults.first { $0.use?.impact == .stops } ?? faults.first) ?? Fault(target)
+  }
+
   // MARK: Components
 
   private func draftOfScheduling() -> Draft? {
     switch note.reason {
     case .nodeChosen(let choice):
       let placement = Step.Placement(
-        node: choice.node, feasible: choice.feasible, total: choice.total)
-      return Draft(.picksNode(placement))
+        nodes: [choice.node], feasible: choice.feasible, total: choice.total)
+      return Draft(.picksNode(placement), precedesWrite: true)
     case .unschedulable(let message):
       return Draft(
         .findsNoNode(message: Complaint.withoutPreemption(message)),
@@ -210,9 +243,13 @@ struct RecordReading {
     case .killed where note.kind == .input:
       return Draft(.killsProcess(Step.ProcessName(name: name, host: host)))
     case .killed: return other(Phrase("be", "killed"))
-    case .exited: return other(Phrase(summary: note.summary))
+    case .exited(let code, let error):
+      let reason = Complaint.reason(forExit: error)
+      return other(
+        Phrase("exit", "with code \(code)", because: reason, detail: error), isTrouble: true)
     case .failedProbe(let probe, let error):
-      return other(Phrase("be", "stopped", because: "its \(probe) probe failed (\(error))"))
+      let reason = "its \(probe) probe keeps failing"
+      return other(Phrase("be", "stopped", because: reason, detail: error), isTrouble: true)
     default: return nil
     }
   }
@@ -225,6 +262,10 @@ struct RecordReading {
     case .becameLeader(let term):
       return Draft(.leads(term: term), claims: [.leads(.etcd, on: member)])
     case .lostQuorum: return Draft(.stepsDown, claims: [.not(.leads(.etcd, on: member))])
+    case .follows(let leader, _):
+      // After an election, everybody who can hear the new leader follows it at once.
+      let isLate = electedAt.map { entry.at - $0 > .seconds(1) } ?? true
+      return isLate && leader != member ? Draft(.rejoins(leader: leader)) : nil
     case .entriesReplaced: return Draft(.dropsUncommittedEntries)
     case .memberAdded, .memberPromoted, .memberRemoved:
       // A member that starts goes through its log again.
@@ -245,9 +286,9 @@ struct RecordReading {
   }
 
   /// A step that is like no other but its own repeats.
-  private func other(_ phrase: Phrase) -> Draft {
+  private func other(_ phrase: Phrase, isTrouble: Bool = false) -> Draft {
     let topic = "\(host) \(phrase.verb.base) \(phrase.object)"
-    return Draft(.other(phrase, topic: topic, isTrouble: note.kind == .failure))
+    return Draft(.other(phrase, topic: topic, isTrouble: isTrouble || note.kind == .failure))
   }
 }
 
@@ -268,4 +309,9 @@ extension World {
 
 extension Fault.Target {
   fileprivate var machine: String? { [.host, .process].contains(kind) ? place : nil }
+}
+
+extension Trace.Entry {
+  /// Nil unless it is the record of a write.
+  var revisionWritten: Int64? { record.note.kind == .write ? record.note.revision : nil }
 }

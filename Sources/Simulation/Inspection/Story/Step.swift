@@ -27,20 +27,32 @@ package struct Step: Sendable, Equatable {
   /// The process that acted; nil for the user and for a program outside the simulation.
   package internal(set) var role: Process.Role?
   package let host: String
+  /// The hosts of the other steps that it stands for.
+  package private(set) var otherHosts: [String] = []
+  /// For the user's step: the first record of the command or the key that made it.
+  package internal(set) var command: TraceID?
+  /// The `command` that has led to it, if the trace shows one.
+  package internal(set) var origin: TraceID?
+  /// The record of the request that the user or an outside program sent for it.
+  package internal(set) var request: TraceID?
   package internal(set) var kind: Kind
   package internal(set) var targets: [Target]
   /// A machine that it concerns besides its targets.
   var machine: String?
   /// What its words assert about the moment after it.
   var claims: [Claim] = []
-  /// The revision of etcd at which the claims held, if it is a write.
-  var revision: Int64?
+  /// The revision of etcd that its write has made. The claims held then.
+  package internal(set) var revision: Int64?
   /// Whether it travels through an API server.
   package internal(set) var isWrite: Bool = false
   /// Whether its write was sent, and has not been stored.
   package var isAttempt: Bool = false
   /// How many like steps it stands for.
   package internal(set) var count: Int = 1
+  /// Whether it is the rest of a step that has begun.
+  private(set) var isRemainder: Bool = false
+  /// What the actor compared, from the longest form to the shortest: `wants 6, counts 5`.
+  package private(set) var comparison: [String] = []
   /// Equal for steps that differ only in their particulars.
   private(set) var form: String = ""
 
@@ -58,6 +70,19 @@ package struct Step: Sendable, Equatable {
     id = record
     at = time
     form = "\(actor.name) \(kind.topic(on: host, about: targets.first))"
+    comparison = kind.comparison
+  }
+
+  /// One step for several like ones, of which it has the end.
+  init(merging steps: [Step]) {
+    self = steps[0]
+    for step in steps.dropFirst() {
+      merge(step)
+      id = step.id
+      at = step.at
+      revision = step.revision
+      claims = step.claims
+    }
   }
 
   /// The objects and machines that were acted on. A machine is given as a node.
@@ -68,10 +93,19 @@ package struct Step: Sendable, Equatable {
   package var isTrouble: Bool { isAttempt || kind.isTrouble }
   package var isElection: Bool { role == .etcd }
 
-  /// The pod that the scheduler has just judged the nodes for.
+  package var pods: [ObjectKey] { targets.map(\.reference).filter { $0.kind == .pod }.map(\.key) }
+
+  /// Whether the other step is the beginning of this one.
+  package func continues(_ other: Step) -> Bool { form == other.form && record == other.record }
+
+  package func isActing(on machine: String) -> Bool {
+    machine == host || otherHosts.contains(machine)
+  }
+
+  /// The pod that the scheduler has just judged the nodes for, unless it has placed several.
   package var scheduledPod: ObjectKey? {
     switch kind {
-    case .picksNode, .findsNoNode: targets.first?.reference.key
+    case .picksNode where count == 1, .findsNoNode: targets.first?.reference.key
     default: nil
     }
   }
@@ -82,13 +116,23 @@ package struct Step: Sendable, Equatable {
   package mutating func merge(_ other: Step) {
     assert(other.form == form, "only like steps are merged")
     kind = kind.merged(with: other.kind, ofSameWorkload: workloads == other.workloads)
+    if !other.workloads.allSatisfy(workloads.contains), let name = workloads.only {
+      comparison = comparison.map { "\(name) \($0)" }
+    }
     count += 1
     guard targets.count < Self.mostTargets else { return }
+    if !isActing(on: other.host) { otherHosts.append(other.host) }
     targets += other.targets.filter { !targets.contains($0) }
   }
 
   /// The number of objects. Beyond the limit of the list, each step is taken to have its own.
   var targetCount: Int { targets.count < Self.mostTargets ? targets.count : count }
+
+  func asRemainder() -> Step {
+    var rest = self
+    rest.isRemainder = true
+    return rest
+  }
 
   /// The same step, whose write has not been stored.
   func asAttempt() -> Step {
@@ -98,4 +142,9 @@ package struct Step: Sendable, Equatable {
     attempt.form = "attempt " + form + (targets.first?.reference.key.name ?? "")
     return attempt
   }
+}
+
+extension Array {
+  /// Nil unless there is exactly one element.
+  var only: Element? { count == 1 ? first : nil }
 }

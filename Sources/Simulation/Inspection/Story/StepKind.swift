@@ -12,8 +12,8 @@ extension Step {
     case requestRefused(code: Int, message: String)
     case requestUnanswered(error: String)
     case injectsFault(Fault)
-    case heals(String)
-    case powersOn(machine: String)
+    /// With nil, every fault.
+    case repairs(Fault?)
     case killsProcess(ProcessName?)
     case addsMachine
     case removesMachine
@@ -28,9 +28,11 @@ extension Step {
     case deletesPod(Tally?)
     case reportsRolledOut
     case reportsStalled
-    case failsToReconcile(reason: String)
+    case failsToReconcile(error: String)
     case addsEndpoint(service: String?)
     case removesEndpoint(service: String?, reason: EndpointLoss?)
+    case bindsVolume(isNew: Bool?)
+    case warns(reason: String, message: String)
 
     // Node controllers
     case marksNotReady(silence: Span?)
@@ -71,6 +73,7 @@ extension Step {
     case leads(term: UInt64)
     case stepsDown
     case dropsUncommittedEntries
+    case rejoins(leader: String)
 
     // The application's users
     case seesRequestsFail(reason: String)
@@ -114,8 +117,9 @@ extension Step {
   package enum EndpointLoss: Sendable, Equatable { case notReady, notSelected, serviceDeleted }
 
   package struct Placement: Sendable, Equatable {
-    package let node: String
-    package let feasible: Int
+    package var nodes: [String]
+    /// How many nodes passed the filters; nil for several pods.
+    package var feasible: Int?
     package let total: Int
   }
 
@@ -134,7 +138,7 @@ extension Step.Kind {
     case .evictionRefused, .requestRefused, .requestUnanswered, .reportsStalled, .failsToReconcile,
       .findsNoNode, .reportsNotReady, .seesExit, .seesProbeFail, .stopsContainer, .restarts,
       .delaysRestart, .failsToPull, .failsToStart, .rejectsPod, .reportsNodeProblem, .losesLease,
-      .asksForPreVotes, .stepsDown, .seesRequestsFail:
+      .asksForPreVotes, .stepsDown, .seesRequestsFail, .warns:
       true
     case .other(_, _, let isTrouble): isTrouble
     default: false
@@ -145,9 +149,24 @@ extension Step.Kind {
   var namesItsHost: Bool {
     switch self {
     case .takesLease, .losesLease, .asksForPreVotes, .campaigns, .leads, .stepsDown,
-      .dropsUncommittedEntries:
+      .dropsUncommittedEntries, .rejoins:
       true
     default: false
+    }
+  }
+
+  package var isCreation: Bool { if case .createsPod = self { true } else { false } }
+
+  /// What the actor compared, from the longest form to the shortest.
+  var comparison: [String] {
+    switch self {
+    case .createsPod(.replica(let tally)?), .deletesPod(let tally?):
+      tally.current.map {
+        ["wants \(tally.desired), counts \($0)", "wants \(tally.desired), has \($0)"]
+      }
+        ?? ["wants \(tally.desired)"]
+    case .marksNotReady(let silence?): ["no word for \(silence.wholeSeconds)s"]
+    default: []
     }
   }
 
@@ -156,7 +175,6 @@ extension Step.Kind {
     let name = target?.reference.key.name ?? ""
     switch self {
     case .other(_, let topic, _): return topic
-    case .createsPod(.ordinal?): return "creates " + name
     case .scalesReplicaSet(let scaling):
       return "scales \(scaling.setName) \(scaling.to > scaling.from ? "up" : "down")"
     default:
@@ -172,10 +190,16 @@ extension Step.Kind {
     case (.scalesReplicaSet(var first), .scalesReplicaSet(let last)):
       first.to = last.to
       return .scalesReplicaSet(first)
+    case (.picksNode(var first?), .picksNode(let last?)):
+      let mostNamed = 2
+      first.nodes = (first.nodes + last.nodes).unique
+      first.feasible = nil
+      return .picksNode(first.nodes.count <= mostNamed ? first : nil)
     // The first count is the one that the ReplicaSet acted on.
     case (.createsPod(.replica(let first)?), .createsPod(.replica(let last)?)),
       (.deletesPod(let first?), .deletesPod(let last?)):
       return isSameWorkload && first.desired == last.desired ? self : general
+    case (.createsPod(.ordinal?), .createsPod(.ordinal?)): return .createsPod(nil)
     default: return self == other ? self : general
     }
   }
@@ -193,6 +217,7 @@ extension Step.Kind {
     case .schedulesEviction(let node, _): .schedulesEviction(node: node, delay: nil)
     case .evicts(let node, _): .evicts(node: node, tolerated: nil)
     case .picksNode: .picksNode(nil)
+    case .bindsVolume: .bindsVolume(isNew: nil)
     case .reportsReady: .reportsReady(isProbed: nil)
     case .restarts: .restarts(nil)
     default: self

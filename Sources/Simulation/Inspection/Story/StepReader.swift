@@ -11,6 +11,8 @@ import MVCC
 struct StepReader: Sendable {
   private struct Uncommitted: Sendable {
     let step: Step
+    /// After this long, it is told as an attempt.
+    let patience: Span
     var isToldAsAttempt: Bool = false
   }
 
@@ -31,6 +33,7 @@ struct StepReader: Sendable {
   private var lastEnds: [ObjectKey: [String: Step.RestartReason]] = [:]
   /// The `id` of each recent step, by the records that it was made of.
   private var stepsByRecord: [TraceID: TraceID] = [:]
+  private var electedAt: Tick?
   private var watchesRequests: Bool = false
   /// The entrance at which the users' requests failed at the last look.
   private var failingEntrance: ObjectReference?
@@ -38,6 +41,8 @@ struct StepReader: Sendable {
 
   /// A write that takes longer is told as an attempt.
   private static let patience: Span = .seconds(2)
+  /// The scheduler binds a pod only once its volumes exist.
+  private static let patienceForVolumes: Span = .seconds(30)
   private static let mostUncommitted: Int = 200
   private static let mostCauses: Int = 2_000
   /// How many records may lie between a step and its cause.
@@ -94,13 +99,12 @@ struct StepReader: Sendable {
     let isSetup = setupEnd.map { entry.at < $0 } ?? false
     let reading = RecordReading(
       entry: entry, world: world, inputs: inputs, user: isSetup ? .setup : .user,
-      lastEnd: followContainer(in: note))
+      lastEnd: followContainer(in: note), electedAt: electedAt)
+    if case .member(_, .becameLeader) = note.reason { electedAt = entry.at }
     guard let (read, precedesWrite) = reading.step() else { return nil }
     var step = read
-    step.cause =
-      world.trace.chain(from: entry.cause, limit: Self.causeDistance).lazy
-      .compactMap { [stepsByRecord] in stepsByRecord[$0.id] }.first
-    if let creation = unrecordedCreation(before: step, in: world) {
+    step.cause = stepBehind(entry, in: world)
+    if !precedesWrite, let creation = unrecordedCreation(before: step, in: world) {
       early.append(Early(step: step, creation: creation))
       return nil
     }
@@ -110,8 +114,17 @@ struct StepReader: Sendable {
       entry.at - $0.step.at > .minutes(2)
         || $0.step.targets == step.targets && $0.step.form == step.form
     }
-    if uncommitted.count < Self.mostUncommitted { uncommitted.append(Uncommitted(step: step)) }
+    guard uncommitted.count < Self.mostUncommitted else { return nil }
+    let needsVolumes =
+      step.scheduledPod.flatMap { world.object(.pod, $0)?.pod?.claims.first } != nil
+    uncommitted.append(
+      Uncommitted(step: step, patience: needsVolumes ? Self.patienceForVolumes : Self.patience))
     return nil
+  }
+
+  private func stepBehind(_ entry: Trace.Entry, in world: World) -> TraceID? {
+    world.trace.chain(from: entry.cause, limit: Self.causeDistance).lazy
+      .compactMap { [stepsByRecord] in stepsByRecord[$0.id] }.first
   }
 
   private mutating func remember(_ step: Step) {
@@ -175,12 +188,23 @@ struct StepReader: Sendable {
     guard !uncommitted.isEmpty, note.kind == .write, !note.isRoutine else { return nil }
     let causes = world.trace.chain(from: entry.cause, limit: 2).map(\.id)
     let author = ActionText.author(of: note)
-    let index = uncommitted.firstIndex {
-      author == $0.step.role
-        && (causes.contains($0.step.id) || $0.step.subjects.last == note.subject)
+    let index = uncommitted.firstIndex { pending in
+      guard author == pending.step.role else { return false }
+      let isAboutSubject = pending.step.subjects.last == note.subject
+      switch pending.step.kind {
+      case .picksNode:
+        guard case .write(.bound, _) = note.reason else { return false }
+        return isAboutSubject
+      // The volume is written first, and then the claim.
+      case .bindsVolume:
+        return note.subject == world.trace[pending.step.record]?.record.note.subject
+      default: return causes.contains(pending.step.id) || isAboutSubject
+      }
     }
     guard let index else { return nil }
     var step = uncommitted.remove(at: index).step
+    step.revision = note.revision
+    step.cause = step.cause ?? world.trace[step.record].flatMap { stepBehind($0, in: world) }
     step.id = entry.id
     step.at = entry.at
     return step
@@ -188,7 +212,7 @@ struct StepReader: Sendable {
 
   private mutating func attempt(at entry: Trace.Entry) -> Step? {
     let index = uncommitted.firstIndex {
-      !$0.isToldAsAttempt && entry.at - $0.step.at > Self.patience
+      !$0.isToldAsAttempt && entry.at - $0.step.at > $0.patience
     }
     guard let index else { return nil }
     uncommitted[index].isToldAsAttempt = true

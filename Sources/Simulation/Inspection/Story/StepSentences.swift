@@ -5,24 +5,33 @@ extension Step {
   /// What the actor did, for a list that has the actor in a column: `creates 3 pods of web`.
   package var action: Statement {
     let phrase = phrase(.exact)
-    let place = kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther ? host + " " : ""
+    let place = namesItsHost ? host + " " : ""
     // A row is history. Only a write leaves a state that it can be checked against.
-    var statement = Statement(place + predicate(phrase) + repeats, revision == nil ? [] : claims)
+    var statement = Statement(
+      place + predicate(phrase, actor.grammar) + repeats, revision == nil ? [] : claims)
     statement.revision = revision
     return statement
   }
 
   /// What made the actor do it. It is empty if that is not known, or differs among like steps.
-  package var reason: String { isAttempt ? "" : phrase(.exact).reason ?? "" }
+  package var reason: String {
+    guard !isAttempt else { return "" }
+    let phrase = phrase(.exact)
+    return (phrase.detail ?? phrase.reason) ?? ""
+  }
 
   /// Who does what and why, from the longest form to the shortest.
   package var captions: [Statement] {
     let phrase = phrase(.byWorkload)
     let because = isAttempt ? nil : phrase.reason.map { ": " + $0 }
     let endings = because.map { [$0, ""] } ?? [""]
-    return endings.flatMap { ending in
-      subjectForms.map { Statement("\($0) \(predicate(phrase))\(ending)".withFullStop, claims) }
+    let forms = endings.flatMap { ending in
+      subjectForms.map { "\($0) \(predicate(phrase, grammar))\(ending)" }
     }
+    let brief =
+      "\(subjectForms[subjectForms.count - 1]) \(predicate(self.phrase(.byKind), grammar))"
+    let isShorter = brief.count < forms[forms.count - 1].count
+    return (forms + (isShorter ? [brief] : [])).map { Statement($0.withFullStop, claims) }
   }
 
   package var caption: Statement { captions[0] }
@@ -30,7 +39,7 @@ extension Step {
   /// The step in the future, from the longest form to the shortest, without a full stop.
   package func announcements(isRepeat: Bool) -> [String] {
     let action = futureAction(isRepeat: isRepeat)
-    let withoutArticle = actor.subject.trimmingPrefix("The ")
+    let withoutArticle = subjectForms[subjectForms.count - 1].trimmingPrefix("The ")
     let briefSubject = withoutArticle.prefix(1).uppercased() + withoutArticle.dropFirst()
     let subjects = subjectForms + (actor.isController ? [briefSubject] : [])
     let forms = subjects.map { "\($0) \(action)" }
@@ -42,6 +51,11 @@ extension Step {
   /// `will create a pod of web`.
   package func futureAction(isRepeat: Bool) -> String {
     futureAction(isRepeat: isRepeat, naming: .byWorkload)
+  }
+
+  /// The same for a list that has the actor in a column, but not its host.
+  package func futureRow(isRepeat: Bool) -> String {
+    (namesItsHost ? host + " " : "") + futureAction(isRepeat: isRepeat)
   }
 
   private func futureAction(isRepeat: Bool, naming: TargetNames.Naming) -> String {
@@ -58,15 +72,16 @@ extension Step {
   }
 
   private func phrase(_ naming: TargetNames.Naming) -> Phrase {
-    kind.phrase(about: TargetNames(targets, count: targetCount, naming: naming))
+    kind.phrase(
+      about: TargetNames(targets, count: targetCount, naming: naming, areMore: isRemainder))
   }
 
-  private func predicate(_ phrase: Phrase) -> String {
+  private func predicate(_ phrase: Phrase, _ grammar: Actor.Grammar) -> String {
     guard !isAttempt else {
       return "tries to \(phrase.verb.base) \(phrase.object), but that is not stored"
     }
     let verb =
-      switch actor.grammar {
+      switch grammar {
       case .past: phrase.verb.past
       case .plural: phrase.verb.base
       case .singular: phrase.verb.thirdPerson
@@ -76,10 +91,15 @@ extension Step {
 
   private var isOther: Bool { if case .other = kind { true } else { false } }
 
+  private var namesItsHost: Bool { kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther }
+  private var isBySeveralKubelets: Bool { role == .kubelet && !otherHosts.isEmpty }
+  private var grammar: Actor.Grammar { isBySeveralKubelets ? .plural : actor.grammar }
+
   /// From the longest form to the shortest.
   private var subjectForms: [String] {
     let placed = "\(actor.subject) on \(host)"
-    if kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther { return [placed] }
+    if namesItsHost { return [placed] }
+    if isBySeveralKubelets { return [actor.subject + "s"] }
     let isAboutItsNode = targets.first?.reference.kind == .node
     let needsPlace = role == .kubelet && !host.isEmpty && !isAboutItsNode
     return needsPlace ? [placed, actor.subject] : [actor.subject]

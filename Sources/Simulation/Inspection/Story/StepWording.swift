@@ -12,12 +12,13 @@ extension Step.Kind {
     case .evictionRefused:
       return Phrase("try", "to evict \(objects)", because: "a disruption budget refuses that")
     case .requestRefused(let code, let message):
-      return Phrase("get", "error \(code) from the API server", because: message)
+      return Phrase(
+        "get", "error \(code) from the API server", because: Complaint.meaning(ofCode: code),
+        detail: message)
     case .requestUnanswered(let error):
-      return Phrase("get", "no answer from the API server", because: error)
+      return Phrase("get", "no answer from the API server", detail: error)
     case .injectsFault(let fault): return fault.phrase
-    case .heals(let target): return Phrase("heal", target)
-    case .powersOn(let machine): return Phrase("power", "on \(machine)")
+    case .repairs(let fault): return fault?.repair ?? Phrase("repair", "everything")
     case .killsProcess(let process):
       return Phrase("kill", process.map { "\($0.name) on \($0.host)" } ?? "several processes")
     case .addsMachine: return Phrase("add", "\(objects) with kubeadm join")
@@ -43,8 +44,10 @@ extension Step.Kind {
       return Phrase(
         "report", "\(names.workloads) as stalled",
         because: "the progress deadline has passed. Nothing is rolled back")
-    case .failsToReconcile(let reason):
-      return Phrase("fail", "to reconcile \(names.workloads)", because: reason)
+    case .failsToReconcile(let error):
+      return Phrase(
+        "fail", "to reconcile \(names.workloads)", because: Complaint.refusal(in: error),
+        detail: Complaint.withoutPreamble(error))
     case .addsEndpoint(let service):
       return Phrase(
         "add", "\(objects) to \(Self.name(ofService: service))",
@@ -53,6 +56,13 @@ extension Step.Kind {
       return Phrase(
         "take", "\(objects) out of \(Self.name(ofService: service))",
         because: loss?.reason(isPlural: names.isPlural))
+    case .bindsVolume(let isNew):
+      let origin = isNew.map { $0 ? "the CSI provisioner has created" : "the claim matches" }
+      return Phrase(
+        "give", "\(objects) \(names.isPlural ? "volumes" : "a volume")",
+        because: origin.map { $0 + (names.isPlural ? " them" : " it") })
+    case .warns(let reason, let message):
+      return WarningWording(reason: reason, message: message).phrase(about: objects)
 
     case .marksNotReady(let silence):
       let time = silence.map { "for \($0.wholeSeconds) seconds" } ?? "in time"
@@ -76,12 +86,13 @@ extension Step.Kind {
 
     case .picksNode(nil): return Phrase("pick", "nodes for \(objects)")
     case .picksNode(let choice?):
-      let verb = choice.feasible == 1 ? "fits" : "fit"
+      let fit = choice.feasible.map {
+        "\($0) of \(counted(choice.total, "node")) \($0 == 1 ? "fits" : "fit")"
+      }
       return Phrase(
-        "pick", "\(choice.node) for \(objects)",
-        because: "\(choice.feasible) of \(counted(choice.total, "node")) \(verb)")
+        "pick", "\(choice.nodes.joined(separator: " and ")) for \(objects)", because: fit)
     case .findsNoNode(let message):
-      return Phrase("find", "no node for \(objects)", because: message)
+      return Phrase("find", "no node for \(objects)", detail: message)
     case .preempts(let preemptor, let node):
       return Phrase(
         "preempt", "\(objects) on \(node)",
@@ -99,7 +110,7 @@ extension Step.Kind {
         because: isOutOfMemory ? "a container ran out of memory (OOMKilled)" : nil)
     case .seesProbeFail(let probe, let output):
       return Phrase(
-        "see", "the \(probe) probe of \(objects) fail", because: output.isEmpty ? nil : output)
+        "see", "the \(probe) probe of \(objects) fail", detail: output.isEmpty ? nil : output)
     case .stopsContainer(let name, let reason):
       return Phrase("stop", "the container \(name) in \(objects)", because: reason.text)
     case .restarts(let reason):
@@ -110,16 +121,18 @@ extension Step.Kind {
         because: "a container keeps exiting (CrashLoopBackOff)")
     case .failsToPull(let image): return Phrase("fail", "to pull \(image) for \(objects)")
     case .failsToStart(let status): return Phrase("fail", "to start \(objects) (\(status))")
-    case .rejectsPod(let message): return Phrase("reject", objects, because: message)
+    case .rejectsPod(let message):
+      let reason = Complaint.reason(forRejection: message)
+      return Phrase("reject", objects, because: reason, detail: message)
     case .stopsDeletedPod:
       return Phrase("stop", objects, because: "the API server no longer has the pod")
     case .removesPod: return Phrase("remove", objects, because: "no container runs any more")
     case .registersNode: return Phrase("register", objects + " with the API server")
     case .reportsNodeReady: return Phrase("report", "\(objects) Ready")
     case .reportsNodeProblem("NotReady", let message):
-      return Phrase("report", "\(objects) NotReady", because: message)
+      return Phrase("report", "\(objects) NotReady", detail: message)
     case .reportsNodeProblem(let condition, let message):
-      return Phrase("report", "\(condition) on \(objects)", because: message)
+      return Phrase("report", "\(condition) on \(objects)", detail: message)
 
     case .takesLease:
       return Phrase("take", "the leader's Lease", because: "nobody else renews it")
@@ -128,13 +141,16 @@ extension Step.Kind {
       return Phrase("stop", "sending to \(objects)", because: "the health checks fail")
     case .usesServer: return Phrase("send", "to \(objects)", because: "the health checks pass")
     case .asksForPreVotes(let hearsNoLeader):
-      return Phrase("ask", "for pre-votes", because: hearsNoLeader ? "it hears no leader" : nil)
+      return Phrase(
+        "ask", "who would vote for it", because: hearsNoLeader ? "it hears no leader" : nil)
     case .campaigns(let term): return Phrase("ask", "for votes in term \(term)")
     case .leads(let term):
       return Phrase("lead", "term \(term)", because: "it has a majority of the votes")
     case .stepsDown: return Phrase("step", "down", because: "it hears from no majority")
     case .dropsUncommittedEntries:
       return Phrase("drop", "its uncommitted entries", because: "the leader's log differs")
+    case .rejoins(let leader):
+      return Phrase("rejoin", "the cluster", because: "\(leader) sends what it has missed")
 
     case .seesRequestsFail(let reason):
       return Phrase("see", "requests to \(objects) fail", because: reason)
@@ -221,21 +237,6 @@ extension Step.RestartReason {
     case .exited(let code): "a container exited with code \(code)"
     case .killed(let reason): reason.text
     case .stopped: "a container had stopped"
-    }
-  }
-}
-
-extension Fault {
-  fileprivate var phrase: Phrase {
-    switch (target, effect) {
-    case (.host(let name), .powerOff): Phrase("cut", "the power of \(name)")
-    case (.host(let name), .shutdown): Phrase("shut", "down \(name)")
-    case (.host(let name), .cut): Phrase("cut", "\(name) off the network")
-    case (.process(let host, let name), .stop): Phrase("stop", "\(name) on \(host)")
-    case (.process(let host, let name), .pause): Phrase("pause", "\(name) on \(host)")
-    case (.link(let from, let to, _), .cut): Phrase("cut", "the link from \(from) to \(to)")
-    case (.container(let pod, _), .crash): Phrase("crash", "a container of \(pod.name)")
-    default: Phrase("cause", "a fault (\(text))")
     }
   }
 }

@@ -2,38 +2,54 @@ import Basics
 import Branching
 import Engine
 
-/// Reads steps, and tells those that are news from those that repeat a recent one.
+/// The one narrator. It reads a trace as steps, merges like steps that have one cause, and tells news
+/// from repeats.
+///
+/// A step is given out only once nothing more can join it, which is `lag` after its end. Whoever must
+/// stop at that end reads a copy of the cluster that runs ahead.
 package struct Story: Sendable {
   package struct Entry: Sendable {
+    /// It stands for all its members, and has the `id` and the time of the last.
     package let step: Step
-    /// How many like steps have come just before it. With 0, it is news.
-    package let repeats: Int
+    /// Whether it only says again what is known, as a retry does.
+    package let isRepeat: Bool
+    /// How many like steps have been told since the user last acted.
+    package internal(set) var predecessors: Int = 0
+    /// Until this time, the world shows nothing of any later step.
+    package let quietUntil: Tick
+    let members: [Step]
 
-    package init(_ step: Step, repeats: Int = 0) {
-      self.step = step
-      self.repeats = repeats
+    package init(_ step: Step) {
+      self.init(members: [step], isRepeat: false, quietUntil: step.at)
     }
 
-    package var isRepeat: Bool { repeats > 0 }
-  }
+    init(members: [Step], isRepeat: Bool, quietUntil: Tick) {
+      step = Step(merging: members)
+      self.members = members
+      self.isRepeat = isRepeat
+      self.quietUntil = quietUntil
+    }
 
-  private struct Occurrence: Sendable {
-    let at: Tick
-    let repeats: Int
-    /// The workload that it is bad news about.
-    let troubled: String?
+    /// The part of the step that the world does not show yet; nil if it shows all.
+    package func remainder(in world: World) -> Step? {
+      let revision = world.store?.revision ?? 0
+      let rest = members.filter { !$0.isShown(in: world, revision: revision) }
+      guard !rest.isEmpty else { return nil }
+      return rest.count == members.count ? step : Step(merging: rest).asRemainder()
+    }
   }
 
   /// Leaves steps out, such as those of a component that a lesson has not introduced.
   package var isTold: (@Sendable (Step) -> Bool)?
   private var reader: StepReader
-  /// The last occurrence of each form.
-  private var recent: [String: Occurrence] = [:]
+  private var merger: StepMerger = StepMerger()
+  private var repeats: Repeats = Repeats()
+  /// How many steps have been read, before any were merged.
+  package private(set) var stepsRead: Int = 0
   package private(set) var lastStepAt: Tick?
-  package private(set) var lastNewsAt: Tick?
   private var isWatching: Bool = false
 
-  private static let mostForms: Int = 400
+  package static let lag: Span = StepMerger.longestGap
   /// So many records reach back far enough to know a retry from news.
   private static let memory: UInt64 = 4_000
 
@@ -49,6 +65,12 @@ package struct Story: Sendable {
   package init(before timeline: Timeline) {
     let total = timeline.world.trace.total
     self.init(after: TraceID(total - min(total, Self.memory)))
+  }
+
+  /// The news of the timeline's recent past, up to its present.
+  package static func recentNews(in timeline: Timeline) -> [Entry] {
+    var story = Story(before: timeline)
+    return (story.read(timeline) + story.finish()).filter { !$0.isRepeat }
   }
 
   /// The last record that has been read.
@@ -69,36 +91,45 @@ package struct Story: Sendable {
     return entries
   }
 
-  /// Reads the new records.
+  /// Reads the new records, and returns the steps that are complete, in the order of their ends.
   @discardableResult
   package mutating func read(_ timeline: Timeline) -> [Entry] {
-    guard reader.isBehind(timeline.world.trace.total) else { return [] }
-    let steps = reader.read(timeline.world, inputs: timeline.inputs[..<timeline.seen])
-    return (isTold.map { steps.filter($0) } ?? steps).map { add($0) }
+    var complete: [Entry] = []
+    if reader.isBehind(timeline.world.trace.total) {
+      let goesByWording = timeline.world.isPlanted(.repeatsGoByWording)
+      for step in reader.read(timeline.world, inputs: timeline.inputs[..<timeline.seen]) {
+        complete += merger.takeComplete(at: step.at)
+        let isRepeat = repeats.note(step) || goesByWording && step.kind.isCreation
+        merger.add(step, isRepeat: isRepeat)
+        stepsRead += 1
+        lastStepAt = step.at
+      }
+    }
+    return told(complete + merger.takeComplete(at: timeline.now))
   }
 
-  private mutating func add(_ step: Step) -> Entry {
-    // What the user does starts a new story, even if it is like the last one.
-    let followsPause = lastNewsAt.map { step.at - $0 > .seconds(1) } ?? true
-    let isNewStory = step.actor == .user && !step.isTrouble && followsPause
-    if isNewStory || recent.count > Self.mostForms { recent = [:] }
-    if case .reportsReady = step.kind, let workload = step.workloads.first {
-      // After good news, the same bad news is news again.
-      recent = recent.filter { $0.value.troubled != workload }
+  /// Returns the steps that are still open, as they stand.
+  package mutating func finish() -> [Entry] { told(merger.takeComplete(at: .distantFuture)) }
+
+  /// Keeps a step that has been told ahead of this reader from being given out again, or growing.
+  package mutating func forget(_ entry: Entry) {
+    if merger.remove(entry.step) { _ = told([entry]) }
+  }
+
+  private mutating func told(_ entries: [Entry]) -> [Entry] {
+    entries.filter { isTold?($0.step) ?? true }.map { entry in
+      var counted = entry
+      counted.predecessors = repeats.count(entry.step)
+      return counted
     }
-    let last = recent[step.form].flatMap { step.at - $0.at < step.window ? $0 : nil }
-    let repeats = last.map { $0.repeats + 1 } ?? 0
-    let isAboutPods = step.isTrouble && step.actor != .callers
-    recent[step.form] = Occurrence(
-      at: step.at, repeats: repeats, troubled: isAboutPods ? step.workloads.first : nil)
-    lastStepAt = step.at
-    if repeats == 0 { lastNewsAt = step.at }
-    return Entry(step, repeats: repeats)
   }
 }
 
 extension Step {
-  /// A like step within this time is a repeat. Retries go on for as long as the trouble lasts, at
-  /// growing intervals.
-  var window: Span { isTrouble || actor == .callers ? .minutes(6) : .seconds(12) }
+  /// etcd applies a write a moment before the trace records it.
+  fileprivate func isShown(in world: World, revision stored: Int64) -> Bool {
+    let isRecorded = id.rawValue <= world.trace.total && at <= world.now
+    let isApplied = revision.map { $0 <= stored && at - world.now < .seconds(1) } ?? false
+    return isRecorded || isApplied
+  }
 }

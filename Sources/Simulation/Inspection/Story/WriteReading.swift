@@ -39,9 +39,10 @@ extension RecordReading {
 
   /// The line that the user typed, if one command made the request.
   private func command(of client: Client) -> String? {
-    let (recentInputs, longestLine) = (200, 70)
+    let longestLine = 70
     guard let request = client.request,
-      let words = inputs.suffix(recentInputs).last(where: { $0.record == request })?.command?.words
+      let words = inputs.suffix(Self.recentInputs).last(where: { $0.record == request })?.command?
+        .words
     else { return nil }
     let line = words.joined(separator: " ")
     return line.count > longestLine ? words.prefix(4).joined(separator: " ") + " …" : line
@@ -174,7 +175,8 @@ extension RecordReading {
     guard event.type == "Warning", !toldOtherwise.contains(event.reason), !key.isSystemComponent,
       involved.kind != "Node"
     else { return nil }
-    var targets: [Step.Target] = []
+    let kind = world.kindsInUse.first { $0.kind == involved.kind }
+    var targets = [Step.Target(ObjectReference(kind ?? .event, key))]
     if involved.kind == "Pod" {
       guard let pod = world.object(.pod, key), pod.metadata.deletionTimestamp == nil else {
         return nil
@@ -182,13 +184,13 @@ extension RecordReading {
       targets = [world.target(pod.reference)]
     }
     let message = String(event.message.prefix { $0 != "\n" }).clipped(to: longestMessage)
-    if event.reason == "Unhealthy", !targets.isEmpty {
+    if event.reason == "Unhealthy", involved.kind == "Pod" {
       let (probe, output) = Complaint.probeFailure(in: message)
       return Draft(.seesProbeFail(probe: probe, output: output), about: targets)
     }
-    let phrase = Phrase("report", "\(event.reason) for \(key.name)", because: message)
-    let topic = "\(targets.first?.workload ?? key.name) \(event.reason)"
-    return Draft(.other(phrase, topic: topic, isTrouble: true), about: targets)
+    // The rejection is a step of its own.
+    guard !Complaint.isRejection(event.reason) else { return nil }
+    return Draft(.warns(reason: event.reason, message: message), about: targets)
   }
 
   private func draft(from old: Pod, to new: Pod) -> Draft? {
@@ -225,7 +227,7 @@ extension RecordReading {
       nil
     case "ErrImagePull": .failsToPull(image: pod.unpulledImage ?? "the image")
     case "CrashLoopBackOff": .delaysRestart
-    default: .failsToStart(status: status)
+    default: Complaint.isRejection(status) ? nil : .failsToStart(status: status)
     }
   }
 

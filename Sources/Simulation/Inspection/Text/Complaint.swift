@@ -51,8 +51,59 @@ package enum Complaint: Equatable {
     case .quota(let name, _)?: "the quota \(name) refuses new pods"
     case .noServiceAccount(let name)?: "the ServiceAccount \(name) does not exist"
     case .noPriorityClass(let name)?: "the PriorityClass \(name) does not exist"
-    default: error.split(separator: " is forbidden: ").last.map(String.init) ?? error
+    default: plainRefusal(in: error)
     }
+  }
+
+  private static func plainRefusal(in error: String) -> String {
+    let meanings: KeyValuePairs<String, String> = [
+      "violates PodSecurity": "its pods break the namespace's security level",
+      "usage per ": "its pods break the namespace's LimitRange",
+      "is being terminated": "its namespace is being deleted",
+      " cannot ": "no rule allows its request", " is invalid": "its request is invalid",
+      "is forbidden": "the API server refuses its request",
+    ]
+    return meanings.first { error.contains($0.key) }?.value ?? "its request fails"
+  }
+
+  /// Whether a pod's status, or an Event's reason, means that a kubelet has turned the pod away.
+  package static func isRejection(_ reason: String) -> Bool {
+    reason.hasPrefix("OutOf") || ["NodeAffinity", "NodePorts", "TaintToleration"].contains(reason)
+  }
+
+  /// Why a kubelet has turned a pod away, as a short clause.
+  static func reason(forRejection message: String) -> String {
+    let meanings: KeyValuePairs<String, String> = [
+      "NodeAffinity": "the node lacks the labels that it asks for",
+      "enough resource": "the node is too full", "NodePorts": "its port is taken on the node",
+    ]
+    return meanings.first { message.contains($0.key) }?.value ?? "the node cannot run it"
+  }
+
+  /// An error without the part that names the refused object.
+  static func withoutPreamble(_ error: String) -> String {
+    error.split(separator: " is forbidden: ").last.map(String.init) ?? error
+  }
+
+  /// Why a process has ended, as a short clause; nil if only its own message can say.
+  static func reason(forExit error: String) -> String? {
+    let meanings: KeyValuePairs<String, String> = [
+      "PostStartHook": "it cannot reach etcd", "context deadline exceeded": "it cannot reach etcd",
+      "leaderelection lost": "it has lost its Lease", "no space left": "its disk is full",
+      "WAL": "it cannot use its log", "unknown flag": "it has an unknown flag",
+      "no such file": "a file is missing", "permanently removed": "it is no longer a member",
+    ]
+    return meanings.first { error.contains($0.key) }?.value
+  }
+
+  /// What an HTTP status means, as a short clause.
+  static func meaning(ofCode code: Int) -> String? {
+    let meanings = [
+      400: "the request is malformed", 401: "it does not know you", 403: "that is not allowed",
+      404: "there is no such object", 409: "it clashes with what is stored",
+      422: "the object is invalid", 429: "it has too many requests", 504: "etcd does not answer",
+    ]
+    return meanings[code]
   }
 
   /// The parts of an Event's message such as `Liveness probe failed: connection refused`.

@@ -1,0 +1,103 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+
+/// Moves the clock at the guided pace, and stops it at the end of each step.
+extension ClusterSession {
+  /// A command gets its answer within this time of its write.
+  private static let answerTime: TimeSpan = .milliseconds(20)
+
+  mutating func toggleGuidedPace() {
+    guidedPace = guidedPace == nil ? GuidedPace(timeline) : nil
+    say(
+      guidedPace == nil
+        ? "speed \(speed.text); press a for the guided pace"
+        : "guided pace: one decision at a time, and waits run quickly; press a to stop")
+  }
+
+  mutating func changePace(by change: Int) {
+    guard guidedPace != nil else { return setSpeed(change > 0 ? speed.faster : speed.slower) }
+    guidedPace?.changePace(by: change)
+    say((guidedPace?.paceText ?? "normal pace") + "; press a for a steady speed")
+  }
+
+  mutating func runGuided(_ elapsed: UInt64, _ hasTime: () -> Bool) {
+    let allowance = guidedAllowance(after: elapsed, hasTime)
+    let end = clampedToGuideWait(timeline.now + allowance)
+    fellShort = false
+    guard end > timeline.now else { return }
+    advanceToStep(by: end, hasTime)
+    _ = pausesForGuide()
+  }
+
+  /// Lets real time pass, and shows a step that is due. Returns how much virtual time may pass.
+  mutating func guidedAllowance(after elapsed: UInt64, _ hasTime: () -> Bool) -> TimeSpan {
+    guidedPace?.follow(timeline)
+    findEndedSteps(while: hasTime)
+    if guidedPace?.wait(elapsed, in: timeline.world) == true {
+      guidedPace?.showNext()
+      completeFrame()
+    }
+    let isEarlier = command.map { $0.isAwaited && guidedPace?.lit?.at ?? .zero <= $0.startedAt }
+    let isAwaited = isEarlier == true || isClientWaiting || isShellWaiting
+    return guidedPace?.allowance(after: elapsed, at: timeline.now, isAwaited: isAwaited) ?? .zero
+  }
+
+  /// Delivers one event at a time, to stop exactly where the next step ends, and shows that step.
+  mutating func advanceToStep(by limit: Tick, _ hasTime: () -> Bool) {
+    // A recovery leaves no record at which to stop.
+    let announced = outlook.entry.map(\.step.at).flatMap { $0 > timeline.now ? $0 : nil }
+    let end = min(limit, announced ?? limit)
+    let deliveriesAtOnce = 64
+    var goesOn = true
+    repeat {
+      for _ in 0..<deliveriesAtOnce where goesOn {
+        goesOn = mayDeliver && deliverEvent(through: end)
+        guard guidedPace?.notice(timeline) == true else { continue }
+        findEndedSteps(while: hasTime)
+        if guidedPace?.isHolding == true { goesOn = false }
+      }
+    } while goesOn && hasTime()
+    guard guidedPace?.wait(0, in: timeline.world) == true else { return }
+    guidedPace?.showNext()
+    completeFrame()
+  }
+
+  /// Returns false if there was none before `end`. A scene's script acts between the deliveries.
+  @discardableResult
+  mutating func deliverEvent(through end: Tick) -> Bool {
+    defer { pump() }
+    guard !isPlayingScene else {
+      return lessonPlayback?.player.step(on: &timeline, through: end) == true && isPlayingScene
+    }
+    let isDelivery = timeline.step(through: end)
+    if !isDelivery { timeline.advance(to: end) }
+    return isDelivery
+  }
+
+  /// A scene's script neither acts nor ends while a step is held.
+  private var mayDeliver: Bool {
+    !isPlayingScene || guidedPace?.isHolding != true || lesson?.isWaiting == true
+  }
+
+  /// Lets the writes that belong to the lit step arrive, and nothing of a later step. What has come
+  /// in the same instant is told with it.
+  mutating func completeFrame() {
+    repeat {
+      // An election's messages are seen in flight.
+      guard let pace = guidedPace, let step = pace.lit, !step.isElection else { continue }
+      while pace.quietUntil > timeline.now, deliverQuietly(through: pace.quietUntil) {}
+      while step.actor == .user, command?.isAwaited == true, guidedPace?.isUndecided == false,
+        deliverQuietly(through: step.at + Self.answerTime)
+      {}
+      findEndedSteps { true }
+    } while guidedPace?.showSimultaneous() == true
+  }
+
+  private mutating func deliverQuietly(through end: Tick) -> Bool {
+    guard end >= timeline.now, mayDeliver else { return false }
+    defer { guidedPace?.notice(timeline) }
+    return deliverEvent(through: end)
+  }
+}

@@ -1,0 +1,59 @@
+import Basics
+import Branching
+import Engine
+import Explain
+import Inspection
+
+/// The end of a trouble that no component takes a step for, as when DNS answers again.
+struct Recovery {
+  private let trouble: Trouble
+  private let start: Timeline
+
+  /// Nil unless the main trouble of one timeline is gone in a later state of it.
+  init?(from start: Timeline, to end: Timeline) {
+    guard let trouble = Self.health(of: start).main, !Self.has(trouble, end) else { return nil }
+    self.trouble = trouble
+    self.start = start
+  }
+
+  /// Finds the first whole second without the trouble.
+  func step(before end: Tick) -> Step {
+    var before = start
+    var stride = TimeSpan.seconds(1)
+    var isNarrowing = false
+    while true {
+      var probe = before
+      probe.advance(to: .zero + .seconds((before.now + stride - .zero).wholeSeconds))
+      if Self.has(trouble, probe), probe.now < end {
+        before = probe
+        if !isNarrowing { stride = stride + stride }
+      } else if stride > .seconds(1) {
+        stride = stride / 2
+        isNarrowing = true
+      } else {
+        return step(in: probe)
+      }
+    }
+  }
+
+  private func step(in timeline: Timeline) -> Step {
+    let isDNS = trouble == .lookupsFail || trouble == .noDNS
+    var phrase = Phrase("get", "over one problem by itself (\(trouble.brief))")
+    if Self.health(of: timeline).isWell { phrase = Phrase("recover", "by itself") }
+    if isDNS { phrase = Phrase("answer", "all lookups again") }
+    return Step(
+      .other(phrase, topic: trouble.brief, isTrouble: false), by: isDNS ? .dns : .cluster,
+      record: TraceID(timeline.world.trace.total), at: timeline.now)
+  }
+
+  private static func has(_ trouble: Trouble, _ timeline: Timeline) -> Bool {
+    let health = health(of: timeline)
+    return (health.outstanding + health.lasting).contains { $0.isLike(trouble) }
+  }
+
+  private static func health(of timeline: Timeline) -> ClusterHealth {
+    var health = ClusterHealth()
+    health.update(timeline.world, timeline.world.observe())
+    return health
+  }
+}

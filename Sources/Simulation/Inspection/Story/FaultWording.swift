@@ -1,0 +1,45 @@
+import Engine
+
+// What the user has broken or repaired, as a step's words.
+extension Fault {
+  var phrase: Phrase {
+    switch (target, effect) {
+    case (.host(let name), .powerOff), (.zone(let name), .powerOff):
+      Phrase("cut", "the power of \(name)")
+    case (.host(let name), .shutdown): Phrase("shut", "down \(name)")
+    case (.host(let name), .cut), (.zone(let name), .cut): Phrase("cut", "\(name) off the network")
+    case (.host(let name), .pressure(let resource)):
+      Phrase("make", "\(name) run out of \(resource.noun)")
+    case (.cloud(let name), .powerOff): Phrase("terminate", "the cloud's instance \(name)")
+    case (.process, .stop), (.process, .terminate): Phrase("stop", target.noun)
+    case (.process, .pause): Phrase("pause", target.noun)
+    case (.link(let from, let to, _), .cut): Phrase("cut", "the link from \(from) to \(to)")
+    case (.container(let pod, _), .crash): Phrase("crash", "a container of \(pod.name)")
+    case (.container(let pod, _), .oomKill):
+      Phrase("make", "a container of \(pod.name) run out of memory")
+    case (.disk, .full): Phrase("fill", target.noun)
+    case (.disk, .slow), (.link, .delay): Phrase("slow", "down \(target.noun)", because: outcome)
+    default: Phrase("disrupt", target.noun, because: outcome)
+    }
+  }
+
+  /// Its description, without naming the target again.
+  private var outcome: String {
+    let rest = text.trimmingPrefix(target.noun)
+    guard rest.count < text.count else { return text }
+    return rest.hasPrefix(": ") ? String(rest.dropFirst(2)) : "it" + rest
+  }
+
+  /// The words for ending it.
+  var repair: Phrase {
+    switch (target, effect) {
+    case (.host(let name), .powerOff), (.host(let name), .shutdown), (.zone(let name), .powerOff):
+      Phrase("power", "on \(name)")
+    case (.host(let name), .cut), (.zone(let name), .cut): Phrase("reconnect", name)
+    case (.link(let from, let to, _), _): Phrase("repair", "the link from \(from) to \(to)")
+    case (.process, .stop), (.process, .terminate): Phrase("start", target.noun)
+    case (.process, .pause): Phrase("resume", target.noun)
+    default: Phrase("repair", target.noun)
+    }
+  }
+}

@@ -1,0 +1,35 @@
+/// The words for a Warning Event. Its own message is only a detail.
+struct WarningWording {
+  /// The Event's reason, such as `FailedMount`.
+  let reason: String
+  let message: String
+
+  func phrase(about object: String) -> Phrase {
+    var phrase =
+      switch reason {
+      case "FailedMount": Phrase("fail", "to mount a volume for \(object)")
+      case "FailedAttachVolume": Phrase("fail", "to attach a volume for \(object)")
+      case "FailedBinding": Phrase("find", "no volume for \(object)")
+      case "ProvisioningFailed": Phrase("fail", "to get a volume for \(object)")
+      case "FailedPostStartHook": Phrase("see", "the postStart hook of \(object) fail")
+      case "FailedPreStopHook": Phrase("see", "the preStop hook of \(object) fail")
+      case "FailedCreatePodSandBox", "NetworkNotReady":
+        Phrase("fail", "to set up the network of \(object)")
+      case "FailedGetResourceMetric", "FailedComputeMetricsReplicas":
+        Phrase("fail", "to read the metrics of \(object)")
+      case "SyncLoadBalancerFailed", "UpdateLoadBalancerFailed":
+        Phrase("fail", "to set up the load balancer of \(object)")
+      case "Evicted": Phrase("evict", object, because: evictionReason)
+      case "BackoffLimitExceeded":
+        Phrase("give", "up on \(object)", because: "too many pods failed")
+      case "DeadlineExceeded": Phrase("give", "up on \(object)", because: "its time has run out")
+      default: Phrase("report", "a problem with \(object) (\(reason))")
+      }
+    phrase.detail = message
+    return phrase
+  }
+
+  private var evictionReason: String {
+    Complaint(message) == .limitExceeded ? "it has exceeded its limit" : "the node is running short"
+  }
+}

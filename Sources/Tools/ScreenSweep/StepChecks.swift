@@ -1,0 +1,59 @@
+import Basics
+import Dashboard
+import Engine
+import Inspection
+import KubeAPI
+
+// Checks that each frame shows one moment, and that the story keeps to its pods.
+extension Sweep {
+  private static let mostSteps: Int = 24
+
+  /// Goes through the situation with `N`, on a copy of the dashboard.
+  mutating func checkSteps(width: Int, height: Int, until end: Tick) {
+    var other = loop
+    var known = Set(world.objects(.pod).map(\.key))
+    var last: Step?
+    for _ in 0..<Self.mostSteps where other.state.session.timeline.now < end {
+      other.press("N")
+      while other.state.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
+      guard let pace = other.state.session.guidedPace, let step = pace.step, step != last else {
+        return
+      }
+      last = step
+      other.look()
+      let frame = other.draw(width: width, height: height)
+      let pods = other.state.observation.pods
+      if step.isShown(ofPods: pods).contains(false), pace.alongside.isEmpty {
+        report(.lastNotShown, "\"\(step.caption.text)\"", frame)
+      }
+      if let next = frame.next?.step, next.isShown(ofPods: pods).contains(true) {
+        report(.nextShown, "\"\(next.caption.text)\"", frame)
+      }
+      for told in [step] + pace.alongside {
+        guard case .reportsReady = told.kind else {
+          if told.createsItsPods { known.formUnion(told.pods) }
+          continue
+        }
+        for pod in told.pods where !known.contains(pod) { report(.untoldPod, pod.name, frame) }
+      }
+    }
+  }
+}
+
+extension Step {
+  fileprivate var createsItsPods: Bool { kind.isCreation || kind == .writes(.create) }
+
+  /// For each of its pods, whether the picture has what the step does to it. It is empty for a step
+  /// that leaves no mark on a pod.
+  fileprivate func isShown(ofPods table: PodTable) -> [Bool] {
+    guard !isAttempt else { return [] }
+    let drawn = pods.map { table[$0] }
+    return switch kind {
+    case .createsPod: drawn.map { $0 != nil }
+    case .picksNode: drawn.map { $0?.node.isEmpty == false }
+    case .reportsReady: drawn.map { $0?.isReady == true }
+    case .deletesPod, .evicts: drawn.compactMap { $0?.isTerminating }
+    default: []
+    }
+  }
+}
