@@ -66,6 +66,8 @@ public struct ClusterSession: Sendable {
   /// When the setup had applied its manifests.
   var setupAppliedAt: Tick?
   var givenInputs: Int = 0
+  /// How many inputs there were when work for the user's role was last waited for.
+  var inputsBeforeWork: Int = 0
   package internal(set) var guide: Guide?
   var lessonPlayback: LessonPlayback?
   /// The answers of the lesson that was left last.
@@ -169,7 +171,7 @@ public struct ClusterSession: Sendable {
   /// next key.
   public var isBusy: Bool {
     isRunning || isBooting || seek != nil || (command?.isAwaited ?? false) || isShellWaiting
-      || lesson?.isJudging == true
+      || lesson?.isJudging == true || isPlayingTask
   }
 
   /// Whether time is paused or slower than real time, so that millisecond-scale events are visible.

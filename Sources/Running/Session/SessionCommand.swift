@@ -23,8 +23,6 @@ package enum SessionCommand: Sendable {
   case nextReconcile
   /// The step that NEXT names.
   case nextStep
-  /// At the guided pace, the same. At a steady speed, the next change that a table shows.
-  case nextMoment
   case rewind(Basics.Span)
   case forward(Basics.Span)
   case jump(Tick)
@@ -42,7 +40,9 @@ package enum SessionCommand: Sendable {
   // The cluster
   case apply(Input, notice: String)
   /// Does one piece of a component's work.
-  case makeMove(Move)
+  case makeMove(Move, isMistake: Bool)
+  /// Goes back to just before the input with this index.
+  case takeBack(input: Int)
   case doScenarioStep
   case lesson(LessonAction)
   case drill(DrillAction)
@@ -76,7 +76,7 @@ extension ClusterSession {
     }
     switch request {
     case .nextWrite where isSearching, .nextReconcile where isSearching,
-      .nextMoment where isSearching, .nextStep where isSearching:
+      .nextStep where isSearching:
       break
     case .toggleRun: toggleRun()
     case .pause: pause()
@@ -90,8 +90,6 @@ extension ClusterSession {
     case .finishSetup: finishSetup()
     case .nextStep where isPlayingScene && guidedPace != nil: seekSceneStep()
     case .nextStep: startSeek(.outlook)
-    case .nextMoment where guidedPace != nil: perform(.nextStep)
-    case .nextMoment: startSeek(.moment(NotableState(timeline.world), Search(from: self)))
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))
     case .jump(let tick): jump(to: tick)
@@ -108,7 +106,8 @@ extension ClusterSession {
       say("The topology of a lesson's cluster is fixed", .warn)
     case .changeTopology(let name): changeTopology(name)
     case .apply(let input, let notice): give(input, said: notice)
-    case .makeMove(let move): make(move)
+    case .makeMove(let move, let isMistake): make(move, isMistake: isMistake)
+    case .takeBack(let input): takeBack(input: input)
     case .doScenarioStep: doStep()
     case .run(let line):
       lastLine = line

@@ -104,14 +104,15 @@ struct ApplicationTests {
     desk.settle()
     desk.command("request")
     var screens: [String] = []
-    while desk.state.nextRequestStepAt != nil, screens.count < 100 {
+    while desk.state.isPlayingSlowMotion, screens.count < 100 {
       screens.append(desk.text)
       desk.sleep(microseconds: 2_000_000)
       desk.frame()
     }
-    let appended = screens.first { $0.contains("starts to replicate") } ?? ""
+    let appended = screens.first { $0.contains("adds it to its log") } ?? ""
     #expect(appended.contains("Raft log") && appended.contains(/\[ *\d+ *\]/), "\(appended)")
-    #expect(screens.first?.contains("kubectl sends POST") == true, "\(screens.first ?? "")")
+    #expect(
+      screens.first?.contains("kubectl makes a REST call: POST") == true, "\(screens.first ?? "")")
   }
 
   /// The real seconds for which the guided pace plays until the cluster has converged.

@@ -1,6 +1,7 @@
 import Engine
 import FileAccess
 import Foundation
+import Inspection
 import TerminalCore
 import Testing
 import Themes
@@ -71,6 +72,7 @@ struct Desk {
   var state: AppState { loop.state }
   /// Virtual time.
   var microseconds: UInt64 { state.timeline.now.microseconds }
+  var hops: [SlowMotion.Hop] { state[SlowMotionScreen.self].stills.map(\.hop) }
   var text: String { last.buffer.plainText() }
   var lines: [String] {
     text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)

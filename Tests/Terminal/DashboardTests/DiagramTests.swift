@@ -28,7 +28,7 @@ struct DiagramTests {
     desk.press("up right f")
     #expect(desk.card(of: "master-2").contains("was the etcd leader"), "\(desk.text)")
     #expect(desk.style(of: "was the etcd leader")?.background == ground(.cardOff, desk))
-    desk.step(until: "asks for pre-votes")
+    desk.step(until: "asks who would vote")
     let raft = desk.lines.first { $0.contains(" Raft ") } ?? ""
     #expect(raft.contains("would you vote?") && !raft.contains("✗"), "\(desk.text)")
     #expect(desk.style(of: "etcd asks for votes")?.background == ground(.boxActor, desk))
@@ -62,7 +62,7 @@ struct DiagramTests {
     for machine in ["master-1", "worker-1"] {
       #expect(desk.card(of: machine).contains("CUT OFF"), "\(desk.text)")
     }
-    #expect(!desk.card(of: "worker-2").contains("CUT") && desk.text.contains("2 cut off"))
+    #expect(!desk.card(of: "worker-2").contains("CUT") && desk.text.contains("2 of 6 are cut off"))
     #expect(desk.present.contains("The zone zone-1 is cut off."), "\(desk.text)")
   }
 

@@ -77,7 +77,8 @@ import Testing
     }
     #expect(desk.text.contains("The drill has ended. Text ignored."))
     desk.press("esc")
-    #expect(desk.state.typingGuard == nil && desk.text.contains("no faults"))
+    #expect(
+      !desk.state.modes.typingGuard.isActive(in: desk.state) && desk.text.contains("no faults"))
   }
 
   @Test func aRepairLeadsToTheDebriefAndItsReplay() throws {

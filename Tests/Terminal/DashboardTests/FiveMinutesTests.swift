@@ -47,7 +47,7 @@ struct FiveMinutesTests {
           desk.frame()
           seen += desk.text.lowercased()
           let isPlaying = desk.state.isRunning && !desk.state.snapshot.health.isConverged
-          if round > 8, !isPlaying, desk.state.seek == nil, desk.state.nextRequestStepAt == nil {
+          if round > 8, !isPlaying, desk.state.seek == nil, !desk.state.isPlayingSlowMotion {
             break
           }
         }

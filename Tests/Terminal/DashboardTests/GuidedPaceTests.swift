@@ -11,11 +11,11 @@ import Testing
 struct GuidedPaceTests {
   @Test func aPlainStartShowsTheDemoBeingDeployedUntilAKeyIsPressed() {
     var desk = Desk(opening: (80, 24))
-    #expect(desk.state.observation.pods.userCount == 0 && desk.text.contains("GUIDED"))
+    #expect(desk.state.observation.pods.readyCount == 0 && desk.text.contains("GUIDED"))
     desk.watch(seconds: 2)
     #expect(desk.text.contains("The Deployment controller creates"))
     var captions: [String] = []
-    while captions.count < 20, !desk.caption.contains("for a pod of web") {
+    while captions.count < 20, !desk.caption.contains("The scheduler picks") {
       desk.watch(seconds: 1)
       captions.append(desk.caption)
     }
@@ -31,7 +31,7 @@ struct GuidedPaceTests {
       desk.text.contains("marked Ready") && !desk.text.contains("requests 100%"), "\(desk.text)")
     let captions = desk.step(until: "ready: all containers run")
     let order = [
-      "requests to cache fail", "no heartbeat came", "out of the Service", "is tolerated for 5m",
+      "requests to cache fail", "no heartbeat came", "out of their Services", "is tolerated for 5m",
       "evicts a pod", "creates a pod", "picks worker-",
     ].map { part in captions.firstIndex { $0.contains(part) } ?? -1 }
     #expect(order == order.sorted() && !order.contains(-1), "\(captions)")
@@ -59,7 +59,7 @@ struct GuidedPaceTests {
     #expect(desk.state[OverviewScreen.self].rows?.picture.waits.count { $0.kind == .election } == 2)
     let captions = desk.step(until: "has a majority of the votes")
     #expect(
-      captions.suffix(3).map { $0.contains(/pre-votes|asks for votes|leads term/) } == [
+      captions.suffix(3).map { $0.contains(/who would vote|asks for votes|leads term/) } == [
         true, true, true,
       ], "\(captions)")
   }

@@ -115,7 +115,7 @@ struct LecturerTests {
 
   @Test(arguments: [
     ("fail node/master-3", "master-3 is powered on", "You will power on master-3."),
-    ("fail node/master-3 cut", "node/master-3 is healed", "You will heal master-3."),
+    ("fail node/master-3 cut", "node/master-3 is healed", "You will reconnect master-3."),
   ])
   func onlyAMachineThatWasOffIsPoweredOn(fault: String, notice: String, narration: String) throws {
     var desk = Desk(picture: (80, 24))
@@ -140,7 +140,7 @@ struct LecturerTests {
       scenes:
         - {title: T, \(focus)say: Look., run: [{wait: 5s}]}
       """
-    let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html
+    let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html()
     #expect(html.contains("[\"\(Glyphs.unicode.selected)\",") == isMarked)
   }
 
@@ -166,7 +166,7 @@ struct LecturerTests {
           say: "<!-- a pod"
           run: [{kubectl: "create deployment web --image=nginx"}, {wait: 5s}]
       """
-    let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html
+    let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html()
     #expect(
       html.ranges(of: "</script>").count == 2 && !html.contains("<b>") && !html.contains("<!--"))
     #expect(html.contains("The scheduler picks") && html.contains("pod: One or a few containers"))

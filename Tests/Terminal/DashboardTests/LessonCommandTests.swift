@@ -39,7 +39,10 @@ struct LessonCommandTests {
     var desk = try task()
     desk.type(":expose deployment web --port=80")
     desk.press("enter")
-    desk.watch(seconds: 2)
+    desk.watch(seconds: 1)
+    #expect(!desk.text.contains("Solved"), "\(desk.text)")
+    desk.watch(seconds: 12)
+    #expect(desk.text.contains("Solved"), "\(desk.text)")
     #expect(desk.text.contains("[x] Requests succeed") && !desk.state.isRunning, "\(desk.text)")
     #expect(!desk.text.contains("fail"), "\(desk.text)")
   }

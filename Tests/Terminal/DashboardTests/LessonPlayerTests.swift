@@ -62,7 +62,7 @@ extension Desk {
   }
 
   @Test(
-    .enabled(if: Repository.playsLongTests), arguments: lessons + [LessonLibrary.firstTour],
+    .enabled(if: Repository.playsLongTests), arguments: lessons + LessonLibrary.earlierTours,
     Repository.sweep(1...2, cutTo: 1))
   func aLessonPassesAndEveryFocusIsOnTheScreen(id: String, seed: UInt64) throws {
     var lesson = try LessonLibrary.load(id)

@@ -76,9 +76,13 @@ import Testing
     var ahead = desk
     ahead.height = Desk.withoutStory.height
     ahead.frame()
-    ahead.press("N")
-    ahead.settle()
-    #expect(ahead.text.contains("kube-apiserver on master-3 was restarted"), "\(ahead.text)")
+    var told: [String] = []
+    for _ in 0..<8 {
+      ahead.press("N")
+      ahead.settle()
+      told.append(ahead.state.notice?.text ?? "")
+    }
+    #expect(told.contains { $0.contains("load balancer stops sending") }, "\(told)")
     desk.loop.edit { state in
       state.timeline.advance(to: state.timeline.now + .seconds(20))
       state.refresh()
@@ -97,9 +101,11 @@ import Testing
     desk.height = Desk.withoutStory.height
     desk.frame()
     let now = desk.microseconds
-    desk.press("N N n N")
-    desk.settle()
-    #expect(desk.text.contains("no changes in the next 11m"), "\(desk.text)")
+    for key in ["n", "N"] {
+      desk.press(key)
+      desk.settle()
+    }
+    #expect(desk.text.contains("nothing happens in the next 15m"), "\(desk.text)")
     #expect(desk.microseconds == now && !desk.state.timeline.isInPast)
     desk.press("j f")
     #expect(desk.state.observation.faults.count == 1)
@@ -123,11 +129,14 @@ import Testing
   @Test("N says who noticed")
   func whoNoticed() {
     var desk = Desk.withoutStory
-    desk.press("j f N")
-    desk.settle()
-    let notice = desk.state.notice?.text ?? ""
-    let parts = notice.components(separatedBy: "worker-2: Ready -> NotReady (Unknown)")
-    #expect(parts.count == 2 && parts[0].contains("controller"), "\(notice)")
+    desk.press("j f")
+    var told: [String] = []
+    for _ in 0..<2 {
+      desk.press("N")
+      desk.settle()
+      told.append(desk.state.notice?.text ?? "")
+    }
+    #expect(told.contains { $0.contains("The node controller marks worker-2 NotReady") }, "\(told)")
   }
 
   @Test("N finds the next etcd leader, and no API server that waits for it a moment")
@@ -136,12 +145,12 @@ import Testing
     let leader = desk.state.observation.members.first { $0.role == .leader }?.name ?? ""
     desk.command("fail process/\(leader)/etcd")
     var told: [String] = []
-    while told.count < 4, !(told.last?.contains(" is etcd leader") ?? false) {
+    while told.count < 4, !(told.last?.contains(" leads term ") ?? false) {
       desk.press("N")
       desk.settle()
       told.append(desk.state.notice?.text ?? "")
     }
-    #expect(told.last?.contains(" is etcd leader") ?? false, "\(told)")
+    #expect(told.last?.contains(" leads term ") ?? false, "\(told)")
     #expect(!told.contains { $0.contains("0 of 3 API") || $0.contains("1 of 3 API") }, "\(told)")
   }
 
@@ -171,30 +180,18 @@ import Testing
       desk.settle()
       told.append(desk.state.notice?.text ?? "")
     }
-    #expect(told.contains { $0.contains("-> ContainerCreating") }, "\(told)")
-    #expect(
-      !told.contains { $0.contains("kube-scheduler: ") && $0.contains("-> ContainerCreating") },
-      "\(told)")
+    let readiness = told.filter { $0.contains("pods of web ready") }
+    #expect(!readiness.isEmpty && readiness.allSatisfy { $0.contains("The kubelet") }, "\(told)")
   }
 
-  @Test("etcd's first quorum is none that it has again")
-  func firstQuorum() {
-    var world = World(ClusterSpec())
-    world.powerOn()
-    let before = NotableState(world)
-    world.advance(to: world.now + .seconds(60))
-    #expect(NotableState(world).changes(since: before).first?.text == "etcd has a quorum")
-  }
-
-  @Test("a Service that loses its endpoints makes a moment")
+  @Test("a Service that loses its endpoints makes a step")
   func lostEndpoints() {
     var desk = Desk()
-    let before = NotableState(desk.state.timeline.world)
     desk.command(#"patch service web -p '{"spec":{"selector":{"app":"none"}}}'"#)
-    var world = desk.state.timeline.world
-    world.advance(to: world.now + .seconds(5))
-    let told = NotableState(world).changes(since: before).map(\.text)
-    #expect(told == ["service web has 0 ready endpoints (was 6)"])
+    var timeline = desk.state.timeline
+    timeline.advance(to: timeline.now + .seconds(5))
+    let told = Story.recentNews(in: timeline).map(\.step.caption.text)
+    #expect(told.contains { $0.contains("takes 6 pods of web out of the Service web") }, "\(told)")
   }
 
   @Test("the guided pace tells that a rollout is bad", .enabled(if: Repository.playsLongTests))

@@ -331,27 +331,6 @@ import Testing
     #expect(desk.microseconds == end)
   }
 
-  @Test("a moment tells what changed of a node, not all that it is")
-  func taintedMoments() throws {
-    var world = Desk().state.timeline.world
-    world.advance(to: world.now + .seconds(1))
-    try world.apply(.fail(Fault(.host("worker-1"))))
-    var last = NotableState(world)
-    var told: [String] = []
-    for _ in 0..<70 {
-      world.advance(to: world.now + .seconds(1))
-      let next = NotableState(world)
-      told += next.changes(since: last).map(\.text)
-      last = next
-    }
-    let loss = "worker-1: Ready -> NotReady (Unknown), tainted unreachable:NoSchedule"
-    #expect(told.contains { $0.hasPrefix(loss) }, "\(told)")
-    #expect(told.count { $0.contains("unreachable:NoExecute") } == 1, "\(told)")
-    #expect(
-      told.contains("worker-1: tainted node.cloudprovider.kubernetes.io/shutdown:NoSchedule"),
-      "\(told)")
-  }
-
   @Test("a look into the past makes no other branch")
   func readingInThePast() {
     var desk = Desk(width: 120, height: 40)

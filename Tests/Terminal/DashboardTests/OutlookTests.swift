@@ -386,9 +386,10 @@ struct OutlookTests {
     desk.command("set image deployment/web nginx=nginx:1.28")
     for _ in 0..<8 {
       let (said, step) = (desk.next, try #require(desk.nextStep))
+      let rest = try #require(desk.announcedStep)
       desk.press("N")
       desk.settle()
-      #expect(said.contains(step.futureAction(isRepeat: false)), "\(said)")
+      #expect(said.contains(rest.futureAction(isRepeat: false)), "\(said)")
       #expect(desk.text.contains(step.caption.text.prefix(100)), "\(said)\n\(desk.text)")
     }
   }
@@ -398,7 +399,7 @@ struct OutlookTests {
     desk.press("space")
     desk.type(":drain worker-2 --ignore-daemonsets")
     desk.press("enter")
-    #expect(!desk.last.isGreen && desk.next.contains("You will cordon worker-2"), "\(desk.text)")
+    #expect(!desk.last.isGreen && desk.next.contains("You will evict"), "\(desk.text)")
   }
 
   @Test func aPausedDashboardStopsLookingAhead() {

@@ -115,14 +115,14 @@ struct OverviewTests {
     desk.height = Desk.withoutStory.height
     desk.frame()
     var stops: [String] = []
-    while stops.count < 10, stops.last?.contains("converged") != true {
+    while stops.count < 20, stops.last?.contains("The scheduler picks") != true {
       desk.press("N")
       desk.settle()
       stops.append(desk.state.notice?.text ?? "")
       #expect(!desk.text.contains("✖ worker"))
     }
     for phase in [
-      "is etcd leader", "8 nodes registered", "nodes are Ready", "pods are ready", "converged",
+      "leads term", "register 8 nodes", "8 nodes Ready", "The scheduler picks",
     ] {
       #expect(stops.count { $0.contains(phase) } == 1, "\(stops)")
     }

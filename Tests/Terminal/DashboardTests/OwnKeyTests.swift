@@ -21,6 +21,48 @@ struct OwnKeyTests {
     #expect(desk.text.contains("What do you want to do"), "\(desk.text)")
   }
 
+  private static let modes: [String: @Sendable (inout Desk) throws -> Void] = [
+    "question": { $0.command("lesson L01") },
+    "task": { $0.command("lesson L27") },
+    "role": { $0.press("O s") },
+    "quiz": {
+      $0.command("create deployment shop --image=nginx")
+      $0.press("esc Q")
+    },
+    "drill": { desk in
+      let drills = try DrillLibrary().drills.filter { $0.id == "network-1" }
+      let player = try DrillPlayer(drills, seed: 5, examSeconds: nil)
+      desk.loop.edit { $0.updateSession { $0.play(player) } }
+    },
+    // While a shell has the focus, keys are its text, as in any terminal.
+    "shell": {
+      $0.command("exec -it deploy/web -- sh")
+      $0.loop.edit { $0.modes.shell.isFocused = false }
+    },
+  ]
+
+  @Test(arguments: modes.keys.sorted()) func everyFreeKeyWorksOrIsReported(mode: String) throws {
+    var start = Desk(picture: (110, 30))
+    try Self.modes[mode]?(&start)
+    start.settle()
+    try #require(!start.state.modes.stack(in: start.state).isEmpty, "\(start.text)")
+    let characters = (UInt8(ascii: "!")...UInt8(ascii: "~")).map { String(Unicode.Scalar($0)) }
+    let names = characters + "abefgknoprtuvwxy".map { "ctrl-\($0)" } + (1...12).map { "f\($0)" }
+    let taken = Set(start.state.keys.entries.flatMap(\.keys))
+    let free = names.filter { Key(name: $0).map { !taken.contains($0) } == true }
+    #expect(free.count > 20)
+    for name in free {
+      let text = "keys: {theme: '\(name.replacing("'", with: "''"))'}"
+      let table = try Configuration.read(Array(text.utf8), file: "config.yaml", themes: []).keys
+      var desk = start
+      desk.loop.edit { $0.keys = table }
+      desk.frame()
+      if desk.state.notice?.text.contains("binds \(name), which is reserved") == true { continue }
+      desk.press(name)
+      #expect(desk.state.themeName != start.state.themeName, "\(name) is lost")
+    }
+  }
+
   @Test func theNotesOpenWithoutTheirKey() throws {
     var desk = try desk(keys: "palette: ctrl-n")
     desk.command("lesson tour")

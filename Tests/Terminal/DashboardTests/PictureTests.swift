@@ -48,7 +48,7 @@ struct PictureTests {
     }
     #expect(captions.contains { $0.contains("v1 wants 5") }, "\(captions)")
     #expect(captions.contains { $0.contains("no container runs any more") }, "\(captions)")
-    #expect(isOver() && !desk.text.contains("web v1"))
+    #expect(isOver() && !desk.text.contains("web v1"), "\(captions)\n\(desk.text)")
   }
 
   @Test func refusedRequestsAreExplainedWhenNothingIsBroken() {

@@ -77,18 +77,19 @@ import Testing
     }
   }
 
-  @Test("a request plays on the map, and its table is one key away")
+  @Test("a request plays on the picture, and its table is one key away")
   func request() throws {
     var desk = pictured()
     desk.command("scale deploy web --replicas=7")
     desk.press("esc .")
     desk.settle()
     desk.command("request")
-    let steps = try #require(desk.state[TraceScreen.self].rows?.request).steps
-    #expect(steps.contains { $0.stage == .read })
-    for step in steps {
+    #expect(desk.hops.contains { $0.stage == .read })
+    for hop in desk.hops {
+      let words = hop.sentences.map { $0.prefix(30) }
       #expect(
-        desk.text.contains("load balancer") && desk.text.contains(step.summary), "\(step.summary)")
+        desk.text.contains("load balancer") && words.contains(where: desk.text.contains),
+        "\(desk.text)")
       desk.press("j")
     }
     desk.press("v")

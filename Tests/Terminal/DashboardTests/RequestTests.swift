@@ -5,23 +5,25 @@ import Testing
 @testable import Dashboard
 
 @Suite struct RequestTests {
-  private func steps(of command: String, _ desk: inout Desk) throws -> [RequestSteps.Step] {
+  private func steps(of command: String, _ desk: inout Desk) throws -> [SlowMotion.Hop] {
     desk.command(command)
     desk.press("esc .")
     desk.settle()
     desk.command("request")
-    return try #require(desk.state[TraceScreen.self].rows?.request).steps
+    try #require(desk.state.screen == .slowMotion, "\(desk.text)")
+    return desk.hops
   }
 
   @Test("a new pod passes every stage, with the revision that it really got")
   func create() throws {
     var desk = Desk()
     let steps = try steps(of: "run solo --image=nginx", &desk)
-    let firsts = RequestSteps.Stage.allCases.dropLast().compactMap { stage in
-      steps.firstIndex { $0.stage == stage }
-    }
-    let isForwarded = steps.contains { $0.stage == .forwarding }
-    #expect(firsts.count == (isForwarded ? 10 : 9) && firsts == firsts.sorted())
+    let stages: [SlowMotion.Stage] = [
+      .client, .balancer, .authentication, .authorization, .admission, .validation, .leader,
+      .followers, .commit, .response, .watchers,
+    ]
+    let firsts = stages.compactMap { stage in steps.firstIndex { $0.stage == stage } }
+    #expect(firsts.count == stages.count && firsts == firsts.sorted())
     let world = desk.state.timeline.world
     let revision = try #require(
       desk.state.history(ofKey: "/registry/pods/default/solo")?.revisions.last
@@ -32,22 +34,47 @@ import Testing
     desk.press("j j")
     expectGolden(desk.text, "request-80x24")
     desk.press("esc")
-    #expect(desk.state[TraceScreen.self].rows?.trace != nil)
-    desk.press("enter")
-    #expect(desk.text.contains("step 1 of \(steps.count)"))
-    desk.press("<")
-    #expect(desk.state[TraceScreen.self].rows?.trace != nil)
+    #expect(desk.state.screen == .overview)
+  }
+
+  @Test("any step opens, and goes both ways")
+  func aStepOpens() throws {
+    var desk = Desk(picture: (80, 24))
+    desk.command("scale deploy web --replicas=7")
+    desk.press("esc")
+    for _ in 0..<6 where !desk.text.contains("LAST  The scheduler picks") {
+      desk.press("N")
+      desk.settle()
+    }
+    let time = desk.microseconds
+    #expect(desk.lines.last?.contains("V Slow-mo") == true, "\(desk.text)")
+    desk.press("V right right left")
+    #expect(desk.hops.first?.summary.hasSuffix("/binding") == true, "\(desk.text)")
+    #expect(desk.text.contains("step 2 of \(desk.hops.count)"), "\(desk.text)")
+    desk.press("esc")
+    #expect(desk.microseconds == time && desk.text.contains("LAST  The scheduler picks"))
+  }
+
+  @Test("a pod's write is traced from the pod, with its token")
+  func fromAPod() throws {
+    var desk = Desk()
+    desk.command("run app --image=bitnami/kubectl --command -- sleep infinity")
+    desk.command("goto +20s")
+    let steps = try steps(of: "exec app -- kubectl create configmap a", &desk)
+    #expect(steps[0].sentences[0].hasPrefix("kubectl in the pod app"))
+    #expect(steps.contains { $0.summary == "the user is system:serviceaccount:default:default" })
+    #expect(steps.first(where: \.isFailure)?.stage == .authorization)
   }
 
   @Test(
     "a refused request ends at the stage that refused it",
     arguments: [
-      ("run Bad_Name --image=nginx", RequestSteps.Stage.validation),
+      ("run Bad_Name --image=nginx", SlowMotion.Stage.validation),
       ("run solo --image=nginx -n missing", .admission),
       ("run solo --image=nginx --as jane", .authorization),
       ("create namespace default", .commit),
     ])
-  func refusal(command: String, stage: RequestSteps.Stage) throws {
+  func refusal(command: String, stage: SlowMotion.Stage) throws {
     var desk = Desk()
     let steps = try steps(of: command, &desk)
     #expect(steps.filter(\.isFailure).map(\.stage) == [stage, .response])

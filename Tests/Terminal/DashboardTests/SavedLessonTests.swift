@@ -39,7 +39,7 @@ struct SavedLessonTests {
     var desk = desk(taking: "s")
     desk.command("run solo --image=nginx")
     desk.pass(.seconds(3))
-    desk.press("right right right enter")
+    desk.press("right enter")
     desk.pass(.seconds(5))
     #expect(node(of: "solo", in: desk.state.timeline.world) == "worker-1")
     #expect(try node(of: "solo", in: end(of: desk)) == "worker-1")

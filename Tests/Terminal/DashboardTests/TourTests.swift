@@ -32,9 +32,9 @@ import Testing
       ("etcd", [["etcd", "│"], ["etcd is stopped", "API server not ready"]]),
       ("The scheduler", [["waiting for a node"], ["tainted", "wrong labels"]]),
       ("The worker dies again", [["♥"], ["NotReady"], ["want 4, ready 4"]]),
-      ("A Service", [["proxy"], ["3 endpoints", "─▶ ■ web-"]]),
+      ("A Service", [["Deployment"], ["3 endpoints", "─▶ ■ web-"]]),
       ("Reaching it from outside", [["0 load balancers"], ["1 load balancer"]]),
-      ("Three copies must agree", [["Raft", "leader", "follower"], ["OFF", "leader"]]),
+      ("An election", [["Raft", "LEADER", "follower"], ["OFF", "LEADER"]]),
     ])
   func aStatementIsSeen(scene: String, signs: [[String]]) throws {
     var desk = try desk(at: scene)
@@ -51,6 +51,56 @@ import Testing
       rest = rest.drop { picture in !group.allSatisfy(picture.contains) }
       try #require(!rest.isEmpty, "\(group) is in none of\n\(all.joined(separator: "\n\n"))")
     }
+  }
+
+  /// Each sentence is said in slow motion, and they come in this order.
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("The API server checks", ["REST call: POST", "who asks", "may", "it does not|is invalid"]),
+      ("The address outlives its pods", ["address of the Service", "kube-proxy", "answers"]),
+      ("The master dies", ["address of the Service", "has passed no master"]),
+      (
+        "One write, step by step",
+        ["through the leader", "tells the leader", "2 of 3", "is stored"]
+      ),
+      ("The quorum", ["through the leader", "stops at the leader"]),
+      ("An election", ["heard from no leader", "votes for itself", "is the leader"]),
+      ("Reaching it from outside", ["cloud controller", "load balancer at", "answers"]),
+      ("A pod uses its token", ["in the pod app", "token names", "may not"]),
+    ])
+  func aClaimIsShown(scene: String, sentences: [String]) throws {
+    var play = ScenePlay(try #require(desk(at: scene).state.lesson), size: (80, 24))
+    var captions: [String] = []
+    play.play { _, caption in captions.append(caption) }
+    var rest = captions[...]
+    for sentence in sentences {
+      let pattern = try Regex(sentence)
+      rest = rest.drop { !$0.contains(pattern) }
+      try #require(!rest.isEmpty, "\(sentence) is not in \(captions)")
+    }
+  }
+
+  @Test func aBeginnersCaptionWithAnUnknownTermIsFound() throws {
+    func warnings(level: String, say: String) throws -> [String] {
+      let text = """
+        apiVersion: orrery/v1
+        kind: Lesson
+        metadata: {name: a, title: A, level: \(level)}
+        cluster: {masters: 1, workers: 1}
+        scenes:
+          - title: T
+            say: \(say)
+            run: [{kubectl: create job once --image=busybox -- true}, {wait: 10s}]
+        """
+      let lesson = try LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")
+      let check = try LessonCheck.onScreen(lesson)
+      #expect(check.passed)
+      return check.lines.filter { $0.contains("WARN  a caption uses the term \"Job\"") }
+    }
+    #expect(try warnings(level: "beginner", say: "Look.").count == 1)
+    #expect(try warnings(level: "beginner", say: "This is a [[Job]].") == [])
+    #expect(try warnings(level: "advanced", say: "Look.") == [])
   }
 
   @Test func theFirstSceneHasOneMachineAndOneKeyShowsTheRest() throws {
@@ -73,14 +123,18 @@ import Testing
     var desk = try desk(at: "The kubelet")
     let row = try #require(desk.lines.firstIndex { $0.contains("That something is the kubelet") })
     let point = Point(x: " That something is the k".count, y: row)
-    #expect(desk.state.meaning(ofWordAt: point)?.hasPrefix("kubelet: Kubernetes' agent") == true)
+    #expect(
+      Words(on: desk.state).meaning(at: point)?.hasPrefix("kubelet: Kubernetes' agent") == true)
     desk.frame(keys: [.mouse(MouseEvent(.press, at: point))])
     #expect(desk.text.contains("kubelet: Kubernetes' agent"), "\(desk.text)")
   }
 
   @Test(
     .enabled(if: Repository.playsLongTests),
-    arguments: [("A worker dies", "f"), ("Three masters", "f"), ("The quorum", "f y")])
+    arguments: [
+      ("A worker dies", "f"), ("Three masters", "f"), ("An election", "f"),
+      ("One scheduler at a time", "f"),
+    ])
   func aMachineIsFailedByKey(scene: String, keys: String) throws {
     var desk = try desk(at: scene)
     desk.press(keys)

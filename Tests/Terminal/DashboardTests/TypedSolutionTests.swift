@@ -4,12 +4,10 @@ import Testing
 @testable import Dashboard
 @testable import Lessons
 
-/// Each built-in task's solution, typed as a learner would, is ticked with no further key.
+/// Each built-in task's solution, typed as at a shell and so without its colon, is ticked with no further key.
 struct TypedSolutionTests {
-  private static let lessons = LessonLibrary.ids
-
   @Test(
-    .enabled(if: Repository.playsLongTests), arguments: Repository.sweep(lessons, takingEvery: 4))
+    .enabled(if: Repository.playsLongTests), arguments: LessonLibrary.ids)
   func aTaskIsTicked(id: String) throws {
     let lesson = try LessonLibrary.load(id)
     for (index, scene) in lesson.scenes.enumerated() where scene.task != nil {
@@ -20,17 +18,24 @@ struct TypedSolutionTests {
       for step in scene.solution where step.verb != "expect" {
         let json = step.tree.json
         guard step.verb != "move" else {
-          let duty = try #require(desk.state.duty, "\(desk.text)")
+          let duty = try #require(RoleMode.duty(in: desk.state), "\(desk.text)")
           let place = try #require(duty.moves.firstIndex { $0.label == json.string("move") })
-          let presses =
-            (place + duty.moves.count - desk.state.chosenMove(of: duty)) % duty.moves.count
+          let chosen = desk.state.modes.role.chosenMove(of: duty) ?? -1
+          let presses = place >= chosen ? place - chosen : place + duty.moves.count - chosen
           desk.press(String(repeating: "right ", count: presses) + "enter")
           desk.settle()
           continue
         }
         let line =
           step.verb == "ssh" ? json.string("run") : "\(step.verb) \(json.string(step.verb))"
-        desk.command(player.figures.fill(line))
+        if scene.asksForCommand {
+          desk.type(player.figures.fill(line))
+          desk.press("enter")
+        } else {
+          #expect(scene.namedKeys.contains("f"), "\(scene.title) names neither a command nor a key")
+          desk.press("f")
+        }
+        desk.settle()
         if desk.state.context == .question {
           desk.press("y")
           desk.settle()

@@ -45,9 +45,9 @@ struct WordingTests {
         .runsCommand("kubectl set image deployment/web nginx=nginx:1.28"),
         .requestRefused(code: 409, message: "deployments.apps \"web\" already exists"),
         .requestUnanswered(error: "connection refused"), .setsLoad(rate: 100), .setsLoad(rate: 0),
-        .heals("all faults"), .killsProcess(process), .killsProcess(nil), .takesRole(.scheduler),
-        .handsBackRole(.scheduler), .powersOn(machine: "worker-2"),
-      ] + faults.map(Step.Kind.injectsFault))
+        .repairs(nil), .killsProcess(process), .killsProcess(nil), .takesRole(.scheduler),
+        .handsBackRole(.scheduler),
+      ] + faults.map(Step.Kind.injectsFault) + faults.map(Step.Kind.repairs))
       + steps(by: .user, [.writes(.evict), .evictionRefused, .writes(.bind(node: "worker-2"))])
       + steps(
         by: .user, about: node,
@@ -74,8 +74,11 @@ struct WordingTests {
         [
           .createsPod(.replica(tally)),
           .deletesPod(Step.Tally(desired: 3, current: 4, version: nil)),
-          .failsToReconcile(reason: "the quota team is exceeded"),
+          .failsToReconcile(
+            error: "pods \"web-1\" is forbidden: exceeded quota: team, requested: pods=1"),
         ])
+      + steps(
+        by: Actor(controller: "persistentvolume-binder-controller"), [.bindsVolume(isNew: true)])
       + steps(by: Actor(controller: "job"), [.createsPod(.completion)])
       + steps(by: Actor(controller: "statefulset"), [.createsPod(.ordinal)])
       + steps(by: Actor(controller: "daemonset"), [.createsPod(.daemon)])
@@ -111,7 +114,7 @@ struct WordingTests {
     return steps(
       by: Actor(.scheduler),
       [
-        .picksNode(Step.Placement(node: "worker-2", feasible: 3, total: 4)),
+        .picksNode(Step.Placement(nodes: ["worker-2"], feasible: 3, total: 4)),
         .findsNoNode(message: "0/3 nodes are available: 3 Insufficient cpu"),
         .preempts(preemptor: "vip", node: "worker-2"), .takesLease, .losesLease,
       ])
@@ -179,6 +182,7 @@ struct WordingTests {
     let all: [Obstacle.Scheduling] = [
       .otherScheduler("batch"), .outsideScheduler("kube-scheduler"), .playedByUser, .notQueued,
       .gated("SchedulingGates"), .queued, .awaitsVictims(node: "worker-1"),
+      .binding(node: "worker-1"),
       .preempted(clause: "the pod vip has preempted it", rejections[5]),
     ]
     return (all + rejections.map { .unschedulable($0) }).map(Obstacle.scheduling)

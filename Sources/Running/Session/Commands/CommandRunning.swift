@@ -51,6 +51,21 @@ extension ClusterSession {
     }
   }
 
+  /// The line with its first word put right, if that is no command, and nearly is one.
+  package func correction(of line: String, among names: [String]) -> String? {
+    let typed = line.drop(while: \.isWhitespace)
+    let word = String(typed.prefix { !$0.isWhitespace })
+    let shortestName = 4
+    guard word.count >= shortestName, TypedCommand(line, loginSettings).isUnknown else {
+      return nil
+    }
+    let candidates = ["kubectl", "etcdctl", "nano"] + CommandVocabulary.kubectlVerbs + names
+    let allowed = word.count > shortestName + 1 ? 2 : 1
+    let nearest = candidates.min { word.editDistance(to: $0) < word.editDistance(to: $1) }
+    guard let nearest, (1...allowed).contains(word.editDistance(to: nearest)) else { return nil }
+    return nearest + typed.dropFirst(word.count)
+  }
+
   /// Whether a kubectl command can do without the workstation's shell, which looks for plugins.
   private func runsDirectly(_ words: [String]) -> Bool {
     let mayBePlugin =

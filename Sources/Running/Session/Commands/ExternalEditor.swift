@@ -17,7 +17,20 @@ package struct ExternalEditor {
   private let environment: [String: String] = ProcessInfo.processInfo.environment
   private let copies: PrivateFolder
 
-  package init(state: PrivateFolder = .state) {
+  /// The editor that the user has typed the name of.
+  private let asked: String?
+
+  private static let waysOut: [String: String] = [
+    "vi": viKeys, "vim": viKeys, "nvim": viKeys,
+    "nano": "Ctrl-X leaves it. Then y and Enter save, and n does not.",
+    "emacs": "Ctrl-X Ctrl-S saves, and Ctrl-X Ctrl-C leaves it.",
+  ]
+  private static let viKeys: String =
+    "Press i to type. Then Esc :wq Enter saves and leaves, and Esc :q! Enter leaves without saving."
+
+  /// - Parameter line: the command that asks for an editor.
+  package init(state: PrivateFolder = .state, line: String = "") {
+    asked = line.split(separator: " ").map(String.init).first { Self.waysOut[$0] != nil }
     copies = PrivateFolder(Paths.join(state.path, "edits"))
   }
 
@@ -47,7 +60,7 @@ package struct ExternalEditor {
       return (nil, error.description)
     }
     defer { withExtendedLifetime(file) {} }
-    guard let code = run(command(opening: file.path)) else {
+    guard let code = run(withWayOut(command(opening: file.path))) else {
       return (nil, "unable to launch the editor \"\(name)\"; set EDITOR")
     }
     let saved: [UInt8]
@@ -90,7 +103,26 @@ package struct ExternalEditor {
   }
 
   /// The editor's command, which may include arguments.
-  private var name: String { variable("KUBE_EDITOR") ?? variable("EDITOR") ?? "vi" }
+  private var name: String {
+    if let chosen = variable("KUBE_EDITOR") ?? variable("EDITOR") { return chosen }
+    return asked.flatMap { isInstalled($0) ? $0 : nil } ?? "vi"
+  }
+
+  private func isInstalled(_ program: String) -> Bool {
+    (variable("PATH") ?? "").split(separator: ":").contains {
+      access("\($0)/\(program)", X_OK) == 0
+    }
+  }
+
+  /// If another editor opens than the one asked for, the user is first told how to leave it.
+  private func withWayOut(_ command: [String]) -> [String] {
+    let program = Paths.name(of: String(name.prefix { $0 != " " }))
+    guard let asked, let keys = Self.waysOut[String(program)], keys != Self.waysOut[asked] else {
+      return command
+    }
+    let notice = "This opens \(program), not \(asked).\n\(keys)\nPress Enter to open it."
+    return ["/bin/sh", "-c", #"clear; echo "$0"; read -r _; exec "$@""#, notice] + command
+  }
 
   private func variable(_ name: String) -> String? {
     environment[name].flatMap { $0.isEmpty ? nil : $0 }

@@ -193,12 +193,10 @@ extension ClusterSession {
       fellShort = playback.pacing.skipsAhead
       return
     }
-    var pace: GuidedPace? = guidedPace.take()
-    let end: Tick = min(
-      timeline.now + playback.pacing.allowance(after: elapsed, &pace, timeline), next)
-    guard var paced: GuidedPace = pace else { return }
+    let guided = guidedAllowance(after: elapsed, hasTime)
+    let allowance = playback.pacing.allowance(after: elapsed, guided: guided, guidedPace)
+    let end = min(timeline.now + allowance, next)
     fellShort = false
-    if end > timeline.now || !paced.isHolding { advance(&paced, to: end, hasTime) }
-    guidedPace = paced
+    if end > timeline.now || guidedPace?.isHolding == false { advanceToStep(by: end, hasTime) }
   }
 }

@@ -28,11 +28,11 @@ public struct AnswersFile: Sendable {
     try file.write(text)
   }
 
-  /// Whether a file has answers to the first edition of the tour, and none to the present one.
-  public static func continuesFirstTour(_ path: String) -> Bool {
+  /// The latest edition of the tour that a file has answers to; nil if it has none.
+  public static func editionOfTour(in path: String) -> String? {
     let sheets = try? AnswerSheet.all(bytes: InputFile.read(path), file: path)
     let ids = (sheets ?? []).map(\.lessonID)
-    return ids.contains(LessonLibrary.firstTour) && !ids.contains(LessonLibrary.tour)
+    return (LessonLibrary.earlierTours + [LessonLibrary.tour]).last(where: ids.contains)
   }
 
   public func sheet(for lesson: Lesson) -> AnswerSheet? {

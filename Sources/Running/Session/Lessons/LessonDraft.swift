@@ -8,8 +8,8 @@ import Lessons
 import Manifests
 import Scenarios
 
-/// A session as a lesson that a person can edit: what was typed, with a scene for each bookmark, and
-/// the steps' captions as a first narration.
+/// A session as a lesson that a person can edit: what was typed, with a scene for each thing that the
+/// user did, or for each bookmark, and the story's steps as a first narration.
 package struct LessonDraft {
   package private(set) var text: String = ""
   /// What the lesson lacks or may do differently.
@@ -36,6 +36,7 @@ package struct LessonDraft {
 
     """
   private static let mostCaptions: Int = 3
+  private static let mostScenes: Int = 100
   /// A command with one of these words reads something that the lesson would not have, or never ends.
   private static let unrepeatableWords: [String] = [
     "-f", "-k", "--filename", "--from-file", "edit", "cp", "-w", "--watch", "watch", "--follow",
@@ -59,7 +60,7 @@ package struct LessonDraft {
     self.session = session
     self.fidelity = fidelity
     var reader = Story(after: .none)
-    story = reader.read(session.timeline).filter { !$0.isRepeat }.map(\.step)
+    story = (reader.read(session.timeline) + reader.finish()).filter { !$0.isRepeat }.map(\.step)
     let preamble = Recording(session.timeline.initialSpec).preamble(name: name).split(
       separator: "\n")
     text = Self.opening + "metadata: {name: \(Self.literal(name)), title: \(Self.literal(name))}\n"
@@ -112,9 +113,27 @@ package struct LessonDraft {
       starts.removeAll { $0.cut.at == cut.at }
       starts.append((mark.name, cut))
     }
-    guard let first = starts.first else { return [("What happens", opening)] }
+    guard let first = starts.first else { return actionStarts(after: opening) }
     let hasPrelude = timeline.inputs[opening.input..<first.cut.input].contains(where: isKept)
     return hasPrelude ? [("The start", opening)] + starts : starts
+  }
+
+  /// Without bookmarks, a scene begins with each command or fault that changed the cluster.
+  private func actionStarts(after opening: SessionCut) -> [(title: String, cut: SessionCut)] {
+    let timeline = session.timeline
+    var starts: [(title: String, cut: SessionCut)] = []
+    var commands: Set<TraceID> = []
+    for step in story where opening.precedes(step) && !step.isTrouble {
+      guard let command = step.command, commands.insert(command).inserted,
+        starts.count < Self.mostScenes,
+        let cut = SessionCut(before: command, in: timeline), cut.input >= opening.input,
+        cut.input > starts.last?.cut.input ?? -1
+      else { continue }
+      let title = step.futureAction(isRepeat: false).trimmingPrefix("will ")
+      starts.append(
+        (title.prefix(1).uppercased() + title.dropFirst(), starts.isEmpty ? opening : cut))
+    }
+    return starts.isEmpty ? [("What happens", opening)] : starts
   }
 
   private func isKept(_ recorded: Timeline.Recorded) -> Bool {
@@ -139,9 +158,12 @@ package struct LessonDraft {
     return sentences.isEmpty ? "Watch the cluster." : sentences.joined(separator: " ")
   }
 
-  /// How it began, and how it ended.
+  /// How it began, and how it ended. What an earlier scene's command still brings about is left out.
   private static func explanation(of told: [Step]) -> String {
-    let effects = told.filter { $0.actor != .user }
+    let own = Set(told.compactMap(\.command))
+    let effects = told.filter { step in
+      step.actor != .user && (own.isEmpty || step.origin.map(own.contains) ?? true)
+    }
     let chosen = effects.dropLast().prefix(mostCaptions) + effects.suffix(1)
     return chosen.map(\.caption.text).joined(separator: " ")
   }

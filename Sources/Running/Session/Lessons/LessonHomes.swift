@@ -84,6 +84,7 @@ extension ClusterSession {
         if let earlier, earlier.text != own.text { saved.files[path + ".kept"] = earlier }
       }
       if let notice = resumeHome(saved) { say(notice) }
+      if player.index == 0 { home.yieldToLesson() }
       moveHome(to: player.start.world)
       home.outsidePaths = Set(saved.files.keys.filter { !$0.isWithin(UserMachine.home) })
     } catch {

@@ -26,6 +26,8 @@ struct LessonPlayback: Sendable {
   @Shared var pacing: ScenePacing = ScenePacing()
   /// How many of the timeline's inputs have been followed up; nil until a scene's first frame.
   var followedUp: Int?
+  /// Whether steps that the learner's change has led to are yet to be told.
+  var isShowingEffects: Bool = false
 }
 
 extension ClusterSession {
@@ -38,36 +40,11 @@ extension ClusterSession {
   /// Shows the player's scene without suspending the current session.
   public mutating func play(_ player: LessonPlayer) {
     lessonPlayback = LessonPlayback(player: player)
+    collectHome()
+    if player.index == 0 { home.yieldToLesson() }
     load(Timeline(player.start.world))
     resumeHome(of: player)
-  }
-
-  /// Called once a frame.
-  mutating func judgeTask(_ hasTime: () -> Bool) {
-    guard let before = lesson?.solved.count, lesson?.isSolving == true, !isSearching else { return }
-    let isSteady = !isRunning && command?.isAwaited != true && !isShellWaiting
-    if lessonPlayback?.followedUp == nil || isRunning { lessonPlayback?.followedUp = timeline.seen }
-    if isSteady { letClusterReact(hasTime) }
-    lessonPlayback?.player.judge(timeline, isSteady: isSteady, hasTime: hasTime)
-    guard let lesson, lesson.solved.count != before else { return }
-    lessonProgress.note(lesson)
-    emit(.worldChanged)
-  }
-
-  /// A command returns before the cluster has acted on it. If it solves the task, the paused clock
-  /// goes on to that moment, so that the screen does not show a failure.
-  private mutating func letClusterReact(_ hasTime: () -> Bool) {
-    let newInputs = timeline.inputs[..<timeline.seen].dropFirst(lessonPlayback?.followedUp ?? 0)
-    lessonPlayback?.followedUp = timeline.seen
-    if !timeline.isInPast, newInputs.contains(where: \.input.completesChange) {
-      lessonPlayback?.player.followUpChange(on: timeline)
-    }
-    guard lesson?.isReacting(on: timeline) == true else { return }
-    repeat {
-      timeline.advance(to: timeline.now + .milliseconds(500))
-      pump()
-    } while lesson?.isReacting(on: timeline) == true && hasTime()
-    emit(.worldChanged)
+    guideScene()
   }
 
   /// Finishes judging the scene's task, because the learner is leaving it.
@@ -137,8 +114,8 @@ extension ClusterSession {
       pause()
       isRunning = isPlayingScene
       lessonPlayback?.pacing = ScenePacing()
-      guard isPlayingScene, let scene = lesson?.scene else { return }
-      guidedPace = GuidedPace(timeline) { scene.stage == nil || scene.caption(of: $0) != nil }
+      lessonPlayback?.isShowingEffects = false
+      guideScene()
     } catch {
       emit(.refused(error.description))
     }
@@ -165,6 +142,7 @@ extension ClusterSession {
     pause()
     guard let earlier: ClusterSession = playback.suspended?.session else { return }
     become(earlier)
+    user?.apart = []
     emit(.timelineReplaced)
   }
 
@@ -208,18 +186,8 @@ extension ClusterSession {
     become(fresh)
     noteSecond()
     emit(.timelineReplaced)
+    let workstation = (lesson?.start.world).map { $0[filesOf: $0.workstation] }
+    user?.apart = Set(workstation?.files(below: UserMachine.home).map(\.path) ?? [])
     moveHome(to: given ?? lesson?.start.world ?? replacement.world)
-  }
-}
-
-extension Input {
-  /// A key in a terminal changes nothing until its line is entered.
-  fileprivate var completesChange: Bool {
-    switch self {
-    case .terminal(_, .bytes(let bytes)): bytes.contains { "\r\n".utf8.contains($0) }
-    case .terminal: false
-    case .ssh(let login): isChange && !login.command.isEmpty
-    default: isChange
-    }
   }
 }

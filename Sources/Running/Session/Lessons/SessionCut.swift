@@ -24,6 +24,16 @@ struct SessionCut {
     firstRecord = simultaneous[input...].first { $0.record != TraceID.none }?.record
   }
 
+  /// Just before the command that has left this record, with the reads that it began with.
+  init?(before record: TraceID, in timeline: Timeline) {
+    let inputs = timeline.inputs[..<timeline.seen]
+    guard let own = inputs.firstIndex(where: { $0.record == record }) else { return nil }
+    let command = inputs[own].command
+    input = inputs.firstIndex { command != nil && $0.command === command } ?? own
+    at = inputs[input].at
+    firstRecord = record
+  }
+
   init(endOf timeline: Timeline) {
     at = timeline.now
     input = timeline.seen

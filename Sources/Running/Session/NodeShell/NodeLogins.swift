@@ -32,6 +32,12 @@ extension ClusterSession {
     (podShell?.ending == nil ? podShell?.draft : nil) ?? command?.nodeDraft
   }
 
+  /// The line that has asked for `nodeDraft`.
+  package var editorLine: String {
+    guard let shell = podShell, shell.draft != nil else { return lastLine }
+    return shell.scrollback.lines(after: max(shell.scrollback.lineCount - 1, 0)).joined()
+  }
+
   mutating func finishNodeEdit(_ text: String?) {
     if podShell?.ending == nil, podShell?.draft != nil {
       podShell?.finishEdit(text, &timeline)

@@ -22,6 +22,11 @@ struct HomeFolder: Sendable {
   /// What the scene or the drill has put there.
   private var given: NodeFiles?
 
+  /// Files from before this run of a lesson. Where the lesson has one of that name, it begins afresh.
+  private var earlierPaths: Set<String> = []
+
+  mutating func yieldToLesson() { earlierPaths = Set(files.keys) }
+
   /// Makes these the files that the workstation is to receive.
   mutating func restore(_ files: [String: File]) {
     self.files = files
@@ -75,6 +80,10 @@ struct HomeFolder: Sendable {
     for (path, own) in files {
       guard let given, let text = given[path], text != own.text, all[path + ".given"]?.text != text
       else { continue }
+      guard earlierPaths.remove(path) == nil else {
+        all[path + ".kept"] = all.removeValue(forKey: path)
+        continue
+      }
       all[path + ".given"] = File(text: text, mode: given.mode(of: path))
       renamed.append(path.baseName + ".given")
     }

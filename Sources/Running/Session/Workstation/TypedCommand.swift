@@ -78,6 +78,12 @@ struct TypedCommand {
     }
   }
 
+  /// Whether its first word is neither a program here nor a verb of kubectl.
+  var isUnknown: Bool {
+    guard isBare, let name = line.calls.first?.words.dropFirst().first ?? nil else { return false }
+    return !KubectlInvocation.verbs.contains(name)
+  }
+
   /// The notice for a first word that is neither a program here nor close to a verb of kubectl.
   var missingTool: String? {
     guard isBare, let name = line.calls.first?.words.dropFirst().first ?? nil else { return nil }

@@ -31,6 +31,8 @@ package struct UserMachine: Sendable {
   let written: WrittenFiles
   /// Nil if a lesson's files last only as long as the session.
   package var lessonHomes: LessonHomes?
+  /// The files that a lesson has put into the home folder. They stand for no real ones.
+  var apart: Set<String> = []
   var downloader: Downloader = Downloader()
   private var named: [(path: String, real: String)] = []
   #if PlantedBugs
@@ -102,6 +104,7 @@ package struct UserMachine: Sendable {
 
   /// Nil if the path has no twin.
   func realPath(of path: String) -> String? {
+    guard !apart.contains(path) else { return nil }
     if let root = named.filter({ path.isWithin($0.path) }).max(by: { $0.path < $1.path }) {
       let rest = String(path.dropFirst(root.path.count + 1))
       return rest.isEmpty ? root.real : Paths.join(root.real, rest)

@@ -84,6 +84,8 @@ public struct Scene: Sendable {
   /// The model solution, which runs if the learner asks for it.
   public var solution: [LessonStep] = []
   public var steps: [LessonStep] = []
+  /// Plays once the steps have run.
+  public var slowMotion: Slow?
   /// Shown only if every checkpoint holds.
   public var explanation: String = ""
   /// For the teacher.
@@ -93,6 +95,8 @@ public struct Scene: Sendable {
   public internal(set) var resultTerms: [Glossary.Term] = []
   /// The terms that the learner has not met by the time it runs.
   public internal(set) var unknownTerms: [Glossary.Term] = []
+  /// Those, and in a beginner's lesson the terms that no lesson before it has introduced.
+  public internal(set) var unintroducedTerms: [Glossary.Term] = []
 
   /// The names of the checkpoints, in order.
   public var checkpoints: [String] { steps.compactMap(\.checkpoint) }

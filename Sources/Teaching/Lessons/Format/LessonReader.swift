@@ -74,6 +74,7 @@ public struct LessonReader {
       [
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
         "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
+        "slow",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     var digest = Digest()
@@ -124,6 +125,13 @@ public struct LessonReader {
     }
     scene.hints = try texts(tree["hints"], of: "hints")
     scene.steps = try steps(tree["run"])
+    if let slow = tree["slow"] {
+      guard let subject = Scene.Slow(try prose(slow)), !scene.steps.isEmpty else {
+        throw syntax.problem(
+          slow, "expected write, election, request or request SERVICE, in a scene with a run")
+      }
+      scene.slowMotion = subject
+    }
     scene.focus = try texts(tree["focus"], of: "names or texts")
     (scene.explanation, scene.resultTerms) = Self.unmarking(try passage(tree["explain"]))
     scene.notes = try passage(tree["notes"])

@@ -33,10 +33,19 @@ extension Lesson {
       term.lesson.map(laterLessons.contains) == true
         || scenes.contains { ($0.openingTerms + $0.resultTerms).contains(term) }
     }
+    // A teacher's lesson is taken to follow the tour.
+    let earlier = isBuiltIn ? Array(LessonLibrary.ids.prefix { $0 != id }) : [LessonLibrary.tour]
+    var unmet = Glossary.all.filter { term in
+      let isMet = term.isKnown || term.lesson.map(earlier.contains) == true
+      return level == .beginner && !isMet
+    }
     for index in scenes.indices {
       unknown.removeAll(where: scenes[index].openingTerms.contains)
+      unmet.removeAll(where: scenes[index].openingTerms.contains)
       scenes[index].unknownTerms = unknown
+      scenes[index].unintroducedTerms = unknown + unmet.filter { !unknown.contains($0) }
       unknown.removeAll(where: scenes[index].resultTerms.contains)
+      unmet.removeAll(where: scenes[index].resultTerms.contains)
     }
   }
 }

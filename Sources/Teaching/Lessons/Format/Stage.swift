@@ -115,13 +115,3 @@ extension Scene.Stage {
     }
   }
 }
-
-extension Scene {
-  /// A step's fullest caption that uses no term before the lesson has introduced it. Nil if there is
-  /// none, or if the step's actor is not on the stage.
-  package func caption(of step: Step) -> Statement? {
-    guard let stage else { return step.caption }
-    guard stage.isAbout(step) else { return nil }
-    return step.captions.first { Glossary.terms(in: $0.text, among: unknownTerms).isEmpty }
-  }
-}

@@ -1,6 +1,8 @@
 import Basics
 import Branching
 import Engine
+import Inspection
+import KubeAPI
 import Manifests
 
 /// A learner's progress through a lesson. The front end owns the timeline; when a method returns a
@@ -8,6 +10,14 @@ import Manifests
 public struct LessonPlayer: Sendable {
   public enum Phase: Sendable { case intro, running, result, summary }
 
+  /// How a scene's cluster relates to the one that the learner saw last.
+  public enum Continuity: Sendable {
+    case goesOn, isNew
+    /// It is as the model solution leaves it, which is not how the learner left it.
+    case followsModel
+  }
+
+  public private(set) var continuity: Continuity = .goesOn
   public private(set) var index: Int
   public private(set) var phase: Phase = .intro
   /// The option chosen on this visit to the scene.
@@ -29,6 +39,9 @@ public struct LessonPlayer: Sendable {
   /// The timeline's position after the script's last step; nil once the learner has moved or
   /// changed the timeline.
   private var undisturbed: Mark?
+
+  /// The script's last command, while it is played one event at a time.
+  @Shared private var slowAction: SlowAction? = nil
 
   @Shared private var judge: TaskJudge = TaskJudge()
   /// The timeline's position when the checkpoints were last looked at.
@@ -81,6 +94,7 @@ public struct LessonPlayer: Sendable {
     (_start, _loader) = (Shared(wrappedValue: start), Shared(wrappedValue: loader))
     answers = AnswerSheet(loader.lesson)
     index = scene
+    continuity = scene > 0 && loader.lesson.scenes[scene].cluster != nil ? .isNew : .goesOn
     undisturbed = Mark(Timeline(start.world))
   }
 
@@ -244,9 +258,11 @@ public struct LessonPlayer: Sendable {
     start = try loader.open(scene)
     (index, phase, choice, run, submitted) = (scene, .intro, nil, nil, nil)
     (hintsShown, failedRun, showsSolution) = (0, nil, false)
+    continuity = scene > 0 && self.scene.cluster != nil ? .isNew : .goesOn
     judge = TaskJudge()
     reactionEnd = nil
     lastLook = nil
+    slowAction = nil
     let timeline: Timeline = Timeline(start.world)
     undisturbed = Mark(timeline)
     return timeline
@@ -255,13 +271,13 @@ public struct LessonPlayer: Sendable {
   public mutating func forward(from timeline: Timeline) throws(ManifestProblem) -> Timeline? {
     switch phase {
     case .intro where isSolving && !hasActed(on: timeline):
-      return solved.contains(index) ? try openNext() : nil
+      return solved.contains(index) ? try openNext(after: timeline.world) : nil
     case .intro where !scene.steps.isEmpty || scene.prediction != nil:
       begin(on: timeline, withSolution: false)
       // Actions that the learner has rewound must not replay during the run.
       return timeline.isInPast ? Timeline(timeline.world) : nil
     case .result where canRetry: return try back()
-    case .intro, .result: return try openNext()
+    case .intro, .result: return try openNext(after: timeline.world)
     case .running, .summary: return nil
     }
   }
@@ -272,10 +288,16 @@ public struct LessonPlayer: Sendable {
     return submitted
   }
 
-  private mutating func openNext() throws(ManifestProblem) -> Timeline? {
-    if index + 1 < lesson.scenes.count { return try open(index + 1) }
-    phase = .summary
-    return nil
+  private mutating func openNext(after last: World) throws(ManifestProblem) -> Timeline? {
+    guard index + 1 < lesson.scenes.count else {
+      phase = .summary
+      return nil
+    }
+    let timeline = try open(index + 1)
+    if continuity == .goesOn, let model = loader.end(of: index - 1), !model.looksLike(last) {
+      continuity = .followsModel
+    }
+    return timeline
   }
 
   /// Runs a little more of the scene.
@@ -292,6 +314,11 @@ public struct LessonPlayer: Sendable {
       timeline.advance(to: min(timeline.end, limit ?? timeline.now + .seconds(1)))
       return limit == nil
     }
+    if var action = slowAction {
+      let progress = action.step(on: &timeline, through: limit ?? .distantFuture)
+      slowAction = progress == .isDone ? nil : action
+      return progress != .isAtLimit
+    }
     if let limit, let wakeAt: Tick = run?.wakeAt, timeline.now <= wakeAt {
       if timeline.step(through: min(limit, wakeAt)) { return true }
       guard limit >= wakeAt else {
@@ -300,13 +327,27 @@ public struct LessonPlayer: Sendable {
       }
     }
     guard let finished: ScriptRun = run, finished.isFinished else {
-      run?.step(on: &timeline)
+      act(on: &timeline, slowly: limit != nil)
       return true
     }
     phase = .result
     if submitted != nil, finished.passed { solved.insert(index) }
     if undisturbed != nil { loader.keepModel(finished, world: timeline.world, of: index) }
     return true
+  }
+
+  /// Whether the script only lets time pass at the moment.
+  package var isWaiting: Bool { slowAction != nil || run?.wakeAt != nil }
+
+  private mutating func act(on timeline: inout Timeline, slowly: Bool) {
+    guard slowly, run?.isAboutToAct == true else {
+      run?.step(on: &timeline)
+      return
+    }
+    var ahead = timeline
+    run?.step(on: &ahead)
+    slowAction = SlowAction(from: timeline, to: ahead)
+    if slowAction == nil { timeline = ahead }
   }
 
   private mutating func begin(on timeline: Timeline, withSolution: Bool) {
@@ -325,5 +366,16 @@ public struct LessonPlayer: Sendable {
     }
     run = loader.script(index, from: start, on: timeline, withSolution: withSolution)
     phase = .running
+  }
+}
+
+extension World {
+  /// Whether a learner would take the two for the same cluster.
+  fileprivate func looksLike(_ other: World) -> Bool {
+    func pods(_ world: World) -> [String] {
+      world.userObjects(.pod).compactMap(\.pod).map { "\($0.key.text) \($0.spec.nodeName)" }
+    }
+    return now + .seconds(1) > other.now && pods(self) == pods(other)
+      && hosts.map(\.isPowered) == other.hosts.map(\.isPowered)
   }
 }

@@ -53,6 +53,9 @@ public struct SceneLoader: Sendable {
     return starts[index] == nil
   }
 
+  /// The cluster after a scene's model solution, if that has been played.
+  func end(of index: Int) -> World? { ends[index]?.world }
+
   /// Nil for a scene that continues the one before it.
   private func cluster(of index: Int) -> ClusterSpec? {
     guard var cluster = lesson.scenes[index].cluster else { return nil }

@@ -10,7 +10,21 @@ package struct Duty: Sendable {
   /// Never empty. Not every move is right.
   package let moves: [Move]
 
+  /// Equal for pieces of work that call for the same move.
+  package private(set) var topic: String
+
   private static let idle: Duty = Duty(situation: "No work waits for you.", moves: [.wait])
+
+  private init(situation: String, moves: [Move], topic: String? = nil) {
+    self.situation = situation
+    self.moves = moves
+    self.topic = topic ?? situation
+  }
+
+  package var isIdle: Bool { situation == Self.idle.situation }
+
+  /// The first move, unless there is a choice to get wrong.
+  package var obviousMove: Int? { moves.count { !$0.requests.isEmpty } > 1 ? nil : 0 }
 
   /// - Parameter nodes: as observed in `world`.
   package static func next(for role: PlayedRole, in world: World, nodes: [Observation.Node]) -> Duty
@@ -31,7 +45,9 @@ package struct Duty: Sendable {
 extension Duty {
   private static func placing(in world: World) -> Duty? {
     let waiting = world.objects(.pod).compactMap(\.pod).filter(\.waitsForScheduler)
-    let nodes = world.objects(.node).map(\.key.name)
+    let names = world.objects(.node).map(\.key.name)
+    let masters = names.filter { world.host(named: $0)?.role == .master }
+    let nodes = names.filter { !masters.contains($0) } + masters
     guard let pod = waiting.first, !nodes.isEmpty else { return nil }
     let moves = nodes.map { node in
       var request = APIRequest(.create, .pod, namespace: pod.key.namespace, name: pod.key.name)
@@ -61,7 +77,8 @@ extension Duty {
       return Duty(
         situation:
           "The ReplicaSet \(name) wants \(counted(desired, "pod")), and has \(pods.count).",
-        moves: moves.compactMap(\.self) + [.wait])
+        moves: moves.compactMap(\.self) + [.wait],
+        topic: name + (pods.count < desired ? " is short" : " has too many"))
     }
     let isReported =
       progress.isObserved && Int(progress.current) == desired && Int(progress.ready) == ready

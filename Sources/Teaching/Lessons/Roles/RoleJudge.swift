@@ -122,7 +122,7 @@ package struct RoleJudge {
     var found: Step?
     while copy.now < world.now + span, found == nil || !isDoneAtMatch {
       copy.advance(to: copy.now + .seconds(1))
-      found = found ?? story.read(copy).map(\.step).first(where: matches)
+      found = found ?? (story.read(copy) + story.finish()).map(\.step).first(where: matches)
     }
     return (copy.world, found)
   }

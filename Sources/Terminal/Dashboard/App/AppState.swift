@@ -56,38 +56,20 @@ public struct AppState: Sendable {
   var isZoomed = false
   var cursors: PaneCursors = PaneCursors()
   var overlays: [Overlay] = []
-  var prompt: TextInput?
-  var promptKind = PromptKind.command
-  /// Whether the prompt's whole text is selected, so that typing replaces it.
-  var isPromptSelected = false
-  /// Completions for the file path that is being typed on the command line.
-  var fileChoices: [String] = []
-  /// The completions that Tab and the arrow keys are stepping through.
-  var completionCycle: CompletionCycle?
-  /// Pasted commands that wait for Enter.
-  var pastedLines: [String] = []
+  var modes: Modes {
+    unsafeAddress { boxedModes.address }
+    unsafeMutableAddress { boxedModes.mutableAddress() }
+  }
+  private var boxedModes: Shared<Modes> = Shared(wrappedValue: Modes())
   /// Submitted commands that wait for the previous command to finish.
   var queuedLines: [String] = []
   var commandLog: CommandLog = CommandLog()
-  var isShellFocused: Bool = false
-  /// What has been typed for a shell that is not open yet.
-  var typedAhead: String = ""
-  var typingGuard: TypingGuard?
-  /// A Tab that waits for the shell to echo the line before it, and the keys that have followed.
-  var heldKeys: [Key] = []
-  /// When a request that plays by itself shows its next step, in real microseconds.
-  var nextRequestStepAt: UInt64?
-  /// How many rows the pod shell is scrolled back.
-  var shellScroll: Int = 0
   /// A question to ask as soon as a jump arrives at its time.
   var pendingWhy: (row: RowID, at: Tick)?
   var whyInProgress: WhyInProgress?
   /// What Why found when it was last asked.
   package internal(set) var diagnosis: Diagnosis?
   var whatIf: WhatIfState?
-  var rolePlay: RolePlay = RolePlay()
-  package internal(set) var quiz: Quiz?
-  var questionsAsked: Int = 0
   /// The key bindings in effect.
   var keys = KeyTable()
   /// Side effects for the main loop to perform, in order.
@@ -106,9 +88,7 @@ public struct AppState: Sendable {
   var downloadNotice: String?
   /// The last attempt to save the run failed.
   var isUnsaved: Bool = false
-  var narration: NarrationState = NarrationState()
-  /// Those of the open lesson or drill. The user has been told which of their keys it takes.
-  var reservedKeys: ReservedKeys?
+  var framing: Framing = Framing()
   public internal(set) var themeName: String
   let themeNames: [String]
   /// The positions from the last frame, used for paging and mouse clicks.
@@ -163,7 +143,13 @@ public struct AppState: Sendable {
     settleCursors()
   }
 
-  var observation: Observation { snapshot.observation }
+  var prompt: TextInput? {
+    get { modes.prompt.input }
+    set { modes.prompt.input = newValue }
+  }
+
+  var leastWidth: Int { showsPicture ? ScreenLayout.leastPictureWidth : ScreenLayout.minimum.width }
+  package var observation: Observation { snapshot.observation }
   package var health: ClusterHealth { snapshot.health }
 
   mutating func say(_ text: String, _ role: Role = .info) {

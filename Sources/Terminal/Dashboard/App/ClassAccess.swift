@@ -13,7 +13,7 @@ extension AppState {
     }
     let choosesDrill =
       words[0] == "drill"
-      && (words.count == 1 ? session.drill == nil : !Self.drillWords.contains(words[1]))
+      && (words.count == 1 ? session.drill == nil : !DrillMode.words.contains(words[1]))
     guard words[0] == "class" || choosesDrill else { return false }
     classCommands?.append(String(line.drop { $0 == "$" || $0.isWhitespace }))
     return true
@@ -25,7 +25,7 @@ extension AppState {
     updateSession { _ = $0.takeEvents() }
     guard session.isLessonCluster || session.setup == nil else { return }
     adoptTimeline()
-    if lesson?.phase == .result { showSceneResult() }
+    if lesson?.phase == .result { Stagehand(self)?.showResult(&self) }
   }
 
   /// The label of a Ctrl key that browsers keep for themselves. The page takes Alt for it.
@@ -99,7 +99,7 @@ extension AppState {
     overlays = []
     notice = nil
     if lesson != nil {
-      _ = takeLessonKey(isForward ? .pageDown : .pageUp)
+      withMode(\.lesson) { $0.handle(isForward ? .pageDown : .pageUp, in: $1) ?? [] }
     } else if let drill = session.drill, isForward {
       let goesOn = isOnCall || drill.hasNext
       send(.drill(goesOn ? .next : .replay))

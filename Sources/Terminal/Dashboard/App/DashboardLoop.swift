@@ -184,7 +184,7 @@ public struct DashboardLoop {
     let width = state.isInBrowser ? max(width, state.leastWidth) : width
     state.screenSize = (width, height)
     var frame = state.settledFrame(theme: theme, reusing: spare.take())
-    state.renderTypingGuard(into: &frame, theme: theme)
+    state.modes.typingGuard.render(into: &frame, state, theme: theme)
     spare = frame.buffer
     return frame
   }
@@ -309,7 +309,7 @@ public struct DashboardLoop {
     if state.needsFullSpeed || state.session.isLookingAhead { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
-    let isAsking = state.whyInProgress != nil || state.nextRequestStepAt != nil
+    let isAsking = state.whyInProgress != nil || state.isPlayingSlowMotion
     guard state.isBusy || isStale || isAsking else {
       return analysis != nil ? 100 : state.isOnCall ? 500 : -1
     }
@@ -344,9 +344,9 @@ public struct DashboardLoop {
     let fits =
       size.width >= ScreenLayout.minimum.width && size.height >= ScreenLayout.minimum.height
     let keepsPromptApart = fits && state.prompt != nil && state.drawsPromptAlone
-    state.narration.hidesPrompt = keepsPromptApart
+    state.framing.hidesPrompt = keepsPromptApart
     var frame = draw(width: size.width, height: size.height)
-    state.narration.hidesPrompt = false
+    state.framing.hidesPrompt = false
     underPrompt = keepsPromptApart ? frame : nil
     if keepsPromptApart {
       frame = presentPrompt(over: frame, on: terminal)
@@ -376,8 +376,8 @@ public struct DashboardLoop {
 extension AppState {
   /// Whether typing into the command line leaves the rest of the screen as it is.
   fileprivate var drawsPromptAlone: Bool {
-    promptKind == .command && notice == nil && !isBig && !isOnCall && podShell == nil
-      && typingGuard == nil && session.gateway == nil
+    modes.prompt.kind == .command && notice == nil && !isBig && !isOnCall && podShell == nil
+      && modes.typingGuard.cause == nil && session.gateway == nil
   }
 }
 

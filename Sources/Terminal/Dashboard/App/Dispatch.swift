@@ -14,6 +14,7 @@ extension AppState {
 
   package mutating func run(_ commands: [SessionCommand]) {
     for command in commands { updateSession { $0.perform(command) } }
+    announceReservedKeys()
   }
 
   /// Lets virtual time catch up with `now`, in real microseconds, while `hasTime` allows.
@@ -24,7 +25,6 @@ extension AppState {
     realNow = max(now, 1)
     if hasLineReady { handle(Intent.submit(queuedLines.removeFirst())) }
     releaseHeldKeys()
-    playRequest()
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
     session.watchedServices = openScreen.watchedServices
     if !geometry.shell.isEmpty {
@@ -34,6 +34,7 @@ extension AppState {
     var isActive = false
     updateSession { isActive = $0.advance(now: now, hasTime: hasTime) }
     lookAhead(while: hasTime)
+    playSlowMotion()
     showDownload()
     if session.clients != clients { updateSheets() }
     commandLog.expire(now: realNow, isBusy: isBusy)
@@ -84,8 +85,8 @@ extension AppState {
     case .arrived: notice = nil
     case .timelineReplaced:
       adoptTimeline()
-      warnOfReservedKeys()
-    case .sceneFinished: showSceneResult()
+      announceReservedKeys()
+    case .sceneFinished: Stagehand(self)?.showResult(&self)
     case .opened: startFresh()
     case .reachedSetup: didReachSetup = true
     case .worldChanged:
@@ -99,13 +100,47 @@ extension AppState {
       commandLog.begin(line, output: [SheetLine(reason, .error)])
       updateSheets(isForced: true)
       if topSheet?.content != .log { receive(.refused(reason)) }
-    case .shellOpened: showShell()
+    case .shellOpened:
+      updateCommandLog()
+      modes.typingGuard = TypingGuard()
+      let queued = takeCommands()
+      withMode(\.shell) { shell, _ in shell.didOpen() }
+      run(takeCommands())
+      commands = queued
     case .movedToBackground: moveOutputToBackground()
     case .needsConfirmation(let question): overlays.append(.question(question))
     case .compared(let comparison, let moment, let catchUp):
       openComparison(comparison, at: moment, after: catchUp)
-    case .listedFiles(let paths): fileChoices = paths
+    case .listedFiles(let paths): modes.prompt.fileChoices = paths
     }
+  }
+
+  /// Discards everything read from the previous timeline, and opens the scene's view, if there is one.
+  mutating func adoptTimeline() {
+    snapshot = Snapshot(timeline)
+    let layout = modes.lesson.ownLayout ?? self[OverviewScreen.self].layout
+    screens = Self.freshScreens
+    lastFocus = [:]
+    filters = [:]
+    cursors = PaneCursors()
+    overlays = []
+    diffBase = nil
+    isZoomed = false
+    isNew = false
+    self[OverviewScreen.self].layout = layout
+    modes.lesson = LessonMode()
+    modes.drill = DrillMode()
+    modes.role = RoleMode()
+    modes.quiz.quiz = nil
+    commandLog = CommandLog()
+    whatIf = nil
+    queuedLines = []
+    let stagehand = Stagehand(self)
+    screen = stagehand?.view(with: layout) ?? .overview
+    focus = screen.panes[0]
+    filter = stagehand?.filter ?? ""
+    refresh()
+    stagehand?.open(&self)
   }
 
   /// Refreshes the views from the world. While a large cluster runs, this is limited to four times

@@ -15,11 +15,13 @@ extension AppState {
   }
 
   /// Whether the screen tells steps, as a picture and the three lines do.
-  var showsStory: Bool { showsPicture || !geometry.story.isEmpty }
+  var showsStory: Bool { showsPicture || screen != .slowMotion && !geometry.story.isEmpty }
 
   var next: NextWords {
-    NextWords(
-      outlook: session.outlook.planting(timeline.world), advice: snapshot.health.advice,
+    let outlook = session.outlook.planting(timeline.world)
+    return NextWords(
+      outlook: outlook, step: outlook.entry?.remainder(in: timeline.world),
+      advice: snapshot.health.advice,
       hasClients: !session.clients.isEmpty,
       hasFaults: !observation.faults.isEmpty, isRunning: isRunning)
   }
@@ -27,6 +29,8 @@ extension AppState {
   package mutating func lookAhead(while hasTime: () -> Bool) {
     let isShown = showsOutlook || quiz != nil && !isRunning
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
-    followQuiz()
+    guard isQuizzing else { return }
+    withMode(\.quiz) { $0.follow($1) }
+    run(takeCommands())
   }
 }

@@ -12,7 +12,9 @@ extension DashboardLoop {
 
   mutating func editNodeFile(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
     guard let draft = state.session.nodeDraft else { return }
-    let (text, problem) = ExternalEditor().edit(draft) { run($0, on: terminal, clock) }
+    let (text, problem) = ExternalEditor(line: state.session.editorLine).edit(draft) {
+      run($0, on: terminal, clock)
+    }
     state.run([.finishNodeEdit(text)])
     guard let problem else { return }
     state.report(problem, isProblem: true)

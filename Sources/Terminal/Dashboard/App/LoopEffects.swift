@@ -53,6 +53,11 @@ extension DashboardLoop {
     switch format {
     case .text: text = buffer.plainText()
     case .ansi: text = buffer.ansiText(depth: depth)
+    case .svg where state.screen == .slowMotion, .html where state.screen == .slowMotion:
+      var animation = AnimatedSVG(
+        foreground: svgColours.foreground, background: svgColours.background)
+      state.animateSlowMotion(theme: theme, into: &animation)
+      text = (format == .html ? ExportFormat.htmlStart : "") + animation.text
     case .svg, .html:
       text =
         (format == .html ? ExportFormat.htmlStart : "")

@@ -21,7 +21,7 @@ extension AppState {
     guard new != screen else { return }
     let actions = withScreen(new) { $0.willOpen($1) }
     let selected = selectedRow
-    let usesMap = new == .topology || screen == .topology
+    let usesMap = [new, screen].contains(.topology) && ![new, screen].contains(.slowMotion)
     screens[screen]?.dropRows()
     lastFocus[screen] = focus
     screen = new
@@ -91,42 +91,10 @@ extension AppState {
       case .why(let row, let tick):
         pendingWhy = (row, tick)
         send(.jump(tick))
+      case .slowMotion(let subject): openSlowMotion(subject)
       case .passOn: break
       }
     }
-  }
-
-  /// Steps through the user's latest write.
-  mutating func showLastRequest() {
-    guard let record = ClusterView(timeline).lastWrite else {
-      return say("No write to step through yet. Try :run test --image=nginx", .warn)
-    }
-    var trace = self[TraceScreen.self]
-    let actions = trace.follow(record, ScreenContext(self))
-    if trace.isFollowingRequest {
-      while !overlays.isEmpty { back() }
-      show(.trace)
-      self[TraceScreen.self] = trace
-    }
-    perform(actions)
-    holdRequestStep()
-  }
-
-  /// A request that is drawn as a picture plays at reading pace, until a key is pressed.
-  mutating func playRequest() {
-    guard let due = nextRequestStepAt, realNow >= due else { return }
-    if screen == .trace, self[TraceScreen.self].rows?.request?.map != nil {
-      select(.trace, index: cursor(.trace).index + 1)
-    }
-    holdRequestStep()
-  }
-
-  private mutating func holdRequestStep() {
-    let (model, index) = (self[TraceScreen.self].rows?.request, cursor(.trace).index)
-    guard screen == .trace, let model, model.map != nil, index + 1 < model.steps.count else {
-      return nextRequestStepAt = nil
-    }
-    nextRequestStepAt = realNow + GuidedPace.readingTime(of: model.steps[index].detail)
   }
 }
 

@@ -16,23 +16,16 @@ extension AppState {
 
   /// Updates the view for a key and returns what the session has to do. Never changes the world.
   mutating func reduce(_ key: Key) -> [SessionCommand] {
-    if takeGuardedKey(key) { return takeCommands() }
-    if let line = lessonCommand(clickedBy: key) {
-      ask(.command, text: line)
-    } else if !hold(key) {
-      let meaning = clickedPoint(key).flatMap(meaning(ofWordAt:))
-      take(belowBanner(key))
-      // A click that does nothing but select also explains the word under it.
-      if let meaning, commands.isEmpty, overlays.isEmpty, notice == nil { say(meaning) }
+    let line = ScreenClicks(state: self).command(at: key)
+    guard line == nil else {
+      ask(.command, text: line ?? "")
+      return takeCommands()
     }
+    let meaning = ScreenClicks(state: self).meaning(at: key)
+    take(ScreenClicks(state: self).translate(key))
+    // A click that does nothing but select also explains the word under it.
+    if let meaning, commands.isEmpty, overlays.isEmpty, notice == nil { say(meaning) }
     return takeCommands()
-  }
-
-  private func clickedPoint(_ key: Key) -> Point? {
-    guard case .mouse(let mouse) = key, mouse.action == .press, mouse.button == .left,
-      context == .main, prompt == nil, !isOnCall
-    else { return nil }
-    return mouse.position
   }
 
   /// Adds a command to the reducer's result.
@@ -44,46 +37,30 @@ extension AppState {
   }
 
   private mutating func take(_ key: Key) {
-    let key = inBody(key)
     switch key {
     case .resize, .focus: return
-    case .hangup:
-      effects.append(.quit)
-      return
+    case .hangup: return effects.append(.quit)
     default: isNew = false
     }
-    nextRequestStepAt = nil
-    if takeEarlyKey(key) || takeShellKey(key) { return }
     // Any key but those that control time ends the opening sequence.
     let controlsTime = keys.entries.contains { $0.group == KeyMap.time && $0.keys.contains(key) }
-    if setup != nil, !isBooting, !controlsTime { send(.finishSetup) }
+    if setup != nil, !isBooting, !controlsTime, !isTyping { send(.finishSetup) }
     if prompt == nil, topSheet?.content == .message {
       if case .mouse = key { return }
       overlays.removeLast()
       if key == .escape || key == .enter { return }
     }
-    if prompt == nil, let plain = key.withoutAlt, keys.intent(key, in: context) == nil {
+    if !isTyping, let plain = key.withoutAlt, keys.intent(key, in: context) == nil {
       // Over a slow link, Esc and the next key can arrive together and look like Alt plus that key.
       // Handle them as two keys.
       take(.escape)
       return take(plain)
     }
     notice = nil
-    if prompt != nil {
-      if key == .ctrl("z") { effects.append(.suspend) } else { apply(.typed(key)) }
-      return
-    }
+    if offerToModes(key) { return settleCursors() }
     if key == .ctrl("c"), interrupt() { return }
-    if context == .menu {
-      switch key {
-      case .ctrl("z"): effects.append(.suspend)
-      case .ctrl("c"): effects.append(.quit)
-      default: menuKey(key)
-      }
-      return settleCursors()
-    }
+    if context == .menu { return take(inMenu: key) }
     if case .paste = key { return }
-    if takeQuizKey(key) || takeLessonKey(key) || takeDrillKey(key) { return }
     // Someone who types on has not seen the question, and their line must not be taken as keys.
     if context == .question, keys.intent(key, in: .main) == .prompt {
       overlays.removeLast()
@@ -91,9 +68,8 @@ extension AppState {
       return say("canceled: the last command had to be confirmed with y", .error)
     }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
-    if takeRoleIntent(intent) { return }
     switch intent {
-    case .move, .click, .focusNext, .failOrHeal: narration.showsSelection = true
+    case .move, .click, .focusNext, .failOrHeal: modes.lesson.showsSelection = true
     default: break
     }
     // The letters go through a picture's items in order, and the arrows go where they point.
@@ -101,13 +77,18 @@ extension AppState {
     apply(intent)
   }
 
-  /// In big mode, converts a mouse position to the coordinates of the view below the status board.
-  private func inBody(_ key: Key) -> Key {
-    guard isBig, sceneStage == nil, case .mouse(var mouse) = key,
-      BigScreen.fits(width: screenSize.width, height: screenSize.height)
-    else { return key }
-    mouse.position = BigScreen.inner(mouse.position, height: screenSize.height)
-    return .mouse(mouse)
+  /// Whether keys are text at the moment.
+  private var isTyping: Bool {
+    prompt != nil || isInShell || isShellOpening || modes.typingGuard.isActive(in: self)
+  }
+
+  private mutating func take(inMenu key: Key) {
+    switch key {
+    case .ctrl("z"): effects.append(.suspend)
+    case .ctrl("c"): effects.append(.quit)
+    default: menuKey(key)
+    }
+    settleCursors()
   }
 
   /// Tells the user what to press instead of a key that is not bound in this context.
@@ -125,7 +106,7 @@ extension AppState {
 
   mutating func apply(_ intent: Intent) {
     guard !isHidden(intent) else {
-      return say(isOnCall ? Self.onCallRefusal : BlindScreen.refusal, .warn)
+      return say(isOnCall ? OnCall.refusal : BlindScreen.refusal, .warn)
     }
     guard !hidesForecasts || !intent.looksAhead else {
       return say("That would give the answer away. Answer the question first.", .warn)
@@ -140,11 +121,12 @@ extension AppState {
     case .nextEvent: send(.nextEvent)
     case .nextReconcile: send(.nextReconcile)
     case .nextWrite: send(.nextWrite)
-    case .nextMoment where quiz != nil: continueQuiz()
+    case .nextMoment where isQuizzing: withMode(\.quiz) { quiz, _ in quiz.goOn() }
     case .nextMoment:
       // A finished command's output would cover the actions that it causes.
       if command?.isFinished == true, stream == nil { commandLog.isVisible = false }
-      send(showsStory ? .nextStep : .nextMoment)
+      send(.nextStep)
+    case .slowMotion: openSlowMotion()
     case .faster: send(.changePace(1))
     case .slower: send(.changePace(-1))
     case .rewind: send(.rewind(.seconds(10)))
@@ -171,9 +153,7 @@ extension AppState {
     case .move(let direction): move(direction)
     case .scroll(let scroll): self.scroll(scroll)
     case .zoom: isZoomed.toggle()
-    case .open where isOnCall: describeSelection()
     case .open: open()
-    case .back where quiz != nil && overlays.isEmpty && !commandLog.isVisible: quiz = nil
     case .back: back()
     case .failOrHeal: failOrHeal()
     case .healAll: healAll()
@@ -183,27 +163,29 @@ extension AppState {
     case .runWithout: runWithout()
     case .doStep: send(.doScenarioStep)
     case .help: toggleHelp()
-    case .words: openWords()
-    case .quiz: toggleQuiz()
-    case .role: toggleRole()
-    case .takeRole(let role): takeRole(role)
+    case .words: topSheet?.content == .words ? back() : perform([Words(on: self).sheet])
+    case .quiz: withMode(\.quiz) { $0.toggle(in: $1) }
+    case .role: withMode(\.role) { $0.toggle(in: $1) }
+    case .takeRole(let role):
+      modes.quiz.quiz = nil
+      withMode(\.role) { mode, _ in mode.take(role) }
     case .commandLog: toggleCommandLog()
     case .prompt: ask(.command)
     case .faultMenu: openFaultMenu()
     case .broken: open(.broken)
     case .nodeMenu: open(.nodes)
     case .turnLoad(let isUp): turnLoad(isUp: isUp)
-    case .lesson(let argument): lessonCommand(argument)
+    case .lesson(let argument): perform([LessonMode.command(argument, in: self)])
     case .palette: open(.palette)
     case .themes: open(.themes)
     case .big: toggleBig()
     case .filter: askFilter()
     case .copy: copy()
     case .edit: edit()
-    case .podShell: enterShell()
-    case .workstation where isShellOpen && podShell?.isOnWorkstation == true: enterShell()
-    case .workstation: send(.run("ssh " + NodeLogin.workstation))
-    case .leaveShell: isShellOpen ? enterShell() : say("no shell is open")
+    case .leaveShell where !isShellOpen: say("no shell is open")
+    case .workstation where !isShellOpen || podShell?.isOnWorkstation == false:
+      send(.run("ssh " + NodeLogin.workstation))
+    case .podShell, .workstation, .leaveShell: withMode(\.shell) { $0.enter($1) }
     case .mark: send(.mark(""))
     case .marks: open(.marks)
     case .goTo(let tick): send(.jump(tick))
@@ -239,7 +221,9 @@ extension AppState {
 
 extension Intent {
   /// Whether it shows what the cluster is going to do.
-  fileprivate var looksAhead: Bool { [.whyCluster, .why, .whatIf, .view(.next)].contains(self) }
+  fileprivate var looksAhead: Bool {
+    [.whyCluster, .why, .whatIf, .view(.next), .slowMotion].contains(self)
+  }
 }
 
 extension Key {

@@ -4,7 +4,7 @@ import Session
 extension AppState {
   public var timeline: WorldTimeline { _read { yield session.timeline } }
   public var isRunning: Bool { session.isRunning }
-  public var isBusy: Bool { session.isBusy || hasLineReady || !heldKeys.isEmpty }
+  public var isBusy: Bool { session.isBusy || hasLineReady || !modes.shell.heldKeys.isEmpty }
   public var needsFullSpeed: Bool { session.needsFullSpeed }
   var isBooting: Bool { session.isBooting }
   var isSlow: Bool { session.isSlow }

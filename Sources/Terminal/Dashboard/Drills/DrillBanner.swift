@@ -13,7 +13,7 @@ struct DrillBanner {
 
   /// Nil without a drill, and for the dashboard below the banner.
   init?(_ state: AppState, width: Int, height: Int) {
-    guard !state.narration.isAbove, let player: DrillPlayer = state.session.drill,
+    guard !state.framing.isAbove, let player: DrillPlayer = state.session.drill,
       width >= ScreenLayout.minimum.width, height >= ScreenLayout.minimum.height
     else { return nil }
     (self.state, self.player, isTall) = (state, player, height >= 36)
@@ -72,8 +72,10 @@ struct DrillBanner {
   /// The whole screen: the banner, and the dashboard in the rows below it.
   func render(width: Int, height: Int, theme: Theme) -> MainScreen.Frame {
     var below: AppState = state
-    below.narration.isAbove = true
-    below.narration.hidesTabs = state.isOnCall || !isTall && !state.isBig
+    let hasKeys = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
+    below.framing.isAbove = true
+    below.framing.hidesKeys = hasKeys
+    below.framing.hidesTabs = state.isOnCall || !isTall && !state.isBig
     let body = MainScreen.render(below, width: width, height: height - rows, theme: theme)
     var frame = MainScreen.Frame(
       buffer: CellBuffer(width: width, height: height, style: theme.base),
@@ -95,8 +97,9 @@ struct DrillBanner {
       let rule: String = String(repeating: String(theme.glyphs.box.horizontal), count: width)
       frame.buffer.text(rule, x: 0, y: rows - 1, style: theme[.border])
     }
-    if state.prompt == nil, state.overlays.isEmpty, !state.isInShell {
-      renderKeys(into: &frame, theme: theme)
+    if hasKeys {
+      KeyRow(state: state).render(
+        into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
     }
     return frame
   }
@@ -113,56 +116,5 @@ struct DrillBanner {
     let steady: Int = player.incident.drill.steady.wholeSeconds
     let held: Int = min((state.timeline.now - since).wholeSeconds, steady)
     return "holding \(held) of \(steady) s\(state.isRunning ? "" : ", paused")   \(time)"
-  }
-
-  private var keys: [(label: String, title: String, key: Key)] {
-    if state.isOnCall {
-      let hasHint: Bool = !player.isExam && player.hintsShown < player.incident.hints.count
-      let skip = (label: state.label(ofReserved: "N"), title: player.skipTitle, key: Key.ctrl("n"))
-      return (hasHint ? [("^G", "Hint", .ctrl("g"))] : [])
-        + (player.isExam && player.hasNext ? [skip] : []) + [
-          ("^X", player.isMock ? "End exam" : "Give up", .ctrl("x"))
-        ]
-        + [("$", "Terminal", .char("$"))]
-        + (state.isRefusedOnCall(.podShell) ? [("i", "ssh", .char("i"))] : [])
-    }
-    let next = (
-      state.label(ofReserved: "N"), player.isExam ? "Next question" : "Next drill", Key.ctrl("n")
-    )
-    guard !player.isSealed else { return [next] }
-    return [
-      ("PgDn", state.session.isReplayingDrill ? "Skip ahead" : "Replay", .pageDown),
-      ("^G", "Report", .ctrl("g")),
-    ] + (player.hasNext || player.isExam && player.drills.count > 1 ? [next] : [])
-  }
-
-  /// Replaces the dashboard's hints with the drill's, followed by as many of its own as fit.
-  private func renderKeys(into frame: inout MainScreen.Frame, theme: Theme) {
-    let own = keys
-    var hints: [HintLine.Hint] = own.enumerated().map {
-      HintLine.Hint($1.label, $1.title, priority: 20, number: -1 - $0)
-    }
-    for hint in state.hints(theme.glyphs) {
-      let entry: KeyMap.Entry = state.keys.entries[hint.number]
-      guard let label: String = entry.keys.first?.label(theme.glyphs) else { continue }
-      func add(_ title: String, _ priority: Int) {
-        hints.append(HintLine.Hint(label, title, priority: priority, number: hint.number))
-      }
-      switch entry.intent {
-      case .prompt where state.isOnCall: add("Command", 20)
-      case .open where state.isOnCall: add("Describe", 10)
-      // "N Next" would stand beside "^N Next drill".
-      case .nextMoment where state.session.isReplayingDrill: add("Next step", 9)
-      case .nextMoment, .guidedPace, .failOrHeal, .faultMenu, .tick: continue
-      default: hints.append(hint)
-      }
-    }
-    let row: Rect = frame.buffer.bounds.row(frame.buffer.height - 1)
-    frame.buffer.fill(row, theme.base)
-    frame.geometry.hints = [:]
-    for (hint, area) in HintLine(hints).render(into: &frame.buffer, in: row, theme: theme) {
-      frame.geometry.lessonKeys[area] =
-        hint.number < 0 ? own[-1 - hint.number].key : state.keys.entries[hint.number].keys.first
-    }
   }
 }

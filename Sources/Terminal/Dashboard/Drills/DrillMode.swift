@@ -4,203 +4,197 @@ import Lessons
 import Session
 import TerminalCore
 
-/// A drill's keys and commands. What is allowed on call is listed, so a new feature stays hidden
-/// until it is added here.
-extension AppState {
-  static let onCallRefusal: String =
-    "That is off until the drill ends. Work as on a real cluster, or type :help"
-
-  /// The dashboard's commands that neither reveal nor undo a fault.
-  private static let onCallWords: Set<String> = [
-    "drill", "export", "cast", "help", "keys", "log", "q", "quit", "speed", "ssh", "theme",
+/// A drill's keys and commands.
+struct DrillMode: Mode {
+  static let name: String = "drill"
+  static let words: [String] = [
+    "hint", "wait", "give-up", "replay", "report", "next", "skip", "question", "end",
   ]
 
-  var isOnCall: Bool { session.isOnCall }
-
-  /// The lists read etcd directly, so they must go dark when kubectl does.
-  private var isAPIAnswering: Bool { masters.contains { timeline.world.isAPIServerReady(on: $0) } }
-  var showsListOnCall: Bool { isOnCall && screen == .resources && isAPIAnswering }
-  /// The commands and their output fill the screen, as in a terminal.
-  var showsLogOnCall: Bool { isOnCall && !showsListOnCall }
-
-  func isRefusedOnCall(word: String) -> Bool {
-    isOnCall && !Self.onCallWords.contains(word) && !(word == "filter" && showsListOnCall)
-      && (CommandWord.names.contains(word) || word == "lessons")
-  }
-
-  func isRefusedOnCall(_ intent: Intent) -> Bool {
-    switch intent {
-    case .toggleRun, .tick, .faster, .slower, .forward, .back, .themes, .nextTheme, .help, .prompt,
-      .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed, .submit, .leaveShell,
-      .workstation:
-      false
-    case .podShell: !isShellOpen && !showsListOnCall
-    case .move, .scroll, .filter, .copy: overlays.isEmpty && !showsListOnCall
-    case .open, .edit, .arrange, .columns: !overlays.isEmpty || !showsListOnCall
-    default: true
-    }
-  }
-
-  /// Returns false for a key that the drill leaves to the dashboard.
-  mutating func takeDrillKey(_ key: Key) -> Bool {
-    guard session.drill != nil, context != .question else { return false }
-    let wasLeaving: Bool = narration.isLeaving
-    narration.isLeaving = false
-    narration.typesWithoutColon = false
-    switch (key, keys.intent(key, in: context)) {
-    case (.ctrl("g"), _): drillCommand([isOnCall ? "hint" : "report"])
-    case (.ctrl("n"), _): drillCommand(["next"])
-    case (.ctrl("x"), _) where session.drill?.isMock == true && session.drill?.isSealed == true:
-      let text =
-        "All questions are marked as they stand. You then see the checks and the solutions."
-      overlays.append(
-        .question(Question(title: "End the exam?", text: text, command: .drill(.endExam))))
-    case (.ctrl("x"), _) where isOnCall:
-      let text: String =
-        session.drill?.isExam == true
-        ? "The cluster settles, and this question is marked as it stands. You cannot come back to it."
-        : session.drill?.incident.drill.source.isTask == true
-          ? "The cluster settles, the checks that hold earn their credit, and you see the solution."
-          : "Unless your changes so far cure it, the drill counts as not solved. "
-            + "You see the cause and the repair."
-      overlays.append(.question(Question(title: "Give up?", text: text, command: .drill(.giveUp))))
-    case (.pageDown, _) where !isOnCall && overlays.isEmpty: drillCommand(["replay"])
-    case _ where !isOnCall: return false
-    case (_, .quit) where !wasLeaving && classCommands == nil:
-      narration.isLeaving = true
-      say("Press the key again to leave; `orrery drill --resume` continues", .warn)
-    case (.character(let letter, []), let intent)
-    where letter.properties.isLowercase && topSheet?.isOutput == true && intent != .back:
-      // Long output opens in a sheet, which the next command replaces.
-      overlays = []
-      beginCommand(with: letter)
-    case (.character(let letter, []), let intent)
-    where letter.properties.isLowercase && showsLogOnCall && overlays.isEmpty && intent != .quit
-      && intent != .podShell:
-      // The screen looks like a terminal, so people type the next command without a colon.
-      beginCommand(with: letter)
-    case (_, .help): openOnCallHelp()
-    case (_, .view(.nodes)): submit("nodes")
-    case (_, .view(.pods)): submit("pods")
-    case (_, .scroll) where overlays.isEmpty && !showsListOnCall,
-      (_, .move(.up)) where overlays.isEmpty && !showsListOnCall:
-      toggleCommandLog()
-    case (_, .podShell) where overlays.isEmpty && isRefusedOnCall(.podShell):
-      ask(.command, text: "ssh ")
-    case (_, let intent?) where Self.listIntents.contains(intent) && isRefusedOnCall(intent):
-      say(overlays.isEmpty ? "Open a live list first, such as :pods" : "Press Esc first")
-    default: return false
-    }
-    return true
-  }
-
-  private mutating func beginCommand(with letter: Unicode.Scalar) {
-    narration.typesWithoutColon = true
-    ask(.command, text: String(letter))
-  }
+  /// The last key asked to quit.
+  private var isLeaving: Bool = false
+  /// The last command was begun with a letter, so the next may be too.
+  private(set) var typesWithoutColon: Bool = false
 
   private static let listIntents: [Intent] = [
     .open, .edit, .podShell, .filter, .copy, .arrange, .columns, .move(.down), .move(.left),
     .move(.right),
   ]
 
-  /// Returns false for a line that the drill leaves to the dashboard.
-  mutating func submitInDrill(_ words: [String]) -> Bool {
-    switch words[0] {
-    case "drill" where session.drill == nil: say("Start a drill with: orrery drill", .warn)
-    case "drill": drillCommand(Array(words.dropFirst()))
-    case "hint" where session.drill != nil: drillCommand(words)
-    case _ where !isOnCall: return false
-    case "help", "keys": openOnCallHelp()
-    case let word where isRefusedOnCall(word: word): say(Self.onCallRefusal, .warn)
-    case let word where CommandWord.names.contains(word): return false
-    default:
-      guard openResourceList(words) else { return false }
-      guard !isAPIAnswering, screen == .resources else { return true }
-      show(.overview)
-      send(.run(self[ResourcesScreen.self].settings.command))
+  func isActive(in state: AppState) -> Bool { state.session.drill != nil }
+
+  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
+    guard state.context != .question, state.context != .menu else { return nil }
+    guard key != .ctrl("c") || !state.canInterrupt else { return nil }
+    let row = keys(in: state).first { $0.isOn && $0.takes(key, in: state) }
+    self = DrillMode()
+    if let row { return row.perform(&self, key) }
+    guard state.isOnCall, let intent = state.keys.intent(key, in: state.context) else { return nil }
+    let onCall = OnCall(state: state)
+    if case .scroll = intent, state.overlays.isEmpty, onCall.showsLog {
+      return [.apply(.commandLog)]
     }
-    return true
+    guard Self.listIntents.contains(intent), onCall.refuses(intent) else { return nil }
+    return [
+      .say(state.overlays.isEmpty ? "Open a live list first, such as :pods" : "Press Esc first")
+    ]
   }
 
-  static let drillWords: [String] = [
-    "hint", "wait", "give-up", "replay", "report", "next", "skip", "question", "end",
-  ]
+  func keys(in state: AppState) -> [ModeKey<Self>] {
+    guard let player = state.session.drill else { return [] }
+    return drillKeys(player, state) + onCallKeys(state)
+  }
 
-  private mutating func drillCommand(_ words: [String]) {
-    guard let player: DrillPlayer = session.drill else { return }
+  private func drillKeys(_ player: DrillPlayer, _ state: AppState) -> [ModeKey<Self>] {
+    let isOnCall = state.isOnCall
+    func command(_ word: String) -> (inout Self, Key) -> [ModeAction] {
+      { _, _ in Self.command([word], in: state) }
+    }
+    let hasHint = !player.isExam && player.hintsShown < player.incident.hints.count
+    let laterTitle = player.isExam ? "Next question" : "Next drill"
+    let offersNext =
+      isOnCall
+      ? player.isExam && player.hasNext
+      : player.isSealed || player.hasNext || player.isExam && player.drills.count > 1
+    let next = ModeHint(
+      isOnCall ? player.skipTitle : laterTitle, label: state.label(ofReserved: "N"))
+    let replay = ModeHint(state.session.isReplayingDrill ? "Skip ahead" : "Replay")
+    let endsExam = player.isMock && player.isSealed
+    let skips = "next question; this one stays open, and a minute passes in it"
+    return [
+      ModeKey(
+        .reserved([.pageDown]), "replay it", if: !isOnCall && state.overlays.isEmpty,
+        hint: player.isSealed ? nil : replay, perform: command("replay")),
+      ModeKey(
+        .reserved([.ctrl("g")]), player.isExam ? "" : "show a hint (:hint)", if: isOnCall,
+        hint: hasHint ? ModeHint("Hint") : nil, perform: command("hint")),
+      ModeKey(
+        .reserved([.ctrl("g")]), "show the report", if: !isOnCall,
+        hint: player.isSealed ? nil : ModeHint("Report"), perform: command("report")),
+      ModeKey(
+        .reserved([.ctrl("n")]), player.isExam ? skips : "", hint: offersNext ? next : nil,
+        perform: command("next")),
+      ModeKey(
+        .reserved([.ctrl("x")]), "end the exam (:drill end)", if: endsExam,
+        hint: isOnCall ? ModeHint("End exam") : nil, .confirm(Self.endOfExam)),
+      ModeKey(
+        .reserved([.ctrl("x")]), (player.isExam ? "hand this in" : "give up") + " (:drill give-up)",
+        if: isOnCall && !endsExam, hint: ModeHint("Give up"), .confirm(Self.givingUp(player))),
+    ]
+  }
+
+  private func onCallKeys(_ state: AppState) -> [ModeKey<Self>] {
+    let onCall = OnCall(state: state)
+    let isOn = state.isOnCall
+    let isBare = isOn && state.overlays.isEmpty
+    func letters(besides kept: [Intent], in context: KeyMap.Context) -> ModeKey<Self>.Trigger {
+      .reserved(
+        Key.lowercaseLetters.filter { key in
+          let isKept = state.keys.intent(key, in: context).map(kept.contains) == true
+          return !isKept && state.keys.intent(key, in: .main) != .quit
+        })
+    }
+    // The screen looks like a terminal, so people type the next command without a colon.
+    let beginCommand: (inout Self, Key) -> [ModeAction] = { mode, key in
+      mode.typesWithoutColon = true
+      return [.closeOverlays, .ask(key.text)]
+    }
+    let asksFirst = isOn && !isLeaving && state.classCommands == nil
+    return [
+      ModeKey(.intent(.quit), "", if: asksFirst) { mode, _ in
+        mode.isLeaving = true
+        return [.say("Press the key again to leave; `orrery drill --resume` continues", .warn)]
+      },
+      // Long output opens in a sheet, which the next command replaces.
+      ModeKey(
+        letters(besides: [.back, .quit], in: .popup), "",
+        if: isOn && state.topSheet?.isOutput == true,
+        perform: beginCommand),
+      ModeKey(
+        letters(besides: [.quit, .podShell], in: .main), "", if: isBare && onCall.showsLog,
+        perform: beginCommand),
+      ModeKey(.intent(.workstation), "", if: isOn, hint: ModeHint("Terminal"), .passOn),
+      ModeKey(
+        .intent(.podShell), "", if: isBare && onCall.refuses(.podShell), hint: ModeHint("ssh"),
+        .ask("ssh ")),
+      ModeKey(.intent(.help), "", if: isOn) { _, _ in [onCall.help] },
+      ModeKey(.intent(.view(.nodes)), "", if: isOn, .apply(.submit("nodes"))),
+      ModeKey(.intent(.view(.pods)), "", if: isOn, .apply(.submit("pods"))),
+      ModeKey(.intent(.move(.up)), "", if: isBare && onCall.showsLog, .apply(.commandLog)),
+      ModeKey(.intent(.open), "", if: isBare && onCall.showsList) { _, _ in [onCall.description] },
+    ]
+  }
+
+  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
+    switch intent {
+    case .prompt where state.isOnCall: .show("Command", priority: 20)
+    case .open where state.isOnCall: .show("Describe", priority: 10)
+    // "N Next" would stand beside "^N Next drill".
+    case .nextMoment where state.session.isReplayingDrill: .show("Next step", priority: 9)
+    case .nextMoment, .guidedPace, .failOrHeal, .faultMenu, .tick: .drop
+    default: .keep
+    }
+  }
+
+  private static let endOfExam: Question = Question(
+    title: "End the exam?",
+    text: "All questions are marked as they stand. You then see the checks and the solutions.",
+    command: .drill(.endExam))
+
+  private static func givingUp(_ player: DrillPlayer) -> Question {
+    var text =
+      "Unless your changes so far cure it, the drill counts as not solved. You see the cause and the repair."
+    if player.isExam {
+      text =
+        "The cluster settles, and this question is marked as it stands. You cannot come back to it."
+    } else if player.incident.drill.source.isTask {
+      text =
+        "The cluster settles, the checks that hold earn their credit, and you see the solution."
+    }
+    return Question(title: "Give up?", text: text, command: .drill(.giveUp))
+  }
+
+  // MARK: Commands
+
+  /// Nil for a line that the drill leaves to the dashboard.
+  static func submit(_ words: [String], in state: AppState) -> [ModeAction]? {
+    let onCall = OnCall(state: state)
+    switch words[0] {
+    case "drill" where state.session.drill == nil:
+      return [.say("Start a drill with: orrery drill", .warn)]
+    case "drill": return command(Array(words.dropFirst()), in: state)
+    case "hint" where state.session.drill != nil: return command(words, in: state)
+    case _ where !state.isOnCall: return nil
+    case "help", "keys": return [onCall.help]
+    case let word where onCall.refuses(word: word): return [.say(OnCall.refusal, .warn)]
+    default: return nil
+    }
+  }
+
+  private static func command(_ words: [String], in state: AppState) -> [ModeAction] {
+    guard let player = state.session.drill else { return [] }
     switch words {
     case [], ["report"]:
-      overlays.removeAll {
-        if case .sheet(let sheet) = $0 { sheet.content == .drill } else { false }
-      }
-      openSheet(.drill, isOnCall ? "Drill" : "Debrief", player.report.dropFirst().map(\.escaped))
-    case ["hint"]: send(.drill(.showHint))
-    case ["give-up"]: send(.drill(.giveUp))
-    case ["replay"]: send(.drill(.replay))
-    case ["next"], ["skip"]: send(.drill(.next))
-    case ["end"]: send(.drill(.endExam))
+      let lines = player.report.dropFirst().map(\.escaped)
+      let closing: [ModeAction] = state.topSheet?.content == .drill ? [.closeTopOverlay] : []
+      return closing + [.openSheet(.drill, state.isOnCall ? "Drill" : "Debrief", lines)]
+    case ["hint"]: return [.send(.drill(.showHint))]
+    case ["give-up"]: return [.send(.drill(.giveUp))]
+    case ["replay"]: return [.send(.drill(.replay))]
+    case ["next"], ["skip"]: return [.send(.drill(.next))]
+    case ["end"]: return [.send(.drill(.endExam))]
     case _ where words.count == 2 && words[0] == "question":
-      send(.drill(.question((Int32(words[1]).map(Int.init) ?? 0) - 1)))
+      return [.send(.drill(.question((Int32(words[1]).map(Int.init) ?? 0) - 1)))]
     default:
       guard words.count == 2, words[0] == "wait", let span = TimeSpan(goDuration: words[1]),
         span > .zero, span <= .hours(1)
       else {
-        return say(
-          "drill hint, give-up, replay, report, next, question N, end, or wait 1s to 1h", .warn)
+        return [
+          .say(
+            "drill hint, give-up, replay, report, next, question N, end, or wait 1s to 1h", .warn)
+        ]
       }
-      send(.forward(span))
+      return [.send(.forward(span))]
     }
-  }
-
-  /// Enter in a live list. The dashboard's own details know more than kubectl does.
-  mutating func describeSelection() {
-    guard let object = reference(of: selectedRow) else { return say("nothing is selected") }
-    let place: String = object.key.namespace.isEmpty ? "" : " -n \(object.key.namespace)"
-    send(.run("kubectl describe \(object.kind.singular) \(object.key.name)\(place)"))
-  }
-
-  private var drillHelp: [(String, String)] {
-    guard let player = session.drill, player.isExam else {
-      return [
-        ("Ctrl-G", "show a hint (:hint)"), ("Ctrl-X", "give up (:drill give-up)"),
-        (":drill", "show the complaint, the hints so far and the check"),
-      ]
-    }
-    return [
-      (
-        isInBrowser ? "Alt-N" : "Ctrl-N",
-        "next question; this one stays open, and a minute passes in it"
-      ),
-      ("Ctrl-X", player.isMock ? "end the exam (:drill end)" : "hand this in (:drill give-up)"),
-      (":drill", "show the whole question; :drill question N opens another"),
-    ]
-  }
-
-  private mutating func openOnCallHelp() {
-    guard topSheet?.content != .commands else { return back() }
-    let rows: [(String, String)] =
-      [
-        (":", "run kubectl or etcdctl: get pods -A, describe pod NAME"),
-        ("$", "the workstation's terminal, with vi, files and Tab"),
-        (":pods -A", "a live list of any kind: Enter describes, e edits, i shell"),
-        (":ssh NODE", "a shell on a node: systemctl, journalctl, crictl, vi"),
-        ("!", "your own shell, with ssh; with --serve, the real kubectl"),
-        ("L", "read earlier output (:log)"),
-        ("Space + - >", "pause, change the speed, skip 10 s (:drill wait 1m)"),
-      ]
-    let goal: String =
-      (session.drill?.incident.drill.source.isTask == true
-        ? "Build what the task asks for" : "Find the cause and repair it")
-      + ", in any way. "
-      + (session.drill?.isMock == true
-        ? "Marks come at the end" : "The drill ends when the check holds")
-      + ". Until then the pictures, Why, rewinding and :heal are off."
-    openSheet(
-      .commands, "On call",
-      [SheetLine(goal)]
-        + (session.drill?.isExam == true ? drillHelp + rows : rows + drillHelp).map {
-          SheetLine([TextRun(padded($0, 13), .hintKey), TextRun($1)])
-        })
   }
 }

@@ -27,7 +27,7 @@ enum BigScreen {
     let top: Int = boardRows(height: height)
     var plain: AppState = state
     plain.isBig = false
-    plain.narration.isUnderBoard = true
+    plain.framing.isUnderBoard = true
     let body: MainScreen.Frame = MainScreen.render(
       plain, width: width, height: height - top, theme: theme)
     var frame: MainScreen.Frame = body

@@ -47,7 +47,7 @@ struct Footer {
   }
 
   /// Whether a row is taken only while a text needs it.
-  private var isFlexible: Bool { storyRows > 0 || state.showsPicture && !state.narration.hidesTabs }
+  private var isFlexible: Bool { storyRows > 0 || state.showsPicture && !state.framing.hidesTabs }
 
   /// A short screen has its suggestion above LAST, and so keeps no row for it.
   private var keptRows: Int {
@@ -86,12 +86,9 @@ struct Footer {
     } else if state.notice == nil {
       renderPresent(into: &frame, in: message, theme)
     }
-    let hints =
-      state.isInShell
-      ? ShellView(state: state).hints(theme.glyphs) : state.footerHints(theme.glyphs)
-    let places = HintLine(hints)
-      .render(into: &frame.buffer, in: layout.hints, theme: theme)
-    for (hint, area) in places { frame.geometry.hints[hint.number] = area }
+    if !state.framing.hidesKeys {
+      KeyRow(state: state).render(into: &frame, in: layout.hints, theme: theme)
+    }
   }
 
   /// On a tall screen, the footer is far from the picture. Nil if there is no room between them.
@@ -189,10 +186,9 @@ struct Footer {
 }
 
 extension AppState {
-  /// A request that is stepped through has its own text, and is in the past.
+  /// Slow motion has its own text, and is in the past.
   fileprivate var isSilent: Bool {
-    isBlind || isOnCall || !observation.violations.isEmpty
-      || screen == .trace && self[TraceScreen.self].isFollowingRequest
+    isBlind || isOnCall || !observation.violations.isEmpty || screen == .slowMotion
   }
 
   /// Whether this is a moment to suggest what to try.
@@ -201,9 +197,21 @@ extension AppState {
     return overlays.isEmpty && !isInShell && !isLed && !isSilent && !isStoryPlaying
   }
 
+  /// While the user follows the steps, NEXT says all that there is to do.
   private var isStoryPlaying: Bool {
-    guard isRunning, let pace = guidedPace else { return false }
+    guard let pace = guidedPace else { return false }
+    guard isRunning else {
+      let isOnStep =
+        pace.lit.map { $0.actor != .user && timeline.now <= $0.at + .seconds(1) } == true
+      return isOnStep && session.outlook.hasNews
+    }
     return pace.isHolding || session.outlook.hasNews
+  }
+
+  /// The newest of the actions that the viewer has been shown.
+  var lastRow: ActionLog.Row? {
+    let unshown = guidedPace?.firstUnshown ?? TraceID(.max)
+    return snapshot.log.rows.last { $0.step.id < unshown }
   }
 
   /// The guided pace's words for its step, while they are fresh and true.

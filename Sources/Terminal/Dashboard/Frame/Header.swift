@@ -18,14 +18,14 @@ struct Header {
   func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
     let left: [StatusLine.Segment] = left(theme)
     func right(_ verb: String) -> [StatusLine.Segment] {
-      state.isBlind ? [] : self.right(theme, verb: verb)
+      state.isBlind || isSlowMotion ? [] : self.right(theme, verb: verb)
     }
     let used: Int = (left + right("")).reduce(2) {
       $0 + $1.spans.width + 2
     }
     let (status, verdict) = convergence(columns: rect.width - used, theme)
     frame.statements += verdict
-    if !state.isBlind, has(.requests), let reach = state.snapshot.health.reach {
+    if !state.isBlind, !isSlowMotion, has(.requests), let reach = state.snapshot.health.reach {
       frame.statements.append(
         Statement("requests \(reach.percent)%", [.requests(reach.target, percent: reach.percent)]))
     }
@@ -37,7 +37,7 @@ struct Header {
     let verb = words.first { $0.count + ($0.count > 3 ? "test ".count : 0) <= spare } ?? ""
     let gap = StatusLine(left: left + status, right: right(verb))
       .render(into: &frame.buffer, in: rect, theme: theme)
-    guard !state.isBlind, !state.narration.hidesTabs else { return }
+    guard !state.isBlind, !state.framing.hidesTabs else { return }
     let indent = rect.width >= 140 ? max(Self.tabsColumn - gap.x, 1) : 1
     TabRow(active: activeTab).render(into: &frame, in: gap.cut(left: indent).rest, theme: theme)
   }
@@ -45,16 +45,18 @@ struct Header {
   private var activeTab: ScreenID {
     switch state.screen {
     case .history: state[HistoryScreen.self].origin
-    case .trace: state[TraceScreen.self].tab
-    default: state.screen
+    default: state.homeScreen
     }
   }
+
+  /// The picture is then of another moment than the header's figures would be.
+  private var isSlowMotion: Bool { state.screen == .slowMotion }
 
   private func has(_ part: Scene.Stage.Part) -> Bool { state.sceneStage?.has(part) ?? true }
 
   /// Whether the cluster has converged and, as far as it fits, what is outstanding.
   private func convergence(columns: Int, _ theme: Theme) -> ([StatusLine.Segment], [Statement]) {
-    guard !state.isBooting, !state.isBlind, has(.health) else { return ([], []) }
+    guard !state.isBooting, !state.isBlind, !isSlowMotion, has(.health) else { return ([], []) }
     let health = state.snapshot.health
     let items = health.outstanding
     let verdict = health.isConverged ? "converged" : "settling"
@@ -96,12 +98,19 @@ struct Header {
 
   private func left(_ theme: Theme) -> [StatusLine.Segment] {
     let glyphs = theme.glyphs
+    if isSlowMotion, let still = state[SlowMotionScreen.self].still(at: state.cursor(.hops).index) {
+      let sign = state.isPlayingSlowMotion ? glyphs.running : glyphs.paused
+      return [
+        StatusLine.Segment([Span("\(sign) REPLAY", theme[.changed].adding(.bold))], priority: 9),
+        StatusLine.Segment([Span(preciseClockText(still.hop.at), theme[.title])], priority: 8),
+      ]
+    }
     let mode: Span
     if let setup = state.setup, state.isBooting {
       mode = Span("\(glyphs.running) \(setup.progress(state.observation))", theme[.changed])
     } else if state.seek != nil {
       mode = Span("\(glyphs.running) SEEKING", theme[.changed])
-    } else if state.isRunning {
+    } else if state.isRunning || state.session.isPlayingTask && state.guidedPace != nil {
       mode = Span(
         "\(glyphs.running) \(state.guidedPace == nil ? "RUN" : "GUIDED")", theme[.ok].adding(.bold))
     } else {
@@ -123,10 +132,6 @@ struct Header {
         speed.append(Span(" (reached \(reached))", theme[.warn]))
       }
       segments.append(StatusLine.Segment(speed, priority: 7))
-    }
-    if state.screen == .trace, state[TraceScreen.self].isFollowingRequest {
-      segments.append(
-        StatusLine.Segment([Span("REPLAY BELOW", theme[.changed].adding(.bold))], priority: 8))
     }
     if state.isUnsaved {
       segments.append(

@@ -1,5 +1,6 @@
 import Engine
 import Inspection
+import KubeAPI
 import Lessons
 import Session
 import TerminalCore
@@ -15,7 +16,7 @@ extension AppState {
     let isNarrow = screenSize.width < 100
     let own = context == .main ? openScreen.hints(ScreenContext(self)) : [:]
     let hidesKeys = isBlind || isOnCall
-    let isPlayingRole = context == .main && playedRole != nil
+    let shellTarget = ShellTarget(self)
     var hints: [HintLine.Hint] = []
     var ownNumbers: [Int] = []
     for (index, entry) in keys.entries.enumerated() where entry.contexts.contains(context) {
@@ -25,20 +26,15 @@ extension AppState {
       let ownHint = own[entry.intent].flatMap(\.self)
       if ownHint != nil { ownNumbers.append(index) }
       switch entry.id {
-      case "right" where isPlayingRole:
-        let label = Key.left.label(glyphs) + "/" + key.label(glyphs)
-        let place = hints.firstIndex { keys.entries[$0.number].intent == .open } ?? hints.count
-        hints.insert(HintLine.Hint(label, "Choose", priority: 12, number: index), at: place)
-        continue
-      case "open" where isPlayingRole: (title, priority) = ("Do it", 12)
+      case _ where screen == .slowMotion && context == .main && ownHint == nil:
+        guard ["prompt", "help", "quit"].contains(entry.id) else { continue }
+        priority = 4
+      case "open-step":
+        guard guidedPace?.lit != nil && !isRunning || selectedService != nil else { continue }
+        (title, priority) = (isNarrow ? "Slow-mo" : "Slow motion", 9)
       case "role" where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
       case "role" where isRoleSelected: (title, priority) = ("Take over", 9)
-      case "quiz" where quiz != nil: (title, priority) = ("End the quiz", 11)
       case "quiz" where showsPicture: (title, priority) = ("Quiz", 5)
-      case "next-moment" where quiz != nil:
-        title = quiz?.question?.isRevealed == false ? "Show the answer" : "Next question"
-        priority = 12
-      case "slow-motion" where quiz != nil: continue
       case _ where ownHint != nil:
         title = ownHint?.title ?? title
         priority = ownHint?.priority ?? priority
@@ -53,16 +49,15 @@ extension AppState {
         "load-down" where !timeline.world.loads.isEmpty:
         priority = 8
       case "pod-shell" where isShellOpen: (title, priority) = ("Shell", 9)
-      case "pod-shell" where selectedPod == nil && selectedMachine == nil: continue
-      case "pod-shell" where selectedPod == nil: title = "ssh"
-      case "pod-shell": title = "Shell"
+      case "pod-shell":
+        guard let shellTarget else { continue }
+        title = if case .pod = shellTarget { "Shell" } else { "ssh" }
       case "tour" where offersTour: (title, priority) = ("Tour", 10)
       case "lessons" where isNew && !offersTour: priority = 9
       case "next-moment" where isNarrow: title = "Next"
       case "slow-motion" where guidedPace != nil: title = "Steady"
       case "slow-motion" where lesson != nil || (isNew && isNarrow): continue
       case "slow-motion": (title, priority) = ("Guided", 9)
-      case "next-moment" where guidedPace != nil || showsStory: title = "Next step"
       case "change-before" where guidedPace != nil: (title, priority) = ("Back", 9)
       case "heal-all" where observation.faults.isEmpty: continue
       case "broken" where observation.faults.isEmpty && exits.isEmpty: continue
@@ -72,6 +67,7 @@ extension AppState {
       case "do-step" where guide?.current == nil: continue
       case "open" where context == .main && selectedRow == nil: continue
       case "why" where context == .main && selectedRow == nil: continue
+      case "why" where isNarrow && guidedPace?.lit != nil && context == .main: priority = 7
       case "open" where focus.followsNewest: continue
       case "open" where context == .popup: continue
       case "back" where context == .main && isShellOpen && !isZoomed:
@@ -92,8 +88,10 @@ extension AppState {
   /// The few hints that the footer has: the most useful of all views, and two of the open one's own.
   func footerHints(_ glyphs: Glyphs) -> [HintLine.Hint] {
     let (all, own) = offeredHints(glyphs)
-    guard context == .main else { return all }
-    let (mostShared, mostOwn) = (9, 2)
+    guard context == .main, screen != .slowMotion else { return all }
+    // The picture has enough to look at while a step is shown.
+    let isTelling = showsPicture && guidedPace?.lit != nil
+    let (mostShared, mostOwn) = isTelling ? (9, 0) : (9, 2)
     let quit = keys.entries.firstIndex { $0.id == "quit" }
     func rank(_ hint: HintLine.Hint) -> Int { hint.number == quit ? .max : hint.priority }
     let ranked = all.sorted { (rank($1), $0.number) < (rank($0), $1.number) }.map(\.number)
@@ -106,6 +104,10 @@ extension AppState {
   /// Until the first key of a user who has neither opened a lesson nor changed a key's binding.
   var offersTour: Bool {
     isNew && !isInBrowser && !keys.isChanged && session.lessonProgress == LessonProgress()
+  }
+
+  private var selectedService: ObjectKey? {
+    if case .object(.service, let key)? = selectedRow { key } else { nil }
   }
 
   private var isRoleSelected: Bool {

@@ -47,7 +47,7 @@ public enum MainScreen {
     var frame = Frame(buffer: spare.take() ?? CellBuffer(width: 0, height: 0))
     frame.buffer.reset(width: width, height: height, style: theme.base)
     let minimum = ScreenLayout.minimum
-    guard width >= state.leastWidth, height >= minimum.height || state.narration.isAbove else {
+    guard width >= state.leastWidth, height >= minimum.height || state.framing.isAbove else {
       let text = "too small: \(width)x\(height), needs \(minimum.width)x\(minimum.height)"
       frame.buffer.line(
         text, in: frame.buffer.bounds, row: max(height / 2, 0), style: theme[.warn],
@@ -57,7 +57,7 @@ public enum MainScreen {
     let footer = Footer(state: state, width: width, height: height)
     let layout = ScreenLayout(
       width: width, height: height,
-      messageRows: state.narration.hidesMessages ? 0 : footer.messageRows,
+      messageRows: state.framing.hidesMessages ? 0 : footer.messageRows,
       storyRows: footer.storyRows, isPicture: state.showsPicture,
       hasTimeline: state.sceneStage == nil)
     var canvas = Canvas(context: ScreenContext(state), frame: frame, theme: theme)
@@ -75,7 +75,7 @@ public enum MainScreen {
       case .menu(let menu): MenuView(menu: menu).render(into: &frame, in: area, theme: theme)
       }
     }
-    if !state.narration.hidesPrompt {
+    if !state.framing.hidesPrompt {
       footer.renderPrompt(into: &frame, layout: layout, theme: theme)
     }
     return frame
@@ -88,11 +88,16 @@ public enum MainScreen {
     let theme = canvas.theme
     Header(state: state, isBrief: !layout.story.isEmpty)
       .render(into: &canvas.frame, in: layout.header, theme: theme)
-    let spareRow = StoryLines(state: state).render(&canvas, in: layout.story)
+    var spareRow = Rect.zero
+    if let hopLines = state.hopLines {
+      hopLines.render(&canvas, in: layout.story)
+    } else {
+      spareRow = StoryLines(state: state).render(&canvas, in: layout.story)
+    }
     let shell = ShellView(state: state)
     let (main, below) = layout.main.cut(
       bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
-    if state.showsListOnCall {
+    if OnCall(state: state).showsList {
       if !main.isEmpty { state.openScreen.render(&canvas, in: main) }
     } else if state.isBlind {
       let bottom = below.isEmpty ? layout.message.y : below.y
@@ -132,6 +137,6 @@ public enum MainScreen {
 extension AppState {
   /// Whether the open view is one of the overview's pictures.
   var showsPicture: Bool {
-    screen == .overview && self[OverviewScreen.self].layout != .tables && !isBlind
+    homeScreen == .overview && self[OverviewScreen.self].layout != .tables && !isBlind
   }
 }

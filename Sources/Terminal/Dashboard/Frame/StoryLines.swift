@@ -32,9 +32,13 @@ struct StoryLines {
   /// The rows that they take of a screen, with those into which they wrap; 0 if there is no room.
   func rows(width: Int, height: Int) -> Int {
     guard !state.isBlind, !state.isOnCall else { return 0 }
+    if state.screen == .slowMotion {
+      let spareRows = state.sceneStage == nil ? Self.heightsForSpareRows.count { height >= $0 } : 0
+      return HopLines.rows + spareRows
+    }
     if let stage = state.sceneStage { return stage.has(.nowAndNext) ? 2 : 0 }
     // Under a lesson's text, a table needs the rows more.
-    let leastForTable = state.narration.hidesTabs ? 26 : 22
+    let leastForTable = state.framing.hidesTabs ? 26 : 22
     let leastHeight = state.showsPicture ? 20 : leastForTable
     guard height >= leastHeight else { return 0 }
     let isPhone = width < ScreenLayout.minimum.width
@@ -126,14 +130,15 @@ struct StoryLines {
 
   /// The guided pace's caption or, once that has had its time, the newest of the actions.
   private func past(_ canvas: borrowing Canvas) -> Line {
-    if let step = state.guidedPace?.step, state.caption != nil {
+    if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
-      return Line(label: "LAST", labelRole: .title, forms: step.captions, style: strong)
+      return Line(
+        label: "LAST", labelRole: .title, forms: captions(of: step, with: pace.alongside),
+        style: strong)
     }
-    let unshown = state.guidedPace?.firstUnshown ?? TraceID(.max)
-    let row = state.snapshot.log.rows.last { $0.step.id < unshown }
+    let row = state.lastRow
     let forms = row.map { row in
-      row.step.captions.map { caption in
+      captions(of: row.step).map { caption in
         var past = row.action
         past.text = caption.text
         return past
@@ -142,6 +147,21 @@ struct StoryLines {
     return Line(
       label: "LAST", forms: forms ?? [Statement("Nothing has happened yet.")],
       style: canvas.theme[.dim])
+  }
+
+  /// In a lesson, they keep to the terms that the learner knows.
+  private func captions(of step: Step, with others: [Step] = []) -> [Statement] {
+    func forms(_ step: Step) -> [Statement] {
+      let known = state.lesson?.scene.captions(of: step) ?? []
+      return known.isEmpty ? step.captions : known
+    }
+    let own = forms(step)
+    guard !others.isEmpty else { return own }
+    // Without their reasons, two steps of one instant fit into two rows.
+    let bare = ([step] + others).map { step in
+      forms(step).first { !$0.text.contains(": ") } ?? step.caption
+    }
+    return [bare.dropFirst().reduce(bare[0]) { $0.followed(by: $1) }] + own
   }
 
   private func present(_ canvas: inout Canvas) -> Line {

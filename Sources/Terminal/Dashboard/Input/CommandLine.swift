@@ -15,50 +15,50 @@ enum PromptKind: Sendable, Hashable {
 extension AppState {
   /// Opens the prompt.
   mutating func ask(_ kind: PromptKind, text: String = "") {
-    promptKind = kind
-    pastedLines = []
-    completionCycle = nil
+    modes.prompt.kind = kind
+    modes.prompt.pastedLines = []
+    modes.prompt.completionCycle = nil
     prompt = TextInput(text, history: kind == .command ? history : [])
-    isPromptSelected = kind != .command && !text.isEmpty
+    modes.prompt.isSelected = kind != .command && !text.isEmpty
     readFileChoices()
   }
 
   mutating func type(_ key: Key) {
     guard var input = prompt else { return }
     if case .mouse = key { return }
-    if isPromptSelected {
-      isPromptSelected = false
+    if modes.prompt.isSelected {
+      modes.prompt.isSelected = false
       if Self.replacesSelection(key) { input.set("") }
     }
-    if promptKind == .command, editCommand(key, &input) {
+    if modes.prompt.kind == .command, editCommand(key, &input) {
       prompt = input
       return readFileChoices()
     }
     if key == .backspace, input.isEmpty {
-      prompt = pastedLines.popLast().map { TextInput($0, history: history) }
+      prompt = modes.prompt.pastedLines.popLast().map { TextInput($0, history: history) }
       return
     }
     switch input.handle(key) {
     case .submitted(let line):
       prompt = nil
-      if promptKind == .command {
+      if modes.prompt.kind == .command {
         submitWithPastedLines(line)
       } else {
         narrow(to: line)
       }
     case .cancelled:
       prompt = nil
-      if promptKind != .command { narrow(to: "") }
+      if modes.prompt.kind != .command { narrow(to: "") }
       if session.openDocument != nil { send(.interrupt) }
     case .edited, .ignored:
       prompt = input
-      if promptKind == .command { readFileChoices() } else { narrow(to: input.text) }
+      if modes.prompt.kind == .command { readFileChoices() } else { narrow(to: input.text) }
     }
   }
 
   /// Handles the keys that only the command line has. Returns false for the others.
   private mutating func editCommand(_ key: Key, _ input: inout TextInput) -> Bool {
-    let cycle: CompletionCycle? = completionCycle.take()
+    let cycle: CompletionCycle? = modes.prompt.completionCycle.take()
     switch key {
     case .tab where cycle == nil: complete(&input)
     case .tab,
@@ -89,7 +89,7 @@ extension AppState {
 
   /// Applies the filter to the list or the help as the user types.
   mutating func narrow(to text: String) {
-    if promptKind == .helpFilter { helpFilter = text } else { filter = text }
+    if modes.prompt.kind == .helpFilter { helpFilter = text } else { filter = text }
   }
 
   mutating func askFilter() {
@@ -110,13 +110,27 @@ extension AppState {
       return say("the command will run once the cluster has booted")
     }
     let isForShell = line.contains { "|<>;&".contains($0) } && !CommandWord.names.contains(words[0])
-    if isForShell {
-      send(.run(line))
-    } else if submitInDrill(words) || submitOwn(words) || !isBlind && openResourceList(words) {
-      openLongNotice()
-    } else {
-      send(.run(line))
+    guard !isForShell else { return send(.run(line)) }
+    if let actions = DrillMode.submit(words, in: self) {
+      perform(actions)
+    } else if !submitOwn(words), !openList(words) {
+      guard session.hasScreen, queuedLines.isEmpty,
+        let meant = session.correction(of: line, among: CommandWord.names)
+      else { return send(.run(line)) }
+      ask(.command, text: meant)
+      return say(
+        "\(words[0]): no such command. Did you mean this? Enter runs it, and Esc cancels", .error)
     }
+    openLongNotice()
   }
 
+  /// Opens a live list, if the words name a kind. It reads etcd directly, so during a drill it must go
+  /// dark when kubectl does.
+  private mutating func openList(_ words: [String]) -> Bool {
+    guard isOnCall || !isBlind, openResourceList(words) else { return false }
+    guard isOnCall, !OnCall(state: self).isAPIAnswering, screen == .resources else { return true }
+    show(.overview)
+    send(.run(self[ResourcesScreen.self].settings.command))
+    return true
+  }
 }

@@ -50,7 +50,8 @@ struct CommandWord: Sendable {
     CommandWord("topology", "replay on another etcd topology: topology external"),
     CommandWord("log", "show the command log", needsMore: false),
     CommandWord("keys", "list the keys", needsMore: false),
-    CommandWord("request", "step through the last kubectl write", needsMore: false),
+    CommandWord(
+      "request", "slow motion: request, request SERVICE, request election", needsMore: false),
     CommandWord(
       "lesson", "play a lesson: lesson tour, lesson off, lesson save FILE", needsMore: false),
     CommandWord("help", "list the commands", needsMore: false),
@@ -94,9 +95,9 @@ extension AppState {
     case "goto": goTo(rest.first ?? "")
     case "export" where !rest.contains(where: { $0.contains("=") }):
       export(rest)
-    case "request": showLastRequest()
+    case "request": requestCommand(rest)
     case "lesson" where rest.first == "save": saveLesson(Array(rest.dropFirst()))
-    case "lesson", "lessons": lessonCommand(rest.joined(separator: " "))
+    case "lesson", "lessons": perform([LessonMode.command(rest.joined(separator: " "), in: self)])
     case "record" where session.isLessonCluster && rest != ["off"]:
       say("A lesson cannot be recorded; use --answers or :cast", .warn)
     case "record": record(rest)
@@ -178,14 +179,15 @@ extension AppState {
   /// Completions for a dashboard command's next argument, or nil for other commands.
   func ownCandidates(after words: [String]) -> [String]? {
     switch (words[0], words.count) {
-    case ("drill", 1): return Self.drillWords
-    case (let word, _) where isRefusedOnCall(word: word): return []
+    case ("drill", 1): return DrillMode.words
+    case (let word, _) where OnCall(state: self).refuses(word: word): return []
     case ("node", _), ("kubeadm", _): return nodeCandidates(after: words)
     case ("load", 1...2): return loadCandidates(after: words)
     case ("ssh", 1):
       let names = timeline.world.hosts.filter { $0.isInCluster && $0.role != .loadBalancer }
         .prefix(500).map(\.name)
       return prompt?.head.contains("@") == true ? names.map { "root@" + $0 } : names
+    case ("request", 1): return ["election"] + timeline.world.userObjects(.service).map(\.key.name)
     case ("theme", 1): return themeNames
     case ("speed", 1): return ["1", "10", "100", "1/10", "1/100", "max"]
     case ("fail", 1): return targets

@@ -6,8 +6,10 @@ import Widgets
 extension AppState {
   /// The word before the cursor and its possible completions.
   func completions(_ input: TextInput) -> (word: String, choices: [String]) {
-    guard promptKind == .command else { return ("", []) }
-    if let cycle: CompletionCycle = completionCycle { return (cycle.current, cycle.choices) }
+    guard modes.prompt.kind == .command else { return ("", []) }
+    if let cycle: CompletionCycle = modes.prompt.completionCycle {
+      return (cycle.current, cycle.choices)
+    }
     let (words, word) = Self.words(before: input)
     return (word, candidates(after: words).filter { $0.hasPrefix(word) && $0 != word })
   }
@@ -31,7 +33,7 @@ extension AppState {
   mutating func readFileChoices() {
     guard let input = prompt else { return }
     let (words, word) = Self.words(before: input)
-    fileChoices = []
+    modes.prompt.fileChoices = []
     if Self.wantsFile(words) { send(.listFiles(prefix: word)) }
   }
 
@@ -44,13 +46,13 @@ extension AppState {
   private func candidates(after words: [String]) -> [String] {
     guard let verb = words.first else {
       let commands: [String] =
-        CommandWord.all.map(\.name).filter { !isRefusedOnCall(word: $0) }
+        CommandWord.all.map(\.name).filter { !OnCall(state: self).refuses(word: $0) }
         + (session.drill == nil ? [] : ["drill"]) + CommandVocabulary.etcdPrograms
         + CommandVocabulary.kubectlVerbs
       return commands
         + timeline.world.registry.storedKinds.map(\.plural).filter { !commands.contains($0) }
     }
-    if Self.wantsFile(words) { return fileChoices }
+    if Self.wantsFile(words) { return modes.prompt.fileChoices }
     if CommandVocabulary.etcdPrograms.contains(verb) {
       return CommandVocabulary.etcdWords(after: words, in: timeline.world)
     }
@@ -86,7 +88,7 @@ extension AppState {
     guard !choices.isEmpty else { return }
     let index: Int = ((cycle?.index ?? (step > 0 ? -1 : 0)) + step + choices.count) % choices.count
     input.replace(last: word.count, with: choices[index])
-    completionCycle = CompletionCycle(choices: choices, index: index)
+    modes.prompt.completionCycle = CompletionCycle(choices: choices, index: index)
   }
 }
 

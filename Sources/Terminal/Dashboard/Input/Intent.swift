@@ -9,6 +9,8 @@ public enum Intent: Sendable, Hashable {
   case faster, slower
   /// Toggles the mode that skips idle periods and slows down for changes.
   case guidedPace
+  /// Opens the shown step, one hop at a time.
+  case slowMotion
   case rewind, forward
   /// Jumps to the previous or next change of leader, faults or quorum.
   case changeBefore, changeAfter

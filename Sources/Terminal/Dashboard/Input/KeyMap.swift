@@ -62,7 +62,7 @@ enum KeyMap {
         "next-write", "Next non-heartbeat write", time, [.char("n")], [.main, .popup],
         .nextWrite),
       Entry(
-        "next-moment", "Run to next change", time, [.char("N")], [.main, .popup], priority: 9,
+        "next-moment", "Next step", time, [.char("N")], [.main, .popup], priority: 9,
         .nextMoment),
       Entry(
         "faster", "Faster", time, [.char("+"), .char("=")], [.main, .popup], priority: 5, .faster),

@@ -12,6 +12,7 @@ extension KeyMap {
     Entry(
       "slow-motion", "Guided pace on or off", time, [.char("a")], [.main, .popup],
       priority: 5, .guidedPace),
+    Entry("open-step", "This step in slow motion", time, [.char("V")], [.main], .slowMotion),
     Entry("why-cluster", "What is wrong?", cluster, [.char("C")], [.main], .whyCluster),
     Entry("what-if", "What if? Try every failure", cluster, [.char("W")], [.main], .whatIf),
     Entry("quiz", "Quiz: who acts next?", cluster, [.char("Q")], [.main], .quiz),

@@ -27,16 +27,8 @@ extension AppState {
 
   mutating func click(_ point: Point) {
     isScrubbing = overlays.isEmpty && moment(at: point) != nil
-    // Clicking a hint acts like pressing its key.
-    if let hint = geometry.hints.first(where: { $0.value.contains(point) }),
-      keys.entries.indices.contains(hint.key)
-    {
-      let intent = keys.entries[hint.key].intent
-      if !takeRoleIntent(intent) { apply(intent) }
-      return
-    }
     if topSheet != nil { return clickSheet(point) }
-    guard overlays.isEmpty, !clickChoice(at: point) else { return }
+    guard overlays.isEmpty else { return }
     if let tick = moment(at: point) { return send(.jump(tick)) }
     if let tab = geometry.screens.first(where: { $0.value.contains(point) }) {
       return show(tab.key)

@@ -7,17 +7,17 @@ extension AppState {
   mutating func paste(_ text: String, into input: inout TextInput) {
     let script: ShellScript = ShellScript(
       input.head + text + String(input.characters[input.cursor...]))
-    pastedLines += script.lines
+    modes.prompt.pastedLines += script.lines
     // The input line would truncate long text and replace its line breaks.
     let fits: Bool = script.rest.count <= TextInput.lengthLimit && !script.rest.contains("\n")
-    if !fits { pastedLines.append(script.rest) }
+    if !fits { modes.prompt.pastedLines.append(script.rest) }
     input.set(fits ? script.rest : "")
   }
 
   /// Runs the pasted lines, then the line that was being edited.
   mutating func submitWithPastedLines(_ last: String) {
-    let lines: [String] = pastedLines + (last.allSatisfy(\.isWhitespace) ? [] : [last])
-    pastedLines = []
+    let lines: [String] = modes.prompt.pastedLines + (last.allSatisfy(\.isWhitespace) ? [] : [last])
+    modes.prompt.pastedLines = []
     for line in lines where line != history.last && !line.contains("\n") { history.append(line) }
     history = history.suffix(TextInput.historyLimit)
     guard lines.count > 1 || !queuedLines.isEmpty else { return submit(lines.first ?? "") }
@@ -29,6 +29,12 @@ extension AppState {
   var hasLineReady: Bool {
     !queuedLines.isEmpty && !isBooting && seek == nil && context != .question && !isInShell
       && command.map { $0.isFinished || $0.isEndless } ?? true
+  }
+
+  /// Whether Ctrl-C has a command to stop, or its output to close.
+  var canInterrupt: Bool {
+    var copy = self
+    return copy.interrupt()
   }
 
   /// Ctrl-C. Returns false if there is no command to interrupt.
@@ -51,7 +57,7 @@ extension AppState {
   /// Without bracketed paste, a line break arrives as Enter and the next line as hotkeys. This is
   /// true if `keys`, which came in one burst, start with such a line break.
   func isPastedLineBreak(_ keys: ArraySlice<Key>) -> Bool {
-    guard prompt != nil, promptKind == .command, keys.first == .enter else { return false }
+    guard prompt != nil, modes.prompt.kind == .command, keys.first == .enter else { return false }
     let next: ArraySlice<Key> = keys.drop { $0 == .enter }
     return ["kubectl ", "etcdctl ", "etcdutl ", "sudo ", "$ ", "# ", "ETCDCTL_"].contains {
       (start: String) in

@@ -10,17 +10,18 @@ extension Footer {
     let (word, choices) = state.completions(input)
     let ghost = choices.first.map { String($0.dropFirst(word.count)) } ?? ""
     let shown =
-      input.cursor == input.characters.count && !word.isEmpty && state.completionCycle == nil
+      input.cursor == input.characters.count && !word.isEmpty
+        && state.modes.prompt.completionCycle == nil
       ? ghost : ""
     frame.cursor = input.render(
-      into: &frame.buffer, in: layout.hints, theme: theme, prompt: state.promptKind.sign,
+      into: &frame.buffer, in: layout.hints, theme: theme, prompt: state.modes.prompt.kind.sign,
       ghost: shown)
-    if state.isPromptSelected {
-      let text = layout.hints.cut(left: TextWidth.of(state.promptKind.sign)).rest
+    if state.modes.prompt.isSelected {
+      let text = layout.hints.cut(left: TextWidth.of(state.modes.prompt.kind.sign)).rest
       frame.buffer.restyle(
         text.cut(left: TextWidth.of(input.text)).left, theme[.selection])
     }
-    guard state.pastedLines.isEmpty else {
+    guard state.modes.prompt.pastedLines.isEmpty else {
       return renderPastedLines(into: &frame, above: layout.hints, theme)
     }
     // The list would cover the notice.
@@ -29,7 +30,7 @@ extension Footer {
     let isFirstWord: Bool = input.head == word
     let list: ChoiceList = ChoiceList(
       choices.map { ChoiceList.Choice($0, detail: isFirstWord ? CommandWord.summary(of: $0) : "") },
-      cursor: ListCursor(selected: state.completionCycle?.index ?? 0, offset: 0))
+      cursor: ListCursor(selected: state.modes.prompt.completionCycle?.index ?? 0, offset: 0))
     let column = TextWidth.of(input.head) - TextWidth.of(word)
     list.renderAbove(
       row: layout.hints.y, x: column, rows: 8, into: &frame.buffer, in: frame.buffer.bounds,
@@ -39,8 +40,8 @@ extension Footer {
   private func renderPastedLines(
     into frame: inout MainScreen.Frame, above line: Rect, _ theme: Theme
   ) {
-    let shown: ArraySlice<String> = state.pastedLines.suffix(max(line.y - 4, 1))
-    let count: Int = state.pastedLines.count + (state.prompt?.isEmpty == false ? 1 : 0)
+    let shown: ArraySlice<String> = state.modes.prompt.pastedLines.suffix(max(line.y - 4, 1))
+    let count: Int = state.modes.prompt.pastedLines.count + (state.prompt?.isEmpty == false ? 1 : 0)
     let area: Rect = Rect(
       x: line.x, y: line.y - shown.count - 1, width: line.width, height: shown.count + 1)
     frame.buffer.fill(area, theme.base)

@@ -57,15 +57,15 @@ struct ScreenGeometry: Sendable, Hashable {
   var menuFrame = Rect.zero
   var menu = Rect.zero
   var menuOffset = 0
-  /// The area of each hint, keyed by its index in the key table.
-  var hints: [Int: Rect] = [:]
+  /// The key of each hint in the bottom row, by its columns.
+  var hints: [Range<Int>: Key] = [:]
   /// The area of the open view.
   var view = Rect.zero
   /// The part of it that a lesson's stage fills.
   var stage: Rect = .zero
   /// The area of the pod shell's output.
   var shell = Rect.zero
-  /// A lesson's options and key hints, in the coordinates of the whole screen.
+  /// A lesson's options, in the coordinates of the whole screen.
   var lessonKeys: [Rect: Key] = [:]
   /// The commands in a lesson's text, in the same coordinates.
   var lessonCommands: [Rect: String] = [:]
@@ -80,7 +80,7 @@ extension AppState {
   /// Stores a frame's geometry. Returns true if that changed the cursors or hints, so that the
   /// frame must be drawn again.
   mutating func adopt(_ new: ScreenGeometry) -> Bool {
-    guard new != geometry || narration.focusSearch != nil else { return false }
+    guard new != geometry || modes.lesson.focusSearch != nil else { return false }
     let before = (cursors, openScreen.hints(ScreenContext(self)))
     let isResized = new.view.width != geometry.view.width || new.view.height != geometry.view.height
     geometry = new
@@ -88,7 +88,7 @@ extension AppState {
     if isResized, screen == .overview { readRows() }
     settleCursors()
     // A new size may change the rows, so the search waits for the next frame.
-    return isResized || followFocusSearch()
+    return isResized || Stagehand.followFocusSearch(&self)
       || before != (cursors, openScreen.hints(ScreenContext(self)))
   }
 }

@@ -23,19 +23,11 @@ extension AppState {
     return true
   }
 
-  /// The line is read from the shell's echo, so Tab waits for that, and later keys wait for Tab.
-  mutating func hold(_ key: Key) -> Bool {
-    if key == .ctrl("c") || key == .hangup { heldKeys = [] }
-    let waits = key == .tab && isInShell && podShell?.isOnNode == true && session.isShellEchoing
-    guard waits || !heldKeys.isEmpty else { return false }
-    heldKeys.append(key)
-    return true
-  }
-
   mutating func releaseHeldKeys() {
-    guard !heldKeys.isEmpty, !session.isShellEchoing else { return }
-    let keys = heldKeys
-    heldKeys = []
+    guard !modes.shell.heldKeys.isEmpty else { return }
+    var shell = modes.shell
+    let keys = shell.releaseHeldKeys(in: self)
+    modes.shell = shell
     for key in keys { handle(key) }
   }
 }

@@ -32,23 +32,17 @@ struct BlindScreen {
       canvas.frame.buffer.line(runs.text, in: inner, row: row, style: theme[runs.role])
     }
   }
-}
-
-extension AppState {
-  var isBlind: Bool { lesson?.hidesCluster ?? isOnCall }
 
   /// Whether the intent would show what a blind scene hides.
-  func isHidden(_ intent: Intent) -> Bool {
-    guard !isOnCall else { return isRefusedOnCall(intent) }
-    guard isBlind else { return false }
+  static func hides(_ intent: Intent, in state: AppState) -> Bool {
     switch intent {
     case .toggleRun, .tick, .faster, .slower, .rewind, .forward, .back, .lesson, .themes,
       .nextTheme,
       .big, .help, .words, .prompt, .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed,
       .submit:
       return false
-    case .podShell, .leaveShell: return !isShellOpen
-    case .move, .scroll, .filter, .copy: return overlays.isEmpty
+    case .podShell, .leaveShell: return !state.isShellOpen
+    case .move, .scroll, .filter, .copy: return state.overlays.isEmpty
     default: return true
     }
   }

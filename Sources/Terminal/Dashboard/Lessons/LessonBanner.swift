@@ -15,17 +15,22 @@ struct LessonBanner {
   private let state: AppState
   private let player: LessonPlayer
   private let isTall: Bool
-  private var page: Int { min(state.narration.page, pages.count - 1) }
+  private var page: Int { min(state.modes.lesson.page, pages.count - 1) }
 
   /// The rows of text above a stage, which are kept so that it does not move.
   private static let stageRows: Int = 6
   /// From this height on, the view can spare the rows that feedback and explanation need together.
   private static let roomyHeight: Int = 28
 
+  /// At the size that was drawn last.
+  init?(_ state: AppState) {
+    self.init(state, width: state.screenSize.width, height: state.screenSize.height)
+  }
+
   /// Nil without a lesson, or while its narration is hidden.
   init?(_ state: AppState, width: Int, height: Int) {
     let spare: Int = height - ScreenLayout.minimum.height
-    guard !state.narration.isHidden, let player: LessonPlayer = state.lesson,
+    guard !state.modes.lesson.isHidden, let player: LessonPlayer = state.lesson,
       width >= state.leastWidth, spare >= 0
     else { return nil }
     self.state = state
@@ -40,7 +45,7 @@ struct LessonBanner {
     var most = min(spare, isPhone ? 12 : 8)
     if isBrief { most = 2 }
     if fills { most = height - 2 }
-    let caption = isStaged ? state.stageCaption : nil
+    let caption = isStaged ? Self.caption(in: state) : nil
     func narration(_ choice: Int?) -> Narration {
       Narration(
         player, choice: choice, on: state.timeline, columns: min(width, StageView.widest) - 2,
@@ -81,13 +86,14 @@ struct LessonBanner {
     var frame: MainScreen.Frame = MainScreen.Frame(
       buffer: CellBuffer(width: width, height: height, style: theme.base))
     var below: AppState = state
-    below.narration.isHidden = true
+    below.modes.lesson.isHidden = true
     let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
     if rows < height {
-      below.narration.isAbove = true
-      below.narration.hidesTabs = !isTall && !state.isBig || state.sceneStage != nil
+      below.framing.isAbove = true
+      below.framing.hidesKeys = hasKeys
+      below.framing.hidesTabs = !isTall && !state.isBig || state.sceneStage != nil
       if state.sceneStage != nil { below.isBig = false }
-      below.narration.hidesMessages =
+      below.framing.hidesMessages =
         (state.sceneStage != nil || !isTall && state.prompt == nil && state.guidedPace == nil)
         && RoleBar(state: state).height == 0
         && state.notice == nil && !state.commandLog.isVisible
@@ -108,22 +114,29 @@ struct LessonBanner {
           Rect(x: 0, y: top, width: width, height: 1), body.geometry.story.lowered(by: top),
           body.geometry.view.lowered(by: top),
         ]
-        if state.overlays.isEmpty { state.lightFocus(in: &frame, top: top, theme: theme) }
+        if state.overlays.isEmpty { Spotlight(state).light(in: &frame, top: top, theme: theme) }
       }
     } else if !hasKeys {
       return MainScreen.render(below, width: width, height: height, theme: theme)
     }
     renderTitle(into: &frame, theme: theme)
     renderText(into: &frame, theme: theme)
-    if state.narration.focusSearch != nil, state.overlays.isEmpty {
-      let missing = state.sceneFocus.filter { !state.isShown($0, in: frame) }
+    if state.modes.lesson.focusSearch != nil, state.overlays.isEmpty {
+      let spotlight = Spotlight(state)
+      let missing = spotlight.targets.filter { !spotlight.isShown($0, in: frame) }
       frame.geometry.missingFocus = missing.map(\.text)
     }
     if isTall {
       let rule: String = String(repeating: String(theme.glyphs.box.horizontal), count: width)
       frame.buffer.text(rule, x: 0, y: rows - 1, style: theme[.border])
     }
-    if hasKeys { renderKeys(into: &frame, theme: theme) } else { frame.geometry.lessonKeys = [:] }
+    guard hasKeys else {
+      frame.geometry.lessonKeys = [:]
+      return frame
+    }
+    var paged = state
+    paged.modes.lesson.knownPages = pages.count
+    KeyRow(state: paged).render(into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
     return frame
   }
 
@@ -155,14 +168,15 @@ struct LessonBanner {
   }
 
   private var status: String {
-    if player.isSolving, player.solved.contains(player.index) {
+    if player.isSolving, player.solved.contains(player.index), !state.session.isShowingEffects {
       return player.hasActed(on: state.timeline) ? "Solved" : "Solved earlier"
     }
     if player.isSolving, player.failedRun != nil { return "Not solved yet" }
+    if player.phase == .intro, let change = player.continuity.notice { return change }
     if state.sceneStage != nil || !player.scene.part.isEmpty {
       return state.screenSize.width < 70 ? "" : player.scene.part
     }
-    let tab = state.screen == .trace ? state[TraceScreen.self].tab : state.screen
+    let tab = state.homeScreen
     return isTall || state.isBlind ? "" : "\(tab.key) \(tab.title)"
   }
 
@@ -194,106 +208,24 @@ struct LessonBanner {
     }
   }
 
-  /// Replaces the dashboard's hints with the lesson's, followed by as many of its own as fit.
-  private func renderKeys(into frame: inout MainScreen.Frame, theme: Theme) {
-    let isStaged = state.sceneStage != nil
-    let offersWords = isStaged && !state.keys.ownKeys.contains(.char("?"))
-    var own = keys + (offersWords ? [Hint("?", "Words", .char("?"), priority: 13)] : [])
-    own.append(
-      Hint(state.label(ofReserved: "T"), isStaged ? "Dashboard" : "Hide", .ctrl("t"), priority: 6))
-    if !player.scene.notes.isEmpty, !state.isInBrowser, !state.keys.ownKeys.contains(.ctrl("n")) {
-      own.append(Hint(state.label(ofReserved: "N"), "Notes", .ctrl("n"), priority: 4))
-    }
-    var hints: [HintLine.Hint] = own.enumerated().map {
-      HintLine.Hint($1.label, $1.title, priority: $1.priority, number: -1 - $0)
-    }
-    for hint in state.hints(theme.glyphs) {
-      let entry = state.keys.entries[hint.number]
-      func add(_ title: String, _ priority: Int) {
-        hints.append(HintLine.Hint(hint.key, title, priority: priority, number: hint.number))
-      }
-      switch entry.intent {
-      case .move(.right) where state.playedRole != nil, .open where state.playedRole != nil:
-        add(hint.title, 21)
-      case .toggleRun where state.isRunning: add("Pause", 12)
-      case .toggleRun where player.phase == .running: add("Resume", 12)
-      case .failOrHeal where state.sceneStage?.has(.selection) == true: add(hint.title, 14)
-      case .toggleRun where isStaged && !player.isSolving: continue
-      case .toggleRun: add("Let time pass", player.isSolving ? 10 : 3)
-      case .prompt where player.isSolving: add("Command", 12)
-      case .nextMoment where isStaged && player.phase == .running: add("Next step", 10)
-      case .quit where isStaged: add("Quit", 5)
-      case _ where isStaged: continue
-      case .lesson: add("Lessons", 10)
-      case .guidedPace where player.phase == .intro: continue
-      // "N Next" would stand beside "PgDn Next".
-      case .nextMoment: add("Next step", player.phase == .running ? 10 : 1)
-      default: hints.append(hint)
-      }
-    }
-    let row: Rect = frame.buffer.bounds.row(frame.buffer.height - 1)
-    frame.buffer.fill(row, theme.base)
-    frame.geometry.hints = [:]
-    for (hint, area) in HintLine(hints).render(into: &frame.buffer, in: row, theme: theme) {
-      if hint.number < 0 {
-        frame.geometry.lessonKeys[area] = own[-1 - hint.number].key
-      } else {
-        frame.geometry.lessonKeys[area] = state.keys.entries[hint.number].keys.first
-      }
-    }
-  }
-
-  private struct Hint {
-    let label: String
-    let title: String
-    let key: Key?
-    let priority: Int
-
-    init(_ label: String, _ title: String, _ key: Key?, priority: Int = 20) {
-      (self.label, self.title, self.key, self.priority) = (label, title, key, priority)
-    }
-  }
-
-  private var keys: [Hint] {
-    func forward(_ title: String) -> [Hint] { [Hint("PgDn", title, .pageDown)] }
-    let back: [Hint] = [
-      Hint("PgUp", "Back", .pageUp, priority: player.isSolving ? 7 : 11),
-      Hint(state.label(ofReserved: "R"), "Reset", .ctrl("r"), priority: player.isSolving ? 11 : 7),
-    ]
-    if page + 1 < pages.count { return forward("More") + back }
-    switch player.phase {
-    case .summary: return [back[0]]
-    case .running: return forward("Skip ahead")
-    case .result: return forward("Next") + back
-    case .intro: break
-    }
-    var hints: [Hint] = []
-    if let prediction = player.scene.prediction {
-      let (verb, done) = prediction.answer == nil ? ("Vote", "Voted") : ("Predict", "Predicted")
-      let chosen = player.choice.map { "\(done): \(prediction.letter(of: $0))" } ?? verb
-      hints = [Hint("a-\(Prediction.letters[prediction.options.count - 1])", chosen, nil)]
-    }
-    guard player.isSolving else {
-      return hints + forward(player.scene.steps.isEmpty ? "Next" : "Play") + back
-    }
-    if player.hasActed(on: state.timeline) {
-      hints += forward("Check my work")
-    } else if player.solved.contains(player.index) {
-      hints += forward("Next")
-    }
-    let help: Hint =
-      player.hasHintsLeft ? Hint("^G", "Hint", .ctrl("g")) : Hint("^X", "Solution", .ctrl("x"))
-    return hints + [help] + back
+  /// The step that is playing, in words that the lesson has introduced.
+  private static func caption(in state: AppState) -> String? {
+    guard let pace = state.guidedPace, let step = pace.step,
+      pace.caption(in: state.timeline.world) != nil
+    else { return nil }
+    let texts = ([step] + pace.alongside).compactMap { state.lesson?.scene.caption(of: $0)?.text }
+    return texts.isEmpty ? nil : texts.joined(separator: " ")
   }
 }
 
-extension AppState {
-  /// The step that is playing, in words that the lesson has introduced.
-  fileprivate var stageCaption: String? {
-    guard guidedPace?.caption(in: timeline.world) != nil, let step = guidedPace?.step else {
-      return nil
+extension LessonPlayer.Continuity {
+  /// Nil if the cluster is the one that the learner has just seen.
+  var notice: String? {
+    switch self {
+    case .goesOn: nil
+    case .isNew: "This is a new cluster"
+    case .followsModel: "Starts again from the model solution"
     }
-    return lesson?.scene.caption(of: step)?.text
   }
 }
 

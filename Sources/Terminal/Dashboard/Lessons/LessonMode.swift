@@ -4,220 +4,253 @@ import Lessons
 import Session
 import TerminalCore
 
-/// How the narration is shown.
-struct NarrationState: Sendable {
+/// A lesson's keys, and how its text and its scene are shown.
+struct LessonMode: Mode {
+  static let name: String = "lesson"
+
   var isHidden: Bool = false
   /// The current page, if the text is longer than the banner.
   var page: Int = 0
+  /// How many pages there are, if the banner that is being drawn knows that already.
+  var knownPages: Int?
   /// The view in which the scene's focus is lit.
-  var stage: ScreenID?
+  var view: ScreenID?
   /// The user's layout of the overview, while a scene has its own.
   var ownLayout: OverviewLayout?
-
   /// Nil once the scene's focus is in sight, or cannot be.
   var focusSearch: FocusSearch?
-
   /// The user has moved the selection, so even a stage shows it.
   var showsSelection: Bool = false
-  /// A picture for a slide or a web page marks nothing as selected.
-  var isForSlide: Bool = false
-
-  /// The last key asked to quit a drill.
-  var isLeaving: Bool = false
-  /// The last command of a drill was begun with a letter, so the next may be too.
-  var typesWithoutColon: Bool = false
-
-  // The banner sets these on the copy of the state that draws the dashboard below it.
-  var isAbove: Bool = false
-  var isUnderBoard: Bool = false
-  var hidesTabs: Bool = false
-  var hidesMessages: Bool = false
-  /// The command line is drawn later, on top of the whole frame.
-  var hidesPrompt: Bool = false
-}
-
-extension AppState {
-  public var lesson: LessonPlayer? { session.lesson }
-
-  public mutating func play(_ player: LessonPlayer) { updateSession { $0.play(player) } }
-
-  /// While a question is open, nothing on the screen may forecast its answer.
-  var hidesForecasts: Bool { lesson?.isAsking == true || isQuizzing }
 
   /// The scene's stage, unless the user has asked for the whole dashboard or for another view.
-  var sceneStage: Scene.Stage? {
-    guard let lesson, lesson.phase != .summary, screen == narration.stage,
-      !narration.isHidden || narration.isAbove
+  func stage(in state: AppState) -> Scene.Stage? {
+    guard let lesson = state.lesson, lesson.phase != .summary, state.homeScreen == view,
+      !isHidden || state.framing.isAbove
     else { return nil }
     return lesson.scene.stage
   }
 
-  var leastWidth: Int {
-    showsPicture ? ScreenLayout.leastPictureWidth : ScreenLayout.minimum.width
+  func isActive(in state: AppState) -> Bool { state.lesson != nil }
+
+  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
+    guard state.context != .question, state.context != .menu else { return nil }
+    if case .paste(let text) = key, takesTyping(in: state) { return [.closeOverlays, .ask(text)] }
+    // Turning the page puts the notes away.
+    let turnsPage = key == .pageDown || key == .pageUp
+    guard turnsPage, SpeakersNotes.areOpen(in: state) else { return lookUp(key, in: state) }
+    var uncovered = state
+    uncovered.overlays.removeLast()
+    return [.closeTopOverlay] + (lookUp(key, in: uncovered) ?? [])
   }
 
-  var banner: LessonBanner? {
-    LessonBanner(self, width: screenSize.width, height: screenSize.height)
+  func keys(in state: AppState) -> [ModeKey<Self>] {
+    guard let lesson = state.lesson else { return [] }
+    let hasMore = page + 1 < knownPages ?? LessonBanner(state)?.pages.count ?? 0
+    return [answers(lesson, state, hasHint: !hasMore), forward(lesson, state, hasMore: hasMore)]
+      + help(lesson, hasHint: !hasMore) + backward(lesson, state) + extras(lesson, state)
+      + [typing(lesson, state)]
   }
 
-  /// A mouse event in the coordinates of the dashboard below the banner. A click on an option or
-  /// on one of the lesson's hints becomes its key.
-  func belowBanner(_ key: Key) -> Key {
-    guard case .mouse(var mouse) = key,
-      let rows: Int = banner?.rows
-        ?? DrillBanner(self, width: screenSize.width, height: screenSize.height)?.rows
-    else { return key }
-    if mouse.action == .press, mouse.button == .left,
-      let clicked = geometry.lessonKeys.first(where: { $0.key.contains(mouse.position) })
-    {
-      return clicked.value
+  // MARK: Moving on and back
+
+  private func forward(_ lesson: LessonPlayer, _ state: AppState, hasMore: Bool) -> ModeKey<Self> {
+    let isUntouched = lesson.isSolving && !lesson.hasActed(on: state.timeline)
+    let isStuck = isUntouched && !lesson.solved.contains(lesson.index)
+    let title: String? =
+      switch lesson.phase {
+      case _ where hasMore: "More"
+      case .summary: nil
+      case .running: "Skip ahead"
+      case .intro where isStuck: nil
+      case .intro where lesson.isSolving && !isUntouched:
+        lesson.solved.contains(lesson.index) ? "Go on" : "Check my work"
+      case .intro where !lesson.isSolving && !lesson.scene.steps.isEmpty: "Play"
+      case .intro, .result: "Next"
+      }
+    return ModeKey(
+      .reserved([.pageDown]), "Go on", if: state.overlays.isEmpty,
+      hint: isHidden ? nil : title.map { ModeHint($0) }
+    ) { mode, _ in
+      if mode.isHidden { return mode.toggleText() }
+      if hasMore {
+        mode.page += 1
+        return []
+      }
+      guard isStuck else { return mode.proceed(.forward) }
+      let advice = state.playedRole == nil ? "Type a command" : "Choose a move, and press Enter"
+      let help = lesson.hasHintsLeft ? "Ctrl-G gives a hint" : "Ctrl-X plays the solution"
+      return [.say("You have changed nothing yet. \(advice). \(help).")]
     }
-    mouse.position = Point(x: mouse.position.x, y: mouse.position.y - rows)
-    return .mouse(mouse)
   }
 
-  func lessonCommand(clickedBy key: Key) -> String? {
-    guard case .mouse(let mouse) = key, mouse.action == .press, mouse.button == .left,
-      context == .main || context == .popup
-    else { return nil }
-    return geometry.lessonCommands.first { $0.key.contains(mouse.position) }?.value
+  private func backward(_ lesson: LessonPlayer, _ state: AppState) -> [ModeKey<Self>] {
+    let hasBack = !isHidden && lesson.phase != .running
+    let back = ModeHint("Back", priority: lesson.isSolving ? 7 : 11)
+    let reset = ModeHint(
+      "Reset", priority: lesson.isSolving ? 11 : 7, label: state.label(ofReserved: "R"))
+    return [
+      ModeKey(
+        .reserved([.pageUp]), "Go back", if: state.overlays.isEmpty, hint: hasBack ? back : nil
+      ) {
+        mode, _ in
+        guard mode.page > 0 else { return [.send(.lesson(.back))] }
+        mode.page -= 1
+        return []
+      },
+      ModeKey(
+        .reserved([.ctrl("r")]), "Start the scene again",
+        hint: hasBack && lesson.phase != .summary ? reset : nil, .send(.lesson(.reset))),
+    ]
   }
 
-  /// Returns false for a key that the lesson leaves to the dashboard.
-  mutating func takeLessonKey(_ key: Key) -> Bool {
-    guard let lesson, context != .question else { return false }
-    // The notes and the words can be opened in other ways, so their keys give way to the user's.
-    if [.ctrl("n"), .char("?")].contains(key), keys.ownKeys.contains(key) { return false }
-    if showsNotes, [.ctrl("n"), .pageDown, .pageUp].contains(key) {
-      overlays.removeLast()
-      if key == .ctrl("n") { return true }
+  private mutating func proceed(_ action: LessonAction) -> [ModeAction] {
+    page = 0
+    return [
+      .closeOverlays, .hideCommandLog, .send(.closeCommand), .send(.closeStream),
+      .send(.lesson(action)),
+    ]
+  }
+
+  private mutating func toggleText() -> [ModeAction] {
+    isHidden.toggle()
+    return [.readRows]
+  }
+
+  // MARK: Questions and tasks
+
+  private func answers(_ lesson: LessonPlayer, _ state: AppState, hasHint: Bool) -> ModeKey<Self> {
+    let prediction = lesson.phase == .intro && !isHidden ? lesson.scene.prediction : nil
+    let hint = prediction.map { prediction in
+      let (verb, done) = prediction.answer == nil ? ("Vote", "Voted") : ("Predict", "Predicted")
+      let title = lesson.choice.map { "\(done): \(prediction.letter(of: $0))" } ?? verb
+      return ModeHint(title, label: "a-\(Prediction.letters[prediction.options.count - 1])")
     }
-    switch key {
-    case .pageDown where !overlays.isEmpty, .pageUp where !overlays.isEmpty: return false
-    case .pageDown where narration.isHidden, .ctrl("t"):
-      narration.isHidden.toggle()
-      readRows()
-    case .pageDown where narration.page + 1 < banner?.pages.count ?? 0: narration.page += 1
-    case .pageDown
-    where lesson.isSolving && !lesson.hasActed(on: timeline)
-      && !lesson.solved.contains(lesson.index):
-      let help: String = lesson.hasHintsLeft ? "Ctrl-G gives a hint" : "Ctrl-X plays the solution"
-      let advice = playedRole == nil ? "Type : and a command" : "Choose a move, and press Enter"
-      say("You have changed nothing yet. \(advice). \(help).")
-    case .pageDown: proceed(.forward)
-    case .ctrl("g") where lesson.hasHintsLeft, .ctrl("x") where lesson.hasHintsLeft:
-      (narration.isHidden, narration.page) = (false, 0)
-      send(.lesson(.showHint))
-    case .ctrl("g") where lesson.isSolving: say("No more hints. Ctrl-X plays the solution.")
-    case .ctrl("x") where lesson.isSolving: proceed(.showSolution)
-    case .pageUp where narration.page > 0: narration.page -= 1
-    case .pageUp: send(.lesson(.back))
-    case .ctrl("r"): send(.lesson(.reset))
-    case .ctrl("n"): openNotes()
-    case .char("?") where sceneStage != nil && overlays.isEmpty: openWords()
-    case .character(let letter, []) where lesson.phase == .intro && !narration.isHidden:
-      guard let prediction = lesson.scene.prediction, Prediction.letters.contains(String(letter))
-      else { return false }
-      if let option = prediction.option(lettered: String(letter)) { send(.lesson(.choose(option))) }
-    default: return false
+    return ModeKey(
+      .reserved(Prediction.letters.compactMap { Key(name: $0) }), "Answer the question",
+      if: prediction != nil, hint: hasHint ? hint : nil
+    ) { _, key in prediction?.option(lettered: key.text).map { [.send(.lesson(.choose($0)))] } ?? []
     }
-    return true
   }
 
-  private mutating func proceed(_ action: LessonAction) {
-    narration.page = 0
-    overlays = []
-    commandLog.isVisible = false
-    send(.closeCommand)
-    send(.closeStream)
-    send(.lesson(action))
+  private func help(_ lesson: LessonPlayer, hasHint: Bool) -> [ModeKey<Self>] {
+    let isShown = hasHint && !isHidden
+    let hasNoMore = lesson.isSolving && !lesson.hasHintsLeft
+    return [
+      ModeKey(
+        .reserved([.ctrl("g"), .ctrl("x")]), "Show a hint", if: lesson.hasHintsLeft,
+        hint: isShown ? ModeHint("Hint") : nil
+      ) { mode, _ in
+        mode.isHidden = false
+        mode.page = 0
+        return [.send(.lesson(.showHint))]
+      },
+      ModeKey(
+        .reserved([.ctrl("g")]), "", if: hasNoMore,
+        .say("No more hints. Ctrl-X plays the solution.")),
+      ModeKey(
+        .reserved([.ctrl("x")]), "Play the solution", if: hasNoMore,
+        hint: isShown ? ModeHint("Solution") : nil
+      ) { mode, _ in mode.proceed(.showSolution) },
+    ]
   }
 
-  /// `:lesson`, and `:lesson` with an ID, a file, the number of a scene, `notes` or `off`.
-  mutating func lessonCommand(_ argument: String) {
-    if argument.isEmpty { return open(.lessons) }
-    if argument == "off" { return send(.lesson(.leave)) }
-    if lesson != nil, argument == "notes" { return openNotes() }
-    if lesson != nil, let number: Int = Int(argument), number > 0 {
-      return send(.lesson(.openScene(number - 1)))
+  /// In a task that asks for a command, typing goes to the command line, as in any shell.
+  private func typing(_ lesson: LessonPlayer, _ state: AppState) -> ModeKey<Self> {
+    let isOn = takesTyping(in: state)
+    let kept = isOn ? lesson.scene.namedKeys + ["q"] : []
+    let letters = Key.lowercaseLetters.filter { !kept.contains($0.text) }
+    return ModeKey(.spare(letters), "Type the task's command", if: isOn) { _, key in
+      [.closeOverlays, .ask(key.text)]
     }
-    send(.lesson(.start(argument)))
   }
 
-  func lessonItems() -> [MenuItem] {
+  private func takesTyping(in state: AppState) -> Bool {
+    guard let lesson = state.lesson, lesson.isSolving, !isHidden else { return false }
+    // Long output opens in a sheet, which the next command replaces.
+    let isFree = state.overlays.isEmpty || state.topSheet?.isOutput == true
+    return isFree && state.screen != .slowMotion && lesson.scene.asksForCommand
+  }
+
+  // MARK: Beside the lesson
+
+  private func extras(_ lesson: LessonPlayer, _ state: AppState) -> [ModeKey<Self>] {
+    let isStaged = state.sceneStage != nil
+    let hasNotes = !lesson.scene.notes.isEmpty && !state.isInBrowser && !isHidden
+    let shownTitle = isStaged ? "Dashboard" : "Hide"
+    let text = ModeHint(
+      isHidden ? "Lesson" : shownTitle, priority: isHidden ? 20 : 6,
+      label: state.label(ofReserved: "T"))
+    let notes = ModeHint("Notes", priority: 4, label: state.label(ofReserved: "N"))
+    return [
+      ModeKey(
+        .spare([.char("?")]), "", if: isStaged && state.overlays.isEmpty,
+        hint: ModeHint("Words", priority: 13), .apply(.words)),
+      ModeKey(.reserved([.ctrl("t")]), "Hide or show the text", hint: text) { mode, _ in
+        mode.toggleText()
+      },
+      ModeKey(.spare([.ctrl("n")]), "Speaker's notes", hint: hasNotes ? notes : nil) { _, _ in
+        [SpeakersNotes.toggle(in: state)]
+      },
+    ]
+  }
+
+  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
+    guard let lesson = state.lesson, !isHidden, state.screen != .slowMotion else { return .keep }
+    let isStaged = state.sceneStage != nil
+    let isPlaying = lesson.phase == .running
+    return switch intent {
+    case .toggleRun where state.isRunning: .show("Pause", priority: 12)
+    case .toggleRun where isPlaying: .show("Resume", priority: 12)
+    case .failOrHeal where state.sceneStage?.has(.selection) == true: .raise(to: 14)
+    case .toggleRun where isStaged && !lesson.isSolving: .drop
+    case .toggleRun: .show("Let time pass", priority: lesson.isSolving ? 10 : 3)
+    case .prompt where lesson.isSolving: .show("Command", priority: 12)
+    case .nextMoment where isStaged && isPlaying: .show("Next step", priority: 10)
+    case .quit where isStaged: .raise(to: 5)
+    case _ where isStaged: .drop
+    case .lesson: .show("Lessons", priority: 10)
+    case .guidedPace where lesson.phase == .intro: .drop
+    // "N Next" would stand beside "PgDn Next".
+    case .nextMoment: .show("Next step", priority: isPlaying ? 10 : 1)
+    default: .keep
+    }
+  }
+
+  // MARK: `:lesson`
+
+  /// With nothing, an ID, a file, the number of a scene, `notes` or `off`.
+  static func command(_ argument: String, in state: AppState) -> ModeAction {
+    if argument.isEmpty { return .openMenu(.lessons) }
+    if argument == "off" { return .send(.lesson(.leave)) }
+    if state.lesson != nil, argument == "notes" { return SpeakersNotes.toggle(in: state) }
+    if state.lesson != nil, let number = Int(argument), number > 0 {
+      return .send(.lesson(.openScene(number - 1)))
+    }
+    return .send(.lesson(.start(argument)))
+  }
+
+  static func menuItems(in state: AppState) -> [MenuItem] {
     func item(_ title: String, _ detail: String, _ argument: String) -> MenuItem {
       MenuItem(nil, title, detail, .intent(.lesson(argument)))
     }
-    let library: [MenuItem] = Self.builtInLessons.map {
-      let progress: String = session.lessonProgress.summary(of: $0)
-      let length: String = $0.minutes.map { "\($0) min" } ?? ""
+    let library = builtInLessons.map {
+      let progress = state.session.lessonProgress.summary(of: $0)
+      let length = $0.minutes.map { "\($0) min" } ?? ""
       return item("\($0.name) \($0.title)", progress.isEmpty ? length : progress, $0.name)
     }
-    guard let lesson else { return library }
-    let scenes: [MenuItem] = lesson.lesson.scenes.enumerated().map {
+    guard let lesson = state.lesson else { return library }
+    let scenes = lesson.lesson.scenes.enumerated().map {
       item("\($0 + 1). \($1.title)", "", String($0 + 1))
     }
-    let leave: [MenuItem] = [item("Leave the lesson", "", "off")]
+    let leave = [item("Leave the lesson", "", "off")]
     return leave + (lesson.phase == .summary ? library : scenes + library)
   }
 
   private static let builtInLessons: [Lesson] = LessonLibrary.ids.compactMap {
     try? LessonLibrary.load($0)
   }
-
-  mutating func showSceneResult() {
-    guard let scene: Scene = lesson?.scene, screen == narration.stage else { return }
-    if scene.view == .request { showLastRequest() }
-    narration.stage = screen
-    if scene.isBlind || scene.view == .request { arrange(by: scene.keys) }
-    // A scene that has chosen a step stays on it.
-    if cursor(.trace).index > 0 { nextRequestStepAt = nil }
-    pointAtFocus()
-  }
-
-  /// Discards everything read from the previous timeline, and opens the scene's view.
-  mutating func adoptTimeline() {
-    snapshot = Snapshot(timeline)
-    let layout = narration.ownLayout ?? self[OverviewScreen.self].layout
-    (screens, lastFocus, filters, cursors) = (Self.freshScreens, [:], [:], PaneCursors())
-    (overlays, diffBase, isZoomed, isNew) = ([], nil, false, false)
-    self[OverviewScreen.self].layout = layout
-    narration = NarrationState()
-    commandLog = CommandLog()
-    whatIf = nil
-    quiz = nil
-    rolePlay = RolePlay()
-    queuedLines = []
-    screen = lesson.map { ScreenID($0.scene.view) } ?? .overview
-    // A request will be drawn on the map, so that is what to look at until it has been sent.
-    if lesson?.scene.view == .request, lesson?.scene.filter == "", layout != .tables {
-      screen = .topology
-    }
-    focus = screen.panes[0]
-    filter = lesson.map { $0.start.state.figures.fill($0.scene.filter) } ?? ""
-    refresh()
-    guard let scene: Scene = lesson?.scene else { return }
-    narration.stage = screen
-    if scene.layout != nil || scene.stage != nil || !scene.keys.isEmpty {
-      narration.ownLayout = layout
-    }
-    if let own = scene.layout ?? (scene.stage == nil ? nil : .picture) {
-      self[OverviewScreen.self].layout = OverviewLayout(rawValue: own.rawValue) ?? .picture
-    }
-    if screen == .overview, self[OverviewScreen.self].layout == .application { focus = .pods }
-    readRows()
-    guard !isBlind else { return }
-    if scene.view != .request { arrange(by: scene.keys) }
-    pointAtFocus()
-  }
 }
 
 extension LessonPlayer {
   var hasHintsLeft: Bool { isSolving && hintsShown < scene.hints.count }
-}
-
-extension ScreenID {
-  fileprivate init(_ view: Scene.View) {
-    self = Self.allCases.first { $0.description == view.rawValue } ?? .trace
-  }
 }

@@ -12,12 +12,12 @@ package struct LessonPage {
   private var numbersOfRows: [String: Int] = [:]
   private var scenes: [JSONValue] = []
   private let lesson: Lesson
+  /// The last frame of the last scene, as an SVG.
+  package private(set) var lastPicture: String = ""
 
   private static let size: (width: Int, height: Int) = (80, 24)
   /// A phone gets the picture's narrow form, with the rows that a page can spare.
   private static let phoneSize: (width: Int, height: Int) = (46, 46)
-  /// After so many steps, a scene skips to its result.
-  private static let mostSteps: Int = 12
   private static var base: Style { AppState.pageTheme.base }
 
   /// Plays the whole lesson with its model solution.
@@ -35,12 +35,22 @@ package struct LessonPage {
     for player in players { record(player) }
   }
 
-  package var html: String {
+  /// - Parameter course: the lessons whose pages lie beside this one, with an index.
+  package func html(in course: [Lesson] = []) -> String {
+    func link(by offset: Int) -> JSONValue {
+      guard let place = course.firstIndex(where: { $0.id == lesson.id }),
+        course.indices.contains(place + offset)
+      else { return .null }
+      return .fields([
+        "file": course[place + offset].pageName, "title": course[place + offset].title,
+      ])
+    }
     let head: JSONValue = .fields([
       "title": lesson.title, "command": lesson.startingCommand, "width": Int64(Self.size.width),
       "phoneWidth": Int64(Self.phoneSize.width),
       "background": Int64(CellBuffer.pageColours(of: Self.base).background),
-      "scenes": JSONValue.array(scenes),
+      "scenes": JSONValue.array(scenes), "objective": lesson.objective,
+      "hasIndex": JSONValue.bool(!course.isEmpty), "previous": link(by: -1), "next": link(by: 1),
     ])
     let table = rows.map { "[\($0)]" }.joined(separator: ",")
     return PageTemplate.page(
@@ -50,42 +60,51 @@ package struct LessonPage {
   // MARK: Frames
 
   private mutating func record(_ player: LessonPlayer) {
-    var state = AppState(opening: player, size: Self.size)
-    var pictures = [picture(of: &state, caption: "")]
-    if !player.scene.steps.isEmpty {
-      state.run([.lesson(player.isSolving ? .showSolution : .forward)])
-      while state.session.isPlayingScene, pictures.count <= Self.mostSteps {
-        state.run([.nextStep])
-        while state.isRunning { state.advance(now: state.realNow + 1) { true } }
-        guard state.session.isPlayingScene, let step = state.guidedPace?.step else { break }
-        pictures.append(picture(of: &state, caption: player.scene.caption(of: step)?.text ?? ""))
-      }
-      if state.session.isPlayingScene { state.run([.lesson(.forward)]) }
-      while state.isRunning { state.advance(now: state.realNow + 1) { true } }
-      pictures.append(picture(of: &state, caption: ""))
-    }
-    scenes.append(Self.texts(of: player, after: state.lesson, pictures: pictures))
+    var play = ScenePlay(player, size: Self.size)
+    var pictures = [picture(of: &play.state, caption: "")]
+    play.play { state, caption in pictures.append(picture(of: &state, caption: caption)) }
+    scenes.append(Self.texts(of: player, after: play.state.lesson, pictures: pictures))
+    if player.index == lesson.scenes.count - 1 { lastPicture = Self.svg(of: &play.state) }
+  }
+
+  private static func svg(of state: inout AppState) -> String {
+    let buffer = state.renderOffScreen().buffer
+    let rows = Self.pictureRows(of: buffer, in: state)
+    var picture = CellBuffer(width: buffer.width, height: rows.count, style: base)
+    picture.copy(rows: rows, of: buffer, x: 0, y: 0)
+    let colours = CellBuffer.pageColours(of: base)
+    return picture.svg(foreground: colours.foreground, background: colours.background)
+  }
+
+  /// The rows of the screen between the lesson's text and its keys.
+  private static func pictureRows(of buffer: CellBuffer, in state: AppState) -> Range<Int> {
+    min(LessonBanner(state)?.rows ?? 0, buffer.height - 1)..<buffer.height - 1
   }
 
   private mutating func picture(of state: inout AppState, caption: String) -> JSONValue {
     // A reader cannot move the selection, so it shows only where the scene has put it.
     if let scene = state.lesson?.scene {
-      state.narration.isForSlide = scene.stage == nil && scene.focus.isEmpty && scene.keys.isEmpty
+      state.framing.isForSlide = scene.stage == nil && scene.focus.isEmpty && scene.keys.isEmpty
     }
     let wide = rowNumbers(of: &state, dropsBlankRows: false)
     var phone = state
     phone.screenSize = Self.phoneSize
     let narrow = phone.showsPicture ? rowNumbers(of: &phone, dropsBlankRows: true) : .null
-    return .fields(["caption": JSONValue.string(caption), "rows": wide, "phoneRows": narrow])
+    let frame = state.renderOffScreen()
+    let text = SpokenPicture(frame, rows: Self.pictureRows(of: frame.buffer, in: state)).lines
+    return .fields([
+      "caption": JSONValue.string(caption), "rows": wide, "phoneRows": narrow,
+      "text": JSONValue.array(text.map(JSONValue.string)),
+    ])
   }
 
-  /// The rows of the screen between the lesson's text and its keys.
   private mutating func rowNumbers(of state: inout AppState, dropsBlankRows: Bool) -> JSONValue {
     let buffer = state.renderOffScreen().buffer
     let blank = CellBuffer(width: buffer.width, height: 1, style: Self.base)
       .pageRuns(row: 0, base: Self.base)
-    let first = min(state.banner?.rows ?? 0, buffer.height - 1)
-    var runs = (first..<buffer.height - 1).map { buffer.pageRuns(row: $0, base: Self.base) }
+    var runs = Self.pictureRows(of: buffer, in: state).map {
+      buffer.pageRuns(row: $0, base: Self.base)
+    }
     while dropsBlankRows, runs.last == blank { runs.removeLast() }
     return .array(runs.map { .integer(Int64(number(of: $0))) })
   }
@@ -116,10 +135,13 @@ package struct LessonPage {
     }
     let explanation = after?.figures.fill(scene.explanation) ?? ""
     return .fields([
-      "title": JSONValue.string(scene.title), "narration": paragraphs(fill(scene.narration)),
+      "title": JSONValue.string(scene.title),
+      "narration": paragraphs(fill(scene.narration).replacing("Press PgDn", with: "Press Next")),
+      "notice": JSONValue.string(
+        player.index > 0 && scene.cluster != nil ? "This is a new cluster." : ""),
       "question": JSONValue.string(fill(scene.prediction?.question ?? "")),
       "options": JSONValue.array(options),
-      "task": paragraphs(scene.task.map { "Task: " + fill($0) } ?? ""),
+      "task": paragraphs(scene.goal.map { "Think first: " + fill($0) } ?? ""),
       "solution": JSONValue.string(
         (after?.run?.solutionActions ?? []).map(\.text).joined(separator: "\n")),
       "result": paragraphs(shown.joined() + explanation), "pictures": JSONValue.array(pictures),
@@ -154,9 +176,7 @@ package struct LessonPage {
         continue
       }
       var start = piece.startIndex
-      for use in Glossary.occurrences(in: piece) where !explained.contains(use.term.name) {
-        let isPartOfName = piece[use.range.upperBound...].starts(with: /-\d/)
-        guard !isPartOfName else { continue }
+      for use in Glossary.uses(in: piece) where !explained.contains(use.term.name) {
         explained.append(use.term.name)
         found.append(phrase(String(piece[start..<use.range.lowerBound])))
         found.append(

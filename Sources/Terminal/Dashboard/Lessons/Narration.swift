@@ -44,7 +44,10 @@ struct Narration {
       let told = Array(wrap(caption ?? "", .changed).prefix(max(rows - 1, 0)))
       blocks = [progress(player, run, rows: rows - told.count) + told]
     case (.result, let run?): blocks = run.passed ? result(player, run, choice) : failure(run)
-    default: blocks = player.isSolving ? task(player, timeline, rows: rows) : intro(player)
+    case _ where player.isSolving:
+      let told = Array(wrap(caption ?? "", .changed).prefix(2))
+      blocks = task(player, timeline, rows: rows - told.count) + [told]
+    default: blocks = intro(player)
     }
     blocks.removeAll(where: \.isEmpty)
     leastRows = blocks.joined().count

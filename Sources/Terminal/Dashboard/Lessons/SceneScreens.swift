@@ -19,7 +19,7 @@ struct SceneScreens {
 
   /// Plays the scene once, and draws it at each size.
   static func all(_ player: LessonPlayer) -> [SceneScreens] {
-    let before = AppState(opening: player, size: sizes[0])
+    let before = ScenePlay(player, size: sizes[0]).state
     var after = before
     if !player.scene.steps.isEmpty {
       after.run([.lesson(player.isSolving ? .showSolution : .forward), .lesson(.forward)])
@@ -36,10 +36,10 @@ struct SceneScreens {
     opening = before.renderOffScreen()
     if size != Self.sizes[0] {
       _ = after.renderOffScreen()
-      after.pointAtFocus()
+      Stagehand(after)?.pointAtFocus(&after)
     }
-    results = (0..<(after.banner?.pages.count ?? 1)).map { page in
-      after.narration.page = page
+    results = (0..<(LessonBanner(after)?.pages.count ?? 1)).map { page in
+      after.modes.lesson.page = page
       return after.renderOffScreen()
     }
     state = after
@@ -52,14 +52,21 @@ struct SceneScreens {
       + "(view \(state.screen), \(results[0].geometry.view.height) rows)"
   }
 
+  var slowMotionProblems: [String] {
+    guard player.scene.slowMotion != nil, state.screen != .slowMotion else { return [] }
+    return ["slow: the scene's run leaves nothing of that kind to play"]
+  }
+
   var keyProblems: [String] {
-    player.scene.keys.filter { AppState.arrangingIntent($0) == nil }.map {
+    player.scene.keys.filter { Stagehand.arrangingIntent($0) == nil }.map {
       "keys: \"\($0)\" does not arrange a view; expected keys such as v, z, tab, j or page-down"
     }
   }
 
   private func isAtResult(_ target: SceneFocus) -> Bool {
-    results.contains { state.isShown(target, in: $0) }
+    // What a scene with slow motion is about may be on the screen that it opens with.
+    let frames = results + (player.scene.slowMotion == nil ? [] : [opening])
+    return frames.contains { Spotlight(state).isShown(target, in: $0) }
   }
 
   /// The focus, and the figures that the text cites, if they are not on the screen.
@@ -69,7 +76,7 @@ struct SceneScreens {
     var problems: [String] = []
     for text in scene.focus.map(figures.fill) where !isAtResult(SceneFocus(text)) {
       let advice =
-        state.isShown(SceneFocus(text), in: opening)
+        Spotlight(state).isShown(SceneFocus(text), in: opening)
         ? "it is there when the scene opens, but the focus must be there at the result"
         : "spell it as the view does, change view, layout, keys or filter, or shorten the text"
       problems.append("the focus \"\(text)\" is not on \(place): \(advice)")
@@ -82,7 +89,7 @@ struct SceneScreens {
       guard let value, !isAtResult(SceneFocus(text: value)) else { continue }
       // A figure from before the run may be on the opening screen instead.
       let isOld = player.figures.fill("$(\(name))") == value
-      if isOld, state.isShown(SceneFocus(text: value), in: opening) { continue }
+      if isOld, Spotlight(state).isShown(SceneFocus(text: value), in: opening) { continue }
       problems.append(
         "the text cites $(\(name)), which is \"\(value)\", but that is not on \(place): "
           + "add it to focus, measure it last, show it with show: true, or do not cite it")
@@ -96,9 +103,7 @@ struct SceneScreens {
     let asides =
       scene.hints + (scene.prediction?.feedback.sorted { $0.key < $1.key }.map(\.value) ?? [])
     let early = ([opening.buffer.runningText] + asides).joined(separator: " ")
-    // A request's path is shown as it is sent.
-    let late = results.map(\.buffer.runningText).joined(separator: " ").replacing(
-      /\/apis?\/\S+/, with: "")
+    let late = results.map(\.buffer.runningText).joined(separator: " ")
     let stillUnknown = scene.unknownTerms.filter { !scene.resultTerms.contains($0) }
     let found =
       Glossary.terms(in: early, among: scene.unknownTerms)
@@ -137,19 +142,6 @@ struct SceneScreens {
   }
 }
 
-extension AppState {
-  /// A dashboard without a terminal, on which a scene has just opened.
-  init(opening player: LessonPlayer, size: SceneScreens.Size) {
-    var options = AppState.Options()
-    options.session.world = player.start.world
-    self.init(options)
-    screenSize = size
-    play(player)
-    lookAhead { true }
-    _ = renderOffScreen()
-  }
-}
-
 extension LessonCheck {
   /// Also checks each scene's screens at three sizes. In a teacher's file, only what is missing at
   /// 80x24 fails, and the rest is a warning.
@@ -161,12 +153,13 @@ extension LessonCheck {
     let isStrict = lesson.isBuiltIn && LessonLibrary.ids.contains(lesson.id)
     return try LessonCheck(lesson) { player in
       let screens = SceneScreens.all(player)
-      let basic = screens[0].keyProblems + screens[0].focusProblems
+      let basic = screens[0].keyProblems + screens[0].slowMotionProblems + screens[0].focusProblems
       var further = screens[0].subjectProblems
       for problem in screens.dropFirst().flatMap(\.focusProblems) + screens.flatMap(\.termProblems)
       where !further.contains(problem) {
         further.append(problem)
       }
+      further += ScenePlay.termProblems(of: player)
       let warnings = isStrict ? [] : further.map { "   WARN  " + $0 }
       return (basic + (isStrict ? further : []), warnings + (printsScreens ? screens[0].lines : []))
     }

@@ -2,22 +2,27 @@ import Lessons
 import TerminalCore
 
 /// Explains the glossary's terms: those on the screen with a key, and one with a click.
-extension AppState {
-  mutating func openWords() {
-    guard topSheet?.content != .words else { return back() }
-    let text = renderOffScreen().buffer.runningText
-    let terms = Glossary.terms(in: text, among: Glossary.all)
-    guard !terms.isEmpty else { return say("This screen has no term of the glossary.") }
-    let introduced = lesson.map { $0.scene.openingTerms + $0.scene.resultTerms } ?? []
+struct Words {
+  private let buffer: CellBuffer
+  private let scene: Scene?
+
+  init(on state: AppState) {
+    var copy = state
+    buffer = copy.renderOffScreen().buffer
+    scene = state.lesson?.scene
+  }
+
+  var sheet: ModeAction {
+    let terms = Glossary.terms(in: buffer.runningText, among: Glossary.all)
+    guard !terms.isEmpty else { return .say("This screen has no term of the glossary.") }
+    let introduced = scene.map { $0.openingTerms + $0.resultTerms } ?? []
     let ordered = terms.filter(introduced.contains) + terms.filter { !introduced.contains($0) }
     let lines = ordered.map { SheetLine([TextRun($0.name + ": ", .title), TextRun($0.meaning)]) }
-    openSheet(.words, "Words on this screen", lines)
+    return .openSheet(.words, "Words on this screen", lines)
   }
 
   /// What the term at a point of the whole screen means; nil if none stands there.
-  func meaning(ofWordAt point: Point) -> String? {
-    var copy = self
-    let buffer = copy.renderOffScreen().buffer
+  func meaning(at point: Point) -> String? {
     guard buffer.bounds.contains(point) else { return nil }
     // One byte for each cell, so that an offset is a column.
     let bytes = (0..<buffer.width).map { x in
@@ -29,18 +34,22 @@ extension AppState {
     else { return nil }
     return "\(found.term.name): \(found.term.meaning)"
   }
+}
 
-  private static let notesTitle: String = "Speaker's notes"
+/// What a scene has to say to the teacher.
+enum SpeakersNotes {
+  private static let title: String = "Speaker's notes"
 
-  var showsNotes: Bool { topSheet?.title == Self.notesTitle }
+  static func areOpen(in state: AppState) -> Bool { state.topSheet?.title == title }
 
-  mutating func openNotes() {
-    guard classCommands == nil || !isInBrowser, let notes = lesson?.scene.notes, !notes.isEmpty
-    else {
-      return say("This scene has no speaker's notes.")
+  static func toggle(in state: AppState) -> ModeAction {
+    guard !areOpen(in: state) else { return .closeTopOverlay }
+    let isLearner = state.classCommands != nil && state.isInBrowser
+    guard !isLearner, let lesson = state.lesson, !lesson.scene.notes.isEmpty else {
+      return .say("This scene has no speaker's notes.")
     }
-    let lines = (lesson?.figures.fill(notes) ?? notes).split(separator: "\n")
-    openSheet(.notices, Self.notesTitle, lines.map { SheetLine(String($0)) })
+    let lines = lesson.figures.fill(lesson.scene.notes).split(separator: "\n")
+    return .openSheet(.notices, title, lines.map { SheetLine(String($0)) })
   }
 }
 

@@ -1,10 +1,9 @@
-import Session
 import TerminalCore
 import Widgets
 
 /// Holds the keyboard when the place in which the user was typing has closed without their doing.
 /// Otherwise each letter that they go on typing would be one of the dashboard's keys.
-package struct TypingGuard: Sendable {
+package struct TypingGuard: Mode {
   package enum Cause: String, Sendable {
     case shellClosed = "Your shell has closed."
     case menuClosed = "The menu has closed."
@@ -13,86 +12,65 @@ package struct TypingGuard: Sendable {
     case keysDropped = "Some keys did not arrive."
   }
 
-  let cause: Cause
+  static let name: String = "pause in typing"
+
+  /// Nil while it holds nothing.
+  private(set) var cause: Cause?
   /// Within a line, even `:` and `$` are text.
-  fileprivate var isWithinLine: Bool = false
-  fileprivate var hasDroppedText: Bool = false
+  private var isWithinLine: Bool = false
+  private var hasDroppedText: Bool = false
 
   /// The keys of lessons and drills that are no part of typing a line.
-  fileprivate static let deliberateKeys: [Key] = [
+  private static let deliberateKeys: [Key] = [
     .pageUp, .pageDown, .ctrl("g"), .ctrl("n"), .ctrl("t"), .ctrl("z"),
   ]
-  /// The actions after which keys are text again.
-  fileprivate static let lineOpeners: [Intent] = [.prompt, .workstation, .shell]
-}
 
-extension AppState {
-  /// What to say if the place that takes the user's text closes; nil if keys are not text. The
-  /// command line is not among these places, because only the user closes it.
-  var typingAtRisk: TypingGuard.Cause? {
-    if context == .menu { return .menuClosed }
-    if isShellFocused && podShell != nil || isShellOpening { return .shellClosed }
-    return narration.typesWithoutColon && isOnCall ? .drillEnded : nil
+  init(cause: Cause? = nil) { self.cause = cause }
+
+  static func opensLine(_ keys: [Key], _ table: KeyTable) -> Bool {
+    let openers: [Intent] = [.prompt, .workstation, .shell, .podShell, .filter, .palette]
+    return keys.compactMap { table.intent($0, in: .main) }.contains(where: openers.contains)
   }
 
-  /// - Parameter risk: `typingAtRisk` before a change that the user's keys did not ask for.
-  mutating func guardTyping(ifLost risk: TypingGuard.Cause?) {
-    guard let risk, risk != typingAtRisk else { return }
-    guardTyping(because: risk)
-  }
+  func isActive(in state: AppState) -> Bool { cause != nil && state.prompt == nil }
 
-  package mutating func guardTyping(because cause: TypingGuard.Cause) {
-    guard session.hasScreen, !isInShell else { return }
-    typingGuard = TypingGuard(cause: cause)
-    typedAhead = ""
-  }
-
-  /// If one of these keys would have opened a line, the keys that follow are meant as its text.
-  package mutating func noteDropped(_ dropped: [Key]) {
-    guard prompt == nil else { return }
-    let openers = TypingGuard.lineOpeners + [.podShell, .filter, .palette]
-    let intents = dropped.compactMap { keys.intent($0, in: .main) }
-    if intents.contains(where: openers.contains) { guardTyping(because: .keysDropped) }
-  }
-
-  /// Returns false for a key that the dashboard handles.
-  mutating func takeGuardedKey(_ key: Key) -> Bool {
-    guard let current = typingGuard, prompt == nil else { return false }
-    let intent = keys.intent(key, in: .main)
-    let opensLine = !current.isWithinLine && TypingGuard.lineOpeners.contains { $0 == intent }
-    switch key {
-    case .resize, .focus, .hangup: return false
-    case .mouse(let mouse):
-      guard mouse.action == .press, mouse.position.y == screenSize.height - 1 else { return false }
-      typingGuard = nil
-    case .escape,
-      _ where intent == .leaveShell:
-      typingGuard = nil
-    case _ where opensLine || TypingGuard.deliberateKeys.contains(key):
-      typingGuard = nil
-      return false
-    default:
-      typingGuard?.isWithinLine = key != .enter && key != .ctrl("c")
-      typingGuard?.hasDroppedText = true
+  func keys(in state: AppState) -> [ModeKey<Self>] {
+    func release(then actions: [ModeAction]) -> (inout Self, Key) -> [ModeAction] {
+      { mode, _ in
+        mode = TypingGuard()
+        return actions
+      }
     }
-    return true
+    let passOn = release(then: [.passOn])
+    return [
+      ModeKey(.reserved([.escape]), "", hint: ModeHint("Dashboard"), perform: release(then: [])),
+      ModeKey(.intent(.leaveShell), "", perform: release(then: [])),
+      ModeKey(
+        .intent(.workstation), "", if: !isWithinLine, hint: ModeHint("Terminal"), perform: passOn),
+      ModeKey(.intent(.prompt), "", if: !isWithinLine, hint: ModeHint("Command"), perform: passOn),
+      ModeKey(.intent(.shell), "", if: !isWithinLine, perform: passOn),
+      ModeKey(.spare(Self.deliberateKeys), "", perform: passOn),
+    ]
   }
 
-  /// Draws the guard over the bottom row, whose hints do not apply while it holds the keyboard.
-  func renderTypingGuard(into frame: inout MainScreen.Frame, theme: Theme) {
-    guard let current = typingGuard, prompt == nil, frame.buffer.height > 0 else { return }
+  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
+    if case .mouse = key { return nil }
+    if let actions = lookUp(key, in: state) { return actions }
+    isWithinLine = key != .enter && key != .ctrl("c")
+    hasDroppedText = true
+    return []
+  }
+
+  /// Draws over the bottom row, whose hints do not apply while it holds the keyboard.
+  func render(into frame: inout MainScreen.Frame, _ state: AppState, theme: Theme) {
+    guard let cause, isActive(in: state), frame.buffer.height > 0 else { return }
     let row = frame.buffer.bounds.row(frame.buffer.height - 1)
-    let text = " " + current.cause.rawValue + (current.hasDroppedText ? " Text ignored. " : " ")
+    let text = " " + cause.rawValue + (hasDroppedText ? " Text ignored. " : " ")
     let (message, rest) = row.cut(left: TextWidth.of(text))
     frame.buffer.fill(row, theme.base)
     frame.buffer.line(text, in: message, style: theme[.warn])
-    var hints = [HintLine.Hint(Key.escape.label(theme.glyphs), "Dashboard")]
-    for (intent, title) in [(Intent.workstation, "Terminal"), (.prompt, "Command")] {
-      let key = keys.entries.first { $0.intent == intent }?.keys.first
-      guard let key, !current.isWithinLine else { continue }
-      hints.append(HintLine.Hint(key.label(theme.glyphs), title))
-    }
-    HintLine(hints).render(into: &frame.buffer, in: rest, theme: theme)
+    HintLine(hints(in: state, theme.glyphs).map(\.hint))
+      .render(into: &frame.buffer, in: rest, theme: theme)
     frame.cursor = Point(x: message.right - 1, y: row.y)
   }
 }

@@ -3,124 +3,200 @@ import KubeAPI
 import Session
 import TerminalCore
 
-/// Opens the pane of a pod's or a node's shell, and gives it the keys while it has the focus.
-extension AppState {
-  var podShell: PodShell? { session.podShell }
-  var isShellOpen: Bool { podShell != nil && podShell?.ending == nil }
-  var isShellOpening: Bool { command.map { !$0.isFinished && $0.opensTerminal } ?? false }
-  var isInShell: Bool { podShell != nil && isShellFocused && overlays.isEmpty && prompt == nil }
+/// The pane of a pod's or a node's shell. While it has the focus, keys are its text.
+struct ShellMode: Mode {
+  static let name: String = "shell"
 
-  /// The row that is selected, or whose details are open.
-  private var shellRow: RowID? {
-    guard let sheet = topSheet else { return selectedRow }
-    return if case .details(let about) = sheet.content { about } else { nil }
+  var isFocused: Bool = false
+  /// How many rows it is scrolled back.
+  private(set) var scroll: Int = 0
+  /// What has been typed for a shell that is not open yet.
+  var typedAhead: String = ""
+  /// A Tab that waits for the shell to echo the line before it, and the keys that have followed.
+  private(set) var heldKeys: [Key] = []
+
+  func isActive(in state: AppState) -> Bool {
+    state.podShell != nil || state.isShellOpening || !typedAhead.isEmpty || !heldKeys.isEmpty
   }
 
-  /// The selected machine, or that of the selected component or etcd member.
-  var selectedMachine: String? {
-    switch shellRow {
-    case .node(let name)?, .member(let name)?, .control(_, let name)?: name
-    case .host(let name)?:
-      timeline.world.host(named: name).flatMap {
-        $0.isInCluster && $0.role != .loadBalancer ? name : nil
-      }
-    case .object(let kind, let key)? where kind == .node: key.name
-    default: nil
+  // MARK: Opening
+
+  /// Gives it the focus, or opens one in what is selected.
+  mutating func enter(_ state: AppState) -> [ModeAction] {
+    guard !state.isShellOpen else {
+      isFocused = true
+      return state.overlays.map { _ in .apply(.back) }
+    }
+    switch ShellTarget(state) {
+    case .pod(let key)?:
+      return [.send(.run("kubectl exec -it \(key.name) -n \(key.namespace) -- sh"))]
+    case .machine(let name)?: return [.send(.run("ssh " + name))]
+    case nil:
+      return [.say("select a pod or a node to open a shell there, or type :ssh NODE", .warn)]
     }
   }
 
-  var selectedPod: (name: String, namespace: String)? {
-    guard let object = reference(of: shellRow), object.kind == .pod else { return nil }
-    return (object.key.name, object.key.namespace)
-  }
-
-  mutating func enterShell() {
-    if isShellOpen {
-      while !overlays.isEmpty { back() }
-      isShellFocused = true
-    } else if let pod = selectedPod {
-      send(.run("kubectl exec -it \(pod.name) -n \(pod.namespace) -- sh"))
-    } else if let machine = selectedMachine {
-      send(.run("ssh " + machine))
-    } else {
-      say("select a pod or a node to open a shell there, or type :ssh NODE", .warn)
-    }
-  }
-
-  mutating func showShell() {
-    updateCommandLog()
-    typingGuard = nil
-    (overlays, commandLog.isVisible, isShellFocused, shellScroll) = ([], false, true, 0)
-    guard !typedAhead.isEmpty else { return }
+  mutating func didOpen() -> [ModeAction] {
     let text = typedAhead
-    (typedAhead, notice) = ("", nil)
-    run([.typeInShell(Array(text.utf8))])
+    isFocused = true
+    scroll = 0
+    typedAhead = ""
+    let typing: [ModeAction] =
+      text.isEmpty ? [] : [.clearNotice, .send(.typeInShell(Array(text.utf8)))]
+    return [.closeOverlays, .hideCommandLog] + typing
+  }
+
+  /// The keys that have waited, once the shell has echoed its line.
+  mutating func releaseHeldKeys(in state: AppState) -> [Key] {
+    guard !state.session.isShellEchoing else { return [] }
+    defer { heldKeys = [] }
+    return heldKeys
+  }
+
+  // MARK: Keys
+
+  func keys(in state: AppState) -> [ModeKey<Self>] {
+    let isOn = state.isInShell
+    let isOpen = isOn && state.isShellOpen
+    let drill = state.session.drill
+    let page = max(state.geometry.shell.height - 1, 1)
+    func leave(then actions: [ModeAction]) -> (inout Self, Key) -> [ModeAction] {
+      { mode, _ in
+        mode.isFocused = false
+        return actions
+      }
+    }
+    let nextQuestion = drill.flatMap { player in
+      player.hasNext
+        ? ModeHint(
+          state.isOnCall ? player.skipTitle : "Next question", label: state.label(ofReserved: "N"))
+        : nil
+    }
+    let close = ModeAction.send(.closeShell)
+    let isEnded = isOn && !isOpen
+    return [
+      ModeKey(
+        .spare([.ctrl("n")]), "", if: isOn && drill?.isExam == true, hint: nextQuestion,
+        perform: leave(then: [.passOn])),
+      ModeKey(
+        .spare([.ctrl("g")]), "", if: isOn && drill != nil && !state.isOnCall,
+        hint: drill?.isSealed == false ? ModeHint("Report") : nil, perform: leave(then: [.passOn])),
+      ModeKey(
+        .intent(.leaveShell), "Back to the dashboard", if: isOpen, hint: ModeHint("Dashboard"),
+        perform: leave(then: [])),
+      ModeKey(.spare([.enter]), "", if: isEnded, hint: ModeHint("Close"), close),
+      ModeKey(.spare([.escape, .ctrl("c"), .ctrl("d")]), "", if: isEnded, close),
+      ModeKey(.intent(.leaveShell), "", if: isEnded, close),
+      ModeKey(.intent(.prompt), "", if: isEnded, close, .passOn),
+      ModeKey(.spare([.ctrl("c")]), "", if: isOpen && state.podShell?.opening != nil, close),
+      ModeKey(.spare([.ctrl("d")]), "Exit", if: isOpen, hint: ModeHint("Exit")) { $0.type($1) },
+      ModeKey(.spare([.ctrl("c")]), "Interrupt", if: isOpen, hint: ModeHint("Interrupt")) {
+        $0.type($1)
+      },
+      ModeKey(
+        .spare([.pageUp, .pageDown]), "Scroll", if: isOn,
+        hint: ModeHint("Scroll", label: "PgUp PgDn")
+      ) { $0.scroll(by: $1 == .pageUp ? page : -page, in: state) },
+    ]
+  }
+
+  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
+    state.isInShell ? .drop : .keep
+  }
+
+  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
+    if hold(key, in: state) { return [] }
+    guard state.prompt == nil else { return nil }
+    if let actions = keepForLater(key, in: state) { return actions }
+    guard state.podShell != nil else { return nil }
+    // A popup that has opened over it, such as the output of a teacher's command, gives way to typing.
+    let uncovers = isFocused && state.context == .popup && !key.terminalText.isEmpty
+    if uncovers { return [.closeOverlays] + (state.isShellOpen ? type(key) : []) }
+    guard state.overlays.isEmpty else { return nil }
+    let intent = state.keys.intent(key, in: .main)
+    if case .click(let point) = intent { isFocused = state.geometry.shell.contains(point) }
+    guard isFocused else {
+      guard !state.isShellOpen, key.name != nil else { return nil }
+      return [.send(.closeShell)] + (key == .escape ? [] : [.passOn])
+    }
+    if case .mouse = key {
+      guard case .scroll(.lines(let count)) = intent else { return [] }
+      return scroll(by: -count, in: state)
+    }
+    // Once it has ended, the rest of what was being typed must not act as the dashboard's keys.
+    return lookUp(key, in: state) ?? (state.isShellOpen ? type(key) : [])
+  }
+
+  private mutating func type(_ key: Key) -> [ModeAction] {
+    scroll = 0
+    return [key == .tab ? .completeInShell : .send(.typeInShell(Array(key.terminalText.utf8)))]
+  }
+
+  /// The line is read from the shell's echo, so Tab waits for that, and later keys wait for Tab.
+  private mutating func hold(_ key: Key, in state: AppState) -> Bool {
+    if key == .ctrl("c") { heldKeys = [] }
+    let isOnNode = state.isInShell && state.podShell?.isOnNode == true
+    guard key == .tab && isOnNode && state.session.isShellEchoing || !heldKeys.isEmpty else {
+      return false
+    }
+    heldKeys.append(key)
+    return true
   }
 
   /// Keeps what is typed while a shell opens. If it fails to, the rest of the line is dropped.
-  mutating func takeEarlyKey(_ key: Key) -> Bool {
-    guard prompt == nil, isShellOpening || !typedAhead.isEmpty else { return false }
-    if case .mouse = key { return false }
+  private mutating func keepForLater(_ key: Key, in state: AppState) -> [ModeAction]? {
+    guard state.isShellOpening || !typedAhead.isEmpty else { return nil }
+    if case .mouse = key { return nil }
     if [.escape, .ctrl("c"), .ctrl("z")].contains(key) {
       typedAhead = ""
-      return false
+      return nil
     }
-    if isShellOpening {
-      typedAhead += key.terminalText
-      say("The shell is not open yet, and will get what you type. Esc cancels.")
-    } else {
+    guard state.isShellOpening else {
       if key == .enter { typedAhead = "" }
-      say("The shell did not open, so what you typed is dropped. Esc returns to the keys.", .warn)
+      return [
+        .say(
+          "The shell did not open, so what you typed is dropped. Esc returns to the keys.", .warn)
+      ]
     }
-    return true
+    typedAhead += key.terminalText
+    return [.say("The shell is not open yet, and will get what you type. Esc cancels.")]
   }
 
-  /// A popup that has opened over the shell, such as the output of a teacher's command, gives way to
-  /// typing.
-  private mutating func uncoverShell(for key: Key) {
-    guard isShellFocused, podShell != nil, context == .popup, prompt == nil else { return }
-    if !key.terminalText.isEmpty { overlays = [] }
+  private mutating func scroll(by change: Int, in state: AppState) -> [ModeAction] {
+    let wanted = scroll + change
+    let area = state.geometry.shell
+    let rows = state.podShell?.scrollback.rows(last: wanted + area.height, columns: area.width).rows
+    scroll = max(min(wanted, (rows?.count ?? 0) - area.height), 0)
+    return []
   }
+}
 
-  /// Returns false for a key that the dashboard handles.
-  mutating func takeShellKey(_ key: Key) -> Bool {
-    uncoverShell(for: key)
-    guard podShell != nil, overlays.isEmpty, prompt == nil else { return false }
-    let intent = keys.intent(key, in: .main)
-    if case .click(let point) = intent { isShellFocused = geometry.shell.contains(point) }
-    guard isShellFocused else {
-      if !isShellOpen, key.name != nil { send(.closeShell) }
-      return !isShellOpen && key == .escape
-    }
-    let page = max(geometry.shell.height - 1, 1)
-    switch (key, intent) {
-    case (.pageUp, _): scrollShell(by: page)
-    case (.pageDown, _): scrollShell(by: -page)
-    case (.mouse, .scroll(.lines(let count))): scrollShell(by: -count)
-    case (.mouse, _): break
-    case (.ctrl("n"), _) where session.drill?.isExam == true,
-      (.ctrl("g"), _) where session.drill != nil && !isOnCall:
-      isShellFocused = false
-      return false
-    case _ where !isShellOpen:
-      // The rest of what was being typed must not act as the dashboard's keys.
-      let closes = [.enter, .escape, .ctrl("c"), .ctrl("d")].contains(key)
-      if closes || intent == .leaveShell || intent == .prompt { send(.closeShell) }
-      return intent != .prompt
-    case (_, .leaveShell): isShellFocused = false
-    case (.ctrl("c"), _) where podShell?.opening != nil: send(.closeShell)
-    default:
-      (shellScroll, notice) = (0, nil)
-      if key == .tab, completeInShell() { break }
-      send(.typeInShell(Array(key.terminalText.utf8)))
-    }
-    return true
-  }
+/// Where a shell would open: in the row that is selected, or whose details are open.
+enum ShellTarget: Equatable {
+  case pod(ObjectKey)
+  /// The selected machine, or that of the selected component or etcd member.
+  case machine(String)
 
-  private mutating func scrollShell(by change: Int) {
-    let (wanted, area) = (shellScroll + change, geometry.shell)
-    let rows = podShell?.scrollback.rows(last: wanted + area.height, columns: area.width).rows
-    shellScroll = max(min(wanted, (rows?.count ?? 0) - area.height), 0)
+  init?(_ state: AppState) {
+    var row = state.selectedRow
+    if let sheet = state.topSheet {
+      guard case .details(let about) = sheet.content else { return nil }
+      row = about
+    }
+    if let object = state.reference(of: row), object.kind == .pod {
+      self = .pod(object.key)
+      return
+    }
+    switch row {
+    case .node(let name)?, .member(let name)?, .control(_, let name)?: self = .machine(name)
+    case .object(.node, let key)?: self = .machine(key.name)
+    case .host(let name)?:
+      guard let host = state.timeline.world.host(named: name), host.isInCluster,
+        host.role != .loadBalancer
+      else { return nil }
+      self = .machine(name)
+    default: return nil
+    }
   }
 }
 

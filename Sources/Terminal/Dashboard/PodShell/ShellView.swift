@@ -9,30 +9,15 @@ struct ShellView {
   /// The rows that it takes from the view. If both don't fit, the one with the focus gets them all.
   func height(of view: Rect, screenHeight: Int) -> Int {
     guard state.podShell != nil else { return 0 }
-    if state.podShell?.isOnNode == true, state.isShellFocused, !state.session.isReplayingDrill {
+    if state.podShell?.isOnNode == true, state.modes.shell.isFocused,
+      !state.session.isReplayingDrill
+    {
       if state.podShell?.isOnWorkstation == true { return view.height }
       // A node's tools print far more than a pod's.
       return view.height < 36 ? view.height : view.height - (state.isOnCall ? 10 : view.height / 3)
     }
     let rows = min(screenHeight * 2 / 5, view.height - 7)
-    return rows >= 4 ? rows : state.isShellFocused || !state.isShellOpen ? view.height : 0
-  }
-
-  /// The footer's hints while the shell has the focus.
-  func hints(_ glyphs: Glyphs) -> [HintLine.Hint] {
-    let own =
-      state.isShellOpen
-      ? [(label(.leaveShell, glyphs), "Dashboard"), ("^D", "Exit"), ("^C", "Interrupt")]
-      : [(Key.enter.label(glyphs), "Close")]
-    var drill: [(String, String)] = []
-    if let player = state.session.drill {
-      if player.isExam, player.hasNext {
-        drill.append(
-          (state.label(ofReserved: "N"), state.isOnCall ? player.skipTitle : "Next question"))
-      }
-      if !state.isOnCall, !player.isSealed { drill.append(("^G", "Report")) }
-    }
-    return (drill + own + [("PgUp PgDn", "Scroll")]).map { HintLine.Hint($0, $1, number: -1) }
+    return rows >= 4 ? rows : state.modes.shell.isFocused || !state.isShellOpen ? view.height : 0
   }
 
   private func label(_ intent: Intent, _ glyphs: Glyphs) -> String {
@@ -63,7 +48,7 @@ struct ShellView {
     for (row, line) in message.enumerated() {
       canvas.line(line, shell.ending?.isFailure == true ? .error : .dim, in: below, row: row)
     }
-    let wanted = area.height + state.shellScroll
+    let wanted = area.height + state.modes.shell.scroll
     let (rows, cursor) = shell.scrollback.rows(last: wanted, columns: area.width)
     let top = max(rows.count - wanted, 0)
     for (row, line) in rows[top...].prefix(area.height).enumerated() {

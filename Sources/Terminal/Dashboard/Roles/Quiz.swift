@@ -5,7 +5,7 @@ import Inspection
 import Session
 import TerminalCore
 
-/// "Who acts next?" NEXT is hidden, the user chooses a component, and `N` shows the answer.
+/// "Who acts next?" NEXT is hidden, the user chooses a component, and Enter shows the answer.
 package struct Quiz: Sendable {
   /// A moment of one timeline.
   struct Moment: Sendable, Equatable {
@@ -72,84 +72,35 @@ extension Quiz.Question {
   }
 }
 
-extension AppState {
-  /// Whether the screen must keep the next step to itself.
-  var isQuizzing: Bool { quiz != nil }
-
-  private var moment: Quiz.Moment {
-    Quiz.Moment(branch: timeline.branchID, inputs: timeline.seen, events: timeline.world.events)
+extension Quiz.Moment {
+  init(_ timeline: Timeline) {
+    self.init(branch: timeline.branchID, inputs: timeline.seen, events: timeline.world.events)
   }
+}
 
-  mutating func toggleQuiz() {
-    guard quiz == nil else { return quiz = nil }
-    guard !isBooting else { return sayBooting() }
-    guard lesson?.isAsking != true, !session.isPlayingScene else {
-      return say("Finish the scene's own question first", .warn)
+extension Quiz.Question {
+  /// When each of the usual actors does act.
+  private static let duties: KeyValuePairs<Actor, String> = [
+    Actor(.loadBalancer): "an API server fails its health checks, or passes them again",
+    Actor(.etcd): "its members lose their leader, or find one",
+    Actor(controller: "deployment-controller"):
+      "a Deployment or one of its ReplicaSets has changed",
+    Actor(controller: "replicaset-controller"): "a ReplicaSet has too few pods, or too many",
+    Actor(controller: "node-lifecycle-controller"): "a node has been silent for too long",
+    Actor(controller: "taint-eviction-controller"): "a node has a taint that evicts its pods",
+    Actor(.scheduler): "a pod has no node", Actor(.kubelet): "a pod of its own node has changed",
+    Actor(controller: "endpointslice-controller"):
+      "a Service's pod becomes ready, or stops being so",
+  ]
+
+  /// Why the user's choice is wrong; nil if it is not.
+  var objection: String? {
+    guard let choice, choice != answer else { return nil }
+    guard let actor = options[choice] else {
+      return "The cluster does not have all that was asked for yet."
     }
-    quiz = Quiz()
-    if guidedPace == nil { run([.toggleGuidedPace]) }
-    run([.pause])
-    notice = nil
-  }
-
-  /// Asks as soon as the next step is known, and withdraws a question that events have overtaken.
-  mutating func followQuiz() {
-    guard let current = quiz, seek == nil else { return }
-    if let question = current.question {
-      let isRewound =
-        moment.branch != question.moment.branch || moment.events < question.moment.events
-      let isOvertaken = question.isRevealed ? isRewound : moment != question.moment
-      guard isOvertaken || isRunning else { return }
-      quiz?.question = nil
+    return Self.duties.first { $0.key.name == actor.name }.map {
+      "\(actor.subject) acts when \($0.value)."
     }
-    guard !isRunning else { return }
-    switch session.outlook {
-    // Neither the user nor the application's users are components.
-    case .step(let entry, _) where [.user, .setup, .callers].contains(entry.step.actor):
-      run([.nextStep])
-    case .step(let entry, _): ask(about: entry.step)
-    case .quiet: ask(about: nil)
-    case .upTo(let program):
-      quiz = nil
-      say("There is no quiz while \(program.name) leads: its steps cannot be foreseen", .warn)
-    case .unknown, .looking, .sceneEnds: break
-    }
-  }
-
-  private mutating func ask(about step: Step?) {
-    var story = Story(before: timeline)
-    let limit = guidedPace?.firstUnshown ?? TraceID(.max)
-    let shown = story.catchUp(with: timeline).filter { !$0.isRepeat && $0.step.id < limit }.map(
-      \.step)
-    let chain =
-      shown.lastIndex { $0.actor == .user }.map { shown[$0...].filter { $0.actor != .callers } }
-      ?? []
-    questionsAsked += 1
-    quiz = Quiz(
-      question: Quiz.Question(number: questionsAsked, step: step, chain: chain, at: moment))
-    notice = nil
-    if questionsAsked == 1, let text = ReservedKeys.quiz.notice(about: keys) { say(text, .warn) }
-  }
-
-  /// `N` shows the answer, and then asks again.
-  mutating func continueQuiz() {
-    guard let question = quiz?.question else { return send(.pause) }
-    guard !question.isRevealed else { return quiz = Quiz() }
-    quiz?.question?.isRevealed = true
-    commandLog.isVisible = false
-    if question.step != nil { send(.nextStep) }
-  }
-
-  /// Returns false for a key that the question leaves to the dashboard.
-  mutating func takeQuizKey(_ key: Key) -> Bool {
-    guard context == .main, let question = quiz?.question, case .character(let letter, []) = key,
-      let option = Quiz.letters.firstIndex(of: letter)
-    else { return false }
-    if question.isRevealed {
-      say("Press N for the next question")
-    } else {
-      quiz?.question?.choice = option
-    }
-    return true
   }
 }

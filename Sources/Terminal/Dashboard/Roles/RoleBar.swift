@@ -11,27 +11,31 @@ struct RoleBar {
   private static let gap: String = "  "
 
   var height: Int {
-    if state.quiz != nil { return 2 }
+    if let quiz = state.quiz {
+      return quiz.question?.isRevealed == true && quiz.question?.objection != nil ? 3 : 2
+    }
     guard state.playedRole != nil else { return 0 }
     // A stage keeps the rows for a move's result, so that its picture stays still.
-    return state.lastMove != nil || state.sceneStage != nil ? 4 : 2
+    return state.modes.role.lastMove(in: state) != nil || state.sceneStage != nil ? 4 : 2
   }
 
   func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
     frame.buffer.fill(rect, theme.base)
     if let quiz = state.quiz { return render(quiz, into: &frame, in: rect, theme) }
-    guard let role = state.playedRole, let duty = state.duty else { return }
+    guard let role = state.playedRole, let duty = RoleMode.duty(in: state) else { return }
     let lines = label(state.sceneStage == nil ? " YOU  " : " WORK ", into: &frame, in: rect, theme)
     // A stage does not name a component that it has yet to introduce.
     let isNamed = state.sceneStage == nil
     let forms = (isNamed ? ["are the \(role.title). \(duty.situation)"] : []) + [duty.situation]
-    put(
-      forms.fitting(lines.width), theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
+    let heading = forms.fitting(lines.width)
+    put(heading, theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
+    let choices = render(state.modes.role.score, into: &frame, in: lines.row(1), theme)
     renderChoices(
-      duty.moves.map(\.label), chosen: state.chosenMove(of: duty), into: &frame, in: lines.row(1),
+      duty.moves.map(\.label), chosen: state.modes.role.chosenMove(of: duty), into: &frame,
+      in: choices,
       theme)
-    guard let result = state.lastMove, rect.height >= 4 else { return }
+    guard let result = state.modes.role.lastMove(in: state), rect.height >= 4 else { return }
     let wide = rect.inset(horizontal: 1)
     put("You sent " + result.request, theme[.info], into: &frame, in: wide.row(2), theme)
     renderVerdict(
@@ -43,14 +47,15 @@ struct RoleBar {
   ) {
     let lines = label(" QUIZ ", into: &frame, in: rect, theme)
     guard let question = quiz.question else {
-      let text = state.isRunning ? "Press N to stop the clock and be asked." : "Looking ahead…"
+      let text = state.isRunning ? "Press Enter to stop the clock and be asked." : "Looking ahead…"
       return put(
         text.replacing("…", with: theme.glyphs.ellipsis), theme[.info], into: &frame, in: lines,
         theme)
     }
+    let heading = render(state.modes.quiz.score, into: &frame, in: lines.row(0), theme)
     put(
-      chain(of: question, columns: lines.width), theme[.text].adding(.bold), into: &frame,
-      in: lines.row(0), theme)
+      chain(of: question, columns: heading.width), theme[.text].adding(.bold), into: &frame,
+      in: heading, theme)
     guard question.isRevealed else {
       let isShort =
         question.labels().map { $0.count + 2 + Self.gap.count }.reduce(0, +) > lines.width
@@ -64,6 +69,18 @@ struct RoleBar {
     renderVerdict(
       question.choice.map { $0 == question.answer }, answer, into: &frame,
       in: rect.inset(horizontal: 1).row(1), theme)
+    guard let objection = question.objection, rect.height > 2 else { return }
+    put(objection, theme[.warn], into: &frame, in: rect.inset(horizontal: 1).row(2), theme)
+  }
+
+  /// Returns what it leaves of the row.
+  private func render(
+    _ score: Score, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme
+  ) -> Rect {
+    guard let text = score.text else { return row }
+    let (rest, end) = row.cut(right: text.count + 2)
+    put(" " + text, theme[.dim], into: &frame, in: end, theme)
+    return rest
   }
 
   /// `1 you  2 deployment  3 Who acts next?`, without its first links if it is too long.

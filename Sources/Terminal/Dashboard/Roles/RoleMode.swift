@@ -7,63 +7,75 @@ import Lessons
 import Session
 import TerminalCore
 
-/// What the screen keeps while the user does a component's work. The role itself is in the world, so
-/// that it is rewound, recorded and resumed with it.
-struct RolePlay: Sendable {
+/// The user does a component's work. The role itself is in the world, so that it is rewound, recorded
+/// and resumed with it.
+struct RoleMode: Mode {
   /// The user's last move.
   struct Result: Sendable {
     let request: String
     let verdict: RoleJudge.Verdict
-    let branch: BranchID
+    /// The index of its first input, and the time of that.
+    let input: Int
     let at: Tick
   }
 
-  /// The label of the move that Enter makes. If the duty has none like it, the first is meant.
-  var chosen: String?
-  var result: Result?
-}
+  static let name: String = "role"
 
-extension AppState {
+  /// The move that Enter makes. It stands for as long as the work is of the same kind.
+  private var chosen: (label: String, topic: String)?
+  private var result: Result?
+  private(set) var score: Score = Score()
+
   /// The role that the user plays on this screen. A lesson may also take a component away unseen.
-  var playedRole: PlayedRole? {
-    let isInPicture = [.overview, .topology].contains(screen) && !isBlind && !isOnCall
-    let isUsersTurn = quiz == nil && (lesson == nil || lesson?.phase == .intro)
-    let isOffStage = sceneStage?.has(.role) == false
-    guard isInPicture, isUsersTurn, !isOffStage else { return nil }
-    return timeline.world.playedRoles.last
+  static func playedRole(in state: AppState) -> PlayedRole? {
+    guard let role = state.timeline.world.playedRoles.last else { return nil }
+    let isInPicture = [.overview, .topology].contains(state.screen) && !state.isBlind
+    let isUsersTurn = !state.isQuizzing && (state.lesson == nil || state.lesson?.phase == .intro)
+    let isOffStage = state.sceneStage?.has(.role) == false
+    return isInPicture && isUsersTurn && !isOffStage ? role : nil
   }
 
-  var duty: Duty? {
-    playedRole.map { Duty.next(for: $0, in: timeline.world, nodes: observation.nodes) }
+  static func duty(in state: AppState) -> Duty? {
+    state.playedRole.map {
+      Duty.next(for: $0, in: state.timeline.world, nodes: state.observation.nodes)
+    }
   }
 
-  func chosenMove(of duty: Duty) -> Int {
-    duty.moves.firstIndex { $0.label == rolePlay.chosen } ?? 0
+  /// Nil while the user has a choice, and has not made it.
+  func chosenMove(of duty: Duty) -> Int? {
+    guard let chosen, chosen.topic == duty.topic else { return duty.obviousMove }
+    return duty.moves.firstIndex { $0.label == chosen.label } ?? duty.obviousMove
   }
 
   /// Nil after a rewind to before the move.
-  var lastMove: RolePlay.Result? {
-    guard let result = rolePlay.result, result.branch == timeline.branchID else { return nil }
-    return result.at < timeline.now ? result : nil
+  func lastMove(in state: AppState) -> Result? {
+    guard let result, result.input < state.timeline.seen else { return nil }
+    return state.timeline.inputs[result.input].at == result.at ? result : nil
   }
+
+  // MARK: Taking a role
 
   /// Hands the role back, or else takes that of the selected component.
-  mutating func toggleRole() {
-    guard !isBooting else { return sayBooting() }
-    if let role = timeline.world.playedRoles.last {
-      return give(.role(role, isTaken: false), said: "The \(role.title) does its own work again")
+  mutating func toggle(in state: AppState) -> [ModeAction] {
+    guard !state.isBooting else { return [.say(ClusterSession.bootingNotice)] }
+    if let role = state.timeline.world.playedRoles.last {
+      let notice =
+        "The \(role.title) does its own work again" + (score.text.map { ". You had \($0)." } ?? "")
+      return [.send(.apply(.role(role, isTaken: false), notice: notice))]
     }
-    if case .control(.scheduler, _)? = selectedRow { return takeRole(.scheduler) }
-    open(.roles)
+    if case .control(.scheduler, _)? = state.selectedRow { return [.apply(.takeRole(.scheduler))] }
+    return [.openMenu(.roles)]
   }
 
-  mutating func takeRole(_ role: PlayedRole) {
-    rolePlay = RolePlay()
-    quiz = nil
-    give(.role(role, isTaken: true), said: "The \(role.title) stands aside. " + role.invitation)
+  mutating func take(_ role: PlayedRole) -> [ModeAction] {
+    self = RoleMode()
+    let invitation =
+      role == .nodeController ? "Cut a worker's power with f." : "Scale a Deployment."
+    let notice = "The \(role.title) stands aside. " + invitation
+    return [.send(.apply(.role(role, isTaken: true), notice: notice))]
   }
 
-  func roleItems() -> [MenuItem] {
+  static var menuItems: [MenuItem] {
     let roles: [(key: Unicode.Scalar, role: PlayedRole, work: String)] = [
       ("s", .scheduler, "choose a node for each new pod"),
       ("r", .replicaSetController, "keep up the number of pods"),
@@ -74,63 +86,107 @@ extension AppState {
     }
   }
 
-  /// Returns false for an intent that the role leaves to the dashboard.
-  mutating func takeRoleIntent(_ intent: Intent) -> Bool {
-    guard context == .main, [.move(.left), .move(.right), .open].contains(intent), let duty else {
-      return false
-    }
+  // MARK: Keys
+
+  func isActive(in state: AppState) -> Bool { state.playedRole != nil }
+
+  func keys(in state: AppState) -> [ModeKey<Self>] {
+    guard let duty = Self.duty(in: state) else { return [] }
+    let isOn = state.context == .main
     let index = chosenMove(of: duty)
-    switch intent {
-    case .move(.left): choose(duty.moves[(index + duty.moves.count - 1) % duty.moves.count])
-    case .move(.right): choose(duty.moves[(index + 1) % duty.moves.count])
-    default: make(duty.moves[index])
+    let mistake = lastMove(in: state).flatMap { $0.verdict.isRight == false ? $0 : nil }
+    return ModeKey.choosing(among: duty.moves.count, from: index, if: isOn, hasHint: true) {
+      $0.choose(duty.moves[$1], in: duty)
+    } + [
+      ModeKey(.intent(.open), "Make the move", if: isOn, hint: ModeHint("Do it", priority: 21)) {
+        mode, _ in
+        index.map { mode.make(duty.moves[$0], in: state) } ?? [.say(ModeKey<Self>.adviceToChoose)]
+      },
+      ModeKey(
+        .spare([.backspace]), "Take a wrong move back", if: isOn && mistake != nil,
+        hint: ModeHint("Try again", priority: 22)
+      ) { mode, _ in
+        mode.chosen = nil
+        return mistake.map { [.send(.takeBack(input: $0.input))] } ?? []
+      },
+    ]
+  }
+
+  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
+    guard case .click(let point)? = state.keys.intent(key, in: state.context),
+      state.overlays.isEmpty
+    else { return lookUp(key, in: state) }
+    return click(at: point, in: state)
+  }
+
+  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
+    intent == .open && state.context == .main ? .drop : .keep
+  }
+
+  /// Nil unless the click is on a move in the bar, or on a node that a pod can be bound to.
+  private mutating func click(at point: Point, in state: AppState) -> [ModeAction]? {
+    guard let duty = Self.duty(in: state) else { return nil }
+    let index = state.geometry.choices.first { $0.key.contains(point) }?.value
+    let card = state.geometry.spots.last { $0.isMachine && $0.rect.contains(point) }
+    let row = card.flatMap { state.row($0.pane, $0.index) } ?? state.row(at: point)
+    let move = duty.moves.enumerated().first {
+      $0.offset == index || row == .node($0.element.label)
     }
-    return true
+    guard let move = move?.element else { return nil }
+    return choose(move, in: duty) + make(move, in: state)
   }
 
-  /// Returns false unless the click is on a choice in the bar, or on a node that a pod can be bound to.
-  mutating func clickChoice(at point: Point) -> Bool {
-    let index = geometry.choices.first { $0.key.contains(point) }?.value
-    if let index, quiz?.question?.isRevealed == false {
-      quiz?.question?.choice = index
-      return true
+  private mutating func choose(_ move: Move, in duty: Duty) -> [ModeAction] {
+    chosen = (move.label, duty.topic)
+    guard case .bind(_, let node) = move.action else { return [] }
+    return [.selectNode(node)]
+  }
+
+  private mutating func make(_ move: Move, in state: AppState) -> [ModeAction] {
+    guard let role = state.playedRole, let duty = Self.duty(in: state) else { return [] }
+    let verdict = RoleJudge(role, in: state.timeline.world).verdict(on: move)
+    score.count(verdict?.isRight)
+    chosen = verdict?.isRight == true ? (move.label, duty.topic) : nil
+    result = nil
+    if let request = move.requestLine, let verdict {
+      let timeline = state.timeline
+      result = Result(request: request, verdict: verdict, input: timeline.seen, at: timeline.now)
     }
-    guard let moves = duty?.moves else { return false }
-    let card = geometry.spots.last { $0.isMachine && $0.rect.contains(point) }
-    let clickedRow = card.flatMap { row($0.pane, $0.index) } ?? row(at: point)
-    let move = moves.enumerated().first {
-      $0.offset == index || clickedRow == .node($0.element.label)
-    }?.element
-    guard let move else { return false }
-    choose(move)
-    make(move)
-    return true
-  }
-
-  private mutating func choose(_ move: Move) {
-    rolePlay.chosen = move.label
-    guard case .bind(_, let node) = move.action, screen == .overview else { return }
-    focus = .nodes
-    narration.showsSelection = true
-    cursors[.nodes].id = .node(node)
-    settleCursors()
-  }
-
-  private mutating func make(_ move: Move) {
-    guard let role = playedRole else { return }
-    let verdict = RoleJudge(role, in: timeline.world).verdict(on: move)
-    let before = timeline.now
-    commandLog.isVisible = false
-    run([.makeMove(move)])
-    guard let request = move.requestLine, let verdict else { return rolePlay.result = nil }
-    rolePlay.result = RolePlay.Result(
-      request: request, verdict: verdict, branch: timeline.branchID, at: before)
+    return [.hideCommandLog, .send(.makeMove(move, isMistake: verdict?.isRight == false))]
   }
 }
 
-extension PlayedRole {
-  /// How to get some work.
-  fileprivate var invitation: String {
-    self == .nodeController ? "Cut a worker's power with f." : "Scale a Deployment."
+/// How many of the user's choices were right.
+struct Score: Sendable {
+  private var right: Int = 0
+  private var all: Int = 0
+
+  /// Nil before the first choice.
+  var text: String? { all == 0 ? nil : "\(right) of \(all) right" }
+
+  mutating func count(_ isRight: Bool?) {
+    guard let isRight else { return }
+    all += 1
+    if isRight { right += 1 }
+  }
+}
+
+extension ModeKey {
+  static var adviceToChoose: String { "Choose with the left and right arrow keys first" }
+
+  /// The arrow keys that go through choices, which a role and the quiz have alike.
+  static func choosing(
+    among count: Int, from index: Int?, if isOn: Bool, hasHint: Bool,
+    choose: @escaping (inout Owner, Int) -> [ModeAction]
+  ) -> [Self] {
+    let hint = ModeHint("Choose", priority: 21, label: "Arrows")
+    return [
+      Self(.intent(.move(.right)), "Next choice", if: isOn, hint: hasHint ? hint : nil) { mode, _ in
+        choose(&mode, ((index ?? -1) + 1) % count)
+      },
+      Self(.intent(.move(.left)), "Previous choice", if: isOn) { mode, _ in
+        choose(&mode, ((index ?? 0) + count - 1) % count)
+      },
+    ]
   }
 }

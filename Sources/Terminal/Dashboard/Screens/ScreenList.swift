@@ -3,7 +3,7 @@ extension ScreenID {
   static let screens: [any Screen.Type] = [
     OverviewScreen.self, TopologyScreen.self, NodesScreen.self, PodsScreen.self, EtcdScreen.self,
     ControlScreen.self, NetworkScreen.self, TraceScreen.self, NextScreen.self, BeliefsScreen.self,
-    ResourcesScreen.self, HistoryScreen.self,
+    ResourcesScreen.self, HistoryScreen.self, SlowMotionScreen.self,
   ]
 
   /// The screens that have a tab.

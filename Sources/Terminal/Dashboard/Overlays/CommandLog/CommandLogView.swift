@@ -9,12 +9,12 @@ struct CommandLogView {
 
   private var rowLimit: Int {
     // The pane's title and the command's own line take two rows.
-    if state.showsLogOnCall { return max(state.geometry.view.height - 2, 1) }
+    if OnCall(state: state).showsLog { return max(state.geometry.view.height - 2, 1) }
     return state.screenSize.height < 34 ? 3 : 6
   }
 
   private var rows: [TextRun] {
-    guard state.commandLog.isVisible, !state.isBlind || state.showsListOnCall,
+    guard state.commandLog.isVisible, !state.isBlind || OnCall(state: state).showsList,
       state.topSheet?.content != .log
     else {
       return []

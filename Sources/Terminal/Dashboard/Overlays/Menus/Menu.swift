@@ -201,9 +201,10 @@ extension AppState {
     case .broken: Menu(topic, title: "Active faults", items: brokenItems())
     case .branches: Menu(topic, title: "Branches", items: branchItems())
     case .nodes: Menu(topic, title: "Add or remove a node", items: nodeItems())
-    case .roles: Menu(topic, title: "Take a component's place", items: roleItems())
+    case .roles: Menu(topic, title: "Take a component's place", items: RoleMode.menuItems)
     case .views: Menu(topic, title: "Views", items: MenuItem.views)
-    case .lessons: Menu(topic, title: "Lessons", items: lessonItems(), isSearched: true)
+    case .lessons:
+      Menu(topic, title: "Lessons", items: LessonMode.menuItems(in: self), isSearched: true)
     case .marks: Menu(topic, title: "Bookmarks", items: bookmarkItems())
     case .themes:
       Menu(

@@ -14,7 +14,8 @@ extension AppState {
       }
     }
     let isInLog: Bool = topSheet?.content == .log
-    let isDocked: Bool = showsLogOnCall || run.isRedirected || !(run.isReading || run.isEtcdStream)
+    let isDocked: Bool =
+      OnCall(state: self).showsLog || run.isRedirected || !(run.isReading || run.isEtcdStream)
     commandLog.begin(run.title, running: run.number, isDocked: isDocked && !isInLog)
     if !isDocked, !isInLog { openSheet(.command, run.title, lines(of: run)) }
     updateSheets(isForced: true)

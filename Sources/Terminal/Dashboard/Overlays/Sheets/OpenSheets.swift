@@ -108,7 +108,7 @@ extension AppState {
       send(.closeShell)
     } else {
       // A lesson's scene has a view of its own to come back to.
-      let home = lesson == nil ? .overview : narration.stage ?? screen
+      let home = lesson == nil ? .overview : modes.lesson.view ?? screen
       if whatIf == nil, !isOnCall, !isBlind { show(home) }
       notice = nil
       whatIf = nil

@@ -67,7 +67,8 @@ struct SheetView {
       frame.buffer.line(line, in: rect, row: row, style: theme[.text])
     }
     let keys = HelpScreen(
-      state.keys.bindings(theme.glyphs, context: state.helpContext), filter: state.helpFilter,
+      state.modes.stack(in: state).flatMap { $0.bindings(in: state) }
+        + state.keys.bindings(theme.glyphs, context: state.helpContext), filter: state.helpFilter,
       offset: sheet.offset - hidden)
     let below = rect.cut(top: lines.count - hidden).rest
     return lines.count + keys.render(into: &frame.buffer, in: below, theme: theme)

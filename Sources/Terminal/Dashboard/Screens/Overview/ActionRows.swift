@@ -18,6 +18,7 @@ struct ActionRows {
   private static let heightForReasonRows: Int = 16
   private static let widthForReasonsInLine: Int = 100
 
+  private static let mostWhileTelling: Int = 6
   private static let heightForWait: Int = 5
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
@@ -30,7 +31,8 @@ struct ActionRows {
     canvas.reportFocus(in: .actions, count: rows.count) {
       "\(rows[$0].step.actor.name) \(text(of: rows[$0])): \(rows[$0].reason)"
     }
-    let visible = rows.indices.dropFirst(fitted.offset).prefix(list.height)
+    var visible = rows.indices.dropFirst(fitted.offset).prefix(list.height)
+    if !canvas.isFocused(.actions) { visible = recent(among: visible, canvas.context) }
     let columns = columns(for: rows[visible], width: list.width)
     let room = max(list.width - columns.action - 1, 1)
     let hasReasonRows =
@@ -67,13 +69,20 @@ struct ActionRows {
     canvas.line(wait.action.escapingControls, .dim, in: row.cut(left: columns.action).rest)
   }
 
+  /// While a step is told, what came before the user's last action would only crowd it.
+  private func recent(among visible: Range<Int>, _ context: ScreenContext) -> Range<Int> {
+    guard context.step != nil, context.parts.stage == nil else { return visible }
+    let start = rows.lastIndex { $0.step.actor == .user } ?? 0
+    return visible.clamped(to: start..<rows.count).suffix(Self.mostWhileTelling)
+  }
+
   /// The next step, if it comes after a wait. The list would otherwise seem to have ended.
   private func wait(_ context: ScreenContext) -> (actor: String, action: String)? {
     guard context.parts.isOverview, !context.isBooting, !context.isQuizzing,
       let next = context.next, let entry = next.outlook.entry,
       let countdown = next.countdown(at: context.cluster.now)
     else { return nil }
-    let action = entry.step.futureAction(isRepeat: entry.isRepeat)
+    let action = (next.step ?? entry.step).futureRow(isRepeat: entry.isRepeat)
     return (entry.step.actor.name, "\(action) in \(context.timeLeft(of: countdown))")
   }
 

@@ -6,8 +6,6 @@ import TerminalCore
 struct MemberRows {
   let picture: ClusterPicture
 
-  private static let widthForFigures: Int = 28
-
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let observation = canvas.context.observation
     let members = observation.members
@@ -105,9 +103,7 @@ struct MemberRows {
   private func renderLog(of member: Observation.Member, _ canvas: inout Canvas, in rect: Rect) {
     let label = "log "
     let last = canvas.context.observation.members.map(\.lastIndex).max() ?? 0
-    let isStory = canvas.context.observation.members.contains { !$0.isReachable }
-    let figures = isStory && rect.width >= Self.widthForFigures ? " entry \(member.lastIndex)" : ""
-    let room = rect.width - label.count - (figures.isEmpty ? 0 : " entry \(last)".count)
+    let room = rect.width - label.count
     let count = min(UInt64(max(room, 0)), last)
     guard count > 0, member.lastIndex > 0 else { return }
     let first = last - count
@@ -125,7 +121,6 @@ struct MemberRows {
         canvas.span(label, .dim), cells(isAscii ? "#" : "▇", committed, solid),
         cells(isAscii ? "_" : "▁", held - committed, canvas.colour(.warn)),
         cells(String(canvas.glyphs.barEmpty), Int(count) - held, canvas.theme[.barTrack]),
-        canvas.span(figures, .dim),
       ], in: rect)
   }
 }

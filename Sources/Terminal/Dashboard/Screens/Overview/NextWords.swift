@@ -5,6 +5,8 @@ import Session
 /// What NEXT says.
 package struct NextWords: Sendable {
   package let outlook: Outlook
+  /// The part of the next step that the picture does not show yet.
+  package let step: Step?
   /// What Why suggests for the obstacle that NOW names.
   let advice: String?
   let hasClients: Bool
@@ -23,7 +25,7 @@ package struct NextWords: Sendable {
   /// From the longest form to the shortest. A step's forms lack their time and their full stop.
   var sentences: [String] {
     switch outlook {
-    case .step(let entry, _): entry.step.announcements(isRepeat: entry.isRepeat)
+    case .step(let entry, _): (step ?? entry.step).announcements(isRepeat: entry.isRepeat)
     case .quiet(let span): forms(ofQuiet: span)
     case .sceneEnds: ["The scene is about to end."]
     case .upTo(let program):

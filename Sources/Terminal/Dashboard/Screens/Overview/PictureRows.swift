@@ -29,8 +29,11 @@ struct PictureRows: RowSource {
     let isWide =
       view.width >= PictureLayout.sizeForSidePanes.width && picture.hasTiles && !context.isBig
       && view.height + context.dockRows >= heightForApplication
-    let hasApplication = stage?.has(.application) ?? (isApplicationAlone || isWide)
-    let application = hasApplication ? context.cluster.application(picture) : nil
+    let hasApplication =
+      stage?.has(.application) ?? (isApplicationAlone || isWide || context.calledService != nil)
+    let application =
+      hasApplication
+      ? context.cluster.application(picture).leading(with: context.calledService) : nil
     self.application = application
     let shown = context.snapshot.log.rows.prefix {
       $0.step.id < context.firstUnshownStep ?? TraceID(.max) || context.step.map($0.holds) == true

@@ -8,6 +8,8 @@ import Widgets
 /// screen adds the application.
 struct PictureView {
   let rows: PictureRows
+  /// In slow motion, they take the place of the actions.
+  var hops: HopList?
 
   private var picture: ClusterPicture { rows.picture }
 
@@ -27,13 +29,19 @@ struct PictureView {
         view.renderStrips(&canvas, in: inner)
       }
     }
-    if let place = layout[.pods] {
-      renderPods(&canvas, in: place, takesFocus: layout[.application] == nil)
+    if let application = rows.application, layout[.application] == nil, let place = layout.middle {
+      // A user's request needs the application more than the two panes.
+      let inner = canvas.framed("Application", in: place).inset(horizontal: 1)
+      ApplicationView(picture: picture, application: application).renderStrips(&canvas, in: inner)
+    } else {
+      if let place = layout[.pods] {
+        renderPods(&canvas, in: place, takesFocus: layout[.application] == nil)
+      }
+      if let place = layout[.etcd] { MemberRows(picture: picture).render(&canvas, in: place) }
     }
-    if let place = layout[.etcd] { MemberRows(picture: picture).render(&canvas, in: place) }
-    if let place = layout[.actions] {
-      ActionRows(rows: rows.actions).render(&canvas, in: canvas.framed(.actions, in: place))
-    }
+    guard let place = layout[.actions] else { return }
+    if let hops { return hops.render(&canvas, in: place) }
+    ActionRows(rows: rows.actions).render(&canvas, in: canvas.framed(.actions, in: place))
   }
 
   private func renderNodes(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
@@ -55,15 +63,25 @@ struct PictureView {
     guard health.frozenBy == nil, health.staleCaches.isEmpty else {
       return canvas.subtitle(counts: belief)
     }
-    guard !context.observation.faults.isEmpty, !isBrief else { return [canvas.span(belief)] }
+    guard !context.observation.faults.isEmpty else { return [canvas.span(belief)] }
     let off = nodes.count { !$0.isPowered }
-    let unnoticed = nodes.count { !$0.isPowered && $0.ready == "True" }
     let cut = nodes.count { $0.isPowered && context.cluster.isCutOff($0.host) }
-    var troubles: [String] = []
-    if off > 0 { troubles.append(unnoticed == off ? "but \(off) of them off" : "\(off) off") }
-    if cut > 0 { troubles.append("\(cut) cut off") }
     let style = canvas.colour(.error).adding(.bold)
-    return [canvas.span(belief)] + troubles.flatMap { [canvas.span(", "), Span($0, style)] }
+    func trouble(_ count: Int, _ state: String) -> Span {
+      Span("\(count) of \(nodes.count) \(count == 1 ? "is" : "are") \(state)", style)
+    }
+    // The cards say what the cluster believes of those that are broken.
+    let isAnyOtherUnready = nodes.contains {
+      $0.ready != "True" && $0.isPowered && !context.cluster.isCutOff($0.host)
+    }
+    switch (off, cut) {
+    case (1..., 0) where !isAnyOtherUnready: return [trouble(off, "off")]
+    case (0, 1...) where !isAnyOtherUnready: return [trouble(cut, "cut off")]
+    default:
+      let troubles = [(off, "off"), (cut, "cut off")].filter { $0.0 > 0 && !isBrief }
+      return [canvas.span(belief)]
+        + troubles.flatMap { [canvas.span(", "), Span("\($0) \($1)", style)] }
+    }
   }
 
   private func renderPods(_ canvas: inout Canvas, in rect: Rect, takesFocus: Bool) {

@@ -45,7 +45,9 @@ struct WorkloadSlots {
     for (row, index) in order.enumerated() {
       render(index, columns, tiles, &canvas, in: rect.row(row))
     }
-    guard order.count < rect.height else { return }
+    // The cluster's own pods are the story only while nothing else is.
+    let isStory = order.count < all.count || canvas.context.step == nil && canvas.context.hop == nil
+    guard order.count < rect.height, isStory else { return }
     canvas.line(summary, .dim, in: rect, row: order.count)
   }
 

@@ -17,6 +17,8 @@ struct ComponentBox {
   private var title: [String]
   /// The second line of a tall box.
   private var detail: [String] = []
+  /// What it has compared, if it acts.
+  private var comparison: [String] = []
 
   /// Nil if the machine has no such component.
   init?(_ role: Process.Role, on host: Int, _ wiring: Wiring, _ picture: PictureContext) {
@@ -36,8 +38,12 @@ struct ComponentBox {
     case .running where role == .etcd: describeMember(wiring)
     case .running: describeRunning()
     }
+    guard picture.isActing(process) else { return }
     // Gold says more than white would.
-    if picture.isActing(process), look != .leading { look = .acting }
+    if look != .leading { look = .acting }
+    if picture.context.hop?.isFailure == true { look = .stopped }
+    comparison = picture.context.step?.comparison ?? []
+    detail = comparison + detail
   }
 
   /// Whether it is worth a place on a card that has none for it otherwise.
@@ -69,9 +75,10 @@ struct ComponentBox {
     return hasShortName ? title.prefix(1).map { " \($0) " } + title.dropFirst() : title
   }
 
-  /// The word for the row below a box that stands by.
-  var standbyNote: Box {
-    look == .standingBy ? picture.note(detail + [""], .dim) : .spacer
+  /// The words for the row below a low box: that it stands by, or what it has compared.
+  var note: Box {
+    guard comparison.isEmpty else { return picture.note(comparison + [""], .title) }
+    return look == .standingBy ? picture.note(detail + [""], .dim) : .spacer
   }
 
   /// Its title without the name of etcd, for a box that has the machine's name instead.
@@ -146,11 +153,12 @@ struct ComponentBox {
     guard isFollowed || observation.voters == 1 else {
       say(.leadingAlone, "thinks it leads", "leads?")
       detail = ["term \(member.term), without a quorum", "term \(member.term)"]
+        .filter(picture.context.isUnderstood)
       return
     }
     look = .leading
     title = ["etcd LEADER", "LEADER"]
-    detail = ["term \(member.term)"]
+    detail = ["term \(member.term)"].filter(picture.context.isUnderstood)
     if case .leads? = picture.context.step?.kind, picture.context.step?.host == machine {
       title.insert("etcd NEW LEADER", at: 0)
     }

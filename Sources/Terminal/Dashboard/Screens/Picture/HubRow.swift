@@ -31,7 +31,7 @@ struct HubRow {
   /// The smallest overview has room for kubectl only if a real client is connected.
   private var hasClient: Bool {
     let isCrowded = context.parts.isOverview && !plan.hasUplinks
-    return picture.has(.kubectl) && (!isCrowded || context.hasClients)
+    return picture.has(.kubectl) && (!isCrowded || context.hasClients || isActing(.laptop))
   }
 
   private func host(_ role: Host.Role) -> Host? { context.cluster.hosts.first { $0.role == role } }
@@ -74,7 +74,7 @@ struct HubRow {
     let line = Box.rule(picture.isAscii ? "=" : "━", picture.colour(.wire))
     guard picture.has(.loadBalancer) else { return line }
     var look: Role?
-    if isActing(.loadBalancer) { look = .boxActor }
+    if isActing(.loadBalancer) { look = picture.lit }
     if !wiring.hasBalancer { look = .boxAlarm }
     guard !Self.isBar(plan, picture) else {
       let bar = Box.text(balancerForms.map { " \($0) " }, .plain, .center)

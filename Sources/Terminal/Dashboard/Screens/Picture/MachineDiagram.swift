@@ -8,13 +8,11 @@ import Widgets
 struct MachineDiagram {
   let rows: MachineRows
   let plan: MachinePlan
-  /// The processes that act in a step of a request that is replayed.
-  var litProcesses: [ProcessID] = []
 
   /// Returns the wires, so that the Map can put its messages on them.
   @discardableResult
   func render(_ canvas: inout Canvas, in rect: Rect) -> Circuit {
-    let picture = PictureContext(canvas, litProcesses: litProcesses)
+    let picture = PictureContext(canvas)
     let traffic = StepTraffic(rows: rows, context: canvas.context)
     var circuit = Circuit()
     let root = tree(picture, width: rect.width, isUserSending: traffic.isUsers)
@@ -23,6 +21,7 @@ struct MachineDiagram {
       RaftWire(placed: placed, wiring: rows.wiring, circuit: circuit).render(&canvas)
       APIWires(placed: placed, plan: plan, wiring: rows.wiring, circuit: circuit)
         .render(traffic, isBar: HubRow.isBar(plan, picture), &canvas, in: rect)
+      if let hop = canvas.context.hop { HopWires(hop: hop, circuit: circuit).render(&canvas) }
     }
     return circuit
   }

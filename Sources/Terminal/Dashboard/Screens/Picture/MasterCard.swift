@@ -85,7 +85,7 @@ struct MasterCard {
   private func status(_ notes: [Box], below above: [ComponentBox?], width: Int) -> Box {
     let tiles = rows.picture.tiles(on: node.name)
     guard !tiles.isEmpty || !notes.isEmpty else {
-      return sideBySide(above.map { $0?.standbyNote ?? .spacer }, width: width, hasAisle: false)
+      return sideBySide(above.map { $0?.note ?? .spacer }, width: width, hasAisle: false)
     }
     let pods = PodTiles(cluster: rows.picture, picture: picture).box(tiles, capacity: 0)
     return .sized { width, height in

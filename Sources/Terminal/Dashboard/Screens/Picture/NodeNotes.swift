@@ -82,10 +82,17 @@ struct NodeNotes {
 
   // MARK: What the cluster makes of it
 
+  /// While etcd elects a leader, what becomes of a master's Node is not the story.
+  private var isUpstaged: Bool {
+    !node.isWorker && (context.step?.isElection == true || context.hop != nil)
+  }
+
   var wait: Box? {
+    guard !isUpstaged else { return nil }
     // In a rollout, a bar for each pod that stops would come and go all the time.
     let own = rows.picture.waits.filter {
       $0.host == node.name && $0.kind != .election && ($0.kind != .termination || isCrawling($0))
+        && $0.kind.labels.allSatisfy(context.isUnderstood)
     }
     // A Lease matters more than the node's own status.
     let lease = own.first { if case .lease = $0.kind { true } else { false } }
@@ -96,7 +103,9 @@ struct NodeNotes {
     wait.countdown.length - wait.countdown.remaining(at: context.cluster.now) >= .seconds(2)
   }
 
-  var belief: Box? { node.belief(in: context).map { picture.note($0.forms, $0.role) } }
+  var belief: Box? {
+    isUpstaged ? nil : node.belief(in: context).map { picture.note($0.forms, $0.role) }
+  }
 
   /// What the scheduler has found of the node.
   private var verdict: Box? {
@@ -107,7 +116,7 @@ struct NodeNotes {
     case .ruledOut(let forms):
       // Masters take no pods as a rule, which is worth saying only when nothing else does either.
       let isUsual = !node.isWorker && choice.chosen != nil && context.parts.isOverview
-      guard !isUsual, forms != node.belief(in: context)?.forms else { return nil }
+      guard !isUsual, node.isPowered, forms != node.belief(in: context)?.forms else { return nil }
       let isBrief = !node.isWorker || choice.chosen != nil
       return picture.note(
         isBrief ? Array(forms.suffix(forms.count > 2 ? 2 : 1)) : forms,

@@ -21,16 +21,13 @@ enum PicturePart: Hashable {
 final class PictureContext {
   let context: ScreenContext
   let theme: Theme
-  /// The processes that act in a step of a request that is replayed.
-  private let litProcesses: [ProcessID]
   let selection: RowID?
   /// By their tags.
   private(set) var parts: [PicturePart] = []
 
-  init(_ canvas: borrowing Canvas, litProcesses: [ProcessID] = []) {
+  init(_ canvas: borrowing Canvas) {
     context = canvas.context
     theme = canvas.theme
-    self.litProcesses = litProcesses
     selection = context.showsSelection && !context.hasOverlay ? context.selectedRow : nil
   }
 
@@ -44,9 +41,11 @@ final class PictureContext {
   }
 
   func isActing(_ process: Process) -> Bool {
-    if litProcesses.contains(process.id) { return true }
-    return context.isActing(process.role, on: context.cluster.hosts[process.host].name)
+    context.isActing(process.role, on: context.cluster.hosts[process.host].name)
   }
+
+  /// The look of whoever acts, and of what it changes. In slow motion, a hop may fail there.
+  var lit: Role { context.hop?.isFailure == true ? .boxAlarm : .boxActor }
 
   // MARK: Boxes
 

@@ -95,7 +95,10 @@ struct PodTiles {
   /// The fill of a pod's tile; nil if it has none.
   func fill(of tile: Tile) -> Style? {
     let theme = picture.theme
-    if picture.context.isActedOn(.pod, tile.key) { return theme[.boxActor] }
+    // A pod that fails keeps its colour.
+    if picture.context.isActedOn(.pod, tile.key), tile.state != .failing {
+      return theme[picture.lit]
+    }
     return switch tile.state {
     case .ready: hue(of: tile).box
     case .notReady, .ghost: theme[.boxUnwell]
@@ -110,8 +113,10 @@ struct PodTiles {
     let isLit = picture.context.isActedOn(.pod, tile.key)
     let inkOnFill = Style(attributes: isLit ? .bold : [])
     let ink = fill == nil ? sign(tile).style : inkOnFill
+    // The words keep clear of a volume's.
+    let margin = tile.volume != nil && hasName ? 1 : 0
     let words = Box.sized { width, _ in
-      .text([text(of: tile, hasName, columns: width)], ink, .center)
+      .text([text(of: tile, hasName, columns: width - 2 * margin)], ink, .center)
     }
     let isSoft = rows >= 3
     let box = words.padded(vertical: isSoft ? 1 : 0).on(

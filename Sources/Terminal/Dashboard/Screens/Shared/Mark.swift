@@ -52,7 +52,7 @@ enum Mark: CaseIterable {
     }
   }
 
-  private var meaning: String {
+  var meaning: String {
     switch self {
     case .ready: "ready pod"
     case .old: "ready pod of an older version"

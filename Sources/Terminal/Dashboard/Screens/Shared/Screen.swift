@@ -114,6 +114,7 @@ enum ScreenAction {
   case clearFilter
   /// Goes to a time, and asks why about a row there.
   case why(RowID, at: Tick)
+  case slowMotion(SlowMotion.Subject)
   /// Gives the key its usual meaning as well.
   case passOn
 }

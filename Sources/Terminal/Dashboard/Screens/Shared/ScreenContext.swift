@@ -36,6 +36,8 @@ final class ScreenContext {
   let parts: PictureParts
   /// Whether a picture marks what is selected.
   let showsSelection: Bool
+  /// The terms that a stage must do without, since its lesson has yet to introduce them.
+  private let unknownTerms: [Glossary.Term]
   /// Whether a step belongs on the screen, which on a stage not every one does.
   let tells: (Step) -> Bool
   let isBooting: Bool
@@ -58,36 +60,44 @@ final class ScreenContext {
   /// The title and lines of a pod's details.
   let podDetails: (UID) -> (title: String, lines: [SheetLine])
 
-  /// The same screen, about the cluster at another time.
-  let showing: (ClusterView, Snapshot) -> ScreenContext
+  /// The hop that slow motion shows, and the Service that its request goes to.
+  let hop: SlowMotion.Hop?
+  let calledService: ObjectReference?
+  /// The same screen, about the cluster at the time of a hop.
+  let showing: (SlowMotionScreen.Still) -> ScreenContext
 
-  init(_ state: AppState, showing other: (cluster: ClusterView, snapshot: Snapshot)? = nil) {
+  init(_ state: AppState, showing other: SlowMotionScreen.Still? = nil) {
+    hop = other?.hop
+    calledService = other == nil ? nil : state[SlowMotionScreen.self].service
     cluster = other?.cluster ?? ClusterView(state.timeline)
     rows = PaneRows(
       source: state.openScreen.rows, snapshot: other?.snapshot ?? state.snapshot,
       cursors: state.cursors)
-    showing = { ScreenContext(state, showing: ($0, $1)) }
+    showing = { ScreenContext(state, showing: $0) }
     (screen, focus, filter) = (state.screen, state.focus, state.filter)
-    isZoomed = state.isZoomed
-    isBig = state.isBig || state.narration.isUnderBoard
+    isZoomed = state.isZoomed && other == nil
+    isBig = state.isBig || state.framing.isUnderBoard
     isSlow = state.isSlow
     // A command that is given during a pause ends a moment after the last step that it causes.
     let recent = state.guidedPace?.step.flatMap {
       !state.isRunning && state.timeline.now - $0.at < .milliseconds(50) ? $0 : nil
     }
-    (step, firstUnshownStep) = (state.guidedPace?.lit ?? recent, state.guidedPace?.firstUnshown)
-    stepProgress = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
+    step = other == nil ? state.guidedPace?.lit ?? recent : nil
+    firstUnshownStep = state.guidedPace?.firstUnshown
+    let paced = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
+    stepProgress = other == nil ? paced : state[SlowMotionScreen.self].progress(at: state.realNow)
     let stage = state.sceneStage
-    let isMap = state.screen == .topology || other != nil
+    let isMap = state.homeScreen == .topology
     let ownParts = stage.map(PictureParts.stage) ?? .overview
     parts = isMap ? .map : ownParts
-    let stageHidesSelection = stage?.has(.selection) == false && !state.narration.showsSelection
-    showsSelection = other == nil && !state.narration.isForSlide && (isMap || !stageHidesSelection)
+    let stageHidesSelection = stage?.has(.selection) == false && !state.modes.lesson.showsSelection
+    showsSelection = other == nil && !state.framing.isForSlide && (isMap || !stageHidesSelection)
+    unknownTerms = stage == nil ? [] : state.lesson?.scene.unknownTerms ?? []
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
-    next = state.hidesForecasts ? nil : state.next
+    next = state.hidesForecasts || other != nil ? nil : state.next
     isQuizzing = state.isQuizzing
     runningCommand = state.command.flatMap { $0.isForeseeable ? $0.title : nil }
-    (isBooting, isUnderNarration) = (state.isBooting, state.narration.hidesTabs)
+    (isBooting, isUnderNarration) = (state.isBooting, state.framing.hidesTabs)
     prefersPictures = state[OverviewScreen.self].layout != .tables
     dockRows = CommandLogView(state: state).height + RoleBar(state: state).height
     hasOverlay = !state.overlays.isEmpty || state.isInShell
@@ -95,7 +105,7 @@ final class ScreenContext {
     (track, clientLabels, geometry) = (state.track, state.clientLabels, state.geometry)
     hasClients = state.session.clients.contains { !$0.connections.isEmpty }
     criticalMachines = state.criticalMachines
-    soughtFocus = state.narration.focusSearch == nil ? [] : state.sceneFocus
+    soughtFocus = state.modes.lesson.focusSearch == nil ? [] : Spotlight(state).targets
     openedAt = state.session.openedAt
     selectedObject = { state.reference(of: state.selectedRow) }
     podDetails = {
@@ -104,6 +114,10 @@ final class ScreenContext {
   }
 
   var snapshot: Snapshot { _read { yield rows.snapshot } }
+  func isUnderstood(_ text: String) -> Bool {
+    Glossary.terms(in: text, among: unknownTerms).isEmpty
+  }
+
   var observation: Observation { _read { yield rows.snapshot.observation } }
   var masters: [String] { rows.snapshot.masters }
   var selectedRow: RowID? { rows.selected(in: focus) }

@@ -5,25 +5,17 @@ import Widgets
 /// The diagram of the machines with every part in it, and the messages on its wires.
 struct TopologyMap {
   let rows: MachineRows
-  /// The step of a request that is replayed. The map then has no other messages.
-  let action: MapAction?
-
-  /// The row in which a replayed step is named.
-  private var captionRows: Int { action == nil ? 0 : 1 }
 
   func plan(_ context: ScreenContext, width: Int, most: Int, wanted: Int? = nil) -> MachinePlan {
-    MachinePlan.largest(rows, context, width: width - 2, most: most - captionRows, wanted: wanted)
+    MachinePlan.largest(rows, context, width: width - 2, most: most, wanted: wanted)
   }
 
-  func fits(_ plan: MachinePlan, in rect: Rect) -> Bool { plan.height + captionRows <= rect.height }
-
   func render(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
-    let (area, below) = rect.inset(horizontal: 1).cut(top: plan.height)
-    let diagram = MachineDiagram(rows: rows, plan: plan, litProcesses: action?.actors ?? [])
+    let area = rect.inset(horizontal: 1).cut(top: plan.height).top
+    let diagram = MachineDiagram(rows: rows, plan: plan)
     let messages = MapMessages(circuit: diagram.render(&canvas, in: area), area: area)
-    if let action {
-      messages.draw(action, captionRow: below.row(0), &canvas)
-    } else {
+    // In slow motion, the hop's own message is the only one.
+    if canvas.context.hop == nil {
       for flight in Flight.all(in: canvas.context.cluster, limit: 400) {
         messages.draw(flight, &canvas)
       }
@@ -64,28 +56,5 @@ private struct MapMessages {
       let sign = fault.isCut ? canvas.mark(.cut) : canvas.span(weakness, .warn)
       canvas.put(sign, at: point, clip: area)
     }
-  }
-
-  /// Lights each route with an arrow on it, and names the step below the machines.
-  func draw(_ action: MapAction, captionRow: Rect, _ canvas: inout Canvas) {
-    let cluster = canvas.context.cluster
-    let style = canvas.theme[action.isFailure ? .boxAlarm : .boxActor]
-    for hop in action.hops {
-      canvas.light(route(of: hop, in: cluster), of: circuit, at: 500, arrow: style)
-    }
-    canvas.frame.buffer.line(
-      " \(action.words) ".escapingControls, in: captionRow, style: style, align: .center,
-      ellipsis: canvas.glyphs.ellipsis)
-  }
-
-  /// A hop with an open end goes to the load balancer, or comes from it.
-  private func route(of hop: RequestSteps.Hop, in cluster: ClusterView) -> [Point] {
-    let ends = [hop.from, hop.to].compactMap { $0.map { cluster.processes[$0] } }
-    guard let first = ends.first else { return [] }
-    if ends.count == 2 { return circuit.route(from: first, to: ends[1], in: cluster) }
-    let host = cluster.hosts[first.host]
-    // A master's components talk to the API server beside them.
-    let path = host.role == .master ? [] : circuit.toHub[host.name] ?? []
-    return hop.from == nil ? path.reversed() : path
   }
 }

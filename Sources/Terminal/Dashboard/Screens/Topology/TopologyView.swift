@@ -12,7 +12,7 @@ struct TopologyView {
   func render(_ canvas: inout Canvas, in rect: Rect) {
     canvas.frame.geometry.panes[.map] = rect
     let context = canvas.context
-    let map = TopologyMap(rows: rows, action: nil)
+    let map = TopologyMap(rows: rows)
     let titleRows = 1
     let room = rect.height + canvas.coveredRows - titleRows
     let plan = map.plan(

@@ -3,81 +3,28 @@ import Inspection
 import KubeAPI
 import TerminalCore
 
-/// The trace in lanes, or the steps of one request.
+/// The trace in lanes.
 struct TraceScreen: Screen {
-  /// A request replaces the trace while the user steps through it.
-  struct Rows: RowSource {
-    var trace: TraceModel?
-    var request: RequestModel?
-
-    private var shown: (any RowSource)? { request ?? trace }
-    func count(_ pane: Pane) -> Int? { shown?.count(pane) }
-    func row(_ pane: Pane, _ index: Int) -> RowID? { shown?.row(pane, index) }
-    func index(of id: RowID, in pane: Pane) -> Int? { shown?.index(of: id, in: pane) }
-  }
-
   static let id: ScreenID = .trace
 
-  var rows: Rows?
+  var rows: TraceModel?
   private var scope: TraceScope = .all
   /// Include heartbeats, leases and events.
   private var showsRoutine: Bool = false
-  private var request: TraceID?
-  /// Whether a request is shown in the other layout than the overview's.
-  private var swapsRequestLayout: Bool = false
-
-  /// Whether a request's steps inside etcd are drawn on the members and their logs.
-  private var showsRaft: Bool = false
-
-  var isFollowingRequest: Bool { request != nil }
-  /// The tab of the picture that is shown.
-  var tab: ScreenID { rows?.request?.map == nil ? .trace : showsRaft ? .etcd : .topology }
-
-  mutating func willOpen(_ context: ScreenContext) -> [ScreenAction] { closeRequest() }
-
-  mutating func follow(_ record: TraceID, _ context: ScreenContext) -> [ScreenAction] {
-    guard let followed = context.cluster.steps(ofRequest: record, after: nil) else {
-      return [.say("That request was sent before this timeline began", .warn)]
-    }
-    let model = RequestModel(followed: followed)
-    (request, rows, showsRaft) = (record, Rows(request: model), context.screen == .etcd)
-    return [.clearFilter, .setCursor(.trace, PaneCursor(id: model.row(.trace, 0)))]
-  }
-
-  private mutating func closeRequest() -> [ScreenAction] {
-    request.take().map { [.setCursor(.trace, PaneCursor(id: .action($0)))] } ?? []
-  }
 
   mutating func read(_ context: ScreenContext) {
-    if let request,
-      let followed = context.cluster.steps(ofRequest: request, after: rows?.request?.followed)
-    {
-      var model = RequestModel(followed: followed)
-      if context.prefersPictures != swapsRequestLayout {
-        let last = rows?.request?.map
-        model.map = last?.steps == followed.steps.count ? last : RequestModel.Map(followed)
-        if showsRaft, model.map?.members.isEmpty == true {
-          model.map?.readMembers(followed, in: context.cluster)
-        }
-        model.showsRaft = showsRaft
-      }
-      rows = Rows(request: model)
-      return
-    }
-    request = nil
     var model = TraceModel(scope, showsRoutine: showsRoutine, filter: context.filter)
     // The trace only grows, so rows that were already read stay valid.
-    if let old = rows?.trace, old.scope == scope, old.showsRoutine == showsRoutine,
+    if let old = rows, old.scope == scope, old.showsRoutine == showsRoutine,
       old.filter == context.filter
     {
       model = old
     }
     model.read(context.cluster)
-    rows = Rows(trace: model)
+    rows = model
   }
 
   func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
-    if request != nil { return requestKeys(context) }
     var keys: [ScreenKey<Self>] = [
       ScreenKey(.arrange, hint: "Scope") {
         $0.scope = nextScope(context)
@@ -92,31 +39,15 @@ struct TraceScreen: Screen {
     let sent = [entry?.id, entry?.cause].compactMap { $0 }.first {
       if case .requestSent? = context.cluster.trace[$0]?.record.note.reason { true } else { false }
     }
-    if let sent {
-      keys.append(ScreenKey(.open, hint: "Step through", priority: 9) { $0.follow(sent, context) })
+    let write = entry.flatMap {
+      $0.record.note.kind == .write ? SlowMotion.Subject.write($0.id) : nil
+    }
+    if let subject = sent.map(SlowMotion.Subject.request) ?? write {
+      keys.append(
+        ScreenKey(.open, hint: "Step through", priority: 9) { _ in [.slowMotion(subject)] })
+      keys.append(ScreenKey(.slowMotion) { _ in [.slowMotion(subject)] })
     }
     return keys
-  }
-
-  private func requestKeys(_ context: ScreenContext) -> [ScreenKey<Self>] {
-    let index = context.cursor(.trace).index
-    return [
-      ScreenKey(.open, hint: "Next step", priority: 9) { _ in [.select(.trace, index: index + 1)] },
-      ScreenKey(.arrange, hint: rows?.request?.map == nil ? "Map" : "Table", priority: 8) {
-        $0.swapsRequestLayout.toggle()
-        return []
-      },
-      ScreenKey(
-        .fold, hint: rows?.request?.map == nil ? nil : showsRaft ? "Map only" : "Inside etcd",
-        priority: 8
-      ) {
-        $0.showsRaft.toggle()
-        return []
-      },
-      ScreenKey(.back) { $0.closeRequest() },
-    ]
-      + [.view(.trace), .why, .filter].map { ScreenKey($0) { $0.closeRequest() + [.passOn] } }
-      + ScreenKey.sideways { step in { _ in [.select(.trace, index: index + step)] } }
   }
 
   private func selectedEntry(_ context: ScreenContext) -> Trace.Entry? {
@@ -139,8 +70,7 @@ struct TraceScreen: Screen {
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    if let model = rows?.request { RequestView(model: model).render(&canvas, in: rect) }
-    if let model = rows?.trace { TraceView(model: model).render(&canvas, in: rect) }
+    if let rows { TraceView(model: rows).render(&canvas, in: rect) }
   }
 }
 

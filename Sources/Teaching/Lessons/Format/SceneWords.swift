@@ -1,0 +1,101 @@
+import Branching
+import Engine
+import Inspection
+import KubeAPI
+
+// Which of the engine's words a scene may use.
+extension Scene {
+  /// A step's captions that the learner can follow, from the longest to the shortest. On a stage there
+  /// are none if its actor is not drawn, or if each gives away what is yet to be introduced.
+  package func captions(of step: Step) -> [Statement] {
+    guard stage?.isAbout(step) ?? true else { return [] }
+    return understandable(step.captions, \.text, keepsOthers: stage == nil)
+  }
+
+  package func caption(of step: Step) -> Statement? { captions(of: step).first }
+
+  /// The same for a hop in slow motion.
+  package func sentences(of hop: SlowMotion.Hop) -> [String] {
+    let forms = understandable(hop.sentences, \.self, keepsOthers: false)
+    return forms.isEmpty ? hop.sentences.suffix(1) : forms
+  }
+
+  /// Whether the stage has the hop's actors, and there are words for it.
+  package func shows(_ hop: SlowMotion.Hop) -> Bool {
+    guard let stage else { return true }
+    let roles = hop.actors.map { hop.cluster.processes[$0].role }
+    let isDrawn = roles.allSatisfy { stage.draws($0) || $0 == .cloud }
+    let needsRaft = [.forwarding, .followers].contains(hop.stage) || hop.isVerdictOfRaft
+    return isDrawn && (stage.has(.raft) || !needsRaft)
+      && !Glossary.uses(unintroducedTerms, inEach: hop.sentences)
+  }
+
+  private func understandable<Form>(_ forms: [Form], _ text: (Form) -> String, keepsOthers: Bool)
+    -> [Form]
+  {
+    let plain = forms.filter { Glossary.terms(in: text($0), among: unintroducedTerms).isEmpty }
+    guard plain.isEmpty else { return plain }
+    return forms.filter { keepsOthers || Glossary.terms(in: text($0), among: unknownTerms).isEmpty }
+  }
+
+  // MARK: What a task asks for
+
+  /// Whether the task is done by typing, and not with keys.
+  package var asksForCommand: Bool {
+    let keyVerbs = ["move", "fail", "heal", "wait", "until", "expect", "let"]
+    let quotesCommand = ([task ?? ""] + hints).contains { $0.contains(/(^|[\s`]):[a-z]/) }
+    return task != nil && (quotesCommand || solution.contains { !keyVerbs.contains($0.verb) })
+  }
+
+  /// The task without its sentences on what to type or press, for a reader who cannot; nil if nothing
+  /// else is left.
+  package var goal: String? {
+    let input = /(^|[\s`]):[a-z]|\b([Pp]ress|[Tt]ype|Enter|arrow|selected|Ctrl)\b/
+    let sentences = (task ?? "").replacing(/([.?])\s+/) { $0.1 + "\n" }.split(separator: "\n")
+    let kept = sentences.filter { !$0.contains(input) }
+    return kept.isEmpty ? nil : kept.joined(separator: " ")
+  }
+
+  /// The letters that the scene's texts tell the learner to press.
+  package var namedKeys: [String] {
+    let texts = ([narration, task ?? ""] + hints).joined(separator: " ")
+    return texts.matches(of: /\b(?:[Pp]ress|[Tt]hen|[Ww]ith) `?([b-z])\b(?![-:])/).map {
+      String($0.1)
+    }
+  }
+}
+
+extension Scene {
+  /// What a scene plays in slow motion once it has run.
+  public enum Slow: Sendable, Equatable {
+    case write
+    case election
+    /// A user's request to the Service of this name, or else to the one at which requests fare worst.
+    case request(service: String?)
+
+    package var subject: SlowMotion.Subject {
+      switch self {
+      case .write: .lastWrite
+      case .election: .lastElection
+      case .request(let name): .traffic(name.map { ObjectKey(namespace: "default", name: $0) })
+      }
+    }
+
+    init?(_ text: String) {
+      let words = text.split(separator: " ").map(String.init)
+      switch (words.first, words.count) {
+      case ("write", 1): self = .write
+      case ("election", 1): self = .election
+      case ("request", 1...2): self = .request(service: words.dropFirst().first)
+      default: return nil
+      }
+    }
+  }
+}
+
+extension Glossary {
+  /// Whether every text has one of the terms.
+  fileprivate static func uses(_ terms: [Term], inEach texts: [String]) -> Bool {
+    texts.allSatisfy { !self.terms(in: $0, among: terms).isEmpty }
+  }
+}

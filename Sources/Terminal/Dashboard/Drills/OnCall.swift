@@ -1,0 +1,93 @@
+import Basics
+import Engine
+import Lessons
+import Session
+import TerminalCore
+
+/// What a learner may do during a drill. What is allowed is listed, so a new feature stays hidden until
+/// it is added here.
+struct OnCall {
+  let state: AppState
+
+  static let refusal: String =
+    "That is off until the drill ends. Work as on a real cluster, or type :help"
+
+  /// The dashboard's commands that neither reveal nor undo a fault.
+  private static let words: Set<String> = [
+    "drill", "export", "cast", "help", "keys", "log", "q", "quit", "speed", "ssh", "theme",
+  ]
+
+  /// The lists read etcd directly, so they must go dark when kubectl does.
+  var isAPIAnswering: Bool {
+    state.masters.contains { state.timeline.world.isAPIServerReady(on: $0) }
+  }
+  var showsList: Bool { state.isOnCall && state.screen == .resources && isAPIAnswering }
+  /// The commands and their output fill the screen, as in a terminal.
+  var showsLog: Bool { state.isOnCall && !showsList }
+
+  func refuses(word: String) -> Bool {
+    state.isOnCall && !Self.words.contains(word) && !(word == "filter" && showsList)
+      && (CommandWord.names.contains(word) || word == "lessons")
+  }
+
+  func refuses(_ intent: Intent) -> Bool {
+    switch intent {
+    case .toggleRun, .tick, .faster, .slower, .forward, .back, .themes, .nextTheme, .help, .prompt,
+      .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed, .submit, .leaveShell,
+      .workstation:
+      false
+    case .podShell: !state.isShellOpen && !showsList
+    case .move, .scroll, .filter, .copy: state.overlays.isEmpty && !showsList
+    case .open, .edit, .arrange, .columns: !state.overlays.isEmpty || !showsList
+    default: true
+    }
+  }
+
+  /// Enter in a live list. The dashboard's own details know more than kubectl does.
+  var description: ModeAction {
+    guard let object = state.reference(of: state.selectedRow) else {
+      return .say("nothing is selected")
+    }
+    let place = object.key.namespace.isEmpty ? "" : " -n \(object.key.namespace)"
+    return .send(.run("kubectl describe \(object.kind.singular) \(object.key.name)\(place)"))
+  }
+
+  // MARK: Help
+
+  var help: ModeAction {
+    guard state.topSheet?.content != .commands else { return .apply(.back) }
+    let drill = state.session.drill
+    let tools = [
+      (":", "run kubectl or etcdctl: get pods -A, describe pod NAME"),
+      ("$", "the workstation's terminal, with vi, files and Tab"),
+      (":pods -A", "a live list of any kind: Enter describes, e edits, i shell"),
+      (":ssh NODE", "a shell on a node: systemctl, journalctl, crictl, vi"),
+      ("!", "your own shell, with ssh; with --serve, the real kubectl"),
+      ("L", "read earlier output (:log)"),
+      ("Space + - >", "pause, change the speed, skip 10 s (:drill wait 1m)"),
+    ]
+    let aim =
+      drill?.incident.drill.source.isTask == true
+      ? "Build what the task asks for" : "Find the cause and repair it"
+    let end =
+      drill?.isMock == true ? "Marks come at the end" : "The drill ends when the check holds"
+    let goal =
+      "\(aim), in any way. \(end). Until then the pictures, Why, rewinding and :heal are off."
+    let rows = drill?.isExam == true ? ownHelp + tools : tools + ownHelp
+    let lines = rows.map { SheetLine([TextRun(padded($0, 13), .hintKey), TextRun($1)]) }
+    return .openSheet(.commands, "On call", [SheetLine(goal)] + lines)
+  }
+
+  private var ownHelp: [(String, String)] {
+    let keys = state.modes.drill.keys(in: state).filter { $0.isOn && !$0.title.isEmpty }
+    let rows = keys.map { row in
+      let name = row.hint?.label ?? row.keys(in: state.keys).first?.label(.ascii) ?? ""
+      return (name.replacing("^", with: "Ctrl-"), row.title)
+    }
+    let report =
+      state.session.drill?.isExam == true
+      ? "show the whole question; :drill question N opens another"
+      : "show the complaint, the hints so far and the check"
+    return rows + [(":drill", report)]
+  }
+}

@@ -1,0 +1,50 @@
+import TerminalCore
+import Widgets
+
+/// The bottom row: the keys of the active modes, followed by as many of the dashboard's as fit.
+struct KeyRow {
+  let state: AppState
+
+  func render(into frame: inout MainScreen.Frame, in row: Rect, theme: Theme) {
+    let stack = state.modes.stack(in: state).filter { !($0 is TypingGuard) }
+    // A shell takes every key, and a popup has keys of its own.
+    var hinting = state.context == .main ? stack : []
+    if state.isInShell { hinting = [state.modes.shell] }
+    let own = hinting.flatMap { $0.hints(in: state, theme.glyphs) }
+    let taken = hinting.flatMap { $0.takenKeys(in: state) }
+    let hasBanner = state.lesson != nil || state.session.drill != nil
+    var items = own
+    for hint in hasBanner ? state.hints(theme.glyphs) : state.footerHints(theme.glyphs) {
+      let entry = state.keys.entries[hint.number]
+      guard let key = entry.keys.first, !taken.contains(key),
+        let changed = change(hint, of: entry.intent, by: hinting)
+      else { continue }
+      items.append((changed, key))
+    }
+    let hints = items.enumerated().map { number, item in
+      HintLine.Hint(item.hint.key, item.hint.title, priority: item.hint.priority, number: number)
+    }
+    frame.buffer.fill(row, theme.base)
+    frame.geometry.hints = [:]
+    for (hint, area) in HintLine(hints).render(into: &frame.buffer, in: row, theme: theme) {
+      frame.geometry.hints[area.x..<area.right] = items[hint.number].key
+    }
+  }
+
+  private func change(_ usual: HintLine.Hint, of intent: Intent, by modes: [any Mode]) -> HintLine
+    .Hint?
+  {
+    var hint = usual
+    for mode in modes.reversed() {
+      switch mode.hint(for: intent, in: state) {
+      case .keep: break
+      case .drop: return nil
+      case .raise(let priority): hint.priority = priority
+      case .show(let title, let priority):
+        hint.title = title
+        hint.priority = priority
+      }
+    }
+    return hint
+  }
+}

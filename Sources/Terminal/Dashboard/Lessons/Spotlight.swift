@@ -1,0 +1,133 @@
+import Engine
+import Inspection
+import KubeAPI
+import Lessons
+import TerminalCore
+
+/// Finds a scene's focus on the screen, and lights it.
+struct Spotlight {
+  private let state: AppState
+  /// The scene's focus, without the parts that cite a figure that is not measured yet.
+  let targets: [SceneFocus]
+
+  init(_ state: AppState) {
+    self.state = state
+    guard let lesson = state.lesson, lesson.phase != .summary,
+      state.homeScreen == state.modes.lesson.view
+    else {
+      targets = []
+      return
+    }
+    let figures = lesson.figures
+    targets = lesson.scene.focus.filter { figures.cited(in: $0).allSatisfy { $0.value != nil } }
+      .map { SceneFocus(figures.fill($0)) }
+  }
+
+  func isShown(_ target: SceneFocus, in frame: MainScreen.Frame) -> Bool {
+    !tiles(of: target, in: frame.geometry).isEmpty
+      || frame.geometry.evidence.contains { !target.matches(in: frame.buffer, within: $0).isEmpty }
+  }
+
+  /// The row that has the target's name, or else the first pod whose name starts with it.
+  func place(of target: SceneFocus) -> (pane: Pane, index: Int)? {
+    var similar: (pane: Pane, index: Int)?
+    let rows = state.rows
+    for pane in [state.focus] + state.screen.panes.filter({ $0 != state.focus })
+    where !pane.followsNewest {
+      for index in 0..<rows.count(pane) {
+        guard let (kind, name) = rows.row(pane, index).flatMap(label) else { continue }
+        if name == target.text, target.kind ?? kind == kind { return (pane, index) }
+        if similar == nil, kind == "pod", name.hasPrefix(target.text + "-") {
+          similar = (pane, index)
+        }
+      }
+    }
+    return similar
+  }
+
+  private func label(_ row: RowID) -> (kind: String, name: String)? {
+    switch row {
+    case .node(let name), .host(let name): ("node", name)
+    case .member(let name): ("etcd", name)
+    case .pod(let uid): state.observation.pods[uid].map { ("pod", $0.key.name) }
+    case .object(let kind, let key): (kind.kind.lowercased(), key.name)
+    case .controller(_, let name), .key(let name), .group(let name): ("", name)
+    default: nil
+    }
+  }
+
+  /// The frames of the boxes that the target names. A pod's tile does not bear its name, and a
+  /// component's box may have a shorter one.
+  private func tiles(of target: SceneFocus, in geometry: ScreenGeometry) -> [Rect] {
+    let rows = state.rows
+    let text = target.text.lowercased()
+    return geometry.spots.filter { spot in
+      switch rows.row(spot.pane, spot.index) {
+      case .pod(let uid)?: state.observation.pods[uid]?.key.name == target.text
+      case .control(let role, _)?:
+        role.name == "kube-" + text
+          || (role.boxNames.prefix(2) + [role.name]).contains { $0.lowercased() == text }
+      default: false
+      }
+    }.map(\.rect).filter { !$0.isEmpty }
+  }
+
+  /// Highlights the focus, keeps its card or row as it is, and dims all else but faults and boxes. Nothing is
+  /// dimmed while the cluster runs or the learner works, because then anything may matter.
+  ///
+  /// - Parameter top: the screen row at which the geometry's coordinates start.
+  func light(in frame: inout MainScreen.Frame, top: Int, theme: Theme) {
+    let geometry: ScreenGeometry = frame.geometry
+    let view: Rect = geometry.view.lowered(by: top)
+    let spots: [Rect] = geometry.spots.map { $0.rect.lowered(by: top) }
+    let panes: [Rect] = state.screen.panes.compactMap { geometry.panes[$0]?.lowered(by: top) }
+    var marks: [Rect] = []
+    for target in targets {
+      marks += tiles(of: target, in: geometry).map { $0.lowered(by: top) }
+      let found: [Rect] = geometry.evidence.flatMap { target.matches(in: frame.buffer, within: $0) }
+      // `node/master-1` and `etcd/master-1` have one name, but different panes.
+      let pane: Pane? = target.kind == "node" ? .nodes : target.kind == "etcd" ? .etcd : nil
+      let home: Rect = pane.flatMap { geometry.panes[$0]?.lowered(by: top) } ?? .zero
+      let near: [Rect] = found.filter { !$0.intersection(home).isEmpty }
+      marks += near.isEmpty ? found : near
+    }
+    guard !marks.isEmpty, let lesson = state.lesson else { return }
+    // The figures that the explanation cites must stay readable too.
+    let cited: [Rect] = lesson.figures.cited(
+      in: lesson.phase == .result ? lesson.scene.explanation : ""
+    )
+    .compactMap(\.value).flatMap { SceneFocus(text: $0).matches(in: frame.buffer, within: view) }
+    let kept: [Rect] =
+      cited
+      + marks.map { mark in
+        let point: Point = Point(x: mark.x, y: mark.y)
+        let pane: Rect = panes.first { $0.contains(point) } ?? view
+        return spots.first { $0.contains(point) }
+          ?? Rect(x: pane.x, y: mark.y, width: pane.width, height: 1)
+      }
+    if state.sceneStage == nil, state.screen != .slowMotion, !state.isRunning,
+      lesson.phase != .running, !lesson.isSolving, !view.isEmpty
+    {
+      let faint: Style = theme[.dim].over(theme.base)
+      let alarming: [Color] = [Role.error, .warn].map { theme[$0].over(theme.base).foreground }
+        .filter { $0 != theme[.text].over(theme.base).foreground }
+      let blocks: ClosedRange<UInt32> = 0x2580...0x259F
+      for y in view.y..<view.bottom {
+        for x in view.x..<view.right where !kept.contains(where: { $0.contains(Point(x: x, y: y)) })
+        {
+          var cell: Cell = frame.buffer[x, y]
+          guard cell.width > 0, !alarming.contains(cell.foreground) else { continue }
+          // Cards and boxes keep their colours, which say what they are.
+          let isFilled = cell.background != theme.base.background || blocks.contains(cell.scalar)
+          let isPicture = state.showsPicture || [.topology, .etcd].contains(state.screen)
+          guard !(isPicture && (isFilled || cell.attributes.contains(.reverse))) else { continue }
+          cell.foreground = faint.foreground
+          cell.background = faint.background
+          cell.attributes = cell.attributes.intersection(.strike).union(faint.attributes)
+          frame.buffer.set(cell, x: x, y: y)
+        }
+      }
+    }
+    for mark in marks { frame.buffer.restyle(mark, Style(attributes: [.bold, .underline])) }
+  }
+}
