@@ -27,9 +27,12 @@ struct LessonsCommand: ParsableCommand {
       for lesson in group { print(line(about: lesson, progress)) }
       print()
     }
-    let firstTour = try LessonLibrary.load(LessonLibrary.firstTour)
-    if progress[firstTour] != nil {
-      print("The first edition of the tour\n\(line(about: firstTour, progress))\n")
+    let begun = try LessonLibrary.earlierTours.map { try LessonLibrary.load($0) }
+      .filter { progress[$0] != nil }
+    if !begun.isEmpty {
+      print("Earlier editions of the tour")
+      for lesson in begun { print(line(about: lesson, progress)) }
+      print()
     }
     let next = byLevel.flatMap(\.1).first { progress[$0]?.isFinished != true }
     print(next.map { "Next: orrery lesson \($0.name)" } ?? "You have finished every lesson.")
@@ -38,13 +41,16 @@ struct LessonsCommand: ParsableCommand {
   private func writeCourse(to folder: String) throws {
     do { try OutputFile.createFolder(folder) } catch { Failure.badInput("--html \(error)") }
     let lessons = try LessonLibrary.ids.map { try LessonLibrary.load($0) }
+    var picture = ""
     for lesson in lessons {
-      try writePage(Paths.join(folder, lesson.name + ".html"), force: force) {
-        try LessonPage(lesson).html
+      try writePage(Paths.join(folder, lesson.pageName), force: force) {
+        let page = try LessonPage(lesson)
+        if lesson.id == LessonLibrary.tour { picture = page.lastPicture }
+        return page.html(in: lessons)
       }
     }
     try writePage(Paths.join(folder, "index.html"), force: force) {
-      PageTemplate.index(of: lessons)
+      PageTemplate.index(of: lessons, picture: picture)
     }
   }
 
@@ -105,8 +111,8 @@ struct LessonCommand: ParsableCommand {
 
   func run() throws {
     var lesson = LessonLibrary.storedName(ofTyped: lesson)
-    if lesson == LessonLibrary.tour, let answers, AnswersFile.continuesFirstTour(answers) {
-      lesson = LessonLibrary.firstTour
+    if lesson == LessonLibrary.tour, let edition = answers.flatMap(AnswersFile.editionOfTour) {
+      lesson = edition
     }
     do {
       if source {
@@ -118,7 +124,7 @@ struct LessonCommand: ParsableCommand {
       }
       loaded.seed = seed
       if handout { return print(try loaded.handout(isForTeacher: teacher).escapingControls) }
-      if let html { return try writePage(html, force: force) { try LessonPage(loaded).html } }
+      if let html { return try writePage(html, force: force) { try LessonPage(loaded).html() } }
       guard check else { return try play(loaded) }
       let result: LessonCheck = try LessonCheck.onScreen(loaded, printsScreens: screens)
       for line in result.lines { print(line.escapingControls) }

@@ -1,11 +1,12 @@
 // SwiftPM's embedInCode generates an array literal that is slow to compile; these forms are not.
 #include "LessonFiles.h"
 
-// In teaching order. A new lesson also needs its #embed below.
-#define LESSONS(X)                                                \
-  X(tour) X(tour2) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L08) X(L09) \
-  X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L16) X(L17) X(L18) X(L19) X(L20) X(L21) X(L22) \
-  X(L23) X(L24) X(L25) X(L26)
+// In teaching order: each lesson needs only those before it. A new lesson also needs its #embed below.
+#define LESSONS(X)                                                             \
+  X(tour) X(tour2) X(tour3)                                                    \
+  X(L01) X(L02) X(L10) X(L11) X(L27) X(L28) X(L03) X(L04) X(L25)               \
+  X(L13) X(L22) X(L24) X(L21) X(L26) X(L16) X(L08) X(L17) X(L05) X(L06) X(L12) \
+  X(L09) X(L15) X(L18) X(L07) X(L14) X(L19) X(L23) X(L20)
 
 #if defined(__has_embed)
 #pragma clang diagnostic ignored "-Wc23-extensions"
@@ -15,6 +16,9 @@ static const unsigned char tour[] = {
 };
 static const unsigned char tour2[] = {
 #embed "data/tour2.yaml" suffix(, 0)
+};
+static const unsigned char tour3[] = {
+#embed "data/tour3.yaml" suffix(, 0)
 };
 static const unsigned char glossary[] = {
 #embed "data/glossary.yaml" suffix(, 0)
@@ -96,6 +100,12 @@ static const unsigned char L25[] = {
 };
 static const unsigned char L26[] = {
 #embed "data/L26.yaml" suffix(, 0)
+};
+static const unsigned char L27[] = {
+#embed "data/L27.yaml" suffix(, 0)
+};
+static const unsigned char L28[] = {
+#embed "data/L28.yaml" suffix(, 0)
 };
 
 #else

@@ -13,6 +13,8 @@ public enum Glossary {
     public let lesson: String?
     /// What must be on a stage whose text is about it.
     public let part: Scene.Stage.Part?
+    /// Whether a beginner brings it along.
+    let isKnown: Bool
   }
 
   /// A term, and where a text has it.
@@ -33,10 +35,22 @@ public enum Glossary {
     occurrences(in: word).first { $0.range == word.startIndex..<word.endIndex }?.term
   }
 
+  /// The terms that a reader needs to understand a text.
   public static func terms(in text: String, among candidates: [Term]) -> [Term] {
     guard !candidates.isEmpty else { return [] }
-    let found = occurrences(in: text).map(\.term.name)
+    let found = uses(in: text).map(\.term.name)
     return candidates.filter { found.contains($0.name) }
+  }
+
+  /// The occurrences that are no part of a name, such as worker-1, or of a URL's path.
+  public static func uses(in text: String) -> [Occurrence] {
+    occurrences(in: text).filter { use in
+      let after = text[use.range.upperBound...]
+      let isNumbered = after.first == "-" && after.dropFirst().first?.isNumber == true
+      let before = text[..<use.range.lowerBound]
+      let word = before[(before.lastIndex(where: \.isWhitespace) ?? before.startIndex)...]
+      return !isNumbered && !word.contains("/api")
+    }
   }
 
   /// Whole words only. Where forms overlap, as "controller manager" and "controller" do, the longest
@@ -87,7 +101,7 @@ public enum Glossary {
     let tree = try syntax.document(Array(text.utf8), kind: "Glossary")
     var terms: [Term] = []
     for item in try syntax.required("terms", in: tree).items {
-      try syntax.check(item, ["term", "also", "means", "lesson", "part"])
+      try syntax.check(item, ["term", "also", "means", "lesson", "part", "known"])
       let name = try syntax.text(syntax.required("term", in: item))
       var part: Scene.Stage.Part?
       if let field = item["part"] { part = try syntax.choice(field) as Scene.Stage.Part }
@@ -96,7 +110,8 @@ public enum Glossary {
         Term(
           name: name, forms: [name, name + "s"] + others,
           meaning: try syntax.text(syntax.required("means", in: item)),
-          lesson: item["lesson"]?.json.stringValue, part: part))
+          lesson: item["lesson"]?.json.stringValue, part: part,
+          isKnown: item["known"]?.json == .bool(true)))
     }
     return terms
   }

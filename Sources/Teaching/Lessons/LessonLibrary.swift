@@ -5,7 +5,7 @@ import Scenarios
 /// The lessons that are embedded in the binary.
 public enum LessonLibrary {
   /// In teaching order.
-  public static let ids: [String] = embedded.filter { $0 != firstTour }
+  public static let ids: [String] = embedded.filter { !earlierTours.contains($0) }
 
   private static let embedded: [String] = (0..<orrery_lesson_count()).map {
     String(cString: orrery_lesson_id($0))
@@ -13,9 +13,9 @@ public enum LessonLibrary {
 
   /// Saved work calls the first edition of the tour `tour`. To users, that name means the present
   /// edition, and the first one is `tour1`.
-  public static let firstTour: String = "tour"
-  public static let tour: String = "tour2"
-  private static let names: [String: String] = [firstTour: "tour1", tour: "tour"]
+  public static let earlierTours: [String] = ["tour", "tour2"]
+  public static let tour: String = "tour3"
+  private static let names: [String: String] = ["tour": "tour1", tour: "tour"]
 
   /// What users type and see.
   public static func name(ofID id: String) -> String { names[id] ?? id }

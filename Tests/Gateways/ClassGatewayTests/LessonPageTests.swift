@@ -50,6 +50,8 @@ struct LessonPageTests {
       try window.call("Page.navigate", ["url": page.absoluteString + "#scene-2"])
       try window.see("What does the kubelet do?")
       try window.see("web: 1 restart")
+      let spoken = try window.evaluate("document.getElementById('spoken').textContent") as? String
+      #expect(spoken?.contains(/worker-1.*kubelet.*web/) == true, "\(spoken ?? "")")
       try window.click("kubelet")
       try window.see("Kubernetes' agent on each node")
       try window.press("a")
@@ -57,10 +59,10 @@ struct LessonPageTests {
       try window.see("A pod never moves")
       try window.see("web: 2 restarts")
       try window.picture(isPhone ? "page-phone" : "page")
-      try window.press("PageDown")
+      try window.press("ArrowRight")
       try window.evaluate("document.querySelector('#solution summary').click()")
       try window.see("$ kubectl delete pod web")
-      try window.press("PageUp")
+      try window.press("ArrowLeft")
       try window.see("scene 2 of")
       #expect(try window.evaluate("performance.getEntriesByType('resource').length") as? Int == 0)
       #expect(
@@ -98,7 +100,9 @@ struct LessonPageTests {
     try window.call("Log.enable")
     try window.call("Page.navigate", ["url": page.absoluteString])
     for place in ["title", "scene", "say", "question", "option"] { try window.see(markup(place)) }
-    for _ in 0..<20 { try window.press("PageDown") }
+    for _ in 0..<20 { try window.press("ArrowRight") }
+    try window.see("The end of this lesson")
+    try window.press("ArrowLeft")
     for place in ["log", "label", "explain"] { try window.see(markup(place)) }
     #expect(try window.evaluate("document.images.length") as? Int == 0)
     #expect(browser.errors + browser.complaints == [])

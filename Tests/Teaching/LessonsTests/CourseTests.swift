@@ -55,7 +55,31 @@ struct CourseTests {
     let scenes = try LessonLibrary.load(LessonLibrary.storedName(ofTyped: "tour")).scenes
     #expect(
       zip(scenes, scenes.dropFirst()).dropFirst().allSatisfy { $0.task != nil || $1.task != nil })
-    #expect(Set(scenes.map(\.part)).count == 2)
+    #expect(Set(scenes.map(\.part)).count == 3)
+  }
+
+  @Test func aSceneIntroducesAtMostTwoTerms() {
+    for scene in Self.lessons.flatMap(\.scenes) {
+      #expect((scene.openingTerms + scene.resultTerms).count <= 2, "\(scene.title)")
+    }
+  }
+
+  @Test func theCourseGoesFromLevelToLevel() {
+    let levels = Self.lessons.compactMap { $0.level.flatMap(Lesson.Level.allCases.firstIndex) }
+    #expect(levels.count == LessonLibrary.ids.count && levels == levels.sorted())
+  }
+
+  @Test func aPageKeepsOnlyTheGoalOfATask() throws {
+    func goal(_ task: String) throws -> String? {
+      try read(
+        scene: "- {title: T, say: S, task: '\(task)', hints: [H], solution: [{wait: 1s}],\n"
+          + "   run: [{check: c, that: {etcd: {quorum: true}}}]}"
+      ).goal
+    }
+    #expect(
+      try goal("Remove the pod. Type `:kubectl delete pod web` and press Enter.")
+        == "Remove the pod.")
+    #expect(try goal("worker-2 is selected. Press f to cut its power.") == nil)
   }
 
   @Test func answersToTheFirstTourStillGrade() throws {

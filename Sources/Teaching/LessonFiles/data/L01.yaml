@@ -10,10 +10,11 @@ cluster: {masters: 3, workers: 3}
 scenes:
   - title: What kubectl does
     view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, node-status,
-      workloads, actions]
+    layout: picture
     focus: want 3, ready 0
-    say: We create a Deployment with three replicas, and stop the clock when kubectl returns.
+    say: >
+      This is the tour's last picture, without web. There, pods appeared all at once. Now we create
+      a Deployment with three replicas, and stop the clock when kubectl returns.
     predict:
       question: kubectl prints "created". What exists at that moment?
       options: [Three running containers, Three scheduled pods, A record in etcd]
@@ -32,7 +33,6 @@ scenes:
 
   - title: The Deployment controller
     view: overview
-    stage: none
     layout: picture
     focus: [creates a ReplicaSet, creates 3 pods]
     setup:
@@ -61,11 +61,10 @@ scenes:
 
   - title: From a record to a container
     view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet, node-status,
-      workloads, actions]
+    layout: picture
     focus: want 3, ready 3
     say: >
-      The pods are only records. We resume the scheduler, which gives each pod a node. That node
+      The pods are only records, and their status is [[Pending]]. We resume the scheduler, which gives each pod a node. That node
       then starts the container.
     predict:
       question: Which takes longer?
@@ -87,10 +86,10 @@ scenes:
 
   - title: Make it reachable
     view: overview
-    stage: [application, actions, requests]
+    layout: application
     focus: [Service web, 100%]
     say: The pods run, but their addresses change whenever they are replaced.
-    task: Create a Service named web on port 80. Type a colon to enter a command.
+    task: Create a Service named web on port 80.
     hints:
       - The expose command creates a Service for the pods of a Deployment.
       - Type :expose deployment NAME --port=PORT.

@@ -131,7 +131,7 @@ scenes:
       - until: {endpoints: web, ready: 6}
       - kubectl: uncordon worker-2
     say: Two workers carry all the load while worker-2 is idle.
-    task: Get a web pod onto worker-2, and keep six replicas. Type a colon to enter a command.
+    task: Get a web pod onto worker-2, and keep six replicas.
     hints:
       - Running pods never move. The scheduler places only new ones.
       - Delete a pod, or replace them all with :rollout restart deployment NAME.

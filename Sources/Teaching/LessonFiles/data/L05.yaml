@@ -17,7 +17,7 @@ scenes:
           manager: {leader: kube-controller-manager}
           scheduler: {leader: kube-scheduler}
     say: >
-      Each ★ is a leader: $(etcd) for etcd, $(manager) for the controller managers and $(scheduler)
+      Each filled box is a leader: $(etcd) for etcd, $(manager) for the controller managers and $(scheduler)
       for the schedulers. Ignore the cloud controllers here.
     predict:
       question: We kill the etcd leader. Which leaders change?

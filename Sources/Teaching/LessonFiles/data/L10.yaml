@@ -111,7 +111,7 @@ scenes:
     run:
       - {check: It is ready on worker-2, that: {pods: {name: report, node: worker-2, ready: 1}}, within: 1m}
     explain: >
-      worker-2 had a taint that the pod did not tolerate. A node must pass every filter, so a
+      worker-2 had a taint, and the pod had no [[toleration]] for it. A node must pass every filter, so a
       matching label is not enough.
 
   - title: The fourth pod

@@ -21,7 +21,7 @@ scenes:
       - wait: 1s
       - let: {node: {nodeOf: app=web}}
     say: >
-      $(node) needs a new kernel, so we drain it. web has three pods, and its [[PodDisruptionBudget]]
+      $(node) needs a new kernel, so we [[drain]] it. web has three pods, and its [[PodDisruptionBudget]]
       says that three must stay available.
     predict:
       question: What happens to the web pod on $(node)?

@@ -57,7 +57,7 @@ scenes:
     say: >
       Now you are the scheduler. The shop's database, db, asks for 3 CPUs. Each worker has 4, and the
       pod report has asked for 2 of them.
-    task: Place db where it fits. If that goes wrong, Ctrl-R lets you try again.
+    task: Place db where it fits. The arrow keys choose a node, and Enter binds the pod.
     hints:
       - The node that runs report has only 2 CPUs left, and the master has a taint.
     solution:

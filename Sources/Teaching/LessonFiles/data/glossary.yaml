@@ -1,176 +1,203 @@
 # `also` has other ways to write a term; its plural in s is known. A form with a capital matches only
 # with that capital. `lesson` is the built-in lesson that marks the term. `part` must be on the stage
-# of a scene that is about it.
+# of a scene that is about it. A term that is `known` needs no introduction: the learner has used Docker.
 apiVersion: orrery/v1
 kind: Glossary
 terms:
   - term: container
+    known: true
     means: A running program, packed with all that it needs, as Docker starts it.
   - term: image
+    known: true
     means: The package from which a container is started, such as nginx.
   - term: node
-    lesson: tour2
+    lesson: tour3
     means: A machine that is part of Kubernetes. It is either a worker or a master.
   - term: worker
-    lesson: tour2
+    lesson: tour3
     means: A node that runs your containers.
   - term: runtime
     also: [containerd]
-    lesson: tour2
+    lesson: tour3
     part: runtime
     means: The program on each node that pulls images, and starts and stops containers.
   - term: kubelet
-    lesson: tour2
+    lesson: tour3
     part: kubelet
     means: Kubernetes' agent on each node. It keeps the node's pods running, and reports on them.
   - term: pod
-    lesson: tour2
+    lesson: tour3
     means: One or a few containers that run together on one node. It never moves to another.
   - term: cluster
-    lesson: tour2
+    lesson: tour3
     means: The nodes that Kubernetes manages as one.
   - term: master
-    lesson: tour2
+    lesson: tour3
     means: A node that manages the cluster. Kubernetes' own pages call it a control plane node.
   - term: API server
     also: [kube-apiserver]
-    lesson: tour2
+    lesson: tour3
     part: api-server
     means: The one place to ask. It checks every request, stores it in etcd, and tells those who watch.
   - term: kubectl
-    lesson: tour2
+    lesson: tour3
     means: The command that sends your requests to the API server.
   - term: manifest
-    lesson: tour2
+    lesson: tour3
     means: A YAML file that describes what you want, such as a pod.
+  - term: REST
+    lesson: tour3
+    means: A style of web API. Each object has a URL, and GET, POST, PUT, PATCH and DELETE act on it.
   - term: etcd
-    lesson: tour2
+    lesson: tour3
     part: etcd
     means: The database that holds all that the cluster knows. Only the API server talks to it.
   - term: label
     also: [labeled]
-    lesson: tour2
+    lesson: tour3
     means: A name and a value on an object, such as disk=ssd, by which others select it.
   - term: scheduler
-    lesson: tour2
+    lesson: tour3
     part: scheduler
     means: The component that chooses a node for each new pod. It starts nothing itself.
   - term: taint
     also: [tainted]
-    lesson: tour2
+    lesson: tour3
     means: A mark on a node that keeps pods away, unless they tolerate it.
   - term: controller manager
     also: [controller-manager]
-    lesson: tour2
+    lesson: tour3
     part: controller-manager
     means: The component that runs the controllers. A narrow card calls it "controllers".
   - term: controller
-    lesson: tour2
+    lesson: tour3
     means: A loop that compares the desired state with the current one, and acts on the difference.
   - term: desired state
-    lesson: tour2
+    lesson: tour3
     means: What you have asked for. The current state is what there really is.
   - term: Deployment
     also: [deployment]
-    lesson: tour2
+    lesson: tour3
     means: A request for a number of like pods, which are replaced when they are lost.
   - term: replica
-    lesson: tour2
+    lesson: tour3
     means: One of several like pods.
   - term: ReplicaSet
     also: [replicaset]
-    lesson: tour2
+    lesson: tour3
     means: Keeps up the number of pods of one version. A Deployment makes one for each version.
   - term: heartbeat
-    lesson: tour2
+    lesson: tour3
     part: heartbeats
     means: A regular sign of life. A kubelet sends one to the API server every 10 seconds.
   - term: NotReady
-    lesson: tour2
+    lesson: tour3
     means: The status of a node that has reported a problem, or sent no heartbeat for 50 seconds.
   - term: eviction
     also: [evict, evicts, evicted]
-    lesson: tour2
+    lesson: tour3
     means: Deleting a pod to get it off its node. Its controller may then make another.
   - term: namespace
-    lesson: tour2
+    lesson: tour3
     means: A folder for objects. Without a name, commands use the namespace "default".
   - term: service account
     also: [serviceaccount, serviceaccounts]
-    lesson: tour2
+    lesson: tour3
     means: The identity under which a pod's program talks to the API server.
   - term: token
-    lesson: tour2
+    lesson: tour3
     means: A signed piece of text that proves an identity to the API server.
   - term: Service
-    lesson: tour2
+    lesson: tour3
     means: One lasting address for a changing set of pods.
   - term: endpoint
     also: [EndpointSlice, endpointslice]
-    lesson: tour2
+    lesson: tour3
     means: The address of one ready pod behind a Service. An EndpointSlice lists them.
   - term: kube-proxy
     also: [proxy]
-    lesson: tour2
+    lesson: tour3
     part: kube-proxy
     means: Writes the network rules on each node that send a Service's traffic to its endpoints.
   - term: load balancer
-    lesson: tour2
+    lesson: tour3
     means: One address that spreads requests over several machines, and skips those that are down.
   - term: cloud controller manager
     also: [cloud controller, cloud-controller-manager]
-    lesson: tour2
+    lesson: tour3
     part: cloud-controller-manager
     means: The component that orders load balancers and routes from a cloud provider.
   - term: control plane
-    lesson: tour2
+    lesson: tour3
     means: "What runs on the masters: the API server, etcd, the scheduler and the controller managers."
   - term: high availability
     also: [highly available]
-    lesson: tour2
+    lesson: tour3
     means: Running several copies of the control plane, so that one may fail.
   - term: Lease
-    lesson: tour2
+    lesson: tour3
     means: A claim that runs out unless it is renewed. Whoever holds it leads, and the others stand by.
   - term: member
-    lesson: tour2
+    lesson: tour3
     means: One of etcd's servers. Each has a whole copy of the data.
   - term: Raft
-    lesson: tour2
+    lesson: tour3
     part: raft
     means: The method by which etcd's members elect a leader, and agree on every write.
   - term: leader
-    lesson: tour2
+    lesson: tour3
     means: The one of several copies that does the work. In etcd, it orders all writes.
   - term: follower
-    lesson: tour2
+    lesson: tour3
     means: An etcd member that copies the leader's writes.
   - term: term
-    lesson: tour2
+    lesson: tour3
     means: The number of an etcd leader's time in office. Each election raises it.
   - term: quorum
-    lesson: tour2
+    lesson: tour3
     means: More than half of etcd's members. Without that many, nothing can be written.
   - term: stacked
-    lesson: tour2
+    lesson: tour3
     means: Said of etcd when its members run on the masters. External etcd has machines of its own.
   - term: etcdctl
-    lesson: tour2
+    lesson: tour3
     means: The command that talks to etcd directly.
   - term: revision
-    lesson: tour2
+    lesson: tour3
     means: The number of a write in etcd. The header shows the latest as "rev".
   - term: compaction
     also: [compact, compacted]
-    lesson: tour2
+    lesson: tour3
     means: Discarding etcd's old revisions, to free their space.
   - term: snapshot
-    lesson: tour2
+    lesson: tour3
     means: A file with all that etcd held at one moment, from which it can be restored.
   - term: cordon
     also: [cordoned, uncordon]
     lesson: L01
     means: To close a node to new pods. Those that run there stay.
+  - term: ConfigMap
+    also: [configmap]
+    lesson: L27
+    means: An object with settings, which pods read as environment variables or as files.
+  - term: Secret
+    lesson: L27
+    means: Like a ConfigMap, for passwords and keys. It is encoded, and by default not encrypted.
+  - term: volume
+    lesson: L27
+    means: A folder that the kubelet mounts into a pod's containers.
+  - term: PersistentVolumeClaim
+    also: [persistentvolumeclaim, PVC]
+    lesson: L28
+    means: A request for a disk that outlives its pods. It is called a claim for short.
+  - term: PersistentVolume
+    also: [persistentvolume]
+    lesson: L28
+    means: The object that stands for one real disk. A claim is bound to one.
+  - term: StorageClass
+    also: [storageclass]
+    lesson: L28
+    means: Says what kind of disk to make for a claim, and what becomes of it afterwards.
   - term: StatefulSet
     also: [statefulset]
     lesson: L08
@@ -194,6 +221,7 @@ terms:
   - term: seed
     means: The number from which Orrery draws all chance. The same seed gives the same run.
   - term: Pending
+    lesson: L01
     means: The status of a pod that has no node yet, or whose containers have not started.
   - term: Terminating
     means: The status of an object that has been deleted, but is not gone yet.
@@ -203,12 +231,15 @@ terms:
     means: A test that the kubelet repeats, to see whether a container is alive or ready.
   - term: toleration
     also: [tolerate, tolerates, tolerated]
+    lesson: L10
     means: A pod's permission to stay on a node with a taint, possibly for a limited time.
   - term: rollout
     also: [rolled out, rolling out]
+    lesson: tour3
     means: Replacing a Deployment's pods with a new version, a few at a time.
   - term: drain
     also: [drained]
+    lesson: L16
     means: To cordon a node and evict its pods, before working on it.
   - term: DaemonSet
     means: Runs one pod on every node.
@@ -218,8 +249,13 @@ terms:
     also: [PreVote]
     means: An etcd member's question whether it could win, before it starts an election.
   - term: committed
+    also: [commits]
+    lesson: tour3
     means: Said of a write once a quorum of etcd's members has stored it.
   - term: RBAC
     means: Role-based access control. Roles list what is allowed, and bindings give them to users.
+  - term: admission
+    also: [admits]
+    means: The step at which the API server's plugins may change or refuse an object, before it is stored.
   - term: kubeadm
     means: The tool that turns machines into a cluster.

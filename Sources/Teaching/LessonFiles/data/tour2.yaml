@@ -431,7 +431,7 @@ scenes:
     say: >
       For [[high availability]] we run three masters. Like all nodes, they have a kubelet, a runtime
       and a proxy. All API servers work at once, behind a load balancer. But schedulers and
-      controllers lead (★) only with a [[Lease]], a lock that expires.
+      controllers lead only with a [[Lease]], a lock that expires.
     task: The controllers on $(old) lead. It is selected. Press f to cut its power.
     hints:
       - Select $(old) with the arrow keys, and press f.
@@ -452,7 +452,7 @@ scenes:
     setup:
       - let: {old: {leader: etcd}}
     say: >
-      Each master has one [[member]] of etcd. They agree by [[Raft]]: they elect a [[leader]] (★) for
+      Each master has one [[member]] of etcd. They agree by [[Raft]]: they elect a [[leader]] for
       a [[term]], and its [[followers]] copy each write, as an entry. It counts once a [[quorum]] has it,
       which is more than half. The leader, $(old), loses power.
     predict:

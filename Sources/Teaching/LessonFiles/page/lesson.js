@@ -8,11 +8,13 @@ import { find, make, part } from "../../../Gateways/CClass/page/parts.js";
  * @typedef {{text: string, meaning?: string, isCode?: boolean}} Phrase
  * @typedef {{phrases: Phrase[], isCode: boolean}} Paragraph
  * @typedef {{label: string, isRight?: boolean, feedback: string}} Option
- * @typedef {{caption: string, rows: number[], phoneRows?: number[]}} Picture
- * @typedef {{title: string, narration: Paragraph[], question: string, options: Option[],
+ * @typedef {{caption: string, rows: number[], phoneRows?: number[], text: string[]}} Picture
+ * @typedef {{file: string, title: string}} Link
+ * @typedef {{title: string, notice: string, narration: Paragraph[], question: string, options: Option[],
  *   task: Paragraph[], solution: string, result: Paragraph[], pictures: Picture[]}} Scene
  * @typedef {{title: string, command: string, width: number, phoneWidth: number, background: number,
- *   rows: Run[][], scenes: Scene[]}} Lesson
+ *   rows: Run[][], scenes: Scene[], objective: string, hasIndex: boolean, previous?: Link,
+ *   next?: Link}} Lesson
  */
 
 /** @type {Lesson} */
@@ -27,6 +29,7 @@ const millisecondsPerWord = 300;
  */
 const choices = new Map();
 let [sceneIndex, pictureIndex, timer] = [0, 0, 0];
+let isAtEnd = false;
 
 const scene = () => lesson.scenes[sceneIndex];
 const isAtResult = () => pictureIndex === scene().pictures.length - 1;
@@ -89,20 +92,53 @@ function showPicture() {
     width, height: rows.length, background: lesson.background, cursor: null,
     rows: rows.map((row, y) => [y, lesson.rows[row]]),
   });
+  part("spoken").replaceChildren(...picture.text.map((line) => make("li", line)));
+}
+
+/**
+ * @param {string} text
+ * @param {string} address
+ */
+function link(text, address, className = "") {
+  return Object.assign(make("a", text), { href: address, className });
+}
+
+function showEnd() {
+  const questions = lesson.scenes.filter(({ options }) => options.some(({ isRight }) => isRight));
+  const right = [...choices].filter(([index, option]) => lesson.scenes[index].options[option].isRight);
+  const score = choices.size > 0 ? `You predicted ${right.length} of ${questions.length} correctly. ` : "";
+  part("title").textContent = "The end of this lesson";
+  part("place").textContent = lesson.title;
+  part("objective").textContent = score + (lesson.objective ? `Test yourself: ${lesson.objective}` : "");
+  part("onward").replaceChildren(
+    ...(lesson.next ? [link(`Next lesson: ${lesson.next.title}`, lesson.next.file, "button")] : []),
+    link("Start again", "#scene-1"),
+  );
 }
 
 function show() {
-  const { title, narration, question, task, result, pictures } = scene();
+  for (const id of ["text", "picture"]) part(id).hidden = isAtEnd;
+  part("end").hidden = !isAtEnd;
+  find("back", HTMLButtonElement).disabled = sceneIndex === 0 && pictureIndex === 0 && !isAtEnd;
+  for (const id of ["play", "next"]) find(id, HTMLButtonElement).disabled = isAtEnd;
+  if (isAtEnd) showEnd();
+  else showScene();
+}
+
+function showScene() {
+  const { title, notice, narration, question, task, result, pictures } = scene();
   document.title = `${title} - ${lesson.title}`;
   part("title").textContent = title;
   part("place").textContent = `${lesson.title}, scene ${sceneIndex + 1} of ${lesson.scenes.length}`;
+  part("notice").textContent = pictureIndex === 0 ? notice : "";
   showText("narration", pictureIndex === 0 ? narration : []);
   part("question").textContent = question;
   showOptions();
   showText("task", task);
   part("commands").textContent = scene().solution;
   solution.hidden = !scene().solution;
-  solution.open = pictureIndex > 0;
+  solution.open = pictureIndex > 0 || task.length === 0;
+  part("offer").textContent = task.length > 0 ? "Show the solution" : "Next does this for you";
   part("caption").textContent = pictures[pictureIndex].caption;
   part("verdict").textContent = verdict();
   showText("result", isAtResult() ? result : []);
@@ -119,12 +155,17 @@ function stop() {
 /** @param {1 | -1} direction */
 function step(direction) {
   stop();
-  if (scene().pictures[pictureIndex + direction]) {
+  if (isAtEnd) {
+    isAtEnd = direction > 0;
+  } else if (scene().pictures[pictureIndex + direction]) {
     pictureIndex += direction;
   } else if (lesson.scenes[sceneIndex + direction]) {
     sceneIndex += direction;
     pictureIndex = direction > 0 ? 0 : scene().pictures.length - 1;
     history.replaceState(null, "", `#scene-${sceneIndex + 1}`);
+  } else if (direction > 0) {
+    isAtEnd = true;
+    history.replaceState(null, "", "#end");
   }
   show();
 }
@@ -140,7 +181,9 @@ function play() {
 function openLinkedScene() {
   stop();
   const linked = Number(location.hash.replace("#scene-", "")) - 1;
-  [sceneIndex, pictureIndex] = [lesson.scenes[linked] ? linked : 0, 0];
+  sceneIndex = lesson.scenes[linked] ? linked : 0;
+  pictureIndex = 0;
+  isAtEnd = false;
   show();
   scrollTo(0, 0);
 }
@@ -149,8 +192,8 @@ function openLinkedScene() {
 function takeKey(event) {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
   const option = ["a", "b", "c", "d"].indexOf(event.key);
-  if (["ArrowRight", "PageDown"].includes(event.key)) step(1);
-  else if (["ArrowLeft", "PageUp"].includes(event.key)) step(-1);
+  if (event.key === "ArrowRight") step(1);
+  else if (event.key === "ArrowLeft") step(-1);
   else if (option >= 0) choose(option);
   else return;
   event.preventDefault();
@@ -158,11 +201,13 @@ function takeKey(event) {
 
 part("command").textContent = lesson.command;
 part("contents").append(...lesson.scenes.map(({ title }, index) => {
-  const [item, link] = [make("li"), make("a", title)];
-  link.href = `#scene-${index + 1}`;
-  item.append(link);
+  const item = make("li");
+  item.append(link(title, `#scene-${index + 1}`));
   return item;
 }));
+if (lesson.hasIndex) part("around").append(link("All lessons", "index.html"));
+if (lesson.previous) part("around").append(link(`Before: ${lesson.previous.title}`, lesson.previous.file));
+if (lesson.next) part("around").append(link(`Next: ${lesson.next.title}`, lesson.next.file));
 part("back").onclick = () => step(-1);
 part("next").onclick = () => step(1);
 part("play").onclick = () => {
@@ -172,5 +217,5 @@ part("play").onclick = () => {
 };
 addEventListener("keydown", takeKey);
 addEventListener("hashchange", openLinkedScene);
-addEventListener("resize", showPicture);
+addEventListener("resize", () => isAtEnd || showPicture());
 openLinkedScene();

@@ -20,24 +20,64 @@ package enum PageTemplate {
       .map { $0.trimmingPrefix("export ") + "\n" }.joined()
   }
 
-  /// A list of the lessons by level, each with a link to `NAME.html`.
-  package static func index(of lessons: [Lesson]) -> String {
+  /// The course's front page: an introduction, and the lessons by level, each with a link to its page.
+  ///
+  /// - Parameter picture: an SVG.
+  package static func index(of lessons: [Lesson], picture: String) -> String {
+    let template = String(cString: orrery_lesson_page())
+    let head = template[..<(template.firstRange(of: "<body>")?.upperBound ?? template.startIndex)]
+    var number = 1
+    let groups = Lesson.Level.allCases.map { level in
+      let group = lessons.filter { $0.level == level }
+      defer { number += group.count }
+      return """
+        <h2>\(level.title) <small>\(duration(of: group))</small></h2>
+        <ol class="course" start="\(number)">
+        \(group.map(item).joined(separator: "\n"))
+        </ol>
+        """
+    }
+    return """
+      \(head.replacing("<title>Orrery<", with: "<title>How Kubernetes works<"))
+      <main>
+      <h1 class="front">How Kubernetes works</h1>
+      <p>You know how to start a container. These \(lessons.count) lessons show what Kubernetes does with
+      many of them, on many machines. In each scene you predict what will happen, and then watch a
+      simulated cluster do it, one step at a time. Each lesson needs only those before it.</p>
+      <p><a class="button" href="\(lessons.first?.pageName ?? "")">Start with the first lesson</a></p>
+      <figure><div role="img" aria-label="A cluster of masters and workers, with their components and pods">
+      \(picture)</div><figcaption>After the first lesson, you can name every part of this picture.</figcaption></figure>
+      \(groups.joined(separator: "\n"))
+      </main>
+      <footer><p>These pages are recordings. With Orrery installed, <code>orrery lessons</code> plays them on
+      a live cluster.</p></footer>
+      </body>
+      </html>
+
+      """
+  }
+
+  private static func item(for lesson: Lesson) -> String {
     func escaped(_ text: String) -> String {
       text.replacing("&", with: "&amp;").replacing("<", with: "&lt;")
     }
-    let template = String(cString: orrery_lesson_page())
-    let head = template[..<(template.firstRange(of: "<body>")?.upperBound ?? template.startIndex)]
-    let groups = Lesson.Level.allCases.map { level in
-      let items = lessons.filter { $0.level == level }.map { lesson in
-        "<li><a href=\"\(lesson.name).html\">\(escaped(lesson.title))</a>. \(escaped(lesson.objective))</li>\n"
-      }
-      return "<h2>\(level.title)</h2>\n<ul>\n\(items.joined())</ul>\n"
-    }
-    return head + "\n<h1>How Kubernetes works</h1>\n" + groups.joined() + "</body>\n</html>\n"
+    return "<li><a href=\"\(lesson.pageName)\">\(escaped(lesson.title))</a> "
+      + "<small>\(duration(of: [lesson]))</small><br>\(escaped(lesson.objective))</li>"
+  }
+
+  private static func duration(of lessons: [Lesson]) -> String {
+    let minutes = lessons.compactMap(\.minutes).reduce(0, +)
+    let (hours, rest) = minutes.quotientAndRemainder(dividingBy: 60)
+    return hours == 0 ? "\(rest) min" : "\(hours) h \(rest) min"
   }
 
   /// Whether a file that starts so was written from this template.
   package static func isOwn(_ head: String) -> Bool {
     head.prefix(400).contains("<meta name=\"generator\" content=\"Orrery\">")
   }
+}
+
+extension Lesson {
+  /// The name of its page's file in a course.
+  package var pageName: String { name + ".html" }
 }

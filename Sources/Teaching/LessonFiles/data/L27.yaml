@@ -1,0 +1,107 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L27
+  title: Settings and secrets
+  description: Give a pod its settings, and predict when it sees a change to them.
+  minutes: 8
+  level: beginner
+cluster: {masters: 1, workers: 2}
+scenes:
+  - title: Settings outside the image
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet, workloads]
+    focus: [pod/$(pod)]
+    setup:
+      - apply:
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: {name: shop}
+          spec:
+            selector: {matchLabels: {app: shop}}
+            template:
+              metadata: {labels: {app: shop}}
+              spec:
+                containers:
+                  - name: shop
+                    image: nginx
+                    envFrom: [{configMapRef: {name: settings}}]
+                    volumeMounts: [{name: files, mountPath: /etc/shop}]
+                volumes: [{name: files, configMap: {name: settings}}]
+      - wait: 5s
+      - let: {pod: {podName: app=shop}}
+    say: >
+      One image should run everywhere, so its settings live apart, in a [[ConfigMap]]. The pod of shop
+      needs one named settings. There is none, so its kubelet waits.
+    task: Type `:kubectl create configmap settings --from-literal=COLOR=red`.
+    hints:
+      - Type the command, or click it, and press Enter.
+    solution:
+      - kubectl: create configmap settings --from-literal=COLOR=red
+    run:
+      - {check: shop is ready, that: {pods: {selector: app=shop, ready: 1}}, within: 3m}
+      - {kubectl: exec deploy/shop -- printenv COLOR, output: red, show: true}
+    explain: >
+      The kubelet kept trying. It read the ConfigMap from the API server, and started the container
+      with the variable COLOR.
+
+  - title: A setting changes
+    focus: [red, blue]
+    say: >
+      shop gets COLOR twice: as a variable, and as a file in a [[volume]], a folder that the kubelet
+      fills. We change it to blue, and wait two minutes.
+    predict:
+      question: Where does the pod see blue?
+      options: [In the file, In the variable, In both, In neither]
+      answer: a
+      feedback:
+        b: A process gets its variables once, when it starts.
+        c: A process gets its variables once, when it starts.
+        d: The kubelet refreshes the files, about once a minute.
+    run:
+      - kubectl: 'patch configmap settings -p ''{"data":{"COLOR":"blue"}}'''
+      - wait: 2m
+      - {kubectl: exec deploy/shop -- cat /etc/shop/COLOR, output: blue, show: true}
+      - {kubectl: exec deploy/shop -- printenv COLOR, output: red, show: true}
+      - {check: The pod is the same, that: {pods: {name: $(pod), ready: 1}}}
+    explain: The kubelet rewrote the file. No controller restarts a pod because its ConfigMap has changed.
+
+  - title: Make it count
+    focus: [blue]
+    say: The variable is still red, and only a new container gets a new one.
+    task: Get shop to run with COLOR=blue.
+    hints:
+      - A Deployment replaces its pods in a rollout.
+      - Type :kubectl rollout restart deployment shop.
+    solution:
+      - kubectl: rollout restart deployment shop
+    run:
+      - {check: The old pod is gone, that: {object: {kind: pod, name: $(pod), present: false}}, within: 2m}
+      - {check: shop is ready, that: {pods: {selector: app=shop, ready: 1}}, within: 1m}
+      - {kubectl: exec deploy/shop -- printenv COLOR, output: blue, show: true}
+    explain: >
+      The new pod read the ConfigMap afresh. Many teams give each version of a ConfigMap a new name,
+      so that changing it starts a rollout.
+
+  - title: A password
+    focus: [swordfish]
+    setup:
+      - kubectl: create secret generic db --from-literal=password=swordfish
+    say: >
+      A password goes into a [[Secret]], which pods read in the same two ways. We have made one
+      named db. kubectl shows its password as c3dvcmRmaXNo.
+    predict:
+      question: Who can turn that back into the password?
+      options: [Only the API server, Only a kubelet, Anybody]
+      answer: c
+      feedback:
+        a: It takes no key. This is base64, an encoding.
+        b: It takes no key. This is base64, an encoding.
+    run:
+      - ssh: workstation
+        run: kubectl get secret db -o jsonpath={.data.password} | base64 -d
+        output: swordfish
+        show: true
+      - {check: The Secret is stored, that: {object: {kind: secret, name: db}}}
+    explain: >
+      A Secret is a kind of its own so that fewer users may read it. Guard etcd and its snapshots,
+      and have the API server encrypt Secrets.

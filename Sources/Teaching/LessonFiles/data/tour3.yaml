@@ -1,0 +1,711 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: tour3
+  title: Kubernetes, from one container up
+  description: Name each component, say what it does, and predict what stops without it.
+  minutes: 45
+  level: beginner
+cluster:
+  machines:
+    - {name: master-1, role: master}
+    - {name: worker-1, labels: {disk: hdd}}
+    - {name: worker-2, labels: {disk: ssd}}
+scenes:
+  - title: A container crashes
+    part: Part 1 of 3
+    stage: [worker-1, runtime]
+    focus: [node/worker-1, 1 restart]
+    setup:
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: web, labels: {app: web}}
+          spec: {nodeName: worker-1, containers: [{name: web, image: nginx}]}
+      - &webIsReady {until: {pods: {name: web, ready: 1}}}
+    say: |
+      The box below is a machine, and web is a container that runs on it. The [[runtime]], containerd, started it, as Docker would. Kubernetes calls a machine a [[node]].
+      Press PgDn, and web will crash.
+    run:
+      - fail: container/default/web
+      - {check: web is started again, that: {value: {restarts: app=web}, is: 1}, within: 30s}
+      - *webIsReady
+    explain: >
+      web crashed, and a moment later it ran again. The runtime does not do that by itself, so
+      something else on this machine must be watching.
+    notes: Ask who has had a container die at night. Ctrl-T shows the whole dashboard at any time.
+
+  - title: The kubelet
+    stage: {add: [kubelet]}
+    focus: [node/worker-1, 2 restarts]
+    say: >
+      That something is the [[kubelet]], Kubernetes' agent on every node. It has a list of [[pods]]
+      to run. A pod is one container, or a few that belong together. web is a pod.
+    predict:
+      question: The container crashes again. What does the kubelet do?
+      options: [It moves the pod, It restarts it here, It gives up]
+      answer: b
+      feedback:
+        a: A pod never moves, and a kubelet looks after only its own node.
+        c: It never gives up. It only waits longer after each crash.
+    run:
+      - fail: container/default/web
+      - {check: web is started again, that: {value: {restarts: app=web}, is: 2}, within: 1m}
+      - *webIsReady
+    explain: >
+      The kubelet saw that the container had stopped, and had the runtime start it again. It is
+      still the same pod, on the same node.
+
+  - title: One place to ask
+    stage: {add: [workers, masters, api-server, kubectl], drop: [worker-1]}
+    focus: [API server, kubectl]
+    say: >
+      With more machines, you would have to log in to each one. So one of them runs the
+      [[API server]], the one place to ask. The kubelets ask it what to run, and you talk to it
+      with the command [[kubectl]].
+    task: Remove the pod. Type `:kubectl delete pod web` and press Enter.
+    hints:
+      - What you type appears at the bottom. You can also click the command.
+    solution:
+      - kubectl: delete pod web
+    run:
+      - {check: web is gone, that: {object: {kind: pod, name: web, present: false}}, within: 1m}
+    explain: >
+      You never touched worker-1. The API server noted your wish, the kubelet saw it there, and the
+      runtime stopped the container. Everything in Kubernetes works this way.
+    notes: The master never calls a worker to give orders. Each kubelet watches the API server.
+
+  - title: A manifest
+    focus: [node/worker-2, pod/web]
+    setup:
+      - ssh: workstation
+        run: |
+          cat > web.yaml <<END
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: web}
+          spec:
+            nodeName: worker-1
+            containers: [{name: web, image: nginx}]
+          END
+    say: |
+      You write the [[desired state]] in a file, a [[manifest]]. web.yaml has a pod:
+      ```
+      spec:
+        nodeName: worker-1
+        containers: [{name: web, image: nginx}]
+      ```
+    task: |
+      Open it with `:nano web.yaml`, and change worker-1 to worker-2.
+      Then send it with `:kubectl apply -f web.yaml`.
+    hints:
+      - Your own editor opens. In nano, Ctrl-X and y save. In vi, press i to type, and then Esc :wq Enter.
+      - If web runs on worker-1 already, delete it, and apply the file again.
+    solution:
+      - ssh: workstation
+        run: sed -i s/worker-1/worker-2/ web.yaml && kubectl apply -f web.yaml
+    run:
+      - {check: web runs on worker-2, that: {pods: {name: web, node: worker-2, ready: 1}}, within: 1m}
+    explain: >
+      kubectl sent the manifest to the API server. The kubelet on worker-2 saw a pod with its node's
+      name, and started it.
+
+  - title: The API server checks
+    focus: [API server]
+    say: >
+      kubectl is only a web client. Each pod has a URL, and kubectl makes a [[REST]] call to it: GET
+      reads, POST creates, and DELETE removes.
+    predict:
+      question: We ask for a pod named My_Pod, which is no valid name. Who refuses?
+      options: [kubectl, The API server, The kubelet]
+      answer: b
+      feedback:
+        a: kubectl only sends the call. Any other program could send it too.
+        c: A kubelet hears only of what the API server has accepted.
+    run:
+      - {kubectl: run My_Pod --image=nginx, exitCode: 1, output: is invalid}
+      - {check: Nothing has changed, that: {pods: {count: 1, ready: 1}}}
+    slow: write
+    explain: >
+      The API server checks every call: who asks, whether they may, and whether it makes sense.
+      One that fails a check changes nothing.
+
+  - title: The API server restarts
+    focus: [API server, Running]
+    say: >
+      The API server runs on the [[master]], the node that manages the [[workers]]. Like any
+      program, it loses its memory when it crashes. Will it still know about web afterwards?
+    task: Crash it with `:kill process/master-1/kube-apiserver`.
+    hints:
+      - Type the command, or click it, and press Enter.
+    solution:
+      - kill: process/master-1/kube-apiserver
+    run:
+      - {check: The API server has crashed, that: {apiserver: master-1, ready: false}}
+      - {until: {apiserver: master-1, ready: true}, within: 1m}
+      - wait: 10s
+      - {kubectl: get pods, output: web, show: true}
+    explain: It started again with an empty memory, and yet it knows web. It must keep its notes somewhere else.
+
+  - title: etcd
+    stage: {add: [etcd]}
+    focus: [etcd, API server]
+    say: >
+      It keeps them in [[etcd]], a database. All these nodes form one [[cluster]], and all that it
+      knows is stored there. Look at the lines: only the API server has one to etcd.
+    predict:
+      question: etcd stops. What else stops working?
+      options: [kubectl, The pod web, Both, Nothing]
+      answer: a
+      feedback:
+        b: The runtime keeps web running without asking anybody.
+        c: The runtime keeps web running without asking anybody.
+        d: The API server stores nothing itself, so it cannot take a request.
+    run:
+      - fail: etcd/master-1
+      - {check: The API server cannot work, that: {apiserver: master-1, ready: false}, within: 1m}
+      - {kubectl: delete pod web, exitCode: 1}
+    explain: >
+      Without etcd, the API server cannot store anything, so kubectl fails. web runs on, because the
+      runtime needs neither of them.
+
+  - title: A pod without a node
+    stage: {add: [labels, role]}
+    focus: [node/worker-2, pod/db]
+    setup:
+      - heal: etcd/master-1
+      - {until: {apiserver: master-1, ready: true}, within: 1m}
+      - wait: 1m
+      - takeOver: scheduler
+      - wait: 3s
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: db}
+          spec: {nodeSelector: {disk: ssd}, containers: [{name: db, image: redis}]}
+      - wait: 1s
+    say: >
+      etcd runs again. So far we have named each pod's node. The new pod db only asks for a node with
+      the [[label]] disk=ssd. No kubelet starts it until somebody chooses. For now, that is you.
+    task: Choose a node for db with the arrow keys, and press Enter.
+    hints:
+      - Each worker's box shows its label. Backspace takes a wrong move back.
+    solution:
+      - move: worker-2
+    run:
+      - {check: db runs where it should, that: {pods: {name: db, node: worker-2, ready: 1}}, within: 1m}
+    explain: >
+      Your choice went to the API server, and the kubelet on worker-2 saw it there. But nobody wants
+      to do that for a thousand pods.
+
+  - title: The scheduler
+    stage: {add: [scheduler], drop: [role]}
+    focus: [scheduler, pod/cache]
+    setup:
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: cache}
+          spec: {nodeSelector: {disk: hdd}, containers: [{name: cache, image: redis}]}
+      - wait: 1s
+    say: >
+      The [[scheduler]] does it for you. It rules out the nodes that do not fit, such as the master,
+      whose [[taint]] keeps your pods away. Of the others, it takes the best.
+    predict:
+      question: It chooses worker-1 for the pod cache. What does it do then?
+      options: [Starts cache there, Calls that kubelet, Tells the API server]
+      answer: c
+      feedback:
+        a: Only a kubelet has containers started.
+        b: Look at the lines. The scheduler has only one, to the API server.
+    run:
+      - handBack: scheduler
+      - {check: cache runs, that: {pods: {name: cache, node: worker-1, ready: 1}}, within: 1m}
+    explain: >
+      Like you, it only wrote the node's name into the pod. The kubelet on worker-1 did the rest.
+
+  - title: No node fits
+    focus: [pod/model, gpu=yes]
+    setup:
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: model}
+          spec: {nodeSelector: {gpu: "yes"}, containers: [{name: model, image: nginx}]}
+      - wait: 2s
+    say: >
+      The pod model asks for the label gpu=yes. The scheduler has ruled out every node, and each
+      one's lower edge says why. The pod waits until something changes.
+    task: Give a worker that label, with `:kubectl label node worker-2 gpu=yes`.
+    hints:
+      - Type the command, or click it, and press Enter.
+    solution:
+      - kubectl: label node worker-2 gpu=yes
+    run:
+      - {check: model runs, that: {pods: {name: model, ready: 1}}, within: 1m}
+    explain: Nobody told the scheduler to try again. It watches the API server, and saw the node change.
+
+  - title: A worker dies
+    stage: {add: [selection, heartbeats, node-status], drop: [labels]}
+    focus: [node/worker-2, pod/db]
+    say: >
+      What if a whole machine goes? Each kubelet sends a [[heartbeat]] (♥) every 10 seconds. When
+      they stop, the master waits a while, and then marks the node [[NotReady]].
+    task: worker-2 is selected, and the arrow keys select others. Press f to cut its power.
+    hints:
+      - Select worker-2 with the arrow keys, and press f.
+    solution:
+      - fail: node/worker-2
+    run:
+      - {check: worker-2 is silent, that: {node: worker-2, condition: Ready, status: Unknown}, within: 70s}
+    explain: >
+      Its pods are dead, and they stay dead. You asked for those very pods, and a pod never moves.
+      Nobody knows that you want a db to be running.
+
+  - title: Say how many
+    stage: {add: [workloads], drop: [selection, heartbeats, node-status]}
+    focus: ["want 4, ready 0"]
+    setup:
+      - heal: node/worker-2
+      - {until: {node: worker-2, condition: Ready, status: "True"}, within: 2m}
+      - kubectl: delete pods --all
+      - takeOver: replicaset-controller
+      - wait: 20s
+    say: >
+      worker-2 is back, and we have removed all pods. This time, do not ask for a pod. Ask for a
+      number of like pods, or [[replicas]]. Such a wish is a [[Deployment]].
+    task: Type `:kubectl create deployment web --image=nginx --replicas=4`.
+    hints:
+      - &type Type the command, or click it, and press Enter.
+    solution:
+      - kubectl: create deployment web --image=nginx --replicas=4
+    run:
+      - {check: The wish is stored, that: {field: {kind: deployment, name: web, path: spec.replicas, equals: 4}}}
+      - wait: 2s
+    explain: >
+      etcd now says "want 4", and no pod appears. The API server only stores wishes. Somebody has to
+      compare them with what there is.
+
+  - title: Desired and current
+    stage: {add: [role], drop: [workloads]}
+    focus: [node/worker-1]
+    say: >
+      That is the work of a [[controller]], a loop that compares what is wanted with what there is.
+      The Deployment keeps its number in a [[ReplicaSet]], and for now you are the controller for it.
+    task: Create pods until web has four. The arrow keys choose a move, and Enter makes it.
+    hints:
+      - Choose "Create a pod". Each Enter then creates one.
+    solution:
+      - &create {move: Create a pod}
+      - *create
+      - *create
+      - *create
+    run:
+      - {check: Four pods are ready, that: {pods: {selector: app=web, count: 4, ready: 4}}, within: 1m}
+    explain: >
+      You compared two numbers, and acted on the difference. That is all that a controller does. The
+      scheduler and the kubelets did the rest.
+
+  - title: The worker dies again
+    stage: {add: [controller-manager, heartbeats, node-status, workloads], drop: [role]}
+    focus: [node/worker-2, "want 4, ready 4"]
+    setup:
+      - handBack: replicaset-controller
+      - wait: 3s
+    say: >
+      The real controllers run in the [[controller manager]]. One of them [[evicts]] the pods of a
+      node that stays NotReady: it deletes them. Now worker-2 loses power again.
+    predict:
+      question: When are four pods ready again?
+      options: [In seconds, In about six minutes, When worker-2 returns]
+      answer: b
+      feedback:
+        a: A silent node may only be slow, so the controllers wait.
+        c: That was so for db, which nobody counted. These pods have a ReplicaSet.
+    run:
+      - fail: node/worker-2
+      - check: Four pods are ready on worker-1
+        that: {pods: {selector: app=web, node: worker-1, ready: 4}}
+        within: 7m
+      - {check: That takes about six minutes, that: {value: {since: fault}, atLeast: 5m}}
+    explain: >
+      The node was NotReady after 50 seconds, and its pods were evicted five minutes later. The
+      ReplicaSet's controller then counted too few, and made new ones. That ends part 1.
+    notes: >
+      The pods did not move. The old ones were deleted, and others with new names replaced them.
+      This is a good place for a break. The tour continues here the next time.
+
+  - title: Addresses change
+    part: Part 2 of 3
+    cluster: &oneMaster {masters: 1, workers: 2}
+    stage: {add: [addresses], drop: [heartbeats, node-status, workloads]}
+    focus: [node/worker-1]
+    setup:
+      - &three {kubectl: create deployment web --image=nginx --port=80 --replicas=3}
+      - &threeAreReady {until: {pods: {selector: app=web, ready: 3}}, within: 1m}
+      - &noteAPod {let: {old: {podName: app=web}}}
+    say: >
+      A Deployment runs three web pods. Each has its own IP address, at which other pods can reach
+      it. Note the addresses.
+    task: Replace all three with `:kubectl delete pods --all`.
+    hints: [*type]
+    solution:
+      - kubectl: delete pods --all
+    run:
+      - &oldAreGone
+        {check: The old pods are gone, that: {object: {kind: pod, name: $(old), present: false}}, within: 1m}
+      - *threeAreReady
+    explain: The new pods have new names and new addresses. A client that knew the old ones has lost web.
+
+  - title: A Service
+    stage: [application, requests]
+    focus: [3 endpoints]
+    say: >
+      A [[Service]] is one lasting address for changing pods. A controller watches which pods are
+      ready, and lists their addresses as the Service's [[endpoints]].
+    task: Give web a Service with `:kubectl expose deployment web`.
+    hints: [*type]
+    solution:
+      - &expose {kubectl: expose deployment web}
+    run:
+      - {check: The Service has three endpoints, that: {endpoints: web, ready: 3}, within: 1m}
+      - {check: Requests succeed, that: {traffic: web, atLeast: 100}, within: 10s}
+      - {kubectl: get service web, show: true}
+    explain: >
+      Users call the Service's address, and each request goes to one of its endpoints. The header
+      shows how many test requests succeed.
+
+  - title: The address outlives its pods
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet,
+      kube-proxy, addresses, requests]
+    focus: [node/worker-1]
+    setup: [*noteAPod]
+    say: >
+      No machine has the Service's address. On every node, [[kube-proxy]] watches the endpoints, and
+      writes network rules that send that address to one of them.
+    task: Replace the pods again, with `:kubectl delete pods --all`.
+    hints: [*type]
+    solution:
+      - kubectl: delete pods --all
+    run:
+      - *oldAreGone
+      - {until: {endpoints: web, ready: 3}, within: 1m}
+      - wait: 2s
+    slow: request web
+    explain: >
+      The client called the same address as before, and reached a new pod. The controller had
+      changed the endpoints, and each kube-proxy its rules.
+
+  - title: The master dies
+    focus: [node/master-1, requests 100%]
+    say: All that runs on the master is called the [[control plane]]. Our only master loses power.
+    predict:
+      question: What happens to the users' requests?
+      options: [They all succeed, Some of them fail, They all fail]
+      answer: a
+      feedback:
+        b: The pods and the network rules are all on the workers.
+        c: A request to a Service never passes through a master.
+    run:
+      - track: {worst: {min: {traffic: web}}}
+      - fail: node/master-1
+      - wait: 20s
+      - {check: Every request succeeds, that: {value: worst, is: 100}}
+      - {kubectl: get pods, exitCode: 1}
+    slow: request web
+    explain: >
+      The rules and the pods are on the workers, so web keeps serving. But kubectl gets no answer,
+      and if a worker died now, nobody would replace its pods.
+    notes: Course notes often say that the cluster "goes down". A lost control plane stops no running pod.
+
+  - title: Three masters
+    cluster: {masters: 3, workers: 2}
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, selection]
+    focus: [node/master-2]
+    setup: [*three, *threeAreReady]
+    say: >
+      So we run three masters. All three API servers work at once. Each has a [[member]] of etcd
+      beside it, with a whole copy of the data.
+    task: master-2 is selected. Press f to cut its power.
+    hints:
+      - Select master-2 with the arrow keys, and press f.
+    solution:
+      - fail: node/master-2
+    run:
+      - {check: Two API servers are left, that: {value: {apiServers: ready}, is: 2}, within: 20s}
+      - wait: 30s
+      - {kubectl: get deployment web, show: true}
+    explain: >
+      kubectl still works, through another API server. But the copies must never disagree. etcd
+      sees to that by a method named [[Raft]].
+    notes: No master "syncs the others". Only etcd's members copy anything, as the next scene shows.
+
+  - title: One write, step by step
+    stage: {add: [raft], drop: [selection, scheduler, controller-manager, workers]}
+    focus: [etcd/$(leader)]
+    setup:
+      - let: {leader: {leader: etcd}}
+    say: >
+      In Raft, one member is the [[leader]], now $(leader). Every write goes to it first. It
+      sends the write to the others, its [[followers]], and counts who has it.
+    task: Write something, with `:kubectl scale deployment web --replicas=4`.
+    hints: [*type]
+    solution:
+      - kubectl: scale deployment web --replicas=4
+    run:
+      - {check: The write is stored, that: {field: {kind: deployment, name: web, path: spec.replicas, equals: 4}}}
+    slow: write
+    explain: >
+      The leader did not wait for master-2. Two of three members had the write, and only then did
+      kubectl hear that it was stored.
+
+  - title: The quorum
+    focus: [etcd/$(leader), no quorum]
+    setup:
+      - wait: 10s
+      - let: {other: {follower: 1}}
+    say: >
+      A write is [[committed]] once a [[quorum]] has it: more than half of all members. One is down
+      already. Now the follower on $(other) stops too, and we write again.
+    predict:
+      question: What does the leader do with the write?
+      options: [It commits it alone, It cannot commit it]
+      answer: b
+      feedback:
+        a: The others may only be cut off, and could commit other writes of their own.
+    run:
+      - fail: etcd/$(other)
+      - {kubectl: 'scale deployment web --replicas=5 --server=https://$(leader):6443', exitCode: 1}
+      - {check: etcd has no quorum, that: {etcd: {quorum: false}}, within: 10s}
+    slow: write
+    explain: >
+      One of three is no quorum, so nothing can change. Three members survive one failure, and five
+      survive two.
+
+  - title: An election
+    stage: {add: [selection, members]}
+    focus: [node/$(leader)]
+    setup:
+      - heal: node/master-2
+      - heal: etcd/$(other)
+      - {until: {etcd: {healthy: 3}}, within: 2m}
+      - wait: 1m
+      - let: {leader: {leader: etcd}}
+    say: >
+      All members are back. A follower that stops hearing the leader asks the others to vote for it.
+      With a quorum of votes, it leads for a new [[term]].
+    task: The leader, $(leader), is selected. Press f to cut its power.
+    hints:
+      - Select $(leader) with the arrow keys, and press f.
+    solution:
+      - fail: node/$(leader)
+    run:
+      - {check: A follower is elected, that: {leader: etcd, isNot: $(leader)}, within: 10s}
+    slow: election
+    explain: >
+      Writes paused for a second or two, and none was lost. Each committed write is on a quorum, and
+      a member that lacks one cannot win.
+
+  - title: One scheduler at a time
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager,
+      leaders, selection, master-agents, kubelet, runtime, kube-proxy]
+    focus: [node/$(old), kubelet]
+    setup:
+      - heal: node/$(leader)
+      - {until: {etcd: {healthy: 3}}, within: 2m}
+      - wait: 1m
+      - let: {old: {leader: kube-scheduler}}
+    say: >
+      Three masters give [[high availability]]. Like all nodes, they run a kubelet, a runtime and a
+      proxy. But three schedulers would get in each other's way. So only one leads, and its box is
+      filled. It holds a [[Lease]], a lock that expires.
+    task: All masters run again. The scheduler on $(old) leads. Press f to cut its power.
+    hints:
+      - Select $(old) with the arrow keys, and press f.
+    solution:
+      - fail: node/$(old)
+    run:
+      - {check: Another scheduler leads, that: {leader: kube-scheduler, isNot: $(old)}, within: 1m}
+    explain: >
+      The Lease ran out after 15 seconds, and another scheduler took it. It had nothing to copy from
+      the dead one, because all is in etcd. Controller managers do the same.
+
+  - title: External etcd
+    cluster: {masters: 3, workers: 2, etcd: external}
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, leaders, raft]
+    focus: [etcd-1, etcd-2, etcd-3, worker-1 labeled]
+    say: >
+      So far etcd was [[stacked]]: a master took its member with it. In this cluster it is external.
+      Its members have three machines of their own, at the top.
+    predict:
+      question: Two masters lose power. Can we still change the cluster?
+      options: [One master is enough, Two masters are needed]
+      answer: a
+      feedback:
+        b: Only etcd needs a quorum, and all its members still run.
+    run:
+      - fail: node/master-1
+      - fail: node/master-2
+      - wait: 20s
+      - {check: One API server is ready, that: {value: {apiServers: ready}, is: 1}}
+      - {kubectl: label node worker-1 rack=a, show: true}
+    explain: Only etcd needs a quorum. Keeping it apart costs three more machines. That ends part 2.
+    notes: Another good place for a break.
+
+  - title: Reaching it from outside
+    part: Part 3 of 3
+    cluster: *oneMaster
+    stage: [masters, workers, kubectl, api-server, etcd, controller-manager, cloud-controller-manager,
+      cloud, kube-proxy]
+    focus: [cloud controller, 1 load balancer]
+    setup: [*three, *threeAreReady]
+    say: >
+      A Service's address works only inside the cluster. Users outside need a [[load balancer]],
+      which a cloud provider runs. The [[cloud controller manager]] orders one for each Service that asks.
+    task: Type `:kubectl expose deployment web --type=LoadBalancer`.
+    hints: [*type]
+    solution:
+      - kubectl: expose deployment web --type=LoadBalancer
+    run:
+      - check: The Service has an address outside
+        that: {field: {kind: service, name: web, path: status.loadBalancer.ingress}}
+        within: 3m
+      - wait: 15s
+    slow: request web
+    explain: >
+      The cloud controller asked the cloud, and wrote the answer into the Service. It carries no
+      request itself. A cluster on your own machines may have none.
+
+  - title: Namespaces and accounts
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet]
+    focus: [controller manager, serviceaccount/default]
+    say: >
+      The API server asks every caller who it is, and programs in pods call it too. Their identity
+      is a [[service account]]. Each [[namespace]], a folder for objects, needs one.
+    task: Make a namespace with `:kubectl create namespace shop`.
+    hints: [*type]
+    solution:
+      - kubectl: create namespace shop
+    run:
+      - check: shop has an account
+        that: {object: {kind: serviceaccount, namespace: shop, name: default}}
+        within: 5s
+      - {kubectl: get serviceaccounts -n shop -o name, show: true}
+    explain: A controller saw a namespace without an account, and made one. It is the same loop as ever.
+
+  - title: A pod uses its token
+    focus: [API server]
+    setup:
+      - kubectl: run app --image=bitnami/kubectl -n shop --command -- sleep infinity
+      - {until: {pods: {name: app, namespace: shop, ready: 1}}, within: 1m}
+    say: >
+      The pod app runs in shop. Its kubelet has put a [[token]] into it, a signed file that names
+      the account. Now app sends that token, and asks the API server for another pod.
+    predict:
+      question: What does the API server do?
+      options: [It does not know the caller, It knows it and refuses, It knows it and obeys]
+      answer: b
+      feedback:
+        a: The token proves who calls.
+        c: A token only says who calls. A new account may do almost nothing.
+    run:
+      - {kubectl: exec app -n shop -- kubectl run other --image=nginx, exitCode: 1, output: "serviceaccount:shop:default"}
+      - {check: No other pod exists, that: {object: {kind: pod, namespace: shop, name: other, present: false}}}
+    slow: write
+    explain: >
+      The token passed the first check: who asks? The account failed the second: may it do that? Your
+      own calls go through the same checks.
+    notes: Lesson L21 shows how to allow something.
+
+  - title: Inside etcd
+    focus: [etcd, /registry/pods/shop/app]
+    say: >
+      etcd knows nothing of pods. It holds keys with values, and the API server keeps each object
+      under one key. The command [[etcdctl]] goes to etcd directly, past all checks.
+    task: Store a key of your own, with `:etcdctl put /color green`.
+    hints: [*type]
+    solution:
+      - etcdctl: put /color green
+    run:
+      - {etcdctl: get /color, output: green}
+      - {check: etcd has stored it, that: {etcd: {quorum: true}}}
+      - {etcdctl: get /registry/pods/shop --prefix --keys-only, show: true}
+    explain: That is the key of the pod app. Whoever can reach etcd can change anything, so it is well guarded.
+
+  - title: Revisions
+    view: etcd
+    stage: []
+    filter: color
+    focus: [compacted up to $(red), red, blue]
+    setup:
+      - etcdctl: put /color red
+      - let: {red: {etcd: revision}}
+    say: >
+      Each write gets a number, its [[revision]], and old values stay until [[compaction]] discards
+      them. Your key /color was green, and we have made it red.
+    task: Change it again, with `:etcdctl put /color blue`.
+    hints: [*type]
+    solution:
+      - etcdctl: put /color blue
+    run:
+      - {etcdctl: get /color, output: blue}
+      - {check: /color has a new revision, that: {value: {etcd: revision}, above: $(red)}}
+      - etcdctl: compact $(red)
+    explain: >
+      blue is a new revision. We then compacted up to red, so green is gone for good. Revisions let
+      a watcher catch up on what it has missed, but they are no backup.
+
+  - title: Somebody deletes the wrong thing
+    cluster: *oneMaster
+    view: overview
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet, runtime, kube-proxy, workloads]
+    focus: [deployment/web]
+    setup:
+      - *three
+      - *threeAreReady
+    say: >
+      More members do not help against a mistake: they all copy it. So we save a [[snapshot]] with
+      etcdctl. Then we delete web, create a Deployment named new, and restore the snapshot.
+    predict:
+      question: Which Deployments exist afterwards?
+      options: [Both, Only new, Only web]
+      answer: c
+      feedback:
+        a: A restore does not merge, and new is not in the snapshot.
+        b: The snapshot was saved before web was deleted.
+    run:
+      - etcdctl: snapshot save backup.db
+      - kubectl: delete deployment web
+      - kubectl: create deployment new --image=nginx
+      - until: {pods: {selector: app=new, ready: 1}}
+      - wait: 2m
+      - etcdutl: snapshot restore backup.db --bump-revision 1000000000 --mark-compacted
+      - {check: web is back, that: {object: {kind: deployment, name: web}}, within: 10s}
+      - {check: new is gone, that: {object: {kind: deployment, name: new, present: false}}}
+      - {until: {phantoms: 0}, within: 3m}
+      - wait: 30s
+    explain: A restore replaces all of etcd. It undoes the mistake, and every other write since the snapshot.
+    notes: Lesson L07 shows why a restore needs the two flags that this one used.
+
+  - title: The whole dashboard
+    cluster: {masters: 3, workers: 3}
+    stage: none
+    layout: picture
+    focus: ["want 6, ready 6"]
+    setup:
+      - *three
+      - *expose
+      - until: {endpoints: web, ready: 3}
+      - wait: 2s
+    say: >
+      This is Orrery's own screen, and you know most of it. Click a word to have it explained. It
+      calls any change to a Deployment's pods a [[rollout]].
+    task: Type `:kubectl scale deployment web --replicas=6`, and see who acts.
+    hints: [*type]
+    solution:
+      - kubectl: scale deployment web --replicas=6
+    run:
+      - {check: Six pods are ready, that: {pods: {selector: app=web, ready: 6}}, within: 1m}
+    explain: >
+      You asked the API server, which wrote to etcd. Controllers made pods, the scheduler chose their
+      nodes, and kubelets ran them. Next comes `:lesson L01`.
