@@ -20,13 +20,16 @@ extension Sweep {
         return
       }
       last = step
+      other.edit { $0.lookAhead { true } }
       other.look()
       let frame = other.draw(width: width, height: height)
       let pods = other.state.observation.pods
       if step.isShown(ofPods: pods).contains(false), pace.alongside.isEmpty {
         report(.lastNotShown, "\"\(step.caption.text)\"", frame)
       }
-      if let next = frame.next?.step, next.isShown(ofPods: pods).contains(true) {
+      if let next = frame.next?.step ?? frame.next?.outlook.entry?.step,
+        next.isShown(ofPods: pods).contains(true)
+      {
         report(.nextShown, "\"\(next.caption.text)\"", frame)
       }
       for told in [step] + pace.alongside {

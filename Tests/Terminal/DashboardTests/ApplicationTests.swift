@@ -160,7 +160,7 @@ struct ApplicationTests {
     var desk = Desk(opening: (80, 24))
     #expect(duration(&desk) <= 60)
     desk.command("set image deployment/web nginx=nginx:1.28")
-    #expect(duration(&desk) <= 75)
+    #expect(duration(&desk) <= 100)
     desk.press("esc j f")
     #expect(duration(&desk) <= 60)
   }

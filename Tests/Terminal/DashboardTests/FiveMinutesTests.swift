@@ -16,7 +16,7 @@ struct FiveMinutesTests {
     ["reports web rolled out"],
     ["Service web", "ReplicaSet v2", "ReplicaSet v3", "reports web rolled out"],
     ["STOPPED", "asks for votes", "has a majority of the votes", "3 healthy"],
-    ["kubectl sends PATCH", "appends the write", "watches deployments"],
+    ["makes a REST call: PATCH", "goes through the leader", "watches deployments"],
     ["Welcome to nginx", "exit"], ["from one container up"],
   ]
 

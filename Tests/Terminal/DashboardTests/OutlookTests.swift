@@ -72,17 +72,18 @@ struct OutlookTests {
       now: "worker-2 is off, but still marked Ready", next: "will mark worker-2 NotReady in"),
     Situation(
       steps: ["fail node/worker-2", "90"], now: "ready: worker-2 is off",
-      next: "will evict a pod of cache from worker-2 in 4:18"),
+      next: "will evict a pod of cache and one of web from worker-2 in 4:18"),
     Situation(
       steps: ["fail node/master-2 cut", "0"],
-      now: "master-2 is cut off, but still thinks that it leads", next: "will ask for pre-votes in"),
+      now: "master-2 is cut off, but still thinks that it leads",
+      next: "will ask who would vote for it in"),
     Situation(
       steps: ["fail process/master-1/kube-scheduler", "3"],
       now: "kube-scheduler is stopped on master-1", next: "will take the leader's Lease in"
     ),
     Situation(
-      steps: ["fail node/worker-1", "fail node/worker-2", "57"], now: "ready: worker-2 is off",
-      next: "will evict a pod of cache from worker-2 in"),
+      steps: ["fail node/worker-1", "fail node/worker-2", "62"], now: "ready: worker-2 is off",
+      next: "The taint eviction controller will evict"),
     Situation(
       steps: [workload("Deployment", container: "image: busybox"), "45"],
       now: "exited with code 0", next: "will restart"),
@@ -98,7 +99,7 @@ struct OutlookTests {
       now: "not yet counted as available", next: "will report db rolled out in"),
     Situation(
       steps: [job("exit 1"), "20"], now: "0 of 1 completion and 2 failures",
-      next: "The Job controller will create once-"),
+      next: "The Job controller will create a pod of once in"),
     Situation(
       steps: [job("exit 0", spec: "ttlSecondsAfterFinished: 100"), "30"],
       now: "has all that was asked for", next: "will delete job once in"),
@@ -148,7 +149,7 @@ struct OutlookTests {
       steps: [
         workload("ReplicaSet", container: "image: nginx, resources: {requests: {cpu: 64}}"), "20",
       ],
-      now: "no suitable node has enough CPU", next: "will find no node for db-"),
+      now: "no suitable node has enough CPU", next: "will find no node for a pod of db again"),
     Situation(
       steps: [workload("DaemonSet", pod: "schedulerName: absent"), "20"],
       now: "no scheduler here is named absent", next: "Name a scheduler that exists"),

@@ -50,7 +50,10 @@ extension Desk {
     return words.map { last.buffer[$0.frame.middle.x, $0.frame.y].style }
   }
 
-  var caption: String { state.guidedPace?.step?.caption.text ?? "" }
+  var caption: String {
+    guard let pace = state.guidedPace, let step = pace.step else { return "" }
+    return ([step] + pace.alongside).map(\.caption.text).joined(separator: " ")
+  }
 
   var present: String { lines.first { $0.hasPrefix(" NOW ") } ?? "" }
   var next: String { lines.first { $0.hasPrefix(" NEXT ") } ?? "" }

@@ -97,7 +97,9 @@ struct PictureTests {
     for _ in 0..<3_000 where !desk.caption.contains("ready: all containers run") {
       desk.frame()
       guard let last = desk.state[OverviewScreen.self].rows?.actions.last?.step else { continue }
-      for (done, pending) in [("marks worker-2", "will mark"), ("evicts 2", "will evict")]
+      for (done, pending) in [
+        ("marks worker-2", "will mark"), ("evicts a pod of cache and", "will evict"),
+      ]
       where last.action.text.hasPrefix(done) {
         seen.insert(done)
         #expect(!desk.next.contains(pending), "\(desk.text)")

@@ -66,7 +66,10 @@ import Testing
       ),
       ("The quorum", ["through the leader", "stops at the leader"]),
       ("An election", ["heard from no leader", "votes for itself", "is the leader"]),
-      ("Reaching it from outside", ["cloud controller", "load balancer at", "answers"]),
+      (
+        "Reaching it from outside",
+        ["cloud controller asks the cloud", "load balancer at", "answers"]
+      ),
       ("A pod uses its token", ["in the pod app", "token names", "may not"]),
     ])
   func aClaimIsShown(scene: String, sentences: [String]) throws {

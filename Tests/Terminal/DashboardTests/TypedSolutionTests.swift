@@ -41,6 +41,10 @@ struct TypedSolutionTests {
           desk.settle()
         }
       }
+      for _ in 0..<600 where desk.state.session.isPlayingTask {
+        desk.sleep(microseconds: 2_000_000)
+        desk.frame()
+      }
       let after = try #require(desk.state.session.lesson)
       #expect(after.solved.contains(index), "\(desk.text)")
       let checks = after.checkpoints(on: desk.state.timeline)

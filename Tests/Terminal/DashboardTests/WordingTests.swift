@@ -128,6 +128,7 @@ struct WordingTests {
           .restarts(.exited(code: 1)),
           .restarts(.killed(kills[0])), .restarts(.stopped), .delaysRestart,
           .failsToPull(image: "nginx:1.999"),
+          .warns(reason: "FailedMount", message: "configmap \"settings\" not found"),
           .failsToStart(status: "CreateContainerConfigError"),
           .rejectsPod(message: "the node has too little CPU"), .stopsDeletedPod, .removesPod,
         ] + kills.map { .stopsContainer("nginx", $0) })
@@ -143,7 +144,7 @@ struct WordingTests {
         by: Actor(.etcd),
         [
           .asksForPreVotes(hearsNoLeader: true), .campaigns(term: 3), .leads(term: 3), .stepsDown,
-          .dropsUncommittedEntries,
+          .dropsUncommittedEntries, .rejoins(leader: "master-2"),
         ])
       + steps(
         by: .callers, about: Step.Target(web),
@@ -192,7 +193,7 @@ struct WordingTests {
     let volume = ObjectReference(.persistentVolume, ObjectKey(name: "disk-1"))
     let controllers: [Obstacle.Controller] = [
       .switchedOff("replicaset-controller"), .playedByUser(.replicaSetController),
-      .outside("kube-controller-manager"), .generationNotObserved(2), .paused(web),
+      .outside("kube-controller-manager"), .generationNotObserved(2), .aboutToCreate, .paused(web),
       .suspended(ObjectReference(.job, data)),
       .refused(
         controller: "replicaset-controller", web,

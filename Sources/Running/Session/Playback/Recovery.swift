@@ -12,6 +12,9 @@ struct Recovery {
   /// Nil unless the main trouble of one timeline is gone in a later state of it.
   init?(from start: Timeline, to end: Timeline) {
     guard let trouble = Self.health(of: start).main, !Self.has(trouble, end) else { return nil }
+    // A drain only seems to end, because the copy lacks the user's retries. A link that flaps fails again.
+    if case .drainBlocked = trouble { return nil }
+    guard !start.world.observe().faults.contains(where: \.isIntermittent) else { return nil }
     self.trouble = trouble
     self.start = start
   }
@@ -56,4 +59,8 @@ struct Recovery {
     health.update(timeline.world, timeline.world.observe())
     return health
   }
+}
+
+extension Fault {
+  fileprivate var isIntermittent: Bool { if case .flap = effect { true } else { false } }
 }

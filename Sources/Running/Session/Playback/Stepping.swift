@@ -36,7 +36,8 @@ extension ClusterSession {
 
   mutating func goOn(to goal: Story.Entry, since start: Tick, _ hasTime: () -> Bool) {
     let overshoot: TimeSpan = timeline.world.isPlanted(.stepOvershot) ? .milliseconds(30) : .zero
-    let lead: TimeSpan = timeline.world.isPlanted(.stepToldEarly) ? .milliseconds(30) : .zero
+    let isToldEarly = timeline.world.isPlanted(.stepToldEarly) && goal.step.kind.isCreation
+    let lead: TimeSpan = isToldEarly ? .milliseconds(30) : .zero
     while !hasReached(goal, early: lead) {
       guard timeline.now < goal.step.at + Self.mostDelay else { return seek = nil }
       let isBeforeGoal = timeline.now < goal.step.at

@@ -13,7 +13,7 @@ struct ObjectTroubles {
   var outstanding: [Trouble] {
     let found = nodes + deployments + dns + otherWorkloads + pods
     guard found.isEmpty else { return found }
-    let early = shortReplicaSets
+    let early = shortOwners
     return early.isEmpty ? world.unmetGoals().map(Trouble.other) : early
   }
 
@@ -73,11 +73,17 @@ struct ObjectTroubles {
     return isStalled ? .stalled : .rollingOut
   }
 
-  /// A ReplicaSet knows that it lacks a ready pod a moment before its Deployment does.
-  private var shortReplicaSets: [Trouble] {
-    world.userObjects(.replicaSet).compactMap(\.replicaSet)
-      .filter { $0.status.readyReplicas < $0.spec.replicas ?? 1 }
-      .map { .workload(world.workload(of: $0.boxed), .other("short of ready pods")) }
+  /// A pod, and then its ReplicaSet, know that it is not ready a moment before its Deployment does.
+  private var shortOwners: [Trouble] {
+    let replicaSets = world.userObjects(.replicaSet).compactMap(\.replicaSet)
+      .filter { $0.status.readyReplicas < $0.spec.replicas ?? 1 }.map(\.boxed)
+    let pods = observation.pods.userPods.lazy
+      .filter { $0.phase == "Running" && !$0.isReady && !$0.isTerminating }
+      .compactMap { world.object(.pod, $0.key) }.filter {
+        $0.metadata.controller?.kind == "ReplicaSet"
+      }
+    return (replicaSets + pods.prefix(1)).map(world.workload(of:)).unique
+      .map { .workload($0, .other("short of ready pods")) }
   }
 
   private var otherWorkloads: [Trouble] {

@@ -33,7 +33,7 @@ extension Obstacle.Controller: ObstacleWords {
     case .playedByUser(let role): "the \(role.title)'s work waits for you"
     case .outside(let name): "\(name) has yet to act"
     case .generationNotObserved: "its controller has yet to report on the change"
-    case .aboutToCreate: "its controller has yet to create the next"
+    case .aboutToCreate: "its controller has yet to create a pod"
     case .paused: "the rollout is paused"
     case .suspended: "it is suspended"
     case .refused(let controller, _, let error):

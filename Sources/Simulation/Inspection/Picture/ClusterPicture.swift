@@ -40,7 +40,7 @@ package struct ClusterPicture: Sendable {
 
   package struct Workload: Sendable {
     package let reference: ObjectReference
-    package let desired: Int
+    package fileprivate(set) var desired: Int
     /// The ready pods according to etcd, or the completions of a Job.
     package internal(set) var ready: Int
     /// The ready pods whose machines are off.
@@ -116,6 +116,11 @@ package struct ClusterPicture: Sendable {
       let reference = workloads[index].reference
       let job: Job? = world.object(reference.kind, reference.key)?.view()
       workloads[index].ready = job.map(world.completions) ?? 0
+      // A DaemonSet's controller creates its pods before it reports how many it wants.
+      guard reference.kind == .daemonSet, workloads[index].desired == 0 else { continue }
+      workloads[index].desired = world.pods(of: reference).count {
+        $0.metadata.deletionTimestamp == nil
+      }
     }
     for object in pods {
       guard let pod = observation.pods[object.key] else { continue }

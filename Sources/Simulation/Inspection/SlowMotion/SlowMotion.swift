@@ -187,7 +187,9 @@ extension SlowMotion {
     let cause = timeline.world.trace.chain(from: step.record, limit: 4).first {
       $0.revisionWritten != nil && !$0.record.note.isRoutine
     }
-    return cause.flatMap { write(recordedAs: $0, in: timeline) }
+    guard let found = cause.flatMap({ write(recordedAs: $0, in: timeline) }) else { return nil }
+    return SlowMotion(
+      "Its cause, the " + found.title.prefix(1).lowercased() + found.title.dropFirst(), found.hops)
   }
 }
 

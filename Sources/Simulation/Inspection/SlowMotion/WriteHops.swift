@@ -138,7 +138,8 @@ struct WriteHops {
     }
     let words = status.code > 0 ? "\(status.code) \(status.message)" : status.message
     add(
-      .response, words, "\(clientName) gets the error \(words)", "\(clientName) gets an error.",
+      .response, words, "\(clientName) gets the error \(words)",
+      "\(clientName) gets the error \(status.code).",
       fails: true, sends: back)
   }
 

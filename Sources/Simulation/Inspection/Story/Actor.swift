@@ -29,7 +29,8 @@ package struct Actor: Sendable, Hashable {
   /// The controllers that the documentation of Kubernetes does not call by their own names.
   private static let knownAs: [String: String] = [
     "node-lifecycle": "node controller", "horizontal-pod-autoscaler": "autoscaler",
-    "kubelet": "kubelet", "garbage-collector": "garbage collector",
+    "service-lb": "cloud controller", "kubelet": "kubelet",
+    "garbage-collector": "garbage collector",
     "pod-garbage-collector": "pod collector", "csi-provisioner": "CSI provisioner",
     "csi-attacher": "CSI attacher", "replicationcontroller": "replication controller",
   ]
@@ -39,7 +40,7 @@ package struct Actor: Sendable, Hashable {
     "persistentvolume": "PersistentVolume", "pv-protection": "PV protection",
     "pvc-protection": "PVC protection", "resourcequota": "ResourceQuota",
     "serviceaccount": "ServiceAccount", "serviceaccount-token": "token", "node-ipam": "node IPAM",
-    "clusterrole-aggregation": "ClusterRole aggregation", "service-lb": "service",
+    "clusterrole-aggregation": "ClusterRole aggregation",
     "endpointslice-mirroring": "EndpointSlice mirroring",
   ]
   private static let longestOutsideName: Int = 32

@@ -45,8 +45,8 @@ struct RecordReading {
   let user: Actor
   /// Why the record's container last ended, if it has run before.
   let lastEnd: Step.RestartReason?
-  /// When etcd last elected a leader, if that has been read.
-  let electedAt: Tick?
+  /// When etcd last elected a leader, and whom, if that has been read.
+  let election: (at: Tick, leader: String)?
 
   /// How many inputs are searched for the command behind a request.
   static let recentInputs: Int = 200
@@ -244,6 +244,10 @@ struct RecordReading {
       return Draft(.killsProcess(Step.ProcessName(name: name, host: host)))
     case .killed: return other(Phrase("be", "killed"))
     case .exited(let code, let error):
+      // Losing the Lease is a step of its own, and the cloud controllers' leadership is none.
+      guard !Complaint.isLostLease(error), process?.role != .cloudControllerManager else {
+        return nil
+      }
       let reason = Complaint.reason(forExit: error)
       return other(
         Phrase("exit", "with code \(code)", because: reason, detail: error), isTrouble: true)
@@ -256,16 +260,16 @@ struct RecordReading {
 
   private func draft(of event: Note.MemberEvent, on member: String) -> Draft? {
     switch event {
+    // The only member has nobody to ask.
+    case .preVote where world.etcdVoters == 1, .campaign where world.etcdVoters == 1: return nil
     case .preVote(_, .timeout): return Draft(.asksForPreVotes(hearsNoLeader: true))
     case .preVote: return Draft(.asksForPreVotes(hearsNoLeader: false))
     case .campaign(let term, _): return Draft(.campaigns(term: term))
     case .becameLeader(let term):
       return Draft(.leads(term: term), claims: [.leads(.etcd, on: member)])
     case .lostQuorum: return Draft(.stepsDown, claims: [.not(.leads(.etcd, on: member))])
-    case .follows(let leader, _):
-      // After an election, everybody who can hear the new leader follows it at once.
-      let isLate = electedAt.map { entry.at - $0 > .seconds(1) } ?? true
-      return isLate && leader != member ? Draft(.rejoins(leader: leader)) : nil
+    case .follows(let leader, _) where leader != member: return rejoining(leader)
+    case .sawHigherTerm(_, let peer) where peer == election?.leader: return rejoining(peer)
     case .entriesReplaced: return Draft(.dropsUncommittedEntries)
     case .memberAdded, .memberPromoted, .memberRemoved:
       // A member that starts goes through its log again.
@@ -283,6 +287,12 @@ struct RecordReading {
       return other(Phrase(summary: note.summary))
     default: return nil
     }
+  }
+
+  /// After an election, everybody who can hear the new leader follows it at once. That is no step.
+  private func rejoining(_ leader: String) -> Draft? {
+    let isLate = election.map { entry.at - $0.at > .seconds(1) } ?? true
+    return isLate ? Draft(.rejoins(leader: leader)) : nil
   }
 
   /// A step that is like no other but its own repeats.

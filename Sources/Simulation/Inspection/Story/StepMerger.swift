@@ -168,11 +168,15 @@ struct StepMerger: Sendable {
   }
 
   /// If a group that ends later has led to this one, its earlier members become a group of their own.
+  /// So do pods that have been created or placed beside it, since the picture shows them already.
   private mutating func splitCause(of front: Group) -> Bool {
     let end = front.last.order
     let index = open.indices.dropFirst().first { index in
-      open[index].first.order < end
-        && front.members.contains { $0.upstream.contains(open[index].number) }
+      let group = open[index]
+      let isCause = front.members.contains { $0.upstream.contains(group.number) }
+      let isBeside =
+        group.first.step.kind.addsToPicture && !group.first.upstream.contains(front.number)
+      return group.first.order < end && (isCause || isBeside && !front.isRepeat)
     }
     guard let index else { return false }
     var head = open[index]
@@ -185,6 +189,13 @@ struct StepMerger: Sendable {
 }
 
 extension Step.Kind {
+  fileprivate var addsToPicture: Bool {
+    switch self {
+    case .createsPod, .picksNode: true
+    default: false
+    }
+  }
+
   fileprivate var isProgress: Bool {
     switch self {
     case .reportsReady, .reportsCompleted: true

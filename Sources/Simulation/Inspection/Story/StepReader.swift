@@ -33,7 +33,7 @@ struct StepReader: Sendable {
   private var lastEnds: [ObjectKey: [String: Step.RestartReason]] = [:]
   /// The `id` of each recent step, by the records that it was made of.
   private var stepsByRecord: [TraceID: TraceID] = [:]
-  private var electedAt: Tick?
+  private var election: (at: Tick, leader: String)?
   private var watchesRequests: Bool = false
   /// The entrance at which the users' requests failed at the last look.
   private var failingEntrance: ObjectReference?
@@ -99,8 +99,8 @@ struct StepReader: Sendable {
     let isSetup = setupEnd.map { entry.at < $0 } ?? false
     let reading = RecordReading(
       entry: entry, world: world, inputs: inputs, user: isSetup ? .setup : .user,
-      lastEnd: followContainer(in: note), electedAt: electedAt)
-    if case .member(_, .becameLeader) = note.reason { electedAt = entry.at }
+      lastEnd: followContainer(in: note), election: election)
+    if case .member(let name, .becameLeader) = note.reason { election = (entry.at, name) }
     guard let (read, precedesWrite) = reading.step() else { return nil }
     var step = read
     step.cause = stepBehind(entry, in: world)

@@ -33,8 +33,9 @@ extension Step.Kind {
         "create", "\(names.isPlural ? "ReplicaSets" : "a ReplicaSet") for \(names.workloads)",
         because: "the pod template is new")
     case .scalesReplicaSet(let scaling):
+      let start = names.areMore ? "further," : "from \(scaling.from)"
       return Phrase(
-        "scale", "\(scaling.setName) of \(names.workloads) from \(scaling.from) to \(scaling.to)",
+        "scale", "\(scaling.setName) of \(names.workloads) \(start) to \(scaling.to)",
         because: scaling.reason)
     case .createsPod(let missing): return Phrase("create", objects, because: missing?.reason)
     case .deletesPod(let tally):
@@ -193,7 +194,7 @@ extension Step.Scaling {
 
   fileprivate var reason: String? {
     switch rule {
-    case .maxSurge(let limit, _): "\(counted(limit, "pod")) may exist"
+    case .maxSurge(let limit, _): "maxSurge allows \(counted(limit, "pod")) in all"
     case .minAvailable(let minimum, _): "\(minimum) must stay available"
     case .unavailable: "its pods are not available"
     case .recreate: "the strategy is Recreate"
@@ -215,8 +216,8 @@ extension Step.MissingPod {
     switch self {
     case .replica(let tally): tally.reason
     case .completion: "a completion is missing"
-    case .ordinal: "that ordinal has no pod"
-    case .daemon: "a node has none"
+    case .ordinal: "it is the next one that is missing"
+    case .daemon: "each node needs one"
     }
   }
 }

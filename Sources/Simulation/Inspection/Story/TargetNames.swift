@@ -19,12 +19,14 @@ struct TargetNames {
   /// `web`, `web and cache`, `3 workloads`.
   let workloads: String
   let isPlural: Bool
+  /// Whether others have come before them.
+  let areMore: Bool
 
   static let anonymous: TargetNames = TargetNames([], count: 0, naming: .exact)
 
-  /// - Parameter areMore: whether others have come before them.
   init(_ targets: [Step.Target], count: Int, naming: Naming, areMore: Bool = false) {
     isPlural = count > 1
+    self.areMore = areMore
     let owners = targets.map(\.owner).unique
     workloads = owners.count > 2 ? "\(owners.count) workloads" : owners.joined(separator: " and ")
     guard let first = targets.first else {

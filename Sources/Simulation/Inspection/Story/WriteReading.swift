@@ -163,7 +163,7 @@ extension RecordReading {
       claims: [.not(.endpoint(service, pod: pod.name))], by: "endpointslice")
   }
 
-  /// A warning that no other step tells.
+  /// A warning, or a call to the cloud, that no other step tells.
   private func draft(of event: KubeAPI.Event) -> Draft? {
     let toldOtherwise = [
       "FailedScheduling", "BackOff", "Failed", "FailedCreate", "NodeNotReady",
@@ -172,6 +172,12 @@ extension RecordReading {
     let longestMessage = 110
     let involved = event.involvedObject
     let key = ObjectKey(namespace: involved.namespace, name: involved.name)
+    if event.reason == "EnsuringLoadBalancer" {
+      let phrase = Phrase("ask", "the cloud for a load balancer for \(key.name)")
+      return Draft(
+        .other(phrase, topic: phrase.object, isTrouble: false),
+        about: [Step.Target(ObjectReference(.service, key))], by: "service-lb-controller")
+    }
     guard event.type == "Warning", !toldOtherwise.contains(event.reason), !key.isSystemComponent,
       involved.kind != "Node"
     else { return nil }

@@ -85,11 +85,13 @@ package enum Complaint: Equatable {
     error.split(separator: " is forbidden: ").last.map(String.init) ?? error
   }
 
+  static func isLostLease(_ error: String) -> Bool { error.contains("leaderelection lost") }
+
   /// Why a process has ended, as a short clause; nil if only its own message can say.
   static func reason(forExit error: String) -> String? {
     let meanings: KeyValuePairs<String, String> = [
       "PostStartHook": "it cannot reach etcd", "context deadline exceeded": "it cannot reach etcd",
-      "leaderelection lost": "it has lost its Lease", "no space left": "its disk is full",
+      "no space left": "its disk is full",
       "WAL": "it cannot use its log", "unknown flag": "it has an unknown flag",
       "no such file": "a file is missing", "permanently removed": "it is no longer a member",
     ]

@@ -117,10 +117,10 @@ scenes:
       reads, POST creates, and DELETE removes.
     predict:
       question: We ask for a pod named My_Pod, which is no valid name. Who refuses?
-      options: [kubectl, The API server, The kubelet]
-      answer: b
+      options: [The API server, kubectl, The kubelet]
+      answer: a
       feedback:
-        a: kubectl only sends the call. Any other program could send it too.
+        b: kubectl only sends the call. Any other program could send it too.
         c: A kubelet hears only of what the API server has accepted.
     run:
       - {kubectl: run My_Pod --image=nginx, exitCode: 1, output: is invalid}
@@ -137,7 +137,7 @@ scenes:
       program, it loses its memory when it crashes. Will it still know about web afterwards?
     task: Crash it with `:kill process/master-1/kube-apiserver`.
     hints:
-      - Type the command, or click it, and press Enter.
+      - Type the command, or click it. If an earlier try is in the way, Ctrl-R starts again.
     solution:
       - kill: process/master-1/kube-apiserver
     run:
@@ -217,7 +217,7 @@ scenes:
       answer: c
       feedback:
         a: Only a kubelet has containers started.
-        b: Look at the lines. The scheduler has only one, to the API server.
+        b: The scheduler talks only to the API server.
     run:
       - handBack: scheduler
       - {check: cache runs, that: {pods: {name: cache, node: worker-1, ready: 1}}, within: 1m}
@@ -238,7 +238,7 @@ scenes:
       one's lower edge says why. The pod waits until something changes.
     task: Give a worker that label, with `:kubectl label node worker-2 gpu=yes`.
     hints:
-      - Type the command, or click it, and press Enter.
+      - Type the command, or click it. If an earlier try is in the way, Ctrl-R starts again.
     solution:
       - kubectl: label node worker-2 gpu=yes
     run:
@@ -276,7 +276,7 @@ scenes:
       number of like pods, or [[replicas]]. Such a wish is a [[Deployment]].
     task: Type `:kubectl create deployment web --image=nginx --replicas=4`.
     hints:
-      - &type Type the command, or click it, and press Enter.
+      - &type Type the command, or click it. If an earlier try is in the way, Ctrl-R starts again.
     solution:
       - kubectl: create deployment web --image=nginx --replicas=4
     run:
@@ -432,8 +432,7 @@ scenes:
     solution:
       - fail: node/master-2
     run:
-      - {check: Two API servers are left, that: {value: {apiServers: ready}, is: 2}, within: 20s}
-      - wait: 30s
+      - {check: master-2 is silent, that: {node: master-2, condition: Ready, status: Unknown}, within: 90s}
       - {kubectl: get deployment web, show: true}
     explain: >
       kubectl still works, through another API server. But the copies must never disagree. etcd
@@ -446,7 +445,7 @@ scenes:
     setup:
       - let: {leader: {leader: etcd}}
     say: >
-      In Raft, one member is the [[leader]], now $(leader). Every write goes to it first. It
+      In Raft, one member is the [[leader]], now $(leader). Every write goes through it. It
       sends the write to the others, its [[followers]], and counts who has it.
     task: Write something, with `:kubectl scale deployment web --replicas=4`.
     hints: [*type]
@@ -509,7 +508,7 @@ scenes:
   - title: One scheduler at a time
     stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager,
       leaders, selection, master-agents, kubelet, runtime, kube-proxy]
-    focus: [node/$(old), kubelet]
+    focus: [node/$(old)]
     setup:
       - heal: node/$(leader)
       - {until: {etcd: {healthy: 3}}, within: 2m}
@@ -519,7 +518,7 @@ scenes:
       Three masters give [[high availability]]. Like all nodes, they run a kubelet, a runtime and a
       proxy. But three schedulers would get in each other's way. So only one leads, and its box is
       filled. It holds a [[Lease]], a lock that expires.
-    task: All masters run again. The scheduler on $(old) leads. Press f to cut its power.
+    task: All masters run again. $(old) has the leading scheduler. Press f to cut the machine's power.
     hints:
       - Select $(old) with the arrow keys, and press f.
     solution:
@@ -532,7 +531,7 @@ scenes:
 
   - title: External etcd
     cluster: {masters: 3, workers: 2, etcd: external}
-    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, leaders, raft]
+    stage: [masters, kubectl, api-server, etcd, scheduler, controller-manager, leaders, raft]
     focus: [etcd-1, etcd-2, etcd-3, worker-1 labeled]
     say: >
       So far etcd was [[stacked]]: a master took its member with it. In this cluster it is external.
@@ -642,7 +641,7 @@ scenes:
       - let: {red: {etcd: revision}}
     say: >
       Each write gets a number, its [[revision]], and old values stay until [[compaction]] discards
-      them. Your key /color was green, and we have made it red.
+      them to free the disk. Your key /color was green, and we have made it red.
     task: Change it again, with `:etcdctl put /color blue`.
     hints: [*type]
     solution:
@@ -652,8 +651,8 @@ scenes:
       - {check: /color has a new revision, that: {value: {etcd: revision}, above: $(red)}}
       - etcdctl: compact $(red)
     explain: >
-      blue is a new revision. We then compacted up to red, so green is gone for good. Revisions let
-      a watcher catch up on what it has missed, but they are no backup.
+      blue is a new revision. We then compacted up to red, so green is gone for good. A kubelet that
+      was cut off asks for all since the last revision that it saw. But revisions are no backup.
 
   - title: Somebody deletes the wrong thing
     cluster: *oneMaster
@@ -664,8 +663,8 @@ scenes:
       - *three
       - *threeAreReady
     say: >
-      More members do not help against a mistake: they all copy it. So we save a [[snapshot]] with
-      etcdctl. Then we delete web, create a Deployment named new, and restore the snapshot.
+      More members do not help against a mistake: they all copy it. So we save a [[snapshot]], a file
+      with all of etcd. Then we delete web, create a Deployment named new, and restore the snapshot.
     predict:
       question: Which Deployments exist afterwards?
       options: [Both, Only new, Only web]

@@ -118,6 +118,7 @@ extension AppState {
         let meant = session.correction(of: line, among: CommandWord.names)
       else { return send(.run(line)) }
       ask(.command, text: meant)
+      modes.prompt.isSelected = true
       return say(
         "\(words[0]): no such command. Did you mean this? Enter runs it, and Esc cancels", .error)
     }

@@ -167,11 +167,16 @@ struct LessonBanner {
     return player.figures.cited(in: text).compactMap { player.figures.reading(of: $0.name) }
   }
 
+  private var holdsNow: Bool {
+    player.solved.contains(player.index)
+      && !player.checkpoints(on: state.timeline).contains { $0?.holds == false }
+  }
+
   private var status: String {
+    if player.isSolving, player.failedRun != nil, !holdsNow { return "Not solved yet" }
     if player.isSolving, player.solved.contains(player.index), !state.session.isShowingEffects {
-      return player.hasActed(on: state.timeline) ? "Solved" : "Solved earlier"
+      return player.hasActed(on: state.timeline) && holdsNow ? "Solved" : "Solved earlier"
     }
-    if player.isSolving, player.failedRun != nil { return "Not solved yet" }
     if player.phase == .intro, let change = player.continuity.notice { return change }
     if state.sceneStage != nil || !player.scene.part.isEmpty {
       return state.screenSize.width < 70 ? "" : player.scene.part
@@ -224,7 +229,7 @@ extension LessonPlayer.Continuity {
     switch self {
     case .goesOn: nil
     case .isNew: "This is a new cluster"
-    case .followsModel: "Starts again from the model solution"
+    case .followsModel: "Goes on from the lesson's solution"
     }
   }
 }

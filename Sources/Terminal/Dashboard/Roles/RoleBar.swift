@@ -28,7 +28,9 @@ struct RoleBar {
     // A stage does not name a component that it has yet to introduce.
     let isNamed = state.sceneStage == nil
     let forms = (isNamed ? ["are the \(role.title). \(duty.situation)"] : []) + [duty.situation]
-    let heading = forms.fitting(lines.width)
+    let isMistaken = state.modes.role.lastMove(in: state)?.verdict.isRight == false
+    let offer = (isNamed ? "can" : "You can") + " take that move back with Backspace."
+    let heading = isMistaken && duty.isIdle ? offer : forms.fitting(lines.width)
     put(heading, theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
     let choices = render(state.modes.role.score, into: &frame, in: lines.row(1), theme)
     renderChoices(
@@ -137,7 +139,11 @@ struct RoleBar {
   ) {
     let word = isRight.map { $0 ? "Right. " : "Wrong. " } ?? ""
     frame.buffer.spans([Span(word, theme[isRight == true ? .ok : .error].adding(.bold))], in: row)
-    put(reason, theme[.text], into: &frame, in: row.cut(left: word.count).rest, theme)
+    let rest = row.cut(left: word.count).rest
+    // Only a wrong move needs its reason, even if that is cut short.
+    let bare = reason.firstRange(of: ": ").map { String(reason[..<$0.lowerBound]) + "." }
+    let forms = [reason, isRight == true ? bare : nil].compactMap(\.self)
+    put(forms.fitting(rest.width), theme[.text], into: &frame, in: rest, theme)
   }
 
   private func put(

@@ -92,7 +92,10 @@ extension Canvas {
     _ route: [Point], of circuit: Circuit, at progress: Int, arrow style: Style, trail: Int = .max
   ) {
     let cross = glyphs.cross.unicodeScalars.first?.value
-    let free = route.filter { circuit.isFree($0) && frame.buffer[$0.x, $0.y].scalar != cross }
+    let free = route.filter { point in
+      let cell = circuit.isFree(point) ? frame.buffer[point.x, point.y] : nil
+      return cell.map { $0.scalar != cross && !$0.character.contains(where: \.isLetter) } ?? false
+    }
     guard free.count > 1 else { return }
     let head = min(progress * (free.count - 1) / 1000, free.count - 2)
     let hubRow = circuit.placed?[.hub]?.y
