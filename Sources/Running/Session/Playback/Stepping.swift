@@ -35,7 +35,7 @@ extension ClusterSession {
   }
 
   mutating func goOn(to goal: Story.Entry, since start: Tick, _ hasTime: () -> Bool) {
-    let overshoot: TimeSpan = timeline.world.isPlanted(.stepOvershot) ? .milliseconds(30) : .zero
+    let overshoot: TimeSpan = timeline.world.isPlanted(.stepOvershot) ? .seconds(5) : .zero
     let isToldEarly = timeline.world.isPlanted(.stepToldEarly) && goal.step.kind.isCreation
     let lead: TimeSpan = isToldEarly ? .milliseconds(30) : .zero
     while !hasReached(goal, early: lead) {

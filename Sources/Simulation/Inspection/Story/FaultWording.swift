@@ -27,7 +27,7 @@ extension Fault {
   private var outcome: String {
     let rest = text.trimmingPrefix(target.noun)
     guard rest.count < text.count else { return text }
-    return rest.hasPrefix(": ") ? String(rest.dropFirst(2)) : "it" + rest
+    return rest.first == ":" ? String(rest.dropFirst(2)) : "it" + rest
   }
 
   /// The words for ending it.

@@ -23,11 +23,14 @@ extension Step {
   /// Who does what and why, from the longest form to the shortest.
   package var captions: [Statement] {
     let phrase = phrase(.byWorkload)
-    let because = isAttempt ? nil : phrase.reason.map { ": " + $0 }
-    let endings = because.map { [$0, ""] } ?? [""]
-    let forms = endings.flatMap { ending in
-      subjectForms.map { "\($0) \(predicate(phrase, grammar))\(ending)" }
-    }
+    guard !isAttempt, let reason = phrase.reason else { return captionsWithoutReason }
+    let whole = subjectForms.map { "\($0) \(predicate(phrase, grammar)): \(reason)" }
+    return whole.map { Statement($0.withFullStop, claims) } + captionsWithoutReason
+  }
+
+  package var captionsWithoutReason: [Statement] {
+    let words = predicate(phrase(.byWorkload), grammar)
+    let forms = subjectForms.map { "\($0) \(words)" }
     let brief =
       "\(subjectForms[subjectForms.count - 1]) \(predicate(self.phrase(.byKind), grammar))"
     let isShorter = brief.count < forms[forms.count - 1].count

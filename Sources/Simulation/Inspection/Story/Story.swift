@@ -62,7 +62,8 @@ package struct Story: Sendable {
   }
 
   /// A story that has the timeline's recent past yet to read.
-  package init(before timeline: Timeline) {
+  @inline(never)  // Swift 6.3's optimiser crashes where it is inlined.
+  package init(before timeline: borrowing Timeline) {
     let total = timeline.world.trace.total
     self.init(after: TraceID(total - min(total, Self.memory)))
   }

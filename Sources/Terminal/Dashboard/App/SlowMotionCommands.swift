@@ -1,3 +1,5 @@
+import Basics
+import Branching
 import Engine
 import Inspection
 import KubeAPI
@@ -18,6 +20,17 @@ extension AppState {
 
   var isPlayingSlowMotion: Bool {
     screen == .slowMotion && self[SlowMotionScreen.self].playback != .stopped
+  }
+
+  private var moment: SlowMotionScreen.Moment {
+    SlowMotionScreen.Moment(events: timeline.world.events, inputs: timeline.seen)
+  }
+
+  /// Whether the clock stands at the end of a step.
+  var isAtStep: Bool {
+    let age = shownStep.map { timeline.now - $0.at } ?? .hours(1)
+    let isFresh = showsPicture && age < .seconds(1)
+    return !isRunning && (guidedPace?.lit != nil || isFresh)
   }
 
   /// The step that LAST tells.
@@ -65,8 +78,13 @@ extension AppState {
     notice = nil
     if isRunning { send(.pause) }
     let isTable = self[OverviewScreen.self].layout == .tables
+    var snapshot = Snapshot(motion.hops[0].cluster)
+    let stills = motion.hops.map { hop in
+      snapshot.refresh(Timeline(hop.cluster.world))
+      return SlowMotionScreen.Still(hop: hop, cluster: hop.cluster, snapshot: snapshot)
+    }
     self[SlowMotionScreen.self] = SlowMotionScreen(
-      motion, from: homeScreen, in: timeline, isTable: isTable)
+      motion, stills: stills, from: homeScreen, at: moment, isTable: isTable)
     cursors[.hops] = PaneCursor()
     show(.slowMotion)
     readRows()
@@ -76,7 +94,7 @@ extension AppState {
   /// Call it once a frame.
   mutating func playSlowMotion() {
     guard screen == .slowMotion else { return }
-    guard !self[SlowMotionScreen.self].isOutdated(by: timeline) else { return show(homeScreen) }
+    guard self[SlowMotionScreen.self].moment == moment else { return show(homeScreen) }
     let now = realNow
     let shown = cursor(.hops).index
     if let index = self[SlowMotionScreen.self].play(at: now, from: shown) {

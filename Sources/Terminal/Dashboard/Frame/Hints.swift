@@ -30,7 +30,7 @@ extension AppState {
         guard ["prompt", "help", "quit"].contains(entry.id) else { continue }
         priority = 4
       case "open-step":
-        guard guidedPace?.lit != nil && !isRunning || selectedService != nil else { continue }
+        guard isAtStep || selectedService != nil else { continue }
         (title, priority) = (isNarrow ? "Slow-mo" : "Slow motion", 9)
       case "role" where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
       case "role" where isRoleSelected: (title, priority) = ("Take over", 9)

@@ -159,7 +159,8 @@ struct StoryLines {
     guard !others.isEmpty else { return own }
     // Without their reasons, two steps of one instant fit into two rows.
     let bare = ([step] + others).map { step in
-      forms(step).first { !$0.text.contains(": ") } ?? step.caption
+      let plain = step.captionsWithoutReason
+      return forms(step).first(where: plain.contains) ?? step.caption
     }
     return [bare.dropFirst().reduce(bare[0]) { $0.followed(by: $1) }] + own
   }

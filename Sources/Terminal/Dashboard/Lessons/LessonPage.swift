@@ -136,7 +136,7 @@ package struct LessonPage {
     let explanation = after?.figures.fill(scene.explanation) ?? ""
     return .fields([
       "title": JSONValue.string(scene.title),
-      "narration": paragraphs(fill(scene.narration).replacing("Press PgDn", with: "Press Next")),
+      "narration": paragraphs(fill(scene.narration).replacing("PgDn", with: "Next")),
       "notice": JSONValue.string(
         player.index > 0 && scene.cluster != nil ? "This is a new cluster." : ""),
       "question": JSONValue.string(fill(scene.prediction?.question ?? "")),

@@ -4,7 +4,7 @@ file orrery/config.yaml
 overview: picture
 end
 see GUIDED
-see created deployment web
+see The Deployment controller creates
 press j
 see want 6, ready 6
 press f

@@ -1,13 +1,13 @@
-# On a screen too short for NOW, the header names the pod that keeps the cluster from converging.
+# On a screen too short for NOW, the header names the workloads that keep the cluster from converging.
 size 200 20
 run --paused
 see PAUSE
 press j f N
 see not converged: worker-2 NotReady
 press N
-see is no longer ready
+see out of their Services
 press N
-see not converged | is not ready
-# With room for NOW, that line names it.
+see not converged: cache 1/2 available
+# With room for NOW, that line names the cause.
 resize 200 60
-see NOW | worker-2 is off | is not ready
+see NOW | 1 of 2 pods ready | worker-2 is off

@@ -25,4 +25,4 @@ type request web
 press enter
 see the address of the Service
 press right right
-see passed no master
+see answers. The request has passed

@@ -1,6 +1,4 @@
 import Basics
-import Branching
-import Engine
 import Inspection
 import KubeAPI
 import Session
@@ -25,6 +23,12 @@ struct SlowMotionScreen: Screen {
     @Shared var snapshot: Snapshot
   }
 
+  /// How far a timeline has got.
+  struct Moment: Sendable, Equatable {
+    var events: UInt64 = 0
+    var inputs: Int = 0
+  }
+
   enum Playback: Sendable, Equatable {
     case stopped
     /// It begins with the next frame.
@@ -41,8 +45,8 @@ struct SlowMotionScreen: Screen {
   private(set) var service: ObjectReference?
   /// The view to go back to.
   private(set) var origin: ScreenID = .overview
-  /// How far the timeline was. Once that changes, this is no longer what the user is looking at.
-  private var moment: (events: UInt64, inputs: Int) = (0, 0)
+  /// Once the timeline has moved on, this is no longer what the user is looking at.
+  private(set) var moment: Moment = Moment()
   var playback: Playback = .stopped
   private(set) var isTable: Bool = false
   /// Whether the hops inside etcd are drawn on the members and their logs.
@@ -50,23 +54,17 @@ struct SlowMotionScreen: Screen {
 
   init() {}
 
-  init(_ motion: SlowMotion, from origin: ScreenID, in timeline: Timeline, isTable: Bool) {
+  init(
+    _ motion: SlowMotion, stills: [Still], from origin: ScreenID, at moment: Moment, isTable: Bool
+  ) {
     title = motion.title
     service = motion.service
+    self.stills = stills
     self.origin = origin
+    self.moment = moment
     self.isTable = isTable
-    moment = (timeline.world.events, timeline.seen)
     showsRaft = origin == .etcd
     playback = isTable ? .stopped : .starting
-    var snapshot = Snapshot(motion.hops[0].cluster)
-    stills = motion.hops.map { hop in
-      snapshot.refresh(Timeline(hop.cluster.world))
-      return Still(hop: hop, cluster: hop.cluster, snapshot: snapshot)
-    }
-  }
-
-  func isOutdated(by timeline: Timeline) -> Bool {
-    moment != (timeline.world.events, timeline.seen)
   }
 
   func still(at index: Int) -> Still? {
