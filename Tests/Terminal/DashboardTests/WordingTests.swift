@@ -78,7 +78,7 @@ struct WordingTests {
             error: "pods \"web-1\" is forbidden: exceeded quota: team, requested: pods=1"),
         ])
       + steps(
-        by: Actor(controller: "persistentvolume-binder-controller"), [.bindsVolume(isNew: true)])
+        by: Actor(controller: "persistentvolume-controller"), [.bindsVolume(isNew: true)])
       + steps(by: Actor(controller: "job"), [.createsPod(.completion)])
       + steps(by: Actor(controller: "statefulset"), [.createsPod(.ordinal)])
       + steps(by: Actor(controller: "daemonset"), [.createsPod(.daemon)])

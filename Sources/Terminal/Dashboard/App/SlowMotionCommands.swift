@@ -28,9 +28,10 @@ extension AppState {
 
   /// Whether the clock stands at the end of a step.
   var isAtStep: Bool {
+    guard !isRunning else { return false }
+    guard guidedPace?.lit == nil else { return true }
     let age = shownStep.map { timeline.now - $0.at } ?? .hours(1)
-    let isFresh = showsPicture && age < .seconds(1)
-    return !isRunning && (guidedPace?.lit != nil || isFresh)
+    return showsPicture && age < .seconds(1)
   }
 
   /// The step that LAST tells.

@@ -10,20 +10,33 @@ extension AppState {
   /// The key hints that apply now, with titles adapted to the selection.
   func hints(_ glyphs: Glyphs) -> [HintLine.Hint] { offeredHints(glyphs).hints }
 
+  /// The keys that get a priority only at some moments.
+  private static let occasionalHints: Set<String> = [
+    "open-step", "role", "quiz", "load-up", "load-down", "pod-shell", "tour", "lessons",
+    "slow-motion",
+    "change-before", "back", "help", "why", "prompt", "quit",
+  ]
+
   /// Also returns the numbers of the hints that are the open view's own.
   private func offeredHints(_ glyphs: Glyphs) -> (hints: [HintLine.Hint], own: [Int]) {
     let context = context
     let isNarrow = screenSize.width < 100
     let own = context == .main ? openScreen.hints(ScreenContext(self)) : [:]
     let hidesKeys = isBlind || isOnCall
-    let shellTarget = ShellTarget(self)
     var hints: [HintLine.Hint] = []
     var ownNumbers: [Int] = []
-    for (index, entry) in keys.entries.enumerated() where entry.contexts.contains(context) {
-      guard let key = entry.keys.first, !(hidesKeys && isHidden(entry.intent)) else { continue }
+    for index in keys.entries.indices {
+      // Most keys appear only in the help.
+      let isCandidate =
+        keys.entries[index].priority > 0 || Self.occasionalHints.contains(keys.entries[index].id)
+      let ownHint = own[keys.entries[index].intent].flatMap(\.self)
+      guard isCandidate || ownHint != nil else { continue }
+      let entry = keys.entries[index]
+      guard entry.contexts.contains(context), let key = entry.keys.first,
+        !(hidesKeys && isHidden(entry.intent))
+      else { continue }
       var title = entry.title
       var priority = entry.priority
-      let ownHint = own[entry.intent].flatMap(\.self)
       if ownHint != nil { ownNumbers.append(index) }
       switch entry.id {
       case _ where screen == .slowMotion && context == .main && ownHint == nil:
@@ -50,7 +63,7 @@ extension AppState {
         priority = 8
       case "pod-shell" where isShellOpen: (title, priority) = ("Shell", 9)
       case "pod-shell":
-        guard let shellTarget else { continue }
+        guard let shellTarget = ShellTarget(self) else { continue }
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
       case "tour" where offersTour: (title, priority) = ("Tour", 10)
       case "lessons" where isNew && !offersTour: priority = 9

@@ -20,11 +20,12 @@ struct TimelineStrip {
     let area = rect.cut(left: 1 + Self.labelWidth).rest.cut(right: 1).rest
     let end = max(max(state.timeline.end, state.timeline.now).second, 1)
     let columns = Self.columns(track, end: end, width: area.width)
+    let hosts = state.timeline.world.etcdMemberNames + state.masters
     var row = 0
     let leaders = max(min(rect.height - 2, VitalSigns.components.count), 1)
     for index in 0..<leaders {
       label(["etcd", "controllers", "scheduler"][index], .dim, &canvas, rect.row(row))
-      renderLeaders(index, columns, &canvas, area.row(row))
+      renderLeaders(index, among: hosts, columns, &canvas, area.row(row))
       row += 1
     }
     if rect.height > leaders + 1 {
@@ -45,12 +46,13 @@ struct TimelineStrip {
   }
 
   private struct Part {
-    var moment: TimeTrack.Moment?
+    /// Of each component; nil for a column without a moment.
+    var leaders: [String]?
     var faults = 0
     var canWrite = true
     var writes: Int64 = 0
     /// Whether etcd could not accept writes during this column's period.
-    var isBlocked: Bool { moment != nil && !canWrite }
+    var isBlocked: Bool { leaders != nil && !canWrite }
   }
 
   /// Groups the recorded moments into screen columns, keeping the worst fault count and write
@@ -67,7 +69,7 @@ struct TimelineStrip {
     while first < moments.count {
       let at = column(first)
       let next = (first..<moments.count).partitioningIndex { column($0) > at }
-      var part = Part(moment: moments[next - 1])
+      var part = Part(leaders: moments[next - 1].signs.leaders)
       // Access by index to avoid copying moments; hours of simulation have many thousands.
       for index in first..<next {
         let canWrite = moments[index].signs.canWrite
@@ -86,23 +88,21 @@ struct TimelineStrip {
 
   /// Draws a band for each period of leadership, with the leader's name if it fits.
   private func renderLeaders(
-    _ component: Int, _ columns: [Part], _ canvas: inout Canvas, _ rect: Rect
+    _ component: Int, among hosts: [String], _ columns: [Part], _ canvas: inout Canvas, _ rect: Rect
   ) {
-    let hosts = state.timeline.world.etcdMemberNames + state.masters
     let isAscii = canvas.glyphs.alphabet == .ascii
     // Don't show the time before the first election as leaderless.
-    let first = columns.firstIndex { $0.moment?.signs.leaders[component].isEmpty == false }
+    let first = columns.firstIndex { $0.leaders?[component].isEmpty == false }
     var x = 0
     while x < columns.count {
-      guard let moment = columns[x].moment, let first, x >= first else {
+      guard let leader = columns[x].leaders?[component], let first, x >= first else {
         canvas.frame.buffer.put(
           canvas.glyphs.barEmpty, x: rect.x + x, y: rect.y, style: canvas.theme[.barTrack])
         x += 1
         continue
       }
-      let leader = moment.signs.leaders[component]
       var end = x
-      while end < columns.count, columns[end].moment?.signs.leaders[component] == leader {
+      while end < columns.count, columns[end].leaders?[component] == leader {
         end += 1
       }
       let index = hosts.firstIndex(of: leader) ?? -1

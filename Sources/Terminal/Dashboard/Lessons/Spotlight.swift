@@ -72,6 +72,8 @@ struct Spotlight {
     }.map(\.rect).filter { !$0.isEmpty }
   }
 
+  private static let homePanes: [String: Pane] = ["node": .nodes, "etcd": .etcd]
+
   /// Highlights the focus, keeps its card or row as it is, and dims all else but faults and boxes. Nothing is
   /// dimmed while the cluster runs or the learner works, because then anything may matter.
   ///
@@ -86,7 +88,7 @@ struct Spotlight {
       marks += tiles(of: target, in: geometry).map { $0.lowered(by: top) }
       let found: [Rect] = geometry.evidence.flatMap { target.matches(in: frame.buffer, within: $0) }
       // `node/master-1` and `etcd/master-1` have one name, but different panes.
-      let pane: Pane? = target.kind == "node" ? .nodes : target.kind == "etcd" ? .etcd : nil
+      let pane = Self.homePanes.first { $0.key == target.kind }?.value
       let home: Rect = pane.flatMap { geometry.panes[$0]?.lowered(by: top) } ?? .zero
       let near: [Rect] = found.filter { !$0.intersection(home).isEmpty }
       marks += near.isEmpty ? found : near

@@ -17,7 +17,8 @@ struct ShellView {
       return view.height < 36 ? view.height : view.height - (state.isOnCall ? 10 : view.height / 3)
     }
     let rows = min(screenHeight * 2 / 5, view.height - 7)
-    return rows >= 4 ? rows : state.modes.shell.isFocused || !state.isShellOpen ? view.height : 0
+    guard rows < 4 else { return rows }
+    return state.modes.shell.isFocused || !state.isShellOpen ? view.height : 0
   }
 
   private func label(_ intent: Intent, _ glyphs: Glyphs) -> String {

@@ -33,7 +33,7 @@ struct ActionRows {
     }
     var visible = rows.indices.dropFirst(fitted.offset).prefix(list.height)
     if !canvas.isFocused(.actions) { visible = recent(among: visible, canvas.context) }
-    let columns = columns(for: rows[visible], width: list.width)
+    let columns = columns(for: visible, width: list.width)
     let room = max(list.width - columns.action - 1, 1)
     let hasReasonRows =
       list.height >= Self.heightForReasonRows && list.width < Self.widthForReasonsInLine
@@ -72,7 +72,7 @@ struct ActionRows {
   /// While a step is told, what came before the user's last action would only crowd it.
   private func recent(among visible: Range<Int>, _ context: ScreenContext) -> Range<Int> {
     guard context.step != nil, context.parts.stage == nil else { return visible }
-    let start = rows.lastIndex { $0.step.actor == .user } ?? 0
+    let start = visible.last { rows[$0].step.actor == .user } ?? 0
     return visible.clamped(to: start..<rows.count).suffix(Self.mostWhileTelling)
   }
 
@@ -91,16 +91,18 @@ struct ActionRows {
   }
 
   private static func lines(of text: String, columns: Int) -> [String] {
-    guard TextWidth.of(text) > columns, let first = TextWidth.wrapped(text, columns: columns).first
-    else { return [text] }
-    return [first, String(text.dropFirst(first.count).drop { $0 == " " })]
+    guard TextWidth.of(text) > columns else { return [text] }
+    let room = TextWidth.prefix(text, columns: columns + 1).text
+    let first = room.utf8.lastIndex(of: UInt8(ascii: " ")).map { room[..<$0] } ?? room.dropLast()
+    return [String(first), String(text[first.endIndex...].drop { $0 == " " })]
   }
 
-  private func columns(for shown: ArraySlice<ActionLog.Row>, width: Int) -> Columns {
-    let isBrief = rows.last.map { $0.step.at < .zero + .minutes(60) } != false
-    let isEarly = rows.last.map { $0.step.at < .zero + .minutes(10) } != false
+  private func columns(for shown: Range<Int>, width: Int) -> Columns {
+    let newest = rows.indices.last.map { rows[$0].step.at } ?? .zero
+    let isBrief = newest < .zero + .minutes(60)
+    let isEarly = newest < .zero + .minutes(10)
     let actor = isEarly ? 6 : isBrief ? 7 : 9
-    let longestName = shown.map(\.step.actor.name.count).max() ?? 0
+    let longestName = shown.map { rows[$0].step.actor.name.count }.max() ?? 0
     let isWide = width >= Self.widthForReasonsInLine
     let longestProgram = "kube-controller-manager".count
     let mostColumns = width >= 2 * longestProgram ? max(width / 4, longestProgram) : width / 4

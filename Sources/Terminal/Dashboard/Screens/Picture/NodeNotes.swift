@@ -82,9 +82,10 @@ struct NodeNotes {
 
   // MARK: What the cluster makes of it
 
-  /// While etcd elects a leader, what becomes of a master's Node is not the story.
+  /// While the lead changes hands, what becomes of a master's Node is not the story.
   private var isUpstaged: Bool {
-    !node.isWorker && (context.step?.isElection == true || context.hop != nil)
+    let isHandover = context.step.map { $0.isElection || $0.kind == .takesLease } ?? false
+    return !node.isWorker && (isHandover || context.hop != nil)
   }
 
   var wait: Box? {

@@ -197,8 +197,12 @@ struct PodTiles {
 
   /// `web-…rrk6s`. The ellipsis shows that kubectl would not find this name.
   static func shortened(_ pod: String, of workload: String, _ glyphs: Glyphs) -> String {
-    let short = "\(workload)-\(glyphs.ellipsis)\(pod.split(separator: "-").last ?? "")"
-    return pod.hasPrefix(workload + "-") && short.count < pod.count ? short : pod
+    guard pod.utf8.starts(with: (workload + "-").utf8),
+      let dash = pod.utf8.lastIndex(of: UInt8(ascii: "-"))
+    else { return pod }
+    let left = pod.utf8.distance(from: pod.startIndex, to: dash) - workload.utf8.count
+    return left > glyphs.ellipsis.count
+      ? "\(workload)-\(glyphs.ellipsis)\(pod[dash...].dropFirst())" : pod
   }
 
   /// The columns that a small tile's words need.
