@@ -518,7 +518,7 @@ scenes:
       Three masters give [[high availability]]. Like all nodes, they run a kubelet, a runtime and a
       proxy. But three schedulers would get in each other's way. So only one leads, and its box is
       filled. It holds a [[Lease]], a lock that expires.
-    task: All masters run again. $(old) has the leading scheduler. Press f to cut the machine's power.
+    task: All are back, and the leading scheduler's machine is selected. Press f to cut its power.
     hints:
       - Select $(old) with the arrow keys, and press f.
     solution:

@@ -45,8 +45,8 @@ package enum PageTemplate {
       many of them, on many machines. In each scene you predict what will happen, and then watch a
       simulated cluster do it, one step at a time. Each lesson needs only those before it.</p>
       <p><a class="button" href="\(lessons.first?.pageName ?? "")">Start with the first lesson</a></p>
-      <figure><div role="img" aria-label="A cluster of masters and workers, with their components and pods">
-      \(picture)</div><figcaption>After the first lesson, you can name every part of this picture.</figcaption></figure>
+      <figure><img src="\(address(ofSVG: picture))" alt="Three masters and three workers, with their components and pods">
+      <figcaption>After the first lesson, you can name every part of this picture.</figcaption></figure>
       \(groups.joined(separator: "\n"))
       </main>
       <footer><p>These pages are recordings. With Orrery installed, <code>orrery lessons</code> plays them on
@@ -55,6 +55,15 @@ package enum PageTemplate {
       </html>
 
       """
+  }
+
+  private static func address(ofSVG markup: String) -> String {
+    let reserved = Array("%#\"&<>\n".utf8)
+    let bytes = markup.utf8.flatMap { byte -> [UInt8] in
+      guard reserved.contains(byte) else { return [byte] }
+      return Array(((byte < 16 ? "%0" : "%") + String(byte, radix: 16)).utf8)
+    }
+    return "data:image/svg+xml;charset=utf-8," + String(decoding: bytes, as: UTF8.self)
   }
 
   private static func item(for lesson: Lesson) -> String {
