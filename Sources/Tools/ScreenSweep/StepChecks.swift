@@ -13,6 +13,8 @@ extension Sweep {
     var other = loop
     var known = Set(world.objects(.pod).map(\.key))
     var last: Step?
+    // Their status stays ready until the kubelet has reported the restart, and then they get ready anew.
+    var restarted: Set<ObjectKey> = []
     for _ in 0..<Self.mostSteps where other.state.session.timeline.now < end {
       other.press("N")
       while other.state.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
@@ -27,7 +29,9 @@ extension Sweep {
       if step.isShown(ofPods: pods).contains(false), pace.alongside.isEmpty {
         report(.lastNotShown, "\"\(step.caption.text)\"", frame)
       }
+      restarted.formUnion(([step] + pace.alongside).filter(\.endsContainer).flatMap(\.pods))
       if let next = frame.next?.step ?? frame.next?.outlook.entry?.step,
+        restarted.isDisjoint(with: next.pods),
         next.isShown(ofPods: pods).contains(true)
       {
         report(.nextShown, "\"\(next.caption.text)\"", frame)
@@ -45,6 +49,13 @@ extension Sweep {
 
 extension Step {
   fileprivate var createsItsPods: Bool { kind.isCreation || kind == .writes(.create) }
+
+  fileprivate var endsContainer: Bool {
+    switch kind {
+    case .restarts, .stopsContainer, .seesExit: true
+    default: false
+    }
+  }
 
   /// For each of its pods, whether the picture has what the step does to it. It is empty for a step
   /// that leaves no mark on a pod.

@@ -28,6 +28,7 @@ struct BrowserTests {
     let teacher = try ServedClass("L25", in: folder)
     let ada = try Learner("Ada", at: teacher)
     try ada.see("Create a pod")
+    try ada.press("right")
     try ada.press("enter")
     try ada.see("You sent")
     try ada.press("enter")

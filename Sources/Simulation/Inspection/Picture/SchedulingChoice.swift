@@ -29,7 +29,7 @@ package struct SchedulingChoice: Sendable {
 extension Decision.NodeVerdict {
   fileprivate var forms: [String] {
     switch plugin {
-    case .taintToleration?: return ["its taint rules it out", "tainted node"]
+    case .taintToleration?: return ["its taint rules it out", "tainted node", "tainted"]
     case .nodeUnschedulable?: return ["cordoned"]
     case .nodeAffinity?, .nodeName?: return ["its labels do not match", "wrong labels", "labels"]
     case .nodePorts?: return ["the host port is in use", "port in use", "port"]
