@@ -25,7 +25,7 @@ import Testing
       (whole.scenes[$0].setup + whole.scenes[$0].steps).contains(where: \.isFault)
     }
     // These build something, and break nothing.
-    #expect(faulty.isEmpty == ["L23", "L24", "L26"].contains(id))
+    #expect(faulty.isEmpty == ["L23", "L24", "L26", "L27", "L28"].contains(id))
     for index in faulty {
       var lesson = whole
       lesson.scenes[index].setup.removeAll(where: \.isFault)

@@ -48,9 +48,13 @@ extension Desk {
       if let prediction = scene.prediction {
         desk.press(prediction.letter(of: prediction.answer == 0 ? 1 : 0))
       }
+      guard !scene.steps.isEmpty else {
+        desk.press("page-down")
+        continue
+      }
       desk.runScene()
       let run = try #require(desk.state.lesson?.run)
-      #expect(desk.text.contains("You chose") == (scene.prediction != nil))
+      #expect(desk.text.contains("You chose:") == (scene.prediction != nil))
       // Feedback may move the explanation to a second page.
       if scene.prediction?.feedback.isEmpty == false, desk.text.contains("PgDn More") {
         desk.press("page-down")
