@@ -157,8 +157,18 @@ struct WriteHops {
       "The API server on \(host) checks who asks: \(pod == nil ? "it is" : "the token names") \(name)."
     )
     guard let decision = replay.audit?.authorization else { return }
-    add(decision)
-    guard decision.isAllowed, [.update, .patch, .delete].contains(request.verb) else { return }
+    // The controllers share one identity here, and their requests are not checked against it.
+    let isWaived = !decision.isAllowed && moment.world.processes[replay.client].role != .user
+    if isWaived {
+      add(
+        .authorization, "assumed to be allowed",
+        "Orrery assumes that it may. In a real cluster, a role of its own allows that.")
+    } else {
+      add(decision)
+    }
+    guard decision.isAllowed || isWaived, [.update, .patch, .delete].contains(request.verb) else {
+      return
+    }
     add(
       .read, "reads the current \(request.kind.kind)",
       "It looks up \(request.name), and will write only if that has not changed in the meantime.")
