@@ -45,7 +45,8 @@ struct LessonMode: Mode {
 
   func keys(in state: AppState) -> [ModeKey<Self>] {
     guard let lesson = state.lesson else { return [] }
-    let hasMore = page + 1 < knownPages ?? LessonBanner(state)?.pages.count ?? 0
+    let pages = knownPages ?? LessonBanner(state)?.pages.count
+    let hasMore = page + 1 < pages ?? 0
     return [answers(lesson, state, hasHint: !hasMore), forward(lesson, state, hasMore: hasMore)]
       + help(lesson, hasHint: !hasMore) + backward(lesson, state) + extras(lesson, state)
       + [typing(lesson, state)]

@@ -101,7 +101,8 @@ struct ActionRows {
     let newest = rows.indices.last.map { rows[$0].step.at } ?? .zero
     let isBrief = newest < .zero + .minutes(60)
     let isEarly = newest < .zero + .minutes(10)
-    let actor = isEarly ? 6 : isBrief ? 7 : 9
+    let columnsWithinHour = isEarly ? 6 : 7
+    let actor = isBrief ? columnsWithinHour : 9
     let longestName = shown.map { rows[$0].step.actor.name.count }.max() ?? 0
     let isWide = width >= Self.widthForReasonsInLine
     let longestProgram = "kube-controller-manager".count

@@ -75,8 +75,8 @@ struct WorkloadSlots {
         min(max(min(most, rest.width) * 3 + 1, 14), rest.width - countsWidth - remarkWidth), 4))
     let working = workload.ready - workload.dead
     let noun = workload.reference.kind == .job ? "done" : workload.dead > 0 ? "alive" : "ready"
-    let role: Role =
-      working >= workload.desired ? .text : workload.dead > 0 || working == 0 ? .error : .warn
+    let shortage: Role = workload.dead > 0 || working == 0 ? .error : .warn
+    let role: Role = working >= workload.desired ? .text : shortage
     canvas.line(
       [
         canvas.span("want \(workload.desired), \(noun) "),

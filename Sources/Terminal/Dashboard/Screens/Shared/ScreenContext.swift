@@ -97,7 +97,8 @@ final class ScreenContext {
     next = state.hidesForecasts || other != nil ? nil : state.next
     isQuizzing = state.isQuizzing
     runningCommand = state.command.flatMap { $0.isForeseeable ? $0.title : nil }
-    (isBooting, isUnderNarration) = (state.isBooting, state.framing.hidesTabs)
+    isBooting = state.isBooting
+    isUnderNarration = state.framing.hidesTabs
     prefersPictures = state[OverviewScreen.self].layout != .tables
     dockRows = CommandLogView(state: state).height + RoleBar(state: state).height
     hasOverlay = !state.overlays.isEmpty || state.isInShell

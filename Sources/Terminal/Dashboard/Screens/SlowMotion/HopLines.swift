@@ -27,8 +27,8 @@ struct HopLines {
     let dots = screen.stills.indices.map { number in
       let isAscii = canvas.glyphs.alphabet == .ascii
       guard number <= index else { return canvas.span(isAscii ? "." : "·", .dim) }
-      return Span(
-        isAscii ? "*" : "●", canvas.colour(screen.stills[number].hop.isFailure ? .error : .text))
+      let role: Role = screen.stills[number].hop.isFailure ? .error : .text
+      return Span(isAscii ? "*" : "●", canvas.colour(role))
     }
     let hasRoom = place.count + dots.count <= area.width
     canvas.line([canvas.span(place, .dim)] + (hasRoom ? dots : []), in: area)
