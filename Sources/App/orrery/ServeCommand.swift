@@ -45,6 +45,7 @@ struct ServeCommand: ParsableCommand {
         start.continuedSession(settings).flatMap { $0.hasStepsLeft && !work.resume ? nil : $0 }
         ?? ClusterSession(settings, after: Self.run(start.scenario))
       if !start.continues { session.reachPresent() }
+      session.wallClockPace = start.wallClockPace
       Terminal.listenForEnd()
       signal(SIGPIPE, SIG_IGN)
       let wakeup = Wakeup()

@@ -34,6 +34,8 @@ struct SessionStart {
   private var recordFile: OutputFile?
   /// What the user should be told once the session is open.
   var notices: [String] = []
+  /// Lets the session make up for the real time that its start takes.
+  private(set) var wallClockPace: WallClockPace = WallClockPace()
 
   var continues: Bool { earlier != nil }
 
@@ -145,8 +147,9 @@ struct SessionStart {
   /// Real clients compute ages from their own clock, so a new cluster that they use runs at the present.
   mutating func startAtPresent() {
     guard !continues, !scenario.isRecording, scenario.cluster.startTime == .powerOn else { return }
-    let now = Timestamp(microseconds: Int64(time(nil)) * 1_000_000)
-    scenario.cluster.startTime = now + (.zero - ClusterSession.startupAllowance)
+    let now = Timestamp(microseconds: Int64(Date().timeIntervalSince1970 * 1_000_000))
+    scenario.cluster.startTime = now.truncatedToSeconds + (.zero - ClusterSession.startupAllowance)
+    wallClockPace = WallClockPace(showing: now, at: DispatchTime.now().uptimeNanoseconds / 1000)
   }
 
   /// The session that continues the earlier work; nil if there is none.

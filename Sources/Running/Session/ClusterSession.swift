@@ -53,6 +53,7 @@ public struct ClusterSession: Sendable {
   var remainder: UInt64 = 0
   /// Real microseconds at the last `advance`.
   var realNow: UInt64 = 0
+  public var wallClockPace: WallClockPace = WallClockPace()
 
   package internal(set) var setup: Setup?
   /// When the setup finished.

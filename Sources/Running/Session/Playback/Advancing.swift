@@ -1,11 +1,18 @@
 import Basics
+import Branching
 import Engine
 
 /// Advances virtual time between frames.
 extension ClusterSession {
   /// The most real time counted between two frames, in microseconds. A longer gap means that the
-  /// process was suspended.
+  /// process was suspended, and only a served cluster makes up for it.
   package static let longestGap: UInt64 = 250_000
+
+  /// Whether the cluster is served, and runs at the speed of its clients' clocks.
+  private var keepsWallClock: Bool {
+    gateway != nil && isRunning && speed == .real && guidedPace == nil && seek == nil
+      && !isPlayingScene
+  }
 
   /// Advances virtual time according to the elapsed real time, for as long as `hasTime` returns
   /// true.
@@ -20,6 +27,7 @@ extension ClusterSession {
     let before: Tick = timeline.now
     let deliveries: UInt64 = timeline.world.events
     followDownloads(after: elapsed)
+    followWallClock(at: now)
     if isBooting {
       boot(hasTime)
     } else if isDownloading, !isSearching {
@@ -32,6 +40,7 @@ extension ClusterSession {
       replayDrill(elapsed, hasTime)
     } else if isRunning {
       run(elapsed, hasTime)
+      wallClockPace.catchUp(by: timeline.now - before)
       meter.add(real: elapsed, virtual: UInt64(max((timeline.now - before).microseconds, 0)))
     } else if command?.isAwaited ?? false {
       answer(elapsed, hasTime)
@@ -45,7 +54,14 @@ extension ClusterSession {
     if lesson == nil { awaitWork() }
     followDrill(now: now)
     defer { dropStaleLookAhead() }
-    return receiveRequests()
+    return wallClockPace.holdsRequests || receiveRequests()
+  }
+
+  private mutating func followWallClock(at now: UInt64) {
+    guard !isBooting else { return }
+    guard keepsWallClock else { return wallClockPace.forgetLag() }
+    let clusterTime = timeline.wallClock
+    wallClockPace.beginTurn(at: now, clusterTime: clusterTime)
   }
 
   /// Updates the statistics, the running commands and the setup after time has advanced.
@@ -105,7 +121,10 @@ extension ClusterSession {
     let slice: TimeSpan =
       isClientWaiting ? .microseconds(500) : command == nil ? .milliseconds(100) : .milliseconds(5)
     let deadline: Tick
-    if let perMille = speed.perMille {
+    let isServed = keepsWallClock
+    if isServed {
+      deadline = timeline.now + wallClockPace.lag
+    } else if let perMille = speed.perMille {
       let owed = elapsed * UInt64(perMille) + remainder
       remainder = owed % 1000
       deadline = timeline.now + TimeSpan(microseconds: Int64(owed / 1000))
@@ -120,7 +139,7 @@ extension ClusterSession {
       if sendResponses() || !hasTime() {
         fellShort = timeline.now < deadline
         // At most one turn's time is carried over, so that a slow machine does not fall ever further behind.
-        if fellShort, let perMille = speed.perMille, hasTime() {
+        if fellShort, !isServed, let perMille = speed.perMille, hasTime() {
           let owed = UInt64((deadline - timeline.now).microseconds) * 1000
           remainder += min(owed, Self.longestGap * UInt64(perMille))
         }

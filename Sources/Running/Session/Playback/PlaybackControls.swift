@@ -9,6 +9,7 @@ extension ClusterSession {
     }
     guard seek == nil else { return pause() }
     isRunning.toggle()
+    wallClockPace.forgetLag()
     meter.restart()
   }
 
@@ -28,6 +29,7 @@ extension ClusterSession {
   mutating func pause() {
     isRunning = false
     seek = nil
+    wallClockPace.forgetLag()
     meter.restart()
   }
 
