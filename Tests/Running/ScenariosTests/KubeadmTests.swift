@@ -21,7 +21,9 @@ struct KubeadmTests {
     #expect(runner.world.monitor.violations.map(\.evidence) == [])
   }
 
-  @Test(arguments: ["certificates", "rejoin-worker", "rejoin-master", "skew"])
+  @Test(arguments: [
+    "certificates", "rejoin-worker", "rejoin-master", "master-registers-again", "skew",
+  ])
   func procedureWorks(_ name: String) throws {
     var runner = try runner(name)
     try finish(&runner)

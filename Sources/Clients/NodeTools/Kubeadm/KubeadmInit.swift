@@ -265,27 +265,6 @@ extension Procedure.Run {
     thenPrint("[control-plane-check] kube-apiserver is healthy")
   }
 
-  /// The kubelet has registered with the labels and the taint, so this only waits for it.
-  private mutating func markControlPlane(_ options: Arguments, _ world: World) throws {
-    let name = world.hosts[host].name
-    print(
-      "[mark-control-plane] Marking the node \(name) as control-plane by adding the taints [\(Taint.controlPlane):NoSchedule]"
-    )
-    try connect(options, world)
-    wait(upTo: .minutes(2), until: { $0.object(.node, ObjectKey(name: name)) != nil }) { run, _ in
-      throw run.failure("nodes \"\(name)\" not found")
-    }
-    then { run, world in
-      guard var node = world.object(.node, ObjectKey(name: name))?.node,
-        !node.spec.taints.contains(where: { $0.key == Taint.controlPlane })
-      else { return }
-      node.spec.taints.append(Taint(key: Taint.controlPlane, effect: "NoSchedule"))
-      var request = Self.request(.update, .node, name)
-      request.body = .object(node.boxed)
-      run.send(request, to: "mark the node")
-    }
-  }
-
   /// Creates kubeadm's objects of these names, or replaces those that exist.
   private mutating func create(_ names: [String], _ world: World) {
     for template in KubeadmManifests.configuration + KubeadmManifests.addons

@@ -42,6 +42,11 @@ extension Procedure.Run {
       }
       if isMaster { try run.prepareControlPlane(key: options["certificate-key"], world) }
       run.startKubelet(at: configuration.version, isMaster: isMaster)
+      if isMaster {
+        run.begin(phase: "control-plane-join/mark-control-plane")
+        run.then { run, world in try run.markControlPlane(options, world) }
+      }
+      run.announceJoin(isMaster: isMaster)
     }
   }
 
@@ -218,6 +223,9 @@ extension Procedure.Run {
     } otherwise: { run, _ in
       throw run.failure("the kubelet is not healthy after 4m0s; see 'journalctl -u kubelet'")
     }
+  }
+
+  private mutating func announceJoin(isMaster: Bool) {
     thenPrint(
       "\nThis node has joined the cluster"
         + (isMaster ? " and a new control plane instance was created." : ".")

@@ -190,6 +190,9 @@ extension World {
       stepCloudControllerManager(id, .started, cause: cause)
     case .containerRuntime: startRuntime(id, cause: cause)
     case .kubelet:
+      if hosts[host].role == .master, kubelets[process.index].isRegistered {
+        machineChanges.markedMasters.insert(host)
+      }
       kubelets[process.index] = makeKubelet(host: host, process: id, incarnation: incarnation)
       tokenTimers[process.index] = 0
       forgetBackoffs(on: host)

@@ -22,6 +22,8 @@ package struct MachineChanges: Sendable {
   /// The etcd flags of the masters that founded the cluster together, or have joined it.
   var etcdStarts: LookupTable<HostID, NodeSystem.EtcdStart> = LookupTable()
   var founding: Founding?
+  /// The masters that have registered with their `ControlPlaneMarks`, and will not do so again.
+  var markedMasters: LookupSet<HostID> = LookupSet()
   /// A cache key that differs between worlds with different machines.
   package private(set) var version: UInt64 = 0
 

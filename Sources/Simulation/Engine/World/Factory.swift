@@ -180,15 +180,10 @@ extension World {
       config.statedAllocatable = machine.allocatable
       config.hasHostnameLabel = !machine.isManaged
     }
-    if hosts[host].role == .master {
-      // kubeadm marks control plane nodes this way (`markcontrolplane.go`).
-      config.labels["node-role.kubernetes.io/control-plane"] = ""
-    }
-    if hosts[host].role == .master, machine?.isDedicated != false {
-      config.labels["node.kubernetes.io/exclude-from-external-load-balancers"] = ""
-      if spec.taintsMasters {
-        config.registerWithTaints.append(Taint(key: Taint.controlPlane, effect: "NoSchedule"))
-      }
+    if hosts[host].role == .master, !machineChanges.markedMasters.contains(host) {
+      let marks = ControlPlaneMarks(
+        isDedicated: machine?.isDedicated != false, isTainted: spec.taintsMasters)
+      marks.add(to: &config)
     }
     for flag in spec(of: .kubelet, on: host).flags where flag.component == "kubelet" {
       _ = config.set(flag: flag.name, to: flag.value)

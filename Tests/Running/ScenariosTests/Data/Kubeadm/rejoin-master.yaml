@@ -22,6 +22,8 @@ timeline:
   - until: converged
   - expect: {etcd: {healthy: 3}}
   - expect: {node: master-3, condition: Ready, status: "True"}
+  - expect: {node: master-3, taint: node-role.kubernetes.io/control-plane}
+  - {kubectl: get nodes -l node-role.kubernetes.io/control-plane -o name, output: node/master-3}
   # One of these is etcd's leader. Then the new member carries the cluster alone.
   - {ssh: master-1, run: kubeadm reset -f, timeout: 30s}
   - {ssh: master-2, run: kubeadm reset -f, timeout: 30s}
