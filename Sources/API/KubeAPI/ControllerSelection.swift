@@ -3,9 +3,17 @@ public struct ControllerSelection: Sendable, Equatable {
   private struct Entry: Sendable, Equatable {
     let controller: String
     let isEnabled: Bool
+    /// The name as the list has it.
+    let spelling: String
   }
 
-  public static let all: ControllerSelection = ControllerSelection(entries: [], hasStar: true)
+  /// What kubeadm sets.
+  public static let all: ControllerSelection = ControllerSelection(
+    entries: [
+      Entry(
+        controller: "bootstrap-signer-controller", isEnabled: true, spelling: "bootstrapsigner"),
+      Entry(controller: "token-cleaner-controller", isEnabled: true, spelling: "tokencleaner"),
+    ], hasStar: true)
 
   private let entries: [Entry]
   private let hasStar: Bool
@@ -15,7 +23,23 @@ public struct ControllerSelection: Sendable, Equatable {
   /// - Parameter controller: its name in Orrery.
   public func enables(_ controller: String) -> Bool {
     guard let name = Self.officialName(of: controller) else { return true }
-    return entries.first { $0.controller == name }?.isEnabled ?? hasStar
+    if name == Self.tokenController { return true }
+    let isDefault = hasStar && !Self.offByDefault.contains(name)
+    return entries.first { $0.controller == name }?.isEnabled ?? isDefault
+  }
+
+  /// The official names of the controllers that a real controller manager would start.
+  public var started: [String] {
+    let names = Self.stems.subtracting(Self.neverStarted).map { $0 + Self.suffix }
+    let others = names.sorted().filter { $0 != Self.tokenController && enables($0) }
+    return [Self.tokenController] + others
+  }
+
+  /// A sentence for each name in the list that a real controller manager would refuse.
+  public var warnings: [String] {
+    entries.filter { Self.ownNames[$0.spelling] != nil }.map {
+      "only Orrery knows the controller \($0.spelling); Kubernetes calls it \($0.controller)"
+    }
   }
 }
 
@@ -25,8 +49,9 @@ extension ControllerSelection {
     let words = list.split(separator: ",")
     var entries: [Entry] = []
     for word in words where word != "*" {
-      guard let name = Self.officialName(of: String(word.trimmingPrefix("-"))) else { return nil }
-      entries.append(Entry(controller: name, isEnabled: word.first != "-"))
+      let spelling = String(word.trimmingPrefix("-"))
+      guard let name = Self.officialName(of: spelling) else { return nil }
+      entries.append(Entry(controller: name, isEnabled: word.first != "-", spelling: spelling))
     }
     self.init(entries: entries, hasStar: words.contains("*"))
   }
@@ -39,6 +64,21 @@ extension ControllerSelection {
   }
 
   private static let suffix: String = "-controller"
+
+  /// It starts before the others, whatever the list says.
+  private static let tokenController: String = "serviceaccount-token-controller"
+
+  /// Those that `*` leaves out.
+  private static let offByDefault: Set<String> = [
+    "bootstrap-signer-controller", "selinux-warning-controller", "token-cleaner-controller",
+  ]
+
+  /// The stems of the cloud's controllers, and of those whose feature gates are off by default.
+  private static let neverStarted: Set<String> = [
+    "cloud-node-lifecycle", "kube-apiserver-serving-clustertrustbundle-publisher", "node-route",
+    "podcertificaterequest-cleaner", "podgroup-protection", "resourcepoolstatusrequest",
+    "service-lb", "storage-version-migrator", "storageversion-garbage-collector",
+  ]
 
   /// Kubernetes 1.36's controllers, without the suffix.
   private static let stems: Set<String> = [
@@ -69,7 +109,9 @@ extension ControllerSelection {
     "deployment": "deployment", "disruption": "disruption", "endpoint": "endpoints",
     "endpointslice": "endpointslice", "endpointslicemirroring": "endpointslice-mirroring",
     "ephemeral-volume": "ephemeral-volume", "garbagecollector": "garbage-collector",
-    "horizontalpodautoscaling": "horizontal-pod-autoscaler", "job": "job", "namespace": "namespace",
+    "horizontalpodautoscaling": "horizontal-pod-autoscaler", "job": "job",
+    "legacy-service-account-token-cleaner": "legacy-serviceaccount-token-cleaner",
+    "namespace": "namespace",
     "nodeipam": "node-ipam", "nodelifecycle": "node-lifecycle",
     "persistentvolume-binder": "persistentvolume-binder",
     "persistentvolume-expander": "persistentvolume-expander", "podgc": "pod-garbage-collector",
@@ -78,7 +120,8 @@ extension ControllerSelection {
     "replicationcontroller": "replicationcontroller", "resource-claim-controller": "resourceclaim",
     "resourcequota": "resourcequota", "root-ca-cert-publisher": "root-ca-certificate-publisher",
     "route": "node-route", "service": "service-lb", "serviceaccount": "serviceaccount",
-    "statefulset": "statefulset", "storage-version-gc": "storageversion-garbage-collector",
+    "serviceaccount-token": "serviceaccount-token", "statefulset": "statefulset",
+    "storage-version-gc": "storageversion-garbage-collector", "svm": "storage-version-migrator",
     "tokencleaner": "token-cleaner", "ttl": "ttl", "ttl-after-finished": "ttl-after-finished",
   ]
 

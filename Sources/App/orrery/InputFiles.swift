@@ -37,8 +37,10 @@ struct InputFiles {
 
   private static let mostNamedFiles: Int = 5
 
-  /// What the user should be told about the files.
-  var notices: [String] {
+  /// What the user should be told about the files and the components' flags.
+  var notices: [String] { skipNotices + scenario.cluster.flags.flatMap(\.warnings) }
+
+  private var skipNotices: [String] {
     guard !skipped.isEmpty else { return [] }
     let named = skipped.prefix(Self.mostNamedFiles)
     let rest = skipped.count > named.count ? " and \(skipped.count - named.count) more" : ""

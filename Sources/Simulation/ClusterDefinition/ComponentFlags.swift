@@ -121,6 +121,13 @@ extension ClusterSpec.ComponentFlag {
       ? nil : "\(component)'s \(name) can't be \"\(value)\": expected \(kind.words)"
   }
 
+  /// What the real component would refuse about a valid flag, one line for each point.
+  public var warnings: [String] {
+    guard component == "kube-controller-manager", name == "controllers" else { return [] }
+    let lines = ControllerSelection(value)?.warnings ?? []
+    return lines.map { "--controllers: " + $0 }
+  }
+
   /// Parses `COMPONENT.NAME=VALUE`; nil for any other text.
   public init?(_ text: String) {
     guard let equals = text.firstIndex(of: "="), let dot = text[..<equals].firstIndex(of: ".")

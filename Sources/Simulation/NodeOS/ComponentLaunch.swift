@@ -150,6 +150,7 @@ extension NodeSystem {
       }
       if isActing {
         launch.flags.append(flag)
+        launch.remarks += flag.warnings.map { "[orrery] " + $0 }
       } else if usual[name] != value,
         !Self.checkedFlags.contains(name) || program != "kube-apiserver" && name.hasPrefix("tls-")
       {
