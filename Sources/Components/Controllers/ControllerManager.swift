@@ -128,6 +128,14 @@ public struct ControllerManager: Sendable, Digestible {
 
   public var isLeader: Bool { host.isLeader }
 
+  /// The controllers that its `/healthz` lists. A standby has started none.
+  public var checkedControllers: [String] {
+    guard isLeader else { return [] }
+    return config.selection.started.filter {
+      config.allocateNodeCIDRs || $0 != "node-ipam-controller"
+    }
+  }
+
   /// What a dashboard shows.
   public var view: ControllerHostView { host.view }
 

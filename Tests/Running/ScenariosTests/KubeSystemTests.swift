@@ -5,7 +5,8 @@ import Testing
 struct KubeSystemTests {
   @Test(arguments: [
     "static-pods", "addons", "disk-pressure", "memory-pressure", "create-static-pod",
-    "static-pod-life", "edited-node", "node-tools", "health-endpoints", "component-probes",
+    "static-pod-life", "edited-node", "node-tools", "health-endpoints", "etcd-health-reads",
+    "component-probes",
     "apiserver-without-etcd", "apiserver-without-quorum",
   ])
   func scenarioHolds(_ name: String) throws {

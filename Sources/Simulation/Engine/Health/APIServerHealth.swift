@@ -71,7 +71,9 @@ extension World {
       HealthCheck(name, error: hasEtcd ? nil : Self.etcdCheckError, after: Self.etcdCheckTimeout)
     }
     let isStarting = !apiServers[server.index].hasRunStartupHooks
-    let hooks = Self.startupChecks.map {
+    let hasNewHooks = version(of: server.id).minor >= Self.newHooksMinor
+    let known = Self.startupChecks.filter { hasNewHooks || !Self.newHooks.contains($0.name) }
+    let hooks = known.map {
       HealthCheck($0.name, error: $0.needsEtcd && isStarting ? "not finished" : nil)
     }
     let common = [HealthCheck("ping"), HealthCheck("log"), etcdCheck("etcd")]
@@ -84,6 +86,12 @@ extension World {
     return common + [etcdCheck("etcd-readiness"), informers] + hooks + [shutdown]
   }
 
+  /// The hooks whose feature gates are on by default from the minor version `newHooksMinor`.
+  private static let newHooks: [String] = [
+    "poststarthook/peer-endpoint-reconciler-controller", "poststarthook/storage-readiness",
+  ]
+  private static let newHooksMinor: Int = 36
+
   /// The checks that pass for good once the server has started, in the order of its report.
   private static let startupChecks: [(name: String, needsEtcd: Bool)] = [
     ("poststarthook/start-apiserver-admission-initializer", false),
@@ -95,9 +103,11 @@ extension World {
     ("poststarthook/start-apiextensions-controllers", true),
     ("poststarthook/crd-informer-synced", true),
     ("poststarthook/start-system-namespaces-controller", false),
+    ("poststarthook/peer-endpoint-reconciler-controller", false),
     ("poststarthook/start-cluster-authentication-info-controller", false),
     ("poststarthook/start-kube-apiserver-identity-lease-controller", false),
     ("poststarthook/start-kube-apiserver-identity-lease-garbage-collector", false),
+    ("poststarthook/storage-readiness", true),
     ("poststarthook/start-legacy-token-tracking-controller", false),
     ("poststarthook/start-service-ip-repair-controllers", true),
     ("poststarthook/rbac/bootstrap-roles", true),

@@ -1,4 +1,5 @@
 import Basics
+import Controllers
 import Etcd
 import KubeAPI
 import KubeScheduler
@@ -32,9 +33,8 @@ extension World {
       return .notFound
     }
     if url.segments == ["health"] { return etcdHealthReply(of: process, at: url) }
-    guard let endpoint = HealthEndpoint(url, checks: checks(of: process, at: name)) else {
-      return .notFound
-    }
+    let all = checks(of: process, at: name) + controllerChecks(of: process, at: url)
+    guard let endpoint = HealthEndpoint(url, checks: all) else { return .notFound }
     return process.role == .etcd ? endpoint.etcdReply : endpoint.kubernetesReply
   }
 
@@ -54,6 +54,13 @@ extension World {
     case (.kubelet, _): return [HealthCheck("ping")]
     default: return [HealthCheck("leaderElection")]
     }
+  }
+
+  /// These always pass, so a probe that only wants the verdict is spared the list.
+  private func controllerChecks(of process: Process, at url: RequestURL) -> [HealthCheck] {
+    guard process.role == .controllerManager else { return [] }
+    guard url.segments.count > 1 || !url.all("verbose").isEmpty else { return [] }
+    return controllerManagers[process.index].checkedControllers.map { HealthCheck($0) }
   }
 
   private func awaitsAuthenticationLookup(_ process: Process) -> Bool {
@@ -85,15 +92,20 @@ extension World {
 
   /// `/health`, which is older than `/readyz` and fails on any alarm.
   private func etcdHealthReply(of process: Process, at url: RequestURL) -> HealthReply {
-    func failure(_ reason: String) -> HealthReply {
-      HealthReply(status: 503, body: "{\"health\":\"false\",\"reason\":\"\(reason)\"}\n")
+    func failure(_ reason: String, after delay: Span = .zero) -> HealthReply {
+      let body = "{\"health\":\"false\",\"reason\":\"\(reason)\"}\n"
+      return HealthReply(status: 503, body: body, delay: delay)
     }
     let member = etcd.members[process.index]
     let excluded = url.all("exclude")
     if let alarm = member.state?.alarms.first(where: { !excluded.contains($0.kind.name) }) {
       return failure("ALARM " + alarm.kind.name)
     }
-    if member.leader == 0, url["serializable"] != "true" { return failure("RAFT NO LEADER") }
+    let isLinearizable = url["serializable"] != "true"
+    if isLinearizable, member.leader == 0 { return failure("RAFT NO LEADER") }
+    if isLinearizable, !servesLinearizableReads(process.id) {
+      return failure("RANGE ERROR:context deadline exceeded", after: member.config.requestTimeout)
+    }
     return HealthReply(body: "{\"health\":\"true\",\"reason\":\"\"}")
   }
 }

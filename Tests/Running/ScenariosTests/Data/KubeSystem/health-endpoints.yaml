@@ -11,6 +11,10 @@ timeline:
   - {ssh: master-1, run: "curl -s '127.0.0.1:2381/readyz?verbose'", output: "[+]non_learner ok"}
   - {ssh: master-1, run: "curl -sk https://127.0.0.1:10259/readyz", output: ok}
   - {ssh: master-1, run: "curl -sk https://127.0.0.1:10257/readyz", output: 404 page not found}
+  - {kubectl: "get --raw /livez?verbose", output: "[+]poststarthook/storage-readiness ok"}
+  - {kubectl: get --raw /readyz/poststarthook/peer-endpoint-reconciler-controller, output: ok}
+  - {ssh: master-1, run: "curl -sk 'https://127.0.0.1:10257/healthz?verbose'", output: "[+]job-controller ok"}
+  - {ssh: master-1, run: "curl -sk https://127.0.0.1:10257/healthz/job-controller", output: ok}
   - {fail: process/master-1/kube-scheduler, how: pause}
   - {kubectl: get cs, output: TLS handshake timeout}
   - {ssh: master-1, run: "curl -sk -m 3 https://127.0.0.1:10259/livez", exitCode: 28}
