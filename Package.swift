@@ -309,13 +309,15 @@ let package: Package = Package(
     module(
       "Analysis/Troubleshooting",
       [
-        "APIServer", "Basics", "Branching", "ContainerModel", "Engine", "Etcdctl", "Explain",
+        "APIServer", "Basics", "Branching", "ContainerModel", "ControllerRuntime", "Engine",
+        "Etcdctl", "Explain",
         "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "MVCC", "Platform", "Scenarios",
       ]),
     module(
       "Analysis/WhatIf",
       [
-        "Basics", "Engine", "Explain", "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "MVCC",
+        "Basics", "ControllerRuntime", "Engine", "Explain", "Inspection", "KubeAPI", "KubeProxy",
+        "Kubectl", "MVCC",
         "Manifests", "Platform", "Scenarios", "SimulationKernel", "Troubleshooting",
       ]),
     data("Teaching/LessonFiles", exclude: ["data", "drills", "page"]),
@@ -352,8 +354,9 @@ let package: Package = Package(
     module(
       "Tools/Fuzzing",
       [
-        "Basics", "Engine", "Etcd", "Etcdctl", "KubeAPI", "Kubectl", "Linearizability", "Manifests",
-        "Scenarios",
+        "Basics", "Branching", "ControllerRuntime", "Engine", "Etcd", "Etcdctl", "Explain",
+        "Inspection", "KubeAPI", "Kubectl", "Linearizability", "Manifests",
+        "Scenarios", "Troubleshooting",
       ]),
     module(
       "Analysis/Importing",
@@ -441,7 +444,8 @@ let package: Package = Package(
     tests(
       "Terminal/Dashboard",
       [
-        "Basics", "Branching", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection",
+        "Basics", "Branching", "ControllerRuntime", "Dashboard", "Engine", "Explain", "FileAccess",
+        "Inspection",
         "KubeAPI", "Kubectl", "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore",
         "Themes",
       ], exclude: ["Golden"]),

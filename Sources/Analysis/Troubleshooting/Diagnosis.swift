@@ -26,7 +26,7 @@ package struct Finding: Sendable {
 
   package let symptom: Symptom
   let problem: String
-  let severity: Severity
+  let urgency: Urgency
   /// The bottom of its chain of requirements, and that chain's facts and untried advice.
   var reason: String?
   package internal(set) var obstacle: Obstacle?
@@ -131,6 +131,8 @@ package struct Diagnosis: Sendable {
   /// What the other tests that did not fail rest on, and what was left out.
   var assumed: [String] = []
   var untried: [String] = []
+  /// What is no failure, but may be a surprise: a wait that was asked for, or an HTTP error.
+  var remarks: [(clause: String, advice: String?)] = []
   /// If nothing fails yet, but will: how much later the findings were made.
   package internal(set) var delay: Span?
   var faults: [String] = []
@@ -142,6 +144,9 @@ package struct Diagnosis: Sendable {
 
   /// Whether the first finding is about the very thing that was asked about.
   package var isAboutQuestion: Bool { findings.first?.symptom == question && delay == nil }
+
+  /// Whether the verdict is a remark.
+  package var isRemark: Bool { findings.isEmpty && !remarks.isEmpty && isComplete }
 
   static let listLimit: Int = 8
 
@@ -155,7 +160,8 @@ package struct Diagnosis: Sendable {
       guard isComplete else { return progress }
       let limits =
         "No test can tell whether data or settings are what you meant, or who ought to have access."
-      return [Line(part: .headline, text: verdict)] + grounds.flatMap(note)
+      return [Line(part: .headline, text: verdict)] + remarkLines(isVerdict: true).flatMap(note)
+        + grounds.flatMap(note)
         + (question == nil ? note(limits) : [])
         + (latest.isEmpty ? [] : note("The latest changes:") + latest.flatMap { note("  " + $0) })
     }
@@ -169,15 +175,27 @@ package struct Diagnosis: Sendable {
     if findings.count > Self.listLimit {
       lines += note("There are \(findings.count - Self.listLimit) more.")
     }
-    return lines + note(list("Not tried", untried)) + progress
+    return lines + remarkLines(isVerdict: false).flatMap(note) + note(list("Not tried", untried))
+      + progress
   }
 
   /// What to say when no test has failed.
   private var verdict: String {
+    if let remark = remarks.first { return "No test fails, but \(remark.clause)." }
     if let fault = faults.last { return "Nothing fails so far, but a fault is active: \(fault)." }
     return assumed.isEmpty && untried.isEmpty && !passed.isEmpty
       ? "Orrery's tests find nothing wrong\(question == nil ? "" : " with it")."
       : "No test fails, but not everything was seen working."
+  }
+
+  /// - Parameter isVerdict: the headline has told the first one.
+  private func remarkLines(isVerdict: Bool) -> [String?] {
+    remarks.prefix(Self.listLimit).enumerated().flatMap { index, remark in
+      [
+        isVerdict && index == 0 ? nil : "Also, \(remark.clause).",
+        remark.advice.map { "Not tested: " + $0.asSentence },
+      ]
+    }
   }
 
   private var grounds: [String?] {

@@ -20,7 +20,7 @@ package final class Investigation: Sendable {
     _ timeline: Timeline, actor: String = "you", symptoms: (@Sendable (World) -> [Symptom])? = nil
   ) {
     (self.timeline, self.actor, isAboutFirst) = (timeline, actor, symptoms != nil)
-    self.symptoms = symptoms ?? { $0.clusterSymptoms }
+    self.symptoms = symptoms ?? { Checklist($0).clusterSymptoms }
   }
 
   /// The version rises with each new result.
@@ -58,7 +58,15 @@ extension Timeline {
   /// The whole answer to a scenario's `why` step, about an object or else the cluster.
   package func answer(about object: ObjectReference?) -> [String] {
     let investigation = Investigation(
-      self, symptoms: object.map { object in { @Sendable in $0.symptoms(about: object) } })
+      self,
+      symptoms: object.map { object in { @Sendable in Checklist($0).symptoms(about: object) } })
     return investigation.run().report.map { ($0.label.map { $0 + ": " } ?? "") + $0.text }
+  }
+
+  /// The beginning of that answer: what the object's own test finds, and why.
+  package func firstAnswer(about object: ObjectReference) -> [String] {
+    var troubleshooter = Troubleshooter(self, actor: "you") { false }
+    let own = Checklist(world).symptoms(about: object).prefix(1)
+    return troubleshooter.glance(at: Array(own)).report.map(\.text)
   }
 }

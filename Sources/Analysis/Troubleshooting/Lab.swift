@@ -45,7 +45,7 @@ struct Lab {
     guard !isSpent else { return (.unknown, nil) }
     guard symptom.isCostly else {
       budget -= 20
-      return (world.reading(of: symptom), nil)
+      return (Readings(world).reading(of: symptom), nil)
     }
     var copy = world
     return probe(symptom, on: &copy)
@@ -60,79 +60,12 @@ struct Lab {
       }
       guard result.exitCode != 0 else { return (.works, nil) }
       return (
-        .fails("kubectl does not work on \(node)", severity: .kubectlOnNode), result.output.lastLine
+        .fails("kubectl does not work on \(node)", urgency: .kubectlOnNode), result.output.lastLine
       )
     case .newPods: return startPod(on: &world)
-    case .pages(let ingress): return (fetchPages(of: ingress, on: &world), nil)
+    case .pages(let target): return (fetchPages(of: target, on: &world), nil)
     default: return write(on: &world)
     }
-  }
-
-  /// The load balancer takes the API servers in turn, so each gets one write.
-  private mutating func write(on world: inout World) -> (Reading, String?) {
-    var errors = [String]()
-    var slowest = Span.zero
-    let count = max(world.masterHosts.count, 1)
-    for attempt in 0..<count {
-      let start = world.now
-      let mark = "probe=\(world.events)-\(attempt)"
-      let result = charging(&world) {
-        $0.kubectl(["annotate", "namespace", "kube-system", "--overwrite", mark])
-      }
-      slowest = max(slowest, world.now - start)
-      if result.exitCode != 0 {
-        errors.append(result.errorOutput.lastLine ?? "no answer within 3s")
-      }
-    }
-    if let error = errors.first {
-      let isTotal = errors.count == count
-      let problem =
-        isTotal ? "kubectl cannot write" : "\(errors.count) of \(count) kubectl writes fail"
-      return (.fails(problem, severity: isTotal ? .allWrites : .someWrites), error)
-    }
-    guard slowest >= .milliseconds(500) else { return (.works, nil) }
-    return (.fails("writes are slow: one took \(slowest.brief)", severity: .slowWrites), nil)
-  }
-
-  /// Only the application knows which of its paths should exist, so an error's status is reported
-  /// and is no failure.
-  private mutating func fetchPages(of reference: ObjectReference, on world: inout World) -> Reading
-  {
-    let (mostPaths, firstErrorStatus) = (3, 400)
-    guard let object = world.object(reference.kind, reference.key),
-      world.reach(of: object)?.percent == 100,
-      let address = object.json()["status"]?["loadBalancer"]?.items("ingress").first?.string("ip")
-    else { return .absent }
-    for route in Ingress(object).routes.prefix(mostPaths) {
-      let name = route.host.isEmpty ? [] : ["-H", "Host: " + route.host]
-      let curl = ["curl", "-s", "-m", "2", "-o", "/dev/null", "-w", "%{http_code}"]
-      let line = ShellWords.line(curl + name + ["http://\(address)\(route.path)"])
-      let result = charging(&world) { $0.run(line, on: NodeLogin.workstation, for: .seconds(3)) }
-      guard let status = Int(result.output.suffix(3)), status >= firstErrorStatus else { continue }
-      return .assumed(
-        "\(reference.phrase) is meant to answer \(route.host)\(route.path) with HTTP \(status)")
-    }
-    return .absent
-  }
-
-  private mutating func startPod(on world: inout World) -> (Reading, String?) {
-    let key = ObjectKey(namespace: "orrery-probe", name: "probe")
-    let failure = Reading.fails(
-      "new pods do not start (tried with a Deployment named probe)", severity: .newPods)
-    for arguments in [
-      ["namespace", key.namespace],
-      ["deployment", key.name, "-n", key.namespace, "--image=registry.k8s.io/pause:3.10"],
-    ] {
-      let result = charging(&world) { $0.kubectl(["create"] + arguments) }
-      guard result.exitCode == 0 else { return (failure, result.errorOutput.lastLine) }
-    }
-    for _ in 0..<12 {
-      guard advance(&world, to: world.now + .seconds(1)) else { return (.unknown, nil) }
-      if world.object(.deployment, key)?.deployment?.status.availableReplicas == 1 {
-        return (.works, nil)
-      }
-    }
-    return (failure, world.whyNot(.rolledOut(key)).rootProblem)
   }
 
   // MARK: Watching
@@ -173,10 +106,14 @@ struct Lab {
   }
 }
 
-extension World {
-  mutating func kubectl(_ arguments: [String], for span: Span = .seconds(3)) -> KubectlInvocation {
-    var invocation = KubectlInvocation(arguments, context: KubectlContext().discovering(registry))
-    run(&invocation, for: span)
+extension KubectlInvocation {
+  /// Runs kubectl until it ends, or the span has passed.
+  static func run(_ arguments: [String], on world: inout World, for span: Span = .seconds(3))
+    -> KubectlInvocation
+  {
+    var invocation = KubectlInvocation(
+      arguments, context: KubectlContext().discovering(world.registry))
+    world.run(&invocation, for: span)
     return invocation
   }
 }

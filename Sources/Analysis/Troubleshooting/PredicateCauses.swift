@@ -13,8 +13,8 @@ extension Predicate {
     for question in questions(world) {
       let lines =
         switch question {
-        case .why(let subject): world.why(subject).lines().map(\.text)
-        case .whyNot(let goal): Self.lines(of: world.whyNot(goal))
+        case .why(let subject): Explanation(subject, in: world).lines().map(\.text)
+        case .whyNot(let goal): Self.lines(of: WhyNot(goal, in: world))
         }
       if !lines.isEmpty { return lines }
     }

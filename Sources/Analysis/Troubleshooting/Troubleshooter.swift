@@ -33,6 +33,16 @@ struct Troubleshooter {
     scale = min(max(world.hosts.count / 8, world.objects(.pod).count / 30, 1), 4)
   }
 
+  /// Only what the present shows, without the experiments on its past and its future.
+  mutating func glance(at symptoms: [Symptom]) -> Diagnosis {
+    lab.budget = Self.budgets.test * scale
+    diagnosis.question = symptoms.first
+    test(symptoms)
+    sort()
+    diagnosis.isComplete = true
+    return diagnosis
+  }
+
   /// - Parameter leads: whether the first symptom is the one that was asked about.
   mutating func run(_ symptoms: [Symptom], leads: Bool, report: (Diagnosis) -> Void) -> Diagnosis {
     lab.budget = Self.budgets.test * scale
@@ -68,7 +78,7 @@ struct Troubleshooter {
     let rank = { (finding: Finding) in
       (
         finding.symptom == asked ? 1 : 0, finding.outlook?.isLasting == true ? 1 : 0,
-        finding.severity
+        finding.urgency
       )
     }
     diagnosis.findings.sort { rank($0) > rank($1) }
@@ -77,18 +87,24 @@ struct Troubleshooter {
   // MARK: The present
 
   private mutating func test(_ symptoms: [Symptom]) {
+    var hasErrorPage = false
+    diagnosis.remarks = []
     for symptom in symptoms.filter({ $0 == .writes }) + symptoms.filter({ $0 != .writes }) {
-      let cannotWrite = diagnosis.findings.first?.severity == .allWrites
-      if cannotWrite, symptom.isCostly || world.isOnlyUnheard(symptom) { continue }
+      let cannotWrite = diagnosis.findings.first?.urgency == .allWrites
+      if cannotWrite, symptom.isCostly || isOnlyUnheard(symptom) { continue }
+      // These would run out of time, and show nothing new.
+      if diagnosis.findings.first?.urgency == .slowWrites, symptom.isCostly { continue }
       let (reading, detail) = lab.examine(symptom, in: world)
-      switch reading == .works ? world.ground(of: symptom) : reading {
+      if case .pages = symptom, reading != .absent { hasErrorPage = true }
+      switch reading == .works ? Grounds(world).ground(of: symptom) : reading {
       case .works: diagnosis.passed.appendNew(symptom.topic)
       case .assumed(let what): diagnosis.assumed.appendNew(what)
       case .unobserved(let what): diagnosis.untried.appendNew(what)
       case .unknown: diagnosis.untried.appendNew(symptom.topic + ", since the cluster is too large")
+      case .notable(let clause, let advice): diagnosis.remarks.append((clause, advice))
       case .absent: break
-      case .fails(let problem, let severity):
-        var finding = Finding(symptom: symptom, problem: problem, severity: severity)
+      case .fails(let problem, let urgency):
+        var finding = Finding(symptom: symptom, problem: problem, urgency: urgency)
         if symptom == .newPods {
           finding.reason = detail
         } else {
@@ -97,28 +113,30 @@ struct Troubleshooter {
         diagnosis.findings.append(finding)
       }
     }
-    diagnosis.findings.sort { $0.severity > $1.severity }
+    if hasErrorPage { diagnosis.passed.removeAll { $0 == Symptom.requestsTopic } }
+    diagnosis.findings.sort { $0.urgency > $1.urgency }
     for index in diagnosis.findings.indices.prefix(Diagnosis.listLimit * 2) {
       explain(&diagnosis.findings[index])
     }
   }
 
   private func explain(_ finding: inout Finding) {
-    let chain = world.chain(for: finding.symptom).flatMap { $0.isFailing ? $0 : nil }
+    let chain = Mechanism(world).chain(for: finding.symptom).flatMap { $0.isFailing ? $0 : nil }
     finding.reason = chain?.rootProblem ?? finding.reason
     finding.details = chain?.facts ?? []
     finding.advice = chain?.suggestion
     finding.obstacle = chain?.rootObstacle
     func advice(_ role: Process.Role, on name: String) -> Advice? {
-      world.host(named: name).flatMap { world.process(role, on: $0.id) }.flatMap(
-        world.misconfiguration)?.advice
+      world.host(named: name).flatMap { world.process(role, on: $0.id) }.flatMap {
+        ProcessDiagnosis(world).misconfiguration(of: $0)
+      }?.advice
     }
     switch finding.symptom {
     case .ownCalls(let client):
-      finding.reason = world.addressProblem(of: client) ?? finding.reason
-      finding.reason = world.accountProblem(of: client) ?? finding.reason
+      finding.reason = Mechanism(world).addressProblem(of: client) ?? finding.reason
+      finding.reason = Mechanism(world).accountProblem(of: client) ?? finding.reason
     case .workload(let client):
-      if let problem = world.addressProblem(of: client), let reason = finding.reason {
+      if let problem = Mechanism(world).addressProblem(of: client), let reason = finding.reason {
         finding.reason = "\(reason); its calls fail, because \(problem)"
       }
     case .writes where chain == nil:
@@ -126,7 +144,7 @@ struct Troubleshooter {
       var copy = world
       var scratch = lab
       _ = scratch.probe(.writes, on: &copy)
-      let later = copy.whyNot(.committed)
+      let later = WhyNot(.committed, in: copy)
       if later.isFailing {
         finding.reason = later.rootProblem
         finding.advice = later.suggestion
@@ -134,7 +152,8 @@ struct Troubleshooter {
     case .access(let user, let access):
       // A refusal may be intended, so the near miss is all that is said.
       finding.reason =
-        world.nearMiss(of: access, by: user) ?? "no role that is bound to them allows it"
+        RBACDiagnosis(world).nearMiss(of: access, by: user)
+        ?? "no role that is bound to them allows it"
     case .process(let role, let name): finding.advice = advice(role, on: name) ?? finding.advice
     case .node(let name):
       let join = world.host(named: name).flatMap {
@@ -168,7 +187,8 @@ struct Troubleshooter {
     for (index, end) in lab.watch(symptoms, in: &copy, for: Self.horizon).enumerated() {
       let span = copy.now - world.now
       let isGone =
-        end == nil && !symptoms[index].isCostly && copy.reading(of: symptoms[index]) == .absent
+        end == nil && !symptoms[index].isCostly
+        && Readings(copy).reading(of: symptoms[index]) == .absent
       diagnosis.findings[index].outlook =
         end.map { .ends(after: $0) } ?? (isGone ? .vanishes : .stays(for: span))
     }
@@ -256,15 +276,15 @@ struct Troubleshooter {
     }
     diagnosis.findings.replaceSubrange((index + 1)..., with: rest)
   }
-}
 
-extension World {
   /// A node that is well, but whose heartbeats are not being stored.
-  fileprivate func isOnlyUnheard(_ symptom: Symptom) -> Bool {
-    guard case .node(let name) = symptom, let silent = silentProcess(ofNode: name) else {
+  private func isOnlyUnheard(_ symptom: Symptom) -> Bool {
+    guard case .node(let name) = symptom,
+      let silent = EvictionDiagnosis(world).silentProcess(ofNode: name)
+    else {
       return false
     }
-    return silent.isRunning && misconfiguration(of: silent) == nil
-      && faultImpacts(toHost: silent.host).isEmpty
+    return silent.isRunning && ProcessDiagnosis(world).misconfiguration(of: silent) == nil
+      && ActiveFaults(world).faultImpacts(toHost: silent.host).isEmpty
   }
 }

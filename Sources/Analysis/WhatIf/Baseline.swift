@@ -223,7 +223,8 @@ package struct Baseline: Sendable {
         Unjudged(
           workload: workload.name,
           reason: isImported
-            ? "Its pods were not ready in the dump." : goal.map { world.whyNot($0).summary } ?? "",
+            ? "Its pods were not ready in the dump."
+            : goal.map { WhyNot($0, in: world).summary } ?? "",
           accepted: workload.annotations.acceptance(of: "start")))
     }
     shortCount = short.count

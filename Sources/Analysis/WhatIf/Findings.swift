@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import Engine
 import Explain
 import Inspection
@@ -31,7 +32,7 @@ extension Trial {
           effect: "down; the other pods run on, but nothing is replaced or taken out of a Service",
           isLasting: true,
           recovers: false,
-          cause: [world.whyNot(.committed).summary]))
+          cause: [WhyNot(.committed, in: world).summary]))
     }
     // Whoever asks for one master knows what its loss does. That of an import is a finding.
     if world.spec.masters.count == 1, world.spec.preload.isEmpty,
@@ -214,7 +215,10 @@ extension Trial {
     of finding: Impact, _ entry: Watched, _ workload: Baseline.Workload, canEvict: Bool
   ) -> [String] {
     func summary(_ answer: WhyNot) -> String? {
-      if case .tolerationPeriod? = answer.rootObstacle, !canEvict { nil } else { answer.summary }
+      guard case .waiting(let wait)? = answer.rootObstacle, case .toleration = wait.reason else {
+        return answer.summary
+      }
+      return canEvict ? answer.summary : nil
     }
     let placement = finding.severity >= .belowBudget ? [placement(of: workload)] : []
     if finding.recovers {
@@ -313,9 +317,9 @@ extension Trial {
       guard let staying = replicas(of: index).first(where: { $0.pod.spec.nodeName == node })?.pod
       else { continue }
       let covering = budgets.filter { $0.covers(staying) }
-      let answer = world.whyNot(
+      let answer = WhyNot(
         covering.count == 1 && covering[0].objection != nil
-          ? .reconciled(covering[0].object.reference) : .drained(node))
+          ? .reconciled(covering[0].object.reference) : .drained(node), in: world)
       let effect = "blocks the drain" + (failure == .upgrade ? " of " + node : "")
       blockers.append(
         Impact(

@@ -36,7 +36,7 @@ struct RemedySearch {
       }
       world.advance(to: world.now + .seconds(2))
       world.comeToRest(isCancelled: isCancelled)
-      guard world.harm(since: baseline.world) == nil else { continue }
+      guard HarmCheck(world).harm(since: baseline.world) == nil else { continue }
       let changed = Baseline(world)
       // A change that keeps replicas from starting is no remedy.
       guard let patched = changed.workloads.first(where: { $0.name == workload.name }),

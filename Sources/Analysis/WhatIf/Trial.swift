@@ -261,7 +261,7 @@ struct Trial {
 
   private mutating func explainRouting() {
     guard let dead = watched.lazy.flatMap(\.replicas).first(where: isStranded) else { return }
-    let answer = world.whyNot(.markedNotReady(dead.pod.spec.nodeName))
+    let answer = WhyNot(.markedNotReady(dead.pod.spec.nodeName), in: world)
     let isInGrace = if case .nodeGracePeriod? = answer.rootObstacle { true } else { false }
     routingCause =
       failure.kind == "zone" && isInGrace
@@ -307,7 +307,7 @@ struct Trial {
     for replica in watched.flatMap(\.replicas) where isStranded(replica) && !replica.isLeaving {
       let key = replica.pod.key
       // What follows an eviction, such as a forced detach, must have time in either case.
-      guard let waiter = world.whyNot(.evicted(key)).waiter, waiter.who != nil,
+      guard let waiter = WhyNot(.evicted(key), in: world).waiter, waiter.who != nil,
         let due = waiter.earliest, due + .minutes(15) < end
       else { continue }
       _ = try? world.apply(
@@ -331,12 +331,12 @@ struct Trial {
           if replica.isLeaving { return true }
           guard !replica.isReady, entry.missing > 0 else { continue }
           // A pod whose volume is attached to a dead node waits for the user, not for a component.
-          guard let waiter = world.whyNot(.running(pod.key)).waiter, waiter.who == nil else {
+          guard let waiter = WhyNot(.running(pod.key), in: world).waiter, waiter.who == nil else {
             return true
           }
         } else if !replica.isLeaving, entry.missing > 0 || entry.failing > 0 {
           if replica.isReady { return true }
-          guard let waiter = world.whyNot(.evicted(pod.key)).waiter, waiter.who != nil else {
+          guard let waiter = WhyNot(.evicted(pod.key), in: world).waiter, waiter.who != nil else {
             continue
           }
           guard waiter.earliest ?? world.now < end else { continue }
@@ -364,16 +364,17 @@ struct Trial {
   func obstacle(_ entry: Watched) -> WhyNot? {
     let waiting = entry.replicas.filter { $0.isLeaving || !$0.isServing(in: world) }
     if let new = waiting.first(where: { !$0.isLeaving && !isStranded($0) }) {
-      return world.whyNot(.running(new.pod.key))
+      return WhyNot(.running(new.pod.key), in: world)
     }
     if let old = waiting.first(where: { !$0.isLeaving }) {
-      return world.whyNot(.evicted(old.pod.key))
+      return WhyNot(.evicted(old.pod.key), in: world)
     }
     guard let controller = baseline.workloads[entry.index].controller else { return nil }
     if controller.kind == .statefulSet, let old = waiting.first {
-      return world.whyNot(.gone(old.pod.reference))
+      return WhyNot(.gone(old.pod.reference), in: world)
     }
-    return world.whyNot(
-      controller.kind == .deployment ? .rolledOut(controller.key) : .reconciled(controller))
+    return WhyNot(
+      controller.kind == .deployment ? .rolledOut(controller.key) : .reconciled(controller),
+      in: world)
   }
 }

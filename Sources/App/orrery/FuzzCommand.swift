@@ -27,6 +27,8 @@ struct FuzzCommand: ParsableCommand {
   @Flag(
     help: "Instead, play faults, failing workloads and drills on the screen, and check its words.")
   var screens: Bool = false
+  @Flag(help: "Instead, hinder random workloads, and check that Why gives a reason for each.")
+  var reasons: Bool = false
   @Flag(help: "Also replay each cluster's run, as a scenario and as a recording.") var replay:
     Bool = false
   @Option(
@@ -37,6 +39,9 @@ struct FuzzCommand: ParsableCommand {
   @OptionGroup var threads: ThreadOptions
 
   mutating func validate() throws {
+    guard !screens || !reasons else {
+      throw ValidationError("expected --screens or --reasons, not both")
+    }
     guard seeds > 0 else { throw ValidationError("--seeds \(seeds): expected 1 or more") }
     guard !seed.addingReportingOverflow(UInt64(seeds - 1)).overflow else {
       throw ValidationError("--seeds \(seeds): there are not so many from \(seed) on")
@@ -45,6 +50,7 @@ struct FuzzCommand: ParsableCommand {
 
   mutating func run() throws {
     guard !screens else { return try sweepScreens() }
+    guard !reasons else { return try checkReasons() }
     do throws(FileProblem) { if try countFailures() == 0 { return } } catch {
       Failure.badInput("--history \(error)")
     }
@@ -60,6 +66,19 @@ struct FuzzCommand: ParsableCommand {
       guard let first = result.falsehoods.first else { return }
       failures += 1
       say(first.screen)
+    }
+    if failures > 0 { throw ExitCode(3) }
+  }
+
+  private func checkReasons() throws {
+    var failures = 0
+    Parallel.map(count: seeds, threads: threads.count) { [seed] in
+      ReasonFuzzer(seed: seed + UInt64($0)).run()
+    } deliver: { result in
+      say(result.text)
+      guard !result.isGood else { return }
+      failures += 1
+      write(result.scenario.text, as: result.scenario.name)
     }
     if failures > 0 { throw ExitCode(3) }
   }
@@ -102,18 +121,23 @@ struct FuzzCommand: ParsableCommand {
     return failures
   }
 
-  /// Shrinks a failure, prints it, and writes it to a file that did not exist before.
+  /// Shrinks a failure, prints it, and writes it.
   private func save(_ scenario: FuzzScenario) {
     say("  shrinking \(scenario.inputCount) faults, repairs and commands")
     let shrunk: FuzzScenario? = scenario.shrunk()
     say(shrunk.map { "  \($0.inputCount) left:" } ?? "  not shrunk: the scenario does not fail")
     let text: String = (shrunk ?? scenario).text
     say(text)
-    var path: String = scenario.name + ".yaml"
+    write(text, as: scenario.name)
+  }
+
+  /// Writes a scenario to a file that did not exist before.
+  private func write(_ text: String, as name: String) {
+    var path: String = name + ".yaml"
     var copies: Int = 1
     while FileManager.default.fileExists(atPath: path) {
       copies += 1
-      path = "\(scenario.name)-\(copies).yaml"
+      path = "\(name)-\(copies).yaml"
     }
     do {
       try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .withoutOverwriting)

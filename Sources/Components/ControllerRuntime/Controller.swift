@@ -33,8 +33,10 @@ public protocol Controller: Sendable, Digestible {
   mutating func start(_ context: inout ControllerContext)
   /// Something changed in a watched kind. Adds keys with `context.enqueue`.
   mutating func observe(_ delta: Delta, _ context: inout ControllerContext)
-  /// Compares the actual and desired state of `key`, and makes the calls needed.
+  /// Compares the actual and desired state of `key`, and makes the calls needed. The host keeps the
+  /// outcome until the key's next reconcile has ended, and Why follows it.
   mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
   /// Handles the response to a call.
   mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
@@ -50,8 +52,6 @@ public protocol Controller: Sendable, Digestible {
   func purpose(ofDelayed key: ObjectReference) -> Deadline?
   /// Adds the deadlines that the controller tracks without a dedicated timer.
   func addDeadlines(to list: inout DeadlineList, _ context: ControllerContext)
-  /// The objects that the controller has acted on and is now waiting for. "Why" answers show them.
-  func waits(_ context: ControllerContext) -> [ControllerWait]
   /// What must hold before it removes this finalizer; nil if the finalizer is not its own.
   func condition(forRemoving finalizer: String) -> String?
   /// When it will delete the object, unless something changes.
@@ -82,7 +82,6 @@ extension Controller {
     Deadline(.poll, "\(name) runs its periodic check", isRoutine: true)
   }
   public func purpose(ofDelayed key: ObjectReference) -> Deadline? { nil }
-  public func waits(_ context: ControllerContext) -> [ControllerWait] { [] }
   public func condition(forRemoving finalizer: String) -> String? { nil }
   public func plannedDeletion(of object: ObjectReference, _ context: ControllerContext) -> Tick? {
     nil

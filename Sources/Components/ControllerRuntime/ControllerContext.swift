@@ -7,7 +7,10 @@ struct ControllerLane: Sendable {
   struct Running: Sendable {
     var cause: TraceID
     var outstanding = 0
+    var outcome: ReconcileOutcome = .done
     var failure: String?
+    /// A write has lost a race, which the retry settles at once.
+    var hasConflict: Bool = false
     /// Calls to be made one after the other, each when the ones before it have succeeded.
     var next: [(APIRequest, Int)] = []
   }
@@ -19,6 +22,8 @@ struct ControllerLane: Sendable {
   var client: APIClient<ControllerCall>
   var events: EventBroadcaster
   var running = LookupTable<ObjectReference, Running>()
+  /// The keys whose last reconcile has ended in a wait. No decision depends on them.
+  var waits: LookupTable<ObjectReference, WaitReason> = LookupTable()
   var isStarted = false
   /// The kinds still to sync before it starts.
   var needs: [ResourceKind]
@@ -130,9 +135,10 @@ public struct ControllerContext: Sendable {
   }
 
   /// Marks the current key as failed without making a call.
-  public mutating func fail(_ reason: String) {
-    guard let key else { return }
-    lanes[lane].running[key]?.failure = reason
+  @discardableResult
+  public mutating func fail(_ reason: String) -> ReconcileOutcome {
+    if let key { lanes[lane].running[key]?.failure = reason }
+    return .waiting(.error(reason))
   }
 
   /// Calls `timer(id)` of the controller after `span`.

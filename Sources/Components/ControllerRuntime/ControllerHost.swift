@@ -46,13 +46,13 @@ public struct ControllerHost: Sendable {
 
   public let config: Config
   private let makeControllers: @Sendable () -> [any Controller]
-  public private(set) var controllers: [any Controller] = []
+  public internal(set) var controllers: [any Controller] = []
   /// The controllers whose kinds are not in use yet.
   private var dormant: [any Controller] = []
   public private(set) var elector: LeaderElector
   public internal(set) var context: ControllerContext
   /// The latest reconcile of any controller. It does not affect their behavior.
-  public private(set) var lastReconcile: Reconcile?
+  public internal(set) var lastReconcile: Reconcile?
   var base: APIClient<BaseCall>
   /// Events of the process itself. Each controller has its own broadcaster.
   var events: EventBroadcaster
@@ -69,7 +69,7 @@ public struct ControllerHost: Sendable {
   /// The controllers whose work the user does. They watch and queue, and act on nothing.
   public var standingAside: [String] = []
   /// The timers of those controllers that have run out meanwhile.
-  private var heldTimers: [TimerID] = []
+  var heldTimers: [TimerID] = []
   private var hasStartedInformers = false
   private var isOver = false
   /// The revision at which this process took the lease.
@@ -330,6 +330,9 @@ public struct ControllerHost: Sendable {
       for lane in interested[kind] {
         enter(lane, nil)
         controllers[lane].observe(delta, &context)
+        if case .deleted(let object) = delta {
+          context.lanes[lane].forgetWait(on: object.reference)
+        }
       }
     }
   }
@@ -370,7 +373,7 @@ public struct ControllerHost: Sendable {
 
   // MARK: Events
 
-  private mutating func handle(_ timer: TimerID) {
+  mutating func handle(_ timer: TimerID) {
     switch timer.tag {
     case Self.electionTag: driveElection()
     case Self.electionTimeoutTag:
@@ -450,125 +453,5 @@ public struct ControllerHost: Sendable {
         controllerAnswered(lane, pending.tag, .status(.transport(reason)))
       }
     }
-  }
-
-  // MARK: Standing aside
-
-  private func standsAside(_ lane: Int) -> Bool {
-    !standingAside.isEmpty && standingAside.contains(context.lanes[lane].name)
-  }
-
-  private mutating func retryHeldTimers() {
-    let held = heldTimers
-    heldTimers = []
-    for timer in held { handle(timer) }
-  }
-
-  // MARK: Workers
-
-  private mutating func enter(_ lane: Int, _ key: ObjectReference?) {
-    context.lane = lane
-    context.key = key
-  }
-
-  private mutating func controllerAnswered(
-    _ lane: Int, _ call: ControllerCall, _ response: APIResponse
-  ) {
-    if call.step == ControllerCall.event {
-      return eventAnswered(lane, response)
-    }
-    enter(lane, call.key)
-    let outcome = controllers[lane].answered(call, response, &context)
-    settle(lane, call, outcome)
-  }
-
-  private mutating func settle(_ lane: Int, _ call: ControllerCall, _ outcome: CallOutcome) {
-    guard let key = call.key, context.lanes[lane].running.contains(key) else { return }
-    context.lanes[lane].running[key]?.outstanding -= 1
-    if case .retry(let reason) = outcome { context.lanes[lane].running[key]?.failure = reason }
-    proceed(lane, key)
-  }
-
-  /// Makes the key's next queued call, or finishes the key. Runs after a reconcile or a response.
-  private mutating func proceed(_ lane: Int, _ key: ObjectReference) {
-    guard let running = context.lanes[lane].running[key], running.outstanding == 0 else { return }
-    if running.failure == nil, let (request, step) = running.next.first {
-      context.lanes[lane].running[key]?.next.removeFirst()
-      enter(lane, key)
-      context.call(request, step: step)
-      return
-    }
-    context.lanes[lane].running.removeValue(forKey: key)
-    enter(lane, nil)
-    let isFailed = running.failure != nil
-    controllers[lane].finished(key, failed: isFailed, &context)
-    if let failure = running.failure {
-      let retries = context.lanes[lane].queue.retries(key)
-      if let limit = context.lanes[lane].maxRetries, retries >= limit {
-        context.effects.note(
-          .failure, key,
-          .controller(context.lanes[lane].name, .givesUp(retries: limit, error: failure)))
-        context.lanes[lane].queue.forget(key)
-      } else {
-        context.effects.note(
-          .failure, key, .controller(context.lanes[lane].name, .retries(error: failure)))
-        context.enqueueRateLimited(key)
-      }
-    } else {
-      context.lanes[lane].queue.forget(key)
-    }
-    context.lanes[lane].queue.done(key)
-  }
-
-  private mutating func runAll() {
-    var next = 0
-    while let lane = context.lanes.firstWithWork(from: next) {
-      wake(lane)
-      armQueue(lane)
-      next = lane + 1
-    }
-  }
-
-  /// Schedules a worker after a short delay, which models informer handlers and goroutine
-  /// scheduling. Changes that arrive in the meantime are coalesced.
-  private mutating func wake(_ lane: Int) {
-    guard context.lanes[lane].queue.count > 0, context.lanes[lane].wakeAt == nil,
-      !standsAside(lane),
-      context.lanes[lane].running.count < context.lanes[lane].workers
-    else { return }
-    var draws = Draws(config.seed, 0x7761_6B65 << 8 | UInt64(lane), context.now.microseconds)
-    let wait = draws.span(.milliseconds(1), .milliseconds(3))
-    context.lanes[lane].wakeAt = context.now + wait
-    context.effects.arm(TimerID(tag: Self.queueTag, payload: UInt64(lane)), after: wait)
-  }
-
-  private mutating func run(_ lane: Int) {
-    // Limit the work per step, or a key that requeues itself without a call would loop forever.
-    var budget = context.lanes[lane].queue.count + 64
-    var round: Reconcile?
-    while budget > 0, context.lanes[lane].running.count < context.lanes[lane].workers,
-      let (key, cause) = context.lanes[lane].queue.get()
-    {
-      budget -= 1
-      context.effects.because(cause)
-      context.lanes[lane].running[key] = ControllerLane.Running(cause: cause)
-      context.lanes[lane].reconciles += 1
-      enter(lane, key)
-      context.coalesced = context.lanes[lane].queue.takeCoalesced(key)
-      context.firstRequest = nil
-      controllers[lane].reconcile(key, &context)
-      context.coalesced = []
-      proceed(lane, key)
-      round = round ?? Reconcile(controller: context.lanes[lane].name, at: context.now, key: key)
-      round?.add(key, asking: context.firstRequest)
-    }
-    if let round { lastReconcile = round }
-  }
-
-  private mutating func armQueue(_ lane: Int) {
-    guard let due = context.lanes[lane].queue.nextDue, context.lanes[lane].alarm.set(for: due)
-    else { return }
-    context.effects.arm(
-      TimerID(tag: Self.queueTag, payload: UInt64(lane)), after: due - context.now)
   }
 }

@@ -1,37 +1,67 @@
 import Basics
 import KubeAPI
 
-/// An object that a controller has acted on, but that is not yet in its desired state.
-public struct ControllerWait: Sendable {
+/// An object whose last reconcile has ended in a wait.
+public struct ControllerWait: Sendable, Equatable {
+  public let controller: String
   public let subject: ObjectReference
-  public let desired: Int
-  public let current: Int
-  /// What is counted, such as `ready pods`.
-  public let unit: String
-  public let isOverdue: Bool
+  public let reason: WaitReason
 
-  public init(
-    _ subject: ObjectReference, desired: Int, current: Int, unit: String, isOverdue: Bool = false
-  ) {
+  public init(_ controller: String, on subject: ObjectReference, _ reason: WaitReason) {
+    self.controller = controller
     self.subject = subject
-    self.desired = desired
-    self.current = current
-    self.unit = unit
-    self.isOverdue = isOverdue
+    self.reason = reason
+  }
+}
+
+extension ControllerContext {
+  /// Gives the outcome of a reconcile that only a response has decided.
+  public mutating func conclude(_ outcome: ReconcileOutcome) {
+    if let key { conclude(outcome, for: key) }
   }
 
-  public var text: String {
-    let progress: String =
-      "\(subject.kind.singular) \(subject.key.name) has \(current) of \(desired) \(unit)"
-    return Wording.rendered(isOverdue ? progress + ", past its progress deadline" : progress)
+  /// Gives the outcome for an object about which a controller has decided outside `reconcile`.
+  public mutating func conclude(_ outcome: ReconcileOutcome, for key: ObjectReference) {
+    let isRunning = lanes[lane].running.modify(key) { $0.outcome = outcome }
+    if !isRunning { keep(outcome, for: key) }
+  }
+
+  mutating func keep(_ outcome: ReconcileOutcome, for key: ObjectReference) {
+    guard case .waiting(let reason) = outcome, isCached(key) else {
+      return lanes[lane].forgetWait(on: key)
+    }
+    let earlier = lanes[lane].waits[key]
+    let stillStands = earlier == reason || earlier != nil && reason == .staleCache
+    if !stillStands { lanes[lane].waits[key] = reason }
+  }
+
+  private func isCached(_ key: ObjectReference) -> Bool {
+    informerOfKind[key.kind] >= 0 && self[key.kind][key.key] != nil
+  }
+}
+
+extension ControllerLane {
+  mutating func forgetWait(on key: ObjectReference) {
+    if waits.contains(key) { waits.removeValue(forKey: key) }
   }
 }
 
 extension ControllerHost {
-  /// What the running controllers are waiting for.
-  public var waits: [(controller: String, wait: ControllerWait)] {
-    controllers.indices.filter { context.lanes[$0].isStarted }.flatMap { lane in
-      controllers[lane].waits(context).map { (controller: controllers[lane].name, wait: $0) }
+  /// What the controllers wait for on one object.
+  public func waits(on object: ObjectReference) -> [ControllerWait] {
+    context.lanes.indices.compactMap { lane in
+      guard let reason = context.lanes[lane].waits[object], !standsAside(lane) else { return nil }
+      return ControllerWait(context.lanes[lane].name, on: object, reason)
+    }
+  }
+
+  /// What one controller waits for, in the order of the objects.
+  public func waits(of controller: String) -> [ControllerWait] {
+    guard let lane = context.lanes.firstIndex(where: { $0.name == controller }), !standsAside(lane)
+    else { return [] }
+    let waits = context.lanes[lane].waits
+    return waits.sortedKeys.compactMap { key in
+      waits[key].map { ControllerWait(controller, on: key, $0) }
     }
   }
 

@@ -41,8 +41,8 @@ public struct KubeletView: Sendable {
     public var phase: String
     public var ip: String
     public var containers: [Container]
-    /// The text of the last `FailedMount`; nil once the volumes are mounted.
-    public var mountProblem: String?
+    /// Why its last sync has stopped short.
+    public var wait: PodWait?
   }
   public var nodeName: String
   public var isRegistered: Bool
@@ -100,7 +100,8 @@ extension KubeletWork {
       key: worker.key, uid: worker.apiUID ?? worker.uid, state: "\(worker.state)",
       operation: operation,
       phase: worker.status.phase, ip: worker.ip, containers: containers,
-      mountProblem: worker.mountProblem)
+      // The volume manager fails and tries again while the sync is still waiting for it.
+      wait: worker.mountProblem.map { .volumes(error: $0) } ?? worker.wait)
   }
 }
 

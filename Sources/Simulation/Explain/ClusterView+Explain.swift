@@ -4,6 +4,6 @@ import KubeAPI
 extension ClusterView {
   /// The NetworkPolicy rules that limit the traffic to a Service, in words.
   package func ingressRules(protecting service: Service) -> [String] {
-    world.ingressRules(protecting: service)
+    NetworkPolicyDiagnosis(world).ingressRules(protecting: service)
   }
 }

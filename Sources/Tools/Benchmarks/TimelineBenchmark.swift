@@ -103,13 +103,13 @@ extension Timeline {
     var questions: [(Timeline) -> Void] = [
       { _ = $0.why(.field(node, "status.conditions[Ready].status")) },
       { _ = $0.why(.leader("etcd")) }, { _ = $0.why(.leader("kube-scheduler")) },
-      { _ = $0.world.whyNot(.anything) }, { _ = $0.world.whyNot(.committed) },
+      { _ = WhyNot(.anything, in: $0.world) }, { _ = WhyNot(.committed, in: $0.world) },
       { _ = $0.world.pending() },
     ]
     if let pod {
       questions.append { _ = $0.why(.field(pod, "spec.nodeName")) }
       questions.append { _ = $0.why(.field(pod, "status.phase")) }
-      questions.append { _ = $0.world.whyNot(.evicted(pod.key)) }
+      questions.append { _ = WhyNot(.evicted(pod.key), in: $0.world) }
       questions.append { _ = $0.world.beliefs(about: pod) }
     }
     return questions.map { question in Stopwatch.time { question(self) } }.max() ?? 0

@@ -49,10 +49,10 @@ extension Benchmark {
     _ = try? timeline.apply(.fail(Fault(.host("worker-2"))))
     timeline.advance(to: timeline.now + .seconds(5))
     let stopwatch = Stopwatch()
-    _ = timeline.world.whyNot(.markedNotReady("worker-2"))
+    _ = WhyNot(.markedNotReady("worker-2"), in: timeline.world)
     let first = stopwatch.wallSeconds
     let lines =
-      Investigation(timeline) { $0.symptoms(aboutMachine: "worker-2") }.run().report
+      Investigation(timeline) { Checklist($0).symptoms(aboutMachine: "worker-2") }.run().report
     return figures(
       "why-1000", stopwatch,
       [

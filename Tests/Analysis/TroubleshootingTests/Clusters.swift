@@ -45,7 +45,9 @@ extension Diagnosis {
 }
 
 extension Timeline {
-  func why(_ goal: WhyNotGoal) -> Diagnosis { Investigation(self) { $0.symptoms(of: goal) }.run() }
+  func why(_ goal: WhyNotGoal) -> Diagnosis {
+    Investigation(self) { Checklist($0).symptoms(of: goal) }.run()
+  }
   func whyCluster() -> Diagnosis { Investigation(self).run() }
 
   mutating func exitCode(of line: String) -> Int32? {

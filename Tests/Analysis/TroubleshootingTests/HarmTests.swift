@@ -41,7 +41,7 @@ struct HarmTests {
     for line in setUp + [":sleep 20"] { try timeline.perform(line) }
     let before = timeline.world
     for line in [change, ":sleep 20"] { try timeline.perform(line) }
-    let found = timeline.world.harm(since: before)
+    let found = HarmCheck(timeline.world).harm(since: before)
     #expect(harm.map { found?.hasPrefix($0) == true } ?? (found == nil), "\(found ?? "no harm")")
   }
 }

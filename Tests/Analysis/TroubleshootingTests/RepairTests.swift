@@ -97,7 +97,7 @@ extension Timeline {
     try incident.prepare(&self)
     let deadline = now + .seconds(90)
     func text() -> String {
-      world.whyNot(incident.goal).summary + (world.whyNot(incident.goal).advice ?? "")
+      WhyNot(incident.goal, in: world).summary + (WhyNot(incident.goal, in: world).advice ?? "")
     }
     while !incident.marks.allSatisfy(text().contains), now < deadline {
       advance(to: now + incident.interval)

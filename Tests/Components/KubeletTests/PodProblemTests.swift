@@ -289,7 +289,13 @@ import Testing
         ("items", .array([item])), ("name", .string("shop")))
       pod.spec.volumes = [volume]
     }
-    func problem() -> String? { lab.kubelet.view(at: lab.now).pods.first?.mountProblem }
+    func problem() -> String? {
+      if case .volumes(let error)? = lab.kubelet.view(at: lab.now).pods.first?.wait {
+        error
+      } else {
+        nil
+      }
+    }
     lab.run(.seconds(20))
     #expect(waiting(lab, "web")?.reason == "ContainerCreating")
     let message =

@@ -16,7 +16,8 @@ import Testing
     .enabled(if: FileManager.default.fileExists(atPath: runner), "needs ../shared"),
     .enabled(if: Tool.find("kubectl") != nil, "needs kubectl"),
     arguments: [
-      "containers", "effects", "narration", "no-pretence", "node-shell", "own-files", "picture",
+      "causes", "containers", "effects", "narration", "no-pretence", "node-shell", "own-files",
+      "picture",
       "room", "saved-work", "syllabus", "terminals", "upgrade", "what-if", "why",
     ])
   func everyScriptIsRight(folder: String) async throws {

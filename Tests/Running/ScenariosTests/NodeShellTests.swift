@@ -34,7 +34,9 @@ struct NodeShellTests {
       """
     let world = try expectPasses(breakage, cluster: "masters: 1, workers: 0").world
     let process = try #require(world.process(named: name + "@master-1"))
-    #expect(world.misconfiguration(of: process)?.advice.text.contains("Log in to master-1") == true)
+    #expect(
+      ProcessDiagnosis(world).misconfiguration(of: process)?.advice?.text.contains(
+        "Log in to master-1") == true)
     let runner = try expectPasses(
       """
       \(breakage)

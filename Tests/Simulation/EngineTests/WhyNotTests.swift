@@ -111,9 +111,11 @@ struct WhyNotTests {
     #expect(writes.requirements.contains { $0.words.hasSuffix("disk on master-1") })
     let etcd = try #require(
       world.host(named: "master-1").flatMap { world.process(.etcd, on: $0.id) })
-    #expect(world.faultImpacts(to: etcd.id).map(\.fault) == [Fault(.disk("master-1"))])
     #expect(
-      world.faultImpacts(to: etcd.id)[0].effect.contains("the other 2 of 3 members are a majority"))
+      ActiveFaults(world).faultImpacts(to: etcd.id).map(\.fault) == [Fault(.disk("master-1"))])
+    #expect(
+      ActiveFaults(world).faultImpacts(to: etcd.id)[0].effect.contains(
+        "the other 2 of 3 members are a majority"))
     try world.apply(.fail(Fault(.disk("master-2"))))
     try world.apply(.fail(Fault(.host("worker-2"))))
     let answer = world.whyNot(.committed)
@@ -122,7 +124,7 @@ struct WhyNotTests {
     #expect(
       answer.waiter?.suppressor?.text(in: world)
         == "FAULT the disk of master-2: fsync takes 500ms more")
-    #expect(world.faultImpacts(to: etcd.id)[0].effect.contains("not a majority"))
+    #expect(ActiveFaults(world).faultImpacts(to: etcd.id)[0].effect.contains("not a majority"))
   }
 
   /// The load balancer's last view of its backends is stale once it is down. Components on masters
@@ -161,7 +163,7 @@ struct WhyNotTests {
     try world.apply(.fail(fault))
     let action = try #require(world.recordedInputs.last).text(in: world)
     let isSilent = world.advance(to: world.now + .seconds(45), every: .seconds(1)) {
-      $0.silentProcess(ofNode: "worker-1") != nil
+      EvictionDiagnosis($0).silentProcess(ofNode: "worker-1") != nil
     }
     #expect(isSilent)
     let answer = world.whyNot(.markedNotReady("worker-1"))
@@ -178,7 +180,7 @@ struct WhyNotTests {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(Fault(.link(from: "lb-1", to: "master-1", isOneWay: false))))
     for _ in 0..<2 {
-      #expect(world.silentProcess(ofNode: "master-1") == nil)
+      #expect(EvictionDiagnosis(world).silentProcess(ofNode: "master-1") == nil)
       let answer = world.whyNot(.markedNotReady("master-1"))
       #expect(answer.summary == "master-1 is healthy.", "\(answer.lines())")
       world.advance(to: world.now + .seconds(30))

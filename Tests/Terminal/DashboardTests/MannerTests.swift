@@ -213,7 +213,7 @@ import Testing
     pass(&most, seconds: 80)
     #expect(most.state.suggestion?.hasPrefix("press C") == true)
     let pods = most.state.observation.pods.pods(on: "worker-1")
-    let answer = try most.state.timeline.world.whyNot(.evicted(#require(pods.first).key))
+    let answer = try WhyNot(.evicted(#require(pods.first).key), in: most.state.timeline.world)
     let details = answer.unmet?.details.joined(separator: "; ") ?? ""
     #expect(details.contains("5 of 8 nodes not ready") && details.contains("55%"), "\(details)")
 

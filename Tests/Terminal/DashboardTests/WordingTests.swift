@@ -181,7 +181,8 @@ struct WordingTests {
         .closest(Obstacle.ClosestNode(name: "worker-1", problem: $0, reasons: $1, limit: $2))
       }
     let all: [Obstacle.Scheduling] = [
-      .otherScheduler("batch"), .outsideScheduler("kube-scheduler"), .playedByUser, .notQueued,
+      .otherScheduler("batch"), .outsideScheduler("kube-scheduler"), .playedByUser, .mayNotBind,
+      .notQueued,
       .gated("SchedulingGates"), .queued, .awaitsVictims(node: "worker-1"),
       .binding(node: "worker-1"),
       .preempted(clause: "the pod vip has preempted it", rejections[5]),
@@ -193,13 +194,10 @@ struct WordingTests {
     let volume = ObjectReference(.persistentVolume, ObjectKey(name: "disk-1"))
     let controllers: [Obstacle.Controller] = [
       .switchedOff("replicaset-controller"), .playedByUser(.replicaSetController),
-      .outside("kube-controller-manager"), .generationNotObserved(2), .aboutToCreate, .paused(web),
-      .suspended(ObjectReference(.job, data)),
-      .refused(
-        controller: "replicaset-controller", web,
-        error: "pods \"web-\" is forbidden: exceeded quota: team"),
+      .outside("kube-controller-manager"), .generationNotObserved(2), .aboutToCreate,
+      .surging(1, of: 3, maxUnavailable: "25%", maxSurge: "25%"), .oldPods(2), .noMetricsYet,
       .backingOff(controller: "replicaset-controller", change: "the quota was raised", nudge: nil),
-      .noNodeForDaemon, .outdatedPodNotReady(pod("x7k2p").reference),
+      .failedPods(2, backoffLimit: 6),
       .jobFailed(
         message: "Job has reached the specified backoff limit", lastExit: "it exited with code 1",
         losesLogs: false),
@@ -224,6 +222,10 @@ struct WordingTests {
       .initializing, .notReady,
     ]
     let pods: [Obstacle.Pod] = [
+      .beingDeleted, .noNetwork(problem: "cni plugin not initialized"),
+      .noSandbox(error: "no IP addresses available"),
+      .cannotStop(error: "context deadline exceeded"),
+      .readinessGate(message: "the gate example.com/ready is not True"),
       .noSuchMachine("worker-9"), .processDown(problem: "worker-2 is powered off"),
       .unheard(node: "worker-2"),
       .notReceived(node: "worker-2"),
@@ -239,7 +241,7 @@ struct WordingTests {
         pod: "db-0", node: "worker-2", problem: "worker-2 is powered off", isKubelet: false),
       .runtimeDown(problem: "containerd on worker-2 is stopped"),
       .stopping(graceSeconds: 30, preemption: nil),
-      .volumeBound(claim: "data"), .claimInUse(pod: "db-0"), .budget("web"),
+      .notRequested, .budget("web"),
     ]
     var all = controllers.map(Obstacle.controller) + claims.map { Obstacle.claim(data, $0) }
     all += (pods + containers.map { .container("nginx", $0) }).map(Obstacle.pod)
@@ -264,9 +266,8 @@ struct WordingTests {
     return schedulingObstacles + workloadObstacles
       + (controlPlane + quorums).map(Obstacle.controlPlane) + [
         .nodeGracePeriod(silence: "worker-2 is powered off"),
-        .tolerationPeriod(node: "worker-2", seconds: 300),
-        .unmet("the Service selects no pod"),
-      ]
+        .missing(kind: "pod"),
+      ] + componentObstacles + evictionObstacles + networkObstacles
   }
 
   @Test func everySentence() {
@@ -274,25 +275,33 @@ struct WordingTests {
       let lines = [step.caption.text, "  " + step.announcements(isRepeat: false)[0] + "."]
       return (lines + ["  \(step.actor.name)  \(step.action.text)"]).joined(separator: "\n")
     }
-    let explained = Self.obstacles.map { obstacle in
-      ([obstacle.short, "  " + obstacle.long] + (obstacle.advice.map { ["  " + $0.text] } ?? []))
-        .joined(separator: "\n")
+    func words(of obstacle: Obstacle) -> String {
+      let long = obstacle.long == obstacle.short ? nil : obstacle.long
+      return [obstacle.short, long, obstacle.advice?.text].compactMap { $0 }.joined(
+        separator: "\n  ")
     }
     let sections =
       ["# Steps: the caption, NEXT, and the row of the actions"] + told
-      + ["\n# Obstacles: for NOW, for Why, and the advice"] + explained
+      + ["\n# Obstacles: for NOW, for Why, and the advice"] + Self.obstacles.map(words)
+      + ["\n# The controllers' reasons"] + Self.reasons.map(words)
     expectGolden(sections.joined(separator: "\n") + "\n", "sentences")
   }
 
   @Test func everyKindHasAnExample() throws {
-    let examples = String(describing: Self.steps.map(\.kind)) + String(describing: Self.obstacles)
-    let words = Set(examples.split { !$0.isLetter })
+    let examples =
+      String(describing: Self.steps.map(\.kind)) + String(describing: Self.obstacles + Self.reasons)
+    // A reconcile that is done has nothing to say.
+    let words = Set(examples.split { !$0.isLetter } + ["done"])
     let folder = Repository.path("Sources/Simulation/Explain/Obstacles/")
     let files =
       try FileManager.default.contentsOfDirectory(atPath: folder).filter {
         $0.hasSuffix("Obstacle.swift")
       }
-      .map { folder + $0 } + [Repository.path("Sources/Simulation/Inspection/Story/StepKind.swift")]
+      .map { folder + $0 }
+      + [
+        "Simulation/Inspection/Story/StepKind", "Simulation/Engine/KubeSystem/StartWait",
+        "Components/ControllerRuntime/WaitReason",
+      ].map { Repository.path("Sources/\($0).swift") }
     for file in files {
       let declared = try String(contentsOfFile: file, encoding: .utf8).matches(
         of: /\n +case ([a-z]\w*)/)

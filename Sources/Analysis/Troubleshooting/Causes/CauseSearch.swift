@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import Explain
 import KubeAPI
 import Scenarios
 
@@ -73,17 +74,9 @@ struct CauseSearch {
     _ world: inout World, from act: Act, omitting omitted: Set<Int>, until end: Tick,
     _ lab: inout Lab
   ) -> Bool {
-    for index in act.inputs[0]..<timeline.seen where timeline.inputs[index].at <= end {
-      guard lab.advance(&world, to: timeline.inputs[index].at) else { return false }
-      switch (timeline.inputs[index].input, omitted.contains(index)) {
-      // Later inputs name terminals by the number of their request, so the count must stay.
-      case (.request, true): _ = try? world.apply(.request(.harmless))
-      case (_, true): break
-      case (.request(let request), _): _ = try? world.apply(.request(request.unconditional))
-      case (let input, _): _ = try? world.applyAtomically(input)
-      }
+    Counterfactual(timeline, omitting: omitted).play(on: &world, from: act.inputs[0], until: end) {
+      lab.advance(&$0, to: $1)
     }
-    return lab.advance(&world, to: end)
   }
 
   /// - Parameter isLasting: whether the symptom is known to stay. Only then may a replay be given
@@ -175,8 +168,4 @@ struct CauseSearch {
     return keyframes.prefix(12).first { lab.test(symptom, in: $0.world).isFailure }?.world.now
       ?? timeline.now
   }
-}
-
-extension APIRequest {
-  static let harmless: APIRequest = APIRequest(.get, .namespace, name: "default")
 }

@@ -1,12 +1,13 @@
 import Engine
 import Inspection
 import KubeAPI
+import Kubectl
 
 // Finds the line that a real cluster would offer: from a log, an Event or a condition.
 extension Lab {
   mutating func evidence(of symptom: Symptom, in world: World) -> String? {
     guard let subject = symptom.subject else { return nil }
-    let pod = world.pods(behind: subject).first
+    let pod = Mechanism(world).pods(behind: subject).first
     let isCalling = symptom == .ownCalls(subject)
     if let pod, let line = logLine(of: pod, isCalling: isCalling, in: world) { return line }
     // The scheduler's message is about all nodes, and a daemon pod is meant for one.
@@ -21,7 +22,7 @@ extension Lab {
     let objects =
       claims + (isUnready == true ? [pod?.reference].compactMap { $0 } : []) + sets.map(\.reference)
       + (subject.kind == .node ? [] : [subject])
-    return objects.lazy.compactMap(world.warning(about:)).first
+    return objects.lazy.compactMap { Self.warning(about: $0, in: world) }.first
   }
 
   private mutating func logLine(of pod: Pod, isCalling: Bool, in world: World) -> String? {
@@ -37,7 +38,7 @@ extension Lab {
     var copy = world
     let previous = crashed?.state.isRunning == true ? ["--previous"] : []
     let logs = ["logs", pod.key.name, "-n", pod.key.namespace, "-c", container.name, "--tail=15"]
-    let result = charging(&copy) { $0.kubectl(logs + previous) }
+    let result = charging(&copy) { KubectlInvocation.run(logs + previous, on: &$0) }
     let lines = result.output.split(whereSeparator: \.isNewline).filter {
       !$0.allSatisfy(\.isWhitespace)
     }
@@ -51,11 +52,9 @@ extension Lab {
     guard let quoted = telling ?? (hasGivenUp ? lines.last : nil) else { return nil }
     return "The log of \(container.name) says: \(String(quoted).clipped(to: 200))"
   }
-}
 
-extension World {
-  fileprivate func warning(about object: ObjectReference) -> String? {
-    let warnings = allEvents(about: object.kind, object.key).filter { $0.type == "Warning" }
+  private static func warning(about object: ObjectReference, in world: World) -> String? {
+    let warnings = world.allEvents(about: object.kind, object.key).filter { $0.type == "Warning" }
     // A back-off only repeats that something else has failed.
     let telling = warnings.filter { $0.reason != "BackOff" && Complaint($0.message) != .imageState }
     // A container that is killed for one probe usually fails its readiness probe too.

@@ -4,29 +4,37 @@ import Explain
 import Inspection
 import KubeAPI
 
-// Finds the fields that refer to something that is not there.
-extension World {
+/// Finds the fields that refer to something that is not there.
+struct LooseEnds {
+  private let world: World
+
+  init(_ world: World) { self.world = world }
+
   /// Those of the objects that a symptom depends on.
   func looseEnds(behind symptom: Symptom) -> [LooseEnd] {
     var subjects = symptom.subject.map { [$0] } ?? []
     if case .request(_, let service) = symptom {
       subjects.append(ObjectReference(.service, service))
     }
-    subjects += subjects.compactMap(failingCall(of:)).flatMap(services(meantBy:)).prefix(2).map(
+    subjects += subjects.compactMap(Readings(world).failingCall(of:)).flatMap(
+      Mechanism(world).services(meantBy:)
+    ).prefix(2).map(
       \.reference)
-    subjects += subjects.flatMap(services(behind:)).prefix(4).map(\.reference)
-    for pod in subjects.compactMap({ pods(behind: $0).first }) {
-      let owner = workload(of: pod.boxed)
-      let cron = object(owner.kind, owner.key)?.metadata.controller.flatMap {
+    subjects += subjects.flatMap(Mechanism(world).services(behind:)).prefix(4).map(\.reference)
+    for pod in subjects.compactMap({ Mechanism(world).pods(behind: $0).first }) {
+      let owner = world.workload(of: pod.boxed)
+      let cron = world.object(owner.kind, owner.key)?.metadata.controller.flatMap {
         $0.kind == "CronJob" ? ObjectKey(namespace: owner.key.namespace, name: $0.name) : nil
       }
       subjects.append(cron.map { ObjectReference(.cronJob, $0) } ?? owner)
       subjects += pod.claims.map { ObjectReference(.persistentVolumeClaim, $0.key) }
-      subjects += networkPolicies.filter { $0.isolates(pod, .ingress) || $0.isolates(pod, .egress) }
-        .map(\.reference)
+      subjects += world.networkPolicies.filter {
+        $0.isolates(pod, .ingress) || $0.isolates(pod, .egress)
+      }
+      .map(\.reference)
     }
     let objects = subjects.unique.compactMap {
-      object($0.kind, $0.key)
+      world.object($0.kind, $0.key)
     }
     // A StatefulSet's claims come from its template.
     let hasTemplates = objects.contains { $0.json()["spec"]?["volumeClaimTemplates"] != nil }
@@ -35,14 +43,15 @@ extension World {
     }
     .flatMap { object in
       var scan = FieldScan(object)
-      let pod = pods(behind: object.reference).first
+      let pod = Mechanism(world).pods(behind: object.reference).first
       scan.visit { check(&$0, $1, $2, in: $3, pod) }
       return scan.found
     }
   }
 
   private func names(_ kind: ResourceKind, in namespace: String) -> [JSONValue] {
-    (kind.isNamespaced ? objects(kind, in: namespace) : objects(kind)).map(\.key.name.json)
+    (kind.isNamespaced ? world.objects(kind, in: namespace) : world.objects(kind)).map(
+      \.key.name.json)
   }
 
   private func check(
@@ -59,7 +68,9 @@ extension World {
       scan.expect(path, value, among: names(kind, in: namespace), place, triesAll: triesAll)
     }
     func expectKey(of kind: ResourceKind, _ name: String) {
-      guard let found = object(kind, ObjectKey(namespace: namespace, name: name)) else { return }
+      guard let found = world.object(kind, ObjectKey(namespace: namespace, name: name)) else {
+        return
+      }
       let keys = ["data", "binaryData"].flatMap { found.json()[$0]?.objectValue?.fields ?? [] }
       scan.expect(
         path, value, among: keys.map(\.key.json), "the keys of \(found.reference.phrase) are:")
@@ -79,7 +90,7 @@ extension World {
         of: from["name"] == nil ? .secret : .configMap,
         from.string("name") + from.string("secretName"))
     case ("spec", "selector") where owner.view(as: PersistentVolumeClaim.self)?.phase == "Pending":
-      for volume in objects(.persistentVolume)
+      for volume in world.objects(.persistentVolume)
       where LabelSelector(json: value).matches(volume.metadata.labels) {
         guard let problem = PersistentVolume(volume).mismatch(with: PersistentVolumeClaim(owner))
         else { continue }
@@ -97,14 +108,15 @@ extension World {
       expect(parent.string("kind") == "StatefulSet" ? .statefulSet : .deployment)
     case ("service", "port"):
       let (key, name) = (value["name"] == nil ? "number" : "name", parent.string("name"))
-      guard let service = object(.service, ObjectKey(namespace: namespace, name: name))?.service
+      guard
+        let service = world.object(.service, ObjectKey(namespace: namespace, name: name))?.service
       else { return }
       let ports = service.spec.ports.map { key == "name" ? $0.name.json : $0.port.json }
       scan.expect(
         path + [key], value[key] ?? .null, among: ports, "the ports of Service \(name) are:",
         triesAll: true)
     case ("spec", "serviceName"):
-      let headless = objects(.service, in: namespace).compactMap(\.service).filter {
+      let headless = world.objects(.service, in: namespace).compactMap(\.service).filter {
         $0.spec.isHeadless && pod.map($0.selects) == true
       }
       if !headless.isEmpty {
@@ -115,8 +127,8 @@ extension World {
     case ("spec", "selector") where owner.kind == .service:
       checkSelector(&scan, path, value)
     case ("ports", "targetPort"), ("httpGet", "port"), ("tcpSocket", "port"):
-      guard let pod, case let open = openPorts(of: pod), !open.isEmpty,
-        pod.spec.containers.allSatisfy({ assumptions(ofContainer: $0.name, in: pod).isEmpty })
+      guard let pod, case let open = world.openPorts(of: pod), !open.isEmpty,
+        pod.spec.containers.allSatisfy({ world.assumptions(ofContainer: $0.name, in: pod).isEmpty })
       else { return }
       let named = pod.spec.containers.flatMap(\.ports).filter {
         open.contains($0.containerPort) && $0.name == value.stringValue
@@ -125,12 +137,14 @@ extension World {
         scan.expect(path, value, among: open.map(\.json), "its pods listen on", triesAll: true)
       }
     case ("nodeSelector", _):
-      let values = objects(.node).compactMap { $0.metadata.labels[field]?.json }
+      let values = world.objects(.node).compactMap { $0.metadata.labels[field]?.json }
       scan.expect(path, value, among: values, "the nodes' values of that label are:")
     case ("podSelector", "matchLabels") where path.count > 3, ("namespaceSelector", "matchLabels"):
       let kind: ResourceKind = holder == "podSelector" ? .pod : .namespace
       guard
-        !objects(kind).contains(where: { LabelSelector(json: parent).matches($0.metadata.labels) })
+        !world.objects(kind).contains(where: {
+          LabelSelector(json: parent).matches($0.metadata.labels)
+        })
       else { return }
       scan.add(path, value, "no \(kind.singular) has those labels", [])
     default:
@@ -140,16 +154,18 @@ extension World {
 
   private func checkSelector(_ scan: inout FieldScan, _ path: [String], _ value: JSONValue) {
     let selector = StringMap(json: value)
-    let owners = pods(behind: scan.object.reference).map { workload(of: $0.boxed) }.unique
+    let owners = Mechanism(world).pods(behind: scan.object.reference).map {
+      world.workload(of: $0.boxed)
+    }.unique
     guard owners.isEmpty else {
       let labels = owners.compactMap {
-        object($0.kind, $0.key)?.workload?.template.metadata.labels.json
+        world.object($0.kind, $0.key)?.workload?.template.metadata.labels.json
       }
       let names = owners.prefix(3).map(\.phrase).joined(separator: " and ")
       return owners.count > 1
         ? scan.add(path, value, "it matches the pods of " + names, labels) : ()
     }
-    let meant = livePods(in: scan.object.key.namespace).map(\.metadata.labels).filter(
+    let meant = world.livePods(in: scan.object.key.namespace).map(\.metadata.labels).filter(
       selector.isNear
     ).map { labels in
       var corrected = StringMap()
@@ -177,23 +193,25 @@ extension World {
           && ["ErrImagePull", "ImagePullBackOff", "InvalidImageName"].contains(reason)
       }
       guard isMissing else { return }
-      let used = objects(.pod).prefix(1_000).flatMap { $0.pod?.spec.containers ?? [] }.map(\.image)
+      let used = world.objects(.pod).prefix(1_000).flatMap { $0.pod?.spec.containers ?? [] }.map(
+        \.image)
       let near =
         OfficialImages.corrections(of: text) + used.filter { $0.editDistance(to: text) <= 2 }
       scan.add(path, value, "it cannot be pulled", near.map(\.json))
     case ("requests", let resource):
-      let most = objects(.node).compactMap { $0.node?.status.allocatable[resource] }.max()
+      let most = world.objects(.node).compactMap { $0.node?.status.allocatable[resource] }.max()
       guard let most, let amount = Quantity(text), most < amount else { return }
       // The usual slip is in the unit.
       let meant =
         resource == "cpu" ? text + "m" : text.replacing("Gi", with: "Mi").replacing("G", with: "M")
       scan.add(path, value, "no node has more than \(most.text)", [meant.json])
     case ("env", "value"), (_, "command"), (_, "args"):
-      guard let call = failingCall(of: scan.object.reference), text.contains(call.destination)
+      guard let call = Readings(world).failingCall(of: scan.object.reference),
+        text.contains(call.destination)
       else { return }
       let (host, port) =
         call.destination.cut(at: ":").map { ($0, ":" + $1) } ?? (call.destination, "")
-      if let service = service(calledBy: call) {
+      if let service = Mechanism(world).service(calledBy: call) {
         let ports = service.spec.ports.map { ":\($0.port)" }
         let hasPort = !port.isEmpty || text.contains("://" + host)
         guard hasPort, !service.spec.isHeadless, !ports.contains(port.isEmpty ? ":80" : port) else {
@@ -204,7 +222,7 @@ extension World {
           ports.map { text.replacing(call.destination, with: host + $0).json })
       }
       guard call.isToUnknownName else { return }
-      let meant = services(meantBy: call).filter { !$0.spec.isHeadless }.map {
+      let meant = Mechanism(world).services(meantBy: call).filter { !$0.spec.isHeadless }.map {
         $0.key.name + "." + $0.key.namespace
       }
       scan.add(

@@ -42,38 +42,40 @@ package struct Repair: Sendable {
   package func apply(to world: inout World) -> Bool {
     steps.allSatisfy { step in
       switch step {
-      case .command(let command): world.perform(command)
-      case .recreate(let object, _): world.recreate(object)
+      case .command(let command): Self.perform(command, on: &world)
+      case .recreate(let object, _): Self.recreate(object, in: &world)
       }
     }
   }
 }
 
-extension World {
+extension Repair {
   private static let commandLimit: Span = .seconds(45)
 
-  fileprivate mutating func perform(_ command: Command) -> Bool {
+  private static func perform(_ command: Command, on world: inout World) -> Bool {
     func give(_ inputs: [Input]) -> Bool {
       !inputs.isEmpty
-        && inputs.allSatisfy { input in (try? { _ = try applyAtomically(input) }()) != nil }
+        && inputs.allSatisfy { input in (try? { _ = try world.applyAtomically(input) }()) != nil }
     }
     switch command {
     case .heal(let target): return give([.heal(target)])
-    case .restart(let includesNodes): return give(restartInputs(includesNodes: includesNodes))
+    case .restart(let includesNodes): return give(world.restartInputs(includesNodes: includesNodes))
     case .addWorker:
-      return give([.addMachine(withDefaults(ClusterSpec.Machine(name: "", role: .worker)))])
+      return give([.addMachine(world.withDefaults(ClusterSpec.Machine(name: "", role: .worker)))])
     case .onNode(let host, let script):
-      return run(script, on: host, for: Self.commandLimit).exitCode == 0
+      return world.run(script, on: host, for: commandLimit).exitCode == 0
     case .etcdctl(let arguments):
       var invocation = EtcdctlInvocation(["etcdctl"] + arguments)
-      run(&invocation, for: Self.commandLimit)
+      world.run(&invocation, for: commandLimit)
       return invocation.exitCode == 0
-    case .kubectl(let arguments): return kubectl(arguments, for: Self.commandLimit).exitCode == 0
+    case .kubectl(let arguments):
+      return KubectlInvocation.run(arguments, on: &world, for: commandLimit).exitCode == 0
     }
   }
 
-  fileprivate mutating func recreate(_ object: APIObject) -> Bool {
-    _ = perform(object.reference.kubectl("delete", with: ["--ignore-not-found", "--now"]))
+  private static func recreate(_ object: APIObject, in world: inout World) -> Bool {
+    _ = perform(
+      object.reference.kubectl("delete", with: ["--ignore-not-found", "--now"]), on: &world)
     var json = object.json().objectValue ?? JSONObject()
     let generated = ["controller-uid", "batch.kubernetes.io/controller-uid"]
     json["status"] = nil
@@ -93,8 +95,8 @@ extension World {
     var request = APIRequest(
       .create, object.kind, namespace: object.key.namespace, name: object.key.name)
     request.body = .object(fresh)
-    guard let id = send(request) else { return false }
-    advance(to: now + .milliseconds(200))
-    return takeAnswer(id).map { $0.refusal == nil } ?? false
+    guard let id = world.send(request) else { return false }
+    world.advance(to: world.now + .milliseconds(200))
+    return world.takeAnswer(id).map { $0.refusal == nil } ?? false
   }
 }

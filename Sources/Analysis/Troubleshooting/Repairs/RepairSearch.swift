@@ -27,11 +27,13 @@ struct RepairSearch {
     let advised = [Repair(finding.advice?.commands ?? [])].filter { !$0.steps.isEmpty }
     // Taking the change back would end the difference too, but nobody wants that.
     let undoing = if case .configuration = finding.symptom { [Repair]() } else { undoing }
-    let onMasters = world.certificateRenewal + world.kubeletRestart
+    let onMasters =
+      RepairCandidates(world).certificateRenewal + RepairCandidates(world).kubeletRestart
     let likely =
       advised + onMasters + undoing
       + zip(undoing, advised).map { Repair(steps: $0.steps + $1.steps) }
-    let ends = finding.outlook?.isLasting == true ? world.looseEnds(behind: finding.symptom) : []
+    let ends =
+      finding.outlook?.isLasting == true ? LooseEnds(world).looseEnds(behind: finding.symptom) : []
     // An edit keeps what the user was adding, so it comes before deleting that.
     let isEditFirst = likely.first.map { $0.isUndo && $0.deletes } ?? true
     var found = first(of: restartForChangedConfiguration, nudges: false)
@@ -40,7 +42,9 @@ struct RepairSearch {
     if found == nil, !isEditFirst { found = edit(ends) }
     if found == nil {
       let tried = likely.map(\.text)
-      let others = world.usualRepairs(for: finding.symptom).filter { !tried.contains($0.text) }
+      let others = RepairCandidates(world).usualRepairs(for: finding.symptom).filter {
+        !tried.contains($0.text)
+      }
       found = first(of: others, nudges: false)
     }
     // A back-off, or a kubelet's distrust after a shortage, can last five minutes.
@@ -58,8 +62,8 @@ struct RepairSearch {
   /// Pods that have missed a correction only need to start again. An edit that suits them as they are
   /// would break at their next restart.
   private var restartForChangedConfiguration: [Repair] {
-    guard let workload = world.suspect(of: finding.symptom)?.reference,
-      world.reading(ofConfigurationOf: workload).isFailure
+    guard let workload = Mechanism(world).suspect(of: finding.symptom)?.reference,
+      StaleConfiguration(world).reading(ofConfigurationOf: workload).isFailure
     else { return [] }
     return [Repair([workload.kubectl("rollout", "restart")])]
   }
@@ -103,15 +107,16 @@ struct RepairSearch {
     let quiet: Span? =
       limit > .minutes(1) || [nil, .node].contains(symptom.subject?.kind) ? nil : .seconds(20)
     guard let time = lab.watch([symptom], in: &copy, for: limit, givingUpAfter: quiet)[0] else {
-      guard nudges, let nudge = copy.nudge(for: symptom) else { return nil }
+      guard nudges, let nudge = RepairCandidates(copy).nudge(for: symptom) else { return nil }
       return attempt(Repair(steps: repair.steps + nudge.steps, isUndo: repair.isUndo))
     }
-    if let harm = copy.harm(since: world, isUndo: repair.isUndo) {
+    if let harm = HarmCheck(copy).harm(since: world, isUndo: repair.isUndo) {
       finding.harm = finding.harm ?? harm
       return nil
     }
     return (
-      Finding.Cure(repair: repair, time: time + typing, ground: copy.ground(of: symptom)), copy
+      Finding.Cure(repair: repair, time: time + typing, ground: Grounds(copy).ground(of: symptom)),
+      copy
     )
   }
 }

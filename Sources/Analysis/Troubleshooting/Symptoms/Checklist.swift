@@ -1,45 +1,56 @@
 import Basics
+import ControllerRuntime
 import Engine
 import Explain
 import Inspection
 import KubeAPI
 
-// Chooses what to test.
-extension World {
+/// Chooses what to test.
+package struct Checklist {
+  private let world: World
+
+  package init(_ world: World) { self.world = world }
+
   /// Everything that a user of this cluster could find to be broken.
   package var clusterSymptoms: [Symptom] {
-    let machines = hosts.filter { !$0.isRemoved && ($0.role == .master || $0.role == .worker) }
-    let components = installedProcesses.filter { process in
-      let host = hosts[process.host]
+    let machines = world.hosts.filter {
+      !$0.isRemoved && ($0.role == .master || $0.role == .worker)
+    }
+    let components = world.installedProcesses.filter { process in
+      let host = world.hosts[process.host]
       let isNode = host.role == .master || host.role == .worker
       return !host.isRemoved && (host.isPowered || !isNode)
         && ![.kubelet, .containerRuntime, .cloud, .user].contains(process.role)
     }
-    var found: [Symptom] = components.map { .process($0.role, host: hosts[$0.host].name) }
-    guard !masterHosts.isEmpty else { return found }
+    var found: [Symptom] = components.map { .process($0.role, host: world.hosts[$0.host].name) }
+    guard !world.masterHosts.isEmpty else { return found }
     found +=
       [.writes, .oneEtcd, .staleCaches, .names(from: nil), .newPods]
       + machines.map { .node($0.name) }
-    found += masterHosts.filter(expectsKubectl).map { .kubectl(onNode: hosts[$0].name) }
-    found += objects(.ingress).prefix(Self.mostFetchedIngresses).map { .pages($0.reference) }
-    found += (proxyRoutes + userObjects(.service)).filter { $0.key != Self.apiService }.map {
+    found += world.masterHosts.filter(expectsKubectl).map { .kubectl(onNode: world.hosts[$0].name) }
+    let services = world.userObjects(.service).filter { $0.key != ObjectKey.apiService }
+    found += [world.objects(.ingress), services].flatMap { $0.prefix(Self.mostFetched) }.map {
+      .pages($0.reference)
+    }
+    found += (world.proxyRoutes + services).map {
       .requests($0.reference)
     }
-    for object in (Workload.kinds + [.pod]).flatMap(objects)
-    where workload(of: object) == object.reference && object.metadata.controller?.kind != "CronJob"
+    for object in (Workload.kinds + [.pod]).flatMap(world.objects)
+    where world.workload(of: object) == object.reference && object.metadata.controller?.kind != "CronJob"
       && object.pod?.component == nil
     {
       found += symptoms(ofWorkload: object.reference)
     }
-    found += kindsInUse.filter { $0 != .event }.flatMap(objects).filter(isOverdue).map {
+    found += world.kindsInUse.filter { $0 != .event }.flatMap(world.objects).filter(isOverdue).map {
       .deletion($0.reference, $0.metadata.uid)
     }
-    found += objects(.persistentVolumeClaim).filter(isUnusedAndStuck).map {
+    found += world.objects(.persistentVolumeClaim).filter(isUnusedAndStuck).map {
       .goal(.reconciled($0.reference), $0.reference)
     }
-    let budgets = objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
-    for node in objects(.node) where node.node?.spec.unschedulable == true && !budgets.isEmpty {
-      let isHeld = objects(.pod).compactMap(\.pod).contains { pod in
+    let budgets = world.objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
+    for node in world.objects(.node) where node.node?.spec.unschedulable == true && !budgets.isEmpty
+    {
+      let isHeld = world.objects(.pod).compactMap(\.pod).contains { pod in
         guard pod.spec.nodeName == node.key.name else { return false }
         // The API server evicts no pod that has two budgets.
         let own = budgets.filter { $0.covers(pod) }
@@ -47,23 +58,34 @@ extension World {
       }
       if isHeld { found.append(.goal(.drained(node.key.name), node.reference)) }
     }
-    found += budgets.filter { $0.objection != nil && $0.expectedPods == 0 }.map {
+    found += budgets.filter(isUncountable).map {
       .goal(.reconciled($0.reference), $0.reference)
     }
-    found += objects(.horizontalPodAutoscaler).map { .goal(.autoscaled($0.key), $0.reference) }
+    found += world.objects(.horizontalPodAutoscaler).map {
+      .goal(.autoscaled($0.key), $0.reference)
+    }
     return found + recentDenials
   }
 
-  private static let mostFetchedIngresses: Int = 5
+  /// Of the Ingresses, and of the Services.
+  private static let mostFetched: Int = 5
 
   /// On a machine that the user has set up, kubectl has a configuration only if they gave it one.
   private func expectsKubectl(on master: Int) -> Bool {
-    guard nodes.contains(master), hosts[master].isPowered else { return false }
-    return !spec.isBare || self[filesOf: master].exists("/root/.kube/config")
+    guard world.nodes.contains(master), world.hosts[master].isPowered else { return false }
+    return !world.spec.isBare || world[filesOf: master].exists("/root/.kube/config")
+  }
+
+  /// A budget that merely allows no eviction is doing its job.
+  private func isUncountable(_ budget: PodDisruptionBudget) -> Bool {
+    switch ControllerWaits(world).on(budget.reference).first?.reason {
+    case .selectsNoPod?, .unknownScale?, .unmanagedPods?: true
+    default: false
+    }
   }
 
   private func isOverdue(_ object: APIObject) -> Bool {
-    object.metadata.deletionTimestamp.map { wallClock - $0 > .seconds(5) } == true
+    object.metadata.deletionTimestamp.map { world.wallClock - $0 > .seconds(5) } == true
   }
 
   /// A claim that a pod uses is explained with that pod.
@@ -71,17 +93,17 @@ extension World {
     guard let claim: PersistentVolumeClaim = object.view(), claim.phase != "Bound" else {
       return false
     }
-    let storageClass: StorageClass? = self.object(.storageClass, ObjectKey(name: claim.className))?
+    let storageClass: StorageClass? = world.object(.storageClass, ObjectKey(name: claim.className))?
       .view()
     return storageClass?.waitsForConsumer != true
-      && !livePods(in: claim.key.namespace).contains { $0.uses(claim: claim.key) }
+      && !world.livePods(in: claim.key.namespace).contains { $0.uses(claim: claim.key) }
   }
 
   /// The requests of the last ten minutes that RBAC refused.
   package var recentDenials: [Symptom] {
     var found: [Symptom] = []
-    _ = trace.newest(3, scanning: 20_000) { entry in
-      guard now - entry.at < .minutes(10),
+    _ = world.trace.newest(3, scanning: 20_000) { entry in
+      guard world.now - entry.at < .minutes(10),
         case .authorization(let user, let access, false, _) = entry.record.note.reason,
         !found.contains(.access(user: user, access))
       else { return false }
@@ -98,38 +120,40 @@ extension World {
 
   private func symptoms(ofWorkload reference: ObjectReference) -> [Symptom] {
     [.workload(reference)] + (reference.key.isSystemComponent ? [] : [.configuration(reference)])
-      + (calls.isEmpty ? [] : [.ownCalls(reference)])
-      + (networkPolicies.isEmpty || reference.key.isSystemComponent
+      + (world.calls.isEmpty ? [] : [.ownCalls(reference)])
+      + (world.networkPolicies.isEmpty || reference.key.isSystemComponent
         ? [] : [.names(from: reference)])
   }
 
   /// What must work for an object to need no attention. The object's own test comes first.
   package func symptoms(about reference: ObjectReference) -> [Symptom] {
-    guard let found = object(reference.kind, reference.key) else {
+    guard let found = world.object(reference.kind, reference.key) else {
       // A machine that has no Node may be trying to join.
       return reference.kind == .node ? [.node(reference.key.name)] : []
     }
     var own: [Symptom] =
       found.metadata.deletionTimestamp == nil ? [] : [.deletion(reference, found.metadata.uid)]
-    var pods = pods(behind: reference)
+    var pods = Mechanism(world).pods(behind: reference)
     switch reference.kind {
     case .node: return own + symptoms(aboutMachine: reference.key.name)
-    case .service, .httpRoute: own.append(.requests(reference))
-    case .ingress: own += [.requests(reference), .pages(reference)]
+    case .httpRoute: own.append(.requests(reference))
+    case .service, .ingress: own += [.requests(reference), .pages(reference)]
     case .pod, .replicaSet:
-      if let process = found.pod.flatMap(process(runBy:)) { return symptoms(about: process) }
-      own += symptoms(ofWorkload: workload(of: found))
+      if let process = found.pod.flatMap(world.process(runBy:)) { return symptoms(about: process) }
+      own += symptoms(ofWorkload: world.workload(of: found))
       pods = found.pod.map { [$0] } ?? pods
     case _ where found.workload != nil: own += symptoms(ofWorkload: reference)
     case .horizontalPodAutoscaler: own.append(.goal(.autoscaled(reference.key), reference))
-    case .namespace: pods = livePods(in: reference.key.name)
+    case .namespace: pods = world.livePods(in: reference.key.name)
     case .endpoints, .endpointSlice:
       let name = found.metadata.labels["kubernetes.io/service-name"] ?? reference.key.name
       let key = ObjectKey(namespace: reference.key.namespace, name: name)
       return own + symptoms(about: ObjectReference(.service, key))
     case .networkPolicy:
       let selector = NetworkPolicy(found).podSelector
-      pods = livePods(in: reference.key.namespace).filter { selector.matches($0.metadata.labels) }
+      pods = world.livePods(in: reference.key.namespace).filter {
+        selector.matches($0.metadata.labels)
+      }
     default: own.append(.goal(.reconciled(reference), reference))
     }
     let near = Set([reference] + surroundings(of: Array(pods.prefix(200))))
@@ -141,11 +165,15 @@ extension World {
   private func objects(involvedIn symptom: Symptom) -> [ObjectReference] {
     switch symptom {
     case .ownCalls(let client):
-      return [client] + (failingCall(of: client).map(services(meantBy:)) ?? []).map(\.reference)
+      return [client]
+        + (Readings(world).failingCall(of: client).map(Mechanism(world).services(meantBy:)) ?? [])
+        .map(\.reference)
     case .goal(.autoscaled(let key), let own):
       return [
         own,
-        object(own.kind, key).flatMap { HorizontalPodAutoscaler($0).target(in: registry) } ?? own,
+        world.object(own.kind, key).flatMap {
+          HorizontalPodAutoscaler($0).target(in: world.registry)
+        } ?? own,
       ]
     case .access(let user, _):
       let parts = user.split(separator: ":").map(String.init)
@@ -158,16 +186,16 @@ extension World {
   /// The pods' workloads, accounts and nodes, and the Services and Ingresses in front of them.
   private func surroundings(of pods: [Pod]) -> [ObjectReference] {
     guard let namespace = pods.first?.key.namespace else { return [] }
-    let services = objects(.service, in: namespace).compactMap(\.service).filter {
+    let services = world.objects(.service, in: namespace).compactMap(\.service).filter {
       pods.contains(where: $0.selects)
     }
-    let routed = proxyRoutes.filter {
+    let routed = world.proxyRoutes.filter {
       $0.routedServices.contains(where: services.map(\.key).contains)
     }
     return services.map(\.reference) + routed.map(\.reference)
       + pods.flatMap {
         [
-          workload(of: $0.boxed), ObjectReference(.node, ObjectKey(name: $0.spec.nodeName)),
+          world.workload(of: $0.boxed), ObjectReference(.node, ObjectKey(name: $0.spec.nodeName)),
           ObjectReference(
             .serviceAccount, ObjectKey(namespace: namespace, name: $0.spec.serviceAccountName)),
         ]
@@ -175,7 +203,7 @@ extension World {
   }
 
   package func symptoms(about process: Process) -> [Symptom] {
-    let host = hosts[process.host].name
+    let host = world.hosts[process.host].name
     switch process.role {
     case .kubelet, .containerRuntime: return [.node(host)]
     case .scheduler, .controllerManager: return [.process(process.role, host: host), .newPods]
@@ -184,7 +212,7 @@ extension World {
   }
 
   package func symptoms(aboutMachine name: String) -> [Symptom] {
-    (host(named: name)?.processes ?? []).map { processes[$0] }
+    (world.host(named: name)?.processes ?? []).map { world.processes[$0] }
       .sorted { $0.role == .kubelet && $1.role != .kubelet }
       .filter { $0.role != .user && $0.role != .cloud }.flatMap(symptoms(about:))
   }
@@ -203,8 +231,8 @@ extension World {
     case .autoscaled(let key):
       return symptoms(about: ObjectReference(.horizontalPodAutoscaler, key))
     case .served(let probe):
-      if let pod = probe.client.flatMap({ object(.pod, $0) }) {
-        return [.request(from: workload(of: pod), to: probe.target.key)]
+      if let pod = probe.client.flatMap({ world.object(.pod, $0) }) {
+        return [.request(from: world.workload(of: pod), to: probe.target.key)]
       }
       return probe.url == nil ? symptoms(about: probe.target) : [.goal(goal, probe.target)]
     case .balanced(let host), .serving(let host): return [.process(.apiServer, host: host)]
@@ -221,17 +249,17 @@ extension World {
     case .field(let object, _), .object(let object), .copies(let object):
       return symptoms(about: object)
     case .process(let id):
-      return processes.indices.contains(id) ? symptoms(about: processes[id]) : []
+      return world.processes.indices.contains(id) ? symptoms(about: world.processes[id]) : []
     case .leader(let component): return symptoms(ofComponent: component)
     case .backend(let host): return [.process(.apiServer, host: host)]
     case .request: return symptoms(of: WhyNotGoal.answered)
     case .restore: return [.staleCaches]
-    case .record(let id): return trace[id]?.record.note.subject.map(symptoms(about:)) ?? []
+    case .record(let id): return world.trace[id]?.record.note.subject.map(symptoms(about:)) ?? []
     case .revision: return []
     }
   }
 
   private func symptoms(ofComponent name: String) -> [Symptom] {
-    installedProcesses.filter { $0.role.name == name }.flatMap(symptoms(about:))
+    world.installedProcesses.filter { $0.role.name == name }.flatMap(symptoms(about:))
   }
 }

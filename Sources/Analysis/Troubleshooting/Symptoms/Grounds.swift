@@ -1,21 +1,27 @@
+import ControllerRuntime
 import Engine
+import Explain
 import Inspection
 import KubeAPI
 
-// What a test that passes rests on.
-extension World {
+/// What a test that passes rests on.
+struct Grounds {
+  private let world: World
+
+  init(_ world: World) { self.world = world }
+
   /// - Parameter symptom: one whose reading is `works`.
   func ground(of symptom: Symptom) -> Reading {
     if let setting = unsimulatedSetting(behind: symptom) {
       return .assumed("\(setting) is harmless (not simulated)")
     }
-    guard let subject = symptom.subject, let found = object(subject.kind, subject.key) else {
+    guard let subject = symptom.subject, let found = world.object(subject.kind, subject.key) else {
       return .works
     }
     guard !subject.key.isSystemComponent else { return .works }
     /// A field that refers to nothing may be the mistake, although no test shows it.
     func unlessLoose() -> Reading {
-      let end = looseEnds(behind: symptom).first { $0.object.reference == subject }
+      let end = LooseEnds(world).looseEnds(behind: symptom).first { $0.object.reference == subject }
       return end.map { .assumed("it is harmless that " + $0.sentence.dropLast()) } ?? .works
     }
     switch symptom {
@@ -23,31 +29,38 @@ extension World {
     where ![.persistentVolumeClaim, .podDisruptionBudget].contains(found.kind):
       return .unobserved("whatever uses \(subject.phrase)")
     case .workload:
-      if found.kind == .cronJob, latestJob(of: found) == nil {
+      if let wait = ControllerWaits(world).on(subject).first(where: \.isIntended),
+        !world.isPlanted(.whyOmitsIntendedWaits)
+      {
+        let clause = wait.reason == .paused ? "\(subject.phrase) is paused" : wait.long
+        return .notable(clause, advice: wait.advice?.text)
+      }
+      if found.kind == .cronJob, Readings(world).latestJob(of: found) == nil {
         return .unobserved("\(subject.phrase), which has not run yet")
       }
-      let run = (found.kind == .cronJob ? latestJob(of: found) : nil) ?? found
+      let run = (found.kind == .cronJob ? Readings(world).latestJob(of: found) : nil) ?? found
       if run.view(as: Job.self).map({ $0.outcome == nil }) == true {
         return .unobserved("the end of \(run.reference.phrase), which is still running")
       }
-      guard let pod = pods(of: run.reference).last else { return .works }
+      guard let pod = world.pods(of: run.reference).last else { return .works }
       let guesses =
         (pod.spec.initContainers + pod.spec.containers).flatMap {
-          assumptions(ofContainer: $0.name, in: pod)
+          world.assumptions(ofContainer: $0.name, in: pod)
         }
         + pod.claims.map { "what a real disk for \($0.key.name) holds, such as lost+found" }
       let list = guesses.unique.prefix(3).joined(separator: ", ")
       return list.isEmpty
         ? unlessLoose() : .assumed("\(subject.phrase) works (not simulated: \(list))")
     case .requests:
-      let classes = objects(.ingressClass)
+      let classes = world.objects(.ingressClass)
       if found.kind == .ingress, Ingress(found).spec["ingressClassName"] == nil, !classes.isEmpty,
         found.metadata.annotations[Ingress.classAnnotation] == nil
       {
         return .assumed("a controller serves \(subject.phrase), which has no class")
       }
-      guard reach(of: found)?.isAssumed == true else { return unlessLoose() }
-      let declared = pods(behind: subject).prefix(1).flatMap(\.spec.containers).flatMap(\.ports)
+      guard world.reach(of: found)?.isAssumed == true else { return unlessLoose() }
+      let declared = Mechanism(world).pods(behind: subject).prefix(1).flatMap(\.spec.containers)
+        .flatMap(\.ports)
       let other = declared.first { port in
         found.service?.spec.ports.contains {
           $0.targetPort == .integer(port.containerPort) && $0.protocolName != port.protocolName
@@ -69,7 +82,9 @@ extension World {
     case .node(let node): (role, name) = (.kubelet, node)
     default: return nil
     }
-    guard let host = host(named: name), let process = process(role, on: host.id) else { return nil }
-    return nodes[host.id]?.launches[process.id]?.unsimulated.first.map { "\($0) on \(name)" }
+    guard let host = world.host(named: name), let process = world.process(role, on: host.id) else {
+      return nil
+    }
+    return world.nodes[host.id]?.launches[process.id]?.unsimulated.first.map { "\($0) on \(name)" }
   }
 }

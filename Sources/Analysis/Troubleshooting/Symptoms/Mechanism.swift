@@ -4,28 +4,32 @@ import Explain
 import Inspection
 import KubeAPI
 
-// Connects a symptom to the chain of requirements and the objects behind it.
-extension World {
+/// Connects a symptom to the chain of requirements and the objects behind it.
+struct Mechanism {
+  private let world: World
+
+  init(_ world: World) { self.world = world }
+
   func chain(for symptom: Symptom) -> WhyNot? {
     switch symptom {
-    case .writes: return whyNot(.committed)
-    case .process(.apiServer, let host): return whyNot(.serving(host))
+    case .writes: return WhyNot(.committed, in: world)
+    case .process(.apiServer, let host): return WhyNot(.serving(host), in: world)
     case .kubectl, .process, .node, .newPods, .access, .staleCaches, .oneEtcd, .pages,
       .configuration:
       return nil
-    case .names(let client): return failedLookup(by: client)
-    case .requests(let target): return whyNot(.served(TrafficProbe(target)))
+    case .names(let client): return Readings(world).failedLookup(by: client)
+    case .requests(let target): return WhyNot(.served(TrafficProbe(target)), in: world)
     case .request(let client, let service):
       var probe = TrafficProbe(ObjectReference(.service, service))
-      probe.client = runningPod(of: client)?.key
-      return probe.client == nil ? nil : whyNot(.served(probe))
+      probe.client = Readings(world).runningPod(of: client)?.key
+      return probe.client == nil ? nil : WhyNot(.served(probe), in: world)
     case .ownCalls(let client):
-      return failingCall(of: client).flatMap(service(calledBy:)).flatMap {
+      return Readings(world).failingCall(of: client).flatMap(service(calledBy:)).flatMap {
         chain(for: .request(from: client, to: $0.key))
       }
-    case .workload(let object): return whyNot(WhyNotGoal(working: object))
-    case .deletion(let object, _): return whyNot(.gone(object))
-    case .goal(let goal, _): return whyNot(goal)
+    case .workload(let object): return WhyNot(WhyNotGoal(working: object), in: world)
+    case .deletion(let object, _): return WhyNot(.gone(object), in: world)
+    case .goal(let goal, _): return WhyNot(goal, in: world)
     }
   }
 
@@ -33,7 +37,7 @@ extension World {
   func services(meantBy call: PodCall) -> [Service] {
     let labels = call.destination.prefix { $0 != ":" }.split(separator: ".").prefix(2)
     return service(calledBy: call).map { [$0] }
-      ?? objects(.service).compactMap(\.service).filter { service in
+      ?? world.objects(.service).compactMap(\.service).filter { service in
         labels.contains { String($0).isNear(service.key.name) }
       }
   }
@@ -42,13 +46,14 @@ extension World {
     let host = calls.destination.prefix { $0 != ":" }
     let labels = host.split(separator: ".").map(String.init)
     let namespace = labels.count > 1 ? labels[1] : calls.pod.namespace
-    return object(.service, ObjectKey(namespace: namespace, name: labels.first ?? ""))?.service
-      ?? objects(.service).compactMap(\.service).first { $0.spec.clusterIP == host }
+    return world.object(.service, ObjectKey(namespace: namespace, name: labels.first ?? ""))?
+      .service
+      ?? world.objects(.service).compactMap(\.service).first { $0.spec.clusterIP == host }
   }
 
   /// What is wrong with the name or port that a workload calls, as a clause.
   func addressProblem(of client: ObjectReference) -> String? {
-    guard let calls = failingCall(of: client) else { return nil }
+    guard let calls = Readings(world).failingCall(of: client) else { return nil }
     let parts = calls.destination.split(separator: ":")
     if let service = service(calledBy: calls) {
       let ports = service.spec.ports.map { String($0.port) }
@@ -64,7 +69,8 @@ extension World {
         "\(service.reference.phrase) has no port \(port), only \(ports.joined(separator: ", "))"
     }
     let labels = (parts.first ?? "").split(separator: ".").map(String.init)
-    guard calls.isToUnknownName, let name = labels.first, failedLookup(by: client) == nil,
+    guard calls.isToUnknownName, let name = labels.first,
+      Readings(world).failedLookup(by: client) == nil,
       labels.count <= 3 || labels.contains("svc")
     else { return nil }
     if calls.destination.contains("$(") {
@@ -72,10 +78,11 @@ extension World {
         "the variable in \(calls.destination) was not expanded: it must be defined earlier in env"
     }
     if labels.count > 1,
-      object(.service, ObjectKey(namespace: calls.pod.namespace, name: labels[1]))?.service?.spec
+      world.object(.service, ObjectKey(namespace: calls.pod.namespace, name: labels[1]))?.service?
+        .spec
         .isHeadless == true
     {
-      let pod = object(.pod, ObjectKey(namespace: calls.pod.namespace, name: name))?.pod
+      let pod = world.object(.pod, ObjectKey(namespace: calls.pod.namespace, name: name))?.pod
       guard let subdomain = pod?.boxed.json()["spec"]?.string("subdomain") else {
         return "there is no pod \(name)"
       }
@@ -84,7 +91,7 @@ extension World {
         : "the pod \(name) has the subdomain \"\(subdomain)\" (a StatefulSet's serviceName), and not \(labels[1])"
     }
     guard
-      labels.count == 1 || object(.namespace, ObjectKey(name: labels[1])) != nil
+      labels.count == 1 || world.object(.namespace, ObjectKey(name: labels[1])) != nil
         || labels.contains("svc")
     else {
       return "the cluster's DNS has no answer for \(parts[0]), which is no Service's name"
@@ -97,29 +104,32 @@ extension World {
 
   /// If the API server refuses a workload's calls: as whom they are made.
   func accountProblem(of client: ObjectReference) -> String? {
-    guard let calls = failingCall(of: client), calls.error?.hasPrefix("403") == true,
-      isAPIServer(calls.destination), let own = runningPod(of: client)?.spec.serviceAccountName
+    guard let calls = Readings(world).failingCall(of: client),
+      calls.error?.hasPrefix("403") == true,
+      Readings(world).isAPIServer(calls.destination),
+      let own = Readings(world).runningPod(of: client)?.spec.serviceAccountName
     else { return nil }
     return "its pods run as ServiceAccount \(own), which may not make them"
   }
 
   /// The Services that an object is or routes to.
   func services(behind reference: ObjectReference) -> [Service] {
-    guard let found = object(reference.kind, reference.key) else { return [] }
+    guard let found = world.object(reference.kind, reference.key) else { return [] }
     if let service = found.service { return [service] }
-    return found.routedServices.compactMap { object(.service, $0)?.service }
+    return found.routedServices.compactMap { world.object(.service, $0)?.service }
   }
 
   /// The pods that an object is, runs or sends requests to; those that are not ready come first.
   func pods(behind reference: ObjectReference) -> [Pod] {
     var found = services(behind: reference).flatMap {
-      livePods(in: $0.key.namespace).filter($0.selects)
+      world.livePods(in: $0.key.namespace).filter($0.selects)
     }
-    if let object = object(reference.kind, reference.key),
+    if let object = world.object(reference.kind, reference.key),
       object.pod != nil || object.workload != nil
     {
-      found = pods(
-        of: (object.kind == .cronJob ? latestJob(of: object) : nil)?.reference ?? reference
+      found = world.pods(
+        of: (object.kind == .cronJob ? Readings(world).latestJob(of: object) : nil)?.reference
+          ?? reference
       )
       .filter { $0.metadata.deletionTimestamp == nil && $0.status.phase != "Succeeded" }
     }
@@ -133,7 +143,8 @@ extension World {
   func suspect(of symptom: Symptom) -> APIObject? {
     guard let subject = symptom.subject else { return nil }
     let isWorkload = Workload.kinds.contains(subject.kind)
-    let found = isWorkload ? subject : pods(behind: subject).first.map { workload(of: $0.boxed) }
-    return found.flatMap { object($0.kind, $0.key) }
+    let found =
+      isWorkload ? subject : pods(behind: subject).first.map { world.workload(of: $0.boxed) }
+    return found.flatMap { world.object($0.kind, $0.key) }
   }
 }

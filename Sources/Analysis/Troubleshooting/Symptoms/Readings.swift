@@ -1,45 +1,55 @@
 import APIServer
 import Basics
+import ControllerRuntime
 import Engine
 import Explain
 import Inspection
 import KubeAPI
 
-// The tests that need only look at the world.
-extension World {
+/// The tests that need only look at the world.
+struct Readings {
+  private let world: World
+
+  init(_ world: World) { self.world = world }
+
   func reading(of symptom: Symptom) -> Reading {
     switch symptom {
     case .writes, .kubectl, .newPods, .pages: return .unknown
     case .process(let role, let name):
-      guard let host = host(named: name), let process = process(role, on: host.id) else {
+      guard let host = world.host(named: name), let process = world.process(role, on: host.id)
+      else {
         return .absent
       }
       return trouble(with: process).map {
-        .fails($0, severity: role == .kubeProxy ? .kubeProxy : .component)
+        .fails($0, urgency: role == .kubeProxy ? .kubeProxy : .component)
       }
         ?? .works
     case .node(let name): return reading(ofNode: name)
     case .names(let client): return reading(ofLookupBy: client)
     case .requests(let target):
-      if object(target.kind, target.key)?.service?.spec.type == "ExternalName" {
+      if world.object(target.kind, target.key)?.service?.spec.type == "ExternalName" {
         return .unobserved("the external name of \(target.phrase)")
       }
-      guard let reach = object(target.kind, target.key).flatMap(reach(of:)) else { return .absent }
+      guard let reach = world.object(target.kind, target.key).flatMap(world.reach(of:)) else {
+        return .absent
+      }
       guard let failure = reach.failure else { return .works }
       let share = reach.percent == 0 ? "all" : "\(100 - reach.percent)% of"
-      let partial: Severity = reach.path == .clusterIP ? .someRequests : .manyRequests
-      let total: Severity = reach.path == .clusterIP ? .manyRequests : .allOutsideRequests
-      let severity = reach.percent == 0 ? total : partial
+      let partial: Urgency = reach.path == .clusterIP ? .someRequests : .manyRequests
+      let total: Urgency = reach.path == .clusterIP ? .manyRequests : .allOutsideRequests
+      let urgency = reach.percent == 0 ? total : partial
       let port = reach.port.map { "port \($0) of " } ?? ""
       return .fails(
-        "\(share) requests to \(port)\(target.phrase) fail (\(failure.words))", severity: severity)
+        "\(share) requests to \(port)\(target.phrase) fail (\(failure.words))", urgency: urgency)
     case .request(let client, let service):
-      guard object(.service, service) != nil, let answer = chain(for: symptom) else {
+      guard world.object(.service, service) != nil,
+        let answer = Mechanism(world).chain(for: symptom)
+      else {
         return .absent
       }
       let target = ObjectReference(.service, service).phrase
       return answer.isFailing
-        ? .fails("requests from \(client.phrase) to \(target) fail", severity: .requestsOfClient)
+        ? .fails("requests from \(client.phrase) to \(target) fail", urgency: .requestsOfClient)
         : .works
     case .ownCalls(let client):
       guard let call = failingCall(of: client) else {
@@ -51,57 +61,63 @@ extension World {
       }
       let target = isAPIServer(call.destination) ? "the API server" : call.destination
       return .fails(
-        "calls from \(client.phrase) to \(target) fail (\(call.error ?? ""))", severity: .ownCalls)
+        "calls from \(client.phrase) to \(target) fail (\(call.error ?? ""))", urgency: .ownCalls)
     case .workload(let reference):
-      return object(reference.kind, reference.key).map(reading(ofWorkload:)) ?? .absent
-    case .configuration(let reference): return reading(ofConfigurationOf: reference)
+      return world.object(reference.kind, reference.key).map(reading(ofWorkload:)) ?? .absent
+    case .configuration(let reference):
+      return StaleConfiguration(world).reading(ofConfigurationOf: reference)
     case .access(let user, let access):
-      guard let decision = apiServers.lazy.compactMap({ $0.decision(on: access, by: user) }).first
+      guard
+        let decision = world.apiServers.lazy.compactMap({ $0.decision(on: access, by: user) }).first
       else { return .absent }
       let what = access.path ?? access.fullResource
       return decision.isAllowed
-        ? .works : .fails("the user \(user) may not \(access.verb) \(what)", severity: .forbidden)
+        ? .works : .fails("the user \(user) may not \(access.verb) \(what)", urgency: .forbidden)
     case .deletion(let reference, let uid):
-      guard let found = object(reference.kind, reference.key), found.metadata.uid == uid else {
+      guard let found = world.object(reference.kind, reference.key), found.metadata.uid == uid
+      else {
         return .works
       }
       return found.metadata.deletionTimestamp == nil
-        ? .absent : .fails("\(reference.phrase) is still terminating", severity: .stillTerminating)
+        ? .absent : .fails("\(reference.phrase) is still terminating", urgency: .stillTerminating)
     case .staleCaches:
-      let stale = staleCaches()
+      let stale = world.staleCaches()
       return stale.isEmpty
-        ? .works : .fails(Obstacle.ControlPlane.staleCaches(stale).long, severity: .staleCaches)
+        ? .works : .fails(Obstacle.ControlPlane.staleCaches(stale).long, urgency: .staleCaches)
     case .oneEtcd:
-      return ControlPlaneDiagnosis(self).split.map { .fails($0.long, severity: .splitEtcd) }
+      return ControlPlaneDiagnosis(world).split.map { .fails($0.long, urgency: .splitEtcd) }
         ?? .works
     case .goal(let goal, let reference):
-      guard object(reference.kind, reference.key) != nil else { return .absent }
-      let answer = whyNot(goal)
+      guard world.object(reference.kind, reference.key) != nil else { return .absent }
+      let answer = WhyNot(goal, in: world)
       return answer.isFailing
-        ? .fails("\(reference.phrase): \(answer.unmet?.words ?? "")", severity: .unmetGoal) : .works
+        ? .fails("\(reference.phrase): \(answer.unmet?.words ?? "")", urgency: .unmetGoal) : .works
     }
   }
 
   // MARK: Machines
 
   private func trouble(with process: Process) -> String? {
-    if !process.isRunning || misconfiguration(of: process) != nil { return problem(with: process) }
-    let host = hosts[process.host].name
+    if !process.isRunning || ProcessDiagnosis(world).misconfiguration(of: process) != nil {
+      return ProcessDiagnosis(world).problem(with: process)
+    }
+    let host = world.hosts[process.host].name
     let name = process.role.name
     switch process.role {
-    case .apiServer where !isAPIServerReady(on: host): return "\(name) on \(host) is not ready"
-    case .etcd where etcd.members[process.index].leader == 0:
+    case .apiServer where !world.isAPIServerReady(on: host):
+      return "\(name) on \(host) is not ready"
+    case .etcd where world.etcd.members[process.index].leader == 0:
       return "\(name) on \(host) has no leader"
     default: return nil
     }
   }
 
   private func reading(ofNode name: String) -> Reading {
-    guard let host = host(named: name), !host.isRemoved else { return .absent }
-    func fails(_ text: String) -> Reading { .fails(text, severity: .node) }
+    guard let host = world.host(named: name), !host.isRemoved else { return .absent }
+    func fails(_ text: String) -> Reading { .fails(text, urgency: .node) }
     guard host.isPowered else { return fails("\(name) is off") }
-    if let join = ControlPlaneDiagnosis(self).blockedJoin(of: host.id) { return fails(join.short) }
-    let node = object(.node, ObjectKey(name: name))?.node
+    if let join = ControlPlaneDiagnosis(world).blockedJoin(of: host.id) { return fails(join.short) }
+    let node = world.object(.node, ObjectKey(name: name))?.node
     let isReady = node?.status.conditions.isTrue("Ready") == true
     let state =
       node == nil ? "is not a node of the cluster" : isReady ? "is failing" : "is NotReady"
@@ -112,11 +128,11 @@ extension World {
     {
       return fails("\(name) has \(pressure.type), and is tainted for it: \(pressure.message)")
     }
-    let faulty = process(.kubelet, on: host.id).flatMap {
-      misconfiguration(of: $0) == nil ? nil : $0
+    let faulty = world.process(.kubelet, on: host.id).flatMap {
+      ProcessDiagnosis(world).misconfiguration(of: $0) == nil ? nil : $0
     }
-    if let process = faulty ?? silentProcess(ofNode: name) {
-      let problem = problem(with: process)
+    if let process = faulty ?? EvictionDiagnosis(world).silentProcess(ofNode: name) {
+      let problem = ProcessDiagnosis(world).problem(with: process)
       return fails(problem.hasPrefix(name) ? problem : "\(name) \(state): \(problem)")
     }
     guard let node else { return fails("\(name) \(state)") }
@@ -130,27 +146,28 @@ extension World {
 
   // MARK: Calls
 
-  static let apiService: ObjectKey = ObjectKey(namespace: "default", name: "kubernetes")
-
   func isAPIServer(_ destination: String) -> Bool {
     let host = destination.prefix { $0 != ":" }
     return host.hasPrefix("kubernetes.default")
-      || object(.service, Self.apiService)?.service?.spec.clusterIP == String(host)
+      || world.object(.service, ObjectKey.apiService)?.service?.spec.clusterIP == String(host)
   }
 
   func runningPod(of workload: ObjectReference) -> Pod? {
-    pods(of: workload).last { $0.isLive && $0.status.phase == "Running" }
+    world.pods(of: workload).last { $0.isLive && $0.status.phase == "Running" }
   }
 
   /// Nil if the lookup succeeds.
   func failedLookup(by client: ObjectReference?) -> WhyNot? {
     if let client {
-      return runningPod(of: client).flatMap { whyNoDNS(in: $0, for: Self.apiService) }
+      return runningPod(of: client).flatMap {
+        DNSDiagnosis(world).whyNoDNS(in: $0, for: ObjectKey.apiService)
+      }
     }
     var pod = Pod()
     pod.metadata.namespace = "default"
-    return clientNodes.prefix(3).lazy.compactMap {
-      whyNoDNS(in: pod, from: TrafficSource(host: $0), for: Self.apiService)
+    return world.clientNodes.prefix(3).lazy.compactMap {
+      DNSDiagnosis(world).whyNoDNS(
+        in: pod, from: TrafficSource(host: $0), for: ObjectKey.apiService)
     }.first
   }
 
@@ -164,25 +181,25 @@ extension World {
     guard failedLookup(by: client) != nil else { return .works }
     return .fails(
       "\(client?.phrase ?? "pods") cannot look up Services in DNS",
-      severity: client == nil ? .clusterDNS : .workloadDNS)
+      urgency: client == nil ? .clusterDNS : .workloadDNS)
   }
 
   /// The latest call of a workload's pods to each destination.
   func calls(of workload: ObjectReference) -> [PodCall] {
-    guard !calls.isEmpty else { return [] }
-    let own = pods(behind: workload).filter(\.isLive).map(\.key)
-    return calls.filter { own.contains($0.pod) }
+    guard !world.calls.isEmpty else { return [] }
+    let own = Mechanism(world).pods(behind: workload).filter(\.isLive).map(\.key)
+    return world.calls.filter { own.contains($0.pod) }
   }
 
   func failingCall(of workload: ObjectReference) -> PodCall? {
-    calls(of: workload).last(where: isFailing)
+    calls(of: workload).last(where: world.isFailing)
   }
 
   // MARK: Workloads
 
   /// A CronJob's latest Job. A Job's name ends in its scheduled time.
   func latestJob(of cron: APIObject) -> APIObject? {
-    objects(.job, in: cron.key.namespace, prefix: cron.key.name).last {
+    world.objects(.job, in: cron.key.namespace, prefix: cron.key.name).last {
       $0.metadata.controller?.uid == cron.metadata.uid
     }
   }
@@ -191,36 +208,39 @@ extension World {
     let name = object.reference.phrase
     if object.kind == .cronJob {
       if object.json()["spec"]?.isTrue("suspend") == true {
-        return .fails("\(name) starts no jobs", severity: .suspended)
+        return .fails("\(name) starts no jobs", urgency: .suspended)
+      }
+      if ControllerWaits(world).on(object.reference).contains(where: { $0.error != nil }) {
+        return .fails("\(name) cannot start its job", urgency: .unfinishedJob)
       }
       guard latestJob(of: object).map(reading(ofWorkload:))?.isFailure == true else {
         return .works
       }
-      return .fails("the latest job of \(name) has not completed", severity: .unfinishedJob)
+      return .fails("the latest job of \(name) has not completed", urgency: .unfinishedJob)
     }
     if let job: Job = object.view() {
-      let live = pods(of: object.reference).filter(\.isLive)
+      let live = world.pods(of: object.reference).filter(\.isLive)
       let isRunningWell =
         job.outcome == nil && job.failed == 0 && !live.isEmpty
         && live.allSatisfy { $0.status.conditions.isTrue("Ready") && PodSummary($0).restarts == 0 }
-        && !whyNot(.reconciled(object.reference)).isFailing
+        && !WhyNot(.reconciled(object.reference), in: world).isFailing
       if job.conditions.isTrue("Complete") || isRunningWell { return .works }
       return .fails(
-        "\(name) has \(job.outcome == nil ? "not completed" : "failed")", severity: .unfinishedJob)
+        "\(name) has \(job.outcome == nil ? "not completed" : "failed")", urgency: .unfinishedJob)
     }
     if let pod = object.pod, !pod.isLive {
       return pod.status.phase == "Failed"
-        ? .fails("\(name) has failed", severity: .unfinishedJob) : .works
+        ? .fails("\(name) has failed", urgency: .unfinishedJob) : .works
     }
-    let all = pods(of: object.reference)
+    let all = world.pods(of: object.reference)
     let pods = all.filter(\.isLive)
     // Between two evictions it looks well.
     if let evicted = all.last(where: { old in
       old.wasEvictedForItsLimit && pods.contains { $0.metadata.labels == old.metadata.labels }
-        && old.metadata.creationTimestamp.map { wallClock - $0 < .minutes(10) } == true
+        && old.metadata.creationTimestamp.map { world.wallClock - $0 < .minutes(10) } == true
     }) {
       return .fails(
-        "pods of \(name) are being evicted: \(evicted.status.message)", severity: .unstablePods)
+        "pods of \(name) are being evicted: \(evicted.status.message)", urgency: .unstablePods)
     }
     let progress = object.workload?.progress
     let ready = pods.count { $0.status.conditions.isTrue("Ready") }
@@ -229,14 +249,14 @@ extension World {
     if ready < desired {
       let state = progress == nil ? "is not ready" : "has \(ready) of \(desired) pods ready"
       let isDown = ready == 0
-      return .fails("\(name) \(state)", severity: isDown ? .noPodReady : .somePodsUnready)
+      return .fails("\(name) \(state)", urgency: isDown ? .noPodReady : .somePodsUnready)
     }
     if progress?.isComplete == false {
-      return .fails("the rollout of \(name) is not complete", severity: .unfinishedRollout)
+      return .fails("the rollout of \(name) is not complete", urgency: .unfinishedRollout)
     }
-    if desired == 0 { return .fails("\(name) has no pods", severity: .unfinishedRollout) }
+    if desired == 0 { return .fails("\(name) has no pods", urgency: .unfinishedRollout) }
     guard pods.contains(where: isRestarting) else { return .works }
-    return .fails("the containers of \(name) keep restarting", severity: .unstablePods)
+    return .fails("the containers of \(name) keep restarting", urgency: .unstablePods)
   }
 
   /// Whether a container has restarted repeatedly, and has yet to outlive its last run.
@@ -245,7 +265,7 @@ extension World {
       guard status.restartCount > 1, let last = status.lastRun,
         case .running(let start?) = status.state
       else { return false }
-      return wallClock - start < last + .seconds(10)
+      return world.wallClock - start < last + .seconds(10)
     }
   }
 }
@@ -258,4 +278,8 @@ extension ContainerStatus {
     else { return nil }
     return to - from
   }
+}
+
+extension ObjectKey {
+  static let apiService: ObjectKey = ObjectKey(namespace: "default", name: "kubernetes")
 }

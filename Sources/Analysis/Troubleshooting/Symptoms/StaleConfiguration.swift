@@ -2,25 +2,29 @@ import Engine
 import KubeAPI
 import MVCC
 
-// Environment variables and subPath mounts are read once, when a container starts.
-extension World {
+/// Environment variables and subPath mounts are read once, when a container starts.
+struct StaleConfiguration {
+  private let world: World
+
+  init(_ world: World) { self.world = world }
+
   func reading(ofConfigurationOf workload: ObjectReference) -> Reading {
-    guard let pod = runningPod(of: workload) else { return .absent }
+    guard let pod = Readings(world).runningPod(of: workload) else { return .absent }
     let sources = pod.sourcesReadOnce
     guard !sources.isEmpty, let started = revision(of: pod.reference) else { return .absent }
     // A pod's status is written when a container starts, so a later change has certainly been missed.
     for (source, way) in sources where revision(of: source) ?? 0 > started {
-      let old = revisions(of: source).last { $0.revision <= started }?.object?.json()["data"]
-      guard old != object(source.kind, source.key)?.json()["data"] else { continue }
+      let old = world.revisions(of: source).last { $0.revision <= started }?.object?.json()["data"]
+      guard old != world.object(source.kind, source.key)?.json()["data"] else { continue }
       return .fails(
         "\(source.phrase) was changed after the pods of \(workload.phrase) started, and \(way) never updated",
-        severity: .staleConfiguration)
+        urgency: .staleConfiguration)
     }
     return .works
   }
 
   private func revision(of object: ObjectReference) -> Int64? {
-    store?.get(Key(Self.storageKey(of: object)))?.modRevision
+    world.store?.get(Key(World.storageKey(of: object)))?.modRevision
   }
 }
 

@@ -33,7 +33,7 @@ package enum Symptom: Sendable, Equatable {
   case staleCaches
   /// etcd's members form one cluster.
   case oneEtcd
-  /// An Ingress's paths are fetched, and the answers' HTTP statuses read.
+  /// An Ingress's paths, or a Service's first page, are fetched, and the answers' HTTP statuses read.
   case pages(ObjectReference)
   /// Whatever a chain of requirements decides about an object.
   case goal(WhyNotGoal, ObjectReference)
@@ -58,6 +58,8 @@ package enum Symptom: Sendable, Equatable {
     }
   }
 
+  static let requestsTopic: String = "requests"
+
   /// The kind of test, for a list.
   var topic: String {
     switch self {
@@ -66,7 +68,7 @@ package enum Symptom: Sendable, Equatable {
     case .node: "nodes"
     case .newPods: "starting a pod"
     case .names: "DNS"
-    case .requests, .request, .pages: "requests"
+    case .requests, .request, .pages: Self.requestsTopic
     case .ownCalls: "the pods' own calls"
     case .workload: "workloads"
     case .configuration: "no stale configuration"
@@ -84,10 +86,12 @@ enum Reading: Sendable, Equatable {
   case assumed(String)
   /// Nothing fails, but nothing was seen to work either.
   case unobserved(String)
+  /// Nothing fails, but the user may not expect this, which is a clause.
+  case notable(String, advice: String? = nil)
   /// There is nothing to test.
   case absent
   /// What a user would find, as a clause, and how bad that is.
-  case fails(String, severity: Severity)
+  case fails(String, urgency: Urgency)
   /// The budget ran out.
   case unknown
 

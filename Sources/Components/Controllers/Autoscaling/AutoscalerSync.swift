@@ -17,6 +17,8 @@ struct AutoscalerSync: Sendable {
   /// The metric that asks for the most replicas, and how many.
   private(set) var proposal: (replicas: Int, metric: AutoscalingMetric)?
 
+  private(set) var outcome: ReconcileOutcome = .done
+
   init(_ autoscaler: HorizontalPodAutoscaler, now: Timestamp) {
     self.autoscaler = autoscaler
     startedAt = now.truncatedToSeconds
@@ -40,6 +42,7 @@ struct AutoscalerSync: Sendable {
     _ context: inout ControllerContext
   ) {
     set(type, false, reason, prefix + cause)
+    outcome = .waiting(.cannotScale(reason: reason, message: prefix + cause))
     guard autoscaler.conditions[type]?.message != prefix + cause else { return }
     context.decide(autoscaler.reference, AutoscalerDecision.fails(cause))
   }
@@ -120,6 +123,11 @@ struct AutoscalerSync: Sendable {
       set(
         "ScalingLimited", false, "DesiredWithinRange",
         "the desired count is within the acceptable range")
+    }
+    if let held = history.held {
+      outcome = .waiting(.stabilizing(current: current, wanted: held.replicas))
+    } else if let limit = conditions["ScalingLimited"], limit.status == "True" {
+      outcome = .waiting(.scalingLimited(reason: limit.reason, message: limit.message))
     }
   }
 

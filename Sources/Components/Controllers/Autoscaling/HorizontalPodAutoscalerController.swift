@@ -31,8 +31,10 @@ struct HorizontalPodAutoscalerController: Controller {
     setSelector(nil, of: delta.object.key)
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let autoscaler: HorizontalPodAutoscaler = context.view(key.key) else { return }
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let autoscaler: HorizontalPodAutoscaler = context.view(key.key) else { return .done }
     var sync: AutoscalerSync = AutoscalerSync(autoscaler, now: context.time.wall)
     sync.target = autoscaler.target(in: context.registry)
     if let target: ObjectReference = sync.target {
@@ -44,6 +46,7 @@ struct HorizontalPodAutoscalerController: Controller {
       scaleUnknown("no matches for " + kind, &sync, &context)
     }
     syncs[key.key] = sync
+    return sync.outcome
   }
 
   mutating func finished(_ key: ObjectReference, failed: Bool, _ context: inout ControllerContext) {
@@ -66,6 +69,7 @@ struct HorizontalPodAutoscalerController: Controller {
     case .writeStatus, nil: break
     }
     syncs[key] = sync
+    context.conclude(sync.outcome)
     return .ok
   }
 
@@ -218,16 +222,6 @@ struct HorizontalPodAutoscalerController: Controller {
           .grace, due: until, autoscaler.reference,
           "\(name) may scale \(autoscaler.targetName) \(isUp ? "up" : "down") "
             + "(stabilization window \(autoscaler.window(isUp: isUp).brief))"))
-    }
-  }
-
-  func waits(_ context: ControllerContext) -> [ControllerWait] {
-    context.views(of: HorizontalPodAutoscaler.self).compactMap { autoscaler in
-      histories[autoscaler.key]?.held.map {
-        ControllerWait(
-          autoscaler.reference, desired: $0.replicas, current: Int(autoscaler.currentReplicas),
-          unit: "recommended pods")
-      }
     }
   }
 

@@ -65,15 +65,18 @@ public struct CloudNodeController: Controller {
     node.spec.taints.contains { $0.key == Taint.cloudUninitialized }
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     let isNext = isNextToRefresh(key, &context)
     let isRefresh = toRefresh.remove(key) || isNext
-    guard let node = context.get(key.key, as: Node.self) else { return }
+    guard let node = context.get(key.key, as: Node.self) else { return .done }
     let isNew = isUninitialized(node)
-    guard isNew || isRefresh else { return }
+    guard isNew || isRefresh else { return .done }
     context.ask(
       .instance(providerID: node.spec.providerID, nodeName: key.name),
       step: isNew ? Step.initialize : Step.refresh)
+    return .done
   }
 
   public mutating func answered(

@@ -40,17 +40,21 @@ public struct CloudNodeLifecycleController: Controller {
     node.spec.taints.contains { $0.key == Taint.cloudShutdown }
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let node = context.get(key.key, as: Node.self) else { return }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let node = context.get(key.key, as: Node.self) else { return .done }
     if node.status.conditions.isTrue("Ready") {
-      guard isShutDown(node) else { return }
+      guard isShutDown(node) else { return .done }
       var copy = node
       copy.spec.taints.removeAll { $0.key == Taint.cloudShutdown }
       context.decide(key, .removesShutdownTaint)
-      return context.call(.update(copy), step: Step.taint)
+      context.call(.update(copy), step: Step.taint)
+      return .done
     }
     context.ask(
       .instance(providerID: node.spec.providerID, nodeName: key.name), step: Step.ask)
+    return .done
   }
 
   public mutating func answered(

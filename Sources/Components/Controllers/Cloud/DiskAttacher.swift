@@ -18,10 +18,12 @@ struct DiskAttacher: Controller {
     context.enqueue(delta.object.reference)
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard let attachment: VolumeAttachment = context.view(key.key),
       attachment.attacher == CloudDriver.name
-    else { return }
+    else { return .done }
     let volume: PersistentVolume? = context.view(attachment.volumeKey)
     let handle: String = volume?.csi?.handle ?? attachment.volumeKey.name
     let isHeld: Bool = attachment.metadata.finalizers.contains(Self.finalizer)
@@ -35,6 +37,7 @@ struct DiskAttacher: Controller {
     } else if !attachment.isAttached {
       context.ask(.disk(.attach(node: attachment.node), handle: handle), step: Step.attach)
     }
+    return .done
   }
 
   mutating func answered(

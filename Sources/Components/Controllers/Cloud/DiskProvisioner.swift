@@ -21,7 +21,9 @@ struct DiskProvisioner: Controller {
     context.enqueue(delta.object.reference)
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     let object: APIObject? = context[key.kind][key.key]
     if let volume: PersistentVolume = object?.view(), volume.csi?.driver == CloudDriver.name {
       reclaim(volume, &context)
@@ -30,6 +32,7 @@ struct DiskProvisioner: Controller {
     {
       if claim.volumeName.isEmpty { provision(claim, &context) } else { expand(claim, &context) }
     }
+    return .done
   }
 
   mutating func answered(
@@ -182,7 +185,8 @@ struct DiskProvisioner: Controller {
     guard isHeld || !volume.isDeleted, let csi: CSIVolume = volume.csi else { return }
     for attachment in context.views(of: VolumeAttachment.self)
     where attachment.volumeKey == volume.key {
-      return context.fail("the volume is still attached to node \(attachment.node)")
+      context.fail("the volume is still attached to node \(attachment.node)")
+      return
     }
     plans[volume.reference] = (
       .reclaims(policy: "Delete"),

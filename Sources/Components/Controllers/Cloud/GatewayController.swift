@@ -20,8 +20,10 @@ struct GatewayController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let object = context[key.kind].objects[key.key] else { return }
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let object = context[key.kind].objects[key.key] else { return .done }
     let caches = context
     let rules = GatewayRules(
       list: { caches[$0].objects.map(\.1) }, find: { caches[$0].objects[$1] })
@@ -39,8 +41,9 @@ struct GatewayController: Controller {
       }
     }
     // The server may order the fields differently, and add defaults.
-    guard !(object.fields["status"] ?? .null).includes(status) else { return }
+    guard !(object.fields["status"] ?? .null).includes(status) else { return .done }
     context.call(.update(object: object.withFields { $0["status"] = status }, .status))
+    return .done
   }
 
   private mutating func address(for gateway: APIObject, among all: [APIObject]) -> String? {

@@ -14,13 +14,18 @@ struct IngressController: Controller {
     context.enqueue(delta.object.reference)
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let ingress: Ingress = context.view(key.key), ingress.addresses.isEmpty else { return }
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let ingress: Ingress = context.view(key.key), ingress.addresses.isEmpty else {
+      return .done
+    }
     let published: APIObject = ingress.object.withFields {
       $0[path: "status.loadBalancer.ingress"] = .array([.fields(["ip": Ingress.proxyAddress])])
     }
     context.decide(key, .publishesAddress(Ingress.proxyAddress))
     context.call(.update(object: published, .status))
+    return .done
   }
 
   // It keeps no state.

@@ -38,12 +38,18 @@ public struct NodeRouteController: Controller {
     node.status.conditions["NetworkUnavailable"]?.status == "False"
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let node = context.get(key.key, as: Node.self), !node.spec.podCIDR.isEmpty else { return }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let node = context.get(key.key, as: Node.self), !node.spec.podCIDR.isEmpty else {
+      return .done
+    }
     if routed[key.name] == node.spec.podCIDR {
-      return setCondition(node, isRouted: true, &context)
+      setCondition(node, isRouted: true, &context)
+      return .done
     }
     context.ask(.ensureRoute(nodeName: key.name, cidr: node.spec.podCIDR))
+    return .done
   }
 
   public mutating func answered(

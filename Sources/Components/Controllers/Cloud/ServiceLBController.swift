@@ -83,23 +83,28 @@ public struct ServiceLBController: Controller {
 
   // MARK: Sync
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let service = context.get(key.key, as: Service.self) else { return }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let service = context.get(key.key, as: Service.self) else { return .done }
     guard isWanted(service), service.metadata.deletionTimestamp == nil else {
-      guard hasFinalizer(service) else { return }
+      guard hasFinalizer(service) else { return .done }
       context.event(
         service.boxed, reason: "DeletingLoadBalancer", message: "Deleting load balancer")
       context.decide(key, .deletesLoadBalancer)
-      return context.ask(
+      context.ask(
         .deleteLoadBalancer(service: key.key, uid: service.metadata.uid), step: Step.remove)
+      return .done
     }
     guard hasFinalizer(service) else {
       // Add the finalizer first, so that a load balancer is never leaked.
       var copy = service
       copy.metadata.finalizers.append(Self.finalizer)
-      return context.call(.update(copy), step: Step.finalizer)
+      context.call(.update(copy), step: Step.finalizer)
+      return .done
     }
     ensure(service, &context)
+    return .done
   }
 
   private mutating func ensure(_ service: Service, _ context: inout ControllerContext) {

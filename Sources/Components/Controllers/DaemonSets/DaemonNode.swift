@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import KubeAPI
 
 /// The state of one DaemonSet on one node, and the actions that it needs.
@@ -16,6 +17,8 @@ struct DaemonNode {
   private(set) var deletions: [PodDeletion] = []
   /// An available pod that a rolling update replaces when it is this node's turn.
   private(set) var outdated: Pod?
+  /// Why the node gets no new pod for now, although it has none that runs.
+  private(set) var holdUp: WaitReason?
   /// The time until a ready pod becomes available.
   private(set) var recheckAfter: Span?
 
@@ -52,6 +55,10 @@ struct DaemonNode {
 
     let (new, old): (Pod?, Pod?) = choose(from: live, on: name, template)
     needsPod = fit.wantsPod && (template.surges ? live.isEmpty : pods.isEmpty)
+    if fit.wantsPod, !needsPod, new == nil, old == nil {
+      holdUp =
+        live.isEmpty ? pods.first.map { .podTerminating($0.key) } : .failedDaemonPod(node: name)
+    }
     let isDown: Bool = (fit.wantsPod || !pods.isEmpty) && !isAvailable(new ?? old)
     mark(.inTransition, if: template.surges ? new != nil && old != nil : isDown)
     guard isRolling, let old else { return }

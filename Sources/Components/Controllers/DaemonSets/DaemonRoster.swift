@@ -23,6 +23,7 @@ struct DaemonRoster: Sendable {
   private var changed: NodeSet = NodeSet()
   private var needingAction: NodeSet = NodeSet()
   private var awaitingUpdate: NodeSet = NodeSet()
+  private var holdUps: PersistentMap<String, WaitReason> = PersistentMap()
   /// Nodes to evaluate again at a certain time.
   private var timed: PersistentMap<Tick, [String]> = PersistentMap()
   /// When a failed pod was last deleted on a node, and how long the next one must wait.
@@ -76,6 +77,7 @@ struct DaemonRoster: Sendable {
       entries[name] = entry.marks == 0 && entry.pods.isEmpty ? nil : entry
       needingAction[name] = node.needsPod || !node.deletions.isEmpty ? true : nil
       awaitingUpdate[name] = node.outdated == nil ? nil : true
+      if node.holdUp != nil || !holdUps.isEmpty { holdUps[name] = node.holdUp }
       if let span: Span = node.recheckAfter { timed[context.now + span, default: []].append(name) }
     }
     changed.removeAll()
@@ -104,6 +106,21 @@ struct DaemonRoster: Sendable {
       }
     }
     return (create, delete)
+  }
+
+  /// What is left when `plan` has found nothing to create or delete.
+  var outcome: ReconcileOutcome {
+    if self[.desired] == 0 { return .waiting(.noEligibleNode) }
+    if let holdUp = holdUps.first?.value { return .waiting(holdUp) }
+    let outdated = Int(self[.scheduled] - self[.updated])
+    if !set.isRollingUpdate, outdated > 0 { return .waiting(.onDelete(outdated: outdated)) }
+    let changing = Int(self[.inTransition])
+    if !awaitingUpdate.isEmpty { return .waiting(.updateLimit(changing, isSurge: template.surges)) }
+    // The totals count a node's old pod, while its new one starts beside it.
+    if template.surges, changing > 0 { return .waiting(.podsNotReady(changing)) }
+    return ReconcileOutcome(
+      pods: self[.desired], ready: self[.ready], available: self[.available],
+      minReadySeconds: template.minReadySeconds)
   }
 
   /// Failed pods on one node are replaced after 1 s, 2 s, 4 s and so on, up to 15 minutes.

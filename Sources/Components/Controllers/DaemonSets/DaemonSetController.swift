@@ -49,29 +49,36 @@ struct DaemonSetController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     wakeups.clear(key, &context)
-    guard !writes.isStale(key, context), let set: DaemonSet = context.view(key.key),
-      set.metadata.deletionTimestamp == nil, ownership.settle(set.workload, &context)
-    else { return }
+    guard !writes.isStale(key, context) else { return .waiting(.staleCache) }
+    guard let set: DaemonSet = context.view(key.key) else { return .done }
+    guard set.metadata.deletionTimestamp == nil else { return .waiting(.beingDeleted) }
+    guard ownership.settle(set.workload, &context) else { return .waiting(.ownChanges) }
     let history: RevisionHistory = RevisionHistory(of: set.workload, context)
-    guard let revision: ControllerRevision = history.latest(&context) else { return }
+    guard let revision: ControllerRevision = history.latest(&context) else {
+      return .waiting(.ownChanges)
+    }
     let hash: String = revision.metadata.labels[ControllerRevision.podLabel] ?? ""
     if rosters[key.key]?.isFor(set, hash: hash) != true { rosters[key.key] = nil }
     var roster: DaemonRoster =
       rosters.removeValue(forKey: key.key) ?? DaemonRoster(set, hash: hash, context)
     defer { rosters[key.key] = roster }
     roster.refresh(context)
-    if pods.expectations.isSatisfied(key.key, now: context.now) { act(set, &roster, &context) }
+    let mayAct = pods.expectations.isSatisfied(key.key, now: context.now)
+    if mayAct { act(set, &roster, &context) }
     if let (due, node) = roster.nextRecheck {
       wakeups.plan(
         key, after: due - context.now, .requeue,
         "\(name) checks the pod of \(key.name) on \(node) again (minReadySeconds or back-off)",
         &context)
     }
-    guard context.outstanding == 0 else { return }
+    guard context.outstanding == 0 else { return .waiting(.ownChanges) }
     if roster[.updated] == roster[.scheduled] { history.prune(&context) { _ in false } }
     updateStatus(set, roster, &context)
+    return mayAct ? roster.outcome : .waiting(.ownChanges)
   }
 
   private mutating func act(
@@ -143,10 +150,6 @@ struct DaemonSetController: Controller {
   }
 
   func purpose(ofDelayed key: ObjectReference) -> Deadline? { wakeups[key] }
-
-  func waits(_ context: ControllerContext) -> [ControllerWait] {
-    context.waitsForReadyPods(of: .daemonSet)
-  }
 
   func digest(into digest: inout Digest) {
     digest.combine(map: rosters) { $1.digest(into: &$0) }

@@ -19,16 +19,19 @@ struct APIServiceController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let api = context[.apiService][key.key] else { return }
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let api = context[.apiService][key.key] else { return .done }
     let wanted = availability(of: api.backend, context)
     var conditions = api.apiServiceConditions
     let old = conditions["Available"]
-    if old?.status == wanted.status, old?.message == wanted.message { return }
+    if old?.status == wanted.status, old?.message == wanted.message { return .done }
     conditions.set(wanted, now: context.time.wall.truncatedToSeconds)
     context.decide(key, Availability(condition: wanted))
     context.call(
       .update(object: api.withFields { $0[path: "status.conditions"] = conditions.json }, .status))
+    return .done
   }
 
   private func availability(of backend: ObjectKey?, _ context: ControllerContext) -> Condition {

@@ -62,13 +62,15 @@ public struct EndpointSliceController: Controller {
 
   // MARK: Sync
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard let service = context.get(key.key, as: Service.self) else {
       tracker.forget(key.key)
       triggers.forget(key.key)
-      return
+      return .done
     }
-    guard service.selectsPods, service.metadata.deletionTimestamp == nil else { return }
+    guard service.selectsPods, service.metadata.deletionTimestamp == nil else { return .done }
     let existing = slices(of: service, context)
     guard tracker.isFresh(key.key, existing) else {
       return context.fail("EndpointSlice informer cache is out of date")
@@ -78,11 +80,11 @@ public struct EndpointSliceController: Controller {
     let groups = desired(service, pods, context, &skipped)
     let trigger = triggers.first(of: service, pods.compactMap(EndpointTriggers.PodChange.init))
     apply(service, groups, existing, trigger, &context)
-    guard let first = skipped.first else { return }
+    guard let first = skipped.first else { return .done }
     tellFailure(
       service.boxed, skipped.count == 1 ? first : "[" + skipped.joined(separator: ", ") + "]",
       &context)
-    context.fail(skipped.count == 1 ? first : first + " and \(skipped.count - 1) more")
+    return context.fail(skipped.count == 1 ? first : first + " and \(skipped.count - 1) more")
   }
 
   private func slices(of service: Service, _ context: ControllerContext) -> [EndpointSlice] {

@@ -42,10 +42,12 @@ struct EndpointSliceMirroringController: Controller {
   }
 
   /// The garbage collector deletes the slices of Endpoints that are gone.
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard let object: APIObject = context[.endpoints][key.key],
       let endpoints: Endpoints = object.cast()
-    else { return }
+    else { return .done }
     let existing: [EndpointSlice] = slices(of: object, context)
     let wanted: [EndpointSlice] = isMirrored(object, context) ? mirror(endpoints) : []
     var spare: [EndpointSlice] = existing
@@ -63,12 +65,13 @@ struct EndpointSliceMirroringController: Controller {
       if new != old { requests.append(.update(new)) }
     }
     requests += spare.map { APIRequest.delete(.endpointSlice, $0.key) }
-    guard !requests.isEmpty else { return }
+    guard !requests.isEmpty else { return .done }
     context.decide(
       key,
       EndpointsDecision.mirrors(
         addresses: wanted.flatMap(\.endpoints).count, before: existing.flatMap(\.endpoints).count))
     for request in requests { context.call(request) }
+    return .done
   }
 
   mutating func answered(

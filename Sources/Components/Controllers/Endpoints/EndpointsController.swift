@@ -47,21 +47,24 @@ struct EndpointsController: Controller {
     (written[key] ?? context[.endpoints][key])?.cast()
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     let old: Endpoints? = current(key.key, context)
     guard let service: Service = context.get(key.key) else {
       triggers.forget(key.key)
-      guard old != nil else { return }
+      guard old != nil else { return .done }
       context.decide(key, EndpointsDecision.deletes)
-      return context.call(.delete(.endpoints, key.key))
+      context.call(.delete(.endpoints, key.key))
+      return .done
     }
-    guard service.selectsPods else { return }
+    guard service.selectsPods else { return .done }
     let pods: [Pod] = context.pods(of: service)
     let trigger: Timestamp? = triggers.first(
       of: service, pods.compactMap(EndpointTriggers.PodChange.init))
     var new: Endpoints = old ?? Endpoints(name: key.name, namespace: key.key.namespace)
     fill(&new, for: service, pods)
-    guard new != old else { return }
+    guard new != old else { return .done }
     new.metadata.annotations[EndpointTriggers.annotation] = trigger?.rfc3339
     let before: Int = old?.readyCount ?? 0
     // Other updates would only repeat what the EndpointSlice controller reports.
@@ -70,6 +73,7 @@ struct EndpointsController: Controller {
         key, EndpointsDecision.writes(ready: new.readyCount, of: new.count, before: before))
     }
     context.call(old == nil ? .create(new) : .update(new))
+    return .done
   }
 
   private func fill(_ endpoints: inout Endpoints, for service: Service, _ selected: [Pod]) {

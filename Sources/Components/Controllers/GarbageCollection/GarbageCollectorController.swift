@@ -179,24 +179,29 @@ public struct GarbageCollectorController: Controller {
 
   // MARK: Sync
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let object = context[key.kind][key.key] else { return }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let object = context[key.kind][key.key] else { return .done }
     let metadata = object.metadata
     if metadata.deletionTimestamp != nil {
       // A kind that is still being listed may have dependents.
       guard context.hasSyncedDiscoveredKinds else {
-        return context.enqueue(key, after: .seconds(1))
+        context.enqueue(key, after: .seconds(1))
+        return .waiting(.staleCache)
       }
       if metadata.finalizers.contains(Self.orphan) {
-        return orphanDependents(object, metadata, &context)
+        orphanDependents(object, metadata, &context)
+        return .done
       }
       if metadata.finalizers.contains(Self.foreground) {
         return waitForDependents(object, metadata, &context)
       }
-      return
+      return .done
     }
-    guard isSuspicious(metadata, context) else { return }
+    guard isSuspicious(metadata, context) else { return .done }
     context.call(.get(object.kind, key.key), step: Step.item)
+    return .done
   }
 
   /// `attemptToOrphan`: removes the owner reference from each dependent, then the owner's
@@ -220,23 +225,23 @@ public struct GarbageCollectorController: Controller {
   /// `processDeletingDependentsItem`: removes the owner's finalizer once no dependent blocks it.
   private func waitForDependents(
     _ object: APIObject, _ metadata: ObjectMeta, _ context: inout ControllerContext
-  ) {
-    var blocking = 0
+  ) -> ReconcileOutcome {
+    var blocking: [ObjectReference] = []
     for reference in dependents(of: metadata.uid, context) {
       guard let dependent = context[reference.kind][reference.key]?.metadata else { continue }
       let blocks = dependent.ownerReferences.contains {
         $0.uid == metadata.uid && $0.blockOwnerDeletion == true
       }
-      if blocks { blocking += 1 }
+      if blocks { blocking.append(reference) }
       if dependent.deletionTimestamp == nil { context.enqueue(reference) }
     }
-    guard blocking == 0 else {
-      context.notice(
-        object.reference, .awaitsDependents(blocking))
-      return
+    if let first = blocking.first {
+      context.notice(object.reference, .awaitsDependents(blocking.count))
+      return .waiting(.dependent(first))
     }
     context.decide(object.reference, .finishesDeletion)
     context.call(.update(object: without(Self.foreground, object)), step: Step.finalizer)
+    return .done
   }
 
   private func without(_ finalizer: String, _ object: APIObject) -> APIObject {

@@ -126,8 +126,10 @@ public struct PodGCController: Controller {
 
   // MARK: Deleting
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let pod = context.get(key.key, as: Pod.self), let why = reasons[key] else { return }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let pod = context.get(key.key, as: Pod.self), let why = reasons[key] else { return .done }
     context.decide(key, .deletes(why))
     if !pod.isFinished {
       var copy = pod
@@ -143,6 +145,7 @@ public struct PodGCController: Controller {
     var request = APIRequest.delete(.pod, key.key, uid: pod.metadata.uid)
     request.options.gracePeriodSeconds = 0
     context.then(request, step: Step.delete)
+    return .done
   }
 
   public mutating func answered(

@@ -16,6 +16,13 @@ struct CronJobController: Controller {
     var starting: Timestamp?
     /// Its Jobs, until the status has been checked against them.
     var unaccounted: [Job]?
+    var outcome: ReconcileOutcome = .waiting(.ownChanges)
+
+    /// The active Job that no other may run beside.
+    var forbiddingJob: ObjectKey? {
+      guard cron.spec.string("concurrencyPolicy") == "Forbid" else { return nil }
+      return active.first.map { ObjectKey(namespace: cron.key.namespace, name: $0.name) }
+    }
   }
 
   private enum Step {
@@ -41,34 +48,39 @@ struct CronJobController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     wakeups.clear(key, &context)
-    guard !writes.isStale(key, context), let cron: CronJob = context.view(key.key) else { return }
+    guard !writes.isStale(key, context) else { return .waiting(.staleCache) }
+    guard let cron: CronJob = context.view(key.key) else { return .done }
     var item: Work = Work(
       cron: cron, active: cron.active, lastSchedule: cron.lastScheduleTime,
       lastSuccess: cron.status.field("lastSuccessfulTime"))
     let jobs: [Job] = context.dependents(.job, of: cron.object).map(Job.init)
     prune(jobs, of: cron, &context)
     item.unaccounted = jobs
-    proceed(item, isIdle: context.outstanding == 0, &context)
+    return proceed(item, isIdle: context.outstanding == 0, &context)
   }
 
   /// Once old Jobs are deleted, starts a run if one is due. After that, writes the status.
-  private mutating func proceed(_ start: Work, isIdle: Bool, _ context: inout ControllerContext) {
+  private mutating func proceed(_ start: Work, isIdle: Bool, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     var item: Work = start
     let cron: CronJob = item.cron
     let before: Int = context.outstanding
     if isIdle, let jobs: [Job] = item.unaccounted.take() {
       account(for: jobs, &item, &context)
-      if cron.metadata.deletionTimestamp == nil, !cron.spec.isTrue("suspend") {
-        schedule(&item, &context)
-      }
+      let reason = schedule(&item, &context)
+      item.outcome = .waiting(reason)
     }
     if isIdle, context.outstanding == before {
       updateStatus(item, &context)
     } else {
       work[cron.key] = item
     }
+    return item.outcome
   }
 
   private func account(for jobs: [Job], _ item: inout Work, _ context: inout ControllerContext) {
@@ -95,14 +107,22 @@ struct CronJobController: Controller {
     }
   }
 
-  private mutating func schedule(_ item: inout Work, _ context: inout ControllerContext) {
+  /// Starts the run that is due, if it may. A CronJob always waits for something.
+  private mutating func schedule(_ item: inout Work, _ context: inout ControllerContext)
+    -> WaitReason
+  {
     let cron: CronJob = item.cron
+    guard cron.metadata.deletionTimestamp == nil else { return .beingDeleted }
+    guard !cron.spec.isTrue("suspend") else { return .suspended }
     let zone: TimeZoneRule = cron.timeZone.flatMap(TimeZoneRule.named) ?? .utc
-    guard let schedule: CronSchedule = try? CronSchedule(cron.schedule, in: zone) else { return }
+    guard let schedule: CronSchedule = try? CronSchedule(cron.schedule, in: zone) else {
+      return .impossibleSchedule(cron.schedule)
+    }
     let now: Timestamp = context.time.wall
     let since: Timestamp = item.lastSchedule ?? cron.metadata.creationTimestamp ?? now
     let due: (time: Timestamp, isOneOfMany: Bool)? = schedule.latest(after: since, upTo: now)
-    if let next: Timestamp = schedule.next(after: due?.time ?? since) {
+    let next = schedule.next(after: due?.time ?? since)
+    if let next {
       wakeups.plan(
         cron.reference, after: (next - now) + .milliseconds(100), .start,
         "\(name) runs cronjob \(cron.key.name) (schedule \"\(cron.schedule)\")", &context)
@@ -113,41 +133,45 @@ struct CronJobController: Controller {
         message: "invalid schedule: \(cron.schedule) : time difference between two schedules is "
           + "less than 1 second")
     }
-    guard let due else { return }
+    guard let due else {
+      return next == nil ? .impossibleSchedule(cron.schedule) : .nextRun(schedule: cron.schedule)
+    }
     if let deadline: Int64 = cron.spec["startingDeadlineSeconds"]?.integerValue {
-      if due.time + .seconds(Int(deadline)) <= now { return }
+      if due.time + .seconds(Int(deadline)) <= now {
+        return item.forbiddingJob.map { .forbidden(by: $0) } ?? .missedDeadline(seconds: deadline)
+      }
     } else if due.isOneOfMany {
       context.event(
         cron.object, type: "Warning", reason: "TooManyMissedTimes",
         message: "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or "
           + "check clock skew")
     }
-    start(at: due.time, in: zone, &item, &context)
+    return start(at: due.time, in: zone, &item, &context)
   }
 
   private func start(
     at time: Timestamp, in zone: TimeZoneRule, _ item: inout Work,
     _ context: inout ControllerContext
-  ) {
+  ) -> WaitReason {
     let cron: CronJob = item.cron
     let name: String = "\(cron.key.name)-\(time.microseconds / 60_000_000)"
-    if item.active.contains(where: { $0.name == name }) { return }
-    let policy: String = cron.spec.string("concurrencyPolicy")
-    if policy == "Forbid", let running: TargetReference = item.active.first {
+    if item.active.contains(where: { $0.name == name }) { return .nextRun(schedule: cron.schedule) }
+    if let running = item.forbiddingJob {
       context.decide(cron.reference, WorkloadDecision.postponesRun(activeJob: running.name))
-      return context.event(
+      context.event(
         cron.object, reason: "JobAlreadyActive",
         message: "Not starting job because prior execution is running and concurrency policy is "
           + "Forbid")
+      return .forbidden(by: running)
     }
-    if policy == "Replace", !item.active.isEmpty {
+    if cron.spec.string("concurrencyPolicy") == "Replace", !item.active.isEmpty {
       // The following status write requeues the CronJob, which then starts the new run.
       for job in item.active {
         let key: ObjectKey = ObjectKey(namespace: cron.key.namespace, name: job.name)
         context.decide(ObjectReference(.job, key), WorkloadDecision.deletes(.replacedByNextRun))
         delete(key, &context)
       }
-      return
+      return .ownChanges
     }
     let job: APIObject = cron.job(named: name).withMetadata {
       $0.annotations["batch.kubernetes.io/cronjob-scheduled-timestamp"] = zone.text(of: time)
@@ -155,6 +179,7 @@ struct CronJobController: Controller {
     }
     item.starting = time
     context.call(.create(object: job), step: Step.start)
+    return .nextRun(schedule: cron.schedule)
   }
 
   private func prune(_ jobs: [Job], of cron: CronJob, _ context: inout ControllerContext) {
@@ -203,7 +228,8 @@ struct CronJobController: Controller {
       context.event(
         item.cron.object, reason: "MissingJob", message: "Active job went missing: \(job)")
     }
-    proceed(item, isIdle: context.outstanding == 1, &context)
+    let result = proceed(item, isIdle: context.outstanding == 1, &context)
+    context.conclude(result)
     return outcome
   }
 

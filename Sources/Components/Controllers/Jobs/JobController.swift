@@ -79,15 +79,18 @@ struct JobController: Controller {
     return !job.isManagedElsewhere && job.outcome != nil
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard key.kind == .job else {
       if let pod: Pod = context.get(key.key), isAbandoned(pod, context) { release(pod, &context) }
-      return
+      return .done
     }
     wakeups.clear(key, &context)
-    guard !writes.isStale(key, context), let job: Job = context.view(key.key), job.outcome == nil,
-      !job.isManagedElsewhere, ownership.settle(job.workload, &context)
-    else { return }
+    guard !writes.isStale(key, context) else { return .waiting(.staleCache) }
+    guard let job: Job = context.view(key.key), job.outcome == nil else { return .done }
+    guard !job.isManagedElsewhere else { return .waiting(.managedBy(job.spec.string("managedBy"))) }
+    guard ownership.settle(job.workload, &context) else { return .waiting(.ownChanges) }
     let owned: [Pod] = context.dependents(.pod, of: job.object).compactMap(\.pod)
     let sync: JobSync = JobSync(
       job, pods: owned, tracked: owned.filter { $0.isTrackedByJob && !released.contains($0.key) },
@@ -96,6 +99,7 @@ struct JobController: Controller {
     planWakeups(sync, &context)
     work[key] = Work(sync: sync)
     advance(key, &context)
+    return sync.outcome
   }
 
   private mutating func planWakeups(_ sync: JobSync, _ context: inout ControllerContext) {
@@ -235,14 +239,6 @@ struct JobController: Controller {
 
   func condition(forRemoving finalizer: String) -> String? {
     finalizer == Job.finalizer ? "its job has counted it" : nil
-  }
-
-  func waits(_ context: ControllerContext) -> [ControllerWait] {
-    context.views(of: Job.self).filter(\.isInProgress).map {
-      ControllerWait(
-        $0.reference, desired: Int($0.completions ?? 1), current: Int($0.succeeded),
-        unit: "completions")
-    }
   }
 
   func digest(into digest: inout Digest) {

@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
@@ -20,6 +21,7 @@ struct JobSync: Sendable {
   /// The condition Suspended, if this pass changes it.
   private(set) var suspension: Condition?
   private(set) var wanted: Int = 0
+  private(set) var outcome: ReconcileOutcome = .waiting(.ownChanges)
   let active: [Pod]
   private let terminating: [Pod]
   private var conditions: [Condition]
@@ -38,6 +40,7 @@ struct JobSync: Sendable {
     startTime = job.startTime ?? (job.isSuspended ? nil : now.truncatedToSeconds)
     if job.metadata.deletionTimestamp != nil {
       ledger.close(tracked, asFailed: false)
+      outcome = .waiting(.beingDeleted)
       return
     }
     guard mayAct, !ledger.hasBacklog else { return }
@@ -49,11 +52,23 @@ struct JobSync: Sendable {
       if !conditions.isTrue(verdict.type) { set(verdict) }
       toDelete = active.map { PodDeletion($0, because: .jobEnding(reason: verdict.reason)) }
       ledger.close(tracked, asFailed: verdict.type == "FailureTarget")
+      outcome = (terminating + active).first.map { .waiting(.lastPod($0.key)) } ?? .done
       return
     }
     noteSuspension()
     chooseDeletions()
     if toDelete.isEmpty { chooseCreations() }
+    outcome = .waiting(reasonToWait)
+  }
+
+  /// For a Job that goes on, once its deletions and creations are chosen.
+  private var reasonToWait: WaitReason {
+    if job.isSuspended { return .suspended }
+    if job.parallelism == 0 { return .noParallelism }
+    if !toCreate.isEmpty || !toDelete.isEmpty { return .ownChanges }
+    if let delay { return .failureBackOff(failures: delay.failures) }
+    if active.count < wanted, let pod = terminating.first { return .podTerminating(pod.key) }
+    return .podsRunning(active.count)
   }
 
   /// The time left until `activeDeadlineSeconds`.

@@ -15,23 +15,27 @@ struct TTLAfterFinishedController: Controller {
     if Job(delta.object).outcome != nil { context.enqueue(delta.object.reference) }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     wakeups.clear(key, &context)
     guard let job: Job = context.view(key.key), job.metadata.deletionTimestamp == nil,
       let seconds: Int64 = job.spec["ttlSecondsAfterFinished"]?.integerValue,
       let finished: Timestamp = job.outcome?.lastTransitionTime
-    else { return }
+    else { return .done }
     let ttl: Span = .seconds(Int(seconds))
     let left: Span = (finished + ttl) - context.time.wall
     guard left <= .zero else {
-      return wakeups.plan(
+      wakeups.plan(
         key, after: left, .timeout,
         "\(name) deletes job \(key.name) (ttlSecondsAfterFinished \(seconds))", &context)
+      return .waiting(.timeToLive(ttl))
     }
     var request: APIRequest = .delete(.job, key.key, uid: job.metadata.uid)
     request.options.propagationPolicy = "Foreground"
     context.decide(key, WorkloadDecision.deletes(.expired(ttl: ttl)))
     context.call(request)
+    return .done
   }
 
   func purpose(ofDelayed key: ObjectReference) -> Deadline? { wakeups[key] }

@@ -60,10 +60,16 @@ public struct NamespaceController: Controller {
     context.enqueue(namespace.reference, after: Self.gracePeriod)
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard context[.namespace][key.key] != nil else { return }
-    guard context.hasSyncedDiscoveredKinds else { return context.enqueue(key, after: .seconds(1)) }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard context[.namespace][key.key] != nil else { return .done }
+    guard context.hasSyncedDiscoveredKinds else {
+      context.enqueue(key, after: .seconds(1))
+      return .waiting(.staleCache)
+    }
     context.call(.get(.namespace, key.key), step: Step.get)
+    return .done
   }
 
   // MARK: Answers
@@ -205,6 +211,7 @@ public struct NamespaceController: Controller {
       context.notice(
         key, .awaitsEmptyNamespace(retry: .seconds(wait)))
       context.enqueue(key, after: .seconds(wait))
+      context.conclude(.waiting(.namespaceContent))
       return .ok
     }
     if !item.unavailableAPIs.isEmpty { return .retry(item.discoveryError) }

@@ -25,10 +25,12 @@ public struct RootCACertPublisher: Controller {
     }
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard let namespace = context.get(key.key, as: Namespace.self),
       namespace.metadata.deletionTimestamp == nil
-    else { return }
+    else { return .done }
     var wanted = ConfigMap(name: Self.mapName, namespace: key.name)
     wanted.metadata.annotations["kubernetes.io/description"] =
       "Contains a CA bundle that can be used to verify the kube-apiserver when using internal "
@@ -37,13 +39,15 @@ public struct RootCACertPublisher: Controller {
     wanted.data["ca.crt"] = certificate
     guard let map = context.get(wanted.key, as: ConfigMap.self) else {
       context.decide(key, .createsMissing("configmap", named: Self.mapName))
-      return context.call(.create(wanted))
+      context.call(.create(wanted))
+      return .done
     }
-    guard map.data != wanted.data else { return }
+    guard map.data != wanted.data else { return .done }
     var copy = map
     copy.data = wanted.data
     context.decide(key, .repairs("configmap", named: Self.mapName))
     context.call(.update(copy))
+    return .done
   }
 
   public mutating func answered(

@@ -24,13 +24,16 @@ public struct ServiceAccountController: Controller {
     }
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard let namespace = context.get(key.key, as: Namespace.self),
       namespace.status.phase == "Active", namespace.metadata.deletionTimestamp == nil,
       context[.serviceAccount][ObjectKey(namespace: key.name, name: "default")] == nil
-    else { return }
+    else { return .done }
     context.decide(key, .createsMissing("service account", named: "default"))
     context.call(.create(ServiceAccount(name: "default", namespace: key.name)))
+    return .done
   }
 
   public mutating func answered(

@@ -47,25 +47,29 @@ public struct TokensController: Controller {
     }
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard let secret = context.get(key.key, as: Secret.self), secret.type == Self.secretType,
       let name = secret.metadata.annotations[Self.accountName]
-    else { return }
+    else { return .done }
     let account = context.get(
       ObjectKey(namespace: key.key.namespace, name: name), as: ServiceAccount.self)
     let claimed = secret.metadata.annotations[Self.accountUID] ?? ""
     guard let account, claimed.isEmpty || claimed == account.metadata.uid.text else {
       context.decide(key, .deletes(.accountGone(name)))
-      return context.call(
+      context.call(
         .delete(.secret, key.key, uid: secret.metadata.uid), step: Step.write)
+      return .done
     }
-    guard secret.data["token"] == nil || claimed.isEmpty else { return }
+    guard secret.data["token"] == nil || claimed.isEmpty else { return .done }
     var request = APIRequest(
       .create, .serviceAccount, namespace: key.key.namespace, name: name)
     request.subresource = .token
     request.body = .tokenRequest(
       expirationSeconds: 10 * 365 * 86_400, boundPod: nil, podUID: .none)
     context.call(request, step: Step.token)
+    return .done
   }
 
   public mutating func answered(

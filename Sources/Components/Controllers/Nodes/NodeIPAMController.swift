@@ -50,8 +50,12 @@ public struct NodeIPAMController: Controller {
     return at < isTaken.count ? at : nil
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let node = context.get(key.key, as: Node.self), node.spec.podCIDR.isEmpty else { return }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let node = context.get(key.key, as: Node.self), node.spec.podCIDR.isEmpty else {
+      return .done
+    }
     guard let at = promised[key] ?? allocate() else {
       context.event(
         node.boxed, reason: "CIDRNotAvailable",
@@ -68,6 +72,7 @@ public struct NodeIPAMController: Controller {
       ("podCIDR", .string(block.text)), ("podCIDRs", .array([.string(block.text)])),
     ])
     context.call(.patch(.node, key.key, [("spec", .object(spec))]))
+    return .done
   }
 
   /// The next free block, in round-robin order.

@@ -136,23 +136,26 @@ public struct NodeLifecycleController: Controller {
 
   // MARK: Keys: taints, labels, single pods
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     if key.kind == .pod {
-      guard let pod = context.get(key.key, as: Pod.self), pod.isReady else { return }
+      guard let pod = context.get(key.key, as: Pod.self), pod.isReady else { return .done }
       context.call(.update(notReady(pod, context.time.wall), .status), step: Step.podStatus)
-      return
+      return .done
     }
-    guard let node = context.get(key.key, as: Node.self) else { return }
+    guard let node = context.get(key.key, as: Node.self) else { return .done }
     var copy = node
     copy.spec.taints = wantedTaints(node, context.time.wall.truncatedToSeconds)
     for (label, value) in labelFixes(node) { copy.metadata.labels[label] = value }
     guard copy.spec.taints != node.spec.taints || copy.metadata.labels != node.metadata.labels
     else {
       changes.removeValue(forKey: key.name)
-      return
+      return .done
     }
     tellTaints(node, copy, &context)
     context.call(.update(copy), step: Step.taints)
+    return .done
   }
 
   // MARK: Answers

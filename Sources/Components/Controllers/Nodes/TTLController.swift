@@ -36,14 +36,17 @@ public struct TTLController: Controller {
     context.enqueue(delta.object.reference)
   }
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     let seconds = String(Self.steps[step].seconds)
     guard let node = context.get(key.key, as: Node.self),
       node.metadata.annotations[Self.annotation] != seconds
-    else { return }
+    else { return .done }
     let annotations = JSONObject([(Self.annotation, .string(seconds))])
     let metadata = JSONObject([("annotations", .object(annotations))])
     context.call(.patch(.node, key.key, [("metadata", .object(metadata))]))
+    return .done
   }
 
   public mutating func answered(

@@ -21,6 +21,11 @@ public struct TaintEvictionController: Controller {
     /// The toleration time, for the trace; zero if the taint is not tolerated.
     var tolerated: Span
     var node: String
+
+    var outcome: ReconcileOutcome {
+      guard tolerated > .zero else { return .done }
+      return .waiting(.toleration(node: node, seconds: Int64(tolerated.wholeSeconds)))
+    }
   }
 
   public let name = "taint-eviction-controller"
@@ -60,6 +65,7 @@ public struct TaintEvictionController: Controller {
     for (key, object) in context[.pod].onNode(name) {
       if taints.isEmpty {
         cancel(key, .taintsRemoved(node: name), &context)
+        context.conclude(.done, for: object.reference)
       } else if let pod = object.pod {
         judge(pod, taints, &context)
       }
@@ -97,6 +103,7 @@ public struct TaintEvictionController: Controller {
       .filter { toleration in taints.contains { toleration.tolerates($0) } }
       .compactMap(\.tolerationSeconds).min()
     guard let seconds else {
+      context.conclude(.waiting(.endlessToleration(node: pod.spec.nodeName)), for: pod.reference)
       return cancel(pod.key, .toleratedForever, &context)
     }
     let tolerated = Span.seconds(Int(max(0, seconds)))
@@ -112,9 +119,11 @@ public struct TaintEvictionController: Controller {
   private mutating func plan(
     _ pod: Pod, createdAt: Tick, tolerated: Span, _ context: inout ControllerContext
   ) {
-    plans[pod.key] = Plan(
+    let plan = Plan(
       createdAt: createdAt, dueAt: createdAt + tolerated, tolerated: tolerated,
       node: pod.spec.nodeName)
+    plans[pod.key] = plan
+    context.conclude(plan.outcome, for: pod.reference)
     if tolerated > .zero {
       context.notice(
         pod.reference,
@@ -167,14 +176,18 @@ public struct TaintEvictionController: Controller {
 
   // MARK: Deleting
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let plan = plans[key.key] else { return }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let plan = plans[key.key] else { return .done }
     if plan.dueAt > context.now {
-      return context.enqueue(key, after: plan.dueAt - context.now)
+      context.enqueue(key, after: plan.dueAt - context.now)
+      return plan.outcome
     }
     if plan.tries == 0 { tell(key, plan, &context) }
     plans[key.key]?.tries += 1
     context.call(.get(.pod, key.key), step: Step.get)
+    return .done
   }
 
   private func tell(

@@ -19,14 +19,16 @@ struct ClusterRoleAggregationController: Controller {
     for key in aggregated { context.enqueue(key) }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard let role: RBACRole = context[.clusterRole][key.key].map(RBACRole.init),
       role.selectors != nil
-    else { return }
+    else { return .done }
     let (sources, rules): ([RBACRole], [PolicyRule]) = role.aggregate(
       context[.clusterRole].objects.map { RBACRole($0.1) })
     // Roles that select each other could otherwise reorder their rules forever.
-    guard Set(rules) != Set(role.rules) else { return }
+    guard Set(rules) != Set(role.rules) else { return .done }
     let inputs: [Basis.Input] = sources.map {
       Basis.Input(
         "rules", String($0.rules.count), of: $0.object.reference,
@@ -36,6 +38,7 @@ struct ClusterRoleAggregationController: Controller {
       key, RoleAggregation(sources: sources.count, desired: rules.count, current: role.rules.count),
       Basis("aggregationRule", inputs: inputs))
     context.call(.update(object: role.object.withFields { $0["rules"] = rules.map(\.json).json }))
+    return .done
   }
 
   func digest(into digest: inout Digest) {

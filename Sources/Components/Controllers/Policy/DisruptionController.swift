@@ -14,7 +14,10 @@ struct DisruptionController: Controller {
   private static let deletionTimeout: Span = .minutes(2)
   private var recent: RecentWrites = RecentWrites()
 
-  private struct UnknownScale: Error { let message: String }
+  private struct UnknownScale: Error {
+    let pod: ObjectKey
+    let message: String
+  }
 
   mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
     recent.observe(delta)
@@ -36,16 +39,18 @@ struct DisruptionController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     context.withdraw(key)
-    guard let budget: PodDisruptionBudget = recent.view(key.key, context) else { return }
+    guard let budget: PodDisruptionBudget = recent.view(key.key, context) else { return .done }
     let selected = budget.selector.map { context.pods(in: key.key.namespace, matching: $0) }
     let pods: [Pod] = selected?.compactMap(\.pod) ?? []
     if pods.isEmpty {
       context.event(budget.object, reason: "NoPods", message: "No matching pods found")
     }
     do throws(UnknownScale) {
-      update(budget, pods, expected: try expectedPods(budget, pods, &context), &context)
+      return update(budget, pods, expected: try expectedPods(budget, pods, &context), &context)
     } catch {
       context.event(
         budget.object, type: "Warning", reason: "CalculateExpectedPodCountFailed",
@@ -53,6 +58,7 @@ struct DisruptionController: Controller {
       let closed: APIObject = budget.allowing(
         0, disrupted: budget.disruptedPods, failure: error.message, now: context.time.wall)
       if closed !== budget.object { context.call(.update(object: closed, .status)) }
+      return .waiting(.unknownScale(pod: error.pod, error: error.message))
     }
   }
 
@@ -65,7 +71,7 @@ struct DisruptionController: Controller {
 
   private func update(
     _ budget: PodDisruptionBudget, _ pods: [Pod], expected: Int, _ context: inout ControllerContext
-  ) {
+  ) -> ReconcileOutcome {
     let desired: Int =
       budget.maxUnavailable?.scaled(of: expected, roundUp: true).map { max(0, expected - $0) }
       ?? budget.minAvailable?.scaled(of: expected, roundUp: true) ?? 0
@@ -81,12 +87,18 @@ struct DisruptionController: Controller {
     }
     let updated: APIObject = PodDisruptionBudget(counted).allowing(
       Int32(clamping: allowed), disrupted: disrupted, now: context.time.wall)
-    guard updated !== budget.object else { return }
-    if healthy != budget.currentHealthy || desired != budget.desiredHealthy {
-      context.decide(
-        budget.reference, Allowance(allowed: allowed, healthy: healthy, desired: desired))
+    if updated !== budget.object {
+      if healthy != budget.currentHealthy || desired != budget.desiredHealthy {
+        context.decide(
+          budget.reference, Allowance(allowed: allowed, healthy: healthy, desired: desired))
+      }
+      context.call(.update(object: updated, .status))
     }
-    context.call(.update(object: updated, .status))
+    if allowed > 0 { return .done }
+    if pods.isEmpty { return .waiting(.selectsNoPod) }
+    let isUnmanaged = expected == 0 && pods.contains { $0.metadata.controller == nil }
+    return .waiting(
+      isUnmanaged ? .unmanagedPods : .tooFewHealthy(healthy: healthy, needed: desired))
   }
 
   /// The granted evictions that have not timed out.
@@ -123,7 +135,8 @@ struct DisruptionController: Controller {
     for pod in pods {
       guard let uid: UID = pod.metadata.controller?.uid, seen.insert(uid) else { continue }
       guard var owner: APIObject = controller(of: pod.metadata, context) else {
-        throw UnknownScale(message: "found no controllers for pod \"\(pod.metadata.name)\"")
+        throw UnknownScale(
+          pod: pod.key, message: "found no controllers for pod \"\(pod.metadata.name)\"")
       }
       if let parent: APIObject = controller(of: owner.metadata, context), parent.kind == .deployment
       {
@@ -132,6 +145,7 @@ struct DisruptionController: Controller {
       }
       guard owner.kind.definition.subresources.contains(.scale) else {
         throw UnknownScale(
+          pod: pod.key,
           message: "\(owner.kind.groupResource) does not implement the scale subresource")
       }
       let path: String =
@@ -164,15 +178,6 @@ struct DisruptionController: Controller {
 
   func purpose(ofDelayed key: ObjectReference) -> Deadline? {
     Deadline(.timeout, key, "\(name) recounts the pods of budget \(key.name)")
-  }
-
-  func waits(_ context: ControllerContext) -> [ControllerWait] {
-    context.views(of: PodDisruptionBudget.self).filter { $0.currentHealthy <= $0.desiredHealthy }
-      .map {
-        ControllerWait(
-          $0.reference, desired: Int($0.desiredHealthy) + 1, current: Int($0.currentHealthy),
-          unit: "healthy pods needed to allow an eviction")
-      }
   }
 
   func digest(into digest: inout Digest) {

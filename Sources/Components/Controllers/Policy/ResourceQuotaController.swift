@@ -41,13 +41,16 @@ struct ResourceQuotaController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let quota: ResourceQuota = context.view(key.key) else { return }
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let quota: ResourceQuota = context.view(key.key) else { return .done }
     let kinds: [ResourceKind] = (watches.filter(\.isEssential) + context.discoveredKinds).filter {
       !quota.resources(of: $0).isEmpty
     }
     guard kinds.allSatisfy(\.isEssential) || context.hasSyncedDiscoveredKinds else {
-      return context.enqueue(key, after: .milliseconds(100))
+      context.enqueue(key, after: .milliseconds(100))
+      return .waiting(.staleCache)
     }
     if !isResyncArmed { context.arm(0, after: Self.resyncPeriod) }
     isResyncArmed = true
@@ -60,7 +63,7 @@ struct ResourceQuotaController: Controller {
       }
     }
     let updated: APIObject = quota.with(used: used, enforced: quota.hard)
-    guard updated !== quota.object else { return }
+    guard updated !== quota.object else { return .done }
     let changed: [String] = used.names.filter {
       used[$0]?.text != quota.used[$0]?.text || quota.hard[$0] != quota.enforced[$0]
     }
@@ -74,6 +77,7 @@ struct ResourceQuotaController: Controller {
             "status.used", quota.used.pairs, of: key, revision: quota.object.resourceVersion)
         ]))
     context.call(.update(object: updated, .status))
+    return .done
   }
 
   mutating func timer(_ id: UInt32, _ context: inout ControllerContext) {

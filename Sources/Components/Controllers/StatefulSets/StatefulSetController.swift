@@ -47,13 +47,18 @@ struct StatefulSetController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     wakeups.clear(key, &context)
-    guard !writes.isStale(key, context), let set: StatefulSet = context.view(key.key),
-      ownership.settle(set.workload, &context, accepts: { set.ordinal(ofPod: $0) != nil })
-    else { return }
+    guard !writes.isStale(key, context) else { return .waiting(.staleCache) }
+    guard let set: StatefulSet = context.view(key.key) else { return .done }
+    guard ownership.settle(set.workload, &context, accepts: { set.ordinal(ofPod: $0) != nil })
+    else { return .waiting(.ownChanges) }
     let history: RevisionHistory = RevisionHistory(of: set.workload, context)
-    guard let update: ControllerRevision = history.latest(&context) else { return }
+    guard let update: ControllerRevision = history.latest(&context) else {
+      return .waiting(.ownChanges)
+    }
     let current: ControllerRevision = history[set.status.string("currentRevision")] ?? update
     let sync: StatefulSetSync = StatefulSetSync(set, current: current, update: update, context)
     let item: Work = Work(set: set, podCount: sync.pods.count, statusUpdate: sync.statusUpdate)
@@ -67,7 +72,7 @@ struct StatefulSetController: Controller {
       context.then(request, step: WorkloadStep.status)
     }
     announce(sync.steps.isEmpty ? sync.blocker : nil, item, &context)
-    guard set.minReadySeconds > 0 else { return }
+    guard set.minReadySeconds > 0 else { return sync.outcome }
     for pod in sync.pods.values {
       guard
         let span: Span = pod.timeToAvailable(
@@ -77,6 +82,7 @@ struct StatefulSetController: Controller {
         key, after: span, .requeue,
         "\(name) counts pod \(pod.metadata.name) as available (minReadySeconds)", &context)
     }
+    return sync.outcome
   }
 
   private func perform(
@@ -181,10 +187,6 @@ struct StatefulSetController: Controller {
   }
 
   func purpose(ofDelayed key: ObjectReference) -> Deadline? { wakeups[key] }
-
-  func waits(_ context: ControllerContext) -> [ControllerWait] {
-    context.waitsForReadyPods(of: .statefulSet)
-  }
 
   func digest(into digest: inout Digest) {
     digest.combine(table: work) { $0.combine($1.podCount) }

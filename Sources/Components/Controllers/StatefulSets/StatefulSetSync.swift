@@ -20,6 +20,8 @@ struct StatefulSetSync {
   private(set) var steps: [Step] = []
   /// The pod that must become available or go away before the next step.
   private(set) var blocker: Pod?
+  /// The first thing that has kept the pass from going on.
+  private var holdUp: WaitReason?
   private(set) var pods: PersistentMap<Int, Pod> = PersistentMap()
   private let set: StatefulSet
   private let current: ControllerRevision
@@ -58,6 +60,7 @@ struct StatefulSetSync {
       }
       if pod.metadata.deletionTimestamp != nil {
         blocker = blocker ?? pod
+        wait(for: pod)
       } else if pod.isFinished {
         steps.append(.delete(PodDeletion(pod, because: .finished(phase: pod.status.phase))))
       } else {
@@ -71,6 +74,7 @@ struct StatefulSetSync {
       }
       if isOrdered, !isHealthy(pod) {
         if pods.count != set.ordinals.count { blocker = pod }
+        wait(for: pod)
         return false
       }
     }
@@ -86,8 +90,10 @@ struct StatefulSetSync {
     for pod in condemned.reversed() where steps.count < Self.burst {
       if pod.metadata.deletionTimestamp != nil {
         if set.isOrdered, condemned.count > 1 { blocker = pod }
+        wait(for: pod)
       } else if set.isOrdered, !isHealthy(pod), pod.key != firstUnhealthy?.key {
         blocker = firstUnhealthy
+        holdUp = firstUnhealthy.map { .predecessor($0.key) }
       } else {
         steps.append(
           .delete(PodDeletion(pod, .deletesReplica(desired: ordinals.count, current: pods.count))))
@@ -104,9 +110,50 @@ struct StatefulSetSync {
       if pod.revisionLabel != update.key.name {
         return steps.append(.delete(PodDeletion(pod, because: .outdated)))
       }
-      if !isHealthy(pod) { return }
+      if !isHealthy(pod) { return wait(for: pod) }
     }
   }
+
+  // MARK: Waiting
+
+  var outcome: ReconcileOutcome {
+    if set.metadata.deletionTimestamp != nil { return .waiting(.beingDeleted) }
+    if let holdUp { return .waiting(holdUp) }
+    if !steps.isEmpty { return .waiting(.ownChanges) }
+    return outdated > 0 ? .waiting(updatePolicy) : readiness
+  }
+
+  private mutating func wait(for pod: Pod) { holdUp = holdUp ?? reason(toWaitFor: pod) }
+
+  private func reason(toWaitFor pod: Pod) -> WaitReason {
+    if pod.metadata.deletionTimestamp != nil { return .podTerminating(pod.key) }
+    if pod.isFinished { return .ownChanges }
+    if pod.isReady { return .minReadySeconds(minReadySeconds) }
+    guard pod.revisionLabel != update.key.name else {
+      let hasMoreToDo = pods.count != set.ordinals.count || outdated > 0
+      return hasMoreToDo ? .predecessor(pod.key) : .podsNotReady(pods.values.count { !$0.isReady })
+    }
+    let firstUpdated = set.ordinals.lowerBound + Int(set.partition ?? 0)
+    let isKept = !set.isRollingUpdate || set.ordinal(ofPod: pod.key.name) ?? 0 < firstUpdated
+    return isKept ? updatePolicy : .outdatedPodNotReady(pod.key)
+  }
+
+  private var outdated: Int { pods.values.count { $0.revisionLabel != update.key.name } }
+
+  /// Why the pass leaves outdated pods alone.
+  private var updatePolicy: WaitReason {
+    guard set.isRollingUpdate else { return .onDelete(outdated: outdated) }
+    let partition = set.partition ?? 0
+    return .partition(partition, outdated: min(outdated, Int(partition)))
+  }
+
+  private var readiness: ReconcileOutcome {
+    ReconcileOutcome(
+      pods: Int32(pods.count), ready: Int32(pods.values.count(where: \.isReady)),
+      available: Int32(pods.values.count(where: isHealthy)), minReadySeconds: minReadySeconds)
+  }
+
+  // MARK: Pods
 
   private func isHealthy(_ pod: Pod) -> Bool {
     pod.isActive && pod.isAvailable(minReadySeconds: minReadySeconds, now: now)
@@ -149,11 +196,11 @@ struct StatefulSetSync {
         continue
       }
       guard existing == nil else { continue }
-      if found.metadata.controller?.kind == "Pod" { return false }
-      if found.metadata.deletionTimestamp != nil {
-        steps.append(.fail(pod: pod, "pvc \(claim.key.name) is being deleted"))
-        return false
-      }
+      let goesWithOldPod = found.metadata.controller?.kind == "Pod"
+      guard goesWithOldPod || found.metadata.deletionTimestamp != nil else { continue }
+      if !goesWithOldPod { steps.append(.fail(pod: pod, "pvc \(claim.key.name) is being deleted")) }
+      holdUp = holdUp ?? .claimTerminating(claim.key)
+      return false
     }
     return true
   }

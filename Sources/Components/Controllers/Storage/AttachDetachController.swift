@@ -98,24 +98,28 @@ struct AttachDetachController: Controller {
 
   // MARK: Reconciling
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard key.kind == .node else {
       return sync(key, context.views(of: VolumeAttachment.self), isLive: false, &context)
     }
-    guard let node: Node = node(key.name, context) else { return }
+    guard let node: Node = node(key.name, context) else { return .done }
     let attached: [String] = node.status.volumesAttached.filter { name in
       CSIVolume(uniqueName: name).map {
         context[.volumeAttachment][$0.attachment(to: key.name)] != nil
       } ?? true
     }
     report(attached, on: node, &context)
+    return .done
   }
 
   mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome {
     if case .list(let objects, _, _) = response, let key: ObjectReference = call.key {
-      sync(key, objects.map(VolumeAttachment.init), isLive: true, &context)
+      let outcome = sync(key, objects.map(VolumeAttachment.init), isLive: true, &context)
+      context.conclude(outcome)
     } else {
       recent.record(call, response, context)
     }
@@ -125,7 +129,7 @@ struct AttachDetachController: Controller {
   private mutating func sync(
     _ key: ObjectReference, _ all: [VolumeAttachment], isLive: Bool,
     _ context: inout ControllerContext
-  ) {
+  ) -> ReconcileOutcome {
     let volume: PersistentVolume? = context.view(key.key)
     let attachments: [VolumeAttachment] = all.filter { $0.volumeKey == key.key }
       .map { VolumeAttachment(recent.newest($0.object)) }
@@ -135,7 +139,8 @@ struct AttachDetachController: Controller {
     var holder: String? = volume?.isSingleNode == true ? attachments.first?.node : nil
     // The cache may lack an attachment that this process or its predecessor has just made.
     if !isLive, !missing.isEmpty, holder == nil {
-      return context.call(APIRequest(.list, .volumeAttachment))
+      context.call(APIRequest(.list, .volumeAttachment))
+      return .waiting(.staleCache)
     }
     var waits: [Wait?] = []
     for attachment in attachments where !attachment.isDeleted {
@@ -161,6 +166,12 @@ struct AttachDetachController: Controller {
     context.withdraw(key)
     if let due: Tick = remaining.compactMap(\.due).min() {
       context.enqueue(key, after: due - context.now)
+    }
+    guard let last = remaining.last else { return .done }
+    switch last.event {
+    case .attach: return .waiting(.attachment(node: last.node))
+    case .unmount: return .waiting(.unmount(node: last.node))
+    case .detachElsewhere: return .waiting(.attachedElsewhere(node: holder ?? ""))
     }
   }
 
@@ -305,16 +316,6 @@ struct AttachDetachController: Controller {
       ? "force-detaches a volume from \(wait.node) (maxWaitForUnmountDuration 6m)"
       : "times out attaching a volume to \(wait.node)"
     return Deadline(.volume, due: due, key, "\(name) \(action)")
-  }
-
-  func waits(_ context: ControllerContext) -> [ControllerWait] {
-    waiting.flatMap { volume, waits in
-      waits.map { wait in
-        ControllerWait(
-          ObjectReference(.persistentVolume, volume), desired: 1, current: 0,
-          unit: (wait.event == .unmount ? "unmounts confirmed by " : "attachments to ") + wait.node)
-      }
-    }
   }
 
   func digest(into digest: inout Digest) {

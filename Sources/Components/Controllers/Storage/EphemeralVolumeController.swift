@@ -24,8 +24,12 @@ struct EphemeralVolumeController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let pod: Pod = context.get(key.key), pod.metadata.deletionTimestamp == nil else { return }
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let pod: Pod = context.get(key.key), pod.metadata.deletionTimestamp == nil else {
+      return .done
+    }
     for use in pod.claims {
       guard let template: JSONValue = use.template else { continue }
       if let claim: PersistentVolumeClaim = context.view(use.key) {
@@ -43,6 +47,7 @@ struct EphemeralVolumeController: Controller {
           object: .make(
             .persistentVolumeClaim, metadata, JSONObject([("spec", template["spec"] ?? .null)]))))
     }
+    return .done
   }
 
   mutating func answered(

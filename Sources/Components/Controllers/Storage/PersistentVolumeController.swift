@@ -28,21 +28,25 @@ struct PersistentVolumeController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     if key.kind == .persistentVolume {
       if let volume: PersistentVolume = recent.view(key.key, context) { sync(volume, &context) }
-      return
+      return .done
     }
     context.withdraw(key)
-    guard let claim: PersistentVolumeClaim = recent.view(key.key, context) else { return }
-    if claim.metadata.annotations[StorageAnnotation.bindCompleted] != nil {
-      syncBound(claim, &context)
-    } else if claim.volumeName.isEmpty {
-      findVolume(for: claim, &context)
-    } else {
-      bindNamedVolume(of: claim, &context)
-    }
+    guard let claim: PersistentVolumeClaim = recent.view(key.key, context) else { return .done }
+    let outcome =
+      if claim.metadata.annotations[StorageAnnotation.bindCompleted] != nil {
+        syncBound(claim, &context)
+      } else if claim.volumeName.isEmpty {
+        findVolume(for: claim, &context)
+      } else {
+        bindNamedVolume(of: claim, &context)
+      }
     if claim.phase != "Bound" { context.enqueue(key, after: Self.syncPeriod) }
+    return outcome
   }
 
   mutating func answered(
@@ -51,7 +55,10 @@ struct PersistentVolumeController: Controller {
     guard let key: ObjectReference = call.key else { return .ok }
     if call.verb == .get { return claimLookedUp(for: key.key, response, &context) }
     recent.record(call, response, context)
-    if response.refusal == nil { reconcile(key, &context) }
+    if response.refusal == nil {
+      let outcome = reconcile(key, &context)
+      context.conclude(outcome)
+    }
     return .unlessGone(response)
   }
 
@@ -61,15 +68,11 @@ struct PersistentVolumeController: Controller {
       .volume, key, "\(name) looks for a volume for claim \(key.name) again", isRoutine: true)
   }
 
-  func waits(_ context: ControllerContext) -> [ControllerWait] {
-    context.views(of: PersistentVolumeClaim.self).filter { $0.phase != "Bound" }.map {
-      ControllerWait($0.reference, desired: 1, current: 0, unit: "volumes bound")
-    }
-  }
-
   // MARK: Claims
 
-  private func findVolume(for claim: PersistentVolumeClaim, _ context: inout ControllerContext) {
+  private func findVolume(for claim: PersistentVolumeClaim, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     let storageClass: StorageClass? = context.view(ObjectKey(name: claim.className))
     let isDelayed: Bool = storageClass?.waitsForConsumer == true
     // The scheduler picks the volume of a delayed claim, by reserving it.
@@ -87,17 +90,23 @@ struct PersistentVolumeController: Controller {
           }))
     } else if isDelayed, claim.selectedNode == nil {
       reportDelay(of: claim, &context)
+      return .waiting(.firstConsumer)
     } else if let storageClass {
       requestVolume(for: claim, from: storageClass.provisioner, &context)
+      return .waiting(
+        storageClass.canProvision ? .provisioner(storageClass.provisioner) : .noMatchingVolume)
     } else if claim.className.isEmpty {
       context.event(
         claim.object, reason: "FailedBinding",
         message: "no persistent volumes available for this claim and no storage class is set")
+      return .waiting(.noMatchingVolume)
     } else {
       context.event(
         claim.object, type: "Warning", reason: "ProvisioningFailed",
         message: "storageclass.storage.k8s.io \"\(claim.className)\" not found")
+      return .waiting(.noStorageClass(claim.className))
     }
+    return .done
   }
 
   private func reportDelay(of claim: PersistentVolumeClaim, _ context: inout ControllerContext) {
@@ -137,27 +146,36 @@ struct PersistentVolumeController: Controller {
   }
 
   private func bindNamedVolume(of claim: PersistentVolumeClaim, _ context: inout ControllerContext)
+    -> ReconcileOutcome
   {
-    guard let volume: PersistentVolume = recent.view(claim.volumeKey, context) else { return }
+    guard let volume: PersistentVolume = recent.view(claim.volumeKey, context) else {
+      return .waiting(.noMatchingVolume)
+    }
     if volume.claim == nil, let problem: String = volume.mismatch(with: claim) {
       context.event(
         claim.object, type: "Warning", reason: "VolumeMismatch",
         message: "Cannot bind to requested volume \"\(claim.volumeName)\": \(problem)")
     } else if volume.claim == nil || volume.isReserved(for: claim) {
       bind(volume, to: claim, &context)
+      return .done
     } else {
       context.event(
         claim.object, type: "Warning", reason: "FailedBinding",
         message: "volume \"\(claim.volumeName)\" already bound to a different claim.")
     }
+    return .waiting(.noMatchingVolume)
   }
 
-  private func syncBound(_ claim: PersistentVolumeClaim, _ context: inout ControllerContext) {
+  private func syncBound(_ claim: PersistentVolumeClaim, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     let volume: PersistentVolume? = recent.view(claim.volumeKey, context)
     if let volume, volume.claim == nil || volume.isReserved(for: claim) {
-      return bind(volume, to: claim, &context)
+      bind(volume, to: claim, &context)
+      return .done
     }
-    guard claim.phase != "Lost" else { return }
+    let lost = ReconcileOutcome.waiting(.lostVolume(claim.volumeName))
+    guard claim.phase != "Lost" else { return lost }
     context.decide(
       claim.reference,
       StorageDecision.changesPhase(
@@ -171,6 +189,7 @@ struct PersistentVolumeController: Controller {
       message: volume == nil
         ? "Bound claim has lost its PersistentVolume. Data on the volume is lost!"
         : "Two claims are bound to the same volume, this one is bound incorrectly")
+    return lost
   }
 
   /// Makes the next of a binding's four writes: the volume, its status, the claim, its status.

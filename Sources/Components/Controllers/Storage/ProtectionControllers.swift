@@ -18,14 +18,18 @@ struct ClaimProtectionController: Controller {
     }
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let claim: PersistentVolumeClaim = context.view(key.key) else { return }
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let claim: PersistentVolumeClaim = context.view(key.key) else { return .done }
     claim.ensureProtection(&context)
-    guard claim.isHeld,
-      !context[.pod].objects.values.contains(where: { $0.pod?.holds(key.key) == true })
-    else { return }
+    guard claim.isHeld else { return .done }
+    if let user = context[.pod].objects.values.first(where: { $0.pod?.holds(key.key) == true }) {
+      return .waiting(.claimInUse(by: user.key))
+    }
     // The cache may lack a new pod.
     context.call(APIRequest(.list, .pod, namespace: key.key.namespace))
+    return .done
   }
 
   mutating func answered(
@@ -58,10 +62,17 @@ struct VolumeProtectionController: Controller {
     context.enqueue(delta.object.reference)
   }
 
-  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let volume: PersistentVolume = context.view(key.key) else { return }
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let volume: PersistentVolume = context.view(key.key) else { return .done }
     volume.ensureProtection(&context)
-    if volume.phase != "Bound" { volume.liftProtection(&context) }
+    guard volume.phase == "Bound" else {
+      volume.liftProtection(&context)
+      return .done
+    }
+    guard volume.isHeld, let claim = volume.claim else { return .done }
+    return .waiting(.volumeBound(to: claim))
   }
 
   mutating func answered(

@@ -95,51 +95,58 @@ public struct DeploymentController: Controller {
 
   // MARK: Sync
 
-  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
-    guard let deployment = context.get(key.key, as: Deployment.self) else { return }
+  public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
+    guard let deployment = context.get(key.key, as: Deployment.self) else { return .done }
     let selector = deployment.spec.selector ?? LabelSelector()
     if selector.isEmpty {
       context.event(
         deployment.boxed, type: "Warning", reason: "SelectingAll",
         message: "This deployment is selecting all pods. A non-empty selector is required.")
-      return
+      return .waiting(.emptySelector)
     }
     let sets = claim(deployment, selector, &context)
     var rollout = Rollout(deployment, sets, now: context.time.wall.truncatedToSeconds)
     if deployment.metadata.deletionTimestamp != nil {
-      return write(rollout, status: rollout.countedStatus(), &context)
+      write(rollout, status: rollout.countedStatus(), &context)
+      return .waiting(.beingDeleted)
     }
     notePause(&rollout)
     if deployment.spec.paused || rollout.isScalingEvent {
       rollout.syncRevision()
       rollout.scaleProportionally()
       if deployment.spec.paused { cleanUp(rollout, &context) }
-      return write(rollout, status: rollout.countedStatus(), &context)
+      write(rollout, status: rollout.countedStatus(), &context)
+      return deployment.spec.paused ? rollout.outcomeWhilePaused : rollout.outcome
     }
-    if deployment.isRollingUpdate {
-      roll(&rollout, &context)
-    } else {
-      recreate(&rollout, &context)
-    }
+    return deployment.isRollingUpdate ? roll(&rollout, &context) : recreate(&rollout, &context)
   }
 
-  private mutating func roll(_ rollout: inout Rollout, _ context: inout ControllerContext) {
+  private mutating func roll(_ rollout: inout Rollout, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     guard rollout.current != nil else { return create(rollout, &context) }
     rollout.syncRevision()
     if !rollout.roll() { finishIfComplete(rollout, &context) }
     write(rollout, status: rollout.rolloutStatus(), &context)
+    return rollout.outcome
   }
 
-  private mutating func recreate(_ rollout: inout Rollout, _ context: inout ControllerContext) {
+  private mutating func recreate(_ rollout: inout Rollout, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     rollout.syncRevision()
     if rollout.shrinkAllOld() || hasOldPods(rollout, context) {
-      return write(rollout, status: rollout.rolloutStatus(), &context)
+      write(rollout, status: rollout.rolloutStatus(), &context)
+      return .waiting(.recreate)
     }
     guard let current = rollout.current else { return create(rollout, &context) }
     rollout.scale(
       current, to: rollout.deployment.wanted, why: .replicas(Int(rollout.deployment.wanted)))
     finishIfComplete(rollout, &context)
     write(rollout, status: rollout.rolloutStatus(), &context)
+    return rollout.outcome
   }
 
   private func finishIfComplete(_ rollout: Rollout, _ context: inout ControllerContext) {
@@ -228,7 +235,9 @@ public struct DeploymentController: Controller {
 
   // MARK: Writing
 
-  private mutating func create(_ rollout: Rollout, _ context: inout ControllerContext) {
+  private mutating func create(_ rollout: Rollout, _ context: inout ControllerContext)
+    -> ReconcileOutcome
+  {
     let set = rollout.newSet()
     let reference = rollout.deployment.reference
     told[reference] = PendingScalingEvents(
@@ -238,6 +247,7 @@ public struct DeploymentController: Controller {
       .createsReplicaSet(set.metadata.name, replicas: Int(set.wanted))
     )
     context.call(.create(set), step: Step.create)
+    return .waiting(.ownChanges)
   }
 
   /// Writes the changed ReplicaSets, then the status if it changed.

@@ -59,17 +59,6 @@ extension ControllerContext {
     decide(pod.reference, .releases(owner: owner.key.name))
     call(.update(released), step: WorkloadStep.ownership)
   }
-
-  func waitsForReadyPods(of kind: ResourceKind) -> [ControllerWait] {
-    self[kind].objects.values.compactMap { object -> ControllerWait? in
-      guard let progress: Workload.Progress = object.workload?.progress,
-        progress.ready < progress.desired
-      else { return nil }
-      return ControllerWait(
-        object.reference, desired: Int(progress.desired), current: Int(progress.ready),
-        unit: "pods ready")
-    }
-  }
 }
 
 /// Adopts the orphans that a workload selects, and releases the pods that it no longer selects.

@@ -114,29 +114,34 @@ public struct ReplicaSetController: Controller {
 
   public mutating func reconcile(
     _ key: ObjectReference, _ context: inout ControllerContext
-  ) {
+  ) -> ReconcileOutcome {
     guard let object = context[kind][key.key], let set = object.asReplicaSet else {
       pods.expectations.delete(key.key)
-      return
+      return .done
     }
     let needsSync = pods.expectations.isSatisfied(key.key, now: context.now)
     let (active, terminating) = claim(set, object, &context)
     let status = count(set, active, terminating, context.time.wall)
     let want = Int(set.spec.replicas ?? 1)
     let item = Work(object: object, set: set, status: status, have: active.count)
-    if needsSync && set.metadata.deletionTimestamp == nil && active.count != want {
-      if active.count < want {
-        let pod: Pod = Pod(from: set.spec.template, controller: object)
-        let count: Int = min(want - active.count, Self.burstReplicas)
-        pods.start(for: object, creating: Array(repeating: pod, count: count), &context)
-      } else {
-        delete(min(active.count - want, Self.burstReplicas), of: active, item, &context)
-      }
-    } else {
+    let isDeleted = set.metadata.deletionTimestamp != nil
+    guard needsSync, !isDeleted, active.count != want else {
       updateStatus(item, &context)
-      return
+      if isDeleted { return .waiting(.beingDeleted) }
+      if active.count != want { return .waiting(.ownChanges) }
+      return ReconcileOutcome(
+        pods: Int32(want), ready: status.readyReplicas, available: status.availableReplicas,
+        minReadySeconds: set.spec.minReadySeconds)
+    }
+    if active.count < want {
+      let pod: Pod = Pod(from: set.spec.template, controller: object)
+      let count: Int = min(want - active.count, Self.burstReplicas)
+      pods.start(for: object, creating: Array(repeating: pod, count: count), &context)
+    } else {
+      delete(min(active.count - want, Self.burstReplicas), of: active, item, &context)
     }
     work[key] = item
+    return .waiting(.ownChanges)
   }
 
   /// The set's active and terminating pods. Adopts matching orphans and releases pods that no

@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import KubeAPI
 
 /// One sync of a Deployment. It modifies copies of the cached Deployment and ReplicaSets, and the
@@ -53,6 +54,25 @@ struct Rollout {
     let remaining = most - specTotal
     guard remaining > 0 else { return have }
     return have + min(remaining, deployment.wanted - have)
+  }
+
+  // MARK: Waiting
+
+  /// The next step needs a set that has yet to reach its size, the current one first.
+  var outcome: ReconcileOutcome {
+    guard let current else { return .waiting(.ownChanges) }
+    let lagging = ([current] + old).first { at in
+      sets[at].status.replicas != sets[at].wanted
+        || sets[at].status.availableReplicas != sets[at].wanted
+    }
+    if let lagging { return .waiting(.replicaSet(sets[lagging].key)) }
+    return changed.isEmpty ? .done : .waiting(.ownChanges)
+  }
+
+  /// A pause holds back only a change of the template. Scaling goes on.
+  var outcomeWhilePaused: ReconcileOutcome {
+    let isUpToDate = current != nil && oldSpecTotal == 0
+    return isUpToDate && outcome != .done ? outcome : .waiting(.paused)
   }
 
   // MARK: Changing

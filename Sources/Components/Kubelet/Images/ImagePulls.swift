@@ -42,8 +42,7 @@ extension KubeletWork {
       let message = "Container image \"\(spec.image)\" is not present with pull policy of Never"
       record(worker, at, "ErrImageNeverPull", message, type: "Warning", &step)
       record(worker, at, "Failed", "Error: ErrImageNeverPull", type: "Warning", &step)
-      worker.containers[at].waiting = ("ErrImageNeverPull", message)
-      worker.fail()
+      worker.failToStart(at, .neverPull, message)
       return false
     }
     if let failed = worker.containers[at].failedPull?.wrappedValue, failed.image == spec.image,
@@ -53,10 +52,7 @@ extension KubeletWork {
       let message = "Back-off pulling image \"\(spec.image)\""
       record(worker, at, "BackOff", message, &step)
       record(worker, at, "Failed", "Error: ImagePullBackOff", type: "Warning", &step)
-      worker.containers[at].waiting = (
-        "ImagePullBackOff", message + ": ErrImagePull: " + failed.error
-      )
-      worker.fail()
+      worker.failToStart(at, .pullBackOff, message + ": ErrImagePull: " + failed.error)
       return false
     }
     record(worker, at, "Pulling", "Pulling image \"\(spec.image)\"", &step)
@@ -79,8 +75,7 @@ extension KubeletWork {
       + problem
     record(worker, at, "InspectFailed", message, type: "Warning", &step)
     record(worker, at, "Failed", "Error: InvalidImageName", type: "Warning", &step)
-    worker.containers[at].waiting = ("InvalidImageName", message)
-    worker.fail()
+    worker.failToStart(at, .invalidImageName, message)
   }
 
   private mutating func nextPull(_ step: inout Step) {
@@ -148,8 +143,7 @@ extension KubeletWork {
     backoff.next(step.now, now: step.now, ceiling: .seconds(300))
     worker.containers[at].failedPull = Shared(
       wrappedValue: FailedPull(image: item.image, error: problem, backoff: backoff))
-    worker.containers[at].waiting = ("ErrImagePull", problem)
-    worker.fail()
+    worker.failToStart(at, .pull, problem)
     continueSync(&worker, &step)
   }
 }

@@ -196,7 +196,7 @@ extension KubeletWork {
       record(worker, "FailedMount", message, type: "Warning", &step)
     }
     worker.mountProblem = message
-    worker.fail()
+    worker.fail(.volumes(error: message))
     finishSync(&worker, &step)
   }
 
@@ -296,6 +296,7 @@ extension PodWorker {
   fileprivate mutating func mounted() {
     isMounted = true
     mountProblem = nil
+    if case .volumes? = wait { wait = nil }
     mountDue = nil
   }
 }

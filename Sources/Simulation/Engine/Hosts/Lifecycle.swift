@@ -154,7 +154,7 @@ extension World {
       !hosts[processes[id].host].isShuttingDown, !processes[id].isAlive
     else { return }
     let process = processes[id]
-    guard startCondition(of: process) == nil, prepareStart(of: id, cause: cause) else {
+    guard startWait(of: process) == nil, prepareStart(of: id, cause: cause) else {
       return setState(of: id, to: .stopped)
     }
     setState(of: id, to: .running)

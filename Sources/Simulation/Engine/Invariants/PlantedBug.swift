@@ -68,6 +68,10 @@ public enum PlantedBug: Sendable, Equatable {
   case leaderSeemsFollower
   /// Why tests the cluster of a minute ago.
   case whyTestsThePast
+  /// The StatefulSet controller keeps its reasons to itself.
+  case statefulSetGivesNoReason
+  /// Why leaves out the waits that the user has asked for.
+  case whyOmitsIntendedWaits
   /// Every etcd process started from now on has this bug.
   case etcd(EtcdBug)
   /// The engine crashes at the first etcd request from this tick on, to test what a crash leaves

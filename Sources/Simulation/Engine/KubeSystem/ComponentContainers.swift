@@ -41,20 +41,20 @@ extension World {
     return process
   }
 
-  /// What a stopped component is waiting for, as a clause; nil if nothing keeps it from starting.
-  package func startCondition(of process: Process) -> String? {
+  /// Nil if nothing keeps a stopped component from starting.
+  package func startWait(of process: Process) -> StartWait? {
     guard let container: ComponentContainer = process.container else { return nil }
-    if isManifestRemoved(process) && !container.isWanted { return "its manifest is restored" }
-    if let waiting = container.waiting { return "its manifest is corrected: " + waiting.message }
+    if isManifestRemoved(process) && !container.isWanted { return .manifest }
+    if let waiting = container.waiting { return .correction(error: waiting.message) }
     // A process that the user starts by hand needs no kubelet.
     let needsKubelet: Bool =
       !container.isWanted || process.backoff > .zero
       || process.startedAt <= hosts[process.host].poweredAt
     for role in [Process.Role.kubelet, .containerRuntime]
     where needsKubelet && self.process(role, on: process.host)?.isRunning != true {
-      return "\(role.name) runs again"
+      return isManifestRemoved(process) ? .manifest : .process(role)
     }
-    return container.isWanted ? nil : "the kubelet is given its pod"
+    return container.isWanted ? nil : .pod
   }
 
   private func isManifestRemoved(_ process: Process) -> Bool {

@@ -140,7 +140,7 @@ extension World {
   }
 
   /// Whether a pod accepts a connection to its own 127.0.0.1, which no policy sees.
-  func acceptsLocally(_ backend: Backend, on node: HostID) -> Bool {
+  package func acceptsLocally(_ backend: Backend, on node: HostID) -> Bool {
     (try? acceptance(from: node, to: backend, scope: .loopback).get()) != nil
   }
 

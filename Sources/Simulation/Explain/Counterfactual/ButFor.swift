@@ -147,18 +147,14 @@ extension Timeline {
   ) -> World {
     var world = keyframe.world
     if let salt { world.network.reseed(salt) }
-    // Until the replay diverges, each input keeps its exact position among the deliveries. After an
-    // omitted input, or with a new seed, the deliveries differ and inputs are placed by time only.
-    var isExact = salt == nil
-    for recorded in branchLog.inputs[min(keyframe.inputs, seen)..<seen] {
-      if isExact { world.advance(to: recorded) } else { world.advance(to: recorded.at) }
-      if recordedInputs.contains(where: { $0.record == recorded.record }) {
-        isExact = false
-      } else {
-        _ = try? world.apply(recorded.input)
-      }
+    let records = recordedInputs.map(\.record)
+    let omitted = (0..<seen).filter { records.contains(inputs[$0].record) }
+    Counterfactual(self, omitting: Set(omitted)).play(
+      on: &world, from: min(keyframe.inputs, seen), until: now, isExact: salt == nil
+    ) { world, time in
+      world.advance(to: time)
+      return true
     }
-    world.advance(to: now)
     return world
   }
 }

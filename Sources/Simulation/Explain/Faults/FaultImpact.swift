@@ -17,27 +17,34 @@ public struct FaultImpact: Sendable {
   public var summary: String { "A fault is active: \(fault.text)." }
 }
 
-extension World {
+/// Finds the active faults on one thing, and their effects.
+package struct ActiveFaults {
+  private let world: World
+
+  package init(_ world: World) { self.world = world }
+
   /// The active faults on a process and on its machine, disk and links, newest first.
-  public func faultImpacts(to process: ProcessID) -> [FaultImpact] {
-    faultImpacts { affects($0, processes[process]) }
+  package func faultImpacts(to process: ProcessID) -> [FaultImpact] {
+    faultImpacts { FaultSearch(world).affects($0, world.processes[process]) }
   }
 
   /// The active faults on a machine and its processes.
-  public func faultImpacts(toHost host: HostID) -> [FaultImpact] {
-    faultImpacts { $0.concerns(hosts[host].name) || $0.target == .zone(hosts[host].zone) }
+  package func faultImpacts(toHost host: HostID) -> [FaultImpact] {
+    faultImpacts {
+      $0.concerns(world.hosts[host].name) || $0.target == .zone(world.hosts[host].zone)
+    }
   }
 
   /// The active faults on a pod's containers.
-  public func faultImpacts(toPod pod: ObjectKey) -> [FaultImpact] {
+  package func faultImpacts(toPod pod: ObjectKey) -> [FaultImpact] {
     faultImpacts {
       if case .container(pod, _) = $0.target { true } else { false }
     }
   }
 
   private func faultImpacts(where isMeant: (Fault) -> Bool) -> [FaultImpact] {
-    activeFaults.reversed().filter(isMeant).map { fault in
-      let recorded = recordedInputs.last { recorded in
+    world.activeFaults.reversed().filter(isMeant).map { fault in
+      let recorded = world.recordedInputs.last { recorded in
         guard case .fail(let done) = recorded.input else { return false }
         // A clock jump is listed with the resulting offset, so compare only the targets.
         return done.target == fault.target
@@ -49,13 +56,14 @@ extension World {
 
   private func effect(of fault: Fault) -> String {
     switch (fault.target, fault.effect) {
-    case (.disk(let name), .slow(let delay)) where etcdLeads(name):
+    case (.disk(let name), .slow(let delay)) where world.etcdLeads(name):
       // Raft sends messages before the log is synced, but the next batch waits for the sync
       // (server/etcdserver/raft.go).
       return "it is the leader, so every etcd write waits for its disk, \(delay.brief) or more"
     case (.disk(let name), .slow): return writes(without: name, "are acknowledged late")
     case (.disk(let name), .full):
-      let runs = host(named: name).flatMap { process(.etcd, on: $0.id) }?.isRunning ?? false
+      let runs =
+        world.host(named: name).flatMap { world.process(.etcd, on: $0.id) }?.isRunning ?? false
       return "its etcd \(runs ? "exits on its next write" : "can't run"); "
         + writes(without: name, "are not acknowledged")
     case (.host, .powerOff), (.host, .shutdown), (.cloud, _), (.zone, .powerOff):
@@ -77,16 +85,18 @@ extension World {
 
   /// The hosts of members whose disks are slow or full.
   var hostsOfBadDisks: [String] {
-    etcd.disks.indices.filter { etcd.disks[$0].delay > .zero || etcd.disks[$0].isFull }
-      .map { hosts[processes[processes.etcd[$0]].host].name }
+    world.etcd.disks.indices.filter {
+      world.etcd.disks[$0].delay > .zero || world.etcd.disks[$0].isFull
+    }
+    .map { world.hosts[world.processes[world.processes.etcd[$0]].host].name }
   }
 
   /// Says whether etcd can commit writes without a member whose disk is faulty.
   private func writes(without name: String, _ late: String) -> String {
-    let others = healthyMembers(without: hostsOfBadDisks + [name])
-    return others > etcdVoters / 2
-      ? "etcd writes continue: the other \(others) of \(etcdVoters) members are a majority"
-      : "etcd writes \(late): without it \(others) of \(etcdVoters) members are not a majority"
+    let others = world.healthyMembers(without: hostsOfBadDisks + [name])
+    return others > world.etcdVoters / 2
+      ? "etcd writes continue: the other \(others) of \(world.etcdVoters) members are a majority"
+      : "etcd writes \(late): without it \(others) of \(world.etcdVoters) members are not a majority"
   }
 }
 

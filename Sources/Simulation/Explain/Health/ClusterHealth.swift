@@ -173,7 +173,7 @@ package struct ClusterHealth: Sendable {
       return
     }
     obstacleCheckedAt = (goal, records, world.now)
-    let answer = world.whyNot(goal)
+    let answer = WhyNot(goal, in: world)
     obstacle = answer.rootObstacle
     advice = answer.advice
     if obstacle != nil, world.isPlanted(.nowGuessesObstacle) {

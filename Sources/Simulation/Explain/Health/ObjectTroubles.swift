@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import Controllers
 import Engine
 import Inspection
@@ -11,7 +12,7 @@ struct ObjectTroubles {
 
   /// What keeps the cluster from converging, most important first.
   var outstanding: [Trouble] {
-    let found = nodes + deployments + dns + otherWorkloads + pods
+    let found = nodes + deployments + dns + otherWorkloads + systemRollouts + pods
     guard found.isEmpty else { return found }
     let early = shortOwners
     return early.isEmpty ? world.unmetGoals().map(Trouble.other) : early
@@ -129,6 +130,27 @@ struct ObjectTroubles {
     return coreDNS.status.availableReplicas == 0 && coreDNS.spec.replicas != 0 ? [.noDNS] : []
   }
 
+  /// The cluster's own workloads count once the user has changed them. A node that is down is no
+  /// fault of theirs.
+  private var systemRollouts: [Trouble] {
+    let changed = [ResourceKind.daemonSet, .deployment].flatMap {
+      world.objects($0, in: Trouble.coreDNS.namespace)
+    }.filter { $0.key.isSystemComponent && $0.metadata.generation > 1 }
+    return changed.compactMap { object in
+      guard let progress = object.workload?.progress, !progress.isComplete else { return nil }
+      let awaitsPod = world.pods(of: object.reference).contains { pod in
+        let node = observation.nodes.place(of: pod.spec.nodeName).map { observation.nodes[$0] }
+        return pod.isLive && !pod.status.conditions.isTrue("Ready")
+          && node?.ready ?? "True" == "True"
+      }
+      guard awaitsPod else { return nil }
+      let shortage = count(
+        object.reference, available: progress.available, desired: progress.desired)
+      return .workload(
+        object.reference, progress.available < progress.desired ? shortage : .rollingOut)
+    }
+  }
+
   private var pods: [Trouble] {
     let history = world.failedJobPodStatuses
     return observation.pods.userTally.byStatus.compactMap { entry in
@@ -165,7 +187,9 @@ struct ObjectTroubles {
     let processes = world.masterHosts.flatMap { host in
       roles.compactMap { world.process($0, on: host) }
     }
-    return processes.filter { !$0.isRunning && world.misconfiguration(of: $0) != nil }.map {
+    return processes.filter {
+      !$0.isRunning && ProcessDiagnosis(world).misconfiguration(of: $0) != nil
+    }.map {
       .componentBroken($0.role, host: world.hosts[$0.host].name)
     }
   }
@@ -215,13 +239,13 @@ struct ObjectTroubles {
   private var heldBackWorkloads: [Trouble] {
     let scalers = world.objects(.horizontalPodAutoscaler).map(HorizontalPodAutoscaler.init)
     guard !scalers.isEmpty else { return [] }
-    let waiting = world.controllerWaits.compactMap { _, wait -> Trouble? in
-      guard wait.current != wait.desired,
+    let waits = ControllerWaits(world).of("horizontal-pod-autoscaler")
+    let waiting = waits.compactMap { wait -> Trouble? in
+      guard case .stabilizing(let current, let wanted) = wait.reason,
         let scaler = scalers.first(where: { $0.reference == wait.subject }),
         let target = scaler.target(in: world.registry)
       else { return nil }
-      return .misscaled(
-        target, has: wait.current, needs: wait.desired, metrics: scaler.metricsSummary)
+      return .misscaled(target, has: current, needs: wanted, metrics: scaler.metricsSummary)
     }
     let capped = scalers.filter(\.isCapped).compactMap { scaler in
       scaler.target(in: world.registry).map {

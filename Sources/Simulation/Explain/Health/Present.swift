@@ -68,9 +68,27 @@ struct Present {
     return Statement("No pod has \(service.spec.selector.text).")
   }
 
+  /// The components whose loss could explain the main trouble; nil if that is not known.
+  private var suspects: [Process.Role]? {
+    guard case .controlPlane(let obstacle)? = health.main else { return nil }
+    // Static pods need the kubelet and the runtime to start.
+    let belowEtcd: [Process.Role] = [.etcd, .kubelet, .containerRuntime]
+    switch obstacle {
+    case .noQuorum, .noEtcdLeader: return belowEtcd
+    case .noAPIServer: return belowEtcd + [.apiServer, .loadBalancer]
+    case .noLeader(let role): return belowEtcd + [.apiServer, role]
+    default: return nil
+    }
+  }
+
+  private func mayExplainTrouble(_ fault: Fault) -> Bool {
+    guard case .process(_, let name) = fault.target, let suspects else { return true }
+    return suspects.contains { $0.name == name }
+  }
+
   /// What the user has broken.
   private var newestFault: Statement? {
-    guard let newest = observation.faults.last else { return nil }
+    guard let newest = observation.faults.last(where: mayExplainTrouble) else { return nil }
     let like = observation.faults.filter {
       $0.effect == newest.effect && $0.target.kind == newest.target.kind
         && $0.target.role == newest.target.role

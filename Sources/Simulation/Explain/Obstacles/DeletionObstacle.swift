@@ -5,6 +5,7 @@ import KubeAPI
 extension Obstacle {
   /// Why an object that is deleted, or is to be evicted, is still there.
   package enum Deletion: Sendable, Equatable {
+    case notRequested
     case finalizers([String])
     /// With a list such as `2 pods, 1 configmap`.
     case namespaceNotEmpty(String)
@@ -14,8 +15,6 @@ extension Obstacle {
     case runtimeDown(problem: String)
     /// With a clause, if the pod was preempted.
     case stopping(graceSeconds: Int, preemption: String?)
-    case volumeBound(claim: String)
-    case claimInUse(pod: String)
     case budget(String)
   }
 }
@@ -23,6 +22,7 @@ extension Obstacle {
 extension Obstacle.Deletion: ObstacleWords {
   package var short: String {
     switch self {
+    case .notRequested: "it has not been deleted"
     case .finalizers(let names): "it waits for the finalizer \(names.joined(separator: ", "))"
     case .namespaceNotEmpty(let content): "it still contains " + content
     case .nodeGone: "its node no longer exists"
@@ -30,14 +30,13 @@ extension Obstacle.Deletion: ObstacleWords {
     case .runtimeDown(let problem): problem
     case .stopping(_, let preemption):
       preemption == nil ? "containers are still stopping" : "a preempted pod is still stopping"
-    case .volumeBound(let claim): "it is still bound to \(claim)"
-    case .claimInUse(let pod): "\(pod) still uses it"
     case .budget(let name): "the disruption budget \(name) allows no eviction"
     }
   }
 
   package var long: String {
     switch self {
+    case .notRequested: "it has not been deleted"
     case .finalizers(let names):
       "the deletion is waiting for finalizer \(names.joined(separator: ", "))"
     case .namespaceNotEmpty(let content): "the namespace still contains " + content
@@ -48,8 +47,6 @@ extension Obstacle.Deletion: ObstacleWords {
     case .stopping(let seconds, let preemption):
       "the containers are still stopping (grace period \(seconds)s)"
         + (preemption.map { " after " + $0 } ?? "")
-    case .volumeBound(let claim): "the volume is still bound to claim \(claim)"
-    case .claimInUse(let pod): "the claim is still used by pod \(pod)"
     case .budget(let name): "disruption budget \(name) allows no eviction"
     }
   }
@@ -60,8 +57,8 @@ extension Obstacle.Deletion: ObstacleWords {
     switch self {
     case .unconfirmed(_, let node, _, _):
       "Bring \(node) back, delete the node, or force-delete the pod"
-    case .volumeBound: "Delete that claim"
-    case .finalizers, .namespaceNotEmpty, .nodeGone, .runtimeDown, .stopping, .claimInUse, .budget:
+    case .notRequested, .finalizers, .namespaceNotEmpty, .nodeGone, .runtimeDown, .stopping,
+      .budget:
       nil
     }
   }

@@ -1,3 +1,4 @@
+import ControllerRuntime
 import Engine
 import Inspection
 import KubeAPI
@@ -15,34 +16,49 @@ package protocol ObstacleWords {
   var advice: Advice? { get }
 }
 
+/// Words that have only one form, and assert nothing that a claim could check.
+package protocol OneClause: ObstacleWords {}
+
+extension OneClause {
+  package var short: String { long }
+  package var claims: [Claim] { [] }
+  package var advice: Advice? { nil }
+}
+
 /// What holds an object up. The header, NOW, Why and what-if all name this one.
 package enum Obstacle: Sendable, Equatable {
+  /// The reason that its controller gives.
+  case waiting(ControllerWait)
   case scheduling(Scheduling)
   case controller(Controller)
   case storage(Storage)
   case pod(Pod)
   case deletion(Deletion)
+  case eviction(Eviction)
+  case network(Network)
   case controlPlane(ControlPlane)
+  case server(Server)
+  case components([Component])
   /// A silent node counts as Ready until its grace period ends.
   case nodeGracePeriod(silence: String)
-  /// A pod tolerates its node's taint for a limited time.
-  case tolerationPeriod(node: String, seconds: Int64)
-  /// Any other unmet requirement, which has only one form.
-  case unmet(String)
+  case missing(kind: String)
 
   private var words: any ObstacleWords {
     switch self {
+    case .waiting(let words): words
     case .scheduling(let words): words
     case .controller(let words): words
     case .storage(let words): words
     case .pod(let words): words
     case .deletion(let words): words
+    case .eviction(let words): words
+    case .network(let words): words
     case .controlPlane(let words): words
+    case .server(let words): words
+    case .components(let words): words
     case .nodeGracePeriod(let silence):
       Clause("\(silence), but the node stays Ready until its grace period ends")
-    case .tolerationPeriod(let node, let seconds):
-      Clause("the pod tolerates the taint on \(node) for now (tolerationSeconds \(seconds))")
-    case .unmet(let clause): Clause(clause)
+    case .missing(let kind): Clause("the \(kind) does not exist")
     }
   }
 
@@ -62,11 +78,8 @@ extension Obstacle: ObstacleWords {
   package var advice: Advice? { words.advice }
 }
 
-private struct Clause: ObstacleWords {
+private struct Clause: OneClause {
   let long: String
-  var short: String { long }
-  var claims: [Claim] { [] }
-  var advice: Advice? { nil }
 
   init(_ clause: String) { long = clause }
 }

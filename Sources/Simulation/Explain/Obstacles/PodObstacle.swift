@@ -5,6 +5,7 @@ import KubeAPI
 extension Obstacle {
   /// Why a pod that has a node is not running and ready.
   package enum Pod: Sendable, Equatable {
+    case beingDeleted
     case noSuchMachine(String)
     /// Its kubelet or its container runtime is down, as the clause says.
     case processDown(problem: String)
@@ -14,7 +15,12 @@ extension Obstacle {
     case evictedForItsLimit(node: String, message: String)
     case evictedForShortage(node: String)
     case finished(status: String)
+    case noNetwork(problem: String)
+    case noSandbox(error: String)
     case mountFails(error: String)
+    case cannotStop(error: String)
+    /// With the message of its condition Ready.
+    case readinessGate(message: String)
     case container(String, ContainerProblem)
     /// One container has done its work, and another keeps the pod from finishing.
     case outlived(running: String, finished: String)
@@ -38,6 +44,7 @@ extension Obstacle {
 extension Obstacle.Pod: ObstacleWords {
   package var short: String {
     switch self {
+    case .beingDeleted: "the pod is being deleted"
     case .noSuchMachine(let name): "there is no machine named \(name)"
     case .processDown(let problem): problem
     case .unheard(let node): "a pod still runs on \(node), whose reports do not arrive"
@@ -46,6 +53,10 @@ extension Obstacle.Pod: ObstacleWords {
     case .evictedForShortage(let node): "\(node) ran short, and evicted a pod"
     case .finished(let status) where Complaint.isRejection(status): "a kubelet has rejected a pod"
     case .finished(let status): "a pod has finished (\(status))"
+    case .noNetwork: "a pod's node has no pod network"
+    case .noSandbox: "a pod's sandbox cannot be created"
+    case .cannotStop: "a container cannot be stopped"
+    case .readinessGate: "a pod waits for its readiness gate"
     case .mountFails(let error): "a volume cannot be mounted (\(error))"
     case .container(let name, let problem): problem.short(container: name)
     case .outlived(let running, _): "the container \(running) does not exit"
@@ -55,6 +66,7 @@ extension Obstacle.Pod: ObstacleWords {
 
   package var long: String {
     switch self {
+    case .beingDeleted: "the pod is being deleted"
     case .noSuchMachine(let name): "there is no machine named \(name)"
     case .processDown(let problem): "\(problem), so the pod cannot be started or checked"
     case .unheard(let node):
@@ -64,6 +76,11 @@ extension Obstacle.Pod: ObstacleWords {
       "the kubelet on \(node) evicted the pod: \(message)"
     case .evictedForShortage(let node): "the kubelet on \(node) evicted the pod"
     case .finished(let status): "the pod has finished with status \(status)"
+    case .noNetwork(let problem): "the kubelet starts no pod without a pod network: \(problem)"
+    case .noSandbox(let error): "the kubelet cannot create the pod's sandbox: \(error)"
+    case .cannotStop(let error): "the kubelet cannot stop a container: \(error)"
+    case .readinessGate(let message):
+      "the containers are ready, but a readiness gate is not met (\(message))"
     case .mountFails(let error): "the kubelet cannot mount a volume: \(error)"
     case .container(let name, let problem): "the container \(name) \(problem.predicate)"
     case .outlived(let running, let finished):
@@ -77,7 +94,8 @@ extension Obstacle.Pod: ObstacleWords {
     switch self {
     case .unheard(let node): [.powered(node)]
     case .noSuchMachine, .processDown, .notReceived, .evictedForItsLimit, .evictedForShortage,
-      .finished, .mountFails, .container, .outlived, .statusLags:
+      .finished, .mountFails, .container, .outlived, .statusLags, .beingDeleted, .noNetwork,
+      .noSandbox, .cannotStop, .readinessGate:
       []
     }
   }
@@ -90,7 +108,10 @@ extension Obstacle.Pod: ObstacleWords {
     case .finished: "Recreate it to run it again"
     case .outlived(let running, _):
       "If \(running) never exits, make it a sidecar: move it to initContainers with restartPolicy: Always"
-    case .processDown, .unheard, .notReceived, .mountFails, .container, .statusLags: nil
+    case .readinessGate: "Run the controller that sets that condition, or remove the gate"
+    case .processDown, .unheard, .notReceived, .mountFails, .container, .statusLags, .beingDeleted,
+      .noNetwork, .noSandbox, .cannotStop:
+      nil
     }
   }
 }

@@ -9,6 +9,7 @@ extension Obstacle {
     /// A program outside the simulation holds the scheduler's Lease.
     case outsideScheduler(String)
     case playedByUser
+    case mayNotBind
     case notQueued
     case gated(String)
     case queued
@@ -61,6 +62,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .otherScheduler(let name): "no scheduler here is named \(name)"
     case .outsideScheduler(let name): "a pod waits for \(name) to choose a node"
     case .playedByUser: "a pod waits for you to choose a node"
+    case .mayNotBind: long
     case .notQueued, .queued: "a pod waits for the scheduler"
     case .binding: "the scheduler is placing a pod"
     case .gated: "a pod has a scheduling gate"
@@ -76,6 +78,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .outsideScheduler(let name):
       "the scheduler is \(name), outside the simulation, and it has not bound the pod"
     case .playedByUser: "you have taken the scheduler's place, and have not bound the pod"
+    case .mayNotBind: "RBAC does not allow the scheduler to bind the pod"
     case .notQueued: "the pod has not reached the scheduler's queue"
     case .gated(let gate): "the pod is gated: \(gate)"
     case .queued: "the pod is waiting its turn in the scheduler's queue"
@@ -93,7 +96,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     switch self {
     case .otherScheduler: "Name a scheduler that exists, or bind the pod yourself"
     case .playedByUser: "Bind the pod, or hand the work back"
-    case .outsideScheduler, .notQueued, .queued, .binding, .awaitsVictims: nil
+    case .outsideScheduler, .mayNotBind, .notQueued, .queued, .binding, .awaitsVictims: nil
     case .gated: "Remove its scheduling gates, or wait for any preemption to finish"
     case .preempted:
       "Give the pod a priorityClassName that is at least as high, or make room for both"

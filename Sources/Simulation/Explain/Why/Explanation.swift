@@ -61,7 +61,7 @@ public struct Explanation: Sendable {
     public let at: Tick
     /// `node-lifecycle-controller@master-3`, `kubelet@worker-2`, `you`.
     public let who: String
-    public let words: String
+    public internal(set) var words: String
     public let edge: Edge
     public let role: Role
     public let basis: Basis?

@@ -5,10 +5,10 @@ import Inspection
 import KubeAPI
 import SimulationKernel
 
-extension World {
+extension Explanation {
   /// Explains a subject from this world's trace alone.
-  public func why(_ subject: WhySubject) -> Explanation {
-    Inquiry(Evidence(self)).answer(subject)
+  public init(_ subject: WhySubject, in world: World) {
+    self = Inquiry(Evidence(world)).answer(subject)
   }
 }
 
@@ -52,7 +52,8 @@ struct Inquiry {
       let isUp = process.state == .running
       let start = evidence[process.startedBy]
       if !isUp, process.state == .paused {
-        let recorded = world.suppressors(of: process, from: world.now, to: world.now).first
+        let recorded = FaultSearch(world).suppressors(of: process, from: world.now, to: world.now)
+          .first
         return explain(recorded.flatMap { evidence[$0.record] }, "why is \(name) paused?")
       }
       return explain(
@@ -193,16 +194,23 @@ struct Inquiry {
           record: last.id, at: last.at, who: who(last),
           words: "last heartbeat: \(words(of: last))", edge: .read, role: .context,
           basis: nil, recordedInput: nil, isRoot: false))
+      if let election = election(of: entry, after: last) {
+        var takeover = step(election, .read)
+        takeover.words = "takes over as leader, and counts the silence from here"
+        takeover.isTurn = true
+        steps.insert(takeover, at: steps.count - 1)
+      }
     }
     if case .disk(let host)? = Fault.Target(absence.from) {
-      _ = blame(world.suppressors(ofDisk: host, from: since, to: entry.at), &steps)
+      _ = blame(FaultSearch(world).suppressors(ofDisk: host, from: since, to: entry.at), &steps)
       return nil
     }
-    for process in world.expected(from: absence.from, by: entry.record.process) {
+    for process in FaultSearch(world).expected(from: absence.from, by: entry.record.process) {
       let found =
         process.role == .etcd && absence.from == process.role.name
-        ? world.suppressors(ofMajorityFor: entry.record.process, from: since, to: entry.at)
-        : world.silencers(of: process, since: since, until: entry.at)
+        ? FaultSearch(world).suppressors(
+          ofMajorityFor: entry.record.process, from: since, to: entry.at)
+        : FaultSearch(world).silencers(of: process, since: since, until: entry.at)
       if let recorded = found.first, let way = way(of: process, struckBy: recorded) {
         steps.append(way)
       }
@@ -216,15 +224,23 @@ struct Inquiry {
     return nil
   }
 
+  /// The election that made the author of a record the leader, if it came after another record.
+  private func election(of entry: Trace.Entry, after earlier: Trace.Entry) -> Trace.Entry? {
+    evidence.newest(before: entry.id) {
+      guard case .leaderElected = $0.record.note.reason else { return false }
+      return $0.id > earlier.id && $0.record.process == entry.record.process
+    }
+  }
+
   /// A step explaining that a master's component uses only its local API server, if the fault is on
   /// that server or its etcd member.
   private func way(of process: Process, struckBy recorded: RecordedInput) -> Explanation.Step? {
-    let path = world.localPath(of: process)
-    guard !world.affects(recorded, process), let server = path.first,
-      path.contains(where: { world.affects(recorded, $0) })
+    let path = FaultSearch(world).localPath(of: process)
+    guard !FaultSearch(world).affects(recorded, process), let server = path.first,
+      path.contains(where: { FaultSearch(world).affects(recorded, $0) })
     else { return nil }
     let only = "the only API server that \(world.name(of: process.id)) uses"
-    let isStruck = world.affects(recorded, server)
+    let isStruck = FaultSearch(world).affects(recorded, server)
     return Explanation.Step(
       record: recorded.record, at: recorded.at, who: world.name(of: server.id),
       words: isStruck ? only : only + ", and it uses only its local etcd member",

@@ -5,19 +5,19 @@ import KubeAPI
 import KubeScheduler
 import SimulationKernel
 
-extension World {
+extension RBACDiagnosis {
   /// Nil unless RBAC keeps the scheduler from binding the pod.
   func bindingForbidden(_ pod: Pod, for scheduler: Process, _ chain: RequirementChain) -> WhyNot? {
     let access: AccessAttributes = AccessAttributes(
       verb: "create", resource: "pods", subresource: "binding", namespace: pod.key.namespace,
       name: pod.key.name)
-    guard let server: ProcessID = localServer(of: scheduler.id),
-      let decision: AccessDecision = apiServers[processes[server].index].decision(
+    guard let server: ProcessID = world.localServer(of: scheduler.id),
+      let decision: AccessDecision = world.apiServers[world.processes[server].index].decision(
         on: access, by: SchedulerProcess.user),
       !decision.isAllowed
     else { return nil }
     return chain.blocked(
-      "RBAC does not allow the scheduler to bind the pod", [decision.explanation],
+      .scheduling(.mayNotBind), [decision.explanation],
       advice:
         "Restore the ClusterRole and ClusterRoleBinding \(SchedulerProcess.user), or restart an API server"
     )

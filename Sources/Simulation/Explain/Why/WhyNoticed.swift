@@ -142,7 +142,8 @@ extension Inquiry {
     let repair = world.recordedInputs.last { recorded in
       guard recorded.record < entry.id else { return false }
       switch recorded.input {
-      case .heal(let target): return needed.contains { world.affects(Fault(target), $0) }
+      case .heal(let target):
+        return needed.contains { FaultSearch(world).affects(Fault(target), $0) }
       case .healAll: return true
       default: return false
       }

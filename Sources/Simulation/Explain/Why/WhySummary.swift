@@ -16,11 +16,13 @@ extension Inquiry {
   /// A preemption in the chain, or of the pod in question.
   private func preemption(behind answer: Explanation, _ subject: WhySubject) -> String? {
     let notes: [Note] = answer.steps.compactMap { evidence[$0.record]?.record.note }
-    if let found: String = notes.compactMap({ world.preemption(in: $0) }).first { return found }
+    if let found: String = notes.compactMap({ PreemptionHistory(world).preemption(in: $0) }).first {
+      return found
+    }
     guard let object = subject.object ?? notes.first?.subject, object.kind == .pod else {
       return nil
     }
-    return world.preemption { $0 == object.key }
+    return PreemptionHistory(world).preemption { $0 == object.key }
   }
 
   private func summarized(_ subject: WhySubject) -> Explanation {

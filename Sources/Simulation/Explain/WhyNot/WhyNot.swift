@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import Engine
 import Inspection
 import KubeAPI
@@ -49,6 +50,8 @@ public struct WhyNot: Sendable {
   public let question: String
   public let requirements: [Requirement]
   public let waiter: Waiter?
+  /// The controllers' reasons that lead from the question to the obstacle, in that order.
+  package let waits: [ControllerWait]
 
   /// The first unmet requirement; nil if the goal is reached.
   public var unmet: Requirement? { requirements.first { !$0.isMet } }
@@ -61,18 +64,23 @@ public struct WhyNot: Sendable {
   /// The problem at the bottom of the chain.
   package var rootProblem: String? { unmet.map { $0.cause ?? $0.words } }
 
-  /// The problem at the bottom of the chain, as a value; nil if nothing is wrong.
-  package var rootObstacle: Obstacle? {
-    guard isFailing else { return nil }
-    return unmet?.obstacle ?? rootProblem.map(Obstacle.unmet)
+  /// The problem at the bottom of the chain, as a value; nil if nothing is wrong, or none is known.
+  package var rootObstacle: Obstacle? { isFailing ? unmet?.obstacle : nil }
+
+  /// The reasons on the way that the summary leaves out.
+  package var trail: [String] {
+    let summary = clause
+    return waits.filter(\.isTelling).map(\.long).unique.filter {
+      $0 != rootProblem && $0 != summary
+    }
   }
 
   /// The facts about the unmet requirement, and then those about the bottom of the chain.
   package var facts: [String] {
     guard let unmet else { return [] }
     let repeatsRoot = { (line: String) in unmet.cause.map(line.hasSuffix) ?? false }
-    guard !unmet.rootDetails.isEmpty else { return unmet.details }
-    return (unmet.details.filter { !repeatsRoot($0) } + unmet.rootDetails).unique
+    guard !unmet.rootDetails.isEmpty else { return (trail + unmet.details).unique }
+    return (trail + unmet.details.filter { !repeatsRoot($0) } + unmet.rootDetails).unique
   }
 
   package var clause: String {
@@ -102,7 +110,9 @@ public struct WhyNot: Sendable {
     }
     if let unmet {
       lines.append(Line(part: .missing, text: "blocked: " + unmet.words))
-      lines += unmet.details.map { Line(part: .detail, text: "  " + $0) }
+      lines += (trail.filter { $0 != unmet.words } + unmet.details).unique.map {
+        Line(part: .detail, text: "  " + $0)
+      }
     }
     let ending: [Line] = waiter?.lines ?? []
     return Array((lines.prefix(max(1, limit - ending.count)) + ending).prefix(limit))

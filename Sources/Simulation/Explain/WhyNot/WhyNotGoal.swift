@@ -50,38 +50,43 @@ public enum WhyNotGoal: Sendable, Hashable {
   case reconciled(ObjectReference)
 }
 
-extension World {
+extension WhyNot {
   /// Explains why a goal is not reached, from the current state and without changing it.
-  public func whyNot(_ goal: WhyNotGoal) -> WhyNot {
+  public init(_ goal: WhyNotGoal, in world: World) { self = Self.answer(goal, world) }
+
+  private static func answer(_ goal: WhyNotGoal, _ world: World) -> WhyNot {
     switch goal {
-    case .running(let key): return whyNotRunning(key)
-    case .evicted(let key): return whyNotEvicted(key)
-    case .gone(let object): return whyNotGone(object)
-    case .markedNotReady(let node): return whyStillReady(node)
-    case .rescheduled(let key): return whyNotRescheduled(key)
+    case .running(let key): return PodDiagnosis(world).whyNotRunning(key)
+    case .evicted(let key): return EvictionDiagnosis(world).whyNotEvicted(key)
+    case .gone(let object): return DeletionDiagnosis(world).whyNotGone(object)
+    case .markedNotReady(let node): return EvictionDiagnosis(world).whyStillReady(node)
+    case .rescheduled(let key): return PlacementDiagnosis(world).whyNotRescheduled(key)
     case .leader(let component):
-      return component == "etcd" ? whyNoEtcdLeader() : whyNoLeader(component)
-    case .committed: return whyNotCommitted()
-    case .unrouted(let service, let address): return whyStillRouted(service, address)
-    case .anything: return whyNothing()
-    case .balanced(let host): return whyNotBalanced(host)
-    case .serving(let host): return whyServerNotReady(host)
-    case .answered: return whyNotAnswered()
-    case .drained(let node): return whyNotDrained(node)
-    case .event(let object): return whyNoEvent(object)
-    case .restored(let object): return whyNotRestored(object)
+      return component == "etcd"
+        ? CommitDiagnosis(world).whyNoEtcdLeader() : CommitDiagnosis(world).whyNoLeader(component)
+    case .committed: return CommitDiagnosis(world).whyNotCommitted()
+    case .unrouted(let service, let address):
+      return RoutingDiagnosis(world).whyStillRouted(service, address)
+    case .anything: return ControllerDiagnosis(world).whyNothing()
+    case .balanced(let host): return LoadBalancerDiagnosis(world).whyNotBalanced(host)
+    case .serving(let host): return APIServerDiagnosis(world).whyServerNotReady(host)
+    case .answered: return RequestDiagnosis(world).whyNotAnswered()
+    case .drained(let node): return DrainDiagnosis(world).whyNotDrained(node)
+    case .event(let object): return EventDiagnosis(world).whyNoEvent(object)
+    case .restored(let object): return RestoreDiagnosis(world).whyNotRestored(object)
     case .rolledOut(let key):
-      return object(.deployment, key)?.workload.map(whyNotSettled)
+      return world.object(.deployment, key)?.workload.map(WorkloadDiagnosis(world).whyNotSettled)
         ?? RequirementChain("why is the rollout of deployment \(key.text) not done?").notFound(
           "deployment")
-    case .endpoints(let service): return whyNoEndpoints(service)
-    case .acting(let controller): return whyNotActing(controller)
-    case .reachable(let service): return whyNotReachable(service)
-    case .served(let probe): return whyNotServed(probe)
-    case .autoscaled(let key): return whyNotAutoscaled(key)
+    case .endpoints(let service): return EndpointsDiagnosis(world).whyNoEndpoints(service)
+    case .acting(let controller): return ControllerDiagnosis(world).whyNotActing(controller)
+    case .reachable(let service): return ServiceDiagnosis(world).whyNotReachable(service)
+    case .served(let probe): return NetworkPolicyDiagnosis(world).whyNotServed(probe)
+    case .autoscaled(let key): return AutoscalerDiagnosis(world).whyNotAutoscaled(key)
     case .reconciled(let reference):
-      return object(reference.kind, reference.key)?.workload.map(whyNotSettled)
-        ?? whyNotReconciled(reference)
+      return world.object(reference.kind, reference.key)?.workload.map(
+        WorkloadDiagnosis(world).whyNotSettled)
+        ?? ReconcileDiagnosis(world).whyNotReconciled(reference)
     }
   }
 }

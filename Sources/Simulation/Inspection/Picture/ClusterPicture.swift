@@ -34,6 +34,7 @@ package struct ClusterPicture: Sendable {
     package let workload: Int?
     /// Which of the workload's templates it has, counted from 1.
     package let revision: Int
+    package fileprivate(set) var restarts: Int = 0
     /// The state of its claims; nil if it has none.
     package fileprivate(set) var volume: Volume?
   }
@@ -189,11 +190,19 @@ extension ClusterPicture.Tile {
       uid: pod.uid, key: pod.key, node: pod.node, state: state, status: pod.summary.status,
       isBelievedReady: pod.isReady && !pod.isTerminating, isTerminating: pod.isTerminating,
       workload: workload, revision: revision)
+    restarts = pod.summary.restarts
   }
 }
 
 extension ClusterPicture.Workload {
   fileprivate init(_ object: APIObject) {
+    // The commonest kind needs no JSON.
+    if let deployment = object.deployment {
+      self.init(
+        reference: object.reference, desired: Int(deployment.spec.replicas ?? 1),
+        ready: Int(deployment.status.readyReplicas), newestRevision: object.rolloutRevision)
+      return
+    }
     let json = object.json()
     func number(_ part: String, _ field: String) -> Int? {
       json[part]?[field]?.integerValue.map(Int.init)

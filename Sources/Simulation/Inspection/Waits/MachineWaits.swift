@@ -40,11 +40,6 @@ extension World {
     return waits.sorted { $0.countdown.due < $1.countdown.due }
   }
 
-  /// What the leading controller manager's controllers wait for, without a time.
-  package var controllerWaits: [(controller: String, wait: ControllerWait)] {
-    leadingControllerManager?.host.waits ?? []
-  }
-
   private func nodeWaits(_ observation: Observation) -> [Wait] {
     var waits: [Wait] = []
     var deadlines: [PendingItem]?

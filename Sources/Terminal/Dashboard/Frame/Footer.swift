@@ -65,7 +65,8 @@ struct Footer {
 
   /// - Parameter spareRow: the row above LAST, if that is free.
   func render(
-    into frame: inout MainScreen.Frame, layout: ScreenLayout, spareRow: Rect, theme: Theme
+    into frame: inout MainScreen.Frame, layout: ScreenLayout, spareRow: Rect, view: ScreenContext,
+    theme: Theme
   ) {
     let log: CommandLogView = CommandLogView(state: state)
     let bar = RoleBar(state: state)
@@ -87,7 +88,7 @@ struct Footer {
       renderPresent(into: &frame, in: message, theme)
     }
     if !state.framing.hidesKeys {
-      KeyRow(state: state).render(into: &frame, in: layout.hints, theme: theme)
+      KeyRow(state: state).render(into: &frame, in: layout.hints, theme: theme, view: view)
     }
   }
 

@@ -16,8 +16,11 @@ extension AppState {
   /// exit messages.
   var exits: [(target: Fault.Target, words: String)] {
     guard !isBooting else { return [] }
+    let control =
+      observation.members.filter { $0.state == .starting }.map(\.process)
+      + observation.control.filter { $0.state == .starting }.map(\.process)
+    guard !control.isEmpty else { return [] }
     let world = timeline.world
-    let control = observation.members.map(\.process) + observation.control.map(\.process)
     return control.compactMap { id -> (target: Fault.Target, words: String)? in
       let process = world.processes[id]
       guard process.state == .starting, let end = world.trace[process.endedBy]?.record,

@@ -8,109 +8,122 @@ import Widgets
 
 extension AppState {
   /// The key hints that apply now, with titles adapted to the selection.
-  func hints(_ glyphs: Glyphs) -> [HintLine.Hint] { offeredHints(glyphs).hints }
+  func hints(_ glyphs: Glyphs) -> [HintLine.Hint] {
+    hints(glyphs, own: ownHints(ScreenContext(self)))
+  }
 
-  /// The keys that get a priority only at some moments.
-  private static let occasionalHints: Set<String> = [
-    "open-step", "role", "quiz", "load-up", "load-down", "pod-shell", "tour", "lessons",
-    "slow-motion",
-    "change-before", "back", "help", "why", "prompt", "quit",
-  ]
+  /// The numbers of the keys that may get a hint. The others appear only in the help.
+  private static let hintedKeys: [Int] = {
+    let occasional: Set<String> = [
+      "open-step", "role", "quiz", "load-up", "load-down", "pod-shell", "tour", "lessons",
+      "slow-motion", "change-before", "back", "help", "why", "prompt", "quit",
+    ]
+    return KeyMap.entries.indices.filter {
+      KeyMap.entries[$0].priority > 0 || occasional.contains(KeyMap.entries[$0].id)
+    }
+  }()
 
-  /// Also returns the numbers of the hints that are the open view's own.
-  private func offeredHints(_ glyphs: Glyphs) -> (hints: [HintLine.Hint], own: [Int]) {
+  private static let keysOfIntent: [Intent: [Int]] = Dictionary(grouping: KeyMap.entries.indices) {
+    KeyMap.entries[$0].intent
+  }
+
+  /// The open view's own hints, each with the number of its key.
+  private func ownHints(_ view: ScreenContext) -> [(number: Int, hint: ScreenHint)] {
+    guard context == .main else { return [] }
+    var own: [(number: Int, hint: ScreenHint)] = []
+    for case (let intent, let hint?) in openScreen.hints(view) {
+      for number in Self.keysOfIntent[intent] ?? [] { own.append((number, hint)) }
+    }
+    return own
+  }
+
+  private func hints(_ glyphs: Glyphs, own: [(number: Int, hint: ScreenHint)]) -> [HintLine.Hint] {
     let context = context
     let isNarrow = screenSize.width < 100
-    let own = context == .main ? openScreen.hints(ScreenContext(self)) : [:]
     let hidesKeys = isBlind || isOnCall
+    let isInSlowMotion = screen == .slowMotion && context == .main
+    let added = own.map(\.number).filter { !Self.hintedKeys.contains($0) }
     var hints: [HintLine.Hint] = []
-    var ownNumbers: [Int] = []
-    for index in keys.entries.indices {
-      // Most keys appear only in the help.
-      let isCandidate =
-        keys.entries[index].priority > 0 || Self.occasionalHints.contains(keys.entries[index].id)
-      let ownHint = own[keys.entries[index].intent].flatMap(\.self)
-      guard isCandidate || ownHint != nil else { continue }
+    for index in added.isEmpty ? Self.hintedKeys : (Self.hintedKeys + added).sorted() {
       let entry = keys.entries[index]
       guard entry.contexts.contains(context), let key = entry.keys.first,
         !(hidesKeys && isHidden(entry.intent))
       else { continue }
+      let ownHint = own.first { $0.number == index }?.hint
       var title = entry.title
       var priority = entry.priority
-      if ownHint != nil { ownNumbers.append(index) }
-      switch entry.id {
-      case _ where screen == .slowMotion && context == .main && ownHint == nil:
-        guard ["prompt", "help", "quit"].contains(entry.id) else { continue }
+      switch entry.intent {
+      case _ where isInSlowMotion && ownHint == nil:
+        guard [.prompt, .help, .quit].contains(entry.intent) else { continue }
         priority = 4
-      case "open-step":
+      case .slowMotion:
         guard isAtStep || selectedService != nil else { continue }
         (title, priority) = (isNarrow ? "Slow-mo" : "Slow motion", 9)
-      case "role" where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
-      case "role" where isRoleSelected: (title, priority) = ("Take over", 9)
-      case "quiz" where showsPicture: (title, priority) = ("Quiz", 5)
+      case .role where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
+      case .role where isRoleSelected: (title, priority) = ("Take over", 9)
+      case .quiz where showsPicture: (title, priority) = ("Quiz", 5)
       case _ where ownHint != nil:
         title = ownHint?.title ?? title
         priority = ownHint?.priority ?? priority
       // These keys mean something only where a screen says so.
-      case "arrange", "fold", "columns": continue
-      case entry.id where entry.intent == .screenKey(entry.id): continue
-      case "run": title = seek != nil ? "Stop" : isRunning ? "Pause" : "Run"
-      case "fail":
+      case .arrange, .fold, .columns, .screenKey: continue
+      case .toggleRun: title = seek != nil ? "Stop" : isRunning ? "Pause" : "Run"
+      case .failOrHeal:
         guard let target = failTarget else { continue }
         title = failTitle(target)
-      case "load-up" where timeline.world.usesLoad,
-        "load-down" where !timeline.world.loads.isEmpty:
+      case .turnLoad(isUp: true) where timeline.world.usesLoad,
+        .turnLoad(isUp: false) where !timeline.world.loads.isEmpty:
         priority = 8
-      case "pod-shell" where isShellOpen: (title, priority) = ("Shell", 9)
-      case "pod-shell":
+      case .podShell where isShellOpen: (title, priority) = ("Shell", 9)
+      case .podShell:
         guard let shellTarget = ShellTarget(self) else { continue }
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
-      case "tour" where offersTour: (title, priority) = ("Tour", 10)
-      case "lessons" where isNew && !offersTour: priority = 9
-      case "next-moment" where isNarrow: title = "Next"
-      case "slow-motion" where guidedPace != nil: title = "Steady"
-      case "slow-motion" where lesson != nil || (isNew && isNarrow): continue
-      case "slow-motion": (title, priority) = ("Guided", 9)
-      case "change-before" where guidedPace != nil: (title, priority) = ("Back", 9)
-      case "heal-all" where observation.faults.isEmpty: continue
-      case "broken" where observation.faults.isEmpty && exits.isEmpty: continue
-      case "branches" where !hasBranches: continue
-      case "fault-menu" where faultSubject == nil: continue
-      case "fault-menu" where isNarrow: title = "Faults"
-      case "do-step" where guide?.current == nil: continue
-      case "open" where context == .main && selectedRow == nil: continue
-      case "why" where context == .main && selectedRow == nil: continue
-      case "why" where isNarrow && guidedPace?.lit != nil && context == .main: priority = 7
-      case "open" where focus.followsNewest: continue
-      case "open" where context == .popup: continue
-      case "back" where context == .main && isShellOpen && !isZoomed:
+      case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
+      case .lesson("") where isNew && !offersTour: priority = 9
+      case .nextMoment where isNarrow: title = "Next"
+      case .guidedPace where guidedPace != nil: title = "Steady"
+      case .guidedPace where lesson != nil || (isNew && isNarrow): continue
+      case .guidedPace: (title, priority) = ("Guided", 9)
+      case .changeBefore where guidedPace != nil: (title, priority) = ("Back", 9)
+      case .healAll where observation.faults.isEmpty: continue
+      case .broken where observation.faults.isEmpty && exits.isEmpty: continue
+      case .branches where !hasBranches: continue
+      case .faultMenu where faultSubject == nil: continue
+      case .faultMenu where isNarrow: title = "Faults"
+      case .doStep where guide?.current == nil: continue
+      case .open where context == .main && selectedRow == nil: continue
+      case .why where context == .main && selectedRow == nil: continue
+      case .why where isNarrow && guidedPace?.lit != nil && context == .main: priority = 7
+      case .open where focus.followsNewest || context == .popup: continue
+      case .back where context == .main && isShellOpen && !isZoomed:
         (title, priority) = ("Close", 8)
-      case "back":
+      case .back:
         guard context != .main || isZoomed else { continue }
         priority = 9
-      case "help" where context == .popup: priority = 2
-      case "why" where context == .popup && !isInDetails: continue
+      case .help where context == .popup: priority = 2
+      case .why where context == .popup && !isInDetails: continue
       default: break
       }
       guard priority > 0 else { continue }
       hints.append(HintLine.Hint(key.label(glyphs), title, priority: priority, number: index))
     }
-    return (hints, ownNumbers)
+    return hints
   }
 
   /// The few hints that the footer has: the most useful of all views, and two of the open one's own.
-  func footerHints(_ glyphs: Glyphs) -> [HintLine.Hint] {
-    let (all, own) = offeredHints(glyphs)
+  func footerHints(_ glyphs: Glyphs, view: ScreenContext) -> [HintLine.Hint] {
+    let own = ownHints(view)
+    let all = hints(glyphs, own: own)
     guard context == .main, screen != .slowMotion else { return all }
     // The picture has enough to look at while a step is shown.
     let isTelling = showsPicture && guidedPace?.lit != nil
-    let (mostShared, mostOwn) = isTelling ? (9, 0) : (9, 2)
-    let quit = keys.entries.firstIndex { $0.id == "quit" }
-    func rank(_ hint: HintLine.Hint) -> Int { hint.number == quit ? .max : hint.priority }
-    let ranked = all.sorted { (rank($1), $0.number) < (rank($0), $1.number) }.map(\.number)
+    let (mostShared, mostOwn) = (9, isTelling ? 0 : 2)
+    let quit = Self.keysOfIntent[.quit]?.first
+    let ranked = all.map { (rank: $0.number == quit ? .max : $0.priority, number: $0.number) }
+      .sorted { ($1.rank, $0.number) < ($0.rank, $1.number) }.map(\.number)
+    func isOwn(_ number: Int) -> Bool { own.contains { $0.number == number } }
     let kept =
-      ranked.filter { !own.contains($0) }.prefix(mostShared)
-      + ranked.filter(own.contains).prefix(mostOwn)
+      ranked.filter { !isOwn($0) }.prefix(mostShared) + ranked.filter(isOwn).prefix(mostOwn)
     return all.filter { kept.contains($0.number) }
   }
 

@@ -5,7 +5,10 @@ import Widgets
 struct KeyRow {
   let state: AppState
 
-  func render(into frame: inout MainScreen.Frame, in row: Rect, theme: Theme) {
+  /// - Parameter view: what the open view was drawn with; nil below a banner.
+  func render(
+    into frame: inout MainScreen.Frame, in row: Rect, theme: Theme, view: ScreenContext? = nil
+  ) {
     let stack = state.modes.stack(in: state).filter { !($0 is TypingGuard) }
     // A shell takes every key, and a popup has keys of its own.
     var hinting = state.context == .main ? stack : []
@@ -14,7 +17,11 @@ struct KeyRow {
     let taken = hinting.flatMap { $0.takenKeys(in: state) }
     let hasBanner = state.lesson != nil || state.session.drill != nil
     var items = own
-    for hint in hasBanner ? state.hints(theme.glyphs) : state.footerHints(theme.glyphs) {
+    let usual =
+      hasBanner
+      ? state.hints(theme.glyphs)
+      : state.footerHints(theme.glyphs, view: view ?? ScreenContext(state))
+    for hint in usual {
       let entry = state.keys.entries[hint.number]
       guard let key = entry.keys.first, !taken.contains(key),
         let changed = change(hint, of: entry.intent, by: hinting)

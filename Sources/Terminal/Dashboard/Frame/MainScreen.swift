@@ -112,7 +112,8 @@ public enum MainScreen {
     }
     if !below.isEmpty { canvas.frame.buffer.fill(below, theme.base) }
     shell.render(&canvas, in: below)
-    footer.render(into: &canvas.frame, layout: layout, spareRow: spareRow, theme: theme)
+    footer.render(
+      into: &canvas.frame, layout: layout, spareRow: spareRow, view: canvas.context, theme: theme)
   }
 
   private static func render(

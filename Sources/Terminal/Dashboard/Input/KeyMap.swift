@@ -19,7 +19,7 @@ enum KeyMap {
     let title: String
     let group: String
     var keys: [Key]
-    let contexts: Set<Context>
+    let contexts: [Context]
     /// Low priorities are dropped first from a narrow hint line. Priority 0 appears only in the
     /// help.
     let priority: Int
@@ -27,7 +27,7 @@ enum KeyMap {
 
     init(
       _ id: String, _ title: String, _ group: String, _ keys: [Key],
-      _ contexts: Set<Context> = [.main], priority: Int = 0, _ intent: Intent
+      _ contexts: [Context] = [.main], priority: Int = 0, _ intent: Intent
     ) {
       self.id = id
       self.title = title

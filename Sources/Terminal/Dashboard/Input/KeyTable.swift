@@ -29,7 +29,9 @@ public struct KeyTable: Sendable {
     (entries[index].keys, isChanged) = (keys, true)
     ownKeys += keys.filter { !KeyMap.entries[index].keys.contains($0) && !ownKeys.contains($0) }
     for other in entries.indices where other != index {
-      guard !entries[other].contexts.isDisjoint(with: entries[index].contexts) else { continue }
+      guard entries[other].contexts.contains(where: entries[index].contexts.contains) else {
+        continue
+      }
       entries[other].keys.removeAll { keys.contains($0) }
     }
     return nil

@@ -17,21 +17,21 @@ public struct Layout {
   private(set) var surfaces: [(surface: Box.Surface, frame: Rect)] = []
   private(set) var rules: [(stroke: Unicode.Scalar, style: Style, frame: Rect)] = []
   private(set) var drawings: [(draw: (inout CellBuffer, Rect) -> Void, frame: Rect)] = []
-  /// For each row, the columns that words, boxes and drawings take.
-  private var taken: [[Range<Int>]]
+  /// Row by row, whether a word, a box or a drawing takes each cell.
+  private var taken: [Bool]
   private let area: Rect
   private let ellipsis: String
 
   public init(_ root: Box, in area: Rect, ellipsis: String) {
     self.area = area
     self.ellipsis = ellipsis
-    taken = Array(repeating: [], count: area.height)
+    taken = Array(repeating: false, count: max(area.width, 0) * max(area.height, 0))
     place(root, in: area, attributes: [])
   }
 
   /// Whether something may be drawn in a cell without hiding anything but a ground or a rule.
   public func isFree(_ point: Point) -> Bool {
-    area.contains(point) && !taken[point.y - area.y].contains { $0.contains(point.x) }
+    area.contains(point) && !taken[cell(point.x, point.y)]
   }
 
   /// - Parameter attributes: those of the surface below, which a text must repeat.
@@ -72,7 +72,11 @@ public struct Layout {
     _ children: [Box], _ gap: Int, in frame: Rect, attributes: Attributes
   ) {
     var room = Room(frame.width, among: children.count, gap: gap)
-    let widths = room.divide(children.map(\.width)) { children[$0].neededWidth(isLeast: false) }
+    let widths = room.divide(among: children.count) {
+      children[$0].width
+    } needed: {
+      children[$0].neededWidth(isLeast: false)
+    }
     var x = frame.x
     for index in children.indices {
       let place = Rect(x: x, y: frame.y, width: widths[index], height: frame.height)
@@ -85,7 +89,11 @@ public struct Layout {
     _ children: [Box], _ gap: Int, in frame: Rect, attributes: Attributes
   ) {
     var room = Room(frame.height, among: children.count, gap: gap)
-    let heights = room.divide(children.map(\.height)) { children[$0].neededHeight }
+    let heights = room.divide(among: children.count) {
+      children[$0].height
+    } needed: {
+      children[$0].neededHeight
+    }
     var y = frame.y
     for index in children.indices {
       let place = Rect(x: frame.x, y: y, width: frame.width, height: heights[index])
@@ -128,8 +136,17 @@ public struct Layout {
   }
 
   private mutating func take(_ frame: Rect) {
-    for y in frame.y..<frame.bottom { taken[y - area.y].append(frame.x..<frame.right) }
+    let frame = frame.intersection(area)
+    guard !frame.isEmpty else { return }
+    for y in frame.y..<frame.bottom {
+      let first = cell(frame.x, y)
+      taken.withUnsafeMutableBufferPointer {
+        $0[first..<first + frame.width].update(repeating: true)
+      }
+    }
   }
+
+  private func cell(_ x: Int, _ y: Int) -> Int { (y - area.y) * area.width + x - area.x }
 }
 
 /// The columns of a row, or the rows of a column, as they are handed out to its children.
@@ -141,18 +158,19 @@ private struct Room {
   }
 
   /// Exact lengths are granted first, then what contents need, and then the shares.
-  mutating func divide(_ extents: [Box.Extent], needed: (Int) -> Int) -> [Int] {
-    var lengths = [Int](repeating: 0, count: extents.count)
+  mutating func divide(among count: Int, extent: (Int) -> Box.Extent, needed: (Int) -> Int) -> [Int]
+  {
+    var lengths = [Int](repeating: 0, count: count)
     var shares = 0
-    for index in extents.indices {
-      if case .exactly(let length) = extents[index] { lengths[index] = grant(length) }
-      if case .share(let share) = extents[index] { shares += share }
+    for index in 0..<count {
+      if case .exactly(let length) = extent(index) { lengths[index] = grant(length) }
+      if case .share(let share) = extent(index) { shares += share }
     }
-    for index in extents.indices {
-      if case .fit = extents[index] { lengths[index] = grant(needed(index)) }
+    for index in 0..<count {
+      if case .fit = extent(index) { lengths[index] = grant(needed(index)) }
     }
-    for index in extents.indices {
-      guard case .share(let share) = extents[index], shares > 0 else { continue }
+    for index in 0..<count {
+      guard case .share(let share) = extent(index), shares > 0 else { continue }
       lengths[index] = grant(left * share / shares)
       shares -= share
     }

@@ -150,7 +150,7 @@ extension AppState {
       .field("IP", pod.ip.isEmpty ? "none yet" : pod.ip), .field("Age", pod.age.humanDuration),
     ]
     if !pod.isReady, !pod.isTerminating,
-      let waiter = timeline.world.whyNot(.running(pod.key)).waiter
+      let waiter = WhyNot(.running(pod.key), in: timeline.world).waiter
     {
       let due = waiter.earliest.map { ", in \(max(.zero, $0 - timeline.now).brief)" } ?? ""
       lines.append(.field("Waits for", waiter.evidence + due, .warn))

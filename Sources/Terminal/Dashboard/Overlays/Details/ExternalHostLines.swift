@@ -179,7 +179,7 @@ extension AppState {
     on leader: String
   ) -> [SheetLine] {
     let busy = controller.queued + controller.inWork + controller.delayed
-    let unfinished = timeline.world.awaited(by: controller.name)
+    let unfinished = ControllerDiagnosis(timeline.world).awaited(by: controller.name)
     return [
       .field("Runs in", "\(role.name) on \(leader), which holds the lease"),
       .field(

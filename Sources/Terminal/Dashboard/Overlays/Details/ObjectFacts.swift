@@ -63,7 +63,9 @@ extension AppState {
       lines.append(
         .field("Port", "\(port.port)/\(port.protocolName) to \(port.targetPort.text)\(node)"))
     }
-    lines += timeline.world.ingressRules(protecting: service).map { .field("Policy", $0) }
+    lines += NetworkPolicyDiagnosis(timeline.world).ingressRules(protecting: service).map {
+      .field("Policy", $0)
+    }
     guard let row else { return lines }
     let figures = row.endpoints == 0 ? "none" : "\(row.ready) of \(row.endpoints) ready"
     return lines + [.field("Endpoints", figures, row.ready == 0 ? .error : .text)]

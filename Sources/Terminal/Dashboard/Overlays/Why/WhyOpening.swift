@@ -23,7 +23,7 @@ struct WhyAnswer: Sendable {
     guard symptoms != nil else { return Self.lines(diagnosis.report, diagnosis) }
     var report = diagnosis.report
     var lines = [SheetLine(summary, .title)]
-    if diagnosis.findings.isEmpty, diagnosis.isComplete, isObstacle {
+    if diagnosis.findings.isEmpty, diagnosis.isComplete, isObstacle, !diagnosis.isRemark {
       // An obstacle that no test covers, such as a pod that is not moved back.
       let hint = advice.map { "Not tested: " + $0 } ?? "The lines below say what comes next."
       return lines + [SheetLine("  " + hint, .info), SheetLine("")] + body
@@ -38,7 +38,7 @@ struct WhyAnswer: Sendable {
     }
     if diagnosis.isAboutQuestion {
       if isObstacle { printed.removeFirst() } else { lines = [] }
-    } else if summary.isEmpty {
+    } else if summary.isEmpty || diagnosis.isRemark {
       lines = []
     } else if report.first?.part == .headline {
       let link = diagnosis.findings.isEmpty ? "" : isObstacle ? "Related: " : "However: "
@@ -99,14 +99,14 @@ extension AppState {
     var answer = WhyAnswer(symptoms: { world in
       questions.flatMap { question in
         switch question {
-        case .whyNot(let goal): world.symptoms(of: goal)
-        case .why(let subject): world.symptoms(of: subject)
+        case .whyNot(let goal): Checklist(world).symptoms(of: goal)
+        case .why(let subject): Checklist(world).symptoms(of: subject)
         }
       }
     })
     var summaries: [String] = []
     for case .whyNot(let goal) in questions {
-      let chain = timeline.world.whyNot(goal)
+      let chain = WhyNot(goal, in: timeline.world)
       summaries.append(chain.summary)
       guard chain.unmet != nil else { continue }
       (answer.summary, answer.isObstacle, answer.advice) = (

@@ -36,9 +36,7 @@ extension AppState {
     if !host.isPowered { return "when \(host.name) is powered on" }
     if host.isShuttingDown { return "after \(host.name) has shut down and is powered on" }
     if process.isHeldDown { return "when you heal it: press f" }
-    if let condition: String = timeline.world.startCondition(of: process) {
-      return "when " + condition
-    }
+    if let wait = timeline.world.startWait(of: process) { return "when " + wait.condition }
     // Use a high limit, because many other items are due before a long back-off ends.
     let start = timeline.world.pending(limit: 5_000).first {
       $0.topic == .start && $0.process == process.id
@@ -51,7 +49,7 @@ extension AppState {
   // MARK: Services
 
   func unmet(_ goals: [WhyNotGoal]) -> [WhyNotGoal] {
-    goals.filter { timeline.world.whyNot($0).unmet != nil }
+    goals.filter { WhyNot($0, in: timeline.world).unmet != nil }
   }
 
   /// The Service's first unmet goal. Failing requests take priority over missing endpoints.
@@ -73,7 +71,8 @@ extension AppState {
       !host.isPowered || world.network.isIsolated(host.id)
     }
     return dead.isEmpty
-      ? readyEndpoints(of: service) { !world.clients(cutOffFrom: $0).isEmpty } : dead
+      ? readyEndpoints(of: service) { !RoutingDiagnosis(world).clients(cutOffFrom: $0).isEmpty }
+      : dead
   }
 
   /// Why connections are still sent to endpoints that don't answer.
@@ -139,8 +138,8 @@ extension AppState {
     let summary: String =
       item.isRoutine ? "It repeats for as long as \(item.owner) runs." : "No cause is recorded."
     return WhyAnswer(summary: summary, body: lines) { world in
-      item.subject.map(world.symptoms(about:))
-        ?? world.symptoms(of: WhySubject.process(item.process))
+      item.subject.map(Checklist(world).symptoms(about:))
+        ?? Checklist(world).symptoms(of: WhySubject.process(item.process))
     }
   }
 }

@@ -84,7 +84,7 @@ extension AppState {
   /// needs, is not responding.
   private func isDownButMarkedReady(_ name: String) -> Bool {
     observation.nodes.named(name)?.ready == "True"
-      && timeline.world.silentProcess(ofNode: name) != nil
+      && EvictionDiagnosis(timeline.world).silentProcess(ofNode: name) != nil
   }
 
   /// Whether a master's API server is running but not ready.
@@ -122,7 +122,8 @@ extension AppState {
       if !observation.hasQuorum {
         // Without a quorum no node can heartbeat, so ask about the stale Ready status only if the
         // node is really down.
-        let isDown = timeline.world.silentProcess(ofNode: name)?.isRunning == false
+        let isDown =
+          EvictionDiagnosis(timeline.world).silentProcess(ofNode: name)?.isRunning == false
         return isDown && isDownButMarkedReady(name) ? [.markedNotReady(name)] : [.committed]
       }
       return (isDownButMarkedReady(name) ? [.markedNotReady(name)] : [])
@@ -146,7 +147,7 @@ extension AppState {
     where timeline.world.object(kind, key)?.metadata.deletionTimestamp != nil:
       return [.gone(ObjectReference(kind, key))]
     case .object(.deployment, let key):
-      return timeline.world.whyNot(.rolledOut(key)).unmet == nil ? [] : [.rolledOut(key)]
+      return WhyNot(.rolledOut(key), in: timeline.world).unmet == nil ? [] : [.rolledOut(key)]
     case .object(.service, let key):
       return serviceGoals(of: key)
     case .object(let kind, let key) where [.ingress, .httpRoute, .gateway].contains(kind):
@@ -165,11 +166,15 @@ extension AppState {
     let world = timeline.world
     switch row {
     case .node(let name), .host(let name):
-      return world.host(named: name).map { world.faultImpacts(toHost: $0.id) } ?? []
-    case .member, .control: return process(of: row).map { world.faultImpacts(to: $0.id) } ?? []
+      return world.host(named: name).map { ActiveFaults(world).faultImpacts(toHost: $0.id) } ?? []
+    case .member, .control:
+      return process(of: row).map { ActiveFaults(world).faultImpacts(to: $0.id) } ?? []
     case .object(.service, let key):
-      return deadEndpoints(of: key).prefix(2).flatMap { world.faultImpacts(toHost: $0.host) }
-    case .pod(let uid): return observation.pods[uid].map { world.faultImpacts(toPod: $0.key) } ?? []
+      return deadEndpoints(of: key).prefix(2).flatMap {
+        ActiveFaults(world).faultImpacts(toHost: $0.host)
+      }
+    case .pod(let uid):
+      return observation.pods[uid].map { ActiveFaults(world).faultImpacts(toPod: $0.key) } ?? []
     default: return []
     }
   }
@@ -213,7 +218,9 @@ extension AppState {
     }
     var answer = answer(questions, faults: faults)
     answer.body = lines.dropLast()
-    if case .host(let name) = row { answer.symptoms = { $0.symptoms(aboutMachine: name) } }
+    if case .host(let name) = row {
+      answer.symptoms = { Checklist($0).symptoms(aboutMachine: name) }
+    }
     return answer
   }
 
@@ -227,7 +234,7 @@ extension AppState {
 
   /// Explains what blocks a goal.
   private func obstacleLines(_ goal: WhyNotGoal) -> [SheetLine] {
-    let answer = timeline.world.whyNot(goal)
+    let answer = WhyNot(goal, in: timeline.world)
     var lines: [SheetLine] = [.heading(answer.question)]
     for line in answer.answer() {
       let isMissing = line.part == .missing || line.part == .heldUp

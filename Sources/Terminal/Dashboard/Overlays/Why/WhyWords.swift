@@ -73,7 +73,8 @@ extension AppState {
       return [.whyNot(.served(probe))]
     case ("route", 2):
       var probe: TrafficProbe = TrafficProbe(
-        world.proxyRoute(for: rest) ?? ObjectReference(.ingress, ObjectKey(name: rest)))
+        GatewayDiagnosis(world).proxyRoute(for: rest)
+          ?? ObjectReference(.ingress, ObjectKey(name: rest)))
       probe.url = rest
       return [.whyNot(.served(probe))]
     case ("rollout", 2) where [.statefulSet, .daemonSet].contains(self.kind(in: rest)):
@@ -272,7 +273,7 @@ extension AppState {
     case "endpoints": return names(of: .service)
     case "leader":
       return ["etcd", "kube-controller-manager", "kube-scheduler", "cloud-controller-manager"]
-    case "controller": return world.controllerNames
+    case "controller": return ControllerDiagnosis(world).controllerNames
     case "ready": return masters
     case "lb":
       return world.loadBalancer.backends.map { world.hosts[world.processes[$0.server].host].name }

@@ -138,13 +138,9 @@ struct NodeNotes {
 
   /// How often the node's most troubled pod has been restarted.
   private var restarts: Box? {
-    let pods = rows.picture.tiles(on: node.name).compactMap { tile in
-      tile.flatMap { context.observation.pods[$0.uid] }
-    }
-    guard let pod = pods.max(by: { $0.summary.restarts < $1.summary.restarts }),
-      pod.summary.restarts > 0
-    else { return nil }
-    let count = counted(pod.summary.restarts, "restart")
+    let restarted = rows.picture.tiles(on: node.name).compactMap { $0?.restarts == 0 ? nil : $0 }
+    guard let pod = restarted.max(by: { $0.restarts < $1.restarts }) else { return nil }
+    let count = counted(pod.restarts, "restart")
     return picture.note(["\(pod.key.name): \(count)", count], .warn)
   }
 

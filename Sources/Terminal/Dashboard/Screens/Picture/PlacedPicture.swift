@@ -12,7 +12,10 @@ struct PlacedPicture {
   init(_ root: Box, _ picture: PictureContext, in rect: Rect) {
     layout = Layout(root, in: rect, ellipsis: picture.theme.glyphs.ellipsis)
     parts = layout.frames.map { (picture.parts[$0.tag], $0.frame) }
-    frames = Dictionary(parts) { first, _ in first }
+    // A part that is drawn twice has its first frame.
+    var frames = [PicturePart: Rect](minimumCapacity: parts.count)
+    for (part, frame) in parts.reversed() { frames[part] = frame }
+    self.frames = frames
   }
 
   subscript(part: PicturePart) -> Rect? { frames[part] }

@@ -1,0 +1,54 @@
+import ControllerRuntime
+import Engine
+import Inspection
+import KubeAPI
+
+/// Follows an autoscaler's reason.
+struct AutoscalerDiagnosis {
+  private let world: World
+
+  init(_ world: World) { self.world = world }
+
+  /// Why a HorizontalPodAutoscaler leaves its target at the size that it has.
+  func whyNotAutoscaled(_ key: ObjectKey) -> WhyNot {
+    var chain: RequirementChain = RequirementChain("why does autoscaler \(key.text) not scale?")
+    guard
+      let autoscaler: HorizontalPodAutoscaler = world.object(.horizontalPodAutoscaler, key)?.view()
+    else { return chain.notFound("autoscaler") }
+    let election: WhyNot = CommitDiagnosis(world).whyNoLeader("kube-controller-manager")
+    guard chain.require(election, "its controller runs", else: "its controller is not running")
+    else { return chain.answer(election.waiter) }
+    func waiter(_ topic: Deadline.Topic) -> WhyNot.Waiter? {
+      world.next { $0.topic == topic && $0.subject == autoscaler.reference }.map {
+        WhyNot.Waiter($0)
+      }
+    }
+    let size: String =
+      "\(autoscaler.targetName) stays at \(Wording.count(Int(autoscaler.desiredReplicas), "pod")) "
+      + "(\(autoscaler.metricsSummary))"
+    let wait = ControllerWaits(world).on(autoscaler.reference).first
+    chain.follow(wait)
+    guard let wait else {
+      let isRead = !autoscaler.conditions.isEmpty
+      let fact = "\(autoscaler.targetName) has the size that its metrics call for"
+      chain.require(isRead, fact, else: .controller(.noMetricsYet))
+      return chain.answer(waiter(.poll))
+    }
+    switch wait.reason {
+    case .stabilizing:
+      return chain.waiting(size, behind: .waiting(wait), for: waiter(.grace) ?? waiter(.poll))
+    case .scalingLimited("TooFewReplicas", _): return chain.excused("\(size), which is its minimum")
+    case .scalingLimited(let reason, _):
+      let isIdle = !world.loads.contains { $0.target.key.namespace == key.namespace }
+      let advice: Advice =
+        "The pods use that much without any load, so raise their request or the target"
+      chain.fail(
+        size, behind: .waiting(wait), advice: reason == "TooManyReplicas" && isIdle ? advice : nil)
+    case .cannotScale("FailedGetPodsMetric", _), .cannotScale("FailedGetObjectMetric", _),
+      .cannotScale("FailedGetExternalMetric", _):
+      chain.fail(.waiting(wait), advice: "Scale on cpu or memory; no other metrics are simulated")
+    default: chain.fail(.waiting(wait))
+    }
+    return chain.answer(waiter(.poll))
+  }
+}

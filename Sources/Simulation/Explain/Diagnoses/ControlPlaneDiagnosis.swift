@@ -1,0 +1,82 @@
+import Basics
+import Engine
+import Etcd
+import Inspection
+import KubeAPI
+import SimulationKernel
+
+/// Finds the control plane's obstacles, from the state of its members and processes.
+package struct ControlPlaneDiagnosis {
+  private let world: World
+
+  package init(_ world: World) { self.world = world }
+
+  /// Nil while a majority of etcd's members can reach each other.
+  var lostQuorum: Obstacle.ControlPlane? {
+    let healthy = world.healthyMembers()
+    let voters = world.etcdVoters
+    let needed = voters / 2 + 1
+    guard healthy < needed else { return nil }
+    let masters = world.masterHosts.map { world.hosts[$0] }
+    // A member whose disk is full counts as down, but each of its restarts lets a write through.
+    let fullDisks = world.activeFaults.filter { $0.effect == .full }.map(\.target.place)
+    var cause = Obstacle.Quorum.Cause.membersDown
+    if masters.count == 1, !masters[0].isPowered {
+      cause = .onlyMasterOff(masters[0].name)
+    } else if let name = fullDisks.first, healthy + fullDisks.count >= needed {
+      cause = .fullDisk(name)
+    }
+    return .noQuorum(Obstacle.Quorum(healthy: healthy, voters: voters, cause: cause))
+  }
+
+  /// Whether no write of a client can succeed.
+  package var isDown: Bool { lostQuorum != nil || lostEntrance != nil }
+
+  var alarm: Obstacle.ControlPlane? {
+    guard let alarms = world.newestEtcdState?.alarms, let first = alarms.first else { return nil }
+    let list = alarms.map { "\($0.kind.name) on \(world.etcdMemberName($0.memberID))" }
+    return .alarm(first.kind.name, list: list.joined(separator: ", "))
+  }
+
+  /// Nil while a client reaches a ready API server through the load balancer.
+  var lostEntrance: Obstacle.ControlPlane? {
+    let balancerHost: HostID = 0
+    guard world.process(.loadBalancer, on: balancerHost)?.isRunning == true else {
+      return .balancerDown
+    }
+    let laptop = world.processes[world.processes.user].host
+    let hasBackend = world.loadBalancer.backends.contains {
+      $0.isUp && serves($0.server) && world.isOpen(balancerHost, world.processes[$0.server].host)
+    }
+    return hasBackend && world.isOpen(laptop, balancerHost) ? nil : .noAPIServer
+  }
+
+  /// Whether the masters' own components can write, whatever becomes of the load balancer.
+  var hasServingAPIServer: Bool { world.processes.apiServers.contains(where: serves) }
+
+  /// Nil unless running members belong to different clusters, as after a restore of only one.
+  package var split: Obstacle.ControlPlane? {
+    let running = world.processes.etcd.map { world.processes[$0] }.filter(\.isRunning)
+    let clusters = running.grouped { world.etcd.members[$0.index].config.clusterID }
+    guard clusters.count > 1 else { return nil }
+    return .splitEtcd(clusters.map { $0.members.map { world.hosts[$0.host].name } })
+  }
+
+  /// Nil unless the machine waits to join etcd, and one of the members is out of reach.
+  package func blockedJoin(of host: HostID) -> Obstacle.ControlPlane? {
+    guard world.machineChanges.phases[host] == .addingLearner else { return nil }
+    let name = world.hosts[host].name
+    let away = world.observe().members.filter {
+      !$0.isRemoved && !$0.isReachable && $0.name != name
+    }
+    let founded = away.filter { member in
+      world.machineChanges.phases[world.processes[member.process].host] == nil
+    }
+    return founded.isEmpty ? nil : .joinBlocked(machine: name, by: founded.map(\.name))
+  }
+
+  private func serves(_ server: ProcessID) -> Bool {
+    world.isAPIServerReady(on: world.hosts[world.processes[server].host].name)
+      && world.certificateError(of: server, seenFrom: 0) == nil
+  }
+}

@@ -1,0 +1,130 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import KubeScheduler
+
+/// Picks the rejection that matters from the scheduler's verdicts on one pod.
+struct SchedulingDiagnosis {
+  /// How near a node came to fitting, nearest first.
+  private enum Nearness: Comparable {
+    case failedFilter, onlyCordoned, lostNode, cordonedAndTainted, tainted
+  }
+
+  let pod: Pod
+  let verdicts: [Decision.NodeVerdict]
+  let world: World
+
+  /// Only the nodes that the pod's selector, affinity and volumes leave are considered.
+  var rejection: Obstacle.Rejection {
+    let selector = pod.spec.nodeSelector
+    var nodes = world.objects(.node).filter { selector.isSubset(of: $0.metadata.labels) }
+    if nodes.isEmpty, !selector.isEmpty { return .noNodeWithLabels(selector.text) }
+    var limit: Obstacle.ClosestNode.Limit? = selector.isEmpty ? nil : .selector(selector.text)
+    if pod.spec.affinity?.nodeAffinity?.required != nil {
+      let affinity = RequiredNodeAffinity(pod.spec)
+      let matching = nodes.filter { affinity.matches($0.metadata.labels, name: $0.key.name) }
+      if !matching.isEmpty { nodes = matching }
+      if matching.count == 1 { limit = .affinity }
+    }
+    for (claim, volume) in boundVolumes {
+      let near = nodes.filter { volume.isAccessible(from: $0.metadata.labels) }
+      guard near.count < nodes.count else { continue }
+      guard !near.isEmpty else { return .volumeOutOfReach(claim: claim, place: volume.place) }
+      nodes = near
+      limit = .volume(claim: claim, place: volume.place)
+    }
+    let names = Set(nodes.map(\.key.name))
+    let ranked = verdicts.filter { names.contains($0.name) }.map { ($0, nearness(of: $0)) }
+    guard let (closest, _) = ranked.min(by: { $0.1 < $1.1 }) else { return .noNodes }
+    return .closest(
+      Obstacle.ClosestNode(
+        name: closest.name, problem: problem(with: closest),
+        reasons: closest.reasons.joined(separator: ", "), limit: limit))
+  }
+
+  /// The taint that the pod does not tolerate. The scheduler's own message does not name it.
+  func untoleratedTaint(on node: String) -> Taint? {
+    TaintToleration.firstUntolerated(pod.spec.tolerations, taints(on: node))
+  }
+
+  private var boundVolumes: [(claim: String, volume: PersistentVolume)] {
+    pod.claims.compactMap { use in
+      guard
+        let claim: PersistentVolumeClaim = world.object(.persistentVolumeClaim, use.key)?.view(),
+        let volume: PersistentVolume = world.object(.persistentVolume, claim.volumeKey)?.view()
+      else { return nil }
+      return (use.key.name, volume)
+    }
+  }
+
+  private func nearness(of verdict: Decision.NodeVerdict) -> Nearness {
+    switch verdict.plugin {
+    case .nodeUnschedulable?: isOnlyCordoned(verdict.name) ? .onlyCordoned : .cordonedAndTainted
+    case .taintToleration?:
+      EvictionDiagnosis(world).silentProcess(ofNode: verdict.name) == nil ? .tainted : .lostNode
+    default: .failedFilter
+    }
+  }
+
+  private func problem(with verdict: Decision.NodeVerdict) -> Obstacle.ClosestNode.Problem {
+    switch verdict.plugin {
+    case .nodeUnschedulable?: return .cordon(isOnly: isOnlyCordoned(verdict.name))
+    case .taintToleration?:
+      return untoleratedTaint(on: verdict.name).map { .taint($0.text) } ?? .other
+    case .nodeAffinity? where !pod.wantedLabels.isEmpty:
+      return .labels(pod.wantedLabels.map(\.text).joined(separator: ","))
+    case .nodeResourcesFit?:
+      guard case .insufficient(let name)? = verdict.reasons.first.flatMap(Complaint.init) else {
+        return .other
+      }
+      return .lacks(resource: name == "cpu" ? "CPU" : name)
+    case .nodePorts?, .volumeRestrictions?: return replacedPod ?? .other
+    case .interPodAffinity? where pod.spec.affinity?.podAntiAffinity != nil:
+      return replacedPod ?? .other
+    default: return .other
+    }
+  }
+
+  private var replacedPod: Obstacle.ClosestNode.Problem? {
+    let rollouts = world.livePods(in: pod.key.namespace).lazy.compactMap {
+      pod.rollout(replacing: $0, in: world)
+    }
+    return rollouts.first.map { .oldPod(of: $0.reference) }
+  }
+
+  private func taints(on node: String) -> [Taint] {
+    world.object(.node, ObjectKey(name: node))?.node?.spec.taints ?? []
+  }
+
+  private func isOnlyCordoned(_ node: String) -> Bool {
+    let others = taints(on: node).filter { $0.key != "node.kubernetes.io/unschedulable" }
+    return TaintToleration.firstUntolerated(pod.spec.tolerations, others) == nil
+  }
+}
+
+extension PersistentVolume {
+  /// `in zone zone-a`, or the labels that a node needs to reach the volume.
+  fileprivate var place: String {
+    let rules = (nodeAffinity ?? []).flatMap(\.matchExpressions)
+    let zones = rules.filter { $0.key.hasSuffix("/zone") }.flatMap(\.values)
+    if !zones.isEmpty { return "in zone " + zones.joined(separator: " or ") }
+    let labels = rules.map { "\($0.key) \($0.operatorName) \($0.values.joined(separator: ","))" }
+    return "on nodes with " + labels.joined(separator: " and ")
+  }
+}
+
+extension Pod {
+  /// The Deployment whose rollout replaces `old` with this pod.
+  func rollout(replacing old: Pod, in world: World) -> Deployment? {
+    func owner(_ kind: ResourceKind, of metadata: ObjectMeta) -> APIObject? {
+      guard let owner = metadata.controller, owner.kind == kind.kind else { return nil }
+      return world.object(kind, ObjectKey(namespace: metadata.namespace, name: owner.name))
+    }
+    guard let oldSet = owner(.replicaSet, of: old.metadata)?.metadata,
+      let newSet = owner(.replicaSet, of: metadata)?.metadata,
+      oldSet.uid != newSet.uid, oldSet.controller?.uid == newSet.controller?.uid
+    else { return nil }
+    return owner(.deployment, of: oldSet)?.deployment
+  }
+}

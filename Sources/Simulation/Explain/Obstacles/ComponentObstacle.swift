@@ -1,0 +1,86 @@
+import Basics
+import ContainerModel
+import Engine
+import KubeAPI
+
+extension Obstacle {
+  /// Why a component's process does not do its work.
+  package struct Component: Sendable, Equatable {
+    package enum Problem: Sendable, Equatable {
+      case machineOff
+      case lacksEtcd
+      case failedProbe
+      case exited(error: String)
+      case notRunning(isStarting: Bool, StartWait?)
+      case paused
+      /// Its kubeconfig names one master, which does not answer.
+      case deadEndpoint(address: String, master: String, isPowered: Bool)
+      case unheard
+      case unreachable
+
+      // What a node's files, or its user, have done. Waiting does not end these.
+      case notJoined
+      case heldDown
+      case manifestShadowed(used: String, ignored: String)
+      case manifestUnparsable(path: String)
+      case fails(error: String, file: String?)
+      case cannotDial(error: String)
+    }
+
+    package let role: Process.Role
+    package let host: String
+    package let problem: Problem
+  }
+}
+
+extension Obstacle.Component: OneClause {
+  package var long: String {
+    let name = "\(role.name) on \(host)"
+    return switch problem {
+    case .machineOff: "\(host) is off"
+    case .lacksEtcd: "\(name) cannot run without etcd"
+    case .failedProbe: "\(name) has failed its probe"
+    case .exited(let error): "\(name) has exited: \(error)"
+    case .notRunning(let isStarting, let wait):
+      name + (isStarting ? " is not running yet" : " is stopped")
+        + (wait.map { ", and starts when " + $0.condition } ?? "")
+    case .paused: "\(name) is paused"
+    case .deadEndpoint(let address, let master, let isPowered):
+      "\(name) dials \(address), which is \(master) alone, and that "
+        + (isPowered ? "has no API server running" : "is off")
+    case .unheard: "\(name) is running, but nothing is heard from it"
+    case .unreachable: "\(host) is unreachable"
+    case .notJoined: "\(host) is not joined to the cluster: it has no kubelet.conf"
+    case .heldDown: "\(name) is stopped"
+    case .manifestShadowed(let used, let ignored):
+      "the kubelet on \(host) runs \(role.name) from \(used), and ignores \(ignored.baseName), "
+        + "which names the same pod"
+    case .manifestUnparsable(let path): "the kubelet on \(host) cannot parse \(path)"
+    case .fails(let error, _): "\(name) fails: \(error)"
+    case .cannotDial(let error): "\(name) cannot reach an API server: \(error)"
+    }
+  }
+
+  package var advice: Advice? {
+    let logIn = "Log in to \(host)"
+    return switch problem {
+    case .notJoined:
+      "Join it with kubeadm join; kubeadm token create --print-join-command has the line"
+    case .heldDown:
+      "Start it with \(Command.onNode(host, script: "systemctl enable --now \(role.name)"))"
+    case .manifestShadowed(let used, _):
+      "Move it out of the folder with \(Command.onNode(host, script: ShellWords.line(["mv", used, "/root/"])))"
+    case .manifestUnparsable: "\(logIn) and correct that file; the kubelet's journal has the error"
+    case .fails(_, let file):
+      "\(logIn) and correct \(file ?? "the files that systemctl cat kubelet names")"
+    case .cannotDial: "\(logIn), correct its kubeconfig in /etc/kubernetes, and restart it"
+    case .machineOff, .lacksEtcd, .failedProbe, .exited, .notRunning, .paused, .deadEndpoint,
+      .unheard, .unreachable:
+      nil
+    }
+  }
+}
+
+extension [Obstacle.Component]: OneClause, ObstacleWords {
+  package var long: String { map(\.long).joined(separator: ", and ") }
+}

@@ -1,0 +1,111 @@
+import Basics
+import Branching
+import Engine
+import Explain
+import KubeAPI
+import Testing
+
+@testable import Troubleshooting
+
+/// Why tells the reason that a component has given, and claims only what it has measured.
+struct StatedReasonTests {
+  struct Case: CustomTestStringConvertible, Sendable {
+    let testDescription: String
+    let lines: [String]
+    let subject: (kind: ResourceKind, name: String)?
+    let says: [String]
+    var neverSays: [String] = []
+  }
+
+  private static func app(_ kind: String, _ spec: String = "", pod: String = "", container: String = "") -> String {
+    "{apiVersion: apps/v1, kind: \(kind), metadata: {name: app}, spec: {\(spec)"
+      + "selector: {matchLabels: {app: app}}, template: {metadata: {labels: {app: app}}, "
+      + "spec: {\(pod)containers: [{name: c, image: 'nginx:1.27'\(container)}]}}}}"
+  }
+
+  private static func job(_ seconds: Int) -> String {
+    "template: {metadata: {labels: {app: app}}, spec: {restartPolicy: Never, "
+      + "containers: [{name: c, image: busybox, command: [sleep, '\(seconds)']}]}}"
+  }
+
+  private static func cronJob(_ settings: String, job jobSettings: String = "") -> String {
+    "{apiVersion: batch/v1, kind: CronJob, metadata: {name: app}, spec: {schedule: '* * * * *', "
+      + "\(settings), jobTemplate: {spec: {\(jobSettings)\(job(500))}}}}"
+  }
+
+  private static let loseWorker = ["uncordon worker-2", ":fail node/worker-1", ":sleep 480"]
+
+  static let cases: [Case] = [
+    Case(
+      testDescription: "a partition",
+      lines: [
+        app("StatefulSet", "replicas: 2, updateStrategy: {rollingUpdate: {partition: 1}}, "),
+        ":sleep 20", "set image statefulset/app c=nginx:1.28", ":sleep 30",
+      ], subject: (.statefulSet, "app"), says: ["No test fails, but the partition 1 of app keeps 1 pod"]),
+    Case(
+      testDescription: "OnDelete",
+      lines: [
+        app("DaemonSet", "updateStrategy: {type: OnDelete}, "), ":sleep 20",
+        "set image daemonset/app c=nginx:1.28", ":sleep 10",
+      ], subject: nil, says: ["OnDelete of app keeps 2 pods on the old template"], neverSays: ["nothing wrong"]),
+    Case(
+      testDescription: "Forbid behind a pod on a dead node",
+      lines: ["cordon worker-2", cronJob("concurrencyPolicy: Forbid", job: "activeDeadlineSeconds: 90, "), ":sleep 70"] + loseWorker,
+      subject: (.cronJob, "app"), says: ["Forbid", "is terminating", "worker-1 is off"]),
+    Case(
+      testDescription: "a starting deadline that no run meets",
+      lines: [cronJob("startingDeadlineSeconds: 0"), ":sleep 70"], subject: (.cronJob, "app"),
+      says: ["startingDeadlineSeconds"]),
+    Case(
+      testDescription: "a budget that selects a Job's pod",
+      lines: [
+        "{apiVersion: batch/v1, kind: Job, metadata: {name: tally}, spec: {\(job(1))}}",
+        "create pdb app --selector=app=app --max-unavailable=1", ":sleep 20",
+      ], subject: nil, says: ["cannot be computed", "scale subresource"], neverSays: ["Add a replica"]),
+    Case(
+      testDescription: "a toleration without an end",
+      lines: ["cordon worker-2", app("Deployment", pod: "tolerations: [{operator: Exists, effect: NoExecute}], "), ":sleep 20"] + loseWorker,
+      subject: (.deployment, "app"), says: ["without tolerationSeconds"]),
+    Case(
+      testDescription: "a readiness gate",
+      lines: [app("Deployment", pod: "readinessGates: [{conditionType: example.com/lb}], "), ":sleep 30"],
+      subject: (.deployment, "app"), says: ["readiness gate", "example.com/lb"]),
+    Case(
+      testDescription: "a server on loopback",
+      lines: ["run app --image=hashicorp/http-echo --port=5678 --expose -- -listen=127.0.0.1:5678 -text=hi", ":sleep 30"],
+      subject: (.service, "app"), says: ["127.0.0.1 only"]),
+    Case(
+      testDescription: "a Service that answers 403",
+      lines: [
+        app("Deployment", pod: "volumes: [{name: v, emptyDir: {}}], ", container: ", volumeMounts: [{name: v, mountPath: /usr/share/nginx/html}]"),
+        "expose deployment app --port=80", ":sleep 30",
+      ], subject: (.service, "app"), says: ["answers / with HTTP 403"], neverSays: ["requests", "nothing wrong"]),
+    Case(
+      testDescription: "slow writes",
+      lines: [":fail disk/master-1 slow 3s", ":sleep 30"], subject: nil, says: ["Writes are slow"],
+      neverSays: ["cannot write"]),
+  ]
+
+  @Test(arguments: cases) func whySaysIt(_ incident: Case) throws {
+    var timeline = Clusters.booted()[0]
+    for line in incident.lines { try timeline.perform(line) }
+    let object = incident.subject.map {
+      ObjectReference($0.kind, ObjectKey(namespace: "default", name: $0.name))
+    }
+    let answer = timeline.answer(about: object).joined(separator: "\n")
+    for words in incident.says { #expect(answer.contains(words), "\(answer)") }
+    for words in incident.neverSays { #expect(!answer.contains(words), "\(answer)") }
+  }
+
+  @Test func aNewLeaderBeginsTheGracePeriodAnew() throws {
+    var world = World(ClusterSpec(masters: 3, workers: 1, seed: 5))
+    world.powerOn()
+    world.converge(deadline: world.now + .minutes(5))
+    let leader = try #require(world.leaders(of: "kube-controller-manager").first)
+    try world.apply(.fail(Fault(.host(leader), .cut)))
+    world.advance(to: world.now + .seconds(85))
+    let node = ObjectReference(.node, ObjectKey(name: leader))
+    let chain = Explanation(.field(node, "status.conditions[Ready].status"), in: world)
+    #expect(chain.lines().contains { $0.words.hasPrefix("takes over as leader") }, "\(chain.lines().map(\.text))")
+  }
+}
