@@ -77,7 +77,7 @@ struct HinderedWorkloads {
   // MARK: Objects
 
   private mutating func settings(of kind: Kind) -> String {
-    let replicas = "replicas: \(pick([1, 2, 3])), minReadySeconds: \(pick([0, 0, 0, 5, 3000])), "
+    let replicas = "replicas: \(pick([1, 2, 3])), minReadySeconds: \(pick([0, 0, 0, 5, 590])), "
     let rolling = pick(["{maxSurge: 0, maxUnavailable: 1}", "{maxSurge: 1, maxUnavailable: 0}"])
     switch kind {
     case .replicaSet, .replicationController: return replicas

@@ -74,6 +74,8 @@ public struct ReasonFuzzer {
     }
     scenario.wait(timeline.now - start)
     guard isQuiet else { return }
+    // This also keeps the wait at the scenario's end.
+    perform(.kubectl("get pods"))
     let check = ReasonCheck(timeline)
     checked += check.lacking
     violations += check.violations

@@ -17,7 +17,9 @@ struct StatedReasonTests {
     var neverSays: [String] = []
   }
 
-  private static func app(_ kind: String, _ spec: String = "", pod: String = "", container: String = "") -> String {
+  private static func app(
+    _ kind: String, _ spec: String = "", pod: String = "", container: String = ""
+  ) -> String {
     "{apiVersion: apps/v1, kind: \(kind), metadata: {name: app}, spec: {\(spec)"
       + "selector: {matchLabels: {app: app}}, template: {metadata: {labels: {app: app}}, "
       + "spec: {\(pod)containers: [{name: c, image: 'nginx:1.27'\(container)}]}}}}"
@@ -41,16 +43,21 @@ struct StatedReasonTests {
       lines: [
         app("StatefulSet", "replicas: 2, updateStrategy: {rollingUpdate: {partition: 1}}, "),
         ":sleep 20", "set image statefulset/app c=nginx:1.28", ":sleep 30",
-      ], subject: (.statefulSet, "app"), says: ["No test fails, but the partition 1 of app keeps 1 pod"]),
+      ], subject: (.statefulSet, "app"),
+      says: ["No test fails, but the partition 1 of app keeps 1 pod"]),
     Case(
       testDescription: "OnDelete",
       lines: [
         app("DaemonSet", "updateStrategy: {type: OnDelete}, "), ":sleep 20",
         "set image daemonset/app c=nginx:1.28", ":sleep 10",
-      ], subject: nil, says: ["OnDelete of app keeps 2 pods on the old template"], neverSays: ["nothing wrong"]),
+      ], subject: nil, says: ["OnDelete of app keeps 2 pods on the old template"],
+      neverSays: ["nothing wrong"]),
     Case(
       testDescription: "Forbid behind a pod on a dead node",
-      lines: ["cordon worker-2", cronJob("concurrencyPolicy: Forbid", job: "activeDeadlineSeconds: 90, "), ":sleep 70"] + loseWorker,
+      lines: [
+        "cordon worker-2", cronJob("concurrencyPolicy: Forbid", job: "activeDeadlineSeconds: 90, "),
+        ":sleep 70",
+      ] + loseWorker,
       subject: (.cronJob, "app"), says: ["Forbid", "is terminating", "worker-1 is off"]),
     Case(
       testDescription: "a starting deadline that no run meets",
@@ -61,25 +68,38 @@ struct StatedReasonTests {
       lines: [
         "{apiVersion: batch/v1, kind: Job, metadata: {name: tally}, spec: {\(job(1))}}",
         "create pdb app --selector=app=app --max-unavailable=1", ":sleep 20",
-      ], subject: nil, says: ["cannot be computed", "scale subresource"], neverSays: ["Add a replica"]),
+      ], subject: nil, says: ["cannot be computed", "scale subresource"],
+      neverSays: ["Add a replica"]),
     Case(
       testDescription: "a toleration without an end",
-      lines: ["cordon worker-2", app("Deployment", pod: "tolerations: [{operator: Exists, effect: NoExecute}], "), ":sleep 20"] + loseWorker,
+      lines: [
+        "cordon worker-2",
+        app("Deployment", pod: "tolerations: [{operator: Exists, effect: NoExecute}], "),
+        ":sleep 20",
+      ] + loseWorker,
       subject: (.deployment, "app"), says: ["without tolerationSeconds"]),
     Case(
       testDescription: "a readiness gate",
-      lines: [app("Deployment", pod: "readinessGates: [{conditionType: example.com/lb}], "), ":sleep 30"],
+      lines: [
+        app("Deployment", pod: "readinessGates: [{conditionType: example.com/lb}], "), ":sleep 30",
+      ],
       subject: (.deployment, "app"), says: ["readiness gate", "example.com/lb"]),
     Case(
       testDescription: "a server on loopback",
-      lines: ["run app --image=hashicorp/http-echo --port=5678 --expose -- -listen=127.0.0.1:5678 -text=hi", ":sleep 30"],
+      lines: [
+        "run app --image=hashicorp/http-echo --port=5678 --expose -- -listen=127.0.0.1:5678 -text=hi",
+        ":sleep 30",
+      ],
       subject: (.service, "app"), says: ["127.0.0.1 only"]),
     Case(
       testDescription: "a Service that answers 403",
       lines: [
-        app("Deployment", pod: "volumes: [{name: v, emptyDir: {}}], ", container: ", volumeMounts: [{name: v, mountPath: /usr/share/nginx/html}]"),
+        app(
+          "Deployment", pod: "volumes: [{name: v, emptyDir: {}}], ",
+          container: ", volumeMounts: [{name: v, mountPath: /usr/share/nginx/html}]"),
         "expose deployment app --port=80", ":sleep 30",
-      ], subject: (.service, "app"), says: ["answers / with HTTP 403"], neverSays: ["requests", "nothing wrong"]),
+      ], subject: (.service, "app"), says: ["answers / with HTTP 403"],
+      neverSays: ["requests", "nothing wrong"]),
     Case(
       testDescription: "slow writes",
       lines: [":fail disk/master-1 slow 3s", ":sleep 30"], subject: nil, says: ["Writes are slow"],
@@ -106,6 +126,8 @@ struct StatedReasonTests {
     world.advance(to: world.now + .seconds(85))
     let node = ObjectReference(.node, ObjectKey(name: leader))
     let chain = Explanation(.field(node, "status.conditions[Ready].status"), in: world)
-    #expect(chain.lines().contains { $0.words.hasPrefix("takes over as leader") }, "\(chain.lines().map(\.text))")
+    #expect(
+      chain.lines().contains { $0.words.hasPrefix("takes over as leader") },
+      "\(chain.lines().map(\.text))")
   }
 }

@@ -36,6 +36,19 @@ struct OutlookTests {
     }
   }
 
+  @Test func aStuckKubeProxyIsNotConverged() {
+    let steps = ["set image ds/kube-proxy -n kube-system kube-proxy=kube-proxy:no-such-tag", "120"]
+    let health = Situation(steps: steps, now: "", next: "").play().state.snapshot.health
+    #expect(!health.isConverged && health.main?.brief.hasPrefix("kube-proxy") == true)
+  }
+
+  @Test func aLostQuorumIsNotBlamedOnAnotherComponent() {
+    let stopped = ["master-1/etcd", "master-2/etcd", "master-2/cloud-controller-manager"]
+    let desk = Situation(steps: stopped.map { "fail process/" + $0 } + ["20"], now: "", next: "")
+      .play()
+    #expect(desk.state.snapshot.health.present.first?.text.hasPrefix("etcd is stopped") == true)
+  }
+
   static func workload(
     _ kind: String, spec: String = "", pod: String = "", container: String = "image: nginx"
   ) -> String {

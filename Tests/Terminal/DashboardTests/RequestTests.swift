@@ -37,6 +37,15 @@ import Testing
     #expect(desk.state.screen == .overview)
   }
 
+  @Test("a controller's write that is stored shows no refusal")
+  func aControllersWrite() throws {
+    var desk = Desk(picture: (80, 24))
+    desk.command("scale deploy web --replicas=7")
+    desk.step(until: "The ReplicaSet controller creates")
+    desk.press("V")
+    #expect(desk.hops.contains { $0.stage == .commit } && !desk.hops.contains(where: \.isFailure))
+  }
+
   @Test("any step opens, and goes both ways")
   func aStepOpens() throws {
     var desk = Desk(picture: (80, 24))

@@ -36,7 +36,8 @@ package struct Checklist {
       .requests($0.reference)
     }
     for object in (Workload.kinds + [.pod]).flatMap(world.objects)
-    where world.workload(of: object) == object.reference && object.metadata.controller?.kind != "CronJob"
+    where world.workload(of: object) == object.reference
+      && object.metadata.controller?.kind != "CronJob"
       && object.pod?.component == nil
     {
       found += symptoms(ofWorkload: object.reference)

@@ -52,9 +52,15 @@ extension World {
       || process.startedAt <= hosts[process.host].poweredAt
     for role in [Process.Role.kubelet, .containerRuntime]
     where needsKubelet && self.process(role, on: process.host)?.isRunning != true {
-      return isManifestRemoved(process) ? .manifest : .process(role)
+      return lacksManifestFile(process) ? .manifest : .process(role)
     }
     return container.isWanted ? nil : .pod
+  }
+
+  /// Unlike `isManifestRemoved`, this does not depend on what a kubelet has read.
+  private func lacksManifestFile(_ process: Process) -> Bool {
+    process.isStaticPod && nodes.contains(process.host)
+      && !currentManifests(on: process.host).0.contains { $0.component == process.role.name }
   }
 
   private func isManifestRemoved(_ process: Process) -> Bool {

@@ -93,6 +93,11 @@ struct WorkloadDiagnosis {
       guard let pod = pods.unready.first(where: { $0.key == key }) else { return nil }
       return chain.blocked(.waiting(wait), [PodDiagnosis(world).whatIsMissing(to: pod)])
     case .podTerminating(let pod): return whileTerminating(ObjectReference(.pod, pod))
+    case .recreate:
+      let leaving = (pods.own + pods.old).filter { $0.metadata.deletionTimestamp != nil }
+      let stuck = leaving.first { DeletionDiagnosis(world).stuckCause(of: [$0]) != nil }
+      return (stuck ?? leaving.first).flatMap { whileTerminating($0.reference) }
+        ?? chain.waiting(.waiting(wait), for: nextWork(of: Self.controller(of: .replicaSet)))
     case .claimTerminating(let claim):
       return whileTerminating(ObjectReference(.persistentVolumeClaim, claim))
     case .beingDeleted: return whileTerminating(wait.subject)
@@ -143,7 +148,7 @@ struct WorkloadDiagnosis {
       chain.excuse(wait.long)
       return chain.answer(.user(wait.advice))
     }
-    if wait?.reason != .recreate || pods.old.isEmpty { checkNewPods(pods, &chain) }
+    checkNewPods(pods, &chain)
     checkOldPods(pods, &chain)
     guard pods.live.count < pods.wanted || pods.outdated > 0 else {
       let skipped =

@@ -70,7 +70,9 @@ public struct WhyNot: Sendable {
   /// The reasons on the way that the summary leaves out.
   package var trail: [String] {
     let summary = clause
-    return waits.filter(\.isTelling).map(\.long).unique.filter {
+    // A remark on how the obstacle came about takes its place in the summary.
+    let clauses = waits.filter(\.isTelling).map(\.long) + [rootObstacle?.long].compactMap(\.self)
+    return clauses.unique.filter {
       $0 != rootProblem && $0 != summary
     }
   }
