@@ -446,7 +446,8 @@ let package: Package = Package(
       [
         "Basics", "Branching", "ControllerRuntime", "Dashboard", "Engine", "Explain", "FileAccess",
         "Inspection",
-        "KubeAPI", "Kubectl", "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore",
+        "KubeAPI", "KubeScheduler", "Kubectl", "Lessons", "Manifests", "Scenarios", "Session",
+        "TerminalCore",
         "Themes",
       ], exclude: ["Golden"]),
     tests(

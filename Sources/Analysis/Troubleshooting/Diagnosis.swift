@@ -64,7 +64,7 @@ package struct Finding: Sendable {
     let hint = advice.flatMap { repair == nil && $0.commands.isEmpty ? $0.text.asSentence : nil }
     let isOpen = repair == nil && outlook?.isLasting == true
     let parts: [(Diagnosis.Line.Part, [String?])] = [
-      (.evidence, [evidence]), (.detail, details.prefix(3).filter { !headline.contains($0) }),
+      (.evidence, [evidence]), (.detail, Array(details.filter(isNews).prefix(3))),
       (.note, Array(facts.prefix(3))), (.cause, [history.map { $0 + (rewind ?? "") }]),
       (.outlook, [outlookText]), (.repair, [repairText]), (.diff, repair?.edit?.diff ?? []),
       (
@@ -77,6 +77,11 @@ package struct Finding: Sendable {
     return parts.flatMap { part, texts in
       texts.compactMap { $0.map { Diagnosis.Line(part: part, text: $0) } }
     }
+  }
+
+  /// A pod's line often gives the same reason as the headline.
+  private func isNews(_ detail: String) -> Bool {
+    !headline.contains(detail) && reason.map(detail.hasSuffix) != true
   }
 
   private var outlookText: String? {
@@ -226,7 +231,7 @@ extension Cause {
       let opening = hasWorked ? "It worked until \(told[0].time), when" : "At \(told[0].time)"
       return "\(opening) \(told[0].deed). A replay without that works."
     case .eachNeeded:
-      return "It took \(acts.count) steps: \(list). A replay without any one of them works."
+      return "It took \(acts.count) steps: \(list). A replay works if even one of them is left out."
     case .eachEnough:
       return "It has \(acts.count) causes: \(list). Only a replay without all of them works."
     case .unexplained(let time):

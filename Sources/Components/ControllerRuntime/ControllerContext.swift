@@ -9,8 +9,8 @@ struct ControllerLane: Sendable {
     var outstanding = 0
     var outcome: ReconcileOutcome = .done
     var failure: String?
-    /// A write has lost a race, which the retry settles at once.
-    var hasConflict: Bool = false
+    /// Whether `outcome` says more than the failure does.
+    var keepsOutcome: Bool = false
     /// Calls to be made one after the other, each when the ones before it have succeeded.
     var next: [(APIRequest, Int)] = []
   }
@@ -139,6 +139,13 @@ public struct ControllerContext: Sendable {
   public mutating func fail(_ reason: String) -> ReconcileOutcome {
     if let key { lanes[lane].running[key]?.failure = reason }
     return .waiting(.error(reason))
+  }
+
+  /// The same, for a failure whose cause is known.
+  public mutating func fail(_ error: String, because reason: WaitReason) {
+    fail(error)
+    conclude(.waiting(reason))
+    if let key { lanes[lane].running[key]?.keepsOutcome = true }
   }
 
   /// Calls `timer(id)` of the controller after `span`.

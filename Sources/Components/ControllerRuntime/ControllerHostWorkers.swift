@@ -30,8 +30,9 @@ extension ControllerHost {
     }
     enter(lane, call.key)
     let outcome = controllers[lane].answered(call, response, &context)
+    // A write that has lost a race is settled by the retry.
     if let key = call.key, outcome != .ok, response.refusal?.isConflict == true {
-      context.lanes[lane].running[key]?.hasConflict = true
+      context.lanes[lane].running[key]?.keepsOutcome = true
     }
     settle(lane, call, outcome)
   }
@@ -58,7 +59,7 @@ extension ControllerHost {
     controllers[lane].finished(key, failed: isFailed, &context)
     var outcome = running.outcome
     if let failure = running.failure {
-      if !running.hasConflict { outcome = .waiting(.error(failure)) }
+      if !running.keepsOutcome { outcome = .waiting(.error(failure)) }
       let retries = context.lanes[lane].queue.retries(key)
       if let limit = context.lanes[lane].maxRetries, retries >= limit {
         context.effects.note(

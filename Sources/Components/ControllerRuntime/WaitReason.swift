@@ -90,6 +90,8 @@ public indirect enum WaitReason: Sendable, Equatable {
   case claimInUse(by: ObjectKey)
   case volumeBound(to: ObjectKey)
   case namespaceContent
+  /// An API that this APIService stands for cannot be asked what it has in the namespace.
+  case unavailableAPI(String)
   case dependent(ObjectReference)
   case toleration(node: String, seconds: Int64)
   case endlessToleration(node: String)

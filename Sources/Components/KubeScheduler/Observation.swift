@@ -109,6 +109,17 @@ extension SchedulerProcess {
     return decision
   }
 
+  /// What keeps a waiting pod off one node, if the filter that refuses it has more to say.
+  public func objection(to key: ObjectKey, on node: String) -> Objection? {
+    guard let pod = informers[InformerIndex.pods].store[key]?.pod else { return nil }
+    var cache = cache
+    cache.refresh()
+    guard let slot = cache.tree.order.map(Int.init).first(where: { cache.details[$0].name == node })
+    else { return nil }
+    let state = CycleState(PodInfo(pod), &cache)
+    return state.objection(of: state.verdict(slot, cache).plugin, on: slot, cache)
+  }
+
   /// The queue status of a waiting pod.
   public func waiting(_ uid: UID) -> Observation.Waiting? {
     queue[uid].map(Observation.Waiting.init)

@@ -101,6 +101,45 @@ struct StatedReasonTests {
       ], subject: (.service, "app"), says: ["answers / with HTTP 403"],
       neverSays: ["requests", "nothing wrong"]),
     Case(
+      testDescription: "a surge onto a host port",
+      lines: [
+        app(
+          "DaemonSet", "updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}, ",
+          container: ", ports: [{containerPort: 80, hostPort: 8080}]"),
+        ":sleep 20", "set image daemonset/app c=nginx:1.28", ":sleep 20",
+      ], subject: (.daemonSet, "app"), says: ["holds the hostPort 8080", #""maxSurge":0"#]),
+    Case(
+      testDescription: "a tainted node that counts as a domain",
+      lines: [
+        app(
+          "Deployment", "replicas: 3, ",
+          pod:
+            "topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: app}}}], "
+        ),
+        ":sleep 20",
+      ], subject: (.deployment, "app"), says: ["master-1 counts although", "nodeTaintsPolicy"]),
+    Case(
+      testDescription: "the host's DNS",
+      lines: [app("Deployment", pod: "hostNetwork: true, "), ":sleep 20"],
+      subject: (.deployment, "app"), says: ["cannot look up Services"], neverSays: ["nothing wrong"]
+    ),
+    Case(
+      testDescription: "a nodeName and a claim that waits for the scheduler",
+      lines: [
+        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: v}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}",
+        app(
+          "Deployment",
+          pod: "nodeName: worker-1, volumes: [{name: v, persistentVolumeClaim: {claimName: v}}], ",
+          container: ", volumeMounts: [{name: v, mountPath: /v}]"),
+        ":sleep 30",
+      ], subject: (.deployment, "app"), says: ["sets nodeName"]),
+    Case(
+      testDescription: "an APIService that holds a namespace",
+      lines: [
+        "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.example.com}, spec: {group: example.com, version: v1, groupPriorityMinimum: 100, versionPriority: 100, service: {namespace: shop, name: api}}}",
+        "create namespace shop", "delete namespace shop --wait=false", ":sleep 40",
+      ], subject: nil, says: ["the APIService v1.example.com is not available"]),
+    Case(
       testDescription: "slow writes",
       lines: [":fail disk/master-1 slow 3s", ":sleep 30"], subject: nil, says: ["Writes are slow"],
       neverSays: ["cannot write"]),

@@ -81,8 +81,9 @@ struct AdviceTests {
     #expect(decision.comparison?.desired == "2 pods")
     #expect(decision.summary.hasPrefix("created pod web-"))
     let set = try #require(world.objects(.replicaSet).first)
-    let wait = "replicaset \(set.key.name) has 0 of 2 pods ready"
-    #expect(world.whyNot(.acting("replicaset-controller")).summary == "It is waiting: \(wait).")
+    let wait = "\(set.reference.text): it waits for 2 pods to become ready"
+    #expect(
+      world.whyNot(.acting("replicaset-controller")).summary == "It has not finished with \(wait).")
     #expect(
       world.whyNot(.reconciled(set.reference)).summary
         == "2 of 2 pods are not ready because no node fits the pod: Insufficient cpu.")

@@ -20,9 +20,9 @@ struct WhyNotTests {
     // Each reason appears once, ordered by the number of nodes that it affects.
     #expect(
       unmet.details == [
-        "3 nodes, master-1, master-2, master-3: TaintToleration: "
+        "master-1, master-2, master-3: TaintToleration: "
           + "node(s) had untolerated taint(s) (node-role.kubernetes.io/control-plane:NoSchedule)",
-        "2 nodes, worker-1, worker-2: NodeResourcesFit: Insufficient cpu",
+        "worker-1, worker-2: NodeResourcesFit: Insufficient cpu",
       ])
     let waiter = try #require(answer.waiter)
     #expect(waiter.who == "kube-scheduler@\(world.leaders(of: "kube-scheduler")[0])")

@@ -85,7 +85,9 @@ extension WordingTests {
           .attachment(node: "worker-1"), .unmount(node: "worker-1"),
           .attachedElsewhere(node: "worker-1"), .volumeBound(to: key("data")),
         ]),
-      waits("namespace-controller", .namespace, "shop", [.namespaceContent]),
+      waits(
+        "namespace-controller", .namespace, "shop",
+        [.namespaceContent, .unavailableAPI("v1beta1.metrics.k8s.io")]),
       waits(
         "garbage-collector-controller", .statefulSet, "db", [.dependent(ObjectReference(.pod, db))]),
       waits(

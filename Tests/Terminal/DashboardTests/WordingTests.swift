@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Foundation
 import KubeAPI
+import KubeScheduler
 import TestSupport
 import Testing
 
@@ -187,7 +188,19 @@ struct WordingTests {
       .binding(node: "worker-1"),
       .preempted(clause: "the pod vip has preempted it", rejections[5]),
     ]
-    return (all + rejections.map { .unschedulable($0) }).map(Obstacle.scheduling)
+    let objections: [Objection] = [
+      .portInUse(8080, by: data), .missingTopologyKey("topology.kubernetes.io/zone"),
+      .skew(
+        domain: "worker-1", pods: 1, maxSkew: 1, .emptiest("master-1", pods: 0, isTainted: true)),
+      .skew(domain: "zone-a", pods: 1, maxSkew: 1, .missingDomains(2, needed: 3)),
+    ]
+    let objected = objections.map {
+      Obstacle.Rejection.closest(
+        Obstacle.ClosestNode(
+          name: "worker-1", problem: .other, reasons: "the filter's words", limit: nil,
+          objection: $0))
+    }
+    return (all + (rejections + objected).map { .unschedulable($0) }).map(Obstacle.scheduling)
   }
 
   private static var workloadObstacles: [Obstacle] {
@@ -203,7 +216,8 @@ struct WordingTests {
         losesLogs: false),
     ]
     let claims: [Obstacle.Storage.Problem] = [
-      .missing, .lostVolume("disk-1"), .awaitsConsumer, .noVolume(missingClass: nil),
+      .missing, .lostVolume("disk-1"), .awaitsConsumer, .consumerNotScheduled(pod: "db-0"),
+      .noVolume(missingClass: nil),
       .noVolume(missingClass: "fast"), .noProvisioner("example.com/nfs"), .awaitsProvisioner,
       .awaitsBinding,
       .awaitsClass, .noDefaultClass(usable: nil),
@@ -300,7 +314,7 @@ struct WordingTests {
       .map { folder + $0 }
       + [
         "Simulation/Inspection/Story/StepKind", "Simulation/Engine/KubeSystem/StartWait",
-        "Components/ControllerRuntime/WaitReason",
+        "Components/ControllerRuntime/WaitReason", "Components/KubeScheduler/Cycle/Objection",
       ].map { Repository.path("Sources/\($0).swift") }
     for file in files {
       let declared = try String(contentsOfFile: file, encoding: .utf8).matches(

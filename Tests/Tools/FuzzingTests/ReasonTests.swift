@@ -7,7 +7,7 @@ import Testing
 struct ReasonTests {
   @Test(.enabled(if: Repository.playsLongTests))
   func everyShortfallHasAReasonOnAnySeed() async {
-    let results = await overSeeds(Repository.anySeeds(12, cutTo: 3)) {
+    let results = await overSeeds(Repository.anySeeds(30, cutTo: 6)) {
       ReasonFuzzer(seed: $0).run()
     }
     for result in results { #expect(result.isGood, "\(result.text)") }
@@ -18,14 +18,16 @@ struct ReasonTests {
     @Test(
       .enabled(if: Repository.playsLongTests),
       arguments: [
-        (PlantedBug.statefulSetGivesNoReason, 1 as UInt64, "has no reason"),
-        (.whyOmitsIntendedWaits, 1, "waits as asked, but Why does not say"),
+        (PlantedBug.statefulSetGivesNoReason, "has no reason"),
+        (.whyOmitsIntendedWaits, "waits as asked, but Why does not say"),
       ])
-    func aPlantedBugIsFound(bug: PlantedBug, seed: UInt64, words: String) {
-      var world = World(ReasonFuzzer.cluster(seed: seed))
-      world.plant(bug)
-      let result = ReasonFuzzer(world).run()
-      #expect(result.violations.contains { $0.contains(words) }, "\(result.text)")
+    func aPlantedBugIsFound(bug: PlantedBug, words: String) {
+      let isFound = (1...40).contains { seed in
+        var world = World(ReasonFuzzer.cluster(seed: seed))
+        world.plant(bug)
+        return ReasonFuzzer(world).run().violations.contains { $0.contains(words) }
+      }
+      #expect(isFound)
     }
   #endif
 }

@@ -15,6 +15,8 @@ struct RepairCandidates {
     var lists: [[Command]] = []
     switch symptom {
     case .staleCaches: lists = [[.restart(includesNodes: false)], [.restart(includesNodes: true)]]
+    case .writes where world.newestEtcdState?.alarms.isEmpty == false:
+      lists = [[.etcdctl(["alarm", "disarm"])]]
     case .configuration(let workload): lists = [[workload.kubectl("rollout", "restart")]]
     default: break
     }

@@ -120,10 +120,14 @@ package struct Checklist {
   }
 
   private func symptoms(ofWorkload reference: ObjectReference) -> [Symptom] {
-    [.workload(reference)] + (reference.key.isSystemComponent ? [] : [.configuration(reference)])
+    let isUsers = !reference.key.isSystemComponent
+    let found = world.object(reference.kind, reference.key)
+    let spec = found?.pod?.spec ?? found?.workload?.template.spec
+    // Other pods look names up as any pod does.
+    let hasOwnDNS = !world.networkPolicies.isEmpty || spec?.hostNetwork == true
+    return [.workload(reference)] + (isUsers ? [.configuration(reference)] : [])
       + (world.calls.isEmpty ? [] : [.ownCalls(reference)])
-      + (world.networkPolicies.isEmpty || reference.key.isSystemComponent
-        ? [] : [.names(from: reference)])
+      + (isUsers && hasOwnDNS ? [.names(from: reference)] : [])
   }
 
   /// What must work for an object to need no attention. The object's own test comes first.
@@ -155,7 +159,7 @@ package struct Checklist {
       pods = world.livePods(in: reference.key.namespace).filter {
         selector.matches($0.metadata.labels)
       }
-    default: own.append(.goal(.reconciled(reference), reference))
+    default: if own.isEmpty { own.append(.goal(.reconciled(reference), reference)) }
     }
     let near = Set([reference] + surroundings(of: Array(pods.prefix(200))))
     return own + clusterSymptoms.filter { objects(involvedIn: $0).contains(where: near.contains) }
@@ -176,6 +180,8 @@ package struct Checklist {
           HorizontalPodAutoscaler($0).target(in: world.registry)
         } ?? own,
       ]
+    case .configuration(let workload):
+      return [workload] + StaleConfiguration(world).sources(of: workload)
     case .access(let user, _):
       let parts = user.split(separator: ":").map(String.init)
       guard parts.count == 4, parts[1] == "serviceaccount" else { return [] }

@@ -87,7 +87,7 @@ struct Mechanism {
         return "there is no pod \(name)"
       }
       return subdomain == labels[1]
-        ? "the pod \(name) is no ready endpoint of Service \(labels[1])"
+        ? "the pod \(name) is not a ready endpoint of Service \(labels[1])"
         : "the pod \(name) has the subdomain \"\(subdomain)\" (a StatefulSet's serviceName), and not \(labels[1])"
     }
     guard

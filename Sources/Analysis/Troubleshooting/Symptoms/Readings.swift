@@ -174,9 +174,13 @@ struct Readings {
   private func reading(ofLookupBy client: ObjectReference?) -> Reading {
     if let client {
       // A pod that has opted out of the cluster's DNS may have no use for it.
-      guard let spec = runningPod(of: client)?.spec, !spec.hostNetwork,
-        spec.dnsPolicy == "ClusterFirst"
+      guard let spec = runningPod(of: client)?.spec, spec.dnsPolicy.hasPrefix("ClusterFirst")
       else { return .absent }
+      if spec.hostNetwork, spec.dnsPolicy == "ClusterFirst" {
+        return .notable(
+          "\(client.phrase) has hostNetwork, so it uses its node's DNS and cannot look up Services",
+          advice: "Set its dnsPolicy to ClusterFirstWithHostNet")
+      }
     }
     guard failedLookup(by: client) != nil else { return .works }
     return .fails(

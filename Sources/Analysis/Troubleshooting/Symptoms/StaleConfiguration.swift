@@ -23,6 +23,11 @@ struct StaleConfiguration {
     return .works
   }
 
+  /// The ConfigMaps and Secrets that a workload's containers read only when they start.
+  func sources(of workload: ObjectReference) -> [ObjectReference] {
+    Readings(world).runningPod(of: workload)?.sourcesReadOnce.map(\.source) ?? []
+  }
+
   private func revision(of object: ObjectReference) -> Int64? {
     world.store?.get(Key(World.storageKey(of: object)))?.modRevision
   }

@@ -112,15 +112,16 @@ struct DaemonRoster: Sendable {
   var outcome: ReconcileOutcome {
     if self[.desired] == 0 { return .waiting(.noEligibleNode) }
     if let holdUp = holdUps.first?.value { return .waiting(holdUp) }
+    let readiness = ReconcileOutcome(
+      pods: self[.desired], ready: self[.ready], available: self[.available],
+      minReadySeconds: template.minReadySeconds)
+    if case .waiting(.minReadySeconds) = readiness { return readiness }
     let outdated = Int(self[.scheduled] - self[.updated])
     if !set.isRollingUpdate, outdated > 0 { return .waiting(.onDelete(outdated: outdated)) }
     let changing = Int(self[.inTransition])
     if !awaitingUpdate.isEmpty { return .waiting(.updateLimit(changing, isSurge: template.surges)) }
     // The totals count a node's old pod, while its new one starts beside it.
-    if template.surges, changing > 0 { return .waiting(.podsNotReady(changing)) }
-    return ReconcileOutcome(
-      pods: self[.desired], ready: self[.ready], available: self[.available],
-      minReadySeconds: template.minReadySeconds)
+    return template.surges && changing > 0 ? .waiting(.podsNotReady(changing)) : readiness
   }
 
   /// Failed pods on one node are replaced after 1 s, 2 s, 4 s and so on, up to 15 minutes.

@@ -214,7 +214,11 @@ public struct NamespaceController: Controller {
       context.conclude(.waiting(.namespaceContent))
       return .ok
     }
-    if !item.unavailableAPIs.isEmpty { return .retry(item.discoveryError) }
+    if let api = item.unavailableAPIs.first {
+      let apiService = api.split(separator: "/").reversed().joined(separator: ".")
+      context.fail(item.discoveryError, because: .unavailableAPI(apiService))
+      return .ok
+    }
     guard var copy = namespace else { return .retry("the status of \(key.name) changed meanwhile") }
     copy.spec.finalizers.removeAll { $0 == "kubernetes" }
     context.decide(key, .finalizesNamespace)

@@ -120,6 +120,7 @@ struct StatefulSetSync {
     if set.metadata.deletionTimestamp != nil { return .waiting(.beingDeleted) }
     if let holdUp { return .waiting(holdUp) }
     if !steps.isEmpty { return .waiting(.ownChanges) }
+    if case .waiting(.minReadySeconds) = readiness { return readiness }
     return outdated > 0 ? .waiting(updatePolicy) : readiness
   }
 

@@ -21,4 +21,12 @@ struct NodePorts: FilterPlugin {
     }
     return .feasible
   }
+
+  func objection(on slot: Int, _ cache: SchedulerCache) -> Objection? {
+    for other in cache.details[slot].pods {
+      let taken = wanted.first { port in other.hostPorts.contains { port.conflicts(with: $0) } }
+      if let taken { return .portInUse(taken.port, by: other.key) }
+    }
+    return nil
+  }
 }

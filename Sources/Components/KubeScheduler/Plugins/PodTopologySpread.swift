@@ -92,7 +92,11 @@ struct NodeInclusion {
       let detail = cache.details[slot]
       if !affinity.matches(detail.labels, name: detail.name) { return false }
     }
-    return !constraint.honorsTaints || tolerated[Int(cache.rows[slot].taints)]
+    return !constraint.honorsTaints || tolerates(slot, cache)
+  }
+
+  func tolerates(_ slot: Int, _ cache: SchedulerCache) -> Bool {
+    tolerated[Int(cache.rows[slot].taints)]
   }
 }
 
@@ -113,6 +117,13 @@ struct PodTopologySpread: FilterPlugin {
     var counts: [Int64]
     var domainCount = 0
     var minimum = Int64(Int32.max)
+
+    var lacksDomains: Bool { domainCount < constraint.minDomains }
+
+    func isTooFull(_ domain: Int) -> Bool {
+      let skew = max(0, counts[domain]) + (matchesItself ? 1 : 0) - (lacksDomains ? 0 : minimum)
+      return skew > constraint.maxSkew
+    }
 
     mutating func findMinimum() {
       minimum = Int64(Int32.max)
@@ -176,13 +187,37 @@ struct PodTopologySpread: FilterPlugin {
       if domain < 0 {
         return Verdict(.podTopologySpread, reasons: Self.missingLabelBit, isResolvable: false)
       }
-      let minimum = item.domainCount < item.constraint.minDomains ? 0 : item.minimum
-      let skew = max(0, item.counts[domain]) + (item.matchesItself ? 1 : 0) - minimum
-      if skew > item.constraint.maxSkew {
+      if item.isTooFull(domain) {
         return Verdict(.podTopologySpread, isResolvable: true)
       }
     }
     return .feasible
+  }
+
+  func objection(on slot: Int, _ cache: SchedulerCache) -> Objection? {
+    for item in hard {
+      let column = cache.columns[item.constraint.column]
+      let domain = Int(column.domains[slot])
+      guard let name = cache.details[slot].labels[column.key], domain >= 0 else {
+        return .missingTopologyKey(column.key)
+      }
+      guard item.isTooFull(domain) else { continue }
+      return .skew(
+        domain: name, pods: Int(max(0, item.counts[domain])), maxSkew: Int(item.constraint.maxSkew),
+        baseline(of: item, cache))
+    }
+    return nil
+  }
+
+  private func baseline(of item: Hard, _ cache: SchedulerCache) -> Objection.Baseline {
+    let column = cache.columns[item.constraint.column]
+    guard !item.lacksDomains, let emptiest = item.counts.firstIndex(of: item.minimum) else {
+      return .missingDomains(item.domainCount, needed: item.constraint.minDomains)
+    }
+    let nodes = cache.tree.order.map(Int.init).filter { column.domains[$0] == emptiest }
+    let name = nodes.first.flatMap { cache.details[$0].labels[column.key] } ?? ""
+    return .emptiest(
+      name, pods: Int(item.minimum), isTainted: !nodes.contains { inclusion.tolerates($0, cache) })
   }
 
   /// Updates the counts for a pod that is added to a node (`sign` 1) or removed (−1).

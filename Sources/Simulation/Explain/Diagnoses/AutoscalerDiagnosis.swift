@@ -47,8 +47,20 @@ struct AutoscalerDiagnosis {
     case .cannotScale("FailedGetPodsMetric", _), .cannotScale("FailedGetObjectMetric", _),
       .cannotScale("FailedGetExternalMetric", _):
       chain.fail(.waiting(wait), advice: "Scale on cpu or memory; no other metrics are simulated")
-    default: chain.fail(.waiting(wait))
+    default: chain.fail(.waiting(wait), strangers(to: autoscaler))
     }
     return chain.answer(waiter(.poll))
+  }
+
+  /// An autoscaler counts every pod that its target's selector matches, whoever owns it.
+  private func strangers(to autoscaler: HorizontalPodAutoscaler) -> [String] {
+    guard let target = autoscaler.target(in: world.registry),
+      let selector = world.object(target.kind, target.key)?.workload?.selector
+    else { return [] }
+    let owners = world.objects(.pod, in: target.key.namespace)
+      .filter { selector.matches($0.metadata.labels) }.map(world.workload(of:))
+    return owners.unique.filter { $0 != target }.map {
+      "the selector \(selector.text) of \(target.key.name) also matches the pods of \($0.kind.kind) \($0.key.name), so they count too"
+    }
   }
 }

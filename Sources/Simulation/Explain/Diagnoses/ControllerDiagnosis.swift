@@ -103,7 +103,7 @@ package struct ControllerDiagnosis {
       chain.pass(
         "it is working: \(lane.queued) queued, \(lane.inWork) active, \(lane.delayed) delayed")
     } else if let first: String = unfinished.first {
-      chain.observe("it is waiting for " + first, details)
+      chain.observe("it has not finished with " + first, details)
     } else if lane.delayed > 0 {
       chain.observe("it has \(Wording.count(lane.delayed, "item")) scheduled for later", details)
     } else {

@@ -76,7 +76,7 @@ struct DeletionDiagnosis {
     var chain = start
     chain.follow(wait)
     switch wait.reason {
-    case .volumeBound: return chain.blocked(.waiting(wait))
+    case .volumeBound, .unavailableAPI: return chain.blocked(.waiting(wait))
     case .claimInUse(let key):
       guard let pod = world.object(.pod, key) else { return nil }
       guard pod.metadata.deletionTimestamp == nil else {
@@ -84,7 +84,9 @@ struct DeletionDiagnosis {
       }
       let delete: Advice = "Delete that pod with \(pod.reference.kubectl("delete"))"
       let advice = pod.metadata.controller == nil ? delete : "Delete that pod or its owner"
-      return chain.blocked(.waiting(wait), advice: advice)
+      let hasFinished = pod.pod?.isLive == false
+      let remark = hasFinished ? ["\(key.name) has finished, but counts until it is deleted"] : []
+      return chain.blocked(.waiting(wait), remark, advice: advice)
     case .dependent(let dependent):
       // Objects may own each other, so only a chain that ends in pods is followed.
       let isDownward =

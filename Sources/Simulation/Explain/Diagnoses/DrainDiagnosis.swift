@@ -49,8 +49,9 @@ struct DrainDiagnosis {
       let covering: [PodDisruptionBudget] = budgets.filter { $0.covers(pod) }
       guard covering.count <= 1 else {
         return chain.blocked(
-          .eviction(.severalBudgets(pod: pod.key.name)), covering.map(\.key.text),
-          advice: "Delete all but one of them")
+          .eviction(.severalBudgets(pod: pod.key.name)),
+          covering.map { "budget \($0.key.text) selects it" },
+          advice: "Change their selectors so that only one matches the pod, or delete the others")
       }
       if let budget: PodDisruptionBudget = covering.first, budget.objection != nil,
         !budget.exempts(pod)

@@ -68,7 +68,7 @@ struct PlacementDiagnosis {
       }
       return chain.waiting(.scheduling(.queued), for: (retry ?? cycle).map { WhyNot.Waiter($0) })
     }
-    let diagnosis = SchedulingDiagnosis(pod: pod, verdicts: nodes, world: world)
+    let diagnosis = SchedulingDiagnosis(pod: pod, verdicts: nodes, scheduler: process, world: world)
     let obstacle: Obstacle.Scheduling =
       if !pod.status.nominatedNodeName.isEmpty {
         .awaitsVictims(node: pod.status.nominatedNodeName)
@@ -103,7 +103,7 @@ struct PlacementDiagnosis {
     }
     return groups.sorted { $0.members.count > $1.members.count }.map { words, nodes in
       let few = nodes.prefix(3).map(\.name).joined(separator: ", ") + (nodes.count > 3 ? ", …" : "")
-      return "\(nodes.count == 1 ? "" : "\(nodes.count) nodes, ")\(few): \(words)"
+      return "\(nodes.count > 3 ? "\(nodes.count) nodes (\(few))" : few): \(words)"
     }
   }
 

@@ -13,6 +13,7 @@ struct SchedulingDiagnosis {
 
   let pod: Pod
   let verdicts: [Decision.NodeVerdict]
+  let scheduler: Process
   let world: World
 
   /// Only the nodes that the pod's selector, affinity and volumes leave are considered.
@@ -37,10 +38,13 @@ struct SchedulingDiagnosis {
     let names = Set(nodes.map(\.key.name))
     let ranked = verdicts.filter { names.contains($0.name) }.map { ($0, nearness(of: $0)) }
     guard let (closest, _) = ranked.min(by: { $0.1 < $1.1 }) else { return .noNodes }
+    let mayObject = closest.plugin == .nodePorts || closest.plugin == .podTopologySpread
+    let objection =
+      mayObject ? world.schedulers[scheduler.index].objection(to: pod.key, on: closest.name) : nil
     return .closest(
       Obstacle.ClosestNode(
-        name: closest.name, problem: problem(with: closest),
-        reasons: closest.reasons.joined(separator: ", "), limit: limit))
+        name: closest.name, problem: surgingDaemonSet(objection) ?? problem(with: closest),
+        reasons: closest.reasons.joined(separator: ", "), limit: limit, objection: objection))
   }
 
   /// The taint that the pod does not tolerate. The scheduler's own message does not name it.
@@ -91,6 +95,15 @@ struct SchedulingDiagnosis {
       pod.rollout(replacing: $0, in: world)
     }
     return rollouts.first.map { .oldPod(of: $0.reference) }
+  }
+
+  /// A DaemonSet that surges keeps its old pod, and so that pod's host port.
+  private func surgingDaemonSet(_ objection: Objection?) -> Obstacle.ClosestNode.Problem? {
+    guard case .portInUse(_, let key)? = objection, let owner = pod.metadata.controller,
+      owner.kind == "DaemonSet", world.object(.pod, key)?.metadata.controller?.uid == owner.uid
+    else { return nil }
+    return .oldPod(
+      of: ObjectReference(.daemonSet, ObjectKey(namespace: key.namespace, name: owner.name)))
   }
 
   private func taints(on node: String) -> [Taint] {

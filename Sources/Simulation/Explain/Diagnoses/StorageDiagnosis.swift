@@ -84,6 +84,9 @@ struct StorageDiagnosis {
     if let pod = pods(using: claim.key).first(where: \.spec.nodeName.isEmpty) {
       return PlacementDiagnosis(world).whyNotScheduled(pod, chain)
     }
+    if let pod = pods(using: claim.key).first(where: \.isLive) {
+      return chain.blocked(.claim(claim.key, .consumerNotScheduled(pod: pod.key.name)))
+    }
     let free = world.objects(.persistentVolume).map(PersistentVolume.init).filter {
       $0.claim == nil
     }

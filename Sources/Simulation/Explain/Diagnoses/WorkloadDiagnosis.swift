@@ -44,7 +44,9 @@ struct WorkloadDiagnosis {
     if let cron: CronJob = workload.object.view() {
       return JobDiagnosis(world).whyNoRun(cron, wait, chain)
     }
-    return whyNotReady(pods, chain) ?? whyNotComplete(pods, wait, chain)
+    // A DaemonSet does not wait for a pod on a node that no longer suits it.
+    let onlyWaitsAsAsked = wait?.isIntended == true && workload.progress?.isComplete == true
+    return (onlyWaitsAsAsked ? nil : whyNotReady(pods, chain)) ?? whyNotComplete(pods, wait, chain)
   }
 
   private static func question(about workload: ObjectReference) -> String {

@@ -1,6 +1,7 @@
 import Engine
 import Inspection
 import KubeAPI
+import KubeScheduler
 
 extension Obstacle {
   /// Why a pod has no node.
@@ -53,6 +54,7 @@ extension Obstacle {
     /// The scheduler's own words.
     package let reasons: String
     package let limit: Limit?
+    package var objection: Objection? = nil
   }
 }
 
@@ -146,7 +148,9 @@ extension Obstacle.ClosestNode {
     }
   }
 
-  fileprivate var long: String {
+  fileprivate var long: String { verdict + (objection.map { "; " + $0.clause(about: name) } ?? "") }
+
+  private var verdict: String {
     let state =
       if case .cordon = problem { "is cordoned" } else { "does not fit the pod: \(reasons)" }
     return switch limit {
@@ -159,14 +163,35 @@ extension Obstacle.ClosestNode {
   }
 
   fileprivate var advice: Advice? {
-    let oldPodsFirst = #""strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}"#
+    func oldPodsFirst(in rollout: ObjectReference) -> Command {
+      let field = rollout.kind == .daemonSet ? "updateStrategy" : "strategy"
+      return rollout.patchSpec(#""\#(field)":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}"#)
+    }
+    if case .skew(_, _, _, .emptiest(_, _, isTainted: true))? = objection {
+      return "Set the constraint's nodeTaintsPolicy to Honor, so that such nodes do not count"
+    }
     return switch problem {
     case .cordon(isOnly: true): "Uncordon \(name) with \(Command.kubectl(["uncordon", name]))"
     case .lacks: "Make room on a node, or request less"
     case .labels: "Label a node, or change the pod"
     case .oldPod(let rollout):
-      "An old pod is in the way; let it go first with \(rollout.patchSpec(oldPodsFirst))"
+      "An old pod is in the way; let it go first with \(oldPodsFirst(in: rollout))"
     case .cordon(isOnly: false), .taint, .other: nil
+    }
+  }
+}
+
+extension Objection {
+  fileprivate func clause(about node: String) -> String {
+    switch self {
+    case .portInUse(let port, let holder):
+      "pod \(holder.name) holds the hostPort \(port) on \(node)"
+    case .missingTopologyKey(let key): "\(node) has no label \(key)"
+    case .skew(let domain, let pods, let maxSkew, .emptiest(let emptiest, let least, let isTainted)):
+      "\(domain) has \(counted(pods, "such pod")) and \(emptiest) has \(least), with maxSkew \(maxSkew)"
+        + (isTainted ? ", and \(emptiest) counts although the pod does not tolerate its taint" : "")
+    case .skew(_, _, let maxSkew, .missingDomains(let domains, let needed)):
+      "with \(domains) of \(needed) domains (minDomains), each may hold only \(counted(maxSkew, "such pod"))"
     }
   }
 }

@@ -9,6 +9,8 @@ extension Obstacle {
       case missing
       case lostVolume(String)
       case awaitsConsumer
+      /// The pod that uses it was given its node without the scheduler.
+      case consumerNotScheduled(pod: String)
       case noVolume(missingClass: String?)
       case noProvisioner(String)
       case awaitsProvisioner
@@ -41,6 +43,7 @@ extension Obstacle.Storage: ObstacleWords {
     case .missing: "the \(name) does not exist"
     case .lostVolume: "the \(name) has lost its volume"
     case .awaitsConsumer: "the \(name) waits for a pod"
+    case .consumerNotScheduled: "a pod with a nodeName cannot bind the \(name)"
     case .noVolume(let missingClass?): "there is no StorageClass \(missingClass)"
     case .noVolume(nil), .released, .reserved: "no free volume matches the \(name)"
     case .noProvisioner(let provisioner): "the provisioner \(provisioner) does not run here"
@@ -59,6 +62,8 @@ extension Obstacle.Storage: ObstacleWords {
     case .lostVolume(let volume): "\(name) has lost its volume \(volume)"
     case .awaitsConsumer:
       "\(name) is bound only when a pod is scheduled with it (WaitForFirstConsumer)"
+    case .consumerNotScheduled(let pod):
+      "pod \(pod) sets nodeName and so bypasses the scheduler, which alone can have \(name) bound (WaitForFirstConsumer)"
     case .noVolume(let missingClass):
       "no volume matches \(name)"
         + (missingClass.map { ", and there is no StorageClass \($0)" } ?? "")
@@ -92,6 +97,7 @@ extension Obstacle.Storage: ObstacleWords {
     return switch problem {
     case .missing: "Create the \(name)"
     case .awaitsConsumer: "Create a pod that uses the claim and has no nodeName"
+    case .consumerNotScheduled: "Choose the node with a nodeSelector instead of nodeName"
     case .noVolume(let missingClass?):
       "Create the StorageClass \(missingClass), or a volume that matches"
     case .noVolume(nil): "Provide a volume that matches"

@@ -66,7 +66,7 @@ extension ControllerWait: ObstacleWords {
     case .nextRun(let schedule): "no run is due (schedule \"\(schedule)\")"
     case .impossibleSchedule(let schedule): "the schedule \"\(schedule)\" of \(name) never comes"
     case .missedDeadline(let seconds):
-      "\(name) has skipped a run that it could not start within \(seconds)s (startingDeadlineSeconds)"
+      "\(name) skips each run that it cannot start within \(seconds)s (startingDeadlineSeconds)"
     case .forbidden(let job):
       "the concurrencyPolicy Forbid of \(name) holds back its runs while the Job \(job.name) is active"
 
@@ -94,6 +94,8 @@ extension ControllerWait: ObstacleWords {
     case .claimInUse(let pod): "the claim is still used by pod \(pod.name)"
     case .volumeBound(let claim): "the volume is still bound to claim \(claim.text)"
     case .namespaceContent: "the namespace is not empty yet"
+    case .unavailableAPI(let api):
+      "the APIService \(api) is not available, so nobody knows whether the namespace is empty"
     case .dependent(let object):
       "the \(subject.kind.singular) \(name) is deleted after its \(object.kind.singular) \(object.key.name)"
     case .toleration(let node, let seconds):
@@ -127,6 +129,8 @@ extension ControllerWait: ObstacleWords {
     case .missedDeadline: "Raise startingDeadlineSeconds, or remove it"
     case .unknownScale, .unmanagedPods:
       "Narrow the budget's selector, or give it a minAvailable that is a whole number"
+    case .unavailableAPI(let api):
+      "Repair its Service, or run \(ObjectReference(.apiService, ObjectKey(name: api)).kubectl("delete"))"
     case .volumeBound: "Delete that claim"
     case .endlessToleration: "Give the toleration a key and tolerationSeconds, or delete the pod"
     case .staleCache, .ownChanges, .error, .beingDeleted, .podsNotReady, .minReadySeconds,
