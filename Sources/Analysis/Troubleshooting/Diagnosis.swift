@@ -231,7 +231,7 @@ extension Cause {
       let opening = hasWorked ? "It worked until \(told[0].time), when" : "At \(told[0].time)"
       return "\(opening) \(told[0].deed). A replay without that works."
     case .eachNeeded:
-      return "It took \(acts.count) steps: \(list). A replay works if even one of them is left out."
+      return "It took \(acts.count) steps: \(list). Leave out any one of them, and a replay works."
     case .eachEnough:
       return "It has \(acts.count) causes: \(list). Only a replay without all of them works."
     case .unexplained(let time):

@@ -48,7 +48,7 @@ extension ControllerLane {
 
 extension ControllerHost {
   /// What the controllers wait for on one object.
-  public func waits(on object: ObjectReference) -> [ControllerWait] {
+  public func reasons(on object: ObjectReference) -> [ControllerWait] {
     context.lanes.indices.compactMap { lane in
       guard let reason = context.lanes[lane].waits[object], !standsAside(lane) else { return nil }
       return ControllerWait(context.lanes[lane].name, on: object, reason)
@@ -56,7 +56,7 @@ extension ControllerHost {
   }
 
   /// What one controller waits for, in the order of the objects.
-  public func waits(of controller: String) -> [ControllerWait] {
+  public func reasons(of controller: String) -> [ControllerWait] {
     guard let lane = context.lanes.firstIndex(where: { $0.name == controller }), !standsAside(lane)
     else { return [] }
     let waits = context.lanes[lane].waits

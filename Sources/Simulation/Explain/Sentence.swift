@@ -3,13 +3,15 @@ extension String {
   private static let ordinaryOpenings: [Substring] = [
     "a", "all", "an", "every", "it", "its", "no", "none", "nothing", "only", "some", "the", "there",
     "this",
-    "you", "requests", "calls", "new", "pods", "pod", "someone", "writes",
+    "you", "requests", "calls", "new", "pods", "pod", "someone", "writes", "scaling", "disruption",
+    "claim",
   ]
 
   /// The clause as a sentence.
   package var asSentence: String {
     let isOrdinary: Bool = Self.ordinaryOpenings.contains(prefix { $0 != " " })
-    let text: String = isOrdinary ? prefix(1).uppercased() + dropFirst() : self
+    var text: String = isOrdinary ? prefix(1).uppercased() + dropFirst() : self
+    while text.last == " " { text.removeLast() }
     return text.last == "." ? text : text + "."
   }
 }

@@ -34,6 +34,16 @@ struct WorldTests {
     }
   }
 
+  @Test func aListOfSeveralSlicesIsWholeAndInOrder() async throws {
+    try await ServedCluster.with { cluster in
+      let client = try await HTTPSClient(cluster)
+      let names = (1000..<1520).map { "map-\($0)" }
+      for name in names { try await client.create(configMaps, configMap(name)) }
+      let listed = try await client.get(configMaps).json.items("items")
+      #expect(listed.compactMap { $0["metadata"]?.string("name") } == ["kube-root-ca.crt"] + names)
+    }
+  }
+
   @Test func aWatchFollowsTheStepsOfAPausedWorld() async throws {
     try await ServedCluster.with { cluster in
       let watcher = try await HTTPSClient(cluster)

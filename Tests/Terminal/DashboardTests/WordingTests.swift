@@ -171,13 +171,17 @@ struct WordingTests {
       (.lacks(resource: "cpu"), "Insufficient cpu", .affinity),
       (
         .labels("disk=ssd"), "node(s) didn't match Pod's node affinity/selector",
-        .volume(claim: "data", place: "zone-a")
+        .volume(claim: "data", place: "in zone zone-a")
       ),
       (.oldPod(of: web), "node(s) didn't have free ports for the requested pod ports", nil),
       (.other, "node(s) didn't match pod topology spread constraints", nil),
     ]
     let rejections: [Obstacle.Rejection] =
-      [.noNodes, .noNodeWithLabels("disk=ssd"), .volumeOutOfReach(claim: "data", place: "zone-a")]
+      [
+        .noNodes, .noNodeWithLabels("disk=ssd"),
+        .volumeOutOfReach(claim: "data", place: "in zone zone-a", selector: nil),
+        .volumeOutOfReach(claim: "data", place: "on worker-1", selector: "disk=ssd"),
+      ]
       + problems.map {
         .closest(Obstacle.ClosestNode(name: "worker-1", problem: $0, reasons: $1, limit: $2))
       }
@@ -186,7 +190,7 @@ struct WordingTests {
       .notQueued,
       .gated("SchedulingGates"), .queued, .awaitsVictims(node: "worker-1"),
       .binding(node: "worker-1"),
-      .preempted(clause: "the pod vip has preempted it", rejections[5]),
+      .preempted(clause: "the pod vip has preempted it", rejections[6]),
     ]
     let objections: [Objection] = [
       .portInUse(8080, by: data), .missingTopologyKey("topology.kubernetes.io/zone"),

@@ -22,7 +22,7 @@ struct ReasonTests {
         (.whyOmitsIntendedWaits, "waits as asked, but Why does not say"),
       ])
     func aPlantedBugIsFound(bug: PlantedBug, words: String) {
-      let isFound = (1...40).contains { seed in
+      let isFound = (1...40 as ClosedRange<UInt64>).contains { seed in
         var world = World(ReasonFuzzer.cluster(seed: seed))
         world.plant(bug)
         return ReasonFuzzer(world).run().violations.contains { $0.contains(words) }

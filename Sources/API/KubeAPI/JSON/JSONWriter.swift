@@ -7,6 +7,14 @@ extension JSONValue {
     return writer.bytes
   }
 
+  /// Adds this value as compact JSON to a longer text.
+  public func encode(into bytes: inout [UInt8]) {
+    var writer = JSONWriter(indent: nil)
+    swap(&writer.bytes, &bytes)
+    writer.write(self)
+    swap(&writer.bytes, &bytes)
+  }
+
   /// This value as JSON text.
   public func text(pretty: Bool = false) -> String {
     String(decoding: encoded(pretty: pretty), as: UTF8.self)
@@ -58,25 +66,27 @@ struct JSONWriter {
     case .object(let object):
       bracket("{", "}", count: object.fields.count) { writer, index in
         writer.write(string: object.fields[index].key)
-        writer.put(writer.indent == nil ? ":" : ": ")
+        writer.put(mark: ":")
+        if writer.indent != nil { writer.put(mark: " ") }
         writer.write(object.fields[index].value)
       }
     }
   }
 
   private mutating func bracket(
-    _ open: String, _ close: String, count: Int, _ item: (inout JSONWriter, Int) -> Void
+    _ open: Unicode.Scalar, _ close: Unicode.Scalar, count: Int,
+    _ item: (inout JSONWriter, Int) -> Void
   ) {
-    put(open)
+    put(mark: open)
     level += 1
     for index in 0..<count {
-      if index > 0 { put(",") }
+      if index > 0 { put(mark: ",") }
       newLine()
       item(&self, index)
     }
     level -= 1
     if count > 0 { newLine() }
-    put(close)
+    put(mark: close)
   }
 
   private mutating func newLine() {
@@ -87,13 +97,17 @@ struct JSONWriter {
 
   private mutating func put(_ text: String) { bytes.append(contentsOf: text.utf8) }
 
+  private mutating func put(mark: Unicode.Scalar) { bytes.append(UInt8(ascii: mark)) }
+
   private mutating func write(string text: String) {
     bytes.append(0x22)
     defer { bytes.append(0x22) }
-    let isPlain: Bool? = text.utf8.withContiguousStorageIfAvailable {
-      $0.allSatisfy { $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C && $0 != 0x7F }
+    let isWritten: Bool? = text.utf8.withContiguousStorageIfAvailable { utf8 in
+      let isPlain = utf8.allSatisfy { $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C && $0 != 0x7F }
+      if isPlain { bytes.append(contentsOf: utf8) }
+      return isPlain
     }
-    if isPlain == true { return put(text) }
+    if isWritten == true { return }
     for byte in text.utf8 {
       switch byte {
       case 0x22: put("\\\"")

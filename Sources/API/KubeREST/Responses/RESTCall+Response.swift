@@ -12,14 +12,19 @@ extension RESTCall {
   ]
 
   /// - Parameter now: the cluster's time, for the ages in tables.
-  public func response(_ answer: APIResponse, now: Timestamp) -> RESTResponse {
-    response(answer, warnings: warnings, now: now)
+  public func response(_ answer: APIResponse, now: Timestamp, encoder: ListEncoder = .serial)
+    -> RESTResponse
+  {
+    response(answer, warnings: warnings, now: now, encoder: encoder)
   }
 
-  private func response(_ answer: APIResponse, warnings: [String], now: Timestamp) -> RESTResponse {
+  private func response(
+    _ answer: APIResponse, warnings: [String], now: Timestamp, encoder: ListEncoder
+  ) -> RESTResponse {
     var result: RESTResponse
     switch answer {
-    case .warned(let more, let inner): return response(inner, warnings: warnings + more, now: now)
+    case .warned(let more, let inner):
+      return response(inner, warnings: warnings + more, now: now, encoder: encoder)
     case .status(let status): result = RESTResponse(status, about: request.kind)
     case .object(let object):
       result = representation.response(
@@ -27,7 +32,7 @@ extension RESTCall {
     case .list(let objects, let revision, let token):
       result = representation.list(
         objects, of: objects.first?.kind ?? request.kind, at: revision, continueToken: token,
-        now: now)
+        now: now, encoder: encoder)
     case .token(let token, let expiration):
       let granted: JSONValue = .fields([
         "kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1",

@@ -68,10 +68,10 @@ struct Representation: Sendable {
 
   func list(
     _ objects: [APIObject], of kind: ResourceKind, at revision: Int64, continueToken: String,
-    now: Timestamp
+    now: Timestamp, encoder: ListEncoder
   ) -> RESTResponse {
     let cells: [[String]] = isTable ? PrintedTable(kind, objects, now: now).rows : []
-    func entry(_ index: Int) -> JSONValue {
+    @Sendable func entry(_ index: Int) -> JSONValue {
       isTable ? row(cells[index], objects[index]) : item(objects[index], namesKind: kind.isCustom)
     }
     func list(_ entries: [JSONValue]) -> JSONValue {
@@ -80,15 +80,7 @@ struct Representation: Sendable {
       ])
     }
     if isYAML || isPretty { return response(list(objects.indices.map(entry))) }
-    // One entry at a time: a tree of a long list takes many times the memory of its text.
-    var bytes: [UInt8] = list([]).encoded()
-    bytes.removeLast("]}".utf8.count)
-    for index in objects.indices {
-      if index > 0 { bytes.append(UInt8(ascii: ",")) }
-      bytes += entry(index).encoded()
-    }
-    bytes += "]}\n".utf8
-    return RESTResponse(body: bytes)
+    return RESTResponse(body: encoder.line(of: list([]), count: objects.count, entry: entry))
   }
 
   /// A Scale, which is not an `APIObject`.

@@ -127,7 +127,9 @@ struct LooseEnds {
     case ("spec", "selector") where owner.kind == .service:
       checkSelector(&scan, path, value)
     case ("ports", "targetPort"), ("httpGet", "port"), ("tcpSocket", "port"):
-      guard let pod, case let open = world.openPorts(of: pod), !open.isEmpty,
+      // The servers of the cluster's own pods are simulated only in part.
+      guard let pod, !pod.key.isSystemComponent, case let open = world.openPorts(of: pod),
+        !open.isEmpty,
         pod.spec.containers.allSatisfy({ world.assumptions(ofContainer: $0.name, in: pod).isEmpty })
       else { return }
       let named = pod.spec.containers.flatMap(\.ports).filter {
@@ -165,6 +167,10 @@ struct LooseEnds {
       return owners.count > 1
         ? scan.add(path, value, "it matches the pods of " + names, labels) : ()
     }
+    // A workload that has no pods at present.
+    let templates = Workload.kinds.flatMap { world.objects($0, in: scan.object.key.namespace) }
+      .compactMap { $0.workload?.template.metadata.labels }
+    guard !templates.contains(where: selector.isSubset) else { return }
     let meant = world.livePods(in: scan.object.key.namespace).map(\.metadata.labels).filter(
       selector.isNear
     ).map { labels in

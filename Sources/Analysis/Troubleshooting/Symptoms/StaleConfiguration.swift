@@ -2,7 +2,8 @@ import Engine
 import KubeAPI
 import MVCC
 
-/// Environment variables and subPath mounts are read once, when a container starts.
+/// Finds configuration that a workload has missed. Environment variables and subPath mounts are read
+/// once, when a container starts.
 struct StaleConfiguration {
   private let world: World
 

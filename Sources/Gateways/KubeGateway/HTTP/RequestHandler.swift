@@ -57,7 +57,7 @@ struct RequestHandler: Sendable {
       return try await streamLog(call, for: caller, request, writer)
     case .call(let call):
       let (answer, now): (APIResponse, Timestamp) = try await perform(call.request, for: caller)
-      response = call.response(answer, now: now)
+      response = call.response(answer, now: now, encoder: .parallel)
     }
     try await send(response, to: request, writer)
   }

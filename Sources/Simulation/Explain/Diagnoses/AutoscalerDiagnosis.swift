@@ -30,7 +30,8 @@ struct AutoscalerDiagnosis {
     chain.follow(wait)
     guard let wait else {
       let isRead = !autoscaler.conditions.isEmpty
-      let fact = "\(autoscaler.targetName) has the size that its metrics call for"
+      let fact =
+        "\(autoscaler.targetName) has the size that its metrics call for (\(autoscaler.metricsSummary))"
       chain.require(isRead, fact, else: .controller(.noMetricsYet))
       return chain.answer(waiter(.poll))
     }

@@ -4,7 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// The requirements that only Jobs and CronJobs have.
+/// Why a Job has not finished, or a CronJob starts none.
 struct JobDiagnosis {
   private let world: World
 

@@ -1,12 +1,31 @@
+import APIServer
 import Basics
 import Engine
 import KubeAPI
+import KubeScheduler
 
-/// Finds the role or binding that comes closest to allowing a forbidden request.
+/// What RBAC forbids, and which role or binding comes closest to allowing it.
 package struct RBACDiagnosis {
-  let world: World
+  private let world: World
 
   package init(_ world: World) { self.world = world }
+
+  /// Nil unless RBAC keeps the scheduler from binding the pod.
+  func bindingForbidden(_ pod: Pod, for scheduler: Process, _ chain: RequirementChain) -> WhyNot? {
+    let access: AccessAttributes = AccessAttributes(
+      verb: "create", resource: "pods", subresource: "binding", namespace: pod.key.namespace,
+      name: pod.key.name)
+    guard let server: ProcessID = world.localServer(of: scheduler.id),
+      let decision: AccessDecision = world.apiServers[world.processes[server].index].decision(
+        on: access, by: SchedulerProcess.user),
+      !decision.isAllowed
+    else { return nil }
+    return chain.blocked(
+      .scheduling(.mayNotBind), [decision.explanation],
+      advice:
+        "Restore the ClusterRole and ClusterRoleBinding \(SchedulerProcess.user), or restart an API server"
+    )
+  }
 
   private struct Miss {
     /// Lower for a likelier mistake.

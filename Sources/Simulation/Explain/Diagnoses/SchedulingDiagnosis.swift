@@ -31,7 +31,10 @@ struct SchedulingDiagnosis {
     for (claim, volume) in boundVolumes {
       let near = nodes.filter { volume.isAccessible(from: $0.metadata.labels) }
       guard near.count < nodes.count else { continue }
-      guard !near.isEmpty else { return .volumeOutOfReach(claim: claim, place: volume.place) }
+      guard !near.isEmpty else {
+        return .volumeOutOfReach(
+          claim: claim, place: volume.place, selector: selector.isEmpty ? nil : selector.text)
+      }
       nodes = near
       limit = .volume(claim: claim, place: volume.place)
     }
@@ -117,11 +120,13 @@ struct SchedulingDiagnosis {
 }
 
 extension PersistentVolume {
-  /// `in zone zone-a`, or the labels that a node needs to reach the volume.
+  /// `in zone zone-a`, `on worker-1`, or the labels that a node needs to reach the volume.
   fileprivate var place: String {
     let rules = (nodeAffinity ?? []).flatMap(\.matchExpressions)
     let zones = rules.filter { $0.key.hasSuffix("/zone") }.flatMap(\.values)
     if !zones.isEmpty { return "in zone " + zones.joined(separator: " or ") }
+    let machines = rules.filter { $0.key == "kubernetes.io/hostname" && $0.operatorName == "In" }
+    if !machines.isEmpty { return "on " + machines.flatMap(\.values).joined(separator: " or ") }
     let labels = rules.map { "\($0.key) \($0.operatorName) \($0.values.joined(separator: ","))" }
     return "on nodes with " + labels.joined(separator: " and ")
   }

@@ -4,7 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// Why a claim is not bound, a volume is not attached, or either is not deleted.
+/// Why a claim is not bound, or its volume is not attached.
 struct StorageDiagnosis {
   private let world: World
 

@@ -162,12 +162,10 @@ struct WorkloadDiagnosis {
     }
     let controller = Self.controller(of: workload.reference.kind)
     let busy = world.next { $0.controller == controller } ?? world.next { $0.controller == creator }
+    if let busy { return chain.answer(WhyNot.Waiter(busy)) }
     let leaving = pods.old.first { $0.metadata.deletionTimestamp != nil }
-    return chain.answer(
-      busy.map { WhyNot.Waiter($0) } ?? leaving.flatMap {
-        DeletionDiagnosis(world).whyNotGone($0.reference).waiter
-      }
-        ?? WhyNot.Waiter(controller, "acts on the next watch event"))
+    let deletion = leaving.flatMap { DeletionDiagnosis(world).whyNotGone($0.reference).waiter }
+    return chain.answer(deletion ?? nextWork(of: controller))
   }
 
   private func checkNewPods(_ pods: WorkloadPods, _ chain: inout RequirementChain) {

@@ -108,6 +108,8 @@ extension Obstacle.Pod: ObstacleWords {
     case .finished: "Recreate it to run it again"
     case .outlived(let running, _):
       "If \(running) never exits, make it a sidecar: move it to initContainers with restartPolicy: Always"
+    case .container(_, .killedByLiveness):
+      "If the program only needs longer to start, give it a startupProbe; otherwise correct the probe"
     case .readinessGate: "Run the controller that sets that condition, or remove the gate"
     case .processDown, .unheard, .notReceived, .mountFails, .container, .statusLags, .beingDeleted,
       .noNetwork, .noSandbox, .cannotStop:

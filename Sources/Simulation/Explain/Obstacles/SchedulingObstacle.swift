@@ -25,7 +25,7 @@ extension Obstacle {
   package enum Rejection: Sendable, Equatable {
     case noNodes
     case noNodeWithLabels(String)
-    case volumeOutOfReach(claim: String, place: String)
+    case volumeOutOfReach(claim: String, place: String, selector: String?)
     case closest(ClosestNode)
   }
 
@@ -112,7 +112,7 @@ extension Obstacle.Rejection {
     switch self {
     case .noNodes: "there is no node"
     case .noNodeWithLabels(let labels): "no node has \(labels)"
-    case .volumeOutOfReach(let claim, _): "no node can reach the volume of \(claim)"
+    case .volumeOutOfReach(let claim, _, _): "no node can reach the volume of \(claim)"
     case .closest(let node): node.short
     }
   }
@@ -121,7 +121,9 @@ extension Obstacle.Rejection {
     switch self {
     case .noNodes: "no node is available"
     case .noNodeWithLabels(let labels): "the pod needs \(labels); no node has it"
-    case .volumeOutOfReach(let claim, let place):
+    case .volumeOutOfReach(let claim, let place, let selector?):
+      "the volume of claim \(claim) is \(place), but the pod's nodeSelector \(selector) matches no node there"
+    case .volumeOutOfReach(let claim, let place, nil):
       "the volume of claim \(claim) is \(place), where the pod has no node to run on"
     case .closest(let node): node.long
     }

@@ -1,28 +1,7 @@
-import APIServer
 import Basics
 import Engine
 import KubeAPI
-import KubeScheduler
 import SimulationKernel
-
-extension RBACDiagnosis {
-  /// Nil unless RBAC keeps the scheduler from binding the pod.
-  func bindingForbidden(_ pod: Pod, for scheduler: Process, _ chain: RequirementChain) -> WhyNot? {
-    let access: AccessAttributes = AccessAttributes(
-      verb: "create", resource: "pods", subresource: "binding", namespace: pod.key.namespace,
-      name: pod.key.name)
-    guard let server: ProcessID = world.localServer(of: scheduler.id),
-      let decision: AccessDecision = world.apiServers[world.processes[server].index].decision(
-        on: access, by: SchedulerProcess.user),
-      !decision.isAllowed
-    else { return nil }
-    return chain.blocked(
-      .scheduling(.mayNotBind), [decision.explanation],
-      advice:
-        "Restore the ClusterRole and ClusterRoleBinding \(SchedulerProcess.user), or restart an API server"
-    )
-  }
-}
 
 extension Inquiry {
   /// Rewrites a chain that begins with an authorization, or with the 403 that followed it, so that it

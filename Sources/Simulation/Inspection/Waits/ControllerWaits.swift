@@ -21,7 +21,7 @@ package struct ControllerWaits {
   }
 
   package func on(_ object: ObjectReference) -> [ControllerWait] {
-    hosts.flatMap { $0.waits(on: object) }.filter { $0.controller != silenced }
+    hosts.flatMap { $0.reasons(on: object) }.filter { $0.controller != silenced }
   }
 
   package func of(_ controller: String, on object: ObjectReference) -> ControllerWait? {
@@ -29,6 +29,6 @@ package struct ControllerWaits {
   }
 
   package func of(_ controller: String) -> [ControllerWait] {
-    hosts.flatMap { $0.waits(of: controller) }
+    hosts.flatMap { $0.reasons(of: controller) }
   }
 }

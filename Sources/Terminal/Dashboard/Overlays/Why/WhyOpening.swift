@@ -34,7 +34,10 @@ struct WhyAnswer: Sendable {
     // As plain text, the first finding is two paragraphs: what fails, and what follows from that.
     let own = report.dropFirst().prefix { $0.part != .headline && $0.part != .diff }
     for index in own.indices where report[0].part == .headline {
-      printed[index].continuesParagraph = index != own.firstIndex { $0.part != .evidence }
+      // A detail is no sentence, so it has a line of its own.
+      let isBesideDetail = report[index].part == .detail || report[index - 1].part == .detail
+      printed[index].continuesParagraph =
+        !isBesideDetail && index != own.firstIndex { $0.part != .evidence }
     }
     if diagnosis.isAboutQuestion {
       if isObstacle { printed.removeFirst() } else { lines = [] }
