@@ -140,6 +140,13 @@ struct StatedReasonTests {
         "create namespace shop", "delete namespace shop --wait=false", ":sleep 40",
       ], subject: nil, says: ["the APIService v1.example.com is not available"]),
     Case(
+      testDescription: "kube-proxy without a toleration",
+      lines: [
+        #"patch ds kube-proxy -n kube-system --type=merge -p '{"spec":{"template":{"spec":{"tolerations":[]}}}}'"#,
+        ":sleep 60",
+      ], subject: nil,
+      says: ["does not tolerate the node's taint node-role.kubernetes.io/control-plane"]),
+    Case(
       testDescription: "slow writes",
       lines: [":fail disk/master-1 slow 3s", ":sleep 30"], subject: nil, says: ["Writes are slow"],
       neverSays: ["cannot write"]),

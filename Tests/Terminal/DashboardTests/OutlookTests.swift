@@ -42,6 +42,12 @@ struct OutlookTests {
     #expect(!health.isConverged && health.main?.brief.hasPrefix("kube-proxy") == true)
   }
 
+  @Test func aNodeWithoutKubeProxyIsNotWell() {
+    let steps = ["set image ds/kube-proxy -n kube-system kube-proxy=nginx", "120"]
+    let desk = Situation(steps: steps, now: "", next: "").play()
+    #expect(desk.state.snapshot.health.main?.brief == "kube-proxy missing")
+  }
+
   @Test func aLostQuorumIsNotBlamedOnAnotherComponent() {
     let stopped = ["master-1/etcd", "master-2/etcd", "master-2/cloud-controller-manager"]
     let desk = Situation(steps: stopped.map { "fail process/" + $0 } + ["20"], now: "", next: "")

@@ -105,7 +105,8 @@ extension WordingTests {
     let problems: [Obstacle.Component.Problem] = [
       .machineOff, .lacksEtcd, .failedProbe, .exited(error: "leaderelection lost"), .paused,
       .deadEndpoint(address: "https://10.0.0.11:6443", master: "master-1", isPowered: false),
-      .unheard, .unreachable, .notJoined, .heldDown,
+      .noDaemonSet, .untolerated(taint: "team=a:NoSchedule"), .otherImage("nginx"), .unheard,
+      .unreachable, .notJoined, .heldDown,
       .manifestShadowed(used: manifest + ".bak", ignored: manifest),
       .manifestUnparsable(path: manifest),
       .fails(error: "unknown flag: --fast", file: manifest), .cannotDial(error: "Unauthorized"),

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import KubeScheduler
 import SimulationKernel
 
 /// Why a process does not do its work, and what brings it back.
@@ -56,11 +57,35 @@ package struct ProcessDiagnosis {
     switch process.state {
     case .stopped, .starting:
       if !process.isHeldDown, let error = lastError(of: process) { return .exited(error: error) }
-      return .notRunning(isStarting: process.state == .starting, world.startWait(of: process))
+      let wait = world.startWait(of: process)
+      if wait == .pod, process.role == .kubeProxy, let absence = missingProxy(on: process.host) {
+        return absence
+      }
+      return .notRunning(isStarting: process.state == .starting, wait)
     case .paused: return .paused
     case .running:
       let isConnected = world.isOpen(process.host, 0) && world.isOpen(0, process.host)
       return deadEndpoint(of: process) ?? (isConnected ? .unheard : .unreachable)
+    }
+  }
+
+  /// Why a node has no pod that is kube-proxy; nil if one may be on its way.
+  private func missingProxy(on host: HostID) -> Obstacle.Component.Problem? {
+    let reference = ObjectReference(
+      .daemonSet, ObjectKey(namespace: "kube-system", name: "kube-proxy"))
+    guard let node = world.object(.node, ObjectKey(name: world.hosts[host].name))?.node else {
+      return nil
+    }
+    guard let template = world.object(reference.kind, reference.key)?.workload?.template else {
+      return .noDaemonSet
+    }
+    if let pod = world.pods(of: reference).first(where: { $0.spec.nodeName == node.key.name }) {
+      return pod.component == nil ? pod.spec.containers.first.map { .otherImage($0.image) } : nil
+    }
+    // The controller adds tolerations for the taints that Kubernetes sets itself.
+    let own = node.spec.taints.filter { !$0.key.hasPrefix("node.kubernetes.io/") }
+    return TaintToleration.firstUntolerated(template.spec.tolerations, own).map {
+      .untolerated(taint: $0.text)
     }
   }
 

@@ -142,8 +142,9 @@ struct ServiceDiagnosis {
           behind: .network(.noLocalPod(node: node)))
       }
       if backends.isEmpty || broken != nil && !proxy.isRunning {
+        let stopped = proxy.isRunning ? nil : ProcessDiagnosis(world).failure(of: proxy).long
         chain.fail(
-          problem, [ProcessDiagnosis(world).state(of: proxy)],
+          problem, [stopped ?? ProcessDiagnosis(world).state(of: proxy)],
           behind: .network(.rulesNotUpdated(proxy: world.name(of: id))))
         return chain.answer(
           proxy.isRunning

@@ -82,9 +82,9 @@ struct WorkloadDiagnosis {
   private func follow(_ wait: ControllerWait, _ pods: WorkloadPods, _ chain: RequirementChain)
     -> WhyNot?
   {
-    func whileTerminating(_ object: ObjectReference) -> WhyNot? {
+    func whileTerminating(_ object: ObjectReference, _ problem: String? = nil) -> WhyNot? {
       let gone = DeletionDiagnosis(world).whyNotGone(object)
-      return gone.unmet == nil ? nil : chain.blocked(wait.long, because: gone)
+      return gone.unmet == nil ? nil : chain.blocked(problem ?? wait.long, because: gone)
     }
     switch wait.reason {
     case .paused, .suspended, .noParallelism, .managedBy, .emptySelector:
@@ -98,11 +98,13 @@ struct WorkloadDiagnosis {
     case .recreate:
       let leaving = (pods.own + pods.old).filter { $0.metadata.deletionTimestamp != nil }
       let stuck = leaving.first { DeletionDiagnosis(world).stuckCause(of: [$0]) != nil }
-      return (stuck ?? leaving.first).flatMap { whileTerminating($0.reference) }
+      return (stuck ?? leaving.first).flatMap {
+        whileTerminating($0.reference, "its old pod \($0.key.name) is still terminating")
+      }
         ?? chain.waiting(.waiting(wait), for: nextWork(of: Self.controller(of: .replicaSet)))
     case .claimTerminating(let claim):
       return whileTerminating(ObjectReference(.persistentVolumeClaim, claim))
-    case .beingDeleted: return whileTerminating(wait.subject)
+    case .beingDeleted: return whileTerminating(wait.subject, "it is still being deleted")
     case .failedDaemonPod:
       return chain.waiting(.waiting(wait), for: ReconcileDiagnosis(world).nextTurn(of: wait))
     // A refused pod says more than one that is merely starting.

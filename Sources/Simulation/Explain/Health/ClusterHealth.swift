@@ -60,7 +60,7 @@ package struct ClusterHealth: Sendable {
     // These usually come with another trouble, which says more.
     if isWell, !observation.isLarge {
       let troubles = ObjectTroubles(world: world, observation: observation)
-      lasting = troubles.brokenComponents + troubles.failingLookups
+      lasting = troubles.brokenComponents + troubles.missingProxies + troubles.failingLookups
     }
     if world.isPlanted(.presentUntold) { (outstanding, lasting) = ([], []) }
     isConverged = outstanding.isEmpty && world.now - world.lastWorkAt >= Convergence.quietSpan

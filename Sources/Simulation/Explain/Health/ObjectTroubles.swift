@@ -194,6 +194,19 @@ struct ObjectTroubles {
     }
   }
 
+  /// A node whose kubelet has no pod for kube-proxy, although nothing is under way.
+  var missingProxies: [Trouble] {
+    guard world.now - world.lastWorkAt >= Convergence.quietSpan else { return [] }
+    let missing = world.processes.proxies.first { id in
+      !world.processes[id].isRunning && world.startWait(of: world.processes[id]) == .pod
+        && world.hasJoined(world.processes[id].host)
+        && !world.hosts[world.processes[id].host].isRemoved
+    }
+    return missing.map {
+      [.componentBroken(.kubeProxy, host: world.hosts[world.processes[$0].host].name)]
+    } ?? []
+  }
+
   /// CoreDNS may be ready, and yet out of some nodes' reach.
   var failingLookups: [Trouble] {
     let reach = world.object(.service, Trouble.dnsService).flatMap(world.reach(of:))

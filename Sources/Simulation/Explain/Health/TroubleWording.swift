@@ -14,6 +14,7 @@ extension Trouble {
     case .other(let text): text
     case .requests: "requests fail"
     case .lookupsFail: "DNS lookups fail"
+    case .componentBroken(.kubeProxy, _): "kube-proxy missing"
     case .componentBroken(let role, _): "1 \(role.plainName) down"
     case .membersDown(let names): counted(names.count, "etcd member") + " down"
     case .machinesOff(let names): Self.name(ofNodes: names) + " off"

@@ -13,6 +13,10 @@ extension Obstacle {
       case exited(error: String)
       case notRunning(isStarting: Bool, StartWait?)
       case paused
+      // kube-proxy runs only where its DaemonSet puts a pod with its image.
+      case noDaemonSet
+      case untolerated(taint: String)
+      case otherImage(String)
       /// Its kubeconfig names one master, which does not answer.
       case deadEndpoint(address: String, master: String, isPowered: Bool)
       case unheard
@@ -44,6 +48,11 @@ extension Obstacle.Component: OneClause {
     case .notRunning(let isStarting, let wait):
       name + (isStarting ? " is not running yet" : " is stopped")
         + (wait.map { ", and starts when " + $0.condition } ?? "")
+    case .noDaemonSet: "\(name) does not run, since its DaemonSet does not exist"
+    case .untolerated(let taint):
+      "\(name) does not run, since its DaemonSet does not tolerate the node's taint \(taint)"
+    case .otherImage(let image):
+      "\(name) does not run: Orrery does not take its pod's image \(image) for kube-proxy"
     case .paused: "\(name) is paused"
     case .deadEndpoint(let address, let master, let isPowered):
       "\(name) dials \(address), which is \(master) alone, and that "
@@ -74,7 +83,8 @@ extension Obstacle.Component: OneClause {
     case .fails(_, let file):
       "\(logIn) and correct \(file ?? "the files that systemctl cat kubelet names")"
     case .cannotDial: "\(logIn), correct its kubeconfig in /etc/kubernetes, and restart it"
-    case .machineOff, .lacksEtcd, .failedProbe, .exited, .notRunning, .paused, .deadEndpoint,
+    case .machineOff, .noDaemonSet, .untolerated, .otherImage, .lacksEtcd, .failedProbe, .exited,
+      .notRunning, .paused, .deadEndpoint,
       .unheard, .unreachable:
       nil
     }
