@@ -43,7 +43,7 @@ struct OutlookTests {
   }
 
   @Test func aNodeWithoutKubeProxyIsNotWell() {
-    let steps = ["set image ds/kube-proxy -n kube-system kube-proxy=nginx", "120"]
+    let steps = ["delete ds/kube-proxy -n kube-system", "120"]
     let desk = Situation(steps: steps, now: "", next: "").play()
     #expect(desk.state.snapshot.health.main?.brief == "kube-proxy missing")
   }
@@ -115,7 +115,7 @@ struct OutlookTests {
       ], now: "main is not ready yet", next: "will report a pod of db ready in"),
     Situation(
       steps: [workload("Deployment", spec: "minReadySeconds: 60"), "15"],
-      now: "not yet counted as available", next: "will report db rolled out in"),
+      now: "must be ready for 60s", next: "will report db rolled out in"),
     Situation(
       steps: [job("exit 1"), "20"], now: "0 of 1 completion and 2 failures",
       next: "The Job controller will create a pod of once in"),
