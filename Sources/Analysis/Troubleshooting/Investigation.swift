@@ -49,6 +49,12 @@ package final class Investigation: Sendable {
     return result
   }
 
+  /// Tests only the first symptom, and only in the present.
+  fileprivate func glance() -> Diagnosis {
+    var troubleshooter = Troubleshooter(timeline, actor: actor) { false }
+    return troubleshooter.glance(at: Array(symptoms(timeline.world).prefix(1)))
+  }
+
   private func publish(_ diagnosis: Diagnosis) {
     state.withLock { $0 = (diagnosis, $0.version + 1) }
   }
@@ -65,8 +71,7 @@ extension Timeline {
 
   /// The beginning of that answer: what the object's own test finds, and why.
   package func firstAnswer(about object: ObjectReference) -> [String] {
-    var troubleshooter = Troubleshooter(self, actor: "you") { false }
-    let own = Checklist(world).symptoms(about: object).prefix(1)
-    return troubleshooter.glance(at: Array(own)).report.map(\.text)
+    let investigation = Investigation(self) { Checklist($0).symptoms(about: object) }
+    return investigation.glance().report.map(\.text)
   }
 }

@@ -25,6 +25,8 @@ struct Troubleshooter {
   /// How many findings are followed up.
   private static let depth: Int = 3
 
+  // Swift 6.3's optimiser crashes when it inlines this.
+  @inline(never)
   init(_ timeline: Timeline, actor: String, isCancelled: @escaping () -> Bool) {
     world = timeline.world
     search = CauseSearch(timeline)
