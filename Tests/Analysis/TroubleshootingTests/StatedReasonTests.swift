@@ -60,6 +60,13 @@ struct StatedReasonTests {
       ] + loseWorker,
       subject: (.cronJob, "app"), says: ["Forbid", "is terminating", "worker-1 is off"]),
     Case(
+      testDescription: "a refusal that has passed, and then a dead node",
+      lines: [
+        "cordon worker-2", "create quota none --hard=pods=0", ":sleep 5",
+        app("StatefulSet", "replicas: 1, "), ":sleep 2", "delete quota none", ":sleep 30",
+      ] + loseWorker,
+      subject: (.statefulSet, "app"), says: ["worker-1 is off"], neverSays: ["exceeded quota"]),
+    Case(
       testDescription: "a starting deadline that no run meets",
       lines: [cronJob("startingDeadlineSeconds: 0"), ":sleep 70"], subject: (.cronJob, "app"),
       says: ["startingDeadlineSeconds"]),

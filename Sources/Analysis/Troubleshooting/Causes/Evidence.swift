@@ -54,7 +54,15 @@ extension Lab {
   }
 
   private static func warning(about object: ObjectReference, in world: World) -> String? {
-    let warnings = world.allEvents(about: object.kind, object.key).filter { $0.type == "Warning" }
+    let events = world.allEvents(about: object.kind, object.key)
+    let warnings = events.filter { event in
+      // A FailedCreate is out of date once a SuccessfulCreate follows it, and so on.
+      let success = "Successful" + event.reason.dropFirst("Failed".count)
+      let isOutdated = events.contains {
+        $0.reason == success && $0.resourceVersion > event.resourceVersion
+      }
+      return event.type == "Warning" && !isOutdated
+    }
     // A back-off only repeats that something else has failed.
     let telling = warnings.filter { $0.reason != "BackOff" && Complaint($0.message) != .imageState }
     // A container that is killed for one probe usually fails its readiness probe too.
