@@ -82,8 +82,7 @@ package struct ControllerDiagnosis {
         event.map { WhyNot.Waiter($0) }
           ?? WhyNot.Waiter(
             world.name(of: process.id), "receives a watch event from its API server",
-            suppressor: FaultSearch(world).suppressors(of: process, from: world.now, to: world.now)
-              .first))
+            suppressor: FaultSearch(world).suppressors(of: process).first))
     }
     chain.require(
       lane.heldBack == 0, "it is not rate limited",

@@ -99,8 +99,7 @@ struct PodDiagnosis {
         message.map { WhyNot.Waiter($0) }
           ?? WhyNot.Waiter(
             world.name(of: kubelet.id), "receives the pod in a watch event",
-            suppressor: FaultSearch(world).suppressors(of: kubelet, from: world.now, to: world.now)
-              .first))
+            suppressor: FaultSearch(world).suppressors(of: kubelet).first))
     }
     if worker.operation == .mounting,
       let volume: WhyNot = StorageDiagnosis(world).volumeObstacle(of: pod, chain)

@@ -13,7 +13,7 @@ package struct ProcessDiagnosis {
 
   /// The input that keeps a process from working now.
   func suppressor(of process: Process) -> RecordedInput? {
-    FaultSearch(world).suppressors(of: process, from: world.now, to: world.now).first {
+    FaultSearch(world).suppressors(of: process).first {
       FaultSearch(world).affects($0, process)
     }
   }

@@ -34,6 +34,11 @@ struct FaultSearch {
     return found.filter(isNear) + found.filter { !isNear($0) }
   }
 
+  /// The faults that could block this process's messages at present.
+  func suppressors(of process: Process) -> [RecordedInput] {
+    suppressors(of: process, from: world.now, to: world.now)
+  }
+
   /// The processes that a master's component depends on exclusively: the local API server and, with
   /// stacked etcd, the local member. Empty for clients of the load balancer.
   func localPath(of process: Process) -> [Process] {

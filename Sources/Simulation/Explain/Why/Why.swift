@@ -52,8 +52,7 @@ struct Inquiry {
       let isUp = process.state == .running
       let start = evidence[process.startedBy]
       if !isUp, process.state == .paused {
-        let recorded = FaultSearch(world).suppressors(of: process, from: world.now, to: world.now)
-          .first
+        let recorded = FaultSearch(world).suppressors(of: process).first
         return explain(recorded.flatMap { evidence[$0.record] }, "why is \(name) paused?")
       }
       return explain(
