@@ -19,7 +19,11 @@ struct HinderedWorkloads {
     var isBatch: Bool { self == .job || self == .cronJob }
 
     var apiVersion: String {
-      isBatch ? "batch/v1" : self == .replicationController ? "v1" : "apps/v1"
+      switch self {
+      case .job, .cronJob: "batch/v1"
+      case .replicationController: "v1"
+      case .deployment, .replicaSet, .statefulSet, .daemonSet: "apps/v1"
+      }
     }
   }
 

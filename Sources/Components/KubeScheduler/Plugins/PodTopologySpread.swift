@@ -121,8 +121,9 @@ struct PodTopologySpread: FilterPlugin {
     var lacksDomains: Bool { domainCount < constraint.minDomains }
 
     func isTooFull(_ domain: Int) -> Bool {
-      let skew = max(0, counts[domain]) + (matchesItself ? 1 : 0) - (lacksDomains ? 0 : minimum)
-      return skew > constraint.maxSkew
+      let countWithPod = max(0, counts[domain]) + (matchesItself ? 1 : 0)
+      let globalMinimum = lacksDomains ? 0 : minimum
+      return countWithPod - globalMinimum > constraint.maxSkew
     }
 
     mutating func findMinimum() {

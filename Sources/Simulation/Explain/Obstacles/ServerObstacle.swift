@@ -22,8 +22,7 @@ extension Obstacle.Server: OneClause {
     case .certificate(let host, let hasExpired):
       "the certificate of the API server on \(host) \(hasExpired ? "has expired" : "is not valid")"
     case .overloaded(let count, let all):
-      (count == all
-        ? "every API server is" : "\(count) of \(all) API servers \(count == 1 ? "is" : "are")")
+      Self.subjectAndVerb(count, of: all)
         + " overloaded, so requests are queued, and rejected with 429 if they wait too long"
     case .slowDisks(let hosts):
       "every commit needs a slow or full disk (\(hosts.joined(separator: ", ")))"
@@ -33,5 +32,10 @@ extension Obstacle.Server: OneClause {
     case .memberHasNoLeader: "its etcd member has no leader"
     case .stillStarting: "the API server is still starting"
     }
+  }
+
+  private static func subjectAndVerb(_ count: Int, of all: Int) -> String {
+    if count == all { return "every API server is" }
+    return "\(count) of \(all) API servers \(count == 1 ? "is" : "are")"
   }
 }

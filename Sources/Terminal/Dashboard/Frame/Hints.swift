@@ -67,7 +67,8 @@ extension AppState {
         priority = ownHint?.priority ?? priority
       // These keys mean something only where a screen says so.
       case .arrange, .fold, .columns, .screenKey: continue
-      case .toggleRun: title = seek != nil ? "Stop" : isRunning ? "Pause" : "Run"
+      case .toggleRun where seek != nil: title = "Stop"
+      case .toggleRun: title = isRunning ? "Pause" : "Run"
       case .failOrHeal:
         guard let target = failTarget else { continue }
         title = failTitle(target)
@@ -117,7 +118,8 @@ extension AppState {
     guard context == .main, screen != .slowMotion else { return all }
     // The picture has enough to look at while a step is shown.
     let isTelling = showsPicture && guidedPace?.lit != nil
-    let (mostShared, mostOwn) = (9, isTelling ? 0 : 2)
+    let mostShared = 9
+    let mostOwn = isTelling ? 0 : 2
     let quit = Self.keysOfIntent[.quit]?.first
     let ranked = all.map { (rank: $0.number == quit ? .max : $0.priority, number: $0.number) }
       .sorted { ($1.rank, $0.number) < ($0.rank, $1.number) }.map(\.number)
