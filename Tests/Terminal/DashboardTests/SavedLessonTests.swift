@@ -64,7 +64,7 @@ struct SavedLessonTests {
   }
 
   @Test func textsKeepTheirCharacters() throws {
-    let text = "Ada\u{92}s \u{2028} $(name) \u{FFFE}"
+    let text = "Ada\u{92}s \u{2028} $(name) $$(name) \u{FFFE}"
     var desk = Desk(picture: (80, 24))
     desk.loop.edit { $0.send(.mark(text)) }
     // The first is saved as a manifest, and the second as a request.

@@ -254,7 +254,7 @@ package struct LessonDraft {
       own.options.command = 0
       own.options.origin = nil
       own.dialsAnew = true
-      return recording.action(.request(own))
+      return recording.action(.request(own)).replacing("$(", with: "$$(")
     case .fail, .heal, .healAll, .kill, .load, .role, .addMachine, .removeMachine:
       return recording.action(input)
     case .ssh, .terminal, .files, .hangUp: omit("what was typed in a shell is left out")

@@ -101,7 +101,35 @@ public struct Figures: Sendable {
     return filled
   }
 
-  private static func expand(_ text: String, _ value: (String) -> String) -> String {
+  /// A `request` step with its references filled in. A name that is no figure stays as it is,
+  /// because the request's object may use it for an environment variable.
+  func fill(request step: YAMLTree) -> YAMLTree {
+    var filled = step
+    for (index, field) in step.fields.enumerated() {
+      filled.fields[index].tree.json = fillKnown(field.tree.json)
+    }
+    return filled
+  }
+
+  private func fillKnown(_ json: JSONValue) -> JSONValue {
+    switch json {
+    case .string(let text):
+      let isOneReference = text.hasPrefix("$(") && text.hasSuffix(")")
+      if isOneReference, let figure = values[String(text.dropFirst(2).dropLast())] {
+        return figure.json
+      }
+      return .string(fillKnown(text))
+    case .array(let items): return .array(items.map { fillKnown($0) })
+    case .object(let object):
+      return .object(JSONObject(object.fields.map { (fillKnown($0.key), fillKnown($0.value)) }))
+    default: return json
+    }
+  }
+
+  private func fillKnown(_ text: String) -> String { Self.expand(text) { values[$0]?.text } }
+
+  /// - Parameter value: the text for a name, or nil to leave the reference as it is.
+  private static func expand(_ text: String, _ value: (String) -> String?) -> String {
     var result: String = ""
     var rest: Substring = text[...]
     while let dollar: String.Index = rest.firstIndex(of: "$") {
@@ -110,9 +138,10 @@ public struct Figures: Sendable {
       if rest.hasPrefix("$$(") {
         result += "$("
         rest = rest.dropFirst(3)
-      } else if rest.hasPrefix("$(") {
-        guard let end: String.Index = rest.firstIndex(of: ")") else { break }
-        result += value(String(rest[..<end].dropFirst(2)))
+      } else if rest.hasPrefix("$("), let end: String.Index = rest.firstIndex(of: ")"),
+        let filling: String = value(String(rest[..<end].dropFirst(2)))
+      {
+        result += filling
         rest = rest[end...].dropFirst()
       } else {
         result += "$"

@@ -21,8 +21,9 @@ enum Instruction: Sendable {
 
   init(_ step: LessonStep, _ figures: Figures) throws(ManifestProblem) {
     let syntax = step.syntax
-    // A recorded request is sent as it stands. In its object, `$(name)` is an environment variable.
-    var tree = step.verb == "request" ? step.tree : try figures.fill(step.tree, syntax)
+    var tree =
+      step.verb == "request"
+      ? figures.fill(request: step.tree) : try figures.fill(step.tree, syntax)
     let value: YAMLTree = tree.fields.first?.tree ?? tree
     func span(_ field: YAMLTree) throws(ManifestProblem) -> Span {
       let span: Span = try syntax.span(field)
