@@ -70,8 +70,8 @@ struct LessonCommand: ParsableCommand {
       PgDn goes forward, PgUp goes back, a to d choose a prediction, and Ctrl-R resets the scene. \
       In a task, Ctrl-G gives a hint and Ctrl-X plays the solution.
 
-      Exit code of --check: 0 if every checkpoint holds, 1 if one fails or a focus is off the \
-      screen, 2 on bad input, 3 if an invariant breaks.
+      Exit code of --check: 0 if every checkpoint holds, 1 if one fails, 2 on bad input, 3 if \
+      an invariant breaks. A focus that is not on the screen is a warning.
       """)
 
   @Argument(help: "An ID from `orrery lessons`, or a lesson file.") var lesson: String

@@ -54,18 +54,23 @@ import Testing
     return desk
   }
 
-  @Test func aFocusOrAFigureOffTheScreenFailsTheCheck() throws {
-    #expect(try LessonCheck.onScreen(lesson()).passed)
-    let moved = Self.text.replacing("layout: picture", with: "view: nodes\n    filter: master")
-      .replacing("focus: node/worker-2", with: "focus: node/worker-1")
-    let hidden = try LessonCheck.onScreen(lesson(moved))
-    #expect(
-      !hidden.passed && hidden.lines.contains { $0.contains(#"focus "node/worker-1" is not"#) })
+  /// A lesson counts as built in if its name stands in place of a path.
+  @Test(arguments: [false, true])
+  func aFocusOrAFigureOffTheScreenFailsOnlyABuiltInLesson(isBuiltIn: Bool) throws {
+    let file = isBuiltIn ? try lesson().id : "own.yaml"
+    func check(_ text: String) throws -> LessonCheck {
+      try LessonCheck.onScreen(LessonReader.read(bytes: Array(text.utf8), file: file))
+    }
+    let verdict = isBuiltIn ? "   FAIL  " : "   WARN  "
     let citing = Self.text.replacing("It took", with: "Member $(id) took")
-    let cited = try LessonCheck.onScreen(lesson(citing))
-    #expect(!cited.passed && cited.lines.contains { $0.contains("cites $(id)") })
-    let unfocused = citing.replacing("    focus: node/worker-2\n", with: "")
-    #expect(try LessonCheck.onScreen(lesson(unfocused)).passed)
+    let missed = try check(
+      citing.replacing("focus: node/worker-2", with: "focus: [node/worker-9, 3 of 4 Ready]"))
+    #expect(missed.passed == !isBuiltIn)
+    for miss in [#""node/worker-9" is not"#, #""3 of 4 Ready" is not"#, "cites $(id)"] {
+      #expect(missed.lines.contains { $0.hasPrefix(verdict) && $0.contains(miss) }, "\(miss)")
+    }
+    let unfocused = try check(citing.replacing("    focus: node/worker-2\n", with: ""))
+    #expect(unfocused.passed && !unfocused.lines.contains { $0.contains("cites") })
   }
 
   @Test func aNumberMatchesOnlyWhole() {

@@ -143,8 +143,8 @@ struct SceneScreens {
 }
 
 extension LessonCheck {
-  /// Also checks each scene's screens at three sizes. In a teacher's file, only what is missing at
-  /// 80x24 fails, and the rest is a warning.
+  /// Also checks each scene's screens at three sizes. The screen changes from release to release,
+  /// so what a teacher's file does not find on it is only a warning.
   ///
   /// - Parameter printsScreens: adds every scene's 80x24 screens to the transcript.
   public static func onScreen(_ lesson: Lesson, printsScreens: Bool = false)
@@ -153,15 +153,21 @@ extension LessonCheck {
     let isStrict = lesson.isBuiltIn && LessonLibrary.ids.contains(lesson.id)
     return try LessonCheck(lesson) { player in
       let screens = SceneScreens.all(player)
-      let basic = screens[0].keyProblems + screens[0].slowMotionProblems + screens[0].focusProblems
+      var failures = screens[0].keyProblems + screens[0].slowMotionProblems
+      var warnings: [String] = []
+      if lesson.isBuiltIn {
+        failures += screens[0].focusProblems
+      } else {
+        warnings += screens[0].focusProblems
+      }
       var further = screens[0].subjectProblems
       for problem in screens.dropFirst().flatMap(\.focusProblems) + screens.flatMap(\.termProblems)
       where !further.contains(problem) {
         further.append(problem)
       }
       further += ScenePlay.termProblems(of: player)
-      let warnings = isStrict ? [] : further.map { "   WARN  " + $0 }
-      return (basic + (isStrict ? further : []), warnings + (printsScreens ? screens[0].lines : []))
+      if isStrict { failures += further } else { warnings += further }
+      return (failures, warnings.map { "   WARN  " + $0 } + (printsScreens ? screens[0].lines : []))
     }
   }
 }
