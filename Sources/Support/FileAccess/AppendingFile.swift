@@ -5,16 +5,19 @@ public final class AppendingFile {
   public let path: String
   private var descriptor: Descriptor
   private let isRegular: Bool
+  /// Opening it created it.
+  private let isNew: Bool
   private let start: off_t
   private var end: off_t
   private var pending: [UInt8] = []
   /// The next write replaces the contents.
   private var isRestarting: Bool
 
-  init(path: String, _ descriptor: Descriptor, isRegular: Bool) {
+  init(path: String, _ descriptor: Descriptor, isRegular: Bool, isNew: Bool = false) {
     self.path = path
     self.descriptor = descriptor
     self.isRegular = isRegular
+    self.isNew = isNew
     isRestarting = isRegular
     start = isRegular ? 0 : max(0, lseek(descriptor.number, 0, SEEK_END))
     end = start
@@ -40,6 +43,11 @@ public final class AppendingFile {
   public func restart() {
     pending = []
     isRestarting = true
+  }
+
+  /// Removes a file that was created for this output, and has not taken a single piece.
+  public func removeIfUnused() {
+    if isNew, end == 0, !isLost { unlink(path) }
   }
 
   private func write() throws(FileProblem) {

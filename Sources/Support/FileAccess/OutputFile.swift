@@ -73,7 +73,10 @@ public struct OutputFile: Sendable {
     let destination = try destination()
     let descriptor = try descriptor(for: destination, truncates: false)
     switch destination {
-    case .new, .file:
+    case .new:
+      try descriptor.lock()
+      return AppendingFile(path: path, descriptor, isRegular: true, isNew: true)
+    case .file:
       try descriptor.lock()
       return AppendingFile(path: path, descriptor, isRegular: true)
     case .stream, .inherited: return AppendingFile(path: path, descriptor, isRegular: false)

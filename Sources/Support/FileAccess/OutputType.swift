@@ -70,10 +70,13 @@ extension OutputType {
     firstLine(of: $0, begins: "{\"client\":", has: "\"seed\":")
   }
 
-  public static let svg: OutputType = OutputType("an Orrery screenshot") {
-    firstLine(
-      of: $0, begins: "<svg ",
-      has: "font-family=\"monospace\" font-size=\"15\" xml:space=\"preserve\">")
+  /// A still or animated picture, of this release or an earlier one.
+  public static let svg: OutputType = OutputType("an Orrery screenshot") { head in
+    ["", "shape-rendering=\"crispEdges\" "].contains { rendering in
+      firstLine(
+        of: head, begins: "<svg ",
+        has: "font-family=\"monospace\" font-size=\"15\" \(rendering)xml:space=\"preserve\">")
+    }
   }
 
   /// A bbolt database followed by its SHA-256. A live database has no checksum, and does not match.

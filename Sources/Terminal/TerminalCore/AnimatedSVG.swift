@@ -1,6 +1,7 @@
 /// Frames as one SVG that plays in a loop. Each version of a row is stored once, with the time
 /// during which it is visible.
 public struct AnimatedSVG: Sendable {
+  private let title: String
   private let foreground: UInt32
   private let background: UInt32
   private var opening: String?
@@ -12,7 +13,16 @@ public struct AnimatedSVG: Sendable {
   private static let interval: Int = 500
   private static let limit: Int = 300_000
 
-  public init(foreground: UInt32, background: UInt32) {
+  /// Shows only the still frame to a reader who asks for less motion. A style cannot stop
+  /// `animate`, but what a group holds can have a visibility of its own.
+  private static let reducedMotion: String = """
+    <style>@media (prefers-reduced-motion: reduce) { .orrery-passing { display: none } \
+    .orrery-still * { visibility: visible } }</style>
+
+    """
+
+  public init(title: String = "Orrery", foreground: UInt32, background: UInt32) {
+    self.title = title
     self.foreground = foreground
     self.background = background
   }
@@ -22,7 +32,7 @@ public struct AnimatedSVG: Sendable {
     guard milliseconds <= Self.limit, last.map({ milliseconds >= $0 + Self.interval }) ?? true
     else { return }
     if opening == nil {
-      opening = buffer.svgOpening(background: background)
+      opening = buffer.svgOpening(title: title, background: background)
       rows = Array(repeating: [], count: buffer.height)
     }
     for y in 0..<min(rows.count, buffer.height) {
@@ -38,14 +48,18 @@ public struct AnimatedSVG: Sendable {
     func fraction(_ time: Int) -> String {
       time >= length ? "1" : "0." + String(100_000 + time * 100_000 / length).dropFirst()
     }
-    var out = opening
+    var out = opening + Self.reducedMotion
     for versions in rows {
       for (index, version) in versions.enumerated() {
         let end = index + 1 < versions.count ? versions[index + 1].from : length
         // A viewer that does not animate shows the frame at a third of the time.
         let isStill = (version.from..<end).contains(length / 3)
+        let attributes =
+          isStill
+          ? "class=\"orrery-still\" visibility=\"visible\""
+          : "class=\"orrery-passing\" visibility=\"hidden\""
         out +=
-          "<g visibility=\"\(isStill ? "visible" : "hidden")\"><animate attributeName=\"visibility\""
+          "<g \(attributes)><animate attributeName=\"visibility\""
           + " values=\"hidden;visible;hidden\" keyTimes=\"0;\(fraction(version.from));\(fraction(end))\""
           + " dur=\"\(length)ms\" calcMode=\"discrete\" repeatCount=\"indefinite\"/>\n\(version.markup)</g>\n"
       }

@@ -72,6 +72,34 @@ struct LessonPageTests {
   }
 
   @Test(.enabled(if: Tool.find("chromium") != nil, "needs chromium"))
+  func aPictureThatScrollsGetsTheArrows() async throws {
+    let lesson = """
+      apiVersion: orrery/v1
+      kind: Lesson
+      metadata: {name: wide, title: Wide}
+      cluster: {masters: 1, workers: 0}
+      scenes: [{title: One, view: nodes, say: Look.}, {title: Two, say: Look again.}]
+      """
+    let folder = try TemporaryFolder()
+    let page = folder.url.appending(path: "wide.html")
+    let file = try folder.write("wide.yaml", Data(lesson.utf8))
+    _ = try await orrery("lesson", file.path, "--html", page.path)
+    let browser = try Browser(try #require(Tool.find("chromium")))
+    let window = try Window(in: browser, downloads: folder.url)
+    try window.call(
+      "Emulation.setDeviceMetricsOverride",
+      ["width": 280, "height": 600, "deviceScaleFactor": 1, "mobile": false])
+    try window.call("Page.navigate", ["url": page.absoluteString])
+    try window.see("scene 1 of")
+    try window.evaluate("document.getElementById('pane').focus()")
+    try window.press("ArrowRight")
+    #expect(try window.text.contains("scene 1 of"))
+    try window.evaluate("document.activeElement.blur()")
+    try window.press("ArrowRight")
+    try window.see("scene 2 of")
+  }
+
+  @Test(.enabled(if: Tool.find("chromium") != nil, "needs chromium"))
   func markupStaysText() async throws {
     func markup(_ place: String) -> String { "</script><img src=\(place)>" }
     let lesson = """

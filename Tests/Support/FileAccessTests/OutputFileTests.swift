@@ -25,6 +25,26 @@ final class OutputFileTests {
     #expect(Paths.names(in: folder) == ["shop.yaml"])
   }
 
+  @Test(arguments: ["", #"shape-rendering="crispEdges" "#])
+  func aPictureOfAnEarlierReleaseIsReplaced(rendering: String) throws {
+    let opening =
+      #"<svg xmlns="http://www.w3.org/2000/svg" width="9" height="18" font-family="monospace" "#
+    let old = try file("old.svg", opening + #"font-size="15" \#(rendering)xml:space="preserve">"#)
+    try OutputFile(old, as: .svg).write("new")
+    #expect(try InputFile.text(old) == "new")
+    let foreign = try file("logo.svg", opening + rendering + ">")
+    #expect(throws: FileProblem.self) { try OutputFile(foreign, as: .svg) }
+  }
+
+  @Test func onlyANewAndUnusedFileIsRemoved() throws {
+    try OutputFile(folder + "/unused", as: .trace).open().removeIfUnused()
+    try OutputFile(file("empty", ""), as: .trace).open().removeIfUnused()
+    let used = try OutputFile(folder + "/used", as: .trace).open()
+    try used.append(trace)
+    used.removeIfUnused()
+    #expect(Paths.names(in: folder).sorted() == ["empty", "used"])
+  }
+
   @Test func aReplacedFileKeepsItsModeAndItsLink() throws {
     let path = try file("trace", "")
     chmod(path, 0o640)

@@ -36,6 +36,28 @@ struct ExportBlockTests {
     #expect(svg.contains("y=\"9\" width=\"9\" height=\"9\" fill=\"#000001\""))
   }
 
+  @Test func noBackgroundIsDrawnOverText() throws {
+    var row = buffer("REPLAY  █")
+    row.text("on", x: 6, y: 0, style: Style(background: .rgb(0x0000FF)))
+    let elements = row.svg().split(separator: "\n")
+    let lastShape = try #require(elements.lastIndex { $0.hasPrefix("<rect") })
+    let firstText = try #require(elements.firstIndex { $0.hasPrefix("<text") })
+    #expect(lastShape < firstText)
+  }
+
+  @Test func aSymbolCannotShiftTheWordsAfterIt() {
+    let texts = buffer("▶ REPLAY web-…x ─┐").svg().matches(of: /<text x="(\d+)"[^>]*>([^<]*)/)
+    #expect(texts.map { "\($0.1) \($0.2)" } == ["0 ▶", "18 REPLAY web-…x ─┐"])
+  }
+
+  @Test func aPictureScalesAndHasATitle() {
+    var animation = AnimatedSVG(title: "<a>", foreground: 0xFFFFFF, background: 0)
+    animation.add(buffer("ab"), milliseconds: 0)
+    for svg in [animation.text, buffer("ab").svg(title: "<a>")] {
+      #expect(svg.contains(#"viewBox="0 0 18 18""#) && svg.contains("<title>&lt;a&gt;</title>"))
+    }
+  }
+
   @Test func anAnimationHasTheSameRectangles() {
     var animation = AnimatedSVG(foreground: 0xFFFFFF, background: 0)
     animation.add(buffer("▀▀"), milliseconds: 0)

@@ -3,37 +3,63 @@ import TerminalCore
 
 /// Writes the session as an asciicast, or as an animated SVG once it ends.
 package struct SessionCast {
-  package let path: String
-  private let file: AppendingFile
-  private var cast: Asciicast
-  private var animation: AnimatedSVG?
-  private let start: UInt64
-  /// The first line, until it is written.
-  private var header: String
+  private enum Output {
+    /// The header is the first line, until it is written.
+    case asciicast(Asciicast, AppendingFile, header: String)
+    /// Its file is not touched until the whole picture is there.
+    case animation(AnimatedSVG, OutputFile)
+  }
 
-  package init(
-    _ file: AppendingFile, width: Int, height: Int, depth: ColorDepth, now: UInt64,
-    animation: AnimatedSVG? = nil
-  ) {
-    self.animation = animation
+  package let path: String
+  private var output: Output
+  private let start: UInt64
+
+  package init(_ file: AppendingFile, width: Int, height: Int, depth: ColorDepth, now: UInt64) {
+    let cast = Asciicast(depth: depth)
+    let header = cast.header(width: width, height: height, title: "orrery")
+    output = .asciicast(cast, file, header: header)
     path = file.path
-    self.file = file
-    cast = Asciicast(depth: depth)
     start = now
-    header = cast.header(width: width, height: height, title: "orrery")
+  }
+
+  package init(_ file: OutputFile, animation: AnimatedSVG, now: UInt64) {
+    output = .animation(animation, file)
+    path = file.path
+    start = now
+  }
+
+  /// The file that has the frames so far, and so survives a crash.
+  package var growingPath: String? {
+    if case .asciicast = output { path } else { nil }
   }
 
   package mutating func add(_ buffer: CellBuffer, now: UInt64) -> String? {
     let milliseconds = Int((now - min(start, now)) / 1000)
-    guard animation?.add(buffer, milliseconds: milliseconds) == nil else { return nil }
-    let text = header + cast.frame(buffer, milliseconds: milliseconds)
-    header = ""
-    return text.isEmpty ? nil : file.appendOrReport(text)
+    switch output {
+    case .animation(var animation, let file):
+      animation.add(buffer, milliseconds: milliseconds)
+      output = .animation(animation, file)
+      return nil
+    case .asciicast(var cast, let file, let header):
+      let text = header + cast.frame(buffer, milliseconds: milliseconds)
+      output = .asciicast(cast, file, header: "")
+      return text.isEmpty ? nil : file.appendOrReport(text)
+    }
   }
 
-  /// Returns the problem, if any.
+  /// Returns the problem, if any. A cast of which nothing could be written leaves no file.
   package func finish() -> String? {
-    do throws(FileProblem) { try file.append(animation?.text ?? "") } catch {
+    do throws(FileProblem) {
+      switch output {
+      case .animation(let animation, let file):
+        let text = animation.text
+        guard !text.isEmpty else { throw FileProblem(path, "no frame was drawn") }
+        try file.write(text)
+      case .asciicast(_, let file, _):
+        defer { file.removeIfUnused() }
+        try file.append("")
+      }
+    } catch {
       return error.refusalLine
     }
     return nil

@@ -80,6 +80,17 @@ function verdict() {
   return `${chosen?.feedback ?? ""} The answer is ${right.label}.`;
 }
 
+const pictureScrolls = () => part("pane").scrollWidth > part("pane").clientWidth;
+
+/** A picture that is wider than the page can take the focus, by Tab or by a click. */
+function offerScrolling() {
+  const attributes = { tabindex: "0", role: "group", "aria-label": "The picture. The arrow keys scroll it" };
+  for (const [name, value] of Object.entries(attributes)) {
+    if (pictureScrolls()) part("pane").setAttribute(name, value);
+    else part("pane").removeAttribute(name);
+  }
+}
+
 function showPicture() {
   const [smallest, readable, largest, columnsPerSize] = [7, 10, 20, 0.61];
   const sizeFor = (/** @type {number} */ columns) => part("pane").clientWidth / columns / columnsPerSize;
@@ -92,6 +103,7 @@ function showPicture() {
     width, height: rows.length, background: lesson.background, cursor: null,
     rows: rows.map((row, y) => [y, lesson.rows[row]]),
   });
+  offerScrolling();
   part("spoken").replaceChildren(...picture.text.map((line) => make("li", line)));
 }
 
@@ -191,6 +203,8 @@ function openLinkedScene() {
 /** @param {KeyboardEvent} event */
 function takeKey(event) {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
+  const isInPicture = event.target === part("pane") && pictureScrolls();
+  if (isInPicture && event.key.startsWith("Arrow")) return;
   const option = ["a", "b", "c", "d"].indexOf(event.key);
   if (event.key === "ArrowRight") step(1);
   else if (event.key === "ArrowLeft") step(-1);

@@ -8,43 +8,45 @@ extension Lesson {
   public func handout(isForTeacher: Bool = false) throws(ManifestProblem) -> String {
     var loader = SceneLoader(self)
     let heading = isBuiltIn ? "\(name): \(title)" : title
-    var blocks = ["# " + heading + (isForTeacher ? " (teacher's copy)" : "")]
-    if !objective.isEmpty { blocks.append(objective) }
     let start = isBuiltIn ? "Start with" : "Get the lesson's file from your teacher, and start with"
-    blocks.append("\(start) `\(startingCommand)`. PgDn goes forward and PgUp goes back.")
+    var blocks = [
+      "# " + heading + (isForTeacher ? " (teacher's copy)" : ""), objective,
+      "\(start) `\(startingCommand)`. PgDn goes forward and PgUp goes back.",
+    ].map(Markdown.text)
     for (index, scene) in scenes.enumerated() {
       let figures = try loader.open(index).state.figures
       let run = try loader.playModel(index).run
-      blocks.append("## \(index + 1). \(scene.title)")
+      blocks.append(Markdown.text("## \(index + 1). \(scene.title)"))
       if let cluster: ClusterSpec = scene.cluster {
-        blocks.append(Self.describe(cluster))
+        blocks.append(Markdown.text(Self.describe(cluster)))
         let diagram: String = Self.diagram(cluster)
         if !blocks.contains(diagram) {
           blocks += ["As you go, write in where the pods run, and cross out what fails.", diagram]
         }
       }
-      blocks += Self.exercise(scene, run).map(figures.fill)
-      blocks +=
-        isForTeacher ? Self.key(scene, run).map(run.state.figures.fill) : Self.blank(scene, run)
+      blocks += Self.exercise(scene, run, figures)
+      blocks += isForTeacher ? Self.key(scene, run) : Self.blank(scene, run)
     }
-    return blocks.joined(separator: "\n\n")
+    return blocks.filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
-  private static func exercise(_ scene: Scene, _ run: ScriptRun) -> [String] {
-    var blocks = [scene.narration]
-    let terms = scene.openingTerms.map { "- *\($0.name):* \($0.meaning)" }
-    if !terms.isEmpty { blocks.append(terms.joined(separator: "\n")) }
+  /// - Parameter figures: those that are known when the scene opens.
+  private static func exercise(_ scene: Scene, _ run: ScriptRun, _ figures: Figures) -> [String] {
+    func text(_ lines: [String]) -> String { passage(lines, figures) }
+    var blocks = [
+      text([scene.narration]), text(scene.openingTerms.map { "- *\($0.name):* \($0.meaning)" }),
+    ]
     // What a blind scene does is its secret, and what follows a task would give that away.
     if !scene.isBlind, scene.task == nil, !run.actions.isEmpty {
       blocks += ["The scene does this:", code(run.actions)]
     }
     if let prediction = scene.prediction {
-      blocks.append(
-        (prediction.answer == nil ? "**Vote:** " : "**Predict:** ") + prediction.question)
-      blocks.append(
-        prediction.order.map { "- [ ] " + prediction.label($0) }.joined(separator: "\n"))
+      let label = prediction.answer == nil ? "**Vote:** " : "**Predict:** "
+      blocks.append(text([label + prediction.question]))
+      blocks.append(text(prediction.order.map { "- [ ] " + prediction.label($0) }))
     }
-    return blocks + (scene.task.map { ["**Task:** " + $0] } ?? [])
+    if let task = scene.task { blocks.append(text(["**Task:** " + task])) }
+    return blocks
   }
 
   private static func blank(_ scene: Scene, _ run: ScriptRun) -> [String] {
@@ -54,25 +56,30 @@ extension Lesson {
   }
 
   private static func key(_ scene: Scene, _ run: ScriptRun) -> [String] {
+    func text(_ lines: [String]) -> String { passage(lines, run.state.figures) }
     var blocks: [String] = []
     if let prediction = scene.prediction, let answer = prediction.answer {
-      blocks.append("**Answer:** " + prediction.label(answer))
+      blocks.append(text(["**Answer:** " + prediction.label(answer)]))
       let feedback = prediction.order.compactMap { option in
         prediction.feedback[option].map { "- Not \(prediction.letter(of: option)): \($0)" }
       }
-      blocks.append(feedback.joined(separator: "\n"))
+      blocks.append(text(feedback))
     }
     if !run.solutionActions.isEmpty {
       blocks += ["**Solution:**", code(run.solutionActions)]
     }
-    blocks += [scene.explanation, scene.notes.isEmpty ? "" : "**Notes:** " + scene.notes]
-    return blocks.filter { !$0.isEmpty }
+    blocks.append(text([scene.explanation]))
+    if !scene.notes.isEmpty { blocks.append(text(["**Notes:** " + scene.notes])) }
+    return blocks
+  }
+
+  private static func passage(_ lines: [String], _ figures: Figures) -> String {
+    Markdown.text(figures.fill(lines.joined(separator: "\n")))
   }
 
   /// A fault is a comment, because nobody could type its words.
   private static func code(_ actions: some Sequence<ScriptRun.Action>) -> String {
-    let lines = actions.map { $0.isCommand ? $0.text : "# " + $0.text }
-    return (["```"] + lines + ["```"]).joined(separator: "\n")
+    Markdown.code(actions.map { $0.isCommand ? $0.text : "# " + $0.text })
   }
 
   /// The machines as rows of boxes, for the learner to mark up.
@@ -105,7 +112,7 @@ extension Lesson {
     for (link, tier) in tiers where !tier.isEmpty {
       lines += (lines.isEmpty ? [] : ["      ^", "      | " + link]) + tier
     }
-    return (["```"] + lines + ["```"]).joined(separator: "\n")
+    return Markdown.code(lines)
   }
 
   private static func describe(_ cluster: ClusterSpec) -> String {

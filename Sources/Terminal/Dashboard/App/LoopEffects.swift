@@ -54,15 +54,14 @@ extension DashboardLoop {
     case .text: text = buffer.plainText()
     case .ansi: text = buffer.ansiText(depth: depth)
     case .svg where state.screen == .slowMotion, .html where state.screen == .slowMotion:
-      var animation = AnimatedSVG(
-        foreground: svgColours.foreground, background: svgColours.background)
+      var animation = emptyAnimation(title: pictureTitle)
       state.animateSlowMotion(theme: theme, into: &animation)
       text = (format == .html ? ExportFormat.htmlStart : "") + animation.text
     case .svg, .html:
       text =
         (format == .html ? ExportFormat.htmlStart : "")
         + buffer.svg(
-          foreground: svgColours.foreground, background: svgColours.background)
+          title: pictureTitle, foreground: svgColours.foreground, background: svgColours.background)
     }
     return text
   }
@@ -81,16 +80,6 @@ extension DashboardLoop {
     }
   }
 
-  /// Opens an output for appending, or reports why it cannot be opened.
-  private mutating func open(_ path: String, as type: OutputType, force: Bool) -> AppendingFile? {
-    do throws(FileProblem) {
-      return try OutputFile(path, as: type, force: force, inputs: files.inputPaths).open()
-    } catch {
-      report(error)
-      return nil
-    }
-  }
-
   private mutating func report(_ problem: FileProblem) {
     state.report(problem.refusalLine, isProblem: true)
   }
@@ -106,23 +95,37 @@ extension DashboardLoop {
         problem ?? old.map { "the cast is in \($0)" } ?? "no cast is running",
         isProblem: old == nil || problem != nil)
     }
-    guard let file: AppendingFile = open(path, as: Self.castType(path), force: force) else {
-      return
+    let next: SessionCast
+    do throws(FileProblem) {
+      let file = try OutputFile(
+        path, as: Self.castType(path), force: force, inputs: files.inputPaths)
+      if ExportFormat(path: path) == .svg {
+        let animation = emptyAnimation(title: "Orrery: a recording of the screen")
+        next = SessionCast(file, animation: animation, now: now)
+      } else {
+        next = SessionCast(
+          try file.open(), width: size.width, height: size.height, depth: depth, now: now)
+      }
+    } catch {
+      return report(error)
     }
-    _ = finishCast()
-    let animation = AnimatedSVG(
-      foreground: svgColours.foreground, background: svgColours.background)
-    cast = SessionCast(
-      file, width: size.width, height: size.height, depth: depth, now: now,
-      animation: ExportFormat(path: path) == .svg ? animation : nil)
+    let problem = finishCast()
+    cast = next
     updateCrashNote()
-    state.report(
-      "casting to \(path): `:cast off` stops it",
-      isProblem: false)
+    state.report(problem ?? "casting to \(path): `:cast off` stops it", isProblem: problem != nil)
   }
 
   public static func castType(_ path: String) -> OutputType {
     ExportFormat(path: path) == .svg ? .svg : .cast
+  }
+
+  /// What a screen reader says of an exported picture.
+  private var pictureTitle: String {
+    "Orrery: " + (state.lesson?.scene.title ?? state.screen.title)
+  }
+
+  private func emptyAnimation(title: String) -> AnimatedSVG {
+    AnimatedSVG(title: title, foreground: svgColours.foreground, background: svgColours.background)
   }
 
   private var svgColours: (foreground: UInt32, background: UInt32) {
@@ -140,7 +143,7 @@ extension DashboardLoop {
 
   /// Updates the message that tells the user, after a crash, where the session was saved.
   func updateCrashNote() {
-    let paths = [files.recordingPath, cast?.path].compactMap { $0 }
+    let paths = [files.recordingPath, cast?.growingPath].compactMap { $0 }
     noteFiles?(
       paths.isEmpty
         ? files.isSaved

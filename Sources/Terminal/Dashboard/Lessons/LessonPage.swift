@@ -64,16 +64,18 @@ package struct LessonPage {
     var pictures = [picture(of: &play.state, caption: "")]
     play.play { state, caption in pictures.append(picture(of: &state, caption: caption)) }
     scenes.append(Self.texts(of: player, after: play.state.lesson, pictures: pictures))
-    if player.index == lesson.scenes.count - 1 { lastPicture = Self.svg(of: &play.state) }
+    if player.index == lesson.scenes.count - 1 {
+      lastPicture = Self.svg(of: &play.state, title: player.scene.title)
+    }
   }
 
-  private static func svg(of state: inout AppState) -> String {
+  private static func svg(of state: inout AppState, title: String) -> String {
     let buffer = state.renderOffScreen().buffer
     let rows = Self.pictureRows(of: buffer, in: state)
     var picture = CellBuffer(width: buffer.width, height: rows.count, style: base)
     picture.copy(rows: rows, of: buffer, x: 0, y: 0)
     let colours = CellBuffer.pageColours(of: base)
-    return picture.svg(foreground: colours.foreground, background: colours.background)
+    return picture.svg(title: title, foreground: colours.foreground, background: colours.background)
   }
 
   /// The rows of the screen between the lesson's text and its keys.

@@ -1,0 +1,86 @@
+/// Writes a lesson's texts as CommonMark, so that no part of them is taken for HTML.
+///
+/// It works on scalars, as a Markdown reader does. A combining mark would hide `<` inside a Character.
+enum Markdown {
+  private typealias Scalars = ArraySlice<Unicode.Scalar>
+
+  private static let shortestFence: Int = 3
+
+  /// Escapes the text, except for its code spans and fenced blocks.
+  static func text(_ text: String) -> String {
+    var rest = text.unicodeScalars.split(separator: "\n", omittingEmptySubsequences: false)
+      .map { String($0) }[...]
+    var lines: [String] = []
+    while let line = rest.popFirst() {
+      guard let language = language(ofFence: line),
+        let end = rest.firstIndex(where: { Self.language(ofFence: $0) == "" })
+      else {
+        lines.append(escaped(Array(line.unicodeScalars)[...]))
+        continue
+      }
+      lines.append(code(Array(rest[..<end]), language: language))
+      rest = rest[(end + 1)...]
+    }
+    return lines.joined(separator: "\n")
+  }
+
+  /// A fenced block, whose fence is longer than any that the lines hold.
+  static func code(_ lines: [String], language: String = "") -> String {
+    let runs = lines.flatMap { $0.unicodeScalars.split { $0 != "`" } }
+    let longest = runs.map(\.count).max() ?? 0
+    let fence = String(repeating: "`", count: max(shortestFence, longest + 1))
+    return ([fence + language] + lines + [fence]).joined(separator: "\n")
+  }
+
+  /// What follows the backticks, or nil if the line is no fence.
+  private static func language(ofFence line: String) -> String? {
+    let start = line.unicodeScalars.drop { $0 == " " }
+    let language = start.drop { $0 == "`" }
+    let isFence = start.count - language.count >= shortestFence && !language.contains("`")
+    return isFence ? String(language) : nil
+  }
+
+  private static func escaped(_ line: Scalars) -> String {
+    var result = String.UnicodeScalarView()
+    var rest = line
+    while let scalar = rest.first {
+      if let span = codeSpan(startOf: rest) {
+        result += span
+        rest = rest.dropFirst(span.count)
+        continue
+      }
+      // Backticks without a partner are escaped together, so that no shorter span begins among them.
+      let count = scalar == "`" ? rest.prefix { $0 == "`" }.count : 1
+      rest = rest.dropFirst(count)
+      let written: [Unicode.Scalar] = isMarkup(scalar, before: rest) ? ["\\", scalar] : [scalar]
+      for _ in 0..<count { result += written }
+    }
+    return String(result)
+  }
+
+  /// A code span ends with as many backticks as it begins with.
+  private static func codeSpan(startOf text: Scalars) -> Scalars? {
+    guard text.first == "`" else { return nil }
+    let runs = text.split { $0 != "`" }
+    let closing = runs.dropFirst().first { $0.count == runs[0].count }
+    return closing.map { text[..<$0.endIndex] }
+  }
+
+  private static func isMarkup(_ scalar: Unicode.Scalar, before rest: Scalars) -> Bool {
+    switch scalar {
+    case "`": true
+    case "<": rest.first != " "
+    // An entity, such as `&lt;` or `&#60;`.
+    case "&": rest.drop { isAlphanumeric($0) || $0 == "#" }.first == ";"
+    // It would escape what follows, or undo an escape.
+    case "\\": rest.first.map { $0.isASCII && $0 != " " && !isAlphanumeric($0) } == true
+    // The other kind of fence, which would not know the escapes inside it.
+    case "~": rest.starts(with: "~~".unicodeScalars)
+    default: false
+    }
+  }
+
+  private static func isAlphanumeric(_ scalar: Unicode.Scalar) -> Bool {
+    scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
+  }
+}
