@@ -162,6 +162,15 @@ def test_a_build_is_quiet_and_happens_once(checkout: Checkout) -> None:
     assert "The sources have changed" in checkout.run("Sources/run")
 
 
+def test_a_courses_folder_is_opened_from_where_the_user_stands(checkout: Checkout) -> None:
+    (checkout.root / "course/week 1").mkdir(parents=True)
+    checkout.write("course/week 1/web.yaml", "kind: Pod")
+    checkout.fake("teach", 'cd course && ../Sources/run "week 1" -R')
+    assert checkout.run("teach") == "orrery ran: week 1 -R\nMaking the quick build of Orrery.\n"
+    checkout.write(".build/quick/debug/orrery", '#!/usr/bin/env bash\ncat "$1/web.yaml"')
+    assert checkout.run("teach") == "kind: Pod"
+
+
 def test_ci_sees_warnings(checkout: Checkout) -> None:
     assert "warning: never used" in checkout.run(".ci/build quick", CI="true")
     checkout.run(".ci/build quick", status=1, CI="true", BUILD_FAILS="1")
