@@ -1,4 +1,4 @@
-# Tests every change. A tag such as v0.7.0 also publishes the packages and the image.
+# Tests every change. A tag such as v0.8.0 also publishes the packages and the image.
 name: CI
 
 on:
