@@ -110,6 +110,7 @@ struct DashboardCommand: ParsableCommand {
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
     let problem = [loop.finishCast(), loop.answers?.update([])].compactMap { $0 }.first
+    for line in loop.state.unfinishedWork { Failure.warn(line) }
     loop.files.end(loop.state.session, served, resumeCommand: resumeCommand)
     if let problem { Failure.badInput(problem) }
     Terminal.reraisePendingSignal()

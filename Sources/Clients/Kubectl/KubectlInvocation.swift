@@ -60,6 +60,8 @@ public struct KubectlInvocation: Sendable {
   private var verb: (any KubectlVerb)?
   /// Whether the command is read-only.
   public var isReading: Bool { verb?.isReading ?? true }
+  /// What it waits for between its polls; nil if it does not wait for the cluster.
+  package var awaited: KubectlWait? { verb?.awaited }
   private var outgoing: [Outgoing] = []
   private var open = LookupTable<Int, KubectlRequest>()
   /// Requests that are queued behind the request in flight, `turn`.
@@ -468,6 +470,8 @@ protocol KubectlVerb: Sendable {
   /// Whether the command is read-only.
   static var isReading: Bool { get }
   var isReading: Bool { get }
+  /// What it waits for if it sleeps now; nil if it only tries again.
+  var awaited: KubectlWait? { get }
   mutating func begin(_ io: inout KubectlIO)
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO)
   /// Handles events from the verb's watch.
@@ -482,6 +486,7 @@ extension KubectlVerb {
   mutating func streamEnded(_ result: Result<Int32, APIStatus>, _ io: inout KubectlIO) {}
   static var isReading: Bool { false }
   var isReading: Bool { Self.isReading }
+  var awaited: KubectlWait? { .other }
   mutating func follow(_ events: [WatchEvent], _ io: inout KubectlIO) {}
   mutating func edited(_ text: String, in file: String, _ io: inout KubectlIO) {}
 }

@@ -98,13 +98,14 @@ public struct ClusterSession: Sendable {
   package internal(set) var command: CommandRun?
   /// A watch that continues behind the foreground command.
   package internal(set) var stream: CommandRun?
+  var waiting: WaitingCommands = WaitingCommands()
   /// The terminal in a pod or on a node, open or ended.
   package internal(set) var podShell: PodShell?
   /// The logins of `ssh` in the user's own shell, by connection.
   var relayedShells: [Int: PodShell] = [:]
   /// False in plain mode, which has no editor.
   package var hasScreen: Bool = true
-  var commandCount: Int = 0
+  package internal(set) var commandCount: Int = 0
   var kubectlContext: KubectlContext = KubectlContext()
   /// Nil in a class, where a learner reaches nothing outside the simulation.
   package var user: UserMachine? = HostFiles.isSealed ? nil : UserMachine()
@@ -171,7 +172,7 @@ public struct ClusterSession: Sendable {
   /// Whether the session has work to do without user input. If not, the program may sleep until the
   /// next key.
   public var isBusy: Bool {
-    isRunning || isBooting || seek != nil || (command?.isAwaited ?? false) || isShellWaiting
+    isRunning || isBooting || seek != nil || hasImmediateCommand || isShellWaiting
       || lesson?.isJudging == true || isPlayingTask
   }
 
@@ -180,7 +181,7 @@ public struct ClusterSession: Sendable {
 
   /// Whether the simulation needs all available CPU time.
   public var needsFullSpeed: Bool {
-    !isDownloading && (isBooting || seek != nil || (isRunning && fellShort))
+    !isDownloading && (isBooting || seek != nil || isAnswering || (isRunning && fellShort))
   }
 
   /// The namespace for commands that do not specify one.

@@ -50,8 +50,9 @@ package enum SessionCommand: Sendable {
   // kubectl and etcdctl
   case run(String)
   case restore(String, notice: String)
-  /// Stops the foreground command, or else the background watch, and keeps its output.
+  /// Stops the newest command that has not finished, and keeps its output.
   case interrupt
+  /// Closes the foreground command's output. That ends a watch; any other command goes on.
   case closeCommand
   case closeStream
   case finishEdit(String, file: String)
@@ -71,6 +72,7 @@ extension ClusterSession {
     guidedPace?.follow(timeline)
     defer {
       guidedPace?.follow(timeline)
+      followJump()
       dropStaleLookAhead()
       podShell?.endIfRewound(timeline)
     }
@@ -116,7 +118,7 @@ extension ClusterSession {
       start(line, isConfirmed: true)
       say(notice, .changed)
     case .interrupt: interrupt()
-    case .closeCommand: abandonCommand()
+    case .closeCommand: closeCommand()
     case .closeStream: dropStream()
     case .finishEdit(let text, let file): takeEdited(text, in: file)
     case .cancelEdit(let problem): dropDraft(problem)

@@ -25,7 +25,7 @@ package enum SessionEvent: Sendable {
   case sceneFinished
   case commandStarted
   case commandRefused(line: String, reason: String)
-  /// The foreground command finished or returned from the editor.
+  /// A command finished, began to wait or returned from the editor.
   case commandUpdated
   /// The foreground watch became the background `stream`.
   case movedToBackground

@@ -16,6 +16,8 @@ struct Story: Sendable, CustomTestStringConvertible {
     case see([String])
     /// The text disappears from the screen before the timeout.
     case gone(String)
+    /// Presses a key again and again, until the text is gone.
+    case repeatKey(String, untilGone: String)
     case file(String, String)
     case signal(String)
     /// The program ends by itself, with one of these codes.
@@ -114,6 +116,8 @@ struct Story: Sendable, CustomTestStringConvertible {
     case "resize": add(.resize(Int(words[0]) ?? 80, Int(words[1]) ?? 24))
     case "see": add(.see(rest.components(separatedBy: " | ")))
     case "gone": add(.gone(rest))
+    case "repeat":
+      add(.repeatKey(words.first ?? "", untilGone: words.dropFirst().joined(separator: " ")))
     case "holds":
       add(.file(words.first ?? "", words.dropFirst().joined(separator: " ")))
     case "signal": add(.signal(rest))

@@ -93,6 +93,13 @@ import Testing
       case .gone(let text):
         let isGone = session.wait { !$0.text.contains(text) }
         if !isGone { fail("\"\(text)\" stays", isTimeout: true) }
+      case .repeatKey(let key, let text):
+        let mostPresses = 200
+        let isGone = (0..<mostPresses).contains { _ in
+          session.type(bytes(ofKey: key))
+          return session.wait(seconds: 0.2) { !$0.text.contains(text) }
+        }
+        if !isGone { fail("\"\(text)\" stays", isTimeout: true) }
       case .file(let name, let text):
         let url = session.folder.url.appendingPathComponent(name)
         let holds = session.wait(seconds: 10) { _ in

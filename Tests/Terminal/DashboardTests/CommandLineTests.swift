@@ -101,22 +101,6 @@ struct CommandLineTests {
     #expect(desk.deployments.count == 2)
   }
 
-  @Test(arguments: [":", "esc"])
-  func aCommandThatIsCutShortIsNamed(_ key: String) {
-    var desk = Desk()
-    desk.command("create pdb cache --selector=app=cache --min-available=2")
-    desk.press("space :")
-    desk.type("drain worker-2 --ignore-daemonsets")
-    desk.press("enter")
-    desk.watch(seconds: 1)
-    desk.press(key)
-    if key == ":" {
-      desk.type("scale deploy cache --replicas=3")
-      desk.press("enter")
-    }
-    #expect(desk.text.contains("interrupted kubectl drain worker-2"), "\(desk.text)")
-  }
-
   @Test(arguments: ["get pods -w", "etcdctl watch a"])
   func controlCStopsOnlyTheCommand(_ line: String) {
     var desk = Desk()

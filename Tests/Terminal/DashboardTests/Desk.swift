@@ -105,11 +105,16 @@ struct Desk {
     for scalar in text.unicodeScalars { frame(keys: [.char(scalar)]) }
   }
 
-  /// Types a command line and waits for its answer.
+  /// Types a command line and waits for its end. One that waits for a paused cluster is given time.
   mutating func command(_ line: String) {
+    let started = state.session.commandCount
     press(":")
     type(line)
     press("enter")
+    settle()
+    guard state.command?.isWaiting == true, state.session.commandCount > started, !state.isRunning
+    else { return }
+    loop.edit { $0.updateSession { $0.passTimeForCommand() } }
     settle()
   }
 

@@ -85,7 +85,7 @@ struct KubectlLineTests {
     #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"))
   }
 
-  @Test func aRolloutIsWaitedForWhileTheClockStands() {
+  @Test func aRolloutIsWaitedForAsTimePasses() {
     var desk = Desk(width: 120, height: 40)
     desk.press(":")
     desk.type("rollout restart deployment/web")
@@ -96,6 +96,8 @@ struct KubectlLineTests {
     desk.type("rollout status deployment/web")
     desk.press("enter")
     desk.settle()
+    #expect(desk.text.contains("waiting for deployment/web to roll out"), "\(desk.text)")
+    desk.command("goto +1m")
     #expect(desk.text.contains("deployment \"web\" successfully rolled out"), "\(desk.text)")
   }
 
@@ -109,7 +111,7 @@ struct KubectlLineTests {
     desk.press("esc :")
     desk.type("rollout status deployment/web")
     desk.press("enter")
-    for _ in 0..<40 { desk.settle() }
+    desk.command("goto +11m")
     #expect(desk.text.contains("exceeded its progress deadline"), "\(desk.text)")
   }
 
@@ -119,6 +121,6 @@ struct KubectlLineTests {
     desk.type("wait deployment/web --for=condition=Available=false --timeout=60s")
     desk.press("enter")
     desk.watch(seconds: 2)
-    #expect(desk.text.contains("waiting, 1s so far"), "\(desk.text)")
+    #expect(desk.text.contains("Available=false on deployment/web, 1s so far"), "\(desk.text)")
   }
 }

@@ -222,11 +222,11 @@ import Testing
   }
 
   @Test(
-    "the guided pace tells what a command does while it does it, also where time stands",
+    "the guided pace tells what a command does while it does it",
     .enabled(if: Repository.playsLongTests))
   func drainInSlowMotion() {
     var desk = Desk()
-    desk.press("a :")
+    desk.press("a space :")
     desk.type("drain worker-2")
     desk.press("enter")
     var told: Set<String> = []

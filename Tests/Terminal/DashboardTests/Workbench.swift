@@ -77,6 +77,10 @@ struct Workbench {
     for _ in 0..<3 { session.pump() }
     try meanwhile(self)
     settle()
+    if session.command?.isWaiting == true {
+      session.passTimeForCommand()
+      settle()
+    }
     return session.command?.text ?? ""
   }
 

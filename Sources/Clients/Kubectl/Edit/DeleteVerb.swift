@@ -193,6 +193,10 @@ struct DeleteVerb: KubectlVerb {
 
   // MARK: Waiting
 
+  var awaited: KubectlWait? {
+    leaving.first.map { .deletion(ObjectReference($0.kind, $0.key), others: leaving.count - 1) }
+  }
+
   private func wait(after delay: Span, _ io: inout KubectlIO) {
     guard let next = leaving.first else { return }
     io.send(

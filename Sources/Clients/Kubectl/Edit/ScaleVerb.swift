@@ -55,6 +55,8 @@ struct ScaleVerb: KubectlVerb {
     if resourceVersion != nil, query.named.count > 1 { throw Self.ofSeveral }
   }
 
+  var awaited: KubectlWait? { nil }
+
   mutating func begin(_ io: inout KubectlIO) { isDirect ? askNext(&io) : query.begin(&io) }
 
   private mutating func choose(_ found: [APIObject], _ io: inout KubectlIO) {

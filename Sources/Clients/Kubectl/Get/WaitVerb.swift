@@ -91,6 +91,16 @@ struct WaitVerb: KubectlVerb {
   private var waitsForCreation: Bool { waits { if case .created = $0 { true } else { false } } }
   private var waitsForDeletion: Bool { waits { if case .deleted = $0 { true } else { false } } }
 
+  var awaited: KubectlWait? {
+    guard let target = targets.first?.reference else { return .creation }
+    return switch goals[goal] {
+    case .created: .creation
+    case .deleted: .deletion(target, others: targets.count - 1)
+    case .condition(let type, let status): .condition(target, type: type, status: status)
+    case .path: .field(target)
+    }
+  }
+
   mutating func begin(_ io: inout KubectlIO) {
     query.ignoresNotFound = waitsForCreation || waitsForDeletion
     query.begin(&io)

@@ -12,6 +12,8 @@ struct DrainVerb: KubectlVerb {
   private var drained = 0
   /// The current node's pods that are not gone yet.
   private var leaving: [(pod: ObjectKey, uid: UID)] = []
+  /// Those of them whose last eviction was refused, with the API server's reason.
+  private var blocked: [(pod: ObjectKey, refusal: String?)] = []
   /// The current node's pods that could not be evicted, with their errors.
   private var stuck: [(pod: ObjectKey, error: String)] = []
   /// The nodes that could not be drained, with their errors.
@@ -31,9 +33,16 @@ struct DrainVerb: KubectlVerb {
     grace = try arguments.integer("grace-period").flatMap { $0 < 0 ? nil : Int64($0) }
   }
 
+  var awaited: KubectlWait? {
+    if let first = blocked.first { return .eviction(pod: first.pod.name, refusal: first.refusal) }
+    return leaving.first.map { .deletion(ObjectReference(.pod, $0.pod), others: leaving.count - 1) }
+  }
+
   mutating func begin(_ io: inout KubectlIO) { cordoning.lookUp(&io) }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
+    if request.tag == Tag.evict { blocked.removeAll { $0.pod == request.request.key } }
+    defer { blocked.removeAll { [leaving] entry in !leaving.contains { $0.pod == entry.pod } } }
     switch (request.tag, response) {
     case (Tag.cordon, _): if cordoning.receive(request.request, response, &io) { drainNext(&io) }
     case (Tag.list, .list(let objects, _, _)):
@@ -144,6 +153,7 @@ struct DrainVerb: KubectlVerb {
       io.warn(
         "error when evicting pods/\"\(pod.name)\" -n \"\(pod.namespace)\" (will retry after 5s): "
           + status.message)
+      blocked.append((pod, status.causes.first?.message))
       return wait(pod, &io, after: .seconds(5), tag: Tag.retry)
     }
     abandon(pod, status.message, &io)

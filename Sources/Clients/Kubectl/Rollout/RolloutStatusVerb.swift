@@ -30,6 +30,8 @@ struct RolloutStatusVerb: KubectlVerb {
     watches = arguments["watch"] != "false"
   }
 
+  var awaited: KubectlWait? { waiting.first.map { .rollout($0.reference) } }
+
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {

@@ -76,8 +76,9 @@ extension Seat {
   mutating func runLines() {
     while true {
       if let (number, command) = running {
-        let run = loop.state.session.command.flatMap { $0.number == command ? $0 : nil }
-        guard run?.isAwaited != true else { return }
+        let run = loop.state.session.command(numbered: command)
+        guard run?.isAwaited != true || run?.waitsForCluster == true || run?.isRewound == true
+        else { return }
         finish(line: number, problem: run.map(Self.problem) ?? "it was interrupted")
       }
       guard let line = nextLine, loop.state.isFreeForCommand else { return }

@@ -240,6 +240,7 @@ package struct Coursework: Sendable {
       }
       session.collectHome()
       session.prepareForJump()
+      session.waiting = WaitingCommands()
       (session.guidedPace, session.isRunning, session.openedAt) = (nil, false, nil)
       try session.reopen(branch)
       session.emit(.timelineReplaced)
@@ -248,8 +249,7 @@ package struct Coursework: Sendable {
 
   private mutating func leave(_ session: inout ClusterSession, keepsFinished: Bool = false) {
     session.closeShell()
-    session.dropCommand()
-    session.dropStream()
+    session.dropCommands()
     session.concludeTask(isHandedIn: true)
     session.settleDrill()
     note(&session)

@@ -32,10 +32,19 @@ package struct CommandRun: Sendable {
   package private(set) var lastResponseAt: Tick
   /// Why the command or its watch ended, if it was interrupted or the watch closed.
   package private(set) var ending: String?
+  package internal(set) var timing: CommandTiming = CommandTiming()
+  /// The branch on which it goes on, while that is rewound to before the command's present.
+  private var rewoundBranch: BranchID?
 
   /// How much virtual time to wait for a response. Matches how long kubectl waits for a dead API
   /// server.
   package static let responseTimeout = Basics.Span.seconds(90)
+  /// After this long, an answer is overdue.
+  private static let answerTime: TimeSpan = .seconds(2)
+  /// A shell line has no single answer. It is overdue after this long.
+  private static let shellTime: TimeSpan = .seconds(5)
+  /// A shell line that may wait for the cluster does so if it takes this long.
+  private static let timeBeforeShellWaits: TimeSpan = .seconds(1)
 
   package init(_ invocation: KubectlInvocation, line: String, at now: Tick) {
     program = .kubectl(KubectlDriver(invocation))
@@ -158,6 +167,75 @@ package struct CommandRun: Sendable {
     return isAwaited && !isReading && !driver.invocation.arguments.contains("cp")
   }
 
+  /// Whether a copy of the cluster that runs ahead needs a copy of it, to foresee its requests.
+  var canRunAhead: Bool { isForeseeable || !isOnNode && isAwaited && waitsForCluster }
+
+  var needsTime: Bool { isAwaited && timing.phase == .immediate && !isRewound }
+  package var isWaiting: Bool { isAwaited && !needsTime }
+  package var waitsForCluster: Bool { timing.phase == .waitsForCluster }
+  package var isRewound: Bool { rewoundBranch != nil }
+  var isEditing: Bool { !isFinished && (draft != nil || nodeDraft != nil) }
+
+  /// Whether the next line has to wait, because it may rely on this one's writes.
+  package var holdsNextLine: Bool {
+    let isLateWrite = isAwaited && timing.phase == .waitsForAnswer && !isReading && !isRewound
+    return needsTime || isEditing || isLateWrite
+  }
+
+  /// What kubectl waits for; nil while it waits for a server's answer instead.
+  package func awaited(at now: Tick) -> KubectlWait? {
+    guard case .kubectl(let driver) = program else { return nil }
+    let isPolling = waitsForCluster && now - lastResponseAt < Self.longestPoll
+    return driver.isSleeping || isPolling ? driver.invocation.awaited : nil
+  }
+
+  /// A drain's five seconds between two evictions, and the time for the answer.
+  private static let longestPoll: TimeSpan = .seconds(5) + answerTime
+
+  mutating func updateTiming(at now: Tick, isClockRunning: Bool) {
+    guard isAwaited, !isRewound, !waitsForCluster else { return }
+    var waits = awaited(at: now) != nil
+    var isOverdue = now - lastResponseAt >= Self.answerTime
+    if case .ssh(let run) = program {
+      waits = run.mayWaitForCluster && now - startedAt >= Self.timeBeforeShellWaits
+      isOverdue = now - startedAt >= Self.shellTime
+    }
+    timing.update(waitsForCluster: waits, isOverdue: isOverdue, isClockRunning: isClockRunning)
+    guard waitsForCluster, case .ssh(var run) = program else { return }
+    run.liftDeadline()
+    program = .ssh(run)
+  }
+
+  func hasSucceeded(in world: World) -> Bool {
+    guard case .ssh(let run) = program else { return exitCode == 0 }
+    return run.shell?.hasSucceeded(in: world) == true
+  }
+
+  /// Call it before a jump. The past replays kubectl's requests, so it can go on from the end of
+  /// the branch. A watch or a shell would get its output twice, and so it ends.
+  mutating func prepareForJump(from branch: BranchID) {
+    guard !isFinished, !isRewound else { return }
+    guard case .kubectl = program, isAwaited, !opensTerminal else {
+      return end(because: "time was rewound")
+    }
+    rewoundBranch = branch
+  }
+
+  /// Ends a command whose branch has been left, and resumes one whose time has come again.
+  mutating func followJump(to timeline: Timeline) {
+    guard let branch = rewoundBranch else { return }
+    if branch != timeline.branchID {
+      end(because: "the branch has changed")
+    } else if !timeline.isInPast {
+      rewoundBranch = nil
+    }
+  }
+
+  private mutating func end(because reason: String) {
+    isInterrupted = true
+    ending = "interrupted: " + reason
+  }
+
   package var isOnNode: Bool { if case .ssh = program { true } else { false } }
 
   var isOnWorkstation: Bool {
@@ -184,7 +262,8 @@ package struct CommandRun: Sendable {
     if case .kubectl(let driver) = program { driver.invocation.draft } else { nil }
   }
 
-  package mutating func takeEdited(_ text: String, in file: String) {
+  package mutating func takeEdited(_ text: String, in file: String, at now: Tick) {
+    lastResponseAt = now
     changeKubectl { $0.takeEdited(text, in: file) }
   }
 
@@ -239,7 +318,8 @@ package struct CommandRun: Sendable {
 
   /// Sends the requests that are due and delivers the responses that have arrived.
   package mutating func pump(_ timeline: inout Timeline) {
-    guard !isInterrupted else { return }
+    followJump(to: timeline)
+    guard !isInterrupted, !isRewound else { return }
     // A login replays from its own inputs.
     timeline.command = isOnNode ? nil : recorded
     defer { timeline.command = nil }
@@ -249,7 +329,7 @@ package struct CommandRun: Sendable {
       if isWithoutEditor, driver.invocation.draft != nil {
         driver.invocation.dropDraft("plain mode has no editor; use `kubectl patch`")
       }
-      lastResponseAt = driver.lastResponseAt ?? lastResponseAt
+      lastResponseAt = max(lastResponseAt, driver.lastResponseAt ?? .zero)
       ending = driver.watchEnd
       program = .kubectl(driver)
     case .etcd(var invocation):

@@ -77,15 +77,20 @@ extension ClusterSession {
       }
   }
 
+  /// Interrupts the newest command that has not finished.
   mutating func interrupt() {
     openDocument = nil
-    if command?.isFinished == false {
-      command?.interrupt(&timeline)
-    } else {
-      stream?.interrupt(&timeline)
-    }
+    if let newest = commands.last(where: { !$0.isFinished }) { interrupt(numbered: newest.number) }
     interruptDownloads()
     emit(.commandUpdated)
+  }
+
+  mutating func interrupt(numbered number: Int) {
+    if command?.number == number { command?.interrupt(&timeline) }
+    if stream?.number == number { stream?.interrupt(&timeline) }
+    var aside = waiting
+    aside.update { if $0.number == number { $0.interrupt(&timeline) } }
+    waiting = aside
   }
 
   /// Starts a command. Its output is shown as it arrives.
@@ -98,16 +103,21 @@ extension ClusterSession {
     launch(CommandRun(invocation, line: words, at: timeline.now))
   }
 
-  /// Interrupts and discards the foreground command.
-  mutating func dropCommand() {
-    command?.interrupt(&timeline)
+  /// Interrupts and discards every command.
+  mutating func dropCommands() {
+    for run in commands where !run.isFinished { interrupt(numbered: run.number) }
     command = nil
+    stream = nil
+    waiting.forgetFinished()
   }
 
-  /// Drops the foreground command at the user's word, and says so if it had more to change.
-  mutating func abandonCommand() {
-    if let run = command, run.isForeseeable { say("interrupted " + run.title, .warn) }
-    dropCommand()
+  /// Frees the foreground. Its command goes on, unless it is of no use without its window or the
+  /// keyboard.
+  mutating func closeCommand() {
+    guard var run = command.take(), !run.isFinished else { return }
+    if hasScreen, run.isAwaited, !run.opensTerminal { return waiting.add(run, on: &timeline) }
+    if run.isForeseeable { say("interrupted " + run.title, .warn) }
+    run.interrupt(&timeline)
   }
 
   mutating func dropStream() {
@@ -119,14 +129,19 @@ extension ClusterSession {
   /// command.
   private mutating func keepStream() {
     guard let run = command, run.isEndless, !run.isFinished else { return }
+    if hasScreen, stream?.isFinished == false, let older = stream.take() {
+      waiting.add(older, on: &timeline)
+    }
     dropStream()
-    (stream, command) = (run, nil)
+    stream = run
+    command = nil
     emit(.movedToBackground)
   }
 
   mutating func launch(_ started: CommandRun) {
-    if !started.isEndless { keepStream() }
-    abandonCommand()
+    waiting.forgetFinished()
+    if hasScreen || !started.isEndless { keepStream() }
+    closeCommand()
     var run: CommandRun = started
     commandCount += 1
     run.number = commandCount
@@ -168,7 +183,7 @@ extension ClusterSession {
   }
 
   mutating func takeEdited(_ text: String, in file: String) {
-    command?.takeEdited(text, in: file)
+    command?.takeEdited(text, in: file, at: timeline.now)
     pump()
     emit(.commandUpdated)
   }

@@ -28,6 +28,10 @@ struct LessonPlayback: Sendable {
   var followedUp: Int?
   /// Whether steps that the learner's change has led to are yet to be told.
   var isShowingEffects: Bool = false
+  /// Until when the paused clock goes on, because a waiting command will have succeeded by then.
+  var commandEnd: Tick?
+  /// How many commands had started, and how many were waiting, when that was worked out.
+  var foreseenCommands: (started: Int, waiting: Int) = (0, 0)
 }
 
 extension ClusterSession {
@@ -125,7 +129,7 @@ extension ClusterSession {
     guard name != "-" else { return say("Expected a lesson ID or a file", .warn) }
     let lesson: Lesson = try LessonLibrary.load(LessonLibrary.storedName(ofTyped: name))
     let player: LessonPlayer = try LessonPlayer(lesson, progress: lessonProgress[lesson])
-    dropCommand()
+    closeCommand()
     dropStream()
     pause()
     _ = takeEvents()

@@ -9,7 +9,7 @@ extension ClusterSession {
   /// Whether the paused cluster is still showing what the learner's change has led to.
   package var isPlayingTask: Bool {
     guard !isRunning, let lesson, lesson.isSolving else { return false }
-    return lesson.isJudging || isShowingEffects
+    return lesson.isJudging || isShowingEffects || lessonPlayback?.commandEnd != nil
   }
 
   package var isShowingEffects: Bool { lessonPlayback?.isShowingEffects == true }
@@ -17,7 +17,9 @@ extension ClusterSession {
   /// Call it once a frame.
   mutating func judgeTask(after elapsed: UInt64, _ hasTime: () -> Bool) {
     guard let before = lesson?.solved.count, lesson?.isSolving == true, !isSearching else { return }
-    let isSteady = !isRunning && command?.isAwaited != true && !isShellWaiting
+    let isIdle = !isRunning && !hasImmediateCommand && !isShellWaiting
+    if isIdle { playWaitingCommands(after: elapsed, hasTime) }
+    let isSteady = isIdle && lessonPlayback?.commandEnd == nil
     if lessonPlayback?.followedUp == nil || isRunning { lessonPlayback?.followedUp = timeline.seen }
     if isSteady { letClusterReact(after: elapsed, hasTime) }
     lessonPlayback?.player.judge(timeline, isSteady: isSteady, hasTime: hasTime)
@@ -25,6 +27,29 @@ extension ClusterSession {
     lessonProgress.note(lesson)
     emit(.worldChanged)
   }
+
+  /// A task's clock is paused, so it plays a waiting command to its end, if that is going to
+  /// succeed. One that is blocked stands, until the learner's next command may have freed it.
+  private mutating func playWaitingCommands(after elapsed: UInt64, _ hasTime: () -> Bool) {
+    let counts = (started: commandCount, waiting: waitingCommands.count { !$0.isRewound })
+    if let foreseen = lessonPlayback?.foreseenCommands, foreseen != counts {
+      // The copy's polls may be a little earlier than the real ones.
+      let end = firstSuccess(within: Self.longestCommand).map { $0 + .seconds(2) }
+      lessonPlayback?.foreseenCommands = counts
+      lessonPlayback?.commandEnd = end
+    }
+    guard let end = lessonPlayback?.commandEnd, timeline.now < end, !timeline.isInPast else {
+      lessonPlayback?.commandEnd = nil
+      return
+    }
+    if guidedPace != nil, podShell == nil { return runGuided(elapsed, hasTime) }
+    repeat {
+      timeline.advance(to: timeline.now + .milliseconds(100))
+      pump()
+    } while waitingCommands.count == counts.waiting && timeline.now < end && hasTime()
+  }
+
+  private static let longestCommand: TimeSpan = .minutes(2)
 
   /// A command returns before the cluster has acted on it. If it solves the task, the paused clock
   /// goes on to that moment, so that the screen does not show a failure.

@@ -1,11 +1,14 @@
 import Basics
 import Branching
 import Engine
+import Kubectl
 
 /// `ssh NODE COMMAND` as a foreground command.
 struct SSHRun: Sendable {
   let ssh: SSHCommand
   let isEndless: Bool
+  /// Whether the line has a kubectl verb that waits, or a loop that sleeps.
+  let mayWaitForCluster: Bool
   private let hasEditor: Bool
   /// Nil until the first `pump`.
   var shell: PodShell?
@@ -20,7 +23,22 @@ struct SSHRun: Sendable {
 
   init(_ ssh: SSHCommand, hasEditor: Bool, isEndless: Bool = false) {
     (self.ssh, self.hasEditor, self.isEndless) = (ssh, hasEditor, isEndless)
+    mayWaitForCluster = Self.mayWait(ssh.command)
   }
+
+  /// It goes by the words alone, so that it also sees into quotes, as in `ssh NODE 'kubectl …'`.
+  private static func mayWait(_ line: String) -> Bool {
+    let words = Set(line.split { $0.isWhitespace || ";&|()'\"`".contains($0) }.map(String.init))
+    let runsKubectl = !words.isDisjoint(with: KubectlInvocation.names)
+    let hasWaitingVerb =
+      !words.isDisjoint(with: ["delete", "drain", "wait"])
+      || words.isSuperset(of: ["rollout", "status"])
+    let polls = words.contains("sleep") && !words.isDisjoint(with: ["for", "until", "while"])
+    return runsKubectl && hasWaitingVerb || polls
+  }
+
+  /// A line that follows the clock holds nobody up, so it may take as long as it likes.
+  mutating func liftDeadline() { deadline = .distantFuture }
 
   func text(isError: Bool) -> String {
     pieces.filter { $0.isError == isError }.map(\.text).joined()

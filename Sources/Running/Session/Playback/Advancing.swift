@@ -32,6 +32,8 @@ extension ClusterSession {
       boot(hasTime)
     } else if isDownloading, !isSearching {
       advanceForClients(hasTime)
+    } else if isAnswering, hasScreen || seek == nil {
+      answer(hasTime)
     } else if seek != nil {
       continueSeek(hasTime)
     } else if isRunning, isPlayingScene {
@@ -42,8 +44,6 @@ extension ClusterSession {
       run(elapsed, hasTime)
       wallClockPace.catchUp(by: timeline.now - before)
       meter.add(real: elapsed, virtual: UInt64(max((timeline.now - before).microseconds, 0)))
-    } else if command?.isAwaited ?? false {
-      answer(elapsed, hasTime)
     }
     advanceShell(hasTime)
     if !isBusy { advanceForClients(hasTime) }
@@ -68,11 +68,7 @@ extension ClusterSession {
   mutating func pump() {
     noteSecond()
     judgeDrill()
-    if let run = command, !run.isFinished {
-      command?.pump(&timeline)
-      if command?.isFinished ?? false { emit(.commandUpdated) }
-    }
-    stream?.pump(&timeline)
+    pumpCommands()
     if setup != nil { pollSetup() }
   }
 
@@ -118,8 +114,9 @@ extension ClusterSession {
 
   private mutating func run(_ elapsed: UInt64, _ hasTime: () -> Bool) {
     if guidedPace != nil { return runGuided(elapsed, hasTime) }
-    let slice: TimeSpan =
-      isClientWaiting ? .microseconds(500) : command == nil ? .milliseconds(100) : .milliseconds(5)
+    let hasCommand = command != nil || waiting.hasUnfinished
+    let usualSlice: TimeSpan = hasCommand ? .milliseconds(5) : .milliseconds(100)
+    let slice: TimeSpan = isClientWaiting ? .microseconds(500) : usualSlice
     let deadline: Tick
     let isServed = keepsWallClock
     if isServed {
@@ -147,48 +144,6 @@ extension ClusterSession {
       }
     }
     fellShort = speed.perMille == nil
-  }
-
-  /// While paused, advances virtual time only as far as the foreground command needs.
-  private mutating func answer(_ elapsed: UInt64, _ hasTime: () -> Bool) {
-    repeat {
-      guard let run = command, run.isAwaited else { return }
-      guard timeline.now < run.lastResponseAt + CommandRun.responseTimeout else {
-        say(
-          "no response within \(CommandRun.responseTimeout.humanDuration) of virtual time", .error)
-        dropCommand()
-        return
-      }
-      if guidedPace != nil, !run.isReading {
-        // The user has gone on, so what was told before the command needs no more time.
-        guidedPace?.release(before: run.startedAt)
-        // Narrate the command's effects as they happen, rather than at the end.
-        runGuided(elapsed, hasTime)
-        if !(command?.isAwaited ?? false) { answered(run) }
-        return
-      }
-      for _ in 0..<64 {
-        timeline.step(through: (command ?? run).horizon(timeline.now))
-        noteSecond()
-        command?.pump(&timeline)
-        guard command?.isAwaited == true else { return answered(run) }
-        if isDownloading { return }
-      }
-    } while hasTime()
-  }
-
-  /// Reports that a command finished while paused, and tells the user if the clock advanced by a
-  /// second or more.
-  private mutating func answered(_ run: CommandRun) {
-    if stream != nil {
-      // A background watch may receive its event just after the response.
-      timeline.advance(to: timeline.now + .milliseconds(20))
-      pump()
-    }
-    emit(.commandUpdated)
-    let waited = timeline.now - run.startedAt
-    guard waited >= .seconds(1) else { return }
-    say("clock advanced \(waited.humanDuration); paused")
   }
 
   /// Advances the timeline alone, for benchmarks.

@@ -39,8 +39,7 @@ extension ClusterSession {
       guidedPace?.showNext()
       completeFrame()
     }
-    let isEarlier = command.map { $0.isAwaited && guidedPace?.lit?.at ?? .zero <= $0.startedAt }
-    let isAwaited = isEarlier == true || isClientWaiting || isShellWaiting
+    let isAwaited = isClientWaiting || isShellWaiting
     return guidedPace?.allowance(after: elapsed, at: timeline.now, isAwaited: isAwaited) ?? .zero
   }
 
@@ -88,7 +87,7 @@ extension ClusterSession {
       // An election's messages are seen in flight.
       guard let pace = guidedPace, let step = pace.lit, !step.isElection else { continue }
       while pace.quietUntil > timeline.now, deliverQuietly(through: pace.quietUntil) {}
-      while step.actor == .user, command?.isAwaited == true, guidedPace?.isUndecided == false,
+      while step.actor == .user, !waitingCommands.isEmpty, guidedPace?.isUndecided == false,
         deliverQuietly(through: step.at + Self.answerTime)
       {}
       findEndedSteps { true }

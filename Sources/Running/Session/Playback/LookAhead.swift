@@ -12,8 +12,8 @@ struct LookAhead: Sendable {
   /// All that the future depends on, besides the world and its inputs.
   struct Basis: Sendable, Equatable {
     let branch: BranchID
-    /// The number of the command that is still sending requests.
-    let command: Int?
+    /// The numbers of the commands that are still sending requests.
+    let commands: [Int]
     let isPlayingScene: Bool
     /// Changes when the guided pace starts its story afresh.
     let telling: Int?
@@ -23,7 +23,7 @@ struct LookAhead: Sendable {
   private var copy: Timeline
   private var story: Story
   // Whatever goes on sending inputs without the user.
-  private var command: CommandRun?
+  private var commands: [CommandRun]
   private var setup: Setup?
   private var scene: LessonPlayer?
 
@@ -60,13 +60,13 @@ struct LookAhead: Sendable {
   ///   - story: has read the real timeline up to its present.
   ///   - lastStepAt: when the wait for the next step began.
   init(
-    _ timeline: Timeline, basis: Basis, story: Story, lastStepAt: Tick, command: CommandRun?,
+    _ timeline: Timeline, basis: Basis, story: Story, lastStepAt: Tick, commands: [CommandRun],
     setup: Setup?,
     scene: LessonPlayer?
   ) {
     self.basis = basis
     self.story = story
-    self.command = command
+    self.commands = commands
     self.setup = setup
     self.scene = scene
     copy = timeline
@@ -162,12 +162,12 @@ struct LookAhead: Sendable {
     } else if setup != nil {
       isAtHorizon = !copy.step(through: horizon)
     } else {
-      let wake = command?.horizon(copy.now) ?? .distantFuture
+      let wake = commands.map { $0.horizon(copy.now) }.min() ?? .distantFuture
       isAtHorizon = !copy.skipToRecord(through: horizon, wake: wake, atMost: deliveriesAtOnce)
     }
     reached = max(reached, isAtHorizon ? horizon : copy.now)
-    command?.pump(&copy)
-    if command?.isFinished == true { command = nil }
+    for index in commands.indices { commands[index].pump(&copy) }
+    commands.removeAll(where: \.isFinished)
     setup?.poll(&copy)
     if setup?.hasApplied == true { setup = nil }
     delivered = copy.world.events

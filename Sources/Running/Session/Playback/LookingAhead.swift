@@ -121,11 +121,11 @@ extension ClusterSession {
     return names.first.map(Actor.init(outside:))
   }
 
-  private var foreseeableCommand: CommandRun? { command?.isForeseeable == true ? command : nil }
+  private var foreseeableCommands: [CommandRun] { commands.filter(\.canRunAhead) }
 
   private var lookAheadBasis: LookAhead.Basis {
     LookAhead.Basis(
-      branch: timeline.branchID, command: foreseeableCommand?.number,
+      branch: timeline.branchID, commands: foreseeableCommands.map(\.number),
       isPlayingScene: isPlayingScene, telling: guidedPace?.telling)
   }
 
@@ -133,7 +133,7 @@ extension ClusterSession {
     let story = guidedPace?.story ?? storySoFar()
     return LookAhead(
       timeline, basis: lookAheadBasis, story: story, lastStepAt: story.lastStepAt ?? timeline.now,
-      command: foreseeableCommand,
+      commands: foreseeableCommands,
       setup: setup?.hasApplied == false ? setup : nil, scene: isPlayingScene ? lesson : nil)
   }
 

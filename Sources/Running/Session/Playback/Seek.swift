@@ -12,6 +12,8 @@ extension ClusterSession {
     case outlook
     case step(Story.Entry, since: Tick)
     case reconcile(Search)
+    /// Waits until one of the waiting commands prints something or ends.
+    case output(since: Tick)
     /// Advances to a time. `then` is a command that was deferred until arrival.
     case time(Tick, then: SessionCommand? = nil)
     case comparison(BranchCatchUp)
@@ -34,12 +36,14 @@ package struct Search: Sendable {
     let timeline: Timeline
     let command: CommandRun?
     let stream: CommandRun?
+    let waiting: WaitingCommands
     let guide: Guide?
 
     init(_ state: ClusterSession) {
       timeline = state.timeline
       command = state.command
       stream = state.stream
+      waiting = state.waiting
       guide = state.guide
     }
   }
@@ -60,6 +64,7 @@ package struct Search: Sendable {
     state.track.forget(after: start.timeline.end)
     state.command = start.command
     state.stream = start.stream
+    state.waiting = start.waiting
     state.guide = start.guide
     return true
   }
@@ -70,7 +75,7 @@ extension ClusterSession {
   var isSearching: Bool {
     switch seek {
     case .write?, .outlook?, .step?, .reconcile?: true
-    case .time?, .comparison?, nil: false
+    case .output?, .time?, .comparison?, nil: false
     }
   }
 
@@ -95,6 +100,7 @@ extension ClusterSession {
     case .step(let goal, let start): goOn(to: goal, since: start, hasTime)
     case .write(let search): seekWrite(search, hasTime)
     case .reconcile(let search): seekReconcile(search, hasTime)
+    case .output(let start): seekOutput(since: start, hasTime)
     case .comparison: continueCatchUp(hasTime)
     case nil: break
     }
@@ -110,6 +116,24 @@ extension ClusterSession {
     guard let request else { return }
     emit(.arrived)
     perform(request)
+  }
+
+  /// When the cluster has no step to make, a waiting command may still have one: its next poll, a
+  /// retry or its timeout.
+  private mutating func seekOutput(since start: Tick, _ hasTime: () -> Bool) {
+    let longestWait = TimeSpan.minutes(1)
+    func progress(_ runs: [CommandRun]) -> [Int] { runs.map(\.text.utf8.count) }
+    let before = progress(waitingCommands)
+    repeat {
+      // The requests of one moment, such as a drain's retries, get their answers together.
+      timeline.advance(to: timeline.now + .milliseconds(100))
+      pump()
+      let hasNews = progress(waitingCommands) != before
+      guard hasNews || timeline.now >= start + longestWait else { continue }
+      seek = nil
+      if !hasNews { say("\(longestWait.humanDuration) later: the command is still waiting") }
+      return emit(.worldChanged)
+    } while hasTime()
   }
 
   private mutating func seekWrite(_ begun: Search, _ hasTime: () -> Bool) {

@@ -19,6 +19,8 @@ extension ClusterSession {
     case .step(let goal, _):
       seek = .step(goal, since: timeline.now)
       continueSeek(hasTime)
+    case .quiet where waitingCommands.contains(where: \.isAwaited):
+      seek = .output(since: timeline.now)
     case .quiet(let span):
       seek = nil
       let isWell =

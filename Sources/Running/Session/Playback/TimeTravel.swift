@@ -17,12 +17,22 @@ extension ClusterSession {
     reportRewind()
   }
 
-  /// Prepares for a jump: pauses, and drops the running commands, whose responses belong to the old
-  /// time.
+  /// Prepares for a jump: pauses, and holds the commands, whose responses belong to the old time.
   mutating func prepareForJump() {
     pause()
-    command = nil
-    stream = nil
+    let branch = timeline.branchID
+    for run in [stream.take(), command.take()].compactMap(\.self) where !run.isFinished {
+      waiting.add(run, on: &timeline)
+    }
+    waiting.update { $0.prepareForJump(from: branch) }
+  }
+
+  /// Ends the held commands if their branch has been left.
+  mutating func followJump() {
+    guard waiting.runs.contains(where: { $0.isRewound && !$0.isFinished }) else { return }
+    let present = timeline
+    waiting.update { $0.followJump(to: present) }
+    emit(.commandUpdated)
   }
 
   /// Reports the time after a rewind, and that a change starts a branch. A branch started during

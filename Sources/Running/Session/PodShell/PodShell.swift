@@ -97,6 +97,10 @@ package struct PodShell: Sendable {
     ending != nil || timeline.world.isAtPrompt(id)
   }
 
+  func hasSucceeded(in world: World) -> Bool {
+    if case .exited(0)? = world.terminalState(id).end { true } else { false }
+  }
+
   mutating func takeNotes() -> [FileNote] {
     defer { notes = [] }
     return notes

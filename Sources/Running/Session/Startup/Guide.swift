@@ -122,7 +122,12 @@ extension ClusterSession {
     case .why: say("skipped: a why step needs `orrery run`")
     case .wait, .check, .compare: return
     }
-    if step.commandText == nil { guide?.finish(timeline) } else { guide?.command = commandCount }
+    if step.commandText == nil {
+      guide?.finish(timeline)
+    } else {
+      guide?.command = commandCount
+      command?.timing.isScripted = guidedPace == nil
+    }
     followGuide()
   }
 
@@ -144,10 +149,12 @@ extension ClusterSession {
   /// Nil while the step goes on, and otherwise how it failed, if it did.
   private mutating func result(of step: ScenarioStep, _ guide: Guide) -> String?? {
     if let number = guide.command {
-      // The user has closed it, or started another.
-      guard command?.number == number, let startedAt = command?.startedAt else { return .some(nil) }
-      if timeline.now >= startedAt + step.commandLimit { command?.interrupt(&timeline) }
-      guard let run = command, run.isFinished else { return nil }
+      // It has ended, and the user has closed it or started another.
+      guard let startedAt = command(numbered: number)?.startedAt else { return .some(nil) }
+      if timeline.now >= startedAt + step.commandLimit { interrupt(numbered: number) }
+      guard let run = command(numbered: number), run.isFinished else { return nil }
+      // One that a rewind has ended has not failed.
+      if run.isInterrupted, timeline.isInPast || run.isRewound { return .some(nil) }
       let verdict = step.verdict(
         exitCode: run.exitCode, output: run.text, after: timeline.now - startedAt)
       return .some(verdict.flatMap { $0.holds ? nil : "\($0.text): \($0.found)" })

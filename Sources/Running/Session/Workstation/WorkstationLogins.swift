@@ -106,7 +106,7 @@ extension ClusterSession {
 
   /// Called before Enter reaches the workstation's terminal.
   mutating func prepareForEnter() {
-    guard command?.isAwaited != true, podShell?.isAtPrompt(in: timeline) == true else { return }
+    guard !hasImmediateCommand, podShell?.isAtPrompt(in: timeline) == true else { return }
     let (delivery, notes) = prepareFiles(naming: [])
     if let delivery { _ = try? timeline.apply(.files(delivery)) }
     if let downloader = user?.downloader { podShell?.machine?.downloader = downloader }

@@ -61,8 +61,7 @@ public struct AppState: Sendable {
     unsafeMutableAddress { boxedModes.mutableAddress() }
   }
   private var boxedModes: Shared<Modes> = Shared(wrappedValue: Modes())
-  /// Submitted commands that wait for the previous command to finish.
-  var queuedLines: [String] = []
+  var lineQueue: LineQueue = LineQueue()
   var commandLog: CommandLog = CommandLog()
   /// A question to ask as soon as a jump arrives at its time.
   var pendingWhy: (row: RowID, at: Tick)?

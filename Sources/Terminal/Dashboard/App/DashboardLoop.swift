@@ -207,14 +207,17 @@ public struct DashboardLoop {
     on terminal: some DashboardTerminal, clock: () -> UInt64, isKeyWaiting: () -> Bool = { false }
   ) -> Bool {
     let opensEditor = hostEffects == nil && state.draft != nil
+    // A queued line may have left an effect.
+    let hasWork = opensEditor || !state.effects.isEmpty
     let keys = Self.keys(
-      from: terminal, within: opensEditor ? 0 : keyTimeout(at: clock(), isStale: isStale))
+      from: terminal, within: hasWork ? 0 : keyTimeout(at: clock(), isStale: isStale))
     if let below = underPrompt, onlyTypes(keys, at: clock()), terminal.size == state.screenSize {
       _ = handle(keys)
       presentPrompt(over: below, on: terminal)
       return true
     }
-    guard handle(keys) else {
+    guard handle(keys), hostEffects != nil || !state.effects.contains(.quit) else {
+      finishCommands(clock)
       state.run([.closeShell])
       state.session.concludeTask(isHandedIn: true)
       updateOutputFiles(nil, now: clock())
@@ -241,6 +244,15 @@ public struct DashboardLoop {
       lastDraw = clock()
     }
     return true
+  }
+
+  /// Before leaving, runs the commands that can finish at once, for a few seconds at most.
+  private mutating func finishCommands(_ clock: () -> UInt64) {
+    let mostTurns = 200
+    for _ in 0..<mostTurns where state.session.hasImmediateCommand || state.hasLineReady {
+      if state.isRunning { state.run([.pause]) }
+      _ = advance(clock)
+    }
   }
 
   private var isOnlyLookingAhead: Bool {

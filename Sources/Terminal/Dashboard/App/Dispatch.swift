@@ -23,7 +23,7 @@ extension AppState {
   @discardableResult
   public mutating func advance(now: UInt64, hasTime: () -> Bool) -> Bool {
     realNow = max(now, 1)
-    if hasLineReady { handle(Intent.submit(queuedLines.removeFirst())) }
+    startQueuedLine()
     releaseHeldKeys()
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
     session.watchedServices = openScreen.watchedServices
@@ -94,6 +94,7 @@ extension AppState {
       updateSheets(isForced: true)
     case .commandStarted: openCommandOutput()
     case .commandUpdated:
+      dockWaitingCommand()
       updateSheets(isForced: true)
       expandLongOutput()
     case .commandRefused(let line, let reason):
@@ -134,7 +135,7 @@ extension AppState {
     modes.quiz.quiz = nil
     commandLog = CommandLog()
     whatIf = nil
-    queuedLines = []
+    lineQueue = LineQueue()
     let stagehand = Stagehand(self)
     screen = stagehand?.view(with: layout) ?? .overview
     focus = screen.panes[0]

@@ -27,7 +27,7 @@ extension AppState {
   /// Whether a command can start without cutting one of the learner's short.
   package var isFreeForCommand: Bool {
     !isBooting && seek == nil && draft == nil && session.openDocument == nil
-      && command.map { $0.isFinished || $0.isEndless } ?? true
+      && !session.holdsNextLine
   }
 
   /// Starts the line, and returns why it was refused, if it was.
@@ -36,7 +36,7 @@ extension AppState {
     let risk = typingAtRisk
     defer { guardTyping(ifLost: risk) }
     if setup != nil { run([.finishSetup]) }
-    if command?.isFinished == true { run([.closeCommand]) }
+    if command?.isEndless == false { run([.closeCommand]) }
     if topSheet?.content == .log { back() }
     notice = nil
     let ownOverlays = overlays.count

@@ -106,7 +106,7 @@ extension AppState {
     let words: [String] = Array(ShellWords.split(line).drop { $0 == "$" })
     guard !words.isEmpty, !submitInClass(line, words) else { return }
     guard !isBooting || !CommandWord.needsCluster(words[0]) else {
-      queuedLines.append(line)
+      lineQueue.add([line])
       return say("the command will run once the cluster has booted")
     }
     let isForShell = line.contains { "|<>;&".contains($0) } && !CommandWord.names.contains(words[0])
@@ -114,7 +114,7 @@ extension AppState {
     if let actions = DrillMode.submit(words, in: self) {
       perform(actions)
     } else if !submitOwn(words), !openList(words) {
-      guard session.hasScreen, queuedLines.isEmpty,
+      guard session.hasScreen, lineQueue.isEmpty, prompt == nil,
         let meant = session.correction(of: line, among: CommandWord.names)
       else { return send(.run(line)) }
       ask(.command, text: meant)

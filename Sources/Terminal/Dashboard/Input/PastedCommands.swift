@@ -1,8 +1,10 @@
+import Basics
+import Inspection
 import Session
 import TerminalCore
 import Widgets
 
-/// Several commands pasted at once. Nothing runs before Enter; then they run one after another.
+/// Lines that are pasted or typed ahead. Nothing runs before Enter; then they run in order.
 extension AppState {
   mutating func paste(_ text: String, into input: inout TextInput) {
     let script: ShellScript = ShellScript(
@@ -20,15 +22,50 @@ extension AppState {
     modes.prompt.pastedLines = []
     for line in lines where line != history.last && !line.contains("\n") { history.append(line) }
     history = history.suffix(TextInput.historyLimit)
-    guard lines.count > 1 || !queuedLines.isEmpty else { return submit(lines.first ?? "") }
-    queuedLines += lines
+    guard lines.count > 1 else { return enter(lines.first ?? "") }
+    lineQueue.add(lines)
     if topSheet?.content != .log { toggleCommandLog() }
   }
 
-  /// Whether the previous line has finished, so that the next one can start.
+  /// Starts a typed line, or queues it behind what it has to wait for.
+  private mutating func enter(_ line: String) {
+    let isClockFree = seek == nil || LineQueue.isForSimulator(line)
+    let isQuit = ["q", "quit", "q!"].contains(line)
+    let isBlank = line.isEmpty && session.openDocument == nil && lineQueue.isEmpty
+    guard isQuit || isBlank || isClockFree && lineQueue.admits(line, in: session) else {
+      return lineQueue.add([line])
+    }
+    submit(line)
+  }
+
+  /// Whether a queued line can start.
   var hasLineReady: Bool {
-    !queuedLines.isEmpty && !isBooting && seek == nil && context != .question && !isInShell
-      && command.map { $0.isFinished || $0.isEndless } ?? true
+    lineQueue.hasLineReady(in: session) && !isBooting && seek == nil && context != .question
+      && !isInShell
+  }
+
+  mutating func startQueuedLine() {
+    logDropped(lineQueue.takeInterrupted(in: session))
+    guard hasLineReady, let line = lineQueue.takeLine(in: session) else { return }
+    handle(Intent.submit(line))
+  }
+
+  mutating func dropQueuedLines() {
+    logDropped(lineQueue.lines)
+    lineQueue = LineQueue()
+  }
+
+  private mutating func logDropped(_ lines: [String]) {
+    guard !lines.isEmpty else { return }
+    for line in lines { commandLog.begin(line.headline, output: [SheetLine("not run", .dim)]) }
+    say("\(counted(lines.count, "queued line")) not run", .warn)
+    updateSheets(isForced: true)
+  }
+
+  /// A sentence for each command and line that leaving cuts short. A watch has no end to miss.
+  public var unfinishedWork: [String] {
+    let running = session.commands.filter(\.isAwaited).map { "unfinished: " + $0.title }
+    return running + lineQueue.lines.map { "not run: " + $0.headline }
   }
 
   /// Whether Ctrl-C has a command to stop, or its output to close.
@@ -39,11 +76,11 @@ extension AppState {
 
   /// Ctrl-C. Returns false if there is no command to interrupt.
   mutating func interrupt() -> Bool {
-    let hadLines: Bool = !queuedLines.isEmpty
-    queuedLines = []
-    if command?.isFinished == false || stream?.isFinished == false || session.isDownloading {
+    let hadLines: Bool = !lineQueue.isEmpty
+    dropQueuedLines()
+    if session.commands.contains(where: { !$0.isFinished }) || session.isDownloading {
       send(.interrupt)
-    } else if (command ?? stream)?.isInterrupted == true,
+    } else if session.commands.contains(where: \.isInterrupted),
       topSheet?.isOutput ?? (overlays.isEmpty && commandLog.isVisible)
     {
       // An extra Ctrl-C closes the output instead of quitting the session.
@@ -63,5 +100,13 @@ extension AppState {
       (start: String) in
       next.starts(with: start.unicodeScalars.map { Key.char($0) })
     }
+  }
+}
+
+extension String {
+  /// The first line of a command, with a sign if it has more.
+  var headline: String {
+    let first = prefix { !$0.isNewline }
+    return first.endIndex == endIndex ? self : first + " ..."
   }
 }

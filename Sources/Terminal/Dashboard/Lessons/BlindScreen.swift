@@ -24,10 +24,10 @@ struct BlindScreen {
     let theme: Theme = canvas.theme
     let inner: Rect = frame.render(into: &canvas.frame.buffer, in: rect, theme: theme).inset(
       horizontal: 1)
-    let log: [SheetLine] = state.commandLog.entries.suffix(20).flatMap(\.lines)
+    let log: [SheetLine] = state.commandLog.entries.suffix(20).flatMap(\.linesAboveStatus)
     let lines: [SheetLine] = (state.isOnCall ? drillTips : tips).map { SheetLine($0, .dim) } + log
-    let rows: [TextRun] = CommandLogView(state: state).wrapped(
-      lines.suffix(max(0, inner.height)))
+    let view = CommandLogView(state: state)
+    let rows: [TextRun] = view.wrapped(lines.suffix(max(0, inner.height))) + view.statusRows
     for (row, runs) in rows.suffix(max(0, inner.height)).enumerated() {
       canvas.frame.buffer.line(runs.text, in: inner, row: row, style: theme[runs.role])
     }

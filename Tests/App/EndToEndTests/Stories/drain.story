@@ -2,6 +2,8 @@
 size 120 40
 see PAUSE | no faults
 press 3 j F D
+see waiting for pod/
+press >
 see node/worker-2 drained
 press L
 see node/worker-2 cordoned

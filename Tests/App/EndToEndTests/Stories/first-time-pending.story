@@ -19,6 +19,8 @@ see PAST | no faults
 press :
 type drain worker-1
 press enter
+see waiting for pod/
+press >
 see node/worker-1 drained
 press esc B
 see Compare with the current branch

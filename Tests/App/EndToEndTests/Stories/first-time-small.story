@@ -23,6 +23,8 @@ see Try: :drain worker-2 before it fails
 press :
 type drain worker-2
 press enter
+see waiting for pod/
+press >
 see node/worker-2 drained
 press esc
 see Try: press B to compare this branch

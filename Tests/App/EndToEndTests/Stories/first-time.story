@@ -23,6 +23,8 @@ press ' enter
 see PAST
 see no faults
 press F D
+see waiting for pod/
+press >
 see node/worker-2 drained
 see branch 1
 press esc :

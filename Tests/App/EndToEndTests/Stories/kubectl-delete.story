@@ -1,10 +1,12 @@
-# A deletion is waited for, with a paused clock too; the namespace that was set holds afterwards.
+# A deletion is waited for as time passes; the namespace that was set holds afterwards.
 size 120 40
 see PAUSE
 press :
 type delete deployment cache --cascade=foreground
 press enter
 see deployment.apps "cache" deleted from default namespace
+see waiting for deployment/cache to be gone
+press >
 gone waiting
 press esc :
 type get pods -l app=cache

@@ -9,9 +9,13 @@ struct CommandLog: Sendable {
     /// `CommandRun.number`, while more output may come.
     var running: Int?
     /// False if the output has a sheet of its own.
-    let isDocked: Bool
+    var isDocked: Bool
+    /// Its command waits, and so has a row of its own below the output.
+    var isWaiting: Bool = false
 
     var lines: [SheetLine] { [SheetLine("$ " + line, .hintKey)] + output }
+    /// Without the status that a row of its own shows.
+    var linesAboveStatus: [SheetLine] { isWaiting ? lines.dropLast() : lines }
   }
 
   private static let entryLimit: Int = 100
@@ -31,9 +35,17 @@ struct CommandLog: Sendable {
     _ line: String, output: [SheetLine] = [], running: Int? = nil, isDocked: Bool = false
   ) {
     entries.append(Entry(line: line, output: output, running: running, isDocked: isDocked))
-    if entries.count > Self.entryLimit { entries.removeFirst() }
+    if entries.count > Self.entryLimit, let old = entries.firstIndex(where: { $0.running == nil }) {
+      entries.remove(at: old)
+    }
     if isDocked { isVisible = true }
     finishedAt = nil
+  }
+
+  mutating func dock(_ number: Int) {
+    guard let index = entries.lastIndex(where: { $0.running == number }) else { return }
+    entries[index].isDocked = true
+    isVisible = true
   }
 
   /// Gives the dock's rows back to the view once its output has been up for eight seconds and time
@@ -46,13 +58,24 @@ struct CommandLog: Sendable {
   }
 
   /// Updates the entries with the latest output of `runs`. Other unfinished entries are marked as
-  /// interrupted.
-  mutating func update(_ runs: [CommandRun], output: (CommandRun) -> [SheetLine]) {
+  /// interrupted. A command that has waited shows its result at the end of the dock.
+  ///
+  /// - Parameter waiting: those of the runs that have a row of their own.
+  /// - Parameter shown: the number of the one whose sheet is open.
+  mutating func update(
+    _ runs: [CommandRun], waiting: [CommandRun], shown: Int?, output: (CommandRun) -> [SheetLine]
+  ) {
+    // A command outlasts the log if a lesson comes in between.
+    for run in waiting where !entries.contains(where: { $0.running == run.number }) {
+      begin(run.title, running: run.number)
+    }
+    var results: [Int] = []
     for index in entries.indices where entries[index].running != nil {
       guard let run: CommandRun = runs.first(where: { $0.number == entries[index].running }) else {
         // Replace the last line, which was the "waiting" status.
         entries[index].output = entries[index].output.dropLast() + [SheetLine("interrupted", .dim)]
         entries[index].running = nil
+        entries[index].isWaiting = false
         continue
       }
       let lines: [SheetLine] = output(run)
@@ -60,27 +83,43 @@ struct CommandLog: Sendable {
       entries[index].output =
         omitted > 0
         ? [SheetLine("(\(omitted) earlier lines omitted)", .dim)] + lines.dropFirst(omitted) : lines
-      if run.isFinished { entries[index].running = nil }
+      if run.isFinished {
+        entries[index].running = nil
+        if entries[index].isWaiting, run.number != shown { results.append(index) }
+      }
+      entries[index].isWaiting = waiting.contains { $0.number == run.number }
+    }
+    for (moved, index) in results.enumerated() {
+      let entry = entries.remove(at: index - moved)
+      begin(entry.line, output: entry.output, isDocked: true)
     }
   }
 }
 
 extension AppState {
+  /// The whole log, and the lines that are still to come.
+  var logLines: [SheetLine] {
+    let queued = lineQueue.lines.map { SheetLine("queued: " + $0.headline, .dim) }
+    return commandLog.entries.isEmpty && !queued.isEmpty ? queued : commandLog.lines + queued
+  }
+
   mutating func toggleCommandLog() {
     guard topSheet?.content != .log else { return back() }
     updateCommandLog()
-    openSheet(.log, "Command log", commandLog.lines)
+    openSheet(.log, "Command log", logLines)
   }
 
   mutating func updateCommandLog() {
     var log: CommandLog = commandLog
-    log.update([command, stream].compactMap { $0 }) { lines(of: $0) }
+    let shown = topSheet?.content == .command ? command?.number : nil
+    log.update(session.commands, waiting: session.waitingCommands, shown: shown) { lines(of: $0) }
     commandLog = log
   }
 
   /// Opens a docked command's result in a sheet if it is too long for the dock.
   mutating func expandLongOutput() {
     guard let run: CommandRun = command, run.isFinished, !run.printsProgress, commandLog.isVisible,
+      run.isOnNode || !run.waitsForCluster, commandLog.entries.last?.line == run.title,
       commandLog.entries.last?.isDocked == true, context == .main || topSheet?.content == .stream,
       !CommandLogView(state: self).fits(lines(of: run))
     else { return }

@@ -13,23 +13,27 @@ struct CommandLogView {
     return state.screenSize.height < 34 ? 3 : 6
   }
 
+  private var columns: Int { max(state.screenSize.width, ScreenLayout.minimum.width) - 2 }
+
   private var rows: [TextRun] {
-    guard state.commandLog.isVisible, !state.isBlind || OnCall(state: state).showsList,
-      state.topSheet?.content != .log
-    else {
+    guard !state.isBlind || OnCall(state: state).showsList, state.topSheet?.content != .log else {
       return []
     }
-    let lines: [SheetLine] = state.commandLog.entries.filter(\.isDocked).suffix(rowLimit).flatMap(
-      \.lines)
-    return wrapped(lines.suffix(rowLimit)).suffix(rowLimit)
+    let status = statusRows
+    guard state.commandLog.isVisible else { return status }
+    let limit = status.isEmpty ? rowLimit : max(rowLimit - status.count, 2)
+    let lines: [SheetLine] = state.commandLog.entries.filter(\.isDocked).suffix(limit).flatMap(
+      \.linesAboveStatus)
+    return wrapped(lines.suffix(limit)).suffix(limit) + status
   }
+
+  /// They stay when the output is closed, for as long as their commands wait.
+  var statusRows: [TextRun] { CommandStatus(state: state).rows(columns: columns, atMost: rowLimit) }
 
   func fits(_ lines: [SheetLine]) -> Bool { wrapped(lines.prefix(rowLimit + 1)).count <= rowLimit }
 
   func wrapped(_ lines: ArraySlice<SheetLine>) -> [TextRun] {
-    var printed: PrintedLines = PrintedLines(
-      columns: max(state.screenSize.width, ScreenLayout.minimum.width) - 2,
-      wrapsTables: state.isOnCall)
+    var printed: PrintedLines = PrintedLines(columns: columns, wrapsTables: state.isOnCall)
     return lines.flatMap(\.runs).flatMap { runs in
       printed.wrap(runs.text).map { TextRun($0, runs.role) }
     }
@@ -37,12 +41,19 @@ struct CommandLogView {
 
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
-    let key: String =
-      state.keys.entries.first { $0.intent == .commandLog }?.keys.first?.label(theme.glyphs)
-      ?? ":log"
-    let hints: [Span] = [
-      Span(key, theme[.hintKey]), Span(" Show all  "), Span("Esc", theme[.hintKey]), Span(" Close"),
-    ]
+    func key(_ intent: Intent) -> String? {
+      state.keys.entries.first { $0.intent == intent }?.keys.first?.label(theme.glyphs)
+    }
+    var offers = [(key(.commandLog) ?? ":log", "Show all")]
+    if state.commandLog.isVisible { offers.append(("Esc", "Close")) }
+    if !state.session.waitingCommands.isEmpty {
+      offers.append(("Ctrl-C", "Stop"))
+      if !state.isBusy, let run = key(.toggleRun) { offers.append((run, "Let time pass")) }
+    }
+    let hints: [Span] = offers.enumerated().flatMap { place, offer in
+      let gap = place == offers.count - 1 ? "" : "  "
+      return [Span(offer.0, theme[.hintKey]), Span(" " + offer.1 + gap)]
+    }
     let inner: Rect = PaneFrame(
       title: "Command log", isFocused: false, subtitle: hints
     )

@@ -22,6 +22,14 @@ extension AppState {
     expandLongOutput()
   }
 
+  /// Moves a command that has begun to wait out of its sheet, which would cover what it waits for.
+  mutating func dockWaitingCommand() {
+    guard let run = command, run.waitsForCluster, run.isAwaited, topSheet?.content == .command
+    else { return }
+    overlays.removeLast()
+    commandLog.dock(run.number)
+  }
+
   /// Keeps a watch's sheet open behind the next command.
   mutating func moveOutputToBackground() {
     overlays.removeAll {
@@ -70,26 +78,8 @@ extension AppState {
     if let ending = command.ending {
       // kubectl prints nothing when a stream ends, so add a line about it.
       lines.append(SheetLine(ending, .dim))
-    } else if command.isEndless {
-      lines.append(SheetLine("watching; Ctrl-C stops, Esc closes", .dim))
-    } else if command.draft != nil {
-      lines.append(SheetLine("in your editor", .dim))
-    } else if !command.isFinished, session.isDownloading {
-      lines.append(SheetLine("waiting for the download", .dim))
     } else if !command.isFinished {
-      let waited = (timeline.now - command.startedAt).humanDuration
-      let server = command.server.map { " for " + $0 } ?? ""
-      let health = snapshot.health
-      let trouble = (health.outstanding + health.lasting).first {
-        switch $0 {
-        case .controlPlane(.noQuorum), .controlPlane(.noAPIServer), .controlPlane(.balancerDown),
-          .controlPlane(.noEtcdLeader), .membersDown:
-          true
-        default: false
-        }
-      }
-      let reason = server.isEmpty ? nil : trouble.map { ". " + $0.statement.text }
-      lines.append(SheetLine("waiting\(server), \(waited) so far\(reason ?? "")", .dim))
+      lines.append(SheetLine(CommandStatus(state: self).text(of: command), .dim))
     } else if lines.isEmpty {
       lines.append(SheetLine("(no output)", .dim))
     }

@@ -78,7 +78,7 @@ extension AppState {
 
   /// Handles Esc: closes or cancels the topmost popup, command log, zoom, seek or filter.
   mutating func back() {
-    if context == .question || topSheet?.content == .log { queuedLines = [] }
+    if context == .question { dropQueuedLines() }
     if topSheet?.content == .stream, commandLog.isVisible {
       // The docked command is newer than the watch above it.
       commandLog.isVisible = false
@@ -139,7 +139,7 @@ extension AppState {
         sheet.update(lines(of: stream))
       case .diff(let reference, let from, let to):
         sheet.update(diffLines(reference, from: from, to: to))
-      case .log: sheet.update(commandLog.lines)
+      case .log: sheet.update(logLines)
       case .help, .firstKeys, .commands, .drill, .why, .comparison, .whatIf, .message, .notices,
         .words:
         continue

@@ -96,7 +96,7 @@ final class ScreenContext {
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts || other != nil ? nil : state.next
     isQuizzing = state.isQuizzing
-    runningCommand = state.command.flatMap { $0.isForeseeable ? $0.title : nil }
+    runningCommand = state.session.commands.last { $0.isForeseeable && !$0.isRewound }?.title
     isBooting = state.isBooting
     isUnderNarration = state.framing.hidesTabs
     prefersPictures = state[OverviewScreen.self].layout != .tables

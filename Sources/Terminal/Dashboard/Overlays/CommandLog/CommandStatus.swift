@@ -1,0 +1,83 @@
+import Basics
+import Inspection
+import Session
+import TerminalCore
+
+/// Says what the unfinished commands wait for.
+struct CommandStatus {
+  let state: AppState
+
+  func text(of run: CommandRun) -> String {
+    if run.isEndless {
+      let hasWindow = [state.command?.number, state.stream?.number].contains(run.number)
+      return hasWindow ? "watching; Ctrl-C stops, Esc closes" : "watching; the log has its output"
+    }
+    if run.draft != nil { return "in your editor" }
+    if run.isRewound {
+      return "goes on at \(clockText(state.timeline.end)), the end of this branch"
+    }
+    if state.session.isDownloading { return "waiting for the download" }
+    let time = (state.timeline.now - run.startedAt).humanDuration + " so far"
+    guard let wait = run.awaited(at: state.timeline.now) else {
+      guard let server = run.server else { return "running, " + time }
+      return ["waiting for \(server), \(time)", outage(countsMembers: true)].sentences
+    }
+    let reason = state.isBlind ? nil : outage(countsMembers: false) ?? wait.detail
+    return ["waiting for \(wait.text), \(time)", reason].sentences
+  }
+
+  /// What is wrong with the control plane, if that may keep a command from its answer.
+  private func outage(countsMembers: Bool) -> String? {
+    let health = state.snapshot.health
+    let trouble = (health.outstanding + health.lasting).first {
+      switch $0 {
+      case .controlPlane(.noQuorum), .controlPlane(.noAPIServer), .controlPlane(.balancerDown),
+        .controlPlane(.noEtcdLeader):
+        true
+      case .membersDown: countsMembers
+      default: false
+      }
+    }
+    return trouble?.statement.text
+  }
+
+  /// A row for each waiting command, and one for the queued lines. The newest come last.
+  func rows(columns: Int, atMost limit: Int) -> [TextRun] {
+    let runs = state.session.waitingCommands
+    let queued = queuedRow.map { [$0] } ?? []
+    let room = max(limit - queued.count, 2)
+    let shown = runs.suffix(runs.count > room ? room - 1 : room)
+    var rows = shown.map { TextRun(name(of: $0, columns: columns) + ": " + text(of: $0), .pending) }
+    if shown.count < runs.count {
+      rows.insert(TextRun("\(runs.count - shown.count) more are waiting", .pending), at: 0)
+    }
+    if rows.count == 1, let first = TextWidth.wrapped(rows[0].text, columns: columns).first {
+      let rest = rows[0].text.dropFirst(first.count).drop(while: \.isWhitespace)
+      if !rest.isEmpty { rows = [TextRun(first, .pending), TextRun("  " + rest, .pending)] }
+    }
+    return rows + queued
+  }
+
+  /// Lines that are about to start get no row, which would only flicker.
+  private var queuedRow: TextRun? {
+    let lines = state.lineQueue.lines
+    let isHeld = state.seek != nil || !state.session.waitingCommands.isEmpty
+    guard let first = lines.first, isHeld, !state.hasLineReady else { return nil }
+    let more = lines.count > 1 ? " and \(lines.count - 1) more" : ""
+    return TextRun("queued: " + first.headline + more, .dim)
+  }
+
+  /// The command, without as many of its last words as it takes to leave room for its status.
+  private func name(of run: CommandRun, columns: Int) -> String {
+    let title = run.title.escapingControls
+    let room = max(columns - TextWidth.of(text(of: run)) - 2, columns / 4)
+    guard TextWidth.of(title) > room else { return title }
+    var words = title.trimmingPrefix("kubectl ").split(separator: " ")
+    while words.count > 2, TextWidth.of(words.joined(separator: " ")) > room { words.removeLast() }
+    return words.joined(separator: " ")
+  }
+}
+
+extension [String?] {
+  fileprivate var sentences: String { compactMap(\.self).joined(separator: ". ") }
+}
