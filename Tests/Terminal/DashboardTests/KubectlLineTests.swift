@@ -121,6 +121,6 @@ struct KubectlLineTests {
     desk.type("wait deployment/web --for=condition=Available=false --timeout=60s")
     desk.press("enter")
     desk.watch(seconds: 2)
-    #expect(desk.text.contains("Available=false on deployment/web, 1s so far"), "\(desk.text)")
+    #expect(desk.text.contains("Available=false on deployment/web, 2s so far"), "\(desk.text)")
   }
 }

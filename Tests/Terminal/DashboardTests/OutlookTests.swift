@@ -416,9 +416,11 @@ struct OutlookTests {
 
   @Test func theCopyIncludesARunningDrain() {
     var desk = Desk(picture: (120, 35))
-    desk.press("space")
-    desk.type(":drain worker-2 --ignore-daemonsets")
-    desk.press("enter")
+    desk.enter("create pdb web --selector=app=web --min-available=6")
+    desk.enter("goto +2s")
+    desk.enter("drain worker-2 --ignore-daemonsets")
+    desk.enter("delete pdb web")
+    desk.enter("goto +1s")
     #expect(!desk.last.isGreen && desk.next.contains("You will evict"), "\(desk.text)")
   }
 

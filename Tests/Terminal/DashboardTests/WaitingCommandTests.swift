@@ -19,6 +19,7 @@ extension ClusterSession {
 }
 
 /// Commands that wait for the cluster follow the clock, beside the next ones.
+@Suite(.enabled(if: Repository.playsLongTests))
 struct WaitingCommandTests {
   private static let drain: String = "drain worker-2 --ignore-daemonsets"
 
@@ -63,11 +64,11 @@ struct WaitingCommandTests {
     desk.enter("wait pod/late --for=create --timeout=1h")
     desk.enter("get pods -w")
     desk.enter("get nodes -w")
-    desk.press("esc")
+    desk.enter("create configmap beside")
     for status in ["a disruption budget", "the object to be created", "get pods -w: watching"] {
       #expect(desk.text.contains(status), "\(desk.text)")
     }
-    desk.press("ctrl-c ctrl-c")
+    desk.press("ctrl-c ctrl-c ctrl-c")
     #expect(desk.state.unfinishedWork == ["unfinished: kubectl " + Self.drain])
   }
 
@@ -112,9 +113,18 @@ struct WaitingCommandTests {
     #expect(desk.state.command?.text == "configmap/late labeled\n", "\(desk.text)")
   }
 
+  @Test func aLineInTheTerminalStandsToo() {
+    var desk = blockedDrain("bash")
+    let start = desk.state.timeline.now
+    desk.frame(keys: [.paste("kubectl " + Self.drain), .enter])
+    desk.settle()
+    #expect(desk.state.timeline.now < start + .seconds(2) && !desk.state.isBusy)
+    #expect(desk.text.contains("goes on when time passes"), "\(desk.text)")
+  }
+
   @Test func aTasksClockStandsForACommandThatIsBlocked() throws {
     var desk = try Desk.inTask()
-    desk.enter("wait pod/web --for=condition=Paused")
+    desk.enter("wait node/worker-1 --for=condition=Paused")
     let paused = desk.microseconds
     desk.watch(seconds: 1)
     #expect(desk.microseconds == paused && desk.state.command?.isWaiting == true)

@@ -44,7 +44,7 @@ package struct CommandRun: Sendable {
   /// A shell line has no single answer. It is overdue after this long.
   private static let shellTime: TimeSpan = .seconds(5)
   /// A shell line that may wait for the cluster does so if it takes this long.
-  private static let timeBeforeShellWaits: TimeSpan = .seconds(1)
+  static let timeBeforeShellWaits: TimeSpan = .seconds(1)
 
   package init(_ invocation: KubectlInvocation, line: String, at now: Tick) {
     program = .kubectl(KubectlDriver(invocation))

@@ -27,7 +27,7 @@ struct SSHRun: Sendable {
   }
 
   /// It goes by the words alone, so that it also sees into quotes, as in `ssh NODE 'kubectl …'`.
-  private static func mayWait(_ line: String) -> Bool {
+  static func mayWait(_ line: String) -> Bool {
     let words = Set(line.split { $0.isWhitespace || ";&|()'\"`".contains($0) }.map(String.init))
     let runsKubectl = !words.isDisjoint(with: KubectlInvocation.names)
     let hasWaitingVerb =

@@ -39,6 +39,8 @@ package struct PodShell: Sendable {
   private var notes: [FileNote] = []
   private var continuity: Continuity = Continuity()
   private var cursor: Int = 0
+  /// Whether its last line follows the clock if it does not end soon.
+  private(set) var mayWaitForCluster: Bool = false
   private var queue: ArraySlice<UInt8> = []
   private var sentAt: Tick
   /// When the echo or output that is on its way should have arrived.
@@ -48,7 +50,10 @@ package struct PodShell: Sendable {
   private static let pieceLimit: Int = 32 << 10
   private static let unreadLimit: Int = 64 << 10
   /// The most virtual time that one input is given.
-  private var patience: TimeSpan { container == nil ? Self.nodePatience : .seconds(60) }
+  private var patience: TimeSpan {
+    if mayWaitForCluster { return CommandRun.timeBeforeShellWaits }
+    return container == nil ? Self.nodePatience : .seconds(60)
+  }
   /// Enough for kubeadm's longest waits.
   static let nodePatience: TimeSpan = .seconds(600)
   private static let settleTime: TimeSpan = .milliseconds(20)
@@ -119,6 +124,13 @@ package struct PodShell: Sendable {
     guard shown.hasPrefix("root@\(pod):") else { return nil }
     let typed = String(decoding: (queue + keys).map { $0 == 13 ? 10 : $0 }, as: UTF8.self)
     return shown.drop { $0 != " " } + typed
+  }
+
+  /// Call it before keys are typed at a machine's prompt.
+  mutating func noteLine(endedBy keys: [UInt8]) {
+    guard isOnNode, keys.contains(13) || keys.contains(10) else { return }
+    let typed = String(decoding: queue + keys, as: UTF8.self)
+    mayWaitForCluster = SSHRun.mayWait(scrollback.currentLine + typed)
   }
 
   /// Whether the scrollback may lack the echo of a key.

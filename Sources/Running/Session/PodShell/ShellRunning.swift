@@ -46,6 +46,10 @@ extension ClusterSession {
       if podShell?.isAtPrompt(in: timeline) == true { user?.downloader.note(typed: line) }
       prepareForEnter()
     }
+    // A lesson's task has a paused clock, which its commands move.
+    if hasScreen, lesson == nil, podShell?.isAtPrompt(in: timeline) == true {
+      podShell?.noteLine(endedBy: bytes)
+    }
     let fits = podShell?.type(bytes)
     if isDownloading, TerminalInput.bytes(bytes).stopsCommand {
       podShell?.pump(&timeline)
@@ -66,6 +70,8 @@ extension ClusterSession {
     openRequestedShell()
     guard podShell != nil && podShell?.ending == nil || !relayedShells.isEmpty else { return }
     pumpShells()
+    let wasWaiting = isShellWaiting
+    defer { if wasWaiting { announceStandingShell() } }
     while isShellWaiting, !isDownloading, isSlow, seek == nil, !(isRunning && isPlayingScene) {
       guidedPace?.follow(timeline)
       timeline.advance(to: timeline.now + .milliseconds(10))
@@ -75,6 +81,13 @@ extension ClusterSession {
       if sendResponses() || !hasTime() { break }
     }
     if hasScreen, podShell?.ending?.isLogout == true { podShell = nil }
+  }
+
+  private mutating func announceStandingShell() {
+    guard let podShell, podShell.mayWaitForCluster, !isRunning, !isShellWaiting,
+      !podShell.isAtPrompt(in: timeline)
+    else { return }
+    say("the command goes on when time passes; the clock is paused")
   }
 
   mutating func pumpShells() {

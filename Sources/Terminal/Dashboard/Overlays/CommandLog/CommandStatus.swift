@@ -22,7 +22,8 @@ struct CommandStatus {
       guard let server = run.server else { return "running, " + time }
       return ["waiting for \(server), \(time)", outage(countsMembers: true)].sentences
     }
-    let reason = state.isBlind ? nil : outage(countsMembers: false) ?? wait.detail
+    let refusal = wait.detail.map { "Last answer: " + $0 }
+    let reason = state.isBlind ? nil : outage(countsMembers: false) ?? refusal
     return ["waiting for \(wait.text), \(time)", reason].sentences
   }
 
