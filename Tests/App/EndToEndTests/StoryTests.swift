@@ -97,7 +97,9 @@ import Testing
         let mostPresses = 200
         let isGone = (0..<mostPresses).contains { _ in
           session.type(bytes(ofKey: key))
-          return session.wait(seconds: 0.2) { !$0.text.contains(text) }
+          guard session.wait(seconds: 0.2, until: { !$0.text.contains(text) }) else { return false }
+          // A frame that is half drawn may lack it too.
+          return !session.wait(seconds: 1) { $0.text.contains(text) }
         }
         if !isGone { fail("\"\(text)\" stays", isTimeout: true) }
       case .file(let name, let text):
