@@ -416,10 +416,10 @@ struct OutlookTests {
 
   @Test func theCopyIncludesARunningDrain() {
     var desk = Desk(picture: (120, 35))
-    desk.enter("create pdb web --selector=app=web --min-available=6")
+    desk.enter("create pdb all --selector=app --min-available=8")
     desk.enter("goto +2s")
     desk.enter("drain worker-2 --ignore-daemonsets")
-    desk.enter("delete pdb web")
+    desk.enter("delete pdb all")
     desk.enter("goto +1s")
     #expect(!desk.last.isGreen && desk.next.contains("You will evict"), "\(desk.text)")
   }
