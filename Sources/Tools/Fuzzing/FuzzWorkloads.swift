@@ -152,7 +152,7 @@ struct FuzzWorkloads: Sendable {
     .apply("{apiVersion: \(version), kind: \(kind), metadata: {name: \(name)}, spec: \(spec)}")
   }
 
-  private static func app(
+  static func app(
     _ kind: String, _ name: String, _ spec: String = "", container: String = "image: nginx",
     pod: String = ""
   ) -> Action {

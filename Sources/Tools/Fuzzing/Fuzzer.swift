@@ -45,6 +45,7 @@ public struct Fuzzer: Sendable {
   private var workloads: FuzzWorkloads
   private var interventions: FuzzInterventions
   private var nodeEdits: FuzzNodeEdits
+  private var readmissions: FuzzReadmissions
   private let recovery: Span
   private var faults = 0
   /// Workloads and restores that the healthy cluster did not accept.
@@ -67,6 +68,7 @@ public struct Fuzzer: Sendable {
     workloads = FuzzWorkloads(world.spec)
     interventions = FuzzInterventions(world.spec)
     nodeEdits = FuzzNodeEdits(world.spec)
+    readmissions = FuzzReadmissions(world.spec)
     world.installSoftware()
     world.powerOn()
   }
@@ -80,7 +82,8 @@ public struct Fuzzer: Sendable {
   private mutating func go() -> Result {
     world.converge(deadline: world.now + .minutes(5))
     load()
-    for action in workloads.setUp() where !perform(action) { refused.append("\(action)") }
+    let setUp = workloads.setUp() + readmissions.setUp
+    for action in setUp where !perform(action) { refused.append("\(action)") }
     wait(.seconds(30))
     if interventions.restoresSnapshot { restoreSnapshot() }
     for host in nodeEdits.hosts { ssh(host, FuzzNodeEdits.backup, isRequired: true) }
@@ -90,9 +93,15 @@ public struct Fuzzer: Sendable {
       if let action: FuzzWorkloads.Action = workloads.next() { perform(action) }
       if let action: FuzzWorkloads.Action = interventions.next() { perform(action) }
       if let action: FuzzWorkloads.Action = nodeEdits.next() { perform(action) }
+      for action in readmissions.next() { perform(action) }
       wait(prng.span(.milliseconds(100), .seconds(40)))
     }
     give(.healAll)
+    for worker in readmissions.limitedWorkers {
+      // A reboot may be under way.
+      wait(.seconds(10))
+      ssh(worker, FuzzReadmissions.limitRepair, isRequired: true)
+    }
     for host in nodeEdits.hosts {
       // A reboot may be under way.
       wait(.seconds(10))
@@ -189,10 +198,11 @@ public struct Fuzzer: Sendable {
     wait(.seconds(5))
   }
 
-  /// Undoes cordons, taints and oversized Deployments, once delayed requests have arrived.
+  /// Undoes cordons, taints, labels and oversized Deployments, once delayed requests have arrived.
   private mutating func repair() {
-    if !workloads.repairs.isEmpty { wait(.minutes(2)) }
-    for line in workloads.repairs {
+    let lines = workloads.repairs + readmissions.repairs
+    if !lines.isEmpty { wait(.minutes(2)) }
+    for line in lines {
       for _ in 0..<20 {
         let result: KubectlInvocation = kubectl(line, isRequired: true)
         if result.exitCode == 0 || result.errorOutput.contains("not found") { break }

@@ -38,6 +38,8 @@ struct PlantedBugTests {
       rule: .nodesNotOvercommitted, bug: .everyBindingTo("worker-2"), provoke: askForManyCores),
     Case(rule: .quotasKept, bug: .quotaNotCharged, provoke: scaleUnderAQuota),
     Case(rule: .timersBounded, bug: .timersArmedTwice, provoke: runUntilViolation),
+    Case(rule: .statusesStored, bug: .finalPhaseLost, provoke: rejectARunningPod),
+    Case(rule: .deletedPodsGo, bug: .kubeletKeepsPods, provoke: deleteAPod),
     Case(rule: .objectsWrittenByAPIServers, bug: .writePastAPIServer, provoke: goOn),
   ]
 
@@ -81,6 +83,29 @@ struct PlantedBugTests {
 
   private static let goOn: @Sendable (inout World) throws -> Void = { world in
     world.advance(to: world.now + .minutes(1))
+  }
+
+  private static let rejectARunningPod: @Sendable (inout World) throws -> Void = { world in
+    try world.create(
+      yaml: """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: solo}
+        spec: {nodeName: worker-1, containers: [{name: web, image: nginx}]}
+        """)
+    world.advance(to: world.now + .seconds(15))
+    var request = APIRequest(.patch, .pod, namespace: "default", name: "solo")
+    let labels = #"{"metadata": {"labels": {"kubernetes.io/os": "windows"}}}"#
+    request.body = .patch(Patch(.strategicMerge, try JSONParser.parse(labels)))
+    try world.apply(.request(request))
+    world.advance(to: world.now + .seconds(1))
+    try world.apply(.kill(host: "worker-1", process: "kubelet"))
+    world.advance(to: world.now + .minutes(3))
+  }
+
+  private static let deleteAPod: @Sendable (inout World) throws -> Void = { world in
+    try world.scale("web", to: 2)
+    world.advance(to: world.now + .minutes(3))
   }
 
   private static let shareAClaim: @Sendable (inout World) throws -> Void = { world in

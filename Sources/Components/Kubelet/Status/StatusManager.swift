@@ -59,11 +59,13 @@ extension KubeletWork {
 
   /// Sends the newest status unless a write is in flight, or deletes the pod if that is due.
   mutating func sendStatus(_ worker: inout PodWorker, _ step: inout Step) {
-    guard !worker.isGone, !worker.isSending, !worker.isDeleting, let uid = worker.apiUID else {
+    guard !worker.isGone, !worker.isSending, worker.deletion == .none, let uid = worker.apiUID
+    else {
       return
     }
     guard worker.ackedVersion < worker.version else { return deleteIfDone(&worker, &step) }
     var pod = worker.object.pod ?? worker.pod
+    worker.isPhaseWithheld = worker.mustWithholdPhase
     pod.$status = merged(worker)
     if worker.isDisrupted { worker.addDisruptionTarget(to: &pod, at: step.wall) }
     var request = APIRequest(
@@ -85,9 +87,7 @@ extension KubeletWork {
     let shown = worker.pod.status
     let others = shown.conditions.filter { !Self.ownedConditions.contains($0.type) }
     let areAllOwn = status.conditions.allSatisfy { Self.ownedConditions.contains($0.type) }
-    let isFinal = status.phase == "Succeeded" || status.phase == "Failed"
-    let wasFinal = shown.phase == "Succeeded" || shown.phase == "Failed"
-    let isHeldBack = isFinal && !wasFinal && worker.hasRunning
+    let isHeldBack = worker.isPhaseWithheld
     // Usually there is nothing to merge, so the request can share the stored status.
     guard
       !others.isEmpty || !areAllOwn || isHeldBack
@@ -118,6 +118,8 @@ extension KubeletWork {
         worker.writtenVersion = object.resourceVersion
         worker.ackedVersion = max(worker.ackedVersion, version)
         kubelet.sendStatus(&worker, &step)
+        // The watch may have brought a later write of another client before this response.
+        kubelet.compareStatus(&worker, &step)
       case .status(let status) where status.isConflict:
         worker.isSending = true
         let get = APIRequest(
@@ -163,7 +165,7 @@ extension KubeletWork {
         || worker.pod.metadata.deletionTimestamp != nil
           && (phase == "Succeeded" || phase == "Failed")
     else { return }
-    worker.isDeleting = true
+    worker.deletion = .requested
     var request = APIRequest(
       .delete, .pod, namespace: worker.key.namespace, name: worker.key.name)
     request.options.gracePeriodSeconds = 0
@@ -172,10 +174,10 @@ extension KubeletWork {
   }
 
   mutating func podDeleteAnswered(_ number: UInt64, _ response: APIResponse, _ step: inout Step) {
-    guard let status = isFailure(response), !status.isNotFound, !status.isConflict else { return }
+    let hasFailed = isFailure(response).map { !$0.isNotFound && !$0.isConflict } ?? false
     update(number, &step) { kubelet, worker, step in
-      worker.isDeleting = false
-      kubelet.armStatusBatch(&step)
+      worker.deletion = hasFailed ? .none : .answered
+      if hasFailed { kubelet.armStatusBatch(&step) }
     }
   }
 
@@ -206,5 +208,14 @@ extension KubeletWork {
     for number in Array(workers.keys) {
       update(number, &step) { kubelet, worker, step in kubelet.sendStatus(&worker, &step) }
     }
+  }
+}
+
+extension PodWorker {
+  /// A final phase tells the controllers that the pod has stopped, so it waits until that is true.
+  fileprivate var mustWithholdPhase: Bool {
+    let isFinal = status.phase == "Succeeded" || status.phase == "Failed"
+    let wasFinal = pod.status.phase == "Succeeded" || pod.status.phase == "Failed"
+    return isFinal && !wasFinal && hasRunning && state != .terminated
   }
 }

@@ -25,6 +25,8 @@ public struct InvariantMonitor: Sendable {
     case evictionsWithinBudget = "no eviction past a budget"
     case onePodPerOrdinal = "one pod per StatefulSet ordinal unless forced"
     case timersBounded = "no timer pending more than 64 times"
+    case statusesStored = "a pod's stored status is its kubelet's"
+    case deletedPodsGo = "a deleted pod without finalizers goes"
 
     /// Whether the rule holds only while all members have the same data.
     var needsOneStore: Bool {
@@ -94,12 +96,24 @@ public struct InvariantMonitor: Sendable {
 
   var ordinals: OrdinalLedger = OrdinalLedger()
   var quotas: QuotaLedger = QuotaLedger()
+  var podSuspects: PodSuspects = PodSuspects()
 
   struct NodeCharge: Sendable {
     var cpuMilli: Int64 = 0
     var memory: Int64 = 0
     var pods = 0
     var allocatable: ResourceList?
+    /// The scheduler may have filled the node by its earlier, larger size.
+    var hasShrunk: Bool = false
+
+    mutating func resize(to new: ResourceList?) {
+      defer { allocatable = new }
+      guard let old = allocatable, let new else { return }
+      let hasFewerSlots = (new["pods"]?.value ?? .max) < (old["pods"]?.value ?? 0)
+      if hasFewerSlots || new.cpuMilli < old.cpuMilli || new.memoryBytes < old.memoryBytes {
+        hasShrunk = true
+      }
+    }
   }
 
   // API watches that cover a whole kind
@@ -228,7 +242,7 @@ public struct InvariantMonitor: Sendable {
       // Most Node writes are heartbeats, which change nothing here.
       let allocatable = new?.node?.status.allocatable
       if let known = nodes[name], known.allocatable == allocatable { return }
-      nodes[name, default: NodeCharge()].allocatable = allocatable
+      nodes[name, default: NodeCharge()].resize(to: allocatable)
     default: if !kind.isEssential { applyVolumeOrBudget(old: old, new: new, at: now) }
     }
   }
@@ -287,7 +301,7 @@ public struct InvariantMonitor: Sendable {
     node.memory += sign * memory
     node.pods += Int(sign)
     nodes[name] = node
-    guard sign > 0, let allocatable = node.allocatable else { return }
+    guard sign > 0, !node.hasShrunk, let allocatable = node.allocatable else { return }
     count(.nodesNotOvercommitted)
     let podLimit = allocatable["pods"]?.value ?? .max
     if node.cpuMilli > allocatable.cpuMilli || node.memory > allocatable.memoryBytes

@@ -34,6 +34,10 @@ public enum PlantedBug: Sendable, Equatable {
   case budgetsOverlooked
   /// Controllers delete pods without a grace period, so nothing waits for the kubelet.
   case controllerForcesDeletion
+  /// A kubelet's report that a pod has failed arrives with the phase Running.
+  case finalPhaseLost
+  /// A kubelet only reads a pod that it means to delete.
+  case kubeletKeepsPods
   /// The controller manager arms each of its longer timers twice.
   case timersArmedTwice
   /// A caption stays on the screen after its claims have stopped holding.
@@ -215,11 +219,26 @@ struct PlantedBugState: Sendable {
         forced.options.gracePeriodSeconds = 0
         return forced
       }
+      if request.kind == .pod, request.user.hasPrefix("system:node:") {
+        return withPlantedKubeletBug(request)
+      }
       guard case .everyBindingTo(let node)? = planted?.bug,
         case .binding(_, let uid)? = request.body
       else { return request }
       var request = request
       request.body = .binding(node: node, uid: uid)
+      return request
+    }
+
+    private func withPlantedKubeletBug(_ original: APIRequest) -> APIRequest {
+      var request = original
+      if planted?.bug == .kubeletKeepsPods, request.verb == .delete { request.verb = .get }
+      if planted?.bug == .finalPhaseLost, case .object(let object)? = request.body,
+        var pod = object.pod, pod.status.phase == "Failed"
+      {
+        pod.status.phase = "Running"
+        request.body = .object(pod.boxed)
+      }
       return request
     }
   }

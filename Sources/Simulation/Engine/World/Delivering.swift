@@ -16,7 +16,10 @@ extension World {
     events += 1
     // Without this, a long run without keyframes would hold one copy of the data per replica.
     if events & 0x3_FFFF == 0 { shareReplicas() }
-    if events >= monitor.nextTimerCheck { checkTimers() }
+    if events >= monitor.nextTimerCheck {
+      checkTimers()
+      checkPodEnds()
+    }
     rolling.combine(now.microseconds)
     rolling.combine(UInt64(id) << 8 | delivery.payload.code)
 
