@@ -35,6 +35,18 @@ public struct ControllerSelection: Sendable, Equatable {
     return [Self.tokenController] + others
   }
 
+  /// What the list changes about controllers that Orrery does not have, such as
+  /// `the effect of switching off service-cidr-controller`.
+  public var unsimulated: [String] {
+    let changed = Self.notSimulated.map { $0 + Self.suffix }.filter {
+      enables($0) != Self.all.enables($0)
+    }
+    let groups = [("off", changed.filter { !enables($0) }), ("on", changed.filter(enables))]
+    return groups.filter { !$0.1.isEmpty }.map { state, names in
+      "the effect of switching \(state) " + names.joined(separator: ", ")
+    }
+  }
+
   /// A sentence for each name in the list that a real controller manager would refuse.
   public var warnings: [String] {
     entries.filter { Self.ownNames[$0.spelling] != nil }.map {
@@ -78,6 +90,15 @@ extension ControllerSelection {
     "cloud-node-lifecycle", "kube-apiserver-serving-clustertrustbundle-publisher", "node-route",
     "podcertificaterequest-cleaner", "podgroup-protection", "resourcepoolstatusrequest",
     "service-lb", "storage-version-migrator", "storageversion-garbage-collector",
+  ]
+
+  /// The stems of the controllers that a real controller manager can start, and Orrery's cannot.
+  private static let notSimulated: [String] = [
+    "certificatesigningrequest-approving", "certificatesigningrequest-cleaner",
+    "certificatesigningrequest-signing", "device-taint-eviction",
+    "legacy-serviceaccount-token-cleaner", "persistentvolume-expander", "resourceclaim",
+    "selinux-warning", "service-cidr", "validatingadmissionpolicy-status",
+    "volumeattributesclass-protection",
   ]
 
   /// Kubernetes 1.36's controllers, without the suffix.

@@ -38,7 +38,11 @@ struct InputFiles {
   private static let mostNamedFiles: Int = 5
 
   /// What the user should be told about the files and the components' flags.
-  var notices: [String] { skipNotices + scenario.cluster.flags.flatMap(\.warnings) }
+  var notices: [String] {
+    let flags = scenario.cluster.flags
+    let gaps = flags.flatMap(\.unsimulated).map { "not simulated: " + $0 }
+    return skipNotices + flags.flatMap(\.warnings) + gaps
+  }
 
   private var skipNotices: [String] {
     guard !skipped.isEmpty else { return [] }

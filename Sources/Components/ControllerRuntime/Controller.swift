@@ -24,6 +24,9 @@ public protocol Controller: Sendable, Digestible {
   /// If not empty, the controller stays dormant until one of these non-essential kinds has had an
   /// object. It then observes everything in its caches as added, and starts.
   var activatedBy: [ResourceKind] { get }
+  /// If not nil, the controller stays dormant in the same way, until it would observe an object that
+  /// passes this test.
+  var activatingObject: (@Sendable (APIObject) -> Bool)? { get }
   /// How often a failing key is retried before it is dropped; nil means no limit.
   var maxRetries: Int? { get }
   /// The retry delay starts at `base` and doubles up to `ceiling`.
@@ -68,6 +71,7 @@ extension Controller {
   public var watchesDiscoveredKinds: Bool { false }
   public var reads: [ResourceKind] { [] }
   public var activatedBy: [ResourceKind] { [] }
+  public var activatingObject: (@Sendable (APIObject) -> Bool)? { nil }
   public var maxRetries: Int? { nil }
   public var retryDelays: (base: Span, ceiling: Span) { (.milliseconds(5), .seconds(1000)) }
   public mutating func start(_ context: inout ControllerContext) {}

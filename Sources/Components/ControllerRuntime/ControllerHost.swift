@@ -49,6 +49,8 @@ public struct ControllerHost: Sendable {
   public internal(set) var controllers: [any Controller] = []
   /// The controllers whose kinds are not in use yet.
   private var dormant: [any Controller] = []
+  /// The controllers whose `activatingObject` has not come yet.
+  private var awaitingObjects: [any Controller] = []
   public private(set) var elector: LeaderElector
   public internal(set) var context: ControllerContext
   /// The latest reconcile of any controller. It does not affect their behavior.
@@ -178,7 +180,9 @@ public struct ControllerHost: Sendable {
     let all: [any Controller] = makeControllers()
     controllers = []
     dormant = all.filter { !$0.activatedBy.isEmpty }
-    for controller in all where controller.activatedBy.isEmpty {
+    awaitingObjects = all.filter { $0.activatingObject != nil }
+    for controller in all where controller.activatedBy.isEmpty && controller.activatingObject == nil
+    {
       addLane(controller, needs: (controller.watches + controller.reads).filter(\.isEssential))
     }
     let used: [ResourceKind] = all.flatMap { $0.watches + $0.reads }
@@ -210,23 +214,41 @@ public struct ControllerHost: Sendable {
   /// Wakes the dormant controllers of a kind whose informer is about to start.
   mutating func activateControllers(of kind: ResourceKind) {
     for controller in dormant where controller.activatedBy.contains(kind) {
-      let lane: Int = controllers.count
-      let unsynced: [ResourceKind] = (controller.watches + controller.reads).filter {
-        context.informerOfKind[$0] >= 0 && !context.informers[context.informerOfKind[$0]].hasSynced
-      }
-      addLane(controller, needs: unsynced + [kind])
-      enter(lane, nil)
-      let discovered: [ResourceKind] = context.discoveredKinds.filter {
-        controller.watchesDiscoveredKinds && !controller.watches.contains($0)
-      }
-      for other in discovered { interested[other].append(lane) }
-      for watched in controller.watches + discovered {
-        for (_, object) in context[watched].objects {
-          controllers[lane].observe(.added(object), &context)
-        }
-      }
+      activate(controller, alsoNeeding: [kind])
     }
     dormant.removeAll { $0.activatedBy.contains(kind) }
+  }
+
+  /// Wakes the controllers that have been waiting for one of these objects.
+  private mutating func activateControllers(for deltas: [Delta], of kind: ResourceKind) {
+    for at in awaitingObjects.indices.reversed() where awaitingObjects[at].watches.contains(kind) {
+      guard let isActivating = awaitingObjects[at].activatingObject,
+        deltas.contains(where: { isActivating($0.object) })
+      else { continue }
+      let controller = awaitingObjects.remove(at: at)
+      activate(controller, alsoNeeding: [])
+    }
+  }
+
+  private mutating func activate(_ controller: any Controller, alsoNeeding kinds: [ResourceKind]) {
+    let lane: Int = controllers.count
+    let unsynced: [ResourceKind] = (controller.watches + controller.reads).filter {
+      context.informerOfKind[$0] >= 0 && !context.informers[context.informerOfKind[$0]].hasSynced
+    }
+    addLane(controller, needs: unsynced + kinds)
+    enter(lane, nil)
+    let discovered: [ResourceKind] = context.discoveredKinds.filter {
+      controller.watchesDiscoveredKinds && !controller.watches.contains($0)
+    }
+    for other in discovered { interested[other].append(lane) }
+    for watched in controller.watches + discovered {
+      for (_, object) in context[watched].objects {
+        controllers[lane].observe(.added(object), &context)
+      }
+    }
+    guard context.lanes[lane].needs.isEmpty else { return }
+    context.lanes[lane].isStarted = true
+    controllers[lane].start(&context)
   }
 
   private mutating func exit(_ reason: String) {
@@ -335,6 +357,7 @@ public struct ControllerHost: Sendable {
         }
       }
     }
+    activateControllers(for: deltas, of: kind)
   }
 
   private mutating func baseAnswered(_ call: BaseCall, _ response: APIResponse) {

@@ -59,7 +59,7 @@ public struct ControllerManager: Sendable, Digestible {
     host = ControllerHost(hostConfig) { Self.controllers(config) }
   }
 
-  private static func controllers(_ config: Config) -> [any Controller] {
+  static func controllers(_ config: Config) -> [any Controller] {
     var controllers: [any Controller] = [
       DeploymentController(),
       ReplicaSetController(),
@@ -91,6 +91,8 @@ public struct ControllerManager: Sendable, Digestible {
       RootCACertPublisher(certificate: config.rootCertificate),
       TTLController(),
       APIServiceController(),
+      BootstrapSigner(),
+      TokenCleaner(),
     ]
     if config.runsProxyControllers { controllers += [IngressController(), GatewayController()] }
     if config.allocateNodeCIDRs {

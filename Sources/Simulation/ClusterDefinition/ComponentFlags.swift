@@ -122,10 +122,14 @@ extension ClusterSpec.ComponentFlag {
   }
 
   /// What the real component would refuse about a valid flag, one line for each point.
-  public var warnings: [String] {
-    guard component == "kube-controller-manager", name == "controllers" else { return [] }
-    let lines = ControllerSelection(value)?.warnings ?? []
-    return lines.map { "--controllers: " + $0 }
+  public var warnings: [String] { (selection?.warnings ?? []).map { "--controllers: " + $0 } }
+
+  /// What a valid flag asks for that the simulation does not do.
+  public var unsimulated: [String] { selection?.unsimulated ?? [] }
+
+  private var selection: ControllerSelection? {
+    guard component == "kube-controller-manager", name == "controllers" else { return nil }
+    return ControllerSelection(value)
   }
 
   /// Parses `COMPONENT.NAME=VALUE`; nil for any other text.

@@ -151,6 +151,7 @@ extension NodeSystem {
       if isActing {
         launch.flags.append(flag)
         launch.remarks += flag.warnings.map { "[orrery] " + $0 }
+        launch.unsimulated += flag.unsimulated
       } else if usual[name] != value,
         !Self.checkedFlags.contains(name) || program != "kube-apiserver" && name.hasPrefix("tls-")
       {
@@ -161,6 +162,11 @@ extension NodeSystem {
       guard !Self.checkedFlags.contains(name), !ClusterSpec.ComponentFlag.isKnown(program, name)
       else { continue }
       launch.remark(unsimulated: "the effect of leaving out --\(name)")
+    }
+    if program == ProcessRole.controllerManager.name, flags["controllers"] == nil {
+      // The program's own default lacks the two controllers that kubeadm adds.
+      launch.flags.append(
+        ClusterSpec.ComponentFlag(component: program, name: "controllers", value: "*"))
     }
     guard let word = flags.operands.first else { return }
     throw error(

@@ -22,7 +22,7 @@ struct KubeadmTests {
   }
 
   @Test(arguments: [
-    "certificates", "rejoin-worker", "rejoin-master", "master-registers-again", "skew",
+    "certificates", "rejoin-worker", "rejoin-master", "master-registers-again", "skew", "tokens",
   ])
   func procedureWorks(_ name: String) throws {
     var runner = try runner(name)

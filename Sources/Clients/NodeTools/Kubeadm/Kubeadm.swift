@@ -251,7 +251,11 @@ extension Procedure.Run {
           "this version of kubeadm only supports deploying clusters with the control plane version "
             + ">= 1.\(own.minor - 1).0. Current version: \(version)")
       }
-      try receive(&run, &world, (version, maps[0].configMap?.data["ClusterConfiguration"] ?? ""))
+      let text = maps[0].configMap?.data["ClusterConfiguration"] ?? ""
+      for setting in ClusterConfiguration.unsimulated(in: text, on: run.host, world) {
+        run.warn("[orrery] not simulated: the effect of \(setting) in kubeadm-config")
+      }
+      try receive(&run, &world, (version, text))
     }
   }
 

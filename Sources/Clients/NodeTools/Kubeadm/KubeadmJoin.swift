@@ -31,6 +31,7 @@ extension Procedure.Run {
         "a change of role; this machine joins \(isMaster ? "with" : "without") --control-plane")
     }
     discover(id: id, secret: secret, hash: hash, until: world.now + .minutes(5))
+    authenticate(id: id)
     readConfiguration(for: "preflight") { run, world, configuration in
       let kubelet = Self.kubeletSkew(on: run.host, from: configuration.version, world)
       try run.report(preflight: kubelet.map { [("KubeletVersion", $0)] } ?? [], options)
@@ -107,23 +108,23 @@ extension Procedure.Run {
       "Kubelet version \"\(kubelet)\" is lower than kubeadm can support. Please upgrade kubelet"
   }
 
-  /// Reads the token's Secret in place of the signature that a controller would derive from it.
+  /// Waits for the bootstrap signer to sign `cluster-info` with the token, and checks the signature.
   private mutating func discover(id: String, secret: String, hash: String?, until deadline: Tick) {
-    attempt(Self.request(.get, .secret, "bootstrap-token-" + id)) { run, world, result in
+    let key = BootstrapToken.clusterInfo
+    let request = APIRequest(.get, .configMap, namespace: key.namespace, name: key.name)
+    attempt(request) { run, world, result in
       let prefix = "couldn't validate the identity of the API Server: "
-      guard let token = result.objects.first,
-        token.secretExpiry.map({ $0 > world.wallClock }) ?? true
-      else {
+      let data = result.objects.first?.configMap?.data
+      guard let signature = data?[BootstrapToken.signaturePrefix + id] else {
         let reason =
-          result.error.flatMap {
-            $0.code == 404 ? nil : "failed to request the cluster-info ConfigMap: " + $0.message
-          }
+          result.error.map { "failed to request the cluster-info ConfigMap: " + $0.message }
           ?? "could not find a JWS signature in the cluster-info ConfigMap for token ID \"\(id)\""
         guard world.now < deadline else { throw run.failure(prefix + reason) }
         run.sleep(.seconds(5))
         return run.discover(id: id, secret: secret, hash: hash, until: deadline)
       }
-      guard token.secretValue("token-secret") == secret else {
+      let content = data?["kubeconfig"] ?? ""
+      guard signature == BootstrapToken.signature(of: content, id: id, secret: secret) else {
         throw run.failure(
           prefix
             + "failed to verify JWS signature of received cluster info object, can't trust this API Server"
@@ -137,6 +138,19 @@ extension Procedure.Run {
     }
   }
 
+  /// Stands in for the API server, which checks the token at the first request that carries it. A
+  /// signature outlives its token if the controllers do not run.
+  private mutating func authenticate(id: String) {
+    attempt(Self.request(.get, .secret, BootstrapToken.secretName(forID: id))) {
+      run, world, result in
+      let token = result.objects.first.flatMap { BootstrapToken($0) }
+      guard token?.isValid(for: .authentication, at: world.wallClock) != true else { return }
+      let reason = result.error.flatMap { $0.isNotFound ? nil : $0.message } ?? "Unauthorized"
+      throw run.failure(
+        "unable to fetch the kubeadm-config ConfigMap: failed to get config map: " + reason)
+    }
+  }
+
   private mutating func prepareControlPlane(key: String?, _ world: World) throws {
     print(
       "[preflight] Running pre-flight checks before initializing the new control plane instance")
@@ -144,15 +158,14 @@ extension Procedure.Run {
       phase = "control-plane-prepare/download-certs"
       let (name, place) = ("Secret \"kubeadm-certs\"", "in the \"kube-system\" Namespace")
       print("[download-certs] Downloading the certificates in \(name) \(place)")
-      attempt(Self.request(.get, .secret, "kubeadm-certs")) { run, world, result in
-        guard let secret = result.objects.first, secret.secretExpiry ?? .powerOn > world.wallClock
-        else {
+      attempt(Self.request(.get, .secret, "kubeadm-certs")) { run, _, result in
+        guard let secret = result.objects.first?.secret else {
           throw run.failure(
             "error downloading certs: \(name) was not found \(place). "
               + "This Secret might have expired. Please, run `kubeadm init phase upload-certs "
               + "--upload-certs` on a control plane to generate a new one")
         }
-        guard secret.secretValue("ca.key") != Self.digest(key) else { return }
+        guard secret.text(at: "ca.key") != Self.digest(key) else { return }
         throw run.failure(
           "error downloading certs: error decoding secret data with provided key: cipher: message "
             + "authentication failed")

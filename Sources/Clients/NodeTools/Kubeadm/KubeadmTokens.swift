@@ -6,7 +6,6 @@ import KubeAPI
 // `kubeadm token`, and the Secret through which masters share their authorities.
 extension Procedure.Run {
   static let tokenPattern: String = #"\\A([a-z0-9]{6})\\.([a-z0-9]{16})\\z"#
-  private static let tokenType: String = "bootstrap.kubernetes.io/token"
   private static let alphabet: [Character] = Array("0123456789abcdefghijklmnopqrstuvwxyz")
 
   static func parts(ofToken text: String) -> (id: String, secret: String)? {
@@ -41,14 +40,22 @@ extension Procedure.Run {
       SHA256.hash(Array(text.utf8)).flatMap { [alphabet[Int($0 >> 4)], alphabet[Int($0 & 15)]] })
   }
 
-  private mutating func createSecret(_ name: String, type: String, _ data: JSONValue) throws {
+  private mutating func createSecret(
+    _ name: String, type: String, _ data: JSONValue, owner: APIObject? = nil,
+    _ receive: @escaping Receiver<[APIObject]> = { _, _, _ in }
+  ) throws {
     var request = Self.request(.create, .secret, name)
     let metadata: JSONValue = .fields(["name": name, "namespace": "kube-system"])
     let json: JSONValue = .fields([
       "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": type, "stringData": data,
     ])
-    request.body = .object(try APIObject(json: json))
-    send(request, to: "create Secret \"\(name)\"")
+    let owners = [owner].compactMap { $0 }.map {
+      OwnerReference(
+        apiVersion: "v1", kind: "Secret", name: $0.key.name, uid: $0.metadata.uid, controller: true,
+        blockOwnerDeletion: true)
+    }
+    request.body = .object(try APIObject(json: json).withMetadata { $0.ownerReferences = owners })
+    send(request, to: "create Secret \"\(name)\"", receive)
   }
 
   mutating func createToken(_ options: Arguments, _ world: inout World) throws {
@@ -80,7 +87,7 @@ extension Procedure.Run {
     try connect(options, world)
     let expiry = lifetime == .zero ? nil : (world.wallClock(of: host) + lifetime).rfc3339
     try createSecret(
-      "bootstrap-token-" + id, type: Self.tokenType,
+      BootstrapToken.secretName(forID: id), type: BootstrapToken.secretType,
       .fields([
         "token-id": id, "token-secret": secret, "expiration": expiry?.json ?? .null,
         "description": options["description"]?.json ?? .null,
@@ -93,17 +100,14 @@ extension Procedure.Run {
     try connect(options, world)
     send(Self.request(.list, .secret), to: "list bootstrap tokens") { run, world, secrets in
       let time = world.wallClock(of: run.host)
-      let rows = secrets.filter { $0.secret?.type == Self.tokenType }.map { token -> [String] in
-        let usages = ["authentication", "signing"].filter {
-          token.secretValue("usage-bootstrap-" + $0) == "true"
-        }
+      let rows = secrets.compactMap { BootstrapToken($0) }.map { token -> [String] in
+        let usages = token.usages.map(\.rawValue)
         return [
-          (token.secretValue("token-id") ?? "") + "." + (token.secretValue("token-secret") ?? ""),
-          token.secretExpiry.map { ($0 - time).residualTime } ?? "<forever>",
-          token.secretExpiry?.rfc3339 ?? "<never>",
+          token.id + "." + token.secret,
+          token.expiration.map { ($0 - time).residualTime } ?? "<forever>",
+          token.expiration?.rfc3339 ?? "<never>",
           usages.isEmpty ? "<none>" : usages.joined(separator: ","),
-          token.secretValue("description") ?? "<none>",
-          token.secretValue("auth-extra-groups") ?? "<none>",
+          token.purpose ?? "<none>", token.extraGroups ?? "<none>",
         ]
       }
       guard !rows.isEmpty else { return }
@@ -123,7 +127,7 @@ extension Procedure.Run {
         throw failure("given token didn't match pattern " + patterns)
       }
       send(
-        Self.request(.delete, .secret, "bootstrap-token-" + id),
+        Self.request(.delete, .secret, BootstrapToken.secretName(forID: id)),
         to: "delete bootstrap token \"\(id)\"")
       thenPrint("bootstrap token \"\(id)\" deleted")
     }
@@ -144,18 +148,26 @@ extension Procedure.Run {
       "[upload-certs] Storing the certificates in Secret \"kubeadm-certs\" in the \"kube-system\" Namespace"
     )
     attempt(Self.request(.delete, .secret, "kubeadm-certs")) { _, _, _ in }
-    let expiry = world.wallClock(of: host) + .hours(2)
-    try createSecret(
-      "kubeadm-certs", type: "Opaque",
-      .fields(["ca.key": Self.digest(key), "expiration": expiry.rfc3339]))
+    try createCertificatesOwner(world) { run, _, owners in
+      try run.createSecret(
+        "kubeadm-certs", type: "Opaque", .fields(["ca.key": Self.digest(key)]), owner: owners.first)
+    }
     thenPrint("[upload-certs] Using certificate key:\n" + key)
   }
-}
 
-extension APIObject {
-  func secretValue(_ key: String) -> String? {
-    secret?.data[key].flatMap { Base64.decode($0) }.map { String(decoding: $0, as: UTF8.self) }
+  /// A token that is good for nothing but to expire, and to take the certificates with it.
+  private mutating func createCertificatesOwner(
+    _ world: World, _ receive: @escaping Receiver<[APIObject]>
+  ) throws {
+    guard let (id, secret) = Self.parts(ofToken: newToken(world)) else {
+      preconditionFailure("a new token has an ID and a secret")
+    }
+    let expiry = world.wallClock(of: host) + .hours(2)
+    try createSecret(
+      BootstrapToken.secretName(forID: id), type: BootstrapToken.secretType,
+      .fields([
+        "token-id": id, "token-secret": secret, "expiration": expiry.rfc3339,
+        "description": "Proxy for managing TTL for the kubeadm-certs secret",
+      ]), receive)
   }
-
-  var secretExpiry: Timestamp? { secretValue("expiration").flatMap { Timestamp(rfc3339: $0) } }
 }

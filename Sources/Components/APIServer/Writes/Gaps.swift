@@ -53,6 +53,9 @@ extension APIServer {
     if map.key.name == "kube-proxy", map.data != old.data {
       return ["kube-proxy's settings are stored, but have no effect in this simulation"]
     }
+    if map.key.name == "kubeadm-config", map.kubeadmSettings != old.kubeadmSettings {
+      return ["the effect of settings in kubeadm-config is not simulated, except kubernetesVersion"]
+    }
     guard map.key.name == "coredns" else { return [] }
     let words = (map.data["Corefile"] ?? "").split(separator: "\n").compactMap {
       $0.split(whereSeparator: \.isWhitespace).first
@@ -106,5 +109,13 @@ extension APIServer {
     return gaps + [
       "the operator for \(kind.kind) is not simulated: its pods run, but nothing acts on this object"
     ]
+  }
+}
+
+extension ConfigMap {
+  /// The lines of kubeadm's configuration, without the one that acts.
+  fileprivate var kubeadmSettings: [Substring] {
+    let lines = (data["ClusterConfiguration"] ?? "").split(separator: "\n")
+    return lines.filter { !$0.hasPrefix("kubernetesVersion:") }
   }
 }

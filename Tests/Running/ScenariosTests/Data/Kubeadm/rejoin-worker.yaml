@@ -33,5 +33,5 @@ timeline:
   - {ssh: worker-1, run: sudo sh join, output: This node has joined the cluster}
   - until: converged
   - expect: {traffic: web, atLeast: 100}
-  - {ssh: master-1, run: kubeadm token delete abcdef oldold, output: token "oldold" deleted}
+  - {ssh: master-1, run: kubeadm token delete abcdef, output: token "abcdef" deleted}
   - {kubectl: -n kube-system get secret bootstrap-token-abcdef, exitCode: 1}
