@@ -161,7 +161,7 @@ struct Troubleshooter {
       let join = world.host(named: name).flatMap {
         ControlPlaneDiagnosis(world).blockedJoin(of: $0.id)
       }
-      finding.reason = join?.long
+      finding.reason = join?.long ?? Mechanism(world).addressProblem(ofNode: name)
       finding.advice = join?.advice ?? advice(.kubelet, on: name)
     case .oneEtcd: finding.advice = ControlPlaneDiagnosis(world).split?.advice
     default: break

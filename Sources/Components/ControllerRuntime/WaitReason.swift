@@ -85,6 +85,10 @@ public indirect enum WaitReason: Sendable, Equatable {
   case unmount(node: String)
   case attachedElsewhere(node: String)
 
+  // Nodes.
+  /// Other nodes have all the blocks of this size in the cluster's pod range.
+  case podRangeUsedUp(range: String, maskSize: Int, blocks: Int)
+
   // Deletions and evictions.
 
   case claimInUse(by: ObjectKey)

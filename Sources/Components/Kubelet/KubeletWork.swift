@@ -1,4 +1,5 @@
 import Basics
+import ContainerModel
 import ControllerRuntime
 import KubeAPI
 import PersistentCollections
@@ -114,6 +115,8 @@ struct KubeletWork: Sendable {
   var resourceStatuses: [(resources: ResourceRequirements, fields: Carried)] = []
 
   var node = NodeState()
+  /// Nil until somebody looks inside the node.
+  var nodeFiles: Shared<NodeFiles>?
   var components: ComponentState = ComponentState()
   @Shared var staticPods: StaticPodState = StaticPodState()
   /// A static pod or a mirror pod has changed in this step.

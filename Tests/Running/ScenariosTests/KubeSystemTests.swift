@@ -6,7 +6,7 @@ struct KubeSystemTests {
   @Test(arguments: [
     "static-pods", "addons", "disk-pressure", "memory-pressure", "create-static-pod",
     "static-pod-life", "edited-node", "node-tools", "health-endpoints", "etcd-health-reads",
-    "component-probes", "rejected-pods",
+    "component-probes", "rejected-pods", "etcd-peers", "host-paths",
     "apiserver-without-etcd", "apiserver-without-quorum",
   ])
   func scenarioHolds(_ name: String) throws {

@@ -46,6 +46,9 @@ extension WordingTests {
           .failedDaemonPod(node: "worker-1"),
         ]),
       waits(
+        "node-ipam-controller", .node, "worker-1",
+        [.podRangeUsedUp(range: "10.244.0.0/24", maskSize: 24, blocks: 1)]),
+      waits(
         "job-controller", .job, "report-1",
         [
           .suspended, .noParallelism, .managedBy("example.com/queue"), .podsRunning(2),
@@ -107,6 +110,7 @@ extension WordingTests {
       .deadEndpoint(address: "https://10.0.0.11:6443", master: "master-1", isPowered: false),
       .noDaemonSet, .untolerated(taint: "team=a:NoSchedule"), .otherImage("nginx"), .unheard,
       .unreachable, .notJoined, .heldDown,
+      .kubeadmFailed(KubeadmFailure(.join, phase: "preflight", message: "Port 10250\n\tis in use")),
       .manifestShadowed(used: manifest + ".bak", ignored: manifest),
       .manifestUnparsable(path: manifest),
       .fails(error: "unknown flag: --fast", file: manifest), .cannotDial(error: "Unauthorized"),

@@ -192,11 +192,15 @@ struct WordingTests {
       .binding(node: "worker-1"),
       .preempted(clause: "the pod vip has preempted it", rejections[6]),
     ]
+    let onHost = Objection.Term(selector: "app=db", topologyKey: "kubernetes.io/hostname")
+    let inZone = Objection.Term(selector: "app=db", topologyKey: "topology.kubernetes.io/zone")
     let objections: [Objection] = [
       .portInUse(8080, by: data), .missingTopologyKey("topology.kubernetes.io/zone"),
       .skew(
         domain: "worker-1", pods: 1, maxSkew: 1, .emptiest("master-1", pods: 0, isTainted: true)),
       .skew(domain: "zone-a", pods: 1, maxSkew: 1, .missingDomains(2, needed: 3)),
+      .affinity(onHost, namespaces: ["default"]), .antiAffinity(inZone, matching: data),
+      .existingAntiAffinity(onHost, of: data),
     ]
     let objected = objections.map {
       Obstacle.Rejection.closest(

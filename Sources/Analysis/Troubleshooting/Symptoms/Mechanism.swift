@@ -112,6 +112,15 @@ struct Mechanism {
     return "its pods run as ServiceAccount \(own), which may not make them"
   }
 
+  /// Why a node that its own kubelet reports as not ready has no addresses for its pods.
+  func addressProblem(ofNode name: String) -> String? {
+    guard let node = world.object(.node, ObjectKey(name: name))?.node,
+      node.status.conditions["Ready"]?.status == "False",
+      EvictionDiagnosis(world).silentProcess(ofNode: name) == nil
+    else { return nil }
+    return ControllerWaits(world).of("node-ipam-controller", on: node.reference)?.long
+  }
+
   /// The Services that an object is or routes to.
   func services(behind reference: ObjectReference) -> [Service] {
     guard let found = world.object(reference.kind, reference.key) else { return [] }

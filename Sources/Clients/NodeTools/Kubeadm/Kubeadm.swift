@@ -47,6 +47,7 @@ extension Procedure.Run {
     } else if let options = try options(of: "init phase", Self.initOptions + checked, operands: 2) {
       try initialize(phase: options.operands, options, &world)
     } else if let options = try options(of: "init", Self.initOptions + " skip-phases=" + checked) {
+      begin(setup: .initialize, &world)
       try initialize(phase: nil, options, &world)
     } else if try options(of: "config images list") ?? options(of: "config images pull") != nil {
       for image in images(world) {
@@ -62,6 +63,7 @@ extension Procedure.Run {
       "token= discovery-token= discovery-token-ca-cert-hash= control-plane certificate-key= "
         + "discovery-token-unsafe-skip-ca-verification" + checked, operands: 1)
     {
+      begin(setup: .join, &world)
       try join(options, &world)
     } else if let options = try options(of: "reset", "force|f") {
       try reset(options, world)
@@ -120,8 +122,18 @@ extension Procedure.Run {
     }
   }
 
-  func failure(_ message: String) -> Procedure.Stop {
-    .failure("error: " + (phase.map { "error execution phase \($0): " } ?? "") + message)
+  func failure(_ message: String) -> Procedure.Stop { .kubeadm(message) }
+
+  mutating func end(withKubeadmError message: String, _ world: inout World) {
+    io.fail("error: " + (phase.map { "error execution phase \($0): " } ?? "") + message)
+    guard let setup else { return }
+    world.machineChanges.kubeadmFailures[host] = KubeadmFailure(
+      setup, phase: phase, message: message)
+  }
+
+  private mutating func begin(setup command: KubeadmFailure.Command, _ world: inout World) {
+    setup = command
+    world.machineChanges.kubeadmFailures[host] = nil
   }
 
   mutating func begin(phase name: String?) { then { run, _ in run.phase = name } }

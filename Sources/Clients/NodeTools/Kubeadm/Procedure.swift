@@ -10,6 +10,8 @@ struct Procedure: NodeProgram {
 
   enum Stop: Error {
     case failure(String, code: Int32 = 1)
+    /// An error of kubeadm, in its current phase.
+    case kubeadm(String)
     case unsimulated(String? = nil)
   }
 
@@ -18,6 +20,8 @@ struct Procedure: NodeProgram {
     var io: ProgramIO
     /// kubeadm's name for what it is doing, for its errors.
     var phase: String?
+    /// Set while kubeadm tries to make the machine a node.
+    var setup: KubeadmFailure.Command?
     /// Where kubeadm sends its requests. Without a certificate, it uses a bootstrap token.
     var client: (server: String, certificate: NodeCertificate?) = ("", nil)
     fileprivate var added: [Step] = []
@@ -41,6 +45,8 @@ struct Procedure: NodeProgram {
       }
     } catch Stop.failure(let message, let code) {
       run.io.fail(message, code: code)
+    } catch Stop.kubeadm(let message) {
+      run.end(withKubeadmError: message, &world)
     } catch Stop.unsimulated(let subject) {
       run.io.refuse(subject)
     } catch {

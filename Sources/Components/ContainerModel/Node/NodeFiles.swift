@@ -125,6 +125,15 @@ enum NodeImage {
 
   /// Whether every file at this path is known, though the operating system has files nearby.
   static func isListed(_ path: String) -> Bool { listed.contains(where: path.isWithin) }
+
+  /// Whether a `hostPath` volume that has no entry at this path of the node is sure to lack it.
+  ///
+  /// - Parameter belowRootMount: logs are written only for a pod that mounts all of the node.
+  static func isKnown(_ path: String, belowRootMount: Bool) -> Bool {
+    if path.isWithin("/etc/kubernetes") || belowRootMount && isListed(path) { return true }
+    guard !path.isWithin("/var/log"), profile.files.entry(at: path) == nil else { return false }
+    return !NodeFiles(tree: FileTree()).isUnknown(path)
+  }
 }
 
 extension ContainerSetup {

@@ -190,9 +190,8 @@ struct FileSystem {
     if let inner = targetPath(path) { return target[0].isComplete(inner) }
     guard locate(path).tree.isComplete else { return false }
     if let mount: Mount = mount(of: path) {
-      // What a pod expects in a folder of its own on the node may have been put there by hand.
-      return !mount.isOnNode || NodeImage.isListed(mount.inner(path)) && mount.subPath.isEmpty
-        || mount.isCreated || mount.inner(path).isWithin("/etc/kubernetes")
+      guard mount.isOnNode, !mount.isCreated else { return true }
+      return NodeImage.isKnown(mount.inner(path), belowRootMount: mount.subPath.isEmpty)
     }
     if path.isWithin("/var/run/secrets") { return true }
     if image?.unlisted.contains(where: path.hasPrefix) == true { return false }

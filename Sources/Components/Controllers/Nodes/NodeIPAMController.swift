@@ -60,10 +60,12 @@ public struct NodeIPAMController: Controller {
       context.event(
         node.boxed, reason: "CIDRNotAvailable",
         message: "Node \(key.name) status is now: CIDRNotAvailable")
-      return context.fail(
+      let reason = WaitReason.podRangeUsedUp(
+        range: cluster.text, maskSize: maskSize, blocks: isTaken.count)
+      context.fail(
         "CIDR allocation failed; there are no remaining CIDRs left to allocate in the "
-          + "accepted range"
-      )
+          + "accepted range", because: reason)
+      return .waiting(reason)
     }
     promised[key] = at
     let block = CIDR(base: cluster.base + UInt32(at) << UInt32(32 - maskSize), prefix: maskSize)

@@ -160,6 +160,47 @@ struct InterPodAffinity: FilterPlugin {
     return matchesOwnAffinity && affinity.allSatisfy { $0.counts.allSatisfy { $0 == 0 } }
   }
 
+  /// The first term that refuses the node, in the order of `filter`.
+  func objection(on slot: Int, _ cache: SchedulerCache) -> Objection? {
+    guard satisfiesAffinity(slot, cache) else { return affinityObjection(on: slot, cache) }
+    let labels = cache.details[slot].labels
+    let nodes = cache.tree.order.map { cache.details[Int($0)] }
+    func isInDomain(_ node: NodeDetail, _ term: AffinityTerm) -> Bool {
+      labels[term.topologyKey] != nil && node.labels[term.topologyKey] == labels[term.topologyKey]
+    }
+    for term in antiAffinityTerms {
+      let match = nodes.filter { isInDomain($0, term) }.flatMap(\.pods).first {
+        term.matches(namespace: $0.namespace, labels: $0.labels, namespaceLabels: StringMap())
+      }
+      if let match { return .antiAffinity(Objection.Term(term), matching: match.key) }
+    }
+    for node in nodes {
+      for other in node.pods {
+        let term = other.terms.requiredAntiAffinity.first { term in
+          isInDomain(node, term)
+            && term.matches(
+              namespace: info.namespace, labels: info.labels, namespaceLabels: namespaceLabels)
+        }
+        if let term { return .existingAntiAffinity(Objection.Term(term), of: other.key) }
+      }
+    }
+    return nil
+  }
+
+  private func affinityObjection(on slot: Int, _ cache: SchedulerCache) -> Objection? {
+    guard let unmet = affinity.first(where: { ($0.count(slot, cache) ?? 0) <= 0 }) else {
+      return nil
+    }
+    let key = cache.columns[unmet.column].key
+    guard unmet.count(slot, cache) != nil else { return .missingTopologyKey(key) }
+    // A pod counts only if it matches all the terms.
+    let selectors = affinityTerms.map { Objection.Term($0).selector }
+    let term = affinityTerms.first { $0.topologyKey == key }
+    return .affinity(
+      Objection.Term(selector: selectors.joined(separator: " and "), topologyKey: key),
+      namespaces: term?.namespaceSelector == nil ? term?.namespaces ?? [] : [])
+  }
+
   /// Updates the counts for a pod that is added to a node (`sign` 1) or removed (−1).
   mutating func update(_ other: PodInfo, on slot: Int, sign: Int64, _ cache: inout SchedulerCache) {
     for term in other.terms.requiredAntiAffinity
@@ -176,5 +217,12 @@ struct InterPodAffinity: FilterPlugin {
     {
       addAntiAffinity(term, sign, slot, cache)
     }
+  }
+}
+
+extension Objection.Term {
+  fileprivate init(_ term: AffinityTerm) {
+    let text = term.selector.map { $0.isEmpty ? "any labels" : $0.text }
+    self.init(selector: text ?? "a missing labelSelector", topologyKey: term.topologyKey)
   }
 }

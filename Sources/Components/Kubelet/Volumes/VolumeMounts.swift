@@ -19,6 +19,9 @@ extension KubeletWork {
   /// Returns true if all of the pod's volumes are ready; otherwise requests whatever is missing.
   mutating func mount(_ worker: inout PodWorker, _ step: inout Step) -> Bool {
     if worker.isMounted { return true }
+    if let files = nodeFiles?.wrappedValue {
+      worker.volumes.problems.removeAll { $0.isSolved(by: files) }
+    }
     if let problem = worker.volumes.problems.first {
       hold(&worker, problem, &step)
       return false

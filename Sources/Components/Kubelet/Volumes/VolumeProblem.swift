@@ -1,3 +1,5 @@
+import Basics
+import ContainerModel
 import KubeAPI
 
 /// Why a volume source cannot be mounted on any node: there are no drivers for inline CSI volumes or
@@ -14,6 +16,8 @@ struct VolumeProblem: Sendable {
   let volume: String
   let kind: Kind
   let text: String
+  /// The `hostPath` whose type a new node would not match.
+  private var hostPath: JSONValue?
 
   /// Nil for a volume that can be mounted.
   init?(_ volume: Volume) {
@@ -35,6 +39,7 @@ struct VolumeProblem: Sendable {
       guard let problem = HostFiles.problem(of: source.value) else { return nil }
       kind = .setUp
       text = problem
+      hostPath = source.value
     case "cephfs", "flexVolume", "flocker", "glusterfs", "photonPersistentDisk", "quobyte", "rbd",
       "scaleIO", "storageos":
       kind = .unknown
@@ -48,6 +53,27 @@ struct VolumeProblem: Sendable {
         + "context deadline exceeded"
     default: return nil
     }
+  }
+
+  /// Whether somebody has since made the folder or the file that a `hostPath` asks for.
+  func isSolved(by files: NodeFiles) -> Bool {
+    guard let path = hostPath?["path"]?.text.map({ NodeFiles.resolve($0) }) else { return false }
+    switch hostPath?["type"]?.text {
+    case "Directory"?: return files.isDirectory(path)
+    case "File"?: return files.size(of: path) != nil
+    default: return false
+    }
+  }
+}
+
+extension Kubelet {
+  /// Gives the kubelet its node's files, against which it checks `hostPath` volumes.
+  public mutating func see(_ files: NodeFiles) {
+    let seen = heartbeat.workBox.withPointer { $0.pointee.nodeFiles?.wrappedValue.version }
+    guard seen != files.version else { return }
+    var work: Shared<KubeletWork> = heartbeat.takeWork()
+    work.wrappedValue.nodeFiles = Shared(wrappedValue: files)
+    heartbeat.putBack(work)
   }
 }
 

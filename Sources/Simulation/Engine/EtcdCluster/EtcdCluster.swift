@@ -30,6 +30,8 @@ package struct EtcdCluster: Sendable {
   var recentRevisions: RecentRevisions = RecentRevisions()
   /// The last arrival for each pair of members, which keeps their streams in order.
   var raftArrivals: [Tick] = []
+  /// When each member's process last probed its peers. Only its log depends on it.
+  var peersProbedAt: LookupTable<ProcessID, Tick> = LookupTable()
   /// The last arrivals between each API server and its member.
   var serverArrivals: [(toEtcd: Tick, toServer: Tick)] = []
   /// The member that each API server uses.

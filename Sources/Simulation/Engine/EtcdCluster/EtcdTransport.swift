@@ -18,7 +18,9 @@ extension World {
 
   mutating func stepEtcd(_ id: ProcessID, _ payload: Payload, cause: TraceID) {
     switch payload {
-    case .timer: stepMember(id, .tick, cause: cause)
+    case .timer:
+      probePeersIfDue(of: id)
+      stepMember(id, .tick, cause: cause)
     case .diskDone(let write):
       let index = processes[id].index
       guard etcd.disks[index].completeOldest() == write else {

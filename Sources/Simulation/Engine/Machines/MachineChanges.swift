@@ -22,6 +22,8 @@ package struct MachineChanges: Sendable {
   /// The etcd flags of the masters that founded the cluster together, or have joined it.
   var etcdStarts: LookupTable<HostID, NodeSystem.EtcdStart> = LookupTable()
   var founding: Founding?
+  /// Kept until the next `init`, `join` or `reset` on that machine. Nothing in the simulation reads it.
+  package var kubeadmFailures: LookupTable<HostID, KubeadmFailure> = LookupTable()
   /// The masters that have registered with their `ControlPlaneMarks`, and will not do so again.
   var markedMasters: LookupSet<HostID> = LookupSet()
   /// A cache key that differs between worlds with different machines.

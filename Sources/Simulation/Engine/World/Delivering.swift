@@ -148,6 +148,8 @@ extension World {
     effects.reset(cause: cause)
     criRequests.removeAll(keepingCapacity: true)
     let index = processes[id].index
+    let host = processes[id].host
+    if nodes.contains(host) { kubelets[index].see(volumeFiles[node: hosts[host].name]) }
     let hasWorked = kubelets[index].step(
       event, at: time(of: id), into: &effects, runtime: &criRequests)
     if hasWorked { noteTokens(of: index) }

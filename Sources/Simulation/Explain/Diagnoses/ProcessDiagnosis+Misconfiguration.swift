@@ -19,7 +19,10 @@ extension ProcessDiagnosis {
     if process.role == .kubelet, !world[filesOf: process.host].exists(NodePath.kubeletKubeconfig),
       process.isHeldDown || launch?.failure != nil
     {
-      return .notJoined
+      guard let failure = world.machineChanges.kubeadmFailures[process.host] else {
+        return .notJoined
+      }
+      return .kubeadmFailed(failure)
     }
     if process.isHeldDown { return suppressor(of: process) == nil ? .heldDown : nil }
     let files = node.manifests.filter { $0.component == role }

@@ -41,9 +41,10 @@ struct SchedulingDiagnosis {
     let names = Set(nodes.map(\.key.name))
     let ranked = verdicts.filter { names.contains($0.name) }.map { ($0, nearness(of: $0)) }
     guard let (closest, _) = ranked.min(by: { $0.1 < $1.1 }) else { return .noNodes }
-    let mayObject = closest.plugin == .nodePorts || closest.plugin == .podTopologySpread
+    let objectors: [Plugin?] = [.nodePorts, .podTopologySpread, .interPodAffinity]
     let objection =
-      mayObject ? world.schedulers[scheduler.index].objection(to: pod.key, on: closest.name) : nil
+      objectors.contains(closest.plugin)
+      ? world.schedulers[scheduler.index].objection(to: pod.key, on: closest.name) : nil
     return .closest(
       Obstacle.ClosestNode(
         name: closest.name, problem: surgingDaemonSet(objection) ?? problem(with: closest),

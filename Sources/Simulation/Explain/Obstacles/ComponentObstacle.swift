@@ -24,6 +24,7 @@ extension Obstacle {
 
       // What a node's files, or its user, have done. Waiting does not end these.
       case notJoined
+      case kubeadmFailed(KubeadmFailure)
       case heldDown
       case manifestShadowed(used: String, ignored: String)
       case manifestUnparsable(path: String)
@@ -60,6 +61,7 @@ extension Obstacle.Component: OneClause {
     case .unheard: "\(name) is running, but nothing is heard from it"
     case .unreachable: "\(host) is unreachable"
     case .notJoined: "\(host) is not joined to the cluster: it has no kubelet.conf"
+    case .kubeadmFailed(let failure): "\(host) is not joined to the cluster: \(failure.clause)"
     case .heldDown: "\(name) is stopped"
     case .manifestShadowed(let used, let ignored):
       "the kubelet on \(host) runs \(role.name) from \(used), and ignores \(ignored.baseName), "
@@ -85,7 +87,7 @@ extension Obstacle.Component: OneClause {
     case .cannotDial: "\(logIn), correct its kubeconfig in /etc/kubernetes, and restart it"
     case .machineOff, .noDaemonSet, .untolerated, .otherImage, .lacksEtcd, .failedProbe, .exited,
       .notRunning, .paused, .deadEndpoint,
-      .unheard, .unreachable:
+      .unheard, .unreachable, .kubeadmFailed:
       nil
     }
   }
@@ -93,4 +95,13 @@ extension Obstacle.Component: OneClause {
 
 extension [Obstacle.Component]: OneClause, ObstacleWords {
   package var long: String { map(\.long).joined(separator: ", and ") }
+}
+
+extension KubeadmFailure {
+  fileprivate var clause: String {
+    let longestQuote = 320
+    let place = phase.map { " in its phase " + $0 } ?? ""
+    let quote = message.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    return "kubeadm \(command.rawValue) failed\(place): \(quote.clipped(to: longestQuote))"
+  }
 }

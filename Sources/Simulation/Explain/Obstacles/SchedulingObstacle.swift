@@ -189,11 +189,26 @@ extension Objection {
     case .portInUse(let port, let holder):
       "pod \(holder.name) holds the hostPort \(port) on \(node)"
     case .missingTopologyKey(let key): "\(node) has no label \(key)"
+    case .affinity(let term, let namespaces):
+      "its affinity needs a pod with \(term.selector) \(term.place(near: node)), and there is none"
+        + (namespaces.isEmpty ? "" : " in namespace " + namespaces.joined(separator: " or "))
+    case .antiAffinity(let term, let other):
+      "its anti-affinity avoids pods with \(term.selector), and pod \(other.name) is "
+        + term.place(near: node)
+    case .existingAntiAffinity(let term, let other):
+      "the anti-affinity of pod \(other.name) allows no pod with \(term.selector) "
+        + term.place(near: node)
     case .skew(let domain, let pods, let maxSkew, .emptiest(let emptiest, let least, let isTainted)):
       "\(domain) has \(counted(pods, "such pod")) and \(emptiest) has \(least), with maxSkew \(maxSkew)"
         + (isTainted ? ", and \(emptiest) counts although the pod does not tolerate its taint" : "")
     case .skew(_, _, let maxSkew, .missingDomains(let domains, let needed)):
       "with \(domains) of \(needed) domains (minDomains), each may hold only \(counted(maxSkew, "such pod"))"
     }
+  }
+}
+
+extension Objection.Term {
+  fileprivate func place(near node: String) -> String {
+    topologyKey == "kubernetes.io/hostname" ? "on \(node)" : "in the \(topologyKey) of \(node)"
   }
 }

@@ -91,6 +91,9 @@ extension ControllerWait: ObstacleWords {
     case .unmount(let node): "the volume \(name) is detached when \(node) has unmounted it"
     case .attachedElsewhere(let node): "the volume \(name) is still attached to \(node)"
 
+    case .podRangeUsedUp(let range, let maskSize, let blocks):
+      "\(name) has no podCIDR: the cluster's pod range \(range) is used up, since it holds a "
+        + "/\(maskSize) for only \(counted(blocks, "node"))"
     case .claimInUse(let pod): "the claim is still used by pod \(pod.name)"
     case .volumeBound(let claim): "the volume is still bound to claim \(claim.text)"
     case .namespaceContent: "the namespace is not empty yet"
@@ -139,7 +142,7 @@ extension ControllerWait: ObstacleWords {
       .timeToLive, .nextRun, .forbidden, .selectsNoPod, .tooFewHealthy, .cannotScale,
       .scalingLimited, .stabilizing, .firstConsumer, .noMatchingVolume, .noStorageClass,
       .provisioner, .lostVolume, .attachment, .unmount, .attachedElsewhere, .claimInUse,
-      .namespaceContent, .dependent, .toleration:
+      .namespaceContent, .dependent, .toleration, .podRangeUsedUp:
       nil
     }
   }
