@@ -27,7 +27,7 @@ package struct Finding: Sendable {
   package let symptom: Symptom
   let problem: String
   let urgency: Urgency
-  /// The bottom of its chain of requirements, and that chain's facts and untried advice.
+  /// The bottom of its chain of requirements, that chain's facts, and advice whose commands are tried.
   var reason: String?
   package internal(set) var obstacle: Obstacle?
   var details: [String] = []
@@ -52,6 +52,8 @@ package struct Finding: Sendable {
   /// The commands that have cured a copy.
   package var cure: Repair? { repair?.repair }
 
+  var isUnexplained: Bool { reason == nil && history == nil && repair == nil && facts.isEmpty }
+
   /// What follows the headline.
   var lines: [Diagnosis.Line] {
     let also =
@@ -60,8 +62,6 @@ package struct Finding: Sendable {
     let rewind = rewindTo.flatMap {
       repair == nil ? " `:goto \(($0 - .milliseconds(1)).position)` rewinds to before it." : nil
     }
-    // Advice with a command has been tried.
-    let hint = advice.flatMap { repair == nil && $0.commands.isEmpty ? $0.text.asSentence : nil }
     let isOpen = repair == nil && outlook?.isLasting == true
     let parts: [(Diagnosis.Line.Part, [String?])] = [
       (.evidence, [evidence]), (.detail, Array(details.filter(isNews).prefix(3))),
@@ -71,7 +71,6 @@ package struct Finding: Sendable {
         .note,
         [harm.flatMap { isOpen ? "A change that ends it is not offered, because it \($0)." : nil }]
       ),
-      (.note, [hint.flatMap { isOpen ? "Not tested: " + $0 : nil }]),
       (.also, [followers.isEmpty ? nil : also + "."]),
     ]
     return parts.flatMap { part, texts in
@@ -137,7 +136,7 @@ package struct Diagnosis: Sendable {
   var assumed: [String] = []
   var untried: [String] = []
   /// What is no failure, but may be a surprise: a wait that was asked for, or an HTTP error.
-  var remarks: [(clause: String, advice: String?)] = []
+  var remarks: [String] = []
   /// If nothing fails yet, but will: how much later the findings were made.
   package internal(set) var delay: Span?
   var faults: [String] = []
@@ -154,6 +153,8 @@ package struct Diagnosis: Sendable {
   package var isRemark: Bool { findings.isEmpty && !remarks.isEmpty && isComplete }
 
   static let listLimit: Int = 8
+  private static let limits: String =
+    "No test can tell whether data or settings are what you meant, or who ought to have access."
 
   package init() {}
 
@@ -163,11 +164,9 @@ package struct Diagnosis: Sendable {
     let progress = note(isComplete ? nil : "Testing on a copy of the cluster…")
     guard !findings.isEmpty else {
       guard isComplete else { return progress }
-      let limits =
-        "No test can tell whether data or settings are what you meant, or who ought to have access."
       return [Line(part: .headline, text: verdict)] + remarkLines(isVerdict: true).flatMap(note)
         + grounds.flatMap(note)
-        + (question == nil ? note(limits) : [])
+        + note(Self.limits)
         + (latest.isEmpty ? [] : note("The latest changes:") + latest.flatMap { note("  " + $0) })
     }
     var lines = note(
@@ -186,7 +185,7 @@ package struct Diagnosis: Sendable {
 
   /// What to say when no test has failed.
   private var verdict: String {
-    if let remark = remarks.first { return "No test fails, but \(remark.clause)." }
+    if let remark = remarks.first { return "No test fails, but \(remark)." }
     if let fault = faults.last { return "Nothing fails so far, but a fault is active: \(fault)." }
     return assumed.isEmpty && untried.isEmpty && !passed.isEmpty
       ? "Orrery's tests find nothing wrong\(question == nil ? "" : " with it")."
@@ -195,12 +194,7 @@ package struct Diagnosis: Sendable {
 
   /// - Parameter isVerdict: the headline has told the first one.
   private func remarkLines(isVerdict: Bool) -> [String?] {
-    remarks.prefix(Self.listLimit).enumerated().flatMap { index, remark in
-      [
-        isVerdict && index == 0 ? nil : "Also, \(remark.clause).",
-        remark.advice.map { "Not tested: " + $0.asSentence },
-      ]
-    }
+    remarks.prefix(Self.listLimit).dropFirst(isVerdict ? 1 : 0).map { "Also, \($0)." }
   }
 
   private var grounds: [String?] {
@@ -217,6 +211,12 @@ package struct Diagnosis: Sendable {
 }
 
 extension Cause {
+  /// What is left to say where no replay, reason or repair explains a finding.
+  var admission: String {
+    if case .notChecked = kind { return "Not checked: the run is too large to replay." }
+    return "No replay has found a change that caused it."
+  }
+
   /// - Parameter changes: what each act changed, where that is known.
   func sentence(by actor: String, changes: [[ObjectChange]]) -> String? {
     let told = acts.enumerated().map { index, act in

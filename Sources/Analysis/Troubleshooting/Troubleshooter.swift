@@ -103,7 +103,7 @@ struct Troubleshooter {
       case .assumed(let what): diagnosis.assumed.appendNew(what)
       case .unobserved(let what): diagnosis.untried.appendNew(what)
       case .unknown: diagnosis.untried.appendNew(symptom.topic + ", since the cluster is too large")
-      case .notable(let clause, let advice): diagnosis.remarks.append((clause, advice))
+      case .notable(let clause): diagnosis.remarks.append(clause)
       case .absent: break
       case .fails(let problem, let urgency):
         var finding = Finding(symptom: symptom, problem: problem, urgency: urgency)
@@ -187,13 +187,28 @@ struct Troubleshooter {
     var copy = world
     let symptoms = diagnosis.findings.prefix(Diagnosis.listLimit * 2).map(\.symptom)
     for (index, end) in lab.watch(symptoms, in: &copy, for: Self.horizon).enumerated() {
-      let span = copy.now - world.now
-      let isGone =
-        end == nil && !symptoms[index].isCostly
-        && Readings(copy).reading(of: symptoms[index]) == .absent
-      diagnosis.findings[index].outlook =
-        end.map { .ends(after: $0) } ?? (isGone ? .vanishes : .stays(for: span))
+      diagnosis.findings[index].outlook = outlook(of: symptoms[index], endingAfter: end, in: copy)
     }
+  }
+
+  /// Nil where the copy has shown neither that the failure ends nor that it stays.
+  private func outlook(of symptom: Symptom, endingAfter end: Span?, in copy: World)
+    -> Finding.Outlook?
+  {
+    if let end {
+      // The test stops counting an old eviction, but nothing has been put right.
+      if case .workload(let workload) = symptom,
+        Readings(world).recentlyEvictedPod(of: workload) != nil
+      {
+        return nil
+      }
+      return .ends(after: end)
+    }
+    guard !symptom.isCostly, Readings(copy).reading(of: symptom) == .absent else {
+      return copy.now > world.now ? .stays(for: copy.now - world.now) : nil
+    }
+    let isRemoved = symptom.subject.map { copy.object($0.kind, $0.key) == nil } == true
+    return isRemoved ? .vanishes : nil
   }
 
   /// A fault or a change may not have shown yet. If it does within two minutes, the investigation
@@ -256,6 +271,7 @@ struct Troubleshooter {
     var repairs = RepairSearch(for: finding, in: world, lab: lab)
     let cured = repairs.run(undoing: undoing)
     (finding, lab) = (repairs.finding, repairs.lab)
+    if isLasting, finding.isUnexplained { finding.history = cause.admission }
     diagnosis.findings[index] = finding
     lab.budget = Self.budgets.test * scale
     group(under: index, healthy: [cured, cause.spared].compactMap { $0 })

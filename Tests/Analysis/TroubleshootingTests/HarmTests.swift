@@ -33,6 +33,7 @@ struct HarmTests {
         #"patch configmap kept --type=merge -p '{"metadata":{"finalizers":null}}'"#,
         "removes the finalizer example.com/backup"
       ),
+      ([Incident.pod("a")], "delete pod a", "removes Pod a"),
       ([], "set selector service web app=none", "has a side effect"),
       ([], "scale deployment web --replicas=4", nil),
     ] as [([String], String, String?)])

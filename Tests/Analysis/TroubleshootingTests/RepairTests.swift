@@ -20,8 +20,11 @@ struct RepairTests {
       let finding = try #require(diagnosis.findings.first)
       let isOverSoon =
         if case .ends(let end)? = finding.outlook { end <= .seconds(30) } else { false }
-      // These end only with the loss of a claim, or of a pod that can run nowhere else.
-      if ["claim in use", "no drain", "only cordoned"].contains(incident.testDescription) {
+      // These end only with the loss of a claim, or of a pod that nothing can replace.
+      let costly = [
+        "claim in use", "no drain", "only cordoned", "pod holds the disk", "drain refused",
+      ]
+      if costly.contains(incident.testDescription) {
         #expect(finding.harm != nil && finding.cure == nil, "\(diagnosis.text)")
         continue
       }

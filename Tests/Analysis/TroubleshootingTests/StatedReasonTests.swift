@@ -3,6 +3,8 @@ import Branching
 import Engine
 import Explain
 import KubeAPI
+import Inspection
+import Scenarios
 import Testing
 
 @testable import Troubleshooting
@@ -23,6 +25,11 @@ struct StatedReasonTests {
     "{apiVersion: apps/v1, kind: \(kind), metadata: {name: app}, spec: {\(spec)"
       + "selector: {matchLabels: {app: app}}, template: {metadata: {labels: {app: app}}, "
       + "spec: {\(pod)containers: [{name: c, image: 'nginx:1.27'\(container)}]}}}}"
+  }
+
+  private static func affinity(_ kind: String, to label: String) -> String {
+    "affinity: {\(kind): {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: "
+      + "kubernetes.io/hostname, labelSelector: {matchLabels: {\(label)}}}]}}, "
   }
 
   private static func job(_ seconds: Int) -> String {
@@ -126,10 +133,44 @@ struct StatedReasonTests {
         ":sleep 20",
       ], subject: (.deployment, "app"), says: ["master-1 counts although", "nodeTaintsPolicy"]),
     Case(
-      testDescription: "the host's DNS",
+      testDescription: "the host's network, and no lookup",
       lines: [app("Deployment", pod: "hostNetwork: true, "), ":sleep 20"],
-      subject: (.deployment, "app"), says: ["cannot look up Services"], neverSays: ["nothing wrong"]
-    ),
+      subject: (.deployment, "app"), says: ["Seen working", "what you meant"],
+      neverSays: ["dnsPolicy", "cannot look up"]),
+    Case(
+      testDescription: "the anti-affinity of pods without a controller",
+      lines: ["worker-1", "worker-2"].map {
+        Incident.pod("on-" + $0, "nodeName: \($0), " + affinity("podAntiAffinity", to: "app: app"))
+      } + [":sleep 10", app("Deployment"), ":sleep 20"],
+      subject: (.deployment, "app"),
+      says: ["anti-affinity of pod on-worker-1 allows no pod with app=app on worker-1"],
+      neverSays: ["kubectl delete pod"]),
+    Case(
+      testDescription: "its own anti-affinity",
+      lines: [
+        app("Deployment", "replicas: 3, ", pod: affinity("podAntiAffinity", to: "app: app")),
+        ":sleep 20",
+      ], subject: (.deployment, "app"), says: ["its anti-affinity avoids pods with app=app"]),
+    Case(
+      testDescription: "an affinity to no pod",
+      lines: [app("Deployment", pod: affinity("podAffinity", to: "app: db")), ":sleep 20"],
+      subject: (.deployment, "app"),
+      says: ["needs a pod with app=db", "none in namespace default"],
+      neverSays: ["Not tested"]),
+    Case(
+      testDescription: "a join that has failed",
+      lines: [
+        "ssh worker-1 kubeadm reset -f", "delete node worker-1",
+        "ssh master-1 ssh worker-1 $(kubeadm token create --print-join-command)0 || true",
+      ], subject: nil, says: ["kubeadm join failed in its phase preflight", "are pinned"],
+      neverSays: ["Join it"]),
+    Case(
+      testDescription: "an eviction that does not recur",
+      lines: [
+        app("Deployment", container: ", resources: {limits: {ephemeral-storage: 1Gi}}"),
+        ":sleep 20",
+        "exec deploy/app -- dd if=/dev/zero of=/tmp/big bs=1M count=1500", ":sleep 60",
+      ], subject: (.deployment, "app"), says: ["being evicted"], neverSays: ["ends by itself"]),
     Case(
       testDescription: "a nodeName and a claim that waits for the scheduler",
       lines: [
@@ -168,6 +209,19 @@ struct StatedReasonTests {
     let answer = timeline.answer(about: object).joined(separator: "\n")
     for words in incident.says { #expect(answer.contains(words), "\(answer)") }
     for words in incident.neverSays { #expect(!answer.contains(words), "\(answer)") }
+  }
+
+  @Test func nowNamesAMachineBeforeItsComponents() throws {
+    var world = World(ClusterSpec(masters: 2, workers: 1, seed: 5))
+    world.installSoftware()
+    world.powerOn()
+    world.converge(deadline: world.now + .minutes(5))
+    var timeline = Timeline(world)
+    for line in ["ssh master-2 kubeadm reset -f", ":sleep 30"] { try timeline.perform(line) }
+    var health = ClusterHealth()
+    health.update(timeline.world, timeline.world.observe())
+    let now = try #require(health.present.first).text
+    #expect(now.hasPrefix("master-2 runs none of its control-plane components."), "\(now)")
   }
 
   @Test func aNewLeaderBeginsTheGracePeriodAnew() throws {

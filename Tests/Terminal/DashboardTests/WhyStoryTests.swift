@@ -83,7 +83,7 @@ import Testing
       desk.command(line)
       #expect(desk.text.contains("The namespace still contains 1 configmap"), "\(line)")
       #expect(desk.text.contains("configmap/backend/settings has finalizer example.com/hold"))
-      #expect(desk.text.contains("Remove finalizer example.com/hold"))
+      #expect(!desk.text.contains("Remove finalizer"), "nobody has tried that")
       desk.press("esc")
     }
   }

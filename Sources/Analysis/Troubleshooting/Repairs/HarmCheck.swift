@@ -13,9 +13,24 @@ package struct HarmCheck {
   ///
   /// - Parameter isUndo: it takes back the user's own command, which may do anything but lose data.
   package func harm(since before: World, isUndo: Bool = false) -> String? {
-    loss(since: before)
-      ?? (isUndo
-        ? nil : newRights(since: before) ?? newBackends(since: before) ?? newFailure(since: before))
+    if let loss = loss(since: before) ?? lostPod(since: before) { return loss }
+    guard !isUndo else { return nil }
+    return newRights(since: before) ?? newBackends(since: before) ?? newFailure(since: before)
+  }
+
+  /// An edit may put a new pod in the place of one without a controller, but must not leave it out.
+  private func lostPod(since before: World) -> String? {
+    let lost = before.objects(.pod).first { old in
+      guard old.metadata.controller == nil, old.metadata.deletionTimestamp == nil else {
+        return false
+      }
+      // A pod on a lost node is evicted with or without the repair.
+      let host = before.host(named: old.pod?.spec.nodeName ?? "")
+      if let host, before.isSilenced(host.id) { return false }
+      guard let new = world.object(.pod, old.key) else { return true }
+      return new.metadata.deletionTimestamp != nil
+    }
+    return lost.map { "removes \($0.reference.phrase), which no controller would replace" }
   }
 
   private func loss(since before: World) -> String? {

@@ -33,7 +33,7 @@ struct Grounds {
         !world.isPlanted(.whyOmitsIntendedWaits)
       {
         let clause = wait.reason == .paused ? "\(subject.phrase) is paused" : wait.long
-        return .notable(clause, advice: wait.advice?.text)
+        return .notable(clause)
       }
       if found.kind == .cronJob, Readings(world).latestJob(of: found) == nil {
         return .unobserved("\(subject.phrase), which has not run yet")

@@ -174,13 +174,7 @@ struct Readings {
   private func reading(ofLookupBy client: ObjectReference?) -> Reading {
     if let client {
       // A pod that has opted out of the cluster's DNS may have no use for it.
-      guard let spec = runningPod(of: client)?.spec, spec.dnsPolicy.hasPrefix("ClusterFirst")
-      else { return .absent }
-      if spec.hostNetwork, spec.dnsPolicy == "ClusterFirst" {
-        return .notable(
-          "\(client.phrase) has hostNetwork, so it uses its node's DNS and cannot look up Services",
-          advice: "Set its dnsPolicy to ClusterFirstWithHostNet")
-      }
+      guard runningPod(of: client)?.spec.usesClusterDNS == true else { return .absent }
     }
     guard failedLookup(by: client) != nil else { return .works }
     return .fails(
@@ -236,13 +230,9 @@ struct Readings {
       return pod.status.phase == "Failed"
         ? .fails("\(name) has failed", urgency: .unfinishedJob) : .works
     }
-    let all = world.pods(of: object.reference)
-    let pods = all.filter(\.isLive)
+    let pods = world.pods(of: object.reference).filter(\.isLive)
     // Between two evictions it looks well.
-    if let evicted = all.last(where: { old in
-      old.wasEvictedForItsLimit && pods.contains { $0.metadata.labels == old.metadata.labels }
-        && old.metadata.creationTimestamp.map { world.wallClock - $0 < .minutes(10) } == true
-    }) {
+    if let evicted = recentlyEvictedPod(of: object.reference) {
       return .fails(
         "pods of \(name) are being evicted: \(evicted.status.message)", urgency: .unstablePods)
     }
@@ -263,6 +253,16 @@ struct Readings {
     return .fails("the containers of \(name) keep restarting", urgency: .unstablePods)
   }
 
+  /// A young pod that was evicted for its limit, and has been replaced by one like it.
+  func recentlyEvictedPod(of workload: ObjectReference) -> Pod? {
+    let all = world.pods(of: workload)
+    return all.last { old in
+      old.wasEvictedForItsLimit
+        && all.contains { $0.isLive && $0.metadata.labels == old.metadata.labels }
+        && old.metadata.creationTimestamp.map { world.wallClock - $0 < .minutes(10) } == true
+    }
+  }
+
   /// Whether a container has restarted repeatedly, and has yet to outlive its last run.
   private func isRestarting(_ pod: Pod) -> Bool {
     pod.status.containerStatuses.contains { status in
@@ -271,6 +271,12 @@ struct Readings {
       else { return false }
       return world.wallClock - start < last + .seconds(10)
     }
+  }
+}
+
+extension PodSpec {
+  fileprivate var usesClusterDNS: Bool {
+    dnsPolicy == "ClusterFirstWithHostNet" || dnsPolicy == "ClusterFirst" && !hostNetwork
   }
 }
 

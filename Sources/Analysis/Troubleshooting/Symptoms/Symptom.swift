@@ -87,7 +87,7 @@ enum Reading: Sendable, Equatable {
   /// Nothing fails, but nothing was seen to work either.
   case unobserved(String)
   /// Nothing fails, but the user may not expect this, which is a clause.
-  case notable(String, advice: String? = nil)
+  case notable(String)
   /// There is nothing to test.
   case absent
   /// What a user would find, as a clause, and how bad that is.

@@ -88,7 +88,9 @@ struct Present {
 
   /// What the user has broken.
   private var newestFault: Statement? {
-    guard let newest = observation.faults.last(where: mayExplainTrouble) else { return nil }
+    guard let last = observation.faults.last(where: mayExplainTrouble) else { return nil }
+    let newest = machineFault(behind: last) ?? last
+    if let machine = idleMaster(behind: newest) { return machine }
     let like = observation.faults.filter {
       $0.effect == newest.effect && $0.target.kind == newest.target.kind
         && $0.target.role == newest.target.role
@@ -111,6 +113,28 @@ struct Present {
       default: "There is a fault: \(newest.words.joined(separator: " "))."
       }
     return Statement(text, like.prefix(3).map { .fault($0.target) })
+  }
+
+  /// A component's fault hardly matters while its whole machine is off or cut off.
+  private func machineFault(behind fault: Fault) -> Fault? {
+    guard case .process(let host, _) = fault.target else { return nil }
+    return observation.faults.last {
+      $0.target == .host(host) && ($0.effect == .powerOff || $0.effect == .cut)
+    }
+  }
+
+  /// A master that has lost all of its static pods, as after `kubeadm reset`.
+  private func idleMaster(behind fault: Fault) -> Statement? {
+    guard case .process(let name, _) = fault.target, let host = world.host(named: name) else {
+      return nil
+    }
+    let components = host.processes.map { world.processes[$0] }.filter(\.isStaticPod).map {
+      Fault.Target.process(host: name, name: $0.role.name)
+    }
+    let stopped = observation.faults.filter { $0.use?.impact == .stops }.map(\.target)
+    guard components.count > 1, components.allSatisfy(stopped.contains) else { return nil }
+    return Statement(
+      "\(name) runs none of its control-plane components.", components.prefix(3).map { .fault($0) })
   }
 
   private func runsPods(_ machine: String) -> Bool {

@@ -200,7 +200,9 @@ extension Objection {
         + term.place(near: node)
     case .skew(let domain, let pods, let maxSkew, .emptiest(let emptiest, let least, let isTainted)):
       "\(domain) has \(counted(pods, "such pod")) and \(emptiest) has \(least), with maxSkew \(maxSkew)"
-        + (isTainted ? ", and \(emptiest) counts although the pod does not tolerate its taint" : "")
+        + (isTainted
+          ? ", and \(emptiest) counts although the pod does not tolerate its taint (nodeTaintsPolicy)"
+          : "")
     case .skew(_, _, let maxSkew, .missingDomains(let domains, let needed)):
       "with \(domains) of \(needed) domains (minDomains), each may hold only \(counted(maxSkew, "such pod"))"
     }

@@ -11,8 +11,6 @@ struct WhyAnswer: Sendable {
   var summary: String = ""
   /// Whether the summary names an obstacle, and so takes precedence over what the tests find.
   var isObstacle: Bool = false
-  /// What the chain of requirements suggests, untested.
-  var advice: String?
   /// The chains, below the opening.
   var body: [SheetLine] = []
   /// Nil for the whole cluster.
@@ -25,8 +23,8 @@ struct WhyAnswer: Sendable {
     var lines = [SheetLine(summary, .title)]
     if diagnosis.findings.isEmpty, diagnosis.isComplete, isObstacle, !diagnosis.isRemark {
       // An obstacle that no test covers, such as a pod that is not moved back.
-      let hint = advice.map { "Not tested: " + $0 } ?? "The lines below say what comes next."
-      return lines + [SheetLine("  " + hint, .info), SheetLine("")] + body
+      let limit = "  No test covers this, so Orrery has tried no repair."
+      return lines + [SheetLine(limit, .info), SheetLine("")] + body
     }
     // The chains below repeat the details of the object's own finding.
     if isObstacle, diagnosis.isAboutQuestion { report.removeAll { $0.part == .detail } }
@@ -112,9 +110,8 @@ extension AppState {
       let chain = WhyNot(goal, in: timeline.world)
       summaries.append(chain.summary)
       guard chain.unmet != nil else { continue }
-      (answer.summary, answer.isObstacle, answer.advice) = (
-        chain.summary, chain.isFailing, chain.advice
-      )
+      answer.summary = chain.summary
+      answer.isObstacle = chain.isFailing
       return answer
     }
     let chains = questions.lazy.compactMap {
