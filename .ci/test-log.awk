@@ -1,6 +1,6 @@
 # Reads the output of `swift test`.
-#   awk -v show=progress -f test-log.awk LOG            prints how many tests have ended
-#   awk -v show=result -v status=N -f test-log.awk LOG  prints the failures and the closing line
+#   awk -v show=progress -v total=N -f test-log.awk LOG  prints the share of N tests that has ended
+#   awk -v show=result -v status=N -f test-log.awk LOG   prints the failures and the closing line
 
 BEGIN { tailLength = 30 }
 
@@ -13,7 +13,7 @@ BEGIN { tailLength = 30 }
     closingLines = closingLines $0 "\n"
     isShown = 0
   } else if (/^[^ ]+ +Test / && !/^[^ ]+ +Test case /) {
-    if (/ started\.$/) started++
+    if (/ skipped(\.$|: ")/) skipped++
     if (/ passed after /) passed++
     if (/ failed after /) failed++
     if (/ skipped: "needs /) lackSomething++
@@ -29,9 +29,10 @@ isShown && show == "result" && status != 0 {
 
 END {
   if (show == "progress") {
-    # Tests that run side by side may all report near the end.
-    if (passed + failed == 0) printf "Testing: %d started, and results come near the end\n", started
-    else printf "Testing: %d passed%s\n", passed, failed ? ", " failed " failed" : ""
+    # Skipped tests take no time, so they count neither as work done nor as work to do.
+    toRun = total - skipped
+    share = toRun > 0 ? int(100 * (passed + failed) / toRun) " %, " : ""
+    printf "Testing: %s%d passed%s\n", share, passed, failed ? ", " failed " failed" : ""
     exit
   }
   isUnexplained = status != 0 && !shown

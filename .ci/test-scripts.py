@@ -33,7 +33,8 @@ case "$*" in
   --version) echo "Swift version ${VERSION:-6.3.1} (swift-RELEASE)"; exit ;;
   *"--build-system ${LACKS_BUILD_SYSTEM:-none}"*) exit 64 ;;
   *--show-bin-path) echo "$bin"; exit ;;
-  test*) cat test-output; exit "${TEST_STATUS:-0}" ;;
+  "test list"*) cat test-list; exit ;;
+  test*) cat test-output; [ -z "$TESTS_HANG" ] || sleep 600; exit "${TEST_STATUS:-0}" ;;
 esac
 mkdir -p "$bin"
 cat manifest >$folder.yaml
@@ -84,6 +85,15 @@ its second line
 ✘ Test run with 2 tests in 1 suite failed after 0.1 seconds with 1 issue.
 """
 
+UNFINISHED = """➜ Test long() skipped.
+➜ Test toolless() skipped: "needs kubectl"
+◇ Test slow() started.
+◇ Test case passing 1 argument seed → 1 to slow() started.
+✔ Test good() passed after 0.1 seconds.
+✘ Test bad() failed after 0.1 seconds with 1 issue.
+✔ Suite Small passed after 0.1 seconds.
+"""
+
 
 class Checkout:
     """The scripts, on a machine without root where everything is installed."""
@@ -101,6 +111,7 @@ class Checkout:
         self.write("Sources/Large.swift", "x" * 270_000)
         self.write("manifest", MANIFEST.format(root=self.root))
         self.write("test-output", PASSING)
+        self.write("test-list", "SmallTests.good()\n")
         for name in REAL_TOOLS:
             (self.bin / name).symlink_to(shutil.which(name) or name)
         for name in ["cc", "curl", "git", "jq", "openssl", "tmux", "unzip"]:
@@ -146,6 +157,19 @@ def eventually(condition: Callable[[], object]) -> None:
     while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.1)
+
+
+def wait_for_text(screen: int, text: bytes) -> bytes:
+    """Reads a terminal until it shows the text, and returns all that it has shown."""
+    shown = bytearray()
+
+    def is_shown() -> bool:
+        if select.select([screen], [], [], 0)[0]:
+            shown.extend(os.read(screen, 4096))
+        return text in shown
+
+    eventually(is_shown)
+    return bytes(shown)
 
 
 def is_running(process: str) -> bool:
@@ -227,15 +251,8 @@ def test_the_optimised_build_has_all_gateways_or_none(checkout: Checkout) -> Non
 def test_a_terminal_gets_an_estimate_and_ctrl_c_leaves_nothing(checkout: Checkout) -> None:
     screen, terminal = pty.openpty()
     process = checkout.start("Sources/run", terminal, BUILD_HANGS="1", TERM="xterm")
-    shown = bytearray()
-
-    def has_estimate() -> bool:
-        if select.select([screen], [], [], 0)[0]:
-            shown.extend(os.read(screen, 4096))
-        return b"Building: 24 %, about" in shown
-
     try:
-        eventually(has_estimate)
+        shown = wait_for_text(screen, b"Building: 24 %, about")
         eventually(lambda: checkout.read("processes"))
     finally:
         os.killpg(process.pid, signal.SIGINT)
@@ -317,11 +334,26 @@ def test_failures_are_shown_in_full(checkout: Checkout) -> None:
     assert "something unforeseen" in checkout.run("Tests/run", status=3, TEST_STATUS="3")
 
 
+def test_a_terminal_gets_the_share_of_tests_that_has_ended(checkout: Checkout) -> None:
+    names = ["good", "bad", "long", "toolless", "slow", "slower", "slowest"]
+    listed = [f"SmallTests.{name}()" for name in names] + ["KubeGatewayTests.other()"]
+    checkout.write("test-list", "\n".join(listed) + "\n")
+    checkout.write("test-output", UNFINISHED)
+    screen, terminal = pty.openpty()
+    process = checkout.start("Tests/run", terminal, TESTS_HANG="1", TERM="xterm")
+    try:
+        wait_for_text(screen, b"Testing: 40 %, 1 passed, 1 failed")
+    finally:
+        os.killpg(process.pid, signal.SIGINT)
+    assert process.wait(PATIENCE_SECONDS) == -signal.SIGINT
+
+
 def test_all_runs_the_gateways_alone(checkout: Checkout) -> None:
     checkout.fake("apt-get", "exit 1")
     checkout.fake("dpkg-query", "echo installed")
     checkout.run("Tests/run --all")
-    first, second = [call for call in checkout.read("calls").splitlines() if "swift test" in call]
+    calls = checkout.read("calls").splitlines()
+    first, second = [call for call in calls if "swift test" in call and " list " not in call]
     assert first.endswith("--skip-build --skip GatewayTests"), first
     assert second.endswith("--skip-build --no-parallel --filter GatewayTests"), second
     assert checkout.builds() == ["1"]

@@ -47,6 +47,8 @@ public struct ClusterSession: Sendable {
   package internal(set) var seek: Seek?
   package internal(set) var guidedPace: GuidedPace?
   @Shared var foresight: Foresight = Foresight()
+  /// How far the copy runs for a screen that says what comes next. Most tests shorten it.
+  var shownHorizon: TimeSpan = Outlook.horizon
   /// Whether the last frame simulated less virtual time than the speed required.
   var fellShort: Bool = false
   /// The fraction of virtual time carried to the next frame, in thousandths of a microsecond.

@@ -16,7 +16,7 @@ struct EtcdStepTests {
       \(steps.split(separator: "\n", omittingEmptySubsequences: false).map { "  " + $0 }.joined(separator: "\n"))
       """
     var runner = ScenarioRunner(
-      try ScenarioReader.read(bytes: Array(text.utf8), file: "inline.yaml"))
+      sharingBoot: try ScenarioReader.read(bytes: Array(text.utf8), file: "inline.yaml"))
     try runner.run()
     for outcome in runner.failed {
       Issue.record("\(outcome.source): \(outcome.text): found \(outcome.found)")
@@ -185,7 +185,7 @@ struct EtcdStepTests {
     let text = first.recordingText
     #expect(text.contains("client: [\"restore\","))
     var again = ScenarioRunner(
-      try ScenarioReader.read(bytes: Array(text.utf8), file: "recorded.yaml"))
+      sharingBoot: try ScenarioReader.read(bytes: Array(text.utf8), file: "recorded.yaml"))
     try again.run()
     let failed = again.failed.map { $0.source + ": " + $0.found }
     #expect(failed == [])

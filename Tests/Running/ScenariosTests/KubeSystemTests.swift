@@ -11,7 +11,7 @@ struct KubeSystemTests {
   ])
   func scenarioHolds(_ name: String) throws {
     var runner = ScenarioRunner(
-      try ScenarioReader.read(path: DataFile.path("KubeSystem/\(name).yaml")))
+      sharingBoot: try ScenarioReader.read(path: DataFile.path("KubeSystem/\(name).yaml")))
     try runner.run()
     #expect(runner.failed.map { "\($0.source): found \($0.found)" } == [])
     #expect(runner.isFinished)

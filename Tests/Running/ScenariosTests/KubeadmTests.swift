@@ -8,7 +8,8 @@ import Testing
 
 struct KubeadmTests {
   private func runner(_ name: String) throws -> ScenarioRunner {
-    ScenarioRunner(try ScenarioReader.read(path: DataFile.path("Kubeadm/\(name).yaml")))
+    ScenarioRunner(
+      sharingBoot: try ScenarioReader.read(path: DataFile.path("Kubeadm/\(name).yaml")))
   }
 
   private func finish(_ runner: inout ScenarioRunner) throws {

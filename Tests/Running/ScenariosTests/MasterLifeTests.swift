@@ -6,7 +6,7 @@ struct MasterLifeTests {
   @Test(arguments: ["leases", "certificates", "members", "different-snapshots"])
   func aMasterBehavesAsARealOne(_ name: String) throws {
     let scenario = try ScenarioReader.read(path: DataFile.path("MasterLife/\(name).yaml"))
-    var runner = ScenarioRunner(scenario)
+    var runner = ScenarioRunner(sharingBoot: scenario)
     try runner.run()
     let isFinished = runner.isFinished
     #expect(runner.failed.map { "\($0.source): found \($0.found)" } == [])

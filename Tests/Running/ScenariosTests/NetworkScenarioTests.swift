@@ -9,7 +9,7 @@ struct NetworkScenarioTests {
   @discardableResult
   private func run(_ name: String) throws -> World {
     var runner = ScenarioRunner(
-      try ScenarioReader.read(path: DataFile.path("Network/\(name).yaml")))
+      sharingBoot: try ScenarioReader.read(path: DataFile.path("Network/\(name).yaml")))
     try runner.run()
     #expect(runner.failed.map { "\($0.source): \($0.text): found \($0.found)" } == [])
     try expectReplay(runner.recordingText, endsIn: runner.world)

@@ -12,7 +12,8 @@ struct NodeChangeTests {
   private static let worker = Input.addMachine(ClusterSpec.Machine(name: "", role: .worker))
 
   private func run(_ text: String) throws -> ScenarioRunner {
-    var runner = ScenarioRunner(try ScenarioReader.read(bytes: Array(text.utf8), file: "n.yaml"))
+    var runner = ScenarioRunner(
+      sharingBoot: try ScenarioReader.read(bytes: Array(text.utf8), file: "n.yaml"))
     try runner.run()
     #expect(runner.failed.map { "\($0.text): \($0.found)" } == [])
     #expect(runner.world.monitor.violations == [])

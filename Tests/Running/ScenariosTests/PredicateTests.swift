@@ -112,7 +112,8 @@ struct ScenarioRunnerTests {
     let file =
       "apiVersion: orrery/v1\nkind: Scenario\ncluster: {masters: 1, workers: 1, seed: 5}\n"
       + "timeline:\n" + steps
-    var runner = ScenarioRunner(try ScenarioReader.read(bytes: Array(file.utf8), file: "r.yaml"))
+    var runner = ScenarioRunner(
+      sharingBoot: try ScenarioReader.read(bytes: Array(file.utf8), file: "r.yaml"))
     runner.explain = { $0.causes(in: $1) }
     try runner.run()
     return runner

@@ -18,7 +18,8 @@ func expectReplay(
 
 struct ReplayTests {
   static func play(_ text: String) throws -> ScenarioRunner {
-    var runner = ScenarioRunner(try ScenarioReader.read(bytes: Array(text.utf8), file: "r.yaml"))
+    var runner = ScenarioRunner(
+      sharingBoot: try ScenarioReader.read(bytes: Array(text.utf8), file: "r.yaml"))
     try runner.run()
     return runner
   }

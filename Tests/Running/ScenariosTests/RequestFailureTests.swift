@@ -12,7 +12,7 @@ struct RequestFailureTests {
   @Test(arguments: ["without-etcd", "without-a-server", "own-connections", "paused-etcd"])
   func holds(_ name: String) throws {
     var runner = ScenarioRunner(
-      try ScenarioReader.read(path: DataFile.path("Requests/\(name).yaml")))
+      sharingBoot: try ScenarioReader.read(path: DataFile.path("Requests/\(name).yaml")))
     try runner.run()
     #expect(runner.failed.map { "\($0.source): \($0.text): found \($0.found)" } == [])
     try expectReplay(runner.recordingText, endsIn: runner.world)

@@ -6,7 +6,8 @@ import Testing
 struct ServiceWaitTests {
   private func run(_ steps: String) throws {
     var runner = ScenarioRunner(
-      try ScenarioReader.read(bytes: Array((Self.head + steps).utf8), file: "inline.yaml"))
+      sharingBoot: try ScenarioReader.read(
+        bytes: Array((Self.head + steps).utf8), file: "inline.yaml"))
     try runner.run()
     for outcome in runner.failed {
       Issue.record("\(outcome.source): \(outcome.text): found \(outcome.found)")

@@ -9,7 +9,7 @@ struct ShippedScenarioTests {
     .enabled(if: Repository.playsLongTests),
     arguments: ["lose-a-worker.yaml", "lose-the-leader.yaml"])
   func holds(_ file: String) throws {
-    var runner = ScenarioRunner(try ScenarioReader.read(path: DataFile.path(file)))
+    var runner = ScenarioRunner(sharingBoot: try ScenarioReader.read(path: DataFile.path(file)))
     try runner.run()
     for outcome in runner.failed {
       Issue.record("\(outcome.source): \(outcome.text): found \(outcome.found)")
@@ -36,7 +36,7 @@ struct ShippedScenarioTests {
 
   @Test(arguments: ["etcd-disaster.yaml", "etcd-restore.yaml", "replace-a-member.yaml"])
   func holdsForEtcd(_ file: String) throws {
-    var runner = ScenarioRunner(try ScenarioReader.read(path: DataFile.path(file)))
+    var runner = ScenarioRunner(sharingBoot: try ScenarioReader.read(path: DataFile.path(file)))
     try runner.run()
     for outcome in runner.failed {
       Issue.record("\(outcome.source): \(outcome.text): found \(outcome.found)")

@@ -7,7 +7,8 @@ struct StandInTests {
     let text =
       "apiVersion: orrery/v1\nkind: Scenario\ncluster: {masters: 1, workers: 2\(cluster)}\ntimeline:\n"
       + steps
-    var runner = ScenarioRunner(try ScenarioReader.read(bytes: Array(text.utf8), file: "a.yaml"))
+    var runner = ScenarioRunner(
+      sharingBoot: try ScenarioReader.read(bytes: Array(text.utf8), file: "a.yaml"))
     try runner.run()
     #expect(runner.outcomes.filter { !$0.holds }.map(\.text) == [])
   }

@@ -9,7 +9,7 @@ import Testing
 struct StorageTests {
   private func play(_ name: String) throws -> World {
     var runner = ScenarioRunner(
-      try ScenarioReader.read(path: DataFile.path("Storage/\(name).yaml")))
+      sharingBoot: try ScenarioReader.read(path: DataFile.path("Storage/\(name).yaml")))
     try runner.run()
     #expect(runner.failed.map { "\($0.source): found \($0.found)" } == [])
     #expect(runner.isFinished)

@@ -9,7 +9,8 @@ import Testing
 
 struct WorkloadScenarioTests {
   private func play(_ name: String) throws -> World {
-    var runner = ScenarioRunner(try ScenarioReader.read(path: DataFile.path(name + ".yaml")))
+    var runner = ScenarioRunner(
+      sharingBoot: try ScenarioReader.read(path: DataFile.path(name + ".yaml")))
     try runner.run()
     #expect(runner.failed.map { "\($0.source): found \($0.found)" } == [])
     #expect(runner.world.monitor.violations == [])

@@ -3,17 +3,26 @@ import Engine
 import Foundation
 import KubeAPI
 import Manifests
+import TestSupport
 
 /// Helpers that drive a world as a user would, through API requests only.
 extension World {
-  /// A cluster with this seed that has booted and converged.
+  private static let bootedWorlds: Memo<ClusterSpec, World> = Memo()
+
+  /// A cluster with this seed that has booted and converged. Each is booted only once.
   static func booted(
     masters: Int = 3, workers: Int = 2, seed: UInt64 = 42
   ) throws -> World {
-    var world = World(ClusterSpec(masters: masters, workers: workers, seed: seed))
+    let spec = ClusterSpec(masters: masters, workers: workers, seed: seed)
+    return try bootedWorlds.value(for: spec) { try boot(spec) }
+  }
+
+  /// Boots a cluster anew, and waits until it has converged.
+  static func boot(_ spec: ClusterSpec) throws -> World {
+    var world = World(spec)
     world.powerOn()
     guard world.converge(deadline: world.now + .minutes(5)) else {
-      throw WorldProblem("seed \(seed): never booted: \(world.convergence().missing)")
+      throw WorldProblem("seed \(spec.seed): never booted: \(world.convergence().missing)")
     }
     return world
   }

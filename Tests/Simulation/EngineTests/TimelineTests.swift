@@ -138,7 +138,7 @@ struct TimelineTests {
 struct DeterminismTests {
   @Test func sameSeedSameDigest() throws {
     let one = try World.booted(seed: 5)
-    let two = try World.booted(seed: 5)
+    let two = try World.boot(ClusterSpec(workers: 2, seed: 5))
     let other = try World.booted(seed: 6)
     #expect(one.digest() == two.digest())
     #expect(one.events == two.events)

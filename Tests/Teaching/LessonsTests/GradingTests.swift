@@ -9,8 +9,12 @@ private struct Learner {
   var player: LessonPlayer
   var timeline: Timeline
 
+  private static let opened: Result<LessonPlayer, any Error> = Result {
+    try LessonPlayer(LessonLibrary.load("L06"))
+  }
+
   init() throws {
-    player = try LessonPlayer(LessonLibrary.load("L06"))
+    player = try Self.opened.get()
     timeline = Timeline(player.start.world)
   }
 

@@ -40,7 +40,7 @@ struct ActionLogTests {
     #expect(desk.text.contains("■0 ■1 ■2"), "\(desk.text)")
   }
 
-  @Test func aWriteThatIsNotStoredIsAnAttempt() {
+  @Test(.looksAhead) func aWriteThatIsNotStoredIsAnAttempt() {
     var desk = Desk(picture: (120, 35)) {
       $0.spec = ClusterSpec(masters: 3, workers: 3, etcd: .external)
     }

@@ -46,7 +46,7 @@ struct ApplicationTests {
     }
   }
 
-  @Test func aRolloutHasTwoReplicaSets() {
+  @Test(.looksAhead) func aRolloutHasTwoReplicaSets() {
     var desk = desk()
     desk.command("set image deployment/web nginx=nginx:1.28")
     desk.step(until: "out of the Service")

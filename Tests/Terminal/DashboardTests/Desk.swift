@@ -59,7 +59,7 @@ struct Desk {
   }
 
   /// Booted once: the state is a value, so every test takes its copy.
-  private static let booted: AppState = {
+  private static let booted: AppState = LookingAheadTrait.$isOn.withValue(true) {
     var desk = Desk(cold: options)
     var frames = 0
     while desk.state.isBooting, frames < 5000 {
@@ -67,7 +67,7 @@ struct Desk {
       frames += 1
     }
     return desk.state
-  }()
+  }
 
   var state: AppState { loop.state }
   /// Virtual time.
@@ -79,12 +79,18 @@ struct Desk {
   }
 
   mutating func frame(keys: [Key] = []) {
+    loop.state.session.shownHorizon = looksFarAhead ? Outlook.horizon : .seconds(2)
     var time = now
     last = loop.frame(keys: keys, width: width, height: height) {
       time += reading
       return time
     }
     now += 33_000
+  }
+
+  /// The guided pace needs to know the next step, because it races there.
+  private var looksFarAhead: Bool {
+    LookingAheadTrait.isOn || state.isRunning && state.guidedPace != nil
   }
 
   /// Advances real time without drawing a frame.

@@ -11,7 +11,7 @@ import Widgets
 @testable import Session
 
 /// Random clusters with random faults, drawn at random sizes.
-struct DiagramPropertyTests {
+@Suite(.looksAhead) struct DiagramPropertyTests {
   private struct Sample {
     var desk: Desk
     var chance: PRNG

@@ -130,7 +130,7 @@ struct DiagramTests {
     #expect(desk.card(of: "master-2").contains(/▌ +etcd LEADER/), "\(desk.text)")
   }
 
-  @Test(arguments: [(80, 24), (200, 60)])
+  @Test(.looksAhead, arguments: [(80, 24), (200, 60)])
   func everyViewHasTheThreeLinesInOnePlaceAndEscLeadsBack(width: Int, height: Int) {
     var desk = Self.resting
     (desk.width, desk.height) = (width, height)

@@ -8,7 +8,7 @@ import Testing
 
 /// Types what the README's first five minutes and the manual's walk through the views have in
 /// backticks, in order and in one run.
-struct FiveMinutesTests {
+@Suite(.looksAhead) struct FiveMinutesTests {
   /// What each step promises: texts that must all be seen while it plays.
   private static let promises: [[String]] = [
     ["marked Ready", "requests to", "NotReady", "evicts", "ready: all"],

@@ -4,7 +4,7 @@ import Testing
 @testable import Dashboard
 
 /// The main loop against a clock that moves only while the loop waits or writes.
-@Suite struct FrameRateTests {
+@Suite(.looksAhead) struct FrameRateTests {
   @Test(
     "fewer pictures don't make time slower", .enabled(if: Repository.playsLongTests),
     arguments: [1, 2, 4, 30, 60])

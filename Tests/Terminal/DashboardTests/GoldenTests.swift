@@ -5,7 +5,7 @@ import Testing
 @testable import Dashboard
 
 /// Golden screenshots, with a fixed seed and a stopped clock.
-@Suite struct GoldenTests {
+@Suite(.looksAhead) struct GoldenTests {
   /// Every view at every size in every colour mode, one file a view and size.
   @Test(
     .enabled(if: Repository.playsLongTests), arguments: ScreenID.allCases,

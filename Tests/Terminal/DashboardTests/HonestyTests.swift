@@ -6,7 +6,7 @@ import Testing
 @testable import Dashboard
 
 /// Information that the screen must not omit.
-@Suite struct HonestyTests {
+@Suite(.looksAhead) struct HonestyTests {
   @Test("a change is where it was, however fast one went past it")
   func changesDoNotDependOnTheFrames() {
     var places: [[UInt64]] = []

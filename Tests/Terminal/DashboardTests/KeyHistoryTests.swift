@@ -4,7 +4,9 @@ import Testing
 @testable import Dashboard
 
 @Suite struct KeyHistoryTests {
-  @Test("revisions and tombstones are listed until they are compacted", arguments: [16, 24])
+  @Test(
+    "revisions and tombstones are listed until they are compacted", .looksAhead,
+    arguments: [16, 24])
   func revisions(height: Int) throws {
     var desk = Desk(height: height)
     for command in ["put /a@b first", "put /a@b second", "del /a@b"] {

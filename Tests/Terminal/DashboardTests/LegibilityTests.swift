@@ -8,7 +8,7 @@ import Testing
 @testable import Dashboard
 
 /// The views' text is readable: untruncated if there is space, and in the right order.
-@Suite struct LegibilityTests {
+@Suite(.looksAhead) struct LegibilityTests {
   @Test("the trace explains its shapes, and the help its lanes", arguments: [(80, 24), (120, 40)])
   func legend(size: (width: Int, height: Int)) {
     var desk = Desk(width: size.width, height: size.height)

@@ -8,7 +8,7 @@ import Testing
 struct LessonCommandTests {
   private func task() throws -> Desk {
     var desk = Desk(cold: Desk.options)
-    let player = try LessonPlayer(LessonLibrary.load("L01"), scene: 3)
+    let player = try LessonPlayer(builtIn: "L01", scene: 3)
     desk.loop.edit { $0.play(player) }
     desk.frame()
     return desk

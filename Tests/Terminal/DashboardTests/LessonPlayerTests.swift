@@ -14,7 +14,7 @@ extension Desk {
     options.isBig = isBig
     self.init(cold: options)
     (width, height) = size
-    let player = try LessonPlayer(LessonLibrary.load(lesson), scene: scene)
+    let player = try LessonPlayer(builtIn: lesson, scene: scene)
     loop.edit { $0.play(player) }
     reading = 0
     frame()

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(
-    "three masters and three workers fit whole",
+    "three masters and three workers fit whole", .looksAhead,
     arguments: [ClusterSpec.EtcdTopology.stacked, .external])
   func wholeCluster(etcd: ClusterSpec.EtcdTopology) {
     var desk = Self.booted(etcd)
@@ -79,7 +79,7 @@ import Testing
     }
   }
 
-  @Test("big mode keeps the whole map and every overview pane")
+  @Test("big mode keeps the whole map and every overview pane", .looksAhead)
   func bigMode() {
     var desk = Desk(width: 120, height: 40)
     desk.press("Z")

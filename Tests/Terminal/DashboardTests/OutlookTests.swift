@@ -9,7 +9,7 @@ import Testing
 @testable import Session
 
 /// NOW and NEXT.
-struct OutlookTests {
+@Suite(.looksAhead) struct OutlookTests {
   /// A way to make a component wait, and what the two lines then say.
   struct Situation: Sendable, CustomTestStringConvertible {
     /// Manifests in braces, `fail` lines, seconds to pass, and commands.

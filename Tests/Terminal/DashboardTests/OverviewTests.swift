@@ -17,7 +17,7 @@ struct OverviewTests {
     desk.press("esc")
   }
 
-  @Test func nowNamesWhatIsOutstandingAndActionsShowDecisions() {
+  @Test(.looksAhead) func nowNamesWhatIsOutstandingAndActionsShowDecisions() {
     var desk = Desk(width: 140, height: 40)
     #expect(desk.lines[0].contains("converged") && !desk.lines[0].contains("not"))
     run("scale deploy web --replicas=7", &desk)
@@ -29,7 +29,7 @@ struct OverviewTests {
     expectGolden(desk.text, "overview-scaled-140x40")
   }
 
-  @Test func theNewsOfALostNodeIsNotCut() {
+  @Test(.looksAhead) func theNewsOfALostNodeIsNotCut() {
     var desk = Desk.withoutStory
     desk.press("j f")
     #expect(desk.lines[0].contains("worker-2 off but Ready"))
@@ -48,7 +48,7 @@ struct OverviewTests {
     for pod in desk.state.observation.pods.userPods { #expect(text.contains("● " + pod.key.name)) }
   }
 
-  @Test func tablesAreFrozenWithoutQuorum() {
+  @Test(.looksAhead) func tablesAreFrozenWithoutQuorum() {
     var desk = Desk()
     desk.press("g f j f y")
     wait(20, &desk)
@@ -93,7 +93,7 @@ struct OverviewTests {
     #expect(desk.line(with: "web").contains("100%"), "\(desk.text)")
   }
 
-  @Test func aMissingLabelIsNamed() {
+  @Test(.looksAhead) func aMissingLabelIsNamed() {
     var desk = Desk()
     run(#"run fast --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'"#, &desk)
     wait(2, &desk)

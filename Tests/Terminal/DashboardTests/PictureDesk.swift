@@ -10,10 +10,29 @@ import Testing
 @testable import Session
 
 extension Desk {
+  /// A desk is a value, but its loop has room for the handles of files. These desks have none.
+  private struct Prepared: @unchecked Sendable { let desk: Desk }
+
+  private static let openings: Memo<[Int], Prepared> = Memo()
+  private static let pictures: Memo<[Int], Prepared> = Memo()
+
+  /// Makes a desk once for each size, and in the same way whichever test asks first.
+  private static func once(
+    in memo: Memo<[Int], Prepared>, _ size: (width: Int, height: Int), make: () -> Desk
+  ) -> Desk {
+    let prepared = memo.value(for: [size.width, size.height]) {
+      Prepared(desk: LookingAheadTrait.$isOn.withValue(true, operation: make))
+    }
+    return prepared.desk
+  }
+
   /// A plain `orrery`: the picture at the guided pace, once the machines are up.
-  init(
-    opening size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void = { _ in }
-  ) {
+  init(opening size: (width: Int, height: Int)) {
+    self = Self.once(in: Self.openings, size) { Desk(opening: size) { _ in } }
+  }
+
+  /// The same with other options, which takes a boot of its own.
+  init(opening size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void) {
     var options = Self.options
     (options.isPaused, options.isGuided) = (false, true)
     change(&options)
@@ -24,9 +43,16 @@ extension Desk {
   }
 
   /// The picture of a cluster at rest, paused at the guided pace.
-  init(
-    picture size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void = { _ in }
-  ) {
+  init(picture size: (width: Int, height: Int)) {
+    self = Self.once(in: Self.pictures, size) {
+      var desk = Desk(opening: size)
+      desk.press("space esc")
+      return desk
+    }
+  }
+
+  /// The same with other options, which takes a boot of its own.
+  init(picture size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void) {
     self.init(opening: size, change)
     press("space esc")
   }

@@ -10,7 +10,9 @@ import Testing
 @testable import Session
 
 struct PictureTests {
-  @Test(.enabled(if: Repository.playsLongTests), arguments: [(80, 24), (120, 40), (200, 60)])
+  @Test(
+    .looksAhead, .enabled(if: Repository.playsLongTests),
+    arguments: [(80, 24), (120, 40), (200, 60)])
   func aLostWorker(width: Int, height: Int) {
     var desk = Desk(picture: (width, height)) { $0.isBig = width == 120 }
     desk.press("j f")
@@ -89,7 +91,7 @@ struct PictureTests {
     #expect(seen.contains("web") && seen.contains { $0.hasSuffix("…") }, "\(seen)")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func whatHasJustBeenDoneIsNotAlsoNext() {
     var desk = Desk(picture: (80, 24))
     desk.press("j f space + +")
@@ -143,7 +145,7 @@ struct PictureTests {
       "\(desk.text)")
   }
 
-  @Test func aLargeClusterNamesWhatIsUnhealthy() {
+  @Test(.looksAhead) func aLargeClusterNamesWhatIsUnhealthy() {
     var desk = Desk(picture: (80, 24)) {
       $0.spec = ClusterSpec(masters: 7, workers: 40, zones: 3, etcd: .external)
     }

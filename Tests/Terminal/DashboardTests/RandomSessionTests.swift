@@ -15,7 +15,7 @@ import Testing
 ///
 /// `ORRERY_RANDOM_KEYS=200000` makes the run longer, and `ORRERY_RANDOM_SEED=17` sets the first
 /// seed.
-@Suite struct RandomSessionTests {
+@Suite(.looksAhead) struct RandomSessionTests {
   typealias Dice = RandomTests.Dice
 
   private static func number(_ name: String) -> Int? {

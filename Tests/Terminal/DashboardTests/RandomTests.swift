@@ -5,7 +5,7 @@ import Testing
 @testable import Dashboard
 
 /// Random input at any terminal size must not cause a crash or break an invariant.
-@Suite struct RandomTests {
+@Suite(.looksAhead) struct RandomTests {
   struct Dice {
     var state: UInt64
     mutating func roll(_ bound: Int) -> Int {

@@ -6,7 +6,7 @@ import Testing
 @testable import Dashboard
 
 /// The pictures of the README and the manual are the dashboard's own exports.
-struct ReadmePictureTests {
+@Suite(.looksAhead) struct ReadmePictureTests {
   private static let size: (width: Int, height: Int) = (104, 31)
   private let folder: TemporaryFolder
 

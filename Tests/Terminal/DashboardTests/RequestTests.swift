@@ -14,7 +14,7 @@ import Testing
     return desk.hops
   }
 
-  @Test("a new pod passes every stage, with the revision that it really got")
+  @Test("a new pod passes every stage, with the revision that it really got", .looksAhead)
   func create() throws {
     var desk = Desk()
     let steps = try steps(of: "run solo --image=nginx", &desk)

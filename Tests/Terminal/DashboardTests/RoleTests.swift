@@ -31,7 +31,7 @@ struct RoleTests {
     }
   }
 
-  @Test func theScheduler() {
+  @Test(.looksAhead) func theScheduler() {
     var desk = desk(taking: "s")
     desk.command("label node worker-2 disk=ssd")
     desk.apply(
@@ -102,7 +102,7 @@ struct RoleTests {
     #expect(pods(desk, named: "web").map(\.isReady) == Array(repeating: true, count: 6))
   }
 
-  @Test func theAnswersBuildAChain() throws {
+  @Test(.looksAhead) func theAnswersBuildAChain() throws {
     var desk = Desk(picture: (80, 24))
     desk.command("create deployment shop --image=nginx")
     desk.press("esc Q")

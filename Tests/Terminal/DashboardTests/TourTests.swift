@@ -11,7 +11,7 @@ import Testing
   private func desk(at title: String, size: (Int, Int) = (80, 24)) throws -> Desk {
     let tour = try LessonLibrary.load(LessonLibrary.tour)
     let scene = try #require(tour.scenes.firstIndex { $0.title == title })
-    let player = try LessonPlayer(tour, scene: scene)
+    let player = try LessonPlayer(builtIn: LessonLibrary.tour, scene: scene)
     var desk = Desk(cold: Desk.options, overview: .picture)
     (desk.width, desk.height) = size
     desk.loop.edit { $0.play(player) }
@@ -106,7 +106,7 @@ import Testing
     #expect(try warnings(level: "advanced", say: "Look.") == [])
   }
 
-  @Test func theFirstSceneHasOneMachineAndOneKeyShowsTheRest() throws {
+  @Test(.looksAhead) func theFirstSceneHasOneMachineAndOneKeyShowsTheRest() throws {
     var desk = try desk(at: "A container crashes")
     expectGolden(desk.text, "tour-first-80x24")
     #expect(!desk.text.contains("master") && !desk.text.contains("kubelet"))
@@ -116,7 +116,7 @@ import Testing
     #expect(desk.text.contains("master-1") && desk.text.contains("NOW"), "\(desk.text)")
   }
 
-  @Test func aStageFitsAPhone() throws {
+  @Test(.looksAhead) func aStageFitsAPhone() throws {
     let desk = try desk(at: "A manifest", size: (44, 40))
     expectGolden(desk.text, "tour-phone-44x40")
     #expect(desk.text.contains("worker-2") && desk.text.contains("API server"))
@@ -148,7 +148,7 @@ import Testing
 
   @Test func anOpenQuestionHidesEveryForecast() throws {
     var desk = Desk(cold: Desk.options, overview: .picture)
-    let player = try LessonPlayer(LessonLibrary.load("L03"), scene: 1)
+    let player = try LessonPlayer(builtIn: "L03", scene: 1)
     desk.loop.edit { $0.play(player) }
     desk.press("ctrl-t")
     #expect(!desk.text.contains("NotReady") && !desk.text.contains("can lose"), "\(desk.text)")

@@ -11,7 +11,7 @@ struct TypedSolutionTests {
   func aTaskIsTicked(id: String) throws {
     let lesson = try LessonLibrary.load(id)
     for (index, scene) in lesson.scenes.enumerated() where scene.task != nil {
-      let player = try LessonPlayer(lesson, scene: index)
+      let player = try LessonPlayer(builtIn: id, scene: index)
       var desk = Desk(cold: Desk.options)
       desk.loop.edit { $0.play(player) }
       desk.frame()

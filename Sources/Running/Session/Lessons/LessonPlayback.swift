@@ -157,6 +157,7 @@ extension ClusterSession {
     var next: ClusterSession = other
     next.user = user
     next.hasScreen = hasScreen
+    next.shownHorizon = shownHorizon
     next.home = home
     _ = next.home.move(to: nil)
     next.concludedAnswers = concludedAnswers
