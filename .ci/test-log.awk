@@ -13,6 +13,7 @@ BEGIN { tailLength = 30 }
     closingLines = closingLines $0 "\n"
     isShown = 0
   } else if (/^[^ ]+ +Test / && !/^[^ ]+ +Test case /) {
+    if (/ started\.$/) started++
     if (/ skipped(\.$|: ")/) skipped++
     if (/ passed after /) passed++
     if (/ failed after /) failed++
@@ -28,6 +29,11 @@ isShown && show == "result" && status != 0 {
 }
 
 END {
+  # Tests that run side by side may all report near the end.
+  if (show == "progress" && started > 1 && passed + failed == 0) {
+    printf "Testing: %d started, and results come near the end\n", started
+    exit
+  }
   if (show == "progress") {
     # Skipped tests take no time, so they count neither as work done nor as work to do.
     toRun = total - skipped

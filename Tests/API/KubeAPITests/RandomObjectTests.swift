@@ -2,11 +2,14 @@ import Basics
 import KubeAPI
 import KubeRegistry
 import Manifests
+import TestSupport
 import Testing
 
 /// Random valid documents round-trip, and corrupted ones are rejected.
 @Suite struct RandomObjectTests {
-  @Test(arguments: ResourceKind.essential) func roundTrips(kind: ResourceKind) throws {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: ResourceKind.essential) func roundTrips(
+    kind: ResourceKind
+  ) throws {
     var random = PRNG(seed: 11, stream: kind.seed)
     for _ in 0..<40 {
       let document = SchemaSampler.document(kind, &random)

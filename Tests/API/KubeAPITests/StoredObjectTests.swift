@@ -2,6 +2,7 @@ import Basics
 import KubeAPI
 import KubeRegistry
 import Manifests
+import TestSupport
 import Testing
 
 /// Whatever defaulting makes of a document can be stored, read again and exported.
@@ -36,7 +37,7 @@ struct StoredObjectTests {
     }
   }
 
-  @Test(arguments: ResourceRegistry().storedKinds)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: ResourceRegistry().storedKinds)
   func aDefaultedObjectSurvives(kind: ResourceKind) throws {
     var random = PRNG(seed: 29, stream: kind.seed)
     for _ in 0..<12 {

@@ -28,7 +28,8 @@ struct ClusterCopyTests {
     #expect(!imported.report.contains("Invalid"), "\(imported.report)")
   }
 
-  @Test func `Every pod stays on its node, and its controller can replace it`() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func `Every pod stays on its node, and its controller can replace it`() throws {
     let scenario = try Imported(Imported.managed).scenario(
       steps: """
 
@@ -73,7 +74,8 @@ struct ClusterCopyTests {
     #expect(recording.cluster == scenario.cluster)
   }
 
-  @Test func `A volume keeps its pod in its zone`() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func `A volume keeps its pod in its zone`() throws
+  {
     var runner = ScenarioRunner(
       try Imported(Imported.managed).scenario(
         steps: """

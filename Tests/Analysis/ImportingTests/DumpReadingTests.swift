@@ -1,6 +1,7 @@
 import Foundation
 import KubeAPI
 import Manifests
+import TestSupport
 import Testing
 
 /// Every form of a dump gives the same copy, and a damaged one is refused.
@@ -13,7 +14,9 @@ struct DumpReadingTests {
     .fields(["apiVersion": "v1", "kind": kind, "items": items])
   }
 
-  @Test func `The form of a dump makes no difference`() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func `The form of a dump makes no difference`()
+    throws
+  {
     let (json, yaml) = (Self.list(Self.items).text(), Self.list(Self.items).yaml)
     let halves = [Array(Self.items[..<9]), Array(Self.items[9...])].map { Self.list($0) }
     let log =
@@ -65,7 +68,7 @@ struct DumpReadingTests {
     }
   }
 
-  @Test func `A mixed or oversized dump is refused`() {
+  @Test(.enabled(if: Repository.playsLongTests)) func `A mixed or oversized dump is refused`() {
     let other = Imported.managed.replacing("8000-000000000001", with: "8000-000000000002")
     let bomb = (1...9).map { "a\($0): &a\($0) [\(String(repeating: "*a\($0 - 1),", count: 9))]\n" }
     let chain = (1...200).map { "a\($0): &a\($0) [*a\($0 - 1)]\n" }

@@ -10,7 +10,7 @@ import Testing
 struct AllClearTests {
   private let web = ObjectKey(namespace: "default", name: "web")
 
-  @Test func aHealthyClusterNeedsNoAction() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aHealthyClusterNeedsNoAction() throws {
     let timeline = try Clusters.shop()
     for goal in [WhyNotGoal.reachable(web), .rolledOut(web), .committed] {
       #expect(timeline.why(goal).text.hasPrefix("Orrery's tests find nothing wrong with it."))
@@ -18,35 +18,37 @@ struct AllClearTests {
     #expect(timeline.whyCluster().text.hasPrefix("Orrery's tests find nothing wrong."))
   }
 
-  @Test(arguments: [
-    (
-      ["create deployment shop --image=example.com/shop:1", "expose deployment shop --port=80"],
-      "Assumed: "
-    ),
-    (
-      ["create cronjob report --image=busybox --schedule=@yearly -- true"],
-      "Not tried: CronJob report, which has not run yet"
-    ),
-    (["create job migrate --image=busybox -- sleep 3600"], "Not tried: the end of Job migrate"),
-    (
-      [
-        "create secret generic pg --from-literal=password=a",
-        Incident.pod(
-          "a", "volumes: [{name: s, secret: {secretName: pg}}]",
-          container: "image: nginx, volumeMounts: [{name: s, mountPath: /p, subPath: pass}]"),
-      ], "but the keys of Secret pg are: password"
-    ),
-    (
-      [
-        "create deployment blog --image=nginx", ":sleep 9", "label pods --all tier=a",
-        "set selector service web tier=a",
-      ], "it matches the pods of"
-    ),
-    (
-      ["create service externalname db --external-name=10.9.9.9"],
-      "Not tried: the external name of Service db"
-    ),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      (
+        ["create deployment shop --image=example.com/shop:1", "expose deployment shop --port=80"],
+        "Assumed: "
+      ),
+      (
+        ["create cronjob report --image=busybox --schedule=@yearly -- true"],
+        "Not tried: CronJob report, which has not run yet"
+      ),
+      (["create job migrate --image=busybox -- sleep 3600"], "Not tried: the end of Job migrate"),
+      (
+        [
+          "create secret generic pg --from-literal=password=a",
+          Incident.pod(
+            "a", "volumes: [{name: s, secret: {secretName: pg}}]",
+            container: "image: nginx, volumeMounts: [{name: s, mountPath: /p, subPath: pass}]"),
+        ], "but the keys of Secret pg are: password"
+      ),
+      (
+        [
+          "create deployment blog --image=nginx", ":sleep 9", "label pods --all tier=a",
+          "set selector service web tier=a",
+        ], "it matches the pods of"
+      ),
+      (
+        ["create service externalname db --external-name=10.9.9.9"],
+        "Not tried: the external name of Service db"
+      ),
+    ])
   func whatWasNotSeenWorkingGetsNoAllClear(lines: [String], ground: String) throws {
     var timeline = try Clusters.shop()
     for line in lines + [":sleep 20"] { try timeline.perform(line) }
@@ -55,7 +57,9 @@ struct AllClearTests {
     #expect(!text.contains("nothing wrong"), "\(text)")
   }
 
-  @Test func anAPIServerStillBacksOffAfterEtcdHasReturned() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func anAPIServerStillBacksOffAfterEtcdHasReturned()
+    throws
+  {
     var timeline = try Clusters.shop()
     try timeline.perform(":fail etcd/master-1 stop")
     try timeline.perform(":sleep 380")

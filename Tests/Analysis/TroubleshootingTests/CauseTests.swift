@@ -17,7 +17,7 @@ struct CauseTests {
     return timeline.whyCluster().text
   }
 
-  @Test func innocentCommandsAreNotBlamed() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func innocentCommandsAreNotBlamed() throws {
     let text = try answer(
       "create configmap before",
       "ssh worker-1 sed -i s/:6443/:6444/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet",
@@ -31,7 +31,8 @@ struct CauseTests {
       ))
   }
 
-  @Test func podsThatMissedACorrectionAreRestarted() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func podsThatMissedACorrectionAreRestarted() throws
+  {
     func configuration(port: Int) -> String {
       #"{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "conf"}, "#
         + #""data": {"a": "server { listen \#(port); }"}}"#
@@ -47,7 +48,7 @@ struct CauseTests {
     #expect(text.contains("rollout restart") && !text.contains("targetPort: 8080"), "\(text)")
   }
 
-  @Test func twoBudgetsHoldACordonedNode() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func twoBudgetsHoldACordonedNode() throws {
     let text = try answer(
       "create pdb one --selector=app=web --min-available=1",
       "create pdb two --selector=app=web --min-available=1", "cordon worker-1", ":sleep 10")
@@ -76,7 +77,7 @@ struct CauseTests {
     #expect(timeline.acts.count == before + 1)
   }
 
-  @Test func aTriggerAndItsGroundAreBothNamed() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aTriggerAndItsGroundAreBothNamed() throws {
     let text = try answer(
       "label namespace default pod-security.kubernetes.io/enforce=restricted",
       "delete pods -l app=web", ":sleep 20")
@@ -95,7 +96,8 @@ struct CauseTests {
     #expect(text.contains(/It ends by itself in about 1m3\ds/) && !text.contains("still fails"))
   }
 
-  @Test func aPodThatWorksBetweenCrashesIsNotCuredByARestart() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aPodThatWorksBetweenCrashesIsNotCuredByARestart() throws {
     let text = try answer(
       "create deployment flaky --image=busybox -- sh -c 'sleep 25; echo out of luck; exit 3'",
       ":sleep 200")
@@ -112,14 +114,17 @@ struct CauseTests {
     #expect(text.contains("+ spec.containers[0].readinessProbe.httpGet.port: 80"), "\(text)")
   }
 
-  @Test func aClientsWrongAddressIsFoundFromItsOwnCalls() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aClientsWrongAddressIsFoundFromItsOwnCalls()
+    throws
+  {
     let text = try answer(
       "run client --image=busybox -- sh -c 'while true; do wget -qO- http://web:8080; sleep 3; done' ",
       ":sleep 400")
     #expect(text.contains("Service web has no port 8080, only 80"))
   }
 
-  @Test func aSelectorThatMatchesTooMuchIsNamedAndNarrowed() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aSelectorThatMatchesTooMuchIsNamedAndNarrowed() throws {
     let text = try answer(
       "create deployment worker --image=busybox -- sleep 1d", ":sleep 5",
       "label pods --all tier=shop", "create service clusterip shop --tcp=80",
@@ -154,7 +159,7 @@ struct CauseTests {
     #expect(text.contains("master-1: it does not tolerate the taint"), "\(text)")
   }
 
-  @Test func anEditThatNeedsAnotherStepSaysSo() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func anEditThatNeedsAnotherStepSaysSo() throws {
     let text = try answer(
       "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s}, spec: {selector: {matchLabels: {a: b}}, "
         + "template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: ngnix}]}}}}",
@@ -162,7 +167,8 @@ struct CauseTests {
     #expect(text.contains("edit of StatefulSet s, then `kubectl delete pod/s-0`"), "\(text)")
   }
 
-  @Test func aVariableFromAChangedConfigMapIsStale() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aVariableFromAChangedConfigMapIsStale() throws
+  {
     let text = try answer(
       "create configmap site --from-literal=a=old", "set env deployment/web --from=configmap/site",
       ":sleep 30",

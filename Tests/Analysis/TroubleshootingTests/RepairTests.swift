@@ -38,13 +38,17 @@ struct RepairTests {
     }
   }
 
-  @Test(arguments: Repository.sweep(Incident.withoutCommand, takingEvery: 4))
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(Incident.withoutCommand, takingEvery: 4))
   func theAnswerNamesTheCause(_ incident: Incident) throws {
     var timeline = Clusters.booted()[0]
     #expect(try !timeline.suffer(incident).findings.isEmpty)
   }
 
-  @Test(arguments: [
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
     (
       "[''], resources: [pods, pods/logs], verbs: [get]", "logs a",
       "says pods/logs, but the resource is pods/log"
@@ -72,7 +76,9 @@ struct RepairTests {
     #expect(diagnosis.findings.first?.cure == nil, "a refusal may be intended")
   }
 
-  @Test(arguments: [
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
     ("--role=r --user=jane", "-n kube-system --as=jane", "applies only in namespace default"),
     ("--role=other --user=jane", "--as=jane", "refers to Role other, which does not exist"),
     (

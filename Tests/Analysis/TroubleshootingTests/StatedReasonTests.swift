@@ -200,7 +200,9 @@ struct StatedReasonTests {
       neverSays: ["cannot write"]),
   ]
 
-  @Test(arguments: cases) func whySaysIt(_ incident: Case) throws {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: cases) func whySaysIt(_ incident: Case)
+    throws
+  {
     var timeline = Clusters.booted()[0]
     for line in incident.lines { try timeline.perform(line) }
     let object = incident.subject.map {

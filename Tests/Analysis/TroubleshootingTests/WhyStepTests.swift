@@ -10,7 +10,7 @@ struct WhyStepTests {
     return try ScenarioReader.read(bytes: Array(text.utf8), file: "why.yaml")
   }
 
-  @Test func eachPhraseIsAnExpectation() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func eachPhraseIsAnExpectation() throws {
     var runner = ScenarioRunner(
       try read(
         """

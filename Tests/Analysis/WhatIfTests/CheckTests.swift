@@ -60,7 +60,7 @@ struct CheckTests {
     #expect(Baseline(runner.world).unjudged.isEmpty)
   }
 
-  @Test func aServiceOverTwoWorkloadsKeepsServing() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aServiceOverTwoWorkloadsKeepsServing() {
     let pair = [1, 2].map {
       WhatIfTests.deployment(
         "web-\($0)", replicas: 1,
@@ -106,7 +106,8 @@ struct CheckTests {
       ])
   }
 
-  @Test func aLargeClusterSkipsTheTolerationOnlyIfNothingIsDown() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aLargeClusterSkipsTheTolerationOnlyIfNothingIsDown() throws {
     let text =
       WhatIfTests.deployment("wide", replicas: 22)
       + WhatIfTests.deployment("one", replicas: 1, WhatIfTests.prefersFirstWorker)
@@ -134,7 +135,7 @@ struct CheckTests {
     #expect(!accepted.markdown.contains(/<b>|\*batch|@only/) && !accepted.junit.contains("<b>"))
   }
 
-  @Test func aChangeIsComparedAndTheSummaryFitsAScreen() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aChangeIsComparedAndTheSummaryFitsAScreen() {
     var report = Self.report(
       WhatIfTests.deployment("api", replicas: 3) + WhatIfTests.deployment("new", replicas: 1))
     report.compare(with: Self.single)

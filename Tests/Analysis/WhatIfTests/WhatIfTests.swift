@@ -3,6 +3,7 @@ import Engine
 import Manifests
 import Platform
 import Scenarios
+import TestSupport
 import Testing
 import WhatIf
 
@@ -85,7 +86,8 @@ struct WhatIfTests {
     return Dictionary(uniqueKeysWithValues: outcome.findings.map { ($0.workload.name, $0) })
   }
 
-  @Test func theLossOfANodeIsJudgedForEachWorkload() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theLossOfANodeIsJudgedForEachWorkload() throws
+  {
     let found = try findings(.node("worker-1"))
     #expect(
       found.mapValues(\.severity) == [
@@ -104,7 +106,7 @@ struct WhatIfTests {
     #expect(found["single"]?.cause.last?.contains("tolerationSeconds 300") == true)
   }
 
-  @Test func aDrainIsShortButABudgetBlocksIt() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aDrainIsShortButABudgetBlocksIt() throws {
     let found = try findings(.drain("worker-1"))
     #expect(found["guarded"]?.severity == .blocksDrain)
     #expect(found["guarded"]?.cause.first?.contains("budget guarded") == true)
@@ -122,7 +124,8 @@ struct WhatIfTests {
     #expect(report.breach?.hasPrefix("exceeded by 3 of 7 failures") == true)
   }
 
-  @Test func aStatefulSetAndAnAttachedVolumeWaitForTheirNode() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aStatefulSetAndAnAttachedVolumeWaitForTheirNode() throws {
     let text =
       Self.deployment(
         "disk", replicas: 1,
@@ -145,11 +148,11 @@ struct WhatIfTests {
     #expect(found.last?.remedy?.commands.first?.contains(#""replicas":2"#) == true)
   }
 
-  @Test func oneThreadGivesTheSameReport() {
+  @Test(.enabled(if: Repository.playsLongTests)) func oneThreadGivesTheSameReport() {
     #expect(Analysis().run(Self.baseline, threads: 1, triesRemedies: false) == Self.report)
   }
 
-  @Test func cancellingKeepsWhatWasFound() {
+  @Test(.enabled(if: Repository.playsLongTests)) func cancellingKeepsWhatWasFound() {
     let analysis = Analysis()
     let report = analysis.run(Self.baseline, threads: 1) { if $0.done == 1 { analysis.cancel() } }
     #expect(report.outcomes.map(\.failure) == [.upgrade])

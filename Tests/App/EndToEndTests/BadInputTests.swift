@@ -20,7 +20,9 @@ struct BadInputTests {
       "apiVersion")
   }
 
-  @Test func aRemovedVersionDoesNotStopTheRestOfItsFile() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRemovedVersionDoesNotStopTheRestOfItsFile()
+    throws
+  {
     let old = "apiVersion: batch/v1beta1\nkind: CronJob\nmetadata: {name: a}\n"
     let hint = "CronJob is in apiVersion batch/v1"
     expectRefusal(try OrreryCommand(["run", "-"], input: Data(old.utf8)), ":2:1:", hint)
@@ -35,7 +37,8 @@ struct BadInputTests {
     expectRefusal(try OrreryCommand(["run", "-"], input: Data(text.utf8)), "orrery: ", ":")
   }
 
-  @Test func everyPrefixOfAManifestIsReadOrRefused() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func everyPrefixOfAManifestIsReadOrRefused() throws
+  {
     let whole = try Data(contentsOf: URL(fileURLWithPath: dataFile("k8s/shop.yaml")))
     for length in stride(from: 150, to: whole.count, by: 331) {
       let command = try OrreryCommand(

@@ -16,7 +16,9 @@ struct ClusterFlagTests {
     return try OrreryCommand(["run", scenario, "--images", profiles] + flags)
   }
 
-  @Test(arguments: [("kind", "kind-control-plane"), ("minikube", "minikube")])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [("kind", "kind-control-plane"), ("minikube", "minikube")])
   func oneNodeTakesPods(tool: String, node: String) throws {
     let run = try run(
       """

@@ -24,7 +24,8 @@ struct DownloadTests {
     return run.output + run.errors
   }
 
-  @Test func aTypedURLIsDownloadedAndReplaysWithoutTheNetwork() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aTypedURLIsDownloadedAndReplaysWithoutTheNetwork() throws {
     let output = try run(
       """
       flags='--record ../run.yaml'

@@ -2,7 +2,9 @@ import TestSupport
 import Testing
 
 struct DrillCommandTests {
-  @Test func aDrillSolvedInPlainModeIsListedAndGraded() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aDrillSolvedInPlainModeIsListedAndGraded()
+    throws
+  {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
     let script = """
@@ -40,10 +42,12 @@ struct DrillCommandTests {
     #expect(run.exitCode == 2 && run.errors.hasSuffix("no unfinished drill is saved\n"))
   }
 
-  @Test(arguments: [
-    "--topic dns", "--level 4", "--exam 0", "--exam 999", "--minutes 5", "--all", "nothing",
-    "--check --plain", "network-1 --topic etcd", "--resume --exam 2",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "--topic dns", "--level 4", "--exam 0", "--exam 999", "--minutes 5", "--all", "nothing",
+      "--check --plain", "network-1 --topic etcd", "--resume --exam 2",
+    ])
   func badArgumentsGetOneLine(arguments: String) throws {
     let command = try OrreryCommand(["drill"] + arguments.split(separator: " ").map(String.init))
     #expect(command.exitCode == 2 && command.errors.split(separator: "\n").count == 1)

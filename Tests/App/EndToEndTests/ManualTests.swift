@@ -114,14 +114,17 @@ struct ManualTests {
   }
 
   /// Each of these is an error that lists what the parser accepts.
-  @Test(arguments: [
-    "timeline: [{zz: 1}]", "timeline: [{expect: {zz: 1}}]", "timeline: [{expect: {pods: {zz: 1}}}]",
-    "timeline: [{expect: {event: {zz: 1}}}]", "timeline: [{expect: {etcd: {zz: 1}}}]",
-    "timeline: [{expect: {node: a, zz: 1}}]", "timeline: [{expect: {field: {zz: 1}}}]",
-    "cluster: {zz: 1}", "cluster: {machines: [{zz: 1}]}", "cluster: {flags: {etcd: {zz: 1}}}",
-    "cluster: {flags: {kube-apiserver: {zz: 1}}}",
-    "cluster: {flags: {kube-controller-manager: {zz: 1}}}",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "timeline: [{zz: 1}]", "timeline: [{expect: {zz: 1}}]",
+      "timeline: [{expect: {pods: {zz: 1}}}]",
+      "timeline: [{expect: {event: {zz: 1}}}]", "timeline: [{expect: {etcd: {zz: 1}}}]",
+      "timeline: [{expect: {node: a, zz: 1}}]", "timeline: [{expect: {field: {zz: 1}}}]",
+      "cluster: {zz: 1}", "cluster: {machines: [{zz: 1}]}", "cluster: {flags: {etcd: {zz: 1}}}",
+      "cluster: {flags: {kube-apiserver: {zz: 1}}}",
+      "cluster: {flags: {kube-controller-manager: {zz: 1}}}",
+    ])
   func theScenarioLanguageIsListed(fields: String) throws {
     let text = "{apiVersion: orrery/v1, kind: Scenario, \(fields)}"
     let error = try OrreryCommand(["run", "-"], input: Data(text.utf8)).errors

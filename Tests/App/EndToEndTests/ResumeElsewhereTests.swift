@@ -20,7 +20,7 @@ struct ResumeElsewhereTests {
     return run.output + run.errors
   }
 
-  @Test func aRunBringsItsFilesAndReplacesNone() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRunBringsItsFilesAndReplacesNone() throws {
     let output = try run(
       """
       plain "$small" 'mkdir k; k create cm brought --dry-run=client -o yaml > k/m.yaml; echo a | tee a b'
@@ -53,7 +53,7 @@ struct ResumeElsewhereTests {
     #expect(folder.read("other/marks.yaml").contains("DrillResults"))
   }
 
-  @Test func aLessonKeepsTheLearnersFiles() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aLessonKeepsTheLearnersFiles() throws {
     let output = try run(
       """
       echo '{apiVersion: orrery/v1, kind: Lesson, metadata: {name: maps, title: Maps},

@@ -17,7 +17,7 @@ struct RunTests {
       environment: environment)
   }
 
-  @Test func applicationConverges() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func applicationConverges() throws {
     let command = try run()
     #expect(command.exitCode == 0)
     #expect(command.errors == "")
@@ -63,7 +63,7 @@ struct RunTests {
     }
   }
 
-  @Test func digestDependsOnTheSeedAlone() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func digestDependsOnTheSeedAlone() throws {
     let plain = try object(try run("--seed", "7").output)
     let again = try object(try run("--seed", "7").output)
     let unhashed = try object(
@@ -80,7 +80,7 @@ struct RunTests {
     #expect(plain["events"] as? Int == again["events"] as? Int)
   }
 
-  @Test func wholeOutputIsTheSameTwice() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func wholeOutputIsTheSameTwice() throws {
     let one = try OrreryCommand(["run", dataFile("lose-a-worker.yaml"), "--output", "json"])
     let two = try OrreryCommand(["run", dataFile("lose-a-worker.yaml"), "--output", "json"])
     #expect(one.exitCode == 0)
@@ -88,7 +88,9 @@ struct RunTests {
     #expect(!one.output.isEmpty)
   }
 
-  @Test func failedExpectationExitsWithOneAndSaysWhy() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func failedExpectationExitsWithOneAndSaysWhy()
+    throws
+  {
     let scenario = """
       apiVersion: orrery/v1
       kind: Scenario
@@ -114,7 +116,7 @@ struct RunTests {
     #expect((failed["source"] as? String)?.hasSuffix(":6") == true)
   }
 
-  @Test func outputIsInTheOrderOfTime() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func outputIsInTheOrderOfTime() throws {
     let scenario = Data(
       """
       apiVersion: orrery/v1
@@ -151,7 +153,7 @@ struct RunTests {
     #expect(timeline.first?["output"] as? String == "deployment.apps/web created\n")
   }
 
-  @Test func traceIsOneObjectALine() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func traceIsOneObjectALine() throws {
     let folder = try TemporaryFolder()
     let file = folder.url.appendingPathComponent("trace.jsonl")
     let command = try OrreryCommand([
@@ -180,7 +182,9 @@ struct RunTests {
     #expect(command.output.contains("\"name\": \"alone\""))
   }
 
-  @Test func theFlagExampleInTheHelpLetsTheDemoStart() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theFlagExampleInTheHelpLetsTheDemoStart()
+    throws
+  {
     let help = try OrreryCommand(["run", "--help"]).output
     let flag = try #require(help.firstMatch(of: /etcd\.quota-backend-bytes=\d+/)).output
     let folder = try TemporaryFolder()

@@ -104,7 +104,7 @@ struct SavedWorkTests {
     #expect(try plain(["--resume", "kept"]).exitCode == 0)
   }
 
-  @Test func damageCostsOnlyWhatItHit() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func damageCostsOnlyWhatItHit() throws {
     try plain(
       small, "create configmap both", "goto 3m", "create configmap undone", "goto 2m",
       "create configmap mine", "goto 4m", "create configmap last")
@@ -118,7 +118,7 @@ struct SavedWorkTests {
     #expect(try String(contentsOfFile: runs[0] + "/branch-1.yaml", encoding: .utf8).contains("{{"))
   }
 
-  @Test func whatFailsOnAnotherRevisionIsListed() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func whatFailsOnAnotherRevisionIsListed() throws {
     let day = home.url.path + "/day.yaml"
     try plain(
       small + ["--record", day], "create configmap a", "delete configmap a",
@@ -140,7 +140,9 @@ struct SavedWorkTests {
     #expect(!run.errors.contains("is saved"))
   }
 
-  @Test func aKilledRunResumesAndARunningOneIsNotShared() async throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aKilledRunResumesAndARunningOneIsNotShared()
+    async throws
+  {
     let process = try await running(small, "create configmap mine", until: "configmap/mine created")
     let second = try plain(["--resume"])
     #expect(second.exitCode == 2 && second.errors.contains("open in another Orrery"))
@@ -154,7 +156,8 @@ struct SavedWorkTests {
     #expect(try plain(["--resume"], "goto 1m", "get configmaps").output.contains("  mine "))
   }
 
-  @Test func recordContinuesUnlessForcedAndNeverSharesItsFile() async throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func recordContinuesUnlessForcedAndNeverSharesItsFile() async throws {
     let day = home.url.path + "/day.yaml"
     try plain(small + ["--record", day], "create configmap monday")
     let process = try await running(

@@ -13,7 +13,7 @@ struct StoredFileTests {
     return command
   }
 
-  @Test func dashboardRecording() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func dashboardRecording() throws {
     let command = try run(
       String(contentsOfFile: stored + "/recording.yaml", encoding: .utf8) + """
           - expect: converged
@@ -33,7 +33,7 @@ struct StoredFileTests {
     #expect(command.output.contains("virtual time 37.882s"))
   }
 
-  @Test func snapshot() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func snapshot() throws {
     _ = try run(
       """
       apiVersion: orrery/v1
@@ -51,7 +51,7 @@ struct StoredFileTests {
       """)
   }
 
-  @Test func configurationAndTheme() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func configurationAndTheme() throws {
     var story = Story(file: "opens.story")
     story.width = 160
     story.arguments = ["--masters", "1", "--workers", "1", "--config", stored + "/config.yaml"]

@@ -17,7 +17,7 @@ struct StoredSecondReleaseTests {
     try String(contentsOfFile: stored + "/" + name, encoding: .utf8)
   }
 
-  @Test func scenario() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func scenario() throws {
     #expect(
       try orrery("run scenario.yaml").output.split(separator: "\n").count { $0.hasPrefix("ok") }
         == 15)
@@ -33,7 +33,7 @@ struct StoredSecondReleaseTests {
     #expect(opened.output.contains("0:03:00") && opened.output.contains("  janes "))
   }
 
-  @Test func lessonAndAnswers() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func lessonAndAnswers() throws {
     #expect(
       try orrery("lesson lesson.yaml --check").output.contains(
         "PASS stored: 5 of 5 checkpoints hold"))
@@ -47,7 +47,7 @@ struct StoredSecondReleaseTests {
     }
   }
 
-  @Test func snapshot() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func snapshot() throws {
     _ = try orrery("run check-snapshot.yaml")
     _ = try orrery(
       "run -",
@@ -61,7 +61,7 @@ struct StoredSecondReleaseTests {
         """)
   }
 
-  @Test func configurationAndTheme() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func configurationAndTheme() throws {
     var story = Story(file: "opens.story")
     story.width = 120
     story.arguments = ["--masters", "1", "--workers", "1", "--config", stored + "/config.yaml"]

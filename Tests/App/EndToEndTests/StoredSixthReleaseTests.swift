@@ -12,7 +12,8 @@ struct StoredSixthReleaseTests {
     #expect(check.wait() == 0, "\(check.output)\(check.errors)")
   }
 
-  @Test func theCreatedFilesAndTheSavedLessonOpen() throws { try check("created", "demo") }
+  @Test(.enabled(if: Repository.playsLongTests)) func theCreatedFilesAndTheSavedLessonOpen() throws
+  { try check("created", "demo") }
 
   @Test(
     .enabled(if: Repository.playsLongTests), .enabled(if: Tool.find("tmux") != nil, "needs tmux"))

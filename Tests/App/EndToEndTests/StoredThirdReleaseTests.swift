@@ -14,7 +14,9 @@ import Testing
     #expect(check.wait() == 0, "\(check.output)\(check.errors)")
   }
 
-  @Test func resumingLeavesTheOriginalFilesAsTheyWere() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func resumingLeavesTheOriginalFilesAsTheyWere()
+    throws
+  {
     let home = try TemporaryFolder()
     try FileManager.default.copyItem(
       atPath: stored + "/state/orrery", toPath: home.url.path + "/orrery")

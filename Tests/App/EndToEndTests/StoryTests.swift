@@ -12,7 +12,7 @@ import Testing
   /// Without `--all`, a sample from all over the list.
   private static var stories: [Story] {
     let isChosen = ProcessInfo.processInfo.environment["STORY"] != nil
-    let step = Repository.playsLongTests || isChosen ? 1 : 8
+    let step = Repository.playsLongTests || isChosen ? 1 : 64
     return Story.all.enumerated().filter { $0.offset % step == 0 }.map(\.element)
   }
 

@@ -15,10 +15,12 @@ struct TeachersFileTests {
       """.utf8)
   }
 
-  @Test(arguments: [
-    "kubectl: create configmap a --from-file=$(path)", "kubectl: apply -f $(path)",
-    "etcdutl: snapshot status $(path)", "kubectl: get pods -o go-template-file=$(path)",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "kubectl: create configmap a --from-file=$(path)", "kubectl: apply -f $(path)",
+      "etcdutl: snapshot status $(path)", "kubectl: get pods -o go-template-file=$(path)",
+    ])
   func aFigureCannotNameAFileOutside(step: String) throws {
     let (outside, course) = (try TemporaryFolder(), try TemporaryFolder())
     let secret = try outside.write("secret", Data("private".utf8))

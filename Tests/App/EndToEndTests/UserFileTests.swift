@@ -33,18 +33,20 @@ import Testing
       (line + size).components(separatedBy: " "), after: "cd '\(folder.url.path)/work'")
   }
 
-  @Test(arguments: [
-    ("--record shop.yaml", "--force"), ("--cast shop.yaml", "--force"),
-    ("--plain --record shop.yaml", "--force"), ("fuzz --history shop.yaml", "--force"),
-    ("run shop.yaml --record ./shop.yaml", "an input"), ("run . --trace shop.yaml", "an input"),
-    ("run . --record a --trace a", "the same file"), ("--record no/a", "No such file"),
-    ("--cast a.GIF", ".cast or .svg"), ("run . --record a.mp4", ".yaml"),
-    ("--plain --cast a", "--plain"), ("run . --for 9000h", "8760h"),
-    ("run . --flag kubelet.node-status-update-frequency=9000h", "8760h"),
-    ("run . --flag kube-apiserver.event-ttl=900000h", "876000h"),
-    ("run . --flag kube-scheduler.kube-api-burst=9223372036854775807", "1000000"),
-    ("run . -n No", "lower-case"), ("run \u{1B}c", "^[c"),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("--record shop.yaml", "--force"), ("--cast shop.yaml", "--force"),
+      ("--plain --record shop.yaml", "--force"), ("fuzz --history shop.yaml", "--force"),
+      ("run shop.yaml --record ./shop.yaml", "an input"), ("run . --trace shop.yaml", "an input"),
+      ("run . --record a --trace a", "the same file"), ("--record no/a", "No such file"),
+      ("--cast a.GIF", ".cast or .svg"), ("run . --record a.mp4", ".yaml"),
+      ("--plain --cast a", "--plain"), ("run . --for 9000h", "8760h"),
+      ("run . --flag kubelet.node-status-update-frequency=9000h", "8760h"),
+      ("run . --flag kube-apiserver.event-ttl=900000h", "876000h"),
+      ("run . --flag kube-scheduler.kube-api-burst=9223372036854775807", "1000000"),
+      ("run . -n No", "lower-case"), ("run \u{1B}c", "^[c"),
+    ])
   func aRefusalChangesNothing(line: String, words: String) throws {
     let run = try orrery(line)
     #expect(run.exitCode == 2 && run.errorLines.count == 1)
@@ -56,27 +58,29 @@ import Testing
       ])
   }
 
-  @Test(arguments: [
-    (header + "- {fail: clock/worker-1, offset: -900000h}", "876000h"),
-    (header + "- wait: 1s\n---\n" + map, "one document"),
-    ("apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: 3000000000}", "150000"),
-    ("apiVersion: v1\nkind: ReplicationController\nspec: {replicas: 150001}", "150000"),
-    ("apiVersion: batch/v1\nkind: Job\nspec: {parallelism: 150001}", "150000"),
-    (
-      "apiVersion: batch/v1\nkind: CronJob\nspec: {jobTemplate: {spec: {parallelism: 150001}}}",
-      "150000"
-    ),
-    (
-      header + "- wait: 1s\ncluster:\n  machines:\n"
-        + (1...8).map { "  - {name: m\($0), role: master}\n" }.joined(), "at most 7"
-    ),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      (header + "- {fail: clock/worker-1, offset: -900000h}", "876000h"),
+      (header + "- wait: 1s\n---\n" + map, "one document"),
+      ("apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: 3000000000}", "150000"),
+      ("apiVersion: v1\nkind: ReplicationController\nspec: {replicas: 150001}", "150000"),
+      ("apiVersion: batch/v1\nkind: Job\nspec: {parallelism: 150001}", "150000"),
+      (
+        "apiVersion: batch/v1\nkind: CronJob\nspec: {jobTemplate: {spec: {parallelism: 150001}}}",
+        "150000"
+      ),
+      (
+        header + "- wait: 1s\ncluster:\n  machines:\n"
+          + (1...8).map { "  - {name: m\($0), role: master}\n" }.joined(), "at most 7"
+      ),
+    ])
   func aFileBeyondALimitIsRefused(text: String, words: String) throws {
     let run = try OrreryCommand(["run", "-"], input: Data(text.utf8))
     #expect(run.exitCode == 2 && run.errors.contains(words), "\(run.errors)")
   }
 
-  @Test func anOutputReplacesItsOwnType() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func anOutputReplacesItsOwnType() throws {
     try write("work/r", "notes")
     #expect(try orrery("run . --record r --trace t --force").exitCode == 0)
     #expect(try orrery("run . --record r --trace t").exitCode == 0)
@@ -85,7 +89,9 @@ import Testing
     #expect(try orrery("run . --record r").exitCode == 2)
   }
 
-  @Test func aScenarioFindsItsFilesAndDisclosesOthers() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aScenarioFindsItsFilesAndDisclosesOthers()
+    throws
+  {
     try write("secret", "token=1")
     try write("lab/app.yaml", Self.map)
     let steps = """

@@ -20,7 +20,9 @@ struct WhatIfCommandTests {
 
   static let dump: String = Repository.shared("cases/import/dump.yaml")
 
-  @Test(.enabled(if: FileManager.default.fileExists(atPath: dump), "needs ../shared"))
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    .enabled(if: FileManager.default.fileExists(atPath: dump), "needs ../shared"))
   func theSharedDumpGetsItsVerdicts() throws {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
@@ -44,7 +46,8 @@ struct WhatIfCommandTests {
     #expect(catalog.downSeconds == 0 && catalog.recovers)
   }
 
-  @Test func theReportsCommandOpensTheClusterBeforeTheFailure() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func theReportsCommandOpensTheClusterBeforeTheFailure() throws {
     let cluster = [dataFile("k8s/shop.yaml"), "--masters", "1", "--workers", "2"]
     let run = try OrreryCommand(["what-if", "--max-down=10m", "--for", "8m"] + cluster)
     #expect(run.exitCode == 0, "\(run.errors)")
@@ -60,11 +63,13 @@ struct WhatIfCommandTests {
     #expect(opened.exitCode == 0 && opened.output.contains("6/6"), "\(opened.errors)")
   }
 
-  @Test(arguments: [
-    ["what-if"], ["what-if", dataFile("k8s/shop.yaml"), "--threads", "0"],
-    ["what-if", dataFile("k8s/shop.yaml"), "--max-down", "soon"],
-    ["--plain", "--before", "worker-1"], ["--plain", "--empty", "--before", "node/worker-9"],
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ["what-if"], ["what-if", dataFile("k8s/shop.yaml"), "--threads", "0"],
+      ["what-if", dataFile("k8s/shop.yaml"), "--max-down", "soon"],
+      ["--plain", "--before", "worker-1"], ["--plain", "--empty", "--before", "node/worker-9"],
+    ])
   func badInputGetsOneLine(arguments: [String]) throws {
     let run = try OrreryCommand(arguments)
     #expect(run.exitCode == 2 && run.errorLines.count == 1, "\(run.errors)")

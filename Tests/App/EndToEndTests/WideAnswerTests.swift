@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// A task that says "only" refuses an answer that allows more, and takes any that does not.
@@ -14,7 +15,9 @@ struct WideAnswerTests {
     return run.output.matches(of: /(?m)^(ok|FAIL)\s/).dropFirst().map { $0.1 == "ok" }
   }
 
-  @Test(arguments: [("ingress", "from", "onlyFrom"), ("egress", "to", "onlyTo")])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [("ingress", "from", "onlyFrom"), ("egress", "to", "onlyTo")])
   func policies(direction: String, field: String, key: String) throws {
     let peers = [
       Self.front: true,

@@ -3,6 +3,7 @@ import Engine
 import Etcdctl
 import Foundation
 import Inspection
+import TestSupport
 import Testing
 
 /// Members, endpoints, alarms and leadership.
@@ -173,7 +174,7 @@ struct ClusterVerbTests {
     #expect(shell.world.monitor.violations.isEmpty)
   }
 
-  @Test func corruptionIsFoundByComparingHashes() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func corruptionIsFoundByComparingHashes() throws {
     var spec = ClusterSpec(masters: 3, workers: 0, seed: 9)
     spec.flags = [
       ClusterSpec.ComponentFlag(component: "etcd", name: "corrupt-check-time", value: "10s")

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import TestSupport
 import Testing
 
 /// Backup and recovery commands taken from published runbooks.
@@ -22,10 +23,12 @@ struct RunbookTests {
     #expect(code == 1 && text.hasSuffix("etcdutl snapshot \(verb) b.db\n"))
   }
 
-  @Test(arguments: [
-    ["master-1=https://10.1.0.2:2380"], ["master=https://127.0.0.1:2380"],
-    ["m1=http://10.1.0.2:2380", "m2=http://10.1.0.3:2380", "m3=http://10.1.0.4:2380"],
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ["master-1=https://10.1.0.2:2380"], ["master=https://127.0.0.1:2380"],
+      ["m1=http://10.1.0.2:2380", "m2=http://10.1.0.3:2380", "m3=http://10.1.0.4:2380"],
+    ])
   func aRestoreNamesMembersByAddress(members: [String]) throws {
     var shell = try members.count == 3 ? Shell.three() : Shell(ClusterSpec(masters: 1, workers: 0))
     let folder = try Folder()

@@ -35,7 +35,7 @@ struct SnapshotTests {
     #expect(shell.world.monitor.violations.isEmpty, "\(shell.world.monitor.violations)")
   }
 
-  @Test func eachRestoreBringsBackItsOwnSnapshot() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func eachRestoreBringsBackItsOwnSnapshot() throws {
     let folder = try Folder()
     var shell = try Shell.three()
     for value in ["a", "b"] {
@@ -52,7 +52,7 @@ struct SnapshotTests {
   }
 
   /// The hash of a snapshot file equals the hash that its member reported.
-  @Test func theHashOfAFileIsThatOfItsMember() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theHashOfAFileIsThatOfItsMember() throws {
     let folder = try Folder()
     var shell = try Shell.three()
     for number in 1...9 { shell.ok("etcdctl put /s\(number % 3) \(number)") }

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// `get -o go-template=`. The expected outputs come from kubectl 1.34 with a deployment `web`.
@@ -61,7 +62,7 @@ struct GoTemplateTests {
   }
 
   /// A deeply nested template gives an error instead of overflowing the stack.
-  @Test func noTemplateIsTooDeep() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func noTemplateIsTooDeep() throws {
     var shell = try Shell.withWeb()
     let parentheses = String(repeating: "(", count: 100_000)
     let choices = String(repeating: "{{else if .a}}", count: 100_000)

@@ -2,6 +2,7 @@ import Basics
 import Foundation
 import KubeAPI
 import KubeREST
+import TestSupport
 import Testing
 
 /// Sends mutated requests through the parsers and on into an API server.
@@ -83,7 +84,8 @@ struct RESTFuzzTests {
     return .object(JSONObject(Array(zip(keys, members))))
   }
 
-  @Test(arguments: samples.indices) mutating func everyRequestGetsAnObjectOrAStatus(_ index: Int)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: samples.indices)
+  mutating func everyRequestGetsAnObjectOrAStatus(_ index: Int)
     throws
   {
     let sample = Self.samples[index]

@@ -1,5 +1,6 @@
 import KubeAPI
 import KubeREST
+import TestSupport
 import Testing
 
 struct RESTTests {
@@ -15,7 +16,8 @@ struct RESTTests {
     #expect(created[3]["spec.hard.cpu"] == .string("500m"))
   }
 
-  @Test mutating func badRequestsGetAStatusAndStoreNothing() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  mutating func badRequestsGetAStatusAndStoreNothing() {
     server.create(pod("web"))
     var truncated = RESTRequest.protobufCreations[0]
     truncated.body.removeLast(40)

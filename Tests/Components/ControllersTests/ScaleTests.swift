@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import TestSupport
 import Testing
 
 @testable import Controllers
@@ -40,7 +41,7 @@ import Testing
     #expect(reconciles(cluster, "deployment-controller") == before)
   }
 
-  @Test func aSyncCoversManyPods() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aSyncCoversManyPods() {
     var cluster = TestCluster()
     for at in 1...5 { cluster.addNode("worker-\(at)") }
     cluster.run(.seconds(5))

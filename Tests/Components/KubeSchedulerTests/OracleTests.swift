@@ -1,6 +1,7 @@
 import Foundation
 import KubeAPI
 import KubeScheduler
+import TestSupport
 import Testing
 
 /// Compares each decision, including all scores, with the real scheduler's.
@@ -12,7 +13,9 @@ import Testing
     "large", "preemption", "declared-features", "volumes",
   ]
 
-  @Test(.enabled(if: OracleCase.folder != nil, "needs ../shared"), arguments: families)
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    .enabled(if: OracleCase.folder != nil, "needs ../shared"), arguments: families)
   func agrees(with family: String) throws {
     let cases = try OracleCase.load(family)
     #expect(!cases.isEmpty)

@@ -2,6 +2,7 @@ import Basics
 import ContainerModel
 import ControllerRuntime
 import KubeAPI
+import TestSupport
 import Testing
 
 @testable import Kubelet
@@ -384,7 +385,8 @@ import Testing
     #expect(!lab.events("good").contains { $0.hasPrefix(reason) })
   }
 
-  @Test func tokensAreAskedForOncePerPodAndObjectsOncePerNode() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func tokensAreAskedForOncePerPodAndObjectsOncePerNode() {
     let lab = Lab()
     lab.run(.seconds(3))
     for n in 0..<10 {

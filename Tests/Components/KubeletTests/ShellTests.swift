@@ -90,7 +90,7 @@ struct ShellTests {
   }
 
   /// Splices edge-case tokens into a configuration.
-  @Test func nginxSurvivesAnyConfiguration() {
+  @Test(.enabled(if: Repository.playsLongTests)) func nginxSurvivesAnyConfiguration() {
     let whole = """
       upstream u { server 127.0.0.1:81 ; } log_format f $uri ; server { listen 80 ; root /tmp ; \
       access_log /tmp/a f ; location / { try_files $uri @b ; } location @b { return 301 /a ; } \

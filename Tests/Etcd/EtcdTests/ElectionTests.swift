@@ -1,5 +1,6 @@
 import Basics
 import Etcd
+import TestSupport
 import Testing
 
 /// Measures the time without a leader after the leader is killed. Uses etcd's default timings: a
@@ -24,7 +25,8 @@ import Testing
     return cluster.now - killed
   }
 
-  @Test func `A killed leader is replaced in little more than a second`() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func `A killed leader is replaced in little more than a second`() throws {
     var spans: [Span] = []
     for seed in 1...400 as ClosedRange<UInt64> { spans.append(try Self.election(seed: seed)) }
     spans.sort()

@@ -1,6 +1,7 @@
 import Basics
 import Etcd
 import MVCC
+import TestSupport
 import Testing
 
 /// Under random faults, acknowledged writes survive, reads are never stale and members agree.
@@ -90,7 +91,7 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<12 as Range<UInt64>)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 0..<12 as Range<UInt64>)
   func acknowledgedWritesSurviveAndReadsAreFresh(seed: UInt64) throws {
     let drill = RegisterWorkload(seed: seed, lossPerMille: seed % 3 == 0 ? 30 : 0)
     let cluster = drill.cluster

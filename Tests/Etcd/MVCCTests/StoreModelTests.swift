@@ -1,4 +1,5 @@
 import Basics
+import TestSupport
 import Testing
 
 @testable import MVCC
@@ -79,7 +80,7 @@ import Testing
     #expect(store.revisions(of: key).map(\.modRevision) == kept.map(\.revision))
   }
 
-  @Test(arguments: 0..<20 as Range<UInt64>)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 0..<20 as Range<UInt64>)
   func agreesWithTheWholeHistory(seed: UInt64) throws {
     var random = PRNG(seed: seed)
     var store = Store()

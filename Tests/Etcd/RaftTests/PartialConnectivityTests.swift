@@ -1,4 +1,5 @@
 import Basics
+import TestSupport
 import Testing
 
 @testable import Raft
@@ -126,7 +127,9 @@ struct PartialConnectivityTests {
     steady(.returning, .etcd35, first: 40...52),
   ]
 
-  @Test(arguments: cells) func `A cell of the table holds`(_ cell: Cell) throws {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: cells) func `A cell of the table holds`(
+    _ cell: Cell
+  ) throws {
     var outcomes: [PartialConnectivity.Outcome] = []
     for seed in 1...9 as ClosedRange<UInt64> {
       var run = try PartialConnectivity(

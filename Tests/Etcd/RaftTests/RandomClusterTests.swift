@@ -1,4 +1,5 @@
 import Basics
+import TestSupport
 import Testing
 
 @testable import Raft
@@ -8,7 +9,8 @@ import Testing
 struct RandomClusterTests {
   static let seeds: Range<UInt64> = 0..<300
 
-  @Test func `Nothing committed is lost, and no term has two leaders`() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func `Nothing committed is lost, and no term has two leaders`() throws {
     var commits: UInt64 = 0
     var terms: UInt64 = 0
     for seed in Self.seeds {
@@ -23,7 +25,9 @@ struct RandomClusterTests {
     #expect(terms > 5 * Self.seeds.upperBound)
   }
 
-  @Test func `When the faults end, the group goes on`() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func `When the faults end, the group goes on`()
+    throws
+  {
     for seed in Self.seeds.prefix(100) {
       var cluster = try RandomCluster(seed: seed)
       cluster.run(rounds: 200)
@@ -47,7 +51,9 @@ struct RandomClusterTests {
   }
 
   /// The first test shows that the same seeds pass without the bug.
-  @Test(.enabled(if: RaftBug.isCompiled), arguments: PlantedBug.allCases)
+  @Test(
+    .enabled(if: Repository.playsLongTests), .enabled(if: RaftBug.isCompiled),
+    arguments: PlantedBug.allCases)
   func `A planted bug is noticed`(bug: PlantedBug) throws {
     var others: [String] = []
     for seed in Self.seeds.prefix(200) {

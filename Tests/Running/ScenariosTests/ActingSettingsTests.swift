@@ -124,7 +124,9 @@ struct ActingSettingsTests {
   ]
 
   /// The two modules that `/etc/modules-load.d` may name are loaded already.
-  @Test(arguments: NodeSystem.readPaths.filter { $0 != "/etc/modules-load.d" })
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: NodeSystem.readPaths.filter { $0 != "/etc/modules-load.d" })
   func aFileChangesTheNode(path: String) throws {
     let script = JSONValue.string("P=\(path); " + (try #require(Self.changes[path]))).text()
     let isEtcd = path == "/etc/etcd"

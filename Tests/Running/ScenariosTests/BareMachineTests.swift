@@ -1,6 +1,7 @@
 import Engine
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 /// The commands are those of kubernetes.io's pages on installing kubeadm and creating a cluster.
@@ -78,7 +79,7 @@ struct BareMachineTests {
       ])
   }
 
-  @Test func threeMasters() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func threeMasters() throws {
     let join = "$(grep -e --control-plane init.log)"
     try play(
       masters: 3, prepare("master-1", "master-2", "master-3", "worker-1"),
@@ -99,7 +100,7 @@ struct BareMachineTests {
       ])
   }
 
-  @Test func theUsualMistakesFailAsTheyReallyDo() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theUsualMistakesFailAsTheyReallyDo() throws {
     try play(
       masters: 2, prepare("master-2"),
       [

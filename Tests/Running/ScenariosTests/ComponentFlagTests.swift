@@ -45,7 +45,9 @@ struct ComponentFlagTests {
     }
   }
 
-  @Test func eachFlagOfTheKubeletActsOrSaysThatItDoesNot() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func eachFlagOfTheKubeletActsOrSaysThatItDoesNot()
+    throws
+  {
     var world = try expectPasses("- until: converged").world
     let worker = try #require(world.host(named: "worker-1")).id
     world.open(worker)

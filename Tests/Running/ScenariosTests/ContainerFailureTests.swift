@@ -4,6 +4,7 @@ import KubeAPI
 import KubeProxy
 import Kubectl
 import Scenarios
+import TestSupport
 import Testing
 
 /// What the recordings of a real node cannot show: disks, limits, long waits and assumptions.
@@ -98,7 +99,8 @@ struct ContainerFailureTests {
     #expect(follower.invocation.exitCode == 0)
   }
 
-  @Test func probesAreLoggedOnceEachHoweverOftenTheLogIsRead() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func probesAreLoggedOnceEachHoweverOftenTheLogIsRead() throws {
     var world = try expectPasses(
       boot
         + pod(

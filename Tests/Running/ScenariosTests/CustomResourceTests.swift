@@ -4,6 +4,7 @@ import Engine
 import KubeAPI
 import Manifests
 import Scenarios
+import TestSupport
 import Testing
 
 struct CustomResourceTests {
@@ -15,7 +16,8 @@ struct CustomResourceTests {
     """
   private static let widget = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}}"
 
-  @Test(arguments: 1...3) func survivesTheLossOfAnyMasterAndReplays(master: Int) throws {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 1...3)
+  func survivesTheLossOfAnyMasterAndReplays(master: Int) throws {
     let runner = try ReplayTests.play(
       """
       apiVersion: orrery/v1

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import Scenarios
+import TestSupport
 import Testing
 
 /// Scenario steps for etcd, on both topologies.
@@ -54,7 +55,7 @@ struct EtcdStepTests {
       """, cluster: "{masters: 3, workers: 1, etcd: external, etcdMembers: 3, seed: 3}")
   }
 
-  @Test(arguments: [1, 2, 5, 7])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [1, 2, 5, 7])
   func externalClustersOfAllSizes(members: Int) throws {
     let quorum = members / 2 + 1
     var steps = """
@@ -159,7 +160,7 @@ struct EtcdStepTests {
   }
 
   /// Clients' requests and a restored file are part of a recording, which replays to the same world.
-  @Test func aRecordingHoldsWhatEtcdClientsDid() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRecordingHoldsWhatEtcdClientsDid() throws {
     let first = try run(
       """
       - etcdctl: put /a 'two words' --prev-kv

@@ -6,6 +6,7 @@ import Kubectl
 import MVCC
 import Manifests
 import Scenarios
+import TestSupport
 import Testing
 
 /// Takes one object of every registered kind, and a custom one, through its whole lifecycle.
@@ -111,7 +112,9 @@ struct EveryKindTests {
     return try send(.create, kind, key, .object(APIObject(json: json(text), as: kind)), &world)
   }
 
-  @Test func createWatchPatchCollectSnapshotAndRestore() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func createWatchPatchCollectSnapshotAndRestore()
+    throws
+  {
     var fresh = World(ClusterSpec(masters: 1, workers: 0, seed: 3))
     fresh.powerOn()
     fresh.converge(deadline: fresh.now + .minutes(5))

@@ -1,5 +1,6 @@
 import Engine
 import Scenarios
+import TestSupport
 import Testing
 
 /// Legal inputs break no invariant, and a cluster that cannot write has not converged.
@@ -50,7 +51,7 @@ struct FalseAlarmTests {
     try expectPasses(outage + "- heal: \(target)\n- until: converged\n- kubectl: get nodes")
   }
 
-  @Test func anAlarmIsNotConvergence() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func anAlarmIsNotConvergence() throws {
     let value = String(repeating: "x", count: 1_200_000)
     let runner = try expectPasses(
       "- {etcdctl: put /a \(value), exitCode: any}\n- wait: 20s",

@@ -1,9 +1,12 @@
 import Engine
 import Scenarios
+import TestSupport
 import Testing
 
 struct KubeSystemTests {
-  @Test(arguments: [
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
     "static-pods", "addons", "disk-pressure", "memory-pressure", "create-static-pod",
     "static-pod-life", "edited-node", "node-tools", "health-endpoints", "etcd-health-reads",
     "component-probes", "rejected-pods", "etcd-peers", "host-paths",

@@ -20,7 +20,7 @@ struct LoseAWorkerTests {
     var events: UInt64 = 0
   }
 
-  @Test func theTimingsHoldOnAnySeed() async throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theTimingsHoldOnAnySeed() async throws {
     let shop = try DataFile.manifests("k8s/shop.yaml")
     let seeds = Repository.anySeeds(60, cutTo: 4)
     let outcomes = await overSeeds(seeds) { seed in

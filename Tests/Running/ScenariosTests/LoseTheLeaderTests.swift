@@ -24,7 +24,8 @@ struct LoseTheLeaderTests {
   }
 
   /// The seeds are fixed, because a run of split votes can exceed any bound on an election.
-  @Test func othersTakeOverAndNoWriteIsLost() async throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func othersTakeOverAndNoWriteIsLost() async throws
+  {
     let shop = try DataFile.manifests("k8s/shop.yaml")
     let outcomes = await overSeeds(Repository.sweep(1...60, cutTo: 3)) { seed in
       var outcome = Outcome()

@@ -1,9 +1,12 @@
 import Engine
 import Scenarios
+import TestSupport
 import Testing
 
 struct MasterLifeTests {
-  @Test(arguments: ["leases", "certificates", "members", "different-snapshots"])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: ["leases", "certificates", "members", "different-snapshots"])
   func aMasterBehavesAsARealOne(_ name: String) throws {
     let scenario = try ScenarioReader.read(path: DataFile.path("MasterLife/\(name).yaml"))
     var runner = ScenarioRunner(sharingBoot: scenario)

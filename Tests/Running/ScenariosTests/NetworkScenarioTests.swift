@@ -3,6 +3,7 @@ import Explain
 import Inspection
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 struct NetworkScenarioTests {
@@ -18,7 +19,7 @@ struct NetworkScenarioTests {
 
   private func key(_ name: String) -> ObjectKey { ObjectKey(namespace: "default", name: name) }
 
-  @Test(arguments: ["endpoints", "virtual-resources"])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: ["endpoints", "virtual-resources"])
   func holds(_ name: String) throws { try run(name) }
 
   @Test func whyNamesThePolicy() throws {
@@ -50,7 +51,7 @@ struct NetworkScenarioTests {
     }
   }
 
-  @Test func whySaysWhatStopsAnAutoscaler() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func whySaysWhatStopsAnAutoscaler() throws {
     let world = try run("autoscaling")
     #expect(world.whyNot(.autoscaled(key("bare"))).summary.contains("missing request for cpu"))
     #expect(

@@ -4,6 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 /// Workers and masters that join and leave a running cluster.
@@ -104,7 +105,7 @@ struct NodeChangeTests {
     #expect(timeline.world.digest() == digest)
   }
 
-  @Test(arguments: 1...6 as ClosedRange<UInt64>)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 1...6 as ClosedRange<UInt64>)
   func randomChangesAndFaultsConverge(seed: UInt64) throws {
     var world = try play("masters: 3, workers: 1, seed: \(seed)", "wait: 1s").world
     var random = PRNG(seed: seed, stream: 1)

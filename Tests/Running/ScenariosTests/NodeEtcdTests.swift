@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 /// kubernetes.io's "Operating etcd clusters for Kubernetes", and the ways in which it goes wrong.
@@ -37,7 +38,7 @@ struct NodeEtcdTests {
       + " --initial-advertise-peer-urls https://\(host):2380"
   }
 
-  @Test func aBackupIsRestoredOnOneMaster() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aBackupIsRestoredOnOneMaster() throws {
     let runner = try expectPasses(
       """
       - kubectl: create deployment web --image=nginx
@@ -63,7 +64,7 @@ struct NodeEtcdTests {
     try expectReplay(runner.recordingText, endsIn: runner.world)
   }
 
-  @Test func aBackupIsRestoredOnThreeMasters() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aBackupIsRestoredOnThreeMasters() throws {
     let masters = ["master-1", "master-2", "master-3"]
     func onAll(_ command: (String) -> String) -> String {
       masters.map { ssh($0, command($0)) }.joined(separator: "\n")
@@ -86,9 +87,11 @@ struct NodeEtcdTests {
     try expectReplay(runner.recordingText, endsIn: runner.world)
   }
 
-  @Test(arguments: [
-    "- {ssh: master-3, run: rm -r /var/lib/etcd/member}", "- {fail: disk/master-3, how: lost}",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "- {ssh: master-3, run: rm -r /var/lib/etcd/member}", "- {fail: disk/master-3, how: lost}",
+    ])
   func aMemberWithoutItsDataIsReplaced(loss: String) throws {
     try expectPasses(
       """
@@ -105,7 +108,9 @@ struct NodeEtcdTests {
       """, cluster: "masters: 3, workers: 0")
   }
 
-  @Test func theDirectoryDecidesWhatTheOnlyMemberHolds() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theDirectoryDecidesWhatTheOnlyMemberHolds()
+    throws
+  {
     try expectPasses(
       """
       \(ssh("master-1", "\(etcdctl) put k old; cp -r /var/lib/etcd /var/lib/copy; \(etcdctl) put k new"))

@@ -28,7 +28,9 @@ struct RecordedPodTests {
     try compare(name, in: Self.shared)
   }
 
-  @Test(arguments: [("nginx:alpine", 80), ("nginxinc/nginx-unprivileged:alpine", 8080)])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [("nginx:alpine", 80), ("nginxinc/nginx-unprivileged:alpine", 8080)])
   func theStockNginxIsTheOneThatItsConfigurationDescribes(image: String, port: Int) throws {
     // Any security setting makes nginx read its files.
     let logs = try ["", "securityContext: {privileged: false},"].map { setting in

@@ -4,6 +4,7 @@ import Engine
 import Foundation
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 /// Replays a recording, and expects it to end in `world`.
@@ -59,7 +60,7 @@ struct ReplayTests {
     #expect(try Self.play(text).failed.count == 1)
   }
 
-  @Test func aSnapshotIsStoredOnceAndCompressed() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aSnapshotIsStoredOnceAndCompressed() throws {
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID()).db")
     defer { try? FileManager.default.removeItem(at: file) }
     let runner = try run(
@@ -104,7 +105,8 @@ struct ReplayTests {
     try expectReplay(Recording.text(of: timeline, name: "watch"), endsIn: timeline.world)
   }
 
-  @Test func anotherRevisionRunsCommandsAgainAndNamesWhatIsGone() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func anotherRevisionRunsCommandsAgainAndNamesWhatIsGone() throws {
     let original = try run(
       "kubectl: create namespace shop", "kubectl: config set-context --current --namespace=shop",
       "apply: {apiVersion: v1, kind: ConfigMap, metadata: {name: inline}}",
@@ -133,7 +135,7 @@ struct ReplayTests {
     #expect(reports(old).contains { $0.hasPrefix("not applied") && $0.contains("/eviction") })
   }
 
-  @Test(arguments: 1..<Recording.engineRevision)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 1..<Recording.engineRevision)
   func aRecordingOfAnEarlierRevisionPlaysWhole(revision: Int) throws {
     let path = DataFile.path("Recordings/revision-\(revision).yaml")
     let replay = try Self.play(String(contentsOfFile: path, encoding: .utf8))
@@ -145,7 +147,7 @@ struct ReplayTests {
   }
 
   /// `RECORD=1` rewrites the sample.
-  @Test func theEngineRevisionPinsTheDigest() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theEngineRevisionPinsTheDigest() throws {
     let path = DataFile.path("Recordings/revision-\(Recording.engineRevision).yaml")
     if ProcessInfo.processInfo.environment["RECORD"] == "1" {
       try run(

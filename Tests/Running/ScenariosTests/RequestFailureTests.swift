@@ -9,7 +9,9 @@ import Testing
 
 /// What kubectl sees of a control plane that is partly down.
 struct RequestFailureTests {
-  @Test(arguments: ["without-etcd", "without-a-server", "own-connections", "paused-etcd"])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: ["without-etcd", "without-a-server", "own-connections", "paused-etcd"])
   func holds(_ name: String) throws {
     var runner = ScenarioRunner(
       sharingBoot: try ScenarioReader.read(path: DataFile.path("Requests/\(name).yaml")))
@@ -69,7 +71,8 @@ struct RequestFailureTests {
     return all
   }
 
-  @Test(arguments: Repository.sweep(outages, takingEvery: 19))
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: Repository.sweep(outages, takingEvery: 19))
   func twentyWritesSucceedAMinuteAfterAnyOneThingStops(_ outage: Outage) throws {
     let writes = (1...20).map { "- {kubectl: create configmap map-\($0), timeout: 2s}\n" }
     try expectPasses(

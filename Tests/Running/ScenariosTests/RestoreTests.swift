@@ -36,7 +36,9 @@ struct RestoreTests {
     """
   }
 
-  @Test(arguments: ["", "apiVersion: v1, kind: PersistentVolumeClaim, "])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: ["", "apiVersion: v1, kind: PersistentVolumeClaim, "])
   func aStatefulSetWithAClaimTemplateSurvives(typeFields: String) throws {
     try expectPasses(
       """

@@ -20,21 +20,28 @@ struct ShippedScenarioTests {
     try expectReplay(runner.recordingText, endsIn: runner.world)
   }
 
-  @Test(arguments: [
-    "rbac", "validation", "priority", "quota", "pod-security", "node-authorizer", "masters-request",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "rbac", "validation", "priority", "quota", "pod-security", "node-authorizer",
+      "masters-request",
+    ])
   func holdsForAccess(_ name: String) throws { try holdsForEtcd("Access/\(name).yaml") }
 
-  @Test(arguments: [
-    "behavior", "encryption", "files", "logs-and-exec", "workstation", "image-settings",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "behavior", "encryption", "files", "logs-and-exec", "workstation", "image-settings",
+    ])
   func holdsForContainers(_ name: String) throws { try holdsForEtcd("Containers/\(name).yaml") }
 
   @Test func anIngressRewritesPaths() throws { try holdsForEtcd("Network/rewrite.yaml") }
 
   @Test func aLostCloudCallTimesOut() throws { try holdsForEtcd("cloud-call-times-out.yaml") }
 
-  @Test(arguments: ["etcd-disaster.yaml", "etcd-restore.yaml", "replace-a-member.yaml"])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: ["etcd-disaster.yaml", "etcd-restore.yaml", "replace-a-member.yaml"])
   func holdsForEtcd(_ file: String) throws {
     var runner = ScenarioRunner(sharingBoot: try ScenarioReader.read(path: DataFile.path(file)))
     try runner.run()

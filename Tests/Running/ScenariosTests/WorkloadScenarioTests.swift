@@ -5,6 +5,7 @@ import Engine
 import Explain
 import KubeAPI
 import Scenarios
+import TestSupport
 import Testing
 
 struct WorkloadScenarioTests {
@@ -17,10 +18,12 @@ struct WorkloadScenarioTests {
     return runner.world
   }
 
-  @Test(arguments: [
-    "cron-job", "daemon-set", "job", "replication-controller", "stateful-set",
-    "stateful-set-policies",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "cron-job", "daemon-set", "job", "replication-controller", "stateful-set",
+      "stateful-set-policies",
+    ])
   func matchesTheRealController(name: String) throws {
     let plans = try play("Workloads/" + name).controllerManagers[0].deadlines(folding: false)
       .filter { $0.subject?.kind == .cronJob }

@@ -4,6 +4,7 @@ import Etcd
 import Explain
 import Inspection
 import KubeAPI
+import TestSupport
 import Testing
 
 /// Answers must be true: following the advice fixes the problem, and predicted times hold.
@@ -20,7 +21,7 @@ struct AdviceTests {
         == #"Ask `someone`, or run `kubectl label pod/a 'note=it'\''s' -n shop`, `:restart all`"#)
   }
 
-  @Test(arguments: [false, true])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [false, true])
   func restartsReviveAServiceAfterARestore(isBumped: Bool) throws {
     var world = try Booted.shop()
     let snapshot = BackendFile.snapshot(of: try #require(world.etcdState(on: "master-1")))

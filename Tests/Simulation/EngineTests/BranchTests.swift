@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import TestSupport
 import Testing
 
 /// An action in the past starts a new branch and keeps the old one. The two can be compared.
@@ -32,7 +33,7 @@ struct BranchTests {
     return request
   }
 
-  @Test func actingInThePastKeepsTheOldFuture() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func actingInThePastKeepsTheOldFuture() throws {
     var (timeline, fault) = try Self.killed()
     let end = timeline.now
     let digest = timeline.world.digest()
@@ -88,7 +89,7 @@ struct BranchTests {
   }
 
   /// etcd compacts its history every five minutes, but keyframes still hold the old revisions.
-  @Test func sinceWhenIsKnownAfterACompaction() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func sinceWhenIsKnownAfterACompaction() throws {
     var (timeline, fault) = try Self.killed(masters: 1, keyframes: .seconds(60))
     let end = fault + .minutes(12)
     timeline.advance(to: end)
@@ -125,7 +126,7 @@ struct BranchTests {
     #expect(early.differences.map(\.object.text) == ["node/worker-2"])
   }
 
-  @Test func sinceWhenIsALimitWhereNobodyKnows() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func sinceWhenIsALimitWhereNobodyKnows() throws {
     var (timeline, fault) = try Self.killed(masters: 1, keyframes: .hours(1))
     let end = fault + .minutes(12)
     timeline.advance(to: end)
@@ -140,7 +141,7 @@ struct BranchTests {
     #expect(node.cause == nil)
   }
 
-  @Test func branchesOfBranchesReplay() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func branchesOfBranchesReplay() throws {
     var (timeline, fault) = try Self.killed()
     var digests: [BranchID: Digest] = [0: timeline.world.digest()]
     let end = timeline.now

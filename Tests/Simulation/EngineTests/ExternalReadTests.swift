@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import TestSupport
 import Testing
 
 /// A real client's read is served from a copy of the world without running Raft. It must succeed
@@ -14,7 +15,7 @@ import Testing
     ["0>1"], ["1>0"], ["0>1", "0>2"], ["1>0", "2>0"], ["0>1", "2>0"], ["0>1", "1>2", "2>0"],
   ]
 
-  @Test func readsAgreeUnderPartialPartitions() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func readsAgreeUnderPartialPartitions() throws {
     let booted = try World.booted(workers: 1)
     let leader = try #require(booted.leaders(of: "etcd").first)
     let masters = [leader] + booted.etcdMemberNames.filter { $0 != leader }

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import TestSupport
 import Testing
 
 /// The list of pending events: each has an owner and a due time, and happens at that time.
@@ -24,7 +25,7 @@ struct PendingTests {
     #expect(world.observe().nodes.first { $0.name == "worker-2" }?.ready == "Unknown")
   }
 
-  @Test func aReadyNodeIsNotThreatenedWithATaint() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aReadyNodeIsNotThreatenedWithATaint() {
     var world = World(ClusterSpec(workers: 200))
     world.powerOn()
     var spared = 0
@@ -40,7 +41,9 @@ struct PendingTests {
     #expect(spared > 0)
   }
 
-  @Test func anEvictionIsCountedDownFromTheToleration() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func anEvictionIsCountedDownFromTheToleration()
+    throws
+  {
     var world = try World.booted(seed: 5)
     try world.create(yaml: World.web(replicas: 4))
     world.advance(to: world.now + .seconds(20))

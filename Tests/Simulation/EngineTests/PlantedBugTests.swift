@@ -59,7 +59,7 @@ struct PlantedBugTests {
     Issue.record("\(planted.bug) went unnoticed; found \(found.map(\.evidence))")
   }
 
-  @Test(arguments: Repository.sweep(cases, takingEvery: 4))
+  @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(cases, takingEvery: 4))
   func nothingBreaksWithoutIt(_ planted: Case) throws {
     var world = try Self.prepared(planted.seeds.lowerBound)
     try? planted.provoke(&world)

@@ -9,7 +9,9 @@ import Testing
 /// For every listed question, the answer leads back to inputs, faults or process starts, cites only
 /// existing records, fits in six lines, and changes when its rule is removed.
 struct QuestionListTests {
-  @Test(arguments: Repository.sweep(ListedQuestion.all, takingEvery: 3))
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(ListedQuestion.all, takingEvery: 3))
   func everyAnswerRestsOnARule(_ question: ListedQuestion) throws {
     let world = try question.world(true)
     let asked = try question.ask(world)

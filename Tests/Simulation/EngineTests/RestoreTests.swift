@@ -5,6 +5,7 @@ import Etcd
 import Inspection
 import KubeAPI
 import MVCC
+import TestSupport
 import Testing
 
 /// Restoring a snapshot rolls back etcd and nothing else.
@@ -58,7 +59,9 @@ struct RestoreTests {
 
   /// A restore replaces the revision history, so a comparison gives only an upper bound for when a
   /// difference began.
-  @Test func whatARestoreTookAwayDiffersSinceBeforeTheEnd() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func whatARestoreTookAwayDiffersSinceBeforeTheEnd()
+    throws
+  {
     let (world, bytes) = try Self.prepared()
     var timeline = Timeline(world)
     timeline.advance(to: timeline.now + .seconds(5))
@@ -84,7 +87,7 @@ struct RestoreTests {
     #expect(limit >= restored && limit <= end)
   }
 
-  @Test func everyObjectSurvivesTheFile() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func everyObjectSurvivesTheFile() throws {
     let (world, _) = try Self.prepared()
     let file = try BackendFile(snapshot: try Self.snapshot(world))
     // Values that an API server wrote are restored as decoded objects, not raw bytes.
@@ -94,7 +97,7 @@ struct RestoreTests {
     }
   }
 
-  @Test func withABumpEverybodyStartsOver() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func withABumpEverybodyStartsOver() throws {
     var (world, bytes) = try Self.prepared()
     let before = try #require(world.store).revision
     try Self.restoreAll(&world, bytes, bump: 1_000_000_000)
@@ -175,7 +178,7 @@ struct RestoreTests {
     }
   }
 
-  @Test func aRestoreIsReplayed() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRestoreIsReplayed() throws {
     let (world, bytes) = try Self.prepared()
     var timeline = Timeline(world)
     let start = timeline.now

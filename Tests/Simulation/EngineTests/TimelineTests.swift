@@ -51,7 +51,7 @@ struct TimelineTests {
     }
   }
 
-  @Test func everyKeyframeLeadsToThePresent() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func everyKeyframeLeadsToThePresent() throws {
     var (timeline, digests) = try eventful()
     let present = try #require(digests.last)
     let start = timeline.start
@@ -66,7 +66,7 @@ struct TimelineTests {
     }
   }
 
-  @Test func inputAtAKeyframesTick() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func inputAtAKeyframesTick() throws {
     var timeline = Timeline(try World.booted(seed: 12), interval: .seconds(5))
     let start = timeline.now
     timeline.advance(to: start + .seconds(10))
@@ -91,7 +91,7 @@ struct TimelineTests {
     #expect(timeline.world.digest() == end)
   }
 
-  @Test func branchLeavesTheOriginalAlone() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func branchLeavesTheOriginalAlone() throws {
     let (original, digests) = try eventful()
     let present = try #require(digests.last)
     var branch = original
@@ -116,7 +116,7 @@ struct TimelineTests {
     #expect(timeline.world.digest() == digest)
   }
 
-  @Test func manyKeyframesAreThinnedOut() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func manyKeyframesAreThinnedOut() throws {
     var timeline = Timeline(
       try World.booted(masters: 1, workers: 1, seed: 3), interval: .seconds(1),
       budget: HistoryBudget(bytes: 1_600_000))
@@ -145,7 +145,7 @@ struct DeterminismTests {
     #expect(one.digest() != other.digest())
   }
 
-  @Test func stepsOfAnySizeLeadToTheSameWorld() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func stepsOfAnySizeLeadToTheSameWorld() throws {
     var one = World(ClusterSpec(workers: 2, seed: 8))
     one.powerOn()
     var two = one

@@ -4,6 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Manifests
+import TestSupport
 import Testing
 
 /// Replaying a session with a different etcd topology, as a new branch.
@@ -29,7 +30,9 @@ struct TopologyTests {
     return timeline
   }
 
-  @Test func inputsLongAfterBothBootedKeepTheirMoments() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func inputsLongAfterBothBootedKeepTheirMoments()
+    throws
+  {
     var world = World(ClusterSpec(masters: 3, workers: 1, seed: 12))
     world.powerOn()
     var timeline = Timeline(world)
@@ -42,7 +45,7 @@ struct TopologyTests {
     #expect(timeline.inputs.map(\.at) == [present])
   }
 
-  @Test func theOtherTopologyDoesTheSameBesideIt() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theOtherTopologyDoesTheSameBesideIt() throws {
     var timeline = try Self.played()
     let digest = timeline.world.digest()
     let same = timeline.begin(on: .stacked)

@@ -4,6 +4,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import TestSupport
 import Testing
 
 /// Typical classroom "why" questions, answered from the trace. Every cited record exists, and every
@@ -57,7 +58,8 @@ struct WhyTests {
 
   /// The answer stays the same after other controllers update the node and etcd compacts the
   /// relevant write.
-  @Test func anUnknownNodeIsExplainedTheSameAfterCompactions() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func anUnknownNodeIsExplainedTheSameAfterCompactions() throws {
     let subject = WhySubject.field(Self.node("worker-2"), "status.conditions[Ready].status")
     var timeline = Timeline(try Self.killed(after: .zero))
     timeline.advance(to: timeline.now + .seconds(70))
@@ -325,7 +327,7 @@ struct WhyTests {
 
   /// Different delays shift the node's status change by a few milliseconds, which does not count as
   /// a different outcome.
-  @Test(arguments: [31, 32, 33, 34] as [UInt64])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [31, 32, 33, 34] as [UInt64])
   func theVeryMomentOfAnEffectCanBeCheckedToo(_ seed: UInt64) throws {
     var timeline = Timeline(try World.booted(seed: seed), interval: .seconds(20))
     timeline.advance(to: timeline.now + .seconds(3))
@@ -526,7 +528,8 @@ struct WhyTests {
   }
 
   /// The receiver should acknowledge the snapshot, but its link is cut during the transfer.
-  @Test func aSnapshotWithoutAnAnswerLeadsToTheCut() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aSnapshotWithoutAnAnswerLeadsToTheCut() throws
+  {
     var spec = ClusterSpec(masters: 3, workers: 0, seed: 31)
     spec.flags = [
       ClusterSpec.ComponentFlag(component: "etcd", name: "snapshot-catchup-entries", value: "10")

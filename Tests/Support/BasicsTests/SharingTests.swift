@@ -12,7 +12,7 @@ import Testing
     init(_ number: Int) { self.number = number }
   }
 
-  @Test(arguments: 0..<8 as Range<UInt64>)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 0..<8 as Range<UInt64>)
   func mapsHoldWhatTheyHeld(seed: UInt64) {
     var random = PRNG(seed: seed)
     var maps = [PersistentMap<Int, Box>(), PersistentMap<Int, Box>()]
@@ -59,7 +59,7 @@ import Testing
     #expect(maps[0].root === maps[1].root)
   }
 
-  @Test(arguments: 0..<8 as Range<UInt64>)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 0..<8 as Range<UInt64>)
   func logsHoldWhatTheyHeld(seed: UInt64) {
     var random = PRNG(seed: seed)
     var logs = [PersistentLog<Box>(), PersistentLog<Box>()]

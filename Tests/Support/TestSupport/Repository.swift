@@ -28,7 +28,7 @@ package enum Repository {
     return tests.deletingLastPathComponent().appendingPathComponent("orrery")
   }
 
-  /// Whether the tests that take more than a few seconds run, as with `Tests/run --all`.
+  /// Whether the tests that take more than half a second run, as with `Tests/run --all`.
   package static let playsLongTests: Bool =
     isThorough || ProcessInfo.processInfo.environment["ORRERY_LONG_TESTS"] == "1"
 

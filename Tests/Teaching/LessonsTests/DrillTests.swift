@@ -52,7 +52,7 @@ import Testing
     }
   }
 
-  @Test func theSeedPicksTheDrillAndTheNames() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theSeedPicksTheDrillAndTheNames() throws {
     let seeds: ClosedRange<UInt64> = 1...4
     #expect(Set(seeds.map { Self.builtIn.shuffled(seed: $0)[0].id }).count > 1)
     #expect(Set(Self.builtIn.shuffled(seed: 1).prefix(5).map(\.topic)).count == 5)
@@ -60,11 +60,15 @@ import Testing
     #expect(complaints[0] != complaints[1] && complaints[0] == complaints[2])
   }
 
-  @Test(arguments: [
-    ("delete service $(app)}, {kubectl: expose deployment $(app)", true),
-    ("delete deployment $(app)}, {kubectl: set selector service $(app) app=$(bystander)", false),
-    ("scale deploy $(app) --replicas=1}, {kubectl: set selector service $(app) app=$(app)", false),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("delete service $(app)}, {kubectl: expose deployment $(app)", true),
+      ("delete deployment $(app)}, {kubectl: set selector service $(app) app=$(bystander)", false),
+      (
+        "scale deploy $(app) --replicas=1}, {kubectl: set selector service $(app) app=$(app)", false
+      ),
+    ])
   func onlyARealRepairCounts(repair: String, counts: Bool) throws {
     var incident = try Incident(drill("set selector service $(app) app=$(app)", repair))
     _ = try incident.repair()
@@ -105,14 +109,15 @@ import Testing
         && player.score[1].contains("50%  Cluster architecture"))
   }
 
-  @Test func aServedDrillOpensAtTheGivenTime() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aServedDrillOpensAtTheGivenTime() throws {
     let present = try #require(Timestamp(rfc3339: "2031-05-01T12:00:00Z"))
     let player = try DrillPlayer(
       [drill().source], seed: 1, examSeconds: nil, clock: .opening(at: present))
     #expect(abs((player.incident.timeline.world.wallClock - present).microseconds) < 5_000_000)
   }
 
-  @Test func aTaskThatAcceptsAWrongAnswerFailsOnlyTheStrictCheck() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aTaskThatAcceptsAWrongAnswerFailsOnlyTheStrictCheck() throws {
     let text = """
       apiVersion: orrery/v1
       kind: Task
@@ -133,7 +138,8 @@ import Testing
     #expect(check.lines.contains(line) && !check.passed, "\(check.lines)")
   }
 
-  @Test func aFaultThatPassesByItselfFailsTheCheck() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aFaultThatPassesByItselfFailsTheCheck() throws
+  {
     let check = try DrillCheck(
       drill(
         "set selector service $(app) app=other",
@@ -147,15 +153,17 @@ import Testing
   private static let slowStart: String =
     #"{"spec":{"template":{"metadata":{"annotations":{"orrery/behavior":"{startup: 40s}"}}}}}"#
 
-  @Test(arguments: [
-    ("level: 1", "level: 4", "mine.yaml:3:"),
-    ("[web]", "[wbe]", "mine.yaml:5:8: expected the name"),
-    ("[One, Two, Three]", "[One]", "mine.yaml:8:8: expected three hints"),
-    ("$(app) is down", "$(ap) is down", "mine.yaml:7:12: unknown figure"),
-    ("uses: [web]", "names: {app: [a]}", "expected a field \"check\""),
-    ("explain:", "explian:", "mine.yaml:10:1:"),
-    ("uses: [web]", "uses: [web]\nsetup: [{apply: /etc/hosts}]", "mine.yaml:6: uses /etc/hosts"),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("level: 1", "level: 4", "mine.yaml:3:"),
+      ("[web]", "[wbe]", "mine.yaml:5:8: expected the name"),
+      ("[One, Two, Three]", "[One]", "mine.yaml:8:8: expected three hints"),
+      ("$(app) is down", "$(ap) is down", "mine.yaml:7:12: unknown figure"),
+      ("uses: [web]", "names: {app: [a]}", "expected a field \"check\""),
+      ("explain:", "explian:", "mine.yaml:10:1:"),
+      ("uses: [web]", "uses: [web]\nsetup: [{apply: /etc/hosts}]", "mine.yaml:6: uses /etc/hosts"),
+    ])
   func aMistakeIsLocated(old: String, new: String, message: String) {
     let problem = #expect(throws: ManifestProblem.self) { try drill(old, new) }
     #expect(problem?.description.contains(message) == true, "\(String(describing: problem))")

@@ -19,7 +19,7 @@ struct RoleJudgeTests {
   }
 
   /// The real scheduler is the oracle: with every other node cordoned, it uses a node or does not.
-  @Test(arguments: Repository.sweep(1...8, cutTo: 2))
+  @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...8, cutTo: 2))
   func theJudgeAcceptsExactlyTheNodesThatTheSchedulerWouldUse(seed: UInt64) throws {
     var chance = PRNG(seed: seed)
     func sometimes(_ text: String) -> String { chance.below(3) == 0 ? text : "" }

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -14,7 +15,7 @@ struct ActionLogTests {
     return parts.map { part in rows.firstIndex { $0.contains(part) } ?? -1 }
   }
 
-  @Test func aRollingUpdateIsToldInRounds() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRollingUpdateIsToldInRounds() {
     var desk = Desk(picture: (120, 60))
     desk.command("set image deployment/web nginx=nginx:1.28")
     desk.pass(.seconds(20))
@@ -28,7 +29,7 @@ struct ActionLogTests {
     #expect(times == times.sorted())
   }
 
-  @Test func aStatefulSetsPodsAreToldOneAfterTheOther() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aStatefulSetsPodsAreToldOneAfterTheOther() {
     var desk = Desk(picture: (120, 35))
     desk.apply(OutlookTests.workload("StatefulSet", spec: "serviceName: db, replicas: 3"))
     desk.pass(.seconds(30))
@@ -40,7 +41,8 @@ struct ActionLogTests {
     #expect(desk.text.contains("■0 ■1 ■2"), "\(desk.text)")
   }
 
-  @Test(.looksAhead) func aWriteThatIsNotStoredIsAnAttempt() {
+  @Test(.enabled(if: Repository.playsLongTests), .looksAhead)
+  func aWriteThatIsNotStoredIsAnAttempt() {
     var desk = Desk(picture: (120, 35)) {
       $0.spec = ClusterSpec(masters: 3, workers: 3, etcd: .external)
     }
@@ -69,7 +71,9 @@ struct ActionLogTests {
     #expect(desk.actions.count { $0.contains("restarts " + pod) } == 1, "\(desk.actions)")
   }
 
-  @Test func everyActorAndEveryDeedOfTheUserIsNamed() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func everyActorAndEveryDeedOfTheUserIsNamed()
+    throws
+  {
     var desk = Desk(picture: (120, 35))
     let pod = try #require(desk.state.observation.pods.userPods.first).key.name
     for line in [

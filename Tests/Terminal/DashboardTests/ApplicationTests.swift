@@ -20,7 +20,7 @@ struct ApplicationTests {
   }
 
   @Test(
-    .enabled(if: Repository.playsLongTests),
+    .looksAhead, .enabled(if: Repository.playsLongTests),
     arguments: [
       ("set selector service web app=wbe", "The Service selects app=wbe, which no pod has"),
       (#"patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"#, "✗ ■"),
@@ -46,14 +46,14 @@ struct ApplicationTests {
     }
   }
 
-  @Test(.looksAhead) func aRolloutHasTwoReplicaSets() {
+  @Test(.enabled(if: Repository.playsLongTests), .looksAhead) func aRolloutHasTwoReplicaSets() {
     var desk = desk()
     desk.command("set image deployment/web nginx=nginx:1.28")
     desk.step(until: "out of the Service")
     expectGolden(desk.text, "application-rollout-80x24")
   }
 
-  @Test func whatIsUnhealthyComesFirst() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func whatIsUnhealthyComesFirst() throws {
     let desk = desk("create deployment zebra --image=nginx:missing", size: (200, 60))
     let rows = ["Deployment zebra", "Deployment web"].map { name in
       desk.lines.firstIndex { $0.contains(name) }
@@ -90,7 +90,7 @@ struct ApplicationTests {
     #expect(desk.text.matches(of: /score \d+/).count == 3)
   }
 
-  @Test func cardsStayStillWhenTheCommandLogOpens() {
+  @Test(.enabled(if: Repository.playsLongTests)) func cardsStayStillWhenTheCommandLogOpens() {
     var desk = Desk(picture: (120, 40))
     let before = desk.state.geometry.panes[.nodes]
     desk.command("create configmap a")
@@ -129,7 +129,7 @@ struct ApplicationTests {
   }
 
   /// Online Boutique has this shape.
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func twelveServicesStartWithinNinetySeconds() throws {
     let text = (1...12).map {
       """
@@ -155,7 +155,7 @@ struct ApplicationTests {
     #expect(desk.state.observation.pods.readyCount == 12)
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func eachFirstStoryTakesAboutAMinute() {
     var desk = Desk(opening: (80, 24))
     #expect(duration(&desk) <= 60)

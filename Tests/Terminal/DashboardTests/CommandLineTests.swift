@@ -2,6 +2,7 @@ import Engine
 import Foundation
 import KubeAPI
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -24,7 +25,7 @@ extension Desk {
 }
 
 struct CommandLineTests {
-  @Test func theReducerLeavesTheWorldAlone() {
+  @Test(.enabled(if: Repository.playsLongTests)) func theReducerLeavesTheWorldAlone() {
     var state = Desk().state
     let (now, inputs) = (state.timeline.now, state.timeline.inputs.count)
     let commands = state.reduce(.char("f")) + state.reduce(.char("."))

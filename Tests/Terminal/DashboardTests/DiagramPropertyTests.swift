@@ -73,7 +73,9 @@ import Widgets
     }
   }
 
-  @Test(arguments: 1...(Repository.isThorough ? 16 : 4) as ClosedRange<UInt64>)
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: 1...(Repository.isThorough ? 16 : 4) as ClosedRange<UInt64>)
   func smallClusters(seed: UInt64) { check(seed: seed, workers: 1...14) }
 
   @Test(
@@ -92,7 +94,7 @@ import Widgets
   }
 
   #if PlantedBugs
-    @Test func wiresThatCrossWordsAreFound() {
+    @Test(.enabled(if: Repository.playsLongTests)) func wiresThatCrossWordsAreFound() {
       var desk = Desk(picture: (120, 36))
       #expect(desk.overwrittenWords == [])
       desk.loop.edit {

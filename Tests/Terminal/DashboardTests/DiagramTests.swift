@@ -48,14 +48,14 @@ struct DiagramTests {
     #expect(!desk.text.contains("etcd LEADER"), "\(desk.text)")
   }
 
-  @Test(arguments: [(80, 24), (120, 36), (200, 60)])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [(80, 24), (120, 36), (200, 60)])
   func zonesAreNamed(width: Int, height: Int) {
     let desk = Desk(picture: (width, height)) { $0.spec = ClusterSpec(workers: 9, zones: 3) }
     #expect(
       (1...3).allSatisfy { desk.card(of: "master-\($0)").contains("zone-\($0)") }, "\(desk.text)")
   }
 
-  @Test func everyMachineOfAZoneThatIsCutOffSaysSo() {
+  @Test(.enabled(if: Repository.playsLongTests)) func everyMachineOfAZoneThatIsCutOffSaysSo() {
     var desk = Desk(picture: (120, 36)) { $0.spec = ClusterSpec(workers: 3, zones: 3) }
     desk.inject("zone/zone-1 cut")
     desk.pass(.milliseconds(300))

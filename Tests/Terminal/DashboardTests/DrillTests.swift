@@ -1,4 +1,5 @@
 import Lessons
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -21,7 +22,7 @@ import Testing
     return desk
   }
 
-  @Test func nothingRevealsOrUndoesTheCause() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func nothingRevealsOrUndoesTheCause() throws {
     var desk = try desk()
     let (now, inputs) = (desk.microseconds, desk.state.timeline.inputs.count)
     for key in "F H A B J P N < [ 1 2 5 7 8 ctrl-k".split(separator: " ") {
@@ -66,7 +67,8 @@ import Testing
     }
   }
 
-  @Test func aCommandThatIsTypedAfterTheEndIsNotTakenAsKeys() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aCommandThatIsTypedAfterTheEndIsNotTakenAsKeys() throws {
     var desk = try desk()
     for line in [
       "kubectl set selector service checkout app=checkout", "drill wait 20s", "cat file",
@@ -81,7 +83,8 @@ import Testing
       !desk.state.modes.typingGuard.isActive(in: desk.state) && desk.text.contains("no faults"))
   }
 
-  @Test func aRepairLeadsToTheDebriefAndItsReplay() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRepairLeadsToTheDebriefAndItsReplay() throws
+  {
     var desk = try desk()
     desk.press("ctrl-g")
     desk.command("set selector service checkout app=checkout")
@@ -118,7 +121,7 @@ import Testing
     #expect(desk.state.session.drill?.finalResults.map(\.outcome) == [.outOfTime, .unfinished])
   }
 
-  @Test func aMockExamShowsNothingUntilItsEnd() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aMockExamShowsNothingUntilItsEnd() throws {
     var player = try Self.player(examSeconds: 600)
     player.curriculum = Curriculum.all[0]
     var desk = try desk(player)
@@ -138,7 +141,7 @@ import Testing
     #expect(desk.text.contains("100% of the marks") && desk.text.contains("The Service selected"))
   }
 
-  @Test func aMockExamMarksTheClusterAsItWasLeft() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aMockExamMarksTheClusterAsItWasLeft() throws {
     var player = try Self.player(examSeconds: 600)
     player.curriculum = Curriculum.all[0]
     var desk = try desk(player)

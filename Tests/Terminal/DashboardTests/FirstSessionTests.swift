@@ -14,7 +14,9 @@ import Testing
     desk.state.whyLines(about: row).map { $0.runs.map(\.text).joined() }.joined(separator: "\n")
   }
 
-  @Test("w on a node's process tells why it is up or down, and what starts it again")
+  @Test(
+    "w on a node's process tells why it is up or down, and what starts it again",
+    .enabled(if: Repository.playsLongTests))
   func nodeProcesses() {
     var desk = Desk()
     let rows: [(name: String, row: RowID)] = [
@@ -40,7 +42,7 @@ import Testing
   }
 
   @Test(
-    "w on what is to come tells what it comes from, in its own words",
+    "w on what is to come tells what it comes from, in its own words", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func origins() {
     var desk = Desk(width: 120, height: 40)
@@ -54,7 +56,9 @@ import Testing
     }
   }
 
-  @Test("w on a service names the endpoint on a dead node, and until when it counts as ready")
+  @Test(
+    "w on a service names the endpoint on a dead node, and until when it counts as ready",
+    .enabled(if: Repository.playsLongTests))
   func deadEndpoints() {
     var desk = Desk()
     let pod = desk.state.observation.pods[0]

@@ -69,7 +69,7 @@ import Testing
     }
   }
 
-  @Test func whatIsTypedWhileAShellOpensGoesToTheShell() {
+  @Test(.enabled(if: Repository.playsLongTests)) func whatIsTypedWhileAShellOpensGoesToTheShell() {
     var desk = Desk()
     desk.press("4")
     desk.frame(keys: [.char("i")] + "echo $((6*7))".unicodeScalars.map { .char($0) } + [.enter])

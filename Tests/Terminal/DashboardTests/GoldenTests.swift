@@ -48,7 +48,7 @@ import Testing
     expectGolden(desk.text, "details-pod-120x40")
   }
 
-  @Test func commandOutput() {
+  @Test(.enabled(if: Repository.playsLongTests)) func commandOutput() {
     var desk = Desk(width: 120, height: 40)
     desk.press(":")
     desk.type("get pods")

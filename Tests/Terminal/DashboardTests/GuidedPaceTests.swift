@@ -9,7 +9,8 @@ import Testing
 @testable import Session
 
 struct GuidedPaceTests {
-  @Test func aPlainStartShowsTheDemoBeingDeployedUntilAKeyIsPressed() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aPlainStartShowsTheDemoBeingDeployedUntilAKeyIsPressed() {
     var desk = Desk(opening: (80, 24))
     #expect(desk.state.observation.pods.readyCount == 0 && desk.text.contains("GUIDED"))
     desk.watch(seconds: 2)
@@ -24,7 +25,8 @@ struct GuidedPaceTests {
     #expect(desk.state.observation.pods.readyCount == 8 && desk.state.setup == nil)
   }
 
-  @Test func aLostWorkerIsToldInOrderWithoutHousekeeping() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aLostWorkerIsToldInOrderWithoutHousekeeping()
+  {
     var desk = Desk(picture: (80, 24))
     desk.press("j f")
     #expect(
@@ -39,7 +41,7 @@ struct GuidedPaceTests {
     #expect(captions.allSatisfy { $0.count <= 150 })
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func backReturnsToTheStepBefore() {
     var desk = Desk(picture: (80, 24))
     desk.press("j f")
@@ -64,7 +66,7 @@ struct GuidedPaceTests {
       ], "\(captions)")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests), arguments: ["", "+ +", "-"])
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests), arguments: ["", "+ +", "-"])
   func theRunDoesNotDependOnThePace(keys: String) throws {
     var desk = Desk(picture: (80, 24))
     desk.press("j f space " + keys)

@@ -12,7 +12,9 @@ import Testing
 @Suite struct HistoryTests {
   private func lanes(_ desk: Desk) -> [Lane] { desk.state[HistoryScreen.self].rows?.lanes ?? [] }
 
-  @Test func aDeletedPodKeepsItsRowAndCanBeAskedAbout() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aDeletedPodKeepsItsRowAndCanBeAskedAbout()
+    throws
+  {
     var desk = Desk(width: 120, height: 40)
     desk.command("scale deploy web --replicas=5")
     desk.press(">")
@@ -66,7 +68,7 @@ import Testing
     #expect(histories[0].last?.last?.state.isReady == true)
   }
 
-  @Test func aResumedRunHasTheSameHistory() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aResumedRunHasTheSameHistory() throws {
     let folder = try TemporaryFolder()
     let path = folder.url.path + "/run.yaml"
     var desk = Desk()

@@ -1,13 +1,16 @@
 import Basics
 import Engine
 import Scenarios
+import TestSupport
 import Testing
 
 @testable import Dashboard
 
 /// Information that the screen must not omit.
 @Suite(.looksAhead) struct HonestyTests {
-  @Test("a change is where it was, however fast one went past it")
+  @Test(
+    "a change is where it was, however fast one went past it",
+    .enabled(if: Repository.playsLongTests))
   func changesDoNotDependOnTheFrames() {
     var places: [[UInt64]] = []
     for (speed, frames) in [("+ + + + +", 40), ("+ + + + + + +", 12)] {
@@ -31,7 +34,9 @@ import Testing
     #expect(places[0] == places[1])
   }
 
-  @Test("an alarm of etcd's is in the header, in the title, in what to try")
+  @Test(
+    "an alarm of etcd's is in the header, in the title, in what to try",
+    .enabled(if: Repository.playsLongTests))
   func alarms() {
     var options = Desk.options
     options.spec.flags = [
@@ -53,7 +58,9 @@ import Testing
     #expect(desk.text.contains("no active faults; etcd raised alarm NOSPACE"))
   }
 
-  @Test("a member that ends by itself is broken, though no active faults")
+  @Test(
+    "a member that ends by itself is broken, though no active faults",
+    .enabled(if: Repository.playsLongTests))
   func exits() {
     var desk = Desk(width: 160, height: 40)
     desk.command("fail disk/master-1 lost")
@@ -95,7 +102,9 @@ import Testing
     #expect(desk.text.contains("2 of 3 ready"))
   }
 
-  @Test("an address without the port that a service names is no endpoint")
+  @Test(
+    "an address without the port that a service names is no endpoint",
+    .enabled(if: Repository.playsLongTests))
   func endpointsWithoutPorts() {
     var desk = Desk()
     desk.command("expose deployment web --name=named --port=80 --target-port=web")
@@ -108,7 +117,7 @@ import Testing
     #expect(!desk.text.contains("6 endpoints, up to date"))
   }
 
-  @Test("a scenario that is through says so")
+  @Test("a scenario that is through says so", .enabled(if: Repository.playsLongTests))
   func scenarioIsOver() throws {
     let text = """
       apiVersion: orrery/v1

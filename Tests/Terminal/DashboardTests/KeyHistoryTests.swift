@@ -1,11 +1,13 @@
 import Inspection
+import TestSupport
 import Testing
 
 @testable import Dashboard
 
 @Suite struct KeyHistoryTests {
   @Test(
-    "revisions and tombstones are listed until they are compacted", .looksAhead,
+    "revisions and tombstones are listed until they are compacted",
+    .enabled(if: Repository.playsLongTests), .looksAhead,
     arguments: [16, 24])
   func revisions(height: Int) throws {
     var desk = Desk(height: height)

@@ -1,5 +1,6 @@
 import Inspection
 import KubeAPI
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -14,7 +15,7 @@ import Testing
     #expect(desk.text.contains("9 of 9 ready +25 system"))
   }
 
-  @Test func anEvictionIsAnnouncedListedAndExplained() {
+  @Test(.enabled(if: Repository.playsLongTests)) func anEvictionIsAnnouncedListedAndExplained() {
     var desk = Desk(width: 200, height: 60)
     desk.command("fail node/worker-1 memory-pressure")
     desk.press("9 . . . .")

@@ -18,7 +18,7 @@ struct KubectlLineTests {
     #expect(desk.state.prompt.map { desk.state.completions($0).choices } == choices)
   }
 
-  @Test func theCauseInAnEventIsReadToItsEnd() {
+  @Test(.enabled(if: Repository.playsLongTests)) func theCauseInAnEventIsReadToItsEnd() {
     var desk = Desk()
     desk.command("set image deployment/web nginx=none.invalid/x:1")
     desk.press("esc")
@@ -53,7 +53,7 @@ struct KubectlLineTests {
       ])
   }
 
-  @Test func aWatchGoesOnBehindTheNextCommand() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aWatchGoesOnBehindTheNextCommand() {
     var desk = Desk(width: 120, height: 40)
     let name = desk.state.names(of: .deployment).first ?? "none"
     desk.command("get deployment \(name) -w")
@@ -68,7 +68,7 @@ struct KubectlLineTests {
     #expect(!desk.text.contains("watching;"))
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func theNewestOfAWatchIsInSight() {
     var desk = Desk(width: 80, height: 18)
     desk.command("get events -w")
@@ -101,7 +101,7 @@ struct KubectlLineTests {
     #expect(desk.text.contains("deployment \"web\" successfully rolled out"), "\(desk.text)")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func aRolloutThatGetsStuckIsWaitedForUntilItsDeadline() {
     var desk = Desk(width: 120, height: 40)
     desk.press(":")
@@ -115,7 +115,8 @@ struct KubectlLineTests {
     #expect(desk.text.contains("exceeded its progress deadline"), "\(desk.text)")
   }
 
-  @Test func whoLooksAgainLaterIsNotSaidToWaitForTheServer() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func whoLooksAgainLaterIsNotSaidToWaitForTheServer() {
     var desk = Desk(width: 120, height: 40)
     desk.press("space :")
     desk.type("wait deployment/web --for=condition=Available=false --timeout=60s")

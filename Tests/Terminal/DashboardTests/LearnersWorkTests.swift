@@ -1,6 +1,7 @@
 import FileAccess
 import Foundation
 import Lessons
+import TestSupport
 import Testing
 
 @testable import Session
@@ -80,7 +81,7 @@ struct LearnersWorkTests {
     files.work = files.work.replacing(/engineRevision: \d+/, with: "engineRevision: 1")
   }
 
-  @Test mutating func theHomeFolderLasts() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) mutating func theHomeFolderLasts() throws {
     var teacher = bench
     teacher.run("echo slides > handed")
     bench.run("echo mine > notes; echo 'echo ran' > run.sh; chmod +x run.sh")
@@ -98,7 +99,9 @@ struct LearnersWorkTests {
     #expect(bench.run("cat notes d/.x; ./run.sh") == "mine\nmore\ndeep\nran\n")
   }
 
-  @Test(arguments: [LessonAction?.none, .reset, .openScene(1), .showSolution, .leave])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [LessonAction?.none, .reset, .openScene(1), .showSolution, .leave])
   mutating func aTaskIsSolvedOnceItsChecksHold(next: LessonAction?) throws {
     try open(scene: 0)
     bench.run("kubectl run web --image=nginx; sleep 20")
@@ -118,7 +121,7 @@ struct LearnersWorkTests {
     #expect(bench.session.lesson?.solved == (pod == "web" ? [0] : []))
   }
 
-  @Test(arguments: [DrillAction.giveUp, .next])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [DrillAction.giveUp, .next])
   mutating func aHandInLetsAPausedClusterSettle(action: DrillAction) throws {
     let plan = try DrillPlan(exam: bench.path("tasks.yaml"), minutes: 10, seed: 1)
     try work.take(.drills(plan), in: &bench.session)
@@ -128,7 +131,8 @@ struct LearnersWorkTests {
     #expect(bench.session.drill?.results.map(\.outcome) == [.solved])
   }
 
-  @Test mutating func anotherEngineRevisionOpensEverything() throws {
+  @Test(.enabled(if: Repository.playsLongTests))
+  mutating func anotherEngineRevisionOpensEverything() throws {
     bench.run("create configmap own")
     try open(scene: 0)
     bench.run("create configmap in-scene")

@@ -27,7 +27,7 @@ struct LecturerTests {
       + world.activeFaults.map(\.text) + world.convergence().missing
   }
 
-  @Test(arguments: Repository.sweep(1...6, cutTo: 2))
+  @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...6, cutTo: 2))
   func aSavedSessionEndsAsTheSessionDid(seed: UInt64) throws {
     var chance = PRNG(seed: seed)
     var desk = Desk(picture: (80, 24))
@@ -46,7 +46,7 @@ struct LecturerTests {
     #expect(outcome(end) == outcome(desk.state.timeline.world), "\(draft.text)")
   }
 
-  @Test func aBookmarkNamesTheSceneThatItBegins() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aBookmarkNamesTheSceneThatItBegins() throws {
     var desk = Desk(picture: (80, 24))
     for line in ["mark Look", "get nodes", "mark Grow", "scale deployment web --replicas=8"] {
       desk.command(line)
@@ -73,6 +73,7 @@ struct LecturerTests {
   private static let cut = "You will cut worker-1 off the network."
 
   @Test(
+    .enabled(if: Repository.playsLongTests),
     arguments: [
       (["mark B", "heal node/worker-4"], ["A: \(off)", "B: \(on)"]),
       (["heal node/worker-4", "mark B"], ["A: \(off) \(on)", "B: Watch the cluster."]),
@@ -98,7 +99,7 @@ struct LecturerTests {
     #expect(saved.bookmarks.map(\.bookmark) == desk.state.session.bookmarks)
   }
 
-  @Test func aBranchKeepsTheScenesOfItsPast() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aBranchKeepsTheScenesOfItsPast() throws {
     var desk = Desk(picture: (80, 24))
     desk.command("mark A")
     desk.command("fail node/worker-4 shutdown")
@@ -113,10 +114,12 @@ struct LecturerTests {
     #expect(try scenes(desk.state.session) == ["A: \(Self.off)", "B: \(Self.on)"])
   }
 
-  @Test(arguments: [
-    ("fail node/master-3", "master-3 is powered on", "You will power on master-3."),
-    ("fail node/master-3 cut", "node/master-3 is healed", "You will reconnect master-3."),
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("fail node/master-3", "master-3 is powered on", "You will power on master-3."),
+      ("fail node/master-3 cut", "node/master-3 is healed", "You will reconnect master-3."),
+    ])
   func onlyAMachineThatWasOffIsPoweredOn(fault: String, notice: String, narration: String) throws {
     var desk = Desk(picture: (80, 24))
     desk.command(fault)
@@ -130,7 +133,9 @@ struct LecturerTests {
     #expect(lesson.scenes.last?.narration == narration, "\(draft.text)")
   }
 
-  @Test(arguments: [("", false), ("focus: node/worker-1, ", true)])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [("", false), ("focus: node/worker-1, ", true)])
   func aPageMarksOnlyWhatItsSceneSelects(focus: String, isMarked: Bool) throws {
     let text = """
       apiVersion: orrery/v1
@@ -155,7 +160,7 @@ struct LecturerTests {
     }
   }
 
-  @Test func aPageKeepsMarkupAsText() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aPageKeepsMarkupAsText() throws {
     let text = """
       apiVersion: orrery/v1
       kind: Lesson

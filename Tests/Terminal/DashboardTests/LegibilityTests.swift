@@ -3,6 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -83,7 +84,9 @@ import Testing
     #expect(!desk.text.contains("kube-proxy"))
   }
 
-  @Test("what is wrong with a pod is read in full in the overview")
+  @Test(
+    "what is wrong with a pod is read in full in the overview",
+    .enabled(if: Repository.playsLongTests))
   func status() throws {
     var desk = Desk(width: 120, height: 40)
     desk.press("4 F i")
@@ -124,7 +127,7 @@ import Testing
     }
   }
 
-  @Test("a directory of thousands of keys says how many")
+  @Test("a directory of thousands of keys says how many", .enabled(if: Repository.playsLongTests))
   func manyKeys() throws {
     var options = Desk.options
     options.spec = ClusterSpec(workers: 150)

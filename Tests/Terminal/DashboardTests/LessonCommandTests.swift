@@ -1,5 +1,6 @@
 import Lessons
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -35,7 +36,7 @@ struct LessonCommandTests {
     #expect(desk.state.prompt?.text == "expose deployment NAME --port=PORT")
   }
 
-  @Test func aSolvedTaskDoesNotPauseOnAFailure() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aSolvedTaskDoesNotPauseOnAFailure() throws {
     var desk = try task()
     desk.type(":expose deployment web --port=80")
     desk.press("enter")

@@ -36,7 +36,9 @@ extension Desk {
 @Suite struct LessonPlayerTests {
   static let lessons = LessonLibrary.ids
 
-  @Test(arguments: Repository.isThorough ? lessons : ["L06"], [false, true])
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: Repository.isThorough ? lessons : ["L06"],
+    [false, true])
   func everySceneFitsOnOnePage(id: String, isBig: Bool) throws {
     var desk = try Desk(lesson: id, size: isBig ? (120, 40) : (80, 24), isBig: isBig)
     for scene in try LessonLibrary.load(id).scenes {
@@ -66,7 +68,8 @@ extension Desk {
   }
 
   @Test(
-    .enabled(if: Repository.playsLongTests), arguments: lessons + LessonLibrary.earlierTours,
+    .looksAhead, .enabled(if: Repository.playsLongTests),
+    arguments: lessons + LessonLibrary.earlierTours,
     Repository.sweep(1...2, cutTo: 1))
   func aLessonPassesAndEveryFocusIsOnTheScreen(id: String, seed: UInt64) throws {
     var lesson = try LessonLibrary.load(id)

@@ -12,7 +12,7 @@ import Testing
 /// Classroom demonstrations, and what a student must be able to see in them.
 @Suite struct LessonTests {
   @Test(
-    "the guided pace leaves each decisive sentence long enough to be read",
+    "the guided pace leaves each decisive sentence long enough to be read", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func sentences() {
     var desk = Desk()
@@ -66,7 +66,9 @@ import Testing
     #expect(desk.text.contains("Try: ") && !desk.text.contains("drain"), "\(desk.text)")
   }
 
-  @Test("N shows what the loss of the quorum does to the API servers, [ goes back to the loss")
+  @Test(
+    "N shows what the loss of the quorum does to the API servers, [ goes back to the loss",
+    .enabled(if: Repository.playsLongTests))
   func lostQuorum() {
     var desk = Desk()
     desk.press("g f j f y")
@@ -91,7 +93,8 @@ import Testing
     #expect(desk.microseconds < struck + 5_000_000, "pre-votes are no change")
   }
 
-  @Test("a search that finds nothing leaves time where it was")
+  @Test(
+    "a search that finds nothing leaves time where it was", .enabled(if: Repository.playsLongTests))
   func nothingToFind() {
     var options = Desk.options
     options.manifests = []
@@ -154,7 +157,9 @@ import Testing
     #expect(!told.contains { $0.contains("0 of 3 API") || $0.contains("1 of 3 API") }, "\(told)")
   }
 
-  @Test("N passes over the single steps of many pods that start")
+  @Test(
+    "N passes over the single steps of many pods that start",
+    .enabled(if: Repository.playsLongTests))
   func manyPodsStart() {
     var desk = Desk.withoutStory
     desk.command("scale deployment/web --replicas=30")
@@ -169,7 +174,9 @@ import Testing
     #expect(desk.microseconds > before + 100_000, "\(told)")
   }
 
-  @Test("N takes nobody for the author of what another has written")
+  @Test(
+    "N takes nobody for the author of what another has written",
+    .enabled(if: Repository.playsLongTests))
   func authorsOfMoments() {
     var desk = Desk.withoutStory
     desk.command("scale deployment/web --replicas=9")
@@ -194,7 +201,9 @@ import Testing
     #expect(told.contains { $0.contains("takes 6 pods of web out of the Service web") }, "\(told)")
   }
 
-  @Test("the guided pace tells that a rollout is bad", .enabled(if: Repository.playsLongTests))
+  @Test(
+    "the guided pace tells that a rollout is bad", .looksAhead,
+    .enabled(if: Repository.playsLongTests))
   func badRollout() {
     var desk = Desk()
     desk.press("a")
@@ -211,7 +220,9 @@ import Testing
     #expect(!told.contains { $0.contains("compacts etcd") }, "\(told)")
   }
 
-  @Test("the guided pace says when nothing more comes, and stays there")
+  @Test(
+    "the guided pace says when nothing more comes, and stays there",
+    .enabled(if: Repository.playsLongTests))
   func endOfTheTale() {
     var desk = Desk()
     let now = desk.microseconds

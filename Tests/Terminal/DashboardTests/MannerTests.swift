@@ -3,6 +3,7 @@ import Engine
 import Explain
 import Scenarios
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -10,7 +11,9 @@ import Testing
 
 /// Small details of the dashboard's behaviour.
 @Suite struct MannerTests {
-  @Test("a list is where it was left after a look at another view")
+  @Test(
+    "a list is where it was left after a look at another view",
+    .enabled(if: Repository.playsLongTests))
   func listKeepsItsPlace() {
     var desk = Desk(width: 120, height: 40)
     desk.command("scale deployment web --replicas 60")
@@ -54,7 +57,9 @@ import Testing
     #expect(desk.microseconds - before <= 300_000)
   }
 
-  @Test("a bookmark belongs to its branch and to what comes of it")
+  @Test(
+    "a bookmark belongs to its branch and to what comes of it",
+    .enabled(if: Repository.playsLongTests))
   func bookmarks() {
     var desk = Desk()
     desk.command("mark shared")
@@ -176,7 +181,9 @@ import Testing
     #expect(desk.text.contains("Try: select \(leader) and press f"))
   }
 
-  @Test("a pod that can't get its image is what to ask about, not a node to fail")
+  @Test(
+    "a pod that can't get its image is what to ask about, not a node to fail",
+    .enabled(if: Repository.playsLongTests))
   func proposesTheStuckPod() {
     var desk = Desk()
     desk.command("set image deployment/web nginx=none.invalid/x:1")
@@ -189,7 +196,9 @@ import Testing
     #expect(desk.text.contains("none.invalid/x:1"), "\(desk.text)")
   }
 
-  @Test("what to try next is told from what is: evictions, services, what nobody has seen yet")
+  @Test(
+    "what to try next is told from what is: evictions, services, what nobody has seen yet",
+    .enabled(if: Repository.playsLongTests))
   func proposalsFromFacts() throws {
     func pass(_ desk: inout Desk, seconds: Int) {
       desk.loop.edit { state in
@@ -312,7 +321,9 @@ import Testing
     #expect(desk.state.overlays.count == 1)
   }
 
-  @Test("[ stops where the session began, ] comes back to its end")
+  @Test(
+    "[ stops where the session began, ] comes back to its end",
+    .enabled(if: Repository.playsLongTests))
   func thereAndBack() {
     var desk = Desk()
     let opened = desk.microseconds
@@ -458,7 +469,7 @@ import Testing
     #expect(desk.state.overlays.isEmpty && desk.state.screen == .topology)
   }
 
-  @Test("what to try next leads through the first session")
+  @Test("what to try next leads through the first session", .enabled(if: Repository.playsLongTests))
   func suggestions() {
     var desk = Desk(width: 100, height: 34)
     func expect(_ text: String) {

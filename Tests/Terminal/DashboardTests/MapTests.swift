@@ -1,5 +1,6 @@
 import Engine
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -16,7 +17,8 @@ import Testing
   }
 
   @Test(
-    "three masters and three workers fit whole", .looksAhead,
+    "three masters and three workers fit whole", .enabled(if: Repository.playsLongTests),
+    .looksAhead,
     arguments: [ClusterSpec.EtcdTopology.stacked, .external])
   func wholeCluster(etcd: ClusterSpec.EtcdTopology) {
     var desk = Self.booted(etcd)

@@ -1,5 +1,6 @@
 import Engine
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -16,7 +17,7 @@ struct NodeShellTests {
     #expect(desk.state.geometry.shell.height >= 15)
   }
 
-  @Test func aCommandKeepsItsPipesAndShowsItsExitCode() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aCommandKeepsItsPipesAndShowsItsExitCode() {
     var desk = Desk()
     desk.command("ssh root@worker-1 sleep 100; hostname | tr a-z A-Z && exit 3")
     #expect(desk.state.command?.text == "WORKER-1\n" && desk.text.contains("exit code 3"))

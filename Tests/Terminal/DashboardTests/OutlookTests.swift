@@ -36,19 +36,19 @@ import Testing
     }
   }
 
-  @Test func aStuckKubeProxyIsNotConverged() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aStuckKubeProxyIsNotConverged() {
     let steps = ["set image ds/kube-proxy -n kube-system kube-proxy=kube-proxy:no-such-tag", "120"]
     let health = Situation(steps: steps, now: "", next: "").play().state.snapshot.health
     #expect(!health.isConverged && health.main?.brief.hasPrefix("kube-proxy") == true)
   }
 
-  @Test func aNodeWithoutKubeProxyIsNotWell() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aNodeWithoutKubeProxyIsNotWell() {
     let steps = ["delete ds/kube-proxy -n kube-system", "120"]
     let desk = Situation(steps: steps, now: "", next: "").play()
     #expect(desk.state.snapshot.health.main?.brief == "kube-proxy missing")
   }
 
-  @Test func aLostQuorumIsNotBlamedOnAnotherComponent() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aLostQuorumIsNotBlamedOnAnotherComponent() {
     let stopped = ["master-1/etcd", "master-2/etcd", "master-2/cloud-controller-manager"]
     let desk = Situation(steps: stopped.map { "fail process/" + $0 } + ["20"], now: "", next: "")
       .play()
@@ -247,7 +247,7 @@ import Testing
     }
   }
 
-  @Test func aScaleDownIsNoRollout() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aScaleDownIsNoRollout() {
     let steps = [
       Self.workload("StatefulSet", spec: "replicas: 3"), "30", "scale sts db --replicas=1",
     ]
@@ -256,7 +256,7 @@ import Testing
     #expect(!told.contains { $0.contains("rollout") || $0.contains("new pod") }, "\(told)")
   }
 
-  @Test func failingRequestsGetTheirCaption() {
+  @Test(.enabled(if: Repository.playsLongTests)) func failingRequestsGetTheirCaption() {
     let screens = lines(after: ["taint node worker-2 maint=true:NoExecute"], \.text)
     #expect(screens.contains { $0.contains("Users see requests to web fail") })
     #expect(screens.contains { $0.contains(/taint-eviction +evicts .*cache/) }, "\(screens[1])")
@@ -275,7 +275,7 @@ import Testing
     #expect(!desk.next.contains("You will"), "\(desk.text)")
   }
 
-  @Test func aCommandWaitsForTheBoot() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aCommandWaitsForTheBoot() {
     var desk = Desk(cold: AppState.Options())
     desk.loop.edit { $0.handle(Intent.submit("create namespace early")) }
     #expect(desk.state.isBooting && desk.state.notice?.text.contains("has booted") == true)
@@ -311,7 +311,7 @@ import Testing
     #expect(told.contains(true) && desk.state.snapshot.health.isWell, "\(desk.text)")
   }
 
-  @Test func aWrongSelectorIsNotBlamedOnThePods() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aWrongSelectorIsNotBlamedOnThePods() {
     var desk = Desk(picture: (120, 35))
     desk.command("set selector service web app=wbe")
     desk.pass(.seconds(20))
@@ -334,7 +334,7 @@ import Testing
     #expect(vague <= 6)
   }
 
-  @Test func aStallIsCountedFromTheLastProgress() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aStallIsCountedFromTheLastProgress() throws {
     var desk = Situation(
       steps: [
         Self.workload("Deployment", spec: "strategy: {rollingUpdate: {maxUnavailable: 0}}"), "30",
@@ -348,7 +348,8 @@ import Testing
     #expect(desk.present.contains("db has stalled"), "\(desk.text)")
   }
 
-  @Test func noEvictionIsPromisedForANodeThatTheCloudHasLost() {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func noEvictionIsPromisedForANodeThatTheCloudHasLost() {
     var desk = Desk(picture: (120, 35))
     desk.inject("cloud/worker-2 power")
     for _ in 0..<70 {
@@ -357,7 +358,7 @@ import Testing
     }
   }
 
-  @Test func aLeaseThatIsGivenUpIsTakenEarly() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aLeaseThatIsGivenUpIsTakenEarly() throws {
     var desk = Desk(picture: (80, 24))
     let leader = try #require(desk.state.timeline.world.leaders(of: "kube-scheduler").first)
     desk.inject("process/\(leader)/kube-scheduler remove-manifest")
@@ -370,7 +371,7 @@ import Testing
     #expect(desk.state.timeline.world.leaders(of: "kube-scheduler").contains { $0 != leader })
   }
 
-  @Test func anEmptiedEtcdIsNotConverged() {
+  @Test(.enabled(if: Repository.playsLongTests)) func anEmptiedEtcdIsNotConverged() {
     var desk = Desk(picture: (80, 24)) { $0.spec = ClusterSpec(masters: 1, workers: 3) }
     desk.inject("disk/master-1 lost")
     desk.pass(.seconds(6))
@@ -378,7 +379,7 @@ import Testing
     #expect(desk.text.contains("press C"), "\(desk.text)")
   }
 
-  @Test func theOnlyMasterIsNoMatterOfQuorum() {
+  @Test(.enabled(if: Repository.playsLongTests)) func theOnlyMasterIsNoMatterOfQuorum() {
     var desk = Desk(picture: (80, 24)) { $0.spec = ClusterSpec(masters: 1, workers: 3) }
     desk.inject("node/master-1")
     desk.pass(.seconds(30))
@@ -399,7 +400,7 @@ import Testing
       desk.state.timeline.now == start && desk.text.contains("nothing happens"), "\(desk.text)")
   }
 
-  @Test(arguments: [true, false])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [true, false])
   func nextIsTheStepThatNShows(isGuided: Bool) throws {
     var desk = Desk(picture: (120, 35))
     if !isGuided { desk.press("a") }

@@ -17,7 +17,8 @@ struct OverviewTests {
     desk.press("esc")
   }
 
-  @Test(.looksAhead) func nowNamesWhatIsOutstandingAndActionsShowDecisions() {
+  @Test(.enabled(if: Repository.playsLongTests), .looksAhead)
+  func nowNamesWhatIsOutstandingAndActionsShowDecisions() {
     var desk = Desk(width: 140, height: 40)
     #expect(desk.lines[0].contains("converged") && !desk.lines[0].contains("not"))
     run("scale deploy web --replicas=7", &desk)
@@ -40,7 +41,9 @@ struct OverviewTests {
     expectGolden(desk.text, "overview-node-lost-80x21")
   }
 
-  @Test(arguments: [(80, 24), (80, 34), (99, 33), (100, 34), (130, 38), (200, 60)])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [(80, 24), (80, 34), (99, 33), (100, 34), (130, 38), (200, 60)])
   func everyNodeAndPodIsNamedInFull(width: Int, height: Int) {
     let desk = Desk(width: width, height: height)
     let text = desk.text
@@ -67,7 +70,7 @@ struct OverviewTests {
   }
 
   @Test(
-    .enabled(if: Repository.playsLongTests),
+    .looksAhead, .enabled(if: Repository.playsLongTests),
     arguments: [("", "all"), (" --bump-revision 1000000000 --mark-compacted", "control-plane")])
   func aRestoreLeavesStaleCachesUntilARestart(flags: String, scope: String) {
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID()).db")
@@ -93,7 +96,7 @@ struct OverviewTests {
     #expect(desk.line(with: "web").contains("100%"), "\(desk.text)")
   }
 
-  @Test(.looksAhead) func aMissingLabelIsNamed() {
+  @Test(.enabled(if: Repository.playsLongTests), .looksAhead) func aMissingLabelIsNamed() {
     var desk = Desk()
     run(#"run fast --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'"#, &desk)
     wait(2, &desk)
@@ -108,7 +111,7 @@ struct OverviewTests {
     expectGolden(desk.text, "nodes-labelled-80x24")
   }
 
-  @Test func aColdStartStopsOncePerPhase() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aColdStartStopsOncePerPhase() {
     var options = Desk.options
     options.isCold = true
     var desk = Desk(cold: options)

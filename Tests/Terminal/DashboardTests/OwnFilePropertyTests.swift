@@ -97,14 +97,16 @@ struct OwnFilePropertyTests {
     return nil
   }
 
-  @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...12, cutTo: 1))
+  @Test(
+    .looksAhead, .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(1...12, cutTo: 1))
   func nothingIsLostOrSilentlyUnsaved(seed: UInt64) throws {
     #expect(try violation(seed: seed) == nil)
   }
 
   #if PlantedBugs
     @Test(
-      .enabled(if: Repository.playsLongTests),
+      .looksAhead, .enabled(if: Repository.playsLongTests),
       arguments: [
         (UserMachine.PlantedBug.keepsNoCopy, "bytes are lost"),
         (.ignoresOutsideEdits, "bytes are lost"),

@@ -1,5 +1,6 @@
 import Lessons
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -13,7 +14,9 @@ struct OwnKeyTests {
     return Desk(picture: (110, 30)) { $0.keys = table }
   }
 
-  @Test(arguments: ["ctrl-n", "?"]) func itWorksInALesson(key: String) throws {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: ["ctrl-n", "?"]) func itWorksInALesson(
+    key: String
+  ) throws {
     var desk = try desk(keys: "palette: \"\(key)\"")
     desk.command("lesson tour")
     #expect(!desk.text.contains("reserved") && !desk.text.contains("\(key) Words"), "\(desk.text)")
@@ -41,7 +44,8 @@ struct OwnKeyTests {
     },
   ]
 
-  @Test(arguments: modes.keys.sorted()) func everyFreeKeyWorksOrIsReported(mode: String) throws {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: modes.keys.sorted())
+  func everyFreeKeyWorksOrIsReported(mode: String) throws {
     var start = Desk(picture: (110, 30))
     try Self.modes[mode]?(&start)
     start.settle()
@@ -63,7 +67,7 @@ struct OwnKeyTests {
     }
   }
 
-  @Test func theNotesOpenWithoutTheirKey() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theNotesOpenWithoutTheirKey() throws {
     var desk = try desk(keys: "palette: ctrl-n")
     desk.command("lesson tour")
     #expect(!desk.text.contains("^N Notes"), "\(desk.text)")
@@ -71,7 +75,7 @@ struct OwnKeyTests {
     #expect(desk.text.contains("Speaker's notes"), "\(desk.text)")
   }
 
-  @Test func aLessonNamesItsReservedKeysOnce() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aLessonNamesItsReservedKeysOnce() throws {
     var desk = try desk(keys: "palette: [ctrl-r, b], page-down: [page-down, ctrl-f]")
     desk.command("lesson tour")
     #expect(
@@ -80,7 +84,7 @@ struct OwnKeyTests {
     #expect(!desk.text.contains("reserved"), "\(desk.text)")
   }
 
-  @Test func aDrillNamesItsReservedKeys() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aDrillNamesItsReservedKeys() throws {
     var desk = try desk(keys: "palette: ctrl-n, quit: x")
     let drills = try DrillLibrary().drills.filter { $0.id == "network-1" }
     let player = try DrillPlayer(drills, seed: 5, examSeconds: nil)
@@ -89,7 +93,7 @@ struct OwnKeyTests {
     #expect(desk.text.contains("binds ctrl-n, which is reserved in a drill"), "\(desk.text)")
   }
 
-  @Test func theQuizNamesItsReservedKeys() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func theQuizNamesItsReservedKeys() throws {
     var desk = try desk(keys: "palette: b")
     desk.command("create deployment shop --image=nginx")
     desk.press("esc Q")

@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import KubeAPI
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -24,7 +25,9 @@ import Testing
     return desk
   }
 
-  @Test("requests failed until the node was NotReady, though nobody looked")
+  @Test(
+    "requests failed until the node was NotReady, though nobody looked",
+    .enabled(if: Repository.playsLongTests))
   func unseenOutage() {
     var desk = afterALoss()
     let seconds = outage(desk)
@@ -35,7 +38,7 @@ import Testing
     #expect(outage(desk) == Array(61...80))
   }
 
-  @Test("each branch has its own requests")
+  @Test("each branch has its own requests", .enabled(if: Repository.playsLongTests))
   func ownTraffic() {
     var desk = afterALoss()
     let seconds = outage(desk)
@@ -67,7 +70,7 @@ import Testing
     #expect(leaders.dropLast().suffix(2) == ["master-1", "nobody"], "\(band)")
   }
 
-  @Test("with etcd external no master has ever led it")
+  @Test("with etcd external no master has ever led it", .enabled(if: Repository.playsLongTests))
   func otherTopology() {
     var desk = Desk(width: 120, height: 40)
     desk.command("topology external")
@@ -75,7 +78,9 @@ import Testing
     #expect(band.contains("etcd-") && !band.contains("m"), "\(band)")
   }
 
-  @Test("the trace that is open shows the branch that was gone to")
+  @Test(
+    "the trace that is open shows the branch that was gone to",
+    .enabled(if: Repository.playsLongTests))
   func trace() {
     var desk = Desk(width: 120, height: 40)
     for line in ["goto 1m", "scale deployment web --replicas 9", "goto 2m"] { desk.command(line) }

@@ -20,7 +20,7 @@ struct PictureTests {
     expectGolden(desk.text, "picture-worker-lost-\(width)x\(height)")
   }
 
-  @Test func aRolloutIsOneColourReplacingAnother() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRolloutIsOneColourReplacingAnother() {
     var desk = Desk(picture: (80, 24))
     desk.command("set image deployment/web nginx=nginx:1.28")
     desk.step(until: "scales the old ReplicaSet")
@@ -30,7 +30,7 @@ struct PictureTests {
     #expect(desk.style(of: "□ web v2")?.foreground == theme.workload(0, shade: 1).text.foreground)
   }
 
-  @Test func aRolloutIsToldToItsEnd() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRolloutIsToldToItsEnd() {
     var desk = Desk(picture: (80, 24)) { $0.isBig = true }
     desk.command("set image deployment/web nginx=nginx:1.28")
     var captions: [String] = []
@@ -61,7 +61,7 @@ struct PictureTests {
     #expect(desk.text.contains("a pod that is not listening"), "\(desk.text)")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func aTileNeverCutsANameWithoutAnEllipsis() {
     var desk = Desk(picture: (80, 24))
     desk.command("create deployment recommendations --image nginx:1.27 --replicas 5")
@@ -110,7 +110,7 @@ struct PictureTests {
     #expect(seen.count == 2, "\(seen)")
   }
 
-  @Test func theMarksAndThePercentageAreExplained() {
+  @Test(.enabled(if: Repository.playsLongTests)) func theMarksAndThePercentageAreExplained() {
     let desk = Desk(picture: (80, 24))
     #expect(desk.lines[0].contains("requests 100% ok"), "\(desk.text)")
     for glyphs in [Glyphs.unicode, .ascii] {
@@ -122,7 +122,7 @@ struct PictureTests {
     #expect(["■", "◍", "gold", "requests"].allSatisfy(help.map(\.sign).contains))
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func aPodThatRunsAlthoughItWasDeletedIsAnOutline() throws {
     var desk = Desk(picture: (120, 40))
     let pod = try #require(desk.state.observation.pods.userPods.first { $0.node == "worker-2" })
@@ -145,7 +145,8 @@ struct PictureTests {
       "\(desk.text)")
   }
 
-  @Test(.looksAhead) func aLargeClusterNamesWhatIsUnhealthy() {
+  @Test(.enabled(if: Repository.playsLongTests), .looksAhead)
+  func aLargeClusterNamesWhatIsUnhealthy() {
     var desk = Desk(picture: (80, 24)) {
       $0.spec = ClusterSpec(masters: 7, workers: 40, zones: 3, etcd: .external)
     }
@@ -157,7 +158,7 @@ struct PictureTests {
   }
 
   @Test(
-    "tiles, counts and bars agree with the world under random faults",
+    "tiles, counts and bars agree with the world under random faults", .looksAhead,
     .enabled(if: Repository.playsLongTests), arguments: 1...4)
   func thePictureIsTrue(seed: UInt64) throws {
     var desk = Desk(picture: (200, 60)) { $0.spec.seed = seed }

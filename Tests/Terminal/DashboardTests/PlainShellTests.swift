@@ -24,7 +24,7 @@ struct PlainShellTests {
     return said.joined(separator: "\n")
   }
 
-  @Test func linesGoToTheShellUntilItExits() {
+  @Test(.enabled(if: Repository.playsLongTests)) func linesGoToTheShellUntilItExits() {
     let text = transcript(
       """
       ssh -o ConnectTimeout=5 worker-1
@@ -43,7 +43,7 @@ struct PlainShellTests {
     }
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func aLineThatDoesNotEndIsShownInPieces() {
     let text = transcript(
       "kubectl run -it --rm --restart=Never box --image=busybox -- sh -c "
@@ -51,7 +51,7 @@ struct PlainShellTests {
     #expect(text.ranges(of: "OK!").count == 80 && text.ranges(of: "\n  OK!").count > 1, "\(text)")
   }
 
-  @Test func aWatchGoesOnBesideTheNextCommand() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aWatchGoesOnBesideTheNextCommand() {
     let text = transcript(
       """
       kubectl get configmaps --watch
@@ -82,7 +82,7 @@ struct PlainShellTests {
     ] { #expect(text.contains(line), "\(line): \(text)") }
   }
 
-  @Test func eachDebugContainerRunsItsOwnCommand() {
+  @Test(.enabled(if: Repository.playsLongTests)) func eachDebugContainerRunsItsOwnCommand() {
     let text = transcript(
       """
       kubectl run web --image=nginx
@@ -94,7 +94,7 @@ struct PlainShellTests {
     #expect(text.contains("    1 root      0:00 nginx"), "\(text)")
   }
 
-  @Test func whatAManifestSuppliesIsKept() {
+  @Test(.enabled(if: Repository.playsLongTests)) func whatAManifestSuppliesIsKept() {
     let text = transcript(
       """
       kubectl apply -f - <<END
@@ -130,7 +130,7 @@ struct PlainShellTests {
     }
   }
 
-  @Test func kubectlSaysWhatARealOneWould() {
+  @Test(.enabled(if: Repository.playsLongTests)) func kubectlSaysWhatARealOneWould() {
     let text = transcript(
       """
       kubectl create deployment web --image=nginx

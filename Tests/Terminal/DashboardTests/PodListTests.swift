@@ -3,6 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Kubectl
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -34,7 +35,7 @@ import Testing
     return all
   }
 
-  @Test func followsPodsThatComeAndGo() {
+  @Test(.enabled(if: Repository.playsLongTests)) func followsPodsThatComeAndGo() {
     var world = World(ClusterSpec(masters: 1, workers: 2, seed: 3))
     world.powerOn()
     world.advance(to: .zero + .seconds(40))

@@ -33,7 +33,7 @@ struct PodShellTests {
     #expect(desk.state.podShell == nil)
   }
 
-  @Test mutating func controlCInterruptsTheCommand() {
+  @Test(.enabled(if: Repository.playsLongTests)) mutating func controlCInterruptsTheCommand() {
     let start = desk.microseconds
     enter("sleep 1000")
     #expect(desk.microseconds - start < 61_000_000)
@@ -65,7 +65,7 @@ struct PodShellTests {
     #expect(desk.text.contains("red ^[]0;title end"))
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   mutating func anEndlessPasteIsCut() {
     enter("sleep 1000")
     desk.frame(keys: [.paste(String(repeating: "x", count: 1 << 20))])

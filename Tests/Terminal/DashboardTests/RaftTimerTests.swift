@@ -1,13 +1,16 @@
 import Basics
 import Engine
 import Inspection
+import TestSupport
 import Testing
 
 @testable import Dashboard
 
 /// The timers in the etcd view expire at the time that they show.
 @Suite struct RaftTimerTests {
-  @Test("the leader's heartbeats leave when its bar has run out")
+  @Test(
+    "the leader's heartbeats leave when its bar has run out",
+    .enabled(if: Repository.playsLongTests))
   func heartbeat() throws {
     var desk = Desk()
     desk.press("5")

@@ -40,7 +40,7 @@ import Testing
     }
   }
 
-  @Test func everySize() {
+  @Test(.enabled(if: Repository.playsLongTests)) func everySize() {
     var desk = Desk()
     for width in stride(from: 0, through: 240, by: 13) {
       for height in stride(from: 0, through: 80, by: 7) {

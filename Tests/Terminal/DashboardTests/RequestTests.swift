@@ -1,5 +1,6 @@
 import Engine
 import Inspection
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -64,7 +65,8 @@ import Testing
     #expect(desk.microseconds == time && desk.text.contains("LAST  The scheduler picks"))
   }
 
-  @Test("a pod's write is traced from the pod, with its token")
+  @Test(
+    "a pod's write is traced from the pod, with its token", .enabled(if: Repository.playsLongTests))
   func fromAPod() throws {
     var desk = Desk()
     desk.command("run app --image=bitnami/kubectl --command -- sleep infinity")
@@ -76,7 +78,7 @@ import Testing
   }
 
   @Test(
-    "a refused request ends at the stage that refused it",
+    "a refused request ends at the stage that refused it", .enabled(if: Repository.playsLongTests),
     arguments: [
       ("run Bad_Name --image=nginx", SlowMotion.Stage.validation),
       ("run solo --image=nginx -n missing", .admission),
@@ -92,7 +94,7 @@ import Testing
   }
 
   @Test(
-    "a stopped follower does not acknowledge",
+    "a stopped follower does not acknowledge", .enabled(if: Repository.playsLongTests),
     arguments: ["scale deploy web --replicas=7", "delete svc web"])
   func stoppedFollower(command: String) throws {
     var desk = Desk()

@@ -31,7 +31,7 @@ struct RoleTests {
     }
   }
 
-  @Test(.looksAhead) func theScheduler() {
+  @Test(.enabled(if: Repository.playsLongTests), .looksAhead) func theScheduler() {
     var desk = desk(taking: "s")
     desk.command("label node worker-2 disk=ssd")
     desk.apply(
@@ -59,7 +59,7 @@ struct RoleTests {
     #expect(desk.state.health.isWell && !desk.text.contains(" YOU "), "\(desk.text)")
   }
 
-  @Test func theReplicaSetController() {
+  @Test(.enabled(if: Repository.playsLongTests)) func theReplicaSetController() {
     var desk = desk(taking: "r")
     desk.command("scale deployment cache --replicas=3")
     desk.pass(.seconds(11))
@@ -80,7 +80,7 @@ struct RoleTests {
       pods(desk, named: "cache").map(\.isReady) == [true, true, true] && desk.state.health.isWell)
   }
 
-  @Test func theNodeController() {
+  @Test(.enabled(if: Repository.playsLongTests)) func theNodeController() {
     var desk = desk(taking: "n")
     desk.inject("node/worker-2 power")
     desk.press("enter enter")
@@ -121,7 +121,7 @@ struct RoleTests {
     #expect(desk.next.contains("kubelet"), "\(desk.text)")
   }
 
-  @Test func aComponentsReactionIsNotTheUsersStep() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aComponentsReactionIsNotTheUsersStep() {
     var desk = Desk(picture: (80, 24))
     desk.command("create job once --image=busybox -- sleep 5")
     desk.command("taint node worker-3 maintenance=yes:NoExecute")

@@ -35,7 +35,7 @@ struct SavedLessonTests {
     world.object(.pod, ObjectKey(namespace: "default", name: pod))?.pod?.spec.nodeName
   }
 
-  @Test func aBinding() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aBinding() throws {
     var desk = desk(taking: "s")
     desk.command("run solo --image=nginx")
     desk.pass(.seconds(3))
@@ -53,7 +53,7 @@ struct SavedLessonTests {
     #expect(node(of: "solo", in: world) == "worker-2" && world.user.unreadRefusals.isEmpty)
   }
 
-  @Test func aPodThatWasCreatedForAReplicaSet() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aPodThatWasCreatedForAReplicaSet() throws {
     var desk = desk(taking: "r")
     desk.command("create deployment shop --image=nginx")
     desk.pass(.seconds(3))

@@ -4,6 +4,7 @@ import Engine
 import Foundation
 import Lessons
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -80,7 +81,9 @@ import Testing
     #expect(SceneFocus("Ready 2/3").matches(in: buffer, within: buffer.bounds).map(\.x) == [23])
   }
 
-  @Test func aScenePlaysStepByStepAndEndsAsWhenSkipped() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aScenePlaysStepByStepAndEndsAsWhenSkipped()
+    throws
+  {
     var watched = try desk(scene: 0)
     #expect(watched.state.selectedRow == .node("worker-2"))
     let option = try #require(watched.state.geometry.lessonKeys.first { $0.value == .char("a") })
@@ -104,7 +107,7 @@ import Testing
     #expect(watched.state.geometry.view.height >= 15)
   }
 
-  @Test func aSecondAttemptCounts() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aSecondAttemptCounts() throws {
     var desk = try desk(scene: 1)
     desk.command("fail etcd/etcd-5")
     desk.press("page-down page-down")

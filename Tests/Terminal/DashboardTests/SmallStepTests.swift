@@ -30,7 +30,9 @@ import Testing
     }
   }
 
-  @Test("a write is followed message by message, through Raft and back to an informer")
+  @Test(
+    "a write is followed message by message, through Raft and back to an informer",
+    .enabled(if: Repository.playsLongTests))
   func events() throws {
     var desk = scaled()
     try expect(
@@ -78,7 +80,7 @@ import Testing
   }
 
   @Test(
-    "without a controller manager there is no reconcile, and time stays",
+    "without a controller manager there is no reconcile, and time stays", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func nobodyReconciles() {
     var desk = Desk()
@@ -91,7 +93,9 @@ import Testing
     #expect(desk.microseconds == before)
   }
 
-  @Test("steps through the past, over an input, lead to the same present", arguments: [";", "R"])
+  @Test(
+    "steps through the past, over an input, lead to the same present",
+    .enabled(if: Repository.playsLongTests), arguments: [";", "R"])
   func replayed(key: String) {
     var desk = scaled()
     desk.command("goto 1m")

@@ -9,7 +9,9 @@ import Testing
 
 /// Typical user sessions: key presses and the resulting screens.
 @Suite struct StoryTests {
-  @Test("the first frame comes at once; a cold start shows the boot at its own speed")
+  @Test(
+    "the first frame comes at once; a cold start shows the boot at its own speed",
+    .enabled(if: Repository.playsLongTests))
   func coldStart() {
     let fast = Desk(cold: Desk.options)
     #expect(fast.lines[0].contains("booting: "))
@@ -38,7 +40,9 @@ import Testing
     #expect(passed > 1_800_000 && passed < 2_200_000, "\(passed) µs passed in 2 s at 1x")
   }
 
-  @Test("a worker's plug is pulled: it turns NotReady, and comes back when it is healed")
+  @Test(
+    "a worker's plug is pulled: it turns NotReady, and comes back when it is healed",
+    .enabled(if: Repository.playsLongTests))
   func loseAWorker() {
     var desk = Desk()
     desk.press("j")
@@ -210,6 +214,7 @@ import Testing
 
   @Test(
     "a disaster drill by keys alone: save, two disks lost, restore, the members rejoin",
+    .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func disasterDrill() throws {
     let path = FileManager.default.temporaryDirectory
@@ -253,7 +258,7 @@ import Testing
   }
 
   @Test(
-    "a full etcd: the alarm is seen, and the three steps out of it are typed",
+    "a full etcd: the alarm is seen, and the three steps out of it are typed", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func noSpace() throws {
     var options = Desk.options

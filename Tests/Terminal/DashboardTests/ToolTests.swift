@@ -21,7 +21,9 @@ import Themes
     return url
   }
 
-  @Test("what is done is recorded as it is done, and replays bit for bit")
+  @Test(
+    "what is done is recorded as it is done, and replays bit for bit",
+    .enabled(if: Repository.playsLongTests))
   func recording() throws {
     let folder = try Self.folder()
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -115,7 +117,9 @@ import Themes
     #expect(desk.state.isZoomed)
   }
 
-  @Test("every fault of the menu does something that is listed, and heals")
+  @Test(
+    "every fault of the menu does something that is listed, and heals",
+    .enabled(if: Repository.playsLongTests))
   func faultMenu() {
     let subjects: [FaultSubject] = [
       .host("worker-1"), .host("master-1"), .process(host: "master-2", name: "etcd"),
@@ -190,7 +194,7 @@ import Themes
     }
   }
 
-  @Test("sentences instead of a screen", .enabled(if: Repository.playsLongTests))
+  @Test("sentences instead of a screen", .looksAhead, .enabled(if: Repository.playsLongTests))
   func plain() {
     var options = Desk.options
     options.isPaused = false
@@ -225,7 +229,9 @@ import Themes
     #expect(!colours)
   }
 
-  @Test("without a screen, too, questions are answered and asked")
+  @Test(
+    "without a screen, too, questions are answered and asked",
+    .enabled(if: Repository.playsLongTests))
   func plainAnswers() {
     var options = Desk.options
     options.world = Desk().state.timeline.world
@@ -258,7 +264,7 @@ import Themes
   }
 
   @Test(
-    "without a screen, what is typed after goto waits until time has come there",
+    "without a screen, what is typed after goto waits until time has come there", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func plainGoTo() {
     var options = Desk.options
@@ -277,7 +283,7 @@ import Themes
   }
 
   @Test(
-    "a turns the guided pace on: waits run quickly, and each step has its caption",
+    "a turns the guided pace on: waits run quickly, and each step has its caption", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func guidedPace() {
     var desk = Desk()
@@ -293,7 +299,7 @@ import Themes
   }
 
   @Test(
-    "in steady running a slow link is enough: at most 10 kB/s at 4 pictures a second",
+    "in steady running a slow link is enough: at most 10 kB/s at 4 pictures a second", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func slowLink() {
     var desk = Desk(width: 80, height: 24, isPaused: false)

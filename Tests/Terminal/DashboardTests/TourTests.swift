@@ -26,7 +26,7 @@ import Testing
 
   /// Each list of signs is in one frame, and the frames come in this order.
   @Test(
-    .enabled(if: Repository.playsLongTests),
+    .looksAhead, .enabled(if: Repository.playsLongTests),
     arguments: [
       ("The kubelet", [["kubelet", "runtime", "1 restart"], ["2 restarts"]]),
       ("etcd", [["etcd", "│"], ["etcd is stopped", "API server not ready"]]),
@@ -55,7 +55,7 @@ import Testing
 
   /// Each sentence is said in slow motion, and they come in this order.
   @Test(
-    .enabled(if: Repository.playsLongTests),
+    .looksAhead, .enabled(if: Repository.playsLongTests),
     arguments: [
       ("The API server checks", ["REST call: POST", "who asks", "may", "it does not|is invalid"]),
       ("The address outlives its pods", ["address of the Service", "kube-proxy", "answers"]),
@@ -84,7 +84,9 @@ import Testing
     }
   }
 
-  @Test func aBeginnersCaptionWithAnUnknownTermIsFound() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aBeginnersCaptionWithAnUnknownTermIsFound()
+    throws
+  {
     func warnings(level: String, say: String) throws -> [String] {
       let text = """
         apiVersion: orrery/v1
@@ -133,7 +135,7 @@ import Testing
   }
 
   @Test(
-    .enabled(if: Repository.playsLongTests),
+    .looksAhead, .enabled(if: Repository.playsLongTests),
     arguments: [
       ("A worker dies", "f"), ("Three masters", "f"), ("An election", "f"),
       ("One scheduler at a time", "f"),

@@ -25,7 +25,8 @@ import Testing
   }
 
   @Test(
-    "a branch that catches up is compared where it arrives", .enabled(if: Repository.playsLongTests)
+    "a branch that catches up is compared where it arrives", .looksAhead,
+    .enabled(if: Repository.playsLongTests)
   )
   func compared() {
     var (hasty, patient) = (catchingUp(), catchingUp())
@@ -39,7 +40,7 @@ import Testing
     #expect(hasty.text.contains("faults              1                       1"), "\(hasty.text)")
   }
 
-  @Test("stopped on its way, it compares nothing")
+  @Test("stopped on its way, it compares nothing", .enabled(if: Repository.playsLongTests))
   func stopped() {
     var desk = catchingUp()
     desk.press("B down enter space >")
@@ -55,7 +56,7 @@ import Testing
   }
 
   @Test(
-    "a third branch repeats all that the second was to repeat",
+    "a third branch repeats all that the second was to repeat", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func thereAndBack() {
     var desk = catchingUp()
@@ -65,7 +66,7 @@ import Testing
     #expect(desk.state.observation.faults.count == 1)
   }
 
-  @Test("three times on by 10 s is on by 30 s")
+  @Test("three times on by 10 s is on by 30 s", .enabled(if: Repository.playsLongTests))
   func forward() {
     var desk = slowDesk()
     let before = desk.microseconds

@@ -7,7 +7,7 @@ import Testing
 /// Each built-in task's solution, typed as at a shell and so without its colon, is ticked with no further key.
 struct TypedSolutionTests {
   @Test(
-    .enabled(if: Repository.playsLongTests), arguments: LessonLibrary.ids)
+    .looksAhead, .enabled(if: Repository.playsLongTests), arguments: LessonLibrary.ids)
   func aTaskIsTicked(id: String) throws {
     let lesson = try LessonLibrary.load(id)
     for (index, scene) in lesson.scenes.enumerated() where scene.task != nil {

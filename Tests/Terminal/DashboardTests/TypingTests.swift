@@ -1,4 +1,5 @@
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -19,7 +20,7 @@ struct TypingTests {
     func run(_: [String], meanwhile: () -> Int) -> Int32? { nil }
   }
 
-  @Test(arguments: ["", "lesson L01"])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: ["", "lesson L01"])
   func aFrameThatOnlyRedrawsTheCommandLineEqualsAWholeOne(start: String) {
     var desk = Desk(picture: (120, 40))
     if !start.isEmpty { desk.command(start) }

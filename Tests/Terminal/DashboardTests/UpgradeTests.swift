@@ -59,7 +59,9 @@ struct UpgradeTests {
     }
   }
 
-  @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(5...10, cutTo: 2))
+  @Test(
+    .looksAhead, .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(5...10, cutTo: 2))
   func aRandomRunResumesWhole(seed: UInt64) throws {
     var (desk, draws) = (Desk(), Draws(seed, 1))
     // Not on the node whose kubelet is stopped below, whatever the seed.

@@ -203,7 +203,7 @@ import Testing
   }
 
   @Test(
-    "pods that fit nowhere stand in the scheduler's queue, with who refused them",
+    "pods that fit nowhere stand in the scheduler's queue, with who refused them", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func stuck() {
     var desk = Desk(width: 120, height: 40)

@@ -20,7 +20,7 @@ import Testing
     desk.command("goto \(Int(desk.microseconds / 1_000_000) + seconds)s")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func aPoweredOffNodeAndItsTerminatingPod() throws {
     var desk = Desk(width: 80, height: 24)
     let pod = try #require(desk.state.observation.pods.first { $0.node == "worker-2" })
@@ -43,7 +43,7 @@ import Testing
     #expect(!prose(desk).contains("applied manifests"))
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func aMissingNodeLabelIsNamed() throws {
     var desk = Desk(width: 80, height: 24)
     desk.command(
@@ -62,7 +62,7 @@ import Testing
     #expect(prose(desk).contains("bound pod \(pod.key.text) to worker-3"))
   }
 
-  @Test(.enabled(if: Repository.playsLongTests))
+  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
   func aServiceThatFailsAfterARestore() {
     let path = FileManager.default.temporaryDirectory.appendingPathComponent(
       "orrery-why-\(UUID().uuidString).db"
@@ -81,7 +81,7 @@ import Testing
       prose(desk).contains("All requests to web fail (no endpoint) because caches still hold"))
   }
 
-  @Test func aWrongTargetPort() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aWrongTargetPort() {
     var desk = Desk(width: 80, height: 24)
     desk.command(#"patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"#)
     wait(4, at: &desk)
@@ -90,7 +90,9 @@ import Testing
       prose(desk).contains("All requests to web fail (refused) because they go to port 81 of"))
   }
 
-  @Test func aDeletedNodeCountsDownToGarbageCollection() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aDeletedNodeCountsDownToGarbageCollection()
+    throws
+  {
     var desk = Desk(width: 80, height: 24)
     let pod = try #require(desk.state.observation.pods.first { $0.node == "worker-2" })
     desk.command("fail cloud/worker-2")

@@ -9,7 +9,9 @@ import Testing
 
 /// "Why" questions, typed as text or asked with `w` on the selection.
 @Suite struct WhyStoryTests {
-  @Test("w names the harm that was just done, and what it does")
+  @Test(
+    "w names the harm that was just done, and what it does", .enabled(if: Repository.playsLongTests)
+  )
   func fault() throws {
     var desk = Desk(width: 120, height: 40)
     let leader = try #require(desk.state.observation.members.first { $0.role == .leader }).name
@@ -25,7 +27,7 @@ import Testing
   }
 
   @Test(
-    "`:why` asks any question by words, each is answered in a sheet",
+    "`:why` asks any question by words, each is answered in a sheet", .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func words() {
     var desk = Desk(width: 120, height: 40)
@@ -63,7 +65,9 @@ import Testing
     #expect(words.contains("event") && words.contains("node/worker-2"), "\(words)")
   }
 
-  @Test("a namespace that stays is explained by what is left in it")
+  @Test(
+    "a namespace that stays is explained by what is left in it",
+    .enabled(if: Repository.playsLongTests))
   func stuckNamespace() {
     var desk = Desk(width: 120, height: 40)
     var settings = ConfigMap(name: "settings", namespace: "backend")
@@ -93,7 +97,9 @@ import Testing
     lines.map { $0.runs.map(\.text).joined() }.joined(separator: "\n")
   }
 
-  @Test("the load balancer, the cloud and controllers have details of their own")
+  @Test(
+    "the load balancer, the cloud and controllers have details of their own",
+    .enabled(if: Repository.playsLongTests))
   func externalHosts() throws {
     var desk = Desk(width: 120, height: 40)
     let balancer = text(desk.state.detailLines(of: .host("lb-1")))
@@ -128,7 +134,9 @@ import Testing
         "kube-apiserver on master-1 is stopped, so its health checks fail."))
   }
 
-  @Test("an API server without its etcd is marked on the map, and w names the member")
+  @Test(
+    "an API server without its etcd is marked on the map, and w names the member",
+    .enabled(if: Repository.playsLongTests))
   func unreadyServer() {
     var desk = Desk(width: 120, height: 40)
     desk.loop.edit { state in
@@ -146,7 +154,9 @@ import Testing
     #expect(!other.contains("not ready?"))
   }
 
-  @Test("a pod of a dead machine counts as ready because nobody has noticed yet")
+  @Test(
+    "a pod of a dead machine counts as ready because nobody has noticed yet",
+    .enabled(if: Repository.playsLongTests))
   func podOfDeadMachine() throws {
     var desk = Desk(width: 120, height: 40)
     let pod = try #require(desk.state.observation.pods.first { !$0.node.isEmpty })
@@ -160,7 +170,9 @@ import Testing
     #expect(why.contains("FAULT \(pod.node) loses power"))
   }
 
-  @Test("without a quorum nobody can write that a dead master is not ready")
+  @Test(
+    "without a quorum nobody can write that a dead master is not ready",
+    .enabled(if: Repository.playsLongTests))
   func deadMasterWithoutQuorum() {
     var desk = Desk(width: 120, height: 40)
     desk.loop.edit { state in
@@ -181,7 +193,9 @@ import Testing
     #expect(!other.contains("still count as ready?"))
   }
 
-  @Test("w on a heading asks about its node; without a selection, about the cluster")
+  @Test(
+    "w on a heading asks about its node; without a selection, about the cluster",
+    .enabled(if: Repository.playsLongTests))
   func headingsAndNothing() {
     var desk = Desk(width: 120, height: 40)
     desk.press("4 v g")
@@ -202,7 +216,9 @@ import Testing
     #expect(desk.text.contains("What is wrong?"))
   }
 
-  @Test("without a load balancer the question is why it is down, and no other")
+  @Test(
+    "without a load balancer the question is why it is down, and no other",
+    .enabled(if: Repository.playsLongTests))
   func balancerIsDown() {
     var desk = Desk(width: 120, height: 40)
     desk.loop.edit { $0.give(.fail(Fault(.host("lb-1"))), said: "") }
@@ -212,7 +228,9 @@ import Testing
     #expect(!desk.text.contains("why does the load balancer send"))
   }
 
-  @Test("connections that time out over a cut link lead to the link")
+  @Test(
+    "connections that time out over a cut link lead to the link",
+    .enabled(if: Repository.playsLongTests))
   func cutLink() {
     var desk = Desk(width: 120, height: 40)
     let node = desk.state.observation.pods[0].node
@@ -228,7 +246,9 @@ import Testing
     #expect(desk.text.contains("\(client) can't reach \(node)"), "\(desk.text)")
   }
 
-  @Test("two causes that would each have done are left out together")
+  @Test(
+    "two causes that would each have done are left out together",
+    .enabled(if: Repository.playsLongTests))
   func both() throws {
     var desk = Desk(width: 120, height: 40)
     desk.loop.edit { state in
@@ -247,7 +267,7 @@ import Testing
   }
 
   @Test(
-    "r, or the last line, runs the world again without the cause",
+    "r, or the last line, runs the world again without the cause", .looksAhead,
     .enabled(if: Repository.playsLongTests), arguments: ["r", "G enter"])
   func without(_ keys: String) {
     var desk = Desk(width: 120, height: 40)
@@ -266,7 +286,9 @@ import Testing
     #expect(desk.text.contains("Press w, then press r to replay without the cause"))
   }
 
-  @Test("of a pod that has no node yet only what keeps it is told")
+  @Test(
+    "of a pod that has no node yet only what keeps it is told",
+    .enabled(if: Repository.playsLongTests))
   func pendingPod() throws {
     var desk = Desk(width: 120, height: 40)
     var pod = Pod(name: "lost", namespace: "default")

@@ -48,7 +48,7 @@ struct WireTests {
     #expect(desk.text.contains(/╔═+ Raft ═+╦═+╗/), "\(desk.text)")
   }
 
-  @Test func aKubeletsReportTravelsToAnAPIServer() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aKubeletsReportTravelsToAnAPIServer() {
     var desk = Desk(picture: (120, 35))
     desk.command("scale deployment web --replicas 7")
     desk.press("esc")
@@ -68,7 +68,7 @@ struct WireTests {
     #expect(places.count >= 3, "\(places)")
   }
 
-  @Test(arguments: [5, 7])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [5, 7])
   func theLeaderOfManyStandsInTheMiddle(masters: Int) throws {
     var desk = Desk(picture: (80, 24)) { $0.spec = ClusterSpec(masters: masters, workers: 1) }
     desk.press("5")

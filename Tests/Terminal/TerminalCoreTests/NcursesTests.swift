@@ -137,7 +137,9 @@ import Testing
     screen.finish()
   }
 
-  @Test func moreColorPairsThanThereAreStillShowRight() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func moreColorPairsThanThereAreStillShowRight()
+    throws
+  {
     let (width, height) = (200, 60)
     let screen = try #require(Screen(width: width, height: height))
     try screen.terminal.open()

@@ -15,7 +15,8 @@ struct EtcdFuzzTests {
     for result in results { #expect(result.isGood, "\(result.text)") }
   }
 
-  @Test func `What clients see through faults is possible`() async {
+  @Test(.enabled(if: Repository.playsLongTests))
+  func `What clients see through faults is possible`() async {
     let results = await overSeeds(Array(1...16)) { EtcdFuzzer(seed: $0).run() }
     for result in results {
       #expect(result.isGood, "\(result.text)")
@@ -63,7 +64,9 @@ struct EtcdFuzzTests {
     Planted(bug: .etcd(.watchGap), check: EtcdWorkload.Check.watches.rawValue),
   ]
 
-  @Test(.enabled(if: PlantedBug.isCompiled), arguments: planted)
+  @Test(
+    .enabled(if: Repository.playsLongTests), .enabled(if: PlantedBug.isCompiled), arguments: planted
+  )
   func `A planted bug is found`(_ planted: Planted) {
     for seed in [planted.knownSeed] + Array(1...200) {
       let result = EtcdFuzzer(seed: seed, bug: planted.bug).run()

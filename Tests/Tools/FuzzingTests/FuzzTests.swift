@@ -8,7 +8,7 @@ import Testing
 /// Random faults on random clusters break no invariant, and everything converges after healing.
 /// `orrery fuzz` does the same for any number of seeds.
 struct FuzzTests {
-  @Test func nothingBreaksOnAnySeed() async {
+  @Test(.enabled(if: Repository.playsLongTests)) func nothingBreaksOnAnySeed() async {
     let results = await overSeeds(Repository.anySeeds(12, cutTo: 2)) {
       Fuzzer(seed: $0, span: .minutes(4)).run()
     }
@@ -39,7 +39,9 @@ struct FuzzTests {
     #expect(one.scenario.text == two.scenario.text)
   }
 
-  @Test func aFuzzFailureShrinksToAScenarioThatStillFails() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aFuzzFailureShrinksToAScenarioThatStillFails()
+    throws
+  {
     // With no time to recover, some faults leave the cluster unconverged.
     let result = Fuzzer(seed: 2, span: .seconds(60), recovery: .zero).run()
     try #require(!result.isGood, "\(result.scenario.text)")
@@ -52,7 +54,8 @@ struct FuzzTests {
     #expect(subjects[0].count == 1 && subjects[0] == subjects[1])
   }
 
-  @Test func aScenarioGoesOnAfterAnApplyThatFails() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func aScenarioGoesOnAfterAnApplyThatFails() throws
+  {
     let result = Fuzzer(seed: 29369, span: .seconds(70)).run()
     let runner = try play(result.scenario.text)
     #expect(

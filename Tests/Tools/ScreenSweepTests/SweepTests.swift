@@ -69,10 +69,12 @@ struct SweepTests {
         falsehoods.contains { $0.kind == kind && $0.view == view }, "\(falsehoods.map(\.text))")
     }
 
-    @Test(arguments: [
-      (PlantedBug.stepToldEarly, Sweep.Falsehood.Kind.lastNotShown), (.stepOvershot, .nextShown),
-      (.repeatsGoByWording, .untoldPod),
-    ])
+    @Test(
+      .enabled(if: Repository.playsLongTests),
+      arguments: [
+        (PlantedBug.stepToldEarly, Sweep.Falsehood.Kind.lastNotShown), (.stepOvershot, .nextShown),
+        (.repeatsGoByWording, .untoldPod),
+      ])
     func aFrameOfTheWrongMomentIsFound(bug: PlantedBug, kind: Sweep.Falsehood.Kind) throws {
       var world = try Situation.shop(seed: 1)
       func found() throws -> [Sweep.Falsehood] {
