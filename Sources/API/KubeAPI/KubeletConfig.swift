@@ -25,6 +25,8 @@ public struct KubeletConfig: Sendable {
   public var version = "v1.36.2"
   /// Counts the host's boots. The boot ID is derived from it.
   public var bootNumber: UInt64 = 1
+  /// It acts on its pods, and reports on them, only in the kubelets' turn.
+  public var takesTurns: Bool = false
 
   public var maxPods: Int64 = 110
   public var nodeStatusUpdateFrequency = Span.seconds(10)

@@ -68,6 +68,7 @@ struct ClassCommand: ParsableCommand {
       var options = ClusterSession.Options()
       options.take(input.scenario)
       options.isGuided = true
+      options.spec.takesTurns = input.takesTurnsOnScreen
       return (options, input.paths)
     }
 

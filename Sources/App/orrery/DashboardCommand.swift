@@ -59,6 +59,7 @@ struct DashboardCommand: ParsableCommand {
       gateway.check()
       start.startAtPresent()
     }
+    if !plain, !serve, before == nil { start.prepareForScreen() }
     if !plain, !files.isEmpty { Console.attachKeyboard() }
     let options = options(user, start.scenario)
     let (span, frameTime) = (plainSpan, frameTime(user))

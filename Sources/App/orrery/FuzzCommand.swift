@@ -29,6 +29,7 @@ struct FuzzCommand: ParsableCommand {
   var screens: Bool = false
   @Flag(help: "Instead, hinder random workloads, and check that Why gives a reason for each.")
   var reasons: Bool = false
+  @Flag(help: "Let each cluster's components take turns.") var turns: Bool = false
   @Flag(help: "Also replay each cluster's run, as a scenario and as a recording.") var replay:
     Bool = false
   @Option(
@@ -89,9 +90,11 @@ struct FuzzCommand: ParsableCommand {
     let lines: AppendingFile? = try outputs.claim("--history", history, as: .history)?.open()
     var failures = 0
     let (first, hasCluster, replays) = (seed, !etcd && lines == nil, replay)
+    let takesTurns = turns
     try Parallel.map(count: seeds, threads: threads.count) { index in
       let number = first + UInt64(index)
-      let cluster = hasCluster ? Fuzzer(seed: number, span: length).run() : nil
+      let cluster =
+        hasCluster ? Fuzzer(seed: number, span: length, takesTurns: takesTurns).run() : nil
       return (
         cluster: cluster,
         difference: cluster.flatMap {

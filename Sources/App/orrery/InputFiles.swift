@@ -32,6 +32,8 @@ struct InputFiles {
   private(set) var manifestSteps: Int = 0
   /// Whether manifests follow a scenario.
   private(set) var isChange: Bool = false
+  /// Whether the files, or the flags, say whether the components take turns.
+  private var definesTurns: Bool
   /// The files of the given folders that are not manifests.
   private var skipped: [String] = []
 
@@ -42,6 +44,11 @@ struct InputFiles {
     let flags = scenario.cluster.flags
     let gaps = flags.flatMap(\.unsimulated).map { "not simulated: " + $0 }
     return skipNotices + flags.flatMap(\.warnings) + gaps
+  }
+
+  /// Whether the components take turns if the cluster is shown in a dashboard.
+  var takesTurnsOnScreen: Bool {
+    definesTurns ? scenario.cluster.takesTurns : scenario.cluster.isSmall
   }
 
   private var skipNotices: [String] {
@@ -62,6 +69,7 @@ struct InputFiles {
     fallback: [ManifestDocument] = [], asksFirst: Bool = false
   ) {
     paths = arguments
+    definesTurns = cluster.turns != nil
     var reading = ""
     do throws(ManifestProblem) {
       var files: [[ManifestDocument]] = arguments.isEmpty ? [fallback] : []
@@ -80,6 +88,7 @@ struct InputFiles {
             Console.disclose(uses, asksFirst: asksFirst)
             paths += uses.map(\.path)
           }
+          definesTurns = true
           isChange = arguments.count > 1
           guard !isChange || !scenario.isRecording else {
             throw ManifestProblem(SourceLocation(file: path), "a recording takes no other files")

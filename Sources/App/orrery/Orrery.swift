@@ -62,6 +62,12 @@ struct ClusterOptions: ParsableArguments {
   var etcdMembers: Int?
   @Option(help: "How the load balancer checks API servers: healthz or tcp. Default: healthz.")
   var balancerCheck: String?
+  @Flag(
+    inversion: .prefixedNo,
+    help:
+      "Let the components act one at a time. Default: only in a new dashboard of up to 30 machines."
+  )
+  var turns: Bool?
   @Option(help: "The seed of everything that is left to chance.") var seed: UInt64?
   @Option(
     name: .customLong("flag"),
@@ -117,6 +123,7 @@ struct ClusterOptions: ParsableArguments {
     let isNewTool = tool != nil && tool != spec.like || bare && !spec.isBare
     result.isBare = bare || spec.isBare
     result.like = tool ?? spec.like
+    result.takesTurns = turns ?? spec.takesTurns
     result.balancerCheck =
       balancerCheck.flatMap(ClusterSpec.BalancerCheck.init(rawValue:)) ?? spec.balancerCheck
     if isNewTool || masters != nil || workers != nil || zones != nil || etcd != nil

@@ -31,6 +31,7 @@ struct SessionStart {
   var drill: DrillStart?
   private var earlier: EarlierWork?
   private let source: ScenarioSource?
+  private let takesTurnsOnScreen: Bool
   private var recordFile: OutputFile?
   /// What the user should be told once the session is open.
   var notices: [String] = []
@@ -53,6 +54,7 @@ struct SessionStart {
         ? DemoApplication.manifests : [], asksFirst: asksFirst)
     (scenario, inputPaths, source) = (input.scenario, input.paths, input.source)
     manifestSteps = input.manifestSteps
+    takesTurnsOnScreen = input.takesTurnsOnScreen
     notices = input.notices
     // A recording may be opened and continued in one command.
     let isSameFile =
@@ -80,6 +82,11 @@ struct SessionStart {
           ? "--resume: the saved run's cluster differs from the one that the flags describe"
           : "--record \(work.record ?? ""): the file records another cluster; --force starts over")
     }
+  }
+
+  /// Earlier work goes on with the cluster that it had.
+  mutating func prepareForScreen() {
+    if !continues { scenario.cluster.takesTurns = takesTurnsOnScreen }
   }
 
   static let noRuns: String = "no run is saved; Orrery saves a run once you change something"

@@ -27,6 +27,8 @@ public protocol Controller: Sendable, Digestible {
   /// If not nil, the controller stays dormant in the same way, until it would observe an object that
   /// passes this test.
   var activatingObject: (@Sendable (APIObject) -> Bool)? { get }
+  /// Whether `observe` makes decisions, and does not only queue keys. It then needs a turn too.
+  var decidesWhileObserving: Bool { get }
   /// How often a failing key is retried before it is dropped; nil means no limit.
   var maxRetries: Int? { get }
   /// The retry delay starts at `base` and doubles up to `ceiling`.
@@ -72,6 +74,7 @@ extension Controller {
   public var reads: [ResourceKind] { [] }
   public var activatedBy: [ResourceKind] { [] }
   public var activatingObject: (@Sendable (APIObject) -> Bool)? { nil }
+  public var decidesWhileObserving: Bool { false }
   public var maxRetries: Int? { nil }
   public var retryDelays: (base: Span, ceiling: Span) { (.milliseconds(5), .seconds(1000)) }
   public mutating func start(_ context: inout ControllerContext) {}

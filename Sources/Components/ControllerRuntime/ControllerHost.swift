@@ -39,6 +39,7 @@ public struct ControllerHost: Sendable {
   static let queueTag: UInt8 = 4
   static let baseClientTag: UInt8 = 6
   static let eventRetryTag: UInt8 = 7
+  static let turnTag: UInt8 = 8
   static let laneClientTag: UInt8 = 16
   /// The elector, the informers and each controller use separate ranges of request IDs.
   private static let rangeBits: UInt64 = 40
@@ -70,8 +71,10 @@ public struct ControllerHost: Sendable {
   var kindsSeen: Int = 0
   /// The controllers whose work the user does. They watch and queue, and act on nothing.
   public var standingAside: [String] = []
-  /// The timers of those controllers that have run out meanwhile.
+  public var turn: Turn = .anyone
+  /// The timers that have run out while their controllers could not act.
   var heldTimers: [TimerID] = []
+  var heldChanges: [HeldChange] = []
   private var hasStartedInformers = false
   private var isOver = false
   /// The revision at which this process took the lease.
@@ -177,6 +180,7 @@ public struct ControllerHost: Sendable {
     informerRequests = KindTable(repeating: 0)
     kindsSeen = 0
     heldTimers = []
+    heldChanges = []
     let all: [any Controller] = makeControllers()
     controllers = []
     dormant = all.filter { !$0.activatedBy.isEmpty }
@@ -350,14 +354,17 @@ public struct ControllerHost: Sendable {
     for delta in deltas {
       if kind == .customResourceDefinition { definitionChanged(delta) }
       for lane in interested[kind] {
-        enter(lane, nil)
-        controllers[lane].observe(delta, &context)
-        if case .deleted(let object) = delta {
-          context.lanes[lane].forgetWait(on: object.reference)
-        }
+        if turn != .anyone || !heldChanges.isEmpty, hold(delta, for: lane) { continue }
+        show(delta, to: lane)
       }
     }
     activateControllers(for: deltas, of: kind)
+  }
+
+  mutating func show(_ delta: Delta, to lane: Int) {
+    enter(lane, nil)
+    controllers[lane].observe(delta, &context)
+    if case .deleted(let object) = delta { context.lanes[lane].forgetWait(on: object.reference) }
   }
 
   private mutating func baseAnswered(_ call: BaseCall, _ response: APIResponse) {
@@ -396,6 +403,13 @@ public struct ControllerHost: Sendable {
 
   // MARK: Events
 
+  static func lane(ofPeriodic timer: TimerID) -> Int { Int(timer.payload >> 32) }
+
+  func lane(calling request: RequestID) -> Int? {
+    let lane = Int(request >> Self.rangeBits) - Int(Self.firstLane)
+    return context.lanes.indices.contains(lane) ? lane : nil
+  }
+
   mutating func handle(_ timer: TimerID) {
     switch timer.tag {
     case Self.electionTag: driveElection()
@@ -412,14 +426,15 @@ public struct ControllerHost: Sendable {
       context.lanes[lane].queue.promote(at: context.now)
       if let wakeAt = context.lanes[lane].wakeAt, wakeAt <= context.now {
         context.lanes[lane].wakeAt = nil
-        if context.lanes[lane].isStarted, !standsAside(lane) { run(lane) }
+        if context.lanes[lane].isStarted, mayAct(lane) { run(lane) }
       }
     case Self.periodicTag:
-      let lane = Int(timer.payload >> 32)
+      let lane = Self.lane(ofPeriodic: timer)
       guard lane < controllers.count else { return }
-      guard !standsAside(lane) else { return heldTimers.append(timer) }
+      guard mayAct(lane) else { return heldTimers.append(timer) }
       enter(lane, nil)
       controllers[lane].timer(UInt32(truncatingIfNeeded: timer.payload), &context)
+    case Self.turnTag: takeTurn()
     case Self.eventRetryTag: retryEvent(timer)
     case Self.baseClientTag:
       _ = base.timer(timer, now: context.now, into: &context.effects)
@@ -442,9 +457,7 @@ public struct ControllerHost: Sendable {
       guard let pending = base.answered(id) else { return }
       baseAnswered(pending.tag, response)
     default:
-      let lane = Int(range - Self.firstLane)
-      guard context.lanes.indices.contains(lane),
-        let pending = context.lanes[lane].client.answered(id)
+      guard let lane = lane(calling: id), let pending = context.lanes[lane].client.answered(id)
       else { return }
       controllerAnswered(lane, pending.tag, response)
     }

@@ -92,7 +92,7 @@ extension ControllerHost {
   /// scheduling. Changes that arrive in the meantime are coalesced.
   private mutating func wake(_ lane: Int) {
     guard context.lanes[lane].queue.count > 0, context.lanes[lane].wakeAt == nil,
-      !standsAside(lane),
+      mayAct(lane),
       context.lanes[lane].running.count < context.lanes[lane].workers
     else { return }
     var draws = Draws(config.seed, 0x7761_6B65 << 8 | UInt64(lane), context.now.microseconds)

@@ -128,6 +128,11 @@ public struct ControllerManager: Sendable, Digestible {
     set { host.standingAside = newValue }
   }
 
+  public var turn: ControllerHost.Turn {
+    get { host.turn }
+    set { host.turn = newValue }
+  }
+
   public var isLeader: Bool { host.isLeader }
 
   /// The controllers that its `/healthz` lists. A standby has started none.

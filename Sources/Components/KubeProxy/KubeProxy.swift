@@ -19,6 +19,8 @@ public struct KubeProxy: Sendable {
     public var fullSyncPeriod = Span.hours(1)
     public var clientQPS = 5
     public var clientBurst = 10
+    /// It changes its rules only when `turnTimer` says so.
+    public var takesTurns: Bool = false
     public init(nodeName: String, seed: UInt64) {
       self.nodeName = nodeName
       self.seed = seed
@@ -76,6 +78,11 @@ public struct KubeProxy: Sendable {
     }
     state.work.step(event, at: time, into: &effects)
   }
+
+  /// Makes it carry out the sync that it has held back.
+  public static let turnTimer: TimerID = TimerID(tag: KubeProxyWork.Timer.turn)
+
+  public var awaitsTurn: Bool { work.awaitsTurn }
 
   public var config: Config { work.config }
   /// The node's rules as of the last sync. They outlive the process: pass them to the next one.

@@ -18,6 +18,7 @@ struct KubeProxyWork: Sendable {
     static let sync: UInt8 = 4
     static let fullSync: UInt8 = 5
     static let eventRetry: UInt8 = 6
+    static let turn: UInt8 = 7
   }
 
   // Boxed, so that copies of the world share the fields that a step does not change.
@@ -33,6 +34,10 @@ struct KubeProxyWork: Sendable {
   private var dirty = LookupSet<ObjectKey>()
   private(set) var dirtyOrder: [ObjectKey] = []
   private(set) var isSyncArmed = false
+  /// A sync is due, and it is not kube-proxy's turn yet.
+  private(set) var awaitsTurn: Bool = false
+  /// The cause of the last change that it has seen.
+  private var changeCause: TraceID = .none
   private var lastSync: Tick?
   private var syncs: UInt64 = 0
 
@@ -134,6 +139,11 @@ struct KubeProxyWork: Sendable {
     case Timer.eventRetry: send(events.retry(timer.payload), now, &effects)
     case Timer.sync:
       isSyncArmed = false
+      syncInTurn(now, &effects)
+    case Timer.turn:
+      guard awaitsTurn else { return }
+      awaitsTurn = false
+      effects.because(changeCause)
       sync(now, &effects)
     case Timer.fullSync:
       for key in rules.services.keys { mark(key) }
@@ -236,12 +246,17 @@ struct KubeProxyWork: Sendable {
   /// Syncs now, or once the minimum interval since the last sync has passed
   /// (`BoundedFrequencyRunner`).
   private mutating func scheduleSync(_ now: Tick, _ effects: inout Effects) {
+    changeCause = effects.cause
     guard !isSyncArmed, services.hasSynced, slices.hasSynced else { return }
     guard lastSync == nil || !dirtyOrder.isEmpty else { return }
     let wait = lastSync.map { config.minSyncPeriod - (now - $0) } ?? .zero
-    if wait <= .zero { return sync(now, &effects) }
+    if wait <= .zero { return syncInTurn(now, &effects) }
     isSyncArmed = true
     effects.arm(TimerID(tag: Timer.sync), after: wait)
+  }
+
+  private mutating func syncInTurn(_ now: Tick, _ effects: inout Effects) {
+    if config.takesTurns { awaitsTurn = true } else { sync(now, &effects) }
   }
 
   /// Rewrites the rules of the services that changed.
@@ -254,14 +269,22 @@ struct KubeProxyWork: Sendable {
     let changed = dirtyOrder
     dirtyOrder = []
     dirty.removeAll()
-    for key in changed { rules.set(key, wantedRules(key)) }
+    var changes: [Note.RouteChange] = []
+    for key in changed {
+      let wanted = wantedRules(key)
+      if config.takesTurns, let change = rules.change(of: key, to: wanted) {
+        changes.append(change)
+      }
+      rules.set(key, wanted)
+    }
     lastSync = now
     syncs += 1
     effects.note(
       .decision, nil,
       .process(
         "kube-proxy", host: config.nodeName,
-        .syncedRules(services: rules.services.count, endpoints: rules.endpointCount)))
+        .syncedRules(
+          services: rules.services.count, endpoints: rules.endpointCount, changes: changes)))
   }
 
   /// Services without a cluster IP have no rules.

@@ -56,6 +56,14 @@ public struct ServiceRules: Sendable {
   public var slices: [APIObject]
   /// The number of endpoints that receive traffic.
   public var endpointCount: Int
+
+  /// The pods that receive traffic on any port.
+  public var pods: [ObjectKey] {
+    let backends = (service.service?.spec.ports ?? []).flatMap {
+      EndpointChoice(slices, portName: $0.name).backends(onlyOn: nil)
+    }
+    return backends.compactMap(\.target).unique
+  }
 }
 
 /// The rules that kube-proxy wrote to one node's kernel. They stay in effect while kube-proxy is
@@ -77,6 +85,17 @@ public struct RuleTable: Sendable {
   public let nodeName: String
 
   public init(nodeName: String) { self.nodeName = nodeName }
+
+  /// Nil if the same pods would get the service's requests.
+  func change(of key: ObjectKey, to rules: ServiceRules?) -> Note.RouteChange? {
+    let before = services[key]?.pods ?? []
+    let after = rules?.pods ?? []
+    let added = after.filter { !before.contains($0) }
+    let removed = before.filter { !after.contains($0) }
+    guard !added.isEmpty || !removed.isEmpty else { return nil }
+    return Note.RouteChange(
+      service: key, added: added, removed: removed, pods: rules == nil ? nil : after.count)
+  }
 
   /// Replaces the rules of one service; nil removes them.
   mutating func set(_ key: ObjectKey, _ rules: ServiceRules?) {

@@ -59,6 +59,7 @@ public struct SchedulerProcess: Sendable {
     static let refreshSeries: UInt8 = 12
     static let statusRetry: UInt8 = 13
     static let volumes: UInt8 = 14
+    static let turn: UInt8 = 15
   }
 
   /// A pod whose binding is in progress.
@@ -103,6 +104,8 @@ public struct SchedulerProcess: Sendable {
   var kindsSeen: Int = 0
   /// While the user does its work, it keeps its Lease and its queue, and binds nothing.
   public var standsAside: Bool = false
+  /// False while it is another component's turn.
+  public var hasTurn: Bool = true
   /// Scheduling pauses for a late informer's first list, which a real scheduler would have had.
   var isAwaitingLists: Bool = false
   /// The preemptions in progress, oldest first.

@@ -14,6 +14,8 @@ public enum KubeletEvent: Sendable {
   case runtimeConnectionLost
   /// The runtime has stopped responding but its socket is open, so calls hang.
   case runtimeSilent
+  /// The kubelets' turn has come. It lasts until `endTurn`.
+  case turn(reportsReadiness: Bool)
 }
 
 /// All of a kubelet's state and logic except its heartbeat.
@@ -107,6 +109,7 @@ struct KubeletWork: Sendable {
   @Shared var events: EventBroadcaster
   @Shared var pods: Informer
   @Shared var nodes: Informer
+  @Shared var turn: KubeletTurn
   var startedAt = Tick.zero
 
   /// The host IP fields, shared by every pod's status.
@@ -156,6 +159,7 @@ struct KubeletWork: Sendable {
 
   init(config: KubeletConfig) {
     self.config = config
+    turn = KubeletTurn(permit: config.takesTurns ? .nothing : .everything)
     hostIPs = Self.hostIPs(config.nodeIP)
     let user = "system:node:" + config.nodeName
     client = APIClient(
@@ -189,6 +193,7 @@ struct KubeletWork: Sendable {
     case .call(let incoming): serve(incoming, &step)
     case .runtimeConnectionLost: runtimeLost(&step)
     case .runtimeSilent: markRuntimeUnresponsive(&step)
+    case .turn(let reportsReadiness): takeTurn(reportsReadiness: reportsReadiness, &step)
     }
     while areStaticPodsStale { reconcileStaticPods(&step) }
   }

@@ -58,6 +58,9 @@ public struct ClusterSpec: Sendable, Equatable {
   public var like: LocalCluster?
   /// The machines start with only an operating system.
   public var isBare: Bool = false
+  /// The components act one at a time, in the order of causes. Kubernetes allows that, because it
+  /// promises nothing about how soon a watcher acts.
+  public var takesTurns: Bool = false
   /// Image profiles, in addition to the built-in ones.
   public var images: [JSONValue] = []
   public var preload: Preload = Preload()
@@ -93,6 +96,10 @@ public struct ClusterSpec: Sendable, Equatable {
     if etcd == .external { add(.etcd, "etcd", etcdMembers) }
     add(.worker, "worker", workers)
   }
+
+  /// Whether a dashboard can show each of its decisions, and so lets it take turns unless asked not to.
+  public var isSmall: Bool { machines.count <= Self.mostMachinesOfSmallCluster }
+  private static let mostMachinesOfSmallCluster: Int = 30
 
   public var hasCloud: Bool { !isBare && like != .kubeadm }
 

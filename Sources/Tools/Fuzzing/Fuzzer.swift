@@ -52,7 +52,7 @@ public struct Fuzzer: Sendable {
   private var refused: [String] = []
 
   /// - Parameter recovery: how long the cluster has to converge once everything is healed.
-  public init(seed: UInt64, span: Span, recovery: Span = .minutes(45)) {
+  public init(seed: UInt64, span: Span, recovery: Span = .minutes(45), takesTurns: Bool = false) {
     self.recovery = recovery
     self.seed = seed
     self.span = span
@@ -61,8 +61,9 @@ public struct Fuzzer: Sendable {
     let workers = 2 + prng.index(below: 6)
     let zones = 1 + prng.index(below: 3)
     let etcd: ClusterSpec.EtcdTopology = prng.chance(Ratio(1, 4)) ? .external : .stacked
-    world = World(
-      ClusterSpec(masters: masters, workers: workers, zones: zones, etcd: etcd, seed: seed))
+    var spec = ClusterSpec(masters: masters, workers: workers, zones: zones, etcd: etcd, seed: seed)
+    spec.takesTurns = takesTurns
+    world = World(spec)
     self.prng = prng
     scenario = FuzzScenario(name: "fuzz-\(seed)", world.spec)
     workloads = FuzzWorkloads(world.spec)

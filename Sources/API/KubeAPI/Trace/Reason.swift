@@ -88,7 +88,24 @@ extension Note {
     case failedProbe(kind: String, error: String)
     /// A line of the process's own log.
     case logged(String)
-    case syncedRules(services: Int, endpoints: Int)
+    /// Only a cluster that takes turns notes the changes.
+    case syncedRules(services: Int, endpoints: Int, changes: [RouteChange])
+  }
+
+  /// How a sync of kube-proxy has changed the pods to which a Service's requests go.
+  public struct RouteChange: Sendable, Equatable {
+    public let service: ObjectKey
+    public var added: [ObjectKey]
+    public var removed: [ObjectKey]
+    /// How many there are now; nil if the Service has no rules any more.
+    public var pods: Int?
+
+    public init(service: ObjectKey, added: [ObjectKey], removed: [ObjectKey], pods: Int?) {
+      self.service = service
+      self.added = added
+      self.removed = removed
+      self.pods = pods
+    }
   }
 
   /// Why the kubelet stops a container.

@@ -78,6 +78,11 @@ public struct CloudControllerManager: Sendable, Digestible {
     set { host.kindsInUse = newValue }
   }
 
+  public var turn: ControllerHost.Turn {
+    get { host.turn }
+    set { host.turn = newValue }
+  }
+
   public var isLeader: Bool { host.isLeader }
 
   /// What a dashboard shows.

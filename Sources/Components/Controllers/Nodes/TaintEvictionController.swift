@@ -43,6 +43,8 @@ public struct TaintEvictionController: Controller {
 
   // MARK: Changes
 
+  public var decidesWhileObserving: Bool { true }
+
   public mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
     switch delta.object.body {
     case .node(let node): observe(delta, node, &context)

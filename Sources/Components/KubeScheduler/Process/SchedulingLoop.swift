@@ -5,10 +5,13 @@ import KubeAPI
 /// The main loop: runs a scheduling cycle for one pod at a time, then binds it
 /// (`pkg/scheduler/schedule_one.go`).
 extension SchedulerProcess {
-  private var maySchedule: Bool {
-    guard isLeading, !isAwaitingLists else { return false }
-    return !standsAside
-  }
+  /// Makes it look at its queue.
+  public static let turnTimer: TimerID = TimerID(tag: TimerTag.turn)
+
+  public var awaitsTurn: Bool { isInCharge && queue.hasNext }
+
+  private var isInCharge: Bool { isLeading && !isAwaitingLists && !standsAside }
+  private var maySchedule: Bool { isInCharge && hasTurn }
 
   /// Runs cycles while there are pods and the loop is not busy with the last one.
   mutating func runCycles(at time: HostTime, into effects: inout Effects) {

@@ -64,6 +64,7 @@ extension KubeletWork {
       return
     }
     guard worker.ackedVersion < worker.version else { return deleteIfDone(&worker, &step) }
+    guard !holdReport(of: worker, cause: step.effects.cause) else { return }
     var pod = worker.object.pod ?? worker.pod
     worker.isPhaseWithheld = worker.mustWithholdPhase
     pod.$status = merged(worker)
@@ -165,6 +166,7 @@ extension KubeletWork {
         || worker.pod.metadata.deletionTimestamp != nil
           && (phase == "Succeeded" || phase == "Failed")
     else { return }
+    guard !holdReport(of: worker, cause: step.effects.cause) else { return }
     worker.deletion = .requested
     var request = APIRequest(
       .delete, .pod, namespace: worker.key.namespace, name: worker.key.name)

@@ -12,7 +12,7 @@ extension ScenarioParser {
       tree,
       [
         "masters", "workers", "zones", "etcd", "etcdMembers", "seed", "machines", "flags",
-        "kubeSystem", "like", "bare", "images", "startTime", "version", "balancerCheck",
+        "kubeSystem", "like", "bare", "images", "startTime", "version", "balancerCheck", "turns",
       ])
     var topology = ClusterSpec.EtcdTopology.stacked
     if let etcd = tree["etcd"] {
@@ -34,6 +34,7 @@ extension ScenarioParser {
       etcdMembers: try number("etcdMembers", 1...7, 3),
       seed: try optional(tree["seed"], seed) ?? 1)
     spec.hasKubeSystem = try optional(tree["kubeSystem"], bool) ?? spec.hasKubeSystem
+    spec.takesTurns = try optional(tree["turns"], bool) ?? false
     if let name = tree["balancerCheck"] {
       guard let found = ClusterSpec.BalancerCheck(rawValue: try text(name)) else {
         throw problem(name, "expected healthz or tcp")

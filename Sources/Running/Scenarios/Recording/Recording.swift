@@ -72,6 +72,7 @@ public struct Recording: Sendable {
     if spec.startTime != .powerOn { cluster["startTime"] = spec.startTime.json }
     if spec.version != .latest { cluster["version"] = .string(spec.version.series) }
     if spec.isBare { cluster["bare"] = .bool(true) }
+    if spec.takesTurns { cluster["turns"] = .bool(true) }
     if spec.balancerCheck != .healthz {
       cluster["balancerCheck"] = .string(spec.balancerCheck.rawValue)
     }

@@ -238,6 +238,7 @@ extension World {
     case .dialEtcd: if processes[id].state == .starting { startAPIServer(id, cause: cause) }
     case .etcdPingDue: leavePausedEtcd(id, cause: cause)
     case .startupHooksDue: checkStartupHooks(of: id)
+    case .turnCheck: checkTurn()
     }
   }
 

@@ -40,6 +40,14 @@ public enum PlantedBug: Sendable, Equatable {
   case kubeletKeepsPods
   /// The controller manager arms each of its longer timers twice.
   case timersArmedTwice
+  /// A turn lasts for as long as its actor waits for an answer.
+  case turnHasNoLimit
+  /// Like steps are merged across the turns of others.
+  case storyIgnoresTurns
+  /// A step's frame stays open while the next actor takes its turn.
+  case frameOutlastsTurn
+  /// NOW says that a lost node's pods get no requests, whatever the rules say.
+  case nowIgnoresRoutes
   /// A caption stays on the screen after its claims have stopped holding.
   case captionNeverRetired
   /// The picture's wires run through whatever words are in their way.

@@ -34,6 +34,7 @@ extension World {
     case .apiRequest(_, let request, let original):
       let body = planted == nil ? original : withPlantedBug(original)
       addressed = .apiRequest(id, request, body)
+      if spec.takesTurns { followTurn(sent: body, Turns.Call(process: client, request: request)) }
       if body.verb == .watch {
         monitor.watchOpened(id, request, body, by: watcher(client, through: id))
       }

@@ -108,6 +108,11 @@ extension World {
     for (workload, state) in unsettledWorkloads {
       miss("\(workload.kind.singular) \(workload.key.text) is \(state)")
     }
+    if missing.isEmpty {
+      for workload in workloadsWithUncountedLoss {
+        miss("\(workload.kind.singular) \(workload.key.text) lacks a pod")
+      }
+    }
     let removed: [String] = hosts.filter(\.isRemoved).map(\.name)
     for pod in userObjects(.pod).compactMap(\.pod) {
       switch pod.status.phase {

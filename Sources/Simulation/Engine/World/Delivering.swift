@@ -53,6 +53,7 @@ extension World {
 
   /// Gives `payload` to a running process.
   private mutating func hand(_ payload: Payload, to id: ProcessID, cause: TraceID) {
+    if spec.takesTurns { followTurn(delivering: payload, to: id) }
     switch processes[id].role {
     case .etcd: stepEtcd(id, payload, cause: cause)
     case .apiServer: stepAPIServer(id, payload, cause: cause)
@@ -132,12 +133,16 @@ extension World {
     case .scheduler:
       schedulers[index].kindsInUse = activatedKinds
       schedulers[index].standsAside = playedRoles.contains(.scheduler)
+      if spec.takesTurns { schedulers[index].hasTurn = turns.allows(.scheduler) }
       schedulers[index].step(event, at: time, into: &effects)
     case .controllerManager:
       if !activatedKinds.isEmpty { controllerManagers[index].kindsInUse = activatedKinds }
       controllerManagers[index].standingAside = playedRoles.compactMap(\.controller)
+      if spec.takesTurns { controllerManagers[index].turn = turns.ofControllers }
       controllerManagers[index].step(event, at: time, into: &effects)
-    case .kubeProxy: proxies[index].step(event, at: time, into: &effects)
+    case .kubeProxy:
+      proxies[index].step(event, at: time, into: &effects)
+      if spec.takesTurns, proxies[index].awaitsTurn { askForTurn() }
     case .user: user.step(event, at: now, into: &effects)
     default: preconditionFailure("\(processes[id].role) is no plain API client")
     }
@@ -153,6 +158,7 @@ extension World {
     let hasWorked = kubelets[index].step(
       event, at: time(of: id), into: &effects, runtime: &criRequests)
     if hasWorked { noteTokens(of: index) }
+    if hasWorked, spec.takesTurns, !kubelets[index].heldWork.isEmpty { askForTurn() }
     let cause = route(id, cause: cause)
     if hasWorked { carryOutComponentCommands(of: id, cause: cause) }
     if hasWorked, kubelets[index].hasReplies { sendReplies(of: id, cause: cause) }
@@ -177,6 +183,7 @@ extension World {
     effects.reset(cause: cause)
     cloudRequests.removeAll(keepingCapacity: true)
     cloudControllerManagers[processes[id].index].kindsInUse = activatedKinds
+    if spec.takesTurns { cloudControllerManagers[processes[id].index].turn = turns.ofControllers }
     cloudControllerManagers[processes[id].index].step(
       event, at: time(of: id), into: &effects, cloud: &cloudRequests)
     routeCloud(id, cause: cause)
@@ -451,7 +458,8 @@ extension Control {
   /// its process.
   package var outlivesProcess: Bool {
     switch self {
-    case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm, .nodeShell:
+    case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm, .nodeShell,
+      .turnCheck:
       true
     case .start, .dialFailed, .commandDialFailed, .hostReport, .healthCheck, .launchFails,
       .etcdPurge, .probe, .gracePeriodOver, .dialEtcd, .startupHooksDue, .etcdPingDue:

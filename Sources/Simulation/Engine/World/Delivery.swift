@@ -74,6 +74,8 @@ package enum Control: Sendable {
   case etcdPingDue
   /// etcd looks into a data directory that has been removed.
   case etcdPurge
+  /// The engine looks whether the turn has ended, and who gets the next.
+  case turnCheck
 }
 
 /// Identifies a pending delivery by its position in the queue. The ID is stable until the delivery

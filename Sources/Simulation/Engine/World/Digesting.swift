@@ -13,6 +13,7 @@ extension World {
     loadBalancer.digest(into: &digest)
     for load in loads { digest.combine(load.rate) }
     for role in playedRoles { digest.combine(role.rawValue.utf8.count) }
+    if spec.takesTurns { turns.digest(into: &digest) }
     for host in hosts {
       digest.combine(host.isPowered)
       host.clock.digest(into: &digest)

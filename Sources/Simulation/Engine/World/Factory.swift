@@ -189,6 +189,7 @@ extension World {
       _ = config.set(flag: flag.name, to: flag.value)
     }
     config.bootNumber = hosts[host].boots
+    config.takesTurns = spec.takesTurns
     return config
   }
 
@@ -201,8 +202,8 @@ extension World {
   func makeProxy(
     host: HostID, process: ProcessID, incarnation: UInt32, rules: RuleTable? = nil
   ) -> KubeProxy {
-    KubeProxy(
-      config: KubeProxy.Config(nodeName: hosts[host].name, seed: seed(process, incarnation)),
-      rules: rules)
+    var config = KubeProxy.Config(nodeName: hosts[host].name, seed: seed(process, incarnation))
+    config.takesTurns = spec.takesTurns
+    return KubeProxy(config: config, rules: rules)
   }
 }

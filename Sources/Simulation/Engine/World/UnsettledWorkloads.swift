@@ -1,3 +1,4 @@
+import Basics
 import KubeAPI
 
 extension World {
@@ -34,6 +35,24 @@ extension World {
       return "stopping a pod"
     }
     return isDaemon && progress.isObserved && progress.outdated <= 0 ? nil : "rolling out"
+  }
+
+  /// The user's workloads that have fewer pods than their status says, because their controller has
+  /// not counted since one went.
+  package var workloadsWithUncountedLoss: [APIObject] {
+    var counts = LookupTable<UID, Int32>()
+    for pod in userObjects(.pod).compactMap(\.pod) {
+      // Only a ReplicaSet and its like stop counting a pod as soon as it is being deleted.
+      guard let owner = pod.metadata.controller,
+        pod.metadata.deletionTimestamp == nil || !owner.kind.hasPrefix("Replica")
+      else { continue }
+      counts[owner.uid, default: 0] += 1
+    }
+    let kinds: [ResourceKind] = [.statefulSet, .daemonSet, .replicationController]
+    return ([.replicaSet] + kinds.filter(activatedKinds.contains)).flatMap(userObjects).filter {
+      guard let progress = $0.workload?.progress else { return false }
+      return counts[$0.metadata.uid, default: 0] < min(progress.current, progress.desired)
+    }
   }
 
   /// The statuses of the failed pods that Jobs keep as a record. These need no action.

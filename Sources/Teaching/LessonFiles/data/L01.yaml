@@ -6,7 +6,7 @@ metadata:
   description: Name the components that turn a Deployment into running pods, in order.
   minutes: 8
   level: beginner
-cluster: {masters: 3, workers: 3}
+cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: What kubectl does
     view: overview

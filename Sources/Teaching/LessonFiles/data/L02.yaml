@@ -6,7 +6,7 @@ metadata:
   description: Say what each component adds, by starting a cluster piece by piece.
   minutes: 10
   level: beginner
-cluster: {masters: 1, workers: 1}
+cluster: {masters: 1, workers: 1, turns: true}
 scenes:
   - title: etcd alone
     view: overview

@@ -6,7 +6,7 @@ metadata:
   description: Say how long each stage of recovery from a node failure takes, and why.
   minutes: 10
   level: beginner
-cluster: {masters: 3, workers: 3}
+cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: The first seconds
     view: overview

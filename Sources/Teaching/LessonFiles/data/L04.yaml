@@ -6,7 +6,7 @@ metadata:
   description: Say what keeps working without a control plane, and what does not.
   minutes: 8
   level: beginner
-cluster: {masters: 3, workers: 3}
+cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: All masters lose power
     view: overview

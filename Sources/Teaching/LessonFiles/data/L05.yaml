@@ -6,7 +6,7 @@ metadata:
   description: Tell the three leader elections apart, and say how fast each one fails over.
   minutes: 8
   level: intermediate
-cluster: {masters: 3, workers: 1, etcd: external}
+cluster: {masters: 3, workers: 1, etcd: external, turns: true}
 scenes:
   - title: The etcd leader
     view: map

@@ -6,7 +6,7 @@ metadata:
   description: Restore etcd from a snapshot, and explain why the rest of the cluster must catch up.
   minutes: 10
   level: advanced
-cluster: {masters: 3, workers: 2}
+cluster: {masters: 3, workers: 2, turns: true}
 scenes:
   - title: Take a snapshot
     view: etcd

@@ -6,7 +6,7 @@ metadata:
   description: Lose a node in three ways, and see why a StatefulSet does not fail over by itself.
   minutes: 10
   level: intermediate
-cluster: {masters: 1, workers: 2}
+cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: The kubelet stops
     view: overview

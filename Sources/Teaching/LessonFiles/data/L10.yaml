@@ -7,6 +7,7 @@ metadata:
   minutes: 12
   level: beginner
 cluster:
+  turns: true
   machines:
     - {name: master-1, role: master}
     - {name: worker-1, cpu: 4, labels: {rack: a}}

@@ -6,7 +6,7 @@ metadata:
   description: Explain a Service as routing rules on every node, and recognize stale rules.
   minutes: 8
   level: beginner
-cluster: {masters: 1, workers: 3}
+cluster: {masters: 1, workers: 3, turns: true}
 scenes:
   - title: Kill kube-proxy
     view: network

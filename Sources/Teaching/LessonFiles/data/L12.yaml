@@ -6,7 +6,7 @@ metadata:
   description: Compare how the two etcd topologies respond to the same failures.
   minutes: 8
   level: intermediate
-cluster: {masters: 3, workers: 1}
+cluster: {masters: 3, workers: 1, turns: true}
 scenes:
   - title: Stacked, one member down
     view: map

@@ -6,7 +6,7 @@ metadata:
   description: Explain why Kubernetes evicts fewer pods when more nodes fail.
   minutes: 10
   level: advanced
-cluster: {masters: 3, workers: 5}
+cluster: {masters: 3, workers: 5, turns: true}
 scenes:
   - title: Four nodes of eight
     view: overview

@@ -6,7 +6,7 @@ metadata:
   description: Drain a node under a disruption budget, and restart the masters one at a time.
   minutes: 10
   level: intermediate
-cluster: {masters: 3, workers: 3}
+cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: A drain meets a budget
     view: overview

@@ -6,7 +6,7 @@ metadata:
   description: Say what the cloud controller manager knows that the rest of the cluster cannot.
   minutes: 8
   level: intermediate
-cluster: {masters: 1, workers: 3}
+cluster: {masters: 1, workers: 3, turns: true}
 scenes:
   - title: A silent node
     view: overview

@@ -6,7 +6,7 @@ metadata:
   description: Predict what a partly broken network does to etcd, and say what PreVote prevents.
   minutes: 10
   level: advanced
-cluster: {masters: 3, workers: 1}
+cluster: {masters: 3, workers: 1, turns: true}
 scenes:
   - title: One broken link
     view: etcd

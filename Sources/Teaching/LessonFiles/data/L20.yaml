@@ -6,7 +6,7 @@ metadata:
   description: Find and repair a hidden fault with nothing but kubectl.
   minutes: 25
   level: advanced
-cluster: {masters: 1, workers: 3}
+cluster: {masters: 1, workers: 3, turns: true}
 scenes:
   - title: Scaling does nothing
     view: overview

@@ -6,7 +6,7 @@ metadata:
   description: Grant a user just enough with RBAC, then take the scheduler's permissions away.
   minutes: 10
   level: intermediate
-cluster: {masters: 1, workers: 2}
+cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: A new user
     view: request

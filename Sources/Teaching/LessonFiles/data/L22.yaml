@@ -6,7 +6,7 @@ metadata:
   description: Predict what a HorizontalPodAutoscaler does under load, and find out why one is stuck.
   minutes: 10
   level: intermediate
-cluster: {masters: 1, workers: 2}
+cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: The load goes up
     view: overview

@@ -6,7 +6,7 @@ metadata:
   description: Build a cluster with kubeadm, and say what each step adds.
   minutes: 12
   level: advanced
-cluster: {masters: 1, workers: 2, bare: true}
+cluster: {masters: 1, workers: 2, bare: true, turns: true}
 scenes:
   - title: Packages
     view: overview

@@ -6,7 +6,7 @@ metadata:
   description: Move an Ingress to the Gateway API, and release a canary by weight.
   minutes: 8
   level: intermediate
-cluster: {masters: 1, workers: 3}
+cluster: {masters: 1, workers: 3, turns: true}
 scenes:
   - title: An Ingress
     view: overview

@@ -6,7 +6,7 @@ metadata:
   description: Do the work of three components by hand, and keep a small shop running.
   minutes: 12
   level: beginner
-cluster: {masters: 1, workers: 2}
+cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: Keep up the count
     stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, node-status,

@@ -6,7 +6,7 @@ metadata:
   description: Give a pod its settings, and predict when it sees a change to them.
   minutes: 8
   level: beginner
-cluster: {masters: 1, workers: 2}
+cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: Settings outside the image
     stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet, workloads]

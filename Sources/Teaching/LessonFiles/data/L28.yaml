@@ -6,7 +6,7 @@ metadata:
   description: Say where a pod's files live, and what keeps them when the pod is replaced.
   minutes: 8
   level: beginner
-cluster: {masters: 1, workers: 2}
+cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: A file in a container
     stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet, workloads]

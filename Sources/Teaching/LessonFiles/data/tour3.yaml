@@ -7,6 +7,7 @@ metadata:
   minutes: 45
   level: beginner
 cluster:
+  turns: true
   machines:
     - {name: master-1, role: master}
     - {name: worker-1, labels: {disk: hdd}}

@@ -28,6 +28,14 @@ public struct Lesson: Sendable {
   public var scenes: [Scene]
 
   public var isBuiltIn: Bool { file == id }
+
+  var takesTurns: Bool { scenes.contains { $0.cluster?.takesTurns == true } }
+
+  var withoutTurns: Lesson {
+    var lesson = self
+    for index in scenes.indices { lesson.scenes[index].cluster?.takesTurns = false }
+    return lesson
+  }
   /// What users type and see.
   public var name: String { isBuiltIn ? LessonLibrary.name(ofID: id) : id }
 

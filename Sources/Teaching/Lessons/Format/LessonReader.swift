@@ -100,6 +100,7 @@ public struct LessonReader {
     if previous == nil { scene.cluster = cluster }
     if let own: YAMLTree = tree["cluster"] {
       scene.cluster = own.json == .string("new") ? cluster : try syntax.cluster(own)
+      if own["turns"] == nil { scene.cluster?.takesTurns = cluster.takesTurns }
       figures = Figures()
     }
     scene.setup = try steps(tree["setup"])

@@ -33,6 +33,11 @@ public struct SceneLoader: Sendable {
   /// The cluster that was booted last. Most scenes that start afresh ask for the same one.
   @Shared private var booted: (cluster: ClusterSpec, world: World)? = nil
 
+  /// For the attempts that an earlier release has recorded.
+  @Shared private var withoutTurns: SceneLoader? = nil
+
+  private static let firstRevisionWithTurns: Int = 7
+
   public init(_ lesson: Lesson) { self.lesson = lesson }
 
   /// Opens a scene, first playing the earlier scenes that it depends on. Throws if a setup step
@@ -146,6 +151,11 @@ public struct SceneLoader: Sendable {
   mutating func replay(_ attempt: AnswerSheet.Attempt, scene: Int) throws(ManifestProblem)
     -> ScriptRun
   {
+    if attempt.engineRevision < Self.firstRevisionWithTurns, lesson.takesTurns {
+      var earlier = withoutTurns ?? SceneLoader(lesson.withoutTurns)
+      defer { withoutTurns = earlier }
+      return try earlier.replay(attempt, scene: scene)
+    }
     let start: Position = try open(scene)
     var timeline: Timeline = Timeline(start.world)
     if attempt.engineRevision == Recording.engineRevision {

@@ -143,7 +143,7 @@ extension Note.ProcessEvent {
     case .exited(let code, let error): "exits with code \(code): \(error)"
     case .failedProbe(let kind, let error): "fails its \(kind) probe and is stopped: \(error)"
     case .logged(let line): "logs: \(line)"
-    case .syncedRules(let services, let endpoints):
+    case .syncedRules(let services, let endpoints, _):
       "synced \(services) services, \(endpoints) endpoints"
     }
   }

@@ -1,0 +1,68 @@
+import Basics
+import KubeAPI
+
+// In a cluster that takes turns, a controller watches and queues until its turn has come.
+extension ControllerHost {
+  /// Which of the controllers may act.
+  public enum Turn: Sendable, Equatable {
+    case anyone
+    case only(String)
+    case nobody
+  }
+
+  /// A change that a controller has yet to observe.
+  struct HeldChange: Sendable {
+    let lane: Int
+    let delta: Delta
+    let cause: TraceID
+  }
+
+  /// Makes the controller whose turn it is look at its work.
+  public static let turnTimer: TimerID = TimerID(tag: turnTag)
+
+  public var controllersAwaitingTurn: [String] {
+    guard isLeader else { return [] }
+    let held = heldTimers.map(Self.lane(ofPeriodic:)) + heldChanges.map(\.lane)
+    return context.lanes.indices.filter { lane in
+      !standsAside(lane) && (held.contains(lane) || canTakeKey(lane))
+    }.map { context.lanes[$0].name }
+  }
+
+  /// Nil for a request of the informers or the elector.
+  public func controller(calling request: RequestID) -> String? {
+    lane(calling: request).map { context.lanes[$0].name }
+  }
+
+  func mayAct(_ lane: Int) -> Bool {
+    switch turn {
+    case .anyone: !standsAside(lane)
+    case .only(let name): context.lanes[lane].name == name && !standsAside(lane)
+    case .nobody: false
+    }
+  }
+
+  /// Returns false if the controller may observe the change now.
+  mutating func hold(_ delta: Delta, for lane: Int) -> Bool {
+    guard controllers[lane].decidesWhileObserving, !standsAside(lane),
+      !mayAct(lane) || heldChanges.contains(where: { $0.lane == lane })
+    else { return false }
+    heldChanges.append(HeldChange(lane: lane, delta: delta, cause: context.effects.cause))
+    return true
+  }
+
+  mutating func takeTurn() {
+    let due = heldChanges.filter { mayAct($0.lane) }
+    heldChanges = heldChanges.filter { !mayAct($0.lane) }
+    for change in due {
+      context.effects.because(change.cause)
+      show(change.delta, to: change.lane)
+    }
+    retryHeldTimers()
+    for lane in context.lanes.indices where mayAct(lane) && canTakeKey(lane) { run(lane) }
+  }
+
+  private func canTakeKey(_ lane: Int) -> Bool {
+    context.lanes[lane].isStarted && context.lanes[lane].queue.count > 0
+      && context.lanes[lane].running.count < context.lanes[lane].workers
+  }
+}
