@@ -49,16 +49,7 @@ package struct Checklist {
       .goal(.reconciled($0.reference), $0.reference)
     }
     let budgets = world.objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
-    for node in world.objects(.node) where node.node?.spec.unschedulable == true && !budgets.isEmpty
-    {
-      let isHeld = world.objects(.pod).compactMap(\.pod).contains { pod in
-        guard pod.spec.nodeName == node.key.name else { return false }
-        // The API server evicts no pod that has two budgets.
-        let own = budgets.filter { $0.covers(pod) }
-        return own.count > 1 || own.first?.objection != nil
-      }
-      if isHeld { found.append(.goal(.drained(node.key.name), node.reference)) }
-    }
+    found += world.objects(.node).compactMap { heldDrain(of: $0, by: budgets) }
     found += budgets.filter(isUncountable).map {
       .goal(.reconciled($0.reference), $0.reference)
     }
@@ -75,6 +66,18 @@ package struct Checklist {
   private func expectsKubectl(on master: Int) -> Bool {
     guard world.nodes.contains(master), world.hosts[master].isPowered else { return false }
     return !world.spec.isBare || world[filesOf: master].exists("/root/.kube/config")
+  }
+
+  /// A cordoned node has a pod that a budget does not let go.
+  private func heldDrain(of node: APIObject, by budgets: [PodDisruptionBudget]) -> Symptom? {
+    guard node.node?.spec.unschedulable == true, !budgets.isEmpty else { return nil }
+    let isHeld = world.objects(.pod).compactMap(\.pod).contains { pod in
+      guard pod.spec.nodeName == node.key.name else { return false }
+      // The API server evicts no pod that has two budgets.
+      let own = budgets.filter { $0.covers(pod) }
+      return own.count > 1 || own.first?.objection != nil
+    }
+    return isHeld ? .goal(.drained(node.key.name), node.reference) : nil
   }
 
   /// A budget that merely allows no eviction is doing its job.
@@ -140,7 +143,10 @@ package struct Checklist {
       found.metadata.deletionTimestamp == nil ? [] : [.deletion(reference, found.metadata.uid)]
     var pods = Mechanism(world).pods(behind: reference)
     switch reference.kind {
-    case .node: return own + symptoms(aboutMachine: reference.key.name)
+    case .node:
+      let budgets = world.objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
+      if let drain = heldDrain(of: found, by: budgets) { own.append(drain) }
+      return own + symptoms(aboutMachine: reference.key.name)
     case .httpRoute: own.append(.requests(reference))
     case .service, .ingress: own += [.requests(reference), .pages(reference)]
     case .pod, .replicaSet:

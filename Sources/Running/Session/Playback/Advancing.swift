@@ -81,7 +81,10 @@ extension ClusterSession {
       )
       emit(.opened)
     }
-    if setup?.stage == .settling, setupAppliedAt == nil { setupAppliedAt = timeline.now }
+    if setup?.stage == .settling, setupAppliedAt == nil {
+      setupAppliedAt = timeline.now
+      guidedPace?.endOpening(timeline)
+    }
     setupCommand = setup?.command?.recorded ?? setupCommand
     if !isBooting, let warning = setup?.warning.take() { say(warning, .warn) }
     guard let done = setup, done.stage == .done else { return }

@@ -9,7 +9,8 @@ package struct GuidedPace: Sendable {
   /// The latest step that has been told.
   package private(set) var step: Step?
   /// Other news that the same moment shows already, and that is told with it.
-  package private(set) var alongside: [Step] = []
+  package var alongside: [Step] { companions.map(\.step) }
+  private var companions: [Story.Entry] = []
   /// The step that is lit: the told one, or a later repeat of an earlier one.
   package private(set) var lit: Step?
   /// Steps that have ended, and wait for their turn.
@@ -60,7 +61,7 @@ package struct GuidedPace: Sendable {
   /// A retry that has come this often is no longer worth racing to.
   private static let mostRacedRetries: Int = 8
 
-  /// - Parameter isSetup: whether the user's writes that follow at once are really the setup's.
+  /// - Parameter isSetup: whether the user's writes that follow at once are those of the opening.
   init(
     _ timeline: Timeline, isSetup: Bool = false, telling isTold: (@Sendable (Step) -> Bool)? = nil
   ) {
@@ -77,6 +78,9 @@ package struct GuidedPace: Sendable {
   }
 
   package var isHolding: Bool { hold > 0 || !queue.isEmpty || isUndecided }
+  /// The latest step that has been told, and those that are told with it.
+  package var entriesShown: [Story.Entry] { told.suffix(1) + companions }
+
   /// Whether the lit step is new, and not a repeat.
   var showsNews: Bool { lit != nil && lit == step }
   /// How much of the lit step's hold has passed, in thousandths.
@@ -119,6 +123,12 @@ package struct GuidedPace: Sendable {
     }
   }
 
+  /// From now on, the user's writes are their own.
+  mutating func endOpening(_ timeline: Timeline) {
+    notice(timeline)
+    story.endOpening(at: timeline.now)
+  }
+
   /// Takes each step as it comes, because nobody can foresee the rest.
   mutating func decideAlone() {
     enqueue(story.finish())
@@ -144,7 +154,7 @@ package struct GuidedPace: Sendable {
     story.isTold = isTold
     telling += 1
     queue = []
-    alongside = []
+    companions = []
     lit = nil
     hold = 0
     isUndecided = false
@@ -204,7 +214,7 @@ package struct GuidedPace: Sendable {
       // Nothing happens between a story's last step and "converged".
       let isSettling = timeline.now - timeline.world.lastWorkAt < Convergence.quietSpan
       perMille = isSettling ? 10 * Self.realTime : Self.realTime
-    case .unknown, .looking, .sceneEnds, .upTo: perMille = Self.realTime
+    case .unknown, .looking, .repeats, .sceneEnds, .upTo: perMille = Self.realTime
     }
   }
 
@@ -248,7 +258,7 @@ package struct GuidedPace: Sendable {
       tell(next)
       return true
     }
-    alongside.append(next.step)
+    companions.append(next)
     hold += Self.holdTime(of: next)
     wholeHold = hold
     captionTime = hold + Self.linger
@@ -274,7 +284,7 @@ package struct GuidedPace: Sendable {
     told = told.filter { $0.step.id < news.step.id }.suffix(Self.mostTold) + [news]
     step = news.step
     lit = news.step
-    alongside = []
+    companions = []
     quietUntil = news.quietUntil
     hold = Self.holdTime(of: news)
     wholeHold = hold

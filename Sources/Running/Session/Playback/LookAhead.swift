@@ -31,7 +31,7 @@ struct LookAhead: Sendable {
   private var upcoming: [Story.Entry] = []
   /// Those that it has completed since they were last taken.
   private var ended: [Story.Entry] = []
-  /// When the first of the upcoming steps that is worth announcing ends.
+  /// When the first of the upcoming steps that is news ends.
   private var newsAt: Tick?
   /// The time of the step after which a recovery has been looked for.
   private var soughtRecoveryAfter: Tick?
@@ -42,6 +42,8 @@ struct LookAhead: Sendable {
   private let budget: UInt64
   private let isLarge: Bool
   private var hasSceneEnded: Bool = false
+  /// Whether it has once looked as far as it should. It may have fallen behind since.
+  private var hasAnswered: Bool = false
   /// Where the real cluster was at the last `follow`.
   private var followed: (events: UInt64, inputs: Int)
   /// When the real cluster made its last step, and its last new one.
@@ -50,6 +52,8 @@ struct LookAhead: Sendable {
 
   /// How far beyond a moment the copy must be to know each step that ends at it.
   static let decisionTime: TimeSpan = Story.lag + .seconds(1)
+  /// A copy that is less far ahead has nothing to say yet.
+  private static let leastLead: TimeSpan = .minutes(1)
   private static let mostUpcoming: Int = 200
   private static let mostHostsOfSmallCluster: Int = 30
   // How many deliveries the copy may be ahead. Each costs more in a large cluster.
@@ -93,7 +97,7 @@ struct LookAhead: Sendable {
       lastStepAt = first.step.at
       if !first.isRepeat { lastNewsAt = first.step.at }
       ended.append(upcoming.removeFirst())
-      newsAt = upcoming.first(where: \.isWorthAnnouncing)?.step.at
+      newsAt = upcoming.first { !$0.isRepeat }?.step.at
     }
     return true
   }
@@ -134,6 +138,7 @@ struct LookAhead: Sendable {
       deliver(through: min(horizon, reached + Self.decisionTime))
       note(story.read(copy))
     }
+    if reached - horizon >= .zero, stopsAtNews { hasAnswered = true }
     if hasSceneEnded || isBudgetSpent { note(story.finish()) }
   }
 
@@ -150,7 +155,7 @@ struct LookAhead: Sendable {
     guard !found.isEmpty else { return }
     upcoming += found
     if upcoming.count > Self.mostUpcoming { upcoming.remove(at: Self.mostUpcoming / 2) }
-    newsAt = upcoming.first(where: \.isWorthAnnouncing)?.step.at
+    newsAt = upcoming.first { !$0.isRepeat }?.step.at
   }
 
   private mutating func deliver(through horizon: Tick) {
@@ -175,25 +180,36 @@ struct LookAhead: Sendable {
 
   // MARK: What it has found
 
-  /// - Parameter queued: repeats that have ended, and have not been shown.
-  func outlook(at now: Tick, after queued: [Story.Entry]) -> Outlook {
-    if let news = upcoming.first(where: \.isWorthAnnouncing) {
-      let start = news.isRepeat ? lastStepAt : lastNewsAt
-      return .step(news, Countdown(to: news.step.at, since: start))
+  /// - Parameters:
+  ///   - queued: repeats that have ended, and have not been shown.
+  ///   - need: how far the copy must have looked to say that no news is coming.
+  func outlook(at now: Tick, after queued: [Story.Entry], need: Need) -> Outlook {
+    if let news = upcoming.first(where: { !$0.isRepeat }) {
+      return .step(news, Countdown(to: news.step.at, since: lastNewsAt))
     }
     if hasSceneEnded { return .sceneEnds }
-    guard isFinished(at: now + Outlook.horizon) else { return .looking }
+    let mayBeBehind = need == .whatIsKnown || need == .anAnswerOnce && hasAnswered
+    let isFarEnough = mayBeBehind && reached - now >= Self.leastLead
+    guard isFarEnough || isFinished(at: now + Outlook.horizon) else { return .looking }
+    if let retry = endlessRetry(at: now) { return .repeats(retry) }
     guard let entry = (queued + upcoming).first else {
       return .quiet(for: min(reached - now, Outlook.horizon))
     }
     return .step(entry, Countdown(to: entry.step.at, since: lastStepAt))
   }
-}
 
-extension Story.Entry {
-  /// In a crash loop, the next restart is what the user waits for, although it is no news.
-  fileprivate var isWorthAnnouncing: Bool {
-    if case .restarts = step.kind { true } else { !isRepeat }
+  enum Need: Sendable { case wholeHorizon, anAnswerOnce, whatIsKnown }
+
+  /// A retry that goes on for as far as the copy has looked. Its intervals may still be doubling.
+  private func endlessRetry(at now: Tick) -> Step? {
+    guard let last = upcoming.last?.step, reached - now > Story.longestBackoff,
+      reached - last.at < max(Story.longestBackoff, (last.at - now) * 2)
+    else { return nil }
+    let steps = upcoming.filter { last.at - $0.step.at < Story.longestBackoff }.flatMap(
+      \.step.parts)
+    // In a crash loop, the restart is what the user waits for.
+    let restart = steps.first { if case .restarts = $0.kind { true } else { false } }
+    return restart ?? steps.first(where: \.isTrouble)
   }
 }
 

@@ -26,9 +26,15 @@ extension ClusterSession {
     }
     if let outsideLeader { return .upTo(outsideLeader) }
     guard let lookAhead = foresight.lookAhead else { return standInOutlook ?? .unknown }
-    let found = lookAhead.outlook(at: timeline.now, after: queued)
+    let found = lookAhead.outlook(at: timeline.now, after: queued, need: need)
     if case .looking = found { return standInOutlook ?? found }
     return found
+  }
+
+  /// While the cluster runs, the copy may never be a whole horizon ahead for long.
+  private var need: LookAhead.Need {
+    guard seek == nil else { return .wholeHorizon }
+    return isRunning ? .whatIsKnown : .anAnswerOnce
   }
 
   /// Lets the copy run for as long as there is time, if anything needs it.

@@ -12,6 +12,8 @@ package enum Outlook: Sendable {
   case step(Story.Entry, Countdown)
   /// No step comes within this time.
   case quiet(for: Basics.Span)
+  /// Only retries come, of which this is one, and they go on for as far as the copy has looked.
+  case repeats(Step)
   /// The scene's script ends before the next step.
   case sceneEnds
   /// A program outside the simulation does a component's work, and no copy can foresee that.

@@ -14,6 +14,8 @@ struct Recovery {
     guard let trouble = Self.health(of: start).main, !Self.has(trouble, end) else { return nil }
     // A drain only seems to end, because the copy lacks the user's retries. A link that flaps fails again.
     if case .drainBlocked = trouble { return nil }
+    // A controller that has yet to look at a change has nothing to recover from.
+    if case .workload(_, .generationNotObserved) = trouble { return nil }
     guard !start.world.observe().faults.contains(where: \.isIntermittent) else { return nil }
     self.trouble = trouble
     self.start = start

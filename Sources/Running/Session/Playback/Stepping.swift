@@ -15,11 +15,12 @@ extension ClusterSession {
     guard guidedPace?.isUndecided != true else { return }
     foresight.earlier = nil
     runAhead(by: Outlook.horizon, while: hasTime)
+    let hasWaitingCommand = waitingCommands.contains(where: \.isAwaited)
     switch outlook {
     case .step(let goal, _):
       seek = .step(goal, since: timeline.now)
       continueSeek(hasTime)
-    case .quiet where waitingCommands.contains(where: \.isAwaited):
+    case .quiet where hasWaitingCommand, .repeats where hasWaitingCommand:
       seek = .output(since: timeline.now)
     case .quiet(let span):
       seek = nil
@@ -28,6 +29,9 @@ extension ClusterSession {
         && timeline.world.usersReach?.percent ?? 100 == 100
       let advice = isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
       say("nothing happens in the next \(span.humanDuration): \(advice)")
+    case .repeats:
+      seek = nil
+      say("this repeats until you act: press C to see what is wrong, or space to watch it")
     case .sceneEnds: seek = nil
     case .upTo(let program):
       seek = nil

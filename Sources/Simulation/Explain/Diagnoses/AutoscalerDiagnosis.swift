@@ -43,8 +43,10 @@ struct AutoscalerDiagnosis {
       let isIdle = !world.loads.contains { $0.target.key.namespace == key.namespace }
       let advice: Advice =
         "The pods use that much without any load, so raise their request or the target"
+      let isOverWhileIdle = reason == "TooManyReplicas" && isIdle
       chain.fail(
-        size, behind: .waiting(wait), advice: reason == "TooManyReplicas" && isIdle ? advice : nil)
+        size + (isOverWhileIdle ? ", above the target without any load," : ""),
+        behind: .waiting(wait), advice: isOverWhileIdle ? advice : nil)
     case .cannotScale("FailedGetPodsMetric", _), .cannotScale("FailedGetObjectMetric", _),
       .cannotScale("FailedGetExternalMetric", _):
       chain.fail(.waiting(wait), advice: "Scale on cpu or memory; no other metrics are simulated")

@@ -30,6 +30,7 @@ package struct ClusterHealth: Sendable {
   // The results of the expensive checks are kept until their inputs change.
   private var objects: (key: ObjectsKey, outstanding: [Trouble], lasting: [Trouble])?
   private var cachesCheckedAt: UInt64?
+  private var exits: (changes: UInt64, troubles: [Trouble])?
   private var failingCalls: [Trouble] = []
   private var reachCheckedAt: (time: Tick, faults: [Fault])?
   private var obstacleCheckedAt: (goal: WhyNotGoal, records: UInt64, time: Tick)?
@@ -125,14 +126,28 @@ package struct ClusterHealth: Sendable {
     outstanding += (objects?.outstanding ?? []).filter {
       if case .other = $0 { !isExplained } else { true }
     }
+    if outstanding.isEmpty { outstanding = unreportedExits(in: world, observation) }
+  }
+
+  /// Only a small cluster has few enough runtimes to ask.
+  private mutating func unreportedExits(in world: World, _ observation: Observation) -> [Trouble] {
+    guard world.spec.isSmall else { return [] }
+    let changes = world.trace.total + UInt64(observation.revision)
+    if exits?.changes != changes {
+      exits = (changes, ObjectTroubles(world: world, observation: observation).unreportedExits)
+    }
+    return exits?.troubles ?? []
   }
 
   private func lastingTroubles(_ observation: Observation) -> [Trouble] {
-    let away = observation.members.filter { !$0.isRemoved && !$0.isReachable }.map(\.name)
+    let away = observation.members.filter { !$0.isRemoved && !$0.isReachable }
     let off = observation.nodes.filter { !$0.isPowered }.map(\.name)
     var found: [Trouble] = []
     if let reach, reach.percent < 100 { found.append(.requests(reach)) }
-    if !away.isEmpty { found.append(.membersDown(away)) }
+    let down = away.filter { $0.state != .running }.map(\.name)
+    let cutOff = away.filter { $0.state == .running }.map(\.name)
+    if !down.isEmpty { found.append(.membersDown(down)) }
+    if !cutOff.isEmpty { found.append(.membersCutOff(cutOff)) }
     if !off.isEmpty { found.append(.machinesOff(off)) }
     return found + (objects?.lasting ?? []) + failingCalls
   }
@@ -145,6 +160,9 @@ package struct ClusterHealth: Sendable {
     }
     var touched = ObjectReference(request.kind, request.key)
     if case .object(let body)? = request.body, request.name.isEmpty { touched = body.reference }
+    // A new Service has nothing to serve until the pods that were applied with it are ready.
+    let isNewService = request.verb == .create && request.kind == .service
+    if isNewService, case .workload? = all.first { return all.first }
     return all.first { $0.subject == touched } ?? all.first
   }
 

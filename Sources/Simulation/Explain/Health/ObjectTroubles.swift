@@ -83,8 +83,22 @@ struct ObjectTroubles {
       .compactMap { world.object(.pod, $0.key) }.filter {
         $0.metadata.controller?.kind == "ReplicaSet"
       }
-    return (replicaSets + pods.prefix(1)).map(world.workload(of:)).unique
+    let uncounted = observation.isLarge ? [] : world.workloadsWithUncountedLoss
+    return (replicaSets + pods.prefix(1) + uncounted).map(world.workload(of:)).unique
       .map { .workload($0, .other("short of ready pods")) }
+  }
+
+  /// A kubelet takes up to a second to notice that a container has stopped.
+  var unreportedExits: [Trouble] {
+    let ready = observation.pods.userPods.filter { $0.isReady && !$0.isTerminating }
+    for node in ready.map(\.node).unique {
+      guard let host = world.host(named: node), host.isPowered else { continue }
+      let running = world.runningPods(on: host).map(\.key)
+      if let pod = ready.first(where: { $0.node == node && !running.contains($0.key) }) {
+        return [.unreportedExit(pod.key, node: node)]
+      }
+    }
+    return []
   }
 
   private var otherWorkloads: [Trouble] {

@@ -10,28 +10,51 @@ struct Present {
 
   /// From the longest form to the shortest. Each names the obstacle, if there is one.
   var forms: [Statement] {
-    guard let trouble = health.main else { return calm }
+    let meaning = Meaning(trouble: health.main, world: world, observation: observation).statement
+    guard let trouble = health.main else {
+      return meaning.map { meaning in calm.map(meaning.followed(by:)) + [meaning] } ?? calm
+    }
     let (full, short) = statements(about: trouble)
     let isCauseNamed = trouble.namesItsCause || health.obstacle?.namesAFault == true
-    guard let fault = isCauseNamed ? nil : newestFault else {
-      return [full.followed(by: effect), short.followed(by: effect), full, short]
-    }
-    return [
-      fault.followed(by: full).followed(by: effect), fault.followed(by: short).followed(by: effect),
-      fault.followed(by: full), fault.followed(by: short), full, short,
-    ]
+    let fault = isCauseNamed || isOnlyAStoppedMember ? nil : newestFault
+    let withFault = fault.map { [$0.followed(by: full), $0.followed(by: short)] } ?? []
+    let withEffect = (withFault.isEmpty ? [full, short] : withFault).map { $0.followed(by: effect) }
+    guard let meaning else { return withEffect + withFault + [full, short] }
+    let whole = withFault + [full, short]
+    // Failing requests matter most. Next comes the meaning, since the user knows the fault.
+    let meant =
+      effect == nil || effect == comfort
+      ? whole.map { $0.followed(by: meaning) }
+      : [whole[0].followed(by: meaning).followed(by: effect)] + withEffect
+    return meant + whole
   }
 
   private func statements(about trouble: Trouble) -> (full: Statement, short: Statement) {
     var full = trouble.statement
     var short = full
     short.text = trouble.clause.asSentence
-    guard trouble.goal != nil, let obstacle = health.obstacle else { return (full, short) }
+    guard trouble.goal != nil, let obstacle = health.obstacle, !isBetweenRounds(obstacle) else {
+      return (full, short)
+    }
     full.text = "\(trouble.clause): \(obstacle.short)".asSentence
     full.claims += obstacle.claims
     short = full
     short.text = (trouble.subject.map { shortName(of: $0) + ": " } ?? "") + obstacle.short + "."
     return (full, short)
+  }
+
+  /// The trouble and the fault would say the same.
+  private var isOnlyAStoppedMember: Bool {
+    guard case .membersDown? = health.main else { return false }
+    return observation.faults.allSatisfy { $0.target.role == .etcd }
+  }
+
+  /// In the middle of the turns, the figures of a rollout hold nothing up: its next round is coming.
+  private func isBetweenRounds(_ obstacle: Obstacle) -> Bool {
+    switch obstacle {
+    case .controller(.surging), .controller(.oldPods): world.turns.isUnderWay
+    default: false
+    }
   }
 
   /// A generated name would leave no room for the obstacle.
@@ -101,8 +124,6 @@ struct Present {
     let text =
       switch (newest.target, newest.effect, newest.use?.impact) {
       case (.host, .powerOff, _): "\(list) \(verb) off."
-      case (.host(let name), .cut, _) where places.count == 1 && runsPods(name):
-        "\(name) is cut off, and its pods still run."
       case (.host, .cut, _): "\(list) \(verb) cut off."
       case (.zone(let zone), .powerOff, _): "The zone \(zone) is off."
       case (.zone(let zone), .cut, _): "The zone \(zone) is cut off."
@@ -135,11 +156,6 @@ struct Present {
     guard components.count > 1, components.allSatisfy(stopped.contains) else { return nil }
     return Statement(
       "\(name) runs none of its control-plane components.", components.prefix(3).map { .fault($0) })
-  }
-
-  private func runsPods(_ machine: String) -> Bool {
-    guard let host = world.host(named: machine), host.isPowered else { return false }
-    return world.runningPods(on: host).contains { !$0.key.isSystemComponent }
   }
 
   // MARK: When nothing is unmet

@@ -27,6 +27,8 @@ package enum Trouble: Sendable, Equatable {
   case workload(ObjectReference, Shortfall)
   /// So many pods have this STATUS.
   case pods(Int, status: String, example: ObjectKey)
+  /// It is stored as ready, and none of its containers runs.
+  case unreportedExit(ObjectKey, node: String)
   case noDNS
   /// In the words of `World.convergence`.
   case other(String)
@@ -37,6 +39,8 @@ package enum Trouble: Sendable, Equatable {
   case lookupsFail
   case componentBroken(Process.Role, host: String)
   case membersDown([String])
+  /// They run, and are cut off the network.
+  case membersCutOff([String])
   case machinesOff([String])
   case jobFailed(ObjectReference)
   /// A workload's own programs make calls that fail.
@@ -66,7 +70,9 @@ package enum Trouble: Sendable, Equatable {
     case .componentBroken(let role, let host): role == .apiServer ? .serving(host) : nil
     case .lookupsFail: .reachable(Self.dnsService)
     case .drainBlocked(let node): .drained(node)
-    case .controlPlane, .nodes, .other, .requests, .membersDown, .machinesOff, .callsFail,
+    case .controlPlane, .nodes, .unreportedExit, .other, .requests, .membersDown, .membersCutOff,
+      .machinesOff,
+      .callsFail,
       .misscaled, .atMaximum:
       nil
     }

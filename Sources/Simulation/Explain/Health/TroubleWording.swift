@@ -10,6 +10,7 @@ extension Trouble {
     case .nodes(let names, let state): "\(Self.name(ofNodes: names)) \(state.brief)"
     case .workload(let workload, let shortfall): "\(workload.key.name) \(shortfall.brief)"
     case .pods(let count, let status, _): "\(counted(count, "pod")) \(status)"
+    case .unreportedExit: "1 container stopped"
     case .noDNS: "CoreDNS unavailable"
     case .other(let text): text
     case .requests: "requests fail"
@@ -17,6 +18,7 @@ extension Trouble {
     case .componentBroken(.kubeProxy, _): "kube-proxy missing"
     case .componentBroken(let role, _): "1 \(role.plainName) down"
     case .membersDown(let names): counted(names.count, "etcd member") + " down"
+    case .membersCutOff(let names): counted(names.count, "etcd member") + " cut off"
     case .machinesOff(let names): Self.name(ofNodes: names) + " off"
     case .jobFailed(let job): "\(job.key.name) failed"
     case .callsFail(let client, _, _): "\(client.key.name)'s calls fail"
@@ -49,12 +51,14 @@ extension Trouble {
     case .workload(let workload, let shortfall): shortfall.clause(about: workload.key.name)
     case .pods(1, let status, let pod): "the pod \(pod.name) \(Self.predicate(ofStatus: status))"
     case .pods(let count, let status, _): "\(count) pods show the status \(status)"
+    case .unreportedExit(_, let node):
+      "a container on \(node) has stopped, and its pod is still marked ready"
     case .noDNS: "CoreDNS has no available pod"
     case .other(let text): "the cluster has not converged: \(text)"
     case .componentBroken(let role, let host): "the \(role.plainName) on \(host) does not run"
     case .lookupsFail: "some DNS lookups fail"
     case .requests(let reach): String(reach.sentence.dropLast())
-    case .membersDown(let names):
+    case .membersDown(let names), .membersCutOff(let names):
       names.count == 1
         ? "etcd on \(names[0]) is unavailable"
         : "\(names.count) etcd members are unavailable"
@@ -84,6 +88,8 @@ extension Trouble {
     case .nodes(let names, let state): names.prefix(mostNodes).flatMap(state.claims)
     case .workload(let workload, let shortfall): shortfall.claims(about: workload)
     case .pods(_, let status, let pod): [.podStatus(pod, status)]
+    case .unreportedExit(let pod, let node):
+      [.ready(ObjectReference(.pod, pod)), .not(.containerRuns(pod, on: node))]
     case .other: [.not(.converged)]
     case .requests(let reach): [.requests(reach.target, percent: reach.percent)]
     case .machinesOff(let names): names.prefix(mostNodes).map { .not(.powered($0)) }
@@ -91,7 +97,8 @@ extension Trouble {
     case .callsFail(let workload, _, _), .systemPodsFail(let workload), .notScaling(let workload):
       [.exists(workload)]
     case .deleting(_, let object): [.terminating(object)]
-    case .noDNS, .lookupsFail, .componentBroken, .membersDown, .misscaled, .atMaximum,
+    case .noDNS, .lookupsFail, .componentBroken, .membersDown, .membersCutOff, .misscaled,
+      .atMaximum,
       .drainBlocked:
       []
     }
@@ -158,6 +165,8 @@ extension Trouble.Shortfall {
       "\(name) has \(ready) of \(counted(desired, "pod")) ready"
     case .pods(let ready, _, let desired) where ready > desired:
       "\(name) has \(counted(ready, "ready pod")), and wants \(desired)"
+    case .pods(_, let available, let desired) where available > desired:
+      "\(name) is going down to \(counted(desired, "pod"))"
     case .pods: "\(name)'s pods are ready, but not yet counted as available"
     case .rollingOut: "the rollout of \(name) is not complete"
     case .stalled: "the rollout of \(name) has stalled"

@@ -38,6 +38,10 @@ package indirect enum Claim: Sendable, Hashable {
   case member(String, RaftRole, term: UInt64)
   /// A container of the pod runs on the node.
   case containerRuns(ObjectKey, on: String)
+  /// The rules on a node send a Service's requests to so many pods.
+  case routes(ObjectKey, on: String, pods: Int)
+  /// The rules of some other node that is Ready send requests to the pod.
+  case routed(ObjectKey, on: String)
   case heartbeat(String, within: Span)
   /// Its conditions are good, its heartbeat is on time, and the cluster has been left in peace.
   case wellNode(String)

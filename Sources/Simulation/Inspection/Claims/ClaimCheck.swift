@@ -111,6 +111,18 @@ extension World {
       }
     case .containerRuns(let pod, let name):
       return host(named: name).map { runningPods(on: $0).contains { $0.key == pod } }
+    case .routes(let service, let name, let count):
+      return host(named: name).flatMap { process(.kubeProxy, on: $0.id) }.map {
+        routedPods(of: proxies[$0.index].rules.services[service]?.slices ?? []).count == count
+      }
+    case .routed(let pod, let node):
+      return proxies.contains { proxy in
+        let name = proxy.config.nodeName
+        return name != node && bearsOut(.ready(Claim.node(name)))
+          && proxy.rules.services.contains { service, rules in
+            service.namespace == pod.namespace && routedPods(of: rules.slices).contains(pod.name)
+          }
+      }
     case .heartbeat(let name, let span):
       return host(named: name).flatMap { heartbeats.nodes[$0.id].wrappedValue }.map {
         now - $0 <= span
@@ -133,6 +145,15 @@ extension World {
     case .converged: return convergence().isConverged && isWritableSoon
     default: return nil
     }
+  }
+
+  /// The ready endpoints or, without any, those that still serve while they terminate.
+  private func routedPods(of slices: [APIObject]) -> [String] {
+    let endpoints = slices.compactMap(\.endpointSlice).filter { !$0.ports.isEmpty }.flatMap(
+      \.endpoints)
+    let ready = endpoints.filter { $0.ready != false }
+    let leaving = endpoints.filter { $0.serving == true && $0.terminating == true }
+    return (ready.isEmpty ? leaving : ready).compactMap(\.targetRef?.name).unique
   }
 
   private var isWritable: Bool { tryWrite(for: .milliseconds(20)) }

@@ -254,6 +254,7 @@ extension World {
         return make(.timer, .timeout, "exits unless it has read from etcd")
       case .hostReport:
         return make(.timer, .relist, "notices what has changed on its machine")
+      case .turnCheck: return nil
       case .healthCheck:
         return make(.timer, .poll, "load balancer checks its backends", isRoutine: true)
       }

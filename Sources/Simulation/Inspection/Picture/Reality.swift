@@ -28,14 +28,18 @@ extension ClusterView {
       + (isCutOff(machine.id) ? ", which is cut off" : "")
   }
 
-  /// Whether a machine is cut off from the main network, alone or with its zone.
-  package func isCutOff(_ machine: HostID) -> Bool {
-    network.isIsolated(machine) || network.island(of: machine) != 0
-  }
+  package func isCutOff(_ machine: HostID) -> Bool { world.isCutOff(machine) }
 
   /// Whether a machine that nobody can reach still runs pods of the user.
   package func runsPodsUnseen(_ machine: HostID) -> Bool {
     isCutOff(machine)
       && world.runningPods(on: hosts[machine]).contains { !$0.key.isSystemComponent }
+  }
+}
+
+extension World {
+  /// Whether a machine is cut off from the main network, alone or with its zone.
+  package func isCutOff(_ machine: HostID) -> Bool {
+    network.isIsolated(machine) || network.island(of: machine) != 0
   }
 }

@@ -43,6 +43,13 @@ extension World {
     object(reference.kind, reference.key) ?? revisions(of: reference).compactMap(\.object).last
   }
 
+  /// A Deployment's pods that have an earlier template than the newest one.
+  package func outdatedPods(of deployment: APIObject) -> [Pod] {
+    pods(of: deployment.reference).filter {
+      templateRevision(of: $0.boxed) < deployment.rolloutRevision
+    }
+  }
+
   /// Which of its Deployment's templates a pod has; nil unless there have been several.
   func version(ofPod reference: ObjectReference) -> Int? {
     guard let pod = lastKnown(reference) else { return nil }

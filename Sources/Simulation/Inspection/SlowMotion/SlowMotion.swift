@@ -129,7 +129,8 @@ extension SlowMotion {
   }
 
   /// A step that sends nothing opens the write that it answers, or else what the users now meet.
-  private static func open(_ step: Step, in timeline: Timeline) -> SlowMotion? {
+  private static func open(_ turn: Step, in timeline: Timeline) -> SlowMotion? {
+    let step = turn.parts[0]
     if let request = step.request { return SlowMotion(.request(request), in: timeline) }
     if step.actor == .callers {
       return SlowMotion(.traffic(step.targets.first?.reference.key), in: timeline)

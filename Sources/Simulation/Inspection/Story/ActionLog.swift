@@ -40,7 +40,7 @@ package struct ActionLog: Sendable {
 
   /// - Parameters:
   ///   - inputs: those that the world has had, for the user's command lines.
-  ///   - setupEnd: the user's writes before this time were made by the setup.
+  ///   - setupEnd: the user's writes before this time are those of the opening.
   package mutating func read(
     _ world: World, inputs: ArraySlice<Timeline.Recorded>, setupEnd: Tick?
   ) {
@@ -75,7 +75,7 @@ package struct ActionLog: Sendable {
   private func neighbour(of step: Step) -> Int? {
     for index in rows.indices.suffix(Self.reach).reversed() {
       let other = rows[index].step
-      if other.form == step.form, !step.isScaling || other.workloads == step.workloads {
+      if other.isLike(step) {
         let isDirect = index == rows.count - 1 || step.isCanvass
         let window = Self.window(for: step)
         let isNear =
@@ -111,7 +111,7 @@ package struct ActionLog: Sendable {
   private mutating func round(of step: Step) -> Int? {
     guard let name = step.workloads.first else { return nil }
     switch step.kind {
-    case .createsReplicaSet, .reportsRolledOut: rounds[name] = nil
+    case .createsReplicaSet, .returnsToVersion, .reportsRolledOut: rounds[name] = nil
     case .scalesReplicaSet(let scaling):
       // A round begins when the rollout may add pods.
       guard case .maxSurge = scaling.rule else { return nil }
@@ -124,7 +124,6 @@ package struct ActionLog: Sendable {
 }
 
 extension Step {
-  fileprivate var isScaling: Bool { if case .scalesReplicaSet = kind { true } else { false } }
   /// Members without a leader ask for pre-votes by turns, for as long as they have no majority.
   fileprivate var isCanvass: Bool { isElection && isTrouble }
 }

@@ -16,7 +16,8 @@ package struct Actor: Sendable, Hashable {
   private(set) var hasReplicasOfItsOwn: Bool = false
 
   package static let user: Actor = Actor("you", "You", .past)
-  package static let setup: Actor = Actor("setup", "The setup", .past)
+  /// What applies the first manifests, before the user has done anything.
+  package static let opening: Actor = Actor("kubectl", "kubectl apply", .singular)
   package static let machine: Actor = Actor("machine", "The machine", .singular)
   package static let cluster: Actor = Actor("cluster", "The cluster", .singular)
   package static let dns: Actor = Actor("CoreDNS", "CoreDNS", .singular)

@@ -14,6 +14,8 @@ extension RecordReading {
     case .createsReplicaSet: return Draft(.createsReplicaSet, precedesWrite: true)
     case .scaled(_, let from, let to, let rule):
       return Draft(.scalesReplicaSet(Step.Scaling(from: from, to: to, rule: rule)))
+    case .releases where note.subject?.kind == .pod: return Draft(.releasesPod, precedesWrite: true)
+    case .adopts where note.subject?.kind == .pod: return Draft(.adoptsPod, precedesWrite: true)
     case .deletesReplica(let desired, let current):
       let version = note.subject.flatMap(world.version(ofPod:))
       let tally = Step.Tally(desired: desired, current: current, version: version)
@@ -104,12 +106,12 @@ extension RecordReading {
     return deletion?.write.map { $0 < entry.id } ?? true
   }
 
-  /// NEXT gives a step's time, so a wait's length goes into the reason.
+  /// NEXT gives a step's time, so a wait's length is not in the action.
   private func phrase(ofWait action: Note.ControllerAction, target: String) -> Phrase? {
     guard case .other(let decision) = action else { return nil }
     switch decision.base {
-    case WorkloadDecision.backsOff(let failures, let delay):
-      let reason = "it waits \(delay.brief) after \(counted(failures, "failed pod"))"
+    case WorkloadDecision.backsOff(let failures, _):
+      let reason = "it backs off after \(counted(failures, "failed pod"))"
       return Phrase("delay", "the next pod of \(target)", because: reason)
     case AutoscalerDecision.holds(_, let current, let wanted, let span, let evidence):
       let direction = wanted > current ? "up" : "down"

@@ -37,16 +37,24 @@ struct RecordReading {
     let request: TraceID?
   }
 
+  struct Election: Sendable {
+    let at: Tick
+    let leader: String
+    let term: UInt64
+    /// Whether its winner has stepped down.
+    var isOver: Bool = false
+  }
+
   let entry: Trace.Entry
   let world: World
   /// The inputs, for the command lines that made them.
   let inputs: ArraySlice<Timeline.Recorded>
-  /// Who stands for the user: at first, that is the setup.
+  /// Who stands for the user: at first, that is the opening.
   let user: Actor
   /// Why the record's container last ended, if it has run before.
   let lastEnd: Step.RestartReason?
-  /// When etcd last elected a leader, and whom, if that has been read.
-  let election: (at: Tick, leader: String)?
+  /// etcd's last election, if that has been read.
+  let election: Election?
 
   /// How many inputs are searched for the command behind a request.
   static let recentInputs: Int = 200
@@ -161,6 +169,9 @@ struct RecordReading {
       return Draft(.injectsFault(fault), about: [], machine: Fault.Target(target)?.machine)
     case .faultHealed(let text):
       guard let target = Fault.Target(text) else { return Draft(.repairs(nil), about: []) }
+      guard !isOneOfSeveralRepairs else {
+        return Draft(.repairs(nil), about: target.machine.map { [Step.Target(node: $0)] } ?? [])
+      }
       return Draft(.repairs(lastFault(of: target)), about: [], machine: target.machine)
     case .machineAdded(let name, _): return Draft(.addsMachine, about: [Step.Target(node: name)])
     case .machineRemoved(let name): return Draft(.removesMachine, about: [Step.Target(node: name)])
@@ -174,6 +185,20 @@ struct RecordReading {
     case .messageIntercepted: return other(Phrase("intercept", "a message", because: note.summary))
     default: return nil
     }
+  }
+
+  /// Whether the user has healed all faults at once, and there were several.
+  private var isOneOfSeveralRepairs: Bool {
+    guard
+      case .healAll? = inputs.suffix(Self.recentInputs).last(where: { $0.at == entry.at })?.input
+    else { return false }
+    let nearby: UInt64 = 50
+    let records = (entry.id.rawValue - min(entry.id.rawValue, nearby)...entry.id.rawValue + nearby)
+      .compactMap { world.trace[TraceID($0)] }
+    let repairs = records.count {
+      if case .faultHealed = $0.record.note.reason { $0.at == entry.at } else { false }
+    }
+    return repairs > 1
   }
 
   private func lastFault(of target: Fault.Target) -> Fault {
@@ -243,6 +268,7 @@ struct RecordReading {
     case .killed where note.kind == .input:
       return Draft(.killsProcess(Step.ProcessName(name: name, host: host)))
     case .killed: return other(Phrase("be", "killed"))
+    case .syncedRules(_, _, let changes): return draft(of: changes)
     case .exited(let code, let error):
       // Losing the Lease is a step of its own, and the cloud controllers' leadership is none.
       guard !Complaint.isLostLease(error), process?.role != .cloudControllerManager else {
@@ -253,9 +279,24 @@ struct RecordReading {
         Phrase("exit", "with code \(code)", because: reason, detail: error), isTrouble: true)
     case .failedProbe(let probe, let error):
       let reason = "its \(probe) probe keeps failing"
-      return other(Phrase("be", "stopped", because: reason, detail: error), isTrouble: true)
+      return other(
+        Phrase("be", "stopped for a restart", because: reason, detail: error), isTrouble: true)
     default: return nil
     }
+  }
+
+  private func draft(of all: [Note.RouteChange]) -> Draft? {
+    let changes = all.filter { change in
+      let isAboutToCrash = change.added.allSatisfy {
+        world.object(.pod, $0)?.pod?.mayCrashAgain == true
+      }
+      return !change.service.isSystemComponent && (!change.removed.isEmpty || !isAboutToCrash)
+    }
+    guard !changes.isEmpty else { return nil }
+    let pods = changes.flatMap { $0.added + $0.removed }
+    return Draft(
+      .updatesRules(changes), about: pods.map { world.target(ObjectReference(.pod, $0)) },
+      claims: changes.map { .routes($0.service, on: host, pods: $0.pods ?? 0) })
   }
 
   private func draft(of event: Note.MemberEvent, on member: String) -> Draft? {
@@ -268,8 +309,10 @@ struct RecordReading {
     case .becameLeader(let term):
       return Draft(.leads(term: term), claims: [.leads(.etcd, on: member)])
     case .lostQuorum: return Draft(.stepsDown, claims: [.not(.leads(.etcd, on: member))])
-    case .follows(let leader, _) where leader != member: return rejoining(leader)
-    case .sawHigherTerm(_, let peer) where peer == election?.leader: return rejoining(peer)
+    case .follows(let leader, let term) where leader != member: return rejoining(leader, in: term)
+    case .sawHigherTerm(let term, let peer)
+    where peer == election?.leader && term == election?.term:
+      return rejoining(peer, in: term)
     case .entriesReplaced: return Draft(.dropsUncommittedEntries)
     case .memberAdded, .memberPromoted, .memberRemoved:
       // A member that starts goes through its log again.
@@ -290,7 +333,13 @@ struct RecordReading {
   }
 
   /// After an election, everybody who can hear the new leader follows it at once. That is no step.
-  private func rejoining(_ leader: String) -> Draft? {
+  private func rejoining(_ leader: String, in term: UInt64) -> Draft? {
+    // A message of a former leader may arrive late, and only a leader sends entries.
+    let hasSteppedDown = election?.term == term && election?.isOver == true
+    let isPresent = world.now - entry.at < .seconds(1)
+    guard !hasSteppedDown, !isPresent || world.leaders(of: "etcd").contains(leader) else {
+      return nil
+    }
     let isLate = election.map { entry.at - $0.at > .seconds(1) } ?? true
     return isLate ? Draft(.rejoins(leader: leader)) : nil
   }

@@ -5,7 +5,8 @@ import KubeAPI
 /// Knows which steps only say again what has been told.
 ///
 /// Bad news is a repeat for as long as its cause lasts: until its object recovers, or the user acts.
-/// Good news is one only if nothing else has happened to its object in between.
+/// Good news is one only if nothing else has happened to its object in between, or if its pod is in a
+/// loop: a container has been restarted, and the same trouble has come again.
 struct Repeats: Sendable {
   private struct Trouble: Hashable, Sendable {
     let form: String
@@ -13,6 +14,13 @@ struct Repeats: Sendable {
     let object: ObjectReference?
   }
 
+  private struct PodHistory: Sendable {
+    var forms: Set<String> = []
+    var wasRestarted: Bool = false
+    var isInLoop: Bool = false
+  }
+
+  private var pods: [ObjectKey: PodHistory] = [:]
   /// When each lasting trouble was last seen.
   private var troubles: [Trouble: Tick] = [:]
   /// The last step about each object.
@@ -21,8 +29,9 @@ struct Repeats: Sendable {
   private var told: [String: Int] = [:]
   private var lastCommand: TraceID?
 
-  /// No retry waits longer, so a trouble that has not been seen for this time is over.
+  /// Only a controller's retry waits longer. A trouble that has not been seen for this time is over.
   static let longestBackoff: Span = .minutes(6)
+  private static let longestWorkQueueBackoff: Span = .seconds(1_010)
   private static let mostRemembered: Int = 4_000
 
   /// Returns whether the step is a repeat.
@@ -33,7 +42,23 @@ struct Repeats: Sendable {
     forgetTroubles(endedBy: step)
     let isRepeat = step.isTrouble || step.actor == .callers ? lasts(step) : isUnchanged(step)
     for target in step.targets { latest[target.reference] = step }
-    return isRepeat
+    let isPartOfLoop = followPods(step, isRepeat: isRepeat)
+    return isRepeat || isPartOfLoop
+  }
+
+  /// Returns whether each of its pods is in a loop that has had such a step before.
+  private mutating func followPods(_ step: Step, isRepeat: Bool) -> Bool {
+    var isKnown = !step.pods.isEmpty
+    for pod in step.pods {
+      // A StatefulSet's next pod has the same name.
+      var history = step.kind.isCreation ? PodHistory() : pods[pod] ?? PodHistory()
+      let isNewForm = history.forms.insert(step.form).inserted
+      if isRepeat, step.isTrouble, history.wasRestarted { history.isInLoop = true }
+      if case .restarts = step.kind { history.wasRestarted = true }
+      if isNewForm || !history.isInLoop { isKnown = false }
+      pods[pod] = history
+    }
+    return isKnown
   }
 
   /// Counts a step that is told, and returns how many like it came before.
@@ -47,13 +72,18 @@ struct Repeats: Sendable {
     let seen = objects.map {
       troubles.updateValue(step.at, forKey: Trouble(form: step.form, object: $0))
     }
-    return seen.allSatisfy { last in last.map { step.at - $0 < Self.longestBackoff } ?? false }
+    var lifetime = Self.longestBackoff
+    if case .failsToReconcile = step.kind { lifetime = Self.longestWorkQueueBackoff }
+    return seen.allSatisfy { last in last.map { step.at - $0 < lifetime } ?? false }
   }
 
   private func isUnchanged(_ step: Step) -> Bool {
     guard step.command == nil, !step.targets.isEmpty else { return false }
     return step.targets.allSatisfy { target in
-      latest[target.reference].map { $0.kind == step.kind && $0.cause == step.cause } ?? false
+      guard let last = latest[target.reference] else { return false }
+      // Each node's kube-proxy makes the same change.
+      let isSameActor = step.role != .kubeProxy || last.host == step.host
+      return isSameActor && last.kind == step.kind && last.cause == step.cause
     }
   }
 
@@ -61,7 +91,10 @@ struct Repeats: Sendable {
     guard !troubles.isEmpty else { return }
     switch step.kind {
     case .reportsReady, .createsPod, .reportsNodeReady:
-      let objects = step.targets.map(\.reference)
+      // After a restart, being ready does not show that the trouble is over.
+      let objects = step.targets.map(\.reference).filter {
+        step.kind.isCreation || pods[$0.key]?.wasRestarted != true
+      }
       troubles = troubles.filter { !($0.key.object.map(objects.contains) ?? false) }
     case .leads, .takesLease:
       // A member that is cut off goes on asking for votes, whoever leads.

@@ -49,6 +49,10 @@ package struct Step: Sendable, Equatable {
   package var isAttempt: Bool = false
   /// How many like steps it stands for.
   package internal(set) var count: Int = 1
+  /// Whether it only says again what is known, as a retry does.
+  var isRepeat: Bool = false
+  /// The unlike decisions of one turn, of which it has the kind of the first. Empty if there is one.
+  private var decisions: [Step] = []
   /// Whether it is the rest of a step that has begun.
   private(set) var isRemainder: Bool = false
   /// What the actor compared, from the longest form to the shortest: `wants 6, counts 5`.
@@ -73,21 +77,43 @@ package struct Step: Sendable, Equatable {
     comparison = kind.comparison
   }
 
-  /// One step for several like ones, of which it has the end.
+  /// One step for several of one actor, of which it has the end. Beside news, repeats go unsaid.
   init(merging steps: [Step]) {
-    self = steps[0]
-    for step in steps.dropFirst() {
-      merge(step)
-      id = step.id
-      at = step.at
-      revision = step.revision
-      claims = step.claims
+    let news = steps.filter { !$0.isRepeat }
+    var parts: [Step] = []
+    for step in news.isEmpty ? steps : news {
+      guard let index = parts.firstIndex(where: step.isLike) else {
+        parts.append(step)
+        continue
+      }
+      parts[index].merge(step)
+      parts[index].takeEnd(of: step)
     }
+    parts = parts.filter { !$0.kind.isToldLast } + parts.filter(\.kind.isToldLast)
+    self = parts[0]
+    takeEnd(of: steps[steps.count - 1])
+    if parts.count > 1 { decisions = parts }
   }
+
+  private mutating func takeEnd(of last: Step) {
+    id = last.id
+    at = last.at
+    revision = last.revision
+    claims = last.claims
+  }
+
+  /// Whether one step can stand for both.
+  func isLike(_ other: Step) -> Bool {
+    form == other.form && (!kind.isScaling || workloads == other.workloads)
+  }
+
+  /// Each kind of thing that its actor does in it.
+  package var parts: [Step] { decisions.isEmpty ? [self] : decisions }
 
   /// The objects and machines that were acted on. A machine is given as a node.
   package var subjects: [ObjectReference] {
-    (machine.map { [Claim.node($0)] } ?? []) + targets.map(\.reference)
+    let own = (machine.map { [Claim.node($0)] } ?? []) + targets.map(\.reference)
+    return decisions.dropFirst().flatMap(\.subjects) + own
   }
 
   package var isTrouble: Bool { isAttempt || kind.isTrouble }
@@ -100,6 +126,7 @@ package struct Step: Sendable, Equatable {
 
   package func isActing(on machine: String) -> Bool {
     machine == host || otherHosts.contains(machine)
+      || decisions.contains { $0.isActing(on: machine) }
   }
 
   /// The pod that the scheduler has just judged the nodes for, unless it has placed several.
@@ -115,8 +142,9 @@ package struct Step: Sendable, Equatable {
   /// Makes it stand for a like step too. It keeps only what is true of both.
   package mutating func merge(_ other: Step) {
     assert(other.form == form, "only like steps are merged")
-    kind = kind.merged(with: other.kind, ofSameWorkload: workloads == other.workloads)
-    if !other.workloads.allSatisfy(workloads.contains), let name = workloads.only {
+    let addsWorkload = !other.workloads.allSatisfy(workloads.contains)
+    kind = kind.merged(with: other.kind, addsWorkload: addsWorkload)
+    if addsWorkload, let name = workloads.only {
       comparison = comparison.map { "\(name) \($0)" }
     }
     count += 1
@@ -131,6 +159,7 @@ package struct Step: Sendable, Equatable {
   func asRemainder() -> Step {
     var rest = self
     rest.isRemainder = true
+    if !decisions.isEmpty { rest.decisions[0].isRemainder = true }
     return rest
   }
 

@@ -23,13 +23,19 @@ extension Step {
 
     // Workload controllers
     case createsReplicaSet
+    /// The ReplicaSet of an earlier template is the new one again, and gets the next number.
+    case returnsToVersion(Int, renumbered: Int)
     case scalesReplicaSet(Scaling)
     case createsPod(MissingPod?)
     case deletesPod(Tally?)
+    case releasesPod
+    case adoptsPod
     case reportsRolledOut
     case reportsStalled
     case failsToReconcile(error: String)
     case addsEndpoint(service: String?)
+    /// Its pods are added, and so many others are taken out in the same write.
+    case swapsEndpoints(service: String?, removed: Int)
     case removesEndpoint(service: String?, reason: EndpointLoss?)
     case bindsVolume(isNew: Bool?)
     case warns(reason: String, message: String)
@@ -62,6 +68,9 @@ extension Step {
     case registersNode
     case reportsNodeReady
     case reportsNodeProblem(condition: String, message: String)
+
+    // kube-proxy
+    case updatesRules([Note.RouteChange])
 
     // The control plane's processes
     case takesLease
@@ -106,6 +115,8 @@ extension Step {
     package let current: Int?
     /// Which template of its Deployment it has, if there have been several.
     package let version: Int?
+    /// Whether it is the sum for several workloads.
+    var isSum: Bool = false
   }
 
   /// Why a controller creates a pod.
@@ -114,7 +125,9 @@ extension Step {
     case completion, ordinal, daemon
   }
 
-  package enum EndpointLoss: Sendable, Equatable { case notReady, notSelected, serviceDeleted }
+  package enum EndpointLoss: Sendable, Equatable {
+    case notReady, deleted, notSelected, serviceDeleted
+  }
 
   package struct Placement: Sendable, Equatable {
     package var nodes: [String]
@@ -155,6 +168,16 @@ extension Step.Kind {
     }
   }
 
+  var isScaling: Bool { if case .scalesReplicaSet = self { true } else { false } }
+  /// Within a turn, what is taken away or refused is told last.
+  var isToldLast: Bool {
+    switch self {
+    case .preempts, .deletesPod, .evictionRefused: true
+    case .scalesReplicaSet(let scaling): scaling.to < scaling.from
+    default: false
+    }
+  }
+
   package var isCreation: Bool { if case .createsPod = self { true } else { false } }
 
   /// What the actor compared, from the longest form to the shortest.
@@ -185,7 +208,7 @@ extension Step.Kind {
     }
   }
 
-  func merged(with other: Self, ofSameWorkload isSameWorkload: Bool) -> Self {
+  func merged(with other: Self, addsWorkload: Bool) -> Self {
     switch (self, other) {
     case (.scalesReplicaSet(var first), .scalesReplicaSet(let last)):
       first.to = last.to
@@ -196,10 +219,18 @@ extension Step.Kind {
       first.feasible = nil
       return .picksNode(first.nodes.count <= mostNamed ? first : nil)
     // The first count is the one that the ReplicaSet acted on.
-    case (.createsPod(.replica(let first)?), .createsPod(.replica(let last)?)),
-      (.deletesPod(let first?), .deletesPod(let last?)):
-      return isSameWorkload && first.desired == last.desired ? self : general
+    case (.createsPod(.replica(let first)?), .createsPod(.replica(let last)?)):
+      return .createsPod(first.merged(with: last, addsWorkload: addsWorkload).map { .replica($0) })
+    case (.deletesPod(let first?), .deletesPod(let last?)):
+      return .deletesPod(first.merged(with: last, addsWorkload: addsWorkload))
     case (.createsPod(.ordinal?), .createsPod(.ordinal?)): return .createsPod(nil)
+    case (.swapsEndpoints(let first, let some), .swapsEndpoints(let last, let more)):
+      return .swapsEndpoints(service: first == last ? first : nil, removed: some + more)
+    case (.removesEndpoint(let first, let reason), .removesEndpoint(let last, let other)):
+      return .removesEndpoint(
+        service: first == last ? first : nil, reason: reason == other ? reason : nil)
+    case (.updatesRules(let first), .updatesRules(let last)):
+      return .updatesRules(last.reduce(first) { $0.adding($1) })
     default: return self == other ? self : general
     }
   }
@@ -213,6 +244,8 @@ extension Step.Kind {
     case .deletesPod: .deletesPod(nil)
     case .addsEndpoint: .addsEndpoint(service: nil)
     case .removesEndpoint: .removesEndpoint(service: nil, reason: nil)
+    case .swapsEndpoints: .swapsEndpoints(service: nil, removed: 0)
+    case .updatesRules: .updatesRules([])
     case .marksNotReady: .marksNotReady(silence: nil)
     case .schedulesEviction(let node, _): .schedulesEviction(node: node, delay: nil)
     case .evicts(let node, _): .evicts(node: node, tolerated: nil)
@@ -222,5 +255,28 @@ extension Step.Kind {
     case .restarts: .restarts(nil)
     default: self
     }
+  }
+}
+
+extension Step.Tally {
+  /// Nil if one workload has been counted twice, with different results.
+  fileprivate func merged(with other: Self, addsWorkload: Bool) -> Self? {
+    guard addsWorkload else { return isSum || desired == other.desired ? self : nil }
+    let sum = current.flatMap { own in other.current.map { own + $0 } }
+    return Self(desired: desired + other.desired, current: sum, version: nil, isSum: true)
+  }
+}
+
+extension [Note.RouteChange] {
+  /// With one entry for each Service.
+  fileprivate func adding(_ later: Note.RouteChange) -> Self {
+    guard let index = firstIndex(where: { $0.service == later.service }) else {
+      return self + [later]
+    }
+    var changes = self
+    changes[index].added = (self[index].added + later.added).unique
+    changes[index].removed = (self[index].removed + later.removed).unique
+    changes[index].pods = later.pods
+    return changes
   }
 }

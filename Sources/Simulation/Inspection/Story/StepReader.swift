@@ -24,7 +24,7 @@ struct StepReader: Sendable {
     var isReleased: Bool = false
   }
 
-  /// The user's writes before this time were made by the setup.
+  /// The user's writes before this time are those of the opening.
   var setupEnd: Tick?
   private(set) var seen: TraceID
   private var uncommitted: [Uncommitted] = []
@@ -33,7 +33,7 @@ struct StepReader: Sendable {
   private var lastEnds: [ObjectKey: [String: Step.RestartReason]] = [:]
   /// The `id` of each recent step, by the records that it was made of.
   private var stepsByRecord: [TraceID: TraceID] = [:]
-  private var election: (at: Tick, leader: String)?
+  private var election: RecordReading.Election?
   private var watchesRequests: Bool = false
   /// The entrance at which the users' requests failed at the last look.
   private var failingEntrance: ObjectReference?
@@ -98,9 +98,9 @@ struct StepReader: Sendable {
     guard !note.isRoutine || note.subject?.kind == .event else { return nil }
     let isSetup = setupEnd.map { entry.at < $0 } ?? false
     let reading = RecordReading(
-      entry: entry, world: world, inputs: inputs, user: isSetup ? .setup : .user,
+      entry: entry, world: world, inputs: inputs, user: isSetup ? .opening : .user,
       lastEnd: followContainer(in: note), election: election)
-    if case .member(let name, .becameLeader) = note.reason { election = (entry.at, name) }
+    followElection(in: entry)
     guard let (read, precedesWrite) = reading.step() else { return nil }
     var step = read
     step.cause = stepBehind(entry, in: world)
@@ -120,6 +120,15 @@ struct StepReader: Sendable {
     uncommitted.append(
       Uncommitted(step: step, patience: needsVolumes ? Self.patienceForVolumes : Self.patience))
     return nil
+  }
+
+  private mutating func followElection(in entry: Trace.Entry) {
+    switch entry.record.note.reason {
+    case .member(let name, .becameLeader(let term)):
+      election = RecordReading.Election(at: entry.at, leader: name, term: term)
+    case .member(let name, .lostQuorum) where name == election?.leader: election?.isOver = true
+    default: break
+    }
   }
 
   private func stepBehind(_ entry: Trace.Entry, in world: World) -> TraceID? {

@@ -4,16 +4,15 @@ import Engine
 extension Step {
   /// What the actor did, for a list that has the actor in a column: `creates 3 pods of web`.
   package var action: Statement {
-    let phrase = phrase(.exact)
     let place = namesItsHost ? host + " " : ""
     // A row is history. Only a write leaves a state that it can be checked against.
     var statement = Statement(
-      place + predicate(phrase, actor.grammar) + repeats, revision == nil ? [] : claims)
+      place + predicate(.exact, actor.grammar) + repeats, revision == nil ? [] : claims)
     statement.revision = revision
     return statement
   }
 
-  /// What made the actor do it. It is empty if that is not known, or differs among like steps.
+  /// What made the actor do it. It is empty if that is not known.
   package var reason: String {
     guard !isAttempt else { return "" }
     let phrase = phrase(.exact)
@@ -22,19 +21,21 @@ extension Step {
 
   /// Who does what and why, from the longest form to the shortest.
   package var captions: [Statement] {
-    let phrase = phrase(.byWorkload)
-    guard !isAttempt, let reason = phrase.reason else { return captionsWithoutReason }
-    let whole = subjectForms.map { "\($0) \(predicate(phrase, grammar)): \(reason)" }
+    let words = predicate(.byWorkload, grammar)
+    let reasons = isAttempt ? [] : phrases(.byWorkload).reasonForms
+    let whole = reasons.flatMap { reason in subjectForms.map { "\($0) \(words): \(reason)" } }
     return whole.map { Statement($0.withFullStop, claims) } + captionsWithoutReason
   }
 
   package var captionsWithoutReason: [Statement] {
-    let words = predicate(phrase(.byWorkload), grammar)
+    let words = predicate(.byWorkload, grammar)
     let forms = subjectForms.map { "\($0) \(words)" }
-    let brief =
-      "\(subjectForms[subjectForms.count - 1]) \(predicate(self.phrase(.byKind), grammar))"
+    let brief = "\(subjectForms[subjectForms.count - 1]) \(predicate(.byKind, grammar))"
     let isShorter = brief.count < forms[forms.count - 1].count
-    return (forms + (isShorter ? [brief] : [])).map { Statement($0.withFullStop, claims) }
+    let own = (forms + (isShorter ? [brief] : [])).map { Statement($0.withFullStop, claims) }
+    // Where not even that fits, the actions have the rest.
+    let lead = phrases(.byKind).count > 1 ? parts[0].captionsWithoutReason : []
+    return own + lead.map { Statement($0.text, claims) }
   }
 
   package var caption: Statement { captions[0] }
@@ -47,8 +48,9 @@ extension Step {
     let subjects = subjectForms + (actor.isController ? [briefSubject] : [])
     let forms = subjects.map { "\($0) \(action)" }
     let briefAction = futureAction(isRepeat: isRepeat, naming: .byKind)
-    guard briefAction.count < action.count, let subject = subjects.last else { return forms }
-    return forms + ["\(subject) \(briefAction)"]
+    let brief = briefAction.count < action.count ? subjects.suffix(1) : []
+    let lead = phrases(.byKind).count > 1 ? parts[0].announcements(isRepeat: isRepeat) : []
+    return forms + brief.map { "\($0) \(briefAction)" } + lead
   }
 
   /// `will create a pod of web`.
@@ -62,9 +64,8 @@ extension Step {
   }
 
   private func futureAction(isRepeat: Bool, naming: TargetNames.Naming) -> String {
-    let phrase = phrase(naming)
     let again = isRepeat && isTrouble ? " again" : ""
-    return "will \(isAttempt ? "try to " : "")\(phrase.verb.base) \(phrase.object)\(again)"
+    return "will \(isAttempt ? "try to " : "")\(phrases(naming).predicate(\.base))\(again)"
   }
 
   /// `The scheduler would pick worker-1 for web: …`
@@ -74,28 +75,22 @@ extension Step {
     return "\(actor.subject) would \(phrase.verb.base) \(phrase.object)\(because)".withFullStop
   }
 
-  private func phrase(_ naming: TargetNames.Naming) -> Phrase {
-    kind.phrase(
-      about: TargetNames(targets, count: targetCount, naming: naming, areMore: isRemainder))
-  }
-
-  private func predicate(_ phrase: Phrase, _ grammar: Actor.Grammar) -> String {
-    guard !isAttempt else {
-      return "tries to \(phrase.verb.base) \(phrase.object), but that is not stored"
+  private func predicate(_ naming: TargetNames.Naming, _ grammar: Actor.Grammar) -> String {
+    let phrases = phrases(naming)
+    guard !isAttempt else { return "tries to \(phrases.predicate(\.base)), but that is not stored" }
+    return switch grammar {
+    case .past: phrases.predicate(\.past)
+    case .plural: phrases.predicate(\.base)
+    case .singular: phrases.predicate(\.thirdPerson)
     }
-    let verb =
-      switch grammar {
-      case .past: phrase.verb.past
-      case .plural: phrase.verb.base
-      case .singular: phrase.verb.thirdPerson
-      }
-    return verb + " " + phrase.object
   }
 
-  private var isOther: Bool { if case .other = kind { true } else { false } }
+  var isOther: Bool { if case .other = kind { true } else { false } }
 
   private var namesItsHost: Bool { kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther }
-  private var isBySeveralKubelets: Bool { role == .kubelet && !otherHosts.isEmpty }
+  private var isBySeveralKubelets: Bool {
+    role == .kubelet && parts.contains { !$0.otherHosts.isEmpty || $0.host != host }
+  }
   private var grammar: Actor.Grammar { isBySeveralKubelets ? .plural : actor.grammar }
 
   /// From the longest form to the shortest.
@@ -103,6 +98,10 @@ extension Step {
     let placed = "\(actor.subject) on \(host)"
     if namesItsHost { return [placed] }
     if isBySeveralKubelets { return [actor.subject + "s"] }
+    if role == .kubeProxy {
+      let nodes = otherHosts.isEmpty ? host : "\(otherHosts.count + 1) nodes"
+      return ["\(actor.subject) on \(nodes)", actor.subject]
+    }
     let isAboutItsNode = targets.first?.reference.kind == .node
     let needsPlace = role == .kubelet && !host.isEmpty && !isAboutItsNode
     return needsPlace ? [placed, actor.subject] : [actor.subject]
@@ -111,7 +110,9 @@ extension Step {
   /// What a row adds if its words do not count the steps that it stands for.
   private var repeats: String {
     switch kind {
-    case _ where count == 1, .scalesReplicaSet, .runsCommand, .killsProcess: ""
+    case _ where count == 1, .scalesReplicaSet, .runsCommand, .killsProcess, .repairs,
+      .updatesRules:
+      ""
     case .other where targets.count > 1: ", and \(count - 1) more"
     default: targets.count > 1 ? "" : ", \(count) times"
     }

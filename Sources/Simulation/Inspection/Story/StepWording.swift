@@ -20,7 +20,8 @@ extension Step.Kind {
     case .injectsFault(let fault): return fault.phrase
     case .repairs(let fault): return fault?.repair ?? Phrase("repair", "everything")
     case .killsProcess(let process):
-      return Phrase("kill", process.map { "\($0.name) on \($0.host)" } ?? "several processes")
+      let several = (names.steps > 1 ? String(names.steps) : "several") + " processes"
+      return Phrase("kill", process.map { "\($0.name) on \($0.host)" } ?? several)
     case .addsMachine: return Phrase("add", "\(objects) with kubeadm join")
     case .removesMachine: return Phrase("remove", "\(objects) with kubeadm reset")
     case .setsLoad(0): return Phrase("turn", "off the load on \(objects)")
@@ -32,14 +33,22 @@ extension Step.Kind {
       return Phrase(
         "create", "\(names.isPlural ? "ReplicaSets" : "a ReplicaSet") for \(names.workloads)",
         because: "the pod template is new")
+    case .returnsToVersion(let version, let renumbered):
+      return Phrase(
+        "return", "\(names.workloads) to v\(version), now called v\(renumbered)",
+        because: "v\(version)'s ReplicaSet has the wanted template")
     case .scalesReplicaSet(let scaling):
       let start = names.areMore ? "further," : "from \(scaling.from)"
       return Phrase(
         "scale", "\(scaling.setName) of \(names.workloads) \(start) to \(scaling.to)",
         because: scaling.reason)
-    case .createsPod(let missing): return Phrase("create", objects, because: missing?.reason)
+    case .createsPod(let missing):
+      return Phrase("create", objects, because: missing?.reason ?? "there are too few")
     case .deletesPod(let tally):
       return Phrase("delete", objects, because: tally?.reason ?? "there are too many")
+    case .releasesPod:
+      return Phrase("release", objects, because: "the labels no longer match its selector")
+    case .adoptsPod: return Phrase("adopt", objects, because: "the labels match its selector")
     case .reportsRolledOut: return Phrase("report", "\(names.workloads) rolled out")
     case .reportsStalled:
       return Phrase(
@@ -53,6 +62,12 @@ extension Step.Kind {
       return Phrase(
         "add", "\(objects) to \(Self.name(ofService: service))",
         because: names.isPlural ? "they are ready" : "it is ready")
+    case .swapsEndpoints(let service, let removed):
+      let others = removed == 1 ? "another" : "\(removed) others"
+      return Phrase(
+        "add", "\(objects) to \(Self.name(ofService: service)), in place of \(others)",
+        because: "only ready pods get requests")
+    case .updatesRules(let changes): return changes.phrase
     case .removesEndpoint(let service, let loss):
       return Phrase(
         "take", "\(objects) out of \(Self.name(ofService: service))",
@@ -85,13 +100,14 @@ extension Step.Kind {
       return Phrase(
         "cancel", "the eviction of \(objects)", because: "the taint is gone from \(node)")
 
-    case .picksNode(nil): return Phrase("pick", "nodes for \(objects)")
+    case .picksNode(nil): return Phrase("pick", "nodes for \(objects)", because: Self.bestFit)
     case .picksNode(let choice?):
       let fit = choice.feasible.map {
         "\($0) of \(counted(choice.total, "node")) \($0 == 1 ? "fits" : "fit")"
       }
       return Phrase(
-        "pick", "\(choice.nodes.joined(separator: " and ")) for \(objects)", because: fit)
+        "pick", "\(choice.nodes.joined(separator: " and ")) for \(objects)",
+        because: fit ?? Self.bestFit)
     case .findsNoNode(let message):
       return Phrase("find", "no node for \(objects)", detail: message)
     case .preempts(let preemptor, let node):
@@ -100,7 +116,7 @@ extension Step.Kind {
         because: "\(preemptor) has a higher priority, and needs the room")
 
     case .reportsReady(let isProbed):
-      let reason = isProbed.map { $0 ? "the readiness probe passes" : "all containers run" }
+      let reason = isProbed == true ? "the readiness probe passes" : "all containers run"
       return Phrase("report", "\(objects) ready", because: reason)
     case .reportsNotReady: return Phrase("report", "\(objects) not ready")
     case .reportsCompleted:
@@ -115,10 +131,10 @@ extension Step.Kind {
     case .stopsContainer(let name, let reason):
       return Phrase("stop", "the container \(name) in \(objects)", because: reason.text)
     case .restarts(let reason):
-      return Phrase("restart", objects, because: (reason ?? .stopped).text)
+      return Phrase("restart", names.containers, because: (reason ?? .stopped).text)
     case .delaysRestart:
       return Phrase(
-        "delay", "the next restart of \(objects)",
+        "delay", "the next restart in \(objects)",
         because: "a container keeps exiting (CrashLoopBackOff)")
     case .failsToPull(let image): return Phrase("fail", "to pull \(image) for \(objects)")
     case .failsToStart(let status): return Phrase("fail", "to start \(objects) (\(status))")
@@ -139,7 +155,8 @@ extension Step.Kind {
       return Phrase("take", "the leader's Lease", because: "nobody else renews it")
     case .losesLease: return Phrase("exit", "as the leader", because: "it cannot renew its Lease")
     case .skipsServer:
-      return Phrase("stop", "sending to \(objects)", because: "the health checks fail")
+      let servers = names.steps > 2 ? "\(names.steps) API servers" : objects
+      return Phrase("stop", "sending to \(servers)", because: "the health checks fail")
     case .usesServer: return Phrase("send", "to \(objects)", because: "the health checks pass")
     case .asksForPreVotes(let hearsNoLeader):
       return Phrase(
@@ -159,6 +176,8 @@ extension Step.Kind {
     case .other(let phrase, _, _): return phrase
     }
   }
+
+  private static let bestFit: String = "each gets the best node that fits"
 
   private static func name(ofService service: String?) -> String {
     service.map { "the Service " + $0 } ?? "their Services"
@@ -196,7 +215,7 @@ extension Step.Scaling {
     switch rule {
     case .maxSurge(let limit, _): "maxSurge allows \(counted(limit, "pod")) in all"
     case .minAvailable(let minimum, _): "\(minimum) must stay available"
-    case .unavailable: "its pods are not available"
+    case .unavailable: "the outdated pods are not available"
     case .recreate: "the strategy is Recreate"
     case .rolloutComplete: "the new one is complete"
     case .replicas, .proportional: nil
@@ -206,6 +225,9 @@ extension Step.Scaling {
 
 extension Step.Tally {
   fileprivate var reason: String {
+    guard !isSum else {
+      return "together they want \(desired)" + (current.map { " and count \($0)" } ?? "")
+    }
     let set = version.map { "v\($0)" } ?? "it"
     return "\(set) wants \(desired)" + (current.map { " and counts \($0)" } ?? "")
   }
@@ -226,6 +248,7 @@ extension Step.EndpointLoss {
   fileprivate func reason(isPlural: Bool) -> String {
     switch self {
     case .notReady: "\(isPlural ? "they are" : "it is") no longer ready"
+    case .deleted: "\(isPlural ? "they are" : "it is") being deleted"
     case .notSelected: "the selector does not match"
     case .serviceDeleted: "the Service is gone"
     }
@@ -235,9 +258,9 @@ extension Step.EndpointLoss {
 extension Step.RestartReason {
   fileprivate var text: String {
     switch self {
-    case .exited(let code): "a container exited with code \(code)"
+    case .exited(let code): "the last run ended with code \(code)"
     case .killed(let reason): reason.text
-    case .stopped: "a container had stopped"
+    case .stopped: "the last run has ended"
     }
   }
 }

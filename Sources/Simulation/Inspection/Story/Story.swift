@@ -2,8 +2,8 @@ import Basics
 import Branching
 import Engine
 
-/// The one narrator. It reads a trace as steps, merges like steps that have one cause, and tells news
-/// from repeats.
+/// The one narrator. It reads a trace as steps, joins those that belong together, and tells news from
+/// repeats.
 ///
 /// A step is given out only once nothing more can join it, which is `lag` after its end. Whoever must
 /// stop at that end reads a copy of the cluster that runs ahead.
@@ -17,16 +17,16 @@ package struct Story: Sendable {
     package internal(set) var predecessors: Int = 0
     /// Until this time, the world shows nothing of any later step.
     package let quietUntil: Tick
-    let members: [Step]
+    package let members: [Step]
 
     package init(_ step: Step) {
-      self.init(members: [step], isRepeat: false, quietUntil: step.at)
+      self.init(members: [step], quietUntil: step.at)
     }
 
-    init(members: [Step], isRepeat: Bool, quietUntil: Tick) {
+    init(members: [Step], quietUntil: Tick) {
       step = Step(merging: members)
       self.members = members
-      self.isRepeat = isRepeat
+      isRepeat = members.allSatisfy(\.isRepeat)
       self.quietUntil = quietUntil
     }
 
@@ -42,20 +42,25 @@ package struct Story: Sendable {
   /// Leaves steps out, such as those of a component that a lesson has not introduced.
   package var isTold: (@Sendable (Step) -> Bool)?
   private var reader: StepReader
-  private var merger: StepMerger = StepMerger()
+  /// Nil until there is a step, whose world tells which one is needed.
+  private var grouper: (any StepGrouper)?
+  private var origins: Origins = Origins()
   private var repeats: Repeats = Repeats()
   /// How many steps have been read, before any were merged.
   package private(set) var stepsRead: Int = 0
   package private(set) var lastStepAt: Tick?
   private var isWatching: Bool = false
 
-  package static let lag: Span = StepMerger.longestGap
+  /// Pods that are started together become ready within this time of each other.
+  package static let lag: Span = .seconds(3)
+  /// Only a controller's retry waits longer.
+  package static let longestBackoff: Span = Repeats.longestBackoff
   /// So many records reach back far enough to know a retry from news.
   private static let memory: UInt64 = 4_000
 
   /// - Parameters:
   ///   - start: the last record to leave out.
-  ///   - setupEnd: the user's writes before this time were made by the setup.
+  ///   - setupEnd: the user's writes before this time are those of the opening.
   package init(after start: TraceID, setupEnd: Tick? = nil) {
     reader = StepReader(after: start)
     reader.setupEnd = setupEnd
@@ -72,6 +77,10 @@ package struct Story: Sendable {
   package static func recentNews(in timeline: Timeline) -> [Entry] {
     var story = Story(before: timeline)
     return (story.read(timeline) + story.finish()).filter { !$0.isRepeat }
+  }
+
+  package mutating func endOpening(at time: Tick) {
+    reader.setupEnd = reader.setupEnd.map { min($0, time) }
   }
 
   /// The last record that has been read.
@@ -99,22 +108,30 @@ package struct Story: Sendable {
     if reader.isBehind(timeline.world.trace.total) {
       let goesByWording = timeline.world.isPlanted(.repeatsGoByWording)
       for step in reader.read(timeline.world, inputs: timeline.inputs[..<timeline.seen]) {
-        complete += merger.takeComplete(at: step.at)
-        let isRepeat = repeats.note(step) || goesByWording && step.kind.isCreation
-        merger.add(step, isRepeat: isRepeat)
+        if grouper == nil {
+          grouper = timeline.world.spec.takesTurns ? TurnGrouper() : StepMerger()
+        }
+        complete += takeComplete(at: step.at)
+        var traced = origins.trace(step)
+        traced.isRepeat = repeats.note(step) || goesByWording && step.kind.isCreation
+        grouper?.add(traced, in: timeline.world)
         stepsRead += 1
         lastStepAt = step.at
       }
     }
-    return told(complete + merger.takeComplete(at: timeline.now))
+    return told(complete + takeComplete(at: timeline.now))
   }
 
   /// Returns the steps that are still open, as they stand.
-  package mutating func finish() -> [Entry] { told(merger.takeComplete(at: .distantFuture)) }
+  package mutating func finish() -> [Entry] { told(takeComplete(at: .distantFuture)) }
 
   /// Keeps a step that has been told ahead of this reader from being given out again, or growing.
   package mutating func forget(_ entry: Entry) {
-    if merger.remove(entry.step) { _ = told([entry]) }
+    if grouper?.remove(entry) == true { _ = told([entry]) }
+  }
+
+  private mutating func takeComplete(at time: Tick) -> [Entry] {
+    grouper?.takeComplete(at: time) ?? []
   }
 
   private mutating func told(_ entries: [Entry]) -> [Entry] {

@@ -13,19 +13,40 @@ struct TargetNames {
   }
 
   /// `web-6d4b-x7k2p`, `a pod of web`, `2 pods of web and one of cache`, `2 nodes`.
-  let objects: String
+  private(set) var objects: String
   /// With the kind of a single object: `deployment web`.
-  let kindsAndNames: String
+  private(set) var kindsAndNames: String
   /// `web`, `web and cache`, `3 workloads`.
   let workloads: String
   let isPlural: Bool
+  /// Whether there is no room for more than the kind.
+  private let isBrief: Bool
+  private var areNames: Bool = false
+  /// How many like steps there are.
+  var steps: Int = 0
   /// Whether others have come before them.
   let areMore: Bool
 
   static let anonymous: TargetNames = TargetNames([], count: 0, naming: .exact)
 
+  /// `db-0's container`, `containers in 2 pods of web`.
+  var containers: String {
+    let some = isPlural ? "containers" : "a container"
+    guard !isBrief else { return some }
+    return areNames && !isPlural ? objects + "'s container" : "\(some) in \(objects)"
+  }
+
+  /// For objects that the sentence has named already.
+  var asPronoun: TargetNames {
+    var names = self
+    names.objects = isPlural ? "them" : "it"
+    names.kindsAndNames = names.objects
+    return names
+  }
+
   init(_ targets: [Step.Target], count: Int, naming: Naming, areMore: Bool = false) {
     isPlural = count > 1
+    isBrief = naming == .byKind
     self.areMore = areMore
     let owners = targets.map(\.owner).unique
     workloads = owners.count > 2 ? "\(owners.count) workloads" : owners.joined(separator: " and ")
@@ -40,6 +61,7 @@ struct TargetNames {
     let isNamed = naming == .exact && !isPlural || !targets.contains(where: \.hasGeneratedName)
     let mostNamed = naming == .byKind ? 1 : 2
     if isNamed, isOneKind, count <= mostNamed {
+      areNames = true
       objects = targets.map(\.reference.key.name).joined(separator: " and ")
       kindsAndNames = "\(isPlural ? kind.plural : kind.singular) \(objects)"
       return
@@ -49,7 +71,14 @@ struct TargetNames {
       guard count == 1 else { return "\(count) \(areMore ? "more " : "")\(noun)" }
       return (areMore ? "another " : "a ") + kind.singular
     }
-    if !areOwnedPods || naming == .byKind {
+    let byKind = targets.map(\.reference.kind).unique.map { kind in
+      let share = targets.count { $0.reference.kind == kind }
+      return share == 1 ? "1 " + kind.singular : "\(share) \(kind.plural)"
+    }
+    let mostKinds = 3
+    if (2...mostKinds).contains(byKind.count), naming != .byKind, count == targets.count {
+      objects = byKind.listed
+    } else if !areOwnedPods || naming == .byKind {
       objects = amount(count)
     } else if owners.count == 2, count == targets.count {
       let share = targets.count { $0.owner == owners[0] }
@@ -73,5 +102,13 @@ extension Step.Target {
     guard reference.kind == .pod, let workload else { return false }
     let isOrdinal = UInt16(reference.key.name.dropFirst(workload.count + 1)) != nil
     return !isOrdinal || reference.key.name.count > Self.longestPlainName
+  }
+}
+
+extension [String] {
+  /// `a, b and c`.
+  var listed: String {
+    guard let last, count > 1 else { return joined() }
+    return dropLast().joined(separator: ", ") + " and " + last
   }
 }

@@ -20,8 +20,6 @@ struct WarningWording {
       case "SyncLoadBalancerFailed", "UpdateLoadBalancerFailed":
         Phrase("fail", "to set up the load balancer of \(object)")
       case "Evicted": Phrase("evict", object, because: evictionReason)
-      case "BackoffLimitExceeded":
-        Phrase("give", "up on \(object)", because: "too many pods failed")
       case "DeadlineExceeded": Phrase("give", "up on \(object)", because: "its time has run out")
       default: Phrase("report", "a problem with \(object) (\(reason))")
       }

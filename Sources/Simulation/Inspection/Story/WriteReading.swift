@@ -51,6 +51,7 @@ extension RecordReading {
   // MARK: Components
 
   func draftOfComponentsWrite(_ write: Note.Write, isOutside: Bool = false) -> Draft? {
+    if note.subject?.kind == .replicaSet { return isOutside ? nil : draftOfRenumbering(write) }
     guard let subject = note.subject,
       [.pod, .deployment, .node, .endpointSlice, .event].contains(subject.kind),
       subject.kind != .event || write == .created
@@ -81,6 +82,16 @@ extension RecordReading {
     if let old = old?.node, let node = new.node { return draft(from: old, to: node) }
     guard let old = old?.deployment, let deployment = new.deployment else { return nil }
     return draft(from: old, to: deployment)
+  }
+
+  /// An undo makes an old ReplicaSet the newest revision.
+  private func draftOfRenumbering(_ write: Note.Write) -> Draft? {
+    guard write != .created, note.subresource != .status, let subject = note.subject,
+      let (earlier, new) = states(of: subject), let old = earlier,
+      old.metadata.controller != nil, old.rolloutRevision < new.rolloutRevision
+    else { return nil }
+    return Draft(
+      .returnsToVersion(old.rolloutRevision, renumbered: new.rolloutRevision), by: "deployment")
   }
 
   /// The object before and after the write.
@@ -146,8 +157,11 @@ extension RecordReading {
     let removed = before.filter { !after.contains($0) }
     if let pod = added.first {
       guard world.object(.pod, pod)?.pod?.mayCrashAgain != true else { return nil }
+      let kind: Step.Kind =
+        removed.isEmpty
+        ? .addsEndpoint(service: name) : .swapsEndpoints(service: name, removed: removed.count)
       return Draft(
-        .addsEndpoint(service: name), about: targets(added),
+        kind, about: targets(added),
         claims: [.endpoint(service, pod: pod.name)], by: "endpointslice")
     }
     guard let pod = removed.first else { return nil }
@@ -156,6 +170,9 @@ extension RecordReading {
       switch (selector, world.object(.pod, pod)?.metadata.labels) {
       case (nil, _): .serviceDeleted
       case (let selector?, let labels?) where !selector.isSubset(of: labels): .notSelected
+      case _
+      where new.endpoints.contains { $0.targetRef?.name == pod.name && $0.terminating == true }:
+        .deleted
       default: .notReady
       }
     return Draft(
@@ -178,6 +195,9 @@ extension RecordReading {
         .other(phrase, topic: phrase.object, isTrouble: false),
         about: [Step.Target(ObjectReference(.service, key))], by: "service-lb-controller")
     }
+    // The Job controller's decision to fail a Job is a step, and gives this reason.
+    let endsJob = ["BackoffLimitExceeded", "DeadlineExceeded"].contains(event.reason)
+    if involved.kind == "Job", endsJob { return nil }
     guard event.type == "Warning", !toldOtherwise.contains(event.reason), !key.isSystemComponent,
       involved.kind != "Node"
     else { return nil }
@@ -273,7 +293,7 @@ extension RecordReading {
 
 extension Pod {
   /// Without a probe, a container that is about to crash again counts as ready for a moment.
-  fileprivate var mayCrashAgain: Bool {
+  var mayCrashAgain: Bool {
     spec.containers.allSatisfy { $0.readinessProbe == nil }
       && status.containerStatuses.contains { $0.restartCount > 0 || !$0.state.isRunning }
   }

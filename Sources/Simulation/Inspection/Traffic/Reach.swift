@@ -18,6 +18,8 @@ package struct Reach: Sendable, Hashable {
   package fileprivate(set) var port: Int32?
   /// A pod behind it is taken to accept connections, although its server is not simulated.
   package fileprivate(set) var isAssumed: Bool = false
+  /// The Service has endpoints that kube-proxy has not put into its rules.
+  fileprivate var areRulesBehind: Bool = false
 
   /// In a larger cluster, this many nodes and endpoints are tried, evenly spread, and so many ports.
   fileprivate static let sampled: (nodes: Int, endpoints: Int, ports: Int) = (12, 64, 16)
@@ -215,7 +217,19 @@ extension World {
         return passes ? outcome(from: node, to: backend) : .denied
       }
     }
-    return Reach(service.reference, path, groups.isEmpty ? [[.unreachable]] : groups)
+    var reach = Reach(service.reference, path, groups.isEmpty ? [[.unreachable]] : groups)
+    if reach?.failure == .noEndpoint { reach?.areRulesBehind = hasReadyEndpoint(service) }
+    return reach
+  }
+
+  private func hasReadyEndpoint(_ service: Service) -> Bool {
+    let slices = objects(.endpointSlice, in: service.key.namespace).filter {
+      $0.metadata.labels["kubernetes.io/service-name"] == service.key.name
+    }
+    return service.spec.ports.allSatisfy { port in
+      let backends = EndpointChoice(slices, portName: port.name).backends(onlyOn: nil)
+      return !backends.isEmpty
+    }
   }
 }
 
@@ -244,6 +258,7 @@ extension Reach {
   package var reason: String {
     switch failure {
     case .refused: "they reach a pod that is not listening"
+    case .noEndpoint where areRulesBehind: "kube-proxy has no route to its pods"
     case .noEndpoint: "it has no endpoint"
     case .denied: "a NetworkPolicy drops them"
     case .noAddress: "it has no address"

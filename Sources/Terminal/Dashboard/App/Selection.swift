@@ -65,6 +65,7 @@ extension AppState {
     // Selecting the last action resumes following the newest one.
     let follows = pane.followsNewest && index == count - 1
     cursors[pane].id = follows ? nil : row(pane, index)
+    if pane != .hops { cursors.isChosen = true }
     settleCursors()
   }
 }

@@ -114,10 +114,13 @@ struct QuizMode: Mode {
     guard !state.isRunning, !state.session.isLookingAhead else { return [] }
     switch state.session.outlook {
     // Neither the user nor the application's users are components, so time passes until one acts.
-    case .step(let entry, _) where [.user, .setup, .callers, .cluster].contains(entry.step.actor):
+    case .step(let entry, _) where [.user, .opening, .callers, .cluster].contains(entry.step.actor):
       return [.send(.nextStep)]
     case .step(let entry, _): return ask(about: entry.step, in: state)
     case .quiet: return ask(about: nil, in: state)
+    case .repeats:
+      quiz = nil
+      return [.say("The quiz is over: the same steps repeat until you act", .info)]
     case .upTo(let program):
       quiz = nil
       return [

@@ -35,7 +35,7 @@ struct CommandStatus {
       case .controlPlane(.noQuorum), .controlPlane(.noAPIServer), .controlPlane(.balancerDown),
         .controlPlane(.noEtcdLeader):
         true
-      case .membersDown: countsMembers
+      case .membersDown, .membersCutOff: countsMembers
       default: false
       }
     }

@@ -18,6 +18,10 @@ extension AppState {
     let lines = first.map {
       SheetLine([TextRun("  " + padded($0 + " ", 9), .hintKey), TextRun($1)])
     }
+    let turns =
+      timeline.world.spec.takesTurns
+      ? "Its components take turns. In a real cluster, they act at once."
+      : "Its components act at once, as in a real cluster."
     let more = "Press \(name("help")) again for all keys and the legend."
     openSheet(
       .firstKeys, "Help: ten keys to begin with",
@@ -25,6 +29,7 @@ extension AppState {
         SheetLine("This is a simulated Kubernetes cluster. You cannot break anything real."),
         SheetLine(
           "Its seed is \(observation.seed), and etcd is at revision \(observation.revision).", .dim),
+        SheetLine(turns, .dim),
         SheetLine(""),
       ]
         + lines + [SheetLine(""), SheetLine(more, .info)])

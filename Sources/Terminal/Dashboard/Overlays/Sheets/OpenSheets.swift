@@ -39,7 +39,19 @@ extension AppState {
     topSheet?.select(Self.target(of: row))
   }
 
+  /// The step that `w` asks about while the user has selected nothing. They know why they made their own.
+  private var stepToExplain: Step? {
+    guard screen == .overview, focus == .nodes, !cursors.isChosen, overlays.isEmpty,
+      let step = shownStep, step.actor != .user, step.actor != .opening
+    else { return nil }
+    return step
+  }
+
   mutating func why() {
+    if let step = stepToExplain, let answer = whyAnswer(about: .action(step.record)) {
+      let caption = step.captionsWithoutReason.last ?? step.caption
+      return openWhy(.action(step.record), "Why? " + caption.text.dropLast(), answer)
+    }
     var about = selectedRow
     if let sheet = topSheet {
       guard case .details(let row) = sheet.content else { return }

@@ -39,14 +39,15 @@ struct MemberRows {
 
   private func quorum(_ context: ScreenContext, columns: Int) -> String {
     let observation = context.observation
+    let running = observation.members.count { $0.state == .running && !$0.isRemoved }
     // With one member, a quorum is not what is missing.
-    if observation.voters == 1, observation.healthyMembers == 0, !observation.hasNoEtcd {
+    if observation.voters == 1, running == 0, !observation.hasNoEtcd {
       return "0 of 1 up"
     }
     guard observation.spareMembers >= 0, observation.alarms.isEmpty, observation.learners == 0,
       !observation.hasNoEtcd
     else { return context.quorumLine(columns: columns) }
-    let isAnyCutOff = observation.members.contains { $0.state == .running && !$0.isReachable }
+    let isAnyCutOff = running > observation.healthyMembers
     let count =
       "\(observation.healthyMembers) of \(observation.voters) \(isAnyCutOff ? "connected" : "up")"
     // While a question is open, it does not say how many members may fail.

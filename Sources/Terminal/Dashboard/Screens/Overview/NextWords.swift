@@ -27,12 +27,22 @@ package struct NextWords: Sendable {
     switch outlook {
     case .step(let entry, _): (step ?? entry.step).announcements(isRepeat: entry.isRepeat)
     case .quiet(let span): forms(ofQuiet: span)
+    case .repeats(let retry): forms(ofRepeating: retry)
     case .sceneEnds: ["The scene is about to end."]
     case .upTo(let program):
       ["Orrery cannot foresee what \(program.name) will do.", "That is up to \(program.name)."]
     case .looking: ["Looking ahead…"]
     case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
     }
+  }
+
+  private func forms(ofRepeating retry: Step) -> [String] {
+    var announcements = retry.announcements(isRepeat: false)
+    // It is the user's command that tries again.
+    if retry.actor == .user { announcements = ["kubectl " + retry.futureAction(isRepeat: false)] }
+    let forms = announcements.map { $0 + " again and again, until you act." }
+    let advised = advice.map { advice in forms.prefix(1).map { "\($0) \(advice)" } } ?? []
+    return advised + forms + ["The same steps repeat until you act."]
   }
 
   private func forms(ofQuiet span: TimeSpan) -> [String] {

@@ -49,6 +49,8 @@ struct PaneCursors: Sendable, Hashable {
   private var cursors: [Pane: PaneCursor] = [:]
   /// The move that the opposite arrow takes back.
   var lastArrow: PictureArrows.Move?
+  /// Whether anything has been selected on purpose. At first, each pane selects a row by itself.
+  var isChosen: Bool = false
 
   subscript(pane: Pane) -> PaneCursor {
     get { cursors[pane] ?? PaneCursor() }

@@ -1,0 +1,37 @@
+import Basics
+import Engine
+import KubeAPI
+
+/// Joins the steps that are read into those that are told.
+protocol StepGrouper: Sendable {
+  mutating func add(_ step: Step, in world: World)
+  /// Returns the groups that no step can join any more.
+  mutating func takeComplete(at now: Tick) -> [Story.Entry]
+  /// Drops the members of an entry. Returns false if they are not open.
+  mutating func remove(_ entry: Story.Entry) -> Bool
+}
+
+extension Step {
+  private static let longestGroup: Span = .seconds(15)
+  /// How long before its record a write may be applied.
+  private static let recordDelay: Span = .milliseconds(2)
+
+  /// Before this time, the world shows nothing of it.
+  var firstShownAt: Tick { at - (revision == nil ? .microseconds(1) : Self.recordDelay) }
+
+  /// Whether it is like some of these steps, has the same origin, and says something that they do not.
+  func joins(_ earlier: [Step]) -> Bool {
+    let like = earlier.filter { $0.form == form && $0.isRepeat == isRepeat }
+    guard let first = like.first, let last = like.last, at - first.at < Self.longestGroup,
+      at - last.at <= Story.lag
+    else { return false }
+    if let origin, like.contains(where: { $0.origin != nil && $0.origin != origin }) {
+      return false
+    }
+    if case .scalesReplicaSet = kind { return first.workloads == workloads }
+    let isOneCommand = command != nil && command == first.command
+    let addsObject = targets.contains { target in !like.contains { $0.targets.contains(target) } }
+    // Each node's kube-proxy makes the same change.
+    return isOneCommand || addsObject || role == .kubeProxy
+  }
+}

@@ -1,0 +1,69 @@
+import Basics
+import KubeAPI
+
+// One sentence for the unlike decisions of a turn.
+extension Step {
+  /// For each of its parts. A later one does not name again what the first has named.
+  func phrases(_ naming: TargetNames.Naming) -> [Phrase] {
+    let parts = parts
+    let lead = parts[0]
+    // A Deployment's first ReplicaSet is created with all its pods, which the next step tells.
+    let isFirstReplicaSet =
+      lead.kind == .createsReplicaSet && parts.dropFirst().allSatisfy(\.kind.isScalingFromZero)
+    let sequels = isFirstReplicaSet ? [] : parts.dropFirst()
+    return [lead.phrase(naming)] + sequels.map { $0.phrase(naming, after: lead) }
+  }
+
+  func phrase(_ naming: TargetNames.Naming) -> Phrase {
+    var names = TargetNames(targets, count: targetCount, naming: naming, areMore: isRemainder)
+    names.steps = count
+    return kind.phrase(about: names)
+  }
+
+  private func phrase(_ naming: TargetNames.Naming, after lead: Step) -> Phrase {
+    guard workloads == lead.workloads else { return phrase(naming) }
+    guard case .scalesReplicaSet(let scaling) = kind else {
+      let hasSameTargets = targets == lead.targets && !targets.isEmpty
+      var names = TargetNames(targets, count: targetCount, naming: .byKind)
+      names.steps = count
+      return kind.phrase(about: hasSameTargets ? names.asPronoun : names)
+    }
+    let isNamedByLead = !lead.kind.isScaling && scaling.to > scaling.from
+    var set = isNamedByLead ? "it" : scaling.setName.replacing("ReplicaSet", with: "one")
+    // After an undo, the outdated ReplicaSet is the younger one.
+    if case .returnsToVersion = lead.kind, !isNamedByLead { set = "the other ReplicaSet" }
+    return Phrase("scale", "\(set) to \(scaling.to)", because: phrase(naming).reason)
+  }
+}
+
+extension Step.Kind {
+  fileprivate var isScalingFromZero: Bool {
+    if case .scalesReplicaSet(let scaling) = self { scaling.from == 0 } else { false }
+  }
+}
+
+extension [Phrase] {
+  /// `creates 3 pods and deletes one`. A verb that follows itself is said once.
+  func predicate(_ conjugate: (Verb) -> String) -> String {
+    var clauses: [String] = []
+    for (index, phrase) in enumerated() {
+      if index > 0, self[index - 1].verb == phrase.verb {
+        clauses[clauses.count - 1] += " and " + phrase.object
+      } else {
+        clauses.append(conjugate(phrase.verb) + " " + phrase.object)
+      }
+    }
+    guard let last = clauses.last, clauses.count > 1 else { return clauses.joined() }
+    return clauses.dropLast().joined(separator: ", ") + ", and " + last
+  }
+
+  /// All reasons, and then ever fewer of the last ones.
+  var reasonForms: [String] {
+    let reasons = compactMap(\.reason).unique
+    return reasons.indices.map { start in
+      let kept = reasons[start...]
+      let head = kept.dropLast().map { $0 + ", " }.joined()
+      return head + (kept.count > 1 ? "and " : "") + (kept.last ?? "")
+    }
+  }
+}
