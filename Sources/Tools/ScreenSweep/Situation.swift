@@ -28,9 +28,11 @@ package struct Situation: Sendable {
     ] + (try scenes(seed: seed))
   }
 
-  /// A converged cluster with one application.
+  /// A converged cluster with one application. Most take turns, as a dashboard's does.
   package static func shop(seed: UInt64) throws -> World {
-    var world = World(ClusterSpec(masters: seed % 5 == 0 ? 1 : 3, workers: 3, zones: 3, seed: seed))
+    var spec = ClusterSpec(masters: seed % 5 == 0 ? 1 : 3, workers: 3, zones: 3, seed: seed)
+    spec.takesTurns = seed % 7 != 4
+    var world = World(spec)
     world.installSoftware()
     world.powerOn()
     world.converge(deadline: world.now + .minutes(5))

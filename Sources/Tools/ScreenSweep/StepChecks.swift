@@ -13,6 +13,7 @@ extension Sweep {
     var other = loop
     var known = Set(world.objects(.pod).map(\.key))
     var last: Step?
+    var turnChecks = TurnChecks()
     // Their status stays ready until the kubelet has reported the restart, and then they get ready anew.
     var restarted: Set<ObjectKey> = []
     for _ in 0..<Self.mostSteps where other.state.session.timeline.now < end {
@@ -26,17 +27,23 @@ extension Sweep {
       other.look()
       let frame = other.draw(width: width, height: height)
       let pods = other.state.observation.pods
+      for (kind, text) in turnChecks.check(
+        pace.entriesShown, in: other.state.session.timeline.world)
+      {
+        report(kind, text, frame)
+      }
       if step.isShown(ofPods: pods).contains(false), pace.alongside.isEmpty {
         report(.lastNotShown, "\"\(step.caption.text)\"", frame)
       }
-      restarted.formUnion(([step] + pace.alongside).filter(\.endsContainer).flatMap(\.pods))
+      let parts = ([step] + pace.alongside).flatMap(\.parts)
+      restarted.formUnion(parts.filter(\.endsContainer).flatMap(\.pods))
       if let next = frame.next?.step ?? frame.next?.outlook.entry?.step,
         restarted.isDisjoint(with: next.pods),
         next.isShown(ofPods: pods).contains(true)
       {
         report(.nextShown, "\"\(next.caption.text)\"", frame)
       }
-      for told in [step] + pace.alongside {
+      for told in parts {
         guard case .reportsReady = told.kind else {
           if told.createsItsPods { known.formUnion(told.pods) }
           continue

@@ -26,13 +26,7 @@ extension Situation {
         "image: busybox, args: [sh, -c, 'touch /tmp/ok; sleep 20; rm /tmp/ok; sleep 600'], "
           + "livenessProbe: {exec: {command: [cat, /tmp/ok]}, periodSeconds: 5}")
     ],
-    [
-      "create priorityclass vip --value=1000",
-      pod("batch", "image: nginx, resources: {requests: {cpu: 3}}", pod: onWorker1), "10",
-      pod(
-        "vip", "image: nginx, resources: {requests: {cpu: 3}}",
-        pod: onWorker1 + ", priorityClassName: vip"),
-    ],
+    preemption,
     [
       "{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, finalizers: [example.com/keep]}}",
       "2",
@@ -40,7 +34,17 @@ extension Situation {
     ],
     ["create job once --image=busybox -- sleep 20"],
     ["set image deployment/web *=nginx:1.28"],
+    ["create deployment shop --image=nginx --replicas=4", "create deployment cart --image=redis"],
+    ["set image deployment/web *=nginx:1.28", "30", "rollout undo deployment/web"],
   ]
+  package static let preemption: [String] = [
+    "create priorityclass vip --value=1000",
+    pod("batch", "image: nginx, resources: {requests: {cpu: 3}}", pod: onWorker1), "10",
+    pod(
+      "vip", "image: nginx, resources: {requests: {cpu: 3}}",
+      pod: onWorker1 + ", priorityClassName: vip"),
+  ]
+
   private static let onWorker1: String = "nodeSelector: {kubernetes.io/hostname: worker-1}"
 
   private static func pod(_ name: String, _ container: String, pod: String = "") -> String {

@@ -20,6 +20,11 @@ extension Sweep {
         let step = firstStep(within: Self.quietSpan(in: line))
       else { return }
       report(.falseQuiet, "\"\(line)\", but at \(step.at.clock): \(step.caption.text)", frame)
+    case .repeats:
+      guard tried.insert("repeats \(timeline.seen)").inserted,
+        firstStep(within: Outlook.horizon + .minutes(1)) == nil
+      else { return }
+      report(.wrongNext, "\"\(line)\", but no step comes", frame)
     case .unknown, .looking, .sceneEnds, .upTo: break
     }
   }
@@ -99,7 +104,8 @@ extension Sweep {
 
   /// - Parameter frame: the overview at the moment when Why was asked.
   mutating func checkObstacle(_ frame: MainScreen.Frame, against diagnosis: Diagnosis) {
-    guard diagnosis.delay == nil, let now = frame.now else { return }
+    // In the middle of the turns, NOW leaves out what is only about to be done.
+    guard diagnosis.delay == nil, !world.turns.isUnderWay, let now = frame.now else { return }
     let health = loop.state.health
     for finding in diagnosis.findings {
       guard let found = finding.obstacle else { continue }

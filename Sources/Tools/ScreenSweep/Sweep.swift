@@ -31,6 +31,8 @@ package struct Sweep {
       case lastNotShown = "LAST is not in the picture"
       case nextShown = "NEXT is in the picture already"
       case untoldPod = "a pod is ready whose creation was not told"
+      case effectBeforeCause = "a step is told before its cause"
+      case laterStepShown = "the picture shows a later step"
       case falseQuiet = "not as quiet as announced"
       case effectAboveCause = "an effect above its cause"
       case noReason = "no reason"

@@ -49,19 +49,19 @@ struct RepairTests {
   @Test(
     .enabled(if: Repository.playsLongTests),
     arguments: [
-    (
-      "[''], resources: [pods, pods/logs], verbs: [get]", "logs a",
-      "says pods/logs, but the resource is pods/log"
-    ),
-    ("[''], resources: [pods], verbs: [get]", "logs a", "does not include pods/log"),
-    ("[''], resources: [pod], verbs: [list]", "get pods", "says pod, but the resource is pods"),
-    ("[''], resources: [pods], verbs: [get]", "get pods", "allows get on pods, but not list"),
-    ("[''], resources: [deployments], verbs: [list]", "get deploy", #"API group "", not "apps""#),
-    (
-      "[''], resources: [pods], verbs: [get], resourceNames: [b]", "get pod a",
-      "only for b, not for a"
-    ),
-  ])
+      (
+        "[''], resources: [pods, pods/logs], verbs: [get]", "logs a",
+        "says pods/logs, but the resource is pods/log"
+      ),
+      ("[''], resources: [pods], verbs: [get]", "logs a", "does not include pods/log"),
+      ("[''], resources: [pod], verbs: [list]", "get pods", "says pod, but the resource is pods"),
+      ("[''], resources: [pods], verbs: [get]", "get pods", "allows get on pods, but not list"),
+      ("[''], resources: [deployments], verbs: [list]", "get deploy", #"API group "", not "apps""#),
+      (
+        "[''], resources: [pods], verbs: [get], resourceNames: [b]", "get pod a",
+        "only for b, not for a"
+      ),
+    ])
   func aRolesNearMissIsNamed(rule: String, request: String, miss: String) throws {
     var timeline = Clusters.booted()[0]
     for line in [
@@ -79,13 +79,13 @@ struct RepairTests {
   @Test(
     .enabled(if: Repository.playsLongTests),
     arguments: [
-    ("--role=r --user=jane", "-n kube-system --as=jane", "applies only in namespace default"),
-    ("--role=other --user=jane", "--as=jane", "refers to Role other, which does not exist"),
-    (
-      "--role=r --serviceaccount=ops:bot", "--as=system:serviceaccount:default:bot",
-      "names system:serviceaccount:ops:bot"
-    ),
-  ])
+      ("--role=r --user=jane", "-n kube-system --as=jane", "applies only in namespace default"),
+      ("--role=other --user=jane", "--as=jane", "refers to Role other, which does not exist"),
+      (
+        "--role=r --serviceaccount=ops:bot", "--as=system:serviceaccount:default:bot",
+        "names system:serviceaccount:ops:bot"
+      ),
+    ])
   func aWrongBindingIsNamed(binding: String, flags: String, miss: String) throws {
     var timeline = Clusters.booted()[0]
     try timeline.perform(Self.role("[''], resources: [pods], verbs: [list]"))

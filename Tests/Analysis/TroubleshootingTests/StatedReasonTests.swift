@@ -5,6 +5,7 @@ import Explain
 import KubeAPI
 import Inspection
 import Scenarios
+import TestSupport
 import Testing
 
 @testable import Troubleshooting

@@ -22,9 +22,11 @@ struct KubeadmTests {
     #expect(runner.world.monitor.violations.map(\.evidence) == [])
   }
 
-  @Test(arguments: [
-    "certificates", "rejoin-worker", "rejoin-master", "master-registers-again", "skew", "tokens",
-  ])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "certificates", "rejoin-worker", "rejoin-master", "master-registers-again", "skew", "tokens",
+    ])
   func procedureWorks(_ name: String) throws {
     var runner = try runner(name)
     try finish(&runner)

@@ -65,7 +65,7 @@ struct ActionLogTests {
     desk.inject("node/master-1")
     desk.inject("container/default/\(pod) crash")
     desk.pass(.seconds(20))
-    #expect(desk.actions.contains("kubelet restarts " + pod), "\(desk.actions)")
+    #expect(desk.actions.contains("kubelet restarts \(pod)'s container"), "\(desk.actions)")
     desk.command("heal all")
     desk.pass(.seconds(90))
     #expect(desk.actions.count { $0.contains("restarts " + pod) } == 1, "\(desk.actions)")

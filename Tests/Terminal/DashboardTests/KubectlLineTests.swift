@@ -85,7 +85,7 @@ struct KubectlLineTests {
     #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"))
   }
 
-  @Test func aRolloutIsWaitedForAsTimePasses() {
+  @Test(.enabled(if: Repository.playsLongTests)) func aRolloutIsWaitedForAsTimePasses() {
     var desk = Desk(width: 120, height: 40)
     desk.press(":")
     desk.type("rollout restart deployment/web")

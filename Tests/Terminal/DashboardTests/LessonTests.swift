@@ -234,6 +234,7 @@ import Testing
 
   @Test(
     "the guided pace tells what a command does while it does it",
+    .looksAhead,
     .enabled(if: Repository.playsLongTests))
   func drainInSlowMotion() {
     var desk = Desk()

@@ -105,7 +105,7 @@ import Testing
       next: "The taint eviction controller will evict"),
     Situation(
       steps: [workload("Deployment", container: "image: busybox"), "45"],
-      now: "exited with code 0", next: "will restart"),
+      now: "exited with code 0", next: "will report db as stalled in"),
     Situation(
       steps: [
         workload(
@@ -221,7 +221,7 @@ import Testing
     Situation(
       steps: ["create quota team --hard=pods=10", "5", "scale deployment web --replicas=12", "60"],
       now: "8 of 12 pods ready: the quota team refuses new pods",
-      next: "will fail to reconcile web again in"),
+      next: "will fail to reconcile web again and again, until you act"),
     Situation(
       steps: ["autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "90"],
       now: "web has its maximum of 10 pods, but its load",
@@ -320,18 +320,13 @@ import Testing
   }
 
   @Test(.enabled(if: Repository.playsLongTests))
-  func aCrashLoopAlwaysShowsItsNextRestart() {
-    let crashing = "image: busybox, command: ['false']"
-    var desk = Situation(
-      steps: [Self.workload("Deployment", container: crashing), "45"], now: "", next: ""
-    ).play()
-    var vague = 0
-    for _ in 0..<120 {
-      desk.pass(.seconds(1))
-      if !desk.next.contains("The kubelet") { vague += 1 }
+  func aCrashLoopIsToldAsRepeatingAtEveryMoment() {
+    var desk = Situation(steps: ["run crash --image=busybox -- false", "45"], now: "", next: "")
+      .play()
+    for _ in 0..<12 {
+      desk.pass(.seconds(7))
+      #expect(desk.next.contains("again and again, until you act"), "\(desk.text)")
     }
-    // Only while the container runs, or has just exited.
-    #expect(vague <= 6)
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aStallIsCountedFromTheLastProgress() throws {

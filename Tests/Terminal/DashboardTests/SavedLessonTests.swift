@@ -63,7 +63,7 @@ struct SavedLessonTests {
     #expect(pods.map(\.pod?.status.phase) == ["Running"])
   }
 
-  @Test func textsKeepTheirCharacters() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func textsKeepTheirCharacters() throws {
     let text = "Ada\u{92}s \u{2028} $(name) $$(name) \u{FFFE}"
     var desk = Desk(picture: (80, 24))
     desk.loop.edit { $0.send(.mark(text)) }

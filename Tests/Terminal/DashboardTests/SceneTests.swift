@@ -56,7 +56,7 @@ import Testing
   }
 
   /// A lesson counts as built in if its name stands in place of a path.
-  @Test(arguments: [false, true])
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [false, true])
   func aFocusOrAFigureOffTheScreenFailsOnlyABuiltInLesson(isBuiltIn: Bool) throws {
     let file = isBuiltIn ? try lesson().id : "own.yaml"
     func check(_ text: String) throws -> LessonCheck {

@@ -65,15 +65,16 @@ struct WordingTests {
     let scalings = rules.map {
       Step.Kind.scalesReplicaSet(Step.Scaling(from: $0, to: $1, rule: $2))
     }
-    let losses: [Step.EndpointLoss] = [.notReady, .notSelected, .serviceDeleted]
+    let losses: [Step.EndpointLoss] = [.notReady, .deleted, .notSelected, .serviceDeleted]
     let nodeController = Actor(controller: "node-lifecycle-controller")
     return steps(
       by: Actor(controller: "deployment"), about: Step.Target(web),
-      [.createsReplicaSet, .reportsRolledOut, .reportsStalled] + scalings)
+      [.createsReplicaSet, .returnsToVersion(1, renumbered: 3), .reportsRolledOut, .reportsStalled]
+        + scalings)
       + steps(
         by: Actor(controller: "replicaset"),
         [
-          .createsPod(.replica(tally)),
+          .createsPod(.replica(tally)), .releasesPod, .adoptsPod,
           .deletesPod(Step.Tally(desired: 3, current: 4, version: nil)),
           .failsToReconcile(
             error: "pods \"web-1\" is forbidden: exceeded quota: team, requested: pods=1"),
@@ -85,8 +86,16 @@ struct WordingTests {
       + steps(by: Actor(controller: "daemonset"), [.createsPod(.daemon)])
       + steps(
         by: Actor(controller: "endpointslice"),
-        [.addsEndpoint(service: "web")]
+        [.addsEndpoint(service: "web"), .swapsEndpoints(service: "web", removed: 1)]
           + losses.map { .removesEndpoint(service: "web", reason: $0) })
+      + steps(
+        by: Actor(.kubeProxy),
+        [3, 0, nil].map { count in
+          let pods = [pod("x7k2p").reference.key]
+          return .updatesRules([
+            Note.RouteChange(service: web.key, added: [], removed: pods, pods: count)
+          ])
+        })
       + steps(
         by: nodeController, about: Step.Target(node: "worker-2"),
         [.marksNotReady(silence: .seconds(52))])

@@ -94,6 +94,12 @@ struct Workbench {
     let before = session.podShell?.scrollback.lineCount ?? 0
     session.perform(.typeInShell(Array(line.utf8) + [13]))
     settle()
+    // A line that waits for the cluster follows the clock.
+    for _ in 0..<120 where session.podShell?.mayWaitForCluster == true {
+      if session.podShell?.isAtPrompt(in: session.timeline) == true { break }
+      session.perform(.step(.seconds(1)))
+      settle()
+    }
     return (session.podShell?.scrollback.lines(after: before + 1) ?? []).joined(separator: "\n")
   }
 }

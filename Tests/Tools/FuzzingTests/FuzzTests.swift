@@ -15,6 +15,14 @@ struct FuzzTests {
     for result in results { #expect(result.isGood, "\(result.text)") }
   }
 
+  @Test(.enabled(if: Repository.playsLongTests))
+  func nothingBreaksInTurnsOnAnySeed() async {
+    let results = await overSeeds(Repository.anySeeds(6, cutTo: 2)) {
+      Fuzzer(seed: $0, span: .minutes(4), takesTurns: true).run()
+    }
+    for result in results { #expect(result.isGood, "\(result.text)") }
+  }
+
   static let regressions: [UInt64] = [
     // A timer on a drifting clock must not fire a microsecond early, or it is re-armed in an
     // endless loop.

@@ -26,7 +26,28 @@ struct SweepTests {
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
   }
 
+  static let storiesInTurns: [[String]] = [
+    ["create deployment shop --image=nginx --replicas=4", "create deployment cart --image=redis"],
+    ["set image deployment/web *=nginx:1.28"], ["drain worker-2 --ignore-daemonsets --force"],
+    Situation.preemption,
+  ]
+
+  @Test(.enabled(if: Repository.playsLongTests), arguments: storiesInTurns)
+  func aStoryInTurnsIsToldInOrder(lines: [String]) throws {
+    let story = try Situation.story(of: lines, in: Situation.shop(seed: 1))
+    #expect(Sweep(story, width: 80, height: 24, pace: .fast).falsehoods.map(\.text) == [])
+  }
+
   #if PlantedBugs
+    @Test(.enabled(if: Repository.playsLongTests)) func anEffectBeforeItsCauseIsFound() throws {
+      var world = try Situation.shop(seed: 1)
+      world.plant(.storyIgnoresTurns)
+      // With the image on the nodes, the rounds are close enough to be merged.
+      let rollout = try Situation.story(of: ["rollout restart deployment/web"], in: world)
+      let falsehoods = Sweep(rollout, width: 80, height: 24, pace: .fast).falsehoods
+      #expect(falsehoods.contains { $0.kind == .effectBeforeCause }, "\(falsehoods.map(\.text))")
+    }
+
     static let bugs: [(PlantedBug, String, Sweep.Falsehood.Kind, Sweep.View)] = [
       (PlantedBug.captionNeverRetired, "", Sweep.Falsehood.Kind.falseClaim, Sweep.View.overview),
       (.presentUntold, "", .unexplained, .overview),
@@ -39,6 +60,7 @@ struct SweepTests {
       (.unknownNodeSeemsReady, "node/worker-2 power", .falseClaim, .nodes),
       (.podStatusIsPhase, "", .falseClaim, .pods),
       (.leaderSeemsFollower, "", .falseClaim, .etcd),
+      (.nowIgnoresRoutes, "process/worker-2/kubelet stop", .falseClaim, .overview),
       (.whyTestsThePast, "node/worker-2 power", .falseClaim, .why),
     ]
 
@@ -73,7 +95,7 @@ struct SweepTests {
       .enabled(if: Repository.playsLongTests),
       arguments: [
         (PlantedBug.stepToldEarly, Sweep.Falsehood.Kind.lastNotShown), (.stepOvershot, .nextShown),
-        (.repeatsGoByWording, .untoldPod),
+        (.repeatsGoByWording, .untoldPod), (.frameOutlastsTurn, .laterStepShown),
       ])
     func aFrameOfTheWrongMomentIsFound(bug: PlantedBug, kind: Sweep.Falsehood.Kind) throws {
       var world = try Situation.shop(seed: 1)

@@ -3,7 +3,7 @@ size 200 20
 run --paused
 see PAUSE
 press j f N
-see not converged: worker-2 NotReady
+see marks worker-2 NotReady
 press N
 see out of their Services
 press N

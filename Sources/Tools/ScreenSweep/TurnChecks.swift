@@ -1,0 +1,40 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// Checks the steps of a cluster that takes turns against the trace and the store, in the order in which
+/// they are told.
+struct TurnChecks {
+  /// The records that have led to a step which has been told, each with that step's caption.
+  private var causes: [TraceID: String] = [:]
+  /// What the world held at the last frame.
+  private var shown: (records: UInt64, revision: Int64, caption: String)?
+
+  private static let longestChain: Int = 64
+
+  /// - Parameter entries: what one frame tells.
+  mutating func check(_ entries: [Story.Entry], in world: World) -> [(Sweep.Falsehood.Kind, String)]
+  {
+    guard world.spec.takesTurns, let caption = entries.first?.step.caption.text else { return [] }
+    var found: [(Sweep.Falsehood.Kind, String)] = []
+    // The users' requests change with a record of somebody else's.
+    let members = entries.flatMap(\.members).filter { $0.actor != .callers }
+    for member in members {
+      if let effect = causes[member.record] {
+        found.append((.effectBeforeCause, "\"\(effect)\" before \"\(caption)\""))
+      }
+      if let shown, member.id.rawValue <= shown.records || member.revision ?? .max <= shown.revision
+      {
+        found.append((.laterStepShown, "\"\(caption)\" at \"\(shown.caption)\""))
+      }
+    }
+    for member in members {
+      for cause in world.trace.chain(from: member.record, limit: Self.longestChain).dropFirst() {
+        causes[cause.id] = caption
+      }
+    }
+    shown = (world.trace.total, world.store?.revision ?? 0, caption)
+    return found
+  }
+}

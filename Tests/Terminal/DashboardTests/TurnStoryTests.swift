@@ -1,0 +1,123 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import TestSupport
+import Testing
+
+@testable import Dashboard
+@testable import Session
+
+/// What the dashboard says of a cluster that takes turns.
+@Suite(.enabled(if: Repository.playsLongTests), .looksAhead)
+struct TurnStoryTests {
+  private func settled() -> Desk {
+    var desk = Desk(picture: (140, 36)) { $0.spec.takesTurns = true }
+    desk.pass(.seconds(30))
+    return desk
+  }
+
+  private func actors(of captions: [String]) -> [String] {
+    captions.map { $0.trimmingPrefix("The ").split(separator: " ")[0] }.map(String.init)
+  }
+
+  @Test func theOpeningIsAnApplyAndThenOneTurnEach() {
+    var desk = Desk(opening: (140, 36)) { $0.spec.takesTurns = true }
+    desk.press("space")
+    let captions = [desk.caption] + desk.step(until: "kube-proxy")
+    #expect(
+      captions.filter { !$0.isEmpty }.unique == [
+        "kubectl apply creates 2 deployments and 2 services.",
+        "The Deployment controller creates ReplicaSets for web and cache: the pod template is new.",
+        "The ReplicaSet controller creates 6 pods of web and 2 of cache: together they want 8 and count 0.",
+        "The scheduler picks nodes for 6 pods of web and 2 of cache: each gets the best node that fits.",
+      ] + captions.suffix(4))
+    #expect(
+      actors(of: captions.suffix(4)) == ["kubelets", "Deployment", "EndpointSlice", "kube-proxy"])
+    #expect(captions.last?.hasPrefix("kube-proxy on 8 nodes routes") == true)
+  }
+
+  @Test func aRolloutIsToldInRoundsAndItsUndoReturnsToV1() {
+    var desk = settled()
+    desk.command("set image deployment/web nginx=nginx:1.28")
+    let round = desk.step(until: "kube-proxy")
+    #expect(
+      actors(of: round) == ["Deployment", "ReplicaSet", "scheduler", "EndpointSlice", "kube-proxy"])
+    #expect(
+      round[0].contains("creates a ReplicaSet for web, and scales it to 3 and the old one to 5"))
+    #expect(round[1].contains("creates 3 pods of web, and deletes a pod: v2 wants 3"))
+    #expect(desk.present.contains("5 old pods still serve."))
+    desk.pass(.seconds(30))
+    desk.command("rollout undo deployment/web")
+    #expect(desk.step(until: "Deployment controller")[0].contains("returns web to v1"))
+  }
+
+  @Test func aReleasedPodIsReplacedInTheSameStep() throws {
+    var desk = settled()
+    let pod = try #require(
+      desk.state.observation.pods.userPods.first { $0.key.name.hasPrefix("web") })
+    desk.command("label pod \(pod.key.name) app-")
+    let caption = desk.step(until: "ReplicaSet controller")[0]
+    #expect(caption.contains("releases") && caption.contains("creates a pod"), "\(caption)")
+  }
+
+  @Test func nowSaysWhatAStoppedKubeletMeansForItsPods() {
+    var desk = settled()
+    desk.inject("process/worker-2/kubelet")
+    desk.step(until: "NotReady")
+    #expect(desk.present.contains("Its pods still run, and get requests."))
+    desk.step(until: "kube-proxy")
+    #expect(desk.present.contains("Its pods still run, but get no requests."))
+    desk.step(until: "evicts")
+    #expect(desk.present.contains("Its pods are deleted, but still run."))
+  }
+
+  @Test func anEndlessRetryEndsTheStory() {
+    var desk = settled()
+    desk.command("run crash --image=busybox -- sh -c 'sleep 5; exit 1'")
+    desk.step(until: "exit with code 1")
+    #expect(desk.present.contains("has stopped, and its pod is still marked ready"))
+    desk.step(until: "CrashLoopBackOff")
+    let before = desk.microseconds
+    desk.press("N")
+    desk.settle()
+    #expect(desk.microseconds == before)
+    #expect(desk.next.contains("restart crash's container again and again, until you act"))
+  }
+
+  @Test func whyAsksAboutTheStepUntilSomethingIsSelected() {
+    var desk = settled()
+    desk.command("scale deployment web --replicas=7")
+    desk.step(until: "The scheduler")
+    desk.press("esc w")
+    #expect(desk.text.contains("Why? The scheduler picks"), "\(desk.text)")
+    desk.press("esc j w")
+    #expect(desk.text.contains("Why? worker-2"))
+  }
+
+  @Test func aDrainThatIsPartlyRefusedIsOneStep() {
+    var desk = settled()
+    desk.command("create pdb web --selector=app=web --min-available=6")
+    desk.pass(.seconds(2))
+    desk.enter("drain worker-2 --ignore-daemonsets")
+    for part in ["You cordoned worker-2", "evicted a pod of cache", "tried to evict a pod of web"] {
+      #expect(desk.caption.contains(part), "\(desk.caption)")
+    }
+  }
+
+  @Test func aServiceWithEndpointsIsNotSaidToHaveNone() {
+    var desk = settled()
+    desk.command("scale deployment cache --replicas=0")
+    desk.pass(.seconds(10))
+    desk.command("scale deployment cache --replicas=2")
+    desk.step(until: "EndpointSlice controller adds")
+    #expect(desk.present.contains("kube-proxy has no route to its pods"), "\(desk.present)")
+  }
+
+  @Test func healingSeveralFaultsIsOneStep() {
+    var desk = settled()
+    desk.press("j f j f H")
+    desk.settle()
+    #expect(desk.caption == "You repaired everything.")
+  }
+}
