@@ -48,7 +48,8 @@ struct Meaning {
     }
     guard !running.isEmpty else { return nil }
     let isOne = running.count == 1
-    let subject = (nodes.count == 1 ? "Its " : "Their ") + (isOne ? "pod" : "pods")
+    let owner = nodes.count == 1 ? "Its" : "Their"
+    let subject = owner + (isOne ? " pod" : " pods")
     let runs = isOne ? "still runs" : "still run"
     let gets = isOne ? "gets" : "get"
     let claimed = running.prefix(Self.mostClaimed)

@@ -227,8 +227,8 @@ extension Step.Kind {
     case (.swapsEndpoints(let first, let some), .swapsEndpoints(let last, let more)):
       return .swapsEndpoints(service: first == last ? first : nil, removed: some + more)
     case (.removesEndpoint(let first, let reason), .removesEndpoint(let last, let other)):
-      return .removesEndpoint(
-        service: first == last ? first : nil, reason: reason == other ? reason : nil)
+      let sharedReason = reason == other ? reason : nil
+      return .removesEndpoint(service: first == last ? first : nil, reason: sharedReason)
     case (.updatesRules(let first), .updatesRules(let last)):
       return .updatesRules(last.reduce(first) { $0.adding($1) })
     default: return self == other ? self : general
