@@ -5,6 +5,8 @@ struct ManualPage {
 
   var title: String { String(markdown.prefix { $0 != "\n" }.trimmingPrefix("# ")) }
 
+  var headings: [Substring] { markdown.split(separator: "\n").filter { $0.hasPrefix("##") } }
+
   var text: String {
     markdown.split(separator: "```").enumerated().flatMap { index, part in
       index.isMultiple(of: 2)
@@ -17,10 +19,11 @@ struct ManualPage {
       .map { "    " + $0 }.joined(separator: "\n")
   }
 
-  /// A heading, a table, a list, indented code or a paragraph.
+  /// A heading, a table, a list, indented code or a paragraph. Pictures are left out.
   private static func block(_ source: Substring) -> String? {
     if source.hasPrefix("    ") { return String(source) }
     let text: String = String(source.trimmingPrefix("\n")).replacing("**", with: "")
+      .replacing(/!\[[^\]]*\]\([^)]+\)\n?/, with: "")
       .replacing(/\[([^\]]+)\]\(([a-z-]+)\.md[^)]*\)/) { "\($0.1) (orrery manual \($0.2))" }
       .replacing(/\[([^\]]+)\]\([^)]+\)/) { $0.1 }
     switch text.first {
