@@ -12,7 +12,6 @@
   X(lessons_page, "lessons") \
   X(course_page, "course") \
   X(class_page, "class") \
-  X(architecture_page, "architecture") \
   X(roles_page, "roles") \
   X(writing_lessons_page, "writing-lessons") \
   X(writing_drills_page, "writing-drills") \
@@ -22,21 +21,16 @@
   X(kubeadm_page, "kubeadm") \
   X(etcd_page, "etcd") \
   X(clients_page, "clients") \
-  X(import_page, "import") \
   X(what_if_page, "what-if") \
   X(faults_page, "faults") \
   X(scenarios_page, "scenarios") \
   X(recordings_page, "recordings") \
-  X(model_page, "model") \
   X(limits_page, "limits") \
   X(workloads_page, "workloads") \
   X(containers_page, "containers") \
   X(images_page, "images") \
   X(kube_system_page, "kube-system") \
-  X(nodes_page, "nodes") \
-  X(storage_page, "storage") \
   X(network_page, "network") \
-  X(access_page, "access") \
   X(files_page, "files") \
   X(configuration_page, "configuration") \
   X(accuracy_page, "accuracy") \
@@ -75,9 +69,6 @@ static const unsigned char lessons_page[] = {
 static const unsigned char class_page[] = {
 #embed "../../Manual/class.md" suffix(, 0)
 };
-static const unsigned char architecture_page[] = {
-#embed "../../Manual/architecture.md" suffix(, 0)
-};
 static const unsigned char roles_page[] = {
 #embed "../../Manual/roles.md" suffix(, 0)
 };
@@ -105,9 +96,6 @@ static const unsigned char etcd_page[] = {
 static const unsigned char clients_page[] = {
 #embed "../../Manual/clients.md" suffix(, 0)
 };
-static const unsigned char import_page[] = {
-#embed "../../Manual/import.md" suffix(, 0)
-};
 static const unsigned char what_if_page[] = {
 #embed "../../Manual/what-if.md" suffix(, 0)
 };
@@ -119,9 +107,6 @@ static const unsigned char scenarios_page[] = {
 };
 static const unsigned char recordings_page[] = {
 #embed "../../Manual/recordings.md" suffix(, 0)
-};
-static const unsigned char model_page[] = {
-#embed "../../Manual/model.md" suffix(, 0)
 };
 static const unsigned char limits_page[] = {
 #embed "../../Manual/limits.md" suffix(, 0)
@@ -138,17 +123,8 @@ static const unsigned char images_page[] = {
 static const unsigned char kube_system_page[] = {
 #embed "../../Manual/kube-system.md" suffix(, 0)
 };
-static const unsigned char nodes_page[] = {
-#embed "../../Manual/nodes.md" suffix(, 0)
-};
-static const unsigned char storage_page[] = {
-#embed "../../Manual/storage.md" suffix(, 0)
-};
 static const unsigned char network_page[] = {
 #embed "../../Manual/network.md" suffix(, 0)
-};
-static const unsigned char access_page[] = {
-#embed "../../Manual/access.md" suffix(, 0)
 };
 static const unsigned char files_page[] = {
 #embed "../../Manual/files.md" suffix(, 0)

@@ -13,7 +13,7 @@ struct ImportCommand: ParsableCommand {
     discussion: """
       Reads the YAML or JSON of `kubectl get nodes,ns,all,pdb,pv,pvc,sc,pc -A`, or the folder of \
       `kubectl cluster-info dump`. It keeps the nodes, the workloads and where each pod runs, and \
-      ends with what it kept, assumed and skipped. See `orrery manual import`.
+      ends with what it kept, assumed and skipped. See `orrery manual what-if`.
       """)
 
   @Argument(help: ArgumentHelp("Files or folders; - is standard input.", valueName: "dump"))

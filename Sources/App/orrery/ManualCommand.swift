@@ -12,16 +12,18 @@ struct ManualCommand: ParsableCommand {
 
   /// Each group, by the topic that it starts with.
   private static let groups: [String: String] = [
-    "install": "Start", "lessons": "Teach", "drills": "Practise", "import": "Rehearse",
-    "model": "Reference",
+    "install": "Start", "lessons": "Teach", "drills": "Practise", "what-if": "Rehearse",
+    "limits": "Reference",
   ]
 
   /// Former topics, and the pages that now cover them.
   private static let aliases: KeyValuePairs<String, String> = [
-    "history": "views", "resources": "model", "scaling": "workloads",
+    "access": "network", "architecture": "views", "history": "views", "import": "what-if",
+    "model": "limits", "nodes": "workloads", "resources": "limits", "scaling": "workloads",
+    "storage": "workloads",
   ]
 
-  @Argument(help: "A topic, or a word of its title.", completion: .list(topics)) var topic: String?
+  @Argument(help: "A topic, or a word of a heading.", completion: .list(topics)) var topic: String?
 
   func run() {
     let written = (0..<orrery_page_count()).map { String(cString: orrery_page_text($0)) }
@@ -31,15 +33,22 @@ struct ManualCommand: ParsableCommand {
       let rows = zip(Self.topics, pages).map { [$0, Self.groups[$0] ?? "", $1.title] }
       return print(ManualPage.table(rows))
     }
-    let alias = Self.aliases.first { $0.key.hasPrefix(word) }?.value
-    guard
-      let index: Int = Self.topics.firstIndex(where: { $0.hasPrefix(word) })
-        ?? alias.flatMap(Self.topics.firstIndex)
-        ?? pages.firstIndex(where: { $0.title.lowercased().contains(word) })
-    else {
+    guard let index = Self.index(of: word, in: pages) else {
       Failure.badInput(
         "no topic \"\(word)\"; expected one of " + Self.topics.joined(separator: ", "))
     }
     print(pages[index].text)
+  }
+
+  /// A topic comes before a former topic, that before a title, and that before other headings.
+  private static func index(of word: String, in pages: [ManualPage]) -> Int? {
+    if let index = topics.firstIndex(where: { $0.hasPrefix(word) }) { return index }
+    if let alias = aliases.first(where: { $0.key.hasPrefix(word) }) {
+      return topics.firstIndex(of: alias.value)
+    }
+    if let index = pages.firstIndex(where: { $0.title.lowercased().contains(word) }) {
+      return index
+    }
+    return pages.firstIndex { page in page.headings.contains { $0.lowercased().contains(word) } }
   }
 }

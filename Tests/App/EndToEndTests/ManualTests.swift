@@ -156,17 +156,33 @@ struct ManualTests {
   /// Handouts and bookmarks may name any topic that a release has had.
   @Test func everyFormerTopicOpensAPage() throws {
     let former = """
-      access architecture clients configuration containers drills etcd faults files history images \
-      import install keys kube-system kubeadm lessons limits model network node-shell nodes overview \
-      performance recordings resources scaling scenarios storage views what-if why workloads workstation
+      access accuracy architecture class clients configuration containers course drills etcd faults \
+      files history how-it-works images import install keys kube-system kubeadm lessons limits model \
+      network node-shell nodes overview performance recordings resources roles scaling scenarios \
+      storage views what-if why workloads workstation writing-drills writing-lessons
       """
     let merged = [
-      "history": "History", "resources": "Custom resources", "scaling": "Autoscaling",
+      "access": "Access and policies", "architecture": "Showing the architecture",
+      "history": "History", "import": "Importing a cluster", "model": "What is only stored",
+      "nodes": "Nodes", "resources": "Custom resources", "scaling": "Autoscaling",
+      "storage": "Volumes",
     ]
     for topic in former.split(separator: " ").map(String.init) where !Self.topics.contains(topic) {
       let heading = try #require(merged[topic], "\(topic)")
-      #expect(try run("orrery manual \(topic)").output.contains("\n\(heading)\n-"), "\(topic)")
+      #expect(try OrreryCommand(["manual", topic]).output.contains("\n\(heading)\n-"), "\(topic)")
     }
+  }
+
+  @Test func aWordOfAHeadingOpensItsPage() throws {
+    #expect(try OrreryCommand(["manual", "ingress"]).output.hasPrefix("Network and access\n="))
+    #expect(try OrreryCommand(["manual", "zz"]).exitCode == 2)
+  }
+
+  @Test(arguments: ["overview", "views"]) func picturesAreLeftOut(topic: String) throws {
+    try #require(Self.text("Sources/Manual/\(topic).md").contains("\n!["))
+    let output = try OrreryCommand(["manual", topic]).output
+    #expect(output.hasPrefix("The \(topic)\n="))
+    #expect(!output.contains(/![A-Z\[]|\n\n\n/), "\(output)")
   }
 
   @Test func theListHasTheReadmesGroups() throws {
@@ -177,9 +193,14 @@ struct ManualTests {
     #expect(listed == rows.flatMap { [$0.1] + $0.2.matches(of: /\[([a-z-]+)\]/).map(\.1) })
   }
 
-  @Test(arguments: topics) func linksLeadToPages(topic: String) {
-    for link in Self.text("Sources/Manual/\(topic).md").matches(of: /\]\(([a-z-]+)\.md/) {
+  @Test(arguments: topics) func linksLeadToPagesAndHeadings(topic: String) {
+    let links = Self.text("Sources/Manual/\(topic).md")
+      .matches(of: /\]\(([a-z-]+)\.md(?:#([a-z-]+))?/)
+    for link in links {
       #expect(Self.topics.contains(String(link.1)))
+      guard let anchor = link.2 else { continue }
+      let page = Self.text("Sources/Manual/\(link.1).md").lowercased().replacing(" ", with: "-")
+      #expect(page.contains("#-\(anchor)\n"), "\(link.0)")
     }
   }
 }
