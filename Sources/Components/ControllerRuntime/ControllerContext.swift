@@ -9,6 +9,8 @@ struct ControllerLane: Sendable {
     var outstanding = 0
     var outcome: ReconcileOutcome = .done
     var failure: String?
+    /// What the API server compared when it refused one of the calls.
+    var refusal: Basis.Comparison?
     /// Whether `outcome` says more than the failure does.
     var keepsOutcome: Bool = false
     /// Calls to be made one after the other, each when the ones before it have succeeded.

@@ -34,6 +34,9 @@ extension ControllerHost {
     if let key = call.key, outcome != .ok, response.refusal?.isConflict == true {
       context.lanes[lane].running[key]?.keepsOutcome = true
     }
+    if let key = call.key, let comparison = response.refusal?.comparison {
+      context.lanes[lane].running[key]?.refusal = comparison
+    }
     settle(lane, call, outcome)
   }
 
@@ -69,7 +72,9 @@ extension ControllerHost {
         outcome = .waiting(.gaveUp(retries: limit, error: failure))
       } else {
         context.effects.note(
-          .failure, key, .controller(context.lanes[lane].name, .retries(error: failure)))
+          Note(
+            .failure, key, .controller(context.lanes[lane].name, .retries(error: failure)),
+            basis: running.refusal.map { Basis("admission", comparing: $0) }))
         context.enqueueRateLimited(key)
       }
     } else {

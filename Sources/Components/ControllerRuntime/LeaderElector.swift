@@ -186,11 +186,14 @@ public struct LeaderElector: Sendable {
           last: lease, lastRevision: taken.revision)
       }
     }
+    let wait = absence.map {
+      Basis.Patience(.renewals, limit: config.timing.leaseDuration, elapsed: $0.silence)
+    }
     return Basis(
-      "LeaderElector.tryAcquireOrRenew", inputs: inputs,
+      "LeaderElector.tryAcquireOrRenew", comparing: wait.map { .time($0) }, inputs: inputs,
       parameters: [
         Basis.Parameter(
-          "leaseDuration", config.timing.leaseDuration.brief,
+          "leaseDuration", .span(config.timing.leaseDuration),
           isDefault: config.timing.leaseDuration == Timing().leaseDuration)
       ],
       absence: absence)
@@ -199,11 +202,12 @@ public struct LeaderElector: Sendable {
   /// Why a leader gives up: its renewals were not answered in time.
   public func lossBasis(at now: Tick) -> Basis {
     let lease = leaseReference
+    let wait = Basis.Patience(.answers, limit: config.timing.renewDeadline, elapsed: now - renewedAt)
     return Basis(
-      "LeaderElector.renew",
+      "LeaderElector.renew", comparing: .time(wait),
       parameters: [
         Basis.Parameter(
-          "renewDeadline", config.timing.renewDeadline.brief,
+          "renewDeadline", .span(config.timing.renewDeadline),
           isDefault: config.timing.renewDeadline == Timing().renewDeadline)
       ],
       absence: Basis.Absence(

@@ -54,6 +54,8 @@ public struct APIStatus: Error, Sendable, Equatable {
   /// Continues an expired list at the latest revision.
   public var continueToken: String = ""
   public var wrapping: Wrapping?
+  /// What the server compared before it refused. It is for the trace, and no client is sent it.
+  public var comparison: Basis.Comparison?
 
   public init(
     code: Int, reason: Reason, message: String, kind: String = "", name: String = "",

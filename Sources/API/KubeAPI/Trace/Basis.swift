@@ -15,14 +15,21 @@ public final class Basis: Sendable {
       case clock
     }
     public var what: String
-    public var value: String
+    public var value: Value
     /// The object that the value came from, and its revision; nil and 0 if there is none.
     public var object: ObjectReference?
     public var revision: Int64
     public var source: Source
 
     public init(
-      _ what: String, _ value: String, of object: ObjectReference? = nil, revision: Int64 = 0,
+      _ what: String, _ text: String, of object: ObjectReference? = nil, revision: Int64 = 0,
+      _ source: Source = .cache
+    ) {
+      self.init(what, .text(text), of: object, revision: revision, source)
+    }
+
+    public init(
+      _ what: String, _ value: Value, of object: ObjectReference? = nil, revision: Int64 = 0,
       _ source: Source = .cache
     ) {
       self.what = what
@@ -36,9 +43,13 @@ public final class Basis: Sendable {
   /// A flag or constant that the rule used.
   public struct Parameter: Sendable, Equatable {
     public var name: String
-    public var value: String
+    public var value: Value
     public var isDefault: Bool
-    public init(_ name: String, _ value: String, isDefault: Bool = true) {
+    public init(_ name: String, _ text: String, isDefault: Bool = true) {
+      self.init(name, .text(text), isDefault: isDefault)
+    }
+
+    public init(_ name: String, _ value: Value, isDefault: Bool = true) {
       self.name = name
       self.value = value
       self.isDefault = isDefault
@@ -51,8 +62,12 @@ public final class Basis: Sendable {
     public var isChosen: Bool
     /// The part that evaluated the option, such as a scheduler plugin.
     public var by: String
-    public var reason: String
+    public var reason: Value
     public init(_ option: String, isChosen: Bool = false, by: String = "", _ reason: String) {
+      self.init(option, isChosen: isChosen, by: by, .text(reason))
+    }
+
+    public init(_ option: String, isChosen: Bool = false, by: String = "", _ reason: Value) {
       self.option = option
       self.isChosen = isChosen
       self.by = by
@@ -83,6 +98,7 @@ public final class Basis: Sendable {
 
   /// The rule's upstream name: a function, flag or plugin.
   public let rule: String
+  public let comparison: Comparison?
   public let inputs: [Input]
   public let parameters: [Parameter]
   public let alternatives: [Alternative]
@@ -92,10 +108,11 @@ public final class Basis: Sendable {
   public let coalesced: [TraceID]
 
   public init(
-    _ rule: String, inputs: [Input] = [], parameters: [Parameter] = [],
+    _ rule: String, comparing comparison: Comparison? = nil, inputs: [Input] = [], parameters: [Parameter] = [],
     alternatives: [Alternative] = [], absence: Absence? = nil, coalesced: [TraceID] = []
   ) {
     self.rule = rule
+    self.comparison = comparison
     self.inputs = inputs
     self.parameters = parameters
     self.alternatives = alternatives
@@ -108,7 +125,7 @@ public final class Basis: Sendable {
     causes.isEmpty
       ? self
       : Basis(
-        rule, inputs: inputs, parameters: parameters, alternatives: alternatives,
+        rule, comparing: comparison, inputs: inputs, parameters: parameters, alternatives: alternatives,
         absence: absence, coalesced: coalesced + causes)
   }
 }

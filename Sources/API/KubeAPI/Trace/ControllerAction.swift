@@ -85,5 +85,16 @@ extension Note {
     case recreate
     case rolloutComplete
     case proportional(change: Int, desired: Int)
+
+    /// What was counted for a change of size.
+    public func count(from: Int, to: Int) -> Basis.Count {
+      switch self {
+      case .maxSurge(let limit, let current): Basis.Count(current, .pods, wanted: limit, .atMost)
+      case .minAvailable(let least, let current):
+        Basis.Count(current, .availablePods, wanted: least, .atLeast)
+      case .replicas, .unavailable, .recreate, .rolloutComplete, .proportional:
+        Basis.Count(from, .pods, wanted: to)
+      }
+    }
   }
 }

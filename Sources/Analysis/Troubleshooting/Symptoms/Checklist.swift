@@ -112,7 +112,7 @@ package struct Checklist {
         !found.contains(.access(user: user, access))
       else { return false }
       // The test knows only the groups that a name implies.
-      let groups = entry.record.note.basis?.inputs.first { $0.what == "groups" }?.value ?? ""
+      let groups = entry.record.note.basis?.inputs.first { $0.what == "groups" }?.value.text ?? ""
       guard groups.split(separator: ",").allSatisfy({ $0.contains("system:") }) else {
         return false
       }

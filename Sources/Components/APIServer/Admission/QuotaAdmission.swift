@@ -105,11 +105,18 @@ extension APIServer {
       }
       used.add(requested)
       let exceeded: [String] = used.amounts(of: requested.names).excess(over: limits).names
-      guard exceeded.isEmpty else {
-        throw forbidden(
+      if let first = exceeded.first {
+        var refusal = forbidden(
           "exceeded quota: \(name), requested: \(requested.amounts(of: exceeded).pairs), used: "
             + "\(quota.used.amounts(of: exceeded).pairs), limited: \(limits.amounts(of: exceeded).pairs)"
         )
+        let none = Quantity(0)
+        let place = Basis.Room.Place(
+          name, capacity: .quantity(limits[first] ?? none), used: .quantity(quota.used[first] ?? none),
+          .refused(.tooLittle(resource: first)))
+        refusal.comparison = .room(
+          Basis.Room(first, needed: .quantity(requested[first] ?? none), in: [place]))
+        throw refusal
       }
       charged.append(quota.with(used: used, enforced: limits))
     }

@@ -112,10 +112,15 @@ extension APIStatus {
   fileprivate static func refusal(by budget: PodDisruptionBudget) -> APIStatus? {
     guard let objection: String = budget.objection else { return nil }
     let detail: String = "The disruption budget \(budget.key.name) \(objection)"
-    return APIStatus(
+    var refusal = APIStatus(
       code: 429, reason: .tooManyRequests,
       message: "Cannot evict pod as it would violate the pod's disruption budget.",
       causes: [Cause(reason: "DisruptionBudget", message: detail, field: "")],
       retryAfterSeconds: budget.observedGeneration < budget.metadata.generation ? 10 : 0)
+    refusal.comparison = .count(
+      Basis.Count(
+        Int(budget.currentHealthy), .healthyPods, wanted: Int(budget.desiredHealthy), .atLeast,
+        selector: budget.selector))
+    return refusal
   }
 }

@@ -138,10 +138,10 @@ struct AutoscalerSync: Sendable {
   }
 
   var basis: Basis {
-    var inputs: [Basis.Input] = [Basis.Input("replicas", String(current), .server)]
+    var inputs: [Basis.Input] = [Basis.Input("replicas", .count(current), .server)]
     var rejected: [Basis.Alternative] = []
     if let (replicas, metric) = proposal {
-      inputs.append(Basis.Input("average \(metric.name)", metric.currentText, .server))
+      inputs.append(Basis.Input("average \(metric.name)", metric.currentValue, .server))
       if replicas != desired {
         let limiter: String = conditions.isTrue("ScalingLimited") ? "ScalingLimited" : "AbleToScale"
         rejected.append(
@@ -149,11 +149,30 @@ struct AutoscalerSync: Sendable {
       }
     }
     return Basis(
-      "replicas * usage / target, rounded up", inputs: inputs,
+      "replicas * usage / target, rounded up", comparing: proposal.map { .room($0.metric.room) }, inputs: inputs,
       parameters: [
-        Basis.Parameter("minReplicas", String(autoscaler.minReplicas), isDefault: false),
-        Basis.Parameter("maxReplicas", String(autoscaler.maxReplicas), isDefault: false),
+        Basis.Parameter("minReplicas", .count(Int(autoscaler.minReplicas)), isDefault: false),
+        Basis.Parameter("maxReplicas", .count(Int(autoscaler.maxReplicas)), isDefault: false),
       ], alternatives: rejected)
+  }
+}
+
+extension AutoscalingMetric {
+  fileprivate var currentValue: Basis.Value { value(in: current) }
+
+  /// The pods' average, against the target.
+  fileprivate var room: Basis.Room {
+    let average = Basis.Room.Place(name, capacity: value(in: target), used: currentValue)
+    return Basis.Room(name, needed: nil, in: [average])
+  }
+
+  private func value(in values: JSONValue) -> Basis.Value {
+    let unknown = Basis.Value.text("<unknown>")
+    guard utilization == nil else {
+      return values["averageUtilization"].map { .percent(Int(Int32(json: $0))) } ?? unknown
+    }
+    let amount = values["averageValue"] ?? values["value"]
+    return amount.map { .quantity(Quantity(json: $0)) } ?? unknown
   }
 }
 

@@ -100,10 +100,11 @@ struct DaemonSetController: Controller {
   private func basis(_ roster: DaemonRoster) -> Basis {
     Basis(
       "one pod on each eligible node",
+      comparing: .count(Basis.Count(Int(roster[.scheduled]), .pods, wanted: Int(roster[.desired]))),
       inputs: [
-        Basis.Input("eligible nodes", String(roster[.desired])),
-        Basis.Input("with an up-to-date pod", String(roster[.updated])),
-        Basis.Input("with an available pod", String(roster[.available])),
+        Basis.Input("eligible nodes", .count(Int(roster[.desired]))),
+        Basis.Input("with an up-to-date pod", .count(Int(roster[.updated]))),
+        Basis.Input("with an available pod", .count(Int(roster[.available]))),
       ])
   }
 

@@ -79,7 +79,7 @@ public struct EndpointSliceController: Controller {
     var skipped: [String] = []
     let groups = desired(service, pods, context, &skipped)
     let trigger = triggers.first(of: service, pods.compactMap(EndpointTriggers.PodChange.init))
-    apply(service, groups, existing, trigger, &context)
+    apply(service, groups, matching: pods.count, existing, trigger, &context)
     guard let first = skipped.first else { return .done }
     tellFailure(
       service.boxed, skipped.count == 1 ? first : "[" + skipped.joined(separator: ", ") + "]",
@@ -159,7 +159,7 @@ public struct EndpointSliceController: Controller {
 
   private func apply(
     _ service: Service, _ groups: [(ports: [EndpointPort], endpoints: [Endpoint])],
-    _ existing: [EndpointSlice], _ trigger: Timestamp?, _ context: inout ControllerContext
+    matching: Int, _ existing: [EndpointSlice], _ trigger: Timestamp?, _ context: inout ControllerContext
   ) {
     var created: [EndpointSlice] = []
     var updated: [EndpointSlice] = []
@@ -192,9 +192,11 @@ public struct EndpointSliceController: Controller {
     let before: Int = existing.reduce(0) { sum, slice in
       sum + slice.endpoints.count { $0.ready ?? true }
     }
+    let selection = Basis.Selection(service.spec.selector, matching: matching, ready: figures.ready)
     context.decide(
       service.reference,
-      .writesEndpoints(desired: figures.ready, current: before, changes: figures.text))
+      .writesEndpoints(desired: figures.ready, current: before, changes: figures.text),
+      Basis("syncService", comparing: .labels(selection)))
     for slice in created { context.call(.create(slice)) }
     for slice in updated { context.call(.update(slice)) }
     for slice in deleted { context.call(.delete(.endpointSlice, slice.key)) }

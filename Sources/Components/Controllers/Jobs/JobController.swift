@@ -181,17 +181,18 @@ struct JobController: Controller {
 
   private func basis(_ sync: JobSync) -> Basis {
     let job: Job = sync.job
+    let running = Basis.Count(sync.active.count, .pods, wanted: sync.wanted)
     return Basis(
-      "syncJob",
+      "syncJob", comparing: .count(running),
       inputs: [
         Basis.Input(
-          "spec.completions", job.completions.map { String($0) } ?? "unset", of: job.reference),
-        Basis.Input("spec.parallelism", String(job.parallelism), of: job.reference),
-        Basis.Input("succeeded pods", String(sync.ledger.totalSucceeded)),
-        Basis.Input("failed pods", String(sync.ledger.totalFailed)),
+          "spec.completions", job.completions.map { Basis.Value.count(Int($0)) } ?? .text("unset"), of: job.reference),
+        Basis.Input("spec.parallelism", .count(Int(job.parallelism)), of: job.reference),
+        Basis.Input("succeeded pods", .count(Int(sync.ledger.totalSucceeded))),
+        Basis.Input("failed pods", .count(Int(sync.ledger.totalFailed))),
       ],
       parameters: [
-        Basis.Parameter("backoffLimit", String(job.backoffLimit), isDefault: job.backoffLimit == 6)
+        Basis.Parameter("backoffLimit", .count(Int(job.backoffLimit)), isDefault: job.backoffLimit == 6)
       ])
   }
 

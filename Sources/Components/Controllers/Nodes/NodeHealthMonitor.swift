@@ -126,23 +126,23 @@ extension NodeLifecycleController {
     let reference = ObjectReference(.lease, key)
     let usual = NodeLifecycleConfig()
     return Basis(
-      "monitorNodeHealth",
+      "monitorNodeHealth", comparing: .time(Basis.Patience(.heartbeats, limit: grace, elapsed: silence)),
       inputs: [
         Basis.Input(
-          "spec.renewTime", lease?.lease?.spec.renewTime?.rfc3339Micro ?? "never", of: reference,
+          "spec.renewTime", lease?.lease?.spec.renewTime.map(Basis.Value.time) ?? .text("never"), of: reference,
           revision: lease?.resourceVersion ?? 0, .cache),
         Basis.Input(
-          "the renewTime that counted last", health[name]?.renewTime?.rfc3339Micro ?? "none",
+          "the renewTime that counted last", health[name]?.renewTime.map(Basis.Value.time) ?? .text("none"),
           .memory),
-        Basis.Input("now - lastProbe", silence.brief, .clock),
+        Basis.Input("now - lastProbe", .span(silence), .clock),
       ],
       parameters: [
         isFirst
           ? Basis.Parameter(
-            "node-startup-grace-period", grace.brief,
+            "node-startup-grace-period", .span(grace),
             isDefault: grace == usual.startupGracePeriod)
           : Basis.Parameter(
-            "node-monitor-grace-period", grace.brief, isDefault: grace == usual.gracePeriod)
+            "node-monitor-grace-period", .span(grace), isDefault: grace == usual.gracePeriod)
       ],
       absence: Basis.Absence(
         "heartbeats of \(name)", from: "kubelet@\(name)", silence: silence, last: reference,

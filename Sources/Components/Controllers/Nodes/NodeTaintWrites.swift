@@ -105,7 +105,7 @@ extension NodeLifecycleController {
           "status.conditions[Ready].status", node.status.conditions["Ready"]?.status ?? "none",
           of: node.reference),
         Basis.Input(
-          "spec.unschedulable", node.spec.unschedulable ? "true" : "false", of: node.reference),
+          "spec.unschedulable", .flag(node.spec.unschedulable), of: node.reference),
       ])
   }
 }

@@ -130,16 +130,17 @@ public struct TaintEvictionController: Controller {
       context.notice(
         pod.reference,
         .schedulesEviction(node: pod.spec.nodeName, delay: tolerated),
-        basis(pod.spec.nodeName, tolerated)
+        basis(pod.spec.nodeName, tolerated, elapsed: .zero)
       )
     }
     context.enqueue(pod.reference, after: tolerated)
   }
 
-  private func basis(_ node: String, _ tolerated: Span) -> Basis {
+  private func basis(_ node: String, _ tolerated: Span, elapsed: Span) -> Basis {
+    let taint = Basis.Patience.Subject.taint(key: tainted[node]?.first?.key ?? "")
     let taints = (tainted[node] ?? []).map { "\($0.key):\($0.effect)" }
     return Basis(
-      "processPodOnNode",
+      "processPodOnNode", comparing: .time(Basis.Patience(taint, limit: tolerated, elapsed: elapsed)),
       inputs: [
         Basis.Input(
           "spec.taints", taints.isEmpty ? "none" : taints.joined(separator: ", "),
@@ -148,7 +149,7 @@ public struct TaintEvictionController: Controller {
       // The default that DefaultTolerationSeconds adds to every pod.
       parameters: [
         Basis.Parameter(
-          "tolerationSeconds", String(tolerated.wholeSeconds), isDefault: tolerated == .seconds(300)
+          "tolerationSeconds", .seconds(tolerated), isDefault: tolerated == .seconds(300)
         )
       ])
   }
@@ -197,7 +198,7 @@ public struct TaintEvictionController: Controller {
   ) {
     context.decide(
       key, .evicts(node: plan.node, tolerated: plan.tolerated),
-      basis(plan.node, plan.tolerated))
+      basis(plan.node, plan.tolerated, elapsed: plan.tolerated))
     context.event(
       target(key.key), reason: "TaintManagerEviction",
       message: "Marking for deletion Pod \(key.key.text)")

@@ -31,7 +31,7 @@ struct ClusterRoleAggregationController: Controller {
     guard Set(rules) != Set(role.rules) else { return .done }
     let inputs: [Basis.Input] = sources.map {
       Basis.Input(
-        "rules", String($0.rules.count), of: $0.object.reference,
+        "rules", .count($0.rules.count), of: $0.object.reference,
         revision: $0.object.resourceVersion)
     }
     context.decide(

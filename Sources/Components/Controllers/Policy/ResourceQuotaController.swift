@@ -68,10 +68,11 @@ struct ResourceQuotaController: Controller {
       used[$0]?.text != quota.used[$0]?.text || quota.hard[$0] != quota.enforced[$0]
     }
     let shown: [String] = changed.isEmpty ? used.names : changed
+    let count = QuotaCount(used: used.amounts(of: shown), hard: quota.hard.amounts(of: shown))
     context.decide(
-      key, QuotaCount(used: used.amounts(of: shown), hard: quota.hard.amounts(of: shown)),
+      key, count,
       Basis(
-        "syncResourceQuota",
+        "syncResourceQuota", comparing: count.room.map { .room($0) },
         inputs: [
           Basis.Input(
             "status.used", quota.used.pairs, of: key, revision: quota.object.resourceVersion)
@@ -98,6 +99,13 @@ struct ResourceQuotaController: Controller {
 struct QuotaCount: ControllerDecision {
   let used: ResourceList
   let hard: ResourceList
+
+  var room: Basis.Room? {
+    let places = zip(used.entries, hard.entries).map {
+      Basis.Room.Place($0.name, capacity: .quantity($1.quantity), used: .quantity($0.quantity))
+    }
+    return places.first.map { Basis.Room($0.name, needed: nil, in: places) }
+  }
 
   func text(about subject: ObjectReference?) -> String {
     let counts: [String] = zip(used.entries, hard.entries).map {

@@ -121,9 +121,10 @@ struct StatefulSetController: Controller {
   private func basis(_ item: Work) -> Basis {
     Basis(
       "one pod for each ordinal",
+      comparing: .count(Basis.Count(item.podCount, .pods, wanted: Int(item.set.replicas))),
       inputs: [
-        Basis.Input("spec.replicas", String(item.set.replicas), of: item.set.reference),
-        Basis.Input("pods", String(item.podCount)),
+        Basis.Input("spec.replicas", .count(Int(item.set.replicas)), of: item.set.reference),
+        Basis.Input("pods", .count(item.podCount)),
       ],
       parameters: [
         Basis.Parameter(

@@ -203,13 +203,13 @@ struct PersistentVolumeController: Controller {
       context.decide(
         claim.reference, StorageDecision.binds(volume: volume.key.name),
         Basis(
-          "findBestMatchForClaim",
+          "findBestMatchForClaim", comparing: .room(room(for: claim, in: volume)),
           inputs: [
             Basis.Input(
-              "requested", claim.request.text, of: claim.reference,
+              "requested", .quantity(claim.request), of: claim.reference,
               revision: claim.object.resourceVersion),
             Basis.Input(
-              "capacity", volume.capacity.text, of: volume.reference,
+              "capacity", .quantity(volume.capacity), of: volume.reference,
               revision: volume.object.resourceVersion),
           ]))
       let bound: APIObject = claim.object.withMetadata {
@@ -224,6 +224,12 @@ struct PersistentVolumeController: Controller {
       ])
       context.call(.update(object: claim.object.withFields { $0["status"] = status }, .status))
     }
+  }
+
+  private func room(for claim: PersistentVolumeClaim, in volume: PersistentVolume) -> Basis.Room {
+    let place = Basis.Room.Place(
+      volume.key.name, capacity: .quantity(volume.capacity), used: .bytes(0), .chosen(score: nil))
+    return Basis.Room("storage", needed: .quantity(claim.request), in: [place])
   }
 
   func digest(into digest: inout Digest) {

@@ -298,10 +298,10 @@ public struct DeploymentController: Controller {
       context.decide(
         key, .scaled(set, from: Int(scaling.from), to: Int(scaling.to), scaling.why),
         Basis(
-          "rollout",
+          "rollout", comparing: .count(scaling.why.count(from: Int(scaling.from), to: Int(scaling.to))),
           inputs: [
             Basis.Input(
-              "spec.replicas", String(item.deployment.spec.replicas ?? 1),
+              "spec.replicas", .count(Int(item.deployment.spec.replicas ?? 1)),
               of: item.deployment.reference),
             Basis.Input("rule", scaling.why.text, .memory),
           ]))

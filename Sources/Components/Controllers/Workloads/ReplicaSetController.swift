@@ -212,14 +212,16 @@ public struct ReplicaSetController: Controller {
   }
 
   private func basis(_ item: Work) -> Basis {
-    Basis(
+    let wanted = Int(item.set.wanted)
+    return Basis(
       "manageReplicas",
+      comparing: .count(Basis.Count(item.have, .pods, wanted: wanted, selector: item.set.spec.selector)),
       inputs: [
         Basis.Input(
-          "spec.replicas", String(item.set.spec.replicas ?? 1), of: item.object.reference),
-        Basis.Input("active pods", String(item.have), .cache),
+          "spec.replicas", .count(Int(item.set.spec.replicas ?? 1)), of: item.object.reference),
+        Basis.Input("active pods", .count(item.have), .cache),
       ],
-      parameters: [Basis.Parameter("burstReplicas", String(Self.burstReplicas))])
+      parameters: [Basis.Parameter("burstReplicas", .count(Self.burstReplicas))])
   }
 
   // MARK: Deleting

@@ -12,14 +12,13 @@ struct Preemption: Sendable {
 /// are terminating (`framework/preemption/executor.go`).
 extension SchedulerProcess {
   mutating func evict(
-    _ victims: [PodInfo], for preemptor: PodInfo, on node: String, at time: HostTime,
+    _ victims: [PodInfo], for preemptor: PodInfo, on node: String, basis: Basis, at time: HostTime,
     into effects: inout Effects
   ) {
     let living = victims.filter { !$0.isTerminating }
     if living.isEmpty { return }
     effects.note(
-      .decision, preemptor.reference,
-      .preempting(victims: living.map(\.key), node: node))
+      Note(.decision, preemptor.reference, .preempting(victims: living.map(\.key), node: node), basis: basis))
     preemptions.append(Preemption(preemptor: preemptor.uid, victims: living.map(\.uid)))
     queue.beginPreemption(preemptor.uid)
     clearNominations(below: preemptor, on: node, at: time, into: &effects)

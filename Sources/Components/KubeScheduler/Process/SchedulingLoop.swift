@@ -100,7 +100,7 @@ extension SchedulerProcess {
     let (rejectors, main) = refusers(of: queued.info)
     var queued = queued
     queued.mainRejector = main
-    let basis = refusalBasis(state)
+    let basis = CycleBasis.refusal(algorithm.table, state, cache)
     var prng = randomSource(of: queued)
     let result = DefaultPreemption(budgets: disruptionBudgets, now: time.wall).run(
       &state, algorithm, &cache, nominator, prng: &prng)
@@ -108,7 +108,8 @@ extension SchedulerProcess {
     lastCycle?.preemption = Decision.Preemption(result, cache)
     if let best = result.best.first {
       let node = cache.details[Int(best.slot)].name
-      evict(best.victims, for: queued.info, on: node, at: time, into: &effects)
+      let ranking = CycleBasis.preemption(of: best, for: queued.info, cache)
+      evict(best.victims, for: queued.info, on: node, basis: ranking, at: time, into: &effects)
       fail(
         queued, rejectors: rejectors, message: message, nomination: node, basis: basis, at: time,
         into: &effects)
@@ -141,14 +142,14 @@ extension SchedulerProcess {
   ) {
     let info = queued.info
     lastCycle?.node = node
+    let basis = cache.slot(of: node).map {
+      CycleBasis.binding(to: $0, total: total, algorithm.table, state, cache)
+    }
     cache.assume(info, on: node)
     nominator.remove(info.uid)
     bindings[info.uid] = Binding(pod: queued, node: node)
     effects.note(
-      Note(
-        .decision, info.reference, .nodeChosen(choice(node, score: total)),
-        basis: bindingBasis(node, total, state))
-    )
+      Note(.decision, info.reference, .nodeChosen(choice(node, score: total)), basis: basis))
     if !bindVolumes(state, on: node, at: time, into: &effects) {
       sendBinding(info, to: node, at: time, into: &effects)
     }
@@ -162,56 +163,6 @@ extension SchedulerProcess {
     request.subresource = .binding
     request.body = .binding(node: node, uid: info.uid)
     client.call(request, tag: .bind(info.uid), now: time.monotonic, into: &effects)
-  }
-
-  /// Explains a binding: the chosen node, the runners-up and the rejections. In a large cluster the
-  /// rejections are omitted, because re-execution can recover them.
-  private func bindingBasis(_ node: String, _ total: Int64, _ state: CycleState) -> Basis {
-    let table = algorithm.table
-    let chosen = cache.slot(of: node)
-    var others: [(total: Int64, slot: Int)] = []
-    for (position, score) in table.totals.enumerated() {
-      if others.count == 4, let last = others.last, last.total >= score { continue }
-      let slot = Int(table.feasible[position])
-      if slot == chosen { continue }
-      let at = others.firstIndex { $0.total < score } ?? others.count
-      others.insert((score, slot), at: at)
-      if others.count > 4 { others.removeLast() }
-    }
-    let drawn = table.best.count > 1 ? ", drawn from \(table.best.count)" : ""
-    var alternatives = [
-      Basis.Alternative(node, isChosen: true, by: "Score", "total \(total)\(drawn)")
-    ]
-    for other in others {
-      alternatives.append(
-        Basis.Alternative(cache.details[other.slot].name, by: "Score", "total \(other.total)"))
-    }
-    if cache.nodeCount <= 100 { alternatives += refusals(state) }
-    return Basis("schedulingCycle", alternatives: alternatives)
-  }
-
-  private func refusalBasis(_ state: CycleState) -> Basis {
-    Basis("schedulingCycle", alternatives: refusals(state))
-  }
-
-  /// Groups the rejected nodes by verdict.
-  private func refusals(_ state: CycleState) -> [Basis.Alternative] {
-    let table = algorithm.table
-    var words: [(verdict: Verdict, count: Int, first: Int)] = []
-    for slot in cache.tree.order where table.verdicts[Int(slot)].isRefusal {
-      let verdict = table.verdicts[Int(slot)]
-      if let at = words.firstIndex(where: { $0.verdict == verdict }) {
-        words[at].count += 1
-      } else if words.count < 8 {
-        words.append((verdict, 1, Int(slot)))
-      }
-    }
-    return words.map { word in
-      Basis.Alternative(
-        word.count == 1 ? cache.details[word.first].name : "\(word.count) nodes",
-        by: word.verdict.plugin.map { "\($0)" } ?? "PreFilter",
-        state.texts(word.verdict).joined(separator: ", "))
-    }
   }
 
   /// Summarizes the choice of node for the trace, before the binding request is sent.

@@ -82,7 +82,7 @@ extension KubeletWork {
         continue
       }
       let period: Basis.Parameter = Basis.Parameter(
-        "evictionPressureTransitionPeriod", NodePressure.transitionPeriod.brief)
+        "evictionPressureTransitionPeriod", .span(NodePressure.transitionPeriod))
       step.decide(
         me, EvictionDecision.relief(old.resource), Basis("eviction manager", parameters: [period]))
     }
@@ -149,8 +149,15 @@ extension KubeletWork {
 
   private func basis(_ shortage: Shortage, ranked: [PodWorker] = []) -> Basis {
     let resource: NodeResource = shortage.resource
+    let entries = ranked.prefix(8).map { worker in
+      Basis.Ranking.Entry(
+        worker.key, priority: Int(worker.pod.spec.priority ?? 0), request: amount(worker.request(resource)),
+        usage: amount(resource.amount(in: worker.usage)), isChosen: worker.number == ranked[0].number)
+    }
     return Basis(
-      "eviction manager", inputs: [Basis.Input(resource.signal, size(shortage.available), .memory)],
+      "eviction manager",
+      comparing: entries.isEmpty ? nil : .ranking(Basis.Ranking(resource.rawValue, entries: entries)),
+      inputs: [Basis.Input(resource.signal, amount(shortage.available), .memory)],
       parameters: [
         Basis.Parameter("evictionHard", "\(resource.signal)<\(size(shortage.threshold))")
       ],
@@ -180,9 +187,10 @@ extension KubeletWork {
   }
 
   /// Rounded down to whole mebibytes.
-  private func size(_ bytes: Int64) -> String {
-    Quantity((bytes >> 20) << 20, format: .binarySI).text
-  }
+  /// In whole mebibytes.
+  private func amount(_ bytes: Int64) -> Basis.Value { .bytes((bytes >> 20) << 20) }
+
+  private func size(_ bytes: Int64) -> String { amount(bytes).text }
 }
 
 extension PodWorker {

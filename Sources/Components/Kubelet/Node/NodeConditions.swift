@@ -88,7 +88,7 @@ extension KubeletWork {
   /// Explains a readiness change caused by the runtime going down or recovering; nil if the runtime
   /// is not the cause.
   private func runtimeBasis(_ now: Tick) -> Basis? {
-    let longestWait = Basis.Parameter("maxWaitForContainerRuntime", RuntimeState.longestWait.brief)
+    let longestWait = Basis.Parameter("maxWaitForContainerRuntime", .span(RuntimeState.longestWait))
     if let lostAt = runtime.lostAt {
       guard runtime.isDown(at: now) else { return nil }
       return Basis(

@@ -156,7 +156,7 @@ extension ContainerRuntime {
           "host-local",
           inputs: [
             Basis.Input("next free address of \(pool.cidr)", ip, .memory),
-            Basis.Input("addresses in use", String(pool.usedCount), .memory),
+            Basis.Input("addresses in use", .count(Int(pool.usedCount)), .memory),
           ]))
     }
     return .sandbox(SandboxID(rawValue: number), ip: ip)

@@ -40,7 +40,7 @@ extension World {
         .observation, nil, .member(host, .snapshotInstalled(index: index, revision: revision)))
     case .slowFsync(let span):
       // server/storage/wal/wal.go
-      let limit = Basis.Parameter("warnSyncDuration", "1s")
+      let limit = Basis.Parameter("warnSyncDuration", .span(.seconds(1)))
       return Note(
         .failure, nil, .member(host, .slowFsync(span)),
         basis: Basis("WAL.sync", parameters: [limit], absence: lateWrite(host, span)))
@@ -56,7 +56,7 @@ extension World {
       return Note(
         .failure, nil, .member(host, .requestTimedOut(error: error.message)),
         basis: Basis(
-          "EtcdServer.Cfg.ReqTimeout", parameters: [Basis.Parameter("ReqTimeout", limit.brief)],
+          "EtcdServer.Cfg.ReqTimeout", parameters: [Basis.Parameter("ReqTimeout", .span(limit))],
           absence: Basis.Absence("responses from a majority", from: "etcd", silence: limit)))
     case .alarmRaised(let alarm):
       return Note(
@@ -81,10 +81,10 @@ extension World {
       let quota = "quota-backend-bytes"
       let size = etcd.members[member].store?.size ?? 0
       return Basis(
-        "BackendQuota.Available", inputs: [Basis.Input("database size", String(size), .memory)],
+        "BackendQuota.Available", inputs: [Basis.Input("database size", .count(Int(size)), .memory)],
         parameters: [
           Basis.Parameter(
-            quota, String(config.quotaBackendBytes), isDefault: spec.flag("etcd", quota) == nil)
+            quota, .count(Int(config.quotaBackendBytes)), isDefault: spec.flag("etcd", quota) == nil)
         ])
     case .corrupt:
       return Basis(

@@ -119,9 +119,9 @@ extension RestoreReport.Difference {
     Basis(
       "etcdutl snapshot restore",
       inputs: [
-        Basis.Input("newest revision before", String(revisionBefore), .server),
-        Basis.Input("revision of the snapshot", String(snapshotRevision), .server),
-        Basis.Input("heartbeats and Events between them", String(routine), .server),
+        Basis.Input("newest revision before", .count(Int(revisionBefore)), .server),
+        Basis.Input("revision of the snapshot", .count(Int(snapshotRevision)), .server),
+        Basis.Input("heartbeats and Events between them", .count(routine), .server),
       ],
       alternatives: losses.prefix(40).map {
         Basis.Alternative($0.object.text, by: "left out", $0.text)

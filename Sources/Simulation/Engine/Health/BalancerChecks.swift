@@ -80,13 +80,13 @@ extension World {
       "health check",
       inputs: [
         Basis.Input(
-          backend.isUp ? "checks passed in a row" : "checks failed in a row", String(inARow),
+          backend.isUp ? "checks passed in a row" : "checks failed in a row", .count(Int(inARow)),
           .memory)
       ],
       parameters: [
-        Basis.Parameter("inter", LoadBalancer.interval.brief),
-        Basis.Parameter("fall", String(LoadBalancer.fall)),
-        Basis.Parameter("rise", String(LoadBalancer.rise)),
+        Basis.Parameter("inter", .span(LoadBalancer.interval)),
+        Basis.Parameter("fall", .count(Int(LoadBalancer.fall))),
+        Basis.Parameter("rise", .count(Int(LoadBalancer.rise))),
       ],
       absence: backend.isUp ? nil : missedByChecks(of: processes[backend.server]))
   }

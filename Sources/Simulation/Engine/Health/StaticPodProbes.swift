@@ -169,8 +169,8 @@ extension World {
     let basis = Basis(
       probe.kind.name + " probe", inputs: [Basis.Input("last result", error, .memory)],
       parameters: [
-        Basis.Parameter("periodSeconds", probe.period.brief),
-        Basis.Parameter("failureThreshold", String(probe.failureThreshold)),
+        Basis.Parameter("periodSeconds", .span(probe.period)),
+        Basis.Parameter("failureThreshold", .count(Int(probe.failureThreshold))),
       ], absence: lacksEtcd(process) ? missingEtcdAnswer(to: process, for: silence) : nil)
     let event = Note.ProcessEvent.failedProbe(kind: probe.kind.name, error: error)
     let note = Note(

@@ -70,6 +70,10 @@ public enum PlantedBug: Sendable, Equatable {
   case actionsOutOfOrder
   /// The steps leave out their reasons.
   case stepsLackReasons
+  /// An opened decision counts one too many.
+  case decisionMiscounts
+  /// The application's picture draws a missing object as if it existed.
+  case missingObjectSeemsPresent
   /// NOW blames every pod's trouble on its image.
   case nowGuessesObstacle
   /// A node whose Ready condition is Unknown is shown as Ready.

@@ -62,15 +62,15 @@ package struct UserClient: Sendable {
       var inputs = [Basis.Input("latency", latency.secondsText, .clock)]
       let refusal = response.refusal
       if let refusal {
-        inputs.insert(Basis.Input("code", String(refusal.code), .server), at: 0)
+        inputs.insert(Basis.Input("code", .count(refusal.code), .server), at: 0)
         inputs.insert(Basis.Input("reason", refusal.reason.rawValue, .server), at: 1)
       }
       // A read counts as refused only on a server error. NotFound is a normal result.
       let isRefused = refusal.map { asked.isMutating || $0.code >= 500 } ?? false
       guard isRefused || latency >= Self.slow else { return }
       let basis = Basis(
-        "request", inputs: inputs,
-        parameters: [Basis.Parameter("slow from", Self.slow.brief)],
+        "request", comparing: refusal?.comparison, inputs: inputs,
+        parameters: [Basis.Parameter("slow from", .span(Self.slow))],
         absence: latency < Self.slow
           ? nil : Basis.Absence("an answer", from: "kube-apiserver", silence: latency))
       var reason: Note.Reason = .requestSlow(asked.words, latency: latency, client: asked.client)

@@ -98,7 +98,7 @@ extension Inquiry {
     }
     return Basis(
       "ReconcileEndpoints",
-      parameters: [Basis.Parameter("DefaultEndpointReconcilerTTL", timeToLive.brief)],
+      parameters: [Basis.Parameter("DefaultEndpointReconcilerTTL", .span(timeToLive))],
       absence: Basis.Absence(
         "renewals of its key in etcd", from: world.name(of: server.id), silence: silence))
   }

@@ -8,16 +8,16 @@ extension Basis {
     for input in inputs {
       let object = input.object.map { " of \($0.text)" } ?? ""
       let revision = input.revision > 0 ? "@\(input.revision)" : ""
-      lines.append("input: \(input.what)\(object)\(revision) = \(input.value) (\(input.source))")
+      lines.append("input: \(input.what)\(object)\(revision) = \(input.value.text) (\(input.source))")
     }
     for parameter in parameters {
       lines.append(
-        "parameter: \(parameter.name) = \(parameter.value)"
+        "parameter: \(parameter.name) = \(parameter.value.text)"
           + (parameter.isDefault ? " (default)" : " (set)"))
     }
     for option in alternatives {
       lines.append(
-        "\(option.isChosen ? "chosen" : "rejected"): \(option.option) \(option.by): \(option.reason)"
+        "\(option.isChosen ? "chosen" : "rejected"): \(option.option) \(option.by): \(option.reason.text)"
       )
     }
     if let absence {
