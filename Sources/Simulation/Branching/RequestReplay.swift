@@ -45,7 +45,8 @@ package struct RequestReplay: Sendable {
   @Shared private var rerun: Rerun
   /// When to stop looking for further events.
   private var deadline: Tick
-  private let id: UInt64
+  /// The number that its client has given it.
+  package let id: UInt64
   /// The record that the request and its transaction both have as their cause.
   private let cause: TraceID
   private var connection: ConnectionID?

@@ -34,6 +34,10 @@ extension APIServer {
           }
           continue
         }
+        if isAudited(call) {
+          let isMutating = kind == Self.webhookKinds.first
+          audit?.add(failedWebhook: status, of: proposal.object, isMutating: isMutating)
+        }
         finish(call.id, .status(status), into: &effects)
         return true
       }

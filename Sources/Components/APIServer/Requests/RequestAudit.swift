@@ -12,12 +12,21 @@ package struct RequestAudit: Sendable {
     package var isValidating: Bool = false
   }
 
+  package struct Change: Sendable {
+    /// Nil for a new object.
+    package let before: APIObject?
+    /// Nil if the object is removed.
+    package let after: APIObject?
+  }
+
   let client: APIServer.Client
   /// Nil if authentication failed.
   package let user: String?
   package internal(set) var authorization: AccessDecision?
   /// The plugins that ran in the latest attempt, in order.
   package internal(set) var admissions: [Admission] = []
+  /// What the latest attempt would store; nil if none has got past validation.
+  package internal(set) var change: Change?
 
   mutating func add(
     _ plugin: any AdmissionPlugin, _ original: APIObject, _ result: APIObject, _ outcome: Outcome?
@@ -36,6 +45,17 @@ package struct RequestAudit: Sendable {
     if case .refuse(let status)? = outcome { admission.refusal = status }
     admissions.append(admission)
   }
+
+  mutating func add(_ proposal: Proposal, to current: APIObject?) {
+    change = Change(before: current, after: proposal.action == .remove ? nil : proposal.object)
+  }
+
+  mutating func add(failedWebhook status: APIStatus, of object: APIObject, isMutating: Bool) {
+    admissions.append(
+      Admission(
+        plugin: isMutating ? "MutatingAdmissionWebhook" : "ValidatingAdmissionWebhook",
+        before: object, after: object, refusal: status, isValidating: !isMutating))
+  }
 }
 
 extension APIServer {
@@ -49,6 +69,11 @@ extension APIServer {
       authorization: sender.map {
         decide($0, as: request.credentials?.impersonated, AccessAttributes(request))
       })
+  }
+
+  /// The decision that this server would make if it checked a trusted component's request.
+  package func auditedDecision(on access: AccessAttributes, by user: UserInfo) -> AccessDecision {
+    decide(user.withImpliedGroups, access)
   }
 
   /// Whether the audited request has passed all checks and waits for etcd.

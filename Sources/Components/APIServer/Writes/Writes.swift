@@ -38,6 +38,7 @@ extension APIServer {
     if call.request.subresource == .eviction, awaitsBudgets(call, into: &effects) { return }
     switch outcome(of: call, time) {
     case .propose(let proposal):
+      if audit != nil, isAudited(call) { audit?.add(proposal, to: call.current) }
       if policy.hasWebhooks, isStoppedByWebhook(call, proposal, into: &effects) { return }
       if awaitQuota(call, proposal, time, into: &effects) { return }
       propose(id, proposal, time, into: &effects)

@@ -63,39 +63,26 @@ extension World {
     let node: Host? = hosts.first { $0.ip == address.ip && !$0.isRemoved }
     if let node, !node.isPowered || !isOpen(source.host, node.id) { return .failure(.unreachable) }
     let router: HostID = node?.id ?? source.host
-    let rules: RuleTable? = proxyRules(on: router)
-    let routed = rules?.backends(
-      of: address, isNodeAddress: node != nil,
+    let client =
+      IPv4.parse(
+        source.pod.flatMap { object(.pod, $0)?.pod?.status.podIP } ?? hosts[source.host].ip) ?? 0
+    let forwarding = proxyRules(on: router)?.forwarding(
+      of: address, from: client, isNodeAddress: node != nil,
       isInternal: source.pod != nil || router == source.host)
-    if routed == nil,
+    if forwarding == nil,
       objects(.service).contains(where: { $0.service?.spec.clusterIP == address.ip })
     {
       return .failure(.noRules)
     }
-    let service = rules?.service(at: address, isNodeAddress: node != nil)
-    let client =
-      IPv4.parse(
-        source.pod.flatMap { object(.pod, $0)?.pod?.status.podIP } ?? hosts[source.host].ip) ?? 0
-    guard service?.admits(client, at: address.ip) != false else { return .failure(.unreachable) }
+    if let failure = forwarding?.failure { return .failure(failure) }
     let backends =
-      routed ?? [
+      forwarding?.backends ?? [
         node.flatMap { hostPort(address, on: $0.name) }
           ?? Backend(ip: address.ip, port: address.port)
       ]
-    guard !backends.isEmpty else {
-      // A `Local` policy drops the packets if there are endpoints elsewhere.
-      let isElsewhere = service.flatMap { rules?.services[$0.key]?.endpointCount } ?? 0 > 0
-      let isLocal =
-        service?.spec.externalTrafficPolicy == "Local"
-        || service?.spec.internalTrafficPolicy == "Local"
-      return .failure(isElsewhere && isLocal ? .unreachable : .noEndpoint)
-    }
     var draw = PRNG(
       seed: spec.seed &+ UInt64(source.host) &+ attempt << 32, stream: now.microseconds)
-    let sticky =
-      service?.spec.sessionAffinity == "ClientIP"
-      ? backends.max { $0.weight(for: client) < $1.weight(for: client) } : nil
-    var backend = located(sticky ?? backends[draw.index(below: backends.count)])
+    var backend = located(forwarding?.sticky ?? backends[draw.index(below: backends.count)])
     backend.isUDP = address.protocolName == "UDP"
     guard isAllowed(from: source, to: backend, address.protocolName, by: networkPolicies) else {
       return .failure(.denied)
@@ -193,26 +180,5 @@ extension World {
         && $0.metadata.labels["kubernetes.io/service-name"] == service.name
     }
     return EndpointChoice(slices, portName: portName).backends(onlyOn: nil)
-  }
-}
-
-extension Backend {
-  /// With session affinity, a client always reaches the backend that has the highest weight for it.
-  fileprivate func weight(for client: UInt32) -> UInt64 {
-    var draws = Draws(UInt64(IPv4.parse(ip) ?? 0), UInt64(client))
-    return draws.next()
-  }
-}
-
-extension Service {
-  /// `loadBalancerSourceRanges` applies to the load balancer's address alone.
-  fileprivate func admits(_ client: UInt32, at ip: String) -> Bool {
-    let ranges = [String](json: spec.carried["loadBalancerSourceRanges"] ?? .null)
-    guard !ranges.isEmpty, status.ingress.contains(where: { $0.ip == ip }) else { return true }
-    return ranges.map { $0.split(separator: "/") }.contains { parts in
-      guard parts.count == 2, let base = IPv4.parse(String(parts[0])), let bits = UInt8(parts[1])
-      else { return false }
-      return (base ^ client).leadingZeroBitCount >= bits
-    }
   }
 }
