@@ -46,7 +46,7 @@ public struct Glyphs: Hashable, Sendable {
     alphabet: .unicode, box: .rounded, boxFocused: .rounded,
     ok: "●", warn: "▲", error: "✖", info: "◆",
     leader: "★", follower: "○", candidate: "◇", learner: "◌",
-    pending: "◔", terminating: "◍", unknown: "?",
+    pending: "◔", terminating: "↓", unknown: "?",
     selected: "▌", expanded: "▾", collapsed: "▸", bullet: "•", arrow: "→", up: "▲", down: "▼",
     running: "▶", paused: "‖", ellipsis: "…", separator: "│", cross: "✗", check: "✓",
     marker: "▼", scrollThumb: "▐", scrollTrack: " ",

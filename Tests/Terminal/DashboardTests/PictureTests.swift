@@ -119,7 +119,7 @@ struct PictureTests {
       #expect(repeats == (glyphs.alphabet == .ascii ? 1 : 0))
     }
     let help = KeyTable().bindings(desk.loop.theme.glyphs, context: .main)
-    #expect(["■", "◍", "gold", "requests"].allSatisfy(help.map(\.sign).contains))
+    #expect(["■", "↓", "gold", "requests"].allSatisfy(help.map(\.sign).contains))
   }
 
   @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
