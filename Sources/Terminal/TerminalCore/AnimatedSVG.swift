@@ -9,8 +9,9 @@ public struct AnimatedSVG: Sendable {
   private var rows: [[(from: Int, markup: String)]] = []
   private var last: Int?
 
-  /// The least time between two frames, and the most that is recorded, in milliseconds.
-  private static let interval: Int = 500
+  /// The least time between two frames, in milliseconds.
+  public var interval: Int = 500
+  /// The most that is recorded, in milliseconds.
   private static let limit: Int = 300_000
 
   /// Shows only the still frame to a reader who asks for less motion. A style cannot stop
@@ -29,7 +30,7 @@ public struct AnimatedSVG: Sendable {
 
   /// The first frame decides the size.
   public mutating func add(_ buffer: CellBuffer, milliseconds: Int) {
-    guard milliseconds <= Self.limit, last.map({ milliseconds >= $0 + Self.interval }) ?? true
+    guard milliseconds <= Self.limit, last.map({ milliseconds >= $0 + interval }) ?? true
     else { return }
     if opening == nil {
       opening = buffer.svgOpening(title: title, background: background)
