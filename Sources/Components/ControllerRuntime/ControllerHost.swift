@@ -52,6 +52,8 @@ public struct ControllerHost: Sendable {
   private var dormant: [any Controller] = []
   /// The controllers whose `activatingObject` has not come yet.
   private var awaitingObjects: [any Controller] = []
+  /// Whether one of those has ever watched a kind.
+  private var isAwaited: KindTable<Bool> = KindTable(repeating: false)
   public private(set) var elector: LeaderElector
   public internal(set) var context: ControllerContext
   /// The latest reconcile of any controller. It does not affect their behavior.
@@ -185,6 +187,7 @@ public struct ControllerHost: Sendable {
     controllers = []
     dormant = all.filter { !$0.activatedBy.isEmpty }
     awaitingObjects = all.filter { $0.activatingObject != nil }
+    for kind in awaitingObjects.flatMap({ $0.watches }) { isAwaited[kind] = true }
     for controller in all where controller.activatedBy.isEmpty && controller.activatingObject == nil
     {
       addLane(controller, needs: (controller.watches + controller.reads).filter(\.isEssential))
@@ -358,7 +361,7 @@ public struct ControllerHost: Sendable {
         show(delta, to: lane)
       }
     }
-    activateControllers(for: deltas, of: kind)
+    if isAwaited[kind] { activateControllers(for: deltas, of: kind) }
   }
 
   mutating func show(_ delta: Delta, to lane: Int) {

@@ -36,12 +36,16 @@ struct PodTopologySpreadScore {
         addPerDomain(constraint, nodes, inclusion, cache, &sums)
       }
     }
-    for (index, slot) in nodes.enumerated() {
-      raw.append(isIgnored(Int(slot), cache) ? 0 : (sums[index] + 1 << 39) >> 40)
-      for item in constraints where cache.columns[item.column].domains[Int(slot)] >= 0 {
-        if !isIgnored(Int(slot), cache) { raw[raw.count - 1] += item.maxSkew - 1 }
+    for index in sums.indices { sums[index] = (sums[index] + 1 << 39) >> 40 }
+    for constraint in constraints {
+      let domains = cache.columns[constraint.column].domains
+      let allowance = constraint.maxSkew - 1
+      for (index, slot) in nodes.enumerated() where domains[Int(slot)] >= 0 {
+        sums[index] += allowance
       }
     }
+    for (index, slot) in nodes.enumerated() where isIgnored(Int(slot), cache) { sums[index] = 0 }
+    raw += sums
   }
 
   private func addPerNode(
