@@ -202,7 +202,8 @@ public struct LeaderElector: Sendable {
   /// Why a leader gives up: its renewals were not answered in time.
   public func lossBasis(at now: Tick) -> Basis {
     let lease = leaseReference
-    let wait = Basis.Patience(.answers, limit: config.timing.renewDeadline, elapsed: now - renewedAt)
+    let wait = Basis.Patience(
+      .answers, limit: config.timing.renewDeadline, elapsed: now - renewedAt)
     return Basis(
       "LeaderElector.renew", comparing: .time(wait),
       parameters: [

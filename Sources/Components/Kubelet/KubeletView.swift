@@ -143,6 +143,12 @@ extension KubeletWork {
 }
 
 extension Kubelet {
+  /// When the pod's ServiceAccount token is renewed, by the kubelet's clock. Nil if it has none.
+  public func tokenRenewal(ofPod key: ObjectKey) -> Tick? {
+    work.workers.values.first { $0.wrappedValue.key == key && !$0.wrappedValue.isGone }?
+      .wrappedValue.tokenDue
+  }
+
   /// The back-off that keeps a container of the pod from being restarted, by the kubelet's clock.
   public func restartBackOff(ofPod key: ObjectKey, at now: Tick) -> (end: Tick, length: Span)? {
     let worker = work.workers.values.first { $0.wrappedValue.key == key && !$0.wrappedValue.isGone }

@@ -108,7 +108,8 @@ public final class Basis: Sendable {
   public let coalesced: [TraceID]
 
   public init(
-    _ rule: String, comparing comparison: Comparison? = nil, inputs: [Input] = [], parameters: [Parameter] = [],
+    _ rule: String, comparing comparison: Comparison? = nil, inputs: [Input] = [],
+    parameters: [Parameter] = [],
     alternatives: [Alternative] = [], absence: Absence? = nil, coalesced: [TraceID] = []
   ) {
     self.rule = rule
@@ -125,7 +126,8 @@ public final class Basis: Sendable {
     causes.isEmpty
       ? self
       : Basis(
-        rule, comparing: comparison, inputs: inputs, parameters: parameters, alternatives: alternatives,
+        rule, comparing: comparison, inputs: inputs, parameters: parameters,
+        alternatives: alternatives,
         absence: absence, coalesced: coalesced + causes)
   }
 }

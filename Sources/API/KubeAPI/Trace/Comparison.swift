@@ -15,8 +15,7 @@ extension Basis {
     public enum Bound: Sendable { case exactly, atLeast, atMost }
 
     public enum Unit: Sendable {
-      case pods, availablePods, healthyPods, completions, failedPods
-      case readyContainers, runningContainers, failures, successes, nodes, readyNodes, votes
+      case pods, availablePods, healthyPods, completions, readyContainers, failures, votes
     }
 
     public let unit: Unit
@@ -79,7 +78,9 @@ extension Basis {
     public let labels: StringMap
     public let places: [Place]
 
-    public init(_ resource: String, needed: Value?, labels: StringMap = StringMap(), in places: [Place]) {
+    public init(
+      _ resource: String, needed: Value?, labels: StringMap = StringMap(), in places: [Place]
+    ) {
       self.resource = resource
       self.needed = needed
       self.labels = labels
@@ -134,7 +135,9 @@ extension Basis {
       public let usage: Value?
       public let isChosen: Bool
 
-      public init(_ pod: ObjectKey, priority: Int, request: Value, usage: Value? = nil, isChosen: Bool) {
+      public init(
+        _ pod: ObjectKey, priority: Int, request: Value, usage: Value? = nil, isChosen: Bool
+      ) {
         self.pod = pod
         self.priority = priority
         self.request = request

@@ -112,7 +112,8 @@ extension APIServer {
         )
         let none = Quantity(0)
         let place = Basis.Room.Place(
-          name, capacity: .quantity(limits[first] ?? none), used: .quantity(quota.used[first] ?? none),
+          name, capacity: .quantity(limits[first] ?? none),
+          used: .quantity(quota.used[first] ?? none),
           .refused(.tooLittle(resource: first)))
         refusal.comparison = .room(
           Basis.Room(first, needed: .quantity(requested[first] ?? none), in: [place]))

@@ -149,7 +149,8 @@ struct AutoscalerSync: Sendable {
       }
     }
     return Basis(
-      "replicas * usage / target, rounded up", comparing: proposal.map { .room($0.metric.room) }, inputs: inputs,
+      "replicas * usage / target, rounded up", comparing: proposal.map { .room($0.metric.room) },
+      inputs: inputs,
       parameters: [
         Basis.Parameter("minReplicas", .count(Int(autoscaler.minReplicas)), isDefault: false),
         Basis.Parameter("maxReplicas", .count(Int(autoscaler.maxReplicas)), isDefault: false),

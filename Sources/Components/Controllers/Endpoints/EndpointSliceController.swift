@@ -159,7 +159,8 @@ public struct EndpointSliceController: Controller {
 
   private func apply(
     _ service: Service, _ groups: [(ports: [EndpointPort], endpoints: [Endpoint])],
-    matching: Int, _ existing: [EndpointSlice], _ trigger: Timestamp?, _ context: inout ControllerContext
+    matching: Int, _ existing: [EndpointSlice], _ trigger: Timestamp?,
+    _ context: inout ControllerContext
   ) {
     var created: [EndpointSlice] = []
     var updated: [EndpointSlice] = []

@@ -186,13 +186,15 @@ struct JobController: Controller {
       "syncJob", comparing: .count(running),
       inputs: [
         Basis.Input(
-          "spec.completions", job.completions.map { Basis.Value.count(Int($0)) } ?? .text("unset"), of: job.reference),
+          "spec.completions", job.completions.map { Basis.Value.count(Int($0)) } ?? .text("unset"),
+          of: job.reference),
         Basis.Input("spec.parallelism", .count(Int(job.parallelism)), of: job.reference),
         Basis.Input("succeeded pods", .count(Int(sync.ledger.totalSucceeded))),
         Basis.Input("failed pods", .count(Int(sync.ledger.totalFailed))),
       ],
       parameters: [
-        Basis.Parameter("backoffLimit", .count(Int(job.backoffLimit)), isDefault: job.backoffLimit == 6)
+        Basis.Parameter(
+          "backoffLimit", .count(Int(job.backoffLimit)), isDefault: job.backoffLimit == 6)
       ])
   }
 

@@ -126,13 +126,16 @@ extension NodeLifecycleController {
     let reference = ObjectReference(.lease, key)
     let usual = NodeLifecycleConfig()
     return Basis(
-      "monitorNodeHealth", comparing: .time(Basis.Patience(.heartbeats, limit: grace, elapsed: silence)),
+      "monitorNodeHealth",
+      comparing: .time(Basis.Patience(.heartbeats, limit: grace, elapsed: silence)),
       inputs: [
         Basis.Input(
-          "spec.renewTime", lease?.lease?.spec.renewTime.map(Basis.Value.time) ?? .text("never"), of: reference,
+          "spec.renewTime", lease?.lease?.spec.renewTime.map(Basis.Value.time) ?? .text("never"),
+          of: reference,
           revision: lease?.resourceVersion ?? 0, .cache),
         Basis.Input(
-          "the renewTime that counted last", health[name]?.renewTime.map(Basis.Value.time) ?? .text("none"),
+          "the renewTime that counted last",
+          health[name]?.renewTime.map(Basis.Value.time) ?? .text("none"),
           .memory),
         Basis.Input("now - lastProbe", .span(silence), .clock),
       ],

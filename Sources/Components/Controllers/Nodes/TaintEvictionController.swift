@@ -140,7 +140,8 @@ public struct TaintEvictionController: Controller {
     let taint = Basis.Patience.Subject.taint(key: tainted[node]?.first?.key ?? "")
     let taints = (tainted[node] ?? []).map { "\($0.key):\($0.effect)" }
     return Basis(
-      "processPodOnNode", comparing: .time(Basis.Patience(taint, limit: tolerated, elapsed: elapsed)),
+      "processPodOnNode",
+      comparing: .time(Basis.Patience(taint, limit: tolerated, elapsed: elapsed)),
       inputs: [
         Basis.Input(
           "spec.taints", taints.isEmpty ? "none" : taints.joined(separator: ", "),

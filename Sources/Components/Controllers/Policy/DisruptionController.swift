@@ -89,7 +89,8 @@ struct DisruptionController: Controller {
       Int32(clamping: allowed), disrupted: disrupted, now: context.time.wall)
     if updated !== budget.object {
       if healthy != budget.currentHealthy || desired != budget.desiredHealthy {
-        let count = Basis.Count(healthy, .healthyPods, wanted: desired, .atLeast, selector: budget.selector)
+        let count = Basis.Count(
+          healthy, .healthyPods, wanted: desired, .atLeast, selector: budget.selector)
         context.decide(
           budget.reference, Allowance(allowed: allowed, healthy: healthy, desired: desired),
           Basis("trySync", comparing: .count(count)))

@@ -298,7 +298,8 @@ public struct DeploymentController: Controller {
       context.decide(
         key, .scaled(set, from: Int(scaling.from), to: Int(scaling.to), scaling.why),
         Basis(
-          "rollout", comparing: .count(scaling.why.count(from: Int(scaling.from), to: Int(scaling.to))),
+          "rollout",
+          comparing: .count(scaling.why.count(from: Int(scaling.from), to: Int(scaling.to))),
           inputs: [
             Basis.Input(
               "spec.replicas", .count(Int(item.deployment.spec.replicas ?? 1)),

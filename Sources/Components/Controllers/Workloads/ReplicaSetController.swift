@@ -215,7 +215,8 @@ public struct ReplicaSetController: Controller {
     let wanted = Int(item.set.wanted)
     return Basis(
       "manageReplicas",
-      comparing: .count(Basis.Count(item.have, .pods, wanted: wanted, selector: item.set.spec.selector)),
+      comparing: .count(
+        Basis.Count(item.have, .pods, wanted: wanted, selector: item.set.spec.selector)),
       inputs: [
         Basis.Input(
           "spec.replicas", .count(Int(item.set.spec.replicas ?? 1)), of: item.object.reference),

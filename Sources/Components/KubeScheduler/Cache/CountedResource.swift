@@ -17,7 +17,8 @@ enum CountedResource {
 
   /// The one that is short on most of these nodes, or else that the pod would fill most.
   static func scarcest(for pod: PodInfo, on slots: [Int], _ cache: SchedulerCache) -> Self {
-    let all: [Self] = [.memory, .cpu, .ephemeralStorage] + pod.requests.scalars.map { .scalar($0.name) }
+    let all: [Self] =
+      [.memory, .cpu, .ephemeralStorage] + pod.requests.scalars.map { .scalar($0.name) }
     let requested = all.filter { $0.request(of: pod) > 0 }
     func shortages(of resource: Self) -> Int {
       slots.count { resource.share(with: pod, on: $0, cache) > 1 }

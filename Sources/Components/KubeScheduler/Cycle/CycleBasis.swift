@@ -25,19 +25,22 @@ enum CycleBasis {
     }
     var alternatives = [
       Basis.Alternative(
-        cache.details[chosen].name, isChosen: true, by: "Score", .score(total, drawnFrom: table.best.count))
+        cache.details[chosen].name, isChosen: true, by: "Score",
+        .score(total, drawnFrom: table.best.count))
     ]
     for other in others {
       alternatives.append(
         Basis.Alternative(cache.details[other.slot].name, by: "Score", .score(other.total)))
     }
     if cache.nodeCount <= mostNodesWithRefusals { alternatives += refusals(table, state, cache) }
-    return Basis(rule, comparing: room(chosen: chosen, table, state, cache), alternatives: alternatives)
+    return Basis(
+      rule, comparing: room(chosen: chosen, table, state, cache), alternatives: alternatives)
   }
 
   static func refusal(_ table: CycleTable, _ state: CycleState, _ cache: SchedulerCache) -> Basis {
     Basis(
-      rule, comparing: room(chosen: nil, table, state, cache), alternatives: refusals(table, state, cache))
+      rule, comparing: room(chosen: nil, table, state, cache),
+      alternatives: refusals(table, state, cache))
   }
 
   /// The victims, and the pods that may stay on their node.
@@ -49,7 +52,8 @@ enum CycleBasis {
     let spared = cache.details[slot].pods.filter { pod in
       !pod.key.isSystemComponent && !candidate.victims.contains { $0.uid == pod.uid }
     }
-    let ranked = candidate.victims.reversed() + spared.sorted { ($0.priority, $0.key) < ($1.priority, $1.key) }
+    let ranked =
+      candidate.victims.reversed() + spared.sorted { ($0.priority, $0.key) < ($1.priority, $1.key) }
     let entries = ranked.prefix(mostRanked).enumerated().map { rank, pod in
       Basis.Ranking.Entry(
         pod.key, priority: Int(pod.priority), request: resource.value(resource.request(of: pod)),
@@ -58,7 +62,8 @@ enum CycleBasis {
     let claimant = Basis.Ranking.Claimant(
       priority: Int(preemptor.priority), needed: resource.value(resource.request(of: preemptor)))
     return Basis(
-      "selectVictimsOnNode", comparing: .ranking(Basis.Ranking(resource.name, for: claimant, entries: entries)))
+      "selectVictimsOnNode",
+      comparing: .ranking(Basis.Ranking(resource.name, for: claimant, entries: entries)))
   }
 
   /// Groups the rejected nodes by verdict.
@@ -121,7 +126,8 @@ enum CycleBasis {
       return .taint(key: TaintToleration.firstUntolerated(spec.tolerations, taints)?.key ?? "")
     case .nodeAffinity?, .nodeName?, nil:
       var lacking = StringMap()
-      for label in spec.nodeSelector.entries where cache.details[slot].labels[label.key] != label.value {
+      for label in spec.nodeSelector.entries
+      where cache.details[slot].labels[label.key] != label.value {
         lacking[label.key] = label.value
       }
       return lacking.isEmpty ? .nodeAffinity : .lacksLabels(lacking)

@@ -18,7 +18,9 @@ extension SchedulerProcess {
     let living = victims.filter { !$0.isTerminating }
     if living.isEmpty { return }
     effects.note(
-      Note(.decision, preemptor.reference, .preempting(victims: living.map(\.key), node: node), basis: basis))
+      Note(
+        .decision, preemptor.reference, .preempting(victims: living.map(\.key), node: node),
+        basis: basis))
     preemptions.append(Preemption(preemptor: preemptor.uid, victims: living.map(\.uid)))
     queue.beginPreemption(preemptor.uid)
     clearNominations(below: preemptor, on: node, at: time, into: &effects)

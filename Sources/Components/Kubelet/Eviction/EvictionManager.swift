@@ -151,12 +151,15 @@ extension KubeletWork {
     let resource: NodeResource = shortage.resource
     let entries = ranked.prefix(8).map { worker in
       Basis.Ranking.Entry(
-        worker.key, priority: Int(worker.pod.spec.priority ?? 0), request: amount(worker.request(resource)),
-        usage: amount(resource.amount(in: worker.usage)), isChosen: worker.number == ranked[0].number)
+        worker.key, priority: Int(worker.pod.spec.priority ?? 0),
+        request: amount(worker.request(resource)),
+        usage: amount(resource.amount(in: worker.usage)),
+        isChosen: worker.number == ranked[0].number)
     }
     return Basis(
       "eviction manager",
-      comparing: entries.isEmpty ? nil : .ranking(Basis.Ranking(resource.rawValue, entries: entries)),
+      comparing: entries.isEmpty
+        ? nil : .ranking(Basis.Ranking(resource.rawValue, entries: entries)),
       inputs: [Basis.Input(resource.signal, amount(shortage.available), .memory)],
       parameters: [
         Basis.Parameter("evictionHard", "\(resource.signal)<\(size(shortage.threshold))")

@@ -81,10 +81,12 @@ extension World {
       let quota = "quota-backend-bytes"
       let size = etcd.members[member].store?.size ?? 0
       return Basis(
-        "BackendQuota.Available", inputs: [Basis.Input("database size", .count(Int(size)), .memory)],
+        "BackendQuota.Available",
+        inputs: [Basis.Input("database size", .count(Int(size)), .memory)],
         parameters: [
           Basis.Parameter(
-            quota, .count(Int(config.quotaBackendBytes)), isDefault: spec.flag("etcd", quota) == nil)
+            quota, .count(Int(config.quotaBackendBytes)), isDefault: spec.flag("etcd", quota) == nil
+          )
         ])
     case .corrupt:
       return Basis(
