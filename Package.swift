@@ -268,7 +268,8 @@ let package: Package = Package(
     module(
       "Simulation/Inspection",
       [
-        "APIServer", "Basics", "Branching", "ControllerRuntime", "Controllers", "Engine", "Etcd",
+        "APIServer", "Basics", "Branching", "ContainerModel", "ControllerRuntime", "Controllers",
+        "Engine", "Etcd",
         "KubeAPI",
         "KubeProxy", "KubeRegistry", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections",
         "Raft", "SimulationKernel",

@@ -32,6 +32,8 @@ extension Sweep {
       {
         report(kind, text, frame)
       }
+      let decisions = DecisionChecks(world: other.state.session.timeline.world)
+      for (kind, text) in decisions.problems(of: step, in: frame) { report(kind, text, frame) }
       if step.isShown(ofPods: pods).contains(false), pace.alongside.isEmpty {
         report(.lastNotShown, "\"\(step.caption.text)\"", frame)
       }

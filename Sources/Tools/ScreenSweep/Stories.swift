@@ -45,6 +45,10 @@ extension Situation {
       pod: onWorker1 + ", priorityClassName: vip"),
   ]
 
+  package static let missingSettings: [String] = [
+    pod("notes", "image: nginx, envFrom: [{configMapRef: {name: settings}}]")
+  ]
+
   private static let onWorker1: String = "nodeSelector: {kubernetes.io/hostname: worker-1}"
 
   private static func pod(_ name: String, _ container: String, pod: String = "") -> String {

@@ -36,6 +36,8 @@ package struct Sweep {
       case falseQuiet = "not as quiet as announced"
       case effectAboveCause = "an effect above its cause"
       case noReason = "no reason"
+      case emptyDecision = "a decision opens to nothing"
+      case falseDecision = "a decision's figure is wrong"
       case otherObstacle = "NOW and Why disagree"
       case unexplained = "unexplained"
     }

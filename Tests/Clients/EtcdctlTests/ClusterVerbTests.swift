@@ -116,7 +116,7 @@ struct ClusterVerbTests {
     let raised = shell.world.trace.newest(1, scanning: .max) {
       $0.record.note.message.hasSuffix("raised alarm NOSPACE")
     }.first
-    #expect(raised?.record.note.basis?.parameters.first?.value == "1500000")
+    #expect(raised?.record.note.basis?.parameters.first?.value == .count(1_500_000))
     #expect(shell.ok("etcdctl get /big --keys-only") == "/big\n\n")
     // Compact, defragment, disarm: in this order.
     let status = shell.ok("etcdctl endpoint status -w fields")

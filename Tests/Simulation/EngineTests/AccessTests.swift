@@ -37,7 +37,9 @@ struct AccessTests {
     let why = world.why(.request)
     #expect(why.summary.hasSuffix("{apiGroups: [\"\"], resources: [pods], verbs: [list]}."))
     #expect(
-      why.steps.first?.basis?.alternatives.map(\.reason) == ["applies only in namespace default"])
+      why.steps.first?.basis?.alternatives.map(\.reason.text) == [
+        "applies only in namespace default"
+      ])
   }
 
   @Test func impersonationNeedsARuleForTheUserAndForEachGroup() throws {

@@ -106,7 +106,9 @@ struct WhyTests {
     )
     let basis = try #require(decision.basis)
     #expect(basis.parameters.first?.name == "node-monitor-grace-period")
-    #expect(basis.parameters.first?.value == "50s" && basis.parameters.first?.isDefault == true)
+    #expect(
+      basis.parameters.first?.value == .span(.seconds(50))
+        && basis.parameters.first?.isDefault == true)
     // The controller read the last lease written before the power loss.
     let read = try #require(lines.first { $0.edge == .read })
     #expect(read.at < lines[lines.count - 1].at)
@@ -213,7 +215,8 @@ struct WhyTests {
     try Self.check(answer, in: world)
     let basis = try #require(answer.steps.first?.basis)
     #expect(basis.parameters.first?.name == "tolerationSeconds")
-    #expect(basis.inputs.first?.value.contains("node.kubernetes.io/unreachable:NoExecute") == true)
+    #expect(
+      basis.inputs.first?.value.text.contains("node.kubernetes.io/unreachable:NoExecute") == true)
     #expect(answer.steps.last?.words == "FAULT worker-2 loses power")
     // The replacement pod is traced to the same fault.
     let fresh = try #require(

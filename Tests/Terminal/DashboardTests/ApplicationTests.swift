@@ -29,9 +29,9 @@ struct ApplicationTests {
       ("create ingress shop --rule=shop.example/*=web:80", "Ingress"),
       (
         "create pdb keep --selector=app=web --min-available=5",
-        "budget keep: needs 5, allows 1 eviction"
+        "budget keep   needs 5, has 6, may lose 1"
       ),
-      ("autoscale deployment web --min=6 --max=9", "autoscaler web:"),
+      ("autoscale deployment web --min=6 --max=9", "autoscaler web "),
     ])
   func aChangeShowsInThePicture(command: String, sign: String) {
     let desk = desk(command)

@@ -65,6 +65,32 @@ import Widgets
     }
   }
 
+  /// The opened decisions of a story, and the application with its objects.
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [201, 202] as [UInt64])
+  func decisionsAndObjects(seed: UInt64) {
+    var sample = Sample(seed: seed, workers: 1...12)
+    let commands = [
+      "create serviceaccount notes", "create secret generic production-eu-west-database-password",
+      "create pdb all --selector=app=web --min-available=2", "create quota team --hard=pods=40",
+      "autoscale deployment web --max=9",
+    ]
+    for command in commands { sample.desk.command(command) }
+    sample.desk.apply(ObjectPictureTests.claim + "\n---\n" + ObjectPictureTests.notes)
+    sample.desk.command("set image deployment/web nginx=nginx:1.28")
+    sample.desk.press("esc")
+    for round in 0..<10 {
+      sample.desk.press(round % 2 == 0 ? "N" : "p")
+      sample.desk.settle()
+      for _ in 0..<3 {
+        sample.desk.width = sample.number(80...220)
+        sample.desk.height = sample.number(24...60)
+        sample.desk.frame()
+        let found = sample.desk.overwrittenWords + sample.desk.overlappingWords
+        #expect(found == [], "seed \(seed)\n\(sample.desk.text)")
+      }
+    }
+  }
+
   private func check(seed: UInt64, workers: ClosedRange<Int>) {
     var sample = Sample(seed: seed, workers: workers)
     for round in 0..<3 {
@@ -133,6 +159,13 @@ extension Desk {
       let drawn = (frame.x..<frame.right).map { last.buffer[$0, frame.y].character }.joined()
       return drawn == wanted ? nil : "\"\(wanted)\" has become \"\(drawn)\""
     }
+  }
+
+  fileprivate var overlappingWords: [String] {
+    let frames = last.words.map(\.frame)
+    return frames.indices.filter { index in
+      frames[..<index].contains { !$0.intersection(frames[index]).isEmpty }
+    }.map { "\(frames[$0]) is written twice" }
   }
 
   fileprivate var missingPanes: [String] {

@@ -87,7 +87,9 @@ struct WordingTests {
       + steps(
         by: Actor(controller: "endpointslice"),
         [.addsEndpoint(service: "web"), .swapsEndpoints(service: "web", removed: 1)]
-          + losses.map { .removesEndpoint(service: "web", reason: $0) })
+          + losses.map { .removesEndpoint(service: "web", reason: $0) } + [
+            .findsNoPod(service: "web")
+          ])
       + steps(
         by: Actor(.kubeProxy),
         [3, 0, nil].map { count in
@@ -161,7 +163,7 @@ struct WordingTests {
         [.seesRequestsFail(reason: "the Service has no endpoint"), .seesRequestsRecover])
   }
 
-  private static var steps: [Step] {
+  static var steps: [Step] {
     let single = usersSteps + controllersSteps + componentsSteps
     let merged = single.compactMap { step -> Step? in
       guard step.targets == [pod("x7k2p")], !step.kind.namesItsHost else { return nil }

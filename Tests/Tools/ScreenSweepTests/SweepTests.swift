@@ -29,7 +29,7 @@ struct SweepTests {
   static let storiesInTurns: [[String]] = [
     ["create deployment shop --image=nginx --replicas=4", "create deployment cart --image=redis"],
     ["set image deployment/web *=nginx:1.28"], ["drain worker-2 --ignore-daemonsets --force"],
-    Situation.preemption,
+    Situation.preemption, ["create service clusterip wbe --tcp=80"],
   ]
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: storiesInTurns)
@@ -46,6 +46,24 @@ struct SweepTests {
       let rollout = try Situation.story(of: ["rollout restart deployment/web"], in: world)
       let falsehoods = Sweep(rollout, width: 80, height: 24, pace: .fast).falsehoods
       #expect(falsehoods.contains { $0.kind == .effectBeforeCause }, "\(falsehoods.map(\.text))")
+    }
+
+    @Test(.enabled(if: Repository.playsLongTests)) func aWrongCountIsFound() throws {
+      var world = try Situation.shop(seed: 1)
+      world.plant(.decisionMiscounts)
+      let story = try Situation.story(of: ["scale deployment web --replicas=5"], in: world)
+      let falsehoods = Sweep(story, width: 80, height: 24, pace: .fast).falsehoods
+      #expect(falsehoods.contains { $0.kind == .falseDecision }, "\(falsehoods.map(\.text))")
+    }
+
+    @Test(.enabled(if: Repository.playsLongTests)) func anObjectThatIsNotThereIsFound() throws {
+      var world = try Situation.shop(seed: 1)
+      world.plant(.missingObjectSeemsPresent)
+      let story = try Situation.story(of: Situation.missingSettings, in: world)
+      let sweep = Sweep(story, width: 120, height: 40, layout: .application, pace: .fast)
+      #expect(
+        sweep.falsehoods.contains { $0.text.contains("ConfigMap settings") },
+        "\(sweep.falsehoods.map(\.text))")
     }
 
     static let bugs: [(PlantedBug, String, Sweep.Falsehood.Kind, Sweep.View)] = [

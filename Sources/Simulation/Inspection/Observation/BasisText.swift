@@ -8,7 +8,8 @@ extension Basis {
     for input in inputs {
       let object = input.object.map { " of \($0.text)" } ?? ""
       let revision = input.revision > 0 ? "@\(input.revision)" : ""
-      lines.append("input: \(input.what)\(object)\(revision) = \(input.value.text) (\(input.source))")
+      lines.append(
+        "input: \(input.what)\(object)\(revision) = \(input.value.text) (\(input.source))")
     }
     for parameter in parameters {
       lines.append(

@@ -8,15 +8,23 @@ extension StringMap {
   /// For a selector that matches nothing: each distinct set of the pods' labels, closest first, as in
   /// `app=hello: hello-7d9f-x2x4b and 2 more`. Labels that are added automatically are left out.
   package func nearestLabels(of pods: [Pod]) -> [String] {
-    let given = [
-      PodTemplateSpec.hashLabel, "topology.kubernetes.io/region", "topology.kubernetes.io/zone",
-    ]
-    let groups = pods.grouped { given.reduce(into: $0.metadata.labels) { $0[$1] = nil } }
-    return groups.sorted { distance(to: $0.key) < distance(to: $1.key) }.prefix(4).map {
-      labels, pods in
+    labelGroups(of: pods).prefix(4).map { labels, pods in
       "\(labels.isEmpty ? "no labels" : labels.text): \(pods[0].key.name)"
         + (pods.count > 1 ? " and \(pods.count - 1) more" : "")
     }
+  }
+
+  /// The pods by their labels, those closest to this selector first.
+  package func labelGroups(of pods: [Pod]) -> [(labels: StringMap, pods: [Pod])] {
+    pods.grouped(by: \.metadata.labels.withoutAutomaticLabels)
+      .sorted { distance(to: $0.key) < distance(to: $1.key) }.map { ($0.key, $0.members) }
+  }
+
+  package var withoutAutomaticLabels: StringMap {
+    let automatic = [
+      PodTemplateSpec.hashLabel, "topology.kubernetes.io/region", "topology.kubernetes.io/zone",
+    ]
+    return automatic.reduce(into: self) { $0[$1] = nil }
   }
 
   /// A missing key is more distant than any wrong value, which has at most 63 characters.

@@ -41,17 +41,6 @@ package struct ApplicationPicture: Sendable {
     package var missing: Int { max(desired - tiles.count { !$0.isTerminating }, 0) }
   }
 
-  /// An object that stands beside a pod, a Service or an owner.
-  package struct Attachment: Sendable {
-    package let reference: ObjectReference
-    package let text: String
-    package let isTrouble: Bool
-
-    package init(reference: ObjectReference, text: String, isTrouble: Bool) {
-      (self.reference, self.text, self.isTrouble) = (reference, text, isTrouble)
-    }
-  }
-
   /// One workload, or a Service that has none.
   package struct Band: Sendable {
     /// An index into the cluster picture's workloads.
@@ -59,17 +48,15 @@ package struct ApplicationPicture: Sendable {
     /// The worst first, and then those that users call.
     package fileprivate(set) var routes: [Route] = []
     package fileprivate(set) var groups: [Group] = []
-    package fileprivate(set) var claims: [UID: [Attachment]] = [:]
-    /// NetworkPolicies.
-    package fileprivate(set) var guards: [Attachment] = []
-    /// Autoscalers and budgets.
-    package fileprivate(set) var controls: [Attachment] = []
+    package fileprivate(set) var attachments: [Attachment] = []
     package fileprivate(set) var isHealthy: Bool = true
     package fileprivate(set) var isChanging: Bool = false
   }
 
   /// The unhealthy first, then those that are changing, then those that users call.
   package private(set) var bands: [Band] = []
+  /// The objects that belong to no workload.
+  package private(set) var loose: [Attachment] = []
 
   /// The same, with a Service's band and route first.
   package func leading(with service: ObjectReference?) -> ApplicationPicture {
@@ -86,7 +73,7 @@ package struct ApplicationPicture: Sendable {
   /// How many Services are drawn.
   private static let serviceLimit: Int = 100
 
-  init(_ world: World, _ picture: ClusterPicture) {
+  init(_ world: World, _ picture: ClusterPicture, draws: (Attachment.Topic) -> Bool) {
     let workloads = picture.workloads
     let pods = workloads.map { $0.tiles.compactMap { world.object(.pod, $0.key)?.pod } }
     let labels = workloads.indices.map { index in
@@ -112,36 +99,28 @@ package struct ApplicationPicture: Sendable {
       }
       for index in targets { bands[index].routes.append(route) }
     }
-    if picture.hasTiles { attach(to: workloads, pods, world) }
+    if picture.hasTiles { attach(to: workloads, pods, world, draws: draws) }
     for index in bands.indices { bands[index].judge(bands[index].workload.map { workloads[$0] }) }
     bands = bands.enumerated().sorted { ($0.1.rank, $0.0) < ($1.1.rank, $1.0) }.map(\.1)
   }
 
   private mutating func attach(
-    to workloads: [ClusterPicture.Workload], _ pods: [[Pod]], _ world: World
+    to workloads: [ClusterPicture.Workload], _ pods: [[Pod]], _ world: World,
+    draws: (Attachment.Topic) -> Bool
   ) {
-    let policies = world.networkPolicies
-    let scalers = world.objects(.horizontalPodAutoscaler).map(HorizontalPodAutoscaler.init)
-    let budgets = world.objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
+    var finder = AttachmentFinder(world)
     for (index, workload) in workloads.enumerated() {
       bands[index].groups = world.groups(of: workload)
-      for pod in pods[index] where !pod.claims.isEmpty {
-        bands[index].claims[pod.metadata.uid] = pod.claims.map(world.attachment)
-      }
-      bands[index].controls = scalers.filter { $0.target(in: world.registry) == workload.reference }
-        .map(Attachment.init)
-      guard let pod = pods[index].first else { continue }
-      bands[index].controls += budgets.filter { $0.covers(pod) }.map(Attachment.init)
-      let denies = bands[index].routes.contains {
+      let isDenied = bands[index].routes.contains {
         $0.links.values.contains { $0.failure == .denied }
       }
-      bands[index].guards = policies.filter { $0.isolates(pod, .ingress) }.map {
-        Attachment(
-          reference: $0.object.reference,
-          text: "NetworkPolicy \($0.key.name) "
-            + (denies ? "blocks the requests" : "limits who may call"),
-          isTrouble: denies)
-      }
+      bands[index].attachments = finder.attachments(
+        of: workload.reference, pods: pods[index], isDenied: isDenied
+      )
+      .filter { draws($0.topic) }
+    }
+    loose = finder.rest(besides: Set(bands.flatMap(\.routes).compactMap(\.ingress))).filter {
+      draws($0.topic)
     }
   }
 }
@@ -158,7 +137,9 @@ extension ApplicationPicture.Band {
     routes.sort {
       ($0.isHealthy ? 1 : 0, $0.isEntrance ? 0 : 1) < ($1.isHealthy ? 1 : 0, $1.isEntrance ? 0 : 1)
     }
-    isHealthy = routes.allSatisfy(\.isHealthy) && !controls.contains(where: \.isTrouble)
+    isHealthy =
+      routes.allSatisfy(\.isHealthy)
+      && !attachments.contains { $0.isTrouble && [.budget, .autoscaler].contains($0.topic) }
     guard let workload else { return }
     let states = Set(workload.tiles.filter { !$0.isTerminating }.map(\.state))
     isChanging =
@@ -171,45 +152,7 @@ extension ApplicationPicture.Band {
   }
 }
 
-extension ApplicationPicture.Attachment {
-  fileprivate init(_ scaler: HorizontalPodAutoscaler) {
-    let isBlind = scaler.conditions["ScalingActive"]?.status == "False"
-    let range = "\(scaler.minReplicas) to \(scaler.maxReplicas)"
-    self.init(
-      reference: scaler.object.reference,
-      text: "autoscaler \(scaler.key.name): \(scaler.metricsSummary), "
-        + (isBlind
-          ? "cannot scale"
-          : scaler.desiredReplicas == 0
-            ? "has not decided yet" : "wants \(scaler.desiredReplicas) (\(range))"),
-      isTrouble: isBlind)
-  }
-
-  fileprivate init(_ budget: PodDisruptionBudget) {
-    self.init(
-      reference: budget.object.reference,
-      text: "budget \(budget.key.name): needs \(budget.desiredHealthy), "
-        + "allows \(counted(budget.disruptionsAllowed, "eviction"))",
-      isTrouble: budget.currentHealthy < budget.desiredHealthy)
-  }
-}
-
 extension World {
-  fileprivate func attachment(_ claim: PodClaim) -> ApplicationPicture.Attachment {
-    let stored = object(.persistentVolumeClaim, claim.key).map(PersistentVolumeClaim.init)
-    let isBound = stored?.isBound == true
-    guard stored?.metadata.deletionTimestamp == nil else {
-      return ApplicationPicture.Attachment(
-        reference: claim.reference, text: "claim \(claim.key.name) is being deleted",
-        isTrouble: true)
-    }
-    let state =
-      stored.map { isBound ? "has the volume \($0.volumeName.prefix(12))" : "has no volume" }
-    return ApplicationPicture.Attachment(
-      reference: claim.reference, text: "claim \(claim.key.name) \(state ?? "does not exist")",
-      isTrouble: !isBound)
-  }
-
   /// Newest first. An old ReplicaSet is drawn only while it has or wants pods.
   fileprivate func groups(of workload: ClusterPicture.Workload) -> [ApplicationPicture.Group] {
     let key = workload.reference.key
@@ -322,7 +265,10 @@ private struct RouteFinder {
 extension ClusterView {
   package func hasFailedProbe(_ pod: ObjectKey) -> Bool { world.hasFailedProbe(pod) }
 
-  package func application(_ picture: ClusterPicture) -> ApplicationPicture {
-    ApplicationPicture(world, picture)
+  /// - Parameter draws: whether objects of a topic are wanted.
+  package func application(_ picture: ClusterPicture, draws: (Attachment.Topic) -> Bool)
+    -> ApplicationPicture
+  {
+    ApplicationPicture(world, picture, draws: draws)
   }
 }

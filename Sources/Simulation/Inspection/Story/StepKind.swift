@@ -37,6 +37,8 @@ extension Step {
     /// Its pods are added, and so many others are taken out in the same write.
     case swapsEndpoints(service: String?, removed: Int)
     case removesEndpoint(service: String?, reason: EndpointLoss?)
+    /// The Service's selector matches no pod, and no workload's template either.
+    case findsNoPod(service: String)
     case bindsVolume(isNew: Bool?)
     case warns(reason: String, message: String)
 
@@ -151,7 +153,7 @@ extension Step.Kind {
     case .evictionRefused, .requestRefused, .requestUnanswered, .reportsStalled, .failsToReconcile,
       .findsNoNode, .reportsNotReady, .seesExit, .seesProbeFail, .stopsContainer, .restarts,
       .delaysRestart, .failsToPull, .failsToStart, .rejectsPod, .reportsNodeProblem, .losesLease,
-      .asksForPreVotes, .stepsDown, .seesRequestsFail, .warns:
+      .asksForPreVotes, .stepsDown, .seesRequestsFail, .warns, .findsNoPod:
       true
     case .other(_, _, let isTrouble): isTrouble
     default: false

@@ -12,6 +12,9 @@ extension Step {
     return statement
   }
 
+  /// The same after "so it", without its host and its retries.
+  var deed: String { predicate(.exact, .singular) }
+
   /// What made the actor do it. It is empty if that is not known.
   package var reason: String {
     guard !isAttempt else { return "" }

@@ -72,6 +72,9 @@ extension Step.Kind {
       return Phrase(
         "take", "\(objects) out of \(Self.name(ofService: service))",
         because: loss?.reason(isPlural: names.isPlural))
+    case .findsNoPod(let service):
+      return Phrase(
+        "write", "no endpoint for the Service \(service)", because: "its selector matches no pod")
     case .bindsVolume(let isNew):
       let origin = isNew.map { $0 ? "the CSI provisioner has created" : "the claim matches" }
       return Phrase(

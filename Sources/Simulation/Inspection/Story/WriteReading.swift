@@ -164,7 +164,7 @@ extension RecordReading {
         kind, about: targets(added),
         claims: [.endpoint(service, pod: pod.name)], by: "endpointslice")
     }
-    guard let pod = removed.first else { return nil }
+    guard let pod = removed.first else { return old == nil ? draft(ofNew: service) : nil }
     let selector = world.object(.service, service)?.service?.spec.selector
     let loss: Step.EndpointLoss =
       switch (selector, world.object(.pod, pod)?.metadata.labels) {
@@ -178,6 +178,23 @@ extension RecordReading {
     return Draft(
       .removesEndpoint(service: name, reason: loss), about: targets(removed),
       claims: [.not(.endpoint(service, pod: pod.name))], by: "endpointslice")
+  }
+
+  /// A Service that is only waiting for a workload's pods is no step.
+  private func draft(ofNew service: ObjectKey) -> Draft? {
+    guard let selector = world.object(.service, service)?.service?.spec.selector, !selector.isEmpty
+    else { return nil }
+    let kinds: [ResourceKind] = [.deployment, .replicaSet, .statefulSet, .daemonSet]
+    let templates = kinds.flatMap { world.objects($0, in: service.namespace) }
+      .compactMap { $0.workload?.template.metadata.labels }
+    guard !templates.contains(where: selector.isSubset),
+      !world.objects(.pod, in: service.namespace).contains(where: {
+        selector.isSubset(of: $0.metadata.labels)
+      })
+    else { return nil }
+    return Draft(
+      .findsNoPod(service: service.name), about: [Step.Target(ObjectReference(.service, service))],
+      by: "endpointslice")
   }
 
   /// A warning, or a call to the cloud, that no other step tells.

@@ -45,6 +45,12 @@ package enum Complaint: Equatable {
     }
   }
 
+  /// The message of a waiting container, up to where the kubelet names the container and its pod.
+  static func withoutContainerID(_ message: String) -> String {
+    message.firstRange(of: " container=").map { message[..<$0.lowerBound] + " container" }
+      ?? message
+  }
+
   /// Why the API server refused a controller's request, as a short clause.
   package static func refusal(in error: String) -> String {
     switch Complaint(error) {

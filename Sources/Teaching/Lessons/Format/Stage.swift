@@ -25,6 +25,11 @@ extension Scene {
       // Panes
       case workloads, application, members, actions
       case nowAndNext = "now-next"
+      /// What the last actor has compared.
+      case decision
+      // Objects in the application
+      case configmaps, secrets, serviceaccounts, claims, budgets, autoscalers, quotas
+      case networkpolicies, ingresses
       /// The bar in which the learner does the work of a component that stands aside.
       case role
       // Figures in the header

@@ -26,6 +26,8 @@ public enum MainScreen {
     package var words: [Layout.Words] = []
     /// The rows of the actions, from the top.
     package var actions: [ActionLog.Row] = []
+    /// The decision that is open, and where.
+    @Shared package var decision: (opened: OpenedDecision, place: Rect)? = nil
   }
 
   /// Renders the screen, or a one-line message if the size is too small.

@@ -138,7 +138,8 @@ extension Box {
     return inner + 2 * padding.horizontal
   }
 
-  var neededHeight: Int {
+  /// The rows in which nothing of it is left out.
+  public var neededHeight: Int {
     if case .exactly(let rows) = height { return rows }
     let inner =
       switch content {

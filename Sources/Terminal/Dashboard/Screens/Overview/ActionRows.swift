@@ -18,7 +18,6 @@ struct ActionRows {
   private static let heightForReasonRows: Int = 16
   private static let widthForReasonsInLine: Int = 100
 
-  private static let mostWhileTelling: Int = 6
   private static let heightForWait: Int = 5
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
@@ -31,8 +30,7 @@ struct ActionRows {
     canvas.reportFocus(in: .actions, count: rows.count) {
       "\(rows[$0].step.actor.name) \(text(of: rows[$0])): \(rows[$0].reason)"
     }
-    var visible = rows.indices.dropFirst(fitted.offset).prefix(list.height)
-    if !canvas.isFocused(.actions) { visible = recent(among: visible, canvas.context) }
+    let visible = rows.indices.dropFirst(fitted.offset).prefix(list.height)
     let columns = columns(for: visible, width: list.width)
     let room = max(list.width - columns.action - 1, 1)
     let hasReasonRows =
@@ -67,13 +65,6 @@ struct ActionRows {
     let row = rect.row(list.height - rest.height)
     renderLead("next", wait.actor, columns, &canvas, in: row)
     canvas.line(wait.action.escapingControls, .dim, in: row.cut(left: columns.action).rest)
-  }
-
-  /// While a step is told, what came before the user's last action would only crowd it.
-  private func recent(among visible: Range<Int>, _ context: ScreenContext) -> Range<Int> {
-    guard context.step != nil, context.parts.stage == nil else { return visible }
-    let start = visible.last { rows[$0].step.actor == .user } ?? 0
-    return visible.clamped(to: start..<rows.count).suffix(Self.mostWhileTelling)
   }
 
   /// The next step, if it comes after a wait. The list would otherwise seem to have ended.

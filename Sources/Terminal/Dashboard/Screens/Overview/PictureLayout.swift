@@ -90,7 +90,12 @@ struct PictureLayout {
     let sideWidth = min(max(rect.width / 3, 56), 76)
     let bands = rows.application?.bands.count ?? 0
     let mostBands = 3
-    let forApplication = bands == 0 ? 0 : 2 + min(bands, mostBands) * BandStrip.tallRows
+    let objects =
+      rows.application.map {
+        ApplicationView(picture: rows.picture, application: $0).rowsForObjects
+      } ?? 0
+    let strips = min(bands, mostBands) * BandStrip.tallRows + objects
+    let forApplication = strips == 0 ? 0 : 2 + strips
     let height = Self.plannedHeight(of: rect, context)
     let machines = planMachines(
       rows, context, width: rect.width - sideWidth - 1, most: height,

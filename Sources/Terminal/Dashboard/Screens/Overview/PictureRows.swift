@@ -11,6 +11,7 @@ struct PictureRows: RowSource {
   let application: ApplicationPicture?
   let isApplicationAlone: Bool
   let actions: [ActionLog.Row]
+  let decision: OpenedDecision?
   /// The rows that the application wants.
   let applicationHeight: Int
   private let parts: [RowID]
@@ -33,7 +34,8 @@ struct PictureRows: RowSource {
       stage?.has(.application) ?? (isApplicationAlone || isWide || context.calledService != nil)
     let application =
       hasApplication
-      ? context.cluster.application(picture).leading(with: context.calledService) : nil
+      ? context.cluster.application(picture, draws: context.parts.draws).leading(
+        with: context.calledService) : nil
     self.application = application
     let shown = context.snapshot.log.rows.prefix {
       $0.step.id < context.firstUnshownStep ?? TraceID(.max) || context.step.map($0.holds) == true
@@ -41,13 +43,18 @@ struct PictureRows: RowSource {
     actions =
       stage.map { $0.has(.actions) ? shown.suffix(40).filter { context.tells($0.step) } : [] }
       ?? Array(shown)
+    decision = OpenedDecision.shown(
+      among: stage?.has(.actions) == false
+        ? shown.suffix(40).filter { context.tells($0.step) } : actions,
+      context, after: last?.decision)
     applicationHeight = MachineRows.steady(
       application.map { ApplicationView(picture: picture, application: $0).height } ?? 0,
       last?.applicationHeight)
     var seen: Set<RowID> = []
+    let loose = application?.loose.flatMap(\.links).compactMap(\.reference).map(RowID.init) ?? []
+    let banded = application?.bands.flatMap { BandView(band: $0, picture: picture).parts }
     parts =
-      application?.bands.flatMap { BandView(band: $0, picture: picture).parts }
-      .filter { seen.insert($0).inserted }
+      banded.map { ($0 + loose).filter { seen.insert($0).inserted } }
       ?? picture.workloads.flatMap(\.tiles).map { .pod($0.uid) }
     places = Dictionary(parts.enumerated().map { ($1, $0) }) { first, _ in first }
     components = .of(context.cluster, after: last?.components)

@@ -41,7 +41,7 @@ struct PictureView {
     }
     guard let place = layout[.actions] else { return }
     if let hops { return hops.render(&canvas, in: place) }
-    ActionRows(rows: rows.actions).render(&canvas, in: canvas.framed(.actions, in: place))
+    DecisionPane(actions: rows.actions, decision: rows.decision).render(&canvas, in: place)
   }
 
   private func renderNodes(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {

@@ -25,7 +25,7 @@ struct StageView {
       return rest.cut(top: count).top
     }
     let middle = middleHeight(canvas.context, width: width)
-    let leastActions = stage.has(.actions) ? 4 : 0
+    let leastActions = leastActionsHeight
     if stage.hasMachines {
       let queueRows = 1
       let room = rest.height - middle - leastActions
@@ -42,13 +42,16 @@ struct StageView {
       if hasRoom { QueueNotice(rows: rows.machines).render(&canvas, in: take(queueRows)) }
     }
     renderMiddle(&canvas, in: take(min(middle, max(rest.height - leastActions, 2))))
-    if stage.has(.actions), rest.height > 1 {
-      let place = take(min(rest.height, 14))
-      ActionRows(rows: rows.actions).render(&canvas, in: canvas.framed(.actions, in: place))
+    if leastActions > 0, rest.height > 1 {
+      DecisionPane(actions: rows.actions, decision: rows.decision).render(
+        &canvas, in: take(min(rest.height, 14)), title: stage.has(.actions) ? nil : "Decision")
     }
     canvas.frame.geometry.stage = Rect(
       x: rest.x, y: visible.y, width: width, height: rest.y - visible.y)
   }
+
+  /// With its title.
+  private var leastActionsHeight: Int { stage.has(.actions) || stage.has(.decision) ? 4 : 0 }
 
   /// The rows of the workloads or the application, and of etcd's members, with their titles.
   private func middleHeight(_ context: ScreenContext, width: Int) -> Int {

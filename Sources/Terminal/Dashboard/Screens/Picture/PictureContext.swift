@@ -15,6 +15,8 @@ enum PicturePart: Hashable {
   /// Where the wire of a worker, or of a zone, leaves its card.
   case uplink(String)
   case raftRow, storeRow, hub
+  /// Where a wire of the application starts, turns or ends.
+  case anchor(Int)
 }
 
 /// What the boxes of one picture are built from. It lasts for one frame.

@@ -23,10 +23,31 @@ struct BandStrip {
   private static let arrowsWidth: Int = 16
   private static let leastPodsWidth: Int = 20
 
+  init(
+    view: BandView, among bands: [BandView], rows: Int, hasCounts: Bool, _ picture: PictureContext
+  ) {
+    self.view = view
+    self.picture = picture
+    self.rows = rows
+    self.hasCounts = hasCounts
+    nameWidths = (
+      service: bands.compactMap(\.route?.service.key.name.count).max() ?? 0,
+      owner: bands.compactMap(\.workload?.reference.key.name.count).max() ?? 0
+    )
+  }
+
+  func columnsBeforePods(in width: Int) -> Int {
+    nameWidths.service > 0 ? serviceWidth(in: width) + Self.arrowsWidth - 1 : 0
+  }
+
+  private func serviceWidth(in width: Int) -> Int {
+    min(nameWidths.service + "Service ".count + 2, width / 4)
+  }
+
   var box: Box {
     Box.sized { width, _ in
       let isPhone = width < ScreenLayout.minimum.width - 2
-      let serviceWidth = min(nameWidths.service + "Service ".count + 2, width / 4)
+      let serviceWidth = serviceWidth(in: width)
       let counts = hasCounts ? ": want 10, ready 10".count : ", wants 10".count
       let ownerWidth = min("StatefulSet ".count + nameWidths.owner + counts, width * 3 / 8)
       var boxes = nameWidths.service > 0 ? requests(serviceWidth: serviceWidth) : []

@@ -1,0 +1,115 @@
+import ContainerModel
+import KubeAPI
+
+// What the kubelet has looked at when it acts on a pod.
+extension DecisionReading {
+  mutating func readPod() {
+    let pod = target?.pod
+    let containers = (pod?.spec.initContainers ?? []) + (pod?.spec.containers ?? [])
+    let statuses = (pod?.status.initContainerStatuses ?? []) + (pod?.status.containerStatuses ?? [])
+    let policy = Fact("wants", wish(ofRestartPolicy: pod?.spec.restartPolicy))
+    switch step.kind {
+    case .reportsReady, .reportsNotReady:
+      guard let pod else {
+        decision.facts = [
+          Fact("checks", "that each container runs, and passes its readiness probe")
+        ]
+        return
+      }
+      let ready = pod.status.containerStatuses.count(where: \.ready)
+      decision.comparison = .count(
+        Basis.Count(ready, .readyContainers, wanted: pod.spec.containers.count))
+      decision.facts = probeFacts(.readiness, among: containers).prefix(1).map(\.self)
+    case .reportsCompleted:
+      decision.facts = [policy, Fact("sees", "exit code 0 from every container")]
+    case .seesExit(let code, let isOutOfMemory):
+      let limit = containers.lazy.compactMap { $0.resources.limits["memory"] }.first
+      let allowance = limit.map { Fact("allows", "\($0.text) of memory") }
+      decision.facts =
+        isOutOfMemory
+        ? [allowance ?? policy, Fact("sees", "the kernel kill it for more: exit code \(code)")]
+        : [policy, Fact("sees", "exit code \(code)")]
+    case .seesProbeFail(let name, let output):
+      let kind = ProbeKind.allCases.first { $0.name == name }
+      let probe = kind.map { probeFacts($0, among: containers) } ?? []
+      let failure = Fact("sees", output.isEmpty ? "a failure" : output)
+      decision.facts = probe.prefix(1) + [failure] + probe.dropFirst()
+    case .stopsContainer(let name, let reason):
+      readKill(reason, of: containers.filter { $0.name == name })
+    case .restarts(.exited(let code)?):
+      decision.facts = [policy, Fact("sees", "exit code \(code)")]
+    case .restarts: decision.facts = [policy, Fact("sees", "a container that has stopped")]
+    case .delaysRestart, .failsToStart:
+      decision.facts = [
+        policy, Fact("sees", waitMessage(in: statuses) ?? "a container that does not run"),
+      ]
+    case .failsToPull(let image):
+      decision.facts = [
+        Fact("wants", "the image " + image),
+        Fact("sees", waitMessage(in: statuses) ?? "the pull fail"),
+      ]
+    case .stopsDeletedPod:
+      decision.facts = [
+        Fact("runs", "the pod's containers"), Fact("finds", "no such pod in the API"),
+      ]
+    default:
+      decision.facts = [
+        Fact("sees", "that the pod is to be deleted"), Fact("counts", "no running container"),
+      ]
+    }
+  }
+
+  private mutating func readKill(_ reason: Note.KillReason, of containers: [Container]) {
+    let kind: ProbeKind
+    switch reason {
+    case .livenessProbe(let failures):
+      kind = .liveness
+      decision.comparison = .count(Basis.Count(failures, .failures, wanted: failures, .atMost))
+    case .startupProbe(let failures):
+      kind = .startup
+      decision.comparison = .count(Basis.Count(failures, .failures, wanted: failures, .atMost))
+    case .postStartHook, .changedDefinition, .restartRule: return
+    }
+    decision.facts = probeFacts(kind, among: containers).prefix(1).map(\.self)
+  }
+
+  private func wish(ofRestartPolicy policy: String?) -> String {
+    switch policy {
+    case "Never": "one run (restartPolicy: Never)"
+    case "OnFailure": "a run that succeeds (restartPolicy: OnFailure)"
+    case "Always": "running containers (restartPolicy: Always)"
+    default: "what the pod's restartPolicy says"
+    }
+  }
+
+  private func waitMessage(in statuses: [ContainerStatus]) -> String? {
+    statuses.lazy.compactMap { status -> String? in
+      guard case .waiting(_, let message) = status.state, !message.isEmpty else { return nil }
+      return Complaint.withoutContainerID(message)
+    }.first
+  }
+
+  /// Nothing unless exactly one container has such a probe.
+  private func probeFacts(_ kind: ProbeKind, among containers: [Container]) -> [Fact] {
+    guard let probe = containers.compactMap(kind.probe).only else { return [] }
+    let start =
+      probe.initialDelaySeconds > 0 ? "after \(probe.initialDelaySeconds)s" : "from the start"
+    return [
+      Fact("probes", "\(probe.action) every \(probe.periodSeconds)s, \(start)"),
+      Fact("acts at", "\(counted(Int(probe.failureThreshold), "failure")) in a row"),
+    ]
+  }
+}
+
+extension Probe {
+  /// `GET /healthz on port 80`.
+  fileprivate var action: String {
+    func port(_ handler: JSONValue) -> String {
+      "port " + (handler["port"].map { $0.stringValue ?? $0.text() } ?? "")
+    }
+    if let get = carried["httpGet"] { return "GET \(get.string("path")) on \(port(get))" }
+    if let socket = carried["tcpSocket"] ?? carried["grpc"] { return port(socket) }
+    let words = carried["exec"]?["command"]?.arrayValue?.compactMap(\.stringValue) ?? []
+    return "with " + words.joined(separator: " ")
+  }
+}

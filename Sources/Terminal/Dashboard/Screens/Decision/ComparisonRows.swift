@@ -1,0 +1,245 @@
+import Basics
+import Inspection
+import KubeAPI
+import TerminalCore
+import Widgets
+
+/// The rows of a decision's comparison.
+struct ComparisonRows {
+  let decision: OpenedDecision
+  let picture: PictureContext
+
+  /// More are told by their number alone.
+  private static let mostMarks: Int = 16
+  private static let longestBar: Int = 24
+
+  /// What the subject asks for, to follow its name in the heading.
+  static func need(in comparison: Basis.Comparison) -> String? {
+    switch comparison {
+    case .room(let room):
+      let amount = room.needed.flatMap { $0 == .count(1) && room.resource == "pods" ? nil : $0 }
+      let needs = [
+        amount.map { $0.amount(of: room.resource) }, room.labels.isEmpty ? nil : room.labels.text,
+      ]
+      .compactMap(\.self)
+      return needs.isEmpty ? nil : "which needs " + needs.joined(separator: " and ")
+    case .ranking(let ranking):
+      return ranking.claimant.map {
+        "which has priority \($0.priority) and needs \($0.needed.amount(of: ranking.resource))"
+      }
+    case .count, .labels, .time: return nil
+    }
+  }
+
+  /// Its forms, from the most rows to the fewest. There are none if it has no comparison.
+  func rows(columns: Int) -> [[Box]] {
+    switch decision.comparison {
+    case .count(let count)?: [lines(of: count).map { $0.box(picture) }]
+    case .labels(let selection)?: [lines(of: selection).map { $0.box(picture) }]
+    case .time(let patience)?: [rows(of: patience)]
+    case .room(let room)?: RoomRows(room: room, picture: picture).forms(columns: columns)
+    case .ranking(let ranking)?: forms(of: ranking)
+    case nil: []
+    }
+  }
+
+  private func span(_ text: String, _ role: Role = .text) -> Span {
+    Span(text, picture.colour(role))
+  }
+
+  // MARK: A count
+
+  private func lines(of count: Basis.Count) -> [DecisionLine] {
+    let isFailure = count.unit == .failures
+    let slots = max(count.wanted, count.counted)
+    let sign = isFailure ? picture.mark(.cut) : span(Mark.ready.sign(picture.theme.glyphs), .info)
+    func marks(_ filled: Int, _ mark: Span, rest: Span) -> [Span] {
+      guard slots <= Self.mostMarks else { return [] }
+      return (0..<slots).map { $0 < filled ? mark : rest }.map { Span($0.text + " ", $0.style) }
+        + [Span(slots > 0 ? " " : "")]
+    }
+    let wanted = marks(count.wanted, Span(sign.text, picture.colour(.text)), rest: Span(" "))
+    let gap =
+      count.bound == .atMost
+      ? span(Mark.missing.sign(picture.theme.glyphs), .dim) : picture.mark(.missing)
+    let found = marks(count.counted, sign, rest: gap)
+    let limit = span(count.limitWords)
+    let labels = count.selector.map(\.matchLabels.withoutAutomaticLabels).flatMap {
+      $0.isEmpty ? nil : $0
+    }
+    let tally = span(count.unit.phrase(count.counted))
+    let tallies =
+      (labels.map { [[tally, span(" with " + $0.text.escapingControls)]] } ?? []) + [[tally]]
+    return [
+      DecisionLine(count.verb, [wanted + [limit], [limit]]),
+      DecisionLine("counts", tallies.map { found + $0 } + [[tally]]),
+    ]
+  }
+
+  // MARK: Labels
+
+  private func lines(of selection: Basis.Selection) -> [DecisionLine] {
+    func label(_ labels: StringMap, _ role: Role) -> Span {
+      Span(
+        labels.isEmpty ? "no labels" : labels.text.escapingControls,
+        picture.colour(role).adding(.bold))
+    }
+    let selects = DecisionLine("selects", [[label(selection.selector, .info)]])
+    guard selection.matching > 0 else {
+      guard let near = decision.nearMiss else {
+        return [selects, DecisionLine("finds", [[span("no pod with that", .warn)]])]
+      }
+      let found = [label(near.labels, .warn), span(" on \(counted(near.pods, "pod"))")]
+      return [selects, DecisionLine("finds", [found + [span(", so none matches", .warn)], found])]
+    }
+    let marks = (0..<min(selection.matching, Self.mostMarks)).map { index in
+      let mark: Mark = index < selection.ready ? .ready : .starting
+      return span(mark.sign(picture.theme.glyphs) + " ", mark == .ready ? .info : .warn)
+    }
+    let ready = selection.ready == selection.matching ? "all" : String(selection.ready)
+    let share =
+      selection.matching == 1 ? (selection.ready == 1 ? "ready" : "not ready") : "\(ready) ready"
+    let words = span("\(counted(selection.matching, "pod")), \(share)")
+    let forms =
+      selection.matching <= Self.mostMarks ? [marks + [Span(" "), words], [words]] : [[words]]
+    return [selects, DecisionLine("finds", forms)]
+  }
+
+  // MARK: A time
+
+  private func rows(of patience: Basis.Patience) -> [Box] {
+    let (verb, words) = patience.cause
+    let first = DecisionLine(
+      verb, words: DecisionLine.forms(of: words, picture), picture.colour(.text))
+    guard patience.limit > .zero else {
+      return [
+        first.box(picture), DecisionLine("waits", [[span("not at all", .warn)]]).box(picture),
+      ]
+    }
+    let isOver = patience.elapsed >= patience.limit
+    let theme = picture.theme
+    let fill = picture.colour(.warn)
+    let bar = Box.drawing { buffer, frame in
+      buffer.bar(
+        frame, value: Int(patience.elapsed.microseconds), of: Int(patience.limit.microseconds),
+        glyphs: theme.glyphs, style: fill, trackStyle: theme[.barTrack], thin: true)
+    }
+    let wait = Box.row(
+      [
+        picture.note([patience.limit.brief], .text, .left).width(.fit),
+        bar.width(.exactly(Self.longestBar)),
+        picture.note([isOver ? "over" : "from now", ""], .warn, .left),
+      ], gap: 1)
+    return [first.box(picture), DecisionLine.box("waits", wait, picture)]
+  }
+
+  // MARK: A ranking
+
+  private func forms(of ranking: Basis.Ranking) -> [[Box]] {
+    let names = ranking.entries.map(\.pod.name.escapingControls)
+    let cells = ranking.entries.map { entry in
+      let amount = entry.request.amount(of: ranking.resource)
+      let usage = entry.usage.map { "uses \($0.brief), asked for \(entry.request.brief)" }
+      return ["priority \(entry.priority)", usage ?? "frees \(amount)"]
+    }
+    let longestName = 24
+    let widths =
+      [min(names.map(\.count).max() ?? 0, longestName)]
+      + [0, 1].map { column in
+        cells.map { $0[column].count }.max() ?? 0
+      }
+    let rows = ranking.entries.enumerated().map { index, entry in
+      let name = TextWidth.truncatedMiddle(
+        names[index], columns: longestName, ellipsis: picture.theme.glyphs.ellipsis)
+      let role: Role = entry.isChosen ? .text : .dim
+      let columns = zip([name] + cells[index], widths).map {
+        picture.note([$0], role, .left).width(.exactly($1))
+      }
+      let verdict =
+        entry.isChosen
+        ? ["\(picture.theme.glyphs.cross) must go", picture.theme.glyphs.cross] : ["stays", ""]
+      return Box.row(
+        columns + [picture.note(verdict, entry.isChosen ? .warn : .dim, .left)], gap: 2)
+    }
+    return (1...max(rows.count, 1)).reversed().map { Array(rows.prefix($0)) }
+  }
+}
+
+extension Basis.Count {
+  fileprivate var verb: String {
+    switch bound {
+    case .exactly: "wants"
+    case .atLeast: "needs"
+    case .atMost: unit == .failures ? "acts at" : "allows"
+    }
+  }
+
+  fileprivate var limitWords: String {
+    switch bound {
+    case .exactly: String(wanted)
+    case .atLeast: "at least \(wanted)"
+    case .atMost: unit == .failures ? "\(wanted) in a row" : "at most \(wanted)"
+    }
+  }
+}
+
+extension Basis.Count.Unit {
+  fileprivate func phrase(_ number: Int) -> String {
+    let noun =
+      switch self {
+      case .pods: "pod"
+      case .availablePods: "available pod"
+      case .healthyPods: "healthy pod"
+      case .completions: "completion"
+      case .readyContainers: "ready container"
+      case .failures: "failed probe"
+      case .votes: "vote"
+      }
+    return counted(number, noun)
+  }
+}
+
+extension Basis.Patience {
+  /// What the wait is about.
+  fileprivate var cause: (verb: String, words: String) {
+    switch subject {
+    case .heartbeats: ("expects", "heartbeats, and has had none for \(elapsed.wholeSeconds)s")
+    case .taint(let key): ("sees", "the taint \(key.shortTaint) on the pod's node")
+    case .renewals: ("expects", "the leader to renew its Lease")
+    case .answers: ("expects", "answers to its renewals of the Lease")
+    case .backoff(let failures): ("counts", counted(failures, "failed pod"))
+    case .progress: ("expects", "the rollout to make progress")
+    case .timeToLive: ("sees", "that the Job has finished")
+    }
+  }
+}
+
+extension Basis.Value {
+  /// Rounded, as in `1.5Gi`.
+  var brief: String {
+    guard case .quantity(let quantity) = self else { return text }
+    if quantity.format == .binarySI { return bytesText(quantity.value) }
+    let isWholeTenths = quantity.milliValue % 100 == 0
+    let isFewCores = (1_000..<1_000_000).contains(quantity.milliValue)
+    return isWholeTenths && isFewCores ? coresText(quantity.milliValue) : text
+  }
+
+  /// `3Gi of memory`, `2 CPUs`.
+  func amount(of resource: String) -> String {
+    switch resource.split(separator: ".").last {
+    case "cpu"?: brief + (brief == "1" || brief.hasSuffix("m") ? " CPU" : " CPUs")
+    case "pods"?: "room for \(brief) \(brief == "1" ? "pod" : "pods")"
+    case "memory"?: brief + " of memory"
+    case "storage"?: brief
+    default: "\(brief) of \(resource.escapingControls)"
+    }
+  }
+}
+
+extension String {
+  /// Without the prefix of Kubernetes' own taints.
+  var shortTaint: String {
+    let prefixes = ["node.kubernetes.io/", "node-role.kubernetes.io/"]
+    return prefixes.reduce(self) { String($0.trimmingPrefix($1)) }.escapingControls
+  }
+}

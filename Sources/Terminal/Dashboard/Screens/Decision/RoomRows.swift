@@ -1,0 +1,219 @@
+import Basics
+import Inspection
+import KubeAPI
+import TerminalCore
+import Widgets
+
+/// Room, as a row for each place or, where rows are few, as a column for each.
+///
+///     worker-1  ████████░░  1.5Gi free  ✗ too little memory
+///     worker-2  ████▒▒▒▒░░  4Gi free    ✓ the best of 2 that fit
+struct RoomRows {
+  typealias Place = Basis.Room.Place
+
+  let room: Basis.Room
+  let picture: PictureContext
+
+  private static let barWidth: Int = 10
+  private static let longestName: Int = 20
+  private static let narrowestColumn: Int = 14
+  private static let widestColumn: Int = 26
+  private static let mostRows: Int = 8
+
+  private var glyphs: Glyphs { picture.theme.glyphs }
+
+  /// From the most rows to the fewest.
+  func forms(columns: Int) -> [[Box]] {
+    let places = shownPlaces
+    guard places.count > 1 else { return places.map(single) }
+    let list = table(of: mostTelling(Self.mostRows, of: places), among: places)
+    let abreast = mostTelling(max((columns + 1) / (Self.narrowestColumn + 1), 1), of: places)
+    guard abreast.count == places.count else {
+      return [list]
+        + (1..<min(Self.mostRows, places.count)).reversed().map {
+          table(of: mostTelling($0, of: places), among: places)
+        } + [table(of: mostTelling(1, of: places), among: [])]
+    }
+    let width = min((columns + 1) / abreast.count - 1, Self.widestColumn)
+    func row(_ cell: (Place) -> Box) -> Box {
+      .row(abreast.map { cell($0).width(.exactly(width)) }, gap: 1)
+    }
+    let gauges = row { .row([name(of: $0).width(.fit), bar(of: $0), .blank(columns: 0)], gap: 1) }
+    return [list, [gauges, row(free), row(verdict)], [gauges, row(verdict)]]
+  }
+
+  /// Masters that only their usual taint keeps out are no part of the story.
+  private var shownPlaces: [Place] {
+    let usual = Basis.Room.Verdict.refused(.taint(key: "node-role.kubernetes.io/control-plane"))
+    let others = room.places.filter { $0.verdict != usual }
+    return others.isEmpty ? room.places : others
+  }
+
+  /// The chosen one, then one of each verdict, and then the rest. They keep their order.
+  private func mostTelling(_ count: Int, of places: [Place]) -> [Place] {
+    func rank(_ index: Int) -> Int {
+      switch places[index].verdict {
+      case .chosen?: 0
+      case .refused?: places[..<index].contains { $0.verdict == places[index].verdict } ? 3 : 1
+      case .fits?, nil: 2
+      }
+    }
+    return places.indices.sorted { (rank($0), $0) < (rank($1), $1) }.prefix(count).sorted().map {
+      places[$0]
+    }
+  }
+
+  private func table(of shown: [Place], among places: [Place]) -> [Box] {
+    let nameWidth = min(shown.map(\.name.count).max() ?? 0, Self.longestName)
+    let freeWidth = shown.map { freeWords(of: $0).count }.max() ?? 0
+    let rows = shown.map {
+      Box.row(
+        [
+          name(of: $0).width(.exactly(nameWidth)), bar(of: $0).width(.exactly(Self.barWidth)),
+          free($0).width(.exactly(freeWidth)), verdict($0),
+        ], gap: 2)
+    }
+    let rest = places.count - shown.count
+    return rows + (rest > 0 ? [picture.note(["and \(rest) more"], .dim, .left)] : [])
+  }
+
+  /// A quota, a volume or an autoscaler's metric.
+  private func single(_ place: Place) -> [Box] {
+    if room.resource == "storage", let needed = room.needed {
+      let lines = [
+        ("wants", "\(needed.brief) for the claim"),
+        ("finds", "a free volume of \(place.capacity.brief)"),
+      ]
+      return lines.map { DecisionLine($0, words: [$1], picture.colour(.text)).box(picture) }
+    }
+    let isMetric = room.needed == nil && place.name == room.resource
+    let limit =
+      isMetric
+      ? "\(place.capacity.brief) of \(isShare(place) ? "the requested " : "")\(room.resource.resourceNoun)"
+      : "\(place.capacity.amount(of: room.resource)) in \(place.name.escapingControls)"
+    let usage = Box.row(
+      [
+        bar(of: place).width(.exactly(Self.barWidth)),
+        picture.note([place.used.brief + (isMetric ? " on average" : " taken")], .text, .left)
+          .width(.fit),
+        verdict(place),
+      ], gap: 2)
+    let first = DecisionLine(
+      isMetric ? "wants" : "allows", words: DecisionLine.forms(of: limit, picture),
+      picture.colour(.text))
+    return [first.box(picture), DecisionLine.box("sees", usage, picture)]
+  }
+
+  private func isShare(_ place: Place) -> Bool {
+    if case .percent = place.capacity { true } else { false }
+  }
+
+  // MARK: One place
+
+  private func name(of place: Place) -> Box {
+    let text = TextWidth.truncatedMiddle(
+      place.name.escapingControls, columns: Self.longestName, ellipsis: glyphs.ellipsis)
+    guard case .chosen? = place.verdict else { return picture.note([text], .text, .left) }
+    return .text([text], picture.colour(.title).adding(.bold))
+  }
+
+  private func freeWords(of place: Place) -> String {
+    guard room.needed != nil else { return "\(place.used.brief) of \(place.capacity.brief)" }
+    if room.resource == "pods" { return counted(Int(place.used.magnitude), "pod") }
+    return place.capacity.less(place.used).brief + " free"
+  }
+
+  private func free(_ place: Place) -> Box { picture.note([freeWords(of: place)], .text, .left) }
+
+  /// What is taken, and after it what the newcomer takes where it goes.
+  private func bar(of place: Place) -> Box {
+    var added = 0.0
+    if case .chosen? = place.verdict { added = room.needed?.magnitude ?? 0 }
+    let used = place.used.magnitude
+    let capacity = place.capacity.magnitude
+    let whole = max(capacity, used, 1e-9)
+    let signs: [Unicode.Scalar] = picture.isAscii ? ["#", "+", "."] : ["█", "▒", "░"]
+    let styles = [
+      picture.colour(.info), picture.colour(.title), picture.theme[.barTrack],
+      picture.colour(.warn),
+    ]
+    return .drawing { buffer, frame in
+      func cells(_ amount: Double) -> Int { Int((amount / whole * Double(frame.width)).rounded()) }
+      let taken = cells(used)
+      let filled = added > 0 ? max(cells(used + added), taken + 1) : taken
+      for cell in 0..<frame.width {
+        let part = [taken, filled].count { cell >= $0 }
+        let isExcess = cell >= cells(capacity)
+        buffer.put(
+          signs[part], x: frame.x + cell, y: frame.y,
+          style: styles[isExcess ? styles.count - 1 : part])
+      }
+    }
+  }
+
+  private func verdict(_ place: Place) -> Box {
+    switch place.verdict {
+    case .chosen(let score)?:
+      let fitting = room.places.count { if case .fits? = $0.verdict { true } else { false } } + 1
+      let rivals = room.places.count { $0.verdict == .fits(score: score) }
+      let rank = rivals > 0 ? "drawn from \(rivals + 1)" : "the best of \(fitting)"
+      let words = score.map { ["score \($0), \(rank)", "score \($0)"] }
+      let alone = room.places.count > 1 ? ["the only one that fits", "only one", "fits"] : ["fits"]
+      return picture.note((words ?? alone).map { "\(glyphs.check) \($0)" }, .ok, .left)
+    case .fits(let score)?:
+      return picture.note([score.map { "  score \($0)" } ?? "  fits"], .dim, .left)
+    case .refused(let misfit)?:
+      return picture.note(
+        forms(of: misfit, at: place).map { "\(glyphs.cross) \($0)" }, .warn, .left)
+    case nil: return .blank(rows: 1)
+    }
+  }
+
+  private func forms(of misfit: Basis.Room.Misfit, at place: Place) -> [String] {
+    switch misfit {
+    case .tooLittle(let resource):
+      let amount = resource == room.resource && resource != "pods" ? [freeWords(of: place)] : []
+      return [resource.hasSuffix("pods") ? "too many pods" : "too little \(resource.resourceNoun)"]
+        + amount + ["no room"]
+    case .lacksLabels(let labels):
+      return ["no " + labels.text.escapingControls, "lacks a label", "no label"]
+    case .taint(let key):
+      return ["has the taint " + key.shortTaint, "taint " + key.shortTaint, "tainted"]
+    case .cordoned: return ["cordoned"]
+    case .nodeAffinity: return ["its labels do not match", "wrong labels"]
+    case .portInUse: return ["the host port is in use", "port in use"]
+    case .spread: return ["breaks the spread rule", "spread rule"]
+    case .podAffinity: return ["breaks a pod affinity", "pod affinity"]
+    case .antiAffinity: return ["breaks an anti-affinity", "anti-affinity", "an affinity"]
+    case .volume: return ["cannot use the volume", "no volume"]
+    case .other(let words): return [words, "ruled out"]
+    }
+  }
+}
+
+extension Basis.Value {
+  fileprivate var magnitude: Double {
+    switch self {
+    case .count(let number), .percent(let number): max(Double(number), 0)
+    case .quantity(let quantity): max(Double(quantity.milliValue) / 1000, 0)
+    default: 0
+    }
+  }
+
+  /// Never less than nothing.
+  fileprivate func less(_ other: Self) -> Self {
+    switch (self, other) {
+    case (.count(let own), .count(let part)): .count(max(own - part, 0))
+    case (.quantity(let own), .quantity(let part)):
+      .quantity(part < own ? own - part : Quantity(0, format: own.format))
+    default: self
+    }
+  }
+}
+
+extension String {
+  fileprivate var resourceNoun: String {
+    let name = String(trimmingPrefix("requests.").trimmingPrefix("limits."))
+    return name == "cpu" ? "CPU" : name.escapingControls
+  }
+}

@@ -1,0 +1,127 @@
+import Basics
+import Engine
+import KubeAPI
+import TestSupport
+import Testing
+
+@testable import Dashboard
+@testable import Inspection
+
+@Suite(.looksAhead) struct DecisionTests {
+  private static func pod(_ name: String, requests: String, more: String = "") -> String {
+    "{apiVersion: v1, kind: Pod, metadata: {name: \(name)}, spec: {\(more)containers: "
+      + "[{name: c, image: nginx, resources: {requests: {\(requests)}}}]}}"
+  }
+
+  /// Plays to the step, and returns the actions pane with single spaces.
+  private func opened(at caption: String, _ desk: inout Desk) -> String {
+    desk.press("esc")
+    if !desk.caption.contains(caption) { desk.step(until: caption) }
+    return desk.text(in: desk.last.geometry.panes[.actions] ?? .zero).replacing(/[ ]+/, with: " ")
+  }
+
+  private func expect(_ pane: String, has parts: String...) {
+    for part in parts { #expect(pane.contains(part), "\(pane)") }
+  }
+
+  /// These steps are in no trace, so each has only its own particulars to show.
+  @Test func everyKindOfDecisionOpensToSomething() {
+    let world = Desk().state.timeline.world
+    let decisions = WordingTests.steps.filter(\.isDecision)
+    #expect(decisions.count > 60)
+    for step in decisions {
+      #expect(world.decision(of: step)?.isEmpty == false, "\(step.caption.text)")
+    }
+    #expect(WordingTests.steps.contains { $0.actor == .user && world.decision(of: $0) == nil })
+  }
+
+  @Test(arguments: Repository.playsLongTests ? [(80, 24), (120, 36), (200, 50)] : [(80, 24)])
+  func aReplicaSetCountsItsPods(width: Int, height: Int) {
+    var desk = Desk(picture: (width, height))
+    desk.command("scale deployment web --replicas=8")
+    let pane = opened(at: "creates 2 pods", &desk)
+    expect(
+      pane, has: "ReplicaSet controller, for web", "wants ■ ■ ■ ■ ■ ■ ■ ■ 8",
+      "counts ■ ■ ■ ■ ■ ■ · · 6 pods with app=web")
+    #expect(pane.contains("so it creates 2 pods of web") == (height > 24))
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [(80, 24), (200, 50)])
+  func theSchedulerShowsEachNodesRoom(width: Int, height: Int) {
+    var desk = Desk(picture: (width, height))
+    desk.command("label node worker-2 disk=ssd")
+    desk.apply(Self.pod("report", requests: "memory: 30Gi", more: "nodeSelector: {disk: ssd}, "))
+    let pane = opened(at: "finds no node", &desk)
+    expect(pane, has: "needs 30Gi of memory and disk=ssd", "worker-5", "✗ no disk=ssd", "Gi free")
+    #expect(!pane.contains("master"))
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aPreemptionRanksThePods() {
+    var desk = Desk(picture: (200, 50))
+    let node = "nodeSelector: {kubernetes.io/hostname: worker-1}, "
+    desk.command("create priorityclass vip --value=1000")
+    desk.apply(Self.pod("batch", requests: "cpu: 3", more: node))
+    desk.pass(.seconds(20))
+    desk.apply(Self.pod("report", requests: "cpu: 3", more: node + "priorityClassName: vip, "))
+    expect(
+      opened(at: "preempts", &desk), has: "priority 1000",
+      "batch priority 0 frees 3 CPUs ✗ must go", "stays")
+  }
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("set selector service web app=wbe", "out of the Service"),
+      ("create service clusterip wbe --tcp=80", "writes no endpoint"),
+    ])
+  func aSelectorWithATypoFindsOtherLabels(command: String, caption: String) {
+    var desk = Desk(picture: (80, 24))
+    desk.command(command)
+    expect(
+      opened(at: caption, &desk), has: "selects app=wbe", "finds app=web on 6 pods, so none matches"
+    )
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func theNodeControllerWaitsOutItsGrace() {
+    var desk = Desk(picture: (120, 36))
+    desk.press("j f")
+    expect(opened(at: "NotReady", &desk), has: "Node controller, for worker-2", "waits 50s", "over")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aBudgetRefusesAnEviction() {
+    var desk = Desk(picture: (120, 36))
+    desk.command("create pdb all --selector=app=web --min-available=6")
+    desk.pass(.seconds(3))
+    desk.command("drain worker-1 --ignore-daemonsets")
+    expect(
+      opened(at: "budget refuses", &desk), has: "API server, for", "at least 6", "6 healthy pods")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aQuotaIsRoom() {
+    var desk = Desk(picture: (120, 36))
+    desk.command("create quota team --hard=pods=8")
+    desk.pass(.seconds(3))
+    desk.command("scale deployment web --replicas=7")
+    expect(
+      opened(at: "fails to reconcile", &desk), has: "room for 8 pods in team", "8 taken",
+      "✗ too many pods")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aProbeCountsFailures() {
+    var desk = Desk(picture: (120, 36))
+    desk.apply(
+      "{apiVersion: v1, kind: Pod, metadata: {name: slow}, spec: {containers: [{name: c, image: nginx, "
+        + "livenessProbe: {tcpSocket: {port: 81}, periodSeconds: 2}}]}}")
+    expect(
+      opened(at: "stops the container", &desk), has: "probes port 81 every 2s, from the start",
+      "acts at ✗ ✗ ✗ 3 in a row")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func theActionsKeepTheirHistory() {
+    var desk = Desk(picture: (160, 45))
+    desk.press("j f")
+    desk.step(until: "NotReady")
+    desk.press("f")
+    expect(opened(at: "powered on", &desk), has: "cut the power", "marks worker-2 NotReady")
+  }
+}
