@@ -156,7 +156,9 @@ struct CommandLineTests {
   @Test func tabAndDownReachEveryCommand() throws {
     var desk = Desk()
     desk.press(":")
-    let all = desk.state.completions(try #require(desk.state.prompt)).choices
+    let all = desk.state.modes.prompt.completions(
+      try #require(desk.state.prompt), in: desk.state.layerContext
+    ).choices
     desk.frame(keys: all.indices.map { $0 % 2 == 0 ? .tab : .down })
     #expect(desk.state.prompt?.text == all.last && desk.text.contains("live list"))
     desk.press("down down up")

@@ -188,8 +188,13 @@ extension AppState {
     var state = self
     state.why(about: row)
     state.finishWhy()
-    return state.topSheet?.lines ?? []
+    return state.sheet?.lines ?? []
   }
 
+  var sheet: Sheet? { (overlays.last as? any SheetOverlay)?.sheet }
+  var details: DetailLines { DetailLines(context: layerContext) }
+
   var suggestion: String? { hint?.text }
+
+  mutating func give(_ input: Input, said: String) { send(.apply(input, notice: said)) }
 }

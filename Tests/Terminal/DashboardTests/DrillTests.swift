@@ -80,7 +80,8 @@ import Testing
     #expect(desk.text.contains("The drill has ended. Text ignored."))
     desk.press("esc")
     #expect(
-      !desk.state.modes.typingGuard.isActive(in: desk.state) && desk.text.contains("no faults"))
+      !desk.state.modes.typingGuard.isActive(in: desk.state.layerContext)
+        && desk.text.contains("no faults"))
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aRepairLeadsToTheDebriefAndItsReplay() throws

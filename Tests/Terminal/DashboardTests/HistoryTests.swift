@@ -26,7 +26,7 @@ import Testing
     #expect(desk.text.contains("100% succeed"))
     let end = desk.microseconds
     desk.press("w")
-    #expect(desk.microseconds < end && desk.state.topSheet?.title.contains(gone.title) == true)
+    #expect(desk.microseconds < end && desk.state.sheet?.title.contains(gone.title) == true)
     // The later history stays, and the point can go forward into it.
     desk.press("esc l enter")
     desk.settle()

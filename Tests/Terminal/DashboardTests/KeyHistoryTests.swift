@@ -19,7 +19,7 @@ import Testing
     for text in ["version 1   first", "version 2   second", "tombstone", "not compacted yet"] {
       #expect(desk.text.contains(text))
     }
-    let second = try #require(desk.state.history(ofKey: "/a@b")).revisions[1].modRevision
+    let second = try #require(desk.state.details.history(ofKey: "/a@b")).revisions[1].modRevision
     desk.command("etcdctl compaction \(second)")
     desk.press("esc")
     #expect(

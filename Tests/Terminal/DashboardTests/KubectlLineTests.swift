@@ -15,7 +15,10 @@ struct KubectlLineTests {
     var desk = Desk()
     desk.press(":")
     desk.type(typed)
-    #expect(desk.state.prompt.map { desk.state.completions($0).choices } == choices)
+    #expect(
+      desk.state.prompt.map {
+        desk.state.modes.prompt.completions($0, in: desk.state.layerContext).choices
+      } == choices)
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func theCauseInAnEventIsReadToItsEnd() {
@@ -55,7 +58,7 @@ struct KubectlLineTests {
 
   @Test(.enabled(if: Repository.playsLongTests)) func aWatchGoesOnBehindTheNextCommand() {
     var desk = Desk(width: 120, height: 40)
-    let name = desk.state.names(of: .deployment).first ?? "none"
+    let name = Candidates(context: desk.state.layerContext).names(of: .deployment).first ?? "none"
     desk.command("get deployment \(name) -w")
     #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"))
     #expect(!desk.state.isBusy, "nobody waits for its end")

@@ -143,7 +143,7 @@ import Testing
     let desk = Desk()
     let pod = try #require(desk.state.observation.pods.first)
     let story = ["Scheduled", "Pulling", "Pulled", "Created", "Started"]
-    let lines = desk.state.eventLines(of: .pod(pod.uid))
+    let lines = desk.state.details.eventLines(of: .pod(pod.uid))
     let told = lines.flatMap { $0.runs.map(\.text) }.filter { story.contains($0) }
     #expect(told == story, "\(told)")
   }

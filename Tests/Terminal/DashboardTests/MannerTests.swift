@@ -290,9 +290,7 @@ import Testing
   func detailsOfAProcess() {
     var desk = Desk(width: 120, height: 40)
     desk.press("5 down enter")
-    let title = desk.state.overlays.first.flatMap { overlay in
-      if case .sheet(let sheet) = overlay { sheet.title } else { nil }
-    }
+    let title = desk.state.sheet?.title
     guard let host = title?.split(separator: " ").last.map(String.init) else {
       Issue.record("no details: \(desk.text)")
       return

@@ -73,7 +73,7 @@ import Testing
     var desk = Desk()
     desk.press("2 g")
     for _ in 0..<34 {
-      let text = try #require(desk.state.selectedRow.flatMap(desk.state.purpose))
+      let text = try #require(desk.state.selectedRow.flatMap(desk.state.details.purpose))
       #expect(text.ranges(of: ". ").count == 1)
       desk.press("enter")
       #expect(desk.text.contains(text.prefix(50)))

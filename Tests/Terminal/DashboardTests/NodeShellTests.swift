@@ -37,7 +37,8 @@ struct NodeShellTests {
   }
 
   @Test func noTwoItemsOfAMachinesMenuShareAKey() {
-    let keys = Desk().state.faultItems(.host("master-1")).compactMap(\.key)
+    let keys = FaultMenu(context: Desk().state.layerContext).items(.host("master-1")).compactMap(
+      \.key)
     #expect(Set(keys).count == keys.count && Set(keys).isSuperset(of: ["N", "E", "I"]))
   }
 

@@ -49,7 +49,7 @@ struct OwnKeyTests {
     var start = Desk(picture: (110, 30))
     try Self.modes[mode]?(&start)
     start.settle()
-    try #require(!start.state.modes.stack(in: start.state).isEmpty, "\(start.text)")
+    try #require(!start.state.modes.stack(in: start.state.layerContext).isEmpty, "\(start.text)")
     let characters = (UInt8(ascii: "!")...UInt8(ascii: "~")).map { String(Unicode.Scalar($0)) }
     let names = characters + "abefgknoprtuvwxy".map { "ctrl-\($0)" } + (1...12).map { "f\($0)" }
     let taken = Set(start.state.keys.entries.flatMap(\.keys))

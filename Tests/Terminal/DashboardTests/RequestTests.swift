@@ -27,7 +27,7 @@ import Testing
     #expect(firsts.count == stages.count && firsts == firsts.sorted())
     let world = desk.state.timeline.world
     let revision = try #require(
-      desk.state.history(ofKey: "/registry/pods/default/solo")?.revisions.last
+      desk.state.details.history(ofKey: "/registry/pods/default/solo")?.revisions.last
     ).modRevision
     #expect(steps.contains { $0.summary == "applies it as revision \(revision)" })
     #expect(steps.filter { $0.stage == .leader }.map(\.host) == world.leaders(of: "etcd"))

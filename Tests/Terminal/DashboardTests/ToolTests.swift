@@ -99,7 +99,7 @@ import Themes
   @Test("every action is in the palette, found by parts of its name")
   func palette() {
     var desk = Desk()
-    let items = desk.state.paletteItems()
+    let items = Palette(context: desk.state.layerContext).items
     for entry in KeyMap.entries where entry.contexts.contains(.main) {
       switch entry.intent {
       case .move, .scroll, .confirm, .back, .palette: continue
@@ -126,13 +126,13 @@ import Themes
       .process(host: "master-1", name: "kube-apiserver"), .link("worker-1", "master-1"),
     ]
     for subject in subjects {
-      for item in Desk().state.faultItems(subject) {
+      for item in FaultMenu(context: Desk().state.layerContext).items(subject) {
         // Momentary faults are not listed and need no healing.
         guard case .fault(let fault) = item.act, !fault.isMomentary else { continue }
         var desk = Desk()
         desk.loop.state.run([.apply(.fail(fault), notice: "")])
         #expect(desk.state.observation.faults.count == 1, "\(fault.text)")
-        #expect(desk.state.brokenItems().count == 3)
+        #expect(ActiveFaultsMenu(context: desk.state.layerContext).items.count == 3)
         desk.press("H")
         #expect(desk.state.observation.faults.isEmpty)
       }
@@ -142,13 +142,14 @@ import Themes
   @Test("the line says what a fault will cost before it is done")
   func costs() {
     var desk = Desk()
-    #expect(desk.state.warning(before: Fault(.host("master-1"))) == nil)
-    let zone = desk.state.warning(before: Fault(.zone("zone-1")))
+    #expect(
+      FaultCost(context: desk.state.layerContext).warning(before: Fault(.host("master-1"))) == nil)
+    let zone = FaultCost(context: desk.state.layerContext).warning(before: Fault(.zone("zone-1")))
     #expect(zone == "quorum will be lost: 0 of 3 left, 2 needed")
     desk.press("5 f")
     let second = desk.state.observation.members.first { $0.state == .running }?.name ?? ""
     #expect(
-      desk.state.warning(before: Fault(.host(second)))
+      FaultCost(context: desk.state.layerContext).warning(before: Fault(.host(second)))
         == "quorum will be lost: 1 of 3 left, 2 needed")
     desk.press("F")
     #expect(desk.text.contains("Start"))

@@ -18,7 +18,7 @@ struct TypedSolutionTests {
       for step in scene.solution where step.verb != "expect" {
         let json = step.tree.json
         guard step.verb != "move" else {
-          let duty = try #require(RoleMode.duty(in: desk.state), "\(desk.text)")
+          let duty = try #require(RoleMode.duty(in: desk.state.layerContext), "\(desk.text)")
           let place = try #require(duty.moves.firstIndex { $0.label == json.string("move") })
           let chosen = desk.state.modes.role.chosenMove(of: duty) ?? -1
           let presses = place >= chosen ? place - chosen : place + duty.moves.count - chosen

@@ -329,8 +329,7 @@ import Testing
     desk.press("4 g j j enter")
     #expect(desk.text.contains("owned by ReplicaSet"))
     func isRevision(_ desk: Desk) -> Bool {
-      guard case .sheet(let sheet) = desk.state.overlays.last, case .diff? = sheet.selectedLink
-      else { return false }
+      guard case .diff? = desk.state.sheet?.selectedLink else { return false }
       return true
     }
     for _ in 0..<30 where !isRevision(desk) { desk.press("j") }

@@ -61,7 +61,7 @@ import Testing
     desk.type("why pod/nobody")
     desk.press("enter")
     #expect(desk.text.contains("no pod \"nobody\""))
-    let words = desk.state.whyCandidates(after: ["why"])
+    let words = WhyCommand(context: desk.state.layerContext).candidates(after: ["why"])
     #expect(words.contains("event") && words.contains("node/worker-2"), "\(words)")
   }
 
@@ -102,15 +102,15 @@ import Testing
     .enabled(if: Repository.playsLongTests))
   func externalHosts() throws {
     var desk = Desk(width: 120, height: 40)
-    let balancer = text(desk.state.detailLines(of: .host("lb-1")))
+    let balancer = text(desk.state.details.lines(of: .host("lb-1")))
     #expect(balancer.contains("In rotation   3 of 3"))
     #expect(balancer.contains("master-2    UP    passed"))
-    let cloud = text(desk.state.detailLines(of: .host("cloud")))
+    let cloud = text(desk.state.details.lines(of: .host("cloud")))
     #expect(cloud.contains("Instances (8)") && cloud.contains("running"))
     #expect(cloud.contains("Load balancers (0)"))
     #expect(cloud.contains("to worker-5"))
     let controller = text(
-      desk.state.detailLines(
+      desk.state.details.lines(
         of: .controller(process: "kube-controller-manager", name: "replicaset-controller")))
     #expect(controller.contains("Last decision") && controller.contains("created pod"))
     #expect(controller.contains("replicasets"))
@@ -124,7 +124,7 @@ import Testing
       state.refresh()
     }
     desk.frame()
-    #expect(text(desk.state.detailLines(of: .host("lb-1"))).contains("master-1    DOWN  fails"))
+    #expect(text(desk.state.details.lines(of: .host("lb-1"))).contains("master-1    DOWN  fails"))
     let why = text(desk.state.whyLines(about: .host("lb-1")))
     #expect(why.contains("why does the load balancer skip kube-apiserver on master-1?"))
     #expect(why.contains("FAULT kube-apiserver on master-1 is stopped"))

@@ -6,7 +6,6 @@ import Inspection
 import KubeAPI
 import Session
 import TerminalCore
-import Troubleshooting
 import Widgets
 
 /// The dashboard's state: the simulated world with its timeline, and the state of the views.
@@ -29,7 +28,7 @@ public struct AppState: Sendable {
     unsafeAddress { boxedSession.address }
     unsafeMutableAddress { boxedSession.mutableAddress() }
   }
-  private var boxedSession: Shared<ClusterSession>
+  private(set) var boxedSession: Shared<ClusterSession>
   /// The session commands that the reducer has queued so far.
   var commands: [SessionCommand] = []
   var snapshot: Snapshot {
@@ -51,23 +50,19 @@ public struct AppState: Sendable {
   var lastFocus: [ScreenID: Pane] = [:]
   /// Each screen's filter text; see `RowFilter`.
   var filters: [ScreenID: String] = [:]
-  /// The revision that the user marked as the base for an object's diffs.
-  var diffBase: DiffBase?
   var isZoomed = false
   var cursors: PaneCursors = PaneCursors()
-  var overlays: [Overlay] = []
+  /// From the bottom.
+  var overlays: [any Overlay] = []
   var modes: Modes {
     unsafeAddress { boxedModes.address }
     unsafeMutableAddress { boxedModes.mutableAddress() }
   }
-  private var boxedModes: Shared<Modes> = Shared(wrappedValue: Modes())
+  private(set) var boxedModes: Shared<Modes> = Shared(wrappedValue: Modes())
   var lineQueue: LineQueue = LineQueue()
   var commandLog: CommandLog = CommandLog()
   /// A question to ask as soon as a jump arrives at its time.
   var pendingWhy: (row: RowID, at: Tick)?
-  var whyInProgress: WhyInProgress?
-  /// What Why found when it was last asked.
-  package internal(set) var diagnosis: Diagnosis?
   var whatIf: WhatIfState?
   /// The key bindings in effect.
   var keys = KeyTable()
@@ -75,9 +70,6 @@ public struct AppState: Sendable {
   var effects: [Effect] = []
   /// Whether projector mode is on.
   public internal(set) var isBig = false
-  /// The key context in which the help was opened.
-  var helpContext = KeyMap.Context.main
-  var helpFilter = ""
   package internal(set) var history: [String] = []
   /// The commands for the class that have been typed. Nil outside a class.
   var classCommands: [String]?
@@ -164,6 +156,6 @@ public struct AppState: Sendable {
     guard let notice, notice.role == .error || notice.role == .warn, screenSize.width > 2,
       TextWidth.of(notice.text) > screenSize.width - 2
     else { return }
-    openSheet(.message, "Message", [SheetLine(notice.text, notice.role)])
+    overlays.append(MessageSheet(notice.text, notice.role))
   }
 }

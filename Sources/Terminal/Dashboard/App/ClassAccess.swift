@@ -25,11 +25,8 @@ extension AppState {
     updateSession { _ = $0.takeEvents() }
     guard session.isLessonCluster || session.setup == nil else { return }
     adoptTimeline()
-    if lesson?.phase == .result { Stagehand(self)?.showResult(&self) }
+    if lesson?.phase == .result { withMode(\.lesson) { $0.showResult(in: $1) } }
   }
-
-  /// The label of a Ctrl key that browsers keep for themselves. The page takes Alt for it.
-  func label(ofReserved letter: String) -> String { (isInBrowser ? "Alt-" : "^") + letter }
 
   package var hasClassCommands: Bool { classCommands?.isEmpty == false }
 
@@ -83,7 +80,7 @@ extension AppState {
 
   /// The lines of output that the screen may have wrapped.
   package var printedLines: [String] {
-    ((topSheet?.lines ?? []) + commandLog.entries.suffix(6).flatMap(\.lines)).map {
+    ((overlays.lastSheet?.sheet.lines ?? []) + commandLog.entries.suffix(6).flatMap(\.lines)).map {
       $0.runs.map(\.text).joined()
     } + (podShell?.scrollback.lines(after: 0) ?? [])
   }
@@ -122,7 +119,7 @@ extension AppState {
   /// Says what could not be opened, in a popup that stays until it is read.
   package mutating func show(lostWork text: String) {
     let lines = text.split(separator: "\n").map { SheetLine(String($0), .warn) }
-    openSheet(.notices, "Your saved work", lines)
+    overlays.append(TextSheet("Your saved work", lines))
   }
 
   /// The lesson's text as paragraphs, without the question that is open.

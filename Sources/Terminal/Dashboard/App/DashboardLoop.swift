@@ -5,6 +5,7 @@ import Lessons
 import Session
 import TerminalCore
 import Themes
+import Troubleshooting
 import WhatIf
 
 /// The terminal operations that the dashboard needs. The real implementation uses ncurses, and
@@ -55,6 +56,8 @@ public struct DashboardLoop {
   var savedHistory: [String] = []
   var cast: SessionCast?
   var analysis: Analysis?
+  /// Why's tests that run in the background.
+  var investigations: [Investigation] = []
   public var answers: AnswersFile?
   /// Receives the progress in lessons before and after each change.
   public var saveProgress: (@Sendable (LessonProgress, LessonProgress) -> Void)?
@@ -184,7 +187,7 @@ public struct DashboardLoop {
     let width = state.isInBrowser ? max(width, state.leastWidth) : width
     state.screenSize = (width, height)
     var frame = state.settledFrame(theme: theme, reusing: spare.take())
-    state.modes.typingGuard.render(into: &frame, state, theme: theme)
+    state.modes.typingGuard.render(into: &frame, state.layerContext, theme: theme)
     spare = frame.buffer
     return frame
   }
@@ -194,7 +197,7 @@ public struct DashboardLoop {
     defer {
       state.session.gateway?.shut()
       analysis?.cancel()
-      state.whyInProgress?.investigation.cancel()
+      for investigation in investigations { investigation.cancel() }
     }
     present(on: terminal, clock)
     while turn(on: terminal, clock: clock) {}
@@ -226,7 +229,7 @@ public struct DashboardLoop {
     if hostEffects == nil, state.effects.contains(.shell) { openShell(on: terminal, clock) }
     perform(on: terminal, clock)
     pollWhatIf()
-    state.pollWhy()
+    pollWhy()
     let wasBooting: Bool = state.isBooting
     let wasOnlyLookingAhead = isOnlyLookingAhead
     let hasClientWaiting: Bool = advance(clock, until: isKeyWaiting)
@@ -256,7 +259,7 @@ public struct DashboardLoop {
   }
 
   private var isOnlyLookingAhead: Bool {
-    state.session.isLookingAhead && !state.isBusy && !isStale && state.whyInProgress == nil
+    state.session.isLookingAhead && !state.isBusy && !isStale && state.investigations.isEmpty
   }
 
   /// Whether the keys change only the command line, and the rest of the frame can wait.
@@ -321,7 +324,7 @@ public struct DashboardLoop {
     if state.needsFullSpeed || state.session.isLookingAhead { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
-    let isAsking = state.whyInProgress != nil || state.isPlayingSlowMotion
+    let isAsking = !state.investigations.isEmpty || state.isPlayingSlowMotion
     guard state.isBusy || isStale || isAsking else {
       return analysis != nil ? 100 : state.isOnCall ? 500 : -1
     }
@@ -345,7 +348,8 @@ public struct DashboardLoop {
   /// Handles the keys. Returns false if one of them quits the program.
   private mutating func handle(_ keys: [Key]) -> Bool {
     for index in keys.indices {
-      state.handle(state.isPastedLineBreak(keys[index...]) ? Key.paste("\n") : keys[index])
+      state.handle(
+        state.modes.prompt.isPastedLineBreak(keys[index...]) ? Key.paste("\n") : keys[index])
       if hostEffects == nil, state.effects.contains(.quit) { return false }
     }
     return true

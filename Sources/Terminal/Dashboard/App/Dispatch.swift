@@ -36,7 +36,7 @@ extension AppState {
     lookAhead(while: hasTime)
     playSlowMotion()
     showDownload()
-    if session.clients != clients { updateSheets() }
+    if session.clients != clients { refreshOverlays() }
     commandLog.expire(now: realNow, isBusy: isBusy)
     return isActive
   }
@@ -86,21 +86,26 @@ extension AppState {
     case .timelineReplaced:
       adoptTimeline()
       announceReservedKeys()
-    case .sceneFinished: Stagehand(self)?.showResult(&self)
+    case .sceneFinished: withMode(\.lesson) { $0.showResult(in: $1) }
     case .opened: startFresh()
     case .reachedSetup: didReachSetup = true
     case .worldChanged:
       refresh()
-      updateSheets(isForced: true)
-    case .commandStarted: openCommandOutput()
+      refreshOverlays(isForced: true)
+    case .commandStarted:
+      guard let command else { return }
+      overlays.makeRoom(for: command)
+      withCommandLog { $0.begin(in: $1) }
+      refreshOverlays(isForced: true)
+      withCommandLog { $0.expandLongOutput(in: $1) }
     case .commandUpdated:
-      dockWaitingCommand()
-      updateSheets(isForced: true)
-      expandLongOutput()
+      withCommandLog { $0.dockWaitingCommand(in: $1) }
+      refreshOverlays(isForced: true)
+      withCommandLog { $0.expandLongOutput(in: $1) }
     case .commandRefused(let line, let reason):
       commandLog.begin(line, output: [SheetLine(reason, .error)])
-      updateSheets(isForced: true)
-      if topSheet?.content != .log { receive(.refused(reason)) }
+      refreshOverlays(isForced: true)
+      if !(overlays.last is LogSheet) { receive(.refused(reason)) }
     case .shellOpened:
       updateCommandLog()
       modes.typingGuard = TypingGuard()
@@ -108,10 +113,11 @@ extension AppState {
       withMode(\.shell) { shell, _ in shell.didOpen() }
       run(takeCommands())
       commands = queued
-    case .movedToBackground: moveOutputToBackground()
-    case .needsConfirmation(let question): overlays.append(.question(question))
+    case .movedToBackground: overlays.moveOutputToBackground()
+    case .needsConfirmation(let question): overlays.append(QuestionBox(question))
     case .compared(let comparison, let moment, let catchUp):
-      openComparison(comparison, at: moment, after: catchUp)
+      overlays.append(
+        TextSheet(comparing: comparison, among: timeline.branches, at: moment, after: catchUp))
     case .listedFiles(let paths): modes.prompt.fileChoices = paths
     }
   }
@@ -125,7 +131,7 @@ extension AppState {
     filters = [:]
     cursors = PaneCursors()
     overlays = []
-    diffBase = nil
+
     isZoomed = false
     isNew = false
     self[OverviewScreen.self].layout = layout
@@ -136,12 +142,12 @@ extension AppState {
     commandLog = CommandLog()
     whatIf = nil
     lineQueue = LineQueue()
-    let stagehand = Stagehand(self)
+    let stagehand = lesson.map(Stagehand.init)
     screen = stagehand?.view(with: layout) ?? .overview
     focus = screen.panes[0]
     filter = stagehand?.filter ?? ""
     refresh()
-    stagehand?.open(&self)
+    withMode(\.lesson) { $0.openScene(in: $1) }
   }
 
   /// Refreshes the views from the world. While a large cluster runs, this is limited to four times
@@ -173,7 +179,7 @@ extension AppState {
       snapshot.setupEnd = session.setupEnd
       snapshot.refresh(timeline)
       session.noteMoment(turns: snapshot.turns, requests: snapshot.health.reach?.percent)
-      updateSheets()
+      refreshOverlays()
       readRows()
       settleCursors()
     }

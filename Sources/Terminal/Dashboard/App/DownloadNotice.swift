@@ -18,6 +18,6 @@ extension AppState {
     } else if let shown, notice?.text == keys.naming(shown) {
       notice = nil
     }
-    updateSheets(isForced: true)
+    refreshOverlays(isForced: true)
   }
 }

@@ -96,16 +96,11 @@ extension AppState {
     effects.append(.cast(path: path == "off" ? "" : path, force: words.contains("--force")))
   }
 
-  /// Handles `y`: copies the popup's text or the selected row's name.
+  /// Handles `y`: copies the selected row's name.
   mutating func copy() {
-    if let sheet = topSheet {
-      guard sheet.content != .help else { return say("nothing to copy here") }
-      let text = sheet.lines.map { $0.runs.map(\.text).joined() }.joined(separator: "\n") + "\n"
-      effects.append(.copy(text))
-      return say("\(counted(sheet.lines.count, "line")) copied")
-    }
+
     guard let row = selectedRow else { return say("nothing is selected") }
-    let text = title(of: row)
+    let text = DetailLines(context: layerContext).title(of: row)
     effects.append(.copy(text))
     say("copied: \(text)")
   }

@@ -37,11 +37,8 @@ extension AppState {
   /// Handles `e`: opens the selected object, or the popup's object, in the user's editor.
   mutating func edit() {
     guard !isBooting else { return sayBooting() }
-    var about = selectedRow
-    if let sheet = topSheet {
-      guard case .details(let row) = sheet.content else { return say("press Esc first, then e") }
-      about = row
-    }
+    let about = layerContext.subject
+    guard about != nil || overlays.isEmpty else { return say("press Esc first, then e") }
     guard let object = reference(of: about) else {
       return say("select an API object to edit, such as a node, pod or Service")
     }

@@ -19,7 +19,7 @@ extension DashboardLoop {
       switch effect {
       case .quit, .shell: break
       case .whatIf: startWhatIf()
-      case .investigate: state.whyInProgress?.investigation.start()
+      case .investigate: startInvestigations()
       case .suspend: terminal.suspend()
       case .copy(let text):
         terminal.copy(text)

@@ -135,7 +135,7 @@ public struct Narrator {
   }
 
   private mutating func begin(_ line: String) {
-    if case .question? = state.overlays.last {
+    if state.overlays.last is QuestionBox {
       let words = line.lowercased().split(separator: " ")
       if words == ["y"] || words == ["yes"] { return state.handle(Intent.confirm) }
       state.overlays = []
@@ -231,7 +231,7 @@ public struct Narrator {
     let health: ClusterHealth = state.snapshot.health
     let current: String =
       health.frozenBy.map { "The cluster is frozen: \($0)." }
-      ?? state.staleCacheAdvice.map { "The command \($0.dropFirst())." }
+      ?? health.staleCacheAdvice.map { "The command \($0.dropFirst())." }
       ?? (health.isConverged ? "The cluster has converged." : "")
     defer { condition = current }
     guard condition != nil, current != condition, !current.isEmpty else { return }
@@ -299,14 +299,13 @@ public struct Narrator {
     // A command's output is printed by `answer()` once the command has finished.
     guard state.command == nil else { return }
     for overlay in state.overlays {
-      switch overlay {
-      case .sheet(let sheet): sentences += sheet.narrated
-      case .menu(let menu): sentences += menu.narrated
-      case .question(let question):
-        say("\(question.title): \(question.text) Type y to confirm, or anything else to cancel.")
+      if overlay is QuestionBox {
+        for sentence in overlay.narration { say(sentence) }
+      } else {
+        sentences += overlay.narration
       }
     }
-    state.overlays.removeAll { if case .question = $0 { false } else { true } }
+    state.overlays.removeAll { !($0 is QuestionBox) }
   }
 
   private static func sentence(_ text: String) -> String {
@@ -318,30 +317,5 @@ public struct Narrator {
       ? String(first) : first.uppercased()
     let end = text.hasSuffix(".") || text.hasSuffix("?") || text.hasSuffix(")") ? "" : "."
     return head + text.dropFirst() + end
-  }
-}
-
-extension Sheet {
-  /// The sheet as text, without the replay lines, which need a key. The title is added unless the
-  /// sheet starts with a heading.
-  fileprivate var narrated: [String] {
-    if content == .help { return ["Plain mode has no keys. Type help to list the commands."] }
-    let told = lines.filter { if case .butFor? = $0.opens { false } else { true } }
-    var texts: [String] = []
-    for (line, text) in zip(told, told.map { $0.runs.map(\.text).joined() }) where !text.isEmpty {
-      texts.append(line.continuesParagraph ? (texts.popLast() ?? "") + text.dropFirst() : text)
-    }
-    return (told.first?.runs.first?.role == .title ? [] : [title]) + texts.map { "  " + $0 }
-  }
-}
-
-extension Menu {
-  /// The menu as text: each available item with its equivalent command.
-  fileprivate var narrated: [String] {
-    [title]
-      + items.filter { $0.act != nil }.map { item in
-        let detail = item.detail.isEmpty ? "" : ": " + item.detail
-        return "  " + item.title + (item.line.map { " (\($0))" } ?? detail)
-      }
   }
 }

@@ -99,27 +99,6 @@ extension AppState {
 }
 
 extension AppState {
-  /// The API object for a row, or nil if it has none.
-  func reference(of row: RowID?) -> ObjectReference? {
-    switch row {
-    case .node(let name): return ObjectReference(.node, ObjectKey(name: name))
-    case .pod(let uid):
-      return observation.pods[uid].map { ObjectReference(.pod, $0.key) }
-    case .object(let kind, let key): return ObjectReference(kind, key)
-    case .action(let id): return timeline.world.trace[id]?.record.note.subject
-    case .pending: return row.flatMap(openScreen.subject)
-    // Strip the revision from a key such as `/registry/pods/default/web-1@812`.
-    case .key(let key):
-      return timeline.world.registry.reference(storedAs: String(key.prefix { $0 != "@" }))
-    case .member, .control, .group, .controller, .host, nil: return nil
-    }
-  }
+  func reference(of row: RowID?) -> ObjectReference? { layerContext.reference(of: row) }
 
-}
-
-extension AppState {
-  /// What a component or machine does. Outside the map, a node's details do without.
-  func purpose(of row: RowID) -> String? {
-    if case .node = row, screen != .topology { nil } else { ClusterView(timeline).purpose(of: row) }
-  }
 }

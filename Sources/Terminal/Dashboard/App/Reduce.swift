@@ -5,14 +5,7 @@ import TerminalCore
 
 extension AppState {
   /// The current key context, which depends on the topmost overlay.
-  var context: KeyMap.Context {
-    switch overlays.last {
-    case nil: .main
-    case .sheet: .popup
-    case .question: .question
-    case .menu: .menu
-    }
-  }
+  var context: KeyMap.Context { overlays.keyContext }
 
   /// Updates the view for a key and returns what the session has to do. Never changes the world.
   mutating func reduce(_ key: Key) -> [SessionCommand] {
@@ -36,7 +29,7 @@ extension AppState {
     return commands
   }
 
-  private mutating func take(_ key: Key) {
+  mutating func take(_ key: Key) {
     switch key {
     case .resize, .focus: return
     case .hangup: return effects.append(.quit)
@@ -45,11 +38,7 @@ extension AppState {
     // Any key but those that control time ends the opening sequence.
     let controlsTime = keys.entries.contains { $0.group == KeyMap.time && $0.keys.contains(key) }
     if setup != nil, !isBooting, !controlsTime, !isTyping { send(.finishSetup) }
-    if prompt == nil, topSheet?.content == .message {
-      if case .mouse = key { return }
-      overlays.removeLast()
-      if key == .escape || key == .enter { return }
-    }
+
     if !isTyping, let plain = key.withoutAlt, keys.intent(key, in: context) == nil {
       // Over a slow link, Esc and the next key can arrive together and look like Alt plus that key.
       // Handle them as two keys.
@@ -57,16 +46,11 @@ extension AppState {
       return take(plain)
     }
     notice = nil
-    if offerToModes(key) { return settleCursors() }
-    if key == .ctrl("c"), interrupt() { return }
-    if context == .menu { return take(inMenu: key) }
-    if case .paste = key { return }
-    // Someone who types on has not seen the question, and their line must not be taken as keys.
-    if context == .question, keys.intent(key, in: .main) == .prompt {
-      overlays.removeLast()
-      apply(.prompt)
-      return say("canceled: the last command had to be confirmed with y", .error)
+    if offerToLayers(key) { return settleCursors() }
+    if key == .ctrl("c"), let actions = CommandOutput(context: layerContext).interruption {
+      return perform(actions)
     }
+    if case .paste = key { return }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
     switch intent {
     case .move, .click, .focusNext, .failOrHeal: modes.lesson.showsSelection = true
@@ -79,22 +63,13 @@ extension AppState {
 
   /// Whether keys are text at the moment.
   private var isTyping: Bool {
-    prompt != nil || isInShell || isShellOpening || modes.typingGuard.isActive(in: self)
-  }
-
-  private mutating func take(inMenu key: Key) {
-    switch key {
-    case .ctrl("z"): effects.append(.suspend)
-    case .ctrl("c"): effects.append(.quit)
-    default: menuKey(key)
-    }
-    settleCursors()
+    prompt != nil || isInShell || isShellOpening || modes.typingGuard.cause != nil
   }
 
   /// Tells the user what to press instead of a key that is not bound in this context.
   private mutating func refuse(_ key: Key) {
     if case .mouse = key { return }
-    if context == .question { say("Press y to confirm or Esc to cancel", .warn) }
+
     if context == .popup, let meant = keys.intent(key, in: .main) {
       let title = keys.entries.first { $0.intent == meant }?.title
       say("press Esc first\(title.map { ", then: \($0)" } ?? "")", .warn)
@@ -105,16 +80,11 @@ extension AppState {
   }
 
   mutating func apply(_ intent: Intent) {
-    guard !isHidden(intent) else {
-      return say(isOnCall ? OnCall.refusal : BlindScreen.refusal, .warn)
-    }
-    guard !hidesForecasts || !intent.looksAhead else {
-      return say("That would give the answer away. Answer the question first.", .warn)
-    }
+    if let refusal = layerContext.refusal(of: intent) { return say(refusal, .warn) }
     let entersSetup = didReachSetup
     // Don't reset this on a click: a click on a hint calls `apply` again with the hint's intent.
     if case .click = intent {} else { didReachSetup = false }
-    if overlays.isEmpty, offerToScreen(intent) { return settleCursors() }
+    if overlays.isEmpty ? offerToScreen(intent) : offerToOverlay(intent) { return settleCursors() }
     switch intent {
     case .toggleRun: send(.toggleRun)
     case .tick: send(.step(.milliseconds(100)))
@@ -143,8 +113,7 @@ extension AppState {
         say("\(entry.title): open the \(view.title) view first (\(view.key))")
       }
     case .columns: say("columns can be changed in the Pods view (4)")
-    case .arrange:
-      if overlays.isEmpty { say("this view has only one layout") } else { markRevision() }
+    case .arrange: say("this view has only one layout")
     case .fold: break
     case .changeBefore: send(.previousChange(entersSetup: entersSetup))
     case .changeAfter: send(.nextChange)
@@ -155,31 +124,34 @@ extension AppState {
     case .zoom: isZoomed.toggle()
     case .open: open()
     case .back: back()
-    case .failOrHeal: failOrHeal()
-    case .healAll: healAll()
+    case .failOrHeal: act { FaultActions(context: $0).failOrHeal() }
+    case .healAll: act { FaultActions(context: $0).healAll() }
     case .why: why()
-    case .whyCluster: whyCluster()
-    case .whatIf: openWhatIf()
-    case .runWithout: runWithout()
+    case .whyCluster: act { WhyAnswers(context: $0).openForCluster() }
+    case .whatIf: act(WhatIfSheet.open)
+    case .runWithout: say("Press w, then press r to replay without the cause")
     case .doStep: send(.doScenarioStep)
-    case .help: toggleHelp()
-    case .words: topSheet?.content == .words ? back() : perform([Words(on: self).sheet])
+    case .help where overlays.isEmpty: act { [.open(FirstKeysSheet(in: $0))] }
+    case .help: act(HelpSheet.open)
+    case .words: perform([Words(on: self).sheet])
     case .quiz: withMode(\.quiz) { $0.toggle(in: $1) }
     case .role: withMode(\.role) { $0.toggle(in: $1) }
     case .takeRole(let role):
       modes.quiz.quiz = nil
       withMode(\.role) { mode, _ in mode.take(role) }
-    case .commandLog: toggleCommandLog()
+    case .commandLog:
+      updateCommandLog()
+      act { [.open(LogSheet(in: $0))] }
     case .prompt: ask(.command)
-    case .faultMenu: openFaultMenu()
-    case .broken: open(.broken)
-    case .nodeMenu: open(.nodes)
-    case .turnLoad(let isUp): turnLoad(isUp: isUp)
-    case .lesson(let argument): perform([LessonMode.command(argument, in: self)])
-    case .palette: open(.palette)
-    case .themes: open(.themes)
+    case .faultMenu: act { FaultMenu(context: $0).open() }
+    case .broken: perform([.openMenu(.broken)])
+    case .nodeMenu: perform([.openMenu(.nodes)])
+    case .turnLoad(let isUp): act { [LoadCommand(context: $0).turn(isUp: isUp)] }
+    case .lesson(let argument): act { [LessonMode.command(argument, in: $0)] }
+    case .palette: perform([.openMenu(.palette)])
+    case .themes: perform([.openMenu(.themes)])
     case .big: toggleBig()
-    case .filter: askFilter()
+    case .filter: ask(.filter, text: filter)
     case .copy: copy()
     case .edit: edit()
     case .leaveShell where !isShellOpen: say("no shell is open")
@@ -187,25 +159,25 @@ extension AppState {
       send(.run("ssh " + NodeLogin.workstation))
     case .podShell, .workstation, .leaveShell: withMode(\.shell) { $0.enter($1) }
     case .mark: send(.mark(""))
-    case .marks: open(.marks)
+    case .marks: perform([.openMenu(.marks)])
     case .goTo(let tick): send(.jump(tick))
     case .goToIn(let branch, let tick): send(.jumpInBranch(branch, tick))
-    case .branches: open(.branches)
+    case .branches: perform([.openMenu(.branches)])
     case .switchBranch(let id): send(.switchBranch(id))
     case .compareBranches(let a, let b): send(.compareBranches(a, b))
     case .nextTheme: nextTheme()
-    case .confirm: confirm()
+    case .confirm: say("there is nothing to confirm")
     case .shell: effects.append(.shell)
     case .suspend: effects.append(.suspend)
     case .quit: effects.append(.quit)
     case .click(let point): click(point)
     case .menuAt(let point):
-      guard overlays.isEmpty, row(at: point) != nil else { return }
+      guard overlays.isEmpty, geometry.row(at: point, of: rows) != nil else { return }
       click(point)
-      openFaultMenu()
+      act { FaultMenu(context: $0).open() }
     case .drag(let point): drag(point)
     case .guidedPace: send(.toggleGuidedPace)
-    case .typed(let key): type(key)
+    case .typed(let key): withMode(\.prompt) { $0.type(key, in: $1) }
     case .submit(let line): submit(line)
     }
     settleCursors()
@@ -216,13 +188,6 @@ extension AppState {
     let index = themeNames.firstIndex(of: themeName) ?? themeNames.count - 1
     themeName = themeNames[(index + 1) % themeNames.count]
     say("theme \(themeName)")
-  }
-}
-
-extension Intent {
-  /// Whether it shows what the cluster is going to do.
-  fileprivate var looksAhead: Bool {
-    [.whyCluster, .why, .whatIf, .view(.next), .slowMotion].contains(self)
   }
 }
 

@@ -16,7 +16,6 @@ extension AppState {
   var setup: Setup? { session.setup }
   var guide: Guide? { session.guide }
   var track: TimeTrack { session.track }
-  var bookmarks: [Bookmark] { session.bookmarks }
   var bookmarksHere: [Bookmark] { session.bookmarksHere }
   var command: CommandRun? { session.command }
   var stream: CommandRun? { session.stream }

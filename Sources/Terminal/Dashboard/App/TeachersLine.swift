@@ -37,11 +37,11 @@ extension AppState {
     defer { guardTyping(ifLost: risk) }
     if setup != nil { run([.finishSetup]) }
     if command?.isEndless == false { run([.closeCommand]) }
-    if topSheet?.content == .log { back() }
+    if overlays.last is LogSheet { back() }
     notice = nil
     let ownOverlays = overlays.count
     if words.first == "fail", let fault = try? Fault(words: Array(words.dropFirst())) {
-      send(injection(of: fault))
+      act { [.send(FaultActions(context: $0).injection(of: fault))] }
     } else if !Self.clusterWords.contains(words.first ?? "") || !submitOwn(words) {
       send(.run(line))
     }

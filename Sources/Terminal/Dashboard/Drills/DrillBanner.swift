@@ -5,18 +5,18 @@ import Widgets
 
 /// A drill's complaint and check, or its debrief, above the dashboard, and its keys in the bottom row.
 struct DrillBanner {
-  private let state: AppState
+  private let context: LayerContext
   private let player: DrillPlayer
   private let lines: [[TextRun]]
-  private let isTall: Bool
+  let isTall: Bool
   var rows: Int { lines.count + (isTall ? 2 : 1) }
 
   /// Nil without a drill, and for the dashboard below the banner.
-  init?(_ state: AppState, width: Int, height: Int) {
-    guard !state.framing.isAbove, let player: DrillPlayer = state.session.drill,
+  init?(_ context: LayerContext, width: Int, height: Int) {
+    guard !context.isUnderBanner, let player: DrillPlayer = context.session.drill,
       width >= ScreenLayout.minimum.width, height >= ScreenLayout.minimum.height
     else { return nil }
-    (self.state, self.player, isTall) = (state, player, height >= 36)
+    (self.context, self.player, isTall) = (context, player, height >= 36)
     let columns: Int = min(width - 2, 118)
     func wrap(_ line: SheetLine) -> [[TextRun]] {
       line.escaped.runs.flatMap { run in
@@ -25,16 +25,16 @@ struct DrillBanner {
     }
     var most: Int = max(min(height - 20, 14), 6)
     var text: [[TextRun]]
-    if state.session.isReplayingDrill {
+    if context.session.isReplayingDrill {
       // A fixed height keeps the view still.
-      lines = Array((wrap(player.chapter(at: state.timeline.now)) + [[]]).prefix(2))
+      lines = Array((wrap(player.chapter(at: context.timeline.now)) + [[]]).prefix(2))
       return
     } else if let verdict: SheetLine = player.verdict {
       let review = SheetLine("The report has each question's marks, checks and solution.", .dim)
       let score = player.scoreLines + [player.isMock ? review : verdict]
       text = (player.showsScore ? score : [verdict] + player.causeLines).flatMap(wrap)
       if player.showsScore { most = max(most, height - 14) }
-    } else if !isTall, state.isInShell, state.podShell?.isOnNode == true {
+    } else if !isTall, context.isInShell, context.session.podShell?.isOnNode == true {
       // The shell needs the rows.
       let marks: [TextRun] = player.checkRuns
       let held: Int = marks.count { $0.role == .ok }
@@ -69,18 +69,7 @@ struct DrillBanner {
     return lines
   }
 
-  /// The whole screen: the banner, and the dashboard in the rows below it.
-  func render(width: Int, height: Int, theme: Theme) -> MainScreen.Frame {
-    var below: AppState = state
-    let hasKeys = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
-    below.framing.isAbove = true
-    below.framing.hidesKeys = hasKeys
-    below.framing.hidesTabs = state.isOnCall || !isTall && !state.isBig
-    let body = MainScreen.render(below, width: width, height: height - rows, theme: theme)
-    var frame = MainScreen.Frame(
-      buffer: CellBuffer(width: width, height: height, style: theme.base),
-      cursor: body.cursor.map { Point(x: $0.x, y: $0.y + rows) }, geometry: body.geometry)
-    frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
+  func render(into frame: inout MainScreen.Frame, theme: Theme) {
     let bar: Rect = frame.buffer.bounds.row(0)
     frame.buffer.fill(bar, theme[.tabActive])
     let (right, left) = (status, bar.inset(horizontal: 1))
@@ -94,27 +83,23 @@ struct DrillBanner {
         in: frame.buffer.bounds.row(row + 1).inset(horizontal: 1), base: theme.base)
     }
     if isTall {
-      let rule: String = String(repeating: String(theme.glyphs.box.horizontal), count: width)
+      let rule: String = String(repeating: String(theme.glyphs.box.horizontal), count: bar.width)
       frame.buffer.text(rule, x: 0, y: rows - 1, style: theme[.border])
     }
-    if hasKeys {
-      KeyRow(state: state).render(
-        into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
-    }
-    return frame
+
   }
 
   private var status: String {
-    if state.session.isReplayingDrill { return "Replay; \"you\" is any kubectl user" }
+    if context.session.isReplayingDrill { return "Replay; \"you\" is any kubectl user" }
     let time: String =
       player.secondsLeft.map { DrillResult.clock($0) + " left" }
       ?? DrillResult.clock(player.seconds)
-    guard state.isOnCall else {
+    guard context.session.isOnCall else {
       return player.isExam && player.hasNext ? time : "seed \(player.incident.drill.seed)"
     }
     guard !player.isSealed, let since = player.judge.holdsSince else { return time }
     let steady: Int = player.incident.drill.steady.wholeSeconds
-    let held: Int = min((state.timeline.now - since).wholeSeconds, steady)
-    return "holding \(held) of \(steady) s\(state.isRunning ? "" : ", paused")   \(time)"
+    let held: Int = min((context.timeline.now - since).wholeSeconds, steady)
+    return "holding \(held) of \(steady) s\(context.session.isRunning ? "" : ", paused")   \(time)"
   }
 }

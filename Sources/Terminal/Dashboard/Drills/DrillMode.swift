@@ -21,34 +21,37 @@ struct DrillMode: Mode {
     .move(.right),
   ]
 
-  func isActive(in state: AppState) -> Bool { state.session.drill != nil }
+  func isActive(in context: LayerContext) -> Bool { context.session.drill != nil }
 
-  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
-    guard state.context != .question, state.context != .menu else { return nil }
-    guard key != .ctrl("c") || !state.canInterrupt else { return nil }
-    let row = keys(in: state).first { $0.isOn && $0.takes(key, in: state) }
+  mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+
+    guard key != .ctrl("c") || CommandOutput(context: context).interruption == nil else {
+      return nil
+    }
+    let row = keys(in: context).first { $0.isOn && $0.takes(key, in: context) }
     self = DrillMode()
     if let row { return row.perform(&self, key) }
-    guard state.isOnCall, let intent = state.keys.intent(key, in: state.context) else { return nil }
-    let onCall = OnCall(state: state)
-    if case .scroll = intent, state.overlays.isEmpty, onCall.showsLog {
+    guard context.session.isOnCall, let intent = context.keys.intent(key, in: context.keyContext)
+    else { return nil }
+    let onCall = OnCall(context: context)
+    if case .scroll = intent, context.overlays.isEmpty, onCall.showsLog {
       return [.apply(.commandLog)]
     }
     guard Self.listIntents.contains(intent), onCall.refuses(intent) else { return nil }
     return [
-      .say(state.overlays.isEmpty ? "Open a live list first, such as :pods" : "Press Esc first")
+      .say(context.overlays.isEmpty ? "Open a live list first, such as :pods" : "Press Esc first")
     ]
   }
 
-  func keys(in state: AppState) -> [ModeKey<Self>] {
-    guard let player = state.session.drill else { return [] }
-    return drillKeys(player, state) + onCallKeys(state)
+  func keys(in context: LayerContext) -> [LayerKey<Self>] {
+    guard let player = context.session.drill else { return [] }
+    return drillKeys(player, context) + onCallKeys(context)
   }
 
-  private func drillKeys(_ player: DrillPlayer, _ state: AppState) -> [ModeKey<Self>] {
-    let isOnCall = state.isOnCall
-    func command(_ word: String) -> (inout Self, Key) -> [ModeAction] {
-      { _, _ in Self.command([word], in: state) }
+  private func drillKeys(_ player: DrillPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
+    let isOnCall = context.session.isOnCall
+    func command(_ word: String) -> (inout Self, Key) -> [LayerAction] {
+      { _, _ in Self.command([word], in: context) }
     }
     let hasHint = !player.isExam && player.hintsShown < player.incident.hints.count
     let laterTitle = player.isExam ? "Next question" : "Next drill"
@@ -57,80 +60,80 @@ struct DrillMode: Mode {
       ? player.isExam && player.hasNext
       : player.isSealed || player.hasNext || player.isExam && player.drills.count > 1
     let next = ModeHint(
-      isOnCall ? player.skipTitle : laterTitle, label: state.label(ofReserved: "N"))
-    let replay = ModeHint(state.session.isReplayingDrill ? "Skip ahead" : "Replay")
+      isOnCall ? player.skipTitle : laterTitle, label: context.label(ofReserved: "N"))
+    let replay = ModeHint(context.session.isReplayingDrill ? "Skip ahead" : "Replay")
     let endsExam = player.isMock && player.isSealed
     let skips = "next question; this one stays open, and a minute passes in it"
     return [
-      ModeKey(
-        .reserved([.pageDown]), "replay it", if: !isOnCall && state.overlays.isEmpty,
+      LayerKey(
+        .reserved([.pageDown]), "replay it", if: !isOnCall && context.overlays.isEmpty,
         hint: player.isSealed ? nil : replay, perform: command("replay")),
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("g")]), player.isExam ? "" : "show a hint (:hint)", if: isOnCall,
         hint: hasHint ? ModeHint("Hint") : nil, perform: command("hint")),
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("g")]), "show the report", if: !isOnCall,
         hint: player.isSealed ? nil : ModeHint("Report"), perform: command("report")),
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("n")]), player.isExam ? skips : "", hint: offersNext ? next : nil,
         perform: command("next")),
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("x")]), "end the exam (:drill end)", if: endsExam,
         hint: isOnCall ? ModeHint("End exam") : nil, .confirm(Self.endOfExam)),
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("x")]), (player.isExam ? "hand this in" : "give up") + " (:drill give-up)",
         if: isOnCall && !endsExam, hint: ModeHint("Give up"), .confirm(Self.givingUp(player))),
     ]
   }
 
-  private func onCallKeys(_ state: AppState) -> [ModeKey<Self>] {
-    let onCall = OnCall(state: state)
-    let isOn = state.isOnCall
-    let isBare = isOn && state.overlays.isEmpty
-    func letters(besides kept: [Intent], in context: KeyMap.Context) -> ModeKey<Self>.Trigger {
+  private func onCallKeys(_ context: LayerContext) -> [LayerKey<Self>] {
+    let onCall = OnCall(context: context)
+    let isOn = context.session.isOnCall
+    let isBare = isOn && context.overlays.isEmpty
+    func letters(besides kept: [Intent], in keyContext: KeyMap.Context) -> LayerKey<Self>.Trigger {
       .reserved(
         Key.lowercaseLetters.filter { key in
-          let isKept = state.keys.intent(key, in: context).map(kept.contains) == true
-          return !isKept && state.keys.intent(key, in: .main) != .quit
+          let isKept = context.keys.intent(key, in: keyContext).map(kept.contains) == true
+          return !isKept && context.keys.intent(key, in: .main) != .quit
         })
     }
     // The screen looks like a terminal, so people type the next command without a colon.
-    let beginCommand: (inout Self, Key) -> [ModeAction] = { mode, key in
+    let beginCommand: (inout Self, Key) -> [LayerAction] = { mode, key in
       mode.typesWithoutColon = true
       return [.closeOverlays, .ask(key.text)]
     }
-    let asksFirst = isOn && !isLeaving && state.classCommands == nil
+    let asksFirst = isOn && !isLeaving && !context.isInClass
     return [
-      ModeKey(.intent(.quit), "", if: asksFirst) { mode, _ in
+      LayerKey(.intent(.quit), "", if: asksFirst) { mode, _ in
         mode.isLeaving = true
         return [.say("Press the key again to leave; `orrery drill --resume` continues", .warn)]
       },
       // Long output opens in a sheet, which the next command replaces.
-      ModeKey(
+      LayerKey(
         letters(besides: [.back, .quit], in: .popup), "",
-        if: isOn && state.topSheet?.isOutput == true,
+        if: isOn && context.overlays.showsOutput,
         perform: beginCommand),
-      ModeKey(
+      LayerKey(
         letters(besides: [.quit, .podShell], in: .main), "", if: isBare && onCall.showsLog,
         perform: beginCommand),
-      ModeKey(.intent(.workstation), "", if: isOn, hint: ModeHint("Terminal"), .passOn),
-      ModeKey(
+      LayerKey(.intent(.workstation), "", if: isOn, hint: ModeHint("Terminal"), .passOn),
+      LayerKey(
         .intent(.podShell), "", if: isBare && onCall.refuses(.podShell), hint: ModeHint("ssh"),
         .ask("ssh ")),
-      ModeKey(.intent(.help), "", if: isOn) { _, _ in [onCall.help] },
-      ModeKey(.intent(.view(.nodes)), "", if: isOn, .apply(.submit("nodes"))),
-      ModeKey(.intent(.view(.pods)), "", if: isOn, .apply(.submit("pods"))),
-      ModeKey(.intent(.move(.up)), "", if: isBare && onCall.showsLog, .apply(.commandLog)),
-      ModeKey(.intent(.open), "", if: isBare && onCall.showsList) { _, _ in [onCall.description] },
+      LayerKey(.intent(.help), "", if: isOn) { _, _ in [onCall.help] },
+      LayerKey(.intent(.view(.nodes)), "", if: isOn, .apply(.submit("nodes"))),
+      LayerKey(.intent(.view(.pods)), "", if: isOn, .apply(.submit("pods"))),
+      LayerKey(.intent(.move(.up)), "", if: isBare && onCall.showsLog, .apply(.commandLog)),
+      LayerKey(.intent(.open), "", if: isBare && onCall.showsList) { _, _ in [onCall.description] },
     ]
   }
 
-  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
+  func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
     switch intent {
-    case .prompt where state.isOnCall: .show("Command", priority: 20)
-    case .open where state.isOnCall: .show("Describe", priority: 10)
+    case .prompt where context.session.isOnCall: .show("Command", priority: 20)
+    case .open where context.session.isOnCall: .show("Describe", priority: 10)
     // "N Next" would stand beside "^N Next drill".
-    case .nextMoment where state.session.isReplayingDrill: .show("Next step", priority: 9)
+    case .nextMoment where context.session.isReplayingDrill: .show("Next step", priority: 9)
     case .nextMoment, .guidedPace, .failOrHeal, .faultMenu, .tick: .drop
     default: .keep
     }
@@ -157,27 +160,28 @@ struct DrillMode: Mode {
   // MARK: Commands
 
   /// Nil for a line that the drill leaves to the dashboard.
-  static func submit(_ words: [String], in state: AppState) -> [ModeAction]? {
-    let onCall = OnCall(state: state)
+  static func submit(_ words: [String], in context: LayerContext) -> [LayerAction]? {
+    let onCall = OnCall(context: context)
     switch words[0] {
-    case "drill" where state.session.drill == nil:
+    case "drill" where context.session.drill == nil:
       return [.say("Start a drill with: orrery drill", .warn)]
-    case "drill": return command(Array(words.dropFirst()), in: state)
-    case "hint" where state.session.drill != nil: return command(words, in: state)
-    case _ where !state.isOnCall: return nil
+    case "drill": return command(Array(words.dropFirst()), in: context)
+    case "hint" where context.session.drill != nil: return command(words, in: context)
+    case _ where !context.session.isOnCall: return nil
     case "help", "keys": return [onCall.help]
     case let word where onCall.refuses(word: word): return [.say(OnCall.refusal, .warn)]
     default: return nil
     }
   }
 
-  private static func command(_ words: [String], in state: AppState) -> [ModeAction] {
-    guard let player = state.session.drill else { return [] }
+  private static func command(_ words: [String], in context: LayerContext) -> [LayerAction] {
+    guard let player = context.session.drill else { return [] }
     switch words {
     case [], ["report"]:
       let lines = player.report.dropFirst().map(\.escaped)
-      let closing: [ModeAction] = state.topSheet?.content == .drill ? [.closeTopOverlay] : []
-      return closing + [.openSheet(.drill, state.isOnCall ? "Drill" : "Debrief", lines)]
+      let closing: [LayerAction] = context.overlays.last is ReportSheet ? [.closeTopOverlay] : []
+      let sheet = Sheet(context.session.isOnCall ? "Drill" : "Debrief", lines)
+      return closing + [.open(ReportSheet(sheet: sheet))]
     case ["hint"]: return [.send(.drill(.showHint))]
     case ["give-up"]: return [.send(.drill(.giveUp))]
     case ["replay"]: return [.send(.drill(.replay))]
@@ -197,4 +201,9 @@ struct DrillMode: Mode {
       return [.send(.forward(span))]
     }
   }
+}
+
+/// A drill's complaint or debrief.
+struct ReportSheet: SheetOverlay {
+  var sheet: Sheet
 }

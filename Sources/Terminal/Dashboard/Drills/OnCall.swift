@@ -7,7 +7,7 @@ import TerminalCore
 /// What a learner may do during a drill. What is allowed is listed, so a new feature stays hidden until
 /// it is added here.
 struct OnCall {
-  let state: AppState
+  let context: LayerContext
 
   static let refusal: String =
     "That is off until the drill ends. Work as on a real cluster, or type :help"
@@ -19,14 +19,14 @@ struct OnCall {
 
   /// The lists read etcd directly, so they must go dark when kubectl does.
   var isAPIAnswering: Bool {
-    state.masters.contains { state.timeline.world.isAPIServerReady(on: $0) }
+    context.snapshot.masters.contains { context.timeline.world.isAPIServerReady(on: $0) }
   }
-  var showsList: Bool { state.isOnCall && state.screen == .resources && isAPIAnswering }
+  var showsList: Bool { context.session.isOnCall && context.screen == .resources && isAPIAnswering }
   /// The commands and their output fill the screen, as in a terminal.
-  var showsLog: Bool { state.isOnCall && !showsList }
+  var showsLog: Bool { context.session.isOnCall && !showsList }
 
   func refuses(word: String) -> Bool {
-    state.isOnCall && !Self.words.contains(word) && !(word == "filter" && showsList)
+    context.session.isOnCall && !Self.words.contains(word) && !(word == "filter" && showsList)
       && (CommandWord.names.contains(word) || word == "lessons")
   }
 
@@ -36,16 +36,16 @@ struct OnCall {
       .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed, .submit, .leaveShell,
       .workstation:
       false
-    case .podShell: !state.isShellOpen && !showsList
-    case .move, .scroll, .filter, .copy: state.overlays.isEmpty && !showsList
-    case .open, .edit, .arrange, .columns: !state.overlays.isEmpty || !showsList
+    case .podShell: !context.session.isShellOpen && !showsList
+    case .move, .scroll, .filter, .copy: context.overlays.isEmpty && !showsList
+    case .open, .edit, .arrange, .columns: !context.overlays.isEmpty || !showsList
     default: true
     }
   }
 
   /// Enter in a live list. The dashboard's own details know more than kubectl does.
-  var description: ModeAction {
-    guard let object = state.reference(of: state.selectedRow) else {
+  var description: LayerAction {
+    guard let object = context.reference(of: context.selectedRow) else {
       return .say("nothing is selected")
     }
     let place = object.key.namespace.isEmpty ? "" : " -n \(object.key.namespace)"
@@ -54,9 +54,9 @@ struct OnCall {
 
   // MARK: Help
 
-  var help: ModeAction {
-    guard state.topSheet?.content != .commands else { return .apply(.back) }
-    let drill = state.session.drill
+  var help: LayerAction {
+    guard !(context.overlays.last is CommandHelpSheet) else { return .apply(.back) }
+    let drill = context.session.drill
     let tools = [
       (":", "run kubectl or etcdctl: get pods -A, describe pod NAME"),
       ("$", "the workstation's terminal, with vi, files and Tab"),
@@ -75,17 +75,17 @@ struct OnCall {
       "\(aim), in any way. \(end). Until then the pictures, Why, rewinding and :heal are off."
     let rows = drill?.isExam == true ? ownHelp + tools : tools + ownHelp
     let lines = rows.map { SheetLine([TextRun(padded($0, 13), .hintKey), TextRun($1)]) }
-    return .openSheet(.commands, "On call", [SheetLine(goal)] + lines)
+    return .open(CommandHelpSheet(sheet: Sheet("On call", [SheetLine(goal)] + lines)))
   }
 
   private var ownHelp: [(String, String)] {
-    let keys = state.modes.drill.keys(in: state).filter { $0.isOn && !$0.title.isEmpty }
+    let keys = context.modes.drill.keys(in: context).filter { $0.isOn && !$0.title.isEmpty }
     let rows = keys.map { row in
-      let name = row.hint?.label ?? row.keys(in: state.keys).first?.label(.ascii) ?? ""
+      let name = row.hint?.label ?? row.keys(in: context.keys).first?.label(.ascii) ?? ""
       return (name.replacing("^", with: "Ctrl-"), row.title)
     }
     let report =
-      state.session.drill?.isExam == true
+      context.session.drill?.isExam == true
       ? "show the whole question; :drill question N opens another"
       : "show the complaint, the hints so far and the check"
     return rows + [(":drill", report)]

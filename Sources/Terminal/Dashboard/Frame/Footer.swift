@@ -31,7 +31,9 @@ struct Footer {
       losesSpareRow && state.sceneStage == nil && state.isSuggesting && state.hint != nil
   }
 
-  private var dockRows: Int { CommandLogView(state: state).height + RoleBar(state: state).height }
+  private var dockRows: Int {
+    CommandLogView(context: state.layerContext).height + RoleBar(context: state.layerContext).height
+  }
 
   /// The height of the command log and notice. On a narrow screen, every single-step notice gets
   /// two rows, so that the panes don't jump from step to step.
@@ -57,7 +59,9 @@ struct Footer {
 
   /// The rows that the message takes from the view. A picture is planned as if it had them.
   var coveredRows: Int {
-    guard state.sceneStage == nil else { return messageRows - RoleBar(state: state).height }
+    guard state.sceneStage == nil else {
+      return messageRows - RoleBar(context: state.layerContext).height
+    }
     guard isFlexible, let text = state.notice?.text ?? (storyRows > 0 ? nil : state.caption?.text)
     else { return suggestsBelow ? 1 - keptRows : 0 }
     return (TextWidth.of(text) > width - 2 ? 2 : 1) - keptRows
@@ -68,8 +72,8 @@ struct Footer {
     into frame: inout MainScreen.Frame, layout: ScreenLayout, spareRow: Rect, view: ScreenContext,
     theme: Theme
   ) {
-    let log: CommandLogView = CommandLogView(state: state)
-    let bar = RoleBar(state: state)
+    let log: CommandLogView = CommandLogView(context: state.layerContext)
+    let bar = RoleBar(context: state.layerContext)
     let (above, barPlace) = layout.message.cut(bottom: bar.height)
     let (dock, below): (Rect, Rect) = above.cut(top: log.height)
     if state.sceneStage != nil { frame.buffer.fill(layout.message, theme.base) }
@@ -194,7 +198,7 @@ extension AppState {
 
   /// Whether this is a moment to suggest what to try.
   var isSuggesting: Bool {
-    let isLed = lesson != nil || session.drill != nil || RoleBar(state: self).height > 0
+    let isLed = lesson != nil || session.drill != nil || RoleBar(context: layerContext).height > 0
     return overlays.isEmpty && !isInShell && !isLed && !isSilent && !isStoryPlaying
   }
 

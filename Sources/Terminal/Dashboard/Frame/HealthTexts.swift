@@ -12,23 +12,8 @@ extension AppState {
 
   var faultsRole: Role { observation.faults.isEmpty && exits.isEmpty ? .dim : .error }
 
-  /// The control plane processes that exited on their own and have not restarted yet, with their
-  /// exit messages.
   var exits: [(target: Fault.Target, words: String)] {
-    guard !isBooting else { return [] }
-    let control =
-      observation.members.filter { $0.state == .starting }.map(\.process)
-      + observation.control.filter { $0.state == .starting }.map(\.process)
-    guard !control.isEmpty else { return [] }
-    let world = timeline.world
-    return control.compactMap { id -> (target: Fault.Target, words: String)? in
-      let process = world.processes[id]
-      guard process.state == .starting, let end = world.trace[process.endedBy]?.record,
-        end.note.kind == .lifecycle, end.process == id
-      else { return nil }
-      let host = world.hosts[process.host].name
-      return (.process(host: host, name: process.role.name), end.note.message)
-    }
+    isBooting ? [] : observation.exits(in: timeline.world)
   }
 
 }

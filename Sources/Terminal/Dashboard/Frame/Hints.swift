@@ -77,7 +77,7 @@ extension AppState {
         priority = 8
       case .podShell where isShellOpen: (title, priority) = ("Shell", 9)
       case .podShell:
-        guard let shellTarget = ShellTarget(self) else { continue }
+        guard let shellTarget = ShellTarget(layerContext) else { continue }
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
       case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
       case .lesson("") where isNew && !offersTour: priority = 9
@@ -144,17 +144,18 @@ extension AppState {
   }
 
   private var isInDetails: Bool {
-    if case .details? = topSheet?.content { true } else { false }
+    overlays.last is DetailsSheet
   }
 
   private func failTitle(_ target: Fault.Target) -> String {
     switch target {
     case .host(let name)
-    where isBroken(target) && timeline.world.host(named: name)?.isPowered == true: "Heal"
-    case .host: isBroken(target) ? "Power on" : "Cut power"
-    case .process: isBroken(target) ? "Start it" : "Stop it"
-    case .container: isBroken(target) ? "Heal" : "Crash it"
-    default: isBroken(target) ? "Heal" : "Fail"
+    where observation.isBroken(target) && timeline.world.host(named: name)?.isPowered == true:
+      "Heal"
+    case .host: observation.isBroken(target) ? "Power on" : "Cut power"
+    case .process: observation.isBroken(target) ? "Start it" : "Stop it"
+    case .container: observation.isBroken(target) ? "Heal" : "Crash it"
+    default: observation.isBroken(target) ? "Heal" : "Fail"
     }
   }
 }

@@ -9,12 +9,13 @@ struct KeyRow {
   func render(
     into frame: inout MainScreen.Frame, in row: Rect, theme: Theme, view: ScreenContext? = nil
   ) {
-    let stack = state.modes.stack(in: state).filter { !($0 is TypingGuard) }
+    let context = state.layerContext
+    let stack = state.modes.stack(in: context).filter { !($0 is TypingGuard) }
     // A shell takes every key, and a popup has keys of its own.
     var hinting = state.context == .main ? stack : []
     if state.isInShell { hinting = [state.modes.shell] }
-    let own = hinting.flatMap { $0.hints(in: state, theme.glyphs) }
-    let taken = hinting.flatMap { $0.takenKeys(in: state) }
+    let own = hinting.flatMap { $0.hints(in: context, theme.glyphs) }
+    let taken = hinting.flatMap { $0.takenKeys(in: context) }
     let hasBanner = state.lesson != nil || state.session.drill != nil
     var items = own
     let usual =
@@ -24,7 +25,7 @@ struct KeyRow {
     for hint in usual {
       let entry = state.keys.entries[hint.number]
       guard let key = entry.keys.first, !taken.contains(key),
-        let changed = change(hint, of: entry.intent, by: hinting)
+        let changed = change(hint, of: entry.intent, by: hinting, in: context)
       else { continue }
       items.append((changed, key))
     }
@@ -38,12 +39,12 @@ struct KeyRow {
     }
   }
 
-  private func change(_ usual: HintLine.Hint, of intent: Intent, by modes: [any Mode]) -> HintLine
-    .Hint?
-  {
+  private func change(
+    _ usual: HintLine.Hint, of intent: Intent, by modes: [any Mode], in context: LayerContext
+  ) -> HintLine.Hint? {
     var hint = usual
     for mode in modes.reversed() {
-      switch mode.hint(for: intent, in: state) {
+      switch mode.hint(for: intent, in: context) {
       case .keep: break
       case .drop: return nil
       case .raise(let priority): hint.priority = priority

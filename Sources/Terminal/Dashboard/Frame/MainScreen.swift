@@ -37,11 +37,8 @@ public enum MainScreen {
     _ state: AppState, width: Int, height: Int, theme: Theme,
     reusing spare: consuming CellBuffer? = nil
   ) -> Frame {
-    if let banner: LessonBanner = LessonBanner(state, width: width, height: height) {
-      return banner.render(width: width, height: height, theme: theme)
-    }
-    if let banner: DrillBanner = DrillBanner(state, width: width, height: height) {
-      return banner.render(width: width, height: height, theme: theme)
+    if let frame = BannerScreen(state: state, width: width, height: height).render(theme: theme) {
+      return frame
     }
     if state.isBig, !state.isBlind, BigScreen.fits(width: width, height: height) {
       return BigScreen.render(state, width: width, height: height, theme: theme)
@@ -70,12 +67,7 @@ public enum MainScreen {
     // Keep overlays above the notice line.
     let area = Rect(x: 0, y: 1, width: width, height: layout.message.y - 1)
     for overlay in state.overlays.suffix(2) {
-      switch overlay {
-      case .sheet(let sheet):
-        SheetView(sheet: sheet, state: state).render(into: &frame, in: area, theme: theme)
-      case .question(let question): render(question, &frame, area, theme)
-      case .menu(let menu): MenuView(menu: menu).render(into: &frame, in: area, theme: theme)
-      }
+      overlay.render(into: &frame, in: area, state.layerContext, theme: theme)
     }
     if !state.framing.hidesPrompt {
       footer.renderPrompt(into: &frame, layout: layout, theme: theme)
@@ -96,16 +88,16 @@ public enum MainScreen {
     } else {
       spareRow = StoryLines(state: state).render(&canvas, in: layout.story)
     }
-    let shell = ShellView(state: state)
+    let shell = ShellView(context: state.layerContext)
     let (main, below) = layout.main.cut(
       bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
-    if OnCall(state: state).showsList {
+    if OnCall(context: state.layerContext).showsList {
       if !main.isEmpty { state.openScreen.render(&canvas, in: main) }
     } else if state.isBlind {
       let bottom = below.isEmpty ? layout.message.y : below.y
       if state.isOnCall { canvas.frame.geometry.view = main }
       BlindScreen.render(
-        state, &canvas,
+        state.layerContext, &canvas,
         in: Rect(x: 0, y: 1, width: layout.header.width, height: bottom - 1))
     } else {
       canvas.frame.geometry.view = main
@@ -118,23 +110,6 @@ public enum MainScreen {
       into: &canvas.frame, layout: layout, spareRow: spareRow, view: canvas.context, theme: theme)
   }
 
-  private static func render(
-    _ question: Question, _ frame: inout Frame, _ area: Rect, _ theme: Theme
-  ) {
-    let width = min(64, area.width - 4)
-    let lines = TextWidth.wrapped(question.text, columns: width - 4)
-    let inner = Popup(question.title, width: width, height: lines.count + 5, danger: true)
-      .render(into: &frame.buffer, in: area, theme: theme).inset(horizontal: 1)
-    for (row, line) in lines.enumerated() {
-      frame.buffer.line(line, in: inner, row: row + 1, style: theme[.text])
-    }
-    frame.buffer.spans(
-      [
-        Span("y", theme[.hintKey]), Span(" Confirm   "), Span("Esc", theme[.hintKey]),
-        Span(" Cancel"),
-      ],
-      in: inner, row: inner.height - 1, base: theme[.text])
-  }
 }
 
 extension AppState {

@@ -11,7 +11,8 @@ extension AppState {
     shown.commandLog.isVisible = false
     let frame = MainScreen.render(shown, width: size.width, height: size.height, theme: theme)
     let pane = sceneStage == nil ? frame.geometry.panes[focus] : nil
-    let place = (pane ?? frame.geometry.view).lowered(by: LessonBanner(shown)?.rows ?? 0)
+    let place = (pane ?? frame.geometry.view).lowered(
+      by: LessonBanner(shown.layerContext)?.rows ?? 0)
     let rows = place.y..<min(place.bottom, size.height)
     let last = rows.last { y in frame.buffer.row(y).contains { $0.character != " " } } ?? place.y
     var buffer = CellBuffer(width: place.width, height: last + 1 - place.y, style: theme.base)

@@ -11,7 +11,7 @@ extension AppState {
   var hint: Statement? {
     if isBooting || setup != nil { return nil }
     if let step = guide?.text { return Statement(step) }
-    if let advice = staleCacheAdvice { return Statement(advice) }
+    if let advice = snapshot.health.staleCacheAdvice { return Statement(advice) }
     if let name = unseenDeployment { return Statement("press N to follow deployment \(name)") }
     let health = snapshot.health
     if health.outstanding.first == .controlPlane(.noCluster), let master = observation.nodes.first {
@@ -103,7 +103,8 @@ extension AppState {
       return Statement("press N: " + question, [off])
     }
     // A machine that is rebooting, or is off with its zone, has no fault of its own to heal.
-    guard activeFault(of: .host(dark.name)) != nil, snapshot.health.outstanding.isEmpty else {
+    guard observation.activeFault(of: .host(dark.name)) != nil, snapshot.health.outstanding.isEmpty
+    else {
       return nil
     }
     guard failTarget == .host(dark.name) else {

@@ -67,23 +67,24 @@ extension AppState {
     let rest = Array(words.dropFirst())
     switch words.first {
     case "q", "quit", "q!": effects.append(.quit)
-    case "help" where rest.isEmpty: openCommandHelp()
-    case "keys", "help": openAllKeys()
+    case "help" where rest.isEmpty: overlays.append(CommandHelpSheet.standard)
+    case "keys", "help": act(HelpSheet.open)
     case "why" where isBlind, "faults" where isBlind, "request" where isBlind:
       say(BlindScreen.refusal, .warn)
     case "ssh": return false
-    case "log": toggleCommandLog()
-    case "fail": fail(rest)
+    case "log": apply(.commandLog)
+    case "fail": act { FaultActions(context: $0).fail(rest) }
     case "heal" where isBlind && (rest.isEmpty || rest == ["all"]):
       say("In this scene, name what to heal", .warn)
-    case "heal": heal(rest)
-    case "kill": kill(rest)
-    case "load": loadCommand(rest)
-    case "restart": restart(rest)
-    case "faults": open(.broken)
-    case "why": askWhy(rest)
+    case "heal": act { FaultActions(context: $0).heal(rest) }
+    case "kill": perform([FaultActions.kill(rest)])
+    case "load": act { [LoadCommand(context: $0).run(rest)] }
+    case "restart": act { FaultActions(context: $0).restart(rest) }
+    case "faults": perform([.openMenu(.broken)])
+    case "why" where rest.isEmpty: why()
+    case "why": act { WhyCommand(context: $0).run(rest) }
     case "theme":
-      if rest.isEmpty { open(.themes) } else { setTheme(rest[0]) }
+      if rest.isEmpty { perform([.openMenu(.themes)]) } else { setTheme(rest[0]) }
     case "speed":
       guard rest.count == 1, let new = Speed(rest[0]) else {
         say("speed X: 1/1000 to 1000, or max", .warn)
@@ -92,23 +93,29 @@ extension AppState {
       send(.setSpeed(new))
     case "big": toggleBig()
     case "filter": filter = rest.joined(separator: " ")
-    case "goto": goTo(rest.first ?? "")
+    case "goto": act { [GoToCommand(context: $0).run(rest.first ?? "")] }
     case "export" where !rest.contains(where: { $0.contains("=") }):
       export(rest)
     case "request": requestCommand(rest)
     case "lesson" where rest.first == "save": saveLesson(Array(rest.dropFirst()))
-    case "lesson", "lessons": perform([LessonMode.command(rest.joined(separator: " "), in: self)])
+    case "lesson", "lessons": act { [LessonMode.command(rest.joined(separator: " "), in: $0)] }
     case "record" where session.isLessonCluster && rest != ["off"]:
       say("A lesson cannot be recorded; use --answers or :cast", .warn)
     case "record": record(rest)
     case "save": effects.append(.save(name: rest.joined(separator: " ")))
     case "cast": cast(rest)
     case "branch":
-      if rest.isEmpty { open(.branches) } else { send(.renameBranch(rest.joined(separator: " "))) }
-    case "branches": open(.branches)
+      if rest.isEmpty {
+        perform([.openMenu(.branches)])
+      } else {
+        send(.renameBranch(rest.joined(separator: " ")))
+      }
+    case "branches": perform([.openMenu(.branches)])
     case "topology": send(.changeTopology(rest.first ?? ""))
     case "mark": send(.mark(rest.joined(separator: " ")))
-    default: return submitNodeCommand(words)
+    default:
+      guard let actions = NodeMenu(context: layerContext).run(words) else { return false }
+      perform(actions)
     }
     return true
   }
@@ -120,121 +127,4 @@ extension AppState {
     themeName = name
   }
 
-  private mutating func fail(_ words: [String]) {
-    guard !isBooting else { return sayBooting() }
-    do throws(FaultProblem) {
-      let fault = try Fault(words: words)
-      guard case .process("masters", let name) = fault.target else { return injectOrConfirm(fault) }
-      for host in snapshot.masters {
-        give(
-          .fail(Fault(.process(host: host, name: name), fault.effect)),
-          said: "\(name) fails on every master")
-      }
-    } catch {
-      say(error.message, .error)
-    }
-  }
-
-  private mutating func heal(_ words: [String]) {
-    guard let word = words.first, word != "all" else { return healAll() }
-    guard let target = Fault.Target(word) else {
-      return say("\"\(word)\" is not a target; \(Fault.Target.forms)", .error)
-    }
-    guard case .process("masters", let name) = target else { return send(healing(of: target)) }
-    for host in snapshot.masters { send(.heal(.process(host: host, name: name))) }
-  }
-
-  private mutating func kill(_ words: [String]) {
-    guard case .process(let host, let name)? = words.first.flatMap({ Fault.Target($0) }) else {
-      return say("kill process/HOST/NAME", .warn)
-    }
-    send(.kill(name, on: host))
-  }
-
-  /// Parses a time such as `90s`, `1h2m` or `0:01:30`.
-  static func tick(_ text: String) -> Tick? {
-    if let span = TimeSpan(goDuration: text), span >= .zero { return .zero + span }
-    let parts = text.split(separator: ":", omittingEmptySubsequences: false)
-    guard (2...3).contains(parts.count) else { return nil }
-    var seconds = 0
-    for part in parts.dropLast() {
-      guard let value = Int(part), (0..<100_000).contains(value) else { return nil }
-      seconds = (seconds + value) * 60
-    }
-    guard let last = TimeSpan(goDuration: String(parts[parts.count - 1]) + "s"), last >= .zero
-    else { return nil }
-    return .zero + .seconds(seconds) + last
-  }
-
-  private mutating func goTo(_ text: String) {
-    guard !isBooting else { return sayBooting() }
-    let sign = text.first.flatMap { "+-".contains($0) ? $0 : nil }
-    guard let tick = Self.tick(String(text.dropFirst(sign == nil ? 0 : 1))) else {
-      return say("goto 90s or goto 0:01:30, counted from power-on; +5s or -5s from now", .warn)
-    }
-    let (span, now) = (tick - Tick.zero, timeline.now)
-    send(.jump(sign == "+" ? now + span : sign == "-" ? now - min(span, now - .zero) : tick))
-  }
-
-  /// Completions for a dashboard command's next argument, or nil for other commands.
-  func ownCandidates(after words: [String]) -> [String]? {
-    switch (words[0], words.count) {
-    case ("drill", 1): return DrillMode.words
-    case (let word, _) where OnCall(state: self).refuses(word: word): return []
-    case ("node", _), ("kubeadm", _): return nodeCandidates(after: words)
-    case ("load", 1...2): return loadCandidates(after: words)
-    case ("ssh", 1):
-      let names = timeline.world.hosts.filter { $0.isInCluster && $0.role != .loadBalancer }
-        .prefix(500).map(\.name)
-      return prompt?.head.contains("@") == true ? names.map { "root@" + $0 } : names
-    case ("request", 1): return ["election"] + timeline.world.userObjects(.service).map(\.key.name)
-    case ("theme", 1): return themeNames
-    case ("speed", 1): return ["1", "10", "100", "1/10", "1/100", "max"]
-    case ("fail", 1): return targets
-    case ("fail", 2):
-      return Fault.Target(words[1])?.effectNames ?? Fault.Effect.names
-    case ("fail", 3):
-      guard let target = Fault.Target(words[1]) else { return [] }
-      return target.effects.filter { $0.words[0] == words[2] }.compactMap {
-        $0.words.count > 1 ? $0.words[1] : nil
-      }
-    case ("heal", 1):
-      return isBlind ? [] : ["all"] + observation.faults.map(\.target.text)
-    case ("kill", 1): return targets.filter { $0.hasPrefix("process/") }
-    case ("restart", 1): return ["all", "control-plane"]
-    case ("topology", 1):
-      return [ClusterSpec.EtcdTopology.external, .stacked].map(\.rawValue)
-    case ("why", _): return whyCandidates(after: words)
-    case ("export", 1): return ["screen.txt", "screen.ansi", "screen.svg"]
-    case ("record", 1): return ["recording.yaml", "off"]
-    case ("cast", 1): return ["session.cast", "off"]
-    case (let word, _) where CommandWord.names.contains(word): return []
-    default: return nil
-    }
-  }
-
-  /// The names of the fault targets. In a large cluster, only the first hosts and pods are
-  /// included.
-  private var targets: [String] {
-    let hosts = timeline.world.hosts.filter { $0.isInCluster }.prefix(60)
-    var all = hosts.map { "node/" + $0.name }
-    for host in hosts {
-      for id in host.processes {
-        all.append("process/\(host.name)/\(timeline.world.processes[id].role.name)")
-      }
-    }
-    all += observation.members.map { "disk/" + $0.name }
-    all += hosts.map { "clock/" + $0.name }
-    for a in hosts.prefix(8) {
-      all += hosts.prefix(8).filter { $0.name > a.name }.map { "link/\(a.name)/\($0.name)" }
-    }
-    var zones: [String] = []
-    for host in hosts where !host.zone.isEmpty && !zones.contains(host.zone) {
-      zones.append(host.zone)
-    }
-    all += zones.map { "zone/" + $0 }
-    all += hosts.map { "cloud/" + $0.name }
-    all += observation.pods.prefix(200).map { "container/\($0.key.namespace)/\($0.key.name)" }
-    return all
-  }
 }

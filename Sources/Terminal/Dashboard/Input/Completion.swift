@@ -3,15 +3,19 @@ import Session
 import Widgets
 
 /// Tab completion on the command line.
-extension AppState {
+extension PromptMode {
   /// The word before the cursor and its possible completions.
-  func completions(_ input: TextInput) -> (word: String, choices: [String]) {
-    guard modes.prompt.kind == .command else { return ("", []) }
-    if let cycle: CompletionCycle = modes.prompt.completionCycle {
+  func completions(_ input: TextInput, in context: LayerContext) -> (
+    word: String, choices: [String]
+  ) {
+    guard kind == .command else { return ("", []) }
+    if let cycle: CompletionCycle = completionCycle {
       return (cycle.current, cycle.choices)
     }
     let (words, word) = Self.words(before: input)
-    return (word, candidates(after: words).filter { $0.hasPrefix(word) && $0 != word })
+    let all =
+      Self.wantsFile(words) ? fileChoices : Candidates(context: context).candidates(after: words)
+    return (word, all.filter { $0.hasPrefix(word) && $0 != word })
   }
 
   /// Splits the input into the finished words, without a leading `kubectl`, and the word being
@@ -30,11 +34,11 @@ extension AppState {
 
   /// Requests completions for the file path being typed. This runs once per key rather than per
   /// frame, because drawing does no I/O.
-  mutating func readFileChoices() {
-    guard let input = prompt else { return }
+  mutating func readFileChoices() -> [LayerAction] {
+    guard let input else { return [] }
     let (words, word) = Self.words(before: input)
-    modes.prompt.fileChoices = []
-    if Self.wantsFile(words) { send(.listFiles(prefix: word)) }
+    fileChoices = []
+    return Self.wantsFile(words) ? [.send(.listFiles(prefix: word))] : []
   }
 
   /// Whether the next word is the file name after kubectl's `-f`.
@@ -43,31 +47,18 @@ extension AppState {
     return CommandVocabulary.kubectlVerbs.contains(verb) && ["-f", "--filename"].contains(last)
   }
 
-  private func candidates(after words: [String]) -> [String] {
-    guard let verb = words.first else {
-      let commands: [String] =
-        CommandWord.all.map(\.name).filter { !OnCall(state: self).refuses(word: $0) }
-        + (session.drill == nil ? [] : ["drill"]) + CommandVocabulary.etcdPrograms
-        + CommandVocabulary.kubectlVerbs
-      return commands
-        + timeline.world.registry.storedKinds.map(\.plural).filter { !commands.contains($0) }
-    }
-    if Self.wantsFile(words) { return modes.prompt.fileChoices }
-    if CommandVocabulary.etcdPrograms.contains(verb) {
-      return CommandVocabulary.etcdWords(after: words, in: timeline.world)
-    }
-    return ownCandidates(after: words) ?? kubectlCandidates(after: words)
-  }
-
-  mutating func complete(_ input: inout TextInput) {
-    let (word, choices) = completions(input)
-    guard let first = choices.first else { return say("no completions") }
-    guard choices.count > 1 else {
-      return input.replace(last: word.count, with: Self.completed(first))
-    }
+  mutating func complete(_ input: inout TextInput, in context: LayerContext) -> [LayerAction] {
+    let (word, choices) = completions(input, in: context)
+    guard let first = choices.first else { return [.say("no completions")] }
     let common = Self.commonPrefix(of: choices)
-    guard common.count > word.count else { return stepCompletion(nil, by: 1, &input) }
-    input.replace(last: word.count, with: common)
+    if choices.count == 1 {
+      input.replace(last: word.count, with: Self.completed(first))
+    } else if common.count > word.count {
+      input.replace(last: word.count, with: common)
+    } else {
+      stepCompletion(nil, by: 1, &input, in: context)
+    }
+    return []
   }
 
   /// No space follows a directory or a flag that takes a value.
@@ -82,13 +73,15 @@ extension AppState {
   }
 
   /// Puts the next or the previous completion on the line.
-  mutating func stepCompletion(_ cycle: CompletionCycle?, by step: Int, _ input: inout TextInput) {
+  mutating func stepCompletion(
+    _ cycle: CompletionCycle?, by step: Int, _ input: inout TextInput, in context: LayerContext
+  ) {
     let (word, choices): (String, [String]) =
-      cycle.map { ($0.current, $0.choices) } ?? completions(input)
+      cycle.map { ($0.current, $0.choices) } ?? completions(input, in: context)
     guard !choices.isEmpty else { return }
     let index: Int = ((cycle?.index ?? (step > 0 ? -1 : 0)) + step + choices.count) % choices.count
     input.replace(last: word.count, with: choices[index])
-    modes.prompt.completionCycle = CompletionCycle(choices: choices, index: index)
+    completionCycle = CompletionCycle(choices: choices, index: index)
   }
 }
 

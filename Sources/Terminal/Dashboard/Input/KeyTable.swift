@@ -49,6 +49,8 @@ public struct KeyTable: Sendable {
     }
   }
 
+  func keys(for intent: Intent) -> [Key] { entries.first { $0.intent == intent }?.keys ?? [] }
+
   /// The intent that a key is bound to in a context, or nil if it is unbound.
   func intent(_ key: Key, in context: KeyMap.Context) -> Intent? {
     if key == .ctrl("c") { return .quit }

@@ -2,7 +2,7 @@ import KubeAPI
 import Session
 
 /// kubectl's verbs, kinds and names, for the command line and the terminal.
-extension AppState {
+extension Candidates {
   /// - Parameter typed: the finished words after `kubectl`.
   func kubectlCandidates(after typed: [String]) -> [String] {
     if ["-n", "--namespace"].contains(typed.last) { return names(of: .namespace) }

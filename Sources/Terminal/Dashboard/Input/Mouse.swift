@@ -4,18 +4,6 @@ import Widgets
 
 /// Mouse handling: clicks and drags.
 extension AppState {
-  func row(at point: Point) -> RowID? {
-    if let spot = geometry.spots.last(where: { $0.rect.contains(point) }) {
-      return row(spot.pane, spot.index)
-    }
-    guard let pane = pane(at: point), let index = geometry.tables[pane]?.row(at: point)
-    else { return nil }
-    return row(pane, index)
-  }
-
-  private func pane(at point: Point) -> Pane? {
-    geometry.panes.first { $0.value.contains(point) }?.key
-  }
 
   /// Scrubs the timeline after a press on it, even if the pointer leaves the strip.
   mutating func drag(_ point: Point) {
@@ -27,26 +15,19 @@ extension AppState {
 
   mutating func click(_ point: Point) {
     isScrubbing = overlays.isEmpty && moment(at: point) != nil
-    if topSheet != nil { return clickSheet(point) }
+
     guard overlays.isEmpty else { return }
     if let tick = moment(at: point) { return send(.jump(tick)) }
     if let tab = geometry.screens.first(where: { $0.value.contains(point) }) {
       return show(tab.key)
     }
-    if geometry.moreViews.contains(point) { return open(.views) }
+    if geometry.moreViews.contains(point) { return perform([.openMenu(.views)]) }
     let before = selectedRow
     pick(point)
     // Clicking the selected row opens it.
-    if let before, row(at: point) == before, selectedRow == before { apply(.open) }
-  }
-
-  /// Selects the clicked popup line if it has a fault target. A click outside closes the popup.
-  private mutating func clickSheet(_ point: Point) {
-    guard geometry.sheet.contains(point) else { return back() }
-    guard let source = geometry.sheetSources[point.y], let lines = topSheet?.lines,
-      lines.indices.contains(source), lines[source].target != nil
-    else { return }
-    topSheet?.selected = source
+    if let before, geometry.row(at: point, of: rows) == before, selectedRow == before {
+      apply(.open)
+    }
   }
 
   /// Selects the tab or row at a point.
@@ -59,7 +40,7 @@ extension AppState {
       focus = spot.pane
       return select(spot.pane, index: spot.index)
     }
-    guard let pane = pane(at: point) else { return }
+    guard let pane = geometry.pane(at: point) else { return }
     focus = pane
     guard let row = geometry.tables[pane]?.row(at: point) else { return }
     if pane == .control, PaneRows.controlRoles.indices.contains(row) {

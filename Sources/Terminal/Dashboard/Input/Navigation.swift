@@ -1,6 +1,6 @@
 import TerminalCore
 
-/// Navigation keys, which move between panes, rows and popup lines.
+/// Navigation keys, which move between panes and rows.
 extension AppState {
   mutating func moveFocus(_ step: Int) {
     let all = screen.panes
@@ -9,10 +9,7 @@ extension AppState {
   }
 
   mutating func move(_ direction: Intent.Direction) {
-    if let sheet = topSheet {
-      topSheet = moved(sheet, direction)
-      return
-    }
+
     guard overlays.isEmpty else { return }
     switch direction {
     case .up: select(focus, index: cursor(focus).index - 1)
@@ -44,22 +41,6 @@ extension AppState {
     return isVertical && arrows.spots.count >= rowCount(focus)
   }
 
-  /// Moves to the popup's next selectable line, or scrolls by one line if there is none. Left and
-  /// right scroll sideways.
-  private func moved(_ sheet: Sheet, _ direction: Intent.Direction) -> Sheet {
-    var sheet = sheet
-    switch direction {
-    case .up, .down:
-      let down = direction == .down
-      if !sheet.moveSelection(down: down) {
-        sheet.scroll(to: clampedOffset(geometry.sheetOffset + (down ? 1 : -1)))
-      }
-    case .left: sheet.column = max(min(sheet.column, geometry.sheetHidden) - 16, 0)
-    case .right: sheet.column = min(sheet.column + 16, geometry.sheetHidden)
-    }
-    return sheet
-  }
-
   /// The pane to the left or right of the focused one whose vertical centre is nearest.
   private func neighbour(_ step: Int) -> Pane {
     guard let here = geometry.panes[focus] else { return focus }
@@ -76,35 +57,24 @@ extension AppState {
   }
 
   mutating func scroll(_ scroll: Intent.Scroll) {
-    if topSheet != nil {
-      let offset = geometry.sheetOffset
-      let wanted = clampedOffset(
-        place(scroll, from: offset, page: geometry.sheetRows, last: geometry.sheetLines))
-      topSheet?.scroll(to: wanted)
-      if scroll == .top || scroll == .bottom {
-        let rows = geometry.sheetRows
-        topSheet?.selectOutermost(isLast: scroll == .bottom, within: rows)
-      }
-    } else if overlays.isEmpty {
-      let index = cursor(focus).index
-      let page = geometry.rows[focus] ?? 8
-      select(focus, index: place(scroll, from: index, page: page, last: rowCount(focus) - 1))
-    }
+    guard overlays.isEmpty else { return }
+    let page = geometry.rows[focus] ?? 8
+    select(
+      focus, index: scroll.place(from: cursor(focus).index, page: page, last: rowCount(focus) - 1))
   }
 
+}
+
+extension Intent.Scroll {
   /// The position after scrolling. Consecutive pages overlap by one line.
-  private func place(_ scroll: Intent.Scroll, from place: Int, page: Int, last: Int) -> Int {
+  func place(from place: Int, page: Int, last: Int) -> Int {
     let step = max(page - 1, 1)
-    return switch scroll {
+    return switch self {
     case .pageUp: place - step
     case .pageDown: place + step
     case .top: 0
     case .bottom: last
     case .lines(let count): place + count
     }
-  }
-
-  private func clampedOffset(_ offset: Int) -> Int {
-    min(max(offset, 0), max(geometry.sheetLines - geometry.sheetRows, 0))
   }
 }

@@ -7,7 +7,7 @@ extension Footer {
   func renderPrompt(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
     guard let input = state.prompt else { return }
     frame.buffer.fill(layout.hints, theme.base)
-    let (word, choices) = state.completions(input)
+    let (word, choices) = state.modes.prompt.completions(input, in: state.layerContext)
     let ghost = choices.first.map { String($0.dropFirst(word.count)) } ?? ""
     let shown =
       input.cursor == input.characters.count && !word.isEmpty

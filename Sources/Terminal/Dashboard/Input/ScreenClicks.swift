@@ -24,7 +24,9 @@ struct ScreenClicks {
     guard case .mouse(var mouse) = key else { return key }
     if let pressed = key.leftClick.flatMap(self.key(at:)) { return pressed }
     let (width, height) = state.screenSize
-    let banner = LessonBanner(state)?.rows ?? DrillBanner(state, width: width, height: height)?.rows
+    let banner =
+      LessonBanner(state.layerContext)?.rows
+      ?? DrillBanner(state.layerContext, width: width, height: height)?.rows
     mouse.position = Point(x: mouse.position.x, y: mouse.position.y - (banner ?? 0))
     if state.isBig, state.sceneStage == nil, BigScreen.fits(width: width, height: height) {
       mouse.position = BigScreen.inner(mouse.position, height: height)
@@ -36,7 +38,7 @@ struct ScreenClicks {
     guard point.y == state.screenSize.height - 1 else {
       return state.geometry.lessonKeys.first { $0.key.contains(point) }?.value
     }
-    if state.modes.typingGuard.isActive(in: state) { return .escape }
+    if state.modes.typingGuard.isActive(in: state.layerContext) { return .escape }
     guard state.prompt == nil else { return nil }
     return state.geometry.hints.first { $0.key.contains(point.x) }?.value
   }
@@ -48,5 +50,12 @@ extension Key {
       return nil
     }
     return mouse.position
+  }
+}
+
+extension Words {
+  init(on state: AppState) {
+    var copy = state
+    self.init(buffer: copy.renderOffScreen().buffer, scene: state.lesson?.scene)
   }
 }

@@ -74,6 +74,16 @@ struct ScreenGeometry: Sendable, Hashable {
   /// The texts of a scene's focus that are not shown, and the rows of lists that have them.
   var missingFocus: [String] = []
   var focusRows: [String: [FocusSearch.Row]] = [:]
+
+  func pane(at point: Point) -> Pane? { panes.first { $0.value.contains(point) }?.key }
+
+  func row(at point: Point, of list: PaneRows) -> RowID? {
+    if let spot = spots.last(where: { $0.rect.contains(point) }) {
+      return list.row(spot.pane, spot.index)
+    }
+    guard let pane = pane(at: point), let index = tables[pane]?.row(at: point) else { return nil }
+    return list.row(pane, index)
+  }
 }
 
 extension AppState {
@@ -88,7 +98,14 @@ extension AppState {
     if isResized, screen == .overview { readRows() }
     settleCursors()
     // A new size may change the rows, so the search waits for the next frame.
-    return isResized || Stagehand.followFocusSearch(&self)
+    return isResized || followFocusSearch()
       || before != (cursors, openScreen.hints(ScreenContext(self)))
+  }
+
+  /// Returns whether the search for a scene's focus needs another frame.
+  private mutating func followFocusSearch() -> Bool {
+    guard modes.lesson.focusSearch != nil else { return false }
+    withMode(\.lesson) { $0.followFocusSearch(in: $1) }
+    return modes.lesson.focusSearch != nil
   }
 }

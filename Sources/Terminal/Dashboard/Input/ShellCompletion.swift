@@ -7,14 +7,17 @@ extension AppState {
   mutating func completeInShell() -> Bool {
     let call = session.shellLine?.split(omittingEmptySubsequences: false) { "|;&(".contains($0) }
       .last
-    let (done, word) = Self.words(of: String(call ?? ""))
+    let (done, word) = PromptMode.words(of: String(call ?? ""))
     let words = done.drop { ["sudo", "watch"].contains($0) }
     guard let program = words.first, CommandVocabulary.kubectlNames.contains(program) else {
       return false
     }
-    let choices = kubectlCandidates(after: Array(words.dropFirst())).filter { $0.hasPrefix(word) }
+    let choices = Candidates(context: layerContext).kubectlCandidates(
+      after: Array(words.dropFirst())
+    ).filter { $0.hasPrefix(word) }
     guard let only = choices.first else { return false }
-    let text = choices.count == 1 ? Self.completed(only) : Self.commonPrefix(of: choices)
+    let text =
+      choices.count == 1 ? PromptMode.completed(only) : PromptMode.commonPrefix(of: choices)
     if text == word {
       session.listInShell(Array(choices.prefix(100)))
     } else {
@@ -26,7 +29,7 @@ extension AppState {
   mutating func releaseHeldKeys() {
     guard !modes.shell.heldKeys.isEmpty else { return }
     var shell = modes.shell
-    let keys = shell.releaseHeldKeys(in: self)
+    let keys = shell.releaseHeldKeys(in: layerContext)
     modes.shell = shell
     for key in keys { handle(key) }
   }

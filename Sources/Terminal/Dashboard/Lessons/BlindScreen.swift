@@ -18,15 +18,16 @@ struct BlindScreen {
     "  ssh NODE opens a shell on a node, even when kubectl gets no answer",
   ]
 
-  static func render(_ state: AppState, _ canvas: inout Canvas, in rect: Rect) {
+  static func render(_ context: LayerContext, _ canvas: inout Canvas, in rect: Rect) {
     let frame: PaneFrame = PaneFrame(
-      title: state.isOnCall ? "Commands" : "On call", isFocused: true)
+      title: context.session.isOnCall ? "Commands" : "On call", isFocused: true)
     let theme: Theme = canvas.theme
     let inner: Rect = frame.render(into: &canvas.frame.buffer, in: rect, theme: theme).inset(
       horizontal: 1)
-    let log: [SheetLine] = state.commandLog.entries.suffix(20).flatMap(\.linesAboveStatus)
-    let lines: [SheetLine] = (state.isOnCall ? drillTips : tips).map { SheetLine($0, .dim) } + log
-    let view = CommandLogView(state: state)
+    let log: [SheetLine] = context.commandLog.entries.suffix(20).flatMap(\.linesAboveStatus)
+    let lines: [SheetLine] =
+      (context.session.isOnCall ? drillTips : tips).map { SheetLine($0, .dim) } + log
+    let view = CommandLogView(context: context)
     let rows: [TextRun] = view.wrapped(lines.suffix(max(0, inner.height))) + view.statusRows
     for (row, runs) in rows.suffix(max(0, inner.height)).enumerated() {
       canvas.frame.buffer.line(runs.text, in: inner, row: row, style: theme[runs.role])
@@ -34,15 +35,15 @@ struct BlindScreen {
   }
 
   /// Whether the intent would show what a blind scene hides.
-  static func hides(_ intent: Intent, in state: AppState) -> Bool {
+  static func hides(_ intent: Intent, in context: LayerContext) -> Bool {
     switch intent {
     case .toggleRun, .tick, .faster, .slower, .rewind, .forward, .back, .lesson, .themes,
       .nextTheme,
       .big, .help, .words, .prompt, .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed,
       .submit:
       return false
-    case .podShell, .leaveShell: return !state.isShellOpen
-    case .move, .scroll, .filter, .copy: return state.overlays.isEmpty
+    case .podShell, .leaveShell: return !context.session.isShellOpen
+    case .move, .scroll, .filter, .copy: return context.overlays.isEmpty
     default: return true
     }
   }

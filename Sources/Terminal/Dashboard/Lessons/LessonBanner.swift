@@ -12,10 +12,10 @@ struct LessonBanner {
   let rows: Int
   /// Never empty.
   let pages: [[Narration.Line]]
-  private let state: AppState
+  private let context: LayerContext
   private let player: LessonPlayer
-  private let isTall: Bool
-  private var page: Int { min(state.modes.lesson.page, pages.count - 1) }
+  let isTall: Bool
+  private var page: Int { min(context.modes.lesson.page, pages.count - 1) }
 
   /// The rows of text above a stage, which are kept so that it does not move.
   private static let stageRows: Int = 6
@@ -23,32 +23,32 @@ struct LessonBanner {
   private static let roomyHeight: Int = 28
 
   /// At the size that was drawn last.
-  init?(_ state: AppState) {
-    self.init(state, width: state.screenSize.width, height: state.screenSize.height)
+  init?(_ context: LayerContext) {
+    self.init(context, width: context.screenSize.width, height: context.screenSize.height)
   }
 
   /// Nil without a lesson, or while its narration is hidden.
-  init?(_ state: AppState, width: Int, height: Int) {
+  init?(_ context: LayerContext, width: Int, height: Int) {
     let spare: Int = height - ScreenLayout.minimum.height
-    guard !state.modes.lesson.isHidden, let player: LessonPlayer = state.lesson,
-      width >= state.leastWidth, spare >= 0
+    guard !context.modes.lesson.isHidden, let player: LessonPlayer = context.lesson,
+      width >= context.leastWidth, spare >= 0
     else { return nil }
-    self.state = state
+    self.context = context
     self.player = player
     isTall = height >= 36
     // If there is no space for both, the narration fills the screen until the user hides it.
     let fills: Bool = spare < 3
-    let isStaged = state.sceneStage != nil
+    let isStaged = context.sceneStage != nil
     // A phone has rows to spare, and needs them.
     let isPhone = isStaged && width < 70 || width < ScreenLayout.minimum.width
     let isBrief = !isTall && !isStaged && player.phase == .running
     var most = min(spare, isPhone ? 12 : 8)
     if isBrief { most = 2 }
     if fills { most = height - 2 }
-    let caption = isStaged ? Self.caption(in: state) : nil
+    let caption = isStaged ? Self.caption(in: context) : nil
     func narration(_ choice: Int?) -> Narration {
       Narration(
-        player, choice: choice, on: state.timeline, columns: min(width, StageView.widest) - 2,
+        player, choice: choice, on: context.timeline, columns: min(width, StageView.widest) - 2,
         rows: isStaged && player.phase == .running ? min(most, Self.stageRows) : most,
         caption: caption)
     }
@@ -81,63 +81,19 @@ struct LessonBanner {
     return pages
   }
 
-  /// The whole screen: the banner, and the dashboard in the rows below it.
-  func render(width: Int, height: Int, theme: Theme) -> MainScreen.Frame {
-    var frame: MainScreen.Frame = MainScreen.Frame(
-      buffer: CellBuffer(width: width, height: height, style: theme.base))
-    var below: AppState = state
-    below.modes.lesson.isHidden = true
-    let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
-    if rows < height {
-      below.framing.isAbove = true
-      below.framing.hidesKeys = hasKeys
-      below.framing.hidesTabs = !isTall && !state.isBig || state.sceneStage != nil
-      if state.sceneStage != nil { below.isBig = false }
-      below.framing.hidesMessages =
-        (state.sceneStage != nil || !isTall && state.prompt == nil && state.guidedPace == nil)
-        && RoleBar(state: state).height == 0
-        && state.notice == nil && !state.commandLog.isVisible
-        && state.observation.violations.isEmpty
-      let body: MainScreen.Frame = MainScreen.render(
-        below, width: width, height: height - rows, theme: theme)
-      frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
-      frame.geometry = body.geometry
-      if state.isBig, state.sceneStage != nil {
-        BigScreen.embolden(&frame.buffer, below: rows, theme)
-      }
-      frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + rows) }
-      // The projector's board moves the dashboard further down.
-      let inner: Int = BigScreen.inner(Point(x: 0, y: height), height: height - rows).y
-      let top: Int = rows + (below.isBig ? height - inner : 0)
-      if !state.isBlind {
-        frame.geometry.evidence = [
-          Rect(x: 0, y: top, width: width, height: 1), body.geometry.story.lowered(by: top),
-          body.geometry.view.lowered(by: top),
-        ]
-        if state.overlays.isEmpty { Spotlight(state).light(in: &frame, top: top, theme: theme) }
-      }
-    } else if !hasKeys {
-      return MainScreen.render(below, width: width, height: height, theme: theme)
-    }
+  /// Draws its own rows, and reports which of the scene's focus is not in sight.
+  func render(into frame: inout MainScreen.Frame, theme: Theme) {
     renderTitle(into: &frame, theme: theme)
     renderText(into: &frame, theme: theme)
-    if state.modes.lesson.focusSearch != nil, state.overlays.isEmpty {
-      let spotlight = Spotlight(state)
+    if context.modes.lesson.focusSearch != nil, context.overlays.isEmpty {
+      let spotlight = Spotlight(context)
       let missing = spotlight.targets.filter { !spotlight.isShown($0, in: frame) }
       frame.geometry.missingFocus = missing.map(\.text)
     }
     if isTall {
-      let rule: String = String(repeating: String(theme.glyphs.box.horizontal), count: width)
+      let rule = String(repeating: String(theme.glyphs.box.horizontal), count: frame.buffer.width)
       frame.buffer.text(rule, x: 0, y: rows - 1, style: theme[.border])
     }
-    guard hasKeys else {
-      frame.geometry.lessonKeys = [:]
-      return frame
-    }
-    var paged = state
-    paged.modes.lesson.knownPages = pages.count
-    KeyRow(state: paged).render(into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
-    return frame
   }
 
   private func renderTitle(into frame: inout MainScreen.Frame, theme: Theme) {
@@ -169,28 +125,28 @@ struct LessonBanner {
 
   private var holdsNow: Bool {
     player.solved.contains(player.index)
-      && !player.checkpoints(on: state.timeline).contains { $0?.holds == false }
+      && !player.checkpoints(on: context.timeline).contains { $0?.holds == false }
   }
 
   private var status: String {
     if player.isSolving, player.failedRun != nil, !holdsNow { return "Not solved yet" }
-    if player.isSolving, player.solved.contains(player.index), !state.session.isShowingEffects {
-      return player.hasActed(on: state.timeline) && holdsNow ? "Solved" : "Solved earlier"
+    if player.isSolving, player.solved.contains(player.index), !context.session.isShowingEffects {
+      return player.hasActed(on: context.timeline) && holdsNow ? "Solved" : "Solved earlier"
     }
     if player.phase == .intro, let change = player.continuity.notice { return change }
-    if state.sceneStage != nil || !player.scene.part.isEmpty {
-      return state.screenSize.width < 70 ? "" : player.scene.part
+    if context.sceneStage != nil || !player.scene.part.isEmpty {
+      return context.screenSize.width < 70 ? "" : player.scene.part
     }
-    let tab = state.homeScreen
-    return isTall || state.isBlind ? "" : "\(tab.key) \(tab.title)"
+    let tab = context.homeScreen
+    return isTall || context.isBlind ? "" : "\(tab.key) \(tab.title)"
   }
 
   private func renderText(into frame: inout MainScreen.Frame, theme: Theme) {
     for (row, line) in pages[page].enumerated() {
       var x: Int =
-        1 + (state.sceneStage == nil ? 0 : max(frame.buffer.width - StageView.widest, 0) / 2)
+        1 + (context.sceneStage == nil ? 0 : max(frame.buffer.width - StageView.widest, 0) / 2)
       for phrase in line {
-        let style: Style = state.isBig ? theme[phrase.role].adding(.bold) : theme[phrase.role]
+        let style: Style = context.isBig ? theme[phrase.role].adding(.bold) : theme[phrase.role]
         let width: Int = frame.buffer.text(
           phrase.text, x: x, y: row + 1, style: style.over(theme.base))
         let area: Rect = Rect(x: x, y: row + 1, width: width, height: 1)
@@ -214,11 +170,11 @@ struct LessonBanner {
   }
 
   /// The step that is playing, in words that the lesson has introduced.
-  private static func caption(in state: AppState) -> String? {
-    guard let pace = state.guidedPace, let step = pace.step,
-      pace.caption(in: state.timeline.world) != nil
+  private static func caption(in context: LayerContext) -> String? {
+    guard let pace = context.session.guidedPace, let step = pace.step,
+      pace.caption(in: context.timeline.world) != nil
     else { return nil }
-    let texts = ([step] + pace.alongside).compactMap { state.lesson?.scene.caption(of: $0)?.text }
+    let texts = ([step] + pace.alongside).compactMap { context.lesson?.scene.caption(of: $0)?.text }
     return texts.isEmpty ? nil : texts.joined(separator: " ")
   }
 }

@@ -23,39 +23,41 @@ struct LessonMode: Mode {
   var showsSelection: Bool = false
 
   /// The scene's stage, unless the user has asked for the whole dashboard or for another view.
-  func stage(in state: AppState) -> Scene.Stage? {
-    guard let lesson = state.lesson, lesson.phase != .summary, state.homeScreen == view,
-      !isHidden || state.framing.isAbove
-    else { return nil }
+  func stage(of lesson: LessonPlayer, on screen: ScreenID, isUnderBanner: Bool) -> Scene.Stage? {
+    guard lesson.phase != .summary, screen == view, !isHidden || isUnderBanner else { return nil }
     return lesson.scene.stage
   }
 
-  func isActive(in state: AppState) -> Bool { state.lesson != nil }
+  func isActive(in context: LayerContext) -> Bool { context.lesson != nil }
 
-  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
-    guard state.context != .question, state.context != .menu else { return nil }
-    if case .paste(let text) = key, takesTyping(in: state) { return [.closeOverlays, .ask(text)] }
+  mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+
+    if case .paste(let text) = key, takesTyping(in: context) {
+      return [.closeOverlays, .ask(text)]
+    }
     // Turning the page puts the notes away.
     let turnsPage = key == .pageDown || key == .pageUp
-    guard turnsPage, SpeakersNotes.areOpen(in: state) else { return lookUp(key, in: state) }
-    var uncovered = state
-    uncovered.overlays.removeLast()
-    return [.closeTopOverlay] + (lookUp(key, in: uncovered) ?? [])
+    guard turnsPage, context.overlays.last is NotesSheet else { return lookUp(key, in: context) }
+    return [.closeTopOverlay, .press(key)]
   }
 
-  func keys(in state: AppState) -> [ModeKey<Self>] {
-    guard let lesson = state.lesson else { return [] }
-    let pages = knownPages ?? LessonBanner(state)?.pages.count
+  func keys(in context: LayerContext) -> [LayerKey<Self>] {
+    guard let lesson = context.lesson else { return [] }
+    let pages = knownPages ?? LessonBanner(context)?.pages.count
     let hasMore = page + 1 < pages ?? 0
-    return [answers(lesson, state, hasHint: !hasMore), forward(lesson, state, hasMore: hasMore)]
-      + help(lesson, hasHint: !hasMore) + backward(lesson, state) + extras(lesson, state)
-      + [typing(lesson, state)]
+    return [
+      answers(lesson, context, hasHint: !hasMore), forward(lesson, context, hasMore: hasMore),
+    ]
+      + help(lesson, hasHint: !hasMore) + backward(lesson, context) + extras(lesson, context)
+      + [typing(lesson, context)]
   }
 
   // MARK: Moving on and back
 
-  private func forward(_ lesson: LessonPlayer, _ state: AppState, hasMore: Bool) -> ModeKey<Self> {
-    let isUntouched = lesson.isSolving && !lesson.hasActed(on: state.timeline)
+  private func forward(_ lesson: LessonPlayer, _ context: LayerContext, hasMore: Bool) -> LayerKey<
+    Self
+  > {
+    let isUntouched = lesson.isSolving && !lesson.hasActed(on: context.timeline)
     let isStuck = isUntouched && !lesson.solved.contains(lesson.index)
     let title: String? =
       switch lesson.phase {
@@ -68,8 +70,8 @@ struct LessonMode: Mode {
       case .intro where !lesson.isSolving && !lesson.scene.steps.isEmpty: "Play"
       case .intro, .result: "Next"
       }
-    return ModeKey(
-      .reserved([.pageDown]), "Go on", if: state.overlays.isEmpty,
+    return LayerKey(
+      .reserved([.pageDown]), "Go on", if: context.overlays.isEmpty,
       hint: isHidden ? nil : title.map { ModeHint($0) }
     ) { mode, _ in
       if mode.isHidden { return mode.toggleText() }
@@ -78,33 +80,33 @@ struct LessonMode: Mode {
         return []
       }
       guard isStuck else { return mode.proceed(.forward) }
-      let advice = state.playedRole == nil ? "Type a command" : "Choose a move, and press Enter"
+      let advice = context.playedRole == nil ? "Type a command" : "Choose a move, and press Enter"
       let help = lesson.hasHintsLeft ? "Ctrl-G gives a hint" : "Ctrl-X plays the solution"
       return [.say("You have changed nothing yet. \(advice). \(help).")]
     }
   }
 
-  private func backward(_ lesson: LessonPlayer, _ state: AppState) -> [ModeKey<Self>] {
+  private func backward(_ lesson: LessonPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
     let hasBack = !isHidden && lesson.phase != .running
     let back = ModeHint("Back", priority: lesson.isSolving ? 7 : 11)
     let reset = ModeHint(
-      "Reset", priority: lesson.isSolving ? 11 : 7, label: state.label(ofReserved: "R"))
+      "Reset", priority: lesson.isSolving ? 11 : 7, label: context.label(ofReserved: "R"))
     return [
-      ModeKey(
-        .reserved([.pageUp]), "Go back", if: state.overlays.isEmpty, hint: hasBack ? back : nil
+      LayerKey(
+        .reserved([.pageUp]), "Go back", if: context.overlays.isEmpty, hint: hasBack ? back : nil
       ) {
         mode, _ in
         guard mode.page > 0 else { return [.send(.lesson(.back))] }
         mode.page -= 1
         return []
       },
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("r")]), "Start the scene again",
         hint: hasBack && lesson.phase != .summary ? reset : nil, .send(.lesson(.reset))),
     ]
   }
 
-  private mutating func proceed(_ action: LessonAction) -> [ModeAction] {
+  private mutating func proceed(_ action: LessonAction) -> [LayerAction] {
     page = 0
     return [
       .closeOverlays, .hideCommandLog, .send(.closeCommand), .send(.closeStream),
@@ -112,32 +114,34 @@ struct LessonMode: Mode {
     ]
   }
 
-  private mutating func toggleText() -> [ModeAction] {
+  private mutating func toggleText() -> [LayerAction] {
     isHidden.toggle()
     return [.readRows]
   }
 
   // MARK: Questions and tasks
 
-  private func answers(_ lesson: LessonPlayer, _ state: AppState, hasHint: Bool) -> ModeKey<Self> {
+  private func answers(_ lesson: LessonPlayer, _ context: LayerContext, hasHint: Bool) -> LayerKey<
+    Self
+  > {
     let prediction = lesson.phase == .intro && !isHidden ? lesson.scene.prediction : nil
     let hint = prediction.map { prediction in
       let (verb, done) = prediction.answer == nil ? ("Vote", "Voted") : ("Predict", "Predicted")
       let title = lesson.choice.map { "\(done): \(prediction.letter(of: $0))" } ?? verb
       return ModeHint(title, label: "a-\(Prediction.letters[prediction.options.count - 1])")
     }
-    return ModeKey(
+    return LayerKey(
       .reserved(Prediction.letters.compactMap { Key(name: $0) }), "Answer the question",
       if: prediction != nil, hint: hasHint ? hint : nil
     ) { _, key in prediction?.option(lettered: key.text).map { [.send(.lesson(.choose($0)))] } ?? []
     }
   }
 
-  private func help(_ lesson: LessonPlayer, hasHint: Bool) -> [ModeKey<Self>] {
+  private func help(_ lesson: LessonPlayer, hasHint: Bool) -> [LayerKey<Self>] {
     let isShown = hasHint && !isHidden
     let hasNoMore = lesson.isSolving && !lesson.hasHintsLeft
     return [
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("g"), .ctrl("x")]), "Show a hint", if: lesson.hasHintsLeft,
         hint: isShown ? ModeHint("Hint") : nil
       ) { mode, _ in
@@ -145,10 +149,10 @@ struct LessonMode: Mode {
         mode.page = 0
         return [.send(.lesson(.showHint))]
       },
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("g")]), "", if: hasNoMore,
         .say("No more hints. Ctrl-X plays the solution.")),
-      ModeKey(
+      LayerKey(
         .reserved([.ctrl("x")]), "Play the solution", if: hasNoMore,
         hint: isShown ? ModeHint("Solution") : nil
       ) { mode, _ in mode.proceed(.showSolution) },
@@ -156,53 +160,55 @@ struct LessonMode: Mode {
   }
 
   /// In a task that asks for a command, typing goes to the command line, as in any shell.
-  private func typing(_ lesson: LessonPlayer, _ state: AppState) -> ModeKey<Self> {
-    let isOn = takesTyping(in: state)
+  private func typing(_ lesson: LessonPlayer, _ context: LayerContext) -> LayerKey<Self> {
+    let isOn = takesTyping(in: context)
     let kept = isOn ? lesson.scene.namedKeys + ["q"] : []
     let letters = Key.lowercaseLetters.filter { !kept.contains($0.text) }
-    return ModeKey(.spare(letters), "Type the task's command", if: isOn) { _, key in
+    return LayerKey(.spare(letters), "Type the task's command", if: isOn) { _, key in
       [.closeOverlays, .ask(key.text)]
     }
   }
 
-  private func takesTyping(in state: AppState) -> Bool {
-    guard let lesson = state.lesson, lesson.isSolving, !isHidden else { return false }
+  private func takesTyping(in context: LayerContext) -> Bool {
+    guard let lesson = context.lesson, lesson.isSolving, !isHidden else { return false }
     // Long output opens in a sheet, which the next command replaces.
-    let isFree = state.overlays.isEmpty || state.topSheet?.isOutput == true
-    return isFree && state.screen != .slowMotion && lesson.scene.asksForCommand
+    let isFree = context.overlays.isEmpty || context.overlays.showsOutput
+    return isFree && context.screen != .slowMotion && lesson.scene.asksForCommand
   }
 
   // MARK: Beside the lesson
 
-  private func extras(_ lesson: LessonPlayer, _ state: AppState) -> [ModeKey<Self>] {
-    let isStaged = state.sceneStage != nil
-    let hasNotes = !lesson.scene.notes.isEmpty && !state.isInBrowser && !isHidden
+  private func extras(_ lesson: LessonPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
+    let isStaged = context.sceneStage != nil
+    let hasNotes = !lesson.scene.notes.isEmpty && !context.isInBrowser && !isHidden
     let shownTitle = isStaged ? "Dashboard" : "Hide"
     let text = ModeHint(
       isHidden ? "Lesson" : shownTitle, priority: isHidden ? 20 : 6,
-      label: state.label(ofReserved: "T"))
-    let notes = ModeHint("Notes", priority: 4, label: state.label(ofReserved: "N"))
+      label: context.label(ofReserved: "T"))
+    let notes = ModeHint("Notes", priority: 4, label: context.label(ofReserved: "N"))
     return [
-      ModeKey(
-        .spare([.char("?")]), "", if: isStaged && state.overlays.isEmpty,
+      LayerKey(
+        .spare([.char("?")]), "", if: isStaged && context.overlays.isEmpty,
         hint: ModeHint("Words", priority: 13), .apply(.words)),
-      ModeKey(.reserved([.ctrl("t")]), "Hide or show the text", hint: text) { mode, _ in
+      LayerKey(.reserved([.ctrl("t")]), "Hide or show the text", hint: text) { mode, _ in
         mode.toggleText()
       },
-      ModeKey(.spare([.ctrl("n")]), "Speaker's notes", hint: hasNotes ? notes : nil) { _, _ in
-        [SpeakersNotes.toggle(in: state)]
+      LayerKey(.spare([.ctrl("n")]), "Speaker's notes", hint: hasNotes ? notes : nil) { _, _ in
+        [NotesSheet.toggle(in: context)]
       },
     ]
   }
 
-  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
-    guard let lesson = state.lesson, !isHidden, state.screen != .slowMotion else { return .keep }
-    let isStaged = state.sceneStage != nil
+  func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
+    guard let lesson = context.lesson, !isHidden, context.screen != .slowMotion else {
+      return .keep
+    }
+    let isStaged = context.sceneStage != nil
     let isPlaying = lesson.phase == .running
     return switch intent {
-    case .toggleRun where state.isRunning: .show("Pause", priority: 12)
+    case .toggleRun where context.session.isRunning: .show("Pause", priority: 12)
     case .toggleRun where isPlaying: .show("Resume", priority: 12)
-    case .failOrHeal where state.sceneStage?.has(.selection) == true: .raise(to: 14)
+    case .failOrHeal where context.sceneStage?.has(.selection) == true: .raise(to: 14)
     case .toggleRun where isStaged && !lesson.isSolving: .drop
     case .toggleRun: .show("Let time pass", priority: lesson.isSolving ? 10 : 3)
     case .prompt where lesson.isSolving: .show("Command", priority: 12)
@@ -220,26 +226,26 @@ struct LessonMode: Mode {
   // MARK: `:lesson`
 
   /// With nothing, an ID, a file, the number of a scene, `notes` or `off`.
-  static func command(_ argument: String, in state: AppState) -> ModeAction {
+  static func command(_ argument: String, in context: LayerContext) -> LayerAction {
     if argument.isEmpty { return .openMenu(.lessons) }
     if argument == "off" { return .send(.lesson(.leave)) }
-    if state.lesson != nil, argument == "notes" { return SpeakersNotes.toggle(in: state) }
-    if state.lesson != nil, let number = Int(argument), number > 0 {
+    if context.lesson != nil, argument == "notes" { return NotesSheet.toggle(in: context) }
+    if context.lesson != nil, let number = Int(argument), number > 0 {
       return .send(.lesson(.openScene(number - 1)))
     }
     return .send(.lesson(.start(argument)))
   }
 
-  static func menuItems(in state: AppState) -> [MenuItem] {
+  static func menuItems(in context: LayerContext) -> [MenuItem] {
     func item(_ title: String, _ detail: String, _ argument: String) -> MenuItem {
       MenuItem(nil, title, detail, .intent(.lesson(argument)))
     }
     let library = builtInLessons.map {
-      let progress = state.session.lessonProgress.summary(of: $0)
+      let progress = context.session.lessonProgress.summary(of: $0)
       let length = $0.minutes.map { "\($0) min" } ?? ""
       return item("\($0.name) \($0.title)", progress.isEmpty ? length : progress, $0.name)
     }
-    guard let lesson = state.lesson else { return library }
+    guard let lesson = context.lesson else { return library }
     let scenes = lesson.lesson.scenes.enumerated().map {
       item("\($0 + 1). \($1.title)", "", String($0 + 1))
     }

@@ -6,14 +6,14 @@ import TerminalCore
 
 /// Finds a scene's focus on the screen, and lights it.
 struct Spotlight {
-  private let state: AppState
+  private let context: LayerContext
   /// The scene's focus, without the parts that cite a figure that is not measured yet.
   let targets: [SceneFocus]
 
-  init(_ state: AppState) {
-    self.state = state
-    guard let lesson = state.lesson, lesson.phase != .summary,
-      state.homeScreen == state.modes.lesson.view
+  init(_ context: LayerContext) {
+    self.context = context
+    guard let lesson = context.lesson, lesson.phase != .summary,
+      context.homeScreen == context.modes.lesson.view
     else {
       targets = []
       return
@@ -31,8 +31,8 @@ struct Spotlight {
   /// The row that has the target's name, or else the first pod whose name starts with it.
   func place(of target: SceneFocus) -> (pane: Pane, index: Int)? {
     var similar: (pane: Pane, index: Int)?
-    let rows = state.rows
-    for pane in [state.focus] + state.screen.panes.filter({ $0 != state.focus })
+    let rows = context.rows
+    for pane in [context.focus] + context.screen.panes.filter({ $0 != context.focus })
     where !pane.followsNewest {
       for index in 0..<rows.count(pane) {
         guard let (kind, name) = rows.row(pane, index).flatMap(label) else { continue }
@@ -49,7 +49,7 @@ struct Spotlight {
     switch row {
     case .node(let name), .host(let name): ("node", name)
     case .member(let name): ("etcd", name)
-    case .pod(let uid): state.observation.pods[uid].map { ("pod", $0.key.name) }
+    case .pod(let uid): context.observation.pods[uid].map { ("pod", $0.key.name) }
     case .object(let kind, let key): (kind.kind.lowercased(), key.name)
     case .controller(_, let name), .key(let name), .group(let name): ("", name)
     default: nil
@@ -59,11 +59,11 @@ struct Spotlight {
   /// The frames of the boxes that the target names. A pod's tile does not bear its name, and a
   /// component's box may have a shorter one.
   private func tiles(of target: SceneFocus, in geometry: ScreenGeometry) -> [Rect] {
-    let rows = state.rows
+    let rows = context.rows
     let text = target.text.lowercased()
     return geometry.spots.filter { spot in
       switch rows.row(spot.pane, spot.index) {
-      case .pod(let uid)?: state.observation.pods[uid]?.key.name == target.text
+      case .pod(let uid)?: context.observation.pods[uid]?.key.name == target.text
       case .control(let role, _)?:
         role.name == "kube-" + text
           || (role.boxNames.prefix(2) + [role.name]).contains { $0.lowercased() == text }
@@ -82,7 +82,7 @@ struct Spotlight {
     let geometry: ScreenGeometry = frame.geometry
     let view: Rect = geometry.view.lowered(by: top)
     let spots: [Rect] = geometry.spots.map { $0.rect.lowered(by: top) }
-    let panes: [Rect] = state.screen.panes.compactMap { geometry.panes[$0]?.lowered(by: top) }
+    let panes: [Rect] = context.screen.panes.compactMap { geometry.panes[$0]?.lowered(by: top) }
     var marks: [Rect] = []
     for target in targets {
       marks += tiles(of: target, in: geometry).map { $0.lowered(by: top) }
@@ -93,7 +93,7 @@ struct Spotlight {
       let near: [Rect] = found.filter { !$0.intersection(home).isEmpty }
       marks += near.isEmpty ? found : near
     }
-    guard !marks.isEmpty, let lesson = state.lesson else { return }
+    guard !marks.isEmpty, let lesson = context.lesson else { return }
     // The figures that the explanation cites must stay readable too.
     let cited: [Rect] = lesson.figures.cited(
       in: lesson.phase == .result ? lesson.scene.explanation : ""
@@ -107,7 +107,7 @@ struct Spotlight {
         return spots.first { $0.contains(point) }
           ?? Rect(x: pane.x, y: mark.y, width: pane.width, height: 1)
       }
-    if state.sceneStage == nil, state.screen != .slowMotion, !state.isRunning,
+    if context.sceneStage == nil, context.screen != .slowMotion, !context.session.isRunning,
       lesson.phase != .running, !lesson.isSolving, !view.isEmpty
     {
       let faint: Style = theme[.dim].over(theme.base)
@@ -121,7 +121,7 @@ struct Spotlight {
           guard cell.width > 0, !alarming.contains(cell.foreground) else { continue }
           // Cards and boxes keep their colours, which say what they are.
           let isFilled = cell.background != theme.base.background || blocks.contains(cell.scalar)
-          let isPicture = state.showsPicture || [.topology, .etcd].contains(state.screen)
+          let isPicture = context.showsPicture || [.topology, .etcd].contains(context.screen)
           guard !(isPicture && (isFilled || cell.attributes.contains(.reverse))) else { continue }
           cell.foreground = faint.foreground
           cell.background = faint.background

@@ -4,13 +4,8 @@ import TerminalCore
 
 /// Sets the dashboard up for a scene: its view, its keys, its slow motion and its focus.
 struct Stagehand {
-  private let lesson: LessonPlayer
+  let lesson: LessonPlayer
   private var scene: Scene { lesson.scene }
-
-  init?(_ state: AppState) {
-    guard let lesson = state.lesson else { return nil }
-    self.lesson = lesson
-  }
 
   /// The intent of a key that only arranges a view, whatever keys the user has configured.
   static func arrangingIntent(_ name: String) -> Intent? {
@@ -33,72 +28,68 @@ struct Stagehand {
 
   var filter: String { lesson.start.state.figures.fill(scene.filter) }
 
+}
+
+extension LessonMode {
   /// Call it once the scene's view is open.
-  func open(_ state: inout AppState) {
-    state.modes.lesson.view = state.screen
-    if scene.layout != nil || scene.stage != nil || !scene.keys.isEmpty {
-      state.modes.lesson.ownLayout = state[OverviewScreen.self].layout
-    }
+  mutating func openScene(in context: LayerContext) -> [LayerAction] {
+    guard let scene = context.lesson?.scene else { return [] }
+    view = context.screen
+    var layout = context.overviewLayout
+    if scene.layout != nil || scene.stage != nil || !scene.keys.isEmpty { ownLayout = layout }
     if let own = scene.layout ?? (scene.stage == nil ? nil : .picture) {
-      state[OverviewScreen.self].layout = OverviewLayout(rawValue: own.rawValue) ?? .picture
+      layout = OverviewLayout(rawValue: own.rawValue) ?? .picture
     }
-    if state.screen == .overview, state[OverviewScreen.self].layout == .application {
-      state.focus = .pods
-    }
-    state.readRows()
-    guard !state.isBlind else { return }
-    if scene.view != .request { arrange(&state) }
-    pointAtFocus(&state)
+    var actions: [LayerAction] = [.setLayout(layout)]
+    if context.screen == .overview, layout == .application { actions.append(.focus(.pods)) }
+    actions.append(.readRows)
+    guard !context.isBlind else { return actions }
+    if scene.view != .request { actions.append(scene.arrangement) }
+    return actions + [.pointAtFocus]
   }
 
-  func showResult(_ state: inout AppState) {
-    guard state.homeScreen == state.modes.lesson.view else { return }
+  func showResult(in context: LayerContext) -> [LayerAction] {
+    guard let lesson = context.lesson, context.homeScreen == view else { return [] }
+    let scene = lesson.scene
+    var actions: [LayerAction] = []
     if scene.view == .request {
       // Such scenes choose a step by its number, and count no load balancer.
-      state.openSlowMotion(.lastWrite) { $0.stage != .balancer }
+      actions.append(.slowMotion(.lastWrite, keeping: { $0.stage != .balancer }))
     } else if let slow = scene.slowMotion, lesson.run?.passed == true {
-      state.openSlowMotion(slow.subject)
+      actions.append(.slowMotion(slow.subject))
     }
-    if scene.isBlind || scene.view == .request { arrange(&state) }
-    pointAtFocus(&state)
-  }
-
-  private func arrange(_ state: inout AppState) {
-    let queued = state.takeCommands()
-    for intent in scene.keys.compactMap(Self.arrangingIntent) { state.apply(intent) }
-    state.commands = queued
-    state.notice = nil
-    state.modes.lesson.view = state.homeScreen
+    if scene.isBlind || scene.view == .request { actions.append(scene.arrangement) }
+    return actions + [.pointAtFocus]
   }
 
   /// Selects the first focus that is a row of the view, and starts to look for the others.
-  func pointAtFocus(_ state: inout AppState) {
-    let spotlight = Spotlight(state)
-    let places = spotlight.targets.reversed().compactMap(spotlight.place)
-    for (pane, index) in places {
-      state.focus = pane
-      state.select(pane, index: index)
-    }
+  mutating func pointAtFocus(in context: LayerContext) -> [LayerAction] {
+    guard let lesson = context.lesson else { return [] }
+    let spotlight = Spotlight(context)
+    let places = spotlight.targets.compactMap(spotlight.place)
     // Until the scene has run, a text may well not exist.
-    guard lesson.phase == .result || scene.steps.isEmpty, !spotlight.targets.isEmpty,
-      scene.slowMotion == nil
-    else { return }
-    state.modes.lesson.focusSearch = FocusSearch(
-      targets: spotlight.targets.count, panes: state.screen.panes, focus: state.focus)
+    let hasRun = lesson.phase == .result || lesson.scene.steps.isEmpty
+    if hasRun, !spotlight.targets.isEmpty, lesson.scene.slowMotion == nil {
+      focusSearch = FocusSearch(
+        targets: spotlight.targets.count, panes: context.screen.panes,
+        focus: places.first?.pane ?? context.focus)
+    }
+    return places.reversed().map { .select($0.pane, index: $0.index) }
   }
 
-  /// Acts on what the last frame has reported. Returns whether another must be drawn.
-  static func followFocusSearch(_ state: inout AppState) -> Bool {
-    guard var search = state.modes.lesson.focusSearch else { return false }
-    let action = search.next(after: state.geometry, cursors: state.cursors, focus: state.focus)
-    state.modes.lesson.focusSearch = search
-    switch action {
-    case .select(let row):
-      state.focus = row.pane
-      state.select(row.pane, index: row.index)
-    case .show(let pane): state.focus = pane
-    case .stop: state.modes.lesson.focusSearch = nil
+  /// Acts on what the last frame has reported.
+  mutating func followFocusSearch(in context: LayerContext) -> [LayerAction] {
+    let cursors = context.rows.cursors
+    switch focusSearch?.next(after: context.geometry, cursors: cursors, focus: context.focus) {
+    case .select(let row)?: return [.select(row.pane, index: row.index)]
+    case .show(let pane)?: return [.focus(pane)]
+    case .stop?, nil:
+      focusSearch = nil
+      return []
     }
-    return state.modes.lesson.focusSearch != nil
   }
+}
+
+extension Scene {
+  fileprivate var arrangement: LayerAction { .arrange(keys.compactMap(Stagehand.arrangingIntent)) }
 }

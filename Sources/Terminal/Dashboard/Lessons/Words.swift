@@ -3,22 +3,16 @@ import TerminalCore
 
 /// Explains the glossary's terms: those on the screen with a key, and one with a click.
 struct Words {
-  private let buffer: CellBuffer
-  private let scene: Scene?
+  let buffer: CellBuffer
+  let scene: Scene?
 
-  init(on state: AppState) {
-    var copy = state
-    buffer = copy.renderOffScreen().buffer
-    scene = state.lesson?.scene
-  }
-
-  var sheet: ModeAction {
+  var sheet: LayerAction {
     let terms = Glossary.terms(in: buffer.runningText, among: Glossary.all)
     guard !terms.isEmpty else { return .say("This screen has no term of the glossary.") }
     let introduced = scene.map { $0.openingTerms + $0.resultTerms } ?? []
     let ordered = terms.filter(introduced.contains) + terms.filter { !introduced.contains($0) }
     let lines = ordered.map { SheetLine([TextRun($0.name + ": ", .title), TextRun($0.meaning)]) }
-    return .openSheet(.words, "Words on this screen", lines)
+    return .open(WordsSheet(sheet: Sheet("Words on this screen", lines)))
   }
 
   /// What the term at a point of the whole screen means; nil if none stands there.
@@ -36,20 +30,27 @@ struct Words {
   }
 }
 
+/// The glossary's terms that were on the screen when it opened.
+struct WordsSheet: SheetOverlay {
+  var sheet: Sheet
+
+  func ownKeys(in context: LayerContext) -> [LayerKey<Self>] {
+    [LayerKey(.intent(.words), "Close", .closeTopOverlay)]
+  }
+}
+
 /// What a scene has to say to the teacher.
-enum SpeakersNotes {
-  private static let title: String = "Speaker's notes"
+struct NotesSheet: SheetOverlay {
+  var sheet: Sheet
 
-  static func areOpen(in state: AppState) -> Bool { state.topSheet?.title == title }
-
-  static func toggle(in state: AppState) -> ModeAction {
-    guard !areOpen(in: state) else { return .closeTopOverlay }
-    let isLearner = state.classCommands != nil && state.isInBrowser
-    guard !isLearner, let lesson = state.lesson, !lesson.scene.notes.isEmpty else {
+  static func toggle(in context: LayerContext) -> LayerAction {
+    guard !(context.overlays.last is NotesSheet) else { return .closeTopOverlay }
+    let isLearner = context.isInClass && context.isInBrowser
+    guard !isLearner, let lesson = context.lesson, !lesson.scene.notes.isEmpty else {
       return .say("This scene has no speaker's notes.")
     }
     let lines = lesson.figures.fill(lesson.scene.notes).split(separator: "\n")
-    return .openSheet(.notices, title, lines.map { SheetLine(String($0)) })
+    return .open(NotesSheet(sheet: Sheet("Speaker's notes", lines.map { SheetLine(String($0)) })))
   }
 }
 

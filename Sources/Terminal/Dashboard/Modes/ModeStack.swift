@@ -1,7 +1,7 @@
 import TerminalCore
 import Widgets
 
-/// The modes, each with its state. Those that are active form a stack, and the top one is asked first.
+/// The modes, each with its state.
 struct Modes: Sendable {
   var typingGuard: TypingGuard = TypingGuard()
   var shell: ShellMode = ShellMode()
@@ -16,7 +16,7 @@ struct Modes: Sendable {
   /// From the top.
   private var all: [any Mode] { [typingGuard, shell, prompt, quiz, role, lesson, drill] }
 
-  func stack(in state: AppState) -> [any Mode] { all.filter { $0.isActive(in: state) } }
+  func stack(in context: LayerContext) -> [any Mode] { all.filter { $0.isActive(in: context) } }
 
   /// Takes a mode's new state.
   mutating func store(_ mode: any Mode) {
@@ -38,9 +38,9 @@ extension Mode {
   var name: String { Self.name }
 
   /// Each with the key that a click on it presses, if there is just one.
-  func hints(in state: AppState, _ glyphs: Glyphs) -> [(hint: HintLine.Hint, key: Key?)] {
-    keys(in: state).compactMap { row in
-      let keys = row.keys(in: state.keys)
+  func hints(in context: LayerContext, _ glyphs: Glyphs) -> [(hint: HintLine.Hint, key: Key?)] {
+    keys(in: context).compactMap { row in
+      let keys = row.keys(in: context.keys)
       guard row.isOn, let hint = row.hint, let first = keys.first else { return nil }
       let label = hint.label ?? first.label(glyphs)
       let isChoice = keys.count > 1 && hint.label != nil
@@ -48,10 +48,10 @@ extension Mode {
     }
   }
 
-  func bindings(in state: AppState) -> [KeyBinding] {
+  func bindings(in context: LayerContext) -> [KeyBinding] {
     var titles: Set<String> = [""]
-    return keys(in: state).filter { titles.insert($0.title).inserted }.map { row in
-      let keys = row.keys(in: state.keys)
+    return keys(in: context).filter { titles.insert($0.title).inserted }.map { row in
+      let keys = row.keys(in: context.keys)
       let mostListed = 4
       return KeyBinding(
         row.title, group: "In a \(Self.name)", keys: keys,
@@ -60,18 +60,18 @@ extension Mode {
   }
 
   /// The keys that it takes at the moment, whatever they mean elsewhere.
-  func takenKeys(in state: AppState) -> [Key] {
-    keys(in: state).flatMap { row -> [Key] in
-      if case .intent = row.trigger { [] } else { row.isOn ? row.keys(in: state.keys) : [] }
+  func takenKeys(in context: LayerContext) -> [Key] {
+    keys(in: context).flatMap { row -> [Key] in
+      if case .intent = row.trigger { [] } else { row.isOn ? row.keys(in: context.keys) : [] }
     }
   }
 
   /// What to tell the user when it starts; nil if it takes none of their own keys.
-  func reservationNotice(in state: AppState) -> String? {
-    let reserved = keys(in: state).flatMap { row -> [Key] in
+  func reservationNotice(in context: LayerContext) -> String? {
+    let reserved = keys(in: context).flatMap { row -> [Key] in
       if case .reserved(let keys) = row.trigger { keys } else { [] }
     }
-    let names = state.keys.ownKeys.filter(reserved.contains).compactMap(\.name)
+    let names = context.keys.ownKeys.filter(reserved.contains).compactMap(\.name)
     guard !names.isEmpty else { return nil }
     return "Your configuration binds \(names.joined(separator: " and ")), "
       + "which \(names.count == 1 ? "is" : "are") reserved in a \(Self.name)."

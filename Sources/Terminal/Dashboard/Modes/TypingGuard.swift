@@ -13,6 +13,7 @@ package struct TypingGuard: Mode {
   }
 
   static let name: String = "pause in typing"
+  let level: LayerLevel = .typing
 
   /// Nil while it holds nothing.
   private(set) var cause: Cause?
@@ -32,10 +33,12 @@ package struct TypingGuard: Mode {
     return keys.compactMap { table.intent($0, in: .main) }.contains(where: openers.contains)
   }
 
-  func isActive(in state: AppState) -> Bool { cause != nil && state.prompt == nil }
+  func isActive(in context: LayerContext) -> Bool {
+    cause != nil && context.modes.prompt.input == nil
+  }
 
-  func keys(in state: AppState) -> [ModeKey<Self>] {
-    func release(then actions: [ModeAction]) -> (inout Self, Key) -> [ModeAction] {
+  func keys(in context: LayerContext) -> [LayerKey<Self>] {
+    func release(then actions: [LayerAction]) -> (inout Self, Key) -> [LayerAction] {
       { mode, _ in
         mode = TypingGuard()
         return actions
@@ -43,33 +46,33 @@ package struct TypingGuard: Mode {
     }
     let passOn = release(then: [.passOn])
     return [
-      ModeKey(.reserved([.escape]), "", hint: ModeHint("Dashboard"), perform: release(then: [])),
-      ModeKey(.intent(.leaveShell), "", perform: release(then: [])),
-      ModeKey(
+      LayerKey(.reserved([.escape]), "", hint: ModeHint("Dashboard"), perform: release(then: [])),
+      LayerKey(.intent(.leaveShell), "", perform: release(then: [])),
+      LayerKey(
         .intent(.workstation), "", if: !isWithinLine, hint: ModeHint("Terminal"), perform: passOn),
-      ModeKey(.intent(.prompt), "", if: !isWithinLine, hint: ModeHint("Command"), perform: passOn),
-      ModeKey(.intent(.shell), "", if: !isWithinLine, perform: passOn),
-      ModeKey(.spare(Self.deliberateKeys), "", perform: passOn),
+      LayerKey(.intent(.prompt), "", if: !isWithinLine, hint: ModeHint("Command"), perform: passOn),
+      LayerKey(.intent(.shell), "", if: !isWithinLine, perform: passOn),
+      LayerKey(.spare(Self.deliberateKeys), "", perform: passOn),
     ]
   }
 
-  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
+  mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
     if case .mouse = key { return nil }
-    if let actions = lookUp(key, in: state) { return actions }
+    if let actions = lookUp(key, in: context) { return actions }
     isWithinLine = key != .enter && key != .ctrl("c")
     hasDroppedText = true
     return []
   }
 
   /// Draws over the bottom row, whose hints do not apply while it holds the keyboard.
-  func render(into frame: inout MainScreen.Frame, _ state: AppState, theme: Theme) {
-    guard let cause, isActive(in: state), frame.buffer.height > 0 else { return }
+  func render(into frame: inout MainScreen.Frame, _ context: LayerContext, theme: Theme) {
+    guard let cause, isActive(in: context), frame.buffer.height > 0 else { return }
     let row = frame.buffer.bounds.row(frame.buffer.height - 1)
     let text = " " + cause.rawValue + (hasDroppedText ? " Text ignored. " : " ")
     let (message, rest) = row.cut(left: TextWidth.of(text))
     frame.buffer.fill(row, theme.base)
     frame.buffer.line(text, in: message, style: theme[.warn])
-    HintLine(hints(in: state, theme.glyphs).map(\.hint))
+    HintLine(hints(in: context, theme.glyphs).map(\.hint))
       .render(into: &frame.buffer, in: rest, theme: theme)
     frame.cursor = Point(x: message.right - 1, y: row.y)
   }

@@ -6,6 +6,7 @@ import TerminalCore
 /// The pane of a pod's or a node's shell. While it has the focus, keys are its text.
 struct ShellMode: Mode {
   static let name: String = "shell"
+  let level: LayerLevel = .typing
 
   var isFocused: Bool = false
   /// How many rows it is scrolled back.
@@ -15,19 +16,20 @@ struct ShellMode: Mode {
   /// A Tab that waits for the shell to echo the line before it, and the keys that have followed.
   private(set) var heldKeys: [Key] = []
 
-  func isActive(in state: AppState) -> Bool {
-    state.podShell != nil || state.isShellOpening || !typedAhead.isEmpty || !heldKeys.isEmpty
+  func isActive(in context: LayerContext) -> Bool {
+    context.session.podShell != nil || context.isShellOpening || !typedAhead.isEmpty
+      || !heldKeys.isEmpty
   }
 
   // MARK: Opening
 
   /// Gives it the focus, or opens one in what is selected.
-  mutating func enter(_ state: AppState) -> [ModeAction] {
-    guard !state.isShellOpen else {
+  mutating func enter(_ context: LayerContext) -> [LayerAction] {
+    guard !context.session.isShellOpen else {
       isFocused = true
-      return state.overlays.map { _ in .apply(.back) }
+      return context.overlays.map { _ in .apply(.back) }
     }
-    switch ShellTarget(state) {
+    switch ShellTarget(context) {
     case .pod(let key)?:
       return [.send(.run("kubectl exec -it \(key.name) -n \(key.namespace) -- sh"))]
     case .machine(let name)?: return [.send(.run("ssh " + name))]
@@ -36,31 +38,31 @@ struct ShellMode: Mode {
     }
   }
 
-  mutating func didOpen() -> [ModeAction] {
+  mutating func didOpen() -> [LayerAction] {
     let text = typedAhead
     isFocused = true
     scroll = 0
     typedAhead = ""
-    let typing: [ModeAction] =
+    let typing: [LayerAction] =
       text.isEmpty ? [] : [.clearNotice, .send(.typeInShell(Array(text.utf8)))]
     return [.closeOverlays, .hideCommandLog] + typing
   }
 
   /// The keys that have waited, once the shell has echoed its line.
-  mutating func releaseHeldKeys(in state: AppState) -> [Key] {
-    guard !state.session.isShellEchoing else { return [] }
+  mutating func releaseHeldKeys(in context: LayerContext) -> [Key] {
+    guard !context.session.isShellEchoing else { return [] }
     defer { heldKeys = [] }
     return heldKeys
   }
 
   // MARK: Keys
 
-  func keys(in state: AppState) -> [ModeKey<Self>] {
-    let isOn = state.isInShell
-    let isOpen = isOn && state.isShellOpen
-    let drill = state.session.drill
-    let page = max(state.geometry.shell.height - 1, 1)
-    func leave(then actions: [ModeAction]) -> (inout Self, Key) -> [ModeAction] {
+  func keys(in context: LayerContext) -> [LayerKey<Self>] {
+    let isOn = context.isInShell
+    let isOpen = isOn && context.session.isShellOpen
+    let drill = context.session.drill
+    let page = max(context.geometry.shell.height - 1, 1)
+    func leave(then actions: [LayerAction]) -> (inout Self, Key) -> [LayerAction] {
       { mode, _ in
         mode.isFocused = false
         return actions
@@ -69,74 +71,76 @@ struct ShellMode: Mode {
     let nextQuestion = drill.flatMap { player in
       player.hasNext
         ? ModeHint(
-          state.isOnCall ? player.skipTitle : "Next question", label: state.label(ofReserved: "N"))
+          context.session.isOnCall ? player.skipTitle : "Next question",
+          label: context.label(ofReserved: "N"))
         : nil
     }
-    let close = ModeAction.send(.closeShell)
+    let close = LayerAction.send(.closeShell)
     let isEnded = isOn && !isOpen
     return [
-      ModeKey(
+      LayerKey(
         .spare([.ctrl("n")]), "", if: isOn && drill?.isExam == true, hint: nextQuestion,
         perform: leave(then: [.passOn])),
-      ModeKey(
-        .spare([.ctrl("g")]), "", if: isOn && drill != nil && !state.isOnCall,
+      LayerKey(
+        .spare([.ctrl("g")]), "", if: isOn && drill != nil && !context.session.isOnCall,
         hint: drill?.isSealed == false ? ModeHint("Report") : nil, perform: leave(then: [.passOn])),
-      ModeKey(
+      LayerKey(
         .intent(.leaveShell), "Back to the dashboard", if: isOpen, hint: ModeHint("Dashboard"),
         perform: leave(then: [])),
-      ModeKey(.spare([.enter]), "", if: isEnded, hint: ModeHint("Close"), close),
-      ModeKey(.spare([.escape, .ctrl("c"), .ctrl("d")]), "", if: isEnded, close),
-      ModeKey(.intent(.leaveShell), "", if: isEnded, close),
-      ModeKey(.intent(.prompt), "", if: isEnded, close, .passOn),
-      ModeKey(.spare([.ctrl("c")]), "", if: isOpen && state.podShell?.opening != nil, close),
-      ModeKey(.spare([.ctrl("d")]), "Exit", if: isOpen, hint: ModeHint("Exit")) { $0.type($1) },
-      ModeKey(.spare([.ctrl("c")]), "Interrupt", if: isOpen, hint: ModeHint("Interrupt")) {
+      LayerKey(.spare([.enter]), "", if: isEnded, hint: ModeHint("Close"), close),
+      LayerKey(.spare([.escape, .ctrl("c"), .ctrl("d")]), "", if: isEnded, close),
+      LayerKey(.intent(.leaveShell), "", if: isEnded, close),
+      LayerKey(.intent(.prompt), "", if: isEnded, close, .passOn),
+      LayerKey(
+        .spare([.ctrl("c")]), "", if: isOpen && context.session.podShell?.opening != nil, close),
+      LayerKey(.spare([.ctrl("d")]), "Exit", if: isOpen, hint: ModeHint("Exit")) { $0.type($1) },
+      LayerKey(.spare([.ctrl("c")]), "Interrupt", if: isOpen, hint: ModeHint("Interrupt")) {
         $0.type($1)
       },
-      ModeKey(
+      LayerKey(
         .spare([.pageUp, .pageDown]), "Scroll", if: isOn,
         hint: ModeHint("Scroll", label: "PgUp PgDn")
-      ) { $0.scroll(by: $1 == .pageUp ? page : -page, in: state) },
+      ) { $0.scroll(by: $1 == .pageUp ? page : -page, in: context) },
     ]
   }
 
-  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
-    state.isInShell ? .drop : .keep
+  func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
+    context.isInShell ? .drop : .keep
   }
 
-  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
-    if hold(key, in: state) { return [] }
-    guard state.prompt == nil else { return nil }
-    if let actions = keepForLater(key, in: state) { return actions }
-    guard state.podShell != nil else { return nil }
+  mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+    if hold(key, in: context) { return [] }
+    guard context.modes.prompt.input == nil else { return nil }
+    if let actions = keepForLater(key, in: context) { return actions }
+    guard context.session.podShell != nil else { return nil }
     // A popup that has opened over it, such as the output of a teacher's command, gives way to typing.
-    let uncovers = isFocused && state.context == .popup && !key.terminalText.isEmpty
-    if uncovers { return [.closeOverlays] + (state.isShellOpen ? type(key) : []) }
-    guard state.overlays.isEmpty else { return nil }
-    let intent = state.keys.intent(key, in: .main)
-    if case .click(let point) = intent { isFocused = state.geometry.shell.contains(point) }
+    let uncovers = isFocused && context.keyContext == .popup && !key.terminalText.isEmpty
+    if uncovers { return [.closeOverlays] + (context.session.isShellOpen ? type(key) : []) }
+    guard context.overlays.isEmpty else { return nil }
+    let intent = context.keys.intent(key, in: .main)
+    if case .click(let point) = intent { isFocused = context.geometry.shell.contains(point) }
     guard isFocused else {
-      guard !state.isShellOpen, key.name != nil else { return nil }
+      guard !context.session.isShellOpen, key.name != nil else { return nil }
       return [.send(.closeShell)] + (key == .escape ? [] : [.passOn])
     }
     if case .mouse = key {
       guard case .scroll(.lines(let count)) = intent else { return [] }
-      return scroll(by: -count, in: state)
+      return scroll(by: -count, in: context)
     }
     // Once it has ended, the rest of what was being typed must not act as the dashboard's keys.
-    return lookUp(key, in: state) ?? (state.isShellOpen ? type(key) : [])
+    return lookUp(key, in: context) ?? (context.session.isShellOpen ? type(key) : [])
   }
 
-  private mutating func type(_ key: Key) -> [ModeAction] {
+  private mutating func type(_ key: Key) -> [LayerAction] {
     scroll = 0
     return [key == .tab ? .completeInShell : .send(.typeInShell(Array(key.terminalText.utf8)))]
   }
 
   /// The line is read from the shell's echo, so Tab waits for that, and later keys wait for Tab.
-  private mutating func hold(_ key: Key, in state: AppState) -> Bool {
+  private mutating func hold(_ key: Key, in context: LayerContext) -> Bool {
     if key == .ctrl("c") { heldKeys = [] }
-    let isOnNode = state.isInShell && state.podShell?.isOnNode == true
-    guard key == .tab && isOnNode && state.session.isShellEchoing || !heldKeys.isEmpty else {
+    let isOnNode = context.isInShell && context.session.podShell?.isOnNode == true
+    guard key == .tab && isOnNode && context.session.isShellEchoing || !heldKeys.isEmpty else {
       return false
     }
     heldKeys.append(key)
@@ -144,14 +148,14 @@ struct ShellMode: Mode {
   }
 
   /// Keeps what is typed while a shell opens. If it fails to, the rest of the line is dropped.
-  private mutating func keepForLater(_ key: Key, in state: AppState) -> [ModeAction]? {
-    guard state.isShellOpening || !typedAhead.isEmpty else { return nil }
+  private mutating func keepForLater(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+    guard context.isShellOpening || !typedAhead.isEmpty else { return nil }
     if case .mouse = key { return nil }
     if [.escape, .ctrl("c"), .ctrl("z")].contains(key) {
       typedAhead = ""
       return nil
     }
-    guard state.isShellOpening else {
+    guard context.isShellOpening else {
       if key == .enter { typedAhead = "" }
       return [
         .say(
@@ -162,10 +166,12 @@ struct ShellMode: Mode {
     return [.say("The shell is not open yet, and will get what you type. Esc cancels.")]
   }
 
-  private mutating func scroll(by change: Int, in state: AppState) -> [ModeAction] {
+  private mutating func scroll(by change: Int, in context: LayerContext) -> [LayerAction] {
     let wanted = scroll + change
-    let area = state.geometry.shell
-    let rows = state.podShell?.scrollback.rows(last: wanted + area.height, columns: area.width).rows
+    let area = context.geometry.shell
+    let rows = context.session.podShell?.scrollback.rows(
+      last: wanted + area.height, columns: area.width
+    ).rows
     scroll = max(min(wanted, (rows?.count ?? 0) - area.height), 0)
     return []
   }
@@ -177,13 +183,9 @@ enum ShellTarget: Equatable {
   /// The selected machine, or that of the selected component or etcd member.
   case machine(String)
 
-  init?(_ state: AppState) {
-    var row = state.selectedRow
-    if let sheet = state.topSheet {
-      guard case .details(let about) = sheet.content else { return nil }
-      row = about
-    }
-    if let object = state.reference(of: row), object.kind == .pod {
+  init?(_ context: LayerContext) {
+    let row = context.subject
+    if let object = context.reference(of: row), object.kind == .pod {
       self = .pod(object.key)
       return
     }
@@ -191,7 +193,7 @@ enum ShellTarget: Equatable {
     case .node(let name)?, .member(let name)?, .control(_, let name)?: self = .machine(name)
     case .object(.node, let key)?: self = .machine(key.name)
     case .host(let name)?:
-      guard let host = state.timeline.world.host(named: name), host.isInCluster,
+      guard let host = context.timeline.world.host(named: name), host.isInCluster,
         host.role != .loadBalancer
       else { return nil }
       self = .machine(name)

@@ -4,33 +4,34 @@ import Widgets
 
 /// Draws the shell of a pod or a node below the open view.
 struct ShellView {
-  let state: AppState
+  let context: LayerContext
 
   /// The rows that it takes from the view. If both don't fit, the one with the focus gets them all.
   func height(of view: Rect, screenHeight: Int) -> Int {
-    guard state.podShell != nil else { return 0 }
-    if state.podShell?.isOnNode == true, state.modes.shell.isFocused,
-      !state.session.isReplayingDrill
+    guard context.session.podShell != nil else { return 0 }
+    if context.session.podShell?.isOnNode == true, context.modes.shell.isFocused,
+      !context.session.isReplayingDrill
     {
-      if state.podShell?.isOnWorkstation == true { return view.height }
+      if context.session.podShell?.isOnWorkstation == true { return view.height }
       // A node's tools print far more than a pod's.
-      return view.height < 36 ? view.height : view.height - (state.isOnCall ? 10 : view.height / 3)
+      return view.height < 36
+        ? view.height : view.height - (context.session.isOnCall ? 10 : view.height / 3)
     }
     let rows = min(screenHeight * 2 / 5, view.height - 7)
     guard rows < 4 else { return rows }
-    return state.modes.shell.isFocused || !state.isShellOpen ? view.height : 0
+    return context.modes.shell.isFocused || !context.session.isShellOpen ? view.height : 0
   }
 
   private func label(_ intent: Intent, _ glyphs: Glyphs) -> String {
-    state.keys.entries.first { $0.intent == intent }?.keys.first?.label(glyphs) ?? "Click"
+    context.keys.entries.first { $0.intent == intent }?.keys.first?.label(glyphs) ?? "Click"
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    guard let shell = state.podShell, !rect.isEmpty else { return }
+    guard let shell = context.session.podShell, !rect.isEmpty else { return }
     let (key, effect) =
-      !state.isShellOpen
-      ? (state.isInShell ? "Enter" : "Esc", " Close")
-      : state.isInShell
+      !context.session.isShellOpen
+      ? (context.isInShell ? "Enter" : "Esc", " Close")
+      : context.isInShell
         ? (label(.leaveShell, canvas.glyphs), " Dashboard")
         : (label(.podShell, canvas.glyphs), " Type here")
     let title = TextWidth.truncatedMiddle(
@@ -39,7 +40,7 @@ struct ShellView {
       columns: rect.width - 24,
       ellipsis: canvas.glyphs.ellipsis)
     let inner = PaneFrame(
-      title: title, isFocused: state.isInShell,
+      title: title, isFocused: context.isInShell,
       subtitle: [canvas.span(key, .hintKey), Span(effect)]
     ).render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme).inset(horizontal: 1)
     let status = shell.ending?.text ?? (shell.opening == nil ? nil : "connecting")
@@ -49,13 +50,13 @@ struct ShellView {
     for (row, line) in message.enumerated() {
       canvas.line(line, shell.ending?.isFailure == true ? .error : .dim, in: below, row: row)
     }
-    let wanted = area.height + state.modes.shell.scroll
+    let wanted = area.height + context.modes.shell.scroll
     let (rows, cursor) = shell.scrollback.rows(last: wanted, columns: area.width)
     let top = max(rows.count - wanted, 0)
     for (row, line) in rows[top...].prefix(area.height).enumerated() {
       canvas.line(line, in: area, row: row)
     }
     let point = Point(x: area.x + cursor.x, y: area.y + cursor.y - top)
-    if state.isInShell, status == nil, area.contains(point) { canvas.frame.cursor = point }
+    if context.isInShell, status == nil, area.contains(point) { canvas.frame.cursor = point }
   }
 }

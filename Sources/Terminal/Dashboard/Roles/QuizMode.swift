@@ -15,79 +15,80 @@ struct QuizMode: Mode {
   /// Goes on counting from one quiz to the next, because a class's votes are kept by these numbers.
   private var questionsAsked: Int = 0
 
-  func isActive(in state: AppState) -> Bool { quiz != nil }
+  func isActive(in context: LayerContext) -> Bool { quiz != nil }
 
-  mutating func toggle(in state: AppState) -> [ModeAction] {
+  mutating func toggle(in context: LayerContext) -> [LayerAction] {
     guard quiz == nil else { return end() }
-    guard !state.isBooting else { return [.say(ClusterSession.bootingNotice)] }
-    guard state.lesson?.isAsking != true, !state.session.isPlayingScene else {
+    guard !context.session.isBooting else { return [.sayBooting] }
+    guard context.lesson?.isAsking != true, !context.session.isPlayingScene else {
       return [.say("Finish the scene's own question first", .warn)]
     }
     quiz = Quiz()
     score = Score()
-    return (state.guidedPace == nil ? [.send(.toggleGuidedPace)] : []) + [.send(.pause)]
+    return (context.session.guidedPace == nil ? [.send(.toggleGuidedPace)] : []) + [.send(.pause)]
   }
 
-  private mutating func end() -> [ModeAction] {
+  private mutating func end() -> [LayerAction] {
     quiz = nil
     return score.text.map { [.say("The quiz is over. You had \($0).")] } ?? []
   }
 
-  func keys(in state: AppState) -> [ModeKey<Self>] {
-    let isOn = state.context == .main
+  func keys(in context: LayerContext) -> [LayerKey<Self>] {
+    let isOn = context.keyContext == .main
     let question = quiz?.question
     let isOpen = isOn && question?.isRevealed == false
-    let goOn: (inout Self, Key) -> [ModeAction] = { mode, _ in mode.goOn() }
+    let goOn: (inout Self, Key) -> [LayerAction] = { mode, _ in mode.goOn() }
     let isUnanswered = isOpen && question?.choice == nil
     let enterHint = ModeHint(isOpen ? "Answer" : "Next question", priority: 12)
-    let choosing = ModeKey<Self>.choosing(
+    let choosing = LayerKey<Self>.choosing(
       among: Quiz.letters.count, from: question?.choice, if: isOpen, hasHint: false
     ) { $0.choose($1) }
     return choosing + [
-      ModeKey(
+      LayerKey(
         .reserved(Quiz.letters.map(Key.char)), "Choose an answer", if: isOn && question != nil,
         hint: isOpen ? ModeHint("Choose", priority: 12, label: "a-d") : nil
       ) { mode, key in
         guard isOpen else { return [.say("Press Enter for the next question")] }
         return mode.choose(Quiz.letters.map(Key.char).firstIndex(of: key) ?? 0)
       },
-      ModeKey(
-        .intent(.open), "", if: isUnanswered, hint: enterHint, .say(ModeKey<Self>.adviceToChoose)),
-      ModeKey(
+      LayerKey(
+        .intent(.open), "", if: isUnanswered, hint: enterHint, .say(LayerKey<Self>.adviceToChoose)),
+      LayerKey(
         .intent(.open), "Answer, or go on", if: isOn && !isUnanswered, hint: enterHint,
         perform: goOn),
-      ModeKey(
-        .intent(.nextMoment), "Show the answer", if: state.context != .menu,
+      LayerKey(
+        .intent(.nextMoment), "Show the answer",
         hint: isOpen ? ModeHint("Show the answer", priority: 10) : nil, perform: goOn),
-      ModeKey(
+      LayerKey(
         .intent(.quiz), "End the quiz", if: isOn, hint: ModeHint("End the quiz", priority: 11)
       ) {
         mode, _ in mode.end()
       },
-      ModeKey(.intent(.back), "", if: isOn && !state.commandLog.isVisible) { mode, _ in mode.end()
+      LayerKey(.intent(.back), "", if: isOn && !context.commandLog.isVisible) { mode, _ in
+        mode.end()
       },
     ]
   }
 
-  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
-    guard case .click(let point)? = state.keys.intent(key, in: state.context) else {
-      return lookUp(key, in: state)
+  mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+    guard case .click(let point)? = context.keys.intent(key, in: context.keyContext) else {
+      return lookUp(key, in: context)
     }
-    guard state.overlays.isEmpty, quiz?.question?.isRevealed == false else { return nil }
-    return state.geometry.choices.first { $0.key.contains(point) }.map { choose($0.value) }
+    guard context.overlays.isEmpty, quiz?.question?.isRevealed == false else { return nil }
+    return context.geometry.choices.first { $0.key.contains(point) }.map { choose($0.value) }
   }
 
-  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
+  func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
     [.nextMoment, .quiz, .guidedPace, .open, .slowMotion].contains(intent) ? .drop : .keep
   }
 
-  private mutating func choose(_ option: Int) -> [ModeAction] {
+  private mutating func choose(_ option: Int) -> [LayerAction] {
     quiz?.question?.choice = option
     return []
   }
 
   /// Shows the answer, and then asks again.
-  mutating func goOn() -> [ModeAction] {
+  mutating func goOn() -> [LayerAction] {
     guard let question = quiz?.question else { return [.send(.pause)] }
     guard !question.isRevealed else {
       quiz = Quiz()
@@ -101,23 +102,23 @@ struct QuizMode: Mode {
   // MARK: Asking
 
   /// Asks as soon as the next step is known, and withdraws a question that events have overtaken.
-  mutating func follow(_ state: AppState) -> [ModeAction] {
-    guard let current = quiz, state.seek == nil else { return [] }
-    let moment = Quiz.Moment(state.timeline)
+  mutating func follow(_ context: LayerContext) -> [LayerAction] {
+    guard let current = quiz, context.session.seek == nil else { return [] }
+    let moment = Quiz.Moment(context.timeline)
     if let question = current.question {
       let isRewound =
         moment.branch != question.moment.branch || moment.events < question.moment.events
       let isOvertaken = question.isRevealed ? isRewound : moment != question.moment
-      guard isOvertaken || state.isRunning else { return [] }
+      guard isOvertaken || context.session.isRunning else { return [] }
       quiz?.question = nil
     }
-    guard !state.isRunning, !state.session.isLookingAhead else { return [] }
-    switch state.session.outlook {
+    guard !context.session.isRunning, !context.session.isLookingAhead else { return [] }
+    switch context.session.outlook {
     // Neither the user nor the application's users are components, so time passes until one acts.
     case .step(let entry, _) where [.user, .opening, .callers, .cluster].contains(entry.step.actor):
       return [.send(.nextStep)]
-    case .step(let entry, _): return ask(about: entry.step, in: state)
-    case .quiet: return ask(about: nil, in: state)
+    case .step(let entry, _): return ask(about: entry.step, in: context)
+    case .quiet: return ask(about: nil, in: context)
     case .repeats:
       quiz = nil
       return [.say("The quiz is over: the same steps repeat until you act", .info)]
@@ -130,10 +131,10 @@ struct QuizMode: Mode {
     }
   }
 
-  private mutating func ask(about step: Step?, in state: AppState) -> [ModeAction] {
-    let last = state.guidedPace?.step?.id ?? TraceID(.max)
+  private mutating func ask(about step: Step?, in context: LayerContext) -> [LayerAction] {
+    let last = context.session.guidedPace?.step?.id ?? TraceID(.max)
     // The next step may have begun already.
-    let shown = Story.recentNews(in: state.timeline).map(\.step).filter {
+    let shown = Story.recentNews(in: context.timeline).map(\.step).filter {
       $0.id <= last && !(step?.continues($0) ?? false)
     }
     let chain = shown.lastIndex { $0.actor == .user }.map {
@@ -141,8 +142,8 @@ struct QuizMode: Mode {
     }
     questionsAsked += 1
     let question = Quiz.Question(
-      number: questionsAsked, step: step, chain: chain ?? [], at: Quiz.Moment(state.timeline))
+      number: questionsAsked, step: step, chain: chain ?? [], at: Quiz.Moment(context.timeline))
     quiz = Quiz(question: question)
-    return state.notice?.role == .warn ? [] : [.clearNotice]
+    return context.hasWarning ? [] : [.clearNotice]
   }
 }

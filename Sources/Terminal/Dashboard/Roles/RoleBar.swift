@@ -5,39 +5,40 @@ import TerminalCore
 
 /// The rows above the footer in which the user plays a role, or answers "Who acts next?".
 struct RoleBar {
-  let state: AppState
+  let context: LayerContext
 
   private static let labelWidth: Int = StoryLines.labelWidth
   private static let gap: String = "  "
 
   var height: Int {
-    if let quiz = state.quiz {
+    if let quiz = context.modes.quiz.quiz {
       return quiz.question?.isRevealed == true && quiz.question?.objection != nil ? 3 : 2
     }
-    guard state.playedRole != nil else { return 0 }
+    guard context.playedRole != nil else { return 0 }
     // A stage keeps the rows for a move's result, so that its picture stays still.
-    return state.modes.role.lastMove(in: state) != nil || state.sceneStage != nil ? 4 : 2
+    return context.modes.role.lastMove(in: context) != nil || context.sceneStage != nil ? 4 : 2
   }
 
   func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
     frame.buffer.fill(rect, theme.base)
-    if let quiz = state.quiz { return render(quiz, into: &frame, in: rect, theme) }
-    guard let role = state.playedRole, let duty = RoleMode.duty(in: state) else { return }
-    let lines = label(state.sceneStage == nil ? " YOU  " : " WORK ", into: &frame, in: rect, theme)
+    if let quiz = context.modes.quiz.quiz { return render(quiz, into: &frame, in: rect, theme) }
+    guard let role = context.playedRole, let duty = RoleMode.duty(in: context) else { return }
+    let lines = label(
+      context.sceneStage == nil ? " YOU  " : " WORK ", into: &frame, in: rect, theme)
     // A stage does not name a component that it has yet to introduce.
-    let isNamed = state.sceneStage == nil
+    let isNamed = context.sceneStage == nil
     let forms = (isNamed ? ["are the \(role.title). \(duty.situation)"] : []) + [duty.situation]
-    let isMistaken = state.modes.role.lastMove(in: state)?.verdict.isRight == false
+    let isMistaken = context.modes.role.lastMove(in: context)?.verdict.isRight == false
     let offer = (isNamed ? "can" : "You can") + " take that move back with Backspace."
     let heading = isMistaken && duty.isIdle ? offer : forms.fitting(lines.width)
     put(heading, theme[.text].adding(.bold), into: &frame, in: lines.row(0), theme)
-    let choices = render(state.modes.role.score, into: &frame, in: lines.row(1), theme)
+    let choices = render(context.modes.role.score, into: &frame, in: lines.row(1), theme)
     renderChoices(
-      duty.moves.map(\.label), chosen: state.modes.role.chosenMove(of: duty), into: &frame,
+      duty.moves.map(\.label), chosen: context.modes.role.chosenMove(of: duty), into: &frame,
       in: choices,
       theme)
-    guard let result = state.modes.role.lastMove(in: state), rect.height >= 4 else { return }
+    guard let result = context.modes.role.lastMove(in: context), rect.height >= 4 else { return }
     let wide = rect.inset(horizontal: 1)
     put("You sent " + result.request, theme[.info], into: &frame, in: wide.row(2), theme)
     renderVerdict(
@@ -49,12 +50,13 @@ struct RoleBar {
   ) {
     let lines = label(" QUIZ ", into: &frame, in: rect, theme)
     guard let question = quiz.question else {
-      let text = state.isRunning ? "Press Enter to stop the clock and be asked." : "Looking ahead…"
+      let text =
+        context.session.isRunning ? "Press Enter to stop the clock and be asked." : "Looking ahead…"
       return put(
         text.replacing("…", with: theme.glyphs.ellipsis), theme[.info], into: &frame, in: lines,
         theme)
     }
-    let heading = render(state.modes.quiz.score, into: &frame, in: lines.row(0), theme)
+    let heading = render(context.modes.quiz.score, into: &frame, in: lines.row(0), theme)
     put(
       chain(of: question, columns: heading.width), theme[.text].adding(.bold), into: &frame,
       in: heading, theme)

@@ -27,17 +27,18 @@ struct RoleMode: Mode {
   private(set) var score: Score = Score()
 
   /// The role that the user plays on this screen. A lesson may also take a component away unseen.
-  static func playedRole(in state: AppState) -> PlayedRole? {
-    guard let role = state.timeline.world.playedRoles.last else { return nil }
-    let isInPicture = [.overview, .topology].contains(state.screen) && !state.isBlind
-    let isUsersTurn = !state.isQuizzing && (state.lesson == nil || state.lesson?.phase == .intro)
-    let isOffStage = state.sceneStage?.has(.role) == false
+  static func playedRole(in context: LayerContext) -> PlayedRole? {
+    guard let role = context.timeline.world.playedRoles.last else { return nil }
+    let isInPicture = [.overview, .topology].contains(context.screen) && !context.isBlind
+    let isUsersTurn =
+      context.modes.quiz.quiz == nil && (context.lesson == nil || context.lesson?.phase == .intro)
+    let isOffStage = context.sceneStage?.has(.role) == false
     return isInPicture && isUsersTurn && !isOffStage ? role : nil
   }
 
-  static func duty(in state: AppState) -> Duty? {
-    state.playedRole.map {
-      Duty.next(for: $0, in: state.timeline.world, nodes: state.observation.nodes)
+  static func duty(in context: LayerContext) -> Duty? {
+    context.playedRole.map {
+      Duty.next(for: $0, in: context.timeline.world, nodes: context.observation.nodes)
     }
   }
 
@@ -48,26 +49,28 @@ struct RoleMode: Mode {
   }
 
   /// Nil after a rewind to before the move.
-  func lastMove(in state: AppState) -> Result? {
-    guard let result, result.input < state.timeline.seen else { return nil }
-    return state.timeline.inputs[result.input].at == result.at ? result : nil
+  func lastMove(in context: LayerContext) -> Result? {
+    guard let result, result.input < context.timeline.seen else { return nil }
+    return context.timeline.inputs[result.input].at == result.at ? result : nil
   }
 
   // MARK: Taking a role
 
   /// Hands the role back, or else takes that of the selected component.
-  mutating func toggle(in state: AppState) -> [ModeAction] {
-    guard !state.isBooting else { return [.say(ClusterSession.bootingNotice)] }
-    if let role = state.timeline.world.playedRoles.last {
+  mutating func toggle(in context: LayerContext) -> [LayerAction] {
+    guard !context.session.isBooting else { return [.sayBooting] }
+    if let role = context.timeline.world.playedRoles.last {
       let notice =
         "The \(role.title) does its own work again" + (score.text.map { ". You had \($0)." } ?? "")
       return [.send(.apply(.role(role, isTaken: false), notice: notice))]
     }
-    if case .control(.scheduler, _)? = state.selectedRow { return [.apply(.takeRole(.scheduler))] }
+    if case .control(.scheduler, _)? = context.selectedRow {
+      return [.apply(.takeRole(.scheduler))]
+    }
     return [.openMenu(.roles)]
   }
 
-  mutating func take(_ role: PlayedRole) -> [ModeAction] {
+  mutating func take(_ role: PlayedRole) -> [LayerAction] {
     self = RoleMode()
     let invitation =
       role == .nodeController ? "Cut a worker's power with f." : "Scale a Deployment."
@@ -88,21 +91,23 @@ struct RoleMode: Mode {
 
   // MARK: Keys
 
-  func isActive(in state: AppState) -> Bool { state.playedRole != nil }
+  func isActive(in context: LayerContext) -> Bool { context.playedRole != nil }
 
-  func keys(in state: AppState) -> [ModeKey<Self>] {
-    guard let duty = Self.duty(in: state) else { return [] }
-    let isOn = state.context == .main
+  func keys(in context: LayerContext) -> [LayerKey<Self>] {
+    guard let duty = Self.duty(in: context) else { return [] }
+    let isOn = context.keyContext == .main
     let index = chosenMove(of: duty)
-    let mistake = lastMove(in: state).flatMap { $0.verdict.isRight == false ? $0 : nil }
-    return ModeKey.choosing(among: duty.moves.count, from: index, if: isOn, hasHint: true) {
+    let mistake = lastMove(in: context).flatMap { $0.verdict.isRight == false ? $0 : nil }
+    return LayerKey.choosing(among: duty.moves.count, from: index, if: isOn, hasHint: true) {
       $0.choose(duty.moves[$1], in: duty)
     } + [
-      ModeKey(.intent(.open), "Make the move", if: isOn, hint: ModeHint("Do it", priority: 21)) {
+      LayerKey(.intent(.open), "Make the move", if: isOn, hint: ModeHint("Do it", priority: 21)) {
         mode, _ in
-        index.map { mode.make(duty.moves[$0], in: state) } ?? [.say(ModeKey<Self>.adviceToChoose)]
+        index.map { mode.make(duty.moves[$0], in: context) } ?? [
+          .say(LayerKey<Self>.adviceToChoose)
+        ]
       },
-      ModeKey(
+      LayerKey(
         .spare([.backspace]), "Take a wrong move back", if: isOn && mistake != nil,
         hint: ModeHint("Try again", priority: 22)
       ) { mode, _ in
@@ -112,44 +117,46 @@ struct RoleMode: Mode {
     ]
   }
 
-  mutating func handle(_ key: Key, in state: AppState) -> [ModeAction]? {
-    guard case .click(let point)? = state.keys.intent(key, in: state.context),
-      state.overlays.isEmpty
-    else { return lookUp(key, in: state) }
-    return click(at: point, in: state)
+  mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+    guard case .click(let point)? = context.keys.intent(key, in: context.keyContext),
+      context.overlays.isEmpty
+    else { return lookUp(key, in: context) }
+    return click(at: point, in: context)
   }
 
-  func hint(for intent: Intent, in state: AppState) -> ModeHint.Change {
-    intent == .open && state.context == .main ? .drop : .keep
+  func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
+    intent == .open && context.keyContext == .main ? .drop : .keep
   }
 
   /// Nil unless the click is on a move in the bar, or on a node that a pod can be bound to.
-  private mutating func click(at point: Point, in state: AppState) -> [ModeAction]? {
-    guard let duty = Self.duty(in: state) else { return nil }
-    let index = state.geometry.choices.first { $0.key.contains(point) }?.value
-    let card = state.geometry.spots.last { $0.isMachine && $0.rect.contains(point) }
-    let row = card.flatMap { state.row($0.pane, $0.index) } ?? state.row(at: point)
+  private mutating func click(at point: Point, in context: LayerContext) -> [LayerAction]? {
+    guard let duty = Self.duty(in: context) else { return nil }
+    let index = context.geometry.choices.first { $0.key.contains(point) }?.value
+    let card = context.geometry.spots.last { $0.isMachine && $0.rect.contains(point) }
+    let row =
+      card.flatMap { context.rows.row($0.pane, $0.index) }
+      ?? context.geometry.row(at: point, of: context.rows)
     let move = duty.moves.enumerated().first {
       $0.offset == index || row == .node($0.element.label)
     }
     guard let move = move?.element else { return nil }
-    return choose(move, in: duty) + make(move, in: state)
+    return choose(move, in: duty) + make(move, in: context)
   }
 
-  private mutating func choose(_ move: Move, in duty: Duty) -> [ModeAction] {
+  private mutating func choose(_ move: Move, in duty: Duty) -> [LayerAction] {
     chosen = (move.label, duty.topic)
     guard case .bind(_, let node) = move.action else { return [] }
     return [.selectNode(node)]
   }
 
-  private mutating func make(_ move: Move, in state: AppState) -> [ModeAction] {
-    guard let role = state.playedRole, let duty = Self.duty(in: state) else { return [] }
-    let verdict = RoleJudge(role, in: state.timeline.world).verdict(on: move)
+  private mutating func make(_ move: Move, in context: LayerContext) -> [LayerAction] {
+    guard let role = context.playedRole, let duty = Self.duty(in: context) else { return [] }
+    let verdict = RoleJudge(role, in: context.timeline.world).verdict(on: move)
     score.count(verdict?.isRight)
     chosen = verdict?.isRight == true ? (move.label, duty.topic) : nil
     result = nil
     if let request = move.requestLine, let verdict {
-      let timeline = state.timeline
+      let timeline = context.timeline
       result = Result(request: request, verdict: verdict, input: timeline.seen, at: timeline.now)
     }
     return [.hideCommandLog, .send(.makeMove(move, isMistake: verdict?.isRight == false))]
@@ -171,13 +178,13 @@ struct Score: Sendable {
   }
 }
 
-extension ModeKey {
+extension LayerKey {
   static var adviceToChoose: String { "Choose with the left and right arrow keys first" }
 
   /// The arrow keys that go through choices, which a role and the quiz have alike.
   static func choosing(
     among count: Int, from index: Int?, if isOn: Bool, hasHint: Bool,
-    choose: @escaping (inout Owner, Int) -> [ModeAction]
+    choose: @escaping (inout Owner, Int) -> [LayerAction]
   ) -> [Self] {
     let hint = ModeHint("Choose", priority: 21, label: "Arrows")
     return [

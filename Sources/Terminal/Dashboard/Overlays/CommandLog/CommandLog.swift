@@ -96,34 +96,44 @@ struct CommandLog: Sendable {
   }
 }
 
-extension AppState {
-  /// The whole log, and the lines that are still to come.
-  var logLines: [SheetLine] {
-    let queued = lineQueue.lines.map { SheetLine("queued: " + $0.headline, .dim) }
-    return commandLog.entries.isEmpty && !queued.isEmpty ? queued : commandLog.lines + queued
+/// Where each command's output goes: to the dock, or to a sheet.
+extension CommandLog {
+  /// Enters the command that has just started.
+  mutating func begin(in context: LayerContext) -> [LayerAction] {
+    guard let run = context.session.command else { return [] }
+    let isInLog = context.overlays.last is LogSheet
+    let isDocked =
+      OnCall(context: context).showsLog || run.isRedirected || !(run.isReading || run.isEtcdStream)
+    begin(run.title, running: run.number, isDocked: isDocked && !isInLog)
+    return isDocked || isInLog ? [] : [.open(OutputSheet(run, in: context))]
   }
 
-  mutating func toggleCommandLog() {
-    guard topSheet?.content != .log else { return back() }
-    updateCommandLog()
-    openSheet(.log, "Command log", logLines)
+  mutating func update(in context: LayerContext) {
+    let shown = context.overlays.outputSource == .command ? context.session.command?.number : nil
+    update(
+      context.session.commands, waiting: context.session.waitingCommands, shown: shown,
+      output: CommandOutput(context: context).lines)
   }
 
-  mutating func updateCommandLog() {
-    var log: CommandLog = commandLog
-    let shown = topSheet?.content == .command ? command?.number : nil
-    log.update(session.commands, waiting: session.waitingCommands, shown: shown) { lines(of: $0) }
-    commandLog = log
+  /// Moves a command that has begun to wait out of its sheet, which would cover what it waits for.
+  mutating func dockWaitingCommand(in context: LayerContext) -> [LayerAction] {
+    guard let run = context.session.command, run.waitsForCluster, run.isAwaited,
+      context.overlays.outputSource == .command
+    else { return [] }
+    dock(run.number)
+    return [.closeTopOverlay]
   }
 
   /// Opens a docked command's result in a sheet if it is too long for the dock.
-  mutating func expandLongOutput() {
-    guard let run: CommandRun = command, run.isFinished, !run.printsProgress, commandLog.isVisible,
-      run.isOnNode || !run.waitsForCluster, commandLog.entries.last?.line == run.title,
-      commandLog.entries.last?.isDocked == true, context == .main || topSheet?.content == .stream,
-      !CommandLogView(state: self).fits(lines(of: run))
-    else { return }
-    commandLog.isVisible = false
-    openSheet(.command, run.title, lines(of: run))
+  mutating func expandLongOutput(in context: LayerContext) -> [LayerAction] {
+    guard let run = context.session.command, run.isFinished, !run.printsProgress, isVisible,
+      run.isOnNode || !run.waitsForCluster, entries.last?.line == run.title,
+      entries.last?.isDocked == true,
+      context.overlays.isEmpty || context.overlays.outputSource == .stream
+    else { return [] }
+    let output = OutputSheet(run, in: context)
+    guard !CommandLogView(context: context).fits(output.sheet.lines) else { return [] }
+    isVisible = false
+    return [.open(output)]
   }
 }

@@ -2,38 +2,43 @@ import TerminalCore
 
 /// Draws the end of the command log above the footer.
 struct CommandLogView {
-  let state: AppState
+  let context: LayerContext
 
   /// The height in rows, including the title.
   var height: Int { rows.isEmpty ? 0 : rows.count + 1 }
 
   private var rowLimit: Int {
     // The pane's title and the command's own line take two rows.
-    if OnCall(state: state).showsLog { return max(state.geometry.view.height - 2, 1) }
-    return state.screenSize.height < 34 ? 3 : 6
+    if OnCall(context: context).showsLog { return max(context.geometry.view.height - 2, 1) }
+    return context.screenSize.height < 34 ? 3 : 6
   }
 
-  private var columns: Int { max(state.screenSize.width, ScreenLayout.minimum.width) - 2 }
+  private var columns: Int { max(context.screenSize.width, ScreenLayout.minimum.width) - 2 }
 
   private var rows: [TextRun] {
-    guard !state.isBlind || OnCall(state: state).showsList, state.topSheet?.content != .log else {
+    guard !context.isBlind || OnCall(context: context).showsList,
+      !(context.overlays.last is LogSheet)
+    else {
       return []
     }
     let status = statusRows
-    guard state.commandLog.isVisible else { return status }
+    guard context.commandLog.isVisible else { return status }
     let limit = status.isEmpty ? rowLimit : max(rowLimit - status.count, 2)
-    let lines: [SheetLine] = state.commandLog.entries.filter(\.isDocked).suffix(limit).flatMap(
+    let lines: [SheetLine] = context.commandLog.entries.filter(\.isDocked).suffix(limit).flatMap(
       \.linesAboveStatus)
     return wrapped(lines.suffix(limit)).suffix(limit) + status
   }
 
   /// They stay when the output is closed, for as long as their commands wait.
-  var statusRows: [TextRun] { CommandStatus(state: state).rows(columns: columns, atMost: rowLimit) }
+  var statusRows: [TextRun] {
+    CommandStatus(context: context).rows(columns: columns, atMost: rowLimit)
+  }
 
   func fits(_ lines: [SheetLine]) -> Bool { wrapped(lines.prefix(rowLimit + 1)).count <= rowLimit }
 
   func wrapped(_ lines: ArraySlice<SheetLine>) -> [TextRun] {
-    var printed: PrintedLines = PrintedLines(columns: columns, wrapsTables: state.isOnCall)
+    var printed: PrintedLines = PrintedLines(
+      columns: columns, wrapsTables: context.session.isOnCall)
     return lines.flatMap(\.runs).flatMap { runs in
       printed.wrap(runs.text).map { TextRun($0, runs.role) }
     }
@@ -42,13 +47,15 @@ struct CommandLogView {
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
     func key(_ intent: Intent) -> String? {
-      state.keys.entries.first { $0.intent == intent }?.keys.first?.label(theme.glyphs)
+      context.keys.entries.first { $0.intent == intent }?.keys.first?.label(theme.glyphs)
     }
     var offers = [(key(.commandLog) ?? ":log", "Show all")]
-    if state.commandLog.isVisible { offers.append(("Esc", "Close")) }
-    if !state.session.waitingCommands.isEmpty {
+    if context.commandLog.isVisible { offers.append(("Esc", "Close")) }
+    if !context.session.waitingCommands.isEmpty {
       offers.append(("Ctrl-C", "Stop"))
-      if !state.isBusy, let run = key(.toggleRun) { offers.append((run, "Let time pass")) }
+      if !context.session.isBusy, !context.hasLineReady, let run = key(.toggleRun) {
+        offers.append((run, "Let time pass"))
+      }
     }
     let hints: [Span] = offers.enumerated().flatMap { place, offer in
       let gap = place == offers.count - 1 ? "" : "  "

@@ -5,31 +5,32 @@ import TerminalCore
 
 /// Says what the unfinished commands wait for.
 struct CommandStatus {
-  let state: AppState
+  let context: LayerContext
 
   func text(of run: CommandRun) -> String {
     if run.isEndless {
-      let hasWindow = [state.command?.number, state.stream?.number].contains(run.number)
+      let hasWindow = [context.session.command?.number, context.session.stream?.number].contains(
+        run.number)
       return hasWindow ? "watching; Ctrl-C stops, Esc closes" : "watching; the log has its output"
     }
     if run.draft != nil { return "in your editor" }
     if run.isRewound {
-      return "goes on at \(clockText(state.timeline.end)), the end of this branch"
+      return "goes on at \(clockText(context.timeline.end)), the end of this branch"
     }
-    if state.session.isDownloading { return "waiting for the download" }
-    let time = (state.timeline.now - run.startedAt).humanDuration + " so far"
-    guard let wait = run.awaited(at: state.timeline.now) else {
+    if context.session.isDownloading { return "waiting for the download" }
+    let time = (context.timeline.now - run.startedAt).humanDuration + " so far"
+    guard let wait = run.awaited(at: context.timeline.now) else {
       guard let server = run.server else { return "running, " + time }
       return ["waiting for \(server), \(time)", outage(countsMembers: true)].sentences
     }
     let refusal = wait.detail.map { "Last answer: " + $0 }
-    let reason = state.isBlind ? nil : outage(countsMembers: false) ?? refusal
+    let reason = context.isBlind ? nil : outage(countsMembers: false) ?? refusal
     return ["waiting for \(wait.text), \(time)", reason].sentences
   }
 
   /// What is wrong with the control plane, if that may keep a command from its answer.
   private func outage(countsMembers: Bool) -> String? {
-    let health = state.snapshot.health
+    let health = context.snapshot.health
     let trouble = (health.outstanding + health.lasting).first {
       switch $0 {
       case .controlPlane(.noQuorum), .controlPlane(.noAPIServer), .controlPlane(.balancerDown),
@@ -44,7 +45,7 @@ struct CommandStatus {
 
   /// A row for each waiting command, and one for the queued lines. The newest come last.
   func rows(columns: Int, atMost limit: Int) -> [TextRun] {
-    let runs = state.session.waitingCommands
+    let runs = context.session.waitingCommands
     let queued = queuedRow.map { [$0] } ?? []
     let room = max(limit - queued.count, 2)
     let shown = runs.suffix(runs.count > room ? room - 1 : room)
@@ -61,9 +62,9 @@ struct CommandStatus {
 
   /// Lines that are about to start get no row, which would only flicker.
   private var queuedRow: TextRun? {
-    let lines = state.lineQueue.lines
-    let isHeld = state.seek != nil || !state.session.waitingCommands.isEmpty
-    guard let first = lines.first, isHeld, !state.hasLineReady else { return nil }
+    let lines = context.queuedLines
+    let isHeld = context.session.seek != nil || !context.session.waitingCommands.isEmpty
+    guard let first = lines.first, isHeld, !context.hasLineReady else { return nil }
     let more = lines.count > 1 ? " and \(lines.count - 1) more" : ""
     return TextRun("queued: " + first.headline + more, .dim)
   }

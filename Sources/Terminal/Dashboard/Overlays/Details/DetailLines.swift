@@ -6,8 +6,12 @@ import KubeAPI
 import Manifests
 import TerminalCore
 
-/// The details popup that Enter opens for a row: fields, processes, events and YAML.
-extension AppState {
+/// The details of a row: fields, processes, events and YAML.
+struct DetailLines: ContextReader {
+  let context: LayerContext
+  /// The revision that the user has marked, for others to be compared with.
+  var diffBase: DiffBase?
+
   func title(of row: RowID) -> String {
     switch row {
     case .node(let name): name
@@ -18,13 +22,22 @@ extension AppState {
       timeline.world.trace[id].map { $0.record.note.message }
         ?? "expired record"
     case .group(let name), .host(let name), .key(let name): name
-    case .pending: self[NextScreen.self].rows?.item(row)?.words ?? "past event"
+    case .pending: context.settings(of: NextScreen.self).rows?.item(row)?.words ?? "past event"
     case .object(let kind, let key): "\(kind.singular) \(key.text)"
     case .controller(_, let name): name
     }
   }
 
-  func detailLines(of row: RowID) -> [SheetLine] {
+  /// What a component or machine does. Outside the map, a node's details do without.
+  func purpose(of row: RowID) -> String? {
+    if case .node = row, context.screen != .topology {
+      nil
+    } else {
+      ClusterView(timeline).purpose(of: row)
+    }
+  }
+
+  func lines(of row: RowID) -> [SheetLine] {
     (purpose(of: row).map { [SheetLine($0), SheetLine("")] } ?? []) + stateLines(of: row)
   }
 
@@ -36,7 +49,7 @@ extension AppState {
         + (observation.pods[uid].map { objectLines(.pod, $0.key) } ?? [])
     case .member(let name): memberLines(name)
     case .control(let role, let host): processLines(role, host)
-    case .action(let id): whyAnswer(from: id).body
+    case .action(let id): WhyAnswers(context: context).whyAnswer(from: id).body
     case .object(let kind, let key): objectLines(kind, key)
     case .key(let key): keyLines(key)
     case .host(let name): externalHostLines(name)

@@ -1,13 +1,15 @@
 import Basics
+import Branching
 import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Session
 import TerminalCore
 
 /// The details popups for the load balancer, the cloud, the user's laptop and individual
 /// controllers.
-extension AppState {
+extension DetailLines {
   /// The details of a machine that is not a Kubernetes node.
   func externalHostLines(_ name: String) -> [SheetLine] {
     guard let host = timeline.world.host(named: name) else {
@@ -18,6 +20,22 @@ extension AppState {
     case .cloud: return cloudLines(host)
     case .laptop: return machineLines(host) + clientLines + processSection(on: host.id)
     default: return machineLines(host) + processSection(on: host.id)
+    }
+  }
+
+  private var clientLines: [SheetLine] {
+    let connectedFirst: [ExternalClient] = session.clients.sorted {
+      !$0.connections.isEmpty && $1.connections.isEmpty
+    }
+    return connectedFirst.flatMap { client -> [SheetLine] in
+      let connections: [String] = client.connections.sorted { $0.key < $1.key }
+        .map { "\($0.value) to \($0.key)" }
+      return [
+        SheetLine(""), .heading("External client: \(Actor(outside: client.program).name)"),
+        .field("User", client.user),
+        .field("Connections", connections.isEmpty ? "none" : connections.joined(separator: ", ")),
+        .field("Requests", "\(client.requests)"), .field("Last request", client.lastRequest),
+      ]
     }
   }
 

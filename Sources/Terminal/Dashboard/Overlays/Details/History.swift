@@ -5,22 +5,8 @@ import Inspection
 import KubeAPI
 import TerminalCore
 
-/// The destination that Enter opens from a line of a sheet.
-enum SheetLink: Sendable, Hashable {
-  /// The diff between two revisions of an object. Revision 0 means before it was created.
-  case diff(ObjectReference, from: Int64, to: Int64)
-  case row(RowID)
-  /// A step in a chain of causes. `butFor` replays the simulation without that step.
-  case step(WhySubject, TraceID)
-  case butFor(WhySubject, TraceID)
-  /// Lines for the command line.
-  case commands([String])
-
-  var title: String { if case .commands = self { " Type the repair" } else { " Open" } }
-}
-
 /// The owner and revision history sections of an object's details.
-extension AppState {
+extension DetailLines {
   /// The chain of controllers above an object, the nearest first: `Pod web-… < ReplicaSet web-… <
   /// Deployment web`, a line each.
   func ownerLines(_ reference: ObjectReference) -> [SheetLine] {
@@ -96,37 +82,6 @@ extension AppState {
     return lines
   }
 
-  /// Opens the link on the topmost sheet's selected line, if it has one.
-  mutating func openLink() {
-    switch topSheet?.selectedLink {
-    case .diff(let reference, let from, let to):
-      let name = "\(reference.kind.singular) \(reference.key.name)"
-      let title = from == 0 ? "\(name) as created at \(to)" : "\(name): revision \(from) to \(to)"
-      openSheet(
-        .diff(reference, from: from, to: to), title, diffLines(reference, from: from, to: to))
-    case .step(let subject, let record): openStep(subject, record)
-    case .butFor(let subject, let record): openButFor(subject, record)
-    case .row(let row): openDetails(of: row)
-    case .commands(let lines):
-      overlays = []
-      apply(.prompt)
-      apply(.typed(.paste(lines.map { $0.trimmingPrefix(":") }.joined(separator: "\n"))))
-    case nil: break
-    }
-  }
-
-  /// Marks or unmarks the selected revision as the base for diffs.
-  mutating func markRevision() {
-    guard case .diff(let reference, _, let to)? = topSheet?.selectedLink
-    else { return say("v marks a line of an object's history to compare from") }
-    let base = DiffBase(reference: reference, revision: to)
-    diffBase = diffBase == base ? nil : base
-    updateSheets(isForced: true)
-    say(
-      diffBase == nil
-        ? "no mark: each revision is compared with the one before"
-        : "revision \(to) is marked: Enter on another shows what differs")
-  }
 }
 
 /// The revision that others are compared with.

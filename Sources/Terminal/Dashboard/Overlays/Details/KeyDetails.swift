@@ -4,7 +4,7 @@ import Inspection
 import KubeAPI
 import TerminalCore
 
-extension AppState {
+extension DetailLines {
   func history(ofKey row: String) -> KeyHistory? {
     timeline.world.store.map { KeyHistory(row: row, in: $0) }
   }

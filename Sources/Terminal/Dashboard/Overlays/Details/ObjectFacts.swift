@@ -5,7 +5,7 @@ import KubeAPI
 import TerminalCore
 
 /// The summary fields that `kubectl describe` starts with, for kinds other than nodes and pods.
-extension AppState {
+extension DetailLines {
   func factLines(of object: APIObject) -> [SheetLine] {
     switch object.kind {
     case .deployment: object.deployment.map { Self.deploymentLines($0) } ?? []

@@ -4,7 +4,7 @@ import KubeAPI
 import TerminalCore
 
 /// The details of Ingresses, NetworkPolicies and autoscalers.
-extension AppState {
+extension DetailLines {
 
   static func policyLines(_ policy: NetworkPolicy) -> [SheetLine] {
     let pods: String = policy.podSelector.isEmpty ? "all in its namespace" : policy.podSelector.text

@@ -1,7 +1,7 @@
 import KubeAPI
 import TerminalCore
 
-extension AppState {
+extension DetailLines {
   /// The details of a StatefulSet, DaemonSet, ReplicationController, Job or CronJob.
   static func workloadLines(_ workload: Workload) -> [SheetLine] {
     var lines: [SheetLine] = []

@@ -1,10 +1,12 @@
 import Inspection
 
-extension AppState {
-  func bookmarkItems() -> [MenuItem] {
-    let here = bookmarksHere
+struct BookmarkMenu: ContextReader {
+  let context: LayerContext
+
+  var items: [MenuItem] {
+    let here = session.bookmarksHere
     let names = timeline.branches
-    return bookmarks.map { mark in
+    return session.bookmarks.map { mark in
       let isHere = here.contains(mark)
       let branch = names.first { $0.id == mark.branch }?.name ?? "a deleted branch"
       let place = isHere ? (mark.at == timeline.now ? ", here" : "") : ", in \(branch)"

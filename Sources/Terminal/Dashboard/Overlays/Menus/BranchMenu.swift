@@ -5,8 +5,10 @@ import Inspection
 import KubeAPI
 
 /// The menu for switching between branches and comparing them.
-extension AppState {
-  func branchItems() -> [MenuItem] {
+struct BranchMenu: ContextReader {
+  let context: LayerContext
+
+  var items: [MenuItem] {
     let branches = timeline.branches
     guard branches.count > 1 else {
       return [

@@ -4,7 +4,8 @@ import Inspection
 import Session
 
 /// Predicts a fault's impact before it is injected.
-extension AppState {
+struct FaultCost: ContextReader {
+  let context: LayerContext
 
   /// A warning such as `quorum will be lost: 1 of 3 left, 2 needed`. Nil if the quorum would
   /// survive or is already lost.
@@ -26,11 +27,12 @@ extension AppState {
       title: "Quorum will be lost",
       text: "\(fault.text): \(forecast.healthy) of \(observation.voters) etcd members left, "
         + "\(observation.quorum) needed. Nothing can be written until \(end); "
-        + "existing pods keep running.", command: injection(of: fault))
+        + "existing pods keep running.",
+      command: FaultActions(context: context).injection(of: fault))
   }
 
   /// A one-line summary of a fault's impact. Empty if there is nothing to report.
-  func cost(of fault: Fault) -> String {
+  func summary(of fault: Fault) -> String {
     var parts: [String] = []
     let forecast: QuorumForecast = observation.quorumForecast(for: fault, in: timeline.world)
     if forecast.losesMembers {
@@ -45,7 +47,7 @@ extension AppState {
       if pods > 0 { parts.append("\(counted(pods, "pod")) on it") }
       let led = observation.leases.filter { machines.contains($0.holderHost) }.map(\.lease)
       // Listing every lease name needs 132 columns.
-      let isNarrow = (1..<132).contains(screenSize.width)
+      let isNarrow = (1..<132).contains(context.screenSize.width)
       if !led.isEmpty {
         parts.append(
           "it led "

@@ -10,30 +10,26 @@ enum FaultSubject: Sendable, Hashable {
   case pod(UID)
   case link(String, String)
 
-  func title(_ state: AppState) -> String {
+  func title(in context: LayerContext) -> String {
     switch self {
     case .host(let name): name
     case .process(let host, let name): "\(name) on \(host)"
-    case .pod(let uid): state.observation.pods[uid]?.key.text ?? "a pod"
+    case .pod(let uid): context.observation.pods[uid]?.key.text ?? "a pod"
     case .link(let a, let b): "the link \(a) - \(b)"
     }
   }
 }
 
-extension AppState {
-  /// The subject of `F`: the selected line of a popup, or else the selected row.
-  var faultSubject: FaultSubject? {
-    var row = selectedRow
-    if let sheet = topSheet {
-      if let target = sheet.selectedTarget, let subject = Self.subject(of: target) {
-        return subject
-      }
-      guard case .details(let about) = sheet.content else { return nil }
-      row = about
+struct FaultMenu: ContextReader {
+  let context: LayerContext
+
+  /// The subject of `F`: the selected line of a sheet, or else the row that keys act on.
+  var subject: FaultSubject? {
+    if let subject = context.overlays.lastSheet?.sheet.selectedTarget.flatMap(Self.subject) {
+      return subject
     }
-    guard let row else { return nil }
-    if case .pod(let uid) = row { return .pod(uid) }
-    return Self.target(of: row).flatMap(Self.subject)
+    if case .pod(let uid)? = context.subject { return .pod(uid) }
+    return context.subject?.faultTarget.flatMap(Self.subject)
   }
 
   private static func subject(of target: Fault.Target) -> FaultSubject? {
@@ -45,14 +41,14 @@ extension AppState {
     }
   }
 
-  mutating func openFaultMenu() {
-    guard let subject = faultSubject else {
-      return say("select a node, a pod, a member or a process first", .warn)
+  func open() -> [LayerAction] {
+    guard let subject else {
+      return [.say("select a node, a pod, a member or a process first", .warn)]
     }
-    open(.faults(subject))
+    return [.openMenu(.faults(subject))]
   }
 
-  func faultItems(_ subject: FaultSubject) -> [MenuItem] {
+  func items(_ subject: FaultSubject) -> [MenuItem] {
     switch subject {
     case .host(let name): hostItems(name)
     case .process(let host, let name): processItems(host, name)
@@ -69,8 +65,10 @@ extension AppState {
       $0.target == fault.target && $0.effect.name == fault.effect.name
     }
     if isActive { return MenuItem(key, "Undo (\(title.lowercased()))", .heal(fault.target)) }
+    let cost = FaultCost(context: context)
     return MenuItem(
-      key, title, detail ?? cost(of: fault), warning: warning(before: fault) ?? "", .fault(fault))
+      key, title, detail ?? cost.summary(of: fault), warning: cost.warning(before: fault) ?? "",
+      .fault(fault))
   }
 
   /// The menu items that the faults' definitions give for a target.

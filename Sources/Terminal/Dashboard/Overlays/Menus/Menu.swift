@@ -4,7 +4,7 @@ import TerminalCore
 import Widgets
 
 /// A popup list of choices, such as the fault menu, the palette or the theme list.
-struct Menu: Sendable {
+struct Menu: Overlay {
   enum Topic: Sendable, Hashable {
     /// The faults and actions available for the selection.
     case faults(FaultSubject)
@@ -22,6 +22,8 @@ struct Menu: Sendable {
     case views
   }
 
+  let level: LayerLevel = .dialog
+  let keyContext: KeyMap.Context = .menu
   let topic: Topic
   let title: String
   private(set) var items: [MenuItem]
@@ -171,167 +173,19 @@ struct MenuItem: Sendable {
 
 }
 
-extension AppState {
-  /// Opens a menu on top of any other overlays.
-  mutating func open(_ topic: Menu.Topic) {
-    guard !isBooting || topic == .palette || topic == .themes else { return sayBooting() }
-    var menu = makeMenu(topic)
-    guard menu.items.contains(where: { $0.act != nil }) else {
-      switch topic {
-      case .broken: return say(nothingBroken)
-      case .marks: return say("no bookmarks yet; press m to add one")
-      default: return say("no actions are available for this item", .warn)
+extension Menu {
+  /// The menu as text: each available item with its equivalent command.
+  var narration: [String] {
+    [title]
+      + items.filter { $0.act != nil }.map { item in
+        let detail = item.detail.isEmpty ? "" : ": " + item.detail
+        return "  " + item.title + (item.line.map { " (\($0))" } ?? detail)
       }
-    }
-    if topic == .themes {
-      menu.before = themeName
-      menu.select(menu.shown.firstIndex { $0.title == themeName } ?? 0)
-    }
-    overlays.append(.menu(menu))
   }
 
-  private func makeMenu(_ topic: Menu.Topic) -> Menu {
-    switch topic {
-    case .faults(let subject):
-      Menu(topic, title: "Faults for \(subject.title(self))", items: faultItems(subject))
-    case .linkTo(let host):
-      Menu(topic, title: "The link from \(host) to", items: linkItems(from: host), isSearched: true)
-    case .palette:
-      Menu(topic, title: "What do you want to do?", items: paletteItems(), isSearched: true)
-    case .broken: Menu(topic, title: "Active faults", items: brokenItems())
-    case .branches: Menu(topic, title: "Branches", items: branchItems())
-    case .nodes: Menu(topic, title: "Add or remove a node", items: nodeItems())
-    case .roles: Menu(topic, title: "Take a component's place", items: RoleMode.menuItems)
-    case .views: Menu(topic, title: "Views", items: MenuItem.views)
-    case .lessons:
-      Menu(topic, title: "Lessons", items: LessonMode.menuItems(in: self), isSearched: true)
-    case .marks: Menu(topic, title: "Bookmarks", items: bookmarkItems())
-    case .themes:
-      Menu(
-        topic, title: "Themes", items: themeNames.map { MenuItem(nil, $0, .theme($0)) },
-        isSearched: true)
-    }
-  }
-
-  /// Keeps the list of active faults up to date while time passes.
-  mutating func updateMenus() {
-    for index in overlays.indices {
-      guard case .menu(var menu) = overlays[index], menu.topic == .broken else { continue }
-      menu.update(brokenItems())
-      overlays[index] = .menu(menu)
-    }
-  }
-
-  // MARK: Keys
-
-  /// Handles a key while a menu is open.
-  mutating func menuKey(_ key: Key) {
-    guard case .menu(var menu) = overlays.last else { return }
-    switch key {
-    case .escape,
-      .char("q") where menu.search == nil:
-      return leaveMenu(menu)
-    case .enter: return choose(menu.current, in: menu)
-    case .tab: return editChoice(menu)
-    case .up, .ctrl("p"),
-      .char("k") where menu.search == nil:
-      menu.move(-1)
-    case .down, .ctrl("n"),
-      .char("j") where menu.search == nil:
-      menu.move(1)
-    case .pageUp: menu.select(menu.cursor.selected - 10)
-    case .pageDown: menu.select(menu.cursor.selected + 10)
-    case .home: menu.select(0)
-    case .end: menu.select(menu.shown.count - 1)
-    case .ctrl("k"):
-      leaveMenu(menu)
-      if menu.topic != .palette { apply(.palette) }
-      return
-    case .char("H") where menu.topic == .broken:
-      overlays.removeLast()
-      return healAll()
-    case .mouse(let mouse): return menuMouse(mouse, menu)
-    case .character(let scalar, []) where menu.search == nil: return choose(scalar, in: menu)
-    default:
-      guard var input = menu.search, input.handle(key) == .edited else { return }
-      menu.search(input)
-    }
-    keep(menu)
-  }
-
-  /// Stores the updated menu. In the theme menu, it also previews the highlighted theme.
-  private mutating func keep(_ menu: Menu) {
-    overlays[overlays.count - 1] = .menu(menu)
-    if menu.topic == .themes, case .theme(let name) = menu.current?.act { themeName = name }
-  }
-
-  private mutating func leaveMenu(_ menu: Menu) {
-    overlays.removeLast()
-    if menu.topic == .themes, !menu.before.isEmpty { themeName = menu.before }
-  }
-
-  private mutating func menuMouse(_ mouse: MouseEvent, _ menu: Menu) {
-    var menu = menu
-    switch mouse.action {
-    case .wheelUp: menu.move(-1)
-    case .wheelDown: menu.move(1)
-    case .press where mouse.button == .left:
-      guard geometry.menuFrame.contains(mouse.position) else { return leaveMenu(menu) }
-      guard geometry.menu.contains(mouse.position) else { return }
-      let index = geometry.menuOffset + mouse.position.y - geometry.menu.y
-      guard menu.shown.indices.contains(index) else { return }
-      menu.select(index)
-      return choose(menu.shown[index], in: menu)
-    default: return
-    }
-    keep(menu)
-  }
-
-  /// Puts the highlighted item's command on the command line.
-  private mutating func editChoice(_ menu: Menu) {
-    guard let line = menu.current?.line else { return say("press Enter to select it") }
-    closeMenus()
-    ask(.command, text: line)
-  }
-
-  private mutating func closeMenus() {
-    while case .menu = overlays.last { overlays.removeLast() }
-  }
-
-  /// Chooses the item with this shortcut key.
-  private mutating func choose(_ letter: Unicode.Scalar, in menu: Menu) {
-    let meant = menu.shown.filter { $0.key == letter }
-    if let item = meant.first(where: { $0.act != nil }) { return choose(item, in: menu) }
-    guard let item = meant.first else {
-      return say("press a listed key, Enter to select or Esc to cancel", .warn)
-    }
-    say(item.warning.isEmpty ? "\(item.title) is not available now" : item.warning, .warn)
-  }
-
-  private mutating func choose(_ item: MenuItem?, in menu: Menu) {
-    guard let item else { return }
-    guard let act = item.act else {
-      return say(item.warning.isEmpty ? "not available now" : item.warning, .warn)
-    }
-    if case .menu(let topic) = act { return open(topic) }
-    closeMenus()
-    switch act {
-    case .intent(let intent): apply(intent)
-    case .fault(let fault): injectOrConfirm(fault)
-    case .input(let input, let said):
-      give(input, said: said)
-      // Reopen the menu if other faults remain, so that the user can heal them too.
-      if menu.topic == .broken, case .heal(let healed) = input,
-        observation.faults.contains(where: { $0.target != healed })
-      {
-        open(.broken)
-      }
-    case .kubectl(let line): apply(.submit(line))
-    case .prompt(let line): ask(.command, text: line)
-    case .theme(let name):
-      themeName = name
-      say("theme \(name)")
-    case .menu: break
-    }
+  func render(
+    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
+  ) {
+    MenuView(menu: self).render(into: &frame, in: area, theme: theme)
   }
 }

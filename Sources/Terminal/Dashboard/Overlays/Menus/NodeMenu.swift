@@ -3,14 +3,18 @@ import Inspection
 import Session
 
 /// Adding and removing nodes, from the menu, the palette and the command line.
-extension AppState {
-  func nodeItems() -> [MenuItem] {
+struct NodeMenu: ContextReader {
+  let context: LayerContext
+
+  var items: [MenuItem] {
     var items: [MenuItem] = [
       MenuItem("w", "Add a worker node", "kubeadm join", .kubectl("node add worker")),
       MenuItem(
         "m", "Add a master node", "kubeadm join --control-plane", .kubectl("node add master")),
     ]
-    if case .host(let name)? = faultSubject, observation.nodes.place(of: name) != nil {
+    if case .host(let name)? = FaultMenu(context: context).subject,
+      observation.nodes.place(of: name) != nil
+    {
       items.append(
         MenuItem(
           "r", "Remove node \(name)", "deletes it, without a drain",
@@ -19,18 +23,17 @@ extension AppState {
     return items + [MenuItem("n", "Remove a node by name", .prompt("node remove "))]
   }
 
-  /// Returns false if the words are another command.
-  mutating func submitNodeCommand(_ words: [String]) -> Bool {
+  /// Nil if the words are another command.
+  func run(_ words: [String]) -> [LayerAction]? {
     do throws(NodeCommand.Problem) {
-      guard let command: NodeCommand = try NodeCommand.parse(words) else { return false }
-      if isBooting { sayBooting() } else { send(command.sessionCommand(in: timeline.world)) }
+      guard let command = try NodeCommand.parse(words) else { return nil }
+      return [session.isBooting ? .sayBooting : .send(command.sessionCommand(in: timeline.world))]
     } catch {
-      say(error.message, .error)
+      return [.say(error.message, .error)]
     }
-    return true
   }
 
-  func nodeCandidates(after words: [String]) -> [String] {
+  func candidates(after words: [String]) -> [String] {
     switch words.dropFirst().first {
     case nil: words[0] == "node" ? ["add", "remove"] : ["join", "reset"]
     case "add": words.count == 2 ? ["worker", "master"] : NodeCommand.flags

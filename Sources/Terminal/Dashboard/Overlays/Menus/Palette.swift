@@ -5,27 +5,31 @@ import TerminalCore
 import Widgets
 
 /// The command palette (Ctrl-K): a searchable list of all actions.
-extension AppState {
-  func paletteItems() -> [MenuItem] {
+struct Palette: ContextReader {
+  let context: LayerContext
+
+  private var faults: FaultMenu { FaultMenu(context: context) }
+
+  var items: [MenuItem] {
     var items: [MenuItem] = []
     let glyphs = Glyphs.ascii
-    for entry in keys.entries where entry.contexts.contains(.main) && entry.isAction {
+    for entry in context.keys.entries where entry.contexts.contains(.main) && entry.isAction {
       let label = entry.keys.first.map { $0.label(glyphs) } ?? ""
       items.append(
         MenuItem(
           nil, entry.title, label.isEmpty ? entry.group : "\(entry.group), key \(label)",
           .intent(entry.intent)))
     }
-    if let subject = faultSubject, !isBooting {
+    if let subject = faults.subject, !session.isBooting {
       items += faultsByName(of: subject)
       if case .host = subject {
-        for item in faultItems(subject) {
+        for item in faults.items(subject) {
           if case .menu(.faults(let part))? = item.act { items += faultsByName(of: part) }
         }
       }
       if case .host(let name) = subject {
         // Limit the links in a large cluster, because each link adds six faults.
-        items += linkItems(from: name).prefix(20).flatMap { item -> [MenuItem] in
+        items += faults.linkItems(from: name).prefix(20).flatMap { item -> [MenuItem] in
           guard case .menu(.faults(let link))? = item.act else { return [] }
           return faultsByName(of: link)
         }
@@ -37,14 +41,14 @@ extension AppState {
     items += CommandVocabulary.kubectlVerbs.map {
       MenuItem(nil, "kubectl \($0)", "on the command line", .prompt($0 + " "))
     }
-    items += nodeItems().map { MenuItem(nil, $0.title, $0.detail, $0.act) }
+    items += NodeMenu(context: context).items.map { MenuItem(nil, $0.title, $0.detail, $0.act) }
     items += etcdItems
     items += timeline.world.registry.storedKinds.filter {
       !CommandVocabulary.kubectlVerbs.contains($0.plural)
     }.map {
       MenuItem(nil, "List \($0.plural)", "live list", .intent(.submit($0.plural)))
     }
-    items += themeNames.map { MenuItem(nil, "Theme: \($0)", "", .theme($0)) }
+    items += context.themeNames.map { MenuItem(nil, "Theme: \($0)", "", .theme($0)) }
     return items
   }
 
@@ -67,10 +71,10 @@ extension AppState {
 
   /// The subject's fault menu items, with titles that include the subject's name.
   private func faultsByName(of subject: FaultSubject) -> [MenuItem] {
-    let title = subject.title(self)
+    let title = subject.title(in: context)
     var heading = ""
     var items: [MenuItem] = []
-    for var item in faultItems(subject) {
+    for var item in faults.items(subject) {
       switch item.act {
       case nil: heading = item.title
       case .menu: continue
@@ -84,38 +88,6 @@ extension AppState {
     return items
   }
 
-  /// The active faults, oldest first, as items that heal them. Processes that exited without a
-  /// fault follow.
-  func brokenItems() -> [MenuItem] {
-    let exits = self.exits.map { MenuItem(nil, $0.words, .kubectl("why \($0.target.text)")) }
-    return healableItems()
-      + (exits.isEmpty ? [] : [MenuItem.heading("Exited (Enter explains why)")] + exits)
-  }
-
-  private func healableItems() -> [MenuItem] {
-    var items = observation.faults.map { fault in
-      MenuItem(
-        nil, fault.text, fault.words.joined(separator: " "), .heal(fault.target))
-    }
-    // A node can be powered off without a matching fault, so list those nodes too.
-    for node in observation.nodes where !node.isPowered {
-      let isNamed = observation.faults.contains {
-        $0.target == .host(node.name) || $0.target == .cloud(node.name)
-          || $0.target == .zone(node.zone)
-      }
-      guard !isNamed else { continue }
-      items.append(
-        MenuItem(
-          nil, "\(node.name) has no power", "node/\(node.name)",
-          .input(.heal(.host(node.name)), said: "\(node.name) is powered on")))
-    }
-    guard !items.isEmpty else { return [] }
-    return [
-      MenuItem(
-        "H", "Heal everything", counted(items.count, "fault"),
-        .intent(.healAll)), .heading("Enter heals one"),
-    ] + items
-  }
 }
 
 extension KeyMap.Entry {

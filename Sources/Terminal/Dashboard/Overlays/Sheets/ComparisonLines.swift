@@ -212,15 +212,15 @@ struct ComparisonLines {
   }
 }
 
-extension AppState {
-  mutating func openComparison(
-    _ found: BranchComparison, at moment: Tick, after catchUp: BranchCatchUp?
+extension TextSheet {
+  /// Two branches side by side.
+  init(
+    comparing found: BranchComparison, among branches: [Branch], at moment: Tick,
+    after catchUp: BranchCatchUp?
   ) {
-    let branches: [Branch] = timeline.branches
     func name(_ id: BranchID) -> String { branches.first { $0.id == id }?.name ?? "?" }
-    let (first, second): (String, String) = (name(found.first), name(found.second))
-    openSheet(
-      .comparison, "\(first) and \(second)",
-      ComparisonLines(found, first, second).lines(shown: moment, after: catchUp))
+    let lines = ComparisonLines(found, name(found.first), name(found.second))
+    self.init(
+      "\(lines.names.first) and \(lines.names.second)", lines.lines(shown: moment, after: catchUp))
   }
 }

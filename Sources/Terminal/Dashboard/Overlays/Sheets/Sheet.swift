@@ -51,37 +51,12 @@ struct SheetLine: Sendable, Hashable {
   }
 }
 
-/// A read-only popup, such as details, kubectl output, a chain of causes or the help.
+/// The text of a read-only popup, with its scroll position and its selected line.
 struct Sheet: Sendable {
-  enum Content: Sendable, Hashable {
-    case help
-    /// The keys that a beginner needs.
-    case firstKeys
-    case details(RowID)
-    case why(RowID)
-    case command
-    /// A warning or error that is too long for the notice line.
-    case message
-    /// The output of a watch, which continues while other commands run.
-    case stream
-    /// What changed in an object between two revisions.
-    case diff(ObjectReference, from: Int64, to: Int64)
-    /// Two branches side by side.
-    case comparison
-    case whatIf
-    case log
-    /// What happened when earlier work was opened.
-    case notices
-    /// The glossary's terms that are on the screen.
-    case words
-    /// The list of commands.
-    case commands
-    /// A drill's complaint or debrief.
-    case drill
-  }
 
-  var content: Content
   var title: String
+  /// Whether it shows what commands print.
+  let isOutput: Bool
   var lines: [SheetLine] = []
   /// The first visible line, counted after wrapping.
   var offset = 0
@@ -92,8 +67,11 @@ struct Sheet: Sendable {
   /// The index of the selected line.
   var selected: Int?
 
-  /// Whether it shows what commands print.
-  var isOutput: Bool { content == .command || content == .stream || content == .log }
+  init(_ title: String, _ lines: [SheetLine], isOutput: Bool = false) {
+    self.title = title
+    self.isOutput = isOutput
+    update(lines)
+  }
 
   var selectedTarget: Fault.Target? {
     selected.flatMap { lines.indices.contains($0) ? lines[$0].target : nil }
@@ -153,9 +131,46 @@ struct Sheet: Sendable {
   }
 }
 
-/// A popup drawn over the main screen.
-enum Overlay: Sendable {
-  case sheet(Sheet)
-  case question(Question)
-  case menu(Menu)
+/// Moving about, by the sizes at which the sheet was last drawn.
+extension Sheet {
+  /// Moves to the next selectable line, or scrolls by one line if there is none. Left and right
+  /// scroll sideways.
+  mutating func move(_ direction: Intent.Direction, in geometry: ScreenGeometry) {
+    let sidewaysStep = 16
+    switch direction {
+    case .up, .down:
+      let down = direction == .down
+      if !moveSelection(down: down) { scroll(.lines(down ? 1 : -1), in: geometry) }
+    case .left: column = max(min(column, geometry.sheetHidden) - sidewaysStep, 0)
+    case .right: column = min(column + sidewaysStep, geometry.sheetHidden)
+    }
+  }
+
+  mutating func scroll(_ amount: Intent.Scroll, in geometry: ScreenGeometry) {
+    let rows = geometry.sheetRows
+    let wanted = amount.place(from: geometry.sheetOffset, page: rows, last: geometry.sheetLines)
+    scroll(to: min(max(wanted, 0), max(geometry.sheetLines - rows, 0)))
+    if amount == .top || amount == .bottom {
+      selectOutermost(isLast: amount == .bottom, within: rows)
+    }
+  }
+
+  /// Shows a stream's new lines, and follows them again once the user has scrolled to the end.
+  mutating func follow(_ new: [SheetLine], in geometry: ScreenGeometry) {
+    if offset >= geometry.sheetLines - geometry.sheetRows { followsEnd = true }
+    update(new)
+  }
+}
+
+extension Sheet {
+  /// The sheet as text, without the replay lines, which need a key. The title is added unless the
+  /// sheet starts with a heading.
+  var narration: [String] {
+    let told = lines.filter { if case .butFor? = $0.opens { false } else { true } }
+    var texts: [String] = []
+    for (line, text) in zip(told, told.map { $0.runs.map(\.text).joined() }) where !text.isEmpty {
+      texts.append(line.continuesParagraph ? (texts.popLast() ?? "") + text.dropFirst() : text)
+    }
+    return (told.first?.runs.first?.role == .title ? [] : [title]) + texts.map { "  " + $0 }
+  }
 }

@@ -5,14 +5,19 @@ import Widgets
 /// Draws a sheet.
 struct SheetView {
   let sheet: Sheet
-  let state: AppState
+  /// Whether its last lines stay in view as more arrive.
+  var isStreaming: Bool = false
+  /// On call the screen stands for a terminal, which has no sideways scrolling.
+  var wrapsTables: Bool = false
 
-  func render(into frame: inout MainScreen.Frame, in area: Rect, theme: Theme) {
-    let width = min(area.width - (area.width > 90 ? 8 : 0), 140)
-    let lines = wrapped(columns: width - 4, theme)
-    let needed = sheet.content == .help ? area.height : lines.count + 2
-    let height = min(max(needed, 5), area.height - (area.height > 30 ? 4 : 0))
-    let hidden = sheet.isOutput ? max((lines.map(\.width).max() ?? 0) - (width - 4), 0) : 0
+  /// Draws the border around so many rows, and returns the area inside it.
+  ///
+  /// - Parameter hidden: how many columns do not fit.
+  func renderFrame(
+    rows: Int, hidden: Int = 0, into frame: inout MainScreen.Frame, in area: Rect, theme: Theme
+  ) -> Rect {
+    let width = Self.width(in: area)
+    let height = min(max(rows + 2, 5), area.height - (area.height > 30 ? 4 : 0))
     let footer = footerSpans(theme, isTooWide: hidden > 0)
     let inner = Popup(sheet.title, width: width, height: height, footer: footer)
       .render(into: &frame.buffer, in: area, theme: theme).inset(horizontal: 1)
@@ -20,10 +25,18 @@ struct SheetView {
     frame.geometry.sheetRows = inner.height
     frame.geometry.sheetOffset = sheet.offset
     frame.geometry.sheetHidden = hidden
-    if sheet.content == .help {
-      frame.geometry.sheetLines = renderHelp(into: &frame, in: inner, theme)
-      return
-    }
+    return inner
+  }
+
+  private static func width(in area: Rect) -> Int {
+    min(area.width - (area.width > 90 ? 8 : 0), 140)
+  }
+
+  func render(into frame: inout MainScreen.Frame, in area: Rect, theme: Theme) {
+    let columns = Self.width(in: area) - 4
+    let lines = wrapped(columns: columns, theme)
+    let hidden = sheet.isOutput ? max((lines.map(\.width).max() ?? 0) - columns, 0) : 0
+    let inner = renderFrame(rows: lines.count, hidden: hidden, into: &frame, in: area, theme: theme)
     frame.geometry.sheetLines = lines.count
     for line in sheet.lines where !line.claims.isEmpty {
       frame.statements.append(Statement(line.runs.map(\.text).joined(), line.claims))
@@ -53,36 +66,6 @@ struct SheetView {
       theme: theme)
   }
 
-  /// Draws the introduction and the key bindings. The introduction is hidden while a filter is set.
-  ///
-  /// - Returns: the total number of lines.
-  private func renderHelp(
-    into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme
-  ) -> Int {
-    let hasStrip = !frame.geometry.timeline.isEmpty
-    let texts = state.helpFilter.isEmpty ? Self.about + (hasStrip ? [Self.strip] : []) + [""] : []
-    let lines = texts.flatMap { TextWidth.wrapped($0, columns: max(rect.width, 1)) }
-    let hidden = min(max(sheet.offset, 0), lines.count)
-    for (row, line) in lines[hidden...].enumerated() where row < rect.height {
-      frame.buffer.line(line, in: rect, row: row, style: theme[.text])
-    }
-    let keys = HelpScreen(
-      state.modes.stack(in: state).flatMap { $0.bindings(in: state) }
-        + state.keys.bindings(theme.glyphs, context: state.helpContext), filter: state.helpFilter,
-      offset: sheet.offset - hidden)
-    let below = rect.cut(top: lines.count - hidden).rest
-    return lines.count + keys.render(into: &frame.buffer, in: below, theme: theme)
-  }
-
-  private static let about = [
-    "A simulated Kubernetes cluster in virtual time. Type :help for commands.",
-    "You can pause, skip and rewind time. A change in the past starts a branch.",
-    "Click to select, again to open. f fails or heals; right-click for more.",
-    "Type /legend here to see what the marks and colours of the overview mean.",
-  ]
-  private static let strip =
-    "The timeline at the bottom shows writes over time. Click it to jump there."
-
   private struct Wrapped {
     let source: Int
     let spans: [Span]
@@ -90,7 +73,7 @@ struct SheetView {
   }
 
   private func wrapped(columns: Int, _ theme: Theme) -> [Wrapped] {
-    var printed = PrintedLines(columns: columns, wrapsTables: state.isOnCall)
+    var printed = PrintedLines(columns: columns, wrapsTables: wrapsTables)
     var wrapped: [Wrapped] = []
     for (index, line) in sheet.lines.enumerated() {
       // Command output has one style per line. Errors are prose, so they use normal word wrapping.
@@ -112,7 +95,7 @@ struct SheetView {
   /// stream.
   private func offset(_ lines: [Wrapped], visible: Int) -> Int {
     let last = max(lines.count - visible, 0)
-    if sheet.followsEnd, state.isStreaming(sheet) { return last }
+    if sheet.followsEnd, isStreaming { return last }
     let wanted = min(max(sheet.offset, 0), last)
     guard sheet.followsSelection,
       let selected = lines.firstIndex(where: { $0.source == sheet.selected })

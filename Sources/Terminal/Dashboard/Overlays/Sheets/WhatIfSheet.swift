@@ -12,55 +12,16 @@ struct WhatIfState: Sendable {
   var progress: Analysis.Progress = Analysis.Progress()
   var report: Report?
   var critical: Set<String> = []
-}
 
-extension AppState {
-  var isWhatIfRunning: Bool { whatIf != nil && whatIf?.report == nil }
-
-  /// The machines to mark.
-  var criticalMachines: Set<String> { whatIf?.critical ?? [] }
-
-  /// Handles `W`: starts the analysis, or shows the one that there is.
-  mutating func openWhatIf() {
-    guard !isBooting else { return sayBooting() }
-    guard !timeline.world.masterHosts.isEmpty else {
-      return say("what-if needs a Kubernetes cluster", .warn)
-    }
-    if whatIf == nil {
-      whatIf = WhatIfState(branch: timeline.branchID, inputs: timeline.world.recordedInputs.count)
-      effects.append(.whatIf)
-    }
-    openSheet(.whatIf, "What if? Every single failure, worst first", whatIfLines)
+  func isStale(in timeline: WorldTimeline) -> Bool {
+    branch != timeline.branchID || inputs != timeline.world.recordedInputs.count
   }
 
-  mutating func dropStaleWhatIf() {
-    guard let old = whatIf,
-      old.branch != timeline.branchID || old.inputs != timeline.world.recordedInputs.count
-    else { return }
-    whatIf = nil
-    overlays.removeAll {
-      if case .sheet(let sheet) = $0 { sheet.content == .whatIf } else { false }
-    }
-    if old.report == nil { say("what-if was stopped, because the cluster was changed", .warn) }
-  }
-
-  mutating func show(_ progress: Analysis.Progress, _ report: Report?) {
-    whatIf?.progress = progress
-    whatIf?.report = report
-    whatIf?.critical = Set(report?.criticalMachines ?? [])
-    if topSheet?.content == .whatIf {
-      let lines = whatIfLines
-      topSheet?.update(lines)
-    } else if report != nil {
-      say("what-if is done; press W for the report")
-    }
-  }
-
-  private var whatIfLines: [SheetLine] {
-    guard let report = whatIf?.report else {
+  var lines: [SheetLine] {
+    guard let report else {
       return [
         SheetLine("Each failure is tried on a copy of the cluster; this one is not touched."),
-        SheetLine(whatIf?.progress.text ?? "", .pending), SheetLine("Esc stops it.", .dim),
+        SheetLine(progress.text, .pending), SheetLine("Esc stops it.", .dim),
       ]
     }
     let marks =
@@ -83,21 +44,28 @@ extension AppState {
   }
 }
 
-extension DashboardLoop {
-  mutating func startWhatIf() {
-    analysis?.cancel()
-    analysis = Analysis()
-    guard analysis?.start(state.timeline.world) == false else { return }
-    state.whatIf = nil
-    state.report("what-if could not start a thread", isProblem: true)
+/// What every single failure would take down.
+struct WhatIfSheet: SheetOverlay {
+  var sheet: Sheet
+
+  private init(_ analysis: WhatIfState) {
+    sheet = Sheet("What if? Every single failure, worst first", analysis.lines)
   }
 
-  /// Shows the analysis's progress or result, and cancels it if nobody waits for it any more.
-  mutating func pollWhatIf() {
-    guard let running = analysis else { return }
-    if state.isWhatIfRunning { state.show(running.progress, running.report) }
-    guard !state.isWhatIfRunning else { return }
-    running.cancel()
-    analysis = nil
+  /// Starts the analysis, or shows the one that there is.
+  static func open(in context: LayerContext) -> [LayerAction] {
+    guard !context.session.isBooting else { return [.sayBooting] }
+    guard !context.timeline.world.masterHosts.isEmpty else {
+      return [.say("what-if needs a Kubernetes cluster", .warn)]
+    }
+    if let analysis = context.whatIf { return [.open(WhatIfSheet(analysis))] }
+    let analysis = WhatIfState(
+      branch: context.timeline.branchID, inputs: context.timeline.world.recordedInputs.count)
+    return [.startWhatIf(analysis), .open(WhatIfSheet(analysis))]
+  }
+
+  /// A finished analysis stays, for its marks on the machines.
+  func close(in context: LayerContext) -> [LayerAction] {
+    [.closeTopOverlay] + (context.whatIf?.report == nil ? [.stopWhatIf] : [])
   }
 }

@@ -4,7 +4,7 @@ import Inspection
 import KubeAPI
 
 /// Formats the chain of trace records that caused a record.
-extension AppState {
+extension WhyAnswers {
   /// The full "why" answer for a trace record.
   func whyAnswer(from id: TraceID) -> WhyAnswer {
     var answer = answer([.why(.record(id))])

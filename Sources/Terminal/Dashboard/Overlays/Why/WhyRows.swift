@@ -7,7 +7,7 @@ import Troubleshooting
 
 /// Additions to the engine's "why" answers: when a process restarts, which of a Service's endpoints
 /// are dead, and what scheduled a timer or message.
-extension AppState {
+extension WhyAnswers {
   func process(of row: RowID) -> Process? {
     let world = timeline.world
     switch row {
@@ -121,7 +121,7 @@ extension AppState {
 
   /// Explains what scheduled a pending timer or message.
   func origin(of row: RowID) -> WhyAnswer {
-    guard let item = self[NextScreen.self].rows?.item(row) else {
+    guard let item = context.settings(of: NextScreen.self).rows?.item(row) else {
       return WhyAnswer(summary: "It has already happened or was canceled.") { _ in [] }
     }
     let lines: [SheetLine] = [

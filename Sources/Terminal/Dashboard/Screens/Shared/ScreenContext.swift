@@ -100,17 +100,22 @@ final class ScreenContext {
     isBooting = state.isBooting
     isUnderNarration = state.framing.hidesTabs
     prefersPictures = state[OverviewScreen.self].layout != .tables
-    dockRows = CommandLogView(state: state).height + RoleBar(state: state).height
+    dockRows =
+      CommandLogView(context: state.layerContext).height
+      + RoleBar(context: state.layerContext).height
     hasOverlay = !state.overlays.isEmpty || state.isInShell
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabels, geometry) = (state.track, state.clientLabels, state.geometry)
     hasClients = state.session.clients.contains { !$0.connections.isEmpty }
     criticalMachines = state.criticalMachines
-    soughtFocus = state.modes.lesson.focusSearch == nil ? [] : Spotlight(state).targets
+    soughtFocus = state.modes.lesson.focusSearch == nil ? [] : Spotlight(state.layerContext).targets
     openedAt = state.session.openedAt
     selectedObject = { state.reference(of: state.selectedRow) }
-    podDetails = {
-      (state.title(of: .pod($0)), state.podLines($0) + state.eventLines(of: .pod($0)))
+    podDetails = { uid in
+      let details = DetailLines(context: state.layerContext)
+      return (
+        details.title(of: .pod(uid)), details.podLines(uid) + details.eventLines(of: .pod(uid))
+      )
     }
   }
 

@@ -5,53 +5,113 @@ import Lessons
 import Session
 import TerminalCore
 
-/// Gives keys to the modes, and carries out what they ask for.
+/// Gives keys to the layers, and carries out what they ask for.
 extension AppState {
-  /// Returns false if no mode takes the key.
-  mutating func offerToModes(_ key: Key) -> Bool {
-    for var mode in modes.stack(in: self) {
-      let actions = mode.handle(key, in: self)
-      modes.store(mode)
+  var layerContext: LayerContext { LayerContext(self) }
+
+  /// The active modes and the topmost overlay, from the top.
+  var layers: [any Layer] {
+    let active = modes.stack(in: layerContext)
+    guard let overlay = overlays.last else { return active }
+    return active.filter { $0.level > overlay.level } + [overlay]
+      + active.filter { $0.level < overlay.level }
+  }
+
+  /// Returns false if no layer takes the key.
+  mutating func offerToLayers(_ key: Key) -> Bool {
+    for var layer in layers {
+      let actions = layer.handle(key, in: layerContext)
+      if let overlay = layer as? any Overlay { overlays[overlays.count - 1] = overlay }
+      if let mode = layer as? any Mode { modes.store(mode) }
       guard let actions else { continue }
       perform(actions)
-      let goesOn = actions.contains { if case .passOn = $0 { true } else { false } }
-      if !goesOn { return true }
+      if !actions.contains(where: \.passesOn) { return true }
     }
     return false
   }
 
+  /// Offers an intent to the topmost overlay. Returns whether that settles it.
+  mutating func offerToOverlay(_ intent: Intent) -> Bool {
+    guard var overlay = overlays.last else { return false }
+    let actions = overlay.handle(intent, in: layerContext)
+    overlays[overlays.count - 1] = overlay
+    perform(actions ?? [])
+    return actions != nil
+  }
+
+  /// Carries out what follows from the context, which has gone by then.
+  mutating func act(_ decide: (LayerContext) -> [LayerAction]) {
+    let actions = decide(layerContext)
+    perform(actions)
+  }
+
+  mutating func withCommandLog(_ body: (inout CommandLog, LayerContext) -> [LayerAction]) {
+    var log = commandLog
+    let actions = body(&log, layerContext)
+    commandLog = log
+    perform(actions)
+  }
+
   /// Lets one mode act outside its table of keys.
   mutating func withMode<Kind: Mode>(
-    _ path: WritableKeyPath<Modes, Kind>, _ body: (inout Kind, AppState) -> [ModeAction]
+    _ path: WritableKeyPath<Modes, Kind>, _ body: (inout Kind, LayerContext) -> [LayerAction]
   ) {
     var mode = modes[keyPath: path]
-    let actions = body(&mode, self)
+    let actions = body(&mode, layerContext)
     modes[keyPath: path] = mode
     perform(actions)
   }
 
-  mutating func perform(_ actions: [ModeAction]) {
+  mutating func perform(_ actions: [LayerAction]) {
     for action in actions {
       switch action {
       case .say(let text, let role): say(text, role)
       case .send(let command): send(command)
+      case .effect(let effect): effects.append(effect)
       case .apply(let intent): apply(intent)
+      case .press(let key): take(key)
       case .ask(let text):
         ask(.command)
-        type(.paste(text))
-      case .confirm(let question): overlays.append(.question(question))
-      case .openSheet(let content, let title, let lines): openSheet(content, title, lines)
-      case .openMenu(let topic): open(topic)
+        withMode(\.prompt) { $0.type(.paste(text), in: $1) }
+      case .prompt(let kind, let text): ask(kind, text: text)
+      case .enter(let lines): enter(lines)
+      case .narrow(let text): narrow(to: text)
+      case .dropQueuedLines: dropQueuedLines()
+      case .open(let overlay): overlays.append(overlay)
+      case .openMenu(let topic): act { Menu.open(topic, in: $0) }
+      case .openDetails(let row): openDetails(of: row)
+      case .closeMenus: while overlays.last is Menu { overlays.removeLast() }
       case .closeTopOverlay: _ = overlays.popLast()
       case .closeOverlays: overlays = []
       case .hideCommandLog: commandLog.isVisible = false
       case .clearNotice: notice = nil
+      case .startWhatIf(let analysis):
+        whatIf = analysis
+        effects.append(.whatIf)
+      case .stopWhatIf: whatIf = nil
+      case .setTheme(let name): themeName = name
+      case .setLayout(let layout): self[OverviewScreen.self].layout = layout
+      case .focus(let pane): focus = pane
+      case .select(let pane, let index):
+        focus = pane
+        select(pane, index: index)
+      case .arrange(let intents): arrange(intents)
+      case .pointAtFocus: withMode(\.lesson) { $0.pointAtFocus(in: $1) }
+      case .slowMotion(let subject, let isKept): openSlowMotion(subject, keeping: isKept)
       case .selectNode(let name): selectNode(name)
       case .readRows: readRows()
       case .completeInShell: if !completeInShell() { send(.typeInShell(Array("\t".utf8))) }
       case .passOn: break
       }
     }
+  }
+
+  private mutating func arrange(_ intents: [Intent]) {
+    let queued = takeCommands()
+    for intent in intents { apply(intent) }
+    commands = queued
+    notice = nil
+    modes.lesson.view = homeScreen
   }
 
   private mutating func selectNode(_ name: String) {
@@ -65,9 +125,10 @@ extension AppState {
   /// Says once, when a mode starts, which of the user's own keys it takes.
   mutating func announceReservedKeys() {
     guard keys.isChanged, session.hasScreen else { return }
-    let stack = modes.stack(in: self)
+    let context = layerContext
+    let stack = modes.stack(in: context)
     let notices = stack.filter { !modes.announced.contains($0.name) }.compactMap {
-      $0.reservationNotice(in: self)
+      $0.reservationNotice(in: context)
     }
     // A role's keys come and go with its view.
     modes.announced = Set(stack.map(\.name)).union(modes.announced.intersection([RoleMode.name]))
@@ -100,16 +161,17 @@ extension AppState {
   package var quiz: Quiz? { modes.quiz.quiz }
   var podShell: PodShell? { session.podShell }
   var isOnCall: Bool { session.isOnCall }
-  var sceneStage: Scene.Stage? { modes.lesson.stage(in: self) }
-  var playedRole: PlayedRole? { RoleMode.playedRole(in: self) }
+  var sceneStage: Scene.Stage? {
+    lesson.flatMap { modes.lesson.stage(of: $0, on: homeScreen, isUnderBanner: framing.isAbove) }
+  }
 
   /// Whether the screen must keep the next step to itself.
   var isQuizzing: Bool { modes.quiz.quiz != nil }
   /// While a question is open, nothing on the screen may forecast its answer.
   var hidesForecasts: Bool { lesson?.isAsking == true || isQuizzing }
-  var isBlind: Bool { lesson?.hidesCluster ?? isOnCall }
+  var isBlind: Bool { session.hidesCluster }
 
-  var isShellOpen: Bool { podShell != nil && podShell?.ending == nil }
+  var isShellOpen: Bool { session.isShellOpen }
   var isShellOpening: Bool { command.map { !$0.isFinished && $0.opensTerminal } ?? false }
   var isInShell: Bool {
     podShell != nil && modes.shell.isFocused && overlays.isEmpty && prompt == nil
@@ -125,7 +187,10 @@ extension AppState {
 
   /// Whether the intent would show what a drill or a blind scene hides.
   func isHidden(_ intent: Intent) -> Bool {
-    guard !isOnCall else { return OnCall(state: self).refuses(intent) }
-    return isBlind && BlindScreen.hides(intent, in: self)
+    layerContext.isHidden(intent)
   }
+
+  /// What `f` and `F` would act on.
+  var failTarget: Fault.Target? { FaultActions(context: layerContext).target }
+  var faultSubject: FaultSubject? { FaultMenu(context: layerContext).subject }
 }

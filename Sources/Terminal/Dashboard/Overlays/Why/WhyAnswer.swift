@@ -84,16 +84,7 @@ struct WhyAnswer: Sendable {
   }
 }
 
-/// An open why sheet whose tests are running.
-struct WhyInProgress: Sendable {
-  let answer: WhyAnswer
-  let investigation: Investigation
-  /// The sheet's place among the overlays.
-  let place: Int
-  var version: Int = 0
-}
-
-extension AppState {
+extension WhyAnswers {
   /// Summarizes the first unmet goal, or else an active fault that no chain mentions, or else the
   /// first chain of causes.
   func answer(_ questions: [WhyQuestion], faults: [FaultImpact] = []) -> WhyAnswer {
@@ -124,51 +115,40 @@ extension AppState {
   }
 
   /// Opens the sheet, and has the main loop start its tests.
-  mutating func openWhy(_ row: RowID, _ title: String, _ answer: WhyAnswer) {
-    whyInProgress?.investigation.cancel()
+  func open(_ title: String, _ answer: WhyAnswer) -> [LayerAction] {
     let actor = session.drill == nil ? "you" : "someone"
     var timeline = timeline
     if timeline.world.isPlanted(.whyTestsThePast) {
       timeline.rewind(to: timeline.now - .seconds(70))
     }
-    whyInProgress = WhyInProgress(
-      answer: answer,
-      investigation: Investigation(timeline, actor: actor, symptoms: answer.symptoms),
-      place: overlays.count)
-    openSheet(.why(row), title, answer.lines(Diagnosis()))
-    effects.append(.investigate)
+    let investigation = Investigation(timeline, actor: actor, symptoms: answer.symptoms)
+    return [.open(WhySheet(title, answer, investigation)), .effect(.investigate)]
   }
 
-  mutating func whyCluster() {
-    guard !isBooting else { return sayBooting() }
-    openWhy(.group("cluster"), "What is wrong? Asked at \(clockText(timeline.now))", WhyAnswer())
+  func openForCluster() -> [LayerAction] {
+    guard !session.isBooting else { return [.sayBooting] }
+    return open("What is wrong? Asked at \(clockText(timeline.now))", WhyAnswer())
   }
 
-  /// Shows new results, and stops the tests once their sheet is closed.
-  mutating func pollWhy() {
-    guard let open = whyInProgress else { return }
-    guard overlays.indices.contains(open.place), case .sheet(var sheet) = overlays[open.place],
-      case .why = sheet.content
-    else {
-      open.investigation.cancel()
-      return whyInProgress = nil
+  /// - Parameter step: what to ask about in place of the selection.
+  func openForSelection(or step: Step?) -> [LayerAction] {
+    if let step, let answer = whyAnswer(about: .action(step.record)) {
+      let caption = step.captionsWithoutReason.last ?? step.caption
+      return open("Why? " + caption.text.dropLast(), answer)
     }
-    let (diagnosis, version) = open.investigation.progress
-    guard version != open.version else { return }
-    whyInProgress?.version = version
-    // Until the user moves, the selection goes to the first link, which may be new.
-    if !sheet.followsSelection { sheet.selected = nil }
-    sheet.update(open.answer.lines(diagnosis))
-    overlays[open.place] = .sheet(sheet)
-    guard diagnosis.isComplete else { return }
-    self.diagnosis = diagnosis
-    whyInProgress = nil
+    if let row = context.subject { return open(about: row) }
+    return context.overlays.isEmpty ? openForCluster() : []
   }
 
-  /// Runs the tests on this thread.
-  mutating func finishWhy() {
-    effects.removeAll { $0 == .investigate }
-    whyInProgress?.investigation.run()
-    pollWhy()
+  func open(about selected: RowID) -> [LayerAction] {
+    let details = DetailLines(context: context)
+    guard let row = subject(of: selected) else {
+      return [.say("\(details.title(of: selected)): select one of its pods and press w")]
+    }
+    guard let answer = whyAnswer(about: row) else {
+      return [.say("no recent writes or decisions about \(details.title(of: row))")]
+    }
+    return open("Why? \(details.title(of: row)), asked at \(clockText(timeline.now))", answer)
   }
+
 }

@@ -4,38 +4,41 @@ import KubeAPI
 import Session
 
 /// `:load` and the keys that turn the load up and down.
-extension AppState {
+struct LoadCommand: ContextReader {
+  let context: LayerContext
+
   /// Requests per second.
   private static let loadSteps: [Int] = [0, 100, 200, 400, 800, 1_600, 3_200, 6_400, 12_800]
 
   /// `load [TARGET] RATE`, where the rate may be `off`.
-  mutating func loadCommand(_ words: [String]) {
+  func run(_ words: [String]) -> LayerAction {
     guard words.count <= 2, let rate: Int = words.last.flatMap({ $0 == "off" ? 0 : Int($0) }),
       Load.rates.contains(rate)
     else {
-      return say("load SERVICE RATE: 0 to \(Load.rates.upperBound) requests per second", .warn)
+      return .say("load SERVICE RATE: 0 to \(Load.rates.upperBound) requests per second", .warn)
     }
     do throws(FaultProblem) {
-      setLoad(rate, on: words.count == 2 ? try Load.target(words[0]) : loadTarget)
+      return setLoad(rate, on: words.count == 2 ? try Load.target(words[0]) : loadTarget)
     } catch {
-      say(error.message, .error)
+      return .say(error.message, .error)
     }
   }
 
-  mutating func turnLoad(isUp: Bool) {
+  func turn(isUp: Bool) -> LayerAction {
     let target: ObjectReference? = loadTarget
     let current: Int = target.map(timeline.world.load(on:)) ?? 0
     let next: Int? =
       isUp ? Self.loadSteps.first { $0 > current } : Self.loadSteps.last { $0 < current }
-    guard let next else { return say(isUp ? "use :load for a higher rate" : "the load is off") }
-    setLoad(next, on: target)
+    guard let next else { return .say(isUp ? "use :load for a higher rate" : "the load is off") }
+    return setLoad(next, on: target)
   }
 
-  private mutating func setLoad(_ rate: Int, on target: ObjectReference?) {
-    guard !isBooting else { return sayBooting() }
-    guard let target else { return say("create a Service or a Deployment to load first", .warn) }
+  private func setLoad(_ rate: Int, on target: ObjectReference?) -> LayerAction {
+    guard !session.isBooting else { return .sayBooting }
+    guard let target else { return .say("create a Service or a Deployment to load first", .warn) }
     let amount: String = rate == 0 ? "off" : "\(rate) requests/s, which need \(rate)m of CPU"
-    send(.apply(.load(Load(target, rate: rate)), notice: "load on \(target.key.name): \(amount)"))
+    return .send(
+      .apply(.load(Load(target, rate: rate)), notice: "load on \(target.key.name): \(amount)"))
   }
 
   /// The selected Service or workload, or else the one loaded last, or else any suitable one.
@@ -46,7 +49,7 @@ extension AppState {
       HorizontalPodAutoscaler($0).target(in: ResourceRegistry())
     }
     var wanted: [ObjectReference] = world.loads.reversed().map(\.target)
-    if case .object(let kind, let key)? = selectedRow {
+    if case .object(let kind, let key)? = context.selectedRow {
       wanted.insert(
         contentsOf: [ObjectReference(.service, key), ObjectReference(kind, key)], at: 0)
     }
@@ -60,9 +63,4 @@ extension AppState {
     }?.reference
   }
 
-  func loadCandidates(after words: [String]) -> [String] {
-    words.count == 1
-      ? names(of: .service) + names(of: .deployment).map { "deployment/" + $0 }
-      : ["100", "400", "off"]
-  }
 }

@@ -36,9 +36,9 @@ struct SceneScreens {
     opening = before.renderOffScreen()
     if size != Self.sizes[0] {
       _ = after.renderOffScreen()
-      Stagehand(after)?.pointAtFocus(&after)
+      after.perform([.pointAtFocus])
     }
-    results = (0..<(LessonBanner(after)?.pages.count ?? 1)).map { page in
+    results = (0..<(LessonBanner(after.layerContext)?.pages.count ?? 1)).map { page in
       after.modes.lesson.page = page
       return after.renderOffScreen()
     }
@@ -66,7 +66,7 @@ struct SceneScreens {
   private func isAtResult(_ target: SceneFocus) -> Bool {
     // What a scene with slow motion is about may be on the screen that it opens with.
     let frames = results + (player.scene.slowMotion == nil ? [] : [opening])
-    return frames.contains { Spotlight(state).isShown(target, in: $0) }
+    return frames.contains { Spotlight(state.layerContext).isShown(target, in: $0) }
   }
 
   /// The focus, and the figures that the text cites, if they are not on the screen.
@@ -76,7 +76,7 @@ struct SceneScreens {
     var problems: [String] = []
     for text in scene.focus.map(figures.fill) where !isAtResult(SceneFocus(text)) {
       let advice =
-        Spotlight(state).isShown(SceneFocus(text), in: opening)
+        Spotlight(state.layerContext).isShown(SceneFocus(text), in: opening)
         ? "it is there when the scene opens, but the focus must be there at the result"
         : "spell it as the view does, change view, layout, keys or filter, or shorten the text"
       problems.append("the focus \"\(text)\" is not on \(place): \(advice)")
@@ -89,7 +89,9 @@ struct SceneScreens {
       guard let value, !isAtResult(SceneFocus(text: value)) else { continue }
       // A figure from before the run may be on the opening screen instead.
       let isOld = player.figures.fill("$(\(name))") == value
-      if isOld, Spotlight(state).isShown(SceneFocus(text: value), in: opening) { continue }
+      if isOld, Spotlight(state.layerContext).isShown(SceneFocus(text: value), in: opening) {
+        continue
+      }
       problems.append(
         "the text cites $(\(name)), which is \"\(value)\", but that is not on \(place): "
           + "add it to focus, measure it last, show it with show: true, or do not cite it")

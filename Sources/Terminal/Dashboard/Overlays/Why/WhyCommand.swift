@@ -10,7 +10,15 @@ enum WhyQuestion: Sendable {
 }
 
 /// Parses and completes the `:why` command.
-extension AppState {
+struct WhyCommand: ContextReader {
+  let context: LayerContext
+
+  private struct Problem: Error {
+    let text: String
+  }
+
+  private var answers: WhyAnswers { WhyAnswers(context: context) }
+
   /// The forms of `:why`, each with a summary for the help.
   static let whyForms: [(words: String, summary: String)] = [
     ("cluster", "what is wrong, worst first?"), ("pod/NAME", "why is it in this state?"),
@@ -31,9 +39,8 @@ extension AppState {
     ("revision N", "who wrote it?"), ("nothing", "why does nothing happen?"),
   ]
 
-  /// Parses the arguments of `why`. Shows a notice or the list of forms, and returns nil, if they
-  /// are invalid.
-  mutating func whyQuestions(_ words: [String]) -> [WhyQuestion]? {
+  /// Parses the arguments of `why`. Nil if they have none of its forms.
+  private func questions(_ words: [String]) throws(Problem) -> [WhyQuestion]? {
     let world = timeline.world
     let rest = words.count > 1 ? words[1] : ""
     switch (words.first ?? "", words.count) {
@@ -42,7 +49,7 @@ extension AppState {
     case ("request", 1): return [.whyNot(.answered), .why(.request)]
     case ("restore", 1): return [.why(.restore)]
     case ("restore", 2):
-      guard let object = object(named: rest, mayBeGone: true) else { return nil }
+      let object = try object(named: rest, mayBeGone: true)
       return [.whyNot(.restored(object)), .why(.restore)]
     case ("lb", _): return balancerQuestions(about: words.count > 1 ? rest : nil)
     case ("ready", 2): return [.whyNot(.serving(rest))]
@@ -53,21 +60,19 @@ extension AppState {
     case ("drain", 2): return [.whyNot(.drained(rest))]
     case ("revision", 2):
       guard let revision = Int64(rest) else {
-        say("expected a revision number", .warn)
-        return nil
+        throw Problem(text: "expected a revision number")
       }
       return [.why(.revision(revision))]
     case ("event", 2):
-      guard let object = object(named: rest) else { return nil }
+      let object = try object(named: rest)
       return [.whyNot(.event(object))]
     case ("endpoints", 2):
-      guard let service = key(of: .service, rest) else { return nil }
-      let goals = [WhyNotGoal.endpoints(service)] + deadEndpointGoals(of: service)
+      let service = try key(of: .service, rest)
+      let goals = [WhyNotGoal.endpoints(service)] + answers.deadEndpointGoals(of: service)
       return goals.map { WhyQuestion.whyNot($0) }
     case ("traffic", 3):
-      guard let client: ObjectKey = key(of: .pod, rest),
-        let service: ObjectKey = key(of: .service, words[2])
-      else { return nil }
+      let client = try key(of: .pod, rest)
+      let service = try key(of: .service, words[2])
       var probe: TrafficProbe = TrafficProbe(ObjectReference(.service, service))
       probe.client = client
       return [.whyNot(.served(probe))]
@@ -78,31 +83,26 @@ extension AppState {
       probe.url = rest
       return [.whyNot(.served(probe))]
     case ("rollout", 2) where [.statefulSet, .daemonSet].contains(self.kind(in: rest)):
-      return object(named: rest).map { [.whyNot(.reconciled($0))] }
-    case ("rollout", 2): return key(of: .deployment, rest).map { [.whyNot(.rolledOut($0))] }
-    case ("running", 2): return key(of: .pod, rest).map { [.whyNot(.running($0))] }
-    case ("evicted", 2): return key(of: .pod, rest).map { [.whyNot(.evicted($0))] }
+      return [.whyNot(.reconciled(try object(named: rest)))]
+    case ("rollout", 2): return [.whyNot(.rolledOut(try key(of: .deployment, rest)))]
+    case ("running", 2): return [.whyNot(.running(try key(of: .pod, rest)))]
+    case ("evicted", 2): return [.whyNot(.evicted(try key(of: .pod, rest)))]
     case ("gone", 2):
       let meant =
         self.kind(in: rest) == nil
-        ? key(of: .pod, rest).map { ObjectReference(.pod, $0) } : object(named: rest)
-      return meant.map { [.whyNot(.gone($0))] }
-    case ("moved", 2): return key(of: .pod, rest).map { [.whyNot(.rescheduled($0))] }
+        ? ObjectReference(.pod, try key(of: .pod, rest)) : try object(named: rest)
+      return [.whyNot(.gone(meant))]
+    case ("moved", 2): return [.whyNot(.rescheduled(try key(of: .pod, rest)))]
     case ("copies", 2):
-      return key(of: .pod, rest).map { [.why(.copies(ObjectReference(.pod, $0)))] }
+      return [.why(.copies(ObjectReference(.pod, try key(of: .pod, rest))))]
     case (let word, 1) where word.hasPrefix("etcd/") || word.hasPrefix("process/"):
-      return processQuestions(word)
+      return try processQuestions(word)
     case (let word, 1...2) where word.contains("/"):
-      guard let object = object(named: word) else { return nil }
+      let object = try object(named: word)
       // A second word is a field: `why node/worker-2 spec.taints`.
       if words.count == 2 { return [.why(.field(object, rest))] }
-      return questions(about: object)
-    default:
-      let forms = Self.whyForms.map { form in
-        SheetLine([TextRun("  why " + padded(form.words, 20)), TextRun(form.summary, .dim)])
-      }
-      openSheet(.why(.group("why")), "Questions you can ask", forms)
-      return nil
+      return answers.questions(about: object)
+    default: return nil
     }
   }
 
@@ -117,6 +117,7 @@ extension AppState {
     let served = world.loadBalancer.backends.filter(\.isUp).map {
       world.hosts[world.processes[$0.server].host].name
     }
+    let skipped = answers.skipped
     let asked = host.map { [$0] } ?? (skipped.isEmpty ? served : skipped)
     return asked.flatMap { name -> [WhyQuestion] in
       let change = WhyQuestion.why(.backend(name))
@@ -126,13 +127,12 @@ extension AppState {
 
   /// Questions for `etcd/master-1` or `process/worker-1/kubelet`: why the process is up or down,
   /// and what is blocked.
-  private mutating func processQuestions(_ word: String) -> [WhyQuestion]? {
+  private func processQuestions(_ word: String) throws(Problem) -> [WhyQuestion] {
     let world = timeline.world
     guard case .process(let place, let name)? = Fault.Target(word),
       let host = world.host(named: place), let process = world.process(named: name, on: host.id)
     else {
-      say("there is no \(word)", .warn)
-      return nil
+      throw Problem(text: "there is no \(word)")
     }
     let row: RowID
     switch process.role {
@@ -141,52 +141,27 @@ extension AppState {
       row = .control(process.role, host: place)
     default: return [.why(.process(process.id))]
     }
-    return questions(about: row)
-  }
-
-  func questions(about row: RowID) -> [WhyQuestion] {
-    let subjects: [WhySubject] = whySubjects(of: row).filter { subject in
-      // Most terminating pods have no duplicate to explain.
-      if case .copies = subject { !timeline.why(subject).steps.isEmpty } else { true }
-    }
-    return whyNotGoals(of: row).map { .whyNot($0) } + subjects.map { .why($0) }
-  }
-
-  private func questions(about object: ObjectReference) -> [WhyQuestion] {
-    let row: RowID
-    switch object.kind {
-    case .pod:
-      guard let uid = observation.pods[object.key]?.uid else {
-        return [.whyNot(.running(object.key)), .why(.object(object))]
-      }
-      row = .pod(uid)
-    case .node: row = .node(object.key.name)
-    default: row = .object(object.kind, object.key)
-    }
-    return questions(about: row)
+    return answers.questions(about: row)
   }
 
   /// Resolves a name such as `node/worker-2`, `pod/default/web-1` or `service/web`. Without a
   /// namespace, it tries `default` and then the others. With `mayBeGone`, it assumes `default`.
-  private mutating func object(
+  private func object(
     named text: String, mayBeGone: Bool = false
-  ) -> ObjectReference? {
+  ) throws(Problem) -> ObjectReference {
     let parts = text.split(separator: "/").map(String.init)
     guard (2...3).contains(parts.count),
       let kind = timeline.world.registry.kind(commandLineName: parts[0])
     else {
-      say(
-        "\"\(text)\" is not an object: expected node/NAME, pod/NAME, service/NAMESPACE/NAME", .warn)
-      return nil
+      throw Problem(
+        text: "\"\(text)\" is not an object: expected node/NAME, pod/NAME, service/NAMESPACE/NAME")
     }
     let name = parts[parts.count - 1]
     if !kind.isNamespaced { return ObjectReference(kind, ObjectKey(name: name)) }
     if mayBeGone, parts.count == 2 {
       return ObjectReference(kind, ObjectKey(namespace: "default", name: name))
     }
-    return key(of: kind, named: parts.dropFirst().joined(separator: "/")).map {
-      ObjectReference(kind, $0)
-    }
+    return ObjectReference(kind, try key(of: kind, named: parts.dropFirst().joined(separator: "/")))
   }
 
   /// The kind before the slash, as in `pod/web-1`. Nil for `default/web-1`.
@@ -197,11 +172,11 @@ extension AppState {
   }
 
   /// Resolves the name of an object of a known kind. The `KIND/` prefix is optional.
-  private mutating func key(of kind: ResourceKind, _ text: String) -> ObjectKey? {
-    self.kind(in: text) == kind ? object(named: text)?.key : key(of: kind, named: text)
+  private func key(of kind: ResourceKind, _ text: String) throws(Problem) -> ObjectKey {
+    try self.kind(in: text) == kind ? object(named: text).key : key(of: kind, named: text)
   }
 
-  private mutating func key(of kind: ResourceKind, named text: String) -> ObjectKey? {
+  private func key(of kind: ResourceKind, named text: String) throws(Problem) -> ObjectKey {
     let parts = text.split(separator: "/").map(String.init)
     if parts.count == 2 { return ObjectKey(namespace: parts[0], name: parts[1]) }
     let usual = ObjectKey(namespace: "default", name: text)
@@ -211,8 +186,7 @@ extension AppState {
       ? observation.pods.first { $0.key.name == text }?.key
       : timeline.world.objects(kind).first { $0.key.name == text }?.key
     if let key { return key }
-    say("no \(kind.singular) \"\(text)\"", .warn)
-    return nil
+    throw Problem(text: "no \(kind.singular) \"\(text)\"")
   }
 
   /// Moves the value of `-n` or `--namespace` into the names of objects; nil if it has none.
@@ -238,23 +212,34 @@ extension AppState {
     }
   }
 
-  /// Runs `:why` and shows the answer in a sheet.
-  mutating func askWhy(_ typed: [String]) {
-    guard let words = qualified(typed) else { return say("-n needs a namespace", .warn) }
-    guard !words.isEmpty else { return why() }
-    guard words != ["cluster"] else { return whyCluster() }
-    guard let questions = whyQuestions(words) else { return }
-    var answer = answer(questions)
-    answer.body = questions.flatMap(answerLines).dropLast()
-    guard !answer.summary.isEmpty || !answer.body.isEmpty else {
-      return say("nothing is recorded about it")
+  /// Runs `:why` with arguments, and shows the answer in a sheet.
+  func run(_ typed: [String]) -> [LayerAction] {
+    guard let words = qualified(typed) else { return [.say("-n needs a namespace", .warn)] }
+    guard words != ["cluster"] else { return answers.openForCluster() }
+    do throws(Problem) {
+      guard let questions = try questions(words) else { return [.open(Self.listOfForms)] }
+      var answer = answers.answer(questions)
+      answer.body = questions.flatMap(answers.answerLines).dropLast()
+      guard !answer.summary.isEmpty || !answer.body.isEmpty else {
+        return [.say("nothing is recorded about it")]
+      }
+      return answers.open("Why \(words.joined(separator: " "))?", answer)
+    } catch {
+      return [.say(error.text, .warn)]
     }
-    openWhy(.group("why"), "Why \(words.joined(separator: " "))?", answer)
+  }
+
+  private static var listOfForms: WhySheet {
+    let forms = whyForms.map { form in
+      SheetLine([TextRun("  why " + padded(form.words, 20)), TextRun(form.summary, .dim)])
+    }
+    return WhySheet("Questions you can ask", forms)
   }
 
   /// Completions for the arguments of `why`.
-  func whyCandidates(after words: [String]) -> [String] {
+  func candidates(after words: [String]) -> [String] {
     let world = timeline.world
+    func names(of kind: ResourceKind) -> [String] { Candidates(context: context).names(of: kind) }
     func objects(_ kinds: ResourceKind...) -> [String] {
       kinds.flatMap { kind in names(of: kind).map { kind.singular + "/" + $0 } }
     }
@@ -274,7 +259,7 @@ extension AppState {
     case "leader":
       return ["etcd", "kube-controller-manager", "kube-scheduler", "cloud-controller-manager"]
     case "controller": return ControllerDiagnosis(world).controllerNames
-    case "ready": return masters
+    case "ready": return snapshot.masters
     case "lb":
       return world.loadBalancer.backends.map { world.hosts[world.processes[$0.server].host].name }
     case "event", "restore":

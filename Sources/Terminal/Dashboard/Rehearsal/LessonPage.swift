@@ -80,7 +80,7 @@ package struct LessonPage {
 
   /// The rows of the screen between the lesson's text and its keys.
   private static func pictureRows(of buffer: CellBuffer, in state: AppState) -> Range<Int> {
-    min(LessonBanner(state)?.rows ?? 0, buffer.height - 1)..<buffer.height - 1
+    min(LessonBanner(state.layerContext)?.rows ?? 0, buffer.height - 1)..<buffer.height - 1
   }
 
   private mutating func picture(of state: inout AppState, caption: String) -> JSONValue {

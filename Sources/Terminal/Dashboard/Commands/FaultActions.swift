@@ -1,0 +1,184 @@
+import Basics
+import Engine
+import Explain
+import Inspection
+import Session
+
+/// Injecting, confirming and healing faults: the keys `f` and `H`, and the commands that do the same.
+struct FaultActions: ContextReader {
+  let context: LayerContext
+
+  /// The target of `f`: the selected line of a sheet, or else the row that keys act on.
+  var target: Fault.Target? {
+    if let target = context.overlays.lastSheet?.sheet.selectedTarget { return target }
+    return isOffStage ? nil : context.subject.flatMap(target)
+  }
+
+  /// Whether the selected machine is one that the scene does not draw.
+  private var isOffStage: Bool {
+    guard context.overlays.lastSheet == nil, context.screen == .overview,
+      case .node(let name)? = context.selectedRow, let stage = context.sceneStage
+    else { return false }
+    return !stage.draws(machine: name, isWorker: !snapshot.masters.contains(name))
+  }
+
+  /// A pod fails with its first container.
+  private func target(of row: RowID) -> Fault.Target? {
+    guard case .pod(let uid) = row else { return row.faultTarget }
+    guard let pod = observation.pods[uid], pod.phase == "Running",
+      let container = timeline.world.object(.pod, pod.key)?.pod?.spec.containers.first
+    else { return nil }
+    return .container(pod: pod.key, name: container.name)
+  }
+
+  func failOrHeal() -> [LayerAction] {
+    guard !session.isBooting else { return [.sayBooting] }
+    guard let target else { return [.say(whyNoTarget, .warn)] }
+    return [
+      observation.isBroken(target) ? .send(healing(of: target)) : injectOrConfirm(Fault(target))
+    ]
+  }
+
+  private var whyNoTarget: String {
+    if case .pod? = context.subject {
+      return "this pod runs no container to crash; press F for its other faults"
+    }
+    if context.overlays.isEmpty, context.selectedRow == nil, context.isFiltered {
+      return "nothing is selected: Esc clears the filter"
+    }
+    return "f works on a machine, a component or a pod; select one first"
+  }
+
+  /// Injects the fault, or asks for confirmation first if etcd would lose its quorum.
+  func injectOrConfirm(_ fault: Fault) -> LayerAction {
+    FaultCost(context: context).question(before: fault).map(LayerAction.confirm)
+      ?? .send(injection(of: fault))
+  }
+
+  func injection(of fault: Fault) -> SessionCommand {
+    let cost = FaultCost(context: context).summary(of: fault)
+    return .apply(.fail(fault), notice: fault.text + (cost.isEmpty ? "" : ": " + cost))
+  }
+
+  private func healing(of target: Fault.Target) -> SessionCommand {
+    guard case .host(let name) = target, timeline.world.host(named: name)?.isPowered == false else {
+      return .heal(target)
+    }
+    return .apply(.heal(target), notice: "\(name) is powered on")
+  }
+
+  var exits: [(target: Fault.Target, words: String)] {
+    session.isBooting ? [] : observation.exits(in: timeline.world)
+  }
+
+  /// The notice to show when there are no faults to heal. It mentions problems that healing cannot
+  /// fix: stale caches, etcd alarms and processes that keep exiting.
+  var nothingBroken: String {
+    if let advice = snapshot.health.staleCacheAdvice { return advice }
+    let wrong = (observation.alarmText.map { ["etcd raised \($0)"] } ?? []) + exits.map { $0.words }
+    return wrong.isEmpty
+      ? "nothing is broken" : "no active faults; " + wrong.joined(separator: "; ")
+  }
+
+  func healAll() -> [LayerAction] {
+    let count = observation.faults.count
+    return [count > 0 ? .send(.healAll(count: count)) : .say(nothingBroken)]
+  }
+
+  // MARK: Commands
+
+  func fail(_ words: [String]) -> [LayerAction] {
+    guard !session.isBooting else { return [.sayBooting] }
+    do throws(FaultProblem) {
+      let fault = try Fault(words: words)
+      guard case .process("masters", let name) = fault.target else {
+        return [injectOrConfirm(fault)]
+      }
+      return snapshot.masters.map { host in
+        let one = Fault(.process(host: host, name: name), fault.effect)
+        return .send(.apply(.fail(one), notice: "\(name) fails on every master"))
+      }
+    } catch {
+      return [.say(error.message, .error)]
+    }
+  }
+
+  func heal(_ words: [String]) -> [LayerAction] {
+    guard let word = words.first, word != "all" else { return healAll() }
+    guard let target = Fault.Target(word) else {
+      return [.say("\"\(word)\" is not a target; \(Fault.Target.forms)", .error)]
+    }
+    guard case .process("masters", let name) = target else { return [.send(healing(of: target))] }
+    return snapshot.masters.map { .send(.heal(.process(host: $0, name: name))) }
+  }
+
+  static func kill(_ words: [String]) -> LayerAction {
+    guard case .process(let host, let name)? = words.first.flatMap({ Fault.Target($0) }) else {
+      return .say("kill process/HOST/NAME", .warn)
+    }
+    return .send(.kill(name, on: host))
+  }
+
+  /// `:restart` restarts the control plane, as the etcd restore procedure requires. `:restart all`
+  /// includes every kubelet and kube-proxy.
+  func restart(_ words: [String]) -> [LayerAction] {
+    guard !session.isBooting else { return [.sayBooting] }
+    guard words.isEmpty || words == ["control-plane"] || words == ["all"] else {
+      return [.say("usage: restart [control-plane | all]; for pods, use rollout restart", .warn)]
+    }
+    let isAll = words == ["all"]
+    let notice = "restarting the control plane" + (isAll ? ", kubelets and proxies" : "")
+    return timeline.world.restartInputs(includesNodes: isAll).map {
+      .send(.apply($0, notice: notice))
+    }
+  }
+}
+
+extension RowID {
+  /// What fails with the row, unless it is a pod.
+  var faultTarget: Fault.Target? {
+    switch self {
+    case .node(let name), .host(let name): .host(name)
+    case .member(let name): .process(host: name, name: Process.Role.etcd.name)
+    case .control(let role, let host): .process(host: host, name: role.name)
+    case .pod, .action, .group, .key, .object, .controller, .pending: nil
+    }
+  }
+}
+
+extension Observation {
+  func activeFault(of target: Fault.Target) -> Fault? { faults.first { $0.target == target } }
+
+  /// Whether `f` would heal the target: it has an active fault, or it is a node that lost power
+  /// with its zone.
+  func isBroken(_ target: Fault.Target) -> Bool {
+    if activeFault(of: target) != nil { return true }
+    guard case .host(let name) = target else { return false }
+    return nodes.named(name).map { !$0.isPowered } ?? false
+  }
+
+  /// The control plane processes that exited on their own and have not restarted yet, with their
+  /// exit messages.
+  func exits(in world: World) -> [(target: Fault.Target, words: String)] {
+    let stopped =
+      members.filter { $0.state == .starting }.map(\.process)
+      + control.filter { $0.state == .starting }.map(\.process)
+    return stopped.compactMap { id -> (target: Fault.Target, words: String)? in
+      let process = world.processes[id]
+      guard process.state == .starting, let end = world.trace[process.endedBy]?.record,
+        end.note.kind == .lifecycle, end.process == id
+      else { return nil }
+      let host = world.hosts[process.host].name
+      return (.process(host: host, name: process.role.name), end.note.message)
+    }
+  }
+}
+
+extension ClusterHealth {
+  /// What to do about stale caches; nil if there are none.
+  var staleCacheAdvice: String? {
+    guard !staleCaches.isEmpty else { return nil }
+    let scope = staleCaches == [.controllerManager] ? "control-plane" : "all"
+    return ":restart \(scope) clears the stale caches left by the etcd restore"
+  }
+}

@@ -1,0 +1,92 @@
+import TerminalCore
+
+/// The whole screen in a lesson or a drill: its banner, and the dashboard in the rows below it.
+struct BannerScreen {
+  let state: AppState
+  let width: Int
+  let height: Int
+
+  /// Nil if there is no banner.
+  func render(theme: Theme) -> MainScreen.Frame? {
+    guard state.lesson != nil || state.session.drill != nil else { return nil }
+    let context = state.layerContext
+    if let banner = LessonBanner(context, width: width, height: height) {
+      return render(below: banner, theme: theme)
+    }
+    return DrillBanner(context, width: width, height: height).map {
+      render(below: $0, theme: theme)
+    }
+  }
+
+  private func render(below banner: LessonBanner, theme: Theme) -> MainScreen.Frame {
+    let rows = banner.rows
+    var frame: MainScreen.Frame = MainScreen.Frame(
+      buffer: CellBuffer(width: width, height: height, style: theme.base))
+    var below: AppState = state
+    below.modes.lesson.isHidden = true
+    let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
+    if rows < height {
+      below.framing.isAbove = true
+      below.framing.hidesKeys = hasKeys
+      below.framing.hidesTabs = !banner.isTall && !state.isBig || state.sceneStage != nil
+      if state.sceneStage != nil { below.isBig = false }
+      below.framing.hidesMessages =
+        (state.sceneStage != nil
+          || !banner.isTall && state.prompt == nil && state.guidedPace == nil)
+        && RoleBar(context: state.layerContext).height == 0
+        && state.notice == nil && !state.commandLog.isVisible
+        && state.observation.violations.isEmpty
+      let body: MainScreen.Frame = MainScreen.render(
+        below, width: width, height: height - rows, theme: theme)
+      frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
+      frame.geometry = body.geometry
+      if state.isBig, state.sceneStage != nil {
+        BigScreen.embolden(&frame.buffer, below: rows, theme)
+      }
+      frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + rows) }
+      // The projector's board moves the dashboard further down.
+      let inner: Int = BigScreen.inner(Point(x: 0, y: height), height: height - rows).y
+      let top: Int = rows + (below.isBig ? height - inner : 0)
+      if !state.isBlind {
+        frame.geometry.evidence = [
+          Rect(x: 0, y: top, width: width, height: 1), body.geometry.story.lowered(by: top),
+          body.geometry.view.lowered(by: top),
+        ]
+        if state.overlays.isEmpty {
+          Spotlight(state.layerContext).light(in: &frame, top: top, theme: theme)
+        }
+      }
+    } else if !hasKeys {
+      return MainScreen.render(below, width: width, height: height, theme: theme)
+    }
+    banner.render(into: &frame, theme: theme)
+    guard hasKeys else {
+      frame.geometry.lessonKeys = [:]
+      return frame
+    }
+    var paged = state
+    paged.modes.lesson.knownPages = banner.pages.count
+    KeyRow(state: paged).render(into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
+    return frame
+  }
+
+  private func render(below banner: DrillBanner, theme: Theme) -> MainScreen.Frame {
+    let rows = banner.rows
+    var below: AppState = state
+    let hasKeys = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
+    below.framing.isAbove = true
+    below.framing.hidesKeys = hasKeys
+    below.framing.hidesTabs = state.isOnCall || !banner.isTall && !state.isBig
+    let body = MainScreen.render(below, width: width, height: height - rows, theme: theme)
+    var frame = MainScreen.Frame(
+      buffer: CellBuffer(width: width, height: height, style: theme.base),
+      cursor: body.cursor.map { Point(x: $0.x, y: $0.y + rows) }, geometry: body.geometry)
+    frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
+    banner.render(into: &frame, theme: theme)
+    if hasKeys {
+      KeyRow(state: state).render(
+        into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
+    }
+    return frame
+  }
+}

@@ -1,0 +1,169 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import Lessons
+import Session
+import TerminalCore
+
+/// What a mode or an overlay may read. Like `ScreenContext`, it lasts for one frame or key: while it
+/// lives, a change to the session would have to copy it.
+final class LayerContext {
+  private let boxedSession: Shared<ClusterSession>
+  private let boxedModes: Shared<Modes>
+  private let screens: [ScreenID: any Screen]
+
+  // The view below the layers.
+  let screen: ScreenID
+  /// The open view, or the one that slow motion was opened from.
+  let homeScreen: ScreenID
+  let focus: Pane
+  let rows: PaneRows
+  let isFiltered: Bool
+  let showsPicture: Bool
+  let sceneStage: Scene.Stage?
+  /// Where the last frame drew things.
+  let geometry: ScreenGeometry
+
+  // The terminal.
+  let screenSize: (width: Int, height: Int)
+  let leastWidth: Int
+  let isBig: Bool
+  let isUnderBanner: Bool
+  let isInClass: Bool
+  let isInBrowser: Bool
+  let keys: KeyTable
+  let themeName: String
+  let themeNames: [String]
+
+  // What else is open.
+  let overlays: [any Overlay]
+  let isInShell: Bool
+  let isShellOpening: Bool
+  let hasWarning: Bool
+  let whatIf: WhatIfState?
+
+  // The user's commands.
+  let history: [String]
+  let commandLog: CommandLog
+  let queuedLines: [String]
+  let hasLineReady: Bool
+
+  init(_ state: AppState) {
+    boxedSession = state.boxedSession
+    boxedModes = state.boxedModes
+    screens = state.screens
+    screen = state.screen
+    homeScreen = state.homeScreen
+    focus = state.focus
+    rows = state.rows
+    isFiltered = !state.filter.isEmpty
+    showsPicture = state.showsPicture
+    sceneStage = state.sceneStage
+    geometry = state.geometry
+    screenSize = state.screenSize
+    leastWidth = state.leastWidth
+    isBig = state.isBig
+    isUnderBanner = state.framing.isAbove
+    isInClass = state.classCommands != nil
+    isInBrowser = state.isInBrowser
+    keys = state.keys
+    themeName = state.themeName
+    themeNames = state.themeNames
+    overlays = state.overlays
+    isInShell = state.isInShell
+    isShellOpening = state.isShellOpening
+    hasWarning = state.notice?.role == .warn
+    whatIf = state.whatIf
+    history = state.history
+    commandLog = state.commandLog
+    queuedLines = state.lineQueue.lines
+    hasLineReady = state.hasLineReady
+  }
+
+  // MARK: The cluster
+
+  var session: ClusterSession { unsafeAddress { boxedSession.address } }
+  var timeline: WorldTimeline { _read { yield session.timeline } }
+  var snapshot: Snapshot { _read { yield rows.snapshot } }
+  var observation: Observation { _read { yield rows.snapshot.observation } }
+  var lesson: LessonPlayer? { session.lesson }
+  var isBlind: Bool { session.hidesCluster }
+
+  // MARK: The layers
+
+  var modes: Modes { unsafeAddress { boxedModes.address } }
+  var keyContext: KeyMap.Context { overlays.keyContext }
+  var playedRole: PlayedRole? { RoleMode.playedRole(in: self) }
+
+  /// Why the intent is off: it would show what a drill, a blind scene or a question hides.
+  func refusal(of intent: Intent) -> String? {
+    if isHidden(intent) { return session.isOnCall ? OnCall.refusal : BlindScreen.refusal }
+    let isAsking = lesson?.isAsking == true || modes.quiz.quiz != nil
+    return isAsking && intent.looksAhead
+      ? "That would give the answer away. Answer the question first." : nil
+  }
+
+  func isHidden(_ intent: Intent) -> Bool {
+    guard !session.isOnCall else { return OnCall(context: self).refuses(intent) }
+    return isBlind && BlindScreen.hides(intent, in: self)
+  }
+
+  /// The label of a Ctrl key that browsers keep for themselves. The page takes Alt for it.
+  func label(ofReserved letter: String) -> String { (isInBrowser ? "Alt-" : "^") + letter }
+
+  // MARK: The selection
+
+  var selectedRow: RowID? { rows.cursors[focus].id ?? rows.selected(in: focus) }
+
+  /// The row that keys act on: what the open sheet is about, or else the selected one.
+  var subject: RowID? {
+    guard let sheet = overlays.lastSheet else { return selectedRow }
+    return sheet.subject
+  }
+
+  /// The API object for a row, or nil if it has none.
+  func reference(of row: RowID?) -> ObjectReference? {
+    switch row {
+    case .node(let name): return ObjectReference(.node, ObjectKey(name: name))
+    case .pod(let uid):
+      return observation.pods[uid].map { ObjectReference(.pod, $0.key) }
+    case .object(let kind, let key): return ObjectReference(kind, key)
+    case .action(let id): return timeline.world.trace[id]?.record.note.subject
+    case .pending: return row.flatMap { screens[screen]?.subject(of: $0) }
+    // Strip the revision from a key such as `/registry/pods/default/web-1@812`.
+    case .key(let key):
+      return timeline.world.registry.reference(storedAs: String(key.prefix { $0 != "@" }))
+    case .member, .control, .group, .controller, .host, nil: return nil
+    }
+  }
+
+  var overviewLayout: OverviewLayout { settings(of: OverviewScreen.self).layout }
+
+  func settings<Kind: Screen>(of kind: Kind.Type) -> Kind { screens[Kind.id] as? Kind ?? Kind() }
+}
+
+/// Words something about the cluster: the lines of a sheet, the items of a menu, or a command's answer.
+protocol ContextReader {
+  var context: LayerContext { get }
+}
+
+extension ContextReader {
+  var session: ClusterSession { _read { yield context.session } }
+  var timeline: WorldTimeline { _read { yield context.timeline } }
+  var snapshot: Snapshot { _read { yield context.snapshot } }
+  var observation: Observation { _read { yield context.observation } }
+}
+
+extension ClusterSession {
+  /// Whether a drill or a blind scene keeps the views from the learner.
+  var hidesCluster: Bool { lesson?.hidesCluster ?? isOnCall }
+  var isShellOpen: Bool { podShell != nil && podShell?.ending == nil }
+}
+
+extension Intent {
+  /// Whether it shows what the cluster is going to do.
+  fileprivate var looksAhead: Bool {
+    [.whyCluster, .why, .whatIf, .view(.next), .slowMotion].contains(self)
+  }
+}

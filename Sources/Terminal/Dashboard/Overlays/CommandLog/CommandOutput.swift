@@ -1,0 +1,64 @@
+import Basics
+import Session
+import TerminalCore
+
+/// What commands have printed, as lines.
+struct CommandOutput: ContextReader {
+  let context: LayerContext
+
+  /// The whole log, and the lines that are still to come.
+  var logLines: [SheetLine] {
+    let queued = context.queuedLines.map { SheetLine("queued: " + $0.headline, .dim) }
+    let log = context.commandLog
+    return log.entries.isEmpty && !queued.isEmpty ? queued : log.lines + queued
+  }
+
+  /// What Ctrl-C does; nil if there is no command to stop, and no output to close.
+  var interruption: [LayerAction]? {
+    if session.commands.contains(where: { !$0.isFinished }) || session.isDownloading {
+      return [.dropQueuedLines, .send(.interrupt)]
+    }
+    let overlays = context.overlays
+    let isShown = overlays.isEmpty ? context.commandLog.isVisible : overlays.showsOutput
+    // An extra Ctrl-C closes the output instead of quitting the session.
+    if isShown, session.commands.contains(where: \.isInterrupted) {
+      return [.dropQueuedLines, .apply(.back)]
+    }
+    return context.queuedLines.isEmpty ? nil : [.dropQueuedLines]
+  }
+
+  /// Expands tabs to spaces, with a tab stop every eight columns.
+  private static func untabbed(_ line: Substring) -> String {
+    guard line.contains("\t") else { return String(line) }
+    var text = ""
+    for (place, part) in line.split(separator: "\t", omittingEmptySubsequences: false).enumerated()
+    {
+      if place > 0 { text += String(repeating: " ", count: 8 - text.count % 8) }
+      text += part
+    }
+    return text
+  }
+
+  /// The command's output so far, with a status line if it is still running.
+  func lines(of command: CommandRun) -> [SheetLine] {
+    var lines: [SheetLine] = []
+    for piece in command.pieces where !piece.text.isEmpty {
+      var parts = piece.text.split(separator: "\n", omittingEmptySubsequences: piece.isError)
+      if parts.last?.isEmpty ?? false { parts.removeLast() }
+      for line in parts {
+        let role: Role =
+          !piece.isError ? .text : line.contains(" round_trippers.go] ") ? .info : .error
+        lines.append(SheetLine(Self.untabbed(line), role))
+      }
+    }
+    if let ending = command.ending {
+      // kubectl prints nothing when a stream ends, so add a line about it.
+      lines.append(SheetLine(ending, .dim))
+    } else if !command.isFinished {
+      lines.append(SheetLine(CommandStatus(context: context).text(of: command), .dim))
+    } else if lines.isEmpty {
+      lines.append(SheetLine("(no output)", .dim))
+    }
+    return lines
+  }
+}

@@ -1,0 +1,111 @@
+import Inspection
+import Session
+import TerminalCore
+
+/// An overlay that shows a `Sheet`. All of them scroll, follow links, copy and close with the same keys.
+protocol SheetOverlay: Overlay {
+  var sheet: Sheet { get set }
+  /// The row that the dashboard's keys act on while it is open.
+  var subject: RowID? { get }
+
+  /// They come before the keys that every sheet has.
+  func ownKeys(in context: LayerContext) -> [LayerKey<Self>]
+}
+
+extension SheetOverlay {
+  var level: LayerLevel { .sheet }
+  var keyContext: KeyMap.Context { .popup }
+  var subject: RowID? { nil }
+  var narration: [String] { sheet.narration }
+
+  func ownKeys(in context: LayerContext) -> [LayerKey<Self>] { [] }
+
+  func keys(in context: LayerContext) -> [LayerKey<Self>] {
+    let moves = [Intent.Direction.up, .down, .left, .right].map { direction in
+      LayerKey<Self>(.intent(.move(direction)), "Move") { overlay, _ in
+        overlay.sheet.move(direction, in: context.geometry)
+        return []
+      }
+    }
+    return ownKeys(in: context) + moves + [
+      LayerKey(.intent(.back), "Close") { overlay, _ in overlay.close(in: context) },
+      LayerKey(.intent(.open), "Open the selected line") { overlay, _ in
+        overlay.sheet.selectedLink?.follow(in: context) ?? []
+      },
+      LayerKey(.intent(.copy), "Copy the text") { overlay, _ in overlay.sheet.copy() },
+      LayerKey(.intent(.filter), "", .say("/ filters lists and the key help")),
+      LayerKey(
+        .intent(.arrange), "", .say("v marks a line of an object's history to compare from")),
+    ]
+  }
+
+  mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+    guard let intent = context.keys.intent(key, in: keyContext), context.refusal(of: intent) == nil
+    else { return nil }
+    return handle(intent, in: context)
+  }
+
+  mutating func handle(_ intent: Intent, in context: LayerContext) -> [LayerAction]? {
+    switch intent {
+    case .scroll(let amount):
+      sheet.scroll(amount, in: context.geometry)
+      return []
+    case .click(let point): return click(at: point, in: context)
+    default: return lookUp(intent, in: context)
+    }
+  }
+
+  func close(in context: LayerContext) -> [LayerAction] { [.closeTopOverlay] }
+
+  func render(
+    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
+  ) {
+    SheetView(sheet: sheet).render(into: &frame, in: area, theme: theme)
+  }
+
+  /// Selects the clicked line if it has a fault target. A click outside closes the sheet.
+  private mutating func click(at point: Point, in context: LayerContext) -> [LayerAction] {
+    guard context.geometry.sheet.contains(point) else { return close(in: context) }
+    let line = context.geometry.sheetSources[point.y]
+    if let line, sheet.lines.indices.contains(line), sheet.lines[line].target != nil {
+      sheet.selected = line
+    }
+    return []
+  }
+}
+
+extension Sheet {
+  fileprivate func copy() -> [LayerAction] {
+    let text = lines.map { $0.runs.map(\.text).joined() }.joined(separator: "\n") + "\n"
+    return [.effect(.copy(text)), .say("\(counted(lines.count, "line")) copied")]
+  }
+}
+
+/// A sheet that only has something to read.
+struct TextSheet: SheetOverlay {
+  var sheet: Sheet
+
+  init(_ title: String, _ lines: [SheetLine]) { sheet = Sheet(title, lines) }
+}
+
+/// A warning or error that is too long for the notice line. The next key closes it.
+struct MessageSheet: SheetOverlay {
+  var sheet: Sheet
+  let level: LayerLevel = .message
+  private let notice: TextRun
+
+  init(_ text: String, _ role: Role) {
+    notice = TextRun(text, role)
+    sheet = Sheet("Message", [SheetLine([notice])])
+  }
+
+  mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+    guard context.modes.prompt.input == nil else { return nil }
+    let keepNotice = LayerAction.say(notice.text, notice.role)
+    switch key {
+    case .mouse: return [keepNotice]
+    case .escape, .enter: return [.closeTopOverlay, keepNotice]
+    default: return [.closeTopOverlay, .press(key)]
+    }
+  }
+}
