@@ -5,6 +5,8 @@ public struct Column: Hashable, Sendable {
   public var title: String
   /// The minimum width in cells.
   public var width: Int
+  /// The width beyond which it takes nothing of what is left over.
+  public var widest: Int
   /// Its share of the width that is left over; 0 for a fixed column.
   public var weight: Int
   public var alignment: Alignment
@@ -14,11 +16,13 @@ public struct Column: Hashable, Sendable {
   public var cutsMiddle: Bool
 
   public init(
-    _ title: String, width: Int, weight: Int = 0, alignment: Alignment = .left, priority: Int = 1,
+    _ title: String, width: Int, widest: Int = .max, weight: Int = 0, alignment: Alignment = .left,
+    priority: Int = 1,
     cutsMiddle: Bool = false
   ) {
     self.title = title
-    self.width = max(width, 1)
+    self.width = max(width, title.count, 1)
+    self.widest = widest
     self.weight = max(weight, 0)
     self.alignment = alignment
     self.priority = priority
@@ -30,6 +34,12 @@ public struct Column: Hashable, Sendable {
 public enum TableCell: Sendable {
   case text(String, Style = .plain)
   case spans([Span])
+  /// The first of them that fits.
+  case forms([String], Style = .plain)
+  /// A filled box as wide as the column, which keeps its colour in the selected row.
+  case label(String, Style)
+  /// A percentage with its bar.
+  case gauge(value: Int, of: Int, Style)
   /// A bar, `value` of `total` full.
   case bar(value: Int, of: Int, Style)
   /// A tiny graph, newest value at the right; `ceiling` fills a cell.
@@ -38,7 +48,9 @@ public enum TableCell: Sendable {
   /// Its words, if it has any.
   public var words: String {
     switch self {
-    case .text(let text, _): text
+    case .text(let text, _), .label(let text, _): text
+    case .forms(let forms, _): forms.first ?? ""
+    case .gauge(let value, let total, _): total > 0 ? "\(value * 100 / total)%" : "-"
     case .spans(let spans): spans.map(\.text).joined()
     case .bar, .spark: ""
     }
@@ -57,6 +69,10 @@ public struct Table: Sendable {
   public var sortDescending = false
   /// Shown when there are no rows.
   public var placeholder = ""
+  /// Whether a row is shown as selected.
+  public var hasCursor: Bool = true
+  /// Whether it narrows the gaps to one cell before it drops a column.
+  public var isDense: Bool = true
 
   public init(
     columns: [Column], rowCount: Int, cursor: ListCursor = ListCursor(), focused: Bool = false
@@ -116,7 +132,7 @@ public struct Table: Sendable {
       let index = fitted.offset + row
       renderRow(
         index, into: &buffer, in: body.row(row), geometry, theme, rowStyle(index),
-        isSelected: index == fitted.selected, cell)
+        isSelected: hasCursor && index == fitted.selected, cell)
     }
     if overflows {
       ScrollBar(offset: fitted.offset, visible: body.height, total: rowCount)
@@ -128,10 +144,16 @@ public struct Table: Sendable {
   /// Chooses the columns that fit, by priority, and shares what is left by weight. One column is
   /// kept free at the left for the mark of the selected row.
   func placements(in rect: Rect, scrollBar: Bool) -> [Geometry.Placement] {
-    let space = max(rect.width - 1 - (scrollBar ? 1 : 0), 1)
+    let space = max(rect.width - 1 - (scrollBar || !isDense ? 1 : 0), 1)
     var kept = Array(columns.indices)
-    func needed() -> Int { kept.reduce(0) { $0 + columns[$1].width + 1 } - 1 }
-    while kept.count > 1, needed() > space {
+    // A mark stands close to the name that follows it.
+    func gap(after index: Int, _ usual: Int) -> Int { columns[index].width == 1 ? 1 : usual }
+    func needed(gap usual: Int) -> Int {
+      kept.reduce(0) { $0 + columns[$1].width }
+        + kept.dropLast().reduce(0) { $0 + gap(after: $1, usual) }
+    }
+    let wideGap = 2
+    while kept.count > 1, needed(gap: isDense ? 1 : wideGap) > space {
       // Among equal priorities, drop the rightmost column.
       var victim = kept.count - 1
       for position in kept.indices.reversed()
@@ -140,18 +162,30 @@ public struct Table: Sendable {
       }
       kept.remove(at: victim)
     }
-    var left = max(space - needed(), 0)
-    var weights = kept.reduce(0) { $0 + columns[$1].weight }
+    let usualGap = needed(gap: wideGap) <= space ? wideGap : 1
+    let shares = shares(of: max(space - needed(gap: usualGap), 0), among: kept)
     var x = rect.x + 1
     return kept.map { index in
-      let column = columns[index]
-      let share = weights > 0 ? left * column.weight / weights : 0
-      left -= share
-      weights -= column.weight
-      let width = min(column.width + share, max(rect.right - x, 0))
-      defer { x += width + 1 }
+      let width = min(columns[index].width + shares[index], max(rect.right - x, 0))
+      defer { x += width + gap(after: index, usualGap) }
       return Geometry.Placement(index: index, x: x, width: width)
     }
+  }
+
+  /// What each column gets of the spare width. What one cannot use goes to those without a limit.
+  private func shares(of spare: Int, among kept: [Int]) -> [Int] {
+    var shares = [Int](repeating: 0, count: columns.count)
+    var left = spare
+    var weights = kept.reduce(0) { $0 + columns[$1].weight }
+    let limitedFirst =
+      kept.filter { columns[$0].widest < .max } + kept.filter { columns[$0].widest == .max }
+    for index in limitedFirst where weights > 0 {
+      let column = columns[index]
+      shares[index] = min(left * column.weight / weights, max(column.widest - column.width, 0))
+      left -= shares[index]
+      weights -= column.weight
+    }
+    return shares
   }
 
   private func renderHeader(
@@ -191,18 +225,29 @@ public struct Table: Sendable {
     }
     for place in geometry.columns where place.width > 0 {
       let area = Rect(x: place.x, y: rect.y, width: place.width, height: 1)
-      switch cell(row, place.index) {
-      case .text(let text, let style):
-        let column = columns[place.index]
-        let shown =
-          column.cutsMiddle
-          ? TextWidth.truncatedMiddle(text, columns: area.width, ellipsis: theme.glyphs.ellipsis)
-          : text
-        buffer.line(
-          shown, in: area, style: drawn(style), align: column.alignment,
-          ellipsis: theme.glyphs.ellipsis)
+      let column = columns[place.index]
+      let words = WholeWords(columns: area.width, ellipsis: theme.glyphs.ellipsis)
+      func write(_ text: String, _ style: Style) {
+        let shown = column.cutsMiddle ? words.name(text) : words.text(text)
+        buffer.line(shown, in: area, style: drawn(style), align: column.alignment)
+      }
+      let content = cell(row, place.index)
+      switch content {
+      case .text(let text, let style): write(text, style)
+      case .forms(let forms, let style):
+        write(forms.first { TextWidth.of($0) <= area.width } ?? forms.last ?? "", style)
+      case .label(let text, let style):
+        buffer.fill(area, style.over(theme.base))
+        let hasMargin = TextWidth.of(text) < area.width
+        buffer.line(hasMargin ? " " + text : words.text(text), in: area, style: style)
       case .spans(let spans):
-        buffer.spans(spans.map { Span($0.text, drawn($0.style)) }, in: area)
+        buffer.spans(words.spans(spans).map { Span($0.text, drawn($0.style)) }, in: area)
+      case .gauge(let value, let total, let style):
+        let (figure, bar) = area.cut(left: "100%".count)
+        buffer.line(content.words, in: figure, style: drawn(theme[.dim]), align: .right)
+        buffer.bar(
+          bar.cut(left: 1).rest, value: value, of: total, glyphs: theme.glyphs, style: drawn(style),
+          trackStyle: drawn(theme[.barTrack]), thin: true)
       case .bar(let value, let total, let style):
         buffer.bar(
           area, value: value, of: total, glyphs: theme.glyphs, style: drawn(style),

@@ -86,8 +86,9 @@ struct ApplicationTests {
     desk.command("run solo --image=nginx")
     if !desk.caption.contains("picks") { desk.step(until: "The scheduler picks") }
     #expect(desk.card(of: "worker-1").contains("cordoned"), "\(desk.text)")
-    #expect(desk.card(of: "worker-5").contains("best "), "\(desk.text)")
-    #expect(desk.text.matches(of: /score \d+/).count == 3)
+    #expect(desk.card(of: "worker-5").contains("chosen"), "\(desk.text)")
+    #expect(desk.text.ranges(of: "fits").count == 3)
+    #expect(!desk.card(of: "worker-5").contains(/\d{3}/), "\(desk.text)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func cardsStayStillWhenTheCommandLogOpens() {

@@ -10,32 +10,27 @@ import Testing
 
 /// The views' text is readable: untruncated if there is space, and in the right order.
 @Suite(.looksAhead) struct LegibilityTests {
-  @Test("the trace explains its shapes, and the help its lanes", arguments: [(80, 24), (120, 40)])
+  @Test("the trace explains its shapes", arguments: [(80, 24), (120, 40)])
   func legend(size: (width: Int, height: Int)) {
     var desk = Desk(width: size.width, height: size.height)
     desk.press("8")
     #expect(desk.text.contains("• write  ◆ decision  ○ observation  ● lifecycle  ▲ input"))
-    desk.press("? /")
-    desk.type("kcm")
-    #expect(desk.lines.contains { $0.contains("kcm  kube-controller-manager") }, "\(desk.text)")
   }
 
-  @Test("a write is seen to be committed in etcd")
+  @Test("a write is seen to be committed in etcd, and names its object first")
   func commit() {
-    var desk = Desk()
+    var desk = Desk(width: 100, height: 30)
     desk.press("8")
-    let writes = desk.lines.filter {
-      $0.contains("updated status of pod") && $0.contains("  worker-")
-    }
-    #expect(!writes.isEmpty && writes.allSatisfy { $0.contains("──▶•──▶•") }, "\(desk.text)")
+    let writes = desk.lines.filter { $0.contains("updated status of pod") }
+    let row = /kubelet +├─+▶•─+▶• +(web|cache)-\S+ +updated status of pod/
+    #expect(!writes.isEmpty && writes.allSatisfy { $0.contains(row) }, "\(desk.text)")
   }
 
-  @Test("a narrow trace leaves out whom the lanes name, and shows the selected record in full")
+  @Test("a narrow trace has a column for each actor, and shows the selected record in full")
   func narrowTrace() throws {
     var desk = Desk()
     desk.press("8")
-    #expect(desk.text.contains("•  updated status of "), "\(desk.text)")
-    #expect(!desk.text.contains("•  kube-controller-manager updated"))
+    #expect(desk.text.contains(/controllers +cache +updated status of deployment/), "\(desk.text)")
     guard case .action(let id)? = desk.state.selectedRow else {
       Issue.record("no record is selected")
       return
@@ -68,12 +63,12 @@ import Testing
 
   @Test("a container runtime is seen to work for its kubelet")
   func sandboxes() {
-    var desk = Desk(width: 120, height: 40)
+    var desk = Desk(width: 160, height: 40)
     desk.press("8")
     desk.loop.edit { $0.filter = "sandbox" }
     desk.frame()
-    let rows = desk.lines.filter { $0.contains("containerd: sandbox of pod default/") }
-    #expect(rows.count == 8 && rows.allSatisfy { $0.contains("●◀──┤") }, "\(desk.text)")
+    let rows = desk.lines.filter { $0.contains("sandbox of pod has") }
+    #expect(rows.count == 10 && rows.allSatisfy { $0.contains(/●◀─+┤/) }, "\(desk.text)")
   }
 
   @Test("the overview has room for every node, and names who made each decision")
@@ -114,7 +109,7 @@ import Testing
       return
     }
     for pod in desk.state.observation.pods.pods(on: node) {
-      let line = desk.lines.first { $0.contains(pod.key.text) } ?? ""
+      let line = desk.lines.first { $0.contains(pod.key.name) } ?? ""
       #expect(line.contains(" \(pod.age.humanDuration)"), "\(line)")
     }
     let service = desk.state.timeline.world.object(

@@ -33,11 +33,10 @@ struct OverviewTests {
   @Test(.looksAhead) func theNewsOfALostNodeIsNotCut() {
     var desk = Desk.withoutStory
     desk.press("j f")
-    #expect(desk.lines[0].contains("worker-2 off but Ready"))
+    #expect(desk.lines[0].contains("not converged"), "\(desk.text)")
     desk.press("N")
     desk.settle()
     #expect(desk.text.contains(/marks worker-2 Ready=Unknown: no heartbeat for \d+s/))
-    #expect(!desk.lines[0].contains("off but Ready"))
     expectGolden(desk.text, "overview-node-lost-80x21")
   }
 
@@ -55,7 +54,7 @@ struct OverviewTests {
     var desk = Desk()
     desk.press("g f j f y")
     wait(20, &desk)
-    #expect(desk.text.ranges(of: "frozen: no quorum").count == 2)
+    #expect(desk.text.ranges(of: "frozen: no quorum").count == 1)
     expectGolden(desk.text, "overview-no-quorum-80x24")
     for view in ["3", "4"] {
       desk.press(view)

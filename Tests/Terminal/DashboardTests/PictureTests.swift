@@ -200,7 +200,8 @@ struct PictureTests {
             && world.host(named: $0.spec.nodeName)?.isPowered == true
         }
         let counts = try Regex(
-          " \(name) +[^a-z\\n]+want \(deployment.spec.replicas ?? 1), (ready|alive) \(working)\\b")
+          " \(name) +(v\\d|[^a-z\\n])+want \(deployment.spec.replicas ?? 1), (ready|alive) \(working)\\b"
+        )
         #expect(desk.text.contains(counts), "\(desk.text)")
       }
       // When a node's bar is empty, the node is marked at the monitor's next pass.

@@ -107,13 +107,13 @@ import Testing
 
   @Test("the trace draws a request to the API server, and only then a commit to etcd")
   func arrows() {
-    var desk = Desk()
+    var desk = Desk(width: 100, height: 30)
     desk.command("run Bad_Name --image=nginx")
     desk.press("esc")
     desk.command("create configmap settings")
     desk.press("esc 8")
-    #expect(desk.text.contains("kub prx ccm sch kcm you api etc"))
-    #expect(desk.text.contains("│   │   │   │   │   ├──▶✖   │"))
-    #expect(desk.text.contains("│   │   │   │   │   ├──▶•──▶•"))
+    #expect(desk.text.contains("API  etcd"))
+    #expect(desk.text.contains(/you +├─+▶✖ +│/))
+    #expect(desk.text.contains(/you +├─+▶•─+▶• +settings +created configmap/))
   }
 }

@@ -63,8 +63,8 @@ import Testing
     var desk = Desk()
     desk.command("fail process/master-2/etcd pause")
     let said = steps(";", 60, on: &desk)
-    #expect(said.contains { $0.contains("etcd@master-2 (paused, so this waits): Raft tick") })
-    #expect(!said.contains { $0.contains("etcd@master-2:") })
+    #expect(said.contains { $0.contains("etcd on master-2 (paused, so this waits): Raft tick") })
+    #expect(!said.contains { $0.contains("etcd on master-2:") })
   }
 
   @Test("a change goes from controller to controller, and some find nothing to do")

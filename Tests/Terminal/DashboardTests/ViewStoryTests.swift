@@ -277,7 +277,7 @@ import Testing
   func next() {
     var desk = Desk(width: 120, height: 40)
     desk.press("9")
-    #expect(desk.text.contains("timers and messages pending"))
+    #expect(desk.text.contains("timers and messages"))
     #expect(desk.text.contains("(retryPeriod)"))
     let before = desk.microseconds
     desk.press("j j enter")
@@ -292,12 +292,12 @@ import Testing
     desk.press("j 0")
     #expect(desk.text.contains("Beliefs about node worker-2"))
     #expect(desk.text.contains("all agree with etcd"))
-    #expect(desk.lines.contains { $0.contains("etcd@master-1") })
+    #expect(desk.lines.contains { $0.contains(/etcd +master-1/) })
     desk.loop.edit { $0.give(.fail(Fault(.host("worker-2"), .cut)), said: "cut") }
     desk.press("N")
     desk.settle()
-    #expect(desk.text.contains("differ from etcd"))
-    #expect(desk.lines.contains { $0.contains("▲") && $0.contains("kubelet@worker-2") })
+    #expect(desk.text.contains("differs from etcd"))
+    #expect(desk.lines.contains { $0.contains("▲") && $0.contains(/kubelet +worker-2/) })
     desk.press("v")
     #expect(desk.text.contains("Beliefs about pod"))
     let first = desk.lines.first { $0.contains("Beliefs about") }

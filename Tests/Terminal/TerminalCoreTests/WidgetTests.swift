@@ -44,12 +44,12 @@ struct WidgetTests {
     #expect(
       Self.drawn(48, 8, Self.nodes) == """
         ╭─ 1 Nodes ──────────────────────── 4/5 ready ─╮
-        │ NAME▲          STATUS     CPU            PODS│
-        │ worker-0       ● Ready    ────────────  0/110│
-        │▌worker-1       ● Ready    ━━────────── 10/110│
-        │ worker-2       ✖ NotReady ━━━━╸─────── 20/110│
-        │ worker-3       ● Ready    ━━━━━━━───── 30/110│
-        │ worker-4       ● Ready    ━━━━━━━━━╸── 40/110│
+        │ NAME▲         STATUS      CPU            PODS│
+        │ worker-0      ● Ready     ───────────   0/110│
+        │▌worker-1      ● Ready     ━━─────────  10/110│
+        │ worker-2      ✖ NotReady  ━━━━───────  20/110│
+        │ worker-3      ● Ready     ━━━━━━╸────  30/110│
+        │ worker-4      ● Ready     ━━━━━━━━╸──  40/110│
         ╰──────────────────────────────────────────────╯
 
         """)

@@ -28,9 +28,10 @@ extension ClusterSession {
   /// `etcd@master-1 to etcd@master-2: MsgApp term 2, commit 412`.
   private func words(_ item: PendingItem) -> String {
     let world = timeline.world
-    let sender = item.from.map { shortProcessName(world.name(of: $0)) + " to " } ?? ""
+    let sender = item.from.map { world.processes[$0].longName(among: world.hosts) + " to " } ?? ""
     let state = world.processes[item.process].state == .paused ? " (paused, so this waits)" : ""
-    return "\(sender)\(shortProcessName(item.owner))\(state): \(item.words)"
+    let receiver = world.processes[item.process].longName(among: world.hosts)
+    return "\(sender)\(receiver)\(state): \(item.words)"
   }
 
   /// Advances until any controller reconciles an item from its work queue.

@@ -16,7 +16,7 @@ extension Trouble {
     case .requests: "requests fail"
     case .lookupsFail: "DNS lookups fail"
     case .componentBroken(.kubeProxy, _): "kube-proxy missing"
-    case .componentBroken(let role, _): "1 \(role.plainName) down"
+    case .componentBroken(let role, _): "1 \(role.longName) down"
     case .membersDown(let names): counted(names.count, "etcd member") + " down"
     case .membersCutOff(let names): counted(names.count, "etcd member") + " cut off"
     case .machinesOff(let names): Self.name(ofNodes: names) + " off"
@@ -55,7 +55,7 @@ extension Trouble {
       "a container on \(node) has stopped, and its pod is still marked ready"
     case .noDNS: "CoreDNS has no available pod"
     case .other(let text): "the cluster has not converged: \(text)"
-    case .componentBroken(let role, let host): "the \(role.plainName) on \(host) does not run"
+    case .componentBroken(let role, let host): "the \(role.longName) on \(host) does not run"
     case .lookupsFail: "some DNS lookups fail"
     case .requests(let reach): String(reach.sentence.dropLast())
     case .membersDown(let names), .membersCutOff(let names):

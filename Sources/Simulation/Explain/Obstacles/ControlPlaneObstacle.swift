@@ -62,7 +62,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .staleCaches: "stale caches"
     case .balancerDown, .noAPIServer: "no API server"
     case .noLeader(let role):
-      "no \(role == .controllerManager ? "controller" : role.plainName) leader"
+      "no \(role == .controllerManager ? "controller" : role.longName) leader"
     }
   }
 
@@ -87,7 +87,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .staleCaches: "the components still hold the state from before the restore"
     case .balancerDown: "the load balancer is down"
     case .noAPIServer: "no API server is ready and within reach"
-    case .noLeader(let role): "no \(role.plainName) leads"
+    case .noLeader(let role): "no \(role.longName) leads"
     }
   }
 
@@ -170,7 +170,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .staleCaches: "Restart the components"
     case .balancerDown: "Start the load balancer"
     case .noAPIServer: "Bring an API server back within reach"
-    case .noLeader(let role): "Start a \(role.plainName)"
+    case .noLeader(let role): "Start a \(role.longName)"
     case .starting, .noEtcdLeader, .leaderCutOff: nil
     }
   }

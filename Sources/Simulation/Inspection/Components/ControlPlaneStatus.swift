@@ -79,6 +79,10 @@ package struct ControlPlaneStatus: Sendable {
     for (index, manager) in managers.enumerated() where manager.view.isLeader {
       rows += manager.view.controllers.map { Row(manager: index, controller: $0) }
     }
+    // Most controllers never have anything to decide, and would hide those that do.
+    rows =
+      rows.filter { !$0.controller.lastDecision.isEmpty }
+      + rows.filter { $0.controller.lastDecision.isEmpty }
     readCaches(world, hosts)
     readScheduler(world, hosts, last)
   }

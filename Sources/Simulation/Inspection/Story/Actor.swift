@@ -53,8 +53,8 @@ package struct Actor: Sendable, Hashable {
   }
 
   package init(_ role: Process.Role) {
-    let hasProperName = [.etcd, .kubeProxy, .containerRuntime].contains(role)
-    self.init(role.plainName, (hasProperName ? "" : "The ") + role.plainName, .singular)
+    let hasProperName = [.etcd, .kubeProxy].contains(role)
+    self.init(role.longName, (hasProperName ? "" : "The ") + role.longName, .singular)
     hasReplicasOfItsOwn = ![.kubelet, .loadBalancer, .cloud, .user].contains(role)
   }
 
@@ -75,20 +75,5 @@ package struct Actor: Sendable, Hashable {
     let name = String(String.UnicodeScalarView(printable.prefix(Self.longestOutsideName)))
     self.init(name, name, .singular)
     isOutside = true
-  }
-}
-
-extension Process.Role {
-  /// As the documentation of Kubernetes writes it in a sentence.
-  package var plainName: String {
-    switch self {
-    case .apiServer: "API server"
-    case .scheduler: "scheduler"
-    case .controllerManager: "controller manager"
-    case .cloudControllerManager: "cloud controller manager"
-    case .loadBalancer: "load balancer"
-    case .user: "you"
-    default: name
-    }
   }
 }

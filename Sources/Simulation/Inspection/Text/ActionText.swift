@@ -21,6 +21,9 @@ package struct ActionText: Sendable {
     text = action.role == nil || namesItself ? message : "\(action.role?.name ?? ""): \(message)"
   }
 
+  /// What happened, without the actor.
+  package static func summary(of note: Note) -> String { withoutIdentities(note.summary) }
+
   /// The actor's machine. For a write, this is the client's machine: a kubelet's user name contains
   /// its node, and other control plane components use their local API server.
   package static func place(of action: Observation.Action) -> String {

@@ -19,20 +19,6 @@ package func counted(_ count: some BinaryInteger, _ noun: String) -> String {
   count == 1 ? "1 \(noun)" : "\(count) \(noun)s"
 }
 
-/// Shortens a name such as `kube-controller-manager@master-1`, which would fill half a row.
-package func shortProcessName(_ owner: String) -> String {
-  guard let at = owner.firstIndex(of: "@") else { return owner }
-  let name =
-    switch owner[..<at] {
-    case "kube-controller-manager": "kcm"
-    case "cloud-controller-manager": "ccm"
-    case "kube-apiserver": "apiserver"
-    case "kube-scheduler": "scheduler"
-    default: ""
-    }
-  return name.isEmpty ? owner : name + owner[at...]
-}
-
 /// A lease ID as etcdctl prints it.
 package func leaseText(_ id: Int64) -> String {
   let digits: String = String(UInt64(bitPattern: id), radix: 16)

@@ -26,14 +26,6 @@ extension AppState {
     SlowMotionScreen.Moment(events: timeline.world.events, inputs: timeline.seen)
   }
 
-  /// Whether the clock stands at the end of a step.
-  var isAtStep: Bool {
-    guard !isRunning else { return false }
-    guard guidedPace?.lit == nil else { return true }
-    let age = shownStep.map { timeline.now - $0.at } ?? .hours(1)
-    return showsPicture && age < .seconds(1)
-  }
-
   /// The step that LAST tells.
   var shownStep: Step? {
     if caption != nil, let step = guidedPace?.step { return step }

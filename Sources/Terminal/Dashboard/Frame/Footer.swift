@@ -52,10 +52,7 @@ struct Footer {
   private var isFlexible: Bool { storyRows > 0 || state.showsPicture && !state.framing.hidesTabs }
 
   /// A short screen has its suggestion above LAST, and so keeps no row for it.
-  private var keptRows: Int {
-    let needsRow = storyRows == 0 || suggestsBelow && !state.showsPicture
-    return needsRow || height >= Self.heightForOwnRow ? 1 : 0
-  }
+  private var keptRows: Int { storyRows == 0 || height >= Self.heightForOwnRow ? 1 : 0 }
 
   /// The rows that the message takes from the view. A picture is planned as if it had them.
   var coveredRows: Int {
@@ -115,7 +112,8 @@ struct Footer {
     _ theme: Theme
   ) {
     for (row, line) in Self.lines(of: text, in: rect).enumerated() {
-      frame.buffer.line(line, in: rect, row: row, style: style, ellipsis: theme.glyphs.ellipsis)
+      let words = WholeWords(columns: rect.width, ellipsis: theme.glyphs.ellipsis)
+      frame.buffer.line(words.text(line), in: rect, row: row, style: style)
     }
   }
 
@@ -151,7 +149,7 @@ struct Footer {
     }
     frame.statements.append(present)
     let (text, style) = (present.text.escapingControls, Style(foreground: theme[.warn].foreground))
-    frame.buffer.line(text, in: rect, style: style, ellipsis: theme.glyphs.ellipsis)
+    render(text, style, into: &frame, in: rect.row(0), theme)
     frame.buffer.spans(
       words, in: rect.height > 1 ? rect.row(1) : rect.cut(left: TextWidth.of(text) + 2).rest)
   }
@@ -205,12 +203,15 @@ extension AppState {
   /// While the user follows the steps, NEXT says all that there is to do.
   private var isStoryPlaying: Bool {
     guard let pace = guidedPace else { return false }
+    // Until the copy that runs ahead has found the end of the story, it may go on.
+    var goesOn = session.outlook.hasNews
+    if case .looking = session.outlook { goesOn = true }
     guard isRunning else {
       let isOnStep =
         pace.lit.map { $0.actor != .user && timeline.now <= $0.at + .seconds(1) } == true
-      return isOnStep && session.outlook.hasNews
+      return isOnStep && goesOn
     }
-    return pace.isHolding || session.outlook.hasNews
+    return pace.isHolding || goesOn
   }
 
   /// The newest of the actions that the viewer has been shown.

@@ -6,40 +6,73 @@ import Lessons
 import TerminalCore
 import Widgets
 
-/// The top line: the clock, the cluster's health, the tabs, users' requests and the faults.
+/// The top line: the clock, the cluster's health, users' requests, the faults and the tabs.
 struct Header {
   let state: AppState
   /// Whether NOW says what is wrong, so that one word on convergence is enough.
   let isBrief: Bool
 
-  /// Where the tabs start if there is room, so that they stay still while the words before them change.
-  private static let tabsColumn: Int = 42
+  private static let convergencePriority: Int = 6
+  private static let widthForTestRequests: Int = 130
+  private static let widthForSucceed: Int = 150
 
   func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
-    let left: [StatusLine.Segment] = left(theme)
-    func right(_ verb: String) -> [StatusLine.Segment] {
-      state.isBlind || isSlowMotion ? [] : self.right(theme, verb: verb)
+    guard !state.isBlind, !state.framing.hidesTabs else {
+      return renderStatus(into: &frame, in: rect, screenWidth: rect.width, theme)
     }
-    let used: Int = (left + right("")).reduce(2) {
-      $0 + $1.spans.width + 2
+    let tabs = TabRow(active: activeTab, headerWidth: rect.width)
+    let (status, place) = rect.cut(right: tabs.width)
+    renderStatus(into: &frame, in: status, screenWidth: rect.width, theme)
+    tabs.render(into: &frame, in: place, theme: theme)
+  }
+
+  private func renderStatus(
+    into frame: inout MainScreen.Frame, in rect: Rect, screenWidth: Int, _ theme: Theme
+  ) {
+    let left = left(theme)
+    func right(_ words: RequestWords) -> [StatusLine.Segment] {
+      state.isBlind || isSlowMotion ? [] : self.right(theme, words)
     }
-    let (status, verdict) = convergence(columns: rect.width - used, theme)
+    func spare(beside segments: [StatusLine.Segment]) -> Int {
+      segments.reduce(rect.width - 2) { $0 - $1.spans.width - 2 } + 2
+    }
+    // The count of faults gives way to the word on convergence.
+    let essential = (left + right(.bare)).filter { $0.priority > Self.convergencePriority }
+    let (status, verdict) = convergence(
+      columns: spare(beside: essential) - 2,
+      forTroubles: spare(beside: left + right(RequestWords())) - 2, theme)
     frame.statements += verdict
     if !state.isBlind, !isSlowMotion, has(.requests), let reach = state.snapshot.health.reach {
       frame.statements.append(
         Statement("requests \(reach.percent)%", [.requests(reach.target, percent: reach.percent)]))
     }
     // The words that explain the percentage get only what the status leaves.
-    let spare = rect.width - used - (status.first?.spans.width ?? 0)
-    let words =
-      state.snapshot.health.reach?.isAssumed == true
-      ? [" assumed", "?"] : [rect.width >= 150 ? " succeed" : " ok", " ok"]
-    let verb = words.first { $0.count + ($0.count > 3 ? "test ".count : 0) <= spare } ?? ""
-    let gap = StatusLine(left: left + status, right: right(verb))
+    let words = requestWords(screenWidth).first { spare(beside: left + status + right($0)) >= 0 }
+    StatusLine(left: left + status, right: right(words ?? .bare))
       .render(into: &frame.buffer, in: rect, theme: theme)
-    guard !state.isBlind, !state.framing.hidesTabs else { return }
-    let indent = rect.width >= 140 ? max(Self.tabsColumn - gap.x, 1) : 1
-    TabRow(active: activeTab).render(into: &frame, in: gap.cut(left: indent).rest, theme: theme)
+  }
+
+  /// What stands before and after the percentage of requests.
+  private struct RequestWords {
+    var noun: String = "requests"
+    var verb: String = ""
+    /// Whether it names the Service at which requests fail.
+    var hasName: Bool = true
+
+    static let bare: RequestWords = RequestWords(hasName: false)
+  }
+
+  /// From the longest form to the shortest.
+  private func requestWords(_ screenWidth: Int) -> [RequestWords] {
+    guard state.snapshot.health.reach?.isAssumed != true else {
+      return [
+        RequestWords(noun: "test requests", verb: " assumed"), RequestWords(verb: " assumed"),
+        RequestWords(verb: "?"),
+      ]
+    }
+    let verb = screenWidth >= Self.widthForSucceed ? " succeed" : " ok"
+    let noun = screenWidth >= Self.widthForTestRequests ? "test requests" : "requests"
+    return [RequestWords(noun: noun, verb: verb), RequestWords(verb: " ok"), RequestWords()]
   }
 
   private var activeTab: ScreenID {
@@ -55,45 +88,37 @@ struct Header {
   private func has(_ part: Scene.Stage.Part) -> Bool { state.sceneStage?.has(part) ?? true }
 
   /// Whether the cluster has converged and, as far as it fits, what is outstanding.
-  private func convergence(columns: Int, _ theme: Theme) -> ([StatusLine.Segment], [Statement]) {
+  private func convergence(columns: Int, forTroubles: Int, _ theme: Theme) -> (
+    [StatusLine.Segment], [Statement]
+  ) {
     guard !state.isBooting, !state.isBlind, !isSlowMotion, has(.health) else { return ([], []) }
+    // A lost quorum has its own segment, which says more than a word on convergence would.
+    guard !hasLostQuorum else { return ([], []) }
     let health = state.snapshot.health
-    let items = health.outstanding
-    let verdict = health.isConverged ? "converged" : "settling"
-    let claims: [Claim] = health.isConverged ? [.converged] : []
-    var forms: [(own: Statement, troubles: [Trouble])] = [(Statement(verdict, claims), [])]
+    var verdict = Statement("settling")
+    if health.isConverged { verdict = Statement("converged", [.converged]) }
+    if !health.outstanding.isEmpty { verdict = Statement("not converged") }
     var role: Role = health.isConverged ? .ok : .pending
-    if let first = items.first {
-      forms = (1...min(items.count, 3)).reversed().map { count in
-        let more = count < items.count ? " +\(items.count - count)" : ""
-        let shown = Array(items.prefix(count))
-        let list = shown.map(\.brief).joined(separator: ", ")
-        return (Statement("not converged: " + list + more), shown)
-      }
-      forms += [
-        (Statement("not converged: " + first.brief), [first]), (Statement(first.brief), [first]),
-        (Statement("not converged"), []),
-      ]
-      // A lost quorum has its own segment.
-      if !state.observation.hasQuorum { forms = [(Statement("not converged"), [first])] }
-      role = .warn
-    } else if let trouble = health.lasting.first {
-      forms = [
-        (Statement(verdict + ", but " + trouble.brief, claims), [trouble]),
-        (Statement(trouble.brief), [trouble]),
-      ]
-      role = .warn
+    if !health.isWell { role = .warn }
+    // The sign says that something is wrong which no controller has to do anything about.
+    let isMarked = health.outstanding.isEmpty && !health.lasting.isEmpty
+    let word = (isMarked ? theme.glyphs.warn + " " : "") + verdict.text
+    let troubles = health.outstanding.isEmpty ? health.lasting : health.outstanding
+    let mostTroubles = isBrief ? 0 : 3
+    for count in (0...min(troubles.count, mostTroubles)).reversed() {
+      let shown = troubles.prefix(count)
+      let more = count < troubles.count ? " +\(troubles.count - count)" : ""
+      let list = ": " + shown.map(\.brief).joined(separator: ", ") + more
+      let span = Span(word + (count == 0 ? "" : list), Style(foreground: theme[role].foreground))
+      guard span.width <= (count == 0 ? columns : forTroubles) else { continue }
+      let segment = StatusLine.Segment([span], priority: Self.convergencePriority)
+      return ([segment], [verdict] + shown.map(\.statement))
     }
-    if isBrief, !items.isEmpty { forms = [(Statement("not converged"), [])] }
-    guard let (own, troubles) = forms.first(where: { TextWidth.of($0.own.text) <= columns }) else {
-      return ([], [])
-    }
-    return (
-      [
-        StatusLine.Segment([Span(own.text, Style(foreground: theme[role].foreground))], priority: 6)
-      ],
-      [own] + troubles.map(\.statement)
-    )
+    return ([], [])
+  }
+
+  private var hasLostQuorum: Bool {
+    !state.observation.hasQuorum && !state.isBooting && !state.observation.hasNoEtcd
   }
 
   private func left(_ theme: Theme) -> [StatusLine.Segment] {
@@ -160,33 +185,32 @@ struct Header {
   }
 
   /// How many test requests succeed at the worst entrance.
-  private func requests(_ theme: Theme, verb: String) -> [StatusLine.Segment] {
+  private func requests(_ theme: Theme, _ words: RequestWords) -> [StatusLine.Segment] {
     guard has(.requests), let reach = state.snapshot.health.reach else { return [] }
-    let (percent, isWide) = (reach.percent, verb.count > " ok".count)
-    let name = TextWidth.truncated(
-      reach.target.key.name, columns: 14, ellipsis: theme.glyphs.ellipsis)
+    let percent = reach.percent
+    let name = WholeWords(columns: 14, ellipsis: theme.glyphs.ellipsis).text(reach.target.key.name)
     func style(_ percent: Int) -> Style {
       Style(foreground: theme[percent == 100 ? .ok : .error].foreground)
     }
     return [
       StatusLine.Segment(
         [
-          Span((percent < 100 ? name + " " : "") + (isWide ? "test requests " : "requests ")),
-          Span("\(percent)%", style(percent).adding(.bold)), Span(verb),
+          Span((percent < 100 && words.hasName ? name + " " : "") + words.noun + " "),
+          Span("\(percent)%", style(percent).adding(.bold)), Span(words.verb),
         ],
         priority: 7)
     ]
   }
 
-  private func right(_ theme: Theme, verb: String) -> [StatusLine.Segment] {
+  private func right(_ theme: Theme, _ words: RequestWords) -> [StatusLine.Segment] {
     let observation = state.observation
     var segments: [StatusLine.Segment] = []
     if !observation.violations.isEmpty {
       // The evidence is too long for this line, and would push everything else out of it.
       segments.append(StatusLine.Segment([Span("INVARIANT VIOLATED", theme[.error])], priority: 9))
     }
-    guard has(.health) else { return segments + requests(theme, verb: verb) }
-    if !observation.hasQuorum, !state.isBooting, !observation.hasNoEtcd {
+    guard has(.health) else { return segments + requests(theme, words) }
+    if hasLostQuorum {
       var isAlone = false
       if case .controlPlane(.noQuorum(let quorum))? = state.snapshot.health.obstacle,
         case .onlyMasterOff = quorum.cause
@@ -205,7 +229,7 @@ struct Header {
         StatusLine.Segment(
           [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 7))
     }
-    segments += requests(theme, verb: verb)
+    segments += requests(theme, words)
     guard state.sceneStage == nil else { return segments }
     let faults = Span(state.faultsText, theme[state.faultsRole])
     segments.append(StatusLine.Segment([faults], priority: 5))

@@ -41,6 +41,7 @@ extension AppState {
     let context = context
     let isNarrow = screenSize.width < 100
     let hidesKeys = isBlind || isOnCall
+    let showsOwnKeys = screen != .overview && screen != .topology
     let isInSlowMotion = screen == .slowMotion && context == .main
     let added = own.map(\.number).filter { !Self.hintedKeys.contains($0) }
     var hints: [HintLine.Hint] = []
@@ -57,8 +58,10 @@ extension AppState {
         guard [.prompt, .help, .quit].contains(entry.intent) else { continue }
         priority = 4
       case .slowMotion:
-        guard isAtStep || selectedService != nil else { continue }
-        (title, priority) = (isNarrow ? "Slow-mo" : "Slow motion", 9)
+        let isWelcome = guidedPace != nil && (showsPicture || screen == .topology)
+        guard isWelcome || selectedService != nil else { continue }
+        title = isNarrow ? "Slow-mo" : "Slow motion"
+        priority = 8
       case .role where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
       case .role where isRoleSelected: (title, priority) = ("Take over", 9)
       case .quiz where showsPicture: (title, priority) = ("Quiz", 5)
@@ -70,8 +73,14 @@ extension AppState {
       case .toggleRun where seek != nil: title = "Stop"
       case .toggleRun: title = isRunning ? "Pause" : "Run"
       case .failOrHeal:
-        guard let target = failTarget else { continue }
-        title = failTitle(target)
+        // A pod cannot crash before it runs, but the key keeps its place meanwhile.
+        if let target = failTarget {
+          title = failTitle(target)
+        } else if case .pod? = selectedRow, context == .main {
+          title = "Crash it"
+        } else {
+          continue
+        }
       case .turnLoad(isUp: true) where timeline.world.usesLoad,
         .turnLoad(isUp: false) where !timeline.world.loads.isEmpty:
         priority = 8
@@ -84,8 +93,8 @@ extension AppState {
       case .nextMoment where isNarrow: title = "Next"
       case .guidedPace where guidedPace != nil: title = "Steady"
       case .guidedPace where lesson != nil || (isNew && isNarrow): continue
-      case .guidedPace: (title, priority) = ("Guided", 9)
-      case .changeBefore where guidedPace != nil: (title, priority) = ("Back", 9)
+      case .guidedPace: (title, priority) = ("Guided", showsOwnKeys ? 7 : 8)
+      case .changeBefore where guidedPace != nil: (title, priority) = ("Back", 7)
       case .healAll where observation.faults.isEmpty: continue
       case .broken where observation.faults.isEmpty && exits.isEmpty: continue
       case .branches where !hasBranches: continue
@@ -93,8 +102,6 @@ extension AppState {
       case .faultMenu where isNarrow: title = "Faults"
       case .doStep where guide?.current == nil: continue
       case .open where context == .main && selectedRow == nil: continue
-      case .why where context == .main && selectedRow == nil: continue
-      case .why where isNarrow && guidedPace?.lit != nil && context == .main: priority = 7
       case .open where focus.followsNewest || context == .popup: continue
       case .back where context == .main && isShellOpen && !isZoomed:
         (title, priority) = ("Close", 8)
@@ -111,22 +118,37 @@ extension AppState {
     return hints
   }
 
-  /// The few hints that the footer has: the most useful of all views, and two of the open one's own.
+  /// The few hints that the footer has: the most useful of all views, and the open one's own.
+  /// They depend on the view, the selection and the pace, and never on what has just happened.
   func footerHints(_ glyphs: Glyphs, view: ScreenContext) -> [HintLine.Hint] {
     let own = ownHints(view)
     let all = hints(glyphs, own: own)
     guard context == .main, screen != .slowMotion else { return all }
-    // The picture has enough to look at while a step is shown.
-    let isTelling = showsPicture && guidedPace?.lit != nil
     let mostShared = 9
-    let mostOwn = isTelling ? 0 : 2
+    let mostInAll = 11
+    // Keys below this, such as the one that heals everything, apply only now and then.
+    let leastPriority = 7
     let quit = Self.keysOfIntent[.quit]?.first
-    let ranked = all.map { (rank: $0.number == quit ? .max : $0.priority, number: $0.number) }
-      .sorted { ($1.rank, $0.number) < ($0.rank, $1.number) }.map(\.number)
     func isOwn(_ number: Int) -> Bool { own.contains { $0.number == number } }
-    let kept =
-      ranked.filter { !isOwn($0) }.prefix(mostShared) + ranked.filter(isOwn).prefix(mostOwn)
-    return all.filter { kept.contains($0.number) }
+    let ranked = all.filter { $0.priority >= leastPriority || isOwn($0.number) }
+      .map { (rank: $0.number == quit ? .max : $0.priority, number: $0.number) }
+      .sorted { ($1.rank, $0.number) < ($0.rank, $1.number) }.map(\.number)
+    let shared = ranked.filter { !isOwn($0) }.prefix(mostShared)
+    let kept = shared + ranked.filter(isOwn).prefix(mostInAll - shared.count)
+    return all.filter { kept.contains($0.number) }.map { hint in
+      var hint = hint
+      // A title that alternates keeps the room of its longest form, so that no other key moves.
+      switch keys.entries[hint.number].intent {
+      case .toggleRun: hint.title = padded(hint.title, "Pause".count)
+      case .failOrHeal: hint.title = padded(hint.title, "Cut power".count)
+      default: break
+      }
+      // These are the last to leave a narrow screen.
+      if [.why, .prompt, .quit].contains(keys.entries[hint.number].intent) {
+        hint.priority = max(hint.priority, 9)
+      }
+      return hint
+    }
   }
 
   /// Until the first key of a user who has neither opened a lesson nor changed a key's binding.

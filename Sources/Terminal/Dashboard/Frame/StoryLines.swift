@@ -113,9 +113,7 @@ struct StoryLines {
     for (row, text) in texts.dropLast().enumerated() {
       canvas.line([Span(text, line.style)], in: area, row: row)
     }
-    let end = TextWidth.truncated(
-      texts.last ?? "", columns: max(area.width - line.tail.width, 1),
-      ellipsis: canvas.glyphs.ellipsis)
+    let end = canvas.wholeWords(max(area.width - line.tail.width, 1)).text(texts.last ?? "")
     let spans = [Span(end, line.style), line.tail]
     let lastRow = area.row(texts.count - 1)
     canvas.line(spans, in: lastRow)

@@ -1,38 +1,66 @@
 import TerminalCore
 
-/// The views' tabs, in the header. Up to five have their own, and the others are behind "More".
+/// The views' tabs, at the end of the header. They depend only on its width and on the open view, which
+/// they always name. Up to five views have their own tab, and the others are behind "More".
 struct TabRow {
-  let active: ScreenID
+  private let active: ScreenID
+  private let tabs: [ScreenID]
+  /// The last tab, which lists all views.
+  private let more: (keys: String, title: String)?
 
   private static let ownTabs: Int = 5
+  private static let leastTabs: Int = 2
+  /// What the clock, the health, the requests and the faults usually take of the header.
+  private static let statusColumns: Int = 68
+  private static let widthForKeys: Int = 76
 
-  /// Draws the longest form that fits.
-  func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
-    let current = active.key.isEmpty ? [] : [active]
-    let leastTabs = 2
-    var forms: [(tabs: [ScreenID], more: (keys: String, title: String))] = []
-    for count in (leastTabs...Self.ownTabs).reversed() {
+  init(active: ScreenID, headerWidth: Int) {
+    self.active = active
+    let room = headerWidth - Self.statusColumns
+    for count in (Self.leastTabs...Self.ownTabs).reversed() {
       let own = Array(ScreenID.allCases.prefix(count))
-      forms.append((own + current.filter { !own.contains($0) }, ("\(count + 1)-0", "More")))
+      let shown = own.contains(active) ? own : own + [active]
+      let others = ("\(count + 1)-0", "More")
+      guard Self.width(of: shown, others) <= room else { continue }
+      tabs = shown
+      more = others
+      return
     }
-    forms += [(current.filter { $0 != .overview }, ("1-0", "Views")), ([], ("1-0", "Views"))]
-    let form = forms.first { tabs, more in
-      tabs.reduce(more.keys.count + more.title.count + 4) { $0 + $1.title.count + 4 } <= rect.width
+    tabs = [active]
+    if Self.width(of: tabs, ("1-0", "Views")) <= room {
+      more = ("1-0", "Views")
+    } else {
+      more = headerWidth >= Self.widthForKeys ? ("1-0", "") : nil
     }
-    guard let (tabs, more) = form else { return }
+  }
+
+  var width: Int { Self.width(of: tabs, more) }
+
+  private static func width(of tabs: [ScreenID], _ more: (keys: String, title: String)?) -> Int {
+    let labels = tabs.map { label($0.key, $0.title) } + (more.map { [label($0, $1)] } ?? [])
+    return labels.reduce(0) { $0 + $1.key.utf8.count + $1.title.utf8.count }
+  }
+
+  private static func label(_ key: String, _ title: String) -> (key: String, title: String) {
+    (key.isEmpty ? "" : " " + key, title.isEmpty ? " " : " \(title) ")
+  }
+
+  func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
     var rest = rect
     func draw(_ key: String, _ title: String, isActive: Bool) -> Rect {
       let style = theme[isActive ? .tabActive : .tab]
       let keyStyle = isActive ? style : theme[.hintKey].on(style.background)
+      let label = Self.label(key, title)
       let width = frame.buffer.spans(
-        [Span(" " + key, keyStyle), Span(" \(title) ", style)], in: rest)
+        [Span(label.key, keyStyle), Span(label.title, style)], in: rest)
       defer { rest = rest.cut(left: width).rest }
       return rest.cut(left: width).left
     }
     for screen in tabs {
       let place = draw(screen.key, screen.title, isActive: screen == active)
-      frame.geometry.screens[screen] = place
+      if !screen.key.isEmpty { frame.geometry.screens[screen] = place }
     }
+    guard let more else { return }
     let place = draw(more.keys, more.title, isActive: false)
     frame.geometry.moreViews = place
   }

@@ -24,7 +24,9 @@ struct TimelineStrip {
     var row = 0
     let leaders = max(min(rect.height - 2, VitalSigns.components.count), 1)
     for index in 0..<leaders {
-      label(["etcd", "controllers", "scheduler"][index], .dim, &canvas, rect.row(row))
+      label(
+        [Process.Role.etcd, .controllerManager, .scheduler][index].shortName, .dim, &canvas,
+        rect.row(row))
       renderLeaders(index, among: hosts, columns, &canvas, area.row(row))
       row += 1
     }

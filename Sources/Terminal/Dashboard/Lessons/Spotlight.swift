@@ -66,7 +66,7 @@ struct Spotlight {
       case .pod(let uid)?: context.observation.pods[uid]?.key.name == target.text
       case .control(let role, _)?:
         role.name == "kube-" + text
-          || (role.boxNames.prefix(2) + [role.name]).contains { $0.lowercased() == text }
+          || [role.longName, role.shortName, role.name].contains { $0.lowercased() == text }
       default: false
       }
     }.map(\.rect).filter { !$0.isEmpty }

@@ -123,14 +123,10 @@ public struct Layout {
   }
 
   private func cut(_ spans: [Span], to columns: Int) -> [Span] {
-    var kept: [Span] = []
-    for span in spans {
-      let room = columns - kept.width
-      guard span.width < room else {
-        let text = TextWidth.truncated(span.text + "  ", columns: room, ellipsis: ellipsis)
-        return kept + [Span(text, span.style)]
-      }
-      kept.append(span)
+    var kept = WholeWords(columns: columns, ellipsis: ellipsis).spans(spans)
+    // Blanks at the end must not leave the frame.
+    while kept.width > columns, let last = kept.popLast() {
+      if !last.text.isEmpty { kept.append(Span(String(last.text.dropLast()), last.style)) }
     }
     return kept
   }

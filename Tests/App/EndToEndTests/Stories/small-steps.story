@@ -9,4 +9,4 @@ see deployment.apps/web scaled
 press esc R
 see after | deployment-controller
 press ;
-see after | kcm@master-1 to apiserver@master-1
+see after | controller manager on master-1 to API server on master-1

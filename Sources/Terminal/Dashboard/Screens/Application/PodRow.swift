@@ -85,7 +85,7 @@ struct PodRow {
       ?? (isNodeAtFault
         ? (names.last ?? "", tile.state == .dead ? "is down" : "cut off")
         : (states.isEmpty ? short : "", states.last ?? ""))
-    var role = Mark(tile.state, isOld: false).role
+    var role = Mark(tile.state).role
     if role == .text { role = restarts > 0 ? .warn : .dim }
     if failure(of: tile) != nil { role = .error }
     return [sign, Span(lead.isEmpty ? "" : " " + lead, sign.style)]

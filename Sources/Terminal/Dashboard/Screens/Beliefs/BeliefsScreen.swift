@@ -60,7 +60,9 @@ struct BeliefsScreen: Screen {
 }
 
 extension ScreenID {
-  public static let beliefs: ScreenID = ScreenID("beliefs", "Beliefs", key: "0", panes: [.beliefs])
+  public static let beliefs: ScreenID = ScreenID(
+    "beliefs", "Beliefs", key: "0", panes: [.beliefs],
+    question: ["Does everyone see the same?", "Who knows what?"])
 }
 
 extension Pane {

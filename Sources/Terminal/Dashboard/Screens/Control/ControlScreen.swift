@@ -32,7 +32,8 @@ struct ControlScreen: Screen {
 extension ScreenID {
   public static let control: ScreenID = ScreenID(
     "control", "Control plane", key: "6",
-    panes: [.controllers, .queue, .verdicts])
+    panes: [.controllers, .queue, .verdicts],
+    question: ["Who has work, and what was decided?", "Who decided what?"])
 }
 
 extension Pane {

@@ -20,12 +20,13 @@ struct ControlView {
       }
       return
     }
-    let frame = 2
-    let isWide = rect.width >= 110
-    let wanted = max(model.rows.count + frame, model.caches.count + frame)
-    let (upper, lower) = rect.cut(top: min(wanted, rect.height * 55 / 100))
+    let isWide = rect.width >= 120
+    // The scheduler's panes have a row for each node, below a title and a heading.
+    let wanted = max(context.observation.nodes.count + 2, 6)
+    let (upper, lower) = canvas.divide(
+      rect, below: min(wanted, canvas.plannedHeight(of: rect) * 45 / 100))
     if isWide {
-      let caches = upper.cut(right: min(max(upper.width * 30 / 100, 47), 60))
+      let caches = upper.cut(right: min(max(upper.width * 30 / 100, 51), 60))
       canvas.frame.geometry.hasCaches = true
       renderControllers(&canvas, in: caches.rest)
       renderCaches(&canvas, in: caches.right)
@@ -35,72 +36,60 @@ struct ControlView {
     } else {
       renderControllers(&canvas, in: upper)
     }
-    let parts = lower.cut(left: lower.width * (isWide ? 42 : 44) / 100)
-    renderQueue(&canvas, in: parts.left.cut(right: 1).rest)
+    let parts = lower.cut(left: lower.width * 42 / 100)
+    renderQueue(&canvas, in: parts.left)
     renderVerdicts(&canvas, in: parts.rest)
   }
 
   // MARK: Controllers
 
   private func renderControllers(_ canvas: inout Canvas, in rect: Rect) {
-    let leaders = model.managers.filter(\.view.isLeader)
-    let words = leaders.map { "\($0.role.shortName) on \($0.host)" }.joined(separator: ", ")
+    let leader = model.managers.first { $0.view.isLeader && $0.role == .controllerManager }
+    let place = leader.map { canvas.span("active on \($0.host)", .dim) }
     let inner = canvas.framed(
-      .controllers, in: rect,
-      subtitle: [
-        leaders.isEmpty
-          ? canvas.span("no leader", .error) : canvas.span(words, .dim)
-      ])
+      .controllers, in: rect, subtitle: [place ?? canvas.span("no leader", .error)])
     let theme = canvas.theme
-    let now = canvas.context.cluster.now
+    let context = canvas.context
     let columns = [
-      Column("CONTROLLER", width: inner.width < 90 ? 18 : 26, weight: 1, priority: 9),
-      Column("QUEUE", width: 5, alignment: .right, priority: 8),
-      Column("ACTIVE", width: 6, alignment: .right, priority: 5),
-      Column("DELAYED", width: 7, alignment: .right, priority: 6),
+      Column(" CONTROLLER", width: inner.width < 100 ? 19 : 24, widest: 30, weight: 1, priority: 9),
+      Column(" WORK", width: 9, priority: 8),
+      Column("DELAYED", width: 7, alignment: .right, priority: 3),
       Column("RUNS", width: 5, alignment: .right, priority: 2),
       Column("AGO", width: 5, alignment: .right, priority: 7),
-      Column("LAST DECISION", width: inner.width < 100 ? 28 : 56, weight: 4, priority: 8),
-      Column("NEXT IN QUEUE", width: 20, weight: 2, priority: 1),
+      Column("LAST DECISION", width: inner.width < 100 ? 36 : 52, weight: 4, priority: 8),
+      Column("NEXT IN QUEUE", width: 20, widest: 30, weight: 1, priority: 1),
     ]
-    // A narrow table cuts decisions short, so the selected one is repeated in full.
-    let (body, last): (Rect, Rect) = inner.cut(
-      bottom: inner.width < 100 && inner.height > 6 ? 1 : 0)
-    let selected: Int = canvas.context.cursor(.controllers).index
-    if !last.isEmpty, model.rows.indices.contains(selected) {
-      canvas.line(
-        " " + ActionsPane.shortened(model.rows[selected].controller.lastDecision), .info, in: last)
+    // The table cuts decisions short, so the selected one is repeated in full.
+    let (body, last) = inner.cut(bottom: inner.height > 6 ? 1 : 0)
+    let selected = context.cursor(.controllers).index
+    if model.rows.indices.contains(selected) {
+      let decision = ActionsPane.shortened(model.rows[selected].controller.lastDecision)
+      canvas.line(decision, .info, in: last.inset(horizontal: 1))
     }
     canvas.table(
-      .controllers, columns, in: body,
-      placeholder: leaders.isEmpty ? "no controller manager is leader" : ""
+      .controllers, columns, in: body, placeholder: "no controller manager leads"
     ) { [rows = model.rows] row, column in
-      Self.cell(rows[row].controller, column, now, theme)
+      Self.cell(rows[row].controller, column, context, theme)
     }
   }
 
   private static func cell(
-    _ controller: ControlPlaneStatus.ManagerView.Controller, _ column: Int, _ now: Tick,
-    _ theme: Theme
+    _ controller: ControlPlaneStatus.ManagerView.Controller, _ column: Int,
+    _ context: ScreenContext, _ theme: Theme
   ) -> TableCell {
-    func count(_ value: Int) -> TableCell {
-      .text("\(value)", theme[value > 0 ? .changed : .dim])
-    }
+    let hasDecided = !controller.lastDecision.isEmpty
     switch column {
     case 0:
-      let suffix = "-controller"
-      let name = controller.name
-      return .text(
-        name.hasSuffix(suffix) ? String(name.dropLast(suffix.count)) : name,
-        theme[controller.isStarted ? .text : .dim])
-    case 1: return count(controller.queued)
-    case 2: return count(controller.inWork)
-    case 3: return .text("\(controller.delayed)", theme[controller.delayed > 0 ? .info : .dim])
-    case 4: return .text("\(controller.reconciles)", theme[.dim])
-    case 5:
-      guard !controller.lastDecision.isEmpty else { return .text("-", theme[.dim]) }
-      return .text((now - controller.lastDecisionAt).humanDuration, theme[.dim])
-    case 6: return lastDecision(of: controller, theme)
+      let actor = Actor(controller: controller.name)
+      guard context.step?.actor != actor else { return .label(actor.name, theme[.boxActor]) }
+      return .text(" " + actor.name, theme[hasDecided ? .text : .dim])
+    case 1: return work(of: controller, theme)
+    case 2: return .text("\(controller.delayed)", theme[controller.delayed > 0 ? .info : .dim])
+    case 3: return .text("\(controller.reconciles)", theme[.dim])
+    case 4:
+      let age = context.cluster.now - controller.lastDecisionAt
+      return .text(hasDecided ? age.humanDuration : "-", theme[.dim])
+    case 5: return lastDecision(of: controller, theme)
     default:
       let next = controller.next.prefix(3).map(\.key.name).joined(separator: ", ")
       return .text(
@@ -109,7 +98,15 @@ struct ControlView {
     }
   }
 
-  /// The table cell for a controller's last decision.
+  /// A controller that has work is a box, as a component that works is in the picture.
+  private static func work(
+    of controller: ControlPlaneStatus.ManagerView.Controller, _ theme: Theme
+  ) -> TableCell {
+    let objects = controller.queued + controller.inWork
+    guard objects > 0 else { return .text(" idle", theme[.dim]) }
+    return .label("\(objects) to do", theme[controller.inWork > 0 ? .box : .boxWaiting])
+  }
+
   private static func lastDecision(
     of controller: ControlPlaneStatus.ManagerView.Controller, _ theme: Theme
   ) -> TableCell {
@@ -127,49 +124,45 @@ struct ControlView {
     let store = canvas.context.observation.revision
     let inner = canvas.framed(
       "Caches by revision", in: rect, subtitle: [canvas.span("etcd at \(store)", .dim)])
-    let width = 6
-    var head = [canvas.span(" " + padded("KIND", 15), .header)]
-    for server in model.servers {
-      head.append(canvas.span(leftPadded(ControlPane.short(server), width), .header))
-    }
-    head.append(canvas.span(leftPadded("INFORMER", 9), .header))
-    // Show the OBJECTS column only if it fits completely.
-    let hasObjects = inner.width >= 16 + width * model.servers.count + 9 + 9
-    if hasObjects { head.append(canvas.span(leftPadded("OBJECTS", 9), .header)) }
-    canvas.line(head, in: inner)
-    for (row, cache) in model.caches.enumerated() where row + 1 < inner.height {
-      var spans = [canvas.span(" " + padded(cache.kind.plural, 15))]
-      for held in cache.servers {
-        let (text, role): (String, Role) =
-          switch held {
-          case .down: ("down", .error)
-          case .nothing: ("-", .dim)
-          case .revision(let revision):
-            (canvas.revision(revision), revision < cache.newest ? .warn : .dim)
-          }
-        spans.append(canvas.span(leftPadded(text, width), role))
+    let theme = canvas.theme
+    let texts = model.caches.map { cache in
+      cache.servers.map { held -> (text: String, role: Role) in
+        switch held {
+        case .down: ("down", .error)
+        case .nothing: ("-", .dim)
+        case .revision(let revision):
+          (canvas.revision(revision), revision < cache.newest ? .warn : .dim)
+        }
       }
-      let isBehind = cache.informer.map { $0 < cache.newest } ?? false
-      spans.append(
-        canvas.span(
-          leftPadded(cache.informer.map { canvas.revision($0) } ?? "-", 9), isBehind ? .warn : .dim)
-      )
-      if hasObjects {
-        spans.append(canvas.span(leftPadded(cache.objects.map { "\($0)" } ?? "-", 9), .dim))
-      }
-      canvas.line(spans, in: inner, row: row + 1)
     }
-  }
-
-  private func leftPadded(_ text: String, _ columns: Int) -> String {
-    String(repeating: " ", count: max(columns - text.count, 0)) + text
+    let informers = model.caches.map { $0.informer.map { canvas.revision($0) } ?? "-" }
+    let servers = model.servers.map { host in
+      let label = TraceLane(role: .apiServer, host: host).label
+      return Column(label, width: 6, alignment: .right, priority: 5)
+    }
+    let columns =
+      [Column("KIND", width: 15, priority: 9)] + servers + [
+        Column("INFORMER", width: 8, alignment: .right, priority: 6),
+        Column("OBJECTS", width: 7, alignment: .right, priority: 1),
+      ]
+    canvas.table(columns, rows: model.caches.count, in: inner) { row, column in
+      let cache = model.caches[row]
+      switch column {
+      case 0: return .text(cache.kind.plural)
+      case servers.count + 1:
+        let isBehind = cache.informer.map { $0 < cache.newest } ?? false
+        return .text(informers[row], theme[isBehind ? .warn : .dim])
+      case servers.count + 2: return .text(cache.objects.map { "\($0)" } ?? "-", theme[.dim])
+      default: return .text(texts[row][column - 1].text, theme[texts[row][column - 1].role])
+      }
+    }
   }
 
   // MARK: The scheduler
 
   private func renderQueue(_ canvas: inout Canvas, in rect: Rect) {
     guard let scheduler = model.scheduler else {
-      let inner = canvas.framed(.queue, in: rect)
+      let inner = canvas.framed(.queue, in: rect, title: "Scheduler queue")
       return canvas.line(" no scheduler is running", .error, in: inner)
     }
     let stuck = scheduler.unschedulableCount
@@ -177,33 +170,32 @@ struct ControlView {
       .queue, in: rect, title: "Scheduler queue",
       subtitle: [
         canvas.span(
-          "\(scheduler.activeCount) active ", scheduler.activeCount > 0 ? .changed : .dim),
+          "\(scheduler.activeCount) active, ", scheduler.activeCount > 0 ? .changed : .dim),
         canvas.span(
-          "\(scheduler.backoffCount) backoff ", scheduler.backoffCount > 0 ? .pending : .dim),
+          "\(scheduler.backoffCount) backing off, ", scheduler.backoffCount > 0 ? .pending : .dim),
         canvas.span("\(stuck) unschedulable", stuck > 0 ? .error : .dim),
-      ].suffix(rect.width < 64 ? 1 : 3))
+      ].suffix(rect.width < 66 ? 1 : 3))
     let theme = canvas.theme
     let now = canvas.context.cluster.now
-    let isWide = inner.width >= 60
     let columns = [
       Column("POD", width: 14, weight: 2, priority: 9, cutsMiddle: true),
-      Column("QUEUE", width: isWide ? 13 : 7, priority: 8),
+      Column("QUEUE", width: 13, priority: 8),
       Column("TRIES", width: 5, alignment: .right, priority: 5),
       Column("AGE", width: 5, alignment: .right, priority: 6),
       Column("RETRY", width: 6, alignment: .right, priority: 4),
-      Column("REJECTED BY", width: 12, weight: 1, priority: 7),
+      Column("REJECTED BY", width: 16, weight: 1, priority: 7),
     ]
     let idle =
       scheduler.isLeader
-      ? "empty; \(scheduler.boundCount) bound so far" : "no scheduler is leader"
+      ? "no pod waits for a node" : "no scheduler leads"
     canvas.table(.queue, columns, in: inner, placeholder: idle) {
       [queue = model.queue] row, column in
-      Self.cell(queue[row], column, now, theme, isWide: isWide)
+      Self.cell(queue[row], column, now, theme)
     }
   }
 
   private static func cell(
-    _ queued: ControlPlaneStatus.Queued, _ column: Int, _ now: Tick, _ theme: Theme, isWide: Bool
+    _ queued: ControlPlaneStatus.Queued, _ column: Int, _ now: Tick, _ theme: Theme
   ) -> TableCell {
     let waiting = queued.waiting
     switch column {
@@ -211,8 +203,8 @@ struct ControlView {
     case 1:
       switch queued.place {
       case .active: return .text("active", theme[.changed])
-      case .backoff: return .text("backoff", theme[.pending])
-      case .unschedulable: return .text(isWide ? "unschedulable" : "unsched", theme[.error])
+      case .backoff: return .text("backing off", theme[.pending])
+      case .unschedulable: return .text("unschedulable", theme[.error])
       }
     case 2: return .text("\(waiting.attempts)", theme[.dim])
     case 3: return .text((now - waiting.since).humanDuration, theme[.dim])
@@ -225,36 +217,29 @@ struct ControlView {
 
   private func renderVerdicts(_ canvas: inout Canvas, in rect: Rect) {
     let decision = model.scheduler?.lastDecision
-    var words = "no cycle yet"
+    let title = rect.width < 60 ? "Last choice" : "Scheduler's last choice"
+    var words = "none yet"
     if let decision {
-      let outcome = decision.node.map { "on \($0)" } ?? "fits no node"
-      words = "\(decision.pod.name) \(outcome)"
+      let outcome = decision.node.map { " on \($0)" } ?? " fits no node"
+      let room = rect.width - title.count - outcome.count - 6
+      words = canvas.wholeWords(max(room, 10)).name(decision.pod.name) + outcome
     }
     let inner = canvas.framed(
-      .verdicts, in: rect, title: rect.width < 60 ? "Scheduler result" : "Scheduler: last cycle",
-      subtitle: [
-        canvas.span(
-          TextWidth.truncatedMiddle(
-            words,
-            columns: max(
-              rect.width - (rect.width < 60 ? 22 : 31), 8),
-            ellipsis: canvas.glyphs.ellipsis), .dim)
-      ])
+      .verdicts, in: rect, title: title, subtitle: [canvas.span(words, .dim)])
     let theme = canvas.theme
-    // Give each scoring plugin a column if there is space. Otherwise, list all scores in one
-    // column.
+    // Give each scoring plugin a column if there is space. Otherwise, only their sum has one.
     let plugins = model.verdicts.first { !$0.scores.isEmpty }?.scores.map(\.plugin) ?? []
-    let isRoomy = inner.width >= plugins.reduce(36) { $0 + Self.short($1).count + 1 }
+    let isRoomy = inner.width >= plugins.reduce(44) { $0 + Self.short($1).count + 2 }
     var columns = [
-      Column("NODE", width: 10, weight: 1, priority: 9),
+      Column("NODE", width: 10, widest: 24, weight: 1, priority: 9, cutsMiddle: true),
       Column("SCORE", width: 5, alignment: .right, priority: 8),
     ]
     if isRoomy {
       columns += plugins.map {
-        Column(Self.short($0), width: Self.short($0).count, alignment: .right, priority: 5)
+        Column(Self.short($0).uppercased(), width: 3, alignment: .right, priority: 5)
       }
     }
-    columns.append(Column(isRoomy ? "REJECTED" : "WHY", width: 14, weight: 3, priority: 7))
+    columns.append(Column("VERDICT", width: 20, weight: 6, priority: 7))
     let cluster = canvas.context.cluster
     let selector: StringMap =
       decision.flatMap { cluster.object(.pod, $0.pod)?.pod?.spec.nodeSelector } ?? StringMap()
@@ -269,10 +254,10 @@ struct ControlView {
       let isTaken = verdict.name == decision?.node
       switch column {
       case 0:
-        let mark = isTaken ? theme.glyphs.check : verdict.isFeasible ? " " : theme.glyphs.cross
+        guard isTaken || !verdict.isFeasible else { return .text("  " + verdict.name) }
+        let mark = isTaken ? theme.glyphs.check : theme.glyphs.cross
         return .spans([
-          Span(mark + " ", theme[isTaken ? .ok : verdict.isFeasible ? .dim : .error]),
-          Span(verdict.name),
+          Span(mark, theme[isTaken ? .ok : .error]), Span(" " + verdict.name),
         ])
       case 1:
         return .text(
@@ -284,7 +269,7 @@ struct ControlView {
         {
           return .text("lacks " + wanted, theme[.warn])
         }
-        return Self.reason(of: verdict, theme, isRoomy: isRoomy)
+        return isTaken ? .text("chosen", theme[.ok]) : Self.reason(of: verdict, theme)
       default:
         let score = verdict.scores.first { $0.plugin == plugins[column - 2] }
         return .text(score.map { "\($0.weighted)" } ?? "", theme[.dim])
@@ -292,35 +277,27 @@ struct ControlView {
     }
   }
 
-  /// Why a node was rejected. In a narrow table, feasible nodes show their scores here.
-  private static func reason(
-    of verdict: ControlPlaneStatus.Verdict, _ theme: Theme, isRoomy: Bool
-  ) -> TableCell {
+  /// Why a node was rejected, or that it was not.
+  private static func reason(of verdict: ControlPlaneStatus.Verdict, _ theme: Theme) -> TableCell {
     if !verdict.isEvaluated { return .text("not evaluated", theme[.dim]) }
-    guard verdict.isFeasible else {
-      let reasons = verdict.reasons.joined(separator: ", ").replacing("node(s) had ", with: "")
-        .replacing("node(s) ", with: "")
-      let plugin = verdict.plugin?.name ?? ""
-      return .text(
-        reasons.isEmpty ? plugin : isRoomy ? "\(reasons) (\(plugin))" : reasons, theme[.warn])
-    }
-    if isRoomy { return .text("") }
-    let scores = verdict.scores.filter { $0.weighted > 0 }
-      .map { "\(short($0.plugin)) \($0.weighted)" }
-    return .text(scores.joined(separator: " "), theme[.dim])
+    guard !verdict.isFeasible else { return .text("fits", theme[.dim]) }
+    let reasons = verdict.reasons.joined(separator: ", ").replacing("node(s) had ", with: "")
+      .replacing("node(s) ", with: "")
+    let plugin = verdict.plugin?.name ?? ""
+    return .forms(reasons.isEmpty ? [plugin] : ["\(reasons) (\(plugin))", reasons], theme[.warn])
   }
 
-  /// Abbreviates a plugin name for a column title, such as `NodeResourcesFit` to `Fit`.
+  /// A column title for a plugin, such as `Fit` for `NodeResourcesFit`.
   static func short(_ plugin: ControlPlaneStatus.SchedulerPlugin) -> String {
     switch plugin.name {
     case "NodeResourcesFit": "Fit"
     case "NodeResourcesBalancedAllocation": "Balance"
     case "ImageLocality": "Image"
     case "TaintToleration": "Taint"
-    case "NodeAffinity": "NodeAff"
-    case "InterPodAffinity": "PodAff"
+    case "NodeAffinity": "Node affinity"
+    case "InterPodAffinity": "Pod affinity"
     case "PodTopologySpread": "Spread"
-    default: String(plugin.name.prefix(5))
+    default: plugin.name
     }
   }
 }

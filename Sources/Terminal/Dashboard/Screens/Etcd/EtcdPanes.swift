@@ -18,6 +18,7 @@ struct EtcdPanes {
       return
     }
     let isWide = rect.width >= 110
+    let height = canvas.plannedHeight(of: rect)
     let titleRows = 1
     let needed = EtcdMembers.rows + titleRows
     if isWide {
@@ -25,17 +26,17 @@ struct EtcdPanes {
       let (upper, lower) = parts.left.cut(top: needed)
       renderMembers(&canvas, in: upper)
       renderLogs(&canvas, in: lower)
-      let (figures, keys) = parts.rest.cut(top: min(9, rect.height / 3))
+      let (figures, keys) = parts.rest.cut(top: min(9, height / 3))
       renderFigures(&canvas, in: figures)
       renderKeysAndRevisions(&canvas, in: keys)
     } else if context.focus == .keys || !context.filter.isEmpty {
-      let (members, below): (Rect, Rect) = rect.cut(top: rect.height >= 16 ? 2 + titleRows : 0)
+      let (members, below): (Rect, Rect) = rect.cut(top: height >= 16 ? 2 + titleRows : 0)
       if !members.isEmpty { renderMembers(&canvas, in: members) }
       renderRevisionBar(&canvas, in: below)
       renderKeysAndRevisions(&canvas, in: below.cut(top: 1).rest)
     } else {
-      let rows = rect.height < 30 ? EtcdMembers.fewestRows : EtcdMembers.rows
-      let (upper, below) = rect.cut(top: min(rows + titleRows, rect.height - 4))
+      let rows = height < 30 ? EtcdMembers.fewestRows : EtcdMembers.rows
+      let (upper, below) = rect.cut(top: min(rows + titleRows, height - 4))
       renderMembers(&canvas, in: upper)
       let (logs, keys) = below.cut(
         top: below.height < 8 ? max(below.height - 1, 4) : max(below.height * 45 / 100, 4))

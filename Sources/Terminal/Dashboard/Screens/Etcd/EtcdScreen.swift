@@ -99,7 +99,9 @@ struct EtcdScreen: Screen {
 }
 
 extension ScreenID {
-  public static let etcd: ScreenID = ScreenID("etcd", "etcd", key: "5", panes: [.etcd, .keys])
+  public static let etcd: ScreenID = ScreenID(
+    "etcd", "etcd", key: "5", panes: [.etcd, .keys],
+    question: ["Who leads, and who has each write?", "Who leads?"])
 }
 
 extension Pane {

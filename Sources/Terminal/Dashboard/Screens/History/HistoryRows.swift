@@ -109,7 +109,7 @@ struct HistoryRows: RowSource {
 extension Lane {
   var title: String {
     switch subject {
-    case .leader(let role): role.shortName + " leader"
+    case .leader(let role): role.columnName + " leader"
     case .node(let name): name
     case .pod(let key): key.namespace == "default" ? key.name : key.text
     }

@@ -23,7 +23,7 @@ struct HistoryView {
     let longest = rows.lanes.prefix(200).map(\.title.count).max() ?? 0
     let name = max(min(longest, inner.width / 4), 9)
     let status = inner.width >= 150 ? 32 : inner.width >= 100 ? 18 : 12
-    let axis = TimeAxis(stops: rows.stops, width: max(inner.width - name - status - 4, 1))
+    let axis = TimeAxis(stops: rows.stops, width: max(inner.width - name - status - 6, 1))
     let cursor = axis.column(of: point)
     let (body, rest) = inner.cut(top: max(min(rows.lanes.count + 1, inner.height - 4), 2))
     let columns = [
@@ -55,7 +55,7 @@ struct HistoryView {
       ),
     ]
     for (row, (title, cells, tail)) in strips.enumerated() {
-      let head = canvas.span(" " + padded(title, name + 1), .header)
+      let head = canvas.span(" " + padded(title, name + 2), .header)
       canvas.line([head] + Self.spans(cells, cursor, theme) + [Span(tail)], in: rest, row: row)
     }
     if let mark = rows.marks.last(where: { $0.at <= point }) {

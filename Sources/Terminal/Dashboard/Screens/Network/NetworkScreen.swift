@@ -23,7 +23,8 @@ struct NetworkScreen: Screen {
 
 extension ScreenID {
   public static let network: ScreenID = ScreenID(
-    "network", "Network", key: "7", panes: [.services, .proxies])
+    "network", "Network", key: "7", panes: [.services, .proxies],
+    question: ["Do requests reach the pods?", "Do requests arrive?"])
 }
 
 extension Pane {

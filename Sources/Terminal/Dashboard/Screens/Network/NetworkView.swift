@@ -21,13 +21,15 @@ struct NetworkView {
       return
     }
     let frame = 2
+    let height = canvas.plannedHeight(of: rect)
     let (upper, lower) = rect.cut(
-      top: min(max(model.services.count + frame, 6), rect.height * 45 / 100))
+      top: min(max(model.services.count + frame + 1, 7), height * 45 / 100))
     renderServices(&canvas, in: upper)
     // Use the rows that the proxy table leaves free for the traffic graphs.
-    let free = lower.height - max(model.proxies.count + frame, 10)
-    let (middle, bottom) = lower.cut(
-      bottom: free >= Self.graphHeights.lowerBound + frame
+    let free = height - upper.height - max(model.proxies.count + frame + 1, 11)
+    let (middle, bottom) = canvas.divide(
+      lower,
+      below: free >= Self.graphHeights.lowerBound + frame
         ? min(free, Self.graphHeights.upperBound + frame) : 0)
     if !bottom.isEmpty { renderTraffic(&canvas, in: bottom) }
     guard rect.width >= 110 else { return renderProxies(&canvas, in: middle) }
@@ -76,7 +78,7 @@ struct NetworkView {
   private func renderServices(_ canvas: inout Canvas, in rect: Rect) {
     let inner = canvas.framed(
       .services, in: rect,
-      subtitle: canvas.subtitle(counts: "\(TrafficHistory.requests) test requests per second each"))
+      subtitle: canvas.subtitle(counts: "\(TrafficHistory.requests) test requests a second each"))
     let theme = canvas.theme
     let (traffic, now) = (canvas.context.track.traffic, canvas.context.cluster.now)
     func widest(_ text: (NetworkStatus.Service) -> String) -> Int {
@@ -84,15 +86,15 @@ struct NetworkView {
     }
     let loads: [Load] = canvas.context.cluster.loads.filter { $0.target.kind == .service }
     var columns = [
-      Column("SERVICE", width: 12, weight: 1, priority: 9, cutsMiddle: true),
+      Column("SERVICE", width: 12, widest: 30, weight: 1, priority: 9, cutsMiddle: true),
       Column("TYPE", width: 12, priority: 2),
       Column("ADDRESS", width: min(max(widest(\.address), 7), 15), priority: 4),
       Column("PORTS", width: min(max(widest(\.ports), 5), 20), priority: 3),
-      Column("READY", width: 7, alignment: .right, priority: 8),
+      Column("READY", width: 5, alignment: .right, priority: 8),
       Column("OK", width: 4, alignment: .right, priority: 8),
-      Column("SUCCESS", width: 14, weight: 2, priority: 7),
-      Column("ERRORS", width: 10, weight: 1, priority: 5),
-      Column("CAUSE", width: 11, priority: 6),
+      Column("SUCCEEDED", width: 12, weight: 2, priority: 7),
+      Column("FAILED", width: 8, weight: 1, priority: 5),
+      Column("CAUSE", width: 11, widest: 20, weight: 1, priority: 6),
     ]
     if !loads.isEmpty { columns.append(Column("LOAD", width: 7, alignment: .right, priority: 8)) }
     canvas.table(.services, columns, in: inner, placeholder: "no services") {
@@ -109,7 +111,7 @@ struct NetworkView {
       case 0 where service.key.isSystemComponent: return .text(service.key.name, theme[.dim])
       case 0:
         let name: String = service.key.namespace == "default" ? service.key.name : service.key.text
-        return .text(service.reference.kind == .ingress ? "ing/" + name : name)
+        return .text(service.reference.kind == .ingress ? "ingress/" + name : name)
       case 1: return .text(service.type, theme[.dim])
       case 2: return .text(service.address.isEmpty ? "-" : service.address, theme[.dim])
       case 3: return .text(service.ports, theme[.dim])
@@ -138,20 +140,18 @@ struct NetworkView {
       $0.reference.kind == .service ? $0 : nil
     }
     let inner = canvas.framed(
-      .proxies, in: rect,
+      .proxies, in: rect, title: "kube-proxy",
       subtitle: service.map { [canvas.span("rules for \($0.key.name), compared with etcd", .dim)] }
         ?? []
     )
     let columns = [
       Column(" ", width: 1, priority: 10),
-      Column("NODE", width: 10, weight: 1, priority: 9),
-      Column("SYNCED", width: 7, alignment: .right, priority: 8),
+      Column("NODE", width: 10, widest: 24, weight: 1, priority: 9, cutsMiddle: true),
+      Column("RULES", width: 30, weight: 4, priority: 8),
+      Column("SYNCED", width: 9, alignment: .right, priority: 7),
       Column("PENDING", width: 7, alignment: .right, priority: 3),
       Column("SERVICES", width: 8, alignment: .right, priority: 2),
       Column("ENDPOINTS", width: 9, alignment: .right, priority: 4),
-      Column(
-        service.map { "RULES FOR \($0.key.name.uppercased())" } ?? "RULES", width: 24, weight: 2,
-        priority: 7),
     ]
     // Cells are requested row by row, so cache the current row's proxy view.
     var seen: (row: Int, view: NetworkStatus.ProxyView?) = (-1, nil)
@@ -163,13 +163,13 @@ struct NetworkView {
       switch column {
       case 0: return .text(isUp ? theme.glyphs.ok : theme.glyphs.error, theme[isUp ? .ok : .error])
       case 1: return .text(proxy.node)
-      case 2:
-        guard isUp else { return .text(proxy.process.state.word, theme[.error]) }
-        return .text(view.sinceSync?.humanDuration ?? "never", theme[.dim])
       case 3:
+        guard isUp else { return .text(proxy.process.state.word, theme[.error]) }
+        return .text(view.sinceSync.map { $0.humanDuration + " ago" } ?? "never", theme[.dim])
+      case 4:
         return .text("\(view.pending)", theme[view.pending > 0 ? .changed : .dim])
-      case 4: return .text("\(view.services.count)", theme[.dim])
-      case 5:
+      case 5: return .text("\(view.services.count)", theme[.dim])
+      case 6:
         return .text("\(view.services.reduce(0) { $0 + $1.endpoints })", theme[.dim])
       default:
         guard let service, let rules = cluster.proxyRules(on: proxy.process.host) else {
@@ -216,29 +216,34 @@ struct NetworkView {
         canvas.span(counted(service.slices.count, "slice"), .dim)
       ])
     let rules: [String] = selected?.service.map(cluster.ingressRules(protecting:)) ?? []
-    var lines: [SheetLine] = rules.map { SheetLine(" NetworkPolicy " + $0, .info) }
-    for object in service.slices where lines.count < inner.height {
-      guard let slice = object.endpointSlice else { continue }
-      let isReached = service.isReached(slice)
-      lines.append(
-        SheetLine([
-          TextRun(" \(object.metadata.name)", .title),
-          TextRun("  revision \(object.resourceVersion)", .dim),
-        ]))
-      for endpoint in slice.endpoints.prefix(max(inner.height - lines.count, 0)) {
-        let ready = endpoint.ready ?? true
-        let word =
-          ready
-          ? (isReached ? "ready" : "no port")
-          : endpoint.terminating ?? false ? "terminating" : "not ready"
-        lines.append(
-          SheetLine([
-            TextRun("   " + padded(endpoint.addresses.first ?? "", 16)),
-            TextRun(padded(word, 12), ready && isReached ? .ok : .warn),
-            TextRun(padded(endpoint.nodeName ?? "", 12) + (endpoint.targetRef?.name ?? ""), .dim),
-          ]))
+    let (policies, list) = inner.cut(top: min(rules.count, inner.height / 2))
+    canvas.lines(rules.map { SheetLine(" NetworkPolicy " + $0, .info) }, in: policies, wraps: false)
+    let slices = service.slices.prefix(list.height).compactMap(\.endpointSlice)
+    let endpoints = slices.flatMap { slice in
+      slice.endpoints.prefix(list.height).map { (slice: slice, endpoint: $0) }
+    }
+    let columns = [
+      Column("POD", width: 14, weight: 2, priority: 9, cutsMiddle: true),
+      Column("STATE", width: 11, priority: 8), Column("ADDRESS", width: 13, priority: 7),
+      Column("NODE", width: 8, widest: 16, weight: 1, priority: 6, cutsMiddle: true),
+      Column("SLICE", width: 14, widest: 24, weight: 1, priority: 1, cutsMiddle: true),
+    ]
+    let theme = canvas.theme
+    canvas.table(columns, rows: endpoints.count, in: list, placeholder: "no endpoints") {
+      row, column in
+      let (slice, endpoint) = endpoints[row]
+      switch column {
+      case 0: return .text(endpoint.targetRef?.name ?? "-")
+      case 1:
+        guard endpoint.ready ?? true else {
+          return .text(endpoint.terminating == true ? "terminating" : "not ready", theme[.warn])
+        }
+        return service.isReached(slice)
+          ? .text("ready", theme[.ok]) : .text("no port", theme[.warn])
+      case 2: return .text(endpoint.addresses.first ?? "", theme[.dim])
+      case 3: return .text(endpoint.nodeName ?? "", theme[.dim])
+      default: return .text(slice.metadata.name, theme[.dim])
       }
     }
-    canvas.lines(lines, in: inner, wraps: false)
   }
 }

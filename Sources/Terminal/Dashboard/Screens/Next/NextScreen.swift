@@ -74,7 +74,9 @@ struct NextScreen: Screen {
 }
 
 extension ScreenID {
-  public static let next: ScreenID = ScreenID("next", "Next", key: "9", panes: [.next])
+  public static let next: ScreenID = ScreenID(
+    "next", "Next", key: "9", panes: [.next],
+    question: ["What is everyone waiting for?", "Who waits for what?"])
 }
 
 extension Pane {

@@ -31,7 +31,9 @@ struct NodesScreen: Screen {
 }
 
 extension ScreenID {
-  public static let nodes: ScreenID = ScreenID("nodes", "Nodes", key: "3", panes: [.nodes])
+  public static let nodes: ScreenID = ScreenID(
+    "nodes", "Nodes", key: "3", panes: [.nodes],
+    question: ["Which are ready, and how full?", "Which are ready?"])
 }
 
 extension Pane {

@@ -11,20 +11,21 @@ struct NodesView {
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let context = canvas.context
+    let height = canvas.plannedHeight(of: rect)
     var rest = rect
     // A short table takes the whole width, with the details below it.
-    if rect.width >= 150, !context.isZoomed, list.order.count + 24 > rect.height {
+    if rect.width >= 150, !context.isZoomed, list.order.count + 24 > height {
       let parts = rect.cut(right: rect.width * 34 / 100)
       rest = parts.rest
       renderDetails(&canvas, in: parts.right)
-    } else if !context.isZoomed, rect.height >= 16 {
+    } else if !context.isZoomed, height >= 16 {
       // Use the rows that the table leaves free for the selected node's details.
-      let rows = list.order.count + 2
-      let wanted = max(rect.height - rows, 8)
-      let percent = rect.height >= 24 ? 60 : 40
-      let parts = rect.cut(bottom: min(wanted, rect.height * percent / 100))
-      rest = parts.rest
-      renderDetails(&canvas, in: parts.bottom)
+      let rows = list.order.count + 3
+      let wanted = max(height - rows, 7)
+      let percent = height >= 24 ? 70 : 40
+      let parts = canvas.divide(rect, below: min(wanted, height * percent / 100))
+      rest = parts.top
+      renderDetails(&canvas, in: parts.rest)
     }
     var subtitle = "\(list.readyCount) of \(list.order.count) Ready"
     if list.order.count < list.nodes.count { subtitle += ", of \(list.nodes.count) nodes" }
@@ -53,7 +54,7 @@ struct NodesView {
   }
 
   private func columns(_ width: Int, _ context: ScreenContext) -> [Column] {
-    let bar: Int = width >= 130 ? 12 : 9
+    let isWide: Bool = width >= 130
     let sample: ArraySlice<Observation.Node> = list.nodes.prefix(100)
     let name: Int = sample.map(\.name.count).max() ?? 0
     let labels: Int = sample.map { Self.labels(of: $0, context).count }.max() ?? 0
@@ -64,16 +65,16 @@ struct NodesView {
       Column("NAME", width: min(max(name, 8), 30), priority: 11),
       Column("STATUS", width: max(list.widest.status, 6), priority: 10),
       Column("HEARTBEAT", width: 9, alignment: .right, priority: 7),
-      Column("CPU", width: 4, alignment: .right, priority: 8),
-      Column("REQUESTED", width: bar, priority: 6),
-      Column("MEM", width: 4, alignment: .right, priority: 8),
-      Column("REQUESTED", width: bar, priority: 5),
+      Column(isWide ? "CPU REQUESTED" : "CPU", width: 9, widest: 22, weight: 2, priority: 8),
+      Column(isWide ? "MEMORY REQUESTED" : "MEMORY", width: 9, widest: 22, weight: 2, priority: 6),
       Column("PODS", width: 4, alignment: .right, priority: 9),
-      Column(" ", width: min(max(list.widest.pods, 1), 8), weight: 4, priority: 3),
+      Column(" ", width: 6, widest: max(list.widest.pods, 12), weight: 2, priority: 3),
       Column(
         "TAINTS", width: min(max(list.widest.taints, 6), width >= 180 ? 50 : 26), weight: 1,
         priority: taints),
-      Column("LABELS", width: min(max(labels, 6), 24), weight: 1, priority: labels > 0 ? 7 : 0),
+      Column(
+        labels > 0 ? "LABELS" : " ", width: min(labels, 24), weight: labels > 0 ? 1 : 0,
+        priority: labels > 0 ? 7 : 0),
       Column("ZONE", width: 6, priority: 2),
       Column("AGE", width: 5, alignment: .right, priority: 1),
     ]
@@ -83,11 +84,8 @@ struct NodesView {
     -> TableCell
   {
     guard let node = list.node(row) else { return .text("") }
-    func share(_ part: Int64, _ whole: Int64) -> TableCell {
-      .text(whole > 0 ? "\(part * 100 / whole)%" : "-", theme[.dim])
-    }
-    func bar(_ part: Int64, _ whole: Int64) -> TableCell {
-      .bar(value: Int(part), of: Int(max(whole, 1)), theme.heat(Int(part), of: Int(max(whole, 1))))
+    func gauge(_ part: Int64, _ whole: Int64) -> TableCell {
+      .gauge(value: Int(part), of: Int(whole), theme.heat(Int(part), of: Int(max(whole, 1))))
     }
     switch column {
     case 0:
@@ -100,15 +98,16 @@ struct NodesView {
     case 3:
       guard let age = node.heartbeatAge else { return .text("-", theme[.dim]) }
       return .text(age.humanDuration, theme[NodesPane.heartbeatRole(age)])
-    case 4: return share(node.cpuRequested, node.cpuAllocatable)
-    case 5: return bar(node.cpuRequested, node.cpuAllocatable)
-    case 6: return share(node.memoryRequested, node.memoryAllocatable)
-    case 7: return bar(node.memoryRequested, node.memoryAllocatable)
-    case 8: return .text("\(node.pods)")
-    case 9: return .spans(podCells(of: node.name, context.observation, theme))
-    case 10: return .text(node.shownTaints, theme[.warn])
-    case 11: return .text(Self.labels(of: node, context))
-    case 12: return .text(node.zone, theme[.dim])
+    case 4: return gauge(node.cpuRequested, node.cpuAllocatable)
+    case 5: return gauge(node.memoryRequested, node.memoryAllocatable)
+    case 6: return .text("\(node.pods)")
+    case 7: return .spans(podCells(of: node.name, context.observation, theme))
+    case 8:
+      // A master's own taint is no trouble.
+      let isUsual = !node.isWorker && node.taints.count == 1
+      return .text(node.shownTaints, theme[isUsual ? .dim : .warn])
+    case 9: return .text(Self.labels(of: node, context))
+    case 10: return .text(node.zone, theme[.dim])
     default: return .text(node.age?.humanDuration ?? "-", theme[.dim])
     }
   }
@@ -157,7 +156,7 @@ struct NodesView {
     let object = canvas.context.cluster.object(.node, ObjectKey(name: name))?.node
     let wide = inner.width >= 100
     let parts = wide ? inner.cut(left: inner.width * 62 / 100) : inner.cut(left: inner.width)
-    var lines = conditionLines(object, canvas.context.cluster.wallClock)
+    var lines = conditionLines(object, canvas.context.cluster.wallClock, columns: parts.left.width)
     let custom: String = Self.labels(of: node, canvas.context)
     let builtIn: String = Self.labels(of: node, canvas.context, builtIn: true)
     let separator: String = custom.isEmpty ? "" : ","
@@ -167,38 +166,38 @@ struct NodesView {
     canvas.lines(lines, in: parts.left, wraps: false)
     if wide { canvas.lines(resourceLines(node, isShort: false), in: parts.rest, wraps: false) }
     let used = max(lines.count, wide ? 5 : 0) + 1
-    canvas.lines(
-      podLines(on: name, canvas.context.observation), in: inner.cut(top: used).rest, wraps: false)
+    renderPods(on: name, &canvas, in: inner.cut(top: used).rest)
   }
 
-  private func podLines(on name: String, _ observation: Observation) -> [SheetLine] {
-    let pods = observation.pods.pods(on: name, limit: 60)
-    guard !pods.isEmpty else { return [SheetLine(" no pods", .dim)] }
-    func widest(_ text: (Observation.Pod) -> String) -> Int {
-      (pods.map { text($0).count }.max() ?? 0) + 2
-    }
-    let name = min(widest(\.key.text), 52)
-    let (status, address) = (widest(\.summary.status), widest(\.ip))
-    return pods.map { pod in
-      SheetLine([
-        TextRun(" " + padded(pod.key.text, name)),
-        TextRun(padded(pod.summary.status, status), pod.role),
-        TextRun(padded(pod.ip, address) + pod.age.humanDuration, .dim),
-      ])
+  private func renderPods(on name: String, _ canvas: inout Canvas, in rect: Rect) {
+    guard rect.height > 1 else { return }
+    let pods = canvas.context.observation.pods.pods(on: name, limit: 60)
+    let shown: [PodColumn] = [.mark, .name, .status, .namespace, .ip, .age]
+    let columns = [
+      Column(" ", width: 1, priority: 9),
+      Column("POD", width: 20, widest: 44, weight: 1, priority: 9, cutsMiddle: true),
+      Column("STATUS", width: pods.map(\.summary.status.count).max() ?? 0, priority: 8),
+      Column("NAMESPACE", width: 11, priority: 3), Column("IP", width: 13, priority: 4),
+      Column("AGE", width: 5, alignment: .right, priority: 5),
+    ]
+    canvas.table(columns, rows: pods.count, in: rect, placeholder: "no pods") {
+      [theme = canvas.theme] row, column in PodsPane.cell(pods[row], shown[column], theme)
     }
   }
 
   /// The node's conditions, with the time since each one's last transition and last heartbeat.
-  private func conditionLines(_ node: Node?, _ wall: Timestamp) -> [SheetLine] {
+  private func conditionLines(_ node: Node?, _ wall: Timestamp, columns: Int) -> [SheetLine] {
     guard let node else { return [SheetLine(" This node is not registered.", .dim)] }
+    let widthForBothTimes = 88
     return node.status.conditions.map { condition in
       let since = condition.lastTransitionTime.map { "for " + (wall - $0).humanDuration } ?? ""
       let heard =
         condition.lastHeartbeatTime.map { ", updated \((wall - $0).humanDuration) ago" } ?? ""
+      let times = columns >= widthForBothTimes ? padded(since + heard, 30) : padded(since, 11)
       return SheetLine([
-        TextRun(" " + padded(condition.type, 19), .dim),
-        TextRun(padded(condition.status, 8), condition.nodeRole),
-        TextRun(padded(since + heard, 22), .dim), TextRun(" " + condition.reason, .dim),
+        TextRun(" " + padded(condition.type, 20), .dim),
+        TextRun(padded(condition.status, 9), condition.nodeRole), TextRun(times, .dim),
+        TextRun(condition.reason, .dim),
       ])
     }
   }

@@ -105,8 +105,7 @@ struct ActionRows {
   private func renderLead(
     _ time: String, _ actor: String, _ columns: Columns, _ canvas: inout Canvas, in row: Rect
   ) {
-    let name = TextWidth.truncated(
-      actor, columns: columns.action - columns.actor - 1, ellipsis: canvas.glyphs.ellipsis)
+    let name = canvas.wholeWords(columns.action - columns.actor - 1).text(actor)
     let indent = String(repeating: " ", count: max(columns.actor - 1 - time.count, 0))
     canvas.line([canvas.span(indent + time + " ", .dim), canvas.span(name)], in: row)
   }

@@ -70,7 +70,7 @@ struct ActionsPane {
     switch ActionText.author(of: action.note) ?? action.role {
     case nil where action.note.kind != .input: return "machine"
     case nil, .user?: return "you"
-    case let role?: return role.shortName
+    case let role?: return role.columnName
     }
   }
 

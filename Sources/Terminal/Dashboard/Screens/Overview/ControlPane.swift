@@ -14,9 +14,9 @@ struct ControlPane {
   /// renewal.
   func columns(width: Int) -> [Column] {
     let wide = masters.map(\.count).max() ?? 8
-    let short = 18 + masters.count * (wide + 1) + 18 > width
+    let short = 27 + masters.count * (wide + 1) + 18 > width
     return [
-      Column("COMPONENT", width: short ? 15 : 24, priority: 9)
+      Column("COMPONENT", width: short ? 16 : 24, priority: 9)
     ]
       + masters.map { name in
         Column(short ? Self.short(name) : name, width: short ? 3 : wide, priority: 8)
@@ -36,7 +36,7 @@ struct ControlPane {
   func cell(_ row: Int, _ column: Int, _ theme: Theme) -> TableCell {
     let role = PaneRows.controlRoles[row]
     let lease = context.observation.leases.first { $0.lease == role.name }
-    if column == 0 { return .text(isNarrow ? role.shortName : role.name) }
+    if column == 0 { return .text(isNarrow ? role.columnName : role.longName) }
     if column <= masters.count { return process(role, on: masters[column - 1], theme) }
     if column == masters.count + 1 {
       guard role != .apiServer else {

@@ -44,6 +44,9 @@ struct MemberRows {
     if observation.voters == 1, running == 0, !observation.hasNoEtcd {
       return "0 of 1 up"
     }
+    if context.parts.stage == nil, let count = context.quorumCount(columns: columns) {
+      return count
+    }
     guard observation.spareMembers >= 0, observation.alarms.isEmpty, observation.learners == 0,
       !observation.hasNoEtcd
     else { return context.quorumLine(columns: columns) }

@@ -55,7 +55,11 @@ struct OverviewView {
   private func renderPods(_ canvas: inout Canvas, _ rect: Rect) {
     let theme = canvas.theme
     let view = PodsPane(pods: canvas.context.observation.pods)
-    let inner = canvas.framed(.pods, in: rect, subtitle: canvas.subtitle(counts: view.counts))
+    // The pane beside it says why.
+    let isExplained = canvas.context.snapshot.health.frozenBy != nil && layout.panes[.nodes] != nil
+    let subtitle =
+      isExplained ? [canvas.span("frozen", .error)] : canvas.subtitle(counts: view.counts)
+    let inner = canvas.framed(.pods, in: rect, subtitle: subtitle)
     canvas.table(.pods, view.columns(width: inner.width), in: inner, placeholder: "no pods") {
       view.cell($0, $1, theme)
     }
@@ -66,7 +70,8 @@ struct OverviewView {
     let (context, theme) = (canvas.context, canvas.theme)
     let view = EtcdPane(members: context.observation.members)
     let quorum = canvas.span(
-      context.quorumLine(columns: rect.width - 10), context.observation.quorumRole)
+      context.quorumCount(columns: rect.width - 10) ?? context.quorumLine(columns: rect.width - 10),
+      context.observation.quorumRole)
     let inner = canvas.framed(.etcd, in: rect, subtitle: [quorum])
     canvas.table(.etcd, view.columns, in: inner) { view.cell($0, $1, theme) }
   }

@@ -10,25 +10,29 @@ struct QueueNotice {
 
   /// Takes the left end of a row, and clears what lies below it.
   func render(_ canvas: inout Canvas, in rect: Rect) {
+    let now = canvas.frame.now
     canvas.draw(in: rect) { picture in
-      guard let notice = notice(picture, columns: rect.width - 2) else { return .spacer }
+      guard let notice = notice(picture, columns: rect.width - 2, now: now) else {
+        return .spacer
+      }
       let cleared = notice.padded(horizontal: 1).on(.ground(picture.theme.base))
       return .row([cleared.width(.fit), .spacer])
     }
   }
 
-  private func notice(_ picture: PictureContext, columns: Int) -> Box? {
+  /// - Parameter now: what NOW says, if it is on the screen.
+  private func notice(_ picture: PictureContext, columns: Int, now: Statement?) -> Box? {
     let context = picture.context
     if context.snapshot.health.frozenBy != nil, picture.has(.health) {
-      let forms = ["The control plane is down. Pods keep running.", "The control plane is down."]
+      // NOW tells of the outage, and in its longest form of the pods too.
+      guard now == nil || now != context.snapshot.health.present.first else { return nil }
+      let comfort = context.observation.pods.readyCount > 0 ? ["Pods keep running."] : []
+      let outage = "The control plane is down."
+      let forms = now == nil ? comfort.map { outage + " " + $0 } + [outage] : comfort
       return forms.first { $0.count <= columns }.map { picture.note([$0], .warn) }
     }
     let queue = rows.picture.queue
-    guard let first = queue.first else {
-      guard rows.choice?.choice.chosen != nil, picture.has(.scheduler) else { return nil }
-      let forms = ["Of the nodes that fit, the highest score wins.", "The highest score wins."]
-      return forms.first { $0.count <= columns }.map { picture.note([$0], .dim) }
-    }
+    guard let first = queue.first else { return nil }
     let words = ["waiting for a node:", "no node:"].fitting(columns - 2)
     var wish = ""
     if let labels = context.cluster.object(.pod, first.key)?.pod?.spec.nodeSelector, !labels.isEmpty

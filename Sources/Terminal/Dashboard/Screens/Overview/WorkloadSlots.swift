@@ -63,7 +63,7 @@ struct WorkloadSlots {
     let (name, rest) = rect.cut(left: columns.nameWidth)
     let isLit = canvas.context.isActedOn(workload.reference.kind, workload.reference.key)
     canvas.frame.buffer.line(
-      workload.reference.key.name, in: name.cut(right: 1).rest,
+      canvas.wholeWords(name.width - 1).name(workload.reference.key.name), in: name,
       style: (isLit ? canvas.theme[.boxActor] : colour).adding(.bold),
       ellipsis: canvas.glyphs.ellipsis)
     // The slots have room for a rollout's surge, so that the counts stay where they are.
@@ -72,7 +72,7 @@ struct WorkloadSlots {
     let remarkWidth = columns.remarkWidth
     let (slots, words) = rest.cut(
       left: max(
-        min(max(min(most, rest.width) * 3 + 1, 14), rest.width - countsWidth - remarkWidth), 4))
+        min(max(min(most, rest.width) * 3 + 1, 16), rest.width - countsWidth - remarkWidth), 4))
     let working = workload.ready - workload.dead
     let noun = workload.reference.kind == .job ? "done" : workload.dead > 0 ? "alive" : "ready"
     let shortage: Role = workload.dead > 0 || working == 0 ? .error : .warn
@@ -100,6 +100,24 @@ struct WorkloadSlots {
     canvas.frame.buffer.spans(signs, in: slots)
   }
 
+  /// The pods of a rollout by their versions, oldest first: `v1 ■■■■ v2 ■□`, or else `v1:4 v2:2`.
+  private func versions(of workload: ClusterPicture.Workload, _ tiles: PodTiles, columns: Int)
+    -> [Span]?
+  {
+    var drawn: [Span] = []
+    var counted: [Span] = []
+    for revision in Set(workload.tiles.map(\.revision)).sorted() {
+      let own = workload.tiles.filter { $0.revision == revision }
+      let staying = own.filter { !$0.isTerminating }
+      let ink = tiles.picture.theme.workload(own[0].workload ?? 0, revision: revision).text
+      let gap = drawn.isEmpty ? "" : " "
+      drawn.append(Span("\(gap)v\(revision) ", ink))
+      drawn += (staying + own.filter(\.isTerminating)).map(tiles.sign)
+      counted.append(Span("\(gap)v\(revision):\(staying.count)", ink))
+    }
+    return [drawn, counted].first { $0.width <= columns }
+  }
+
   /// Nil if they do not fit.
   private func signs(
     of workload: ClusterPicture.Workload, _ tiles: PodTiles, columns: Int,
@@ -108,6 +126,9 @@ struct WorkloadSlots {
     -> [Span]?
   {
     guard max(workload.desired, workload.tiles.count) <= columns else { return nil }
+    if workload.isMixed, workload.reference.kind != .statefulSet {
+      return versions(of: workload, tiles, columns: columns)
+    }
     var signs: [Span] = []
     if workload.reference.kind == .statefulSet {
       // Each ordinal has one slot, which a pod keeps until it is gone.

@@ -34,7 +34,7 @@ struct ComponentBox {
     case .stopped: describe(.stopped, "is stopped", sign: picture.theme.glyphs.error)
     case .paused: describe(.unwell, "is paused", sign: picture.theme.glyphs.paused)
     case .starting where picture.context.isBooting: describe(.standingBy, "starts")
-    case .starting: describe(.waiting, "restarts")
+    case .starting: describe(.waiting, "restarts", sign: picture.theme.glyphs.pending)
     case .running where role == .etcd: describeMember(wiring)
     case .running: describeRunning()
     }
@@ -71,7 +71,7 @@ struct ComponentBox {
 
   /// A name that has a good short form takes its long one only if that leaves a margin.
   private var roomyTitle: [String] {
-    let hasShortName = process.role == .controllerManager || process.role == .kubeProxy
+    let hasShortName = [.controllerManager, .containerRuntime, .kubeProxy].contains(process.role)
     return hasShortName ? title.prefix(1).map { " \($0) " } + title.dropFirst() : title
   }
 
@@ -102,8 +102,8 @@ struct ComponentBox {
 
   private mutating func describe(_ look: Look, _ state: String, sign: String? = nil) {
     self.look = look
-    let marked = sign.map { sign in title.flatMap { ["\(sign) \($0)", sign + $0] } } ?? title
-    title = title.prefix(2).map { "\($0) \(state)" } + marked
+    let marked = sign.map { sign in title.flatMap { ["\(sign) \($0)", sign + $0] } } ?? []
+    title = title.prefix(2).map { "\($0) \(state)" } + marked + title
   }
 
   private mutating func describeRunning() {
@@ -173,16 +173,8 @@ struct ComponentBox {
 extension Process.Role {
   /// From the longest form to the shortest.
   var boxNames: [String] {
-    switch self {
-    case .apiServer: ["API server", "API"]
-    case .scheduler: ["scheduler", "sched", "sch"]
-    case .controllerManager: ["controller manager", "controllers", "ctrl", "ctl"]
-    case .cloudControllerManager:
-      ["cloud controller manager", "cloud controller", "cloud ctrl", "cloud", "ccm"]
-    case .kubelet: ["kubelet", "klet"]
-    case .containerRuntime: ["runtime", "run"]
-    case .kubeProxy: ["kube-proxy", "proxy", "prx"]
-    default: [name]
-    }
+    // The first word of a name is whole, where a cut would leave a fragment.
+    let firstWord = String(shortName.prefix { $0 != " " })
+    return [longName, shortName, firstWord].unique
   }
 }

@@ -135,8 +135,7 @@ struct MasterCard {
     let ran =
       picture.has(.leaders) ? [Process.Role.scheduler, .controllerManager].filter(hasLed) : []
     let own = ran.map { role -> [String] in
-      let name = role == .scheduler ? "scheduler" : "controllers"
-      return ["ran the " + name, "ran " + name, ""]
+      return ["ran the " + role.shortName, "ran " + role.shortName, ""]
     }
     if own.count == 2, lines.count + own.count > rows {
       lines.append(["ran the scheduler and the controllers"] + own[0])

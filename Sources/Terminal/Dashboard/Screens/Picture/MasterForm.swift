@@ -28,6 +28,8 @@ struct MasterForm {
 
   /// Below this width, the names of the scheduler and the controllers do not fit side by side.
   static let widthForPair: Int = 25
+  /// The same for the kubelet, the runtime and their neighbours.
+  private static let widthForAgents: Int = 17
 
   var height: Int { tiers.reduce(1) { $0 + $1.rows } }
 
@@ -42,11 +44,13 @@ struct MasterForm {
   init(_ scale: PictureScale, _ context: ScreenContext, cardWidth: Int, statusRows: Int) {
     let parts = context.parts
     let isTall = scale == .tall
-    let isStacked = cardWidth < Self.widthForPair && scale >= .medium
+    let isNarrow = cardWidth < Self.widthForPair
+    let isStacked = isNarrow && scale >= .medium
     func add(_ roles: [Process.Role], rows: Int, isWired: Bool) {
       guard roles.contains(where: parts.draws) else { return }
       if isWired, !tiers.isEmpty, !isStacked { tiers.append(.wires) }
-      let groups = isStacked ? roles.filter(parts.draws).map { [$0] } : [roles]
+      let cutsNames = roles.contains(.scheduler) ? isNarrow : cardWidth < Self.widthForAgents
+      let groups = isStacked || cutsNames ? roles.filter(parts.draws).map { [$0] } : [roles]
       tiers += groups.map { .components($0, rows: rows) }
     }
     /// A tall box has half a row above and below its lines.

@@ -41,10 +41,20 @@ struct NodeNotes {
 
   private func components(besides drawn: [Process.Role]) -> [Box] {
     guard node.isPowered, context.parts.isOverview else { return [] }
+    if isBooting {
+      return [picture.label(["machine boots", "booting", "boots"], picture.theme[.boxWaiting])]
+    }
     let roles: [Process.Role] = [.kubelet, .containerRuntime, .kubeProxy, .cloudControllerManager]
     return roles.filter { !drawn.contains($0) }
       .compactMap { ComponentBox($0, on: node.host, rows.wiring, picture) }
       .filter(\.isNotable).map { $0.box(rows: 1) }
+  }
+
+  /// Whether the machine has been powered on, and neither its runtime nor its kubelet runs yet.
+  private var isBooting: Bool {
+    let first: [Process.Role] = [.containerRuntime, .kubelet]
+    return !context.isBooting
+      && first.allSatisfy { context.cluster.process($0, on: node.host)?.state == .starting }
   }
 
   /// A fault that no component's box shows.
@@ -122,10 +132,10 @@ struct NodeNotes {
       return picture.note(
         isBrief ? Array(forms.suffix(forms.count > 2 ? 2 : 1)) : forms,
         choice.chosen == nil ? .warn : .dim)
-    case .fits(let score):
+    case .fits:
       let isChosen = choice.chosen == node.name
-      let words = score.map { "\(isChosen ? "best" : "score") \($0)" } ?? "fits"
-      return .text([words], picture.colour(.text).adding(isChosen ? .bold : []), .center)
+      let word = isChosen ? "chosen" : "fits"
+      return .text([word], picture.colour(.text).adding(isChosen ? .bold : []), .center)
     }
   }
 

@@ -86,7 +86,7 @@ final class PictureContext {
 
   /// A machine's name, which loses its middle if it is too long.
   func name(_ name: String, columns: Int, isOff: Bool, isLit: Bool) -> Box {
-    let text = TextWidth.truncatedMiddle(name, columns: columns, ellipsis: theme.glyphs.ellipsis)
+    let text = WholeWords(columns: columns, ellipsis: theme.glyphs.ellipsis).name(name)
     let usual = colour(isOff ? .error : .title)
     let style = isLit ? theme[.boxActor] : usual
     return .text([text], style.adding(.bold))

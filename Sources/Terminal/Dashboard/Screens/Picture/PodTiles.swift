@@ -43,8 +43,7 @@ struct PodTiles {
     {
       return .row(zip(tiles, natural).map { tile($0, hasName: false).width(.exactly($1)) }, gap: 1)
     }
-    // A name that has to be cut keeps three letters.
-    let needed = tiles.map { min(label(of: $0).base.count, 4) + label(of: $0).ordinal.count + 1 }
+    let needed = tiles.map { shortestLabel(of: $0).count + ($0.state == .ready ? 0 : 1) }
     guard columns >= needed.max() ?? 1 else { return signs(tiles) }
     let lines = stride(from: 0, to: tiles.count, by: perRow).map { first in
       let own = tiles[first...].prefix(perRow)
@@ -81,7 +80,7 @@ struct PodTiles {
 
   /// One cell for a pod.
   func sign(_ tile: Tile) -> Span {
-    let mark = Mark(tile.state, isOld: isOld(tile))
+    let mark = Mark(tile.state)
     let style =
       switch tile.state {
       case .ready, .starting, .unscheduled: hue(of: tile).text
@@ -127,9 +126,9 @@ struct PodTiles {
     return Box.sized { width, _ in
       let room = width - labelWidth(of: tile) - 2
       let style = picture.theme[volume == .bound ? .boxPlain : .boxUnwell]
-      let forms = volume == .bound ? ["volume", "vol", "v"] : ["no volume", "no vol", "v?"]
+      let forms = volume == .bound ? ["volume", "disk"] : ["no volume", "no disk", "disk?"]
       // Most of a wide tile is left to the pod's name.
-      let disk = picture.badge(forms, style, columns: min(room, max(width / 3, 3)))
+      let disk = picture.badge(forms, style, columns: min(room, max(width / 3, 5)))
       guard let disk else { return box }
       return .row([box, isSoft ? disk.padded(vertical: 1).on(.soft(style)) : disk])
     }.height(.exactly(rows))
@@ -154,7 +153,7 @@ struct PodTiles {
     if tile.state == .ghost {
       let ellipsis = picture.theme.glyphs.ellipsis
       return
-        "[\(TextWidth.truncatedMiddle(names.fitting(columns - 2), columns: columns - 2, ellipsis: ellipsis))]"
+        "[\(WholeWords(columns: columns - 2, ellipsis: ellipsis).name(names.fitting(columns - 2)))]"
     }
     let mark = sign(tile).text
     let leads = tile.state == .ready ? [""] : [mark + " ", mark]
@@ -162,14 +161,28 @@ struct PodTiles {
     if picture.has(.addresses), let address = picture.context.observation.pods[tile.uid]?.ip {
       forms = names.map { "\(leads[0])\($0)  \(address)" }
     }
-    for state in states(of: tile) { forms += names.map { "\(leads[0])\($0)\(version) \(state)" } }
+    // A state that has its word needs no mark.
+    for state in states(of: tile) {
+      forms += [leads[0], ""].flatMap { lead in names.map { "\(lead)\($0)\(version) \(state)" } }
+    }
     forms += names.flatMap { name in leads.map { $0 + name + version } }
     if let form = forms.first(where: { TextWidth.of($0) <= columns }) { return form }
-    // Without its version, only the mark tells an old pod from a new one.
-    let lead = tile.state == .ready && !isOld(tile) ? "" : mark
-    let room = max(columns - lead.count - ordinal.count, 1)
-    return lead + TextWidth.truncated(base, columns: room, ellipsis: picture.theme.glyphs.ellipsis)
-      + ordinal
+    let lead = leads[leads.count - 1]
+    let room = columns - lead.count - ordinal.count - version.count
+    let start = WholeWords(columns: room, ellipsis: picture.theme.glyphs.ellipsis).text(base)
+    // The colour still tells the workload, but only the version tells an old pod from a new one.
+    let isFragment = !start.contains("-")
+    return isFragment && !version.isEmpty
+      ? lead + version.dropFirst() : lead + start + ordinal + version
+  }
+
+  /// The least that a tile says, before it gives way to a sign.
+  private func shortestLabel(of tile: Tile) -> String {
+    let (base, ordinal) = label(of: tile)
+    let version = ordinal.isEmpty ? version(of: tile) : ""
+    guard version.isEmpty else { return String(version.dropFirst()) }
+    let firstPart = base.prefix { $0 != "-" }
+    return (firstPart.count < base.count ? firstPart + "-…" : base) + ordinal
   }
 
   private func states(of tile: Tile) -> [String] {
@@ -189,10 +202,6 @@ struct PodTiles {
   private func version(of tile: Tile) -> String {
     let hasVersions = tile.workload.map { cluster.workloads[$0].newestRevision > 1 } ?? false
     return hasVersions ? " v\(tile.revision)" : ""
-  }
-
-  private func isOld(_ tile: Tile) -> Bool {
-    tile.workload.map { cluster.workloads[$0].newestRevision != tile.revision } ?? false
   }
 
   /// `web-…rrk6s`. The ellipsis shows that kubectl would not find this name.

@@ -48,7 +48,8 @@ struct RaftWire {
     guard taps.count > 1 else { return }
     let context = canvas.context
     let middle = (taps[0] + taps[1]) / 2
-    if !context.observation.hasQuorum, !context.isBooting {
+    // The overview says it in the title just above.
+    if !context.observation.hasQuorum, !context.isBooting, !context.parts.isOverview {
       labels.put([" no quorum ", "no quorum"], canvas.colour(.error), near: middle, &canvas)
     } else if isWired {
       labels.put([" Raft "], canvas.colour(.text), near: middle, &canvas)

@@ -96,6 +96,13 @@ struct WorkerForm {
     guard !others.isEmpty else { return }
     if scale < .medium, cardWidth >= Self.widthForThree {
       upper = [roles + others]
+    } else if others == [.kubeProxy] {
+      // The place below the pods is the runtime's, also on a stage that leaves the runtime out.
+      if cardWidth >= Self.widthForTwo {
+        upper = [roles + others]
+      } else {
+        upper += [others]
+      }
     } else {
       lower = cardWidth >= Self.widthForTwo ? [others] : others.map { [$0] }
     }

@@ -21,7 +21,7 @@ struct ResourcesView {
     var space: Int = rect.width - 5
     for (index, title) in cells[0].enumerated() {
       let width: Int = cells.map { TextWidth.of($0[index]) }.max() ?? 0
-      if space >= min(width, 12) { columns.append(Column(title, width: min(width + 1, space))) }
+      if space >= min(width, 12) { columns.append(Column(title, width: min(width, space))) }
       space -= width + 2
     }
     if space < -2 || settings.skippedColumns > 0 {

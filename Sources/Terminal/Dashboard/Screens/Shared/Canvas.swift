@@ -18,15 +18,25 @@ struct Canvas: ~Copyable {
     context.showsSelection && !context.hasOverlay && context.selectedRow == row
   }
 
+  /// The view as it is without a notice. Panes are planned for it, so that a notice moves none.
+  func plannedHeight(of view: Rect) -> Int { view.height + coveredRows }
+
+  /// Divides a view into a list and some rows below it, which are the ones that a notice covers.
+  func divide(_ view: Rect, below rows: Int) -> (top: Rect, rest: Rect) {
+    view.cut(top: view.height + coveredRows - rows)
+  }
+
   /// Draws a pane's frame, records its position, and returns the area inside.
   mutating func framed(
     _ pane: Pane, in rect: Rect, title: String? = nil, subtitle: [Span] = []
   ) -> Rect {
     frame.geometry.panes[pane] = rect
     let narrowed = context.filter.isEmpty || !pane.isFilterable ? "" : " /\(context.filter)"
+    // A lesson asks its own questions.
+    let asks = pane == context.screen.panes.first && !context.isUnderNarration
     return PaneFrame(
       title: (title ?? pane.title) + narrowed, isFocused: isFocused(pane) && context.showsSelection,
-      subtitle: subtitle
+      subtitle: subtitle, question: asks ? context.screen.question : []
     ).render(into: &frame.buffer, in: rect, theme: theme)
   }
 
@@ -45,6 +55,18 @@ struct Canvas: ~Copyable {
       .render(into: &frame.buffer, in: rect, theme: theme)
   }
 
+  /// Draws a table whose rows cannot be selected.
+  mutating func table(
+    _ columns: [Column], rows: Int, in rect: Rect, placeholder: String = "",
+    cell: (Int, Int) -> TableCell
+  ) {
+    var table = Table(columns: columns, rowCount: rows)
+    table.placeholder = placeholder
+    table.hasCursor = false
+    table.isDense = false
+    table.render(into: &frame.buffer, in: rect, theme: theme, cell: cell)
+  }
+
   /// Draws a pane's table with its cursor.
   mutating func table(
     _ pane: Pane, _ columns: [Column], in rect: Rect, placeholder: String = "",
@@ -56,6 +78,8 @@ struct Canvas: ~Copyable {
       columns: columns, rowCount: context.rows.count(pane),
       cursor: ListCursor(selected: cursor.index, offset: cursor.offset), focused: isFocused(pane))
     table.placeholder = placeholder
+    // The overview's tables share the screen, and need every column.
+    table.isDense = context.screen == .overview
     table.sortColumn = sort
     table.sortDescending = descending
     let geometry = table.render(
@@ -73,17 +97,13 @@ struct Canvas: ~Copyable {
     frame.statements += (table.offset..<table.offset + table.body.height).compactMap(statement)
   }
 
-  /// One line of text in a row of `rect`, cut with an ellipsis when too long.
+  /// One line of text in a row of `rect`. If it is too long, it loses its last words.
   mutating func line(_ spans: [Span], in rect: Rect, row: Int = 0) {
-    frame.buffer.spans(spans, in: rect, row: row, base: theme[.text])
-    guard row >= 0, row < rect.height, rect.width > 0, spans.width > rect.width,
-      Self.width(of: spans) > rect.width
-    else {
-      return
-    }
-    frame.buffer.text(
-      glyphs.ellipsis, x: rect.right - TextWidth.of(glyphs.ellipsis), y: rect.y + row,
-      style: theme[.dim], clip: rect)
+    frame.buffer.spans(wholeWords(rect.width).spans(spans), in: rect, row: row, base: theme[.text])
+  }
+
+  func wholeWords(_ columns: Int) -> WholeWords {
+    WholeWords(columns: columns, ellipsis: glyphs.ellipsis)
   }
 
   /// The display width of the spans, without trailing spaces.
@@ -98,8 +118,7 @@ struct Canvas: ~Copyable {
   }
 
   mutating func line(_ text: String, _ role: Role = .text, in rect: Rect, row: Int = 0) {
-    frame.buffer.line(
-      text, in: rect, row: row, style: theme[role], ellipsis: theme.glyphs.ellipsis)
+    frame.buffer.line(wholeWords(rect.width).text(text), in: rect, row: row, style: theme[role])
   }
 
   /// Formats a revision in at most six columns. A large one, as after a restore with
@@ -111,6 +130,25 @@ struct Canvas: ~Copyable {
 
   func span(_ text: String, _ role: Role = .text) -> Span { Span(text, theme[role]) }
 
+  /// Draws lines that wrap, with a margin. The last row ends in a whole word.
+  mutating func paragraphs(_ lines: [SheetLine], in rect: Rect) {
+    let area = rect.inset(horizontal: 1)
+    guard !area.isEmpty else { return }
+    var row = 0
+    for line in lines where row < area.height {
+      let spans = line.runs.map { Span($0.text, theme[$0.role]) }
+      var pieces = TextPane.wrapped(spans, columns: area.width)
+      let last = area.height - row - 1
+      if pieces.count > last + 1 {
+        pieces = pieces[..<last] + [Array(pieces[last...].joined(separator: [Span(" ")]))]
+      }
+      for piece in pieces {
+        self.line(piece, in: area, row: row)
+        row += 1
+      }
+    }
+  }
+
   /// Draws lines from the top of an area, and omits those that don't fit.
   mutating func lines(_ lines: [SheetLine], in rect: Rect, wraps: Bool = true) {
     var row = 0
@@ -119,10 +157,6 @@ struct Canvas: ~Copyable {
       let pieces = wraps ? TextPane.wrapped(spans, columns: max(rect.width - 1, 1)) : [spans]
       for piece in pieces where row < rect.height {
         self.line(piece, in: rect, row: row)
-        if !wraps, piece.width > rect.width, rect.width > 1 {
-          let last = rect.row(row).cut(right: 1).right
-          self.line(theme.glyphs.ellipsis, .dim, in: last)
-        }
         row += 1
       }
     }

@@ -24,7 +24,7 @@ extension Canvas {
       }
       // What the caller writes would cross the lower edge of an outline.
       let lastRow = Box.drawing { _, _ in }
-      return picture.card(.column([title, lastRow]), isOff: isOff)
+      return picture.card(.column([title.height(.exactly(1)), .spacer, lastRow]), isOff: isOff)
     }
     if isSelected { markSelection(inColumn: rect.x, of: rect) }
     return rect.inset(horizontal: 1).cut(top: 1).rest

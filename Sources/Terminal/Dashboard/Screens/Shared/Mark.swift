@@ -4,14 +4,14 @@ import Widgets
 
 /// A sign in the pictures. Each has one meaning, wherever it stands.
 enum Mark: CaseIterable {
-  case ready, old, starting, stopping, failing, done, deleted, missing
+  case ready, starting, stopping, failing, done, deleted, missing
   case dead, notReady
   case heartbeat, lateHeartbeat, cut
 
-  init(_ state: ClusterPicture.Tile.State, isOld: Bool) {
+  init(_ state: ClusterPicture.Tile.State) {
     self =
       switch state {
-      case .ready: isOld ? .old : .ready
+      case .ready: .ready
       case .unscheduled, .starting: .starting
       case .completed: .done
       case .notReady: .notReady
@@ -26,7 +26,6 @@ enum Mark: CaseIterable {
     let isAscii = glyphs.alphabet == .ascii
     return switch self {
     case .ready: isAscii ? "#" : "■"
-    case .old: isAscii ? "%" : "▣"
     case .starting: isAscii ? "~" : "□"
     case .stopping: glyphs.terminating
     case .failing: "!"
@@ -44,7 +43,7 @@ enum Mark: CaseIterable {
   /// A pod that is well has its workload's colour instead.
   var role: Role {
     switch self {
-    case .ready, .old, .starting: .text
+    case .ready, .starting: .text
     case .stopping, .done: .dim
     case .failing, .dead, .cut: .error
     case .deleted, .missing, .notReady, .lateHeartbeat: .warn
@@ -55,7 +54,6 @@ enum Mark: CaseIterable {
   var meaning: String {
     switch self {
     case .ready: "ready pod"
-    case .old: "ready pod of an older version"
     case .starting: "starting, or has no node yet"
     case .stopping: "deleted, and stopping"
     case .failing: "failing pod"

@@ -5,6 +5,8 @@ struct PaneFrame {
   let title: String
   let isFocused: Bool
   var subtitle: [Span] = []
+  /// What the view answers, from the longest form to the shortest.
+  var question: [String] = []
 
   /// Draws it; returns the area below.
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Rect {
@@ -15,7 +17,12 @@ struct PaneFrame {
     let style =
       isFocused ? theme[.title].adding(.bold) : theme[.text].adding(theme[.title].attributes)
     let used = buffer.spans([Span(title + " ", style)], in: row)
-    if !subtitle.isEmpty, used + subtitle.width + 2 <= row.width {
+    let hasRemark = !subtitle.isEmpty && used + subtitle.width + 2 <= row.width
+    let free = row.cut(left: used + 1).rest.cut(right: hasRemark ? subtitle.width + 2 : 0).rest
+    if let words = question.first(where: { $0.utf8.count + 2 <= free.width }) {
+      buffer.spans([Span(" \(words) ", theme[.info])], in: free)
+    }
+    if hasRemark {
       let remark = [Span(" ")] + subtitle
       buffer.spans(remark, in: row.cut(right: remark.width).right, base: theme[.dim])
     }

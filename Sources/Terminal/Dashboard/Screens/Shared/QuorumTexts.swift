@@ -58,6 +58,16 @@ extension Observation {
 }
 
 extension ScreenContext {
+  /// How many members a lost quorum lacks. The header already says that it is lost.
+  func quorumCount(columns: Int) -> String? {
+    let isLost = observation.spareMembers < 0 && observation.voters > 1
+    guard isLost, !observation.isEtcdStarting, !observation.hasNoEtcd else { return nil }
+    let running = observation.members.count { $0.state == .running && !$0.isRemoved }
+    let noun = running > observation.healthyMembers ? "connected" : "up"
+    let count = "\(observation.healthyMembers) of \(observation.voters) \(noun)"
+    return ["\(count), needs \(observation.quorum)", count].fitting(columns)
+  }
+
   /// While a question is open, it does not say how many members may fail.
   func quorumLine(columns: Int) -> String {
     observation.quorumLine(columns: columns, forecasts: next != nil)

@@ -64,12 +64,15 @@ public struct ScreenID: Sendable, Hashable, CustomStringConvertible {
   let key: String
   /// In Tab order. The first one has the focus initially.
   let panes: [Pane]
+  /// What it answers, from the longest form to the shortest. It follows the first pane's title.
+  let question: [String]
 
-  init(_ name: String, _ title: String, key: String, panes: [Pane]) {
+  init(_ name: String, _ title: String, key: String, panes: [Pane], question: [String] = []) {
     description = name
     self.title = title
     self.key = key
     self.panes = panes
+    self.question = question
   }
 
   public var keyStroke: Key { .char(key.unicodeScalars.first ?? " ") }

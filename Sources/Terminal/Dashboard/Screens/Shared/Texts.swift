@@ -35,16 +35,3 @@ extension Process.State {
     }
   }
 }
-
-extension Process.Role {
-  /// The abbreviated name for narrow columns.
-  var shortName: String {
-    switch self {
-    case .apiServer: "api-server"
-    case .scheduler: "scheduler"
-    case .controllerManager: "controller-mgr"
-    case .cloudControllerManager: "cloud-ctrl-mgr"
-    default: name
-    }
-  }
-}

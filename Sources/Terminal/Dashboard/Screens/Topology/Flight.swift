@@ -6,11 +6,8 @@ import TerminalCore
 struct Flight {
   enum Kind: String, Sendable, CaseIterable {
     case raft = "Raft"
-    case api = "API"
-    case watch, etcd
-    case cri = "CRI"
-    case cloud = "cloud provider"
-    case probe = "health check"
+    case request = "request"
+    case watch = "watch"
   }
 
   let kind: Kind
@@ -47,19 +44,21 @@ extension Flight.Kind {
   init(_ item: PendingItem, from: Process.Role, to: Process.Role) {
     switch (from, to) {
     case (.etcd, .etcd): self = .raft
-    case (.etcd, _), (_, .etcd): self = .etcd
-    case (.cloud, _), (_, .cloud): self = .cloud
-    case (.containerRuntime, _), (_, .containerRuntime): self = .cri
-    case (.loadBalancer, _), (_, .loadBalancer): self = .probe
+    case (_, .etcd), (_, .loadBalancer): self = .request
     // Messages that the API server pushes are watch events.
     case (.apiServer, _) where item.topic == .watch || item.topic == .heartbeat: self = .watch
-    default: self = .api
+    default: self = .request
     }
   }
 
-  /// A letter, so that a message cannot be mistaken for a status sign.
+  /// A shape, since a letter would look like a key.
   func badge(_ theme: Theme) -> Span {
-    Span(
-      self == .cloud ? "P" : rawValue.prefix(1).uppercased(), theme[.boxPlain].adding(.bold))
+    let sign =
+      switch self {
+      case .raft: theme.glyphs.alphabet == .ascii ? "*" : theme.glyphs.info
+      case .request: theme.glyphs.alphabet == .ascii ? "@" : theme.glyphs.ok
+      case .watch: theme.glyphs.follower
+      }
+    return Span(sign, Style(foreground: theme[.title].foreground, attributes: .bold))
   }
 }

@@ -29,7 +29,9 @@ struct TopologyScreen: Screen {
 }
 
 extension ScreenID {
-  public static let topology: ScreenID = ScreenID("topology", "Map", key: "2", panes: [.map])
+  public static let topology: ScreenID = ScreenID(
+    "topology", "Map", key: "2", panes: [.map],
+    question: ["Which component talks to which?", "Who talks to whom?"])
 }
 
 extension Pane {

@@ -8,6 +8,7 @@ struct TopologyView {
 
   /// The rows for a sentence or two about the selection.
   private static let descriptionRows: Int = 3
+  private static let heightForDescription: Int = 21
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     canvas.frame.geometry.panes[.map] = rect
@@ -15,12 +16,13 @@ struct TopologyView {
     let map = TopologyMap(rows: rows)
     let titleRows = 1
     let room = rect.height + canvas.coveredRows - titleRows
-    let plan = map.plan(
-      context, width: rect.width, most: room, wanted: room - Self.descriptionRows)
+    // On a short screen, the workers' pods need the rows more than a description does.
+    let forDescription = room >= Self.heightForDescription ? Self.descriptionRows : 0
+    let plan = map.plan(context, width: rect.width, most: room, wanted: room - forDescription)
     // The drawing comes before its title.
     let inner =
       room < plan.height
-      ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas, rect))
+      ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas))
     map.render(plan, &canvas, in: inner)
     renderDescription(&canvas, in: inner.cut(top: plan.height + 1).rest)
   }
@@ -35,24 +37,18 @@ struct TopologyView {
     canvas.lines([SheetLine(text)], in: area)
   }
 
-  /// Link faults and the messages' letters, as far as they fit.
-  private func legend(_ canvas: borrowing Canvas, _ rect: Rect) -> [Span] {
-    var items: [[Span]] = []
+  /// The link faults, or else the messages' shapes.
+  private func legend(_ canvas: borrowing Canvas) -> [Span] {
     let links: [Fault] = canvas.context.observation.faults.filter { fault in
       if case .link = fault.target { true } else { false }
     }
     if let first: Fault = links.first {
       let more: String = links.count > 1 ? " and \(links.count - 1) more" : ""
-      items.append([canvas.span(first.text + more, .error)])
+      return [canvas.span(first.text + more, .error)]
     }
-    for kind in Flight.Kind.allCases {
-      items.append([kind.badge(canvas.theme), canvas.span(" " + kind.rawValue, .dim)])
+    let items = Flight.Kind.allCases.map {
+      [$0.badge(canvas.theme), canvas.span(" " + $0.rawValue, .dim)]
     }
-    var spans: [Span] = items.removeFirst()
-    for item in items {
-      guard spans.width + item.width + 2 <= rect.width - 9 else { break }
-      spans += [Span("  ")] + item
-    }
-    return spans
+    return Array(items.joined(separator: [Span("  ")]))
   }
 }

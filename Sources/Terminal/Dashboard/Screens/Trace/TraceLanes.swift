@@ -1,37 +1,83 @@
 import Inspection
 import KubeAPI
+import TerminalCore
 
 /// The lanes of the trace, and which of them a record's arrows connect.
 struct TraceLanes {
-  private(set) var lanes: [TraceLane] = []
-  let width: Int
+  private var lanes: [TraceLane] = []
+  /// The middle of each lane.
+  private var middles: [Int] = []
+  private(set) var heading: String = ""
+  /// Whether each component has a lane. Otherwise all clients share one, beside their names.
+  let namesClients: Bool
+
+  static let widthForOneClient: Int = 96
+  private static let widthForAllClients: Int = 150
+  private static let widthForAllHosts: Int = 164
+  private static let columnsPerHost: Int = 6
 
   init(_ context: ScreenContext, _ columns: Int) {
     let cluster = context.cluster
     // A write does not record which external member took it, so those share a lane.
     let members: [String] = cluster.spec.etcd == .external ? [] : cluster.etcdMemberNames
-    let roles: [Process.Role?] = TraceLane.roles.filter {
-      columns >= 100 || $0 != .containerRuntime
-    }
+    namesClients = columns >= Self.widthForAllClients
+    let roles: [Process.Role?] = namesClients ? TraceLane.roles : [nil, .apiServer, .etcd]
     // The records of a removed master would have no lane of their own.
     let hasRemovedMaster: Bool = cluster.hosts.contains { $0.role == .master && $0.isRemoved }
-    let isPerHost: Bool =
-      !hasRemovedMaster && columns >= 62 + (members.count + context.masters.count + roles.count) * 4
+    let forHosts = (members.count + context.masters.count) * Self.columnsPerHost
+    let isPerHost: Bool = !hasRemovedMaster && columns >= Self.widthForAllHosts + forHosts
     for role in roles {
       let hosts: [String] = role == .etcd ? members : role == .apiServer ? context.masters : []
       lanes += (isPerHost && !hosts.isEmpty ? hosts : [""]).map { TraceLane(role: role, host: $0) }
     }
-    width = columns >= 44 + lanes.count * 4 ? 4 : 3
+    for lane in lanes {
+      let label = lane.role == nil && !namesClients ? " " : lane.label
+      if !heading.isEmpty { heading += "  " }
+      middles.append(heading.count + label.count / 2)
+      heading += label
+    }
   }
 
-  var columns: Int { lanes.count * width }
-
-  /// The middle of a lane.
-  func x(_ lane: Int) -> Int { lane * width + width / 2 }
+  /// A record's row of the diagram: a line for each lane, its arrows and its symbol.
+  func spans(of entry: Trace.Entry, isInChain: Bool, _ cluster: ClusterView, _ theme: Theme)
+    -> [Span]
+  {
+    let isAscii = theme.glyphs.alphabet == .ascii
+    var cells = [(sign: String, role: Role)](repeating: (" ", .barTrack), count: heading.utf8.count)
+    for x in middles { cells[x].sign = isAscii ? "|" : "│" }
+    let ink: Role = isInChain ? .changed : .info
+    func arrow(from: Int, to: Int) {
+      guard from != to else { return }
+      let start = middles[from]
+      let head = middles[to] + (from < to ? -1 : 1)
+      for x in min(start, head)...max(start, head) { cells[x] = (isAscii ? "-" : "─", ink) }
+      let (tail, tip) = from < to ? ("├", "▶") : ("┤", "◀")
+      let asciiTip = from < to ? ">" : "<"
+      cells[start].sign = isAscii ? "+" : tail
+      cells[head].sign = isAscii ? asciiTip : tip
+    }
+    let note = entry.record.note
+    let own = lane(of: entry, cluster)
+    if let origin = origin(of: entry, cluster) { arrow(from: origin, to: own) }
+    if note.kind == .write, let store = store(of: entry, cluster) {
+      arrow(from: own, to: store)
+      cells[middles[store]] = (theme.glyphs.bullet, ink)
+    }
+    cells[middles[own]] = (TraceLegend.glyph(note.kind, theme.glyphs), isInChain ? ink : note.role)
+    var spans: [Span] = []
+    for (x, cell) in cells.enumerated() {
+      if x > 0, cells[x - 1].role == cell.role {
+        spans[spans.count - 1].text += cell.sign
+      } else {
+        spans.append(Span(cell.sign, theme[cell.role]))
+      }
+    }
+    return spans
+  }
 
   /// The lane of a record's symbol. A rejected request goes in the API server's lane, although
   /// kubectl records it.
-  func lane(of entry: Trace.Entry, _ cluster: ClusterView) -> Int {
+  private func lane(of entry: Trace.Entry, _ cluster: ClusterView) -> Int {
     let note: Note = entry.record.note
     if case .requestRefused = note.reason { return index(.apiServer) }
     if let backend: String = note.backend { return index(.apiServer, on: backend) }
@@ -40,7 +86,7 @@ struct TraceLanes {
   }
 
   /// The lane that the arrow to a record starts in, if it has a known cause.
-  func origin(of entry: Trace.Entry, _ cluster: ClusterView) -> Int? {
+  private func origin(of entry: Trace.Entry, _ cluster: ClusterView) -> Int? {
     if case .requestRefused = entry.record.note.reason { return index(.user) }
     if let author: Process.Role = ActionText.author(of: entry.record.note) {
       return index(author, on: host(of: entry, cluster))
@@ -57,7 +103,7 @@ struct TraceLanes {
   }
 
   /// The lane of the etcd member that received a write.
-  func store(of entry: Trace.Entry, _ cluster: ClusterView) -> Int? {
+  private func store(of entry: Trace.Entry, _ cluster: ClusterView) -> Int? {
     let host: String = host(of: entry, cluster)
     return lanes.firstIndex { $0.role == .etcd && ($0.host.isEmpty || $0.host == host) }
   }
@@ -77,18 +123,5 @@ struct TraceLanes {
     case .cloud: return index(.cloudControllerManager)
     default: return index(nil)
     }
-  }
-
-  /// A record's text without the actor that its lane already names.
-  func withoutAuthor(_ text: String, _ action: Observation.Action) -> String {
-    let authors: [Process.Role] = [ActionText.author(of: action.note), action.role].compactMap {
-      $0
-    }
-    for author in authors where lanes.contains(where: { $0.role == author }) {
-      for joint in [" on ", ": ", " "] where text.hasPrefix(author.name + joint) {
-        return String(text.dropFirst(author.name.count + joint.count))
-      }
-    }
-    return text
   }
 }

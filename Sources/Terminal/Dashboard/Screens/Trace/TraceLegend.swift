@@ -2,8 +2,7 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// The legend for the trace's lanes and symbols. The title shows as much as fits, and the help
-/// shows all of it.
+/// The legend for the trace's symbols. The view shows the common ones, and the help all.
 enum TraceLegend {
   /// The kinds of records, with those of normal operation first.
   private static let kinds: [(kind: Note.Kind, word: String)] = [
@@ -11,7 +10,7 @@ enum TraceLegend {
     (.lifecycle, "lifecycle"), (.input, "input"), (.leadership, "leadership"),
     (.failure, "failure"),
   ]
-  /// How many kinds the title explains.
+  /// How many kinds the view explains.
   private static let main = 5
 
   /// A shape for each kind of record.
@@ -27,29 +26,18 @@ enum TraceLegend {
     }
   }
 
-  /// The longest legend that fits. The folded count is dropped first, then the shown count.
-  static func text(shown: Int, folded: Int, columns: Int, _ glyphs: Glyphs) -> String {
-    let shapes = kinds.prefix(main).map { "\(glyph($0.kind, glyphs)) \($0.word)" }
-      .joined(separator: "  ")
-    let count = "\(shown) shown"
-    let rest = folded > 0 ? ", \(folded) heartbeats, leases and events folded" : ""
-    return [shapes + "  " + count + rest, shapes + "  " + count, shapes]
-      .first { TextWidth.of($0) <= columns } ?? count
+  /// The shapes of normal operation.
+  static func text(_ glyphs: Glyphs) -> String {
+    kinds.prefix(main).map { "\(glyph($0.kind, glyphs)) \($0.word)" }.joined(separator: "  ")
   }
 
   /// The help entries for the Trace view.
   static func bindings(_ glyphs: Glyphs) -> [KeyBinding] {
-    let lanes = TraceLane.roles.map { role in
-      let lane = TraceLane(role: role, host: "").label
-      return KeyBinding(
-        role?.name ?? "you: kubectl, etcdctl and faults", group: "Trace lanes",
-        keys: [], sign: lane)
-    }
     let shapes = kinds.map { kind, word in
       KeyBinding(
         kind == .write ? "write: request, then commit" : word,
         group: "Trace symbols", keys: [], sign: glyph(kind, glyphs))
     }
-    return lanes + shapes
+    return shapes
   }
 }

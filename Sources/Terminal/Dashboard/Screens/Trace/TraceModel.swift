@@ -26,23 +26,11 @@ struct TraceLane: Sendable, Hashable {
   /// Empty if the lane covers all hosts.
   let host: String
 
-  /// A label of about three letters for the lane's header.
+  /// The lane's heading: `scheduler`, `etcd 2`.
   var label: String {
-    let name =
-      switch role {
-      case nil, .user?: "you"
-      case .etcd?: "etc"
-      case .apiServer?: "api"
-      case .controllerManager?: "kcm"
-      case .scheduler?: "sch"
-      case .cloudControllerManager?: "ccm"
-      case .kubelet?: "kub"
-      case .containerRuntime?: "cri"
-      case .kubeProxy?: "prx"
-      case .loadBalancer?: "lb"
-      case .cloud?: "cld"
-      }
-    return host.isEmpty ? name : String(name.prefix(1)) + ControlPane.short(host)
+    let name = (role ?? .user).boxNames.last ?? ""
+    return host.isEmpty
+      ? name : name + " " + host.suffix(host.reversed().prefix(while: \.isNumber).count)
   }
 }
 

@@ -42,11 +42,13 @@ struct TraceScreen: Screen {
     let write = entry.flatMap {
       $0.record.note.kind == .write ? SlowMotion.Subject.write($0.id) : nil
     }
-    if let subject = sent.map(SlowMotion.Subject.request) ?? write {
-      keys.append(
-        ScreenKey(.open, hint: "Step through", priority: 9) { _ in [.slowMotion(subject)] })
-      keys.append(ScreenKey(.slowMotion) { _ in [.slowMotion(subject)] })
-    }
+    let subject = sent.map(SlowMotion.Subject.request) ?? write
+    // The selection follows the newest record, so this hint must suit every kind of them.
+    keys.append(
+      ScreenKey(.open, hint: "Open", priority: 8) { _ in
+        [subject.map { .slowMotion($0) } ?? .passOn]
+      })
+    if let subject { keys.append(ScreenKey(.slowMotion) { _ in [.slowMotion(subject)] }) }
     return keys
   }
 
@@ -75,7 +77,9 @@ struct TraceScreen: Screen {
 }
 
 extension ScreenID {
-  public static let trace: ScreenID = ScreenID("trace", "Trace", key: "8", panes: [.trace])
+  public static let trace: ScreenID = ScreenID(
+    "trace", "Trace", key: "8", panes: [.trace],
+    question: ["Who did what, and because of what?", "Who did what?"])
 }
 
 extension Pane {
