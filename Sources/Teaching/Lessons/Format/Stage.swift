@@ -22,6 +22,10 @@ extension Scene {
       case raft, leaders, heartbeats, labels, addresses, selection
       /// What the cluster believes about a node, and the deadlines on its card.
       case nodeStatus = "node-status"
+      /// Each member's newest keys, with their revisions.
+      case etcdKeys = "etcd-keys"
+      /// The file that the user has saved of etcd, beside kubectl.
+      case snapshot
       // Panes
       case workloads, application, members, actions
       case nowAndNext = "now-next"
@@ -40,7 +44,12 @@ extension Scene {
     /// Machines that are drawn although their tier is not.
     public private(set) var machines: Set<String> = []
 
-    public func has(_ part: Part) -> Bool { parts.contains(part) }
+    /// What the keys that etcd lists begin with. Empty for the user's own keys and workloads.
+    public private(set) var keyPrefixes: [String] = []
+
+    public func has(_ part: Part) -> Bool {
+      parts.contains(part) || part == .etcdKeys && !keyPrefixes.isEmpty
+    }
 
     public var hasMachines: Bool { has(.masters) || has(.workers) || !machines.isEmpty }
 
@@ -111,11 +120,16 @@ extension Scene.Stage {
       let word = try syntax.text(item)
       if let part = Part(rawValue: word) {
         if isAdding { parts.insert(part) } else { parts.remove(part) }
+        if part == .etcdKeys, !isAdding { keyPrefixes = [] }
+      } else if word.hasPrefix("/") {
+        keyPrefixes.removeAll { $0 == word }
+        if isAdding { keyPrefixes.append(word) }
       } else if machines.contains(word) || cluster.machines.contains(where: { $0.name == word }) {
         if isAdding { machines.insert(word) } else { machines.remove(word) }
       } else {
         let known = Part.allCases.map(\.rawValue).joined(separator: ", ")
-        throw syntax.problem(item, "expected the name of a machine, or one of \(known)")
+        throw syntax.problem(
+          item, "expected the name of a machine, a key that starts with /, or one of \(known)")
       }
     }
   }

@@ -48,10 +48,11 @@ struct MasterCard {
     for tier in form.tiers {
       switch tier {
       case .wires: boxes.append(.blank(rows: 1))
+      case .keys: boxes.append(KeyList(host: node.host, picture: picture).box)
       case .components(let roles, let height):
         let components = roles.map(component)
         boxes.append(row(of: components, roles: roles, height: height, width: width))
-        above = height == 1 && roles.first == .scheduler ? components : []
+        above = height == 1 && roles.count == 2 && roles[1] == .controllerManager ? components : []
       case .status(let height):
         boxes.append(status(ownNotes, below: above, width: width).height(.exactly(height)))
       }
@@ -68,8 +69,18 @@ struct MasterCard {
   {
     let touchesOthers = plan.scale < .medium || cardWidth < MasterForm.widthForPair
     let isBetweenOthers = roles == [.apiServer] || roles == [.controllerManager]
-    let isQuiet = roles.first == .containerRuntime || isBetweenOthers && touchesOthers
-    let boxes = components.map { $0?.box(rows: height, isQuiet: isQuiet) ?? .spacer }
+    // Boxes that touch differ in shade, so that each is seen as one.
+    let isCloudBelow = roles.last == .cloudControllerManager && plan.scale < .tall
+    let boxes = zip(components, roles).map { component, role -> Box in
+      let isQuiet =
+        switch role {
+        case .cloudControllerManager: isCloudBelow
+        case .containerRuntime: true
+        case .kubeProxy: plan.scale == .tall
+        default: isBetweenOthers && touchesOthers
+        }
+      return component?.box(rows: height, isQuiet: isQuiet) ?? .spacer
+    }
     return sideBySide(boxes, width: width, hasAisle: true).height(.exactly(height))
   }
 

@@ -13,6 +13,8 @@ struct MasterForm {
     /// One component across the card, or two on either side of the API server's wire.
     case components([Process.Role], rows: Int)
     case wires
+    /// The keys that the member above has.
+    case keys
     /// What is awaited or believed, and the user's pods.
     case status(rows: Int)
 
@@ -20,6 +22,7 @@ struct MasterForm {
       switch self {
       case .components(_, let rows), .status(let rows): rows
       case .wires: 1
+      case .keys: KeyList.rows
       }
     }
   }
@@ -59,14 +62,21 @@ struct MasterForm {
     let isWired = scale >= .medium
     if !context.hasExternalEtcd {
       add([.etcd], rows: rows(lines: parts.has(.raft) ? 2 : 1), isWired: isWired)
+      if parts.has(.etcdKeys), parts.has(.etcd) { tiers.append(.keys) }
     }
     add([.apiServer], rows: rows(lines: 1), isWired: isWired)
     let pairRows = rows(lines: parts.has(.leaders) ? 2 : 1)
-    add([.scheduler, .controllerManager], rows: pairRows, isWired: isWired)
-    if parts.drawsAgents(onWorker: false, at: scale) {
+    let hasAgents = parts.drawsAgents(onWorker: false, at: scale)
+    let hasCloud = !parts.isOverview && parts.has(.cloudControllerManager) && !hasAgents
+    // Without a scheduler, the two managers stand side by side.
+    let isCloudBeside = hasCloud && !parts.has(.scheduler)
+    add(
+      [isCloudBeside ? .cloudControllerManager : .scheduler, .controllerManager], rows: pairRows,
+      isWired: isWired)
+    if hasAgents {
       add([.kubelet, .cloudControllerManager], rows: 1, isWired: false)
       add([.containerRuntime, .kubeProxy], rows: 1, isWired: false)
-    } else if !parts.isOverview, parts.has(.cloudControllerManager) {
+    } else if hasCloud, !isCloudBeside {
       tiers.append(.components([.cloudControllerManager], rows: 1))
     }
     let leastStatusRows = scale >= .medium || tiers.isEmpty ? 1 : 0

@@ -16,7 +16,7 @@ enum PictureParts {
   func has(_ part: Part) -> Bool {
     if case .stage(let stage) = self { return stage.has(part) }
     return switch part {
-    case .labels, .addresses: false
+    case .labels, .addresses, .etcdKeys, .snapshot: false
     case .cloud: isMap
     default: true
     }
