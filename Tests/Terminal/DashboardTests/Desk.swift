@@ -73,6 +73,7 @@ struct Desk {
   /// Virtual time.
   var microseconds: UInt64 { state.timeline.now.microseconds }
   var hops: [SlowMotion.Hop] { state[SlowMotionScreen.self].stills.map(\.hop) }
+  var details: [SlowMotion.Hop] { hops.flatMap(\.opened) }
   var text: String { last.buffer.plainText() }
   var lines: [String] {
     text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Lessons
 import TerminalCore
 import TestSupport
 import Testing
@@ -49,6 +50,9 @@ import Widgets
         "zone/\(machine.zone)",
       ]
       desk.inject(faults[number(0...3)])
+      if machine.name != machines[0].name {
+        desk.inject("link/\(machines[0].name)/\(machine.name)")
+      }
       desk.pass(.milliseconds([300, 1_500, 8_000, 55_000][number(0...3)]))
     }
 
@@ -58,9 +62,11 @@ import Widgets
       return ([(80, 24), (250, 70)] + random).flatMap { size in
         (desk.width, desk.height) = size
         desk.frame()
-        let found =
-          desk.overlaps + desk.overwrittenWords + desk.missingPanes + desk.unreachableSpots
-        return found.prefix(1).map { "\($0) at \(size)\n\(desk.text)" }
+        let found = [
+          desk.overlaps, desk.overwrittenWords, desk.missingPanes, desk.unreachableSpots,
+          desk.coveredWireEnds,
+        ]
+        return found.joined().prefix(1).map { "\($0) at \(size)\n\(desk.text)" }
       }
     }
   }
@@ -88,6 +94,59 @@ import Widgets
         let found = sample.desk.overwrittenWords + sample.desk.overlappingWords
         #expect(found == [], "seed \(seed)\n\(sample.desk.text)")
       }
+    }
+  }
+
+  private func checkSlowMotion(of sample: inout Sample, seed: UInt64) {
+    for subject in [SlowMotion.Subject.lastWrite, .lastElection, .traffic(nil)] {
+      var desk = sample.desk
+      desk.loop.edit { $0.openSlowMotion(subject) }
+      guard desk.state.screen == .slowMotion else { continue }
+      for index in desk.hops.indices {
+        (desk.width, desk.height) = (sample.number(80...250), sample.number(24...70))
+        desk.showHop(index, at: sample.number(0...1) == 0 ? 1000 : sample.number(0...1000))
+        if let problem = (desk.overwrittenWords + desk.coveredWireEnds).first {
+          Issue.record("seed \(seed): \(problem)\n\(desk.text)")
+        }
+      }
+    }
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 21...23 as ClosedRange<UInt64>)
+  func slowMotion(seed: UInt64) {
+    var sample = Sample(seed: seed, workers: 1...8)
+    sample.desk.command("scale deployment web --replicas=7")
+    sample.harm()
+    checkSlowMotion(of: &sample, seed: seed)
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests), arguments: 31...33 as ClosedRange<UInt64>)
+  func stages(seed: UInt64) throws {
+    var chance = PRNG(seed: seed)
+    let text = """
+      apiVersion: orrery/v1
+      kind: Lesson
+      metadata: {name: own, title: Own}
+      cluster: {masters: \(seed % 3 * 2 + 1), workers: \(chance.below(5) + 1)}
+      scenes:
+        - title: All
+          say: Look.
+          stage: [masters, workers, kubectl, cloud, api-server, etcd, raft, controller-manager,
+            cloud-controller-manager, etcd-keys, snapshot]
+          setup:
+            - kubectl: create deployment web --image=nginx
+            - etcdctl: snapshot save backup.db
+      """
+    let player = try LessonPlayer(
+      LessonReader.read(bytes: Array(text.utf8), file: "own.yaml"), scene: 0)
+    var desk = Desk(cold: Desk.options, overview: .picture)
+    desk.loop.edit { $0.play(player) }
+    desk.loop.edit { $0.modes.lesson.isHidden = true }
+    for _ in 0..<12 {
+      (desk.width, desk.height) = (80 + Int(chance.below(100)), 24 + Int(chance.below(30)))
+      desk.frame()
+      #expect(desk.overwrittenWords + desk.overlaps + desk.coveredWireEnds == [], "\(desk.text)")
+      #expect(desk.text.contains(/rev \d+/) && desk.text.contains(/snapshot|file/), "\(desk.text)")
     }
   }
 
@@ -166,6 +225,17 @@ extension Desk {
     return frames.indices.filter { index in
       frames[..<index].contains { !$0.intersection(frames[index]).isEmpty }
     }.map { "\(frames[$0]) is written twice" }
+  }
+
+  /// Where the load balancer is a line, each upright wire above or below it must end in a junction.
+  fileprivate var coveredWireEnds: [String] {
+    let buffer = last.buffer
+    let row = lines.firstIndex { $0.contains(/[┷┿]/) }
+    guard let y = row else { return [] }
+    return (0..<buffer.width).filter { x in
+      let hasWire = [y - 1, y + 1].contains { buffer[x, $0].character == "│" }
+      return hasWire && !"┷┯┿◀▶▲▼".contains(buffer[x, y].character)
+    }.map { "the wire in column \($0) ends in a label" }
   }
 
   fileprivate var missingPanes: [String] {

@@ -12,7 +12,7 @@ import Testing
     desk.settle()
     desk.command("request")
     try #require(desk.state.screen == .slowMotion, "\(desk.text)")
-    return desk.hops
+    return desk.details
   }
 
   @Test("a new pod passes every stage, with the revision that it really got", .looksAhead)
@@ -32,6 +32,7 @@ import Testing
     #expect(steps.contains { $0.summary == "applies it as revision \(revision)" })
     #expect(steps.filter { $0.stage == .leader }.map(\.host) == world.leaders(of: "etcd"))
     #expect(steps.contains { $0.summary == "kube-scheduler receives ADDED" })
+    #expect(desk.hops.count == steps.count)
     desk.press("j j")
     expectGolden(desk.text, "request-80x24")
     desk.press("esc")

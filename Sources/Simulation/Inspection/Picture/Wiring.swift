@@ -17,6 +17,14 @@ package struct Wiring: Sendable {
     case none
   }
 
+  /// A link between two machines that is cut, slow or lossy, in one direction or both.
+  package struct FaultyLink: Sendable {
+    package enum Trouble: Sendable, Comparable { case slow, lossy, cut }
+
+    package let ends: (first: String, second: String)
+    package fileprivate(set) var trouble: Trouble
+  }
+
   /// The etcd member that leads the others.
   package let leader: String?
   /// The etcd members that exchange messages with the leader or, without one, with any member.
@@ -28,6 +36,8 @@ package struct Wiring: Sendable {
   /// The masters whose API servers run, and reach an etcd member.
   package let storers: Set<String>
   package let hasBalancer: Bool
+  /// Those between machines that are on, and not cut off as a whole.
+  package let faultyLinks: [FaultyLink]
   /// One for each of the observation's nodes.
   package let heartbeats: [Heartbeat]
 
@@ -57,6 +67,7 @@ package struct Wiring: Sendable {
           ?? up.contains { world.isOpen(server.host, host($0)) }
       }.map { world.hosts[$0.host].name })
     hasBalancer = world.process(.loadBalancer, on: 0)?.isRunning == true
+    faultyLinks = Self.faultyLinks(in: world)
     let isDisturbed = !world.activeFaults.isEmpty || !world.nodes.isEmpty
     heartbeats = observation.nodes.indices.map { index in
       guard let age = observation.nodes[index].heartbeatAge else { return .none }
@@ -67,6 +78,25 @@ package struct Wiring: Sendable {
       }
       return age < .seconds(2) ? .fresh : age > .seconds(15) ? .late : .steady
     }
+  }
+
+  private static func faultyLinks(in world: World) -> [FaultyLink] {
+    let mostLinks = 24
+    var links: [FaultyLink] = []
+    for (from, to, fault) in world.network.faultyDirections where links.count < mostLinks {
+      guard [from, to].allSatisfy({ world.hosts[$0].isPowered && !world.isCutOff($0) }) else {
+        continue
+      }
+      let ends = (world.hosts[min(from, to)].name, world.hosts[max(from, to)].name)
+      let weakness: FaultyLink.Trouble = fault.lossPercent > 0 ? .lossy : .slow
+      let trouble = fault.isCut ? .cut : weakness
+      if let known = links.firstIndex(where: { $0.ends == ends }) {
+        links[known].trouble = max(links[known].trouble, trouble)
+      } else {
+        links.append(FaultyLink(ends: ends, trouble: trouble))
+      }
+    }
+    return links
   }
 }
 

@@ -6,71 +6,27 @@ import KubeAPI
 /// One step of the story, opened up: its messages one hop at a time. They are read from a rerun of the
 /// timeline, and are never canned.
 package struct SlowMotion: Sendable {
-  package enum Stage: String, Sendable, CaseIterable {
-    // A write
-    case client, balancer, authentication, authorization, read, admission, validation
-    case forwarding = "etcd follower"
-    case leader = "etcd leader"
-    case followers, commit, response, watchers
-    // An election
-    case timeout
-    case trial = "trial round"
-    case votes, count
-    // A user's request
-    case caller
-    case rule = "kube-proxy"
-    case pod
-
-    /// Whether it happens between the members of etcd.
-    package var isInsideEtcd: Bool {
-      [.forwarding, .leader, .followers, .commit, .timeout, .trial, .votes, .count].contains(self)
-    }
-  }
-
-  /// A nil end is whichever API server the other end uses.
-  package struct Message: Sendable {
-    package let from: ProcessID?
-    package let to: ProcessID?
-  }
-
-  package struct Hop: Sendable {
-    package let stage: Stage
-    package internal(set) var host: String
-    /// A few words, for a list.
-    package let summary: String
-    /// From the longest form to the shortest. Later forms use fewer terms, too.
-    package let sentences: [String]
-    package internal(set) var isFailure: Bool = false
-    package internal(set) var actors: [ProcessID] = []
-    package internal(set) var messages: [Message] = []
-    /// The objects that it is about.
-    package internal(set) var subjects: [ObjectReference] = []
-    @Shared var world: World
-
-    /// Whether it tells what the leader of etcd makes of its log.
-    package internal(set) var isVerdictOfRaft: Bool = false
-
-    package var at: Tick { world.now }
-    /// The cluster as it was.
-    package var cluster: ClusterView { ClusterView(Timeline(world)) }
-  }
-
   package let title: String
   /// Never empty.
-  package private(set) var hops: [Hop]
-  /// The Service that a user's request goes to.
-  package let service: ObjectReference?
+  package let hops: [Hop]
+  /// The way of a user's request.
+  package let path: RequestPath?
 
-  init?(_ title: String, _ hops: [Hop], service: ObjectReference? = nil) {
+  init?(_ title: String, _ hops: [Hop], path: RequestPath? = nil) {
     guard !hops.isEmpty else { return nil }
     self.title = title
     self.hops = hops
-    self.service = service
+    self.path = path
   }
 
-  /// The same with only some of its hops, unless that leaves none.
+  /// The same with only some of its hops, unless that leaves none. The details of a hop that is left
+  /// out may stay in its place.
   package func keeping(_ isKept: (Hop) -> Bool) -> SlowMotion {
-    SlowMotion(title, hops.filter(isKept), service: service) ?? self
+    let kept = hops.flatMap { hop in
+      let details = hop.details.filter(isKept)
+      return isKept(hop) ? [hop.standing(for: details)] : details
+    }
+    return SlowMotion(title, kept, path: path) ?? self
   }
 }
 
@@ -95,21 +51,31 @@ extension SlowMotion {
     let found: SlowMotion? =
       switch subject {
       case .step(let step): Self.open(step, in: timeline)
-      case .request(let record): RequestReplay(of: record, in: timeline).flatMap { Self($0) }
+      case .request(let record):
+        RequestReplay(of: record, in: timeline).flatMap { Self($0, in: timeline) }
       case .write(let record):
         timeline.world.trace[record].flatMap { Self.write(recordedAs: $0, in: timeline) }
       case .lastWrite: Self.lastWrite(in: timeline)
       case .lastElection: ElectionHops(before: timeline.now, in: timeline)?.motion
-      case .traffic(let service): TrafficHops(to: service, in: timeline.world)?.motion
+      case .traffic(let service): Self.traffic(to: service, in: timeline.world)
       }
     guard let found else { return nil }
     self = found
   }
 
-  private init?(_ replay: RequestReplay, from pod: ObjectKey? = nil) {
-    let request = replay.request
-    let noun = request.subresource == .binding ? "Binding" : request.kind.singular
-    self.init("Write: \(request.verb.rawValue) \(noun)", WriteHops(replay, from: pod).hops)
+  private init?(_ replay: RequestReplay, from pod: ObjectKey? = nil, in timeline: Timeline) {
+    let write = WriteHops(replay, from: pod, present: timeline.world)
+    self.init(write.title, write.hops)
+  }
+
+  /// - Parameter key: of a Service, or else of an Ingress or a route. With nil, the worst entrance.
+  private static func traffic(to key: ObjectKey?, in world: World) -> SlowMotion? {
+    var target = world.usersReach?.target
+    if let key {
+      let named = world.object(.service, key) ?? world.proxyRoutes.first { $0.key == key }
+      target = named?.reference
+    }
+    return target.flatMap { TrafficHops(to: $0, in: world)?.motion }
   }
 
   /// The user's latest write, which may have been sent by a command in a pod or on a machine.
@@ -123,7 +89,7 @@ extension SlowMotion {
       let replay = RequestReplay(during: period, revision: nil, in: timeline) { request, client in
         client.role == .user && !request.opensStream
       }
-      if let replay { return SlowMotion(replay, from: command.input.pod) }
+      if let replay { return SlowMotion(replay, from: command.input.pod, in: timeline) }
     }
     return direct.flatMap { SlowMotion(.request(inputs[$0].record), in: timeline) }
   }
@@ -132,8 +98,8 @@ extension SlowMotion {
   private static func open(_ turn: Step, in timeline: Timeline) -> SlowMotion? {
     let step = turn.parts[0]
     if let request = step.request { return SlowMotion(.request(request), in: timeline) }
-    if step.actor == .callers {
-      return SlowMotion(.traffic(step.targets.first?.reference.key), in: timeline)
+    if step.actor == .callers, let entrance = step.targets.first?.reference {
+      return TrafficHops(to: entrance, in: timeline.world)?.motion
     }
     let own = step.isElection ? election(of: step, in: timeline) : write(of: step, in: timeline)
     return (own ?? writeBehind(step, in: timeline)) ?? SlowMotion(.traffic(nil), in: timeline)
@@ -147,12 +113,14 @@ extension SlowMotion {
 
   private static func write(of step: Step, in timeline: Timeline) -> SlowMotion? {
     guard let role = step.role, role != .etcd, role != .loadBalancer else { return nil }
-    if let record = timeline.world.trace[step.id], record.revisionWritten != nil {
+    // A merged step ends with its last member, but is named for its first.
+    let end = step.firstEnd ?? Step.End(id: step.id, revision: step.revision)
+    if let record = timeline.world.trace[end.id], record.revisionWritten != nil {
       return write(recordedAs: record, in: timeline)
     }
-    if let record = step.revision.flatMap(timeline.world.causeOf(revision:)).flatMap({
-      timeline.world.trace[$0]
-    }) {
+    if let cause = end.revision.flatMap(timeline.world.causeOf(revision:)),
+      let record = timeline.world.trace[cause]
+    {
       return write(recordedAs: record, in: timeline)
     }
     // Its write follows it, or has not been stored.
@@ -167,7 +135,7 @@ extension SlowMotion {
       }
       return isLease ? request.kind == .lease : step.subjects.contains(where: request.isAbout)
     }
-    return replay.flatMap { SlowMotion($0) }
+    return replay.flatMap { SlowMotion($0, in: timeline) }
   }
 
   private static func write(recordedAs record: Trace.Entry, in timeline: Timeline) -> SlowMotion? {
@@ -180,7 +148,7 @@ extension SlowMotion {
     let replay = RequestReplay(during: start...record.at, revision: note.revision, in: timeline) {
       request, _ in request.isAbout(subject)
     }
-    return replay.flatMap { SlowMotion($0) }
+    return replay.flatMap { SlowMotion($0, in: timeline) }
   }
 
   private static func writeBehind(_ step: Step, in timeline: Timeline) -> SlowMotion? {
@@ -226,8 +194,4 @@ extension Input {
     default: false
     }
   }
-}
-
-extension World {
-  func hostName(of process: ProcessID) -> String { hosts[processes[process].host].name }
 }

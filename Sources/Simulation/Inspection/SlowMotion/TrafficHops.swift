@@ -2,167 +2,173 @@ import Basics
 import Engine
 import KubeAPI
 import KubeProxy
-import SimulationKernel
 
-/// The hops of a user's request to a Service, by the rules that the nodes have at one moment. If some
-/// requests fail, it is one of those.
+/// Tells a user's request in three hops: the call, the choice of a pod, and that pod.
 struct TrafficHops {
-  /// One way that a request can take.
-  private struct Way {
-    let node: HostID
-    /// The endpoints in the node's rule; nil if it has no rule.
-    let endpoints: [Backend]?
-    var backend: Backend?
-    var failure: ConnectionFailure?
-  }
-
   private var hops: [SlowMotion.Hop] = []
   @Shared private var world: World
-  private let service: Service
-  private let port: ServicePort
+  private let path: RequestPath
+  private let target: ObjectReference
 
-  var motion: SlowMotion? {
-    SlowMotion("Request to \(service.key.name)", hops, service: service.reference)
+  var motion: SlowMotion? { SlowMotion("Request to \(target.key.name)", hops, path: path) }
+
+  private var service: String { path.service?.name ?? "" }
+  private var subjects: [ObjectReference] {
+    path.service.map { [ObjectReference(.service, $0)] } ?? []
   }
 
-  private var isOuter: Bool { service.isExposed && port.nodePort > 0 }
-  private var protocolName: String { port.protocolName.isEmpty ? "TCP" : port.protocolName }
-
-  /// Nil if there is no such Service, or it has no address of its own.
-  ///
-  /// - Parameter key: a Service, or an Ingress or a route that leads to one. With nil, the worst entrance.
-  init?(to key: ObjectKey?, in world: World) {
-    let entrance = key ?? world.usersReach?.target.key
-    let routed = world.entrances.first { $0.key == entrance }?.routedServices.first
-    let named = [entrance, routed].compactMap { $0.flatMap { world.object(.service, $0)?.service } }
-    guard let service = named.first, let port = service.spec.ports.first,
-      !["", "None"].contains(service.spec.clusterIP)
-    else { return nil }
+  /// Nil if there is no such object, or it has no address of its own.
+  init?(to target: ObjectReference, in world: World) {
+    guard let path = RequestPath(to: target, in: world) else { return nil }
     _world = Shared(wrappedValue: world)
-    self.service = service
-    self.port = port
-    let ways = ways()
-    // A pod on another node shows that the rule can reach anywhere.
-    let telling = ways.first { $0.backend?.nodeName != world.hosts[$0.node].name } ?? ways.first
-    guard let way = ways.first(where: { $0.failure != nil }) ?? telling else {
-      add(.caller, "finds no node", "No node is there to take the request.", on: "", fails: true)
+    self.path = path
+    self.target = target
+    addCall()
+    guard hops.last?.isFailure == false else { return }
+    guard let chosen = path.chosen else {
+      addObstacle()
       return
     }
-    follow(way)
-  }
-
-  private func ways() -> [Way] {
-    let (mostNodes, mostEndpoints) = (12, 64)
-    let frontend = Frontend(
-      ip: isOuter ? "" : service.spec.clusterIP, port: isOuter ? port.nodePort : port.port,
-      protocolName: protocolName)
-    var check = PolicyCheck(world)
-    return world.clientNodes.prefix(mostNodes).flatMap { node -> [Way] in
-      let endpoints = world.proxyRules(on: node)?.backends(of: frontend, isNodeAddress: isOuter)
-      guard let endpoints, !endpoints.isEmpty else {
-        return [
-          Way(node: node, endpoints: endpoints, failure: endpoints == nil ? .noRules : .noEndpoint)
-        ]
-      }
-      return endpoints.prefix(mostEndpoints).map { endpoint in
-        var backend = endpoint
-        backend.isUDP = protocolName == "UDP"
-        let passes = check.allows(TrafficSource(host: node), to: backend, protocolName, in: world)
-        let failure = passes ? world.outcome(from: node, to: backend) : .denied
-        return Way(node: node, endpoints: endpoints, backend: backend, failure: failure)
-      }
-    }
+    addChoice(of: path.endpoints[chosen].backend)
+    addArrival(at: path.endpoints[chosen])
   }
 
   private mutating func add(
     _ stage: SlowMotion.Stage, _ summary: String, _ sentences: String..., on host: String,
-    fails: Bool = false, by actor: ProcessID? = nil, about subjects: [ObjectReference] = []
+    fails: Bool = false, by actor: ProcessID? = nil, about subjects: [ObjectReference]
   ) {
-    var hop = SlowMotion.Hop(
-      stage: stage, host: host, summary: summary, sentences: sentences, world: world)
-    hop.isFailure = fails
-    hop.actors = actor.map { [$0] } ?? []
+    var hop = SlowMotion.Hop(stage, summary, sentences, by: actor, in: world)
+    hop.host = host
     hop.subjects = subjects
-    hops.append(hop)
+    hops.append(hop.failing(fails))
   }
 
-  private mutating func follow(_ way: Way) {
-    let node = world.hosts[way.node].name
-    guard addCaller(through: node) else { return }
-    let proxy = world.process(.kubeProxy, on: way.node)?.id
-    let name = service.key.name
-    guard let endpoints = way.endpoints else {
-      return add(
-        .rule, "has no rule for it",
-        "It stops at \(node), where kube-proxy has written no rule for \(name).",
-        on: node, fails: true, by: proxy, about: [service.reference])
+  private mutating func addCall() {
+    let cloud = world.process(.cloud, on: world.ingressProxy.host)?.id
+    let node = path.node ?? ""
+    let places = subjects + [Claim.node(node)]
+    switch path.entrance {
+    case _ where path.obstacle == .noAddress:
+      let lack = target.kind == .service ? "load balancer" : "address"
+      add(
+        .caller, "finds no address", "It cannot start: \(target.key.name) has no \(lack) yet.",
+        on: "", fails: true, about: [target])
+    case .proxy(let route):
+      let destination = service.isEmpty ? "" : ", whose rule names the Service \(service)"
+      add(
+        .caller, "calls \(route.key.name)",
+        "A user calls the \(route.kind.kind) \(route.key.name)\(destination).", on: "cloud",
+        by: cloud, about: [route])
+    case _ where path.node == nil:
+      add(
+        .caller, "finds no node", "No node is there to take the request.", on: "", fails: true,
+        about: [])
+    case .loadBalancer(let address, let avoidsNodesWithoutPods):
+      let opening = "A user calls the cloud's load balancer at \(address ?? "")"
+      let choice =
+        avoidsNodesWithoutPods && path.chosen != nil
+        ? ". It avoids nodes without a pod of \(service), and picks \(node)."
+        : ", which passes the request to \(node)."
+      add(
+        .caller, "calls \(address ?? "")", opening + choice, on: "cloud", by: cloud, about: places)
+    case .nodePort(let port):
+      add(
+        .caller, "calls port \(port)",
+        "A user calls port \(port) of \(node), which is the node port of \(service).", on: node,
+        about: places)
+    case .clusterIP(let address):
+      add(
+        .caller, "calls \(address)",
+        "A user's program on \(node) calls \(address), the address of the Service \(service).",
+        on: node, about: places)
     }
-    guard let backend = way.backend else {
+  }
+
+  private var kubeProxy: ProcessID? {
+    path.node.flatMap(world.host(named:)).flatMap { world.process(.kubeProxy, on: $0.id)?.id }
+  }
+
+  private mutating func addObstacle() {
+    let obstacle = path.obstacle ?? .noEndpoint
+    guard let node = path.node else {
+      let reason =
+        switch obstacle {
+        case .noRoute: "no listener of a Gateway serves this route"
+        case .noBackend: "the Service or port that its rule names does not exist"
+        default: "\(service) has no endpoint"
+        }
       return add(
-        .rule, "has no endpoint",
-        "It stops at \(node): kube-proxy's rule has no endpoint, so it is refused.",
-        on: node, fails: true, by: proxy, about: [service.reference])
+        .proxy, obstacle.words, "It stops at the proxy: \(reason).", on: "cloud", fails: true,
+        about: subjects)
     }
-    let choice = endpoints.count == 1 ? "its only pod" : "one of \(endpoints.count) pods by chance"
+    let (summary, reason) =
+      switch obstacle {
+      case .noRules: ("has no rule for it", "kube-proxy has written no rule for \(service)")
+      case .noEndpoint: ("has no endpoint", "kube-proxy's rule has no endpoint, so it is refused")
+      default: ("drops it", "the traffic policy is Local and no pod runs there, so it is dropped")
+      }
+    add(
+      .rule, summary, "It stops at \(node): \(reason).", on: node, fails: true, by: kubeProxy,
+      about: subjects)
+  }
+
+  private mutating func addChoice(of backend: Backend) {
+    let pods = "one of \(path.endpointCount) pods"
+    var choice = pods + " by chance"
+    if path.isSticky { choice = "the same \(pods) as ever for this client, by session affinity" }
+    if path.endpointCount == 1 { choice = "its only pod" }
+    guard let node = path.node else {
+      return add(
+        .proxy, "picks \(backend.ip)",
+        "The proxy reads the endpoints itself, and picks \(choice): \(backend.ip).", on: "cloud",
+        about: subjects)
+    }
     add(
       .rule, "picks \(backend.ip)",
       "On \(node), the rule that kube-proxy has written picks \(choice): \(backend.ip).",
-      "On \(node), a network rule picks \(choice): \(backend.ip).", on: node, by: proxy,
-      about: [service.reference])
-    addArrival(at: backend, failure: way.failure)
+      "On \(node), a network rule picks \(choice): \(backend.ip).", on: node, by: kubeProxy,
+      about: subjects)
   }
 
-  /// Returns false if the request has nowhere to go.
-  private mutating func addCaller(through node: String) -> Bool {
-    let name = service.key.name
-    let places = [service.reference, Claim.node(node)]
-    if service.spec.type == "LoadBalancer" {
-      guard let address = service.status.ingress.first?.ip else {
-        add(
-          .caller, "finds no address", "It cannot start: \(name) has no load balancer yet.", on: "",
-          fails: true, about: [service.reference])
-        return false
-      }
-      add(
-        .caller, "calls \(address)",
-        "A user calls the cloud's load balancer at \(address), which passes the request to \(node).",
-        on: "cloud", by: world.process(.cloud, on: world.ingressProxy.host)?.id, about: places)
-    } else if isOuter {
-      add(
-        .caller, "calls port \(port.nodePort)",
-        "A user calls port \(port.nodePort) of \(node), which is the node port of \(name).",
-        on: node,
-        about: places)
-    } else {
-      let address = "\(service.spec.clusterIP):\(port.port)"
-      add(
-        .caller, "calls \(address)",
-        "A client on \(node) calls \(address), the address of the Service \(name).", on: node,
-        about: places)
-    }
-    return true
-  }
-
-  private mutating func addArrival(at backend: Backend, failure: ConnectionFailure?) {
+  private mutating func addArrival(at endpoint: RequestPath.Endpoint) {
+    let backend = endpoint.backend
     let pod = backend.target.map { [ObjectReference(.pod, $0)] } ?? []
     let name = backend.target?.name ?? backend.ip
-    let place = backend.nodeName.isEmpty ? name : "\(name) on \(backend.nodeName)"
-    guard let failure else {
-      return add(
-        .pod, "answers", "\(place) answers. The request has passed no master.",
-        on: backend.nodeName,
-        about: pod)
-    }
-    let isOff = world.host(named: backend.nodeName)?.isPowered == false
-    let reason =
-      switch failure {
-      case .denied: "a NetworkPolicy drops it"
-      case .refused: "nothing listens there, but the rule still has it"
-      case .outside: "that is outside the cluster, and not simulated"
-      default: "its machine is \(isOff ? "off" : "out of reach"), but the rule still has it"
+    let host = world.host(named: backend.nodeName) ?? world.hosts.first { $0.ip == backend.ip }
+    let place = host.map { "\(name) on \($0.name)" } ?? name
+    guard let failure = endpoint.failure else {
+      let entry = path.node.flatMap(world.host(named:))
+      var remark = " The request has passed no master."
+      if host?.role == .master || entry?.role == .master {
+        remark = pod.isEmpty ? "" : " The request has not passed the API server."
       }
+      return add(.pod, "answers", "\(place) answers.\(remark)", on: host?.name ?? "", about: pod)
+    }
+    let isRuleOutdated = ![.denied, .outside].contains(failure)
+    let reason = world.reason(for: failure, at: backend)[0]
     add(
-      .pod, failure.words, "It stops at \(place): \(reason).", on: backend.nodeName, fails: true,
-      about: pod)
+      .pod, failure.words,
+      "It stops at \(place): \(reason)\(isRuleOutdated ? ", but the rule still has it" : "").",
+      on: host?.name ?? "", fails: true, about: pod)
+  }
+}
+
+extension World {
+  fileprivate func reason(for failure: ConnectionFailure, at backend: Backend) -> [String] {
+    switch failure {
+    case .denied: ["a NetworkPolicy drops it", "a policy drops it", "dropped"]
+    case .refused: ["nothing listens there", "refused"]
+    case .outside: ["that is outside the cluster, and not simulated", "not simulated", "outside"]
+    case _ where host(named: backend.nodeName)?.isPowered == false:
+      ["its machine is off", "node off", "off"]
+    default: ["its machine is out of reach", "out of reach", "no way"]
+    }
+  }
+}
+
+extension ClusterView {
+  /// Why a request to an endpoint fails, from the longest form to the shortest; empty if it does not.
+  package func trouble(at endpoint: RequestPath.Endpoint) -> [String] {
+    endpoint.failure.map { world.reason(for: $0, at: endpoint.backend) } ?? []
   }
 }

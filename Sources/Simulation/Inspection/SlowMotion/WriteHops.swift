@@ -4,45 +4,69 @@ import Branching
 import Engine
 import KubeAPI
 
-/// The hops of one write, from its client to the watchers. One that fails is the last.
+/// The hops of one write: the call, the checks, etcd, the answer and the watchers.
 struct WriteHops {
   typealias Hop = SlowMotion.Hop
   private typealias Message = SlowMotion.Message
+  private typealias Moment = RequestReplay.Moment
 
   private(set) var hops: [Hop] = []
   private let replay: RequestReplay
+  private let sender: WriteSender
+  private let label: WriteLabel
   /// The pod in which the user's command ran, if it did.
   private let pod: ObjectKey?
-  /// The moment that is being described.
-  private var moment: RequestReplay.Moment
-  private var leader: ProcessID?
-  private var isAccepted: Bool = false
+
+  private static let mostMessages: Int = 60
+  private static let mostChanges: Int = 4
 
   private var request: APIRequest { replay.request }
-  private var host: String { moment.world.hostName(of: moment.process) }
-  private var balancer: Process? { moment.world.process(.loadBalancer, on: 0) }
-  private var server: String { replay.server.map(moment.world.hostName) ?? "" }
+  private var start: World { replay.moments[0].world }
+  private var balancer: Process? { start.process(.loadBalancer, on: 0) }
 
-  init(_ replay: RequestReplay, from pod: ObjectKey?) {
+  var title: String {
+    let noun = request.subresource == .binding ? "Binding" : request.kind.singular
+    return "Write: \(sender.verb.rawValue) \(noun)"
+      + (request.subresource == .status ? " status" : "")
+  }
+
+  /// - Parameter present: the cluster as it is now.
+  init(_ replay: RequestReplay, from pod: ObjectKey?, present: World) {
     self.replay = replay
     self.pod = pod
-    moment = replay.moments[0]
+    sender = WriteSender(replay, from: pod)
+    label = WriteLabel(replay)
     let end = Self.deadEnd(of: replay)
-    for next in replay.moments.prefix(end.map { $0 + 1 } ?? .max) {
-      if case .answered(let answer) = next.event, !isAccepted { addChecks(refusal: answer.refusal) }
-      moment = next
-      describe()
+    let moments = replay.moments.prefix(end.map { $0 + 1 } ?? .max)
+    hops = [call]
+    if let arrival = moments.first(where: \.isArrival) {
+      hops.append(CheckHops(replay, from: sender, isFromPod: pod != nil, at: arrival).hop)
     }
-    if end == nil { addWatchers() } else { addDeadEnd() }
+    var transaction = RaftHops(replay, label: label.forms)
+    for moment in moments {
+      if moment.beginsTransaction, transaction.isDecided {
+        add(transaction)
+        transaction = RaftHops(replay, label: label.forms)
+      }
+      transaction.add(moment)
+    }
+    add(transaction)
+    if end == nil {
+      hops += [answer, watchers].compactMap(\.self)
+    } else {
+      hops.append(transaction.deadEnd(present: present) ?? deadEnd(in: moments[end ?? 0].world))
+    }
+    show(transaction.entry)
   }
 
   /// The last moment of a write that gets stuck; nil if an API server or etcd has decided on it.
   private static func deadEnd(of replay: RequestReplay) -> Int? {
+    let isRefusedByPlugin = replay.audit?.admissions.last?.refusal != nil
     var last = 0
     for (index, moment) in replay.moments.enumerated() {
       switch moment.event {
       case .committed, .applied, .conflict: return nil
-      case .answered(let answer) where !answer.isTimeout: return nil
+      case .answered(let answer) where !answer.isTimeout || isRefusedByPlugin: return nil
       case .answered, .storageFailed: return last
       default: last = index
       }
@@ -50,60 +74,44 @@ struct WriteHops {
     return last
   }
 
-  private mutating func add(
-    _ stage: SlowMotion.Stage, _ summary: String, _ sentences: String..., fails: Bool = false,
-    by actor: ProcessID? = nil, sends messages: [Message] = []
-  ) {
-    let actor = actor ?? moment.process
-    var hop = Hop(
-      stage: stage, host: moment.world.hostName(of: actor), summary: summary, sentences: sentences,
-      world: moment.world)
-    hop.isFailure = fails
-    hop.actors = [actor]
-    hop.messages = messages
-    if let pod, actor == replay.client {
-      hop.actors = []
-      hop.subjects = [ObjectReference(.pod, pod)]
-    }
-    hops.append(hop)
+  private mutating func add(_ transaction: RaftHops) {
+    hops += transaction.hops + [transaction.rejection].compactMap(\.self)
+    show(transaction.entry)
   }
 
-  private mutating func describe() {
-    switch moment.event {
-    case .sent: addSending()
-    case .received(let user): addArrival(from: user)
-    case .accepted:
-      isAccepted = true
-      addChecks(refusal: nil)
-    case .answered(let answer): add(answer)
-    case .watched: break
-    default: describeInsideEtcd()
+  /// Lets the hops that have no entry yet show the members' logs up to this one.
+  private mutating func show(_ entry: SlowMotion.Entry?) {
+    for index in hops.indices where hops[index].entry == nil {
+      hops[index].entry = entry
+      for detail in hops[index].details.indices { hops[index].details[detail].entry = entry }
     }
   }
 
   // MARK: The client
 
-  private var clientName: String {
-    let role = moment.world.processes[replay.client].role
-    if let pod { return "\(request.clientName) in the pod \(pod.name)" }
-    guard role != .user else { return request.clientName }
-    return "\(Actor(role).subject) on \(moment.world.hostName(of: replay.client))"
-  }
-
   /// Where the client's messages begin and end. A pod's kubelet stands for its machine.
   private var origin: ProcessID {
-    let world = moment.world
-    let node = pod.flatMap { world.object(.pod, $0)?.pod?.spec.nodeName }.flatMap(
-      world.host(named:))
-    return node.flatMap { world.process(.kubelet, on: $0.id)?.id } ?? replay.client
+    let node = pod.flatMap { start.object(.pod, $0)?.pod?.spec.nodeName }.flatMap(
+      start.host(named:))
+    return node.flatMap { start.process(.kubelet, on: $0.id)?.id } ?? replay.client
+  }
+
+  private func clientHop(
+    _ stage: SlowMotion.Stage, _ summary: String, _ sentences: [String], in world: World
+  ) -> Hop {
+    var hop = Hop(stage, summary, sentences, by: replay.client, in: world)
+    guard let pod else { return hop }
+    hop.actors = []
+    hop.subjects = [ObjectReference(.pod, pod)]
+    return hop
   }
 
   /// A new object is posted to its collection.
-  private var call: String {
+  private var requestLine: String {
     var target = request
     if request.verb == .create, request.subresource == nil { target.name = "" }
     let method =
-      switch request.verb {
+      switch sender.verb {
       case .create: "POST"
       case .update: "PUT"
       case .patch: "PATCH"
@@ -113,251 +121,136 @@ struct WriteHops {
     return "\(method) \(target.path)"
   }
 
-  private mutating func addSending() {
-    let isBalanced = replay.isBalanced != false
-    add(
-      .client, "sends \(call)", "\(clientName) makes a REST call: \(call).",
-      "\(clientName) sends \(call).",
-      sends: [Message(from: origin, to: isBalanced ? nil : replay.server)])
-    guard isBalanced, replay.server != nil else { return }
-    add(
-      .balancer, "passes it to \(server)",
-      "The load balancer passes it to the API server on \(server).",
-      by: balancer?.id, sends: [Message(from: nil, to: replay.server)])
+  private var call: Hop {
+    let sentences = [
+      "\(sender.name) makes a REST call: \(requestLine).", "\(sender.name) sends \(requestLine).",
+    ]
+    let fate: Message.Fate = replay.server == nil ? .isLost : .arrives
+    let whole = clientHop(.client, "sends \(requestLine)", sentences, in: start)
+      .sending([Message(from: origin, to: replay.server, label: label.forms, fate: fate)])
+    let fields = label.changes.prefix(Self.mostChanges).joined(separator: ", ")
+    let change = fields.isEmpty ? [] : ["\(sender.name) sends \(requestLine), with \(fields)."]
+    let own = clientHop(.client, whole.summary, change + sentences, in: start)
+    guard replay.isBalanced == true, let server = replay.server else {
+      return whole.standing(for: [own.sending(whole.messages)])
+    }
+    let name = start.hostName(of: server)
+    let passing = Hop(
+      .balancer, "passes it to \(name)",
+      ["The load balancer passes it to the API server on \(name)."], by: balancer?.id, in: start)
+    return whole.standing(for: [
+      own.sending([Message(from: origin, to: nil, label: label.forms)]),
+      passing.sending([Message(from: nil, to: server, label: label.forms)]),
+    ])
   }
 
-  private mutating func add(_ answer: APIResponse) {
-    let back = [Message(from: replay.server, to: origin)]
-    guard let status = answer.refusal else {
-      let isStored = replay.revision != nil && !request.options.dryRun
-      return add(
-        .response, "gets its answer",
-        isStored
-          ? "\(clientName) hears that the change is stored. Nobody has acted on it yet."
-          : "\(clientName) hears that all is well. Nothing had to be stored.", sends: back)
-    }
-    let words = status.code > 0 ? "\(status.code) \(status.message)" : status.message
-    add(
-      .response, words, "\(clientName) gets the error \(words)",
-      "\(clientName) gets the error \(status.code).",
-      fails: true, sends: back)
+  private var answerMoment: Moment? {
+    replay.moments.first { if case .answered = $0.event { true } else { false } }
   }
 
-  // MARK: The API server
-
-  private mutating func addArrival(from user: String?) {
-    guard let user else {
-      return add(
-        .authentication, "rejects the token",
-        "The API server does not know who asks: the token is invalid or has expired.", fails: true)
+  private var answer: Hop? {
+    guard let world = answerMoment?.world else { return nil }
+    func hop(_ summary: String, _ sentences: String..., says label: [String]) -> Hop {
+      clientHop(.response, summary, sentences, in: world)
+        .sending([Message(from: replay.server, to: origin, label: label)])
     }
-    let name = user + ((request.credentials?.impersonated).map { ", acting as \($0.name)" } ?? "")
-    add(
-      .authentication, "the user is \(name)",
-      "The API server on \(host) checks who asks: \(pod == nil ? "it is" : "the token names") \(name)."
-    )
-    guard let decision = replay.audit?.authorization else { return }
-    // The controllers share one identity here, and their requests are not checked against it.
-    let isWaived = !decision.isAllowed && moment.world.processes[replay.client].role != .user
-    if isWaived {
-      add(
-        .authorization, "assumed to be allowed",
-        "Orrery assumes that it may. In a real cluster, a role of its own allows that.")
-    } else {
-      add(decision)
+    if let status = replay.answer?.refusal {
+      let words = status.code > 0 ? "\(status.code) \(status.message)" : status.message
+      let code =
+        status.code > 0 ? ["\(status.code) \(status.reason.rawValue)", "\(status.code)"] : []
+      return hop(
+        words, "\(sender.name) gets the error \(words)",
+        "\(sender.name) gets the error \(status.code).", says: code + ["error"]
+      ).failing()
     }
-    guard decision.isAllowed || isWaived, [.update, .patch, .delete].contains(request.verb) else {
-      return
+    guard let revision = replay.revision, !request.options.dryRun else {
+      return hop(
+        "gets its answer", "\(sender.name) hears that all is well. Nothing had to be stored.",
+        says: ["OK"])
     }
-    add(
-      .read, "reads the current \(request.kind.kind)",
-      "It looks up \(request.name), and will write only if that has not changed in the meantime.")
+    return hop(
+      "gets its answer",
+      "\(sender.name) hears that the change is stored. Nobody has acted on it yet.",
+      says: ["stored as revision \(revision)", "stored"])
   }
 
-  private mutating func add(_ decision: AccessDecision) {
-    let user = decision.user.name
-    let summary =
-      switch decision.verdict {
-      case .granted(let grant, _): "\(grant.roleName) allows it"
-      case .node: "the Node authorizer allows it"
-      case .superuser: "\(user) may do anything"
-      case .denied: "no rule allows it"
-      }
-    let verdict = "\(user) \(decision.isAllowed ? "may" : "may not") \(decision.access.text)"
-    add(
-      .authorization, summary, "\(verdict): \(decision.explanation).", verdict + ".",
-      "It checks whether \(user) may do that: \(decision.isAllowed ? "yes" : "no").",
-      fails: !decision.isAllowed)
-  }
+  // MARK: The watchers
 
-  private mutating func addChanges(by admissions: [RequestAudit.Admission]) {
-    for admission in admissions {
-      let fields = FieldDiff.between(admission.before, admission.after).map {
-        String($0.path.prefix { $0 != "[" })
-      }.unique
-      guard !fields.isEmpty else { continue }
-      add(
-        .admission, "\(admission.plugin) changes it",
-        "The \(admission.plugin) admission plugin changes \(fields.joined(separator: ", ")).")
-    }
-  }
-
-  /// Adds admission and validation, as far as the request got.
-  private mutating func addChecks(refusal: APIStatus?) {
-    guard let admissions = replay.audit?.admissions else { return }
-    if let last = admissions.last, let status = last.refusal {
-      if last.isValidating { addChanges(by: admissions) }
-      return add(.admission, "\(last.plugin) rejects it", status.message, fails: true)
-    }
-    guard refusal == nil || refusal?.reason == .invalid else { return }
-    let before = hops.count
-    addChanges(by: admissions)
-    if hops.count == before {
-      let plugins = admissions.map(\.plugin).unique.joined(separator: ", ")
-      let none = "No admission plugin objects to it, or changes it."
-      add(
-        .admission, "admits it unchanged",
-        admissions.isEmpty ? none : "It passes these admission plugins: \(plugins).", none)
-    }
-    let kind = request.subresource == .binding ? "Binding" : request.kind.kind
-    if let refusal {
-      add(
-        .validation, "the \(kind) is invalid", refusal.message,
-        "It checks whether the request makes sense: it does not.", fails: true)
-    } else if request.verb == .delete || request.subresource == .eviction {
-      add(.validation, "the deletion is allowed", "The object exists, and it may be deleted.")
-    } else {
-      add(
-        .validation, "the \(kind) is valid",
-        "It checks whether the fields make sense for a \(kind), and finds no error.")
-    }
-  }
-
-  // MARK: etcd
-
-  private mutating func describeInsideEtcd() {
-    let member = "etcd on \(host)"
-    let own = moment.process
-    switch moment.event {
-    case .forwarded(let leader):
-      let name = moment.world.hostName(of: leader)
-      add(
-        .forwarding, "forwards the write to \(name)",
-        "The API server gives the write to \(member). That is a follower, so it passes it to the leader, \(name).",
-        "\(member) is a follower, so it passes the write to the leader, \(name).",
-        sends: [Message(from: own, to: leader)])
-    case .appended(let index, let term, _):
-      leader = own
-      let others = moment.world.processes.etcd.filter { $0 != own }
-      let sends = others.isEmpty ? "" : ", and sends it to its followers"
-      add(
-        .leader, "appends entry \(index) in term \(term)",
-        "Every write goes through the leader: \(member) adds it to its log as entry \(index)\(sends).",
-        "The leader, \(host), adds the write to its log\(sends).",
-        sends: others.map { Message(from: own, to: $0) })
-      hops[hops.count - 1].isVerdictOfRaft = true
-    case .acknowledged(let index):
-      add(
-        .followers, "acknowledges entry \(index)",
-        "\(member) has saved entry \(index) to its disk, and tells the leader.",
-        "\(member) has saved its copy, and tells the leader.",
-        sends: [Message(from: own, to: leader)])
-    case .committed(let index, let voters):
-      let majority = "\(voters / 2 + 1) of \(voters)"
-      add(
-        .commit, "commits entry \(index) (quorum \(majority))",
-        "A quorum, \(majority) members, has entry \(index), so the leader commits it. Now it counts.",
-        "Now \(majority) members have it, so the leader lets it count.")
-      hops[hops.count - 1].isVerdictOfRaft = true
-    default: describeAnswerOfEtcd(member)
-    }
-  }
-
-  private mutating func describeAnswerOfEtcd(_ member: String) {
-    let back = [Message(from: moment.process, to: replay.server)]
-    switch moment.event {
-    case .applied where request.options.dryRun:
-      add(
-        .commit, "stores nothing (dry run)", "etcd only checks that the name is free.", sends: back)
-    case .applied(let revision):
-      add(
-        .commit, "applies it as revision \(revision)",
-        "\(member) stores it as revision \(revision), and answers the API server.",
-        "\(member) has stored it, and answers the API server.", sends: back)
-    case .conflict:
-      add(
-        .commit, "the transaction's condition fails",
-        "The key already exists, or has changed since it was read, so etcd stores nothing.",
-        fails: true, sends: back)
-    case .storageFailed(let message):
-      add(
-        .commit, message, "\(member) answers the API server: \(message).", fails: true, sends: back)
-    default: break
-    }
-  }
-
-  /// One hop for each kind of component: a thousand nodes may watch the same object.
-  private mutating func addWatchers() {
-    var watchers = replay.moments.compactMap {
-      moment -> (moment: RequestReplay.Moment, change: WatchEvent)? in
+  /// It has a detail for each kind of component: a thousand nodes may watch the same object.
+  private var watchers: Hop? {
+    var rest = replay.moments.compactMap { moment -> (moment: Moment, change: WatchEvent)? in
       guard case .watched(let change) = moment.event, !request.options.dryRun,
         change.object.resourceVersion == replay.revision
       else { return nil }
       return (moment, change)
     }
-    let mostMessages = 60
-    while let first = watchers.first {
+    var details: [Hop] = []
+    var names: [String] = []
+    var world = answerMoment?.world ?? start
+    while let first = rest.first {
       let processes = first.moment.world.processes
       let role = processes[first.moment.process].role
-      let like = watchers.map(\.moment.process).filter { processes[$0].role == role }.unique
-      watchers.removeAll { processes[$0.moment.process].role == role }
+      let like = rest.map(\.moment.process).filter { processes[$0].role == role }.unique
+      rest.removeAll { processes[$0.moment.process].role == role }
       // The answer and the watchers are reached side by side, and the picture does not go back.
-      if first.moment.world.now > moment.world.now { moment = first.moment }
-      let place = like.count == 1 ? moment.world.hostName(of: like[0]) : "\(like.count) nodes"
-      add(
-        .watchers, "\(role.name) receives \("\(first.change.kind)".uppercased())",
-        "\(Actor(role).subject) on \(place) watches \(request.kind.plural), so an API server tells it of the change.",
-        by: like[0], sends: like.prefix(mostMessages).map { Message(from: nil, to: $0) })
-      hops[hops.count - 1].actors = like
-      hops[hops.count - 1].host = place
+      if first.moment.world.now > world.now { world = first.moment.world }
+      details.append(hop(to: like, of: first.change, in: world))
+      names.append(like.count == 1 ? Actor(role).inSentence : "\(like.count) \(role.pluralName)")
     }
+    guard details.count > 1 else { return details.first }
+    let sentence =
+      "An API server tells all that watch \(request.kind.plural) of the change: \(names.listed)."
+    var hop = Hop(.watchers, "\(names.listed) hear of it", [sentence], by: nil, in: world)
+    hop.actors = details.flatMap(\.actors)
+    return hop.sending(details.flatMap(\.messages)).standing(for: details)
   }
 
-  // MARK: A write that gets stuck
+  private func hop(to watchers: [ProcessID], of change: WatchEvent, in world: World) -> Hop {
+    let role = world.processes[watchers[0]].role
+    let place = watchers.count == 1 ? world.hostName(of: watchers[0]) : "\(watchers.count) nodes"
+    let sentence =
+      "\(Actor(role).subject) on \(place) watches \(request.kind.plural), "
+      + "so an API server tells it of the change."
+    let summary = "\(role.name) receives \("\(change.kind)".uppercased())"
+    var hop = Hop(.watchers, summary, [sentence], by: nil, in: world)
+    hop.host = place
+    hop.actors = watchers
+    return hop.sending(
+      watchers.prefix(Self.mostMessages).map {
+        let connection = world.api.connections[Int(world.processes[$0].connection)]
+        return Message(from: connection?.server, to: $0, label: label.forms)
+      })
+  }
 
-  private mutating func addDeadEnd() {
-    let world = moment.world
-    switch moment.event {
-    case .sent:
-      let isRunning = balancer?.isRunning == true
-      add(
-        .balancer, "reaches no API server",
-        isRunning
-          ? "It goes no further: no API server is ready and within reach."
-          : "It goes no further: the load balancer is down.", fails: true,
-        by: balancer?.id)
-    case .appended, .acknowledged:
-      let holders = 1 + hops.count { $0.stage == .followers }
-      let count = "\(holders) of \(world.etcdVoters)"
-      add(
-        .leader, "has no quorum (\(count))",
-        "It stops at the leader: only \(count) members \(holders == 1 ? "has" : "have") it, which is no quorum. It is not committed.",
-        "It stops at the leader: \(count) members is no quorum.", fails: true, by: leader)
-    case .forwarded(let leader):
-      add(
-        .leader, "does not get it",
-        "It stops here: the leader, \(world.hostName(of: leader)), is out of reach.", fails: true)
-    default:
-      let member = replay.server.map {
-        world.etcdProcess(world.etcd.endpoints[world.processes[$0].index])
-      }
-      let isRunning = member.map { world.processes[$0].isRunning } ?? false
-      add(
-        .forwarding, isRunning ? "has no leader" : "does not answer",
-        isRunning
-          ? "It stops at etcd, which has no leader with a quorum. The API server gets no answer."
-          : "It stops at the API server: its etcd does not run.", fails: true,
-        by: isRunning ? member : replay.server)
+  // MARK: A write that does not reach a leader
+
+  private func deadEnd(in world: World) -> Hop {
+    guard let server = replay.server else {
+      let sentence =
+        balancer?.isRunning == true
+        ? "It goes no further: no API server is ready and within reach."
+        : "It goes no further: the load balancer is down."
+      return Hop(.balancer, "reaches no API server", [sentence], by: balancer?.id, in: world)
+        .failing()
+    }
+    let member = world.etcdProcess(world.etcd.endpoints[world.processes[server].index])
+    guard world.processes[member].isRunning else {
+      let sentence = "It stops at the API server: its etcd does not run."
+      return Hop(.forwarding, "does not answer", [sentence], by: server, in: world).failing()
+    }
+    let sentence =
+      "It stops at etcd, which has no leader with a quorum. The API server gets no answer."
+    return Hop(.forwarding, "has no leader", [sentence], by: member, in: world).failing()
+  }
+}
+
+extension RequestReplay.Moment {
+  fileprivate var isArrival: Bool { if case .received = event { true } else { false } }
+
+  fileprivate var beginsTransaction: Bool {
+    switch event {
+    case .forwarded, .appended: true
+    default: false
     }
   }
 }
@@ -368,4 +261,12 @@ extension APIResponse {
     let serverErrors = 500
     return refusal.map { $0.code == 0 || $0.code >= serverErrors } ?? false
   }
+}
+
+extension Actor {
+  fileprivate var inSentence: String { subject.replacing("The ", with: "the ") }
+}
+
+extension Process.Role {
+  fileprivate var pluralName: String { self == .kubeProxy ? "kube-proxies" : longName + "s" }
 }

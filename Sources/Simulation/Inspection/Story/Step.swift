@@ -16,6 +16,11 @@ package struct Step: Sendable, Equatable {
     }
   }
 
+  struct End: Sendable, Equatable {
+    let id: TraceID
+    let revision: Int64?
+  }
+
   /// The record at which it is told. For a decision that is a write, that is the commit.
   package internal(set) var id: TraceID
   package internal(set) var at: Tick
@@ -43,6 +48,8 @@ package struct Step: Sendable, Equatable {
   var claims: [Claim] = []
   /// The revision of etcd that its write has made. The claims held then.
   package internal(set) var revision: Int64?
+  /// Where the first of the steps that it stands for has ended; nil unless it is merged.
+  private(set) var firstEnd: End?
   /// Whether it travels through an API server.
   package internal(set) var isWrite: Bool = false
   /// Whether its write was sent, and has not been stored.
@@ -96,6 +103,7 @@ package struct Step: Sendable, Equatable {
   }
 
   private mutating func takeEnd(of last: Step) {
+    if firstEnd == nil { firstEnd = End(id: id, revision: revision) }
     id = last.id
     at = last.at
     revision = last.revision

@@ -22,7 +22,7 @@ package struct Reach: Sendable, Hashable {
   fileprivate var areRulesBehind: Bool = false
 
   /// In a larger cluster, this many nodes and endpoints are tried, evenly spread, and so many ports.
-  fileprivate static let sampled: (nodes: Int, endpoints: Int, ports: Int) = (12, 64, 16)
+  static let sampled: (nodes: Int, endpoints: Int, ports: Int) = (12, 64, 16)
   /// How many Services and Ingresses the users' figure covers.
   package static let entranceLimit: Int = 64
 
@@ -157,11 +157,14 @@ extension World {
     switch endpoints {
     case .failure(let failure): [failure]
     case .success(let endpoints):
-      endpoints.spread(Reach.sampled.endpoints).map {
-        isAllowed(from: ingressProxy, to: $0, "TCP", by: policies)
-          ? outcome(from: ingressProxy.host, to: $0) : .denied
-      }
+      endpoints.spread(Reach.sampled.endpoints).map { failure(ofProxyAt: $0, policies) }
     }
+  }
+
+  /// Nil if a request that the cloud's proxy passes to the backend succeeds.
+  func failure(ofProxyAt backend: Backend, _ policies: [NetworkPolicy]) -> ConnectionFailure? {
+    isAllowed(from: ingressProxy, to: backend, "TCP", by: policies)
+      ? outcome(from: ingressProxy.host, to: backend) : .denied
   }
 
   /// The nodes that clients run on or come in through: the workers that are on and connected to the
@@ -179,42 +182,17 @@ extension World {
   private func reach(
     of service: Service, at port: ServicePort, from nodes: [HostID], _ check: inout PolicyCheck
   ) -> Reach? {
-    let spec = service.spec
-    guard !["", "None"].contains(spec.clusterIP) else { return nil }
-    let path: Reach.Path =
-      !service.isExposed ? .clusterIP : spec.type == "NodePort" ? .nodePort : .loadBalancer
+    guard let ways = ServiceWays(to: service, at: port) else { return nil }
+    let path = ways.path
     if path == .loadBalancer, service.status.ingress.isEmpty {
       return Reach(service.reference, path, [[.noAddress]])
     }
-    let name = port.protocolName.isEmpty ? "TCP" : port.protocolName
-    let isOuter = path != .clusterIP && port.nodePort > 0
-    let frontend = Frontend(
-      ip: isOuter ? "" : spec.clusterIP, port: isOuter ? port.nodePort : port.port,
-      protocolName: name)
-    var clients = nodes.compactMap { node in proxyRules(on: node).map { (node: node, rules: $0) } }
-    if path == .loadBalancer, spec.externalTrafficPolicy == "Local" {
-      // The load balancer's health check passes only on the nodes that have an endpoint.
-      let local = clients.filter {
-        $0.rules.backends(of: frontend, isNodeAddress: isOuter)?.isEmpty == false
-      }
-      if !local.isEmpty { clients = local }
-    }
-    let groups = clients.spread(Reach.sampled.nodes).map { node, rules -> [ConnectionFailure?] in
-      guard let backends = rules.backends(of: frontend, isNodeAddress: isOuter) else {
-        return [.noRules]
-      }
-      guard !backends.isEmpty else {
-        return [rules.services[service.key]?.endpointCount ?? 0 > 0 ? .unreachable : .noEndpoint]
-      }
-      let source = TrafficSource(host: node)
-      return backends.spread(Reach.sampled.endpoints).map { backend in
-        var backend = backend
-        backend.isUDP = name == "UDP"
-        let passes =
-          isOuter
-          ? isAllowed(from: source, to: backend, name, by: check.policies)
-          : check.allows(source, to: backend, name, in: self)
-        return passes ? outcome(from: node, to: backend) : .denied
+    let entries = ways.entries(among: nodes, in: self).spread(Reach.sampled.nodes)
+    let groups = entries.map { node -> [ConnectionFailure?] in
+      guard let forwarding = ways.forwarding(on: node, in: self) else { return [.noRules] }
+      if let failure = forwarding.failure { return [failure] }
+      return forwarding.backends.spread(Reach.sampled.endpoints).map {
+        ways.failure(from: node, at: $0, &check, in: self)
       }
     }
     var reach = Reach(service.reference, path, groups.isEmpty ? [[.unreachable]] : groups)
@@ -244,7 +222,7 @@ extension Service {
 }
 
 extension Array {
-  fileprivate func spread(_ limit: Int) -> [Element] {
+  func spread(_ limit: Int) -> [Element] {
     count <= limit ? self : (0..<limit).map { self[$0 * count / limit] }
   }
 }

@@ -67,7 +67,7 @@ scenes:
   - title: Promoting yourself
     view: request
     filter: jane
-    keys: v j j j
+    keys: v j j j j j
     focus: [escalation prevention]
     setup:
       - kubectl: create rolebinding jane-admin --clusterrole=admin --user=jane

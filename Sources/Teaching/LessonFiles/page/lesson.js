@@ -8,7 +8,8 @@ import { find, make, part } from "../../../Gateways/CClass/page/parts.js";
  * @typedef {{text: string, meaning?: string, isCode?: boolean}} Phrase
  * @typedef {{phrases: Phrase[], isCode: boolean}} Paragraph
  * @typedef {{label: string, isRight?: boolean, feedback: string}} Option
- * @typedef {{caption: string, rows: number[], phoneRows?: number[], text: string[]}} Picture
+ * @typedef {{caption: string, rows: number[], phoneRows?: number[], travel?: number[][],
+ *   phoneTravel?: number[][], text: string[]}} Picture
  * @typedef {{file: string, title: string}} Link
  * @typedef {{title: string, notice: string, narration: Paragraph[], question: string, options: Option[],
  *   task: Paragraph[], solution: string, result: Paragraph[], pictures: Picture[]}} Scene
@@ -22,6 +23,7 @@ const lesson = JSON.parse(part("lesson").textContent ?? "");
 const grid = new Grid(part("pane"), part("screen"));
 const solution = find("solution", HTMLDetailsElement);
 const millisecondsPerWord = 300;
+const millisecondsOfTravel = 1600;
 
 /**
  * The option that was chosen in each scene.
@@ -30,6 +32,7 @@ const millisecondsPerWord = 300;
 const choices = new Map();
 let [sceneIndex, pictureIndex, timer] = [0, 0, 0];
 let isAtEnd = false;
+let travelTimer = 0;
 
 const scene = () => lesson.scenes[sceneIndex];
 const isAtResult = () => pictureIndex === scene().pictures.length - 1;
@@ -91,18 +94,31 @@ function offerScrolling() {
   }
 }
 
+/**
+ * Draws the frames in turn, and keeps the last.
+ * @param {number[][]} frames
+ * @param {number} width
+ * @param {number} interval
+ */
+function drawFrames([rows, ...rest], width, interval) {
+  clearTimeout(travelTimer);
+  grid.draw({
+    width, height: rows.length, background: lesson.background, cursor: null,
+    rows: rows.map((row, y) => [y, lesson.rows[row]]),
+  });
+  if (rest.length > 0) travelTimer = setTimeout(() => drawFrames(rest, width, interval), interval);
+}
+
 function showPicture() {
   const [smallest, readable, largest, columnsPerSize] = [7, 10, 20, 0.61];
   const sizeFor = (/** @type {number} */ columns) => part("pane").clientWidth / columns / columnsPerSize;
   const picture = scene().pictures[pictureIndex];
   const phoneRows = sizeFor(lesson.width) < readable ? picture.phoneRows : undefined;
-  const rows = phoneRows ?? picture.rows;
+  const prefersStillness = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const travel = (prefersStillness ? [] : phoneRows ? picture.phoneTravel : picture.travel) ?? [];
   const width = phoneRows ? lesson.phoneWidth : lesson.width;
   grid.setTextSize(Math.max(smallest, Math.min(largest, sizeFor(width))));
-  grid.draw({
-    width, height: rows.length, background: lesson.background, cursor: null,
-    rows: rows.map((row, y) => [y, lesson.rows[row]]),
-  });
+  drawFrames([...travel, phoneRows ?? picture.rows], width, millisecondsOfTravel / (travel.length || 1));
   offerScrolling();
   part("spoken").replaceChildren(...picture.text.map((line) => make("li", line)));
 }
@@ -186,7 +202,8 @@ function step(direction) {
 function play() {
   pictureIndex = isAtResult() ? 0 : pictureIndex + 1;
   const words = Math.max(scene().pictures[pictureIndex].caption.split(" ").length, 4);
-  timer = isAtResult() ? 0 : setTimeout(play, words * millisecondsPerWord);
+  const least = scene().pictures[pictureIndex].travel ? millisecondsOfTravel * 1.5 : 0;
+  timer = isAtResult() ? 0 : setTimeout(play, Math.max(words * millisecondsPerWord, least));
   show();
 }
 

@@ -324,7 +324,7 @@ public struct DashboardLoop {
     if state.needsFullSpeed || state.session.isLookingAhead { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
-    let isAsking = !state.investigations.isEmpty || state.isPlayingSlowMotion
+    let isAsking = !state.investigations.isEmpty || state.isAnimatingSlowMotion
     guard state.isBusy || isStale || isAsking else {
       return analysis != nil ? 100 : state.isOnCall ? 500 : -1
     }

@@ -55,7 +55,7 @@ extension DashboardLoop {
     case .ansi: text = buffer.ansiText(depth: depth)
     case .svg where state.screen == .slowMotion, .html where state.screen == .slowMotion:
       var animation = emptyAnimation(title: pictureTitle)
-      state.animateSlowMotion(theme: theme, into: &animation)
+      HopFilm(of: state, theme: theme).write(into: &animation)
       text = (format == .html ? ExportFormat.htmlStart : "") + animation.text
     case .svg, .html:
       text =

@@ -1,5 +1,4 @@
 import Basics
-import Branching
 import Engine
 import Inspection
 import KubeAPI
@@ -20,6 +19,11 @@ extension AppState {
 
   var isPlayingSlowMotion: Bool {
     screen == .slowMotion && self[SlowMotionScreen.self].playback != .stopped
+  }
+
+  /// Whether frames must follow each other although no key is pressed.
+  var isAnimatingSlowMotion: Bool {
+    isPlayingSlowMotion || screen == .slowMotion && self[SlowMotionScreen.self].travel.isMoving
   }
 
   private var moment: SlowMotionScreen.Moment {
@@ -71,13 +75,9 @@ extension AppState {
     notice = nil
     if isRunning { send(.pause) }
     let isTable = self[OverviewScreen.self].layout == .tables
-    var snapshot = Snapshot(motion.hops[0].cluster)
-    let stills = motion.hops.map { hop in
-      snapshot.refresh(Timeline(hop.cluster.world))
-      return SlowMotionScreen.Still(hop: hop, cluster: hop.cluster, snapshot: snapshot)
-    }
     self[SlowMotionScreen.self] = SlowMotionScreen(
-      motion, stills: stills, from: homeScreen, at: moment, isTable: isTable)
+      motion, from: homeScreen, at: moment, isTable: isTable)
+    if lesson?.scene.countsDetails == true { self[SlowMotionScreen.self].openAllDetails() }
     cursors[.hops] = PaneCursor()
     show(.slowMotion)
     readRows()
@@ -94,29 +94,12 @@ extension AppState {
       select(.hops, index: index)
     }
   }
+}
 
-  /// Draws every hop in turn, with its message on its way.
-  func animateSlowMotion(theme: Theme, into animation: inout AnimatedSVG) {
-    let framesPerHop: UInt64 = 3
-    var copy = self
-    copy.notice = nil
-    var start: UInt64 = 0
-    for index in self[SlowMotionScreen.self].stills.indices {
-      let end =
-        start + max(self[SlowMotionScreen.self].readingTime(at: index), framesPerHop * 600_000)
-      copy.select(.hops, index: index)
-      copy[SlowMotionScreen.self].playback = .showing(since: start, until: end)
-      for frame in 0..<framesPerHop {
-        let time = start + (end - start) * frame / framesPerHop
-        copy.realNow = time + (end - start) / (2 * framesPerHop)
-        let whole = copy.settledFrame(theme: theme).buffer
-        // The keys in the bottom row mean nothing in a picture.
-        var picture = CellBuffer(width: whole.width, height: whole.height - 1, style: theme.base)
-        picture.copy(rows: 0..<picture.height, of: whole, x: 0, y: 0)
-        animation.add(picture, milliseconds: Int(time / 1000))
-      }
-      start = end
-    }
+extension Scene {
+  /// Whether its keys choose a hop by its number among all details.
+  fileprivate var countsDetails: Bool {
+    view == .request && keys.compactMap(Stagehand.arrangingIntent).contains(.move(.down))
   }
 }
 

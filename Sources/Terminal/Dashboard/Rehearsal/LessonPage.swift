@@ -88,16 +88,32 @@ package struct LessonPage {
     if let scene = state.lesson?.scene {
       state.framing.isForSlide = scene.stage == nil && scene.focus.isEmpty && scene.keys.isEmpty
     }
+    let isHop = state.screen == .slowMotion
+    if isHop { state[SlowMotionScreen.self].travel = .arrived }
     let wide = rowNumbers(of: &state, dropsBlankRows: false)
     var phone = state
     phone.screenSize = Self.phoneSize
     let narrow = phone.showsPicture ? rowNumbers(of: &phone, dropsBlankRows: true) : .null
+    let travel = isHop ? self.travel(of: state, dropsBlankRows: false) : .null
+    let phoneTravel =
+      isHop && phone.showsPicture ? self.travel(of: phone, dropsBlankRows: true) : .null
     let frame = state.renderOffScreen()
     let text = SpokenPicture(frame, rows: Self.pictureRows(of: frame.buffer, in: state)).lines
     return .fields([
       "caption": JSONValue.string(caption), "rows": wide, "phoneRows": narrow,
+      "travel": travel, "phoneTravel": phoneTravel,
       "text": JSONValue.array(text.map(JSONValue.string)),
     ])
+  }
+
+  /// The frames in which a hop's messages are still on their way.
+  private mutating func travel(of shown: AppState, dropsBlankRows: Bool) -> JSONValue {
+    var state = shown
+    let frames = HopTravel.exportedPositions.dropLast().map { position in
+      state[SlowMotionScreen.self].travel = .resting(at: position)
+      return rowNumbers(of: &state, dropsBlankRows: dropsBlankRows)
+    }
+    return .array(frames)
   }
 
   private mutating func rowNumbers(of state: inout AppState, dropsBlankRows: Bool) -> JSONValue {

@@ -41,6 +41,7 @@ struct ScenePlay {
     runToPause()
     if scene.slowMotion != nil, state.screen == .slowMotion {
       state[SlowMotionScreen.self].playback = .stopped
+      state[SlowMotionScreen.self].travel = .arrived
       let last = state.rowCount(.hops) - 1
       for index in 0..<last {
         state.select(.hops, index: index)

@@ -13,12 +13,6 @@ struct PictureLayout {
 
   subscript(place: Place) -> Rect? { frames[place] }
 
-  /// The row of the Pods and etcd panes, where they stand side by side.
-  var middle: Rect? {
-    guard let pods = frames[.pods], let etcd = frames[.etcd], pods.y == etcd.y else { return nil }
-    return Rect(x: pods.x, y: pods.y, width: etcd.right - pods.x, height: pods.height)
-  }
-
   /// From this size on, the panes stand at the right of the machines.
   static let sizeForSidePanes: (width: Int, height: Int) = (160, 24)
   /// These count the pane's title too.

@@ -30,8 +30,7 @@ struct PictureRows: RowSource {
     let isWide =
       view.width >= PictureLayout.sizeForSidePanes.width && picture.hasTiles && !context.isBig
       && view.height + context.dockRows >= heightForApplication
-    let hasApplication =
-      stage?.has(.application) ?? (isApplicationAlone || isWide || context.calledService != nil)
+    let hasApplication = stage?.has(.application) ?? (isApplicationAlone || isWide)
     let application =
       hasApplication
       ? context.cluster.application(picture, draws: context.parts.draws).leading(

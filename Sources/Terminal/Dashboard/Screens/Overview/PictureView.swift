@@ -29,16 +29,10 @@ struct PictureView {
         view.renderStrips(&canvas, in: inner)
       }
     }
-    if let application = rows.application, layout[.application] == nil, let place = layout.middle {
-      // A user's request needs the application more than the two panes.
-      let inner = canvas.framed("Application", in: place).inset(horizontal: 1)
-      ApplicationView(picture: picture, application: application).renderStrips(&canvas, in: inner)
-    } else {
-      if let place = layout[.pods] {
-        renderPods(&canvas, in: place, takesFocus: layout[.application] == nil)
-      }
-      if let place = layout[.etcd] { MemberRows(picture: picture).render(&canvas, in: place) }
+    if let place = layout[.pods] {
+      renderPods(&canvas, in: place, takesFocus: layout[.application] == nil)
     }
+    if let place = layout[.etcd] { MemberRows(picture: picture).render(&canvas, in: place) }
     guard let place = layout[.actions] else { return }
     if let hops { return hops.render(&canvas, in: place) }
     DecisionPane(actions: rows.actions, decision: rows.decision).render(&canvas, in: place)

@@ -37,7 +37,9 @@ struct Circuit {
     for host in context.cluster.hosts where host.role == .laptop || host.role == .cloud {
       guard let box = placed[.item(.host(host.name))] else { continue }
       if host.role == .laptop { toHub[host.name] = [Point(x: box.right, y: hub.y)] }
-      if host.role == .cloud, plan.hasUplinks { toCloud = [Point(x: box.x + 1, y: hub.y - 1)] }
+      if host.role == .cloud, plan.hasUplinks {
+        toCloud = [Point(x: box.x + 1, y: box.y == hub.y ? hub.y - 1 : hub.y)]
+      }
     }
   }
 
@@ -52,6 +54,8 @@ struct Circuit {
       if let port = placed[.port(name)] { storeTaps[name] = Point(x: port.x, y: row.y) }
     }
   }
+
+  var hubRow: Int? { placed?[.hub]?.y }
 
   /// Whether a message may be drawn in a cell.
   func isFree(_ point: Point) -> Bool { placed?.layout.isFree(point) ?? false }
@@ -89,7 +93,7 @@ extension Canvas {
   ///
   /// - Parameter trail: how many cells behind the arrow are lit in the load balancer's row.
   mutating func light(
-    _ route: [Point], of circuit: Circuit, at progress: Int, arrow style: Style, trail: Int = .max
+    _ route: [Point], of circuit: Circuit, at progress: Int, trail: Int
   ) {
     let cross = glyphs.cross.unicodeScalars.first?.value
     let free = route.filter { point in
@@ -98,9 +102,9 @@ extension Canvas {
     }
     guard free.count > 1 else { return }
     let head = min(progress * (free.count - 1) / 1000, free.count - 2)
-    let hubRow = circuit.placed?[.hub]?.y
+    let hubRow = circuit.hubRow
     for (index, point) in free.enumerated() {
-      let isBehindArrow = trail == .max || (0...trail).contains(head - index)
+      let isBehindArrow = (0...trail).contains(head - index)
       guard point.y != hubRow || isBehindArrow else { continue }
       if frame.buffer[point.x, point.y].scalar == 0x20, point.y == hubRow {
         frame.buffer.put(glyphs.box.horizontal, x: point.x, y: point.y)
@@ -108,6 +112,6 @@ extension Canvas {
       frame.buffer.restyle(Rect(x: point.x, y: point.y, width: 1, height: 1), litWire)
     }
     let sign = arrow(from: free[head], to: free[head + 1])
-    frame.buffer.text(sign, x: free[head].x, y: free[head].y, style: style)
+    frame.buffer.text(sign, x: free[head].x, y: free[head].y, style: litWire)
   }
 }

@@ -61,8 +61,10 @@ struct ComponentBox {
     let style = style(isQuiet: isQuiet)
     let ink = look == .standingBy ? style : Style.plain
     let isStrong = [.leading, .leadingAlone, .acting, .waiting, .stopped].contains(look)
-    var lines = [Box.text(roomyTitle, ink.adding(isStrong ? .bold : []), .center)]
-    if hasDetail { lines.append(.text(detail + [""], ink, .center)) }
+    let note = HopNote(for: process, picture)
+    let name = hasDetail ? roomyTitle : note?.after(title) ?? roomyTitle
+    var lines = [Box.text(name, ink.adding(isStrong ? .bold : []), .center)]
+    if hasDetail { lines.append(.text((note?.forms ?? detail) + [""], ink, .center)) }
     let surface: Box.Surface = isSoft ? .soft(style) : .filled(style)
     return Box.column(lines).padded(vertical: isSoft ? 1 : 0)
       .on(look == .standingBy ? nil : surface)
@@ -82,7 +84,10 @@ struct ComponentBox {
   }
 
   /// Its title without the name of etcd, for a box that has the machine's name instead.
-  var stateWords: [String] { title.filter { !$0.hasPrefix("etcd") } }
+  var stateWords: [String] {
+    let words = title.filter { !$0.hasPrefix("etcd") }
+    return HopNote(for: process, picture)?.after(words) ?? words
+  }
 
   func style(isQuiet: Bool) -> Style {
     let theme = picture.theme

@@ -47,7 +47,9 @@ struct EtcdMachines {
         return .column([title, .spacer, picture.note(past, .error), .spacer])
       }
       let member = ComponentBox(.etcd, on: host.id, rows.wiring, picture)
-      return .column([title, member?.box(rows: max(height - 1, 1)) ?? .spacer])
+      let keys = picture.has(.etcdKeys) ? [KeyList(host: host.id, picture: picture).box] : []
+      let memberRows = max(height - 1 - keys.count * KeyList.rows, 1)
+      return .column([title, member?.box(rows: memberRows) ?? .spacer] + keys)
     }
     return picture.card(content, isOff: !host.isPowered).tagged(
       picture.tag(.item(.host(host.name))))

@@ -3,35 +3,50 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// The row between the masters and the workers: kubectl, the load balancer and the cloud.
+/// The row between the masters and the workers: kubectl, the load balancer and the cloud. No label
+/// covers the end of a wire. One that has no room beside them stands in the row above.
 struct HubRow {
   let plan: MachinePlan
   let wiring: Wiring
   let picture: PictureContext
   let isUserSending: Bool
+  let width: Int
+  /// The columns in which the masters' wires arrive, and the workers'.
+  let tapsAbove: [Int]
+  let tapsBelow: [Int]
+
+  /// A label at one end of the row.
+  private struct End {
+    let box: Box
+    let isAbove: Bool
+  }
 
   private var context: ScreenContext { picture.context }
+  private var isBar: Bool { Self.isBar(plan, picture) }
 
   /// Whether the load balancer is a filled bar, and not a line.
   static func isBar(_ plan: MachinePlan, _ picture: PictureContext) -> Bool {
     plan.hasUplinks && picture.has(.loadBalancer) && picture.theme.fillsCards
   }
 
-  var box: Box {
-    Box.sized { width, _ in
-      let client = hasClient ? [self.client(columns: width / 4)] : []
-      let room =
-        width - (client.first?.longestWidth ?? 0)
-        - balancerForms[(balancerForms.count - 1) / 2].count
-      let cloud = picture.has(.cloud) ? [Box.blank(columns: 1), self.cloud(columns: room - 4)] : []
-      return .row(client + [balancer] + cloud)
-    }.height(.exactly(1)).tagged(picture.tag(.hub))
-  }
-
-  /// The smallest overview has room for kubectl only if a real client is connected.
-  private var hasClient: Bool {
-    let isCrowded = context.parts.isOverview && !plan.hasUplinks
-    return picture.has(.kubectl) && (!isCrowded || context.hasClients || isActing(.laptop))
+  /// The row in which the masters' wires run down, if the plan has it, and the row itself.
+  var boxes: [Box] {
+    let client = hasClient ? self.client : nil
+    let cloud = picture.has(.cloud) ? self.cloud : nil
+    var left = [client].compactMap(\.self)
+    if let file = snapshotFile(after: client) { left.append(file) }
+    func level(_ ends: [End?], isAbove: Bool) -> [Box] {
+      ends.compactMap(\.self).filter { $0.isAbove == isAbove }.map(\.box)
+    }
+    let start = level(left, isAbove: false)
+    let end = level([cloud], isAbove: false).flatMap { [Box.blank(columns: 1), $0] }
+    let first = start.reduce(0) { $0 + $1.longestWidth }
+    let last = width - end.reduce(0) { $0 + $1.longestWidth }
+    let hub = Box.row(start + [balancer(in: first..<max(first, last))] + end)
+      .height(.exactly(1)).tagged(picture.tag(.hub))
+    guard plan.hasUplinks else { return [hub] }
+    let upper = level(left, isAbove: true) + [.spacer] + level([cloud], isAbove: true)
+    return [Box.row(upper).height(.exactly(1)), hub]
   }
 
   private func host(_ role: Host.Role) -> Host? { context.cluster.hosts.first { $0.role == role } }
@@ -44,74 +59,158 @@ struct HubRow {
     host(role).map { box.tagged(picture.tag(.item(.host($0.name)))) } ?? box
   }
 
-  private func client(columns: Int) -> Box {
-    let name = context.clientLabels.fitting(columns)
+  // MARK: kubectl
+
+  /// The smallest overview has room for kubectl only if a real client is connected.
+  private var hasClient: Bool {
+    let isCrowded = context.parts.isOverview && !plan.hasUplinks
+    return picture.has(.kubectl) && (!isCrowded || context.hasClients || isActing(.laptop))
+  }
+
+  /// On a bar, it is a part of that bar, and so hides nothing.
+  private var client: End {
+    let signWidth = " ▶ ".count + 1
+    let room = isBar ? width : (tapsAbove + tapsBelow).min() ?? width
+    let roomAbove = plan.hasUplinks ? tapsAbove.min() ?? width : 0
+    let most = min(width / 4, max(room, roomAbove) - signWidth)
+    let name = context.clientLabels.fitting(most)
+    let isAbove = name.count + signWidth > room && roomAbove > room
+    let signs = picture.isAscii ? [">", "v"] : ["▶", "▼"]
+    let words = [" \(name) \(signs[isAbove ? 1 : 0]) ", name].fitting(max(room, roomAbove))
     let isLit = isUserSending || isActing(.laptop)
-    let words = " \(name) \(picture.isAscii ? ">" : "▶") "
-    return tagged(
-      picture.label([words], picture.theme[isLit ? .boxActor : .boxPlain]).width(.fit), as: .laptop)
+    let label = picture.label([words], picture.theme[isLit ? .boxActor : .boxPlain])
+    return End(box: tagged(label.width(.fit), as: .laptop), isAbove: isAbove)
+  }
+
+  /// Nil until the user has saved one.
+  private func snapshotFile(after client: End?) -> End? {
+    guard picture.has(.snapshot) else { return nil }
+    let (saved, restored) = context.cluster.backupTimes
+    guard let saved else { return nil }
+    let isRestored = restored.map { $0 >= saved } ?? false
+    let time = clockText(saved).prefix { $0 != "." }
+    let state = isRestored ? "restored" : "saved"
+    let forms = [
+      "snapshot file of \(time), \(state)", "snapshot file, \(state)", "snapshot file", "snapshot",
+      "file",
+    ]
+    let isBesideClient = client?.isAbove == plan.hasUplinks
+    let room = (tapsAbove.min() ?? width) - (isBesideClient ? client?.box.longestWidth ?? 0 : 0)
+    let isLit = context.cluster.now - max(saved, restored ?? saved) < .seconds(3)
+    let badge = picture.badge(forms, picture.theme[isLit ? .boxActor : .boxQuiet], columns: room)
+    return badge.map { End(box: $0, isAbove: plan.hasUplinks) }
   }
 
   // MARK: The load balancer
 
-  private var balancerForms: [String] {
-    guard picture.has(.loadBalancer) else { return [""] }
+  /// From the longest form to the shortest. A form has one label, or two.
+  private var balancerForms: [[String]] {
     guard wiring.hasBalancer else {
-      return ["the load balancer is down", "load balancer down", "balancer down"]
+      return [["the load balancer is down"], ["load balancer down"], ["balancer down"]]
     }
     guard context.parts.isMap else {
-      return ["load balancer for the API servers", "API load balancer", "balancer"]
+      return [["load balancer for the API servers"], ["API load balancer"], ["balancer"]]
     }
     let (ready, all) = context.observation.apiServerCounts
     let counts = "\(ready) of \(all) API servers ready"
     return [
-      "load balancer: " + counts, "load balancer: \(ready)/\(all) ready", "load balancer",
-      "balancer",
+      ["load balancer: " + counts], ["load balancer", counts],
+      ["load balancer: \(ready)/\(all) ready"], ["load balancer"], ["balancer"],
     ]
   }
 
-  private var balancer: Box {
+  private func balancer(in columns: Range<Int>) -> Box {
     let line = Box.rule(picture.isAscii ? "=" : "━", picture.colour(.wire))
     guard picture.has(.loadBalancer) else { return line }
     var look: Role?
     if isActing(.loadBalancer) { look = picture.lit }
     if !wiring.hasBalancer { look = .boxAlarm }
-    guard !Self.isBar(plan, picture) else {
-      let bar = Box.text(balancerForms.map { " \($0) " }, .plain, .center)
+    guard !isBar else {
+      let forms = balancerForms.filter { $0.count == 1 }.map { " \($0[0]) " }
+      let bar = Box.text(forms, .plain, .center)
       return tagged(bar.on(.ground(picture.theme[look ?? .boxPlain])), as: .loadBalancer)
     }
+    // Without a row above it, the line has room either for its name or for a hop's label.
+    let isTravelled =
+      context.hop?.messages.isEmpty == false && context.hop?.stage.isInsideEtcd == false
+    let isNamed = look != nil || plan.hasUplinks || !isTravelled
     let style = look.map { picture.theme[$0] } ?? picture.colour(.text)
-    let forms = context.parts.isMap ? balancerForms : Array(balancerForms.dropFirst())
-    let row = Box.sized { width, _ in
-      let words = Box.text([forms.map { " \($0) " }.fitting(width)], style).width(.fit)
-      // Off the middle, where a master's wire arrives.
-      return .row([line.width(.share(hasClient ? 1 : 3)), words, line.width(.share(7))])
+    var boxes: [Box] = []
+    var x = columns.lowerBound
+    for (start, text) in isNamed ? names(in: columns) : [] {
+      boxes += [line.width(.exactly(start - x)), Box.text([text], style).width(.fit)]
+      x = start + text.count
     }
-    return tagged(row, as: .loadBalancer)
+    return tagged(.row(boxes + [line]), as: .loadBalancer)
+  }
+
+  /// The labels of the longest form that fits between the wires, from the left.
+  private func names(in columns: Range<Int>) -> [(start: Int, text: String)] {
+    let forms = context.parts.isMap ? balancerForms : Array(balancerForms.dropFirst())
+    for form in forms {
+      var names: [(start: Int, text: String)] = []
+      for words in form {
+        let first = names.last.map { $0.start + $0.text.count } ?? columns.lowerBound
+        let rest = first..<columns.upperBound
+        guard let name = place(" \(words) ", in: rest) ?? place(words, in: rest) else { break }
+        names.append(name)
+      }
+      if names.count == form.count { return names }
+    }
+    return []
+  }
+
+  private func place(_ text: String, in columns: Range<Int>) -> (start: Int, text: String)? {
+    let spare = columns.count - text.count
+    guard spare >= 0 else { return nil }
+    let taps = tapsAbove + tapsBelow
+    let preferred = columns.lowerBound + (hasClient ? spare / 8 : spare * 3 / 10)
+    let starts = (0...spare).lazy.flatMap { [preferred + $0, preferred - $0] }
+    let start = starts.first { start in
+      (0...spare).contains(start - columns.lowerBound)
+        && !taps.contains(where: (start..<start + text.count).contains)
+    }
+    return start.map { ($0, text) }
   }
 
   // MARK: The cloud
 
-  private func cloud(columns: Int) -> Box {
+  private var cloud: End {
     let cluster = context.cluster
-    var look = isActing(.cloud) ? Role.boxActor : .boxPlain
-    var forms = ["none"]
-    if cluster.isCloudDown {
-      look = .boxAlarm
-      forms = ["outage"]
-    } else if cluster.hasCloud {
-      let balancers = cluster.cloudBalancers
-      let address = balancers.count == 1 ? " (\(balancers[0].address))" : ""
-      let whole = counted(balancers.count, "load balancer")
-      let short = "\(balancers.count) LB"
-      let disks = counted(cluster.cloudDiskCount, "disk")
-      let onMap = [
-        "\(whole)\(address), \(disks)", "\(whole), \(disks)", "\(short), \(disks)", short,
-      ]
-      forms = context.parts.isMap ? onMap : [whole + address, whole, short]
+    let look: Role = isActing(.cloud) ? .boxActor : .boxPlain
+    let states = cloudStates
+    let forms = states.flatMap { [" cloud: \($0) ", "cloud: \($0)"] } + [" cloud ", "cloud"]
+    // A blank parts it from each wire.
+    let lastAbove = tapsAbove.max() ?? 0
+    var places = [
+      (isAbove: false, margin: 0, room: width - ((tapsAbove + tapsBelow).max() ?? 0) - 2)
+    ]
+    if plan.hasUplinks {
+      places.append((true, 0, width - lastAbove - 2))
+      if let before = tapsAbove.last(where: { $0 < lastAbove - 1 }) {
+        places.append((true, width - lastAbove + 2, lastAbove - before - 4))
+      }
     }
-    let words = forms.map { " cloud: \($0) " }.fitting(columns - (context.parts.isMap ? 14 : 0))
-    return tagged(picture.label([words], picture.theme[look]).width(.fit), as: .cloud)
+    // Its shortest state leaves something out.
+    let wanted = "cloud: \(states.dropLast().last ?? states[0])".count
+    let place = places.first { $0.room >= wanted } ?? places[min(places.count - 1, 1)]
+    let style = picture.theme[cluster.isCloudDown ? .boxAlarm : look]
+    let label = tagged(picture.label([forms.fitting(place.room)], style).width(.fit), as: .cloud)
+    return End(
+      box: Box.row([label, .blank(columns: place.margin)]).width(.fit), isAbove: place.isAbove)
+  }
+
+  private var cloudStates: [String] {
+    let cluster = context.cluster
+    guard !cluster.isCloudDown else { return ["outage"] }
+    guard cluster.hasCloud else { return ["none"] }
+    let balancers = cluster.cloudBalancers
+    let address = balancers.count == 1 ? " (\(balancers[0].address))" : ""
+    let whole = counted(balancers.count, "load balancer")
+    let short = "\(balancers.count) LB"
+    guard context.parts.isMap else { return [whole + address, whole, short] }
+    let disks = counted(cluster.cloudDiskCount, "disk")
+    return ["\(whole)\(address), \(disks)", "\(whole), \(disks)", "\(short), \(disks)", short]
   }
 }
 

@@ -18,16 +18,28 @@ struct MachineDiagram {
     let root = tree(picture, width: rect.width, isUserSending: traffic.isUsers)
     canvas.draw(root, picture, in: rect) { placed, canvas in
       circuit = Circuit(placed, plan: plan, context: canvas.context)
-      RaftWire(placed: placed, wiring: rows.wiring, circuit: circuit).render(&canvas)
+      let raft = RaftWire(
+        placed: placed, wiring: rows.wiring, circuit: circuit, context: canvas.context)
+      raft?.render(&canvas)
       APIWires(placed: placed, plan: plan, wiring: rows.wiring, circuit: circuit)
         .render(traffic, isBar: HubRow.isBar(plan, picture), &canvas, in: rect)
-      if let hop = canvas.context.hop { HopWires(hop: hop, circuit: circuit).render(&canvas) }
+      var labels = WireLabels(circuit)
+      FaultyLinks(wiring: rows.wiring, circuit: circuit).render(&labels, &canvas)
+      if let hop = canvas.context.hop {
+        HopWires(hop: hop, circuit: circuit, hasUplinks: plan.hasUplinks).render(&labels, &canvas)
+      }
+      raft?.label(&labels, &canvas)
     }
     return circuit
   }
 
   private func tree(_ picture: PictureContext, width: Int, isUserSending: Bool) -> Box {
     var tiers: [Box] = []
+    let workers: (box: Box, row: CardRow) =
+      switch plan.arrangement {
+      case .cards(let columns, _): workerCards(picture, columns: columns, width: width)
+      case .cells: zoneCards(picture, width: width)
+      }
     if plan.hasHub {
       tiers.append(.blank(rows: plan.topMargin))
       if plan.hasRaftRow { tiers.append(Box.blank(rows: 1).tagged(picture.tag(.raftRow))) }
@@ -35,37 +47,33 @@ struct MachineDiagram {
         tiers.append(EtcdMachines(plan: plan, rows: rows, picture: picture).box(width: width))
         tiers.append(Box.blank(rows: 1).tagged(picture.tag(.storeRow)))
       }
-      tiers.append(masters(picture, width: width))
-      if plan.hasUplinks { tiers.append(.blank(rows: 1)) }
-      tiers.append(
-        HubRow(plan: plan, wiring: rows.wiring, picture: picture, isUserSending: isUserSending).box)
+      let masterRow = CardRow(masters: plan.masters.count, in: width)
+      tiers.append(masters(picture, in: masterRow))
+      let hasWiresBelow = plan.hasUplinks && !plan.workers.isEmpty
+      tiers +=
+        HubRow(
+          plan: plan, wiring: rows.wiring, picture: picture, isUserSending: isUserSending,
+          width: width, tapsAbove: masterRow.middles,
+          tapsBelow: hasWiresBelow ? workers.row.middles : []
+        ).boxes
     }
-    switch plan.arrangement {
-    case .cards(let columns, _): tiers.append(workerCards(picture, columns: columns, width: width))
-    case .cells: tiers.append(zoneCards(picture, width: width))
-    }
-    return .column(tiers)
+    return .column(tiers + [workers.box])
   }
 
-  private func masters(_ picture: PictureContext, width: Int) -> Box {
+  private func masters(_ picture: PictureContext, in row: CardRow) -> Box {
     let nodes = picture.context.observation.nodes
-    let count = plan.masters.count
-    let widest = MachinePlan.cardWidth(count, in: width, MachinePlan.widestMaster)
-    // With an odd width, the wires run through the very middle.
-    let surplus = widest % 2 == 0 && widest > MasterForm.widthForPair ? 1 : 0
     let cards = plan.masters.map {
       MasterCard(
-        node: nodes[$0], plan: plan, cardWidth: widest - surplus, rows: rows, picture: picture
-      ).box
+        node: nodes[$0], plan: plan, cardWidth: row.cardWidth, rows: rows, picture: picture
+      )
+      .box
     }
-    return Box.centered(
-      cards, width: widest - surplus, gap: MachinePlan.gap(between: count, in: width) + surplus
-    )
-    .height(.exactly(plan.master.height))
+    return row.box(cards).height(.exactly(plan.master.height))
   }
 
-  private func workerCards(_ picture: PictureContext, columns: Int, width: Int) -> Box {
+  private func workerCards(_ picture: PictureContext, columns: Int, width: Int) -> (Box, CardRow) {
     let nodes = picture.context.observation.nodes
+    let row = CardRow(columns, in: width, widest: MachinePlan.widestWorker)
     let lines = stride(from: 0, to: plan.workers.count, by: columns).map { first in
       let cards = plan.workers[first...].prefix(columns).map { index in
         withUplink(WorkerCard(index: index, plan: plan, rows: rows, picture: picture).box) {
@@ -73,29 +81,27 @@ struct MachineDiagram {
         }
       }
       let filled = cards + Array(repeating: Box.spacer, count: columns - cards.count)
-      return line(of: filled, widest: MachinePlan.widestWorker, width: width)
+      return line(of: filled, in: row)
     }
-    return .column(lines, gap: plan.lineGap)
+    return (.column(lines, gap: plan.lineGap), row)
   }
 
-  private func zoneCards(_ picture: PictureContext, width: Int) -> Box {
+  private func zoneCards(_ picture: PictureContext, width: Int) -> (Box, CardRow) {
     let cards = ZoneCard.zones(of: plan.workers, picture.context, width: width).map { zone in
       withUplink(ZoneCard(zone, rows, picture).box) {
         Heartbeats(picture: picture).uplink(
           ofZone: zone.name, zone.members.map { rows.wiring.heartbeats[$0] })
       }
     }
-    return line(of: cards, widest: width, width: width)
+    let row = CardRow(cards.count, in: width, widest: width)
+    return (line(of: cards, in: row), row)
   }
 
   private func withUplink(_ card: Box, _ uplink: () -> Box) -> Box {
     plan.hasUplinks ? .column([uplink(), card]) : card
   }
 
-  private func line(of cards: [Box], widest: Int, width: Int) -> Box {
-    Box.centered(
-      cards, width: MachinePlan.cardWidth(cards.count, in: width, widest),
-      gap: MachinePlan.gap(between: cards.count, in: width)
-    ).height(.exactly(plan.workerRows + (plan.hasUplinks ? 1 : 0)))
+  private func line(of cards: [Box], in row: CardRow) -> Box {
+    row.box(cards).height(.exactly(plan.workerRows + (plan.hasUplinks ? 1 : 0)))
   }
 }

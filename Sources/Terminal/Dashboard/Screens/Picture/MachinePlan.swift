@@ -119,7 +119,8 @@ struct MachinePlan {
       case .medium: 2
       case .tall: 5
       }
-    etcdRows = isExternal ? memberRows : 0
+    let withKeys = parts.has(.etcdKeys) ? max(memberRows, 2) + KeyList.rows : memberRows
+    etcdRows = isExternal ? withKeys : 0
     hasRaftRow = parts.has(.raft) && context.observation.members.count > 1 && etcdRows != 1
     hasHub = !masters.isEmpty
     let podRowsOfSmallCard = parts.isMap ? 1 : 2

@@ -85,7 +85,8 @@ final class ScreenContext {
     step = other == nil ? state.guidedPace?.lit ?? recent : nil
     firstUnshownStep = state.guidedPace?.firstUnshown
     let paced = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
-    stepProgress = other == nil ? paced : state[SlowMotionScreen.self].progress(at: state.realNow)
+    stepProgress =
+      other == nil ? paced : state[SlowMotionScreen.self].travel.progress(at: state.realNow)
     let stage = state.sceneStage
     let isMap = state.homeScreen == .topology
     let ownParts = stage.map(PictureParts.stage) ?? .overview

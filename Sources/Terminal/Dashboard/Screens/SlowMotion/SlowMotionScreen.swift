@@ -1,4 +1,5 @@
 import Basics
+import Branching
 import Inspection
 import KubeAPI
 import Session
@@ -21,6 +22,8 @@ struct SlowMotionScreen: Screen {
     let hop: SlowMotion.Hop
     let cluster: ClusterView
     @Shared var snapshot: Snapshot
+    /// The index of the whole hop that it is, or is a detail of.
+    let whole: Int
   }
 
   /// How far a timeline has got.
@@ -34,66 +37,110 @@ struct SlowMotionScreen: Screen {
     /// It begins with the next frame.
     case starting
     /// In real microseconds.
-    case showing(since: UInt64, until: UInt64)
+    case showing(until: UInt64)
   }
 
   static let id: ScreenID = .slowMotion
 
   var rows: Rows?
   private(set) var title: String = ""
+  /// The hops that are stepped through. Those that are open have their details in their place.
   private(set) var stills: [Still] = []
-  private(set) var service: ObjectReference?
+  private var wholes: [(still: Still, details: [Still])] = []
+  private var opened: Set<Int> = []
+  private(set) var path: RequestPath?
   /// The view to go back to.
   private(set) var origin: ScreenID = .overview
   /// Once the timeline has moved on, this is no longer what the user is looking at.
   private(set) var moment: Moment = Moment()
   var playback: Playback = .stopped
+  var travel: HopTravel = .leaving
+  /// An export has the picture without the panes around it.
+  var isPictureAlone: Bool = false
   private(set) var isTable: Bool = false
   /// Whether the hops inside etcd are drawn on the members and their logs.
   private(set) var showsRaft: Bool = false
 
   init() {}
 
-  init(
-    _ motion: SlowMotion, stills: [Still], from origin: ScreenID, at moment: Moment, isTable: Bool
-  ) {
+  init(_ motion: SlowMotion, from origin: ScreenID, at moment: Moment, isTable: Bool) {
     title = motion.title
-    service = motion.service
-    self.stills = stills
+    path = motion.path
     self.origin = origin
     self.moment = moment
     self.isTable = isTable
     showsRaft = origin == .etcd
     playback = isTable ? .stopped : .starting
+    wholes = Self.stills(of: motion.hops)
+    arrange()
+  }
+
+  private static func stills(of hops: [SlowMotion.Hop]) -> [(still: Still, details: [Still])] {
+    var snapshot = Snapshot(hops[0].cluster)
+    var snapshots: [UInt64: Snapshot] = [:]
+    // A snapshot is refreshed forwards, and many hops share one.
+    for hop in (hops + hops.flatMap(\.details)).sorted(by: { $0.events < $1.events })
+    where snapshots[hop.events] == nil {
+      snapshot.refresh(Timeline(hop.cluster.world))
+      snapshots[hop.events] = snapshot
+    }
+    return hops.enumerated().map { index, whole in
+      func still(_ hop: SlowMotion.Hop) -> Still {
+        Still(
+          hop: hop, cluster: hop.cluster, snapshot: snapshots[hop.events] ?? snapshot, whole: index)
+      }
+      return (still(whole), whole.opened.map(still))
+    }
+  }
+
+  /// The Service that a user's request goes to.
+  var service: ObjectReference? { path?.service.map { ObjectReference(.service, $0) } }
+
+  mutating func openAllDetails() {
+    opened = Set(wholes.indices)
+    arrange()
+  }
+
+  /// A table has every detail.
+  private mutating func arrange() {
+    stills = wholes.enumerated().flatMap { index, whole in
+      isTable || opened.contains(index) ? whole.details : [whole.still]
+    }
+    rows = Rows(hops: stills.count)
+  }
+
+  /// Changes which hops there are, and selects the beginning of the one that was shown.
+  private mutating func rearrange(at index: Int, _ change: (inout Self) -> Void) -> [ScreenAction] {
+    let whole = still(at: index)?.whole
+    change(&self)
+    arrange()
+    playback = .stopped
+    travel = .leaving
+    return [.select(.hops, index: stills.firstIndex { $0.whole == whole } ?? 0)]
   }
 
   func still(at index: Int) -> Still? {
     stills.indices.contains(index) ? stills[index] : stills.last
   }
 
-  /// In real microseconds.
+  /// In real microseconds. It outlasts the messages' travel.
   func readingTime(at index: Int) -> UInt64 {
-    GuidedPace.readingTime(of: still(at: index)?.hop.sentences.first ?? "")
-  }
-
-  /// How far the hop's message has travelled, in thousandths.
-  func progress(at now: UInt64) -> Int {
-    guard case .showing(let since, let until) = playback else { return 500 }
-    return Int(min((now - min(since, now)) * 1000 / (until - since), 1000))
+    let words = GuidedPace.readingTime(of: still(at: index)?.hop.sentences.first ?? "")
+    return max(words, HopTravel.duration * 3 / 2)
   }
 
   /// Lets real time pass. Returns the hop to go on to, if it is time.
   mutating func play(at now: UInt64, from index: Int) -> Int? {
+    defer { travel.advance(to: now) }
     var shown = index
     switch playback {
     case .stopped: return nil
-    case .showing(_, let until) where now < until: return nil
+    case .showing(let until) where now < until: return nil
     case .showing: shown += 1
     case .starting: break
     }
-    playback =
-      shown + 1 < stills.count
-      ? .showing(since: now, until: now + readingTime(at: shown)) : .stopped
+    travel = .leaving
+    playback = shown + 1 < stills.count ? .showing(until: now + readingTime(at: shown)) : .stopped
     return shown
   }
 
@@ -104,18 +151,25 @@ struct SlowMotionScreen: Screen {
     func go(to place: Int) -> (inout Self) -> [ScreenAction] {
       { screen in
         screen.playback = .stopped
+        if screen.stills.indices.contains(place) { screen.travel = .leaving }
         return [.select(.hops, index: place)]
       }
     }
     let hasEtcd = !isTable && stills.contains { $0.hop.stage.isInsideEtcd }
-    let offersTraffic = service == nil && context.snapshot.health.reach != nil
+    let hasDetails = !isTable && wholes.contains { !$0.still.hop.details.isEmpty }
+    let offersTraffic = path == nil && context.snapshot.health.reach != nil
     let isAtEnd = index + 1 >= stills.count
     var keys: [ScreenKey<Self>] = [
       ScreenKey(.move(.left), hint: "Back", priority: 11, perform: go(to: index - 1)),
       ScreenKey(.move(.right), hint: "Next hop", priority: 12, perform: go(to: index + 1)),
       ScreenKey(.move(.up), perform: go(to: index - 1)),
       ScreenKey(.move(.down), perform: go(to: index + 1)),
-      ScreenKey(.open, perform: go(to: index + 1)),
+      ScreenKey(.open, hint: hasDetails ? "Details" : nil, priority: 9) { screen in
+        guard hasDetails, let whole = screen.still(at: index)?.whole,
+          !screen.wholes[whole].still.hop.details.isEmpty
+        else { return go(to: index + 1)(&screen) }
+        return screen.rearrange(at: index) { $0.opened.formSymmetricDifference([whole]) }
+      },
       ScreenKey(.toggleRun, hint: playback == .stopped ? "Play" : "Pause", priority: 10) {
         let restarts = $0.playback == .stopped && isAtEnd
         $0.playback = $0.playback == .stopped ? .starting : .stopped
@@ -126,8 +180,7 @@ struct SlowMotionScreen: Screen {
       },
       ScreenKey(.slowMotion) { [.show($0.origin)] },
       ScreenKey(.arrange, hint: isTable ? "Picture" : "Table", priority: 5) {
-        $0.isTable.toggle()
-        return []
+        $0.rearrange(at: index) { $0.isTable.toggle() }
       },
       ScreenKey(.fold, hint: hasEtcd ? raftHint : nil, priority: 6) {
         $0.showsRaft.toggle()

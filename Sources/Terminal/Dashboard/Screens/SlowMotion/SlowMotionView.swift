@@ -18,6 +18,8 @@ struct SlowMotionView {
     if screen.showsRaft, still.hop.stage.isInsideEtcd {
       RaftView(model: still.cluster.etcdContents(.tree, open: [], filter: "")).render(
         &past, in: rect)
+    } else if screen.path != nil || screen.isPictureAlone && context.parts.stage == nil {
+      HopDiagram(hop: still.hop, path: screen.path).render(&past, in: rect)
     } else if context.parts.isMap {
       let map = TopologyMap(rows: MachineRows(context, hasVerdicts: false, after: nil))
       map.render(map.plan(context, width: rect.width, most: rect.height), &past, in: rect)

@@ -20,7 +20,6 @@ struct TopologyMap {
         messages.draw(flight, &canvas)
       }
     }
-    messages.drawLinkFaults(&canvas)
   }
 }
 
@@ -41,20 +40,5 @@ private struct MapMessages {
     }
     guard let point, !canvas.hasWord(at: point) else { return }
     canvas.put(flight.kind.badge(canvas.theme), at: point, clip: area)
-  }
-
-  /// A link that is cut has its cross on the wire of one of its ends, where no other link passes.
-  func drawLinkFaults(_ canvas: inout Canvas) {
-    let cluster = canvas.context.cluster
-    for (a, b, fault) in cluster.network.faultyDirections {
-      let (from, to) = (cluster.hosts[max(a, b)].name, cluster.hosts[min(a, b)].name)
-      let isRaft = circuit.raftTaps[from] != nil && circuit.raftTaps[to] != nil
-      let port = circuit.placed?[.port(from)]?.middle
-      let ownCell = circuit.cell(of: circuit.route(from: from, to: to, isRaft: isRaft), at: 0)
-      guard let point = isRaft ? port ?? ownCell : ownCell else { continue }
-      let weakness = fault.lossPercent > 0 ? "%" : "~"
-      let sign = fault.isCut ? canvas.mark(.cut) : canvas.span(weakness, .warn)
-      canvas.put(sign, at: point, clip: area)
-    }
   }
 }

@@ -1,0 +1,64 @@
+import Basics
+import Engine
+import KubeAPI
+import KubeProxy
+import SimulationKernel
+
+/// The ways that users' requests take to one port of a Service. The header's share of them and slow
+/// motion both come from here.
+struct ServiceWays {
+  let service: Service
+  let port: ServicePort
+  let path: Reach.Path
+  private let frontend: Frontend
+
+  /// Whether requests arrive from outside, at the node port.
+  var isOuter: Bool { path != .clusterIP && port.nodePort > 0 }
+  /// Whether the load balancer's health check passes only on the nodes that have an endpoint.
+  var avoidsNodesWithoutPods: Bool {
+    path == .loadBalancer && service.spec.externalTrafficPolicy == "Local"
+  }
+
+  /// Nil if the Service has no address of its own.
+  init?(to service: Service, at port: ServicePort) {
+    let spec = service.spec
+    guard !["", "None"].contains(spec.clusterIP) else { return nil }
+    self.service = service
+    self.port = port
+    let outerPath: Reach.Path = spec.type == "NodePort" ? .nodePort : .loadBalancer
+    path = service.isExposed ? outerPath : .clusterIP
+    let isOuter = service.isExposed && port.nodePort > 0
+    frontend = Frontend(
+      ip: isOuter ? "" : spec.clusterIP, port: isOuter ? port.nodePort : port.port,
+      protocolName: port.protocolName.isEmpty ? "TCP" : port.protocolName)
+  }
+
+  /// Those of the nodes at which requests arrive.
+  func entries(among nodes: [HostID], in world: World) -> [HostID] {
+    guard avoidsNodesWithoutPods else { return nodes }
+    let healthy = nodes.filter { forwarding(on: $0, in: world)?.backends.isEmpty == false }
+    return healthy.isEmpty ? nodes : healthy
+  }
+
+  /// Nil if the node has no rule for the Service.
+  ///
+  /// - Parameter client: its address, which matters only with session affinity.
+  func forwarding(on node: HostID, from client: UInt32 = 0, in world: World) -> Forwarding? {
+    world.proxyRules(on: node)?.forwarding(
+      of: frontend, from: client, isNodeAddress: isOuter, isInternal: false)
+  }
+
+  /// Nil if a request that a node passes to the backend succeeds.
+  func failure(from node: HostID, at endpoint: Backend, _ check: inout PolicyCheck, in world: World)
+    -> ConnectionFailure?
+  {
+    let source = TrafficSource(host: node)
+    var backend = endpoint
+    backend.isUDP = frontend.protocolName == "UDP"
+    let passes =
+      isOuter
+      ? world.isAllowed(from: source, to: backend, frontend.protocolName, by: check.policies)
+      : check.allows(source, to: backend, frontend.protocolName, in: world)
+    return passes ? world.outcome(from: node, to: backend) : .denied
+  }
+}
