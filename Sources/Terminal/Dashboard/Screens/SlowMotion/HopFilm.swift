@@ -31,7 +31,7 @@ struct HopFilm {
     let frame = state.settledFrame(theme: theme)
     frames.append((frame.buffer, Int(microseconds / 1000)))
     // A lesson's text belongs to its picture.
-    let banner = LessonBanner(state)?.rows
+    let banner = LessonBanner(state.layerContext)?.rows
     let view = frame.geometry.view.lowered(by: banner ?? 0)
     let last = (0..<min(view.bottom, frame.buffer.height)).last { y in
       frame.buffer.row(y).contains { $0.character != " " || $0.background != theme.base.background }
