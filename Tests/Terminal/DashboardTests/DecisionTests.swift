@@ -92,7 +92,7 @@ import Testing
     var desk = Desk(picture: (120, 36))
     desk.command("create pdb all --selector=app=web --min-available=6")
     desk.pass(.seconds(3))
-    desk.command("drain worker-1 --ignore-daemonsets")
+    desk.command("drain worker-1 --ignore-daemonsets --timeout=2s")
     expect(
       opened(at: "budget refuses", &desk), has: "API server, for", "at least 6", "6 healthy pods")
   }

@@ -29,7 +29,7 @@ struct SweepTests {
   static let storiesInTurns: [[String]] = [
     ["create deployment shop --image=nginx --replicas=4", "create deployment cart --image=redis"],
     ["set image deployment/web *=nginx:1.28"], ["drain worker-2 --ignore-daemonsets --force"],
-    Situation.preemption, ["create service clusterip wbe --tcp=80"],
+    Situation.preemption, ["set selector service web app=wbe"],
   ]
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: storiesInTurns)

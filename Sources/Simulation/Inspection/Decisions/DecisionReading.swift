@@ -58,12 +58,12 @@ struct DecisionReading {
       .restarts, .delaysRestart, .failsToPull, .failsToStart, .stopsDeletedPod, .removesPod:
       readPod()
     case .registersNode, .reportsNodeReady, .reportsNodeProblem: readNode()
-    case .leads: readElection()
+    case .campaigns, .leads: readElection()
     case .other: readOwnDecision()
     // These have their comparison in their record, or else list their inputs.
     case .failsToReconcile, .bindsVolume, .warns, .marksNotReady, .schedulesEviction, .evicts,
       .cancelsEviction, .rejectsPod, .takesLease, .losesLease, .skipsServer, .usesServer,
-      .asksForPreVotes, .campaigns, .stepsDown, .dropsUncommittedEntries, .rejoins:
+      .asksForPreVotes, .stepsDown, .dropsUncommittedEntries, .rejoins:
       break
     case .writes, .runsCommand, .requestUnanswered, .injectsFault, .repairs, .killsProcess,
       .addsMachine, .removesMachine, .setsLoad, .takesRole, .handsBackRole, .seesRequestsFail,
@@ -220,11 +220,12 @@ struct DecisionReading {
       : node.status.conditions[condition].map { [Fact("sees", $0.message)] } ?? []
   }
 
-  /// A candidate leads as soon as it has a majority.
+  /// A candidate begins with its own vote, and leads as soon as it has a majority.
   private mutating func readElection() {
     let majority = world.etcdVoters / 2 + 1
     decision.subject = ""
-    decision.comparison = .count(Basis.Count(majority, .votes, wanted: majority, .atLeast))
+    let votes = if case .leads = step.kind { majority } else { 1 }
+    decision.comparison = .count(Basis.Count(votes, .votes, wanted: majority, .atLeast))
   }
 
   // MARK: The API server

@@ -182,6 +182,8 @@ extension RecordReading {
 
   /// A Service that is only waiting for a workload's pods is no step.
   private func draft(ofNew service: ObjectKey) -> Draft? {
+    let mayBeMoreToApply = user == .opening || !world.user.waiting.isEmpty
+    guard !mayBeMoreToApply else { return nil }
     guard let selector = world.object(.service, service)?.service?.spec.selector, !selector.isEmpty
     else { return nil }
     let kinds: [ResourceKind] = [.deployment, .replicaSet, .statefulSet, .daemonSet]
