@@ -259,7 +259,7 @@ import Testing
   @Test(.enabled(if: Repository.playsLongTests)) func failingRequestsGetTheirCaption() {
     let screens = lines(after: ["taint node worker-2 maint=true:NoExecute"], \.text)
     #expect(screens.contains { $0.contains("Users see requests to web fail") })
-    #expect(screens.contains { $0.contains(/taint-eviction +evicts .*cache/) }, "\(screens[1])")
+    #expect(screens.contains { $0.contains("the taint maint on the pod's node") }, "\(screens[1])")
   }
 
   @Test func whatTheUserHasDoneIsNotNext() {

@@ -79,8 +79,8 @@ struct BandTree {
       wires.join(caller, to: head, .wire)
       let arrow = Block(wired: .row([.spacer, self.head(isBroken: isLost).tagged(head)]))
       requests = [
-        place(callerBlock(route, caller), at: level).width(.exactly(columns.caller)),
-        place(arrow, at: level).width(.exactly(columns.arrow)),
+        place(callerBlock(route, caller), at: level).width(.exactly(columns.caller + 1)),
+        place(arrow, at: level).width(.exactly(columns.arrow - 1)),
         place(serviceBlock(route, service), at: level).width(.exactly(columns.service + 2)),
       ]
     }

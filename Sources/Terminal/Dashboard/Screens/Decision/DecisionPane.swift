@@ -8,15 +8,17 @@ struct DecisionPane {
   let actions: [ActionLog.Row]
   let decision: OpenedDecision?
 
-  /// While the list has the focus, it keeps this many rows.
-  private static let leastFocusedRows: Int = 4
+  /// The list keeps this many rows while it has the focus, or a lesson's text may point at it.
+  private static let leastListRows: Int = 4
   private static let rowsForGap: Int = 3
 
   func render(_ canvas: inout Canvas, in rect: Rect, title: String? = nil) {
     let picture = PictureContext(canvas)
     let titleRows = 1
-    let room = rect.height - titleRows - (canvas.isFocused(.actions) ? Self.leastFocusedRows : 0)
-    guard let decision, room > 0 else {
+    let isUnstagedLesson = canvas.context.isUnderNarration && canvas.context.parts.stage == nil
+    let keepsList = canvas.isFocused(.actions) || isUnstagedLesson
+    let room = rect.height - titleRows - (keepsList ? Self.leastListRows : 0)
+    guard let decision, room > (keepsList ? 1 : 0) else {
       return ActionRows(rows: actions).render(
         &canvas, in: canvas.framed(.actions, in: rect, title: title))
     }
@@ -26,7 +28,7 @@ struct DecisionPane {
     let heading = hasHeading ? nil : view.headings.first { TextWidth.of($0) <= columns }
     let subtitle = heading.map { [Span($0, canvas.colour(.title).adding(.bold))] } ?? []
     let inner = canvas.framed(.actions, in: rect, title: title, subtitle: subtitle)
-    let isAlone = actions.isEmpty || !hasHeading && !canvas.isFocused(.actions)
+    let isAlone = actions.isEmpty || !hasHeading && !keepsList
     let spare = isAlone ? 0 : inner.height - box.neededHeight
     let (above, below) = inner.cut(top: spare)
     let list = above.cut(bottom: spare >= Self.rowsForGap ? 1 : 0).rest
