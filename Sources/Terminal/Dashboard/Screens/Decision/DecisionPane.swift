@@ -8,27 +8,45 @@ struct DecisionPane {
   let actions: [ActionLog.Row]
   let decision: OpenedDecision?
 
-  /// The list keeps this many rows while it has the focus, or a lesson's text may point at it.
-  private static let leastListRows: Int = 4
   private static let rowsForGap: Int = 3
+  private static let rowsOfUsualDecision: Int = 4
+
+  /// The rows that the list keeps for itself.
+  private enum ListRows {
+    /// While it has the focus, or a lesson's text may point at it.
+    static let inUse: Int = 4
+    /// While no step is lit, and the last one was no trouble.
+    static let atRest: Int = 10
+    /// Otherwise, if it can have that many.
+    static let wanted: ClosedRange<Int> = 2...6
+  }
+
+  private func leastListRows(of rows: Int, _ canvas: borrowing Canvas) -> Int {
+    let context = canvas.context
+    let isStaged = context.parts.stage != nil
+    guard !actions.isEmpty else { return 0 }
+    if canvas.isFocused(.actions) || context.isUnderNarration && !isStaged { return ListRows.inUse }
+    if context.step == nil, decision?.step.isTrouble == false, !isStaged { return ListRows.atRest }
+    let spare = rows - Self.rowsOfUsualDecision
+    return spare < ListRows.wanted.lowerBound ? 0 : min(spare, ListRows.wanted.upperBound)
+  }
 
   func render(_ canvas: inout Canvas, in rect: Rect, title: String? = nil) {
     let picture = PictureContext(canvas)
-    let titleRows = 1
-    let isUnstagedLesson = canvas.context.isUnderNarration && canvas.context.parts.stage == nil
-    let keepsList = canvas.isFocused(.actions) || isUnstagedLesson
-    let room = rect.height - titleRows - (keepsList ? Self.leastListRows : 0)
-    guard let decision, room > (keepsList ? 1 : 0) else {
+    let rows = rect.height - 1
+    let listRows = leastListRows(of: rows, canvas)
+    guard let decision, case let view = DecisionView(decision: decision, picture: picture),
+      let (box, hasHeading) = view.box(
+        width: rect.width - 2, height: rows - listRows, needsHeading: listRows > 0)
+    else {
       return ActionRows(rows: actions).render(
         &canvas, in: canvas.framed(.actions, in: rect, title: title))
     }
-    let view = DecisionView(decision: decision, picture: picture)
-    let (box, hasHeading) = view.box(width: rect.width - 2, height: room)
     let columns = rect.width - TextWidth.of(title ?? Pane.actions.title) - 6
     let heading = hasHeading ? nil : view.headings.first { TextWidth.of($0) <= columns }
     let subtitle = heading.map { [Span($0, canvas.colour(.title).adding(.bold))] } ?? []
     let inner = canvas.framed(.actions, in: rect, title: title, subtitle: subtitle)
-    let isAlone = actions.isEmpty || !hasHeading && !keepsList
+    let isAlone = actions.isEmpty || !hasHeading
     let spare = isAlone ? 0 : inner.height - box.neededHeight
     let (above, below) = inner.cut(top: spare)
     let list = above.cut(bottom: spare >= Self.rowsForGap ? 1 : 0).rest

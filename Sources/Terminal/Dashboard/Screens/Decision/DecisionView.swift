@@ -25,16 +25,15 @@ struct DecisionView {
     return forms + [about, decision.actor]
   }
 
-  /// The fullest form that fits, and whether that has the heading.
-  func box(width: Int, height: Int) -> (box: Box, hasHeading: Bool) {
-    let area = Rect(x: 0, y: 0, width: width, height: height)
+  /// The fullest form that fits, and whether that has the heading. Nil if none does.
+  func box(width: Int, height: Int, needsHeading: Bool) -> (box: Box, hasHeading: Bool)? {
     let heading = Box.text(headings, picture.colour(.title).adding(.bold))
     for body in bodies(columns: width - Self.indent) {
       let whole = Box.column([heading, .row([.blank(columns: Self.indent), body])])
-      if whole.neededHeight <= area.height { return (whole, true) }
-      if body.neededHeight <= area.height { return (body, false) }
+      if whole.neededHeight <= height { return (whole, true) }
+      if !needsHeading, body.neededHeight <= height { return (body, false) }
     }
-    return (outcome.box(picture), false)
+    return nil
   }
 
   /// From the fullest to the barest. LAST says what the actor does, so the outcome is the first to go.
