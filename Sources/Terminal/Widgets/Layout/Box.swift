@@ -153,7 +153,7 @@ extension Box {
     return inner + 2 * padding.vertical
   }
 
-  func fits(_ rect: Rect) -> Bool {
+  public func fits(_ rect: Rect) -> Bool {
     neededWidth(isLeast: true) <= rect.width && neededHeight <= rect.height
   }
 }

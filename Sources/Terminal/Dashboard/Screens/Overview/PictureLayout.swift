@@ -63,7 +63,7 @@ struct PictureLayout {
       rows.machines, context, width: width - margins, most: most - titleRows,
       wanted: wanted.map { $0 - titleRows })
     self.plan = plan
-    return titleRows + plan.height
+    return titleRows + plan.outline.neededHeight
   }
 
   private mutating func zoomed(_ rows: PictureRows, _ context: ScreenContext, in rect: Rect) -> Box

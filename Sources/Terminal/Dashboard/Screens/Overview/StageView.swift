@@ -34,7 +34,7 @@ struct StageView {
       }
       let besideQueue = largest(rows: room - queueRows)
       let plan = besideQueue.isSqueezed && picture.queue.isEmpty ? largest(rows: room) : besideQueue
-      let place = take(plan.height)
+      let place = take(plan.outline.neededHeight)
       canvas.frame.geometry.panes[.nodes] = place
       MachineDiagram(rows: rows.machines, plan: plan).render(
         &canvas, in: place.inset(horizontal: 1))

@@ -34,30 +34,29 @@ struct MachineDiagram {
   }
 
   private func tree(_ picture: PictureContext, width: Int, isUserSending: Bool) -> Box {
-    var tiers: [Box] = []
-    let workers: (box: Box, row: CardRow) =
+    let workers: (lines: [Box], row: CardRow) =
       switch plan.arrangement {
       case .cards(let columns, _): workerCards(picture, columns: columns, width: width)
       case .cells: zoneCards(picture, width: width)
       }
-    if plan.hasHub {
-      tiers.append(.blank(rows: plan.topMargin))
-      if plan.hasRaftRow { tiers.append(Box.blank(rows: 1).tagged(picture.tag(.raftRow))) }
-      if plan.etcdRows > 0 {
-        tiers.append(EtcdMachines(plan: plan, rows: rows, picture: picture).box(width: width))
-        tiers.append(Box.blank(rows: 1).tagged(picture.tag(.storeRow)))
-      }
-      let masterRow = CardRow(masters: plan.masters.count, in: width)
-      tiers.append(masters(picture, in: masterRow))
-      let hasWiresBelow = plan.hasUplinks && !plan.workers.isEmpty
-      tiers +=
-        HubRow(
+    let masterRow = CardRow(masters: plan.masters.count, in: width)
+    return plan.tree { tier in
+      switch tier {
+      case .raftWire: return Box.spacer.tagged(picture.tag(.raftRow))
+      case .etcd: return EtcdMachines(plan: plan, rows: rows, picture: picture).box(width: width)
+      case .storeWire: return Box.spacer.tagged(picture.tag(.storeRow))
+      case .masters: return masters(picture, in: masterRow)
+      case .hub:
+        let hasWiresBelow = plan.hasUplinks && !plan.workers.isEmpty
+        let hub = HubRow(
           plan: plan, wiring: rows.wiring, picture: picture, isUserSending: isUserSending,
           width: width, tapsAbove: masterRow.middles,
-          tapsBelow: hasWiresBelow ? workers.row.middles : []
-        ).boxes
+          tapsBelow: hasWiresBelow ? workers.row.middles : [])
+        return .column(hub.boxes)
+      case .workers(let line):
+        return workers.lines.indices.contains(line) ? workers.lines[line] : .spacer
+      }
     }
-    return .column(tiers + [workers.box])
   }
 
   private func masters(_ picture: PictureContext, in row: CardRow) -> Box {
@@ -68,10 +67,11 @@ struct MachineDiagram {
       )
       .box
     }
-    return row.box(cards).height(.exactly(plan.master.height))
+    return row.box(cards)
   }
 
-  private func workerCards(_ picture: PictureContext, columns: Int, width: Int) -> (Box, CardRow) {
+  private func workerCards(_ picture: PictureContext, columns: Int, width: Int) -> ([Box], CardRow)
+  {
     let nodes = picture.context.observation.nodes
     let row = CardRow(columns, in: width, widest: MachinePlan.widestWorker)
     let lines = stride(from: 0, to: plan.workers.count, by: columns).map { first in
@@ -81,12 +81,12 @@ struct MachineDiagram {
         }
       }
       let filled = cards + Array(repeating: Box.spacer, count: columns - cards.count)
-      return line(of: filled, in: row)
+      return row.box(filled)
     }
-    return (.column(lines, gap: plan.lineGap), row)
+    return (lines, row)
   }
 
-  private func zoneCards(_ picture: PictureContext, width: Int) -> (Box, CardRow) {
+  private func zoneCards(_ picture: PictureContext, width: Int) -> ([Box], CardRow) {
     let cards = ZoneCard.zones(of: plan.workers, picture.context, width: width).map { zone in
       withUplink(ZoneCard(zone, rows, picture).box) {
         Heartbeats(picture: picture).uplink(
@@ -94,14 +94,10 @@ struct MachineDiagram {
       }
     }
     let row = CardRow(cards.count, in: width, widest: width)
-    return (line(of: cards, in: row), row)
+    return ([row.box(cards)], row)
   }
 
   private func withUplink(_ card: Box, _ uplink: () -> Box) -> Box {
     plan.hasUplinks ? .column([uplink(), card]) : card
-  }
-
-  private func line(of cards: [Box], in row: CardRow) -> Box {
-    row.box(cards).height(.exactly(plan.workerRows + (plan.hasUplinks ? 1 : 0)))
   }
 }

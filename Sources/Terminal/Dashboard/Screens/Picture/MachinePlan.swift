@@ -21,6 +21,11 @@ struct MachinePlan {
     case cells
   }
 
+  enum Tier {
+    case raftWire, etcd, storeWire, masters, hub
+    case workers(line: Int)
+  }
+
   let scale: PictureScale
   /// Indices of the nodes that are drawn. The workers are in the order of their zones.
   let masters: [Int]
@@ -49,24 +54,30 @@ struct MachinePlan {
   /// Whether the wires to the load balancer have rows of their own.
   var hasUplinks: Bool { hasHub && scale >= .linked }
 
-  var height: Int {
-    let external = etcdRows > 0 ? etcdRows + 1 : 0
-    let raft = hasRaftRow ? 1 : 0
-    let upper = masters.isEmpty ? 0 : topMargin + raft + external + master.height
-    let hub = [hasHub, hasUplinks].count { $0 }
-    return upper + hub + lines * (workerRows + (hasUplinks ? 1 : 0)) + (lines - 1).atLeastZero
-      * lineGap
+  /// The picture's tree, with each tier in its rows. This is the only place that says what the tiers are.
+  func tree(_ content: (Tier) -> Box) -> Box {
+    func tier(_ tier: Tier, rows: Int) -> Box { content(tier).height(.exactly(rows)) }
+    var tiers: [Box] = []
+    if hasHub {
+      if scale == .tall { tiers.append(.blank(rows: 1)) }
+      if hasRaftRow { tiers.append(tier(.raftWire, rows: 1)) }
+      if etcdRows > 0 { tiers += [tier(.etcd, rows: etcdRows), tier(.storeWire, rows: 1)] }
+      tiers += [tier(.masters, rows: master.height), tier(.hub, rows: hasUplinks ? 2 : 1)]
+    }
+    let cards = (0..<lines).map {
+      tier(.workers(line: $0), rows: workerRows + (hasUplinks ? 1 : 0))
+    }
+    // Without uplinks, a blank row parts one row of cards from the next.
+    return .column(tiers + [.column(cards, gap: hasUplinks ? 0 : 1)])
   }
 
-  var topMargin: Int { scale == .tall ? 1 : 0 }
+  /// The tree with nothing in its tiers, for the layout to measure.
+  var outline: Box { tree { _ in .spacer } }
 
   /// How many rows of cards the workers have.
   private var lines: Int {
     if case .cards(_, let rows) = arrangement { rows } else { 1 }
   }
-
-  /// Without uplinks, a blank row parts one row of cards from the next.
-  var lineGap: Int { hasUplinks ? 0 : 1 }
 
   /// - Parameters:
   ///   - most: the rows that it may take. If even its least form needs more, it is higher.
@@ -88,8 +99,9 @@ struct MachinePlan {
     let candidates =
       scales.flatMap { scale in cards.map { (scale, $0) } } + scales.map { ($0, Workers.cells) }
     let usable = candidates.filter { $0.1.isCards || cards.first?.isOneLine != true }
+    let area = Rect(x: 0, y: 0, width: width, height: most)
     var chosen =
-      usable.lazy.map { plan($0.0, $0.1) }.first { $0.height <= most }
+      usable.lazy.map { plan($0.0, $0.1) }.first { $0.outline.fits(area) }
       ?? plan(.compact, cards.first?.isOneLine == true ? cards[0] : .cells).squeezed(into: most)
     chosen.growWorkers(rows, toward: min(wanted ?? most, most))
     return chosen
@@ -134,8 +146,8 @@ struct MachinePlan {
     var plan = self
     plan.isSqueezed = true
     plan.workerRows = max(
-      workerRows - (height - most), arrangement.isCards ? worker.fixedRows + 1 : 2)
-    if plan.height > most { plan.hasRaftRow = false }
+      workerRows - (outline.neededHeight - most), arrangement.isCards ? worker.fixedRows + 1 : 2)
+    if plan.outline.neededHeight > most { plan.hasRaftRow = false }
     return plan
   }
 
@@ -143,7 +155,7 @@ struct MachinePlan {
     let noteRows = 1
     let podRows = min(max(rows.capacity, 2), Self.mostPodRows) * (scale == .tall ? 2 : 1)
     let useful = worker.fixedRows + podRows + noteRows + (scale >= .medium ? 1 : 0)
-    let spare = (height - self.height).atLeastZero / max(lines, 1)
+    let spare = (height - outline.neededHeight).atLeastZero / max(lines, 1)
     workerRows = max(
       min(workerRows + spare, arrangement.isCards ? useful : Self.mostCellRows), workerRows)
   }

@@ -35,7 +35,7 @@ struct HopDiagram {
     let area = rect.centered(width: width, height: rect.height).inset(horizontal: 1)
     let rows = MachineRows(context, hasVerdicts: false, after: nil)
     let plan = MachinePlan.largest(rows, context, width: area.width, most: area.height)
-    let place = area.cut(top: plan.height).top
+    let place = area.cut(top: plan.outline.neededHeight).top
     MachineDiagram(rows: rows, plan: plan).render(&canvas, in: place)
     return place.bottom
   }

@@ -11,7 +11,7 @@ struct TopologyMap {
   }
 
   func render(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
-    let area = rect.inset(horizontal: 1).cut(top: plan.height).top
+    let area = rect.inset(horizontal: 1).cut(top: plan.outline.neededHeight).top
     let diagram = MachineDiagram(rows: rows, plan: plan)
     let messages = MapMessages(circuit: diagram.render(&canvas, in: area), area: area)
     // In slow motion, the hop's own message is the only one.

@@ -21,10 +21,10 @@ struct TopologyView {
     let plan = map.plan(context, width: rect.width, most: room, wanted: room - forDescription)
     // The drawing comes before its title.
     let inner =
-      room < plan.height
+      room < plan.outline.neededHeight
       ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas))
     map.render(plan, &canvas, in: inner)
-    renderDescription(&canvas, in: inner.cut(top: plan.height + 1).rest)
+    renderDescription(&canvas, in: inner.cut(top: plan.outline.neededHeight + 1).rest)
   }
 
   /// Uses spare rows to say what the selected component does.
