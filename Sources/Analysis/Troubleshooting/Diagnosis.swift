@@ -37,6 +37,8 @@ package struct Finding: Sendable {
   var facts: [String] = []
   var outlook: Outlook?
   var history: String?
+  /// The acts that caused it, without the replays that show this.
+  var origin: String?
   /// The time of the act that caused it.
   var rewindTo: Tick?
   var repair: Cure?
@@ -60,7 +62,7 @@ package struct Finding: Sendable {
       followers.prefix(3).joined(separator: "; ")
       + (followers.count > 3 ? "; and \(followers.count - 3) more" : "")
     let rewind = rewindTo.flatMap {
-      repair == nil ? " `:goto \(($0 - .milliseconds(1)).position)` rewinds to before it." : nil
+      repair == nil ? " `:goto \(($0 - .milliseconds(1)).goToArgument)` rewinds to before it." : nil
     }
     let isOpen = repair == nil && outlook?.isLasting == true
     let parts: [(Diagnosis.Line.Part, [String?])] = [
@@ -79,7 +81,7 @@ package struct Finding: Sendable {
   }
 
   /// A pod's line often gives the same reason as the headline.
-  private func isNews(_ detail: String) -> Bool {
+  func isNews(_ detail: String) -> Bool {
     !headline.contains(detail) && reason.map(detail.hasSuffix) != true
   }
 
@@ -88,15 +90,15 @@ package struct Finding: Sendable {
     case nil: nil
     case .ends(let span) where span <= .seconds(1): "It ends by itself within a second."
     case .ends(let span):
-      "It ends by itself \(symptom.isCostly ? "within" : "in about") \(span.rounded), as a copy shows."
+      "It ends by itself \(symptom.isCostly ? "within" : "in about") \(span.inRoundSeconds), as a copy shows."
     case .vanishes: "Left alone, it is removed."
-    case .stays(let span): "A copy that is left alone still fails after \(span.rounded)."
+    case .stays(let span): "A copy that is left alone still fails after \(span.inRoundSeconds)."
     }
   }
 
   private var repairText: String? {
     guard let cure = repair else { return nil }
-    let time = max(cure.time, .seconds(1)).rounded
+    let time = max(cure.time, .seconds(1)).inRoundSeconds
     let opening = "A copy \(cure.ground == .works ? "works" : "stops failing") \(time) after"
     let caveat =
       switch cure.ground {
@@ -170,7 +172,7 @@ package struct Diagnosis: Sendable {
         + (latest.isEmpty ? [] : note("The latest changes:") + latest.flatMap { note("  " + $0) })
     }
     var lines = note(
-      delay.map { "Nothing fails yet. This is what a copy shows \($0.rounded) from now:" })
+      delay.map { "Nothing fails yet. This is what a copy shows \($0.inRoundSeconds) from now:" })
     for (index, finding) in findings.prefix(Self.listLimit).enumerated() {
       let number =
         question == nil && findings.count > 1 ? "\(index + 1). " : index > 0 ? "Also: " : ""
@@ -184,7 +186,7 @@ package struct Diagnosis: Sendable {
   }
 
   /// What to say when no test has failed.
-  private var verdict: String {
+  var verdict: String {
     if let remark = remarks.first { return "No test fails, but \(remark)." }
     if let fault = faults.last { return "Nothing fails so far, but a fault is active: \(fault)." }
     return assumed.isEmpty && untried.isEmpty && !passed.isEmpty
@@ -217,8 +219,10 @@ extension Cause {
     return "No replay has found a change that caused it."
   }
 
+  /// The acts that caused it; nil if none is known.
+  ///
   /// - Parameter changes: what each act changed, where that is known.
-  func sentence(by actor: String, changes: [[ObjectChange]]) -> String? {
+  func account(by actor: String, changes: [[ObjectChange]]) -> String? {
     let told = acts.enumerated().map { index, act in
       (
         time: act.at.clock,
@@ -229,21 +233,29 @@ extension Cause {
     switch kind {
     case .eachNeeded where acts.count == 1:
       let opening = hasWorked ? "It worked until \(told[0].time), when" : "At \(told[0].time)"
-      return "\(opening) \(told[0].deed). A replay without that works."
-    case .eachNeeded:
-      return "It took \(acts.count) steps: \(list). Leave out any one of them, and a replay works."
-    case .eachEnough:
-      return "It has \(acts.count) causes: \(list). Only a replay without all of them works."
+      return "\(opening) \(told[0].deed)."
+    case .eachNeeded: return "It took \(acts.count) steps: \(list)."
+    case .eachEnough: return "It has \(acts.count) causes: \(list)."
+    case .unexplained, .none, .notChecked: return nil
+    }
+  }
+
+  /// What the replays have shown.
+  var proof: String? {
+    switch kind {
+    case .eachNeeded where acts.count == 1: "A replay without that works."
+    case .eachNeeded: "Leave out any one of them, and a replay works."
+    case .eachEnough: "Only a replay without all of them works."
     case .unexplained(let time):
-      return "It still worked at \(time.clock). No replay has found what broke it."
-    case .none, .notChecked: return nil
+      "It still worked at \(time.clock). No replay has found what broke it."
+    case .none, .notChecked: nil
     }
   }
 }
 
 extension Span {
   /// To the second: `8s`, `5m50s`, `12m`.
-  fileprivate var rounded: String {
+  var inRoundSeconds: String {
     let seconds = Int((microseconds + 500_000) / 1_000_000)
     return seconds < 60
       ? "\(seconds)s" : "\(seconds / 60)m" + (seconds % 60 == 0 ? "" : "\(seconds % 60)s")
@@ -252,7 +264,7 @@ extension Span {
 
 extension Tick {
   /// As `:goto` reads it.
-  fileprivate var position: String {
+  var goToArgument: String {
     let milliseconds = microseconds / 1000
     return "\(milliseconds / 1000).\(String(1000 + milliseconds % 1000).dropFirst())s"
   }

@@ -248,11 +248,13 @@ struct Troubleshooter {
     let cause = search.cause(of: finding.symptom, isLasting: isLasting, &lab)
     lab.budget = Self.budgets.repair * scale / share
     let undos = cause.spared == nil ? [] : cause.acts.map { search.undo($0, &lab) }
-    finding.history = cause.sentence(by: actor, changes: undos.map { $0?.changes ?? [] })
+    finding.origin = cause.account(by: actor, changes: undos.map { $0?.changes ?? [] })
+    finding.history = cause.proof.map { proof in finding.origin.map { "\($0) \(proof)" } ?? proof }
     // The change may be the right one, and only has not arrived.
     if case .configuration = finding.symptom, let act = cause.acts.last {
       finding.history =
         "At \(act.at.clock) \(act.clause(by: actor, changes: undos.last??.changes ?? []))."
+      finding.origin = finding.history
     }
     if cause.spared != nil { finding.rewindTo = cause.acts.first?.at }
     diagnosis.findings[index] = finding

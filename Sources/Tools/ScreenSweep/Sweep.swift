@@ -14,7 +14,8 @@ package struct Sweep {
     case nodes = "3"
     case pods = "4"
     case etcd = "5"
-    case why = "C"
+    /// The whole answer, which has every finding.
+    case why = "Cw"
   }
 
   package enum Pace: Sendable {

@@ -189,7 +189,7 @@ extension AppState {
     var state = self
     state.why(about: row)
     state.finishWhy()
-    return state.sheet?.lines ?? []
+    return (state.overlays.last as? WhySheet)?.wholeLines ?? []
   }
 
   var sheet: Sheet? { (overlays.last as? any SheetOverlay)?.sheet }

@@ -50,7 +50,7 @@ import Testing
     for _ in 0..<12 {
       let words = (desk.state[NextScreen.self].rows)?.item(desk.state.selectedRow)?.words ?? "?"
       #expect(why(desk.state.selectedRow ?? .pending(""), desk).contains(words))
-      desk.press("w")
+      desk.press("w w")
       #expect(desk.text.contains("why is this scheduled: "))
       desk.press("esc j")
     }

@@ -70,7 +70,7 @@ import Testing
     #expect(desk.text.contains("no active faults; etcd on master-1 exits with code 1"))
     desk.press("A")
     #expect(desk.text.contains("etcd on master-1 exits with code 1"))
-    desk.press("enter")
+    desk.press("enter w")
     #expect(desk.text.contains("why is etcd@master-1 down?"), "\(desk.text)")
   }
 

@@ -25,6 +25,7 @@ import Testing
     #expect(desk.text.contains("worker-1 is low on memory, and the pod uses"))
     #expect(desk.text.contains("Evicted"))
     desk.command("why node/worker-1")
+    desk.press("w")
     #expect(desk.text.contains("you used up the memory of worker-1"))
   }
 

@@ -16,6 +16,29 @@ import Testing
     desk.text.split { $0.isWhitespace || !$0.isASCII }.joined(separator: " ")
   }
 
+  private func sentences(_ desk: Desk) -> [String] {
+    let texts =
+      desk.state.sheet?.lines.map { $0.runs.map(\.text).joined().drop { $0 == " " } } ?? []
+    return texts.filter { !$0.isEmpty }.map(String.init)
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func theClustersFirstAnswerCountsTheOtherProblems()
+  {
+    var desk = Desk(width: 80, height: 24)
+    desk.command("set image deployment/web nginx=nginx:nope")
+    desk.command("set image deployment/cache redis=redis:nope")
+    wait(30, at: &desk)
+    desk.press("esc C")
+    let first = sentences(desk)
+    #expect(first.count == 3 && Set(first).count == 3, "\(first)")
+    #expect(desk.text.contains("w 1 more problem"), "\(desk.text)")
+    #expect(!first.joined().contains(/copy|replay/), "\(first)")
+    desk.press("w")
+    #expect(sentences(desk).contains { $0.hasPrefix("2. ") })
+    desk.press("w")
+    #expect(sentences(desk) == first)
+  }
+
   private func wait(_ seconds: Int, at desk: inout Desk) {
     desk.command("goto \(Int(desk.microseconds / 1_000_000) + seconds)s")
   }
@@ -24,11 +47,22 @@ import Testing
   func aPoweredOffNodeAndItsTerminatingPod() throws {
     var desk = Desk(width: 80, height: 24)
     let pod = try #require(desk.state.observation.pods.first { $0.node == "worker-2" })
+    let cut = desk.state.timeline.now
     desk.press("j f w")
     #expect(
       prose(desk).contains("worker-2 is off, but the node stays Ready until its grace period"))
     desk.press("esc")
     wait(60, at: &desk)
+    desk.press("w")
+    #expect(
+      sentences(desk) == [
+        "worker-2 is off.", "It worked until \(cut.clock), when you powered off worker-2.",
+        "To repair it, run `:heal node/worker-2`.",
+      ])
+    #expect(desk.text.contains("w Show the evidence"))
+    var repairing = desk
+    repairing.press("enter")
+    #expect(repairing.state.prompt?.text == "heal node/worker-2")
     desk.press("w")
     #expect(prose(desk).contains("when you powered off worker-2. A replay without that works."))
     #expect(desk.text.contains("last heartbeat"))
@@ -52,7 +86,7 @@ import Testing
     let pod = try #require(desk.state.observation.pods.first { $0.node.isEmpty })
     desk.command("why pod/\(pod.key.name)")
     #expect(prose(desk).contains("The pod needs disk=ssd; no node has it."))
-    #expect(prose(desk).contains("after `kubectl rollout undo deployment/web`"))
+    #expect(prose(desk).contains("To repair it, run `kubectl rollout undo deployment/web`"))
     desk.press("esc")
     desk.command("label node worker-3 disk=ssd")
     wait(5, at: &desk)
@@ -99,6 +133,7 @@ import Testing
     wait(75, at: &desk)
     desk.command("why pod/\(pod.key.name)")
     #expect(prose(desk).contains("the pod is waiting for garbage collection"))
+    desk.press("w")
     #expect(desk.text.contains(/that is in [\d.]+s/))
   }
 }

@@ -52,7 +52,7 @@ import Testing
     ] {
       desk.press(":")
       desk.type("why " + line)
-      desk.press("enter")
+      desk.press("enter w")
       #expect(desk.text.contains(question), "\(line)")
       #expect(!desk.text.contains("send nothing"), "every server is in turn")
       desk.press("esc")
@@ -85,6 +85,7 @@ import Testing
     }
     for line in ["why ns/backend", "why gone ns/backend"] {
       desk.command(line)
+      desk.press("w")
       #expect(desk.text.contains("The namespace still contains 1 configmap"), "\(line)")
       #expect(desk.text.contains("configmap/backend/settings has finalizer example.com/hold"))
       #expect(!desk.text.contains("Remove finalizer"), "nobody has tried that")
@@ -200,7 +201,7 @@ import Testing
     var desk = Desk(width: 120, height: 40)
     desk.press("4 v g")
     #expect(desk.state.selectedRow == .group("worker-1"))
-    desk.press("w")
+    desk.press("w w")
     #expect(desk.text.contains("why is worker-1 Ready?"))
     desk.press("esc")
     let titles = desk.state.hints(.unicode).map(\.title)
@@ -223,6 +224,7 @@ import Testing
     var desk = Desk(width: 120, height: 40)
     desk.loop.edit { $0.give(.fail(Fault(.host("lb-1"))), said: "") }
     desk.command("why lb")
+    desk.press("w")
     #expect(desk.text.contains("why is load-balancer@lb-1 down?"))
     #expect(desk.text.contains("FAULT lb-1 loses power"))
     #expect(!desk.text.contains("why does the load balancer send"))
@@ -243,6 +245,7 @@ import Testing
     let told = "\(client) can't reach \(node): FAULT link \(client) -> \(node) is cut"
     #expect(text(desk.state.whyLines(about: service)).contains(told))
     desk.command("why endpoints cache")
+    desk.press("w")
     #expect(desk.text.contains("\(client) can't reach \(node)"), "\(desk.text)")
   }
 
@@ -276,7 +279,7 @@ import Testing
       state.timeline.advance(to: state.timeline.now + .seconds(70))
       state.refresh()
     }
-    desk.press("w")
+    desk.press("w w")
     #expect(desk.text.contains("r replays without it"))
     desk.press(keys)
     #expect(desk.text.contains("Did that cause it? FAULT worker-2 loses power"), "\(desk.text)")

@@ -105,7 +105,7 @@ scenes:
     say: Pod report selects rack=b, and worker-2 has that label.
     task: Get report running on worker-2.
     hints:
-      - Select report and press w. Why was worker-2 rejected?
+      - Select report and press w twice. Why was worker-2 rejected?
       - To remove a taint, type :taint node NAME KEY- with the minus sign.
     solution:
       - kubectl: taint node worker-2 team-

@@ -31,18 +31,3 @@ extension DashboardLoop {
     }
   }
 }
-
-extension AppState {
-
-  /// Handles `e`: opens the selected object, or the popup's object, in the user's editor.
-  mutating func edit() {
-    guard !isBooting else { return sayBooting() }
-    let about = layerContext.subject
-    guard about != nil || overlays.isEmpty else { return say("press Esc first, then e") }
-    guard let object = reference(of: about) else {
-      return say("select an API object to edit, such as a node, pod or Service")
-    }
-    let place = object.key.namespace.isEmpty ? "" : " -n \(object.key.namespace)"
-    send(.run("kubectl edit \(object.kind.singular) \(object.key.name)\(place)"))
-  }
-}

@@ -52,6 +52,11 @@ extension AppState {
     }
     if case .paste = key { return }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
+    if overlays.isEmpty, let spare = keys.spareIntent(key),
+      !openScreen.uses(intent, ScreenContext(self))
+    {
+      return apply(spare)
+    }
     switch intent {
     case .move, .click, .focusNext, .failOrHeal: modes.lesson.showsSelection = true
     default: break
@@ -70,6 +75,8 @@ extension AppState {
   private mutating func refuse(_ key: Key) {
     if case .mouse = key { return }
 
+    let resting = layers.compactMap { ($0 as? any Mode)?.title(ofResting: key, in: layerContext) }
+    if let title = resting.first { return say("not possible now: " + title, .warn) }
     if context == .popup, let meant = keys.intent(key, in: .main) {
       let title = keys.entries.first { $0.intent == meant }?.title
       say("press Esc first\(title.map { ", then: \($0)" } ?? "")", .warn)
@@ -114,9 +121,12 @@ extension AppState {
       }
     case .columns: say("columns can be changed in the Pods view (4)")
     case .arrange: say("this view has only one layout")
-    case .fold: break
+    case .fold: say("nothing can be folded here")
     case .changeBefore: send(.previousChange(entersSetup: entersSetup))
     case .changeAfter: send(.nextChange)
+    case .focusNext where screen.panes.count == 1,
+      .focusPrevious where screen.panes.count == 1:
+      say("this view has only one pane")
     case .focusNext: moveFocus(1)
     case .focusPrevious: moveFocus(-1)
     case .move(let direction): move(direction)
@@ -153,7 +163,9 @@ extension AppState {
     case .big: toggleBig()
     case .filter: ask(.filter, text: filter)
     case .copy: copy()
-    case .edit: edit()
+    case .edit: act { ObjectCommands(context: $0).edit() }
+    case .logs: act { ObjectCommands(context: $0).logs() }
+    case .describe: act { ObjectCommands(context: $0).describe() }
     case .leaveShell where !isShellOpen: say("no shell is open")
     case .workstation where !isShellOpen || podShell?.isOnWorkstation == false:
       send(.run("ssh " + NodeLogin.workstation))

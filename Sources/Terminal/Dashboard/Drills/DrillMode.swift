@@ -124,7 +124,8 @@ struct DrillMode: Mode {
       LayerKey(.intent(.view(.nodes)), "", if: isOn, .apply(.submit("nodes"))),
       LayerKey(.intent(.view(.pods)), "", if: isOn, .apply(.submit("pods"))),
       LayerKey(.intent(.move(.up)), "", if: isBare && onCall.showsLog, .apply(.commandLog)),
-      LayerKey(.intent(.open), "", if: isBare && onCall.showsList) { _, _ in [onCall.description] },
+      // The dashboard's own details know more than kubectl does.
+      LayerKey(.intent(.open), "", if: isBare && onCall.showsList, .apply(.describe)),
     ]
   }
 

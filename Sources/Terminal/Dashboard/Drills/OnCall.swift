@@ -38,18 +38,9 @@ struct OnCall {
       false
     case .podShell: !context.session.isShellOpen && !showsList
     case .move, .scroll, .filter, .copy: context.overlays.isEmpty && !showsList
-    case .open, .edit, .arrange, .columns: !context.overlays.isEmpty || !showsList
+    case .open, .edit, .describe, .logs, .arrange, .columns: !context.overlays.isEmpty || !showsList
     default: true
     }
-  }
-
-  /// Enter in a live list. The dashboard's own details know more than kubectl does.
-  var description: LayerAction {
-    guard let object = context.reference(of: context.selectedRow) else {
-      return .say("nothing is selected")
-    }
-    let place = object.key.namespace.isEmpty ? "" : " -n \(object.key.namespace)"
-    return .send(.run("kubectl describe \(object.kind.singular) \(object.key.name)\(place)"))
   }
 
   // MARK: Help

@@ -60,6 +60,8 @@ public enum Intent: Sendable, Hashable {
   case copy
   /// Opens the selected object in the user's editor.
   case edit
+  /// Shows the logs or the description of what is selected.
+  case logs, describe
   /// Gives the keys to a shell in the selected pod, or takes them back.
   case podShell, leaveShell
   /// Opens the workstation's terminal.

@@ -116,6 +116,9 @@ enum KeyMap {
         screen.key.unicodeScalars.map { Key.char($0) }, [.main], .view(screen))
     }
     + [
+      // These two come after the actions whose keys they share: see `KeyTable.spareIntent`.
+      Entry("logs", "Logs of a pod or node", cluster, [.char("l")], [.main, .popup], .logs),
+      Entry("describe", "Describe", cluster, [.char("d")], [.main, .popup], .describe),
       Entry("yes", "Confirm", program, [.char("y")], [.question], priority: 9, .confirm),
       Entry("back", "Back", program, [.escape], [.main, .popup, .question], .back),
       Entry(

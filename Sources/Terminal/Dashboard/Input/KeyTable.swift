@@ -68,6 +68,12 @@ public struct KeyTable: Sendable {
     return entries.first { $0.contexts.contains(context) && $0.keys.contains(key) }?.intent
   }
 
+  /// A key's second action, which it has in the views that have no use for its first.
+  func spareIntent(_ key: Key) -> Intent? {
+    entries.filter { $0.contexts.contains(.main) && $0.keys.contains(key) }.dropFirst().first?
+      .intent
+  }
+
   /// The entries of the help: this context's bindings, the other bindings, and then the symbol
   /// legend.
   func bindings(_ glyphs: Glyphs, context: KeyMap.Context) -> [KeyBinding] {

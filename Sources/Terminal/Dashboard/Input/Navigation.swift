@@ -14,6 +14,8 @@ extension AppState {
     switch direction {
     case .up: select(focus, index: cursor(focus).index - 1)
     case .down: select(focus, index: cursor(focus).index + 1)
+    case _ where neighbour(-1) == focus && neighbour(1) == focus:
+      say("there is no pane beside this one")
     case .left: focus = neighbour(-1)
     case .right: focus = neighbour(1)
     }
@@ -36,9 +38,15 @@ extension AppState {
       return true
     }
     // Without machines, the picture may have left rows out, or have a pane beside it.
-    guard !arrows.spots.contains(where: \.isMachine) else { return true }
     let isVertical = direction == .up || direction == .down
-    return isVertical && arrows.spots.count >= rowCount(focus)
+    let isWhole =
+      arrows.spots.contains(where: \.isMachine)
+      || isVertical && arrows.spots.count >= rowCount(focus)
+    guard isWhole else { return false }
+    if arrows.move(from: here, direction.opposite, after: nil) == nil {
+      say("nothing lies that way; try the other arrows")
+    }
+    return true
   }
 
   /// The pane to the left or right of the focused one whose vertical centre is nearest.

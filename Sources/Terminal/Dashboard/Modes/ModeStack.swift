@@ -66,6 +66,11 @@ extension Mode {
     }
   }
 
+  /// What the help says of a key of its own that does not apply at the moment.
+  func title(ofResting key: Key, in context: LayerContext) -> String? {
+    keys(in: context).first { !$0.isOn && !$0.title.isEmpty && $0.takes(key, in: context) }?.title
+  }
+
   /// What to tell the user when it starts; nil if it takes none of their own keys.
   func reservationNotice(in context: LayerContext) -> String? {
     let reserved = keys(in: context).flatMap { row -> [Key] in

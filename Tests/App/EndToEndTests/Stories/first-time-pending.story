@@ -13,6 +13,7 @@ press 4 /
 type Pending
 press enter w
 see Why?
+press w
 see untolerated taint
 press esc [
 see PAST | no faults

@@ -10,6 +10,8 @@ press esc
 see Try: press C
 press w
 see Why? worker-2
+see you powered off worker-2
+press w
 see heartbeat
 press esc :
 type goto 8m

@@ -11,6 +11,8 @@ press N
 see worker-2 | NotReady | OFF
 press w
 see Why? worker-2
+see you powered off worker-2
+press w
 see heartbeat
 press esc :
 type goto 8m

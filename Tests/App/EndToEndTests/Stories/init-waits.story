@@ -28,7 +28,7 @@ press enter
 see 0:01:00.0
 see app | Init:0/1
 press g
-press w
+press w w
 see looks up the name db
 press esc :
 type apply -f $DIR/db.yaml

@@ -9,6 +9,7 @@ press enter
 see 0:03:00.0
 press w
 see Why? worker-2
+press w
 see loses power
 press enter
 see A step

@@ -11,6 +11,6 @@ see Try: press C
 press 4
 gone MEMBER
 click Pending
-press w
+press w w
 see not running?
 see worker-1: TaintToleration

@@ -13,6 +13,8 @@ see 0:01:30
 press :
 type why lb
 press enter
+see Why lb?
+press w
 see why does the load balancer skip kube-apiserver on master-1?
 see FAULT kube-apiserver on master-1 is stopped
 press esc 2

@@ -17,12 +17,24 @@ struct DetailsSheet: SheetOverlay {
   var subject: RowID? { row }
 
   func ownKeys(in context: LayerContext) -> [LayerKey<Self>] {
-    guard case .diff(let reference, _, let revision)? = sheet.selectedLink else { return [] }
-    return [
-      LayerKey(.intent(.arrange), "Compare from this revision") { details, _ in
-        details.toggleMark(DiffBase(reference: reference, revision: revision), in: context)
-      }
+    let commands = ObjectCommands(context: context)
+    var keys: [LayerKey<Self>] = [
+      // Details do not scroll sideways, so the key for that is free.
+      LayerKey(
+        .reserved(context.keys.keys(for: .logs)), "Logs",
+        hint: commands.hasLogs ? ModeHint("Logs") : nil, .apply(.logs)),
+      LayerKey(
+        .reserved(context.keys.keys(for: .describe)), "Describe",
+        hint: commands.object == nil ? nil : ModeHint("Describe"), .apply(.describe)),
     ]
+    if case .diff(let reference, _, let revision)? = sheet.selectedLink {
+      let base = DiffBase(reference: reference, revision: revision)
+      keys.append(
+        LayerKey(.intent(.arrange), "Compare from this revision") { details, _ in
+          details.toggleMark(base, in: context)
+        })
+    }
+    return keys
   }
 
   mutating func refresh(in context: LayerContext) {

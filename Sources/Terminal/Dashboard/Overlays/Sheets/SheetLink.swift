@@ -14,7 +14,7 @@ enum SheetLink: Sendable, Hashable {
   /// Lines for the command line.
   case commands([String])
 
-  var title: String { if case .commands = self { " Type the repair" } else { " Open" } }
+  var title: String { if case .commands = self { "Type the repair" } else { "Open" } }
 
   func follow(in context: LayerContext) -> [LayerAction] {
     switch self {

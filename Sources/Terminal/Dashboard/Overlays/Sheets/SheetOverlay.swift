@@ -1,6 +1,7 @@
 import Inspection
 import Session
 import TerminalCore
+import Widgets
 
 /// An overlay that shows a `Sheet`. All of them scroll, follow links, copy and close with the same keys.
 protocol SheetOverlay: Overlay {
@@ -24,13 +25,18 @@ extension SheetOverlay {
     let moves = [Intent.Direction.up, .down, .left, .right].map { direction in
       LayerKey<Self>(.intent(.move(direction)), "Move") { overlay, _ in
         overlay.sheet.move(direction, in: context.geometry)
-        return []
+        guard direction == .left || direction == .right else {
+          return overlay.remarkIfWhole(in: context)
+        }
+        return context.geometry.sheetHidden > 0 ? [] : [.say("every line fits this window")]
       }
     }
     return ownKeys(in: context) + moves + [
       LayerKey(.intent(.back), "Close") { overlay, _ in overlay.close(in: context) },
       LayerKey(.intent(.open), "Open the selected line") { overlay, _ in
-        overlay.sheet.selectedLink?.follow(in: context) ?? []
+        overlay.sheet.selectedLink?.follow(in: context) ?? [
+          .say("there is nothing to open here; Esc closes the window")
+        ]
       },
       LayerKey(.intent(.copy), "Copy the text") { overlay, _ in overlay.sheet.copy() },
       LayerKey(.intent(.filter), "", .say("/ filters lists and the key help")),
@@ -42,14 +48,14 @@ extension SheetOverlay {
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
     guard let intent = context.keys.intent(key, in: keyContext), context.refusal(of: intent) == nil
     else { return nil }
-    return handle(intent, in: context)
+    return lookUp(key, in: context) ?? handle(intent, in: context)
   }
 
   mutating func handle(_ intent: Intent, in context: LayerContext) -> [LayerAction]? {
     switch intent {
     case .scroll(let amount):
       sheet.scroll(amount, in: context.geometry)
-      return []
+      return remarkIfWhole(in: context)
     case .click(let point): return click(at: point, in: context)
     default: return lookUp(intent, in: context)
     }
@@ -60,7 +66,20 @@ extension SheetOverlay {
   func render(
     into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
-    SheetView(sheet: sheet).render(into: &frame, in: area, theme: theme)
+    let hints = ownKeys(in: context).compactMap { row -> HintLine.Hint? in
+      guard row.isOn, let hint = row.hint, let key = row.keys(in: context.keys).first else {
+        return nil
+      }
+      return HintLine.Hint(key.label(theme.glyphs), hint.title, priority: hint.priority)
+    }
+    SheetView(sheet: sheet, hints: hints).render(into: &frame, in: area, theme: theme)
+  }
+
+  /// The answer to a key that has nothing to scroll to, or to select.
+  private func remarkIfWhole(in context: LayerContext) -> [LayerAction] {
+    let isWhole = context.geometry.sheetLines <= context.geometry.sheetRows
+    return isWhole && sheet.lines.count(where: \.isSelectable) < 2
+      ? [.say("this window has no more lines")] : []
   }
 
   /// Selects the clicked line if it has a fault target. A click outside closes the sheet.

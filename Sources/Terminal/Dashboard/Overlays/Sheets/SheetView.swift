@@ -5,6 +5,8 @@ import Widgets
 /// Draws a sheet.
 struct SheetView {
   let sheet: Sheet
+  /// The overlay's own keys, for its bottom border.
+  var hints: [HintLine.Hint] = []
   /// Whether its last lines stay in view as more arrive.
   var isStreaming: Bool = false
   /// On call the screen stands for a terminal, which has no sideways scrolling.
@@ -104,12 +106,14 @@ struct SheetView {
   }
 
   private func footerSpans(_ theme: Theme, isTooWide: Bool) -> [Span] {
-    [Span("Esc", theme[.hintKey]), Span(" Close  ", theme[.dim])]
-      + (isTooWide ? [Span("h l", theme[.hintKey]), Span(" Scroll sideways", theme[.dim])] : [])
-      + (sheet.selectedTarget == nil
-        ? [] : [Span("f", theme[.hintKey]), Span(" Stop or start  ", theme[.dim])])
-      + (sheet.selectedLink == nil
-        ? []
-        : [Span("Enter", theme[.hintKey]), Span(sheet.selectedLink?.title ?? "", theme[.dim])])
+    var offers = [(key: "Esc", title: "Close")]
+    if isTooWide { offers.append(("h l", "Scroll sideways")) }
+    if sheet.selectedTarget != nil { offers.append(("f", "Stop or start")) }
+    if let link = sheet.selectedLink { offers.append(("Enter", link.title)) }
+    offers += hints.map { ($0.key, $0.title) }
+    return offers.enumerated().flatMap { place, offer in
+      let gap = place < offers.count - 1 ? "  " : ""
+      return [Span(offer.key, theme[.hintKey]), Span(" " + offer.title + gap, theme[.dim])]
+    }
   }
 }

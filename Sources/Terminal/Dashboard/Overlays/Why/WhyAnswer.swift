@@ -16,15 +16,17 @@ struct WhyAnswer: Sendable {
   /// Nil for the whole cluster.
   var symptoms: (@Sendable (World) -> [Symptom])?
 
-  /// The report, between the summary and the chains.
+  static let untested: String = "No test covers this, so Orrery has tried no repair."
+
+  /// The whole answer: the summary, the report and the chains.
   func lines(_ diagnosis: Diagnosis) -> [SheetLine] {
     guard symptoms != nil else { return Self.lines(diagnosis.report, diagnosis) }
     var report = diagnosis.report
     var lines = [SheetLine(summary, .title)]
     if diagnosis.findings.isEmpty, diagnosis.isComplete, isObstacle, !diagnosis.isRemark {
       // An obstacle that no test covers, such as a pod that is not moved back.
-      let limit = "  No test covers this, so Orrery has tried no repair."
-      return lines + [SheetLine(limit, .info), SheetLine("")] + body
+
+      return lines + [SheetLine("  " + Self.untested, .info), SheetLine("")] + body
     }
     // The chains below repeat the details of the object's own finding.
     if isObstacle, diagnosis.isAboutQuestion { report.removeAll { $0.part == .detail } }
@@ -122,7 +124,9 @@ extension WhyAnswers {
       timeline.rewind(to: timeline.now - .seconds(70))
     }
     let investigation = Investigation(timeline, actor: actor, symptoms: answer.symptoms)
-    return [.open(WhySheet(title, answer, investigation)), .effect(.investigate)]
+    return [
+      .open(WhySheet(title, answer, investigation, keys: context.keys)), .effect(.investigate),
+    ]
   }
 
   func openForCluster() -> [LayerAction] {
@@ -137,7 +141,7 @@ extension WhyAnswers {
       return open("Why? " + caption.text.dropLast(), answer)
     }
     if let row = context.subject { return open(about: row) }
-    return context.overlays.isEmpty ? openForCluster() : []
+    return context.overlays.isEmpty ? openForCluster() : [.say("Press Esc first, and then press w")]
   }
 
   func open(about selected: RowID) -> [LayerAction] {

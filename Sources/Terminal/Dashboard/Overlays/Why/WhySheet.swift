@@ -1,39 +1,73 @@
+import Inspection
+import TerminalCore
 import Troubleshooting
 
-/// An answer of Why's. It grows while its tests run on copies of the cluster.
+/// An answer of Why's. It opens with three sentences, which fill in while its tests run on copies of
+/// the cluster. Asking again shows what they rest on.
 struct WhySheet: SheetOverlay {
   var sheet: Sheet
   /// Nil once the tests have ended.
   private(set) var investigation: Investigation?
   private(set) var diagnosis: Diagnosis = Diagnosis()
-  private var answer: WhyAnswer = WhyAnswer()
+  /// Nil for an answer that needs no test, and has only one form.
+  private var answer: WhyAnswer?
+
+  private var isWhole: Bool = true
   private var shownVersion: Int = 0
 
-  init(_ title: String, _ answer: WhyAnswer, _ investigation: Investigation) {
-    sheet = Sheet(title, answer.lines(Diagnosis()))
+  init(_ title: String, _ answer: WhyAnswer, _ investigation: Investigation, keys: KeyTable) {
+    sheet = Sheet(title, [])
     self.answer = answer
     self.investigation = investigation
+    // Without its key, the rest could not be asked for.
+    isWhole = keys.keys(for: .why).isEmpty
+    sheet.update(lines)
   }
 
-  /// An answer that needs no test.
   init(_ title: String, _ lines: [SheetLine]) { sheet = Sheet(title, lines) }
 
+  /// Plain mode has no key to ask for more.
+  var narration: [String] { Sheet(sheet.title, wholeLines).narration }
+
+  var wholeLines: [SheetLine] { answer?.lines(diagnosis) ?? sheet.lines }
+
+  private var lines: [SheetLine] {
+    guard let answer, !isWhole else { return wholeLines }
+    return FirstAnswer(answer: answer, diagnosis: diagnosis).lines
+  }
+
   func ownKeys(in context: LayerContext) -> [LayerKey<Self>] {
-    let replay = replayLink
-    return [
-      LayerKey(.intent(.runWithout), "Replay without the cause", if: replay != nil) { _, _ in
-        replay?.follow(in: context) ?? []
-      }
+    [
+      LayerKey(
+        .intent(.why), "Show more, or less", if: answer != nil,
+        hint: ModeHint(otherForm)
+      ) { why, _ in
+        why.isWhole.toggle()
+        why.sheet = Sheet(why.sheet.title, why.lines)
+        return []
+      },
+      LayerKey(.intent(.runWithout), "Replay without the cause", if: answer != nil) { why, _ in
+        why.replayLink?.follow(in: context) ?? [
+          .say("No action of yours is in this chain of causes")
+        ]
+      },
     ]
+  }
+
+  /// What asking again shows.
+  private var otherForm: String {
+    let others = diagnosis.findings.count - 1
+    if isWhole { return "In short" }
+    return others > 0 ? counted(others, "more problem") : "Show the evidence"
   }
 
   /// The first replay at or after the selection, or else the last.
   private var replayLink: SheetLink? {
-    let offers = sheet.lines.indices.filter { index in
-      if case .butFor? = sheet.lines[index].opens { true } else { false }
+    let offers = wholeLines.enumerated().filter { _, line in
+      if case .butFor? = line.opens { true } else { false }
     }
-    let offer = offers.first { $0 >= sheet.selected ?? 0 } ?? offers.last
-    return offer.flatMap { sheet.lines[$0].opens }
+    let selected = isWhole ? sheet.selected ?? 0 : 0
+    return (offers.first { $0.offset >= selected } ?? offers.last)?.element.opens
   }
 
   /// Shows the tests' new results.
@@ -43,7 +77,7 @@ struct WhySheet: SheetOverlay {
     diagnosis = progress.diagnosis
     // Until the user moves, the selection goes to the first link, which may be new.
     if !sheet.followsSelection { sheet.selected = nil }
-    sheet.update(answer.lines(diagnosis))
+    sheet.update(lines)
     if diagnosis.isComplete { investigation = nil }
   }
 }

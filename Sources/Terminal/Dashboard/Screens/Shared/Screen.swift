@@ -50,6 +50,13 @@ extension Screen {
     keys(context).first { $0.intent == intent }?.perform(&self)
   }
 
+  /// Whether an intent that only some screens have a use for means anything here.
+  func uses(_ intent: Intent, _ context: ScreenContext) -> Bool {
+    let movesBetweenPanes = intent == .move(.right) && Self.id.panes.count > 1
+    return movesBetweenPanes || Self.bindings.contains { $0.intent == intent }
+      || keys(context).contains { $0.intent == intent }
+  }
+
   func hints(_ context: ScreenContext) -> [Intent: ScreenHint?] {
     keys(context).reduce(into: [:]) { $0.updateValue($1.hint, forKey: $1.intent) }
   }

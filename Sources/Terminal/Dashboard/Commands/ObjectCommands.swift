@@ -1,0 +1,59 @@
+import Engine
+import KubeAPI
+import Session
+
+/// The keys that type a command about what is selected: `e`, `d` and `l`.
+struct ObjectCommands: ContextReader {
+  let context: LayerContext
+
+  func edit() -> [LayerAction] {
+    guard let object = context.reference(of: context.subject) else {
+      return refuse("select an API object to edit, such as a node, pod or Service")
+    }
+    return run("kubectl edit \(object.kind.singular) \(Self.name(of: object))")
+  }
+
+  func describe() -> [LayerAction] {
+    guard let object else {
+      return refuse("select a pod, a node or another API object to describe")
+    }
+    return run("kubectl describe \(object.kind.singular) \(Self.name(of: object))")
+  }
+
+  var hasLogs: Bool { object?.kind == .pod || object?.kind == .node }
+
+  func logs() -> [LayerAction] {
+    guard let object, hasLogs else { return refuse("select a pod or a node to see its logs") }
+    guard object.kind == .node else { return run("kubectl logs \(Self.name(of: object))") }
+    // kubectl has no logs of a node. What ssh prints is docked, where a sheet would cover it.
+    return [.closeOverlays] + run("ssh \(object.key.name) journalctl -u kubelet -n 100")
+  }
+
+  /// A component or an etcd member stands for its static pod.
+  var object: ObjectReference? {
+    switch context.subject {
+    case .control(let role, let host)?: staticPod(of: role, on: host)
+    case .member(let host)?: staticPod(of: .etcd, on: host)
+    case let row: context.reference(of: row)
+    }
+  }
+
+  private func staticPod(of role: Process.Role, on host: String) -> ObjectReference? {
+    timeline.world.object(.pod, ObjectKey(namespace: "kube-system", name: "\(role.name)-\(host)"))?
+      .reference
+  }
+
+  private static func name(of object: ObjectReference) -> String {
+    object.key.name + (object.key.namespace.isEmpty ? "" : " -n \(object.key.namespace)")
+  }
+
+  private func run(_ line: String) -> [LayerAction] {
+    [session.isBooting ? .sayBooting : .send(.run(line))]
+  }
+
+  private func refuse(_ advice: String) -> [LayerAction] {
+    guard !session.isBooting else { return [.sayBooting] }
+    let isCovered = context.subject == nil && !context.overlays.isEmpty
+    return [.say(isCovered ? "press Esc first, then " + advice : advice)]
+  }
+}

@@ -1,0 +1,40 @@
+import Inspection
+import TerminalCore
+import Troubleshooting
+
+/// Why's first answer: what is wrong, why, and what to do, in a sentence each.
+struct FirstAnswer {
+  let answer: WhyAnswer
+  let diagnosis: Diagnosis
+
+  var lines: [SheetLine] { Array(sentences.map { [$0] }.joined(separator: [SheetLine("")])) }
+
+  private var sentences: [SheetLine] {
+    guard let finding = diagnosis.findings.first else { return withoutFinding }
+    let isOwn = diagnosis.isAboutQuestion || answer.summary.isEmpty
+    guard let brief = diagnosis.brief(opening: isOwn && answer.isObstacle ? answer.summary : nil)
+    else { return [] }
+    var remedy = line(brief.remedy, .info, meanwhile: "Looking for a repair…")
+    remedy.opens = finding.cure?.commands.map(SheetLink.commands)
+    // The tests have found something that is not what was asked about.
+    let link = answer.isObstacle ? "Related: " : "However: "
+    var problem = isOwn ? line(brief.problem, .title) : line(link + brief.problem, .text)
+    if diagnosis.delay == nil { problem.claims = finding.symptom.claims }
+    guard isOwn else { return [line(answer.summary, .title), problem, remedy] }
+    return [problem, line(brief.cause, .text, meanwhile: "Looking for the cause…"), remedy]
+  }
+
+  private var withoutFinding: [SheetLine] {
+    let isUntested = diagnosis.isComplete && answer.isObstacle && !diagnosis.isRemark
+    let verdict = isUntested ? WhyAnswer.untested : diagnosis.allClear
+    let testing = "Testing on a copy of the cluster…"
+    guard !answer.summary.isEmpty, !diagnosis.isRemark else {
+      return [line(verdict, .title, meanwhile: testing)]
+    }
+    return [line(answer.summary, .title), line(verdict, .info, meanwhile: testing)]
+  }
+
+  private func line(_ sentence: String?, _ role: Role, meanwhile: String = "") -> SheetLine {
+    SheetLine("  " + (sentence ?? meanwhile), sentence == nil ? .dim : role)
+  }
+}
