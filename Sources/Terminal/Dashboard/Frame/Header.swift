@@ -12,6 +12,9 @@ struct Header {
   /// Whether NOW says what is wrong, so that one word on convergence is enough.
   let isBrief: Bool
 
+  /// The mode, the clock and the speed.
+  private static let usualSegments: Int = 3
+  private static let usualSpeedPriority: Int = 3
   private static let convergencePriority: Int = 6
   private static let widthForTestRequests: Int = 130
   private static let widthForSucceed: Int = 150
@@ -36,8 +39,10 @@ struct Header {
     func spare(beside segments: [StatusLine.Segment]) -> Int {
       segments.reduce(rect.width - 2) { $0 - $1.spans.width - 2 } + 2
     }
-    // The count of faults gives way to the word on convergence.
-    let essential = (left + right(.bare)).filter { $0.priority > Self.convergencePriority }
+    // The word on convergence displaces the usual speed, and in a plain header "no faults" too.
+    let isPlain = left.count <= Self.usualSegments && state.faultsRole == .dim
+    let leastPriority = isPlain ? Self.convergencePriority : Self.usualSpeedPriority
+    let essential = (left + right(.bare)).filter { $0.priority > leastPriority }
     let (status, verdict) = convergence(
       columns: spare(beside: essential) - 2,
       forTroubles: spare(beside: left + right(RequestWords())) - 2, theme)
@@ -92,8 +97,8 @@ struct Header {
     [StatusLine.Segment], [Statement]
   ) {
     guard !state.isBooting, !state.isBlind, !isSlowMotion, has(.health) else { return ([], []) }
-    // A lost quorum has its own segment, which says more than a word on convergence would.
-    guard !hasLostQuorum else { return ([], []) }
+    // A lost quorum and an alarm have their own segments, which say more than this would.
+    guard !hasLostQuorum, state.observation.alarms.isEmpty else { return ([], []) }
     let health = state.snapshot.health
     var verdict = Statement("settling")
     if health.isConverged { verdict = Statement("converged", [.converged]) }
@@ -104,17 +109,24 @@ struct Header {
     let isMarked = health.outstanding.isEmpty && !health.lasting.isEmpty
     let word = (isMarked ? theme.glyphs.warn + " " : "") + verdict.text
     let troubles = health.outstanding.isEmpty ? health.lasting : health.outstanding
-    let mostTroubles = isBrief ? 0 : 3
-    for count in (0...min(troubles.count, mostTroubles)).reversed() {
+    let mostTroubles = isBrief ? 0 : min(troubles.count, 3)
+    var forms: [(text: String, troubles: ArraySlice<Trouble>)] = []
+    for count in stride(from: mostTroubles, to: 0, by: -1) {
       let shown = troubles.prefix(count)
-      let more = count < troubles.count ? " +\(troubles.count - count)" : ""
-      let list = ": " + shown.map(\.brief).joined(separator: ", ") + more
-      let span = Span(word + (count == 0 ? "" : list), Style(foreground: theme[role].foreground))
-      guard span.width <= (count == 0 ? columns : forTroubles) else { continue }
-      let segment = StatusLine.Segment([span], priority: Self.convergencePriority)
-      return ([segment], [verdict] + shown.map(\.statement))
+      let list = shown.map(\.brief).joined(separator: ", ")
+      if count < troubles.count {
+        forms.append(("\(word): \(list) +\(troubles.count - count)", shown))
+      }
+      if count == 1 || count == troubles.count { forms.append(("\(word): \(list)", shown)) }
+      if count == 1 { forms.append((list, shown)) }
     }
-    return ([], [])
+    let form = forms.first { TextWidth.of($0.text) <= forTroubles } ?? (word, [])
+    guard TextWidth.of(form.text) <= columns else { return ([], []) }
+    let span = Span(form.text, Style(foreground: theme[role].foreground))
+    return (
+      [StatusLine.Segment([span], priority: Self.convergencePriority)],
+      [verdict] + form.troubles.map(\.statement)
+    )
   }
 
   private var hasLostQuorum: Bool {
@@ -156,7 +168,9 @@ struct Header {
       if state.isRunning, let reached = state.meter.shortfall(of: state.speed) {
         speed.append(Span(" (reached \(reached))", theme[.warn]))
       }
-      segments.append(StatusLine.Segment(speed, priority: 7))
+      // Real time is what a reader assumes, so that speed is the first to give way.
+      let isUsual = state.speed == .real && speed.count == 1 && !state.session.isPlayingScene
+      segments.append(StatusLine.Segment(speed, priority: isUsual ? Self.usualSpeedPriority : 7))
     }
     if state.isUnsaved {
       segments.append(
@@ -227,7 +241,7 @@ struct Header {
     if let alarm = state.observation.alarmText, !state.isBooting {
       segments.append(
         StatusLine.Segment(
-          [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 7))
+          [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 8))
     }
     segments += requests(theme, words)
     guard state.sceneStage == nil else { return segments }

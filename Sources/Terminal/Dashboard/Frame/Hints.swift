@@ -141,11 +141,10 @@ extension AppState {
       switch keys.entries[hint.number].intent {
       case .toggleRun: hint.title = padded(hint.title, "Pause".count)
       case .failOrHeal: hint.title = padded(hint.title, "Cut power".count)
-      default: break
-      }
       // These are the last to leave a narrow screen.
-      if [.why, .prompt, .quit].contains(keys.entries[hint.number].intent) {
-        hint.priority = max(hint.priority, 9)
+      case .why, .prompt, .quit: hint.priority = max(hint.priority, 9)
+      case .help: hint.priority = 10
+      default: break
       }
       return hint
     }

@@ -35,8 +35,8 @@ struct NextScreen: Screen {
     if let item {
       keys.append(ScreenKey(.open, hint: "Go there") { _ in Self.go(to: item, context) })
     }
-    // At higher speeds, messages vanish too quickly and these hints would flicker.
-    let hasHints = item?.kind == .held || item?.kind == .message && context.isSlow
+    // Messages pass through the selected row all the time, and their hints would come and go.
+    let hasHints = item?.kind == .held
     return keys
       + Self.bindings.map { binding in
         ScreenKey(binding.intent, hint: hasHints ? binding.title : nil, priority: 6) { _ in

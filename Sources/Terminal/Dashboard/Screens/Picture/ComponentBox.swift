@@ -177,9 +177,12 @@ struct ComponentBox {
 
 extension Process.Role {
   /// From the longest form to the shortest.
-  var boxNames: [String] {
-    // The first word of a name is whole, where a cut would leave a fragment.
-    let firstWord = String(shortName.prefix { $0 != " " })
-    return [longName, shortName, firstWord].unique
-  }
+  var boxNames: [String] { Self.boxNames[self] ?? [] }
+
+  /// The first word of a name is whole, where a cut would leave a fragment.
+  private static let boxNames: [Process.Role: [String]] = Dictionary(
+    uniqueKeysWithValues: allCases.map { role in
+      let firstWord = String(role.shortName.prefix { $0 != " " })
+      return (role, [role.longName, role.shortName, firstWord].unique)
+    })
 }

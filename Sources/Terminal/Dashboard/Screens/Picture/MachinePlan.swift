@@ -30,7 +30,7 @@ struct MachinePlan {
   /// Indices of the nodes that are drawn. The workers are in the order of their zones.
   let masters: [Int]
   let workers: [Int]
-  let master: MasterForm
+  private(set) var master: MasterForm
   let worker: WorkerForm
   let workerWidth: Int
   let arrangement: Workers
@@ -141,13 +141,14 @@ struct MachinePlan {
     workerRows = arrangement.isCards ? worker.fixedRows + leastPodRows : leastCellRows
   }
 
-  /// Gives up the second row of pods, and then Raft's wire.
+  /// Gives up the second row of pods, then Raft's wire, and then a row of the masters.
   private func squeezed(into most: Int) -> MachinePlan {
     var plan = self
     plan.isSqueezed = true
     plan.workerRows = max(
       workerRows - (outline.neededHeight - most), arrangement.isCards ? worker.fixedRows + 1 : 2)
     if plan.outline.neededHeight > most { plan.hasRaftRow = false }
+    if plan.outline.neededHeight > most { plan.master.pairUp() }
     return plan
   }
 

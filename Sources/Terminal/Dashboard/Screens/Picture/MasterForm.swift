@@ -44,6 +44,15 @@ struct MasterForm {
 
   var hasStatus: Bool { if case .status? = tiers.last { true } else { false } }
 
+  /// Puts the scheduler beside the controllers, to save a row at the cost of their whole names.
+  mutating func pairUp() {
+    let place = tiers.firstIndex {
+      if case .components([.scheduler], rows: 1) = $0 { true } else { false }
+    }
+    guard let place, roles.contains(.controllerManager) else { return }
+    tiers[place...place + 1] = [.components([.scheduler, .controllerManager], rows: 1)]
+  }
+
   init(_ scale: PictureScale, _ context: ScreenContext, cardWidth: Int, statusRows: Int) {
     let parts = context.parts
     let isTall = scale == .tall

@@ -101,8 +101,8 @@ struct TraceView {
       case .details:
         let qualifier = lanes.namesClients ? row.qualifier.map { $0 + ": " } : nil
         let more = model.more[entry.id].map { " (and \($0) more)" }
-        let text = (qualifier ?? "") + ActionsPane.shortened(row.details) + (more ?? "")
-        return .text(text, theme[note.role])
+        let text = (qualifier ?? "") + ActionsPane.shortened(row.details)
+        return .forms([text + (more ?? ""), text], theme[note.role])
       }
     }
   }
