@@ -79,7 +79,10 @@ struct CheckHops {
     let may = sender.decision.map { "They may \($0.access.text)" } ?? "They are taken to be allowed"
     let validity = isDeletion || !isChecked ? "." : ", and the \(kind) is valid."
     let quota = checks.contains { $0.name == "quota" } ? " It fits the quota." : ""
-    let named = whoForms.map { "The API server checks who asks: \($0). \(may)\(validity)\(quota)" }
+    let verdicts = [may] + (sender.decision == nil ? [] : ["They may do it"])
+    let named = whoForms.flatMap { who in
+      verdicts.map { "The API server checks who asks: \(who). \($0)\(validity)\(quota)" }
+    }
     return (sender.decision?.isAllowed == false ? [] : named)
       + ["The API server checks who asks, whether they may, and whether it makes sense."]
   }

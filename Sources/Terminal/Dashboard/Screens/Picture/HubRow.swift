@@ -131,8 +131,8 @@ struct HubRow {
       return tagged(bar.on(.ground(picture.theme[look ?? .boxPlain])), as: .loadBalancer)
     }
     // Without a row above it, the line has room either for its name or for a hop's label.
-    let isTravelled =
-      context.hop?.messages.isEmpty == false && context.hop?.stage.isInsideEtcd == false
+    let messages = context.hop.flatMap { $0.stage.isInsideEtcd ? nil : $0.messages } ?? []
+    let isTravelled = messages.contains { !$0.isLocal(in: context.cluster) }
     let isNamed = look != nil || plan.hasUplinks || !isTravelled
     let style = look.map { picture.theme[$0] } ?? picture.colour(.text)
     var boxes: [Box] = []

@@ -77,7 +77,8 @@ struct RaftWire {
       put([" no quorum ", "no quorum"], canvas.colour(.error), near: middle, &labels, &canvas)
     } else if running.count > 1 {
       // The name does not dodge a label that moves.
-      let reach = context.hop?.messages.isEmpty == false && !running.contains(middle) ? 0 : nil
+      let isTravelled = context.hop?.stage.isInsideEtcd == true
+      let reach = isTravelled && !taps.contains(middle) ? 0 : Self.mostShift
       put([" Raft "], canvas.colour(.text), near: middle, reach: reach, &labels, &canvas)
     }
   }
@@ -100,12 +101,12 @@ struct RaftWire {
 
   /// Draws the first form that has room, or nothing.
   private func put(
-    _ forms: [String], _ style: Style, near middle: Int, reach: Int? = nil,
+    _ forms: [String], _ style: Style, near middle: Int, reach: Int = mostShift,
     _ labels: inout WireLabels, _ canvas: inout Canvas
   ) {
     let point = Point(x: middle, y: row.y)
     _ = forms.contains {
-      labels.put(Span($0, style), near: point, reach: reach ?? Self.mostShift, &canvas)
+      labels.put(Span($0, style), near: point, reach: reach, &canvas)
     }
   }
 }

@@ -25,17 +25,16 @@ struct WireLabels {
   /// - Parameters:
   ///   - reach: how far its middle may be from the cell.
   ///   - columns: it stays within these.
-  ///   - wire: the cells of an upright wire that it may lie across.
   mutating func put(
     _ label: Span, near point: Point, reach: Int, within columns: ClosedRange<Int>? = nil,
-    across wire: [Point] = [], _ canvas: inout Canvas
+    _ canvas: inout Canvas
   ) -> Bool {
     let width = label.width
     func isFree(_ x: Int) -> Bool {
       let cell = Point(x: x, y: point.y)
       guard columns?.contains(x) ?? true, circuit.isFree(cell), !ends.contains(cell), !covers(cell)
       else { return false }
-      return Self.coverable.contains(canvas.frame.buffer[x, point.y].scalar) || wire.contains(cell)
+      return Self.coverable.contains(canvas.frame.buffer[x, point.y].scalar)
     }
     let starts = (0...reach).lazy.flatMap { [$0, -$0] }.map { point.x - width / 2 + $0 }
     guard let start = starts.first(where: { ($0..<$0 + width).allSatisfy(isFree) }) else {

@@ -107,38 +107,31 @@ struct HopWires {
     }
   }
 
-  /// Puts the label at the message, or at the last place behind it that has room. Returns its row.
+  /// Puts the label at the message, or as near to it as there is room. Returns its row.
   private func label(
     _ message: SlowMotion.Message, behind cells: [Point], _ arrow: Span,
     _ labels: inout WireLabels, _ canvas: inout Canvas
   ) -> Int? {
-    let way = cells.dropLast()
     let head = cells[cells.count - 2]
-    let isLevel = head.y == cells[cells.count - 1].y
-    var places: [Point] = []
-    for cell in way.reversed() {
-      let isLifted = hasUplinks && (cell.y >= circuit.hubRow ?? .max)
-      let place = Point(x: cell.x, y: isLifted ? (circuit.hubRow ?? 0) - 1 : cell.y)
-      if !places.contains(where: { $0.y == place.y }) { places.append(place) }
+    let next = cells[cells.count - 1]
+    var place = head
+    var columns: ClosedRange<Int>?
+    if hop.stage.isInsideEtcd {
+      // Between two members, it keeps to its own side of each.
+      let whole = route(of: message, in: canvas.context.cluster).map(\.x)
+      columns = (whole.min() ?? 0)...(whole.max() ?? 0)
+    } else if let hubRow = circuit.hubRow {
+      // Inside a card, it would seem to belong to the box beside it.
+      place.y = hasUplinks ? hubRow - 1 : hubRow
     }
-    // The cells next to the load balancer and to a box are the ends of an upright wire.
-    let ends = [head.y, circuit.hubRow ?? 0, (circuit.hubRow ?? 0) - 1]
-    let upright = way.filter { !ends.contains($0.y) && $0.x == head.x }.dropFirst()
-    // Between two members, it keeps to its own side of each.
-    let whole = route(of: message, in: canvas.context.cluster).map(\.x)
-    let columns = hop.stage.isInsideEtcd ? (whole.min() ?? 0)...(whole.max() ?? 0) : nil
     for form in canvas.context.forms(of: message.label, canvas.glyphs) {
-      for place in places {
-        let isLeftward = cells[cells.count - 1].x < head.x
-        var text = " \(form) "
-        if isLevel, place.y == head.y {
-          text = isLeftward ? " \(arrow.text)\(text)" : "\(text)\(arrow.text) "
-        }
-        let label = Span(text, arrow.style)
-        let fits = labels.put(
-          label, near: place, reach: label.width / 2 + 2, within: columns, across: Array(upright),
-          &canvas)
-        if fits { return place.y }
+      var text = " \(form) "
+      if head.y == next.y, place.y == head.y {
+        text = next.x < head.x ? " \(arrow.text)\(text)" : "\(text)\(arrow.text) "
+      }
+      let label = Span(text, arrow.style)
+      if labels.put(label, near: place, reach: label.width + 2, within: columns, &canvas) {
+        return place.y
       }
     }
     return nil
