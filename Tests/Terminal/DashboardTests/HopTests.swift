@@ -153,6 +153,14 @@ import Testing
     #expect(desk.text.contains(/follower +no vote|no vote: hears master-2/), "\(desk.text)")
   }
 
+  @Test(arguments: [(80, 24), (120, 36)])
+  func aCutLinkToAWorkerNamesBothEnds(width: Int, height: Int) {
+    var desk = Desk(picture: (width, height))
+    desk.inject("link/worker-2/master-1")
+    desk.pass(.seconds(1))
+    #expect(desk.text.contains(/(m1|master-1) ✗ (w2|worker-2)/), "\(desk.text)")
+  }
+
   // MARK: A user's request
 
   private static func patch(_ spec: String) -> String { "patch svc web -p '{\"spec\":{\(spec)}}'" }

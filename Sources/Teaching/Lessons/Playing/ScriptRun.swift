@@ -11,6 +11,8 @@ public struct ScriptState: Sendable {
   public internal(set) var startedAt: Tick = .zero
   var lastFaultAt: Tick = .zero
   var snapshots: SnapshotStore = SnapshotStore()
+  /// When a step last saved one of those.
+  public internal(set) var snapshotSavedAt: Tick?
 }
 
 /// Runs lesson steps on a timeline, a little at a time, so that a screen can be drawn in between.
@@ -218,6 +220,7 @@ public struct ScriptRun: Sendable {
     var entries: [ScenarioRunner.Entry] = []
     var folder: String?
     if case .etcdctl(let words, let input, let exitCode) = step.action {
+      if words.contains(["snapshot", "save"]) { state.snapshotSavedAt = timeline.now }
       try state.snapshots.redirect(words) { words, prefix in
         var redirected: ScenarioStep = step
         redirected.action = .etcdctl(words, input: input, exitCode: exitCode)

@@ -38,6 +38,13 @@ struct FaultyLinks {
     }
   }
 
+  /// `w2` for `worker-2`.
+  private static func short(_ name: String) -> String {
+    let parts = name.split(separator: "-")
+    guard parts.count > 1 else { return name }
+    return String(parts[parts.count - 2].prefix(1) + parts[parts.count - 1])
+  }
+
   /// Returns false if not even the sign has room.
   private func name(
     _ link: Wiring.FaultyLink, _ sign: Span, on route: [Point], _ labels: inout WireLabels,
@@ -50,7 +57,7 @@ struct FaultyLinks {
     let columns = min(start.x, end.x)...max(start.x, end.x)
     let names = [link.ends.first, link.ends.second]
     let inOrder = start.x <= end.x ? names : names.reversed()
-    var forms = [inOrder, inOrder.map(ControlPane.short)].map {
+    var forms = [inOrder, inOrder.map(Self.short)].map {
       " \($0[0]) \(sign.text) \($0[1]) "
     }
     if canvas.context.hop != nil, columns.count < Self.lengthForNamesInHop { forms.removeFirst() }

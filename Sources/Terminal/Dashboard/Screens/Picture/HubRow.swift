@@ -86,7 +86,7 @@ struct HubRow {
   private func snapshotFile(after client: End?) -> End? {
     guard picture.has(.snapshot) else { return nil }
     let (saved, restored) = context.cluster.backupTimes
-    guard let saved else { return nil }
+    guard let saved = saved ?? context.earlierSnapshot else { return nil }
     let isRestored = restored.map { $0 >= saved } ?? false
     let time = clockText(saved).prefix { $0 != "." }
     let state = isRestored ? "restored" : "saved"
@@ -130,10 +130,15 @@ struct HubRow {
       let bar = Box.text(forms, .plain, .center)
       return tagged(bar.on(.ground(picture.theme[look ?? .boxPlain])), as: .loadBalancer)
     }
-    // Without a row above it, the line has room either for its name or for a hop's label.
+    // Without a row above it, the line has room either for its name or for another label.
     let messages = context.hop.flatMap { $0.stage.isInsideEtcd ? nil : $0.messages } ?? []
     let isTravelled = messages.contains { !$0.isLocal(in: context.cluster) }
-    let isNamed = look != nil || plan.hasUplinks || !isTravelled
+    let hasCutLink = wiring.faultyLinks.contains { link in
+      let roles = [link.ends.first, link.ends.second].map { context.cluster.host(named: $0)?.role }
+      return link.trouble == .cut && roles.contains(.worker) && !roles.contains(.loadBalancer)
+    }
+    let hasOtherLabel = isTravelled || hasCutLink && !context.parts.isMap
+    let isNamed = look != nil || plan.hasUplinks || !hasOtherLabel
     let style = look.map { picture.theme[$0] } ?? picture.colour(.text)
     var boxes: [Box] = []
     var x = columns.lowerBound

@@ -22,7 +22,7 @@ struct KeyList {
       let rest = keys.count - shown.count
       lines.append(.text(["and \(rest) older keys", "\(rest) more"], .plain))
     }
-    return Box.column(lines).padded(horizontal: 1).on(.filled(picture.theme[.boxQuiet]))
+    return Box.column(lines).padded(horizontal: 1).on(.filled(picture.theme[.boxPlain]))
       .height(.exactly(Self.rows))
   }
 

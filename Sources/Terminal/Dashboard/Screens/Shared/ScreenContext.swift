@@ -38,6 +38,8 @@ final class ScreenContext {
   let showsSelection: Bool
   /// The terms that a stage must do without, since its lesson has yet to introduce them.
   private let unknownTerms: [Glossary.Term]
+  /// When the lesson last saved a snapshot before the scene's timeline began.
+  let earlierSnapshot: Tick?
   /// Whether a step belongs on the screen, which on a stage not every one does.
   let tells: (Step) -> Bool
   let isBooting: Bool
@@ -94,6 +96,7 @@ final class ScreenContext {
     let stageHidesSelection = stage?.has(.selection) == false && !state.modes.lesson.showsSelection
     showsSelection = other == nil && !state.framing.isForSlide && (isMap || !stageHidesSelection)
     unknownTerms = stage == nil ? [] : state.lesson?.scene.unknownTerms ?? []
+    earlierSnapshot = stage == nil ? nil : state.lesson?.start.state.snapshotSavedAt
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts || other != nil ? nil : state.next
     isQuizzing = state.isQuizzing
