@@ -141,7 +141,11 @@ import Widgets
       LessonReader.read(bytes: Array(text.utf8), file: "own.yaml"), scene: 0)
     var desk = Desk(cold: Desk.options, overview: .picture)
     desk.loop.edit { $0.play(player) }
-    desk.loop.edit { $0.modes.lesson.isHidden = true }
+    // As below the lesson's text, but in the screen's own coordinates.
+    desk.loop.edit {
+      $0.modes.lesson.isHidden = true
+      $0.framing.isAbove = true
+    }
     for _ in 0..<12 {
       (desk.width, desk.height) = (80 + Int(chance.below(100)), 24 + Int(chance.below(30)))
       desk.frame()
