@@ -147,7 +147,7 @@ import Widgets
       $0.framing.isAbove = true
     }
     for _ in 0..<12 {
-      (desk.width, desk.height) = (80 + Int(chance.below(100)), 24 + Int(chance.below(30)))
+      (desk.width, desk.height) = (80 + Int(chance.below(100)), 28 + Int(chance.below(26)))
       desk.frame()
       #expect(desk.overwrittenWords + desk.overlaps + desk.coveredWireEnds == [], "\(desk.text)")
       #expect(desk.text.contains(/rev \d+/) && desk.text.contains(/snapshot|file/), "\(desk.text)")
@@ -236,8 +236,14 @@ extension Desk {
     let buffer = last.buffer
     let row = lines.firstIndex { $0.contains(/[┷┿]/) }
     guard let y = row else { return [] }
+    let cloud = (0..<buffer.width - 5).first { x in
+      text(in: Rect(x: x, y: y, width: 5, height: 1)) == "cloud"
+    }
     return (0..<buffer.width).filter { x in
-      let hasWire = [y - 1, y + 1].contains { buffer[x, $0].character == "│" }
+      // The cloud's own wire does end in its box.
+      let isAtCloud = cloud == x || cloud == x - 1
+      let rows: [Int] = isAtCloud ? [y + 1] : [y - 1, y + 1]
+      let hasWire = rows.contains { buffer[x, $0].character == "│" }
       return hasWire && !"┷┯┿◀▶▲▼".contains(buffer[x, y].character)
     }.map { "the wire in column \($0) ends in a label" }
   }

@@ -94,11 +94,17 @@ struct HubRow {
       "snapshot file of \(time), \(state)", "snapshot file, \(state)", "snapshot file", "snapshot",
       "file",
     ]
-    let isBesideClient = client?.isAbove == plan.hasUplinks
-    let room = (tapsAbove.min() ?? width) - (isBesideClient ? client?.box.longestWidth ?? 0 : 0)
     let isLit = context.cluster.now - max(saved, restored ?? saved) < .seconds(3)
-    let badge = picture.badge(forms, picture.theme[isLit ? .boxActor : .boxQuiet], columns: room)
-    return badge.map { End(box: $0, isAbove: plan.hasUplinks) }
+    let style = picture.theme[isLit ? .boxActor : .boxQuiet]
+    for isAbove in plan.hasUplinks ? [true, false] : [false] {
+      let taps = isAbove ? tapsAbove : tapsAbove + tapsBelow
+      let taken = client?.isAbove == isAbove ? client?.box.longestWidth ?? 0 : 0
+      let room = (taps.min() ?? width) - taken
+      if let badge = picture.badge(forms, style, columns: room) {
+        return End(box: badge, isAbove: isAbove)
+      }
+    }
+    return nil
   }
 
   // MARK: The load balancer

@@ -34,6 +34,7 @@ struct KeyList {
       picture.theme.glyphs.ellipsis + "/" + parts[$0...].joined(separator: "/")
     }
     let revision = Box.text(["rev \(key.revision)"], Style(attributes: .bold)).width(.fit)
-    return .row([.text([name] + tails, .plain), revision], gap: 1)
+    let forms = [name] + tails + parts.suffix(1).map(String.init)
+    return .row([.text(forms, .plain), revision], gap: 1)
   }
 }
