@@ -22,7 +22,8 @@ struct DrillCommand: ParsableCommand {
   @Argument(help: "An ID from --list, or a file of drills. Default: one you have not solved.")
   var drill: String?
   @Option(help: "One of \(topics).") var topic: String?
-  @Option(help: "1 to 3. Level 3 has two causes.") var level: Int?
+  @Option(help: "1 to 3. Level 1 needs only the beginners' lessons, and level 3 has two causes.")
+  var level: Int?
   @Option(help: "Picks the drill, the names and the victim. Default: random, or 1 with --check.")
   var seed: UInt64?
   @Flag(help: "Continue the drill or exam that you left, with the time that it had left.")
@@ -119,7 +120,9 @@ struct DrillCommand: ParsableCommand {
       pool.removeAll { $0.isTask != tasks }
     }
     pool = pool.filter { (topic ?? $0.topic.rawValue) == $0.topic.rawValue }
-      .filter { (level ?? $0.level) == $0.level }
+    // The beginners' lessons do not reach every topic, so level 1 may mean its easiest drills.
+    let wanted = level == 1 && topic != nil ? pool.map(\.level).min() : level
+    pool = pool.filter { (wanted ?? $0.level) == $0.level }
     if pool.isEmpty { Failure.badInput("no drill has that topic and level; see --list") }
     return pool
   }

@@ -1,7 +1,7 @@
 # Drills of the topic "access". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: access-1, title: A blind monitor, topic: access, level: 1}
+metadata: {name: access-1, title: A blind monitor, topic: access, level: 2}
 uses: [agent]
 names:
   elsewhere: [monitoring, staging, tools]
@@ -58,7 +58,7 @@ explain: The Role listed deployments under the core API group. They belong to ap
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: access-3, title: Replicas that never appear, topic: access, level: 1}
+metadata: {name: access-3, title: Replicas that never appear, topic: access, level: 2}
 uses: [web]
 names:
   wanted: [5, 6, 7]

@@ -59,7 +59,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: applications-3, title: Running but not serving, topic: applications, level: 1}
+metadata: {name: applications-3, title: Running but not serving, topic: applications, level: 2}
 uses: [fragile-web]
 names:
   path: [/healthz, /ready, /status]
@@ -83,7 +83,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: applications-4, title: A database that will not start, topic: applications, level: 1}
+metadata: {name: applications-4, title: A database that will not start, topic: applications, level: 2}
 names:
   db: [ledger, sessions, inventory, accounts]
   key: [PASSWORD, DB_PASSWORD, PG_PASSWORD]
@@ -227,7 +227,7 @@ explain: The root file system became read-only, but nginx must write its cache. 
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: applications-9, title: Down since the savings drive, topic: applications, level: 1}
+metadata: {name: applications-9, title: Down since the savings drive, topic: applications, level: 2}
 uses: [fragile-web]
 names:
   need: [150M, 200M, 300M]

@@ -1,7 +1,7 @@
 # Drills of the topic "control-plane". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: control-plane-1, title: Pending everywhere, topic: control-plane, level: 1}
+metadata: {name: control-plane-1, title: Pending everywhere, topic: control-plane, level: 2}
 uses: [control-plane]
 names:
   typo: [leader-election, leaderelect, leader-elected]
@@ -23,7 +23,7 @@ explain: kube-scheduler's manifest had the unknown flag --$(typo), so it exited 
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: control-plane-2, title: Scaling does nothing, topic: control-plane, level: 1}
+metadata: {name: control-plane-2, title: Scaling does nothing, topic: control-plane, level: 2}
 uses: [control-plane]
 names:
   place: [/root, /tmp, /etc/kubernetes]

@@ -1,7 +1,7 @@
 # Drills of the topic "etcd". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: etcd-1, title: Deleted by mistake, topic: etcd, level: 1}
+metadata: {name: etcd-1, title: Deleted by mistake, topic: etcd, level: 2}
 uses: [licence]
 setup:
   - kubectl: create configmap licence --from-literal=key=$(key)

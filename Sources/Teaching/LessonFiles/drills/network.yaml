@@ -21,7 +21,7 @@ explain: The Service selected app=$(app)-$(suffix), a label that no pod has, so 
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: network-2, title: Endpoints and no answer, topic: network, level: 1}
+metadata: {name: network-2, title: Endpoints and no answer, topic: network, level: 2}
 uses: [client]
 names:
   port: [8080, 8000, 3000]
@@ -43,7 +43,7 @@ explain: The Service sent requests to port $(port) of the pods, but nginx listen
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: network-3, title: Nobody finds anybody, topic: network, level: 1}
+metadata: {name: network-3, title: Nobody finds anybody, topic: network, level: 2}
 uses: [client]
 break:
   - kubectl: scale deployment coredns -n kube-system --replicas=0
@@ -147,7 +147,7 @@ explain: The Corefile served the zone $(zone), so names under cluster.local were
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: network-7, title: 503 at the front door, topic: network, level: 1}
+metadata: {name: network-7, title: 503 at the front door, topic: network, level: 2}
 uses: [web]
 names:
   wrong: [8080, 443, 8000]

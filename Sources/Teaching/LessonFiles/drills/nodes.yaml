@@ -1,7 +1,7 @@
 # Drills of the topic "nodes". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: nodes-1, title: NotReady since a reboot, topic: nodes, level: 1}
+metadata: {name: nodes-1, title: NotReady since a reboot, topic: nodes, level: 2}
 uses: [nodes]
 break:
   - {ssh: $(worker), run: systemctl disable kubelet; reboot}
@@ -24,7 +24,7 @@ explain: The kubelet's service on $(worker) was disabled, so systemd did not sta
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: nodes-2, title: A node that reports and runs nothing, topic: nodes, level: 1}
+metadata: {name: nodes-2, title: A node that reports and runs nothing, topic: nodes, level: 2}
 uses: [nodes]
 break:
   - {ssh: $(worker), run: systemctl stop containerd}
@@ -90,7 +90,7 @@ explain: The kubelet's kubeconfig on $(worker) had port $(port), where no API se
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: nodes-5, title: NotReady since a clean-up, topic: nodes, level: 1}
+metadata: {name: nodes-5, title: NotReady since a clean-up, topic: nodes, level: 2}
 uses: [nodes]
 break:
   - {ssh: $(worker), run: rm /etc/cni/net.d/*}
@@ -108,7 +108,7 @@ explain: The CNI configuration of $(worker) was deleted. Running pods keep their
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: nodes-6, title: Evicted again and again, topic: nodes, level: 1}
+metadata: {name: nodes-6, title: Evicted again and again, topic: nodes, level: 2}
 uses: [nodes]
 names:
   junk: [/var/log/trace.log, /var/backups/old-images.tar, /opt/export.csv]
@@ -134,7 +134,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: nodes-7, title: A pod that will not go away, topic: nodes, level: 1}
+metadata: {name: nodes-7, title: A pod that will not go away, topic: nodes, level: 2}
 uses: [nodes]
 names:
   stray: [debug, scratch, sniffer]

@@ -39,7 +39,7 @@ explain: The claim named the StorageClass $(class), which this cluster does not 
 ---
 apiVersion: orrery/v1
 kind: Drill
-metadata: {name: storage-2, title: A volume that nobody takes, topic: storage, level: 1}
+metadata: {name: storage-2, title: A volume that nobody takes, topic: storage, level: 2}
 uses: [fragile-web]
 names:
   share: [media, assets, archive]

@@ -141,7 +141,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-job, title: A Job with several completions, topic: applications, level: 1, exams: {ckad: design}}
+metadata: {name: task-job, title: A Job with several completions, topic: applications, level: 2, exams: {ckad: design}}
 uses: [exam]
 task: >
   In namespace $(ns), create a Job $(app) that runs `echo done` in busybox:1.36. It must complete
@@ -264,7 +264,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-deployment, title: A Deployment with a careful strategy, topic: applications, level: 1, exams: {ckad: deployment, cka: workloads}}
+metadata: {name: task-deployment, title: A Deployment with a careful strategy, topic: applications, level: 2, exams: {ckad: deployment, cka: workloads}}
 uses: [exam]
 task: >
   In namespace $(ns), create a Deployment $(app) with $(count) replicas of nginx:1.27. An update may
@@ -288,7 +288,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-rollout, title: A release with a note, topic: applications, level: 1, exams: {ckad: deployment, cka: workloads}}
+metadata: {name: task-rollout, title: A release with a note, topic: applications, level: 2, exams: {ckad: deployment, cka: workloads}}
 uses: [exam-app]
 names: {cause: [security-fix, spring-release]}
 task: >
@@ -418,7 +418,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-probes, title: Readiness and liveness probes, topic: applications, level: 1, exams: {ckad: observability}}
+metadata: {name: task-probes, title: Readiness and liveness probes, topic: applications, level: 2, exams: {ckad: observability}}
 uses: [exam-app]
 task: >
   Give the Deployment $(app) in namespace $(ns) a readiness probe that gets / on port 80 every
@@ -560,7 +560,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-resources, title: Requests and limits, topic: scheduling, level: 1, exams: {ckad: environment, cka: workloads}}
+metadata: {name: task-resources, title: Requests and limits, topic: scheduling, level: 2, exams: {ckad: environment, cka: workloads}}
 uses: [exam-app]
 names: {memory: [128Mi, 256Mi]}
 task: >
@@ -606,7 +606,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-service-account, title: A workload with its own identity, topic: access, level: 1, exams: {ckad: environment}}
+metadata: {name: task-service-account, title: A workload with its own identity, topic: access, level: 2, exams: {ckad: environment}}
 uses: [exam-app]
 task: >
   In namespace $(ns), run the Deployment $(app) as a new ServiceAccount $(app), and keep its token
@@ -628,7 +628,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-pod-security, title: Enforce a security standard, topic: access, level: 1, exams: {ckad: environment, cka: architecture}}
+metadata: {name: task-pod-security, title: Enforce a security standard, topic: access, level: 2, exams: {ckad: environment, cka: architecture}}
 uses: [exam]
 task: >
   Make namespace $(ns) refuse pods that break the baseline Pod Security Standard, and warn about
@@ -646,7 +646,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-role, title: Rights in one namespace, topic: access, level: 1, exams: {cka: architecture, ckad: environment}}
+metadata: {name: task-role, title: Rights in one namespace, topic: access, level: 2, exams: {cka: architecture, ckad: environment}}
 uses: [exam]
 task: >
   In namespace $(ns), create a ServiceAccount $(app) that may get and list pods and create
@@ -673,7 +673,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-cluster-role, title: Read access to the nodes, topic: access, level: 1, exams: {cka: architecture}}
+metadata: {name: task-cluster-role, title: Read access to the nodes, topic: access, level: 2, exams: {cka: architecture}}
 uses: [exam]
 task: >
   The user $(other) must be able to list nodes and PersistentVolumes, but not to change them.
@@ -788,7 +788,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-drain, title: Empty a node for maintenance, topic: nodes, level: 1, exams: {cka: architecture}}
+metadata: {name: task-drain, title: Empty a node for maintenance, topic: nodes, level: 2, exams: {cka: architecture}}
 uses: [exam-app]
 task: >
   $(worker) is due for maintenance. Move its applications away, and keep new pods off it.
@@ -918,7 +918,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-priority, title: A priority for a workload, topic: scheduling, level: 1, exams: {cka: workloads}}
+metadata: {name: task-priority, title: A priority for a workload, topic: scheduling, level: 2, exams: {cka: workloads}}
 uses: [exam-app]
 names: {value: [5000, 90000]}
 task: >
@@ -939,7 +939,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-budget, title: Protect a workload from drains, topic: scheduling, level: 1, exams: {cka: workloads, ckad: deployment}}
+metadata: {name: task-budget, title: Protect a workload from drains, topic: scheduling, level: 2, exams: {cka: workloads, ckad: deployment}}
 uses: [exam-app]
 task: >
   Create a PodDisruptionBudget $(app) in namespace $(ns), so that evictions always leave one pod of
@@ -957,7 +957,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-node-port, title: Open a node port, topic: network, level: 1, exams: {cka: networking, ckad: networking}}
+metadata: {name: task-node-port, title: Open a node port, topic: network, level: 2, exams: {cka: networking, ckad: networking}}
 uses: [exam-app]
 names: {port: [30080, 31500, 32100]}
 task: >
@@ -978,7 +978,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-service, title: A Service on another port, topic: network, level: 1, exams: {cka: networking, ckad: networking}}
+metadata: {name: task-service, title: A Service on another port, topic: network, level: 2, exams: {cka: networking, ckad: networking}}
 uses: [exam-callers]
 names: {port: [8080, 9000]}
 task: >
@@ -1063,7 +1063,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-ingress, title: Route a host with an Ingress, topic: network, level: 1, exams: {cka: networking, ckad: networking}}
+metadata: {name: task-ingress, title: Route a host with an Ingress, topic: network, level: 2, exams: {cka: networking, ckad: networking}}
 uses: [exam-app]
 task: >
   Create an Ingress $(app) in namespace $(ns) that sends $(app).example.com/shop, and every path
@@ -1164,7 +1164,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-volume, title: A volume and its claim, topic: storage, level: 1, exams: {cka: storage}}
+metadata: {name: task-volume, title: A volume and its claim, topic: storage, level: 2, exams: {cka: storage}}
 uses: [exam]
 task: >
   Create a PersistentVolume $(app) of $(count)Gi in the class manual, at the host path /srv/$(app).
@@ -1237,7 +1237,7 @@ explain: >
 ---
 apiVersion: orrery/v1
 kind: Task
-metadata: {name: task-storage-class, title: A default StorageClass, topic: storage, level: 1, exams: {cka: storage}}
+metadata: {name: task-storage-class, title: A default StorageClass, topic: storage, level: 2, exams: {cka: storage}}
 uses: [exam]
 task: >
   Create the StorageClass $(app) with the provisioner kubernetes.io/no-provisioner. Its claims must
