@@ -304,7 +304,7 @@ let package: Package = Package(
     module(
       "Teaching/Lessons",
       [
-        "Basics", "Branching", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles",
+        "Basics", "Branching", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "MVCC",
         "Manifests", "Platform", "Scenarios",
       ]),
     module(

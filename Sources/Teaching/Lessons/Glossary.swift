@@ -15,6 +15,8 @@ public enum Glossary {
     public let part: Scene.Stage.Part?
     /// Whether a beginner brings it along.
     let isKnown: Bool
+    /// Whether it is the name of a controller, although it does not say so.
+    let isController: Bool
   }
 
   /// A term, and where a text has it.
@@ -40,6 +42,23 @@ public enum Glossary {
     guard !candidates.isEmpty else { return [] }
     let found = uses(in: text).map(\.term.name)
     return candidates.filter { found.contains($0.name) }
+  }
+
+  /// The text with "a controller" for each controller that is named after one of these terms.
+  static func withoutControllers(namedAfter terms: [Term], in text: String) -> String {
+    var plain = text
+    for use in uses(in: text).reversed() where terms.contains(use.term) {
+      let noun = " controller"
+      let isFollowed = text[use.range.upperBound...].hasPrefix(noun)
+      let before = text[..<use.range.lowerBound]
+      guard isFollowed || use.term.isController,
+        let article = ["The ": "A", "the ": "a"][String(before.suffix(4))]
+      else { continue }
+      let kept = before.count - 4
+      let replaced = 4 + text[use.range].count + (isFollowed ? noun.count : 0)
+      plain = plain.prefix(kept) + article + noun + plain.dropFirst(kept + replaced)
+    }
+    return plain
   }
 
   /// The occurrences that are no part of a name, such as worker-1, or of a URL's path.
@@ -101,7 +120,7 @@ public enum Glossary {
     let tree = try syntax.document(Array(text.utf8), kind: "Glossary")
     var terms: [Term] = []
     for item in try syntax.required("terms", in: tree).items {
-      try syntax.check(item, ["term", "also", "means", "lesson", "part", "known"])
+      try syntax.check(item, ["term", "also", "means", "lesson", "part", "known", "controller"])
       let name = try syntax.text(syntax.required("term", in: item))
       var part: Scene.Stage.Part?
       if let field = item["part"] { part = try syntax.choice(field) as Scene.Stage.Part }
@@ -111,7 +130,8 @@ public enum Glossary {
           name: name, forms: [name, name + "s"] + others,
           meaning: try syntax.text(syntax.required("means", in: item)),
           lesson: item["lesson"]?.json.stringValue, part: part,
-          isKnown: item["known"]?.json == .bool(true)))
+          isKnown: item["known"]?.json == .bool(true),
+          isController: item["controller"]?.json == .bool(true)))
     }
     return terms
   }

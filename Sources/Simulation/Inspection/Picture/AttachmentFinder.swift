@@ -71,6 +71,12 @@ struct AttachmentFinder {
     found += unplaced(.serviceAccount).filter { $0.key.name != Self.defaultAccount }.map {
       Attachment(.account, $0.reference, remarks: unused)
     }
+    found += unplaced(.serviceAccount).filter {
+      $0.key.name == Self.defaultAccount && $0.key.namespace != "default"
+    }.map {
+      let place = "in the namespace \($0.key.namespace)"
+      return Attachment(.defaultAccount, $0.reference, remarks: [place, $0.key.namespace])
+    }
     found += unplaced(.networkPolicy).map {
       Attachment(.policy, $0.reference, remarks: ["selects no pod"])
     }
@@ -166,7 +172,9 @@ struct AttachmentFinder {
       return Attachment(topic, reference, remarks: ["the pod has no token", "no token"])
     }
     let minutes = max((renewal - world.time(of: kubelet.id).monotonic).wholeSeconds / 60, 1)
-    return Attachment(topic, reference, remarks: ["token, renewed in \(minutes)m", "token"])
+    let isElsewhere = topic == .defaultAccount && namespace != "default"
+    let token = isElsewhere ? "in \(namespace), token" : "token"
+    return Attachment(topic, reference, remarks: ["\(token), renewed in \(minutes)m", token])
   }
 
   // MARK: Storage

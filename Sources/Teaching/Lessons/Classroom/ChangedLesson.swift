@@ -23,7 +23,7 @@ extension AnswerSheet {
       if scene.digest != entry.digest {
         var change = name + " has changed since it was answered"
         if let option = entry.option {
-          entry.prediction = scene.prediction?.options.firstIndex(of: option)
+          entry.prediction = scene.prediction?.option(savedAs: option)
           if entry.prediction == nil {
             change += ", and no longer offers \"\(option)\""
             result.isWhole = false

@@ -6,6 +6,10 @@ public struct LessonProgress: Sendable, Equatable {
     /// The indexes of the scenes whose task is solved.
     public var solved: Set<Int> = []
     public var isFinished: Bool = false
+
+    fileprivate func renumbered(_ index: (Int) -> Int) -> Place {
+      Place(scene: index(scene), solved: Set(solved.map(index)), isFinished: isFinished)
+    }
   }
 
   /// The name of the file in Orrery's state folder.
@@ -38,14 +42,18 @@ public struct LessonProgress: Sendable, Equatable {
     }.joined() + otherLines
   }
 
-  public subscript(lesson: Lesson) -> Place? { places[Self.key(lesson)] }
+  public subscript(lesson: Lesson) -> Place? {
+    let order = lesson.scenesByEdition
+    return places[Self.key(lesson)]?.renumbered { order.indices.contains($0) ? order[$0] : $0 }
+  }
 
   public mutating func note(_ player: LessonPlayer) {
     var place: Place = self[player.lesson] ?? Place()
     place.scene = player.phase == .summary ? 0 : player.index
     place.solved.formUnion(player.solved)
     place.isFinished = place.isFinished || player.phase == .summary
-    places[Self.key(player.lesson)] = place
+    let order = player.lesson.scenesByEdition
+    places[Self.key(player.lesson)] = place.renumbered { order.firstIndex(of: $0) ?? $0 }
   }
 
   /// Takes the places that differ between `old` and `new`, and keeps those of other dashboards.
@@ -70,5 +78,13 @@ public struct LessonProgress: Sendable, Equatable {
   /// A copy of a built-in lesson has its own progress.
   package static func key(_ lesson: Lesson) -> String {
     lesson.file == lesson.id ? lesson.id : "file \(lesson.id) \(lesson.title)"
+  }
+}
+
+extension Lesson {
+  /// The scenes' indexes in the order in which the file numbers them. A scene that is inserted later
+  /// thus moves nobody's progress.
+  fileprivate var scenesByEdition: [Int] {
+    scenes.indices.sorted { (scenes[$0].edition, $0) < (scenes[$1].edition, $1) }
   }
 }

@@ -79,8 +79,6 @@ enum Condition: Sendable {
     self = .comparison(measure, bounds)
   }
 
-  var isBound: Bool { if case .comparison = self { true } else { false } }
-
   /// A description of the condition.
   var text: String {
     switch self {

@@ -39,7 +39,9 @@ enum Instruction: Sendable {
       self = .move(try syntax.text(value))
     case "until", "expect", "check":
       let isCheck: Bool = step.verb == "check"
-      try syntax.check(tree, [step.verb] + (isCheck ? ["that"] : []) + ["within", "timeout"])
+      try syntax.check(
+        tree, [step.verb] + (isCheck ? ["that", "otherwise"] : []) + ["within", "timeout"])
+      if let advice = tree["otherwise"] { _ = try syntax.text(advice) }
       if isCheck, step.checkpoint == nil {
         throw syntax.problem(value, "expected a sentence that names the checkpoint")
       }

@@ -65,6 +65,8 @@ public struct Scene: Sendable {
   public var title: String
   /// Identifies the scene as written, so that saved answers notice an edit.
   var digest: String = ""
+  /// The edition of the lesson that added it. Saved progress numbers the older scenes first.
+  var edition: Int = 1
   /// The heading of the part of the lesson that it belongs to.
   public var part: String = ""
   public var view: View = .overview
@@ -78,6 +80,8 @@ public struct Scene: Sendable {
   public var keys: [String] = []
   /// What the scene is about: names, objects or texts that the view shows. They may cite figures.
   public var focus: [String] = []
+  /// The actor whose newest decision a stage opens between steps; empty for whoever acted last.
+  public var decider: String = ""
   /// Hides the cluster until the scene has run, so the learner must investigate with commands.
   public var isBlind: Bool = false
   /// A new cluster to boot; nil continues where the previous scene ended.
@@ -87,6 +91,8 @@ public struct Scene: Sendable {
   public var narration: String = ""
   public var prediction: Prediction?
   public var task: String?
+  /// The learner is to find a cause, so the screen does not tell it unasked.
+  public var isPuzzle: Bool = false
   /// Shown one at a time, before the solution.
   public var hints: [String] = []
   /// The model solution, which runs if the learner asks for it.
@@ -117,6 +123,9 @@ public struct LessonStep: Sendable {
   let syntax: ScenarioSyntax
 
   var verb: String { tree.fields.first?.key ?? "" }
+
+  /// What a checkpoint says while it does not hold, in place of what it has found.
+  var advice: String? { tree["otherwise"]?.json.stringValue }
 
   /// A restore counts as a fault, because it takes data away from a running cluster.
   public var isFault: Bool {

@@ -74,7 +74,7 @@ public struct LessonReader {
       [
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
         "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
-        "slow",
+        "slow", "puzzle", "edition", "decider",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     var digest = Digest()
@@ -84,6 +84,7 @@ public struct LessonReader {
     }
     if let poll = tree["poll"] { digest.combine(Self.withoutArrangement(poll)) }
     scene.digest = digest.hexadecimal
+    if let edition = tree["edition"] { scene.edition = try syntax.integer(edition, 1...1000) }
     scene.view = previous?.view ?? .overview
     if let view: YAMLTree = tree["view"] { scene.view = try self.view(view) }
     scene.part = tree["part"] == nil ? previous?.part ?? "" : try prose(tree["part"])
@@ -104,6 +105,7 @@ public struct LessonReader {
       figures = Figures()
     }
     scene.setup = try steps(tree["setup"])
+    scene.decider = try prose(tree["decider"])
     scene.filter = try prose(tree["filter"])
     (scene.narration, scene.openingTerms) = Self.unmarking(
       try passage(syntax.required("say", in: tree)))
@@ -124,12 +126,21 @@ public struct LessonReader {
     if let hints: YAMLTree = tree["hints"], scene.task == nil {
       throw syntax.problem(hints, "expected a task that these hints help with")
     }
+    scene.isPuzzle = scene.asksForCause
+    if let puzzle = tree["puzzle"] {
+      guard scene.task != nil else {
+        throw syntax.problem(puzzle, "expected a task that is the puzzle")
+      }
+      scene.isPuzzle = try syntax.bool(puzzle)
+    }
     scene.hints = try texts(tree["hints"], of: "hints")
     scene.steps = try steps(tree["run"])
     if let slow = tree["slow"] {
       guard let subject = Scene.Slow(try prose(slow)), !scene.steps.isEmpty else {
         throw syntax.problem(
-          slow, "expected write, election, request or request SERVICE, in a scene with a run")
+          slow,
+          "expected write, write by ACTOR, election, request or request SERVICE, in a scene with a run"
+        )
       }
       scene.slowMotion = subject
     }

@@ -3,6 +3,7 @@ import Engine
 import Etcd
 import Inspection
 import KubeAPI
+import MVCC
 import Manifests
 import Scenarios
 
@@ -17,6 +18,7 @@ extension Measure {
   private enum Kind: String, CaseIterable {
     case since, oneOf, leader, follower, memberID, etcd, nodes, apiServers
     case pods, readyPods, restarts, podName, nodeOf, containers, copies, traffic, rolledOut
+    case podNames, remaining, exits, key
   }
   private enum Origin: String, CaseIterable { case run, fault }
   private enum NodeState: String, CaseIterable { case ready, notReady, evicting }
@@ -97,7 +99,24 @@ extension Measure {
       else { throw syntax.problem(value, "expected deployment/NAME or statefulset/NAME") }
       self = .rolledOut(
         kind, ObjectKey(namespace: try option("namespace") ?? "default", name: String(words[1])))
-    case .pods, .readyPods, .restarts, .podName, .nodeOf:
+    case .remaining:
+      let names = try syntax.text(value).split(separator: " ").map(String.init)
+      let namespace = try option("namespace") ?? "default"
+      self = .count { world in
+        names.count { world.object(.pod, ObjectKey(namespace: namespace, name: $0)) != nil }
+      }
+    case .exits:
+      let words = try syntax.text(value).split(separator: "/").map(String.init)
+      guard words.count == 2, let role = Process.Role.allCases.first(where: { $0.name == words[1] })
+      else { throw syntax.problem(value, "expected HOST/PROCESS, such as master-1/kube-apiserver") }
+      self = .exits(of: role, on: words[0])
+    case .key:
+      let key = Key(try syntax.text(value))
+      self = .name { world in
+        guard case .bytes(let bytes)? = world.store?.get(key)?.value else { return nil }
+        return String(decoding: bytes, as: UTF8.self)
+      }
+    case .pods, .readyPods, .restarts, .podName, .podNames, .nodeOf:
       self = .pods(
         kind, try syntax.selector(value), namespace: try option("namespace") ?? "default",
         node: try option("node"))
@@ -129,8 +148,19 @@ extension Measure {
         chosen($0).flatMap(\.status.containerStatuses).reduce(0) { $0 + Int($1.restartCount) }
       }
     case .podName: return name { chosen($0).first?.metadata.name }
+    case .podNames: return name { chosen($0).map(\.metadata.name).joined(separator: " ") }
     case .nodeOf: return name { chosen($0).map(\.spec.nodeName).first { !$0.isEmpty } }
     default: return count { chosen($0).count }
+    }
+  }
+
+  /// How often a process has ended.
+  private static func exits(of role: Process.Role, on name: String) -> Measure {
+    count { world in
+      guard let host = world.host(named: name), let process = world.process(role, on: host.id)
+      else { return 0 }
+      let isDown = !process.isAlive && process.endedAt != nil
+      return process.restarts + (isDown ? 1 : 0)
     }
   }
 

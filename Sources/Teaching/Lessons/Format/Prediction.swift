@@ -15,6 +15,8 @@ public struct Prediction: Sendable {
   /// The options as the learner sees them, from the first to the last.
   public internal(set) var order: [Int]
   var wordings: [Int: String] = [:]
+  /// The options of the question that this one has replaced. Its right answer had the same place.
+  var earlierOptions: [String] = []
 
   init(question: String, options: [String], answer: Int?) {
     self.question = question
@@ -24,6 +26,11 @@ public struct Prediction: Sendable {
   }
 
   public func isRight(_ option: Int?) -> Bool { option != nil && option == answer }
+
+  /// The option that a saved answer means.
+  func option(savedAs text: String) -> Int? {
+    options.firstIndex(of: text) ?? earlierOptions.firstIndex(of: text)
+  }
 
   /// The letter that the learner sees.
   public func letter(of option: Int) -> String {

@@ -5,7 +5,7 @@ import Scenarios
 extension LessonReader {
   func question(_ tree: YAMLTree, isPoll: Bool) throws(ManifestProblem) -> Prediction {
     try syntax.check(
-      tree, ["question", "options", "shown"] + (isPoll ? [] : ["answer", "feedback"]))
+      tree, ["question", "options", "shown", "earlier"] + (isPoll ? [] : ["answer", "feedback"]))
     var options: [String] = []
     let list = try syntax.required("options", in: tree)
     for item in try syntax.list(list, of: "options", 2...Prediction.letters.count) {
@@ -16,6 +16,11 @@ extension LessonReader {
       question: try prose(syntax.required("question", in: tree)), options: options,
       answer: isPoll ? nil : try syntax.index(syntax.required("answer", in: tree), in: letters))
     if let shown = tree["shown"] { try arrange(&prediction, as: shown, letters) }
+    if let earlier = tree["earlier"] {
+      for item in try syntax.list(earlier, of: "options", options.count...options.count) {
+        prediction.earlierOptions.append(try prose(item))
+      }
+    }
     guard let feedback = tree["feedback"] else { return prediction }
     let wrong = options.indices.filter { $0 != prediction.answer }
     try syntax.check(feedback, wrong.map { letters[$0] })

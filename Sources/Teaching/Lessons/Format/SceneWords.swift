@@ -9,14 +9,19 @@ extension Scene {
   /// are none if its actor is not drawn, or if each gives away what is yet to be introduced.
   package func captions(of step: Step) -> [Statement] {
     guard stage?.isAbout(step) ?? true else { return [] }
-    return understandable(step.captions, \.text, keepsOthers: stage == nil)
+    let captions = step.captions.map { caption in
+      var plain = caption
+      plain.text = plainWords(caption.text)
+      return plain
+    }
+    return understandable(captions, \.text, keepsOthers: stage == nil)
   }
 
   package func caption(of step: Step) -> Statement? { captions(of: step).first }
 
   /// The same for a hop in slow motion.
   package func sentences(of hop: SlowMotion.Hop) -> [String] {
-    let forms = understandable(hop.sentences, \.self, keepsOthers: false)
+    let forms = understandable(hop.sentences.map(plainWords), \.self, keepsOthers: false)
     return forms.isEmpty ? hop.sentences.suffix(1) : forms
   }
 
@@ -27,7 +32,12 @@ extension Scene {
     let isDrawn = roles.allSatisfy { stage.draws($0) || $0 == .cloud }
     let needsRaft = [.forwarding, .followers].contains(hop.stage) || hop.isVerdictOfRaft
     return isDrawn && (stage.has(.raft) || !needsRaft)
-      && !Glossary.uses(unintroducedTerms, inEach: hop.sentences)
+      && !Glossary.uses(unintroducedTerms, inEach: hop.sentences.map(plainWords))
+  }
+
+  /// The text without the names of controllers that the learner has yet to meet.
+  package func plainWords(_ text: String) -> String {
+    Glossary.withoutControllers(namedAfter: unintroducedTerms, in: text)
   }
 
   private func understandable<Form>(_ forms: [Form], _ text: (Form) -> String, keepsOthers: Bool)
@@ -45,6 +55,11 @@ extension Scene {
     let keyVerbs = ["move", "fail", "heal", "wait", "until", "expect", "let"]
     let quotesCommand = ([task ?? ""] + hints).contains { $0.contains(/(^|[\s`]):[a-z]/) }
     return task != nil && (quotesCommand || solution.contains { !keyVerbs.contains($0.verb) })
+  }
+
+  /// Whether the task's own words make it a puzzle.
+  var asksForCause: Bool {
+    task?.lowercased().contains(/\b(why|the cause|find out)\b/) == true
   }
 
   /// The task without its sentences on what to type or press, for a reader who cannot; nil if nothing
@@ -69,13 +84,18 @@ extension Scene {
   /// What a scene plays in slow motion once it has run.
   public enum Slow: Sendable, Equatable {
     case write
+    /// The first write of the scene by the actor of this name, such as `scheduler` or `replicaset`.
+    case writeBy(actor: String)
     case election
     /// A user's request to the Service of this name, or else to the one at which requests fare worst.
     case request(service: String?)
 
-    package var subject: SlowMotion.Subject {
+    /// - Parameter steps: those of the scene, from its opening on.
+    package func subject(among steps: [Step]) -> SlowMotion.Subject? {
       switch self {
       case .write: .lastWrite
+      case .writeBy(let actor):
+        steps.first { $0.isWrite && $0.actor.name == actor }.map(SlowMotion.Subject.step)
       case .election: .lastElection
       case .request(let name): .traffic(name.map { ObjectKey(namespace: "default", name: $0) })
       }
@@ -85,6 +105,8 @@ extension Scene {
       let words = text.split(separator: " ").map(String.init)
       switch (words.first, words.count) {
       case ("write", 1): self = .write
+      case ("write", 3...) where words[1] == "by":
+        self = .writeBy(actor: words.dropFirst(2).joined(separator: " "))
       case ("election", 1): self = .election
       case ("request", 1...2): self = .request(service: words.dropFirst().first)
       default: return nil

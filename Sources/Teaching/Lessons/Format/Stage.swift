@@ -20,6 +20,8 @@ extension Scene {
       case masterAgents = "master-agents"
       // Details
       case raft, leaders, heartbeats, labels, addresses, selection
+      /// What the pods on each worker have requested, and where its kube-proxy sends requests.
+      case cpu, rules
       /// What the cluster believes about a node, and the deadlines on its card.
       case nodeStatus = "node-status"
       /// Each member's newest keys, with their revisions.
@@ -28,6 +30,10 @@ extension Scene {
       case snapshot
       // Panes
       case workloads, application, members, actions
+      /// Raft's log, below the members in the etcd view.
+      case log
+      /// The user's Roles and RoleBindings.
+      case access
       case nowAndNext = "now-next"
       /// What the last actor has compared.
       case decision

@@ -119,6 +119,19 @@ public struct LessonPlayer: Sendable {
   /// The learner is working on a task.
   public var isSolving: Bool { phase == .intro && scene.task != nil }
 
+  /// A puzzle is open, and the learner has asked for no hint, so nothing may tell its cause.
+  public var isPuzzling: Bool {
+    isSolving && scene.isPuzzle && hintsShown == 0 && !solved.contains(index)
+  }
+
+  /// Why the learner's work does not pass, if no checkpoint says so.
+  public func obstacle(on timeline: Timeline) -> ManifestProblem? {
+    guard let failure = judge.failure, failure.inputs == timeline.seen else {
+      return failedRun?.problem
+    }
+    return failure.run.problem
+  }
+
   /// The task's checkpoints as they stand now, or as the last attempt left them if the learner has
   /// changed nothing since. Nil for one that only a run of the scene can decide.
   @_optimize(none)  // The optimiser of Swift 6.3.1 crashes on this function.

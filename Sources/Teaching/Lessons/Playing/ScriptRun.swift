@@ -135,7 +135,8 @@ public struct ScriptRun: Sendable {
         wait(since: since, limit: limit, now: timeline.now)
         return false
       }
-      let result: Checkpoint = Checkpoint(state.figures.fill(checkpoint ?? ""), condition, finding)
+      var result = Checkpoint(state.figures.fill(checkpoint ?? ""), condition, finding)
+      result.state = stateText(of: steps[steps.startIndex], condition, finding, timeline.world)
       if checkpoint != nil {
         checkpoints[checked] = result
         checked += 1
@@ -172,12 +173,21 @@ public struct ScriptRun: Sendable {
         copy.trackers = added
         copy.sample(world)
       case .require(let condition, _, let name?)?:
-        found.append(
-          Checkpoint(
-            copy.state.figures.fill(name), condition, condition.evaluate(world, copy.state)))
+        let finding = condition.evaluate(world, copy.state)
+        var checkpoint = Checkpoint(copy.state.figures.fill(name), condition, finding)
+        checkpoint.state = copy.stateText(of: step, condition, finding, world)
+        found.append(checkpoint)
       }
     }
     return found + checkpoints.dropFirst(found.count).map { _ in nil }
+  }
+
+  private func stateText(
+    of step: LessonStep, _ condition: Condition, _ finding: Finding, _ world: World
+  ) -> String {
+    guard !finding.holds else { return finding.found }
+    if let advice = step.advice { return state.figures.fill(advice) }
+    return condition.shortfall(finding, in: world)
   }
 
   private mutating func sample(_ world: World) {
@@ -260,8 +270,6 @@ extension ScriptRun.Checkpoint {
   fileprivate init(_ name: String, _ condition: Condition, _ finding: Finding) {
     self.init(
       name: name, holds: finding.holds,
-      detail: finding.holds ? finding.found : "expected \(condition.text), found \(finding.found)",
-      state: condition.isBound
-        ? "it is \(finding.found), and should be \(condition.text)" : finding.found)
+      detail: finding.holds ? finding.found : "expected \(condition.text), found \(finding.found)")
   }
 }

@@ -168,7 +168,9 @@ extension AppState {
   /// Whether the screen must keep the next step to itself.
   var isQuizzing: Bool { modes.quiz.quiz != nil }
   /// While a question is open, nothing on the screen may forecast its answer.
-  var hidesForecasts: Bool { lesson?.isAsking == true || isQuizzing }
+  var hidesForecasts: Bool { lesson?.isAsking == true || isQuizzing || isPuzzling }
+  /// Whether the screen must keep the cause of a trouble to itself.
+  var isPuzzling: Bool { lesson?.isPuzzling == true }
   var isBlind: Bool { session.hidesCluster }
 
   var isShellOpen: Bool { session.isShellOpen }

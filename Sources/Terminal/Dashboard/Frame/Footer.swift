@@ -120,7 +120,8 @@ struct Footer {
   /// NOW and NEXT in one line, from the longest form to the shortest. Empty if nothing is wrong.
   private var outlook: [Statement] {
     let health = state.snapshot.health
-    guard !state.isSilent, !state.isBooting, !health.isWell, !state.isQuizzing else { return [] }
+    guard !state.isSilent, !state.isBooting, !health.isWell, !state.isQuizzing, !state.isPuzzling
+    else { return [] }
     let next = state.next
     guard state.showsOutlook, let countdown = next.countdown(at: state.timeline.now),
       let words = next.sentences.last

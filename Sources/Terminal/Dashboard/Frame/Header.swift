@@ -109,7 +109,7 @@ struct Header {
     let isMarked = health.outstanding.isEmpty && !health.lasting.isEmpty
     let word = (isMarked ? theme.glyphs.warn + " " : "") + verdict.text
     let troubles = health.outstanding.isEmpty ? health.lasting : health.outstanding
-    let mostTroubles = isBrief ? 0 : min(troubles.count, 3)
+    let mostTroubles = isBrief || state.isPuzzling ? 0 : min(troubles.count, 3)
     var forms: [(text: String, troubles: ArraySlice<Trouble>)] = []
     for count in stride(from: mostTroubles, to: 0, by: -1) {
       let shown = troubles.prefix(count)

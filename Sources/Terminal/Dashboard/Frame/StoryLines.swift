@@ -108,7 +108,9 @@ struct StoryLines {
     }
     guard let form = fitting ?? line.forms.last else { return }
     if !form.claims.isEmpty || line.label == "NOW" { canvas.frame.statements.append(form) }
-    if line.label == "NOW", !state.isBooting, !state.isQuizzing { canvas.frame.now = form }
+    if line.label == "NOW", !state.isBooting, !state.isQuizzing, !state.isPuzzling {
+      canvas.frame.now = form
+    }
     let texts = pieces(form)
     for (row, text) in texts.dropLast().enumerated() {
       canvas.line([Span(text, line.style)], in: area, row: row)
@@ -128,6 +130,10 @@ struct StoryLines {
 
   /// The guided pace's caption or, once that has had its time, the newest of the actions.
   private func past(_ canvas: borrowing Canvas) -> Line {
+    guard !state.isPuzzling else {
+      return Line(
+        label: "LAST", forms: [Statement("Something went wrong.")], style: canvas.theme[.dim])
+    }
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
       return Line(
@@ -173,6 +179,8 @@ struct StoryLines {
       line.forms = [Statement("The cluster is starting.")]
     } else if context.isQuizzing {
       line.forms = [Statement("During the quiz, the picture is all that you have.")]
+    } else if context.isPuzzling {
+      line.forms = [Statement("That is for you to find out. A hint brings these lines back.")]
     } else if health.isWell, let command = context.runningCommand {
       line.forms = [
         Statement("\(command) is still running."), Statement("Your command is still running."),

@@ -174,7 +174,9 @@ struct LessonBanner {
     guard let pace = context.session.guidedPace, let step = pace.step,
       pace.caption(in: context.timeline.world) != nil
     else { return nil }
-    let texts = ([step] + pace.alongside).compactMap { context.lesson?.scene.caption(of: $0)?.text }
+    let isPuzzling = context.lesson?.isPuzzling == true
+    let told = ([step] + pace.alongside).filter { !isPuzzling || !$0.isTrouble }
+    let texts = told.compactMap { context.lesson?.scene.caption(of: $0)?.text }
     return texts.isEmpty ? nil : texts.joined(separator: " ")
   }
 }

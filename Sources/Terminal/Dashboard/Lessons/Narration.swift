@@ -169,7 +169,7 @@ struct Narration {
       wrap("Hint \($0 + 1): " + player.figures.fill($1), .changed)
     }
     var checkpoints: [Line] = checkpointLines(player, timeline)
-    if let problem: ManifestProblem = player.failedRun?.problem, !player.scene.isBlind {
+    if let problem = player.obstacle(on: timeline), !player.scene.isBlind {
       checkpoints += wrap("Last attempt: " + problem.message, .warn)
     }
     var room: Int { rows - text.joined().count - notes.joined().count }
@@ -185,8 +185,10 @@ struct Narration {
   private func checkpointLines(_ player: LessonPlayer, _ timeline: WorldTimeline) -> [Line] {
     let isBlind: Bool = player.scene.isBlind
     guard !isBlind || player.failedRun != nil else { return [] }
-    // A beginner reads the state off the stage.
-    let hidesDetails = isBlind || (player.scene.stage != nil && player.lesson.level == .beginner)
+    // A beginner reads the state off the stage, and is told it only after a try that falls short.
+    let readsStage = player.scene.stage != nil && player.lesson.level == .beginner
+    let hasFallenShort = player.hasActed(on: timeline) && !player.isJudging
+    let hidesDetails = isBlind || (readsStage || player.isPuzzling) && !hasFallenShort
     var (failing, others): ([Line], [Line]) = ([], [])
     for (name, checkpoint) in zip(player.scene.checkpoints, player.checkpoints(on: timeline)) {
       guard let checkpoint else {

@@ -56,7 +56,9 @@ extension LessonMode {
       // Such scenes choose a step by its number, and count no load balancer.
       actions.append(.slowMotion(.lastWrite, keeping: { $0.stage != .balancer }))
     } else if let slow = scene.slowMotion, lesson.run?.passed == true {
-      actions.append(.slowMotion(slow.subject))
+      let opening = lesson.start.world.now
+      let steps = context.snapshot.log.rows.map(\.step).filter { $0.at >= opening }
+      if let subject = slow.subject(among: steps) { actions.append(.slowMotion(subject)) }
     }
     if scene.isBlind || scene.view == .request { actions.append(scene.arrangement) }
     return actions + [.pointAtFocus]

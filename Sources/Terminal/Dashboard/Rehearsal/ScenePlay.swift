@@ -8,7 +8,7 @@ struct ScenePlay {
   private let scene: Scene
 
   /// After so many steps, a scene skips to its result.
-  private static let mostSteps: Int = 12
+  private static let mostSteps: Int = 20
 
   /// The scene has just opened.
   init(_ player: LessonPlayer, size: SceneScreens.Size) {
@@ -55,21 +55,5 @@ struct ScenePlay {
 
   private mutating func runToPause() {
     while state.isRunning { state.advance(now: state.realNow + 1) { true } }
-  }
-
-  /// The terms that a beginner would meet in the scene's captions, before any lesson has introduced them.
-  static func termProblems(of player: LessonPlayer) -> [String] {
-    guard player.lesson.level == .beginner, !player.scene.isBlind else { return [] }
-    var play = ScenePlay(player, size: SceneScreens.sizes[0])
-    var problems: [String: String] = [:]
-    play.play { _, caption in
-      for term in Glossary.terms(in: caption, among: player.scene.unintroducedTerms)
-      where problems[term.name] == nil {
-        problems[term.name] =
-          "a caption uses the term \"\(term.name)\" before it is introduced (\(caption)): "
-          + "mark it as [[\(term.name)]] in this scene's say, or earlier"
-      }
-    }
-    return problems.sorted { $0.key < $1.key }.map(\.value)
   }
 }

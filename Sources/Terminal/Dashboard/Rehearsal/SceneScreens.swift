@@ -167,7 +167,14 @@ extension LessonCheck {
       where !further.contains(problem) {
         further.append(problem)
       }
-      further += ScenePlay.termProblems(of: player)
+      let review = SceneReview(player)
+      further += review.termProblems
+      let isEarlierTour = LessonLibrary.earlierTours.contains(lesson.id)
+      if lesson.isBuiltIn, !isEarlierTour {
+        failures += review.objectProblems
+      } else {
+        warnings += review.objectProblems
+      }
       if isStrict { failures += further } else { warnings += further }
       return (failures, warnings.map { "   WARN  " + $0 } + (printsScreens ? screens[0].lines : []))
     }

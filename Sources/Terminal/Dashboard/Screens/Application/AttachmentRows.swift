@@ -40,7 +40,8 @@ struct AttachmentRows {
       let isAligned = start + lead + chainWidth + Self.gap + wanted <= width
       var rows = zip(shown, chains).enumerated().map { index, pair -> Box in
         let branch = indent == nil ? "" : Self.branch(isLast: index == rowCount - 1, picture)
-        let remarks = pair.0.remarks.map(\.escapingControls) + [""]
+        let remarks =
+          pair.0.remarks.filter(picture.context.isUnderstood).map(\.escapingControls) + [""]
         return .row([
           .blank(columns: start), picture.note([branch], .border, .left).width(.fit),
           pair.1.width(isAligned ? .exactly(chainWidth) : .fit), .blank(columns: Self.gap),

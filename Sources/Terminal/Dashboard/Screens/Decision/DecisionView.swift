@@ -19,10 +19,12 @@ struct DecisionView {
   /// From the longest form to the shortest.
   var headings: [String] {
     let subject = decision.subject.escapingControls
-    let about = subject.isEmpty ? decision.actor : "\(decision.actor), for \(subject)"
+    let isKnown = picture.context.isUnderstood(decision.actor)
+    let actor = isKnown ? decision.actor : "A controller"
+    let about = subject.isEmpty ? actor : "\(actor), for \(subject)"
     let need = decision.comparison.flatMap(ComparisonRows.need)
     let forms = need.map { ["\(about), \($0)", "for \(subject), \($0)"] } ?? []
-    return forms + [about, decision.actor]
+    return forms + [about, actor]
   }
 
   /// The fullest form that fits, and whether that has the heading. Nil if none does.

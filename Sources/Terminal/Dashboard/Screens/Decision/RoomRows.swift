@@ -151,17 +151,22 @@ struct RoomRows {
     }
   }
 
+  /// A beginner's stage does without them.
+  private var showsScores: Bool { picture.context.isUnderstood("score") }
+
   private func verdict(_ place: Place) -> Box {
     switch place.verdict {
     case .chosen(let score)?:
       let fitting = room.places.count { if case .fits? = $0.verdict { true } else { false } } + 1
       let rivals = room.places.count { $0.verdict == .fits(score: score) }
       let rank = rivals > 0 ? "drawn from \(rivals + 1)" : "the best of \(fitting)"
-      let words = score.map { ["score \($0), \(rank)", "score \($0)"] }
+      let plainRank = fitting > 1 ? [rank] : nil
+      let words = showsScores ? score.map { ["score \($0), \(rank)", "score \($0)"] } : plainRank
       let alone = room.places.count > 1 ? ["the only one that fits", "only one", "fits"] : ["fits"]
       return picture.note((words ?? alone).map { "\(glyphs.check) \($0)" }, .ok, .left)
     case .fits(let score)?:
-      return picture.note([score.map { "  score \($0)" } ?? "  fits"], .dim, .left)
+      let words = showsScores ? score.map { "  score \($0)" } : nil
+      return picture.note([words ?? "  fits"], .dim, .left)
     case .refused(let misfit)?:
       return picture.note(
         forms(of: misfit, at: place).map { "\(glyphs.cross) \($0)" }, .warn, .left)

@@ -147,7 +147,9 @@ struct RaftMembers {
     if view.role == .leader, picture.members.count > 3, member.votes >= context.observation.quorum {
       lines.insert(votes(member, view, canvas, width: inner.width), at: 1)
     }
-    lines += figures(view, canvas).prefix(max(body.height - lines.count, 0))
+    if !context.parts.lacksRaftLog {
+      lines += figures(view, canvas).prefix(max(body.height - lines.count, 0))
+    }
     for (row, line) in lines.enumerated() { canvas.line(line, in: body, row: row) }
     if hasTitle { renderTitle(view, of: observed, &canvas, in: body.row(0)) }
     guard view.role != .leader, !view.isLearner else {

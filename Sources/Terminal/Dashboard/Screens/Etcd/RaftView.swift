@@ -14,7 +14,8 @@ struct RaftView {
     let spare = height - (count + 2 + frame)
     let wanted = min(spare, max(height * 3 / 5, 11), count <= 2 ? 11 : 30)
     let least = RaftLayout.leastHeight(members: count) + frame
-    let (top, below) = rect.cut(top: context.isZoomed ? rect.height : max(wanted, least))
+    let isAlone = context.isZoomed || context.parts.lacksRaftLog
+    let (top, below) = rect.cut(top: isAlone ? rect.height : max(wanted, least))
     let nameWidth = (model.members.map(\.count).max() ?? 0) + 4
     let digits = String(context.observation.members.map(\.lastIndex).max() ?? 0).count
     let step = max(digits + 1, rect.width >= 160 ? 9 : 6)

@@ -36,15 +36,14 @@ struct PictureRows: RowSource {
       ? context.cluster.application(picture, draws: context.parts.draws).leading(
         with: context.calledService) : nil
     self.application = application
-    let shown = context.snapshot.log.rows.prefix {
+    let shown = (context.isPuzzling ? [] : context.snapshot.log.rows).prefix {
       $0.step.id < context.firstUnshownStep ?? TraceID(.max) || context.step.map($0.holds) == true
     }
     actions =
       stage.map { $0.has(.actions) ? shown.suffix(40).filter { context.tells($0.step) } : [] }
       ?? Array(shown)
     decision = OpenedDecision.shown(
-      among: stage?.has(.actions) == false
-        ? shown.suffix(40).filter { context.tells($0.step) } : actions,
+      among: stage?.has(.actions) == false ? Self.decisions(among: shown, context) : actions,
       context, after: last?.decision)
     applicationHeight = MachineRows.steady(
       application.map { ApplicationView(picture: picture, application: $0).height } ?? 0,
@@ -57,6 +56,16 @@ struct PictureRows: RowSource {
       ?? picture.workloads.flatMap(\.tiles).map { .pod($0.uid) }
     places = Dictionary(parts.enumerated().map { ($1, $0) }) { first, _ in first }
     components = .of(context.cluster, after: last?.components)
+  }
+
+  /// What a stage without a list of actions may open.
+  private static func decisions(among rows: ArraySlice<ActionLog.Row>, _ context: ScreenContext)
+    -> [ActionLog.Row]
+  {
+    rows.suffix(40).filter { row in
+      let isOwn = context.decider.isEmpty || row.step.actor.name == context.decider
+      return isOwn && row.step.isDecision && context.tells(row.step)
+    }
   }
 
   func count(_ pane: Pane) -> Int? {

@@ -40,7 +40,7 @@ struct QueueNotice {
       wish = "wants " + labels.text
     }
     let leastTiles = 8
-    if words.count + wish.count + leastTiles > columns { wish = "" }
+    if context.isPuzzling || words.count + wish.count + leastTiles > columns { wish = "" }
     let tiles = PodTiles(cluster: rows.picture, picture: picture)
     let widest =
       queue.prefix(100).map { tiles.labelWidth(of: $0) + ($0.volume == nil ? 2 : 8) }.max() ?? 0

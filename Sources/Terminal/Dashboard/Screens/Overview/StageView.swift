@@ -24,11 +24,13 @@ struct StageView {
       defer { rest = rest.cut(top: count).rest }
       return rest.cut(top: count).top
     }
+    let access = stage.has(.access) ? AccessRows(canvas.context.cluster) : nil
+    let accessHeight = access?.height ?? 0
     let middle = middleHeight(canvas.context, width: width)
     let leastActions = leastActionsHeight
     if stage.hasMachines {
       let queueRows = 1
-      let room = rest.height - middle - leastActions
+      let room = rest.height - accessHeight - middle - leastActions
       func largest(rows most: Int) -> MachinePlan {
         MachinePlan.largest(rows.machines, canvas.context, width: width - 2, most: most)
       }
@@ -41,6 +43,7 @@ struct StageView {
       let hasRoom = rest.height > middle + leastActions
       if hasRoom { QueueNotice(rows: rows.machines).render(&canvas, in: take(queueRows)) }
     }
+    access?.render(&canvas, in: take(accessHeight))
     renderMiddle(&canvas, in: take(min(middle, max(rest.height - leastActions, 2))))
     if leastActions > 0, rest.height > 1 {
       DecisionPane(actions: rows.actions, decision: rows.decision).render(

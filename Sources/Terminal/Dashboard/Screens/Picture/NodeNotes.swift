@@ -34,7 +34,7 @@ struct NodeNotes {
   /// - Parameter drawn: the components that have a place of their own on the card.
   func all(besides drawn: [Process.Role]) -> [Box] {
     components(besides: drawn)
-      + [wait, belief, ghosts, verdict, fault, restarts, labels, shortage].compactMap(\.self)
+      + [wait, belief, ghosts, rules, verdict, fault, restarts, labels, shortage].compactMap(\.self)
   }
 
   // MARK: The machine
@@ -120,7 +120,7 @@ struct NodeNotes {
 
   /// What the scheduler has found of the node.
   private var verdict: Box? {
-    guard picture.has(.scheduler), let choice = rows.choice?.choice,
+    guard picture.has(.scheduler), !context.isPuzzling, let choice = rows.choice?.choice,
       let verdict = choice.verdicts[node.name]
     else { return nil }
     switch verdict {
@@ -174,14 +174,17 @@ struct NodeNotes {
     return picture.note(forms.map { $0.joined(separator: " ") }, .info)
   }
 
-  /// The CPU, once little of it is left.
+  private var rules: Box? { RulesNote(node: node, picture: picture).box }
+
+  /// The CPU, once little of it is left, or on a stage that asks for it.
   private var shortage: Box? {
     let shortPercent: Int64 = 85
-    guard context.parts.stage == nil, node.cpuAllocatable > 0,
-      node.cpuRequested * 100 >= node.cpuAllocatable * shortPercent
-    else { return nil }
+    let isShort = node.cpuRequested * 100 >= node.cpuAllocatable * shortPercent
+    let isWanted = context.parts.stage.map { $0.has(.cpu) && node.isWorker } ?? isShort
+    guard isWanted, node.cpuAllocatable > 0 else { return nil }
     let share = "\(coresText(node.cpuRequested)) of \(coresText(node.cpuAllocatable))"
-    return picture.note([share + " CPUs requested", share + " CPUs", "CPU is short"], .warn)
+    let forms = [share + " CPUs requested", share + " CPUs", isShort ? "CPU is short" : share]
+    return picture.note(forms, isShort ? .warn : .info)
   }
 }
 

@@ -13,10 +13,13 @@ enum PictureParts {
   var isMap: Bool { if case .map = self { true } else { false } }
   var isOverview: Bool { if case .overview = self { true } else { false } }
 
+  /// Whether the etcd view has only its members. It is whole on a stage that names neither.
+  var lacksRaftLog: Bool { has(.members) && !has(.log) }
+
   func has(_ part: Part) -> Bool {
     if case .stage(let stage) = self { return stage.has(part) }
     return switch part {
-    case .labels, .addresses, .etcdKeys, .snapshot: false
+    case .labels, .addresses, .cpu, .rules, .etcdKeys, .snapshot: false
     case .cloud: isMap
     default: true
     }

@@ -193,7 +193,7 @@ struct PodTiles {
     case .starting: ["starting", "new"]
     case .terminating: [tile.status, "stops"]
     case .completed: [tile.status, "done"]
-    case .failing: [tile.status, "fails"]
+    case .failing: [tile.status, "fails"].filter(picture.context.isUnderstood)
     case .unscheduled: [tile.status]
     }
   }

@@ -31,6 +31,7 @@ final class ScreenContext {
   /// Nil while it would give away the answer to a question.
   let next: NextWords?
   let isQuizzing: Bool
+  let isPuzzling: Bool
   /// The user's command, while it goes on changing the cluster.
   let runningCommand: String?
   let parts: PictureParts
@@ -42,6 +43,8 @@ final class ScreenContext {
   let earlierSnapshot: Tick?
   /// Whether a step belongs on the screen, which on a stage not every one does.
   let tells: (Step) -> Bool
+  /// The actor whose decisions a stage keeps open; empty for all.
+  let decider: String
   let isBooting: Bool
   /// Whether a lesson's text leaves the view only a part of a short screen.
   let isUnderNarration: Bool
@@ -95,11 +98,13 @@ final class ScreenContext {
     parts = isMap ? .map : ownParts
     let stageHidesSelection = stage?.has(.selection) == false && !state.modes.lesson.showsSelection
     showsSelection = other == nil && !state.framing.isForSlide && (isMap || !stageHidesSelection)
-    unknownTerms = stage == nil ? [] : state.lesson?.scene.unknownTerms ?? []
+    unknownTerms = stage == nil ? [] : state.lesson?.scene.unintroducedTerms ?? []
     earlierSnapshot = stage == nil ? nil : state.lesson?.start.state.snapshotSavedAt
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts || other != nil ? nil : state.next
+    decider = stage == nil ? "" : state.lesson?.scene.decider ?? ""
     isQuizzing = state.isQuizzing
+    isPuzzling = state.isPuzzling
     runningCommand = state.session.commands.last { $0.isForeseeable && !$0.isRewound }?.title
     isBooting = state.isBooting
     isUnderNarration = state.framing.hidesTabs
