@@ -69,6 +69,69 @@ struct CourseTests {
     #expect(levels.count == LessonLibrary.ids.count && levels == levels.sorted())
   }
 
+  @Test func aBeginnersDrillNeedsOnlyWhatTheirLessonsTeach() throws {
+    let taught = Self.lessons.filter { $0.level == .beginner }.map(\.id)
+    let untaught = Glossary.all.filter { !$0.isKnown && $0.lesson.map(taught.contains) != true }
+    let drills = try DrillLibrary().drills.filter { $0.level == 1 }
+    #expect(drills.count > 10)
+    for source in drills {
+      let drill = try Drill(source, seed: 1)
+      let text = ([drill.complaint] + drill.hints).joined(separator: " ")
+      #expect(Glossary.terms(in: text, among: untaught).map(\.name) == [], "\(source.id)")
+      let hosts = drill.repair.flatMap(\.steps).compactMap { $0.tree["ssh"]?.json.stringValue }
+      #expect(hosts.allSatisfy { $0 == "workstation" }, "\(source.id)")
+    }
+  }
+
+  @Test func aControllerKeepsItsNameToItselfUntilItIsIntroduced() {
+    let terms = Glossary.all.filter { ["EndpointSlice", "garbage collector"].contains($0.name) }
+    func plain(_ text: String) -> String {
+      Glossary.withoutControllers(namedAfter: terms, in: text)
+    }
+    #expect(
+      plain("The EndpointSlice controller tells the garbage collector of the EndpointSlice.")
+        == "A controller tells a controller of the EndpointSlice.")
+    #expect(plain("The ReplicaSet controller counts.") == "The ReplicaSet controller counts.")
+  }
+
+  @Test func progressInTheTourSkipsTheSceneThatWasAdded() throws {
+    let tour = try LessonLibrary.load(LessonLibrary.tour)
+    let place = try #require(LessonProgress(text: "31 started 3,31 tour3\n")[tour])
+    #expect(tour.scenes[place.scene].title == "The whole dashboard")
+    #expect(
+      place.solved.sorted().map { tour.scenes[$0].title }
+        == ["One place to ask", "The whole dashboard"])
+  }
+
+  @Test func progressInAnAddedSceneIsKept() throws {
+    let text = """
+      apiVersion: orrery/v1
+      kind: Lesson
+      metadata: {name: a, title: A}
+      cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 1}
+      scenes: [{title: New, say: S, edition: 2}, {title: Old, say: S}]
+      """
+    let lesson = try LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")
+    var progress = LessonProgress()
+    progress.note(try LessonPlayer(lesson))
+    #expect(progress.text.hasPrefix("2 started") && progress[lesson]?.scene == 0)
+  }
+
+  @Test(arguments: [
+    ("c", "New pods replace them in five minutes", "right"), ("a", "They move now", "wrong"),
+  ])
+  func anAnswerToAReplacedQuestionKeepsItsMark(letter: String, option: String, mark: String) throws
+  {
+    let entry =
+      "{scene: 3, title: The pods on the dead node, digest: old, option: \(option), prediction: \(letter)}"
+    let text = AnswerSheet.header + "lesson: L03\nscenes: [\(entry)]\n"
+    let sheet = try AnswerSheet(bytes: Array(text.utf8), file: "old.yaml")
+    var book = Gradebook(try LessonLibrary.load("L03"))
+    #expect(
+      try book.grade(sheet, file: "old.yaml").contains(
+        "  3. The pods on the dead node: predicted \(letter) (\(mark))"))
+  }
+
   @Test func aPageKeepsOnlyTheGoalOfATask() throws {
     func goal(_ task: String) throws -> String? {
       try read(

@@ -9,12 +9,11 @@ metadata:
 cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: What kubectl does
-    view: overview
-    layout: picture
-    focus: want 3, ready 0
+    stage: [masters, kubectl, api-server, etcd, workloads]
+    focus: [API server]
     say: >
-      This is the tour's last picture, without web. There, pods appeared all at once. Now we create
-      a Deployment with three replicas, and stop the clock when kubectl returns.
+      These are the masters of the tour's last picture. There, you typed a command, and pods appeared.
+      Now we take that apart: we create a Deployment, and stop the clock when kubectl returns.
     predict:
       question: kubectl prints "created". What exists at that moment?
       options: [Three running containers, Three scheduled pods, A record in etcd]
@@ -27,19 +26,21 @@ scenes:
       - let: {delay: {since: run}}
       - {check: The Deployment is stored, that: {object: {kind: deployment, name: web}}}
       - {check: No pod exists yet, that: {pods: {selector: app=web, count: 0}}}
+    slow: write
     explain: >
-      In $(delay) the API server validated the Deployment and stored it. It starts nothing: other
-      components watch the API and do the rest.
+      kubectl had its answer as soon as etcd had stored the Deployment. So "created" does not mean
+      that anything runs, or ever will.
 
   - title: The Deployment controller
-    view: overview
-    layout: picture
-    focus: [creates a ReplicaSet, creates 3 pods]
+    stage: [masters, api-server, scheduler, controller-manager, application, decision]
+    decider: replicaset
+    focus: [ReplicaSet, wants 3]
     setup:
       - let: {scheduler: {leader: kube-scheduler}}
     say: >
-      We pause the scheduler, to see one step at a time. Controllers never call each other: they
-      watch the API. The Deployment controller sees web there.
+      We pause the scheduler, to see one step at a time. web says how many pods it wants, and
+      describes them in its pod template. Its own controller is the first to see it. A pod that has
+      not started is [[Pending]].
     predict:
       question: What does it create?
       options: [A ReplicaSet, Three pods, Three containers]
@@ -57,15 +58,16 @@ scenes:
       - check: A ReplicaSet owns the pods
         that:
           field: {kind: pod, name: $(pod), path: "metadata.ownerReferences[0].kind", equals: ReplicaSet}
-    explain: It created a ReplicaSet, and the ReplicaSet controller created three pods.
+    explain: >
+      One ReplicaSet stands for one pod template, so a new version gets a second one. Another
+      controller then counted its pods, and created three.
 
   - title: From a record to a container
-    view: overview
-    layout: picture
+    stage: [masters, workers, api-server, scheduler, kubelet, runtime, workloads]
     focus: want 3, ready 3
     say: >
-      The pods are only records, and their status is [[Pending]]. We resume the scheduler, which gives each pod a node. That node
-      then starts the container.
+      The pods are only records. We resume the scheduler. For each pod it writes a [[binding]], which
+      names a node.
     predict:
       question: Which takes longer?
       options: [Choosing the nodes, Starting the containers]
@@ -81,14 +83,16 @@ scenes:
       - {check: Scheduling takes milliseconds, that: {value: bound, below: 500ms}}
       - {check: Starting takes seconds, that: {value: ready, above: 1s}}
     explain: >
-      The pods had nodes within $(bound). Each kubelet then had to set up a sandbox, pull the image
-      and start the container. All were ready after $(ready).
+      The pods had nodes within $(bound). Each runtime then had to pull the image and start the
+      container. All were ready after $(ready).
 
   - title: Make it reachable
-    view: overview
-    layout: application
+    stage: [application, requests, decision]
+    decider: endpointslice
     focus: [Service web, 100%]
-    say: The pods run, but their addresses change whenever they are replaced.
+    say: >
+      Each of these pods has the label app=web. A Service does not name its pods: it has a
+      [[selector]], and gets every ready pod with those labels.
     task: Create a Service named web on port 80.
     hints:
       - The expose command creates a Service for the pods of a Deployment.
@@ -100,16 +104,15 @@ scenes:
       - {check: Requests succeed, that: {traffic: web, atLeast: 100}, within: 10s}
       - wait: 2s
     explain: >
-      The EndpointSlice controller listed the ready pods, and every kube-proxy turned the list into
-      rules. The whole chain is Deployment, ReplicaSet, pod, binding, container, endpoint, rule.
+      expose copied the Deployment's selector into the Service. Nothing else joins the two, so any
+      other pod with that label would get requests too.
 
   - title: A node without a kubelet
-    view: pods
-    filter: extra
-    focus: [pod/extra, Pending, worker-2]
+    stage: [masters, workers, api-server, scheduler, kubelet, runtime, node-status, heartbeats]
+    focus: [pod/extra, worker-2]
     say: >
-      We [[cordon]] worker-1 and worker-3, stop worker-2's kubelet, and create one more pod, named
-      extra.
+      We [[cordon]] worker-1 and worker-3, which closes them to new pods. Then we stop worker-2's
+      kubelet, and create one more pod, named extra.
     predict:
       question: What state is the pod in after 20 seconds?
       options: [Running, "Pending, with a node", "Pending, without a node"]

@@ -9,9 +9,7 @@ metadata:
 cluster: {masters: 1, workers: 1, turns: true}
 scenes:
   - title: etcd alone
-    view: overview
-    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet,
-      runtime, kube-proxy, node-status, workloads, actions]
+    stage: [masters, kubectl, api-server, etcd]
     focus: [etcd/master-1]
     setup:
       - fail: process/master-1/kube-controller-manager
@@ -21,8 +19,8 @@ scenes:
       - fail: process/worker-1/kube-proxy
       - fail: process/worker-1/kubelet
     say: >
-      We have stopped the API server, the controller manager, the scheduler, kube-proxy and the
-      worker's kubelet. etcd is still running.
+      In the tour, each component was there when you needed it. Here we have stopped all but etcd. We
+      start them one by one, and see who catches up on what it has missed.
     predict:
       question: Which command works now?
       options: [etcdctl put, kubectl get nodes, Both]
@@ -34,15 +32,18 @@ scenes:
       - {etcdctl: put /hello world, output: OK, show: true}
       - {kubectl: get nodes, exitCode: 1}
       - {check: The API is down, that: {apiserver: master-1, ready: false}}
-    explain: etcd stores keys and values. It knows nothing about Kubernetes.
+    explain: >
+      etcd needs none of the others. So when kubectl gets no answer, etcdctl tells you whether the
+      data is still there.
 
   - title: Add the API server
-    view: overview
-    focus: [API server, "want 2, ready 0"]
+    stage: [masters, kubectl, api-server, etcd, application]
+    focus: [API server, Service]
     say: We start the API server, then create a Deployment with two replicas and a Service.
     predict:
-      question: What do we get?
-      options: [An error, Two Pending pods, A Deployment without pods]
+      question: No controller runs. What do we get?
+      options: [An error, Two Pending pods, An address for the Service]
+      earlier: [An error, Two Pending pods, A Deployment without pods]
       answer: c
       feedback:
         a: The API server needs only etcd to accept an object.
@@ -54,15 +55,16 @@ scenes:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
       - kubectl: expose deployment web --port=80
       - wait: 10s
-      - kubectl: get deployments
+      - {kubectl: "get service web -o custom-columns=NAME:.metadata.name,ADDRESS:.spec.clusterIP", show: true}
+      - {check: The Service has an address, that: {field: {kind: service, name: web, path: spec.clusterIP}}}
       - {check: No pod exists, that: {pods: {selector: app=web, count: 0}}}
     explain: >
-      The API server validates and stores objects, but does not act on them. web wants two pods, and
-      nobody creates them.
+      The API server fills in what an object lacks, such as a free address. Everything else waits for
+      other components.
 
   - title: Add the controller manager
-    view: overview
-    focus: [waiting for a node]
+    stage: [masters, kubectl, api-server, etcd, controller-manager, application]
+    focus: [controller manager, wants 2]
     say: We start the controller manager, which was off when we created the Deployment.
     predict:
       question: What happens?
@@ -81,28 +83,30 @@ scenes:
       and two pods, which now wait for a node.
 
   - title: Add the scheduler
-    view: pods
-    filter: web
-    focus: [Pending, worker-1]
-    say: We start the scheduler.
+    stage: [masters, workers, api-server, etcd, controller-manager, scheduler, kubelet, addresses]
+    focus: [scheduler, worker-1]
+    say: >
+      We start the scheduler, and it gives both pods of web to worker-1. The kubelet there is stopped.
     predict:
-      question: What changes for the two pods?
-      options: [They get a node, They get an IP address, They start running]
+      question: What else do the pods get?
+      options: [Nothing yet, An IP address, A container]
+      earlier: [They get a node, They get an IP address, They start running]
       answer: a
       feedback:
-        b: A pod gets its address when the kubelet sets up its sandbox.
-        c: The scheduler only chooses a node. It starts nothing.
+        b: A Service's address comes from the API server, but a pod's comes from its node.
+        c: The runtime starts nothing until its kubelet asks.
     run:
       - heal: process/master-1/kube-scheduler
       - {check: Both pods are bound, that: {pods: {node: worker-1, count: 2}}, within: 1m}
       - wait: 10s
       - {check: They are still Pending, that: {pods: {count: 2, phase: Pending}}}
-    explain: The scheduler bound both pods to worker-1. Nothing there is watching for them yet.
+    explain: >
+      A pod gets its address only when its node starts it. Until then it is a record with a node's
+      name.
 
   - title: Add the kubelet
-    view: network
-    filter: web
-    focus: [service/web, 0%]
+    stage: [masters, workers, api-server, kubelet, runtime, kube-proxy, addresses, rules, requests]
+    focus: [worker-1, no rules]
     say: We start the kubelet on worker-1.
     predict:
       question: What works now?
@@ -117,12 +121,13 @@ scenes:
       - {check: Both pods are ready, that: {endpoints: web, ready: 2}, within: 1m}
       - wait: 3s
       - {check: No request succeeds, that: {traffic: web, atMost: 0}}
+    slow: request web
     explain: The kubelet started the containers. Both pods are ready, but no node has rules for web.
 
   - title: The last piece
-    view: network
-    filter: web
-    focus: [service/web, 100%]
+    stage: [masters, workers, api-server, kubelet, runtime, kube-proxy, master-agents, addresses, rules,
+      requests]
+    focus: [worker-1]
     say: One component is still missing, on both nodes.
     task: Make every request to web succeed. Start a process with :heal process/NODE/NAME.
     hints:
@@ -134,6 +139,7 @@ scenes:
     run:
       - {check: Every request succeeds, that: {traffic: web, atLeast: 100}, within: 30s}
       - wait: 2s
+    slow: request web
     explain: >
-      kube-proxy turns Services into routing rules. The client's node does the routing, so every
-      node needs its own kube-proxy.
+      Each kube-proxy listed the Services when it started, and wrote its rules. The caller's own node
+      does the routing, so even a master needs one.

@@ -9,16 +9,16 @@ metadata:
 cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: The first seconds
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet,
-      heartbeats, node-status, workloads, actions, requests]
-    focus: [node/worker-2, still marked Ready, "want 6, alive 4"]
+    stage: [workers, kube-proxy, rules, node-status, workloads, requests]
+    focus: [node/worker-2, still marked Ready]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
       - until: {endpoints: web, ready: 6}
       - wait: 2s
-    say: Six web pods run on three workers, behind one Service. worker-2 is about to lose power.
+    say: >
+      The tour showed how lost pods are replaced. But what do users see meanwhile? Six web pods run
+      behind one Service, and worker-2 is about to lose power.
     predict:
       question: How many requests fail in the next 20 seconds?
       options: [None, About a third, All of them]
@@ -32,14 +32,19 @@ scenes:
       - wait: 20s
       - {check: About a third of requests fail, that: {value: served, atLeast: 55, atMost: 78}}
       - {check: The node still looks Ready, that: {node: worker-2, condition: Ready, status: "True"}}
+    slow: request web
     explain: >
-      On average $(served)% succeeded; the header shows the last second. The Service still uses the
-      dead pods, and the kubelet that would probe them is dead too.
+      The other workers' rules still list the two dead pods, and a Service never tries a second pod.
+      Nobody knows yet that worker-2 is gone.
 
   - title: The heartbeats stop
-    view: overview
+    stage: [masters, workers, api-server, controller-manager, heartbeats, node-status, kubelet,
+      requests, decision]
+    decider: node controller
     focus: [node/worker-2, NotReady, requests 100%]
-    say: A kubelet renews its node's Lease every 10 seconds. worker-2 has stopped doing so.
+    say: >
+      A kubelet's heartbeat is a Lease, which it renews every 10 seconds. worker-2 has stopped doing
+      so.
     predict:
       question: How long after the power loss do requests stop failing?
       options: [Just under a minute, Five minutes, Not until the node returns]
@@ -60,40 +65,39 @@ scenes:
       pods not ready, which took the pods out of the Service.
 
   - title: The pods on the dead node
-    view: pods
-    filter: web
-    focus: [pod/$(old), Terminating]
+    stage: [masters, workers, api-server, controller-manager, heartbeats, node-status, workloads]
+    focus: [node/worker-2, Terminating]
     setup:
       - let: {ready: {readyPods: app=web}, old: {podName: app=web, node: worker-2}}
     say: >
-      worker-2 is now tainted as unreachable. Its pods (▲) still show their last report, Running,
-      but only $(ready) of the six pods are available.
+      worker-2 now has a taint, which its pods tolerate for five minutes. Then the [[taint eviction]]
+      controller deletes them, and two new pods join the $(ready) that are ready.
     predict:
-      question: What happens to the pods on worker-2?
-      options: [They move now, They move in five minutes, New pods replace them in five minutes]
+      question: How many web pods does kubectl list after that?
+      options: [Four, Six, Eight]
+      earlier: [They move now, They move in five minutes, New pods replace them in five minutes]
       answer: c
       feedback:
-        a: Pods tolerate the taint for 300 seconds, in case the node comes back.
-        b: A pod is bound to its node for life. It can only be replaced.
+        a: The ReplicaSet replaces a pod as soon as it is marked for deletion.
+        b: A deleted pod stays until its kubelet confirms that it has stopped.
     run:
       - {until: {pods: {selector: app=web, ready: 6}}, within: 7m}
       - let: {total: {since: fault}}
       - {check: Eviction waits five minutes, that: {value: {since: run}, atLeast: 295s, atMost: 320s}}
       - {check: The old pod stays Terminating, that: {pods: {name: $(old), terminating: 1}}}
     explain: >
-      After 300 seconds the pods were evicted, and the ReplicaSet created new ones. The old ones
-      stay Terminating: no kubelet can confirm that they stopped.
+      The two old pods stay Terminating, because no kubelet can confirm that they have stopped. The
+      ReplicaSet no longer counts them.
 
   - title: The node returns
-    view: overview
-    stage: {drop: [requests]}
-    focus: node/worker-2
     cluster:
       masters: 3
       workers: 3
       flags:
         kube-controller-manager: {node-monitor-grace-period: 15s}
         kube-apiserver: {default-unreachable-toleration-seconds: 1}
+    stage: [workers, kubelet, node-status, workloads]
+    focus: node/worker-2
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
@@ -120,10 +124,10 @@ scenes:
       rebalances the ones that are running.
 
   - title: Rebalance
-    view: overview
-    stage: {drop: [kubelet]}
-    focus: node/worker-2
     cluster: new
+    stage: [masters, workers, api-server, scheduler, decision]
+    decider: scheduler
+    focus: node/worker-2
     setup:
       - kubectl: cordon worker-2
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6

@@ -9,18 +9,18 @@ metadata:
 cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: All masters lose power
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, leaders, raft,
-      heartbeats, node-status, workloads, actions, requests, health]
+    stage: [masters, workers, api-server, etcd, kube-proxy, rules, requests]
     focus: [requests 100%, node/master-1]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
       - until: {endpoints: web, ready: 6}
       - wait: 2s
-    say: Six web pods run on three workers. All three masters are about to lose power.
+    say: >
+      In the tour, a lost master stopped no pod. How long can that last? Six web pods run on three
+      workers, and all three masters are about to lose power.
     predict:
-      question: What happens to requests to the web Service?
+      question: What happens to requests to web?
       options: [They fail at once, They fail after 50 seconds, They keep succeeding]
       answer: c
       feedback:
@@ -34,14 +34,14 @@ scenes:
       - wait: 70s
       - {check: No API server is ready, that: {value: {apiServers: ready}, is: 0}}
       - {check: Every request succeeds, that: {value: worst, is: 100}}
+    slow: request web
     explain: >
-      $(worst)% succeeded. Application traffic never passes through the control plane. The workers
-      keep their containers and their routing rules.
+      Even after more than a minute, every request succeeds. Nothing on a worker expires: it keeps its
+      containers and its rules.
 
   - title: A container crashes
-    view: network
-    filter: web
-    focus: [service/web, 100%]
+    stage: [masters, workers, api-server, kubelet, runtime, requests]
+    focus: [kubelet, requests 100%]
     say: The masters are still down. Now a web container crashes.
     predict:
       question: Is it restarted?
@@ -62,8 +62,8 @@ scenes:
       containers by itself. It just cannot report the restart.
 
   - title: A worker fails too
-    view: overview
-    focus: [node/worker-3, "want 6, alive 4"]
+    stage: [masters, workers, api-server, controller-manager, kube-proxy, rules, node-status, requests]
+    focus: [node/worker-3, still marked Ready]
     say: The masters are still down, and worker-3 loses power.
     predict:
       question: How many requests fail seven minutes later?
@@ -79,14 +79,16 @@ scenes:
       - wait: 10s
       - {check: About a third of requests fail, that: {value: served, atLeast: 55, atMost: 78}}
       - {check: The rules are frozen, that: {proxy: worker-1, service: web, endpoints: 6}}
+    slow: request web
     explain: >
-      On average only $(served)% succeed. No controller is there to notice the node, update the
-      endpoints or replace the pods. The cluster no longer repairs itself.
+      No controller is there to notice the node, so the rules still send requests to its pods. The
+      cluster no longer repairs itself.
 
   - title: Bring it back
-    view: overview
-    focus: [node/worker-3, NotReady, requests 100%]
     cluster: new
+    stage: [masters, workers, api-server, etcd, controller-manager, leaders, raft, node-status,
+      requests]
+    focus: [node/worker-3, NotReady, requests 100%]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80

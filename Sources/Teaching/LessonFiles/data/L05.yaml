@@ -9,16 +9,16 @@ metadata:
 cluster: {masters: 3, workers: 1, etcd: external, turns: true}
 scenes:
   - title: The etcd leader
-    view: map
-    focus: [etcd/$(new)]
+    stage: [masters, api-server, etcd, scheduler, controller-manager, leaders, raft]
+    focus: [etcd/$(etcd)]
     setup:
       - let:
           etcd: {leader: etcd}
           manager: {leader: kube-controller-manager}
           scheduler: {leader: kube-scheduler}
     say: >
-      Each filled box is a leader: $(etcd) for etcd, $(manager) for the controller managers and $(scheduler)
-      for the schedulers. Ignore the cloud controllers here.
+      Each filled box is a leader: $(etcd) for etcd, $(manager) for the controller managers and
+      $(scheduler) for the schedulers.
     predict:
       question: We kill the etcd leader. Which leaders change?
       options: [Only etcd's, All three, None]
@@ -33,16 +33,15 @@ scenes:
       - wait: 30s
       - {check: The controller manager stays, that: {leader: kube-controller-manager, is: $(manager)}}
       - {check: The scheduler stays, that: {leader: kube-scheduler, is: $(scheduler)}}
+    slow: election
     explain: >
       Raft elected $(new) in $(raft). The other two leaders each hold a Lease, and give up only after
       failing to renew it for 10 seconds.
 
   - title: The controller manager
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, leaders, raft,
-      node-status, actions]
+    stage: [masters, api-server, controller-manager, leaders, node-status, decision]
     focus: [node/$(successor)]
-    say: etcd failed over in $(raft). Now we kill the controller manager on $(manager).
+    say: That took $(raft). Now we kill the controller manager on $(manager).
     predict:
       question: When does a standby take over?
       options: [Just as fast, In about 20 seconds, In five minutes]
@@ -60,7 +59,7 @@ scenes:
       it waits until the Lease has not changed for 15 seconds.
 
   - title: The scheduler
-    view: overview
+    stage: [masters, api-server, scheduler, leaders, node-status, decision]
     focus: [node/$(heir)]
     say: The scheduler uses the same kind of Lease. We stop it gracefully, with SIGTERM.
     predict:
@@ -79,7 +78,7 @@ scenes:
       its Lease as it exits, and the next standby to look takes it.
 
   - title: The API servers
-    view: overview
+    stage: [masters, kubectl, load-balancer, api-server, etcd]
     focus: [API server, namespace/shop created]
     say: Finally we kill two of the three API servers.
     predict:
@@ -95,4 +94,5 @@ scenes:
       - {check: One API server is ready at once, that: {value: {apiServers: ready}, is: 1}}
       - wait: 10s
       - {kubectl: create namespace shop, show: true}
+    slow: write
     explain: API servers have no leader. All are active, behind a load balancer.

@@ -10,6 +10,7 @@ cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: Three members
     view: etcd
+    stage: [members]
     focus: [1 healthy, quorum 2, QUORUM LOST]
     say: This is etcd by itself, with three members. Each holds a full copy of the data.
     predict:
@@ -30,8 +31,9 @@ scenes:
     explain: A write needs a quorum, which is more than half of all members, alive or not.
 
   - title: Two members
-    focus: [quorum 2, needs 2 pre-votes]
     cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 2}
+    stage: [members]
+    focus: [quorum 2, needs 2 pre-votes]
     say: Two members sound safer than one. We cut the link between them, and both keep running.
     predict:
       question: Which member accepts writes?
@@ -51,8 +53,9 @@ scenes:
       more parts that can fail.
 
   - title: Four members
-    focus: [2 healthy, quorum 3, QUORUM LOST]
     cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 4}
+    stage: [members]
+    focus: [2 healthy, quorum 3, QUORUM LOST]
     say: Three members survive one failure. This cluster has four.
     predict:
       question: How many failures does it survive?
@@ -74,8 +77,9 @@ scenes:
       conflicting writes.
 
   - title: Five members
-    focus: [3 healthy, quorum 3, can lose 0 more]
     cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 5}
+    stage: [members]
+    focus: [3 healthy, quorum 3, can lose 0 more]
     say: This cluster has five members.
     task: Stop as many as you can without stopping writes. Use :fail etcd/etcd-1 and so on.
     hints:

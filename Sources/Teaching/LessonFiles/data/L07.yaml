@@ -9,7 +9,7 @@ metadata:
 cluster: {masters: 3, workers: 2, turns: true}
 scenes:
   - title: Take a snapshot
-    view: etcd
+    stage: [masters, kubectl, api-server, etcd, raft, workloads]
     focus: [etcd/$(follower)]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
@@ -34,9 +34,7 @@ scenes:
       three.
 
   - title: A plain restore
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet,
-      node-status, workloads, actions]
+    stage: [masters, workers, api-server, etcd, kubelet, workloads]
     focus: [deleted]
     setup:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2
@@ -68,9 +66,8 @@ scenes:
       a revision that is now in the future, so they hear nothing.
 
   - title: Restore with a revision bump
-    view: overview
-    focus: [node/worker-1, node/worker-2]
     cluster: new
+    focus: [node/worker-1, node/worker-2]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
       - kubectl: expose deployment web --port=80
@@ -80,8 +77,7 @@ scenes:
       - until: {pods: {selector: app=api, ready: 2}}
     say: >
       We start again, and restore with --bump-revision and --mark-compacted. The revision jumps far
-      ahead, and all earlier ones count as compacted. (The etcd panel counts log entries, not
-      revisions.)
+      ahead, and all earlier ones count as compacted.
     predict:
       question: What happens to the api containers now?
       options: [They are stopped, They keep running, Their pods reappear]
@@ -99,10 +95,9 @@ scenes:
       listed its pods again. Use both flags, then restart the control plane.
 
   - title: Redo what was lost
-    view: overview
-    stage: {drop: [kubelet]}
-    focus: deployment/api
     cluster: new
+    stage: [masters, kubectl, api-server, etcd, workloads]
+    focus: deployment/api
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
       - kubectl: expose deployment web --port=80

@@ -9,9 +9,7 @@ metadata:
 cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: The kubelet stops
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet,
-      heartbeats, node-status, workloads, actions]
+    stage: [masters, workers, api-server, controller-manager, kubelet, runtime, heartbeats, node-status]
     focus: [worker-2]
     setup: &deploy
       - kubectl: cordon worker-1
@@ -51,8 +49,10 @@ scenes:
 
   - title: The power fails
     cluster: new
-    view: nodes
-    focus: [worker-2, Ready Unknown]
+    stage: [masters, workers, api-server, controller-manager, kubelet, heartbeats, node-status,
+      decision]
+    decider: node controller
+    focus: [worker-2, NotReady]
     setup: *deploy
     say: We start again with the same pods. This time worker-2 loses power, so db-0 really stops.
     predict:
@@ -72,7 +72,7 @@ scenes:
 
   - title: The network fails
     cluster: new
-    view: overview
+    stage: [masters, workers, api-server, controller-manager, heartbeats, node-status, workloads]
     focus: [worker-1, statefulset/db]
     setup: *deploy
     say: >
@@ -97,7 +97,7 @@ scenes:
       waits for the kubelet to confirm that the old one stopped.
 
   - title: Force the deletion
-    view: overview
+    stage: [workers, kubelet, node-status, workloads]
     focus: [worker-1, worker-2, "[db-0]"]
     say: >
       The database is down, and someone runs kubectl delete pod db-0 --force. That removes the
@@ -118,8 +118,7 @@ scenes:
       force a deletion only if you know that the pod has stopped.
 
   - title: Back to one copy
-    view: overview
-    stage: {drop: [kubelet]}
+    stage: [workers, node-status, workloads]
     focus: [worker-2, worker-1]
     say: No kubectl command can reach the old db-0 while worker-2 is cut off.
     task: Leave exactly one db-0 running.

@@ -10,7 +10,8 @@ cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 5}
 scenes:
   - title: An election
     view: etcd
-    focus: etcd/$(second)
+    stage: [members, log]
+    focus: etcd/$(first)
     setup:
       - etcdctl: put /color red
       - let: {first: {leader: etcd}, term: {etcd: term}}
@@ -31,12 +32,14 @@ scenes:
       - wait: 1s
       - let: {next: {etcd: term}}
       - {check: The term rises, that: {value: next, above: $(term)}}
+    slow: election
     explain: >
-      $(second) won the vote for term $(next) after $(delay). Followers wait a random 1 to 2 seconds before they
-      ask for votes, so ties are rare. A member votes only for a candidate whose log is at least as
-      up to date as its own.
+      $(second) won the vote after $(delay). Followers wait a random 1 to 2 seconds before they ask
+      for votes, so ties are rare. A member votes only for a candidate whose log is at least as up to
+      date as its own.
 
   - title: The old leader returns
+    stage: [members, log]
     focus: [etcd/$(first)]
     say: We start $(first) again. It was the leader when it stopped.
     predict:
@@ -56,6 +59,7 @@ scenes:
       caught up.
 
   - title: A leader without a majority
+    stage: [members, log]
     focus: [etcd/$(second), "[ $(next) ]"]
     setup:
       - let: {a: {follower: 1}, b: {follower: 2}, c: {follower: 3}, d: {follower: 4}}
@@ -84,6 +88,7 @@ scenes:
       $(second) has stepped down, and the others have elected $(third).
 
   - title: The partition heals
+    stage: [members, log]
     focus: [etcd/$(second), red]
     say: $(second) still has blue in its log, as the entry in brackets. We repair the links.
     predict:

@@ -14,8 +14,9 @@ cluster:
     - {name: worker-2, cpu: 4, labels: {rack: b}}
 scenes:
   - title: Two idle workers
-    view: nodes
-    focus: [worker-1, worker-2, 75%, Pending]
+    stage: [workers, cpu, decision, masters, api-server, scheduler]
+    decider: scheduler
+    focus: [worker-1, worker-2, pod/big]
     setup:
       - kubectl: create deployment idle --image=nginx:1.27 --replicas=0
       - kubectl: set resources deployment idle --requests=cpu=3
@@ -43,15 +44,14 @@ scenes:
       - check: No node has enough CPU
         that: {event: {reason: FailedScheduling, name: big, message: Insufficient cpu}}
         within: 10s
-      - {kubectl: get pod big, output: Pending, show: true}
+      - {kubectl: get pod big, output: Pending}
     explain: >
-      The scheduler adds up requests and ignores actual usage. With 75% requested, each worker
-      has 1 CPU left, and a pod must fit on one node.
+      The scheduler adds up requests and ignores actual usage. Each worker has 1 CPU left, and a pod
+      must fit on one node.
 
   - title: Make room
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, node-status,
-      workloads, actions]
+    stage: [masters, workers, api-server, scheduler, cpu, decision]
+    decider: scheduler
     focus: [pod/big]
     say: Pod big is still waiting for a node.
     task: Get big running with one command.
@@ -63,10 +63,13 @@ scenes:
       - kubectl: scale deployment idle --replicas=1
     run:
       - {check: Pod big is ready, that: {pods: {name: big, ready: 1}}, within: 1m}
-    explain: When a pod leaves a node, the scheduler retries the pods that were short of resources.
+    explain: >
+      When a pod leaves a node, the scheduler retries the pods that were short of room. A smaller
+      request, with `kubectl set resources`, would have done too.
 
   - title: The second pod
-    view: pods
+    stage: [masters, workers, api-server, scheduler, labels, decision]
+    decider: scheduler
     focus: [pod/db]
     setup:
       - apply:
@@ -81,15 +84,18 @@ scenes:
     say: Pod db requests no CPU at all, yet it is Pending.
     task: Find out why, and get db running by changing a node.
     hints:
-      - Select db and press w to ask why it is Pending.
+      - The scheduler has left its reason in the events at the end of `:describe pod db`.
       - It asks for a label that no node has. Use :label node NAME KEY=VALUE.
     solution:
       - kubectl: label node worker-1 disk=ssd
     run:
       - {check: Pod db is ready, that: {pods: {name: db, ready: 1}}, within: 1m}
-    explain: Its nodeSelector needs the label disk=ssd. The NodeAffinity filter rejects nodes without it.
+    explain: >
+      Its nodeSelector needs the label disk=ssd, and the scheduler rules out every node without it.
 
   - title: The third pod
+    stage: [masters, workers, api-server, scheduler, labels, node-status, decision]
+    decider: scheduler
     focus: [pod/report]
     setup:
       - kubectl: taint node worker-2 team=ml:NoSchedule
@@ -104,18 +110,20 @@ scenes:
       - wait: 2s
     say: Pod report selects rack=b, and worker-2 has that label.
     task: Get report running on worker-2.
+    puzzle: true
     hints:
-      - Select report and press w twice. Why was worker-2 rejected?
+      - Why was worker-2 ruled out? `:describe node worker-2` lists its taints.
       - To remove a taint, type :taint node NAME KEY- with the minus sign.
     solution:
       - kubectl: taint node worker-2 team-
     run:
       - {check: It is ready on worker-2, that: {pods: {name: report, node: worker-2, ready: 1}}, within: 1m}
     explain: >
-      worker-2 had a taint, and the pod had no [[toleration]] for it. A node must pass every filter, so a
-      matching label is not enough.
+      worker-2 had a taint, and the pod had no [[toleration]] for it. A node must pass every test, so
+      a matching label is not enough.
 
   - title: The fourth pod
+    decider: scheduler
     focus: [pod/cache]
     setup:
       - kubectl: cordon worker-1
@@ -130,8 +138,9 @@ scenes:
       - wait: 2s
     say: Pod cache belongs on worker-1, which was serviced last night.
     task: Get cache running on worker-1.
+    puzzle: true
     hints:
-      - Press 3 and look at the status of worker-1.
+      - Look at the status of worker-1, here or in `:get nodes`.
       - The command :uncordon lets a node take new pods again.
     solution:
       - kubectl: uncordon worker-1
@@ -140,12 +149,14 @@ scenes:
     explain: The node was still cordoned. A cordoned node keeps its pods but takes no new ones.
 
   - title: The fifth pod
+    stage: [masters, workers, api-server, scheduler, kubelet, runtime, decision]
     focus: [pod/web]
     setup:
       - kubectl: run web --image=ngnix:1.27
       - wait: 15s
     say: Pod web has a node, but its phase stays Pending until its container starts.
     task: Get web running.
+    puzzle: true
     hints:
       - The scheduler has done its part. Read the events in :describe pod web.
       - Check how the image is spelled. Use :set image pod/web web=IMAGE.
@@ -156,6 +167,7 @@ scenes:
     explain: The image name was misspelled. Once a pod has a node, look at the kubelet's events.
 
   - title: The sixth pod
+    stage: [masters, workers, api-server, scheduler, kubelet]
     focus: [pod/quiet]
     setup:
       - fail: process/master-1/kube-scheduler
@@ -163,8 +175,9 @@ scenes:
       - wait: 10s
     say: Pod quiet has no node, no constraints and no events.
     task: Get quiet running.
+    puzzle: true
     hints:
-      - Which component assigns pods to nodes? Press 2 and find it on the map.
+      - Which component gives pods their nodes? Find it on master-1.
       - Start it again with :heal process/master-1/kube-scheduler.
     solution:
       - expect: {pods: {name: quiet, phase: Pending}}

@@ -9,15 +9,16 @@ metadata:
 cluster: {masters: 1, workers: 3, turns: true}
 scenes:
   - title: Kill kube-proxy
-    view: network
-    filter: web
-    focus: [service/web, worker-1]
+    stage: [workers, kube-proxy, rules, addresses, requests]
+    focus: [worker-1]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3
       - kubectl: expose deployment web --port=80
       - until: {endpoints: web, ready: 3}
       - wait: 2s
-    say: Clients on all four nodes call the Service web. We kill kube-proxy on worker-1.
+    say: >
+      Clients on every node call web, and each worker shows where its rules send them. We stop
+      kube-proxy on worker-1.
     predict:
       question: Which requests fail?
       options: [None, Those from worker-1, Those to pods on worker-1]
@@ -30,13 +31,13 @@ scenes:
       - fail: process/worker-1/kube-proxy
       - wait: 20s
       - {check: Every request succeeds, that: {value: worst, is: 100}}
+    slow: request web
     explain: >
-      $(worst)% succeeded. Despite its name, kube-proxy carries no traffic. It writes routing rules
-      into the kernel, and the rules outlive the process.
+      Every request succeeded. Despite its name, kube-proxy carries no traffic. It writes rules into
+      the kernel, and the rules outlive the process.
 
   - title: Replace the pods
-    filter: web
-    focus: [service/web, worker-1, stale]
+    focus: [worker-1, stale]
     say: kube-proxy is still down on worker-1. We replace all three pods, so their addresses change.
     predict:
       question: Which requests fail now?
@@ -52,17 +53,17 @@ scenes:
       - wait: 10s
       - {check: The endpoints look healthy, that: {endpoints: web, ready: 3}}
       - {check: One client in four fails, that: {value: served, atLeast: 65, atMost: 85}}
+    slow: request web
     explain: >
-      On average, $(served)% succeed. The rules on worker-1 are stale: they still point to the old
-      addresses. The Service itself looks healthy, with 3/3 endpoints ready.
+      The rules on worker-1 are stale: they still point to the old addresses. So its clients fail,
+      although all three pods are ready.
 
   - title: Repair the rules
-    filter: web
-    focus: [service/web, worker-1, requests 100%]
+    focus: [worker-1, requests 100%]
     say: One node in four has stale rules.
     task: Make every request succeed.
     hints:
-      - Which process writes a node's rules? Press A to see the active faults.
+      - Which process writes a node's rules? Compare the workers.
       - Start it again with :heal process/worker-1/kube-proxy.
     solution:
       - heal: process/worker-1/kube-proxy
@@ -72,12 +73,13 @@ scenes:
     explain: When kube-proxy starts, it lists all Services and endpoints and rewrites its rules.
 
   - title: Every request fails
-    filter: web
-    focus: [service/web, requests 100%]
+    stage: [application, requests, decision]
+    decider: endpointslice
+    focus: [Service web, requests 100%]
     setup:
       - kubectl: set selector service web app=wbe
       - wait: 5s
-    say: The Service web is down, although its pods are ready and every kube-proxy is running.
+    say: The Service web is down, although its pods are ready and all rules are up to date.
     task: Find the cause and fix it.
     hints:
       - The Service has no endpoints. Type :describe service web.

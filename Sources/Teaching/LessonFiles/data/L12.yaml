@@ -9,8 +9,8 @@ metadata:
 cluster: {masters: 3, workers: 1, turns: true}
 scenes:
   - title: Stacked, one member down
-    view: map
-    focus: [master-1, 2 of 3 API servers ready]
+    stage: [masters, kubectl, load-balancer, api-server, etcd, raft]
+    focus: [master-1, API server not ready]
     say: In a stacked cluster, each master runs an etcd member. We stop the member on master-1.
     predict:
       question: How many of the three API servers stay ready?
@@ -29,12 +29,13 @@ scenes:
       - {kubectl: create configmap first, timeout: 2s}
       - {kubectl: create configmap second, timeout: 2s}
       - {kubectl: create configmap third, timeout: 2s}
+    slow: write
     explain: >
       etcd has a quorum, but each API server uses only its local member. This one fails /healthz, so
       the load balancer now sends requests to the other two.
 
   - title: Stacked, a master down too
-    focus: [master-3, 0 of 3 API servers ready]
+    focus: [master-3, no quorum]
     say: Now master-2 loses power. Everything on master-3 keeps running.
     predict:
       question: How many API servers stay ready?
@@ -54,7 +55,7 @@ scenes:
 
   - title: External, one member down
     cluster: {masters: 3, workers: 1, etcd: external}
-    focus: [etcd-1, 3 of 3 API servers ready]
+    focus: [etcd-1, API server]
     say: In this cluster etcd has three hosts of its own. Again we stop one member.
     predict:
       question: How many of the three API servers stay ready?
@@ -71,7 +72,8 @@ scenes:
     explain: Each API server knows all three members and uses the ones that answer.
 
   - title: External, how much more can fail?
-    focus: [1 of 3 API servers ready]
+    stage: [masters, kubectl, load-balancer, api-server, etcd, scheduler, leaders, raft]
+    focus: [master-3]
     say: One etcd member is still down.
     task: Power off as many masters as you can while the API stays up.
     hints:

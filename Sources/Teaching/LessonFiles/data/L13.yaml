@@ -9,16 +9,16 @@ metadata:
 cluster: {masters: 1, workers: 3}
 scenes:
   - title: A rolling update
-    view: pods
-    keys: "Y"
-    focus: [web]
+    stage: [application, decision]
+    decider: deployment
+    focus: [ReplicaSet]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=4
       - until: {pods: {selector: app=web, ready: 4}}
       - wait: 2s
     say: >
       web has four replicas and the default strategy: maxSurge and maxUnavailable are both 25%. We
-      change its image. Each row shows one pod over time.
+      change its image.
     predict:
       question: How many pods are ready at the lowest point?
       options: [None, Three, Four]
@@ -37,6 +37,8 @@ scenes:
       ones. More old pods are removed only as new ones become ready.
 
   - title: A slow node
+    view: pods
+    stage: [requests]
     keys: "Y"
     focus: [requests]
     setup:
@@ -46,7 +48,7 @@ scenes:
       - {fail: link/lb-1/worker-1, delay: 1s}
     say: >
       On a busy cluster, endpoint changes reach some nodes late. Here worker-1 hears from the API
-      one second late. We roll out again.
+      one second late. We roll out again. Each row shows one pod over time.
     predict:
       question: Three pods are ready at all times. Do any requests fail?
       options: ["Yes, some reach stopped pods", "No, traffic stops before a pod does"]
@@ -67,6 +69,8 @@ scenes:
 
   - title: A hook and a probe
     cluster: new
+    view: pods
+    stage: [requests]
     keys: "Y"
     focus: [requests]
     setup:
@@ -115,8 +119,8 @@ scenes:
   - title: A bad image
     cluster: new
     view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, node-status,
-      workloads, actions]
+    stage: [application, decision]
+    decider: deployment
     focus: [deployment/web, progress deadline]
     setup: [*web, *expose, *ready, {wait: 5s}]
     say: We roll out an image tag that does not exist.
@@ -139,7 +143,7 @@ scenes:
 
   - title: Recover from the bad image
     cluster: new
-    view: overview
+    decider: deployment
     focus: [deployment/web]
     setup:
       - *web

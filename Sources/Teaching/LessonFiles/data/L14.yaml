@@ -9,9 +9,8 @@ metadata:
 cluster: {masters: 3, workers: 5, turns: true}
 scenes:
   - title: Four nodes of eight
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet,
-      heartbeats, node-status, workloads, actions]
+    stage: [workers, kubelet, heartbeats, node-status, decision, masters, api-server,
+      controller-manager]
     focus: [worker-1, worker-2, worker-3, worker-4, evict]
     setup: &web
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=10
@@ -46,6 +45,7 @@ scenes:
   - title: Five nodes of eight
     cluster: new
     view: nodes
+    stage: []
     keys: v
     focus: [worker-5, PartialDisruption, waiting to be tainted]
     setup: *web
@@ -75,7 +75,7 @@ scenes:
   - title: All eight nodes
     cluster: new
     view: overview
-    stage: {add: [requests]}
+    stage: [masters, workers, api-server, kubelet, node-status, workloads, requests]
     focus: [NotReady, deployment/web, requests 0%]
     setup: *web
     say: This time all eight kubelets stop. The control plane and all web containers keep running.
@@ -111,6 +111,7 @@ scenes:
       workers: 5
       flags: {kube-controller-manager: {node-monitor-grace-period: 15s}}
     view: nodes
+    stage: []
     keys: v
     focus: [4 of 8 Ready Normal]
     setup:

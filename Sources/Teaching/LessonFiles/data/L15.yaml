@@ -9,13 +9,14 @@ metadata:
 cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: Add first, without the safety check
-    view: etcd
-    focus: [4 members, quorum 3]
     cluster:
       masters: 0
       workers: 0
       etcd: external
       flags: {etcd: {strict-reconfig-check: false}}
+    view: etcd
+    stage: [members]
+    focus: [4 members, quorum 3]
     setup: &failure
       - etcdctl: put /color red
       - {fail: disk/etcd-3, how: lost}
@@ -40,8 +41,9 @@ scenes:
       again, as that needs a quorum too.
 
   - title: Add first, with the defaults
-    focus: [unhealthy cluster]
     cluster: new
+    stage: [members]
+    focus: [unhealthy cluster]
     setup: *failure
     say: We start again with etcd's default settings and make the same mistake.
     predict:
@@ -60,6 +62,7 @@ scenes:
     explain: By default, etcd adds no voting member while another is unreachable.
 
   - title: Remove first
+    stage: [members]
     focus: [etcd/etcd-3, 2 members]
     setup:
       - let: {dead: {memberID: etcd-3}}
@@ -76,6 +79,7 @@ scenes:
     explain: The quorum was two of three and is now two of two, so this cost nothing.
 
   - title: Add a learner
+    stage: [members, log]
     focus: [learner, quorum 2]
     say: We add etcd-3 back as a [[learner]], and start it with an empty disk.
     predict:
@@ -97,6 +101,7 @@ scenes:
       we could simply remove it.
 
   - title: Promote it
+    stage: [members]
     focus: [etcd/etcd-3, can lose 1 more]
     say: The learner, etcd-3, has caught up with the leader.
     task: Make it a voting member.

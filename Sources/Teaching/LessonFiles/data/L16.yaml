@@ -9,10 +9,8 @@ metadata:
 cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: A drain meets a budget
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, leaders, raft,
-      node-status, workloads, actions]
-    focus: [node/$(node)]
+    stage: [application, budgets, decision]
+    focus: [budget]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3
       - kubectl: expose deployment web --port=80
@@ -39,8 +37,8 @@ scenes:
       kubectl retries every five seconds.
 
   - title: Unblock the drain
-    view: overview
-    focus: [node/$(node), ready 4]
+    stage: [workers, node-status, application, budgets]
+    focus: [node/$(node), budget]
     say: $(node) is cordoned, but still runs web. PgDn will drain it again.
     task: Let the drain finish with three pods ready throughout.
     hints:
@@ -58,8 +56,7 @@ scenes:
       drain, so maxUnavailable is usually the better choice.
 
   - title: A budget meets a crash
-    view: overview
-    focus: [node/$(victim), ready $(left)]
+    focus: [node/$(victim), budget]
     setup:
       - kubectl: uncordon $(node)
       - kubectl: scale deployment web --replicas=3
@@ -77,14 +74,13 @@ scenes:
       - {check: web falls below its budget, that: {value: {readyPods: app=web}, below: 3}, within: 70s}
       - let: {left: {readyPods: app=web}}
     explain: >
-      web is down to $(left) of 3 pods. A budget cannot stop a crash, or kubectl delete. Lost pods do
-      count against it, so no drain can make things worse until they are replaced.
+      web has lost a pod. A budget cannot stop a crash, or kubectl delete. Lost pods do count against
+      it, so no drain can make things worse until they are replaced.
 
   - title: One master at a time
-    view: overview
-    stage: {drop: [workloads]}
-    focus: [node/master-1, node/master-2, node/master-3, configmap/without-master-3]
     cluster: {masters: 3, workers: 1}
+    stage: [masters, kubectl, api-server, etcd, raft]
+    focus: [node/master-1, node/master-2, node/master-3, configmap/without-master-3]
     say: >
       The masters need the new kernel too. We reboot each in turn, and wait for its etcd member and
       API server to return before we go on.

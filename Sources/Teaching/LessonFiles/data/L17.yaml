@@ -9,9 +9,8 @@ metadata:
 cluster: {masters: 1, workers: 3, turns: true}
 scenes:
   - title: A silent node
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager,
-      cloud-controller-manager, kubelet, heartbeats, node-status, workloads, actions]
+    stage: [masters, workers, api-server, controller-manager, cloud-controller-manager, cloud, kubelet,
+      heartbeats, node-status]
     focus: [node/worker-2]
     setup: &web
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
@@ -39,10 +38,10 @@ scenes:
       grace period and then the pods' five-minute toleration.
 
   - title: A terminated instance
-    view: overview
-    stage: {drop: [kubelet]}
-    focus: [node/worker-2, not registered]
     cluster: new
+    stage: [masters, workers, api-server, controller-manager, cloud-controller-manager, cloud,
+      heartbeats, node-status]
+    focus: [node/worker-2, not registered]
     setup: *web
     say: We start again. This time the provider terminates worker-2's instance.
     predict:
@@ -65,7 +64,7 @@ scenes:
       without waiting for their toleration.
 
   - title: A load balancer that never comes
-    view: map
+    stage: [masters, api-server, cloud-controller-manager, cloud]
     focus: [cloud, EXTERNAL-IP]
     setup:
       - fail: process/master-1/cloud-controller-manager
@@ -74,7 +73,7 @@ scenes:
     say: public is a LoadBalancer Service, but :get services shows it as pending.
     task: Find the cause, and get the Service an address.
     hints:
-      - Which component on the map talks to the cloud provider?
+      - Which component talks to the cloud provider?
       - Type :heal process/master-1/cloud-controller-manager
     solution:
       - expect: {field: {kind: service, name: public, path: status.loadBalancer.ingress, exists: false}}

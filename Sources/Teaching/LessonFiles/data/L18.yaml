@@ -10,6 +10,7 @@ cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: One slow disk
     view: etcd
+    stage: [members, log]
     focus: [etcd/$(a), $(latency)]
     setup:
       - let: {leader: {leader: etcd}, a: {follower: 1}, b: {follower: 2}}
@@ -32,6 +33,7 @@ scenes:
     explain: It took $(latency). The leader and $(b) are a majority, so the write did not wait for $(a).
 
   - title: Two slow disks
+    stage: [members, log]
     focus: [etcd/$(a), etcd/$(b)]
     setup:
       - wait: 2s
@@ -53,11 +55,12 @@ scenes:
       write and every heartbeat would wait that long.
 
   - title: The database fills up
-    focus: [alarm NOSPACE, database space exceeded]
     cluster:
       masters: 1
       workers: 1
       flags: {etcd: {quota-backend-bytes: 480000}}
+    stage: [members, log]
+    focus: [alarm NOSPACE, database space exceeded]
     say: >
       This idle cluster has a tiny etcd quota: 468Ki instead of 2Gi. Every heartbeat adds a
       revision, so the database file grows.
@@ -79,6 +82,7 @@ scenes:
       deletes.
 
   - title: Compact
+    stage: [members, log]
     keys: v z
     focus: [DB size]
     say: Much of the file is history. We compact to the current revision, $(revision).
@@ -100,6 +104,7 @@ scenes:
       pages inside it, and the quota applies to the whole file.
 
   - title: Recover
+    stage: [members, log]
     focus: [file]
     say: Half of the file is free pages now, but the alarm is still raised.
     task: Shrink the file, and make etcd accept writes again.

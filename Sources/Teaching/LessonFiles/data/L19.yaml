@@ -10,6 +10,7 @@ cluster: {masters: 3, workers: 1, turns: true}
 scenes:
   - title: One broken link
     view: etcd
+    stage: [members, log]
     focus: [etcd/$(leader), etcd/$(cut)]
     setup: &roles
       - let: {leader: {leader: etcd}, cut: {follower: 1}, other: {follower: 2}, term: {etcd: term}}
@@ -33,7 +34,8 @@ scenes:
       as long as it hears from a leader.
 
   - title: The API servers
-    view: map
+    view: overview
+    stage: [masters, kubectl, load-balancer, api-server, etcd, raft]
     focus: [node/$(cut)]
     say: etcd has a leader and a quorum, and all three members are running.
     predict:
@@ -54,6 +56,7 @@ scenes:
 
   - title: Work around it
     view: etcd
+    stage: [members]
     focus: [etcd/$(other)]
     setup:
       - let: {id: {memberID: $(other)}}
@@ -71,8 +74,9 @@ scenes:
     explain: Followers only need to reach the leader, and both can reach $(other).
 
   - title: A flapping link without PreVote
-    focus: [term $(last)]
     cluster: {masters: 0, workers: 0, etcd: external, flags: {etcd: {pre-vote: false}}}
+    stage: [members, log]
+    focus: [term $(last)]
     setup: *roles
     say: >
       This etcd runs with --pre-vote=false, the default before version 3.5. Both links of $(cut), a
@@ -97,8 +101,9 @@ scenes:
       term forces the leader to step down.
 
   - title: The same link with PreVote
-    focus: [etcd/$(leader), term $(term)]
     cluster: {masters: 0, workers: 0, etcd: external}
+    stage: [members]
+    focus: [etcd/$(leader), term $(term)]
     setup: *roles
     say: >
       With PreVote, a member first asks whether it could win, and only then raises its term. The

@@ -3,14 +3,13 @@ kind: Lesson
 metadata:
   name: L20
   title: Game day
-  description: Find and repair a hidden fault with nothing but kubectl.
+  description: Find four hidden faults with kubectl, and repair them with kubectl or :heal.
   minutes: 25
   level: advanced
 cluster: {masters: 1, workers: 3, turns: true}
 scenes:
   - title: Scaling does nothing
-    view: overview
-    layout: picture
+    stage: [masters, workers, api-server, scheduler, controller-manager, workloads]
     focus: [scheduler, ready 5]
     blind: true
     setup:
@@ -22,7 +21,9 @@ scenes:
       - kubectl: scale deployment web --replicas=5
       - wait: 10s
       - expect: {endpoints: web, ready: 3}
-    say: You are on call. web was scaled to five replicas, but only three serve.
+    say: >
+      You are on call. You have kubectl to find a fault, and :heal stands for the work on a machine.
+      web was scaled to five replicas, but only three serve.
     predict:
       question: What has failed?
       options: [A kubelet, The scheduler, The controller manager, etcd]
@@ -46,11 +47,10 @@ scenes:
       moved out of /etc/kubernetes/manifests.
 
   - title: Some requests fail
-    view: network
-    filter: web
-    focus: [service/web, $(node)]
-    blind: true
     cluster: new
+    stage: [workers, kube-proxy, rules, addresses, requests]
+    focus: [$(node), requests 100%]
+    blind: true
     setup:
       - *web
       - *expose
@@ -84,11 +84,12 @@ scenes:
       nothing failed until the rollout replaced the pods they pointed to.
 
   - title: A client never starts
+    cluster: new
     view: pods
+    stage: []
     keys: o
     focus: [pod/client, coredns]
     blind: true
-    cluster: new
     setup:
       - *web
       - *expose
@@ -133,10 +134,11 @@ scenes:
       still answered at its address, but no pod could look that address up.
 
   - title: Pods were killed
-    view: nodes
-    focus: [node/$(node), DiskPressure]
-    blind: true
     cluster: new
+    view: overview
+    stage: [workers, kubelet, node-status]
+    focus: [node/$(node)]
+    blind: true
     setup:
       - *web
       - *expose

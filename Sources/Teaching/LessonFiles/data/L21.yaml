@@ -9,9 +9,8 @@ metadata:
 cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: A new user
-    view: request
-    keys: v j j
-    focus: [authorization, "403"]
+    stage: [masters, kubectl, api-server, access]
+    focus: [API server]
     say: Jane has just joined the team. We act as her with --as jane and create a pod.
     predict:
       question: Which step stops the request?
@@ -24,14 +23,13 @@ scenes:
     run:
       - {kubectl: run web --image=nginx --as jane, exitCode: 1, output: cannot create}
       - {check: There is no pod, that: {object: {kind: pod, name: web, present: false}}}
+    slow: write
     explain: >
       The API server knows who Jane is, but no rule allows this, so it answers 403. RBAC only
       grants: everything else is forbidden.
 
   - title: A role
-    view: trace
-    filter: jane
-    focus: [jane may not list pods]
+    focus: [pod-reader]
     say: We create the Role pod-reader, which allows get and list on pods in the default namespace.
     predict:
       question: Can Jane list pods now?
@@ -46,9 +44,7 @@ scenes:
     explain: A role is only a list of rules. It takes a binding to give them to somebody.
 
   - title: Just enough access
-    view: trace
-    filter: role
-    focus: [created rolebinding]
+    focus: [jane, RoleBinding]
     say: Jane needs the Role's permissions, and no others.
     task: Let Jane list pods in this namespace only.
     hints:
@@ -65,10 +61,7 @@ scenes:
     explain: A RoleBinding applies in its own namespace. A ClusterRoleBinding applies in all of them.
 
   - title: Promoting yourself
-    view: request
-    filter: jane
-    keys: v j j j j j
-    focus: [escalation prevention]
+    focus: [API server]
     setup:
       - kubectl: create rolebinding jane-admin --clusterrole=admin --user=jane
     say: >
@@ -87,12 +80,12 @@ scenes:
         output: not currently held
       - check: There is no such binding
         that: {object: {kind: rolebinding, name: promotion, present: false}}
+    slow: write
     explain: The request is authorized, but users can only grant permissions that they already have.
 
   - title: A binding is deleted
-    view: trace
-    filter: scheduler
-    focus: [kube-scheduler may not]
+    stage: [masters, workers, api-server, scheduler, decision]
+    focus: [scheduler, pod/web]
     say: We delete the ClusterRoleBinding system:kube-scheduler, then create a pod as the administrator.
     predict:
       question: What happens to the pod?
@@ -111,8 +104,8 @@ scenes:
     explain: The scheduler chooses a node, but its request to bind the pod is forbidden.
 
   - title: The API server restarts
-    view: pods
-    focus: [pod/web, Running]
+    stage: [masters, workers, api-server, scheduler, kubelet]
+    focus: [pod/web]
     say: Nobody recreates the binding. We only kill the API server, and it restarts.
     predict:
       question: What happens to the pod?

@@ -9,10 +9,9 @@ metadata:
 cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: The load goes up
-    view: overview
-    stage: [masters, workers, api-server, etcd, scheduler, controller-manager, node-status,
-      workloads, actions, requests]
-    focus: [ready 6, 48%/50%]
+    stage: [application, autoscalers, decision]
+    decider: autoscaler
+    focus: [autoscaler, 48%/50%]
     setup:
       - apply:
           apiVersion: apps/v1
@@ -48,9 +47,8 @@ scenes:
     explain: The target is 100m a pod, and 580m / 100m rounds up to 6.
 
   - title: The load goes away
-    view: overview
-    stage: {drop: [requests]}
-    focus: ["want 1, ready 1"]
+    decider: autoscaler
+    focus: [wants 1]
     say: >
       Scaling up took $(delay), as the autoscaler acts every 15s and at most doubles the pods, or
       goes to 4. Now the clients leave, and all six pods are idle.
@@ -72,8 +70,8 @@ scenes:
       stabilization window keeps a short lull from removing pods that are needed again soon.
 
   - title: Who does the scaling?
-    view: overview
-    focus: [controller manager, 580m, "want 1, ready 1"]
+    stage: [masters, api-server, controller-manager, application, autoscalers]
+    focus: [controller manager, 580m]
     say: We stop the only kube-controller-manager, and the clients come back.
     predict:
       question: What happens to web?
@@ -94,9 +92,10 @@ scenes:
       replica count. Without that loop, pods run but nothing scales.
 
   - title: An autoscaler that does nothing
-    view: overview
-    focus: [want 4]
     cluster: new
+    stage: [application, autoscalers, decision]
+    decider: autoscaler
+    focus: [autoscaler]
     setup:
       - kubectl: create deployment api --image=nginx:1.27
       - kubectl: expose deployment api --port=80
@@ -106,6 +105,7 @@ scenes:
       - wait: 20s
     say: The api pod is overloaded, but its autoscaler adds no pods.
     task: Make the autoscaler work.
+    puzzle: true
     hints:
       - Ask :why hpa/api. The target is 50%, but 50% of what?
       - Type :set resources deployment api --requests=cpu=200m

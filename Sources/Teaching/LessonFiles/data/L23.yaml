@@ -9,9 +9,8 @@ metadata:
 cluster: {masters: 1, workers: 2, bare: true, turns: true}
 scenes:
   - title: Packages
-    view: overview
     stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kubelet, runtime,
-      node-status, actions]
+      node-status]
     focus: kubelet
     say: >
       These machines have only an operating system. Each needs a container runtime, the kubelet,

@@ -9,8 +9,7 @@ metadata:
 cluster: {masters: 1, workers: 3, turns: true}
 scenes:
   - title: An Ingress
-    view: overview
-    stage: [application, actions, requests]
+    stage: [application, ingresses, requests]
     focus: Ingress
     setup:
       - kubectl: create deployment shop --image=nginx:1.27 --port=80 --replicas=3
@@ -45,7 +44,7 @@ scenes:
       - check: The Gateway has an address
         that: {field: {kind: gateway, name: edge, path: "status.addresses[0].value", equals: 198.51.100.2}}
         within: 10s
-      - {ssh: workstation, run: curl -s -H Host:shop.example 198.51.100.2, output: "404"}
+      - {ssh: workstation, run: curl -s -H Host:shop.example 198.51.100.2, output: "404", show: true}
     explain: It has its own address, and no route yet. The Ingress still serves the users.
 
   - title: Move the route

@@ -9,8 +9,7 @@ metadata:
 cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: Keep up the count
-    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, node-status,
-      requests, role]
+    stage: [masters, workers, api-server, scheduler, controller-manager, role]
     focus: [controller manager]
     setup:
       - &shop {kubectl: create deployment shop --image=nginx --port=80 --replicas=2}
@@ -36,6 +35,7 @@ scenes:
       nothing. The scheduler and the kubelets saw the new pods, and did that.
 
   - title: Choose a node
+    stage: [masters, workers, api-server, scheduler, cpu, node-status, role]
     focus: [node/worker-2, pod/db]
     setup:
       - handBack: replicaset-controller
@@ -69,7 +69,7 @@ scenes:
       node, the kubelet would have refused the pod.
 
   - title: Notice a lost worker
-    stage: {add: [heartbeats]}
+    stage: [masters, workers, api-server, controller-manager, heartbeats, node-status, requests, role]
     focus: [node/worker-1, requests 100%]
     setup:
       - handBack: scheduler
@@ -101,7 +101,9 @@ scenes:
 
   - title: The real components do the same
     cluster: new
-    stage: {add: [workloads, actions], drop: [role, kubectl, heartbeats]}
+    stage: [masters, workers, api-server, scheduler, controller-manager, node-status, workloads,
+      decision]
+    decider: replicaset
     focus: ["want 4, ready 4"]
     setup: [*shop, *expose, *twoAreReady]
     say: We start again without you. The shop is scaled to four pods, and then worker-1 loses power.

@@ -13,7 +13,7 @@ cluster:
     - {name: worker-2, labels: {disk: ssd}}
 scenes:
   - title: A pod for another scheduler
-    stage: [masters, workers, kubectl, api-server, etcd, scheduler, kubelet, labels]
+    stage: [masters, workers, kubectl, api-server, scheduler, labels]
     focus: [waiting for a node]
     say: >
       A pod names its scheduler in the field schedulerName. We create two pods of db that ask for one
@@ -72,6 +72,7 @@ scenes:
       - {ssh: workstation, run: sed -i 's/-l LABEL/-l disk=ssd/' mine.sh && sh mine.sh}
     run:
       - {check: Both pods run, that: {pods: {selector: app=db, node: worker-2, ready: 2}}, within: 1m}
+    slow: write
     explain: >
       That is a scheduler. The real one differs in degree: it watches instead of listing, has about
       twenty filters, and scores the nodes that pass them.

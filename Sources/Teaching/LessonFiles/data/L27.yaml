@@ -9,8 +9,8 @@ metadata:
 cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: Settings outside the image
-    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet, workloads]
-    focus: [pod/$(pod)]
+    stage: [application, configmaps]
+    focus: [settings]
     setup:
       - apply:
           apiVersion: apps/v1
@@ -31,13 +31,15 @@ scenes:
       - let: {pod: {podName: app=shop}}
     say: >
       One image should run everywhere, so its settings live apart, in a [[ConfigMap]]. The pod of shop
-      needs one named settings. There is none, so its kubelet waits.
+      needs one named settings. There is none, so the pod cannot start.
     task: Type `:kubectl create configmap settings --from-literal=COLOR=red`.
     hints:
       - Type the command, or click it, and press Enter.
     solution:
       - kubectl: create configmap settings --from-literal=COLOR=red
     run:
+      - check: The ConfigMap settings has COLOR=red
+        that: {field: {kind: configmap, name: settings, path: data.COLOR, equals: red}}
       - {check: shop is ready, that: {pods: {selector: app=shop, ready: 1}}, within: 3m}
       - {kubectl: exec deploy/shop -- printenv COLOR, output: red, show: true}
     explain: >
@@ -47,8 +49,8 @@ scenes:
   - title: A setting changes
     focus: [red, blue]
     say: >
-      shop gets COLOR twice: as a variable, and as a file in a [[volume]], a folder that the kubelet
-      fills. We change it to blue, and wait two minutes.
+      shop gets COLOR twice: as a variable, and as a file in a [[volume]], a folder that is put into
+      the pod. We change it to blue, as `kubectl edit` would, and wait two minutes.
     predict:
       question: Where does the pod see blue?
       options: [In the file, In the variable, In both, In neither]
@@ -83,6 +85,7 @@ scenes:
       so that changing it starts a rollout.
 
   - title: A password
+    stage: [application, secrets]
     focus: [swordfish]
     setup:
       - kubectl: create secret generic db --from-literal=password=swordfish

@@ -9,7 +9,7 @@ metadata:
 cluster: {masters: 1, workers: 2, turns: true}
 scenes:
   - title: A file in a container
-    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet, workloads]
+    stage: [application, claims]
     focus: [No such file or directory]
     setup:
       - kubectl: create deployment notes --image=nginx
@@ -31,8 +31,7 @@ scenes:
     explain: What a container writes goes with it. Data needs a disk that belongs to no pod.
 
   - title: Ask for a disk
-    stage: [application, actions]
-    focus: [Pending]
+    focus: [claim data]
     say: >
       You ask for a disk with a [[PersistentVolumeClaim]]. A [[StorageClass]] says how such disks are
       made. We create a claim named data for 1Gi, which no pod uses yet.
@@ -51,12 +50,11 @@ scenes:
       - wait: 10s
       - check: The claim waits
         that: {field: {kind: persistentvolumeclaim, name: data, path: status.phase, equals: Pending}}
-      - {kubectl: "get pvc data -o custom-columns=NAME:.metadata.name,STATUS:.status.phase", show: true}
+      - kubectl: get pvc data
     explain: This class waits for the first pod, so that the disk is made where the scheduler puts that pod.
 
   - title: Use it
-    stage: [application, actions]
-    focus: [data]
+    focus: [claim data, disk]
     setup:
       - ssh: workstation
         run: |
@@ -93,7 +91,6 @@ scenes:
       mounted it, and started the container.
 
   - title: The pod is replaced again
-    stage: [application, actions]
     focus: [milk]
     setup:
       - kubectl: exec deploy/notes -- sh -c "echo milk > /data/list"
@@ -111,7 +108,6 @@ scenes:
     explain: The new pod names the same claim, so it got the same disk, with the list.
 
   - title: Cleaning up
-    stage: [application, actions]
     focus: [No resources found]
     say: We delete the Deployment, and then the claim.
     predict:

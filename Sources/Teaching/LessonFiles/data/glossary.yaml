@@ -1,6 +1,8 @@
 # `also` has other ways to write a term; its plural in s is known. A form with a capital matches only
 # with that capital. `lesson` is the built-in lesson that marks the term. `part` must be on the stage
 # of a scene that is about it. A term that is `known` needs no introduction: the learner has used Docker.
+# Until a term is introduced, captions say "a controller" for the one that is named after it, or that
+# it names by itself (`controller`).
 apiVersion: orrery/v1
 kind: Glossary
 terms:
@@ -101,7 +103,7 @@ terms:
     lesson: tour3
     means: A folder for objects. Without a name, commands use the namespace "default".
   - term: service account
-    also: [serviceaccount, serviceaccounts]
+    also: [serviceaccount, serviceaccounts, ServiceAccount, ServiceAccounts]
     lesson: tour3
     means: The identity under which a pod's program talks to the API server.
   - term: token
@@ -111,9 +113,8 @@ terms:
     lesson: tour3
     means: One lasting address for a changing set of pods.
   - term: endpoint
-    also: [EndpointSlice, endpointslice]
     lesson: tour3
-    means: The address of one ready pod behind a Service. An EndpointSlice lists them.
+    means: The address of one ready pod behind a Service.
   - term: kube-proxy
     also: [proxy]
     lesson: tour3
@@ -168,10 +169,28 @@ terms:
   - term: compaction
     also: [compact, compacted]
     lesson: tour3
-    means: Discarding etcd's old revisions, to free their space.
+    means: Discarding etcd's old revisions. Its file shrinks only when it is defragmented.
   - term: snapshot
     lesson: tour3
     means: A file with all that etcd held at one moment, from which it can be restored.
+  - term: EndpointSlice
+    also: [endpointslice]
+    lesson: tour3
+    means: The object that lists a Service's endpoints.
+  - term: pod template
+    lesson: tour3
+    means: The part of a Deployment that says what each of its pods looks like.
+  - term: binding
+    lesson: L01
+    means: The scheduler's write, which gives a pod its node.
+  - term: selector
+    also: [nodeSelector]
+    lesson: L01
+    means: The labels by which one object finds others, as a Service finds its pods.
+  - term: taint eviction
+    also: [taint-eviction]
+    lesson: L03
+    means: The controller that deletes a node's pods once they no longer tolerate its taint.
   - term: cordon
     also: [cordoned, uncordon]
     lesson: L01
@@ -224,6 +243,7 @@ terms:
     lesson: L01
     means: The status of a pod that has no node yet, or whose containers have not started.
   - term: Terminating
+    known: true
     means: The status of an object that has been deleted, but is not gone yet.
   - term: CrashLoopBackOff
     means: The status of a pod whose container keeps exiting, so that each restart waits longer.
@@ -257,5 +277,25 @@ terms:
   - term: admission
     also: [admits]
     means: The step at which the API server's plugins may change or refuse an object, before it is stored.
+  - term: score
+    means: The scheduler's rating of a node that fits a pod. The highest wins.
+  - term: sandbox
+    means: What the runtime sets up for a pod before its containers. It holds the pod's address.
+  - term: garbage collector
+    controller: true
+    means: The controller that deletes an object once its owner is gone.
+  - term: propagation policy
+    also: [Background, Foreground]
+    means: Says whether an object's dependents are deleted after it (Background), or before it.
+  - term: CSI provisioner
+    controller: true
+    means: The controller that has a disk made for a claim.
+  - term: CSI attacher
+    controller: true
+    means: The controller that has a disk attached to a node.
+  - term: attach-detach
+    means: The controller that decides to which node each disk should be attached.
+  - term: static pod
+    means: A pod that a kubelet runs from a file on its node. The control plane runs so.
   - term: kubeadm
     means: The tool that turns machines into a cluster.

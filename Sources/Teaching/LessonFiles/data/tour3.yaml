@@ -133,6 +133,8 @@ scenes:
 
   - title: The API server restarts
     focus: [API server, Running]
+    setup:
+      - let: {exits: {exits: master-1/kube-apiserver}}
     say: >
       The API server runs on the [[master]], the node that manages the [[workers]]. Like any
       program, it loses its memory when it crashes. Will it still know about web afterwards?
@@ -142,7 +144,9 @@ scenes:
     solution:
       - kill: process/master-1/kube-apiserver
     run:
-      - {check: The API server has crashed, that: {apiserver: master-1, ready: false}}
+      - check: The API server has crashed
+        that: {value: {exits: master-1/kube-apiserver}, above: $(exits)}
+        otherwise: it has run all along
       - {until: {apiserver: master-1, ready: true}, within: 1m}
       - wait: 10s
       - {kubectl: get pods, output: web, show: true}
@@ -222,6 +226,7 @@ scenes:
     run:
       - handBack: scheduler
       - {check: cache runs, that: {pods: {name: cache, node: worker-1, ready: 1}}, within: 1m}
+    slow: write by scheduler
     explain: >
       Like you, it only wrote the node's name into the pod. The kubelet on worker-1 did the rest.
 
@@ -260,8 +265,8 @@ scenes:
     run:
       - {check: worker-2 is silent, that: {node: worker-2, condition: Ready, status: Unknown}, within: 70s}
     explain: >
-      Its pods are dead, and they stay dead. You asked for those very pods, and a pod never moves.
-      Nobody knows that you want a db to be running.
+      Its pods died with it. If it returns within minutes, its kubelet starts them again. But a pod
+      never moves, and nobody starts another db elsewhere: you asked for that very pod.
 
   - title: Say how many
     stage: {add: [workloads], drop: [selection, heartbeats, node-status]}
@@ -344,17 +349,20 @@ scenes:
     setup:
       - &three {kubectl: create deployment web --image=nginx --port=80 --replicas=3}
       - &threeAreReady {until: {pods: {selector: app=web, ready: 3}}, within: 1m}
-      - &noteAPod {let: {old: {podName: app=web}}}
+      - &noteThePods {let: {old: {podNames: app=web}}}
     say: >
-      A Deployment runs three web pods. Each has its own IP address, at which other pods can reach
-      it. Note the addresses.
+      A Deployment runs three web pods, all made from its [[pod template]]. But each has its own IP
+      address, at which other pods can reach it. Note the addresses.
     task: Replace all three with `:kubectl delete pods --all`.
     hints: [*type]
     solution:
       - kubectl: delete pods --all
     run:
       - &oldAreGone
-        {check: The old pods are gone, that: {object: {kind: pod, name: $(old), present: false}}, within: 1m}
+        check: The old pods are gone
+        that: {value: {remaining: $(old)}, is: 0}
+        within: 1m
+        otherwise: at least one of the three is still there
       - *threeAreReady
     explain: The new pods have new names and new addresses. A client that knew the old ones has lost web.
 
@@ -378,9 +386,9 @@ scenes:
 
   - title: The address outlives its pods
     stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet,
-      kube-proxy, addresses, requests]
+      runtime, kube-proxy, addresses, rules, requests]
     focus: [node/worker-1]
-    setup: [*noteAPod]
+    setup: [*noteThePods]
     say: >
       No machine has the Service's address. On every node, [[kube-proxy]] watches the endpoints, and
       writes network rules that send that address to one of them.
@@ -441,7 +449,7 @@ scenes:
     notes: No master "syncs the others". Only etcd's members copy anything, as the next scene shows.
 
   - title: One write, step by step
-    stage: {add: [raft], drop: [selection, scheduler, controller-manager, workers]}
+    stage: {add: [raft, workloads], drop: [selection, scheduler, controller-manager, workers]}
     focus: [etcd/$(leader)]
     setup:
       - let: {leader: {leader: etcd}}
@@ -466,7 +474,7 @@ scenes:
       - let: {other: {follower: 1}}
     say: >
       A write is [[committed]] once a [[quorum]] has it: more than half of all members. One is down
-      already. Now the follower on $(other) stops too, and we write again.
+      already. Now the follower on $(other) stops too, and we ask for five pods.
     predict:
       question: What does the leader do with the write?
       options: [It commits it alone, It cannot commit it]
@@ -479,12 +487,12 @@ scenes:
       - {check: etcd has no quorum, that: {etcd: {quorum: false}}, within: 10s}
     slow: write
     explain: >
-      One of three is no quorum, so nothing can change. Three members survive one failure, and five
-      survive two.
+      One of three is no quorum, so kubectl gets an error. But the leader keeps the write, and may
+      still commit it later. Three members survive one failure, and five survive two.
 
   - title: An election
-    stage: {add: [selection, members]}
-    focus: [node/$(leader)]
+    stage: {add: [selection]}
+    focus: [node/$(leader), want 5]
     setup:
       - heal: node/master-2
       - heal: etcd/$(other)
@@ -492,8 +500,9 @@ scenes:
       - wait: 1m
       - let: {leader: {leader: etcd}}
     say: >
-      All members are back. A follower that stops hearing the leader asks the others to vote for it.
-      With a quorum of votes, it leads for a new [[term]].
+      The members are back, and our write was committed after all: web wants five. So an error does
+      not mean "not written". And if the leader dies? A follower asks for votes, and with a quorum it
+      leads for a new [[term]].
     task: The leader, $(leader), is selected. Press f to cut its power.
     hints:
       - Select $(leader) with the arrow keys, and press f.
@@ -577,11 +586,16 @@ scenes:
       request itself. A cluster on your own machines may have none.
 
   - title: Namespaces and accounts
-    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet]
-    focus: [controller manager, serviceaccount/default]
+    stage: [masters, kubectl, api-server, controller-manager, application, serviceaccounts]
+    focus: [controller manager, account default]
+    setup:
+      - kubectl: delete service web
+      - kubectl: scale deployment web --replicas=1
+      - wait: 1m
     say: >
-      The API server asks every caller who it is, and programs in pods call it too. Their identity
-      is a [[service account]]. Each [[namespace]], a folder for objects, needs one.
+      Programs in pods call the API server too, and it asks who they are. Their identity is a
+      [[service account]]. web's one remaining pod has the account default. Each [[namespace]], a
+      folder for objects, needs its own.
     task: Make a namespace with `:kubectl create namespace shop`.
     hints: [*type]
     solution:
@@ -590,10 +604,10 @@ scenes:
       - check: shop has an account
         that: {object: {kind: serviceaccount, namespace: shop, name: default}}
         within: 5s
-      - {kubectl: get serviceaccounts -n shop -o name, show: true}
     explain: A controller saw a namespace without an account, and made one. It is the same loop as ever.
 
   - title: A pod uses its token
+    stage: [masters, workers, api-server, kubelet, application, serviceaccounts]
     focus: [API server]
     setup:
       - kubectl: run app --image=bitnami/kubectl -n shop --command -- sleep infinity
@@ -618,6 +632,7 @@ scenes:
     notes: Lesson L21 shows how to allow something.
 
   - title: Inside etcd
+    stage: [masters, kubectl, api-server, etcd]
     focus: [etcd, /registry/pods/shop/app]
     say: >
       etcd knows nothing of pods. It holds keys with values, and the API server keeps each object
@@ -627,8 +642,8 @@ scenes:
     solution:
       - etcdctl: put /color green
     run:
-      - {etcdctl: get /color, output: green}
-      - {check: etcd has stored it, that: {etcd: {quorum: true}}}
+      - check: etcd has green under /color
+        that: {value: {key: /color}, is: green}
       - {etcdctl: get /registry/pods/shop --prefix --keys-only, show: true}
     explain: That is the key of the pod app. Whoever can reach etcd can change anything, so it is well guarded.
 
@@ -641,31 +656,36 @@ scenes:
       - etcdctl: put /color red
       - let: {red: {etcd: revision}}
     say: >
-      Each write gets a number, its [[revision]], and old values stay until [[compaction]] discards
-      them to free the disk. Your key /color was green, and we have made it red.
+      etcd is append-only: each write gets a number, its [[revision]], and overwrites nothing. Old
+      values stay until [[compaction]] discards them. Your key /color was green, and we have made it
+      red.
     task: Change it again, with `:etcdctl put /color blue`.
     hints: [*type]
     solution:
       - etcdctl: put /color blue
     run:
-      - {etcdctl: get /color, output: blue}
-      - {check: /color has a new revision, that: {value: {etcd: revision}, above: $(red)}}
+      - {check: /color is blue, that: {value: {key: /color}, is: blue}}
       - etcdctl: compact $(red)
     explain: >
-      blue is a new revision. We then compacted up to red, so green is gone for good. A kubelet that
-      was cut off asks for all since the last revision that it saw. But revisions are no backup.
+      blue is a new revision. We then compacted up to red, so green is gone for good: revisions are no
+      backup. etcd reuses that space, but its file shrinks only when you defragment it.
+    notes: >
+      A kubelet that was cut off asks for all since the last revision that it saw. Lesson L18
+      defragments.
 
   - title: Somebody deletes the wrong thing
     cluster: *oneMaster
     view: overview
-    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet, runtime, kube-proxy, workloads]
+    stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet,
+      workloads]
     focus: [deployment/web]
     setup:
       - *three
       - *threeAreReady
     say: >
       More members do not help against a mistake: they all copy it. So we save a [[snapshot]], a file
-      with all of etcd. Then we delete web, create a Deployment named new, and restore the snapshot.
+      with all of etcd. Then we delete web, create a Deployment named new, stop the control plane, and
+      restore the snapshot.
     predict:
       question: Which Deployments exist afterwards?
       options: [Both, Only new, Only web]
@@ -679,13 +699,50 @@ scenes:
       - kubectl: create deployment new --image=nginx
       - until: {pods: {selector: app=new, ready: 1}}
       - wait: 2m
+      - fail: process/master-1/kube-controller-manager
+      - fail: process/master-1/kube-scheduler
+      - fail: process/master-1/kube-apiserver
       - etcdutl: snapshot restore backup.db --bump-revision 1000000000 --mark-compacted
       - {check: web is back, that: {object: {kind: deployment, name: web}}, within: 10s}
       - {check: new is gone, that: {object: {kind: deployment, name: new, present: false}}}
+      - heal: all
       - {until: {phantoms: 0}, within: 3m}
       - wait: 30s
-    explain: A restore replaces all of etcd. It undoes the mistake, and every other write since the snapshot.
+    explain: >
+      A restore replaces all of etcd. It undoes the mistake, and every other write since the snapshot.
+      The other components start afresh, so that none acts on what it knew before.
     notes: Lesson L07 shows why a restore needs the two flags that this one used.
+
+  - title: Your own backup
+    edition: 2
+    cluster: *oneMaster
+    focus: [deployment/web]
+    setup: [*three, *threeAreReady]
+    say: Now it is your turn. The snapshot becomes a real file in your folder.
+    task: |
+      Save it with `:etcdctl snapshot save tour.db`.
+      Make the mistake with `:kubectl delete deployment web`. Then undo it with
+      `:etcdutl snapshot restore tour.db --bump-revision 1000000000 --mark-compacted`.
+    hints:
+      - Click each command, and press Enter. If you deleted web before you saved, Ctrl-R starts again.
+    solution:
+      - etcdctl: snapshot save tour.db
+      - kubectl: delete deployment web
+      - wait: 5s
+      - etcdutl: snapshot restore tour.db --bump-revision 1000000000 --mark-compacted
+    run:
+      - check: etcd is restored, with both flags
+        that: {etcd: {revisionAtLeast: 1000000000}}
+        otherwise: not yet
+      - {check: etcd has web, that: {object: {kind: deployment, name: web}}}
+      - kill: process/master-1/kube-controller-manager
+      - kill: process/master-1/kube-scheduler
+      - kill: process/master-1/kube-apiserver
+      - {until: {value: {copies: web}, is: 3}, within: 3m}
+      - wait: 30s
+    explain: >
+      The two flags make all who watch read everything again, and we have restarted the control plane.
+      Save snapshots regularly, and keep them on another machine.
 
   - title: The whole dashboard
     cluster: {masters: 3, workers: 3}
@@ -698,8 +755,9 @@ scenes:
       - until: {endpoints: web, ready: 3}
       - wait: 2s
     say: >
-      This is Orrery's own screen, and you know most of it. Click a word to have it explained. It
-      calls any change to a Deployment's pods a [[rollout]].
+      This is Orrery's own screen, and you know most of it. Click a word to have it explained. An
+      [[EndpointSlice]] lists a Service's endpoints. A [[rollout]] replaces pods with a new version,
+      while scaling only changes their number.
     task: Type `:kubectl scale deployment web --replicas=6`, and see who acts.
     hints: [*type]
     solution:
