@@ -54,7 +54,7 @@ struct BoardTests {
     try type(":lock\r", toSee: "the class is locked")
     #expect(!text.contains("Ada") && !text.contains("get nodes"))
     try type("p", toSee: "Seat 2")
-    try type("", toSee: "worker-3")
+    try type("", toSee: "master-3")
     try learners[1].hear("on the projector")
     try type("\r:scene 9\r", toSee: "L01 has scenes 1 to")
     try type("d", toSee: "start a drill for everyone")

@@ -9,7 +9,7 @@ metadata:
 cluster: {masters: 1, workers: 1, turns: true}
 scenes:
   - title: etcd alone
-    stage: [masters, kubectl, api-server, etcd]
+    stage: [masters, kubectl, api-server, etcd, /hello]
     focus: [etcd/master-1]
     setup:
       - fail: process/master-1/kube-controller-manager

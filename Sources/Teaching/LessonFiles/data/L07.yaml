@@ -9,7 +9,7 @@ metadata:
 cluster: {masters: 3, workers: 2, turns: true}
 scenes:
   - title: Take a snapshot
-    stage: [masters, kubectl, api-server, etcd, raft, workloads]
+    stage: [masters, kubectl, api-server, etcd, raft, snapshot, workloads]
     focus: [etcd/$(follower)]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
@@ -34,7 +34,7 @@ scenes:
       three.
 
   - title: A plain restore
-    stage: [masters, workers, api-server, etcd, kubelet, workloads]
+    stage: [masters, workers, api-server, etcd, kubelet, workloads, snapshot]
     focus: [deleted]
     setup:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2

@@ -632,7 +632,7 @@ scenes:
     notes: Lesson L21 shows how to allow something.
 
   - title: Inside etcd
-    stage: [masters, kubectl, api-server, etcd]
+    stage: [masters, kubectl, api-server, etcd, /color, /registry/pods/shop]
     focus: [etcd, /registry/pods/shop/app]
     say: >
       etcd knows nothing of pods. It holds keys with values, and the API server keeps each object
@@ -677,7 +677,7 @@ scenes:
     cluster: *oneMaster
     view: overview
     stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet,
-      workloads]
+      workloads, snapshot]
     focus: [deployment/web]
     setup:
       - *three
