@@ -63,6 +63,13 @@ import Testing
     #expect(desk.text.contains("disk=ssd"), "\(desk.text)")
   }
 
+  @Test func theApplicationKeepsAWrongSelectorToItself() throws {
+    var desk = desk(try LessonPlayer(builtIn: "L11", scene: 3))
+    #expect(!desk.text.contains("wbe"), "\(desk.text)")
+    desk.press("ctrl-g")
+    #expect(desk.text.contains("selects app=wbe"), "\(desk.text)")
+  }
+
   @Test(arguments: [
     (
       "Say how many", "create deployment web --image=nginx --replicas=3",

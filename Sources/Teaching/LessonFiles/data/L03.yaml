@@ -125,8 +125,7 @@ scenes:
 
   - title: Rebalance
     cluster: new
-    stage: [masters, workers, api-server, scheduler, decision]
-    decider: scheduler
+    stage: [masters, workers, api-server, scheduler, workloads]
     focus: node/worker-2
     setup:
       - kubectl: cordon worker-2

@@ -60,7 +60,7 @@ scenes:
 
   - title: Repair the rules
     focus: [worker-1, requests 100%]
-    say: One node in four has stale rules.
+    say: One node has stale rules.
     task: Make every request succeed.
     hints:
       - Which process writes a node's rules? Compare the workers.

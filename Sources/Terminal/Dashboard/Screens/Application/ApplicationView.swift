@@ -99,7 +99,8 @@ struct ApplicationView {
   }
 
   private func renderInvitation(_ canvas: inout Canvas, in rect: Rect) {
-    canvas.line("No application yet. Try :create deployment web --image=nginx", .dim, in: rect)
+    let invitation = "No application yet. Try :create deployment web --image=nginx"
+    canvas.line(canvas.context.parts.stage == nil ? invitation : "Nothing runs", .dim, in: rect)
   }
 
   private func renderRest(

@@ -44,7 +44,8 @@ struct BandTree {
 
   func box(rows: Int) -> Box {
     let attachments = attachmentRows(in: rows)
-    let stray = rows > view.leastChainRows ? view.strayNote?.escapingControls : nil
+    let tellsCause = rows > view.leastChainRows && !picture.context.isPuzzling
+    let stray = tellsCause ? view.strayNote?.escapingControls : nil
     let note = stray.map { text in
       Box.firstThatFits([
         .row([
