@@ -738,6 +738,7 @@ scenes:
       - kill: process/master-1/kube-controller-manager
       - kill: process/master-1/kube-scheduler
       - kill: process/master-1/kube-apiserver
+      - expect: {value: {exits: master-1/kube-apiserver}, atLeast: 1}
       - {until: {value: {copies: web}, is: 3}, within: 3m}
       - wait: 30s
     explain: >
