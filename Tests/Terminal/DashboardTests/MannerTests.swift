@@ -155,12 +155,12 @@ import Testing
   func cutOnTheMap() {
     var desk = Desk()
     desk.press("2")
-    let boxes = desk.lines.filter { $0.contains("API servers up") || $0.contains("kubectl") }
+    let balancer = "load balancer: 3 of 3 API servers ready"
+    #expect(desk.line(with: "kubectl").contains(balancer))
     desk.command("fail link/master-1/worker-3 cut")
     #expect(desk.line(with: "Map").contains("link master-1 - worker-3 is cut"))
-    #expect(desk.text.contains("✗"))
-    #expect(
-      desk.lines.filter { $0.contains("API servers up") || $0.contains("kubectl") } == boxes)
+    #expect(desk.line(with: "kubectl").contains("✗"))
+    #expect(desk.line(with: "kubectl").contains(balancer))
   }
 
   @Test("what a harm costs is not cut by the longest name of the others")

@@ -84,11 +84,11 @@ import Testing
     desk.press("esc .")
     desk.settle()
     desk.command("request")
-    #expect(desk.hops.contains { $0.stage == .read })
+    #expect(desk.hops.flatMap(\.details).contains { $0.stage == .read })
     for hop in desk.hops {
       let words = hop.sentences.map { $0.prefix(30) }
       #expect(
-        desk.text.contains("load balancer") && words.contains(where: desk.text.contains),
+        desk.text.contains("kubectl ▶") && words.contains(where: desk.text.contains),
         "\(desk.text)")
       desk.press("j")
     }

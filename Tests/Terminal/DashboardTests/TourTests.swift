@@ -101,7 +101,7 @@ import Testing
       let lesson = try LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")
       let check = try LessonCheck.onScreen(lesson)
       #expect(check.passed)
-      return check.lines.filter { $0.contains("WARN  a caption uses the term \"Job\"") }
+      return check.lines.filter { $0.contains("WARN") && $0.contains("uses the term \"Job\"") }
     }
     #expect(try warnings(level: "beginner", say: "Look.").count == 1)
     #expect(try warnings(level: "beginner", say: "This is a [[Job]].") == [])

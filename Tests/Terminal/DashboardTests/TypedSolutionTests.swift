@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -15,7 +16,8 @@ struct TypedSolutionTests {
       var desk = Desk(cold: Desk.options)
       desk.loop.edit { $0.play(player) }
       desk.frame()
-      for step in scene.solution where step.verb != "expect" {
+      let folder = try TemporaryFolder()
+      for step in scene.solution where !["expect", "wait"].contains(step.verb) {
         let json = step.tree.json
         guard step.verb != "move" else {
           let duty = try #require(RoleMode.duty(in: desk.state.layerContext), "\(desk.text)")
@@ -29,7 +31,8 @@ struct TypedSolutionTests {
         let line =
           step.verb == "ssh" ? json.string("run") : "\(step.verb) \(json.string(step.verb))"
         if scene.asksForCommand {
-          desk.type(player.figures.fill(line))
+          let file = " " + folder.url.path + "/snapshot.db"
+          desk.type(player.figures.fill(line).replacing(/\s\w+\.db/, with: file))
           desk.press("enter")
         } else {
           #expect(scene.namedKeys.contains("f"), "\(scene.title) names neither a command nor a key")
@@ -45,6 +48,7 @@ struct TypedSolutionTests {
         desk.sleep(microseconds: 2_000_000)
         desk.frame()
       }
+      withExtendedLifetime(folder) {}
       let after = try #require(desk.state.session.lesson)
       #expect(after.solved.contains(index), "\(desk.text)")
       let checks = after.checkpoints(on: desk.state.timeline)

@@ -263,10 +263,6 @@ extension APIResponse {
   }
 }
 
-extension Actor {
-  fileprivate var inSentence: String { subject.replacing("The ", with: "the ") }
-}
-
 extension Process.Role {
   fileprivate var pluralName: String { self == .kubeProxy ? "kube-proxies" : longName + "s" }
 }

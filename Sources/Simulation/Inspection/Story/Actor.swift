@@ -15,6 +15,9 @@ package struct Actor: Sendable, Hashable {
   /// Whether each master has one, which acts by itself.
   private(set) var hasReplicasOfItsOwn: Bool = false
 
+  /// For the middle of a sentence: `the ReplicaSet controller`.
+  var inSentence: String { subject.prefix(1).lowercased() + subject.dropFirst() }
+
   package static let user: Actor = Actor("you", "You", .past)
   /// What applies the first manifests, before the user has done anything.
   package static let opening: Actor = Actor("kubectl", "kubectl apply", .singular)

@@ -52,6 +52,8 @@ struct Snapshot: Sendable {
     branch == timeline.branchID && lastTrace.rawValue == timeline.world.trace.total
   }
 
+  mutating func refresh(_ cluster: ClusterView) { refresh(Timeline(cluster.world)) }
+
   /// Updates the snapshot from the world.
   mutating func refresh(_ timeline: Timeline) {
     let (world, now) = (timeline.world, timeline.branchID)

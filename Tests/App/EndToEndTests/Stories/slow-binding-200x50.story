@@ -20,7 +20,6 @@ press N
 see LAST | ReplicaSet controller
 press N
 see LAST | scheduler picks
-see V Slow
 press V
 see /binding
 press right

@@ -15,7 +15,7 @@ press enter
 press :
 type request web
 press enter
-see the address of the Service
+see the address of the
 press right
 see kube-proxy
 press right

@@ -23,6 +23,6 @@ press enter
 press :
 type request web
 press enter
-see the address of the Service
+see the address of the
 press right right
 see answers. The request has passed

@@ -1,5 +1,4 @@
 import Basics
-import Branching
 import Inspection
 import KubeAPI
 import Session
@@ -81,7 +80,7 @@ struct SlowMotionScreen: Screen {
     // A snapshot is refreshed forwards, and many hops share one.
     for hop in (hops + hops.flatMap(\.details)).sorted(by: { $0.events < $1.events })
     where snapshots[hop.events] == nil {
-      snapshot.refresh(Timeline(hop.cluster.world))
+      snapshot.refresh(hop.cluster)
       snapshots[hop.events] = snapshot
     }
     return hops.enumerated().map { index, whole in
