@@ -210,7 +210,7 @@ import Testing
     desk.loop.edit { $0.filter = "zzz" }
     desk.frame()
     let left = desk.state.hints(.unicode).map(\.title)
-    #expect(!left.contains("Why?") && !left.contains("Details"), "\(left)")
+    #expect(left.contains("Why?") && !left.contains("Details"), "\(left)")
     desk.press("enter")
     #expect(desk.text.contains("nothing is selected"))
     desk.press("w")

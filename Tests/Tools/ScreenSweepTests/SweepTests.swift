@@ -100,7 +100,9 @@ struct SweepTests {
           fault.isEmpty
           ? try Situation.workload(workload, in: world)
           : try Situation.fault(Fault(words: words.map(String.init)), in: world)
-        return Sweep(situation, width: 80, height: kind == .effectAboveCause ? 40 : 24).falsehoods
+        // In fewer rows, the opened decision takes the place of the actions.
+        let readsActions = [.effectAboveCause, .noReason].contains(kind)
+        return Sweep(situation, width: 80, height: readsActions ? 40 : 24).falsehoods
       }
       if Repository.isThorough { #expect(try found().map(\.text) == []) }
       world.plant(bug)

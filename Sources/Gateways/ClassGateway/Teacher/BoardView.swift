@@ -133,7 +133,7 @@ struct BoardView {
     let columns = [
       column(0, "", most: 1, priority: 9), column(1, "#", most: 4, priority: 9),
       column(2, hidesNames ? "" : "NAME", most: 12, priority: 8),
-      column(3, "PLACE", most: 12, priority: 6),
+      column(3, "PLACE", most: 20, priority: 6),
       column(4, "CHECKS", most: 12, priority: 5), column(5, "HINTS", most: 5, priority: 4),
       column(6, "STATE", most: 19, priority: 7),
       Column(hidesNames ? "" : "LAST COMMAND", width: 6, weight: 1, priority: 3),
