@@ -107,6 +107,16 @@ import Testing
       "✗ too many pods")
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func aJobGivesUpAtItsLimit() {
+    var desk = Desk(picture: (120, 36))
+    desk.apply(
+      "{apiVersion: batch/v1, kind: Job, metadata: {name: bad}, spec: {backoffLimit: 0, template: {spec: "
+        + "{restartPolicy: Never, containers: [{name: c, image: busybox, args: ['false']}]}}}}")
+    expect(
+      opened(at: "BackoffLimitExceeded", &desk), has: "allows 0 failures (backoffLimit)",
+      "counts 1 failed pod")
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func aProbeCountsFailures() {
     var desk = Desk(picture: (120, 36))
     desk.apply(

@@ -162,6 +162,17 @@ struct DecisionReading {
         Basis.Patience(.backoff(failures: failures), limit: delay, elapsed: .zero))
     case WorkloadDecision.deletes(.expired(let limit)):
       decision.comparison = .time(Basis.Patience(.timeToLive, limit: limit, elapsed: limit))
+    case WorkloadDecision.failsJob("BackoffLimitExceeded"):
+      let limit = note?.basis?.parameters.first { $0.name == "backoffLimit" }
+      let failed = note?.basis?.inputs.first { $0.what == "failed pods" }
+      decision.comparison = nil
+      guard case .count(let retries)? = limit?.value, case .count(let pods)? = failed?.value,
+        pods > retries
+      else { return }
+      decision.facts = [
+        Fact("allows", "\(counted(retries, "failure")) (backoffLimit)"),
+        Fact("counts", counted(pods, "failed pod")),
+      ]
     case WorkloadDecision.failsJob, WorkloadDecision.deletes: decision.comparison = nil
     default: break
     }
@@ -203,6 +214,9 @@ struct DecisionReading {
     guard let first = step.targets.first else { return }
     let pod = TargetNames([first], count: 1, naming: .byWorkload).objects
     decision.subject = step.targetCount > 1 ? "\(pod), the first of \(step.targetCount)" : pod
+    if case .findsNoNode(let message) = step.kind, note?.basis == nil {
+      decision.facts = [Fact("sees", message)]
+    }
     guard case .nodeChosen(let choice)? = note?.reason, !step.isAttempt else { return }
     decision.outcome = "writes nodeName: " + choice.node
   }

@@ -33,7 +33,7 @@ extension DecisionReading {
       let kind = ProbeKind.allCases.first { $0.name == name }
       let probe = kind.map { probeFacts($0, among: containers) } ?? []
       let failure = Fact("sees", output.isEmpty ? "a failure" : output)
-      decision.facts = probe.prefix(1) + [failure] + probe.dropFirst()
+      decision.facts = probe.prefix(1) + [failure] + (kind == .readiness ? [] : probe.dropFirst())
     case .stopsContainer(let name, let reason):
       readKill(reason, of: containers.filter { $0.name == name })
     case .restarts(.exited(let code)?):

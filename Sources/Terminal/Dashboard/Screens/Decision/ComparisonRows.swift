@@ -37,10 +37,15 @@ struct ComparisonRows {
     case .count(let count)?: [lines(of: count).map { $0.box(picture) }]
     case .labels(let selection)?: [lines(of: selection).map { $0.box(picture) }]
     case .time(let patience)?: [rows(of: patience)]
-    case .room(let room)?: RoomRows(room: room, picture: picture).forms(columns: columns)
+    case .room(let room)?:
+      RoomRows(room: room, isMetric: isAboutAutoscaler, picture: picture).forms(columns: columns)
     case .ranking(let ranking)?: forms(of: ranking)
     case nil: []
     }
+  }
+
+  private var isAboutAutoscaler: Bool {
+    decision.step.targets.first?.reference.kind == .horizontalPodAutoscaler
   }
 
   private func span(_ text: String, _ role: Role = .text) -> Span {
@@ -219,9 +224,9 @@ extension Basis.Value {
   var brief: String {
     guard case .quantity(let quantity) = self else { return text }
     if quantity.format == .binarySI { return bytesText(quantity.value) }
-    let isWholeTenths = quantity.milliValue % 100 == 0
     let isFewCores = (1_000..<1_000_000).contains(quantity.milliValue)
-    return isWholeTenths && isFewCores ? coresText(quantity.milliValue) : text
+    guard isFewCores, quantity.milliValue % 1000 != 0 else { return text }
+    return String(Double(quantity.milliValue) / 1000)
   }
 
   /// `3Gi of memory`, `2 CPUs`.

@@ -66,8 +66,8 @@ extension OpenedDecision {
     let selected =
       context.focus == .actions && actions.indices.contains(cursor) ? actions[cursor] : nil
     let lit = context.step.flatMap { context.tells($0) ? $0 : nil }
-    let row = selected ?? (lit == nil ? firstOfLastTurn(actions) : nil)
-    guard let step = row?.step ?? lit?.parts.filter(\.isDecision).min(by: { $0.record < $1.record })
+    let row = selected ?? (lit == nil ? mostTelling(of: lastTurn(actions), step: \.step) : nil)
+    guard let step = row?.step ?? mostTelling(of: lit?.parts ?? [], step: \.self)
     else { return nil }
     // Of several attempts that fail alike, the newest has seen the cluster as it is.
     let retry =
@@ -79,12 +79,23 @@ extension OpenedDecision {
     return decision
   }
 
-  private static func firstOfLastTurn(_ actions: [ActionLog.Row]) -> ActionLog.Row? {
-    guard let newest = actions.last?.step else { return nil }
+  private static func lastTurn(_ actions: [ActionLog.Row]) -> [ActionLog.Row] {
+    guard let newest = actions.last?.step else { return [] }
     let turn = TimeSpan.milliseconds(50)
     return actions.reversed().prefix {
       $0.step.actor == newest.actor && newest.at - $0.step.at <= turn
     }
-    .last(where: \.step.isDecision)
+  }
+
+  /// The first decision of a turn. But a pod that needs a victim, or gets no node, comes before those that fit.
+  private static func mostTelling<Item>(of items: [Item], step: (Item) -> Step) -> Item? {
+    func rank(_ item: Item) -> (Int, TraceID) {
+      switch step(item).kind {
+      case .preempts: (0, step(item).record)
+      case .findsNoNode: (1, step(item).record)
+      default: (2, step(item).record)
+      }
+    }
+    return items.filter { step($0).isDecision }.min { rank($0) < rank($1) }
   }
 }

@@ -12,6 +12,8 @@ struct RoomRows {
   typealias Place = Basis.Room.Place
 
   let room: Basis.Room
+  /// Whether the usage is the pods' average and the capacity a target, as for an autoscaler.
+  let isMetric: Bool
   let picture: PictureContext
 
   private static let barWidth: Int = 10
@@ -86,11 +88,11 @@ struct RoomRows {
       ]
       return lines.map { DecisionLine($0, words: [$1], picture.colour(.text)).box(picture) }
     }
-    let isMetric = room.needed == nil && place.name == room.resource
+    let owner = place.name == room.resource ? "" : " in " + place.name.escapingControls
     let limit =
       isMetric
       ? "\(place.capacity.brief) of \(isShare(place) ? "the requested " : "")\(room.resource.resourceNoun)"
-      : "\(place.capacity.amount(of: room.resource)) in \(place.name.escapingControls)"
+      : "\(place.capacity.amount(of: room.resource))\(owner)"
     let usage = Box.row(
       [
         bar(of: place).width(.exactly(Self.barWidth)),
