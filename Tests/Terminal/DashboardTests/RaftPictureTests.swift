@@ -88,7 +88,7 @@ import Testing
     for hop in desk.hops {
       let words = hop.sentences.map { $0.prefix(30) }
       #expect(
-        desk.text.contains("kubectl ▶") && words.contains(where: desk.text.contains),
+        desk.text.contains(" Nodes ─") && words.contains(where: desk.text.contains),
         "\(desk.text)")
       desk.press("j")
     }

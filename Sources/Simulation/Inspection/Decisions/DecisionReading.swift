@@ -163,8 +163,9 @@ struct DecisionReading {
     case WorkloadDecision.deletes(.expired(let limit)):
       decision.comparison = .time(Basis.Patience(.timeToLive, limit: limit, elapsed: limit))
     case WorkloadDecision.failsJob("BackoffLimitExceeded"):
-      let limit = note?.basis?.parameters.first { $0.name == "backoffLimit" }
-      let failed = note?.basis?.inputs.first { $0.what == "failed pods" }
+      // A Job's basis has the limit as its only parameter, and the failed pods as its last input.
+      let limit = note?.basis?.parameters.first
+      let failed = note?.basis?.inputs.last
       decision.comparison = nil
       guard case .count(let retries)? = limit?.value, case .count(let pods)? = failed?.value,
         pods > retries

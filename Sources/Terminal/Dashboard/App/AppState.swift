@@ -139,7 +139,7 @@ public struct AppState: Sendable {
     set { modes.prompt.input = newValue }
   }
 
-  var leastWidth: Int { showsPicture ? ScreenLayout.leastPictureWidth : ScreenLayout.minimum.width }
+  var leastWidth: Int { ScreenLayout.leastWidth(ofPicture: showsPicture) }
   package var observation: Observation { snapshot.observation }
   package var health: ClusterHealth { snapshot.health }
 

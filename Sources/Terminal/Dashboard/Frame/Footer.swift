@@ -10,6 +10,7 @@ import Widgets
 /// The bottom of the screen: a notice or suggestion, and the key hints.
 struct Footer {
   let state: AppState
+  private let layers: LayerContext
   /// The rows of LAST, NOW and NEXT on this screen.
   let storyRows: Int
   private let width: Int
@@ -21,6 +22,7 @@ struct Footer {
 
   init(state: AppState, width: Int, height: Int) {
     self.state = state
+    layers = state.layerContext
     self.width = width
     self.height = height
     let lines = StoryLines(state: state)
@@ -32,7 +34,7 @@ struct Footer {
   }
 
   private var dockRows: Int {
-    CommandLogView(context: state.layerContext).height + RoleBar(context: state.layerContext).height
+    CommandLogView(context: layers).height + RoleBar(context: layers).height
   }
 
   /// The height of the command log and notice. On a narrow screen, every single-step notice gets
@@ -57,7 +59,7 @@ struct Footer {
   /// The rows that the message takes from the view. A picture is planned as if it had them.
   var coveredRows: Int {
     guard state.sceneStage == nil else {
-      return messageRows - RoleBar(context: state.layerContext).height
+      return messageRows - RoleBar(context: layers).height
     }
     guard isFlexible, let text = state.notice?.text ?? (storyRows > 0 ? nil : state.caption?.text)
     else { return suggestsBelow ? 1 - keptRows : 0 }
@@ -69,8 +71,8 @@ struct Footer {
     into frame: inout MainScreen.Frame, layout: ScreenLayout, spareRow: Rect, view: ScreenContext,
     theme: Theme
   ) {
-    let log: CommandLogView = CommandLogView(context: state.layerContext)
-    let bar = RoleBar(context: state.layerContext)
+    let log: CommandLogView = CommandLogView(context: layers)
+    let bar = RoleBar(context: layers)
     let (above, barPlace) = layout.message.cut(bottom: bar.height)
     let (dock, below): (Rect, Rect) = above.cut(top: log.height)
     if state.sceneStage != nil { frame.buffer.fill(layout.message, theme.base) }

@@ -88,10 +88,11 @@ public enum MainScreen {
     } else {
       spareRow = StoryLines(state: state).render(&canvas, in: layout.story)
     }
-    let shell = ShellView(context: state.layerContext)
+    let layers = state.layerContext
+    let shell = ShellView(context: layers)
     let (main, below) = layout.main.cut(
       bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
-    if OnCall(context: state.layerContext).showsList {
+    if OnCall(context: layers).showsList {
       if !main.isEmpty { state.openScreen.render(&canvas, in: main) }
     } else if state.isBlind {
       let bottom = below.isEmpty ? layout.message.y : below.y

@@ -16,6 +16,10 @@ struct ScreenLayout: Sendable, Hashable {
   /// The picture has a narrow form, for a phone.
   static let leastPictureWidth: Int = 40
 
+  static func leastWidth(ofPicture isPicture: Bool) -> Int {
+    isPicture ? leastPictureWidth : minimum.width
+  }
+
   /// - Parameter isPicture: a picture keeps the rows of the timeline unless the screen is very tall.
   init(
     width: Int, height: Int, messageRows: Int = 1, storyRows: Int = 0, isPicture: Bool = false,

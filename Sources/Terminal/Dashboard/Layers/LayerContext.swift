@@ -27,7 +27,6 @@ final class LayerContext {
 
   // The terminal.
   let screenSize: (width: Int, height: Int)
-  let leastWidth: Int
   let isBig: Bool
   let isUnderBanner: Bool
   let isInClass: Bool
@@ -62,7 +61,6 @@ final class LayerContext {
     sceneStage = state.sceneStage
     geometry = state.geometry
     screenSize = state.screenSize
-    leastWidth = state.leastWidth
     isBig = state.isBig
     isUnderBanner = state.framing.isAbove
     isInClass = state.classCommands != nil
@@ -80,6 +78,8 @@ final class LayerContext {
     queuedLines = state.lineQueue.lines
     hasLineReady = state.hasLineReady
   }
+
+  var leastWidth: Int { ScreenLayout.leastWidth(ofPicture: showsPicture) }
 
   // MARK: The cluster
 

@@ -115,7 +115,7 @@ struct ComparisonRows {
   private func rows(of patience: Basis.Patience) -> [Box] {
     let (verb, words) = patience.cause
     let first = DecisionLine(
-      verb, words: DecisionLine.forms(of: words, picture), picture.colour(.text))
+      verb, words: [words.escapingControls], picture.colour(.text))
     guard patience.limit > .zero else {
       return [
         first.box(picture), DecisionLine("waits", [[span("not at all", .warn)]]).box(picture),

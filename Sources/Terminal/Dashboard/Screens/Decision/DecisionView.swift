@@ -59,7 +59,7 @@ struct DecisionView {
 
   private var outcome: DecisionLine {
     let style = picture.colour(decision.step.isTrouble ? .warn : .title).adding(.bold)
-    return DecisionLine("so it", words: DecisionLine.forms(of: decision.outcome, picture), style)
+    return DecisionLine("so it", words: [decision.outcome.escapingControls], style)
   }
 }
 
@@ -81,17 +81,7 @@ struct DecisionLine {
   }
 
   init(_ fact: OpenedDecision.Fact, _ picture: PictureContext) {
-    self.init(fact.verb, words: Self.forms(of: fact.text, picture), picture.colour(.text))
-  }
-
-  /// The text, and then with ever fewer of its words.
-  static func forms(of text: String, _ picture: PictureContext) -> [String] {
-    let mostWords = 40
-    let words = text.escapingControls.split(separator: " ").prefix(mostWords)
-    let shorter = (1..<max(words.count, 1)).reversed().map {
-      words.prefix($0).joined(separator: " ") + " " + picture.theme.glyphs.ellipsis
-    }
-    return [text.escapingControls] + shorter
+    self.init(fact.verb, words: [fact.text.escapingControls], picture.colour(.text))
   }
 
   func box(_ picture: PictureContext) -> Box { Self.box(verb, .text(forms), picture) }
@@ -107,7 +97,7 @@ struct DecisionLine {
     let rows = TextWidth.wrapped(whole.text, columns: columns - Self.verbWidth)
     let kept = rows.prefix(mostRows - 1) + [rows.dropFirst(mostRows - 1).joined(separator: " ")]
     return kept.filter { !$0.isEmpty }.enumerated().map { row, text in
-      DecisionLine(row == 0 ? verb : "", words: Self.forms(of: text, picture), whole.style).box(
+      DecisionLine(row == 0 ? verb : "", words: [text.escapingControls], whole.style).box(
         picture)
     }
   }

@@ -101,7 +101,7 @@ struct RoomRows {
         verdict(place),
       ], gap: 2)
     let first = DecisionLine(
-      isMetric ? "wants" : "allows", words: DecisionLine.forms(of: limit, picture),
+      isMetric ? "wants" : "allows", words: [limit.escapingControls],
       picture.colour(.text))
     return [first.box(picture), DecisionLine.box("sees", usage, picture)]
   }

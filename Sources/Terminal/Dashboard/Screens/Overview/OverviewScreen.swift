@@ -1,3 +1,4 @@
+import Basics
 import Inspection
 import TerminalCore
 
@@ -10,7 +11,7 @@ struct OverviewScreen: Screen {
   static var toggle: Intent { bindings[0].intent }
 
   /// Nil for the tables, whose rows are all in the observation.
-  var rows: PictureRows?
+  @Shared var rows: PictureRows? = nil
   var layout: OverviewLayout = .picture
 
   mutating func read(_ context: ScreenContext) {

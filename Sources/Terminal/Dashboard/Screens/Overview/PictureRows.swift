@@ -6,12 +6,12 @@ import Lessons
 /// The picture's rows: the user's pods or the application's parts, and the steps that the viewer has
 /// been shown.
 struct PictureRows: RowSource {
-  let machines: MachineRows
+  @Shared private(set) var machines: MachineRows
   /// Nil while the Pods pane shows only slots.
   let application: ApplicationPicture?
   let isApplicationAlone: Bool
   let actions: [ActionLog.Row]
-  let decision: OpenedDecision?
+  @Shared private(set) var decision: OpenedDecision?
   /// The rows that the application wants.
   let applicationHeight: Int
   private let parts: [RowID]
@@ -23,7 +23,8 @@ struct PictureRows: RowSource {
   init(_ context: ScreenContext, layout: OverviewLayout, after last: PictureRows?) {
     let stage = context.parts.stage
     isApplicationAlone = stage.map { !$0.hasMachines } ?? (layout == .application)
-    machines = MachineRows(context, hasVerdicts: !isApplicationAlone, after: last?.machines)
+    let machines = MachineRows(context, hasVerdicts: !isApplicationAlone, after: last?.machines)
+    _machines = Shared(wrappedValue: machines)
     let picture = machines.picture
     let view = context.geometry.view
     let heightForApplication = 32
@@ -42,9 +43,10 @@ struct PictureRows: RowSource {
     actions =
       stage.map { $0.has(.actions) ? shown.suffix(40).filter { context.tells($0.step) } : [] }
       ?? Array(shown)
-    decision = OpenedDecision.shown(
+    let decision = OpenedDecision.shown(
       among: stage?.has(.actions) == false ? Self.decisions(among: shown, context) : actions,
       context, after: last?.decision)
+    _decision = Shared(wrappedValue: decision)
     applicationHeight = MachineRows.steady(
       application.map { ApplicationView(picture: picture, application: $0).height } ?? 0,
       last?.applicationHeight)

@@ -109,9 +109,8 @@ final class ScreenContext {
     isBooting = state.isBooting
     isUnderNarration = state.framing.hidesTabs
     prefersPictures = state[OverviewScreen.self].layout != .tables
-    dockRows =
-      CommandLogView(context: state.layerContext).height
-      + RoleBar(context: state.layerContext).height
+    let layers = state.layerContext
+    dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
     hasOverlay = !state.overlays.isEmpty || state.isInShell
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabels, geometry) = (state.track, state.clientLabels, state.geometry)
