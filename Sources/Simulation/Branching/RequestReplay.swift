@@ -15,7 +15,7 @@ package struct RequestReplay: Sendable {
     /// Admission and validation passed, and the transaction was sent.
     case accepted
     case forwarded(to: ProcessID)
-    case appended(index: UInt64, term: UInt64, key: String)
+    case appended(index: UInt64, term: UInt64)
     case acknowledged(index: UInt64)
     case committed(index: UInt64, voters: Int)
     case applied(revision: Int64)
@@ -51,10 +51,8 @@ package struct RequestReplay: Sendable {
   private let cause: TraceID
   private var connection: ConnectionID?
   private var isAccepted: Bool = false
-  private var isCommitted: Bool = false
   private var transaction: (number: UInt64, body: TxnRequest)?
-  private var entry: (index: UInt64, term: UInt64)?
-  private var followers: [ProcessID] = []
+  private var watch: EntryWatch = EntryWatch()
 
   /// No client waits longer for its answer.
   private static let patience: Span = .seconds(70)
@@ -168,7 +166,7 @@ package struct RequestReplay: Sendable {
 
   private mutating func receive(_ answer: APIResponse) {
     add(.answered(answer), client)
-    deadline = world.now + (entry == nil ? .zero : Self.aftermath)
+    deadline = world.now + (watch.isAppended ? Self.aftermath : .zero)
   }
 
   private mutating func observe(
@@ -199,7 +197,7 @@ package struct RequestReplay: Sendable {
       case .failure(let error): add(.storageFailed(error.message), member)
       default: break
       }
-    case .watchEvents(_, _, let changes) where isCommitted:
+    case .watchEvents(_, _, let changes) where watch.isCommitted:
       for change in changes where change.kind != .bookmark && change.object.kind == request.kind {
         add(.watched(change), target.id)
       }
@@ -217,45 +215,23 @@ package struct RequestReplay: Sendable {
 
   private mutating func begin(transaction number: UInt64, _ body: TxnRequest, at member: Process) {
     transaction = (number, body)
-    entry = nil
-    followers = []
-    isCommitted = false
-    guard let leader = world.memberIndex(world.etcd.members[member.index].leader),
-      leader != member.index
-    else { return }
-    add(.forwarded(to: world.etcdProcess(leader)), member.id)
+    watch = EntryWatch()
+    if let event = EntryWatch.forwarding(by: member, in: world) { add(event, member.id) }
   }
 
   private mutating func observe(_ message: PeerMessage, to target: Process) {
-    guard let entry, case .raft(let raft) = message.content, raft.type == .appResp, !raft.reject,
-      raft.index >= entry.index, let member = world.memberIndex(message.from),
-      world.etcd.members[target.index].entryTerm(at: entry.index) == entry.term,
-      !followers.contains(world.etcdProcess(member))
+    guard let (event, follower) = watch.acknowledgment(in: message, to: target, in: rerun.world)
     else { return }
-    followers.append(world.etcdProcess(member))
-    add(.acknowledged(index: entry.index), world.etcdProcess(member))
+    add(event, follower)
   }
 
   private mutating func observeLog(of process: Process, after lastIndex: UInt64) {
-    guard let sent = transaction?.body, let key = sent.compare.first?.key, !isCommitted else {
-      return
+    guard let sent = transaction?.body, let key = sent.compare.first?.key else { return }
+    let events = watch.changes(at: process, after: lastIndex, in: rerun.world) { operation in
+      guard case .txn(let body) = operation else { return false }
+      return body.compare.first?.key == key && body.writtenObject === sent.writtenObject
     }
-    let member = world.etcd.members[process.index]
-    if entry == nil, member.role == .leader, member.lastIndex > lastIndex {
-      for case let new? in member.entries(lastIndex + 1...member.lastIndex) {
-        guard case .txn(let body)? = new.operation, body.compare.first?.key == key,
-          body.writtenObject === sent.writtenObject
-        else { continue }
-        entry = (new.index, new.term)
-        add(.appended(index: new.index, term: new.term, key: key.text), process.id)
-        break
-      }
-    }
-    guard let entry, member.committedIndex >= entry.index,
-      member.entryTerm(at: entry.index) == entry.term
-    else { return }
-    isCommitted = true
-    add(.committed(index: entry.index, voters: world.etcdVoters), process.id)
+    for event in events { add(event, process.id) }
   }
 }
 

@@ -116,6 +116,36 @@ import Testing
     #expect(desk.text.contains("] 1 of 3"), "\(desk.text)")
   }
 
+  @Test func etcdctlsWriteIsFollowedThroughRaft() throws {
+    var desk = try opened("etcdctl put /color blue", size: (100, 30))
+    try #require(desk.hops.map(\.stage) == [.client, .leader, .followers, .commit, .response])
+    let index = try #require(desk.hops[0].entry?.index)
+    desk.showHop(0)
+    #expect(desk.text.contains("gets put /color"), "\(desk.text)")
+    let frames = [100, 900].map { position in
+      desk.showHop(2, at: position)
+      return desk.text
+    }
+    #expect(frames[0] != frames[1] && frames[0].contains(/\d+ [▶▲▼]|◀ \d+/), "\(frames[0])")
+    desk.showHop(3)
+    #expect(desk.text.contains("2 of 3 have it"), "\(desk.text)")
+    #expect(desk.hops[2].sentences[0].contains("entry \(index)"))
+    #expect(!desk.details.contains { $0.sentences[0].contains("API server") })
+  }
+
+  @Test(arguments: [(0, "1 of 3 members is no quorum"), (5, "has no leader")])
+  func etcdctlsWriteStopsWithoutAQuorum(seconds: Int, words: String) throws {
+    var desk = Desk(picture: (100, 30))
+    let members = desk.state.observation.members
+    let leader = try #require(members.first { $0.role == .leader }).name
+    for member in members where member.name != leader { desk.inject("etcd/" + member.name) }
+    desk.pass(.seconds(seconds))
+    desk.command("etcdctl put /color blue --endpoints " + leader)
+    desk.command("request")
+    let last = try #require(desk.hops.last)
+    #expect(last.isFailure && last.sentences[0].contains(words), "\(last.sentences)")
+  }
+
   @Test func aWebhookThatCannotBeCalledIsNoFaultOfEtcd() throws {
     var desk = Desk(picture: (120, 36))
     desk.apply(

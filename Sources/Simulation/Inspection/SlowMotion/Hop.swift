@@ -21,8 +21,10 @@ extension SlowMotion {
 
     /// Whether it happens between the members of etcd.
     package var isInsideEtcd: Bool {
-      [.forwarding, .leader, .followers, .commit, .timeout, .trial, .votes, .count].contains(self)
+      isOfElection || [.forwarding, .leader, .followers, .commit].contains(self)
     }
+
+    package var isOfElection: Bool { [.timeout, .trial, .votes, .count].contains(self) }
   }
 
   package struct Message: Sendable {
@@ -148,6 +150,18 @@ extension SlowMotion.Hop {
     var hop = self
     hop.remark = SlowMotion.Remark(process: process, forms: forms)
     return hop
+  }
+}
+
+extension [SlowMotion.Hop] {
+  /// Lets the hops that have no entry yet show the members' logs up to this one.
+  func showing(_ entry: SlowMotion.Entry?) -> Self {
+    var hops = self
+    for index in hops.indices where hops[index].entry == nil {
+      hops[index].entry = entry
+      for detail in hops[index].details.indices { hops[index].details[detail].entry = entry }
+    }
+    return hops
   }
 }
 

@@ -10,6 +10,7 @@ struct RaftHops {
   private typealias Message = SlowMotion.Message
   typealias Moment = RequestReplay.Moment
 
+  /// Nil for etcdctl, which has no place in the picture.
   private let server: ProcessID?
   private let label: [String]
   private let isDryRun: Bool
@@ -31,10 +32,23 @@ struct RaftHops {
     isDryRun = replay.request.options.dryRun
   }
 
+  init(ofEtcdctl label: [String]) {
+    server = nil
+    self.label = label
+    isDryRun = false
+  }
+
+  /// For the start of a sentence.
+  private var client: String { server == nil ? "etcdctl" : "The API server" }
+
+  private func handover(to member: ProcessID) -> [Message] {
+    server.map { [Message(from: $0, to: member, label: label, bringsEntry: true)] } ?? []
+  }
+
   mutating func add(_ moment: Moment) {
     switch moment.event {
     case .forwarded(let leader): forwarding = (moment, leader)
-    case .appended(let index, let term, _):
+    case .appended(let index, let term):
       appending = (moment, SlowMotion.Entry(index: index, term: term))
     case .acknowledged where commit == nil: answers.append(moment)
     case .acknowledged: lateAnswers.append(moment)
@@ -64,7 +78,7 @@ struct RaftHops {
     let member = "etcd on \(world.hostName(of: moment.process))"
     let name = world.hostName(of: leader)
     let sentences = [
-      "The API server gives the write to \(member). That is a follower, so it passes it to the leader, \(name).",
+      "\(client) gives the write to \(member). That is a follower, so it passes it to the leader, \(name).",
       "\(member) is a follower, so it passes the write to the leader, \(name).",
     ]
     let fate: Message.Fate = appending == nil ? .isLost : .arrives
@@ -85,11 +99,7 @@ struct RaftHops {
     ]
     var own = Hop(.leader, summary, sentences, by: moment.process, in: moment.world)
     own.isVerdictOfRaft = true
-    guard let forwarded = forwardingHop else {
-      return own.sending([
-        Message(from: server, to: moment.process, label: label, bringsEntry: true)
-      ])
-    }
+    guard let forwarded = forwardingHop else { return own.sending(handover(to: moment.process)) }
     let whole =
       "Every write goes through the leader, so \(forwarded.host) passes it on. "
       + "\(name) adds it to its log as entry \(entry.index)."
@@ -101,14 +111,14 @@ struct RaftHops {
   /// One member has nobody to ask.
   private func onlyMemberHop(_ moment: Moment, _ entry: SlowMotion.Entry) -> Hop {
     let outcome = resultHop
-    let opening = "The API server gives the write to etcd, which adds it to its log."
+    let opening = "\(client) gives the write to etcd, which adds it to its log."
     let sentences = (outcome?.sentences ?? []).map { opening + " " + $0 }
     let summary = outcome?.summary ?? "commits entry \(entry.index)"
     let world = outcome?.world ?? moment.world
     return Hop(
       .commit, summary, sentences.isEmpty ? [opening] : sentences, by: moment.process, in: world
     )
-    .sending([Message(from: server, to: moment.process, label: label, bringsEntry: true)])
+    .sending(handover(to: moment.process))
     .failing(outcome?.isFailure == true)
   }
 

@@ -8,9 +8,11 @@ import KubeAPI
 package struct SlowMotion: Sendable {
   package let title: String
   /// Never empty.
-  package let hops: [Hop]
+  package private(set) var hops: [Hop]
   /// The way of a user's request.
   package let path: RequestPath?
+  /// Whether only the members of etcd take part.
+  package internal(set) var staysInsideEtcd: Bool = false
 
   init?(_ title: String, _ hops: [Hop], path: RequestPath? = nil) {
     guard !hops.isEmpty else { return nil }
@@ -26,7 +28,9 @@ package struct SlowMotion: Sendable {
       let details = hop.details.filter(isKept)
       return isKept(hop) ? [hop.standing(for: details)] : details
     }
-    return SlowMotion(title, kept, path: path) ?? self
+    var motion = self
+    if !kept.isEmpty { motion.hops = kept }
+    return motion
   }
 }
 
@@ -81,7 +85,7 @@ extension SlowMotion {
   /// The user's latest write, which may have been sent by a command in a pod or on a machine.
   private static func lastWrite(in timeline: Timeline) -> SlowMotion? {
     let inputs = timeline.inputs[..<timeline.seen]
-    let direct = inputs.lastIndex { $0.input.isWrite }
+    let direct = inputs.lastIndex { $0.input.isWrite || $0.input.writesToEtcd }
     let (mostCommands, commandTime) = (3, Span.seconds(10))
     let commands = inputs[(direct ?? inputs.startIndex)...].filter(\.input.runsCommand)
     for command in commands.suffix(mostCommands).reversed() {
@@ -91,13 +95,20 @@ extension SlowMotion {
       }
       if let replay { return SlowMotion(replay, from: command.input.pod, in: timeline) }
     }
-    return direct.flatMap { SlowMotion(.request(inputs[$0].record), in: timeline) }
+    guard let record = direct.map({ inputs[$0].record }) else { return nil }
+    return etcdctlWrite(record, in: timeline) ?? SlowMotion(.request(record), in: timeline)
+  }
+
+  private static func etcdctlWrite(_ record: TraceID, in timeline: Timeline) -> SlowMotion? {
+    guard let replay = EtcdctlReplay(of: record, in: timeline) else { return nil }
+    return EtcdctlHops(replay: replay, present: timeline.world).motion
   }
 
   /// A step that sends nothing opens the write that it answers, or else what the users now meet.
   private static func open(_ turn: Step, in timeline: Timeline) -> SlowMotion? {
     let step = turn.parts[0]
     if let request = step.request { return SlowMotion(.request(request), in: timeline) }
+    if let direct = etcdctlWrite(step.record, in: timeline) { return direct }
     if step.actor == .callers, let entrance = step.targets.first?.reference {
       return TrafficHops(to: entrance, in: timeline.world)?.motion
     }

@@ -56,7 +56,7 @@ struct WriteHops {
     } else {
       hops.append(transaction.deadEnd(present: present) ?? deadEnd(in: moments[end ?? 0].world))
     }
-    show(transaction.entry)
+    hops = hops.showing(transaction.entry)
   }
 
   /// The last moment of a write that gets stuck; nil if an API server or etcd has decided on it.
@@ -76,15 +76,7 @@ struct WriteHops {
 
   private mutating func add(_ transaction: RaftHops) {
     hops += transaction.hops + [transaction.rejection].compactMap(\.self)
-    show(transaction.entry)
-  }
-
-  /// Lets the hops that have no entry yet show the members' logs up to this one.
-  private mutating func show(_ entry: SlowMotion.Entry?) {
-    for index in hops.indices where hops[index].entry == nil {
-      hops[index].entry = entry
-      for detail in hops[index].details.indices { hops[index].details[detail].entry = entry }
-    }
+    hops = hops.showing(transaction.entry)
   }
 
   // MARK: The client

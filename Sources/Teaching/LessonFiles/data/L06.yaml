@@ -28,6 +28,7 @@ scenes:
       - wait: 6s
       - {etcdctl: put /failed two, exitCode: 1, show: true}
       - {check: One of three is no quorum, that: {etcd: {healthy: 1, quorum: false}}}
+    slow: write
     explain: A write needs a quorum, which is more than half of all members, alive or not.
 
   - title: Two members
@@ -92,6 +93,8 @@ scenes:
       - wait: 6s
       - {check: Exactly a quorum is left, that: {etcd: {healthy: 3, quorum: true}}}
       - {check: etcd has a leader, that: {leader: etcd}}
+      - {etcdctl: put /failed two, show: true}
+    slow: write
     explain: >
       Clusters of 1, 2, 3, 4 and 5 members survive 0, 0, 1, 1 and 2 failures. That is why etcd runs
       with an odd number of members.

@@ -83,9 +83,10 @@ scenes:
       - {check: The entry is uncommitted, that: {value: {etcd: uncommitted, member: $(second)}, atLeast: 1}}
       - {check: The majority elects a leader, that: {leader: etcd, isNot: $(second)}, within: 5s}
       - let: {third: {leader: etcd}}
+    slow: write
     explain: >
-      The write is the entry in brackets. It is in one log of five, and a commit needs three.
-      $(second) has stepped down, and the others have elected $(third).
+      The write is the entry in brackets. It is in one log of five, and a commit needs three. Soon
+      afterwards $(second) steps down, and the others elect $(third).
 
   - title: The partition heals
     stage: [members, log]

@@ -96,6 +96,7 @@ scenes:
       - etcdctl: put /color blue
       - let: {learner: {memberID: etcd-3}}
       - {check: The learner does not vote, that: {value: {etcd: voters}, is: 2}}
+    slow: write
     explain: >
       A learner receives the log but does not count toward the quorum. If its address were wrong,
       we could simply remove it.

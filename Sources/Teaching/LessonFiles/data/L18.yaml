@@ -30,6 +30,7 @@ scenes:
       - etcdctl: put /a 1 --endpoints $(leader)
       - let: {latency: {since: run}}
       - {check: The write is fast, that: {value: latency, below: 100ms}}
+    slow: write
     explain: It took $(latency). The leader and $(b) are a majority, so the write did not wait for $(a).
 
   - title: Two slow disks
@@ -50,6 +51,7 @@ scenes:
       - etcdctl: put /a 2 --endpoints $(leader)
       - let: {latency: {since: run}}
       - {check: The write waits for a slow disk, that: {value: latency, atLeast: 400ms}}
+    slow: write
     explain: >
       It took $(latency), because every majority now includes a slow disk. In Kubernetes, every API
       write and every heartbeat would wait that long.

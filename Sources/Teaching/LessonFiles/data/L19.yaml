@@ -29,6 +29,7 @@ scenes:
       - wait: 30s
       - {check: The leader stays, that: {leader: etcd, is: $(leader)}}
       - {check: No election is held, that: {value: {etcd: term}, is: $(term)}}
+    slow: election
     explain: >
       $(leader) still leads term $(term). $(cut) keeps asking for support, but $(other) ignores it
       as long as it hears from a leader.

@@ -27,7 +27,8 @@ extension Scene {
 
   /// Whether the stage has the hop's actors, and there are words for it.
   package func shows(_ hop: SlowMotion.Hop) -> Bool {
-    guard let stage else { return true }
+    // The etcd view draws the members, whatever the stage says.
+    guard let stage, view != .etcd else { return true }
     let roles = hop.actors.map { hop.cluster.processes[$0].role }
     let isDrawn = roles.allSatisfy { stage.draws($0) || $0 == .cloud }
     let needsRaft = [.forwarding, .followers].contains(hop.stage) || hop.isVerdictOfRaft

@@ -14,6 +14,8 @@ struct SceneScreens {
   private let opening: MainScreen.Frame
   /// One frame for each page of the result's text.
   private let results: [MainScreen.Frame]
+  /// What stays on the screen once a slow motion has played.
+  private var lastHop: MainScreen.Frame?
   private let player: LessonPlayer
   private let size: Size
 
@@ -45,6 +47,10 @@ struct SceneScreens {
     state = after
     self.player = player
     self.size = size
+    guard player.scene.slowMotion != nil, after.screen == .slowMotion else { return }
+    after[SlowMotionScreen.self].travel = .arrived
+    after.select(.hops, index: after.rowCount(.hops) - 1)
+    lastHop = after.renderOffScreen()
   }
 
   private var place: String {
@@ -65,7 +71,8 @@ struct SceneScreens {
 
   private func isAtResult(_ target: SceneFocus) -> Bool {
     // What a scene with slow motion is about may be on the screen that it opens with.
-    let frames = results + (player.scene.slowMotion == nil ? [] : [opening])
+    var frames = results + (player.scene.slowMotion == nil ? [] : [opening])
+    if let lastHop { frames.append(lastHop) }
     return frames.contains { Spotlight(state.layerContext).isShown(target, in: $0) }
   }
 
@@ -135,6 +142,7 @@ struct SceneScreens {
       let page = results.count > 1 ? ", page \(index + 1)" : ""
       lines += transcript(of: frame, when: "at its result" + page)
     }
+    if let lastHop { lines += transcript(of: lastHop, when: "after its slow motion") }
     return lines
   }
 

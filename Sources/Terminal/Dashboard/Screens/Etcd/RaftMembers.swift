@@ -23,9 +23,8 @@ struct RaftMembers {
         strokes.add(layout.stroke(from: from, to: to), role: .wire, upright: false)
       }
     }
-    // At full speed, messages would only flicker.
-    let messages = canvas.context.isSlow ? picture.messages.sorted { $0.kind < $1.kind } : []
-    for message in messages where message.kind != .routine {
+    let messages = RaftPassage.all(in: picture, canvas.context, canvas.glyphs)
+    for message in messages where !message.isRoutine {
       strokes.add(
         layout.stroke(from: message.from, to: message.to), role: .title, upright: false)
     }
@@ -82,12 +81,12 @@ struct RaftMembers {
 
   /// Draws the longest label that has room near the message, or else only its arrow.
   private func render(
-    _ message: RaftMessage, _ layout: RaftLayout, taken: inout [Rect], _ canvas: inout Canvas,
+    _ message: RaftPassage, _ layout: RaftLayout, taken: inout [Rect], _ canvas: inout Canvas,
     in rect: Rect
   ) {
     let wire = layout.wire(from: message.from, to: message.to)
     guard !wire.isEmpty else { return }
-    let position = message.progress(at: canvas.context.cluster.now) * (wire.count - 1) / 1000
+    let position = message.progress * (wire.count - 1) / 1000
     let point = wire[position]
     let next = position + 1 < wire.count ? wire[position + 1] : layout.cards[message.to].middle
     let arrow = canvas.arrow(from: point, to: next)
@@ -102,8 +101,7 @@ struct RaftMembers {
         rect.intersection(place) == place && taken.allSatisfy { $0.intersection(place).isEmpty }
       }
       guard let place else { continue }
-      canvas.frame.buffer.line(
-        text, in: place, style: canvas.theme[message.kind == .routine ? .dim : .boxActor])
+      canvas.frame.buffer.line(text, in: place, style: canvas.theme[message.look])
       return taken.append(place)
     }
   }
@@ -152,6 +150,9 @@ struct RaftMembers {
     }
     for (row, line) in lines.enumerated() { canvas.line(line, in: body, row: row) }
     if hasTitle { renderTitle(view, of: observed, &canvas, in: body.row(0)) }
+    if let remark = remark(about: observed, canvas, width: last.width) {
+      return canvas.line(remark, in: last)
+    }
     guard view.role != .leader, !view.isLearner else {
       guard view.role == .leader else { return }
       let interval = context.cluster.raftTiming.heartbeat.brief
@@ -179,6 +180,19 @@ struct RaftMembers {
       let forms = words.map { "\($0), term \(view.term)" } + words
       return picture.label(forms, look ?? picture.theme[.box])
     }
+  }
+
+  /// What a hop of a write says of the member. An election's count has a row of its own.
+  private func remark(about member: Observation.Member, _ canvas: borrowing Canvas, width: Int)
+    -> [Span]?
+  {
+    guard let hop = canvas.context.hop, !hop.stage.isOfElection, let remark = hop.remark,
+      remark.process == member.process
+    else { return nil }
+    let forms = canvas.context.forms(of: remark.forms, canvas.glyphs)
+    let isCount = hop.stage.isInsideEtcd
+    let words = (isCount ? forms.map { $0 + " have it" } : forms).fitting(width)
+    return [Span(words, canvas.colour(hop.isFailure ? .error : .title).adding(.bold))]
   }
 
   private func state(

@@ -70,6 +70,6 @@ extension ScreenContext {
 
   /// While a question is open, it does not say how many members may fail.
   func quorumLine(columns: Int) -> String {
-    observation.quorumLine(columns: columns, forecasts: next != nil)
+    observation.quorumLine(columns: columns, forecasts: next != nil || hop != nil)
   }
 }

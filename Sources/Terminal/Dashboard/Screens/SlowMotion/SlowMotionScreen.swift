@@ -58,7 +58,8 @@ struct SlowMotionScreen: Screen {
   var isPictureAlone: Bool = false
   private(set) var isTable: Bool = false
   /// Whether the hops inside etcd are drawn on the members and their logs.
-  private(set) var showsRaft: Bool = false
+  private var showsRaft: Bool = false
+  private var staysInsideEtcd: Bool = false
 
   init() {}
 
@@ -69,6 +70,7 @@ struct SlowMotionScreen: Screen {
     self.moment = moment
     self.isTable = isTable
     showsRaft = origin == .etcd
+    staysInsideEtcd = motion.staysInsideEtcd
     playback = isTable ? .stopped : .starting
     wholes = Self.stills(of: motion.hops)
     arrange()
@@ -94,6 +96,10 @@ struct SlowMotionScreen: Screen {
 
   /// The Service that a user's request goes to.
   var service: ObjectReference? { path?.service.map { ObjectReference(.service, $0) } }
+
+  func drawsMembers(for hop: SlowMotion.Hop) -> Bool {
+    staysInsideEtcd || showsRaft && hop.stage.isInsideEtcd
+  }
 
   mutating func openAllDetails() {
     opened = Set(wholes.indices)
@@ -154,7 +160,7 @@ struct SlowMotionScreen: Screen {
         return [.select(.hops, index: place)]
       }
     }
-    let hasEtcd = !isTable && stills.contains { $0.hop.stage.isInsideEtcd }
+    let hasEtcd = !isTable && !staysInsideEtcd && stills.contains { $0.hop.stage.isInsideEtcd }
     let hasDetails = !isTable && wholes.contains { !$0.still.hop.details.isEmpty }
     let offersTraffic = path == nil && context.snapshot.health.reach != nil
     let isAtEnd = index + 1 >= stills.count
@@ -182,6 +188,7 @@ struct SlowMotionScreen: Screen {
         $0.rearrange(at: index) { $0.isTable.toggle() }
       },
       ScreenKey(.fold, hint: hasEtcd ? raftHint : nil, priority: 6) {
+        guard !$0.staysInsideEtcd else { return [.say("only etcd takes part in this write")] }
         $0.showsRaft.toggle()
         return []
       },

@@ -15,7 +15,7 @@ struct SlowMotionView {
     let context = canvas.context.showing(still)
     var past = Canvas(context: context, frame: canvas.frame, theme: canvas.theme)
     past.coveredRows = canvas.coveredRows
-    if screen.showsRaft, still.hop.stage.isInsideEtcd {
+    if screen.drawsMembers(for: still.hop) {
       RaftView(model: still.cluster.etcdContents(.tree, open: [], filter: "")).render(
         &past, in: rect)
     } else if screen.path != nil || screen.isPictureAlone && context.parts.stage == nil {
