@@ -117,6 +117,32 @@ import Testing
       "counts 1 failed pod")
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func aJobCountsItsActivePods() {
+    var desk = Desk(picture: (120, 36))
+    desk.apply(
+      "{apiVersion: batch/v1, kind: Job, metadata: {name: sum}, spec: {completions: 3, template: {spec: "
+        + "{restartPolicy: Never, containers: [{name: c, image: busybox}]}}}}")
+    expect(
+      opened(at: "creates a pod", &desk), has: "needs 3 completions, from 1 at a time",
+      "0 active pods")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aStatefulSetGoesInOrder() {
+    var desk = Desk(picture: (120, 36))
+    desk.apply(
+      "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 3, "
+        + "selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, "
+        + "spec: {containers: [{name: c, image: redis}]}}}}")
+    expect(opened(at: "StatefulSet controller creates", &desk), has: "goes in order")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func theBalancerCountsFailedChecks() {
+    var desk = Desk(picture: (120, 36))
+    desk.command("fail node/master-1")
+    expect(
+      opened(at: "stops sending", &desk), has: "probes GET /healthz every 2s", "3 failed probes")
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func aProbeCountsFailures() {
     var desk = Desk(picture: (120, 36))
     desk.apply(

@@ -59,11 +59,13 @@ struct DecisionReading {
       readPod()
     case .registersNode, .reportsNodeReady, .reportsNodeProblem: readNode()
     case .campaigns, .leads: readElection()
+    case .asksForPreVotes: readSilence()
+    case .skipsServer, .usesServer: readHealthChecks()
+    case .takesLease, .losesLease: decision.subject = ""
     case .other: readOwnDecision()
     // These have their comparison in their record, or else list their inputs.
     case .failsToReconcile, .bindsVolume, .warns, .marksNotReady, .schedulesEviction, .evicts,
-      .cancelsEviction, .rejectsPod, .takesLease, .losesLease, .skipsServer, .usesServer,
-      .asksForPreVotes, .stepsDown, .dropsUncommittedEntries, .rejoins:
+      .cancelsEviction, .rejectsPod, .stepsDown, .dropsUncommittedEntries, .rejoins:
       break
     case .writes, .runsCommand, .requestUnanswered, .injectsFault, .repairs, .killsProcess,
       .addsMachine, .removesMachine, .setsLoad, .takesRole, .handsBackRole, .seesRequestsFail,
@@ -106,6 +108,25 @@ struct DecisionReading {
       .first { $0.subject == pod && $0.kind == .decision && $0.controller != nil }
     decision.comparison = answer?.basis?.comparison
     if case .replica(let tally)? = missing { readCount(tally) } else { readCount(nil) }
+    if let owner = target?.metadata.controller, let namespace = pod?.key.namespace {
+      readWish(of: ObjectKey(namespace: namespace, name: owner.name), lacking: missing)
+    }
+  }
+
+  /// What a Job or a StatefulSet asks for besides a number of pods.
+  private mutating func readWish(of owner: ObjectKey, lacking missing: Step.MissingPod?) {
+    switch missing {
+    case .completion?:
+      guard let job = object(ObjectReference(.job, owner)).map(Job.init), let all = job.completions
+      else { return }
+      let wish = "\(counted(Int(all), "completion")), from \(job.parallelism) at a time"
+      decision.facts = [Fact("needs", wish)]
+    case .ordinal?:
+      let set = object(ObjectReference(.statefulSet, owner)).map(StatefulSet.init)
+      guard set?.isOrdered == true else { return }
+      decision.facts = [Fact("goes", "in order: each pod waits until the one before it is ready")]
+    default: break
+    }
   }
 
   private mutating func readCount(_ tally: Step.Tally?) {
@@ -162,21 +183,28 @@ struct DecisionReading {
         Basis.Patience(.backoff(failures: failures), limit: delay, elapsed: .zero))
     case WorkloadDecision.deletes(.expired(let limit)):
       decision.comparison = .time(Basis.Patience(.timeToLive, limit: limit, elapsed: limit))
-    case WorkloadDecision.failsJob("BackoffLimitExceeded"):
-      // A Job's basis has the limit as its only parameter, and the failed pods as its last input.
-      let limit = note?.basis?.parameters.first
-      let failed = note?.basis?.inputs.last
-      decision.comparison = nil
-      guard case .count(let retries)? = limit?.value, case .count(let pods)? = failed?.value,
-        pods > retries
-      else { return }
-      decision.facts = [
-        Fact("allows", "\(counted(retries, "failure")) (backoffLimit)"),
-        Fact("counts", counted(pods, "failed pod")),
-      ]
+    case WorkloadDecision.failsJob("BackoffLimitExceeded"): readBackoffLimit()
     case WorkloadDecision.failsJob, WorkloadDecision.deletes: decision.comparison = nil
+    case AutoscalerDecision.holds(_, _, let wanted, let span, _):
+      let wish = "\(span.brief) before it goes to \(wanted) (stabilization window)"
+      decision.facts = [Fact("waits", wish)]
+    case AutoscalerDecision.scales:
+      guard let scaler = target.map(HorizontalPodAutoscaler.init) else { return }
+      decision.facts = [Fact("allows", "\(scaler.minReplicas) to \(scaler.maxReplicas) pods")]
     default: break
     }
+  }
+
+  /// The status that the controller writes with its verdict has the failures that it has counted.
+  private mutating func readBackoffLimit() {
+    decision.comparison = nil
+    let states = step.targets.first.map { world.revisions(of: $0.reference) } ?? []
+    let written = states.first { $0.revision == step.revision }?.object
+    guard let job = written.map(Job.init), job.failed > job.backoffLimit else { return }
+    decision.facts = [
+      Fact("allows", "\(counted(Int(job.backoffLimit), "failure")) (backoffLimit)"),
+      Fact("counts", counted(Int(job.failed), "failed pod")),
+    ]
   }
 
   // MARK: Services
@@ -241,6 +269,27 @@ struct DecisionReading {
     decision.subject = ""
     let votes = if case .leads = step.kind { majority } else { 1 }
     decision.comparison = .count(Basis.Count(votes, .votes, wanted: majority, .atLeast))
+  }
+
+  private mutating func readSilence() {
+    decision.subject = ""
+    guard let silence = note?.basis?.absence?.silence else {
+      let majority = counted(world.etcdVoters / 2 + 1, "vote")
+      decision.facts = [Fact("knows", "no leader"), Fact("needs", majority + " to lead")]
+      return
+    }
+    decision.comparison = .time(Basis.Patience(.heartbeats, limit: silence, elapsed: silence))
+  }
+
+  private mutating func readHealthChecks() {
+    let check = Fact("probes", "GET /healthz every \(LoadBalancer.interval.brief)")
+    guard case .backendDown(_, let failures)? = note?.reason else {
+      decision.facts = [check, Fact("needs", counted(LoadBalancer.rise, "answer") + " in a row")]
+      return
+    }
+    decision.facts = [check]
+    decision.comparison = .count(
+      Basis.Count(failures, .failures, wanted: LoadBalancer.fall, .atMost))
   }
 
   // MARK: The API server

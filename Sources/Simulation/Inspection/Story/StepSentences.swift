@@ -116,6 +116,8 @@ extension Step {
     case _ where count == 1, .scalesReplicaSet, .runsCommand, .killsProcess, .repairs,
       .updatesRules:
       ""
+    // A pod is written to twice before it is gone.
+    case .writes(.delete), .writes(.evict): ""
     case .other where targets.count > 1: ", and \(count - 1) more"
     default: targets.count > 1 ? "" : ", \(count) times"
     }

@@ -11,7 +11,12 @@ extension Step {
     let isFirstReplicaSet =
       lead.kind == .createsReplicaSet && parts.dropFirst().allSatisfy(\.kind.isScalingFromZero)
     let sequels = isFirstReplicaSet ? [] : parts.dropFirst()
-    return [lead.phrase(naming)] + sequels.map { $0.phrase(naming, after: lead) }
+    let phrases = [lead.phrase(naming)] + sequels.map { $0.phrase(naming, after: lead) }
+    guard parts.contains(where: { $0.kind == .evictionRefused }) else { return phrases }
+    // That no budget forbids one eviction would seem to contradict the refusal of another.
+    return zip(parts, phrases).map { part, phrase in
+      part.kind == .writes(.evict) ? Phrase(phrase.verb, phrase.object) : phrase
+    }
   }
 
   func phrase(_ naming: TargetNames.Naming) -> Phrase {

@@ -72,7 +72,10 @@ struct ComparisonRows {
     let labels = count.selector.map(\.matchLabels.withoutAutomaticLabels).flatMap {
       $0.isEmpty ? nil : $0
     }
-    let tally = span(count.unit.phrase(count.counted))
+    // A Job has pods that have finished, too.
+    let isOfJob = decision.step.kind == .createsPod(.completion)
+    let tally = span(
+      isOfJob ? counted(count.counted, "active pod") : count.unit.phrase(count.counted))
     let tallies =
       (labels.map { [[tally, span(" with " + $0.text.escapingControls)]] } ?? []) + [[tally]]
     return [

@@ -23,8 +23,14 @@ struct DecisionView {
     let actor = isKnown ? decision.actor : "A controller"
     let about = subject.isEmpty ? actor : "\(actor), for \(subject)"
     let need = decision.comparison.flatMap(ComparisonRows.need)
-    let forms = need.map { ["\(about), \($0)", "for \(subject), \($0)"] } ?? []
-    return forms + [about, actor]
+    let forms = need.map { need in
+      let briefSubject = subject.prefix { $0 != "," }
+      return [
+        "\(about), \(need)", "\(actor), for \(briefSubject), \(need)",
+        "for \(briefSubject), \(need)",
+      ]
+    }
+    return (forms ?? []) + [about, actor]
   }
 
   /// The fullest form that fits, and whether that has the heading. Nil if none does.

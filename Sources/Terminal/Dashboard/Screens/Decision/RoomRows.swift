@@ -122,7 +122,8 @@ struct RoomRows {
   private func freeWords(of place: Place) -> String {
     guard room.needed != nil else { return "\(place.used.brief) of \(place.capacity.brief)" }
     if room.resource == "pods" { return counted(Int(place.used.magnitude), "pod") }
-    return place.capacity.less(place.used).brief + " free"
+    let left = place.capacity.less(place.used)
+    return (room.resource == "cpu" ? left.amount(of: room.resource) : left.brief) + " free"
   }
 
   private func free(_ place: Place) -> Box { picture.note([freeWords(of: place)], .text, .left) }
