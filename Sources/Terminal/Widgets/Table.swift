@@ -163,29 +163,19 @@ public struct Table: Sendable {
       kept.remove(at: victim)
     }
     let usualGap = needed(gap: wideGap) <= space ? wideGap : 1
-    let shares = shares(of: max(space - needed(gap: usualGap), 0), among: kept)
-    var x = rect.x + 1
-    return kept.map { index in
-      let width = min(columns[index].width + shares[index], max(rect.right - x, 0))
-      defer { x += width + gap(after: index, usualGap) }
-      return Geometry.Placement(index: index, x: x, width: width)
-    }
-  }
-
-  /// What each column gets of the spare width. What one cannot use goes to those without a limit.
-  private func shares(of spare: Int, among kept: [Int]) -> [Int] {
-    var shares = [Int](repeating: 0, count: columns.count)
-    var left = spare
-    var weights = kept.reduce(0) { $0 + columns[$1].weight }
-    let limitedFirst =
-      kept.filter { columns[$0].widest < .max } + kept.filter { columns[$0].widest == .max }
-    for index in limitedFirst where weights > 0 {
+    let boxes = kept.flatMap { index in
       let column = columns[index]
-      shares[index] = min(left * column.weight / weights, max(column.widest - column.width, 0))
-      left -= shares[index]
-      weights -= column.weight
+      let width = Box.Extent.growing(least: column.width, most: column.widest, share: column.weight)
+      return [
+        Box.spacer.width(width).tagged(index), .spacer.width(.exactly(gap(after: index, usualGap))),
+      ]
     }
-    return shares
+    // A single column that is too wide may reach under the scroll bar.
+    let width = max(space, min(needed(gap: usualGap), rect.width - 1))
+    let row = Rect(x: rect.x + 1, y: rect.y, width: width, height: 1)
+    return Layout(.row(boxes.dropLast()), in: row, ellipsis: "").frames.map {
+      Geometry.Placement(index: $0.tag, x: $0.frame.x, width: $0.frame.width)
+    }
   }
 
   private func renderHeader(

@@ -14,6 +14,8 @@ public struct Box {
     case exactly(Int)
     /// A share of what its siblings leave.
     case share(Int)
+    /// At least so much, and up to `most` with a share of what is left.
+    case growing(least: Int, most: Int, share: Int)
 
     public static var rest: Extent { .share(1) }
   }

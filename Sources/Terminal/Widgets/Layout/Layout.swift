@@ -158,13 +158,33 @@ private struct Room {
   {
     var lengths = [Int](repeating: 0, count: count)
     var shares = 0
+    var hasFitting = false
+    var growing: [Int] = []
     for index in 0..<count {
-      if case .exactly(let length) = extent(index) { lengths[index] = grant(length) }
-      if case .share(let share) = extent(index) { shares += share }
+      switch extent(index) {
+      case .fit: hasFitting = true
+      case .exactly(let length): lengths[index] = grant(length)
+      case .share(let share): shares += share
+      case .growing(let least, _, let share):
+        lengths[index] = grant(least)
+        shares += share
+        growing.append(index)
+      }
     }
-    for index in 0..<count {
+    for index in 0..<(hasFitting ? count : 0) {
       if case .fit = extent(index) { lengths[index] = grant(needed(index)) }
     }
+    // What a child with a limit cannot use goes to those without one.
+    for isLimited in growing.isEmpty ? [] : [true, false] {
+      for index in growing where shares > 0 {
+        guard case .growing(let least, let most, let share) = extent(index),
+          (most < .max) == isLimited
+        else { continue }
+        lengths[index] += grant(min(left * share / shares, most - least))
+        shares -= share
+      }
+    }
+    guard shares > 0 else { return lengths }
     for index in 0..<count {
       guard case .share(let share) = extent(index), shares > 0 else { continue }
       lengths[index] = grant(left * share / shares)
