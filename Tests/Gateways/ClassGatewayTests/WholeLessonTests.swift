@@ -4,6 +4,23 @@ import TestSupport
 import Testing
 
 struct WholeLessonTests {
+  /// A seat has no real folder to keep a snapshot in.
+  @Test func aLearnerRestoresTheirOwnBackup() throws {
+    let folder = try TemporaryFolder()
+    let teacher = try ServedClass("tour", in: folder)
+    let ada = try Learner("Ada", at: teacher)
+    try teacher.command("scene 31", expecting: "31/32")
+    try ada.see("Your own backup")
+    try ada.type("etcdctl snapshot save tour.db")
+    try ada.see("Snapshot saved")
+    try ada.type("kubectl delete deployment web")
+    try ada.see("deleted")
+    try ada.type("etcdutl snapshot restore tour.db --bump-revision 1000000000 --mark-compacted")
+    try ada.see("y Confirm")
+    try ada.press("y")
+    try ada.see("[x] etcd has web")
+  }
+
   @Test(
     .enabled(if: Tool.find("chromium") != nil, "needs chromium"),
     .enabled(if: Tool.find("unzip") != nil, "needs unzip"))

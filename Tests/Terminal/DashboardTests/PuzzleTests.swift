@@ -70,6 +70,14 @@ import Testing
     #expect(desk.text.contains("selects app=wbe"), "\(desk.text)")
   }
 
+  @Test(arguments: [(3, "team=ml"), (4, "cordoned"), (6, "is stopped")])
+  func thePictureKeepsTheCauseToItself(scene: Int, cause: String) throws {
+    var desk = desk(try LessonPlayer(builtIn: "L10", scene: scene))
+    #expect(!desk.text.contains(cause), "\(desk.text)")
+    desk.press("ctrl-g")
+    #expect(desk.text.contains(cause), "\(desk.text)")
+  }
+
   @Test(arguments: [
     (
       "Say how many", "create deployment web --image=nginx --replicas=3",

@@ -89,27 +89,32 @@ scenes:
   - title: Make it reachable
     stage: [application, requests, decision]
     decider: endpointslice
-    focus: [Service web, 100%]
+    focus: [Service web, 4 endpoints]
+    setup:
+      - kubectl: run stray --image=nginx:1.27 --labels=app=web
+      - {until: {pods: {name: stray, ready: 1}}, within: 1m}
     say: >
-      Each of these pods has the label app=web. A Service does not name its pods: it has a
-      [[selector]], and gets every ready pod with those labels.
-    task: Create a Service named web on port 80.
+      How does a Service know its pods? It has a [[selector]], and gets every ready pod with those
+      labels. web's three pods have app=web. So has the pod stray, which somebody started by hand.
+    task: Create a Service named web on port 80, and count its endpoints.
     hints:
       - The expose command creates a Service for the pods of a Deployment.
       - Type :expose deployment NAME --port=PORT.
     solution:
       - kubectl: expose deployment web --port=80
     run:
-      - {check: The Service has three endpoints, that: {endpoints: web, ready: 3}, within: 10s}
+      - {check: The Service has its endpoints, that: {endpoints: web, ready: 4}, within: 10s}
       - {check: Requests succeed, that: {traffic: web, atLeast: 100}, within: 10s}
       - wait: 2s
     explain: >
-      expose copied the Deployment's selector into the Service. Nothing else joins the two, so any
-      other pod with that label would get requests too.
+      expose copied the Deployment's selector into the Service. Nothing else joins the two, so stray
+      gets a quarter of the requests, although it belongs to no Deployment.
 
   - title: A node without a kubelet
     stage: [masters, workers, api-server, scheduler, kubelet, runtime, node-status, heartbeats]
     focus: [pod/extra, worker-2]
+    setup:
+      - kubectl: delete pod stray
     say: >
       We [[cordon]] worker-1 and worker-3, which closes them to new pods. Then we stop worker-2's
       kubelet, and create one more pod, named extra.

@@ -72,6 +72,7 @@ scenes:
     decider: scheduler
     focus: [pod/db]
     setup:
+      - kubectl: label node worker-1 disc=ssd
       - apply:
           apiVersion: v1
           kind: Pod
@@ -81,17 +82,18 @@ scenes:
             containers:
               - {name: main, image: "nginx:1.27"}
       - wait: 2s
-    say: Pod db requests no CPU at all, yet it is Pending.
+    say: Pod db needs a fast disk, and somebody has labelled worker-1 for it. Yet db is Pending.
     task: Find out why, and get db running by changing a node.
     hints:
       - The scheduler has left its reason in the events at the end of `:describe pod db`.
-      - It asks for a label that no node has. Use :label node NAME KEY=VALUE.
+      - Compare the pod's label with the node's, letter by letter. Use :label node NAME KEY=VALUE.
     solution:
       - kubectl: label node worker-1 disk=ssd
     run:
       - {check: Pod db is ready, that: {pods: {name: db, ready: 1}}, within: 1m}
     explain: >
-      Its nodeSelector needs the label disk=ssd, and the scheduler rules out every node without it.
+      Its nodeSelector asks for disk=ssd, and the node had disc=ssd. Any word is a valid label, so
+      nothing warns of a typo.
 
   - title: The third pod
     stage: [masters, workers, api-server, scheduler, labels, node-status, decision]
@@ -140,7 +142,7 @@ scenes:
     task: Get cache running on worker-1.
     puzzle: true
     hints:
-      - Look at the status of worker-1, here or in `:get nodes`.
+      - Look at the status of worker-1, on its card or in `:get nodes`.
       - The command :uncordon lets a node take new pods again.
     solution:
       - kubectl: uncordon worker-1

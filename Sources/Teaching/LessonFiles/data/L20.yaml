@@ -88,6 +88,7 @@ scenes:
     view: pods
     stage: []
     keys: o
+    filter: "!kube-proxy !-master-1"
     focus: [pod/client, coredns]
     blind: true
     setup:

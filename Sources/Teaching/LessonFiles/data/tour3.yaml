@@ -718,7 +718,7 @@ scenes:
     cluster: *oneMaster
     focus: [deployment/web]
     setup: [*three, *threeAreReady]
-    say: Now it is your turn. The snapshot becomes a real file in your folder.
+    say: Now it is your turn. Outside a class, the snapshot becomes a real file in your folder.
     task: |
       Save it with `:etcdctl snapshot save tour.db`.
       Make the mistake with `:kubectl delete deployment web`. Then undo it with

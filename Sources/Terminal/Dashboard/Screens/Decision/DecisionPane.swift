@@ -32,6 +32,10 @@ struct DecisionPane {
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect, title: String? = nil) {
+    guard !canvas.context.isPuzzling else {
+      let inner = canvas.framed(.actions, in: rect, title: title)
+      return canvas.line(" A hint shows who has decided what.", .dim, in: inner)
+    }
     let picture = PictureContext(canvas)
     let rows = rect.height - 1
     let listRows = leastListRows(of: rows, canvas)

@@ -7,6 +7,8 @@ import Widgets
 struct ComponentBox {
   enum Look {
     case working, standingBy, leading, leadingAlone, acting, waiting, unwell, stopped
+    /// Its state is for the learner to find out.
+    case undisclosed
   }
 
   private let picture: PictureContext
@@ -30,6 +32,11 @@ struct ComponentBox {
     self.process = process
     machine = cluster.hosts[host].name
     title = role.boxNames
+    guard !picture.context.hidesComponentStates else {
+      look = .undisclosed
+      title = title.map { $0 + " ?" }
+      return
+    }
     switch process.state {
     case .stopped: describe(.stopped, "is stopped", sign: picture.theme.glyphs.error)
     case .paused: describe(.unwell, "is paused", sign: picture.theme.glyphs.paused)
@@ -63,7 +70,7 @@ struct ComponentBox {
     let isStrong = [.leading, .leadingAlone, .acting, .waiting, .stopped].contains(look)
     let note = HopNote(for: process, picture)
     let name = hasDetail ? roomyTitle : note?.after(title) ?? roomyTitle
-    var lines = [Box.text(name, ink.adding(isStrong ? .bold : []), .center)]
+    var lines = [Box.text(name + [""], ink.adding(isStrong ? .bold : []), .center)]
     if hasDetail { lines.append(.text((note?.forms ?? detail) + [""], ink, .center)) }
     let surface: Box.Surface = isSoft ? .soft(style) : .filled(style)
     return Box.column(lines).padded(vertical: isSoft ? 1 : 0)
@@ -100,6 +107,7 @@ struct ComponentBox {
     case .waiting: theme[.boxWaiting]
     case .unwell: theme[.boxUnwell]
     case .stopped: theme[.boxAlarm]
+    case .undisclosed: theme[.boxPlain]
     }
   }
 
@@ -175,14 +183,23 @@ struct ComponentBox {
   }
 }
 
+extension ScreenContext {
+  /// In a puzzle, a broken component would give the answer away, and so would a box that differs.
+  fileprivate var hidesComponentStates: Bool {
+    isPuzzling && parts.stage != nil && observation.faults.contains { $0.target.role != nil }
+  }
+}
+
 extension Process.Role {
   /// From the longest form to the shortest.
   var boxNames: [String] { Self.boxNames[self] ?? [] }
 
-  /// The first word of a name is whole, where a cut would leave a fragment.
+  /// A single word of a name is whole, where a cut would leave a fragment.
   private static let boxNames: [Process.Role: [String]] = Dictionary(
     uniqueKeysWithValues: allCases.map { role in
       let firstWord = String(role.shortName.prefix { $0 != " " })
-      return (role, [role.longName, role.shortName, firstWord].unique)
+      let lastWord = String(role.longName.split(separator: " ").last ?? "")
+      let shortest = lastWord.count < firstWord.count ? lastWord : firstWord
+      return (role, [role.longName, role.shortName, firstWord, shortest].unique)
     })
 }

@@ -24,7 +24,9 @@ struct NodeNotes {
     let alarm = picture.theme[.boxAlarm]
     if !node.isPowered { return picture.badge(["OFF"], alarm, columns: columns) }
     if isCutOff { return picture.badge(["CUT OFF", "CUT"], alarm, columns: columns) }
-    if unseenFault != nil { return picture.badge(["FAULT"], alarm, columns: columns) }
+    if unseenFault != nil, !context.isPuzzling {
+      return picture.badge(["FAULT"], alarm, columns: columns)
+    }
     guard context.criticalMachines.contains(node.name) else { return nil }
     return picture.badge(["RISK"], picture.theme[.boxWaiting], columns: columns)
   }
@@ -67,7 +69,9 @@ struct NodeNotes {
   }
 
   private var fault: Box? {
-    guard node.isPowered, !isCutOff, let fault = unseenFault else { return nil }
+    guard node.isPowered, !isCutOff, !context.isPuzzling, let fault = unseenFault else {
+      return nil
+    }
     let effect = fault.words.dropFirst().first ?? "down"
     guard case .process(_, let name) = fault.target else { return picture.note([effect], .error) }
     return picture.note(["\(name): \(effect)", effect], .error)
@@ -207,6 +211,7 @@ extension Observation.Node {
     {
       return (["still marked Ready", "marked Ready", "Ready?"], .warn)
     }
+    guard !context.isPuzzling else { return nil }
     if isCordoned { return (["cordoned"], .warn) }
     if let taint = ownTaint {
       return (["taint " + taint.text, "taint " + taint.key, "tainted"], .warn)
