@@ -31,6 +31,9 @@ extension Diagnosis {
       remedy: finding.remedy ?? finding.lastResort)
   }
 
+  /// Whether replays have traced the first finding to something that was done.
+  package var namesAnAction: Bool { findings.first?.origin != nil }
+
   /// What to say once every test has ended, and none has failed.
   package var allClear: String? { isComplete && findings.isEmpty ? verdict : nil }
 }

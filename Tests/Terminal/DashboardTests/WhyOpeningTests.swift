@@ -39,6 +39,14 @@ import Testing
     #expect(sentences(desk) == first)
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func theReplayKeyShowsTheReplayOfANamedAction() {
+    var desk = Desk(width: 80, height: 24)
+    desk.command("set image deployment/web nginx=nginx:nope")
+    wait(30, at: &desk)
+    desk.press("esc C r")
+    #expect(prose(desk).contains("A replay without that works."), "\(desk.text)")
+  }
+
   private func wait(_ seconds: Int, at desk: inout Desk) {
     desk.command("goto \(Int(desk.microseconds / 1_000_000) + seconds)s")
   }

@@ -47,11 +47,24 @@ struct WhySheet: SheetOverlay {
         return []
       },
       LayerKey(.intent(.runWithout), "Replay without the cause", if: answer != nil) { why, _ in
-        why.replayLink?.follow(in: context) ?? [
-          .say("No action of yours is in this chain of causes")
-        ]
+        why.replayLink?.follow(in: context) ?? why.showReplays()
       },
     ]
+  }
+
+  /// The tests replay the run by themselves, and the whole answer says what came of it.
+  private mutating func showReplays() -> [LayerAction] {
+    guard diagnosis.namesAnAction else {
+      let isLooking = investigation != nil
+      return [
+        .say(
+          isLooking
+            ? "Still looking for the cause" : "No action of yours is in this chain of causes")
+      ]
+    }
+    isWhole = true
+    sheet = Sheet(sheet.title, lines)
+    return [.say("Orrery has replayed the run without it: see Cause")]
   }
 
   /// What asking again shows.
