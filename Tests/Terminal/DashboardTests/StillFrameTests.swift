@@ -94,6 +94,28 @@ import Testing
     }
   }
 
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [(3, 60, 16), (5, 60, 16), (5, 80, 24), (7, 80, 24), (3, 120, 36), (3, 135, 36)])
+  func narrowCardsAndColumnsHaveWholeWords(masters: Int, width: Int, height: Int) {
+    var options = Desk.options
+    options.spec = ClusterSpec(masters: masters, workers: 5)
+    var desk = Desk(cold: options, overview: .picture)
+    desk.width = width
+    desk.height = height
+    desk.pass(.minutes(1))
+    for view in ScreenID.allCases {
+      desk.press(view.key)
+      #expect(!desk.text.contains(/[\p{L}\d]…/), "\(desk.text)")
+    }
+  }
+
+  @Test func aViewThatShowsBothItsTablesSaysSo() {
+    var desk = Desk(width: 160, height: 45)
+    desk.press("6 v")
+    #expect(desk.text.contains("has room for controllers and caches"), "\(desk.text)")
+  }
+
   @Test(arguments: [80, 160])
   func everyViewSaysWhatItAnswers(width: Int) {
     var desk = Desk(width: width, height: 24)
@@ -125,6 +147,9 @@ import Testing
     #expect(desk.lines[0].contains("NO ETCD QUORUM") && !desk.lines[0].contains("converged"))
     #expect(desk.text.contains("1 of 3 up, needs 2"), "\(desk.text)")
     #expect(!desk.text.contains("QUORUM LOST") && !desk.text.contains("control plane is down"))
+    desk.width = 120
+    desk.frame()
+    #expect(desk.text.ranges(of: "Pods keep running").count == 1, "\(desk.text)")
   }
 
   @Test(arguments: ["worker-2", "master-1"])

@@ -18,6 +18,7 @@ struct ControlScreen: Screen {
     return [
       ScreenKey(.nextReconcile, hint: "Next reconcile", priority: 7),
       ScreenKey(.arrange, hint: showsBoth ? nil : showsCaches ? "Controllers" : "Caches") {
+        guard !showsBoth else { return [.say("this screen has room for controllers and caches")] }
         $0.showsCaches.toggle()
         return [.say($0.showsCaches ? "caches" : "controllers")]
       },

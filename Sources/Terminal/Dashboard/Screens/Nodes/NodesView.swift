@@ -160,13 +160,13 @@ struct NodesView {
     let custom: String = Self.labels(of: node, canvas.context)
     let builtIn: String = Self.labels(of: node, canvas.context, builtIn: true)
     let separator: String = custom.isEmpty ? "" : ","
-    lines.append(
-      SheetLine([TextRun(" labels ", .dim), TextRun(custom), TextRun(separator + builtIn, .dim)]))
+    let labels = [TextRun(" labels ", .dim), TextRun(custom), TextRun(separator + builtIn, .dim)]
     if !wide { lines = resourceLines(node, isShort: inner.height < 10) + lines }
     canvas.lines(lines, in: parts.left, wraps: false)
     if wide { canvas.lines(resourceLines(node, isShort: false), in: parts.rest, wraps: false) }
-    let used = max(lines.count, wide ? 5 : 0) + 1
-    renderPods(on: name, &canvas, in: inner.cut(top: used).rest)
+    let below = inner.cut(top: max(lines.count, wide ? 5 : 0)).rest
+    canvas.lines([SheetLine(labels)], in: below, wraps: false)
+    renderPods(on: name, &canvas, in: below.cut(top: 2).rest)
   }
 
   private func renderPods(on name: String, _ canvas: inout Canvas, in rect: Rect) {
@@ -210,11 +210,9 @@ struct NodesView {
       ? "none" : node.taints.map { "\($0.shortKey):\($0.effect)" }.joined(separator: ", ")
     // Omit the node's name, which is already in the pane's title.
     let faults = node.faults.map { $0.text.replacing(" of \(node.name)", with: "") }
-    let machine: TextRun =
-      node.isPowered
-      ? TextRun(
-        faults.isEmpty ? "on" : faults.joined(separator: "; "), faults.isEmpty ? .ok : .warn)
-      : TextRun("off", .error)
+    var machine = TextRun("on", .ok)
+    if !faults.isEmpty { machine = TextRun(faults.joined(separator: "; "), .warn) }
+    if !node.isPowered { machine = TextRun("off", .error) }
     if isShort {
       // Omit the requests to make space for faults. The table shows the requests too.
       let asked =

@@ -62,9 +62,15 @@ struct PodsPane {
       .text(String(pod.summary.restarts), theme[pod.summary.restarts > 0 ? .warn : .dim])
     case .age: .text(pod.age.humanDuration, theme[.dim])
     case .ip: .text(pod.ip.isEmpty ? "-" : pod.ip, theme[.dim])
-    case .owner: .text(pod.owner.isEmpty ? "-" : pod.owner, theme[.dim])
+    case .owner: .forms(forms(ofOwner: pod.owner), theme[.dim])
     case .namespace: .text(pod.key.namespace, theme[.dim])
     }
+  }
+
+  /// The owner's kind goes before any of its name does.
+  private static func forms(ofOwner owner: String) -> [String] {
+    guard let name = owner.split(separator: " ").last else { return ["-"] }
+    return [owner, String(name)]
   }
 
   static func glyph(_ role: Role, _ glyphs: Glyphs) -> String {

@@ -24,9 +24,9 @@ struct QueueNotice {
   private func notice(_ picture: PictureContext, columns: Int, now: Statement?) -> Box? {
     let context = picture.context
     if context.snapshot.health.frozenBy != nil, picture.has(.health) {
-      // NOW tells of the outage, and in its longest form of the pods too.
-      guard now == nil || now != context.snapshot.health.present.first else { return nil }
+      // NOW tells of the outage, and in its longer forms of the pods too.
       let comfort = context.observation.pods.readyCount > 0 ? ["Pods keep running."] : []
+      if let now, comfort.contains(where: now.text.contains) { return nil }
       let outage = "The control plane is down."
       let forms = now == nil ? comfort.map { outage + " " + $0 } + [outage] : comfort
       return forms.first { $0.count <= columns }.map { picture.note([$0], .warn) }

@@ -24,8 +24,10 @@ struct MasterCard {
       }
       return poweredContent(width: width)
     }
-    return picture.card(content, isOff: !node.isPowered, width: cardWidth)
-      .tagged(picture.tag(.item(.node(node.name))))
+    return picture.card(
+      content, isOff: !node.isPowered, width: plan.master.isCramped ? 0 : cardWidth
+    )
+    .tagged(picture.tag(.item(.node(node.name))))
   }
 
   private func title(width: Int, note: Box?) -> Box {
@@ -71,7 +73,7 @@ struct MasterCard {
     let isBetweenOthers = roles == [.apiServer] || roles == [.controllerManager]
     // Boxes that touch differ in shade, so that each is seen as one.
     let isCloudBelow = roles.last == .cloudControllerManager && plan.scale < .tall
-    let boxes = zip(components, roles).map { component, role -> Box in
+    var boxes = zip(components, roles).map { component, role -> Box in
       let isQuiet =
         switch role {
         case .cloudControllerManager: isCloudBelow
@@ -80,6 +82,10 @@ struct MasterCard {
         default: isBetweenOthers && touchesOthers
         }
       return component?.box(rows: height, isQuiet: isQuiet) ?? .spacer
+    }
+    // The controllers have a shorter name to fall back on, and the scheduler has none.
+    if plan.master.isCramped, roles.first == .scheduler {
+      boxes[0] = boxes[0].width(.exactly(max(Process.Role.scheduler.shortName.count, width / 2)))
     }
     return sideBySide(boxes, width: width, hasAisle: true).height(.exactly(height))
   }

@@ -28,6 +28,8 @@ struct MasterForm {
   }
 
   private(set) var tiers: [Tier] = []
+  /// Whether the scheduler stands beside the controllers, although the card is too narrow for that.
+  private(set) var isCramped: Bool = false
 
   /// Below this width, the names of the scheduler and the controllers do not fit side by side.
   static let widthForPair: Int = 25
@@ -44,13 +46,14 @@ struct MasterForm {
 
   var hasStatus: Bool { if case .status? = tiers.last { true } else { false } }
 
-  /// Puts the scheduler beside the controllers, to save a row at the cost of their whole names.
+  /// Puts the scheduler beside the controllers, to save a row.
   mutating func pairUp() {
     let place = tiers.firstIndex {
       if case .components([.scheduler], rows: 1) = $0 { true } else { false }
     }
     guard let place, roles.contains(.controllerManager) else { return }
     tiers[place...place + 1] = [.components([.scheduler, .controllerManager], rows: 1)]
+    isCramped = true
   }
 
   init(_ scale: PictureScale, _ context: ScreenContext, cardWidth: Int, statusRows: Int) {

@@ -56,7 +56,7 @@ struct TraceView {
     ]
     if !hasLanes { columns.append((.symbol, Column(" ", width: 1))) }
     if !lanes.namesClients {
-      columns.append((.actor, Column("WHO", width: 13, widest: 19, weight: weight, priority: 3)))
+      columns.append((.actor, Column("WHO", width: 15, widest: 19, weight: weight, priority: 3)))
     }
     if hasLanes { columns.append((.lanes, Column(lanes.heading, width: 1))) }
     return columns + [
