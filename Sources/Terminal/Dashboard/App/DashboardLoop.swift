@@ -187,7 +187,9 @@ public struct DashboardLoop {
     let width = state.isInBrowser ? max(width, state.leastWidth) : width
     state.screenSize = (width, height)
     var frame = state.settledFrame(theme: theme, reusing: spare.take())
-    state.modes.typingGuard.render(into: &frame, state.layerContext, theme: theme)
+    if state.modes.typingGuard.cause != nil {
+      state.modes.typingGuard.render(into: &frame, state.layerContext, theme: theme)
+    }
     spare = frame.buffer
     return frame
   }

@@ -192,7 +192,6 @@ extension AppState {
     layerContext.isHidden(intent)
   }
 
-  /// What `f` and `F` would act on.
+  /// What `f` would act on.
   var failTarget: Fault.Target? { FaultActions(context: layerContext).target }
-  var faultSubject: FaultSubject? { FaultMenu(context: layerContext).subject }
 }

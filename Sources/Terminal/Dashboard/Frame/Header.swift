@@ -33,14 +33,17 @@ struct Header {
     into frame: inout MainScreen.Frame, in rect: Rect, screenWidth: Int, _ theme: Theme
   ) {
     let left = left(theme)
+    let alarms = alarms(theme)
+    let faultsRole = state.faultsRole
+    let faults = faults(theme[faultsRole])
     func right(_ words: RequestWords) -> [StatusLine.Segment] {
-      state.isBlind || isSlowMotion ? [] : self.right(theme, words)
+      state.isBlind || isSlowMotion ? [] : alarms + requests(theme, words) + faults
     }
     func spare(beside segments: [StatusLine.Segment]) -> Int {
       segments.reduce(rect.width - 2) { $0 - $1.spans.width - 2 } + 2
     }
     // The word on convergence displaces the usual speed, and in a plain header "no faults" too.
-    let isPlain = left.count <= Self.usualSegments && state.faultsRole == .dim
+    let isPlain = left.count <= Self.usualSegments && faultsRole == .dim
     let leastPriority = isPlain ? Self.convergencePriority : Self.usualSpeedPriority
     let essential = (left + right(.bare)).filter { $0.priority > leastPriority }
     let (status, verdict) = convergence(
@@ -216,14 +219,14 @@ struct Header {
     ]
   }
 
-  private func right(_ theme: Theme, _ words: RequestWords) -> [StatusLine.Segment] {
+  private func alarms(_ theme: Theme) -> [StatusLine.Segment] {
     let observation = state.observation
     var segments: [StatusLine.Segment] = []
     if !observation.violations.isEmpty {
       // The evidence is too long for this line, and would push everything else out of it.
       segments.append(StatusLine.Segment([Span("INVARIANT VIOLATED", theme[.error])], priority: 9))
     }
-    guard has(.health) else { return segments + requests(theme, words) }
+    guard has(.health) else { return segments }
     if hasLostQuorum {
       var isAlone = false
       if case .controlPlane(.noQuorum(let quorum))? = state.snapshot.health.obstacle,
@@ -243,10 +246,11 @@ struct Header {
         StatusLine.Segment(
           [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 8))
     }
-    segments += requests(theme, words)
-    guard state.sceneStage == nil else { return segments }
-    let faults = Span(state.faultsText, theme[state.faultsRole])
-    segments.append(StatusLine.Segment([faults], priority: 5))
     return segments
+  }
+
+  private func faults(_ style: Style) -> [StatusLine.Segment] {
+    guard has(.health), state.sceneStage == nil else { return [] }
+    return [StatusLine.Segment([Span(state.faultsText, style)], priority: 5)]
   }
 }

@@ -44,11 +44,12 @@ extension AppState {
     let showsOwnKeys = screen != .overview && screen != .topology
     let isInSlowMotion = screen == .slowMotion && context == .main
     let added = own.map(\.number).filter { !Self.hintedKeys.contains($0) }
+    let layers = layerContext
     var hints: [HintLine.Hint] = []
     for index in added.isEmpty ? Self.hintedKeys : (Self.hintedKeys + added).sorted() {
       let entry = keys.entries[index]
       guard entry.contexts.contains(context), let key = entry.keys.first,
-        !(hidesKeys && isHidden(entry.intent))
+        !(hidesKeys && layers.isHidden(entry.intent))
       else { continue }
       let ownHint = own.first { $0.number == index }?.hint
       var title = entry.title
@@ -74,7 +75,7 @@ extension AppState {
       case .toggleRun: title = isRunning ? "Pause" : "Run"
       case .failOrHeal:
         // A pod cannot crash before it runs, but the key keeps its place meanwhile.
-        if let target = failTarget {
+        if let target = FaultActions(context: layers).target {
           title = failTitle(target)
         } else if case .pod? = selectedRow, context == .main {
           title = "Crash it"
@@ -86,7 +87,7 @@ extension AppState {
         priority = 8
       case .podShell where isShellOpen: (title, priority) = ("Shell", 9)
       case .podShell:
-        guard let shellTarget = ShellTarget(layerContext) else { continue }
+        guard let shellTarget = ShellTarget(layers) else { continue }
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
       case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
       case .lesson("") where isNew && !offersTour: priority = 9
@@ -98,7 +99,7 @@ extension AppState {
       case .healAll where observation.faults.isEmpty: continue
       case .broken where observation.faults.isEmpty && exits.isEmpty: continue
       case .branches where !hasBranches: continue
-      case .faultMenu where faultSubject == nil: continue
+      case .faultMenu where FaultMenu(context: layers).subject == nil: continue
       case .faultMenu where isNarrow: title = "Faults"
       case .doStep where guide?.current == nil: continue
       case .open where context == .main && selectedRow == nil: continue

@@ -95,11 +95,12 @@ struct TimelineStrip {
     let isAscii = canvas.glyphs.alphabet == .ascii
     // Don't show the time before the first election as leaderless.
     let first = columns.firstIndex { $0.leaders?[component].isEmpty == false }
+    let blank = canvas.glyphs.barEmpty
+    let track = canvas.theme[.barTrack]
     var x = 0
     while x < columns.count {
       guard let leader = columns[x].leaders?[component], let first, x >= first else {
-        canvas.frame.buffer.put(
-          canvas.glyphs.barEmpty, x: rect.x + x, y: rect.y, style: canvas.theme[.barTrack])
+        canvas.frame.buffer.put(blank, x: rect.x + x, y: rect.y, style: track)
         x += 1
         continue
       }
@@ -109,11 +110,10 @@ struct TimelineStrip {
       }
       let index = hosts.firstIndex(of: leader) ?? -1
       let style = canvas.theme[leader.isEmpty ? .error : Role.term(index)]
-      for column in x..<end {
-        canvas.frame.buffer.put(
-          leader.isEmpty ? (isAscii ? "x" : "╳") : (isAscii ? "=" : "━"), x: rect.x + column,
-          y: rect.y, style: style)
-      }
+      var stroke: Unicode.Scalar = isAscii ? "=" : "━"
+      if leader.isEmpty { stroke = isAscii ? "x" : "╳" }
+      let band = Rect(x: rect.x + x, y: rect.y, width: end - x, height: 1)
+      canvas.frame.buffer.rule(band, stroke, style: style)
       let name = leader.isEmpty ? "nobody" : leader
       let shown = end - x >= name.count + 3 ? name : ControlPane.short(leader)
       if end - x >= shown.count + 2, !leader.isEmpty || end - x > 8 {
@@ -131,16 +131,15 @@ struct TimelineStrip {
     // blank.
     let red = Style(
       foreground: canvas.theme[.error].foreground, background: canvas.theme[.error].background)
+    canvas.frame.buffer.rule(rect, canvas.glyphs.barEmpty, style: canvas.theme[.barTrack])
+    guard columns.contains(where: { $0.isBlocked || $0.faults > 0 }) else { return }
     for (x, part) in columns.enumerated() {
-      let (glyph, style): (Unicode.Scalar, Style) =
-        if part.isBlocked {
-          (isAscii ? "X" : "█", red)
-        } else if part.faults > 0 {
-          (isAscii ? "!" : "▄", canvas.theme[.warn])
-        } else {
-          (canvas.glyphs.barEmpty, canvas.theme[.barTrack])
-        }
-      canvas.frame.buffer.put(glyph, x: rect.x + x, y: rect.y, style: style)
+      if part.isBlocked {
+        canvas.frame.buffer.put(isAscii ? "X" : "█", x: rect.x + x, y: rect.y, style: red)
+      } else if part.faults > 0 {
+        canvas.frame.buffer.put(
+          isAscii ? "!" : "▄", x: rect.x + x, y: rect.y, style: canvas.theme[.warn])
+      }
     }
     // Label the longest outage, if the text fits inside it.
     let blocked = Self.longestBlocked(columns)
