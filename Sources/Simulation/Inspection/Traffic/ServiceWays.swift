@@ -28,9 +28,11 @@ struct ServiceWays {
     let outerPath: Reach.Path = spec.type == "NodePort" ? .nodePort : .loadBalancer
     path = service.isExposed ? outerPath : .clusterIP
     let isOuter = service.isExposed && port.nodePort > 0
-    frontend = Frontend(
-      ip: isOuter ? "" : spec.clusterIP, port: isOuter ? port.nodePort : port.port,
-      protocolName: port.protocolName.isEmpty ? "TCP" : port.protocolName)
+    let protocolName = port.protocolName.isEmpty ? "TCP" : port.protocolName
+    frontend =
+      isOuter
+      ? Frontend(ip: "", port: port.nodePort, protocolName: protocolName)
+      : Frontend(ip: spec.clusterIP, port: port.port, protocolName: protocolName)
   }
 
   /// Those of the nodes at which requests arrive.

@@ -16,7 +16,9 @@ struct DrillBanner {
     guard !context.isUnderBanner, let player: DrillPlayer = context.session.drill,
       width >= ScreenLayout.minimum.width, height >= ScreenLayout.minimum.height
     else { return nil }
-    (self.context, self.player, isTall) = (context, player, height >= 36)
+    self.context = context
+    self.player = player
+    isTall = height >= 36
     let columns: Int = min(width - 2, 118)
     func wrap(_ line: SheetLine) -> [[TextRun]] {
       line.escaped.runs.flatMap { run in

@@ -37,12 +37,15 @@ struct TabRow {
   var width: Int { Self.width(of: tabs, more) }
 
   private static func width(of tabs: [ScreenID], _ more: (keys: String, title: String)?) -> Int {
-    let labels = tabs.map { label($0.key, $0.title) } + (more.map { [label($0, $1)] } ?? [])
+    var labels = tabs.map { label($0.key, $0.title) }
+    if let more { labels.append(label(more.keys, more.title)) }
     return labels.reduce(0) { $0 + $1.key.utf8.count + $1.title.utf8.count }
   }
 
   private static func label(_ key: String, _ title: String) -> (key: String, title: String) {
-    (key.isEmpty ? "" : " " + key, title.isEmpty ? " " : " \(title) ")
+    let spacedKey = key.isEmpty ? "" : " " + key
+    let spacedTitle = title.isEmpty ? " " : " \(title) "
+    return (spacedKey, spacedTitle)
   }
 
   func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {

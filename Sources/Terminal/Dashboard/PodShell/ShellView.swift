@@ -26,14 +26,18 @@ struct ShellView {
     context.keys.entries.first { $0.intent == intent }?.keys.first?.label(glyphs) ?? "Click"
   }
 
+  /// The key that leads out of the shell, or into it.
+  private func hint(_ glyphs: Glyphs) -> (key: String, effect: String) {
+    guard context.session.isShellOpen else {
+      return (context.isInShell ? "Enter" : "Esc", " Close")
+    }
+    guard context.isInShell else { return (label(.podShell, glyphs), " Type here") }
+    return (label(.leaveShell, glyphs), " Dashboard")
+  }
+
   func render(_ canvas: inout Canvas, in rect: Rect) {
     guard let shell = context.session.podShell, !rect.isEmpty else { return }
-    let (key, effect) =
-      !context.session.isShellOpen
-      ? (context.isInShell ? "Enter" : "Esc", " Close")
-      : context.isInShell
-        ? (label(.leaveShell, canvas.glyphs), " Dashboard")
-        : (label(.podShell, canvas.glyphs), " Type here")
+    let (key, effect) = hint(canvas.glyphs)
     let title = TextWidth.truncatedMiddle(
       shell.container.map { "Shell: \(shell.pod) (\($0))" }
         ?? (shell.isOnWorkstation ? "Workstation" : "Node shell: root@\(shell.pod)"),

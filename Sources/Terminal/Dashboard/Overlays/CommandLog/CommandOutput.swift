@@ -46,8 +46,8 @@ struct CommandOutput: ContextReader {
       var parts = piece.text.split(separator: "\n", omittingEmptySubsequences: piece.isError)
       if parts.last?.isEmpty ?? false { parts.removeLast() }
       for line in parts {
-        let role: Role =
-          !piece.isError ? .text : line.contains(" round_trippers.go] ") ? .info : .error
+        var role = Role.text
+        if piece.isError { role = line.contains(" round_trippers.go] ") ? .info : .error }
         lines.append(SheetLine(Self.untabbed(line), role))
       }
     }

@@ -55,8 +55,8 @@ struct BandColumns {
     caller = max(caller, most { $0.callerForms.last?.count })
     owner = max(owner, most { $0.workload?.reference.kind.kind.count })
     group = most {
-      $0.band.groups.first?.replicaSet == nil
-        ? 0 : ($0.hasVersions ? "ReplicaSet v2" : "ReplicaSet").count
+      guard $0.band.groups.first?.replicaSet != nil else { return nil }
+      return ($0.hasVersions ? "ReplicaSet v2" : "ReplicaSet").count
     }
     // Spare width is granted in this order.
     let wishes: [(WritableKeyPath<Self, Int>, Int)] = [

@@ -61,7 +61,8 @@ struct BandView {
   /// What stands before the Service, from the longest form to the shortest.
   var callerForms: [String] {
     guard let route else { return [] }
-    let (kind, share) = (route.ingress?.kind.kind ?? "", route.share.map { " \($0)%" } ?? "")
+    let kind = route.ingress?.kind.kind ?? ""
+    let share = route.share.map { " \($0)%" } ?? ""
     return switch route.path {
     case .ingress:
       ["\(kind) \(route.ingress?.key.name ?? "")" + share, kind + share]
@@ -109,7 +110,8 @@ struct BandView {
   }
 
   func counts(_ workload: ClusterPicture.Workload) -> [String] {
-    let noun = workload.reference.kind == .job ? "done" : workload.dead > 0 ? "alive" : "ready"
+    var noun = workload.dead > 0 ? "alive" : "ready"
+    if workload.reference.kind == .job { noun = "done" }
     let working = workload.ready - workload.dead
     let forms = [
       "want \(workload.desired), \(noun) \(working)", "\(working)/\(workload.desired) \(noun)",
