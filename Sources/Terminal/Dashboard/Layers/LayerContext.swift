@@ -84,7 +84,9 @@ final class LayerContext {
   // MARK: The cluster
 
   var session: ClusterSession { unsafeAddress { boxedSession.address } }
-  var timeline: WorldTimeline { _read { yield session.timeline } }
+  // Swift 6.3's optimiser crashes on a `_read` that goes through the addressor of a class.
+  fileprivate var sessionAddress: UnsafePointer<ClusterSession> { boxedSession.address }
+  var timeline: WorldTimeline { _read { yield sessionAddress.pointee.timeline } }
   var snapshot: Snapshot { _read { yield rows.snapshot } }
   var observation: Observation { _read { yield rows.snapshot.observation } }
   var lesson: LessonPlayer? { session.lesson }
@@ -149,7 +151,7 @@ protocol ContextReader {
 }
 
 extension ContextReader {
-  var session: ClusterSession { _read { yield context.session } }
+  var session: ClusterSession { _read { yield context.sessionAddress.pointee } }
   var timeline: WorldTimeline { _read { yield context.timeline } }
   var snapshot: Snapshot { _read { yield context.snapshot } }
   var observation: Observation { _read { yield context.observation } }
