@@ -164,7 +164,8 @@ struct ElectionHops {
     let reason = objections[voter].map { ": " + words(for: $0, of: voter)[0] } ?? ""
     let (summary, sentence) =
       switch (isTrial, answer.reject) {
-      case (true, false): ("would vote for it", "\(member) would: it misses the leader too.")
+      case (true, false):
+        ("would vote for it", "\(member) would vote for it, since it hears no leader either.")
       case (true, true): ("would not", "\(member) would not vote for \(name)\(reason).")
       case (false, false): ("votes for it", "\(member) votes for \(name), whose log is up to date.")
       case (false, true): ("refuses its vote", "\(member) refuses its vote\(reason).")

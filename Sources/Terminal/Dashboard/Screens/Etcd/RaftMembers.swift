@@ -88,10 +88,13 @@ struct RaftMembers {
     guard !wire.isEmpty else { return }
     let position = message.progress * (wire.count - 1) / 1000
     let point = wire[position]
-    let next = position + 1 < wire.count ? wire[position + 1] : layout.cards[message.to].middle
-    let arrow = canvas.arrow(from: point, to: next)
+    // At the end of the wire, it keeps the direction in which it has come.
+    let way = wire.count > 1 ? wire : wire + [layout.cards[message.to].middle]
+    let last = way[min(position, way.count - 2)]
+    let next = way[min(position + 1, way.count - 1)]
+    let arrow = canvas.arrow(from: last, to: next)
     let labels = message.forms.map {
-      next.y == point.y && next.x < point.x ? "\(arrow) \($0) " : " \($0) \(arrow)"
+      next.y == last.y && next.x < last.x ? "\(arrow) \($0) " : " \($0) \(arrow)"
     }
     for text in labels + [arrow] {
       let shifts = (0...text.count / 2).flatMap { [$0, -$0] }
@@ -142,7 +145,8 @@ struct RaftMembers {
     let hasTitle = body.height > 1 || view.role != .candidate
     if !hasTitle { lines.removeFirst() }
     // The vote of a member that has since stopped is no longer known.
-    if view.role == .leader, picture.members.count > 3, member.votes >= context.observation.quorum {
+    let hasAllVotes = member.votes >= context.observation.quorum && context.hop == nil
+    if view.role == .leader, picture.members.count > 3, hasAllVotes {
       lines.insert(votes(member, view, canvas, width: inner.width), at: 1)
     }
     if !context.parts.lacksRaftLog {
@@ -182,15 +186,15 @@ struct RaftMembers {
     }
   }
 
-  /// What a hop of a write says of the member. An election's count has a row of its own.
+  /// What a hop says of the member, such as the count of its votes.
   private func remark(about member: Observation.Member, _ canvas: borrowing Canvas, width: Int)
     -> [Span]?
   {
-    guard let hop = canvas.context.hop, !hop.stage.isOfElection, let remark = hop.remark,
+    guard let hop = canvas.context.hop, let remark = hop.remark,
       remark.process == member.process
     else { return nil }
     let forms = canvas.context.forms(of: remark.forms, canvas.glyphs)
-    let isCount = hop.stage.isInsideEtcd
+    let isCount = hop.stage.isInsideEtcd && !hop.stage.isOfElection
     let words = (isCount ? forms.map { $0 + " have it" } : forms).fitting(width)
     return [Span(words, canvas.colour(hop.isFailure ? .error : .title).adding(.bold))]
   }
@@ -206,6 +210,8 @@ struct RaftMembers {
       let isBehind = view.committed < view.lastIndex
       return [canvas.span("committed \(view.committed)", isBehind ? .warn : .dim)]
     case .preCandidate: return [canvas.span("needs " + counted(quorum, "pre-vote"), .candidate)]
+    case .candidate where canvas.context.hop != nil:
+      return [canvas.span("needs " + counted(quorum, "vote"), .candidate)]
     case .candidate: return votes(member, view, canvas, width: width)
     case .follower where view.leader == 0:
       let hasVoted = view.vote != 0 && view.vote != view.id

@@ -132,7 +132,8 @@ struct ComponentBox {
 
   private mutating func describeMember(_ wiring: Wiring) {
     let members = picture.context.observation.members
-    guard picture.has(.raft), let index = members.firstIndex(where: { $0.process == process.id })
+    let showsRoles = picture.has(.raft) || picture.has(.members)
+    guard showsRoles, let index = members.firstIndex(where: { $0.process == process.id })
     else { return }
     let member = members[index]
     let isAboutToHear = wiring.leader != nil && wiring.linkedMembers.contains(member.name)
