@@ -136,6 +136,61 @@ import Testing
     expect(opened(at: "StatefulSet controller creates", &desk), has: "goes in order")
   }
 
+  private static func workload(_ kind: String, _ spec: String, pod: String = "") -> String {
+    let isJob = kind == "Job"
+    let selector = isJob ? "" : "selector: {matchLabels: {app: a}}, "
+    return
+      "{apiVersion: \(isJob ? "batch" : "apps")/v1, kind: \(kind), metadata: {name: a}, spec: {"
+      + "\(spec)\(selector)template: {metadata: {labels: {app: a}}, spec: {\(pod)"
+      + "containers: [{name: c, image: 'nginx:1.27'}]}}}}"
+  }
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      (
+        workload("Deployment", "strategy: {type: Recreate}, "), "set image deploy/a c=nginx:1.28",
+        "Recreate", "(strategy: Recreate)"
+      ),
+      (
+        workload("StatefulSet", "replicas: 2, updateStrategy: {rollingUpdate: {partition: 1}}, "),
+        "set image sts/a c=nginx:1.28", "deletes pod a-1", "down to 1 (partition)"
+      ),
+      (
+        workload("DaemonSet", "", pod: "nodeSelector: {disk: ssd}, "), "label node worker-2 disk-",
+        "should no longer run", "each node with disk=ssd"
+      ),
+      (
+        workload("Job", "activeDeadlineSeconds: 40, ", pod: "restartPolicy: Never, "),
+        "label node worker-1 a=b", "is ending", "40s in all (activeDeadlineSeconds)"
+      ),
+      (
+        workload(
+          "Deployment", "replicas: 5, ",
+          pod: "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: ["
+            + "{labelSelector: {matchLabels: {app: a}}, topologyKey: kubernetes.io/hostname}]}}, "),
+        "scale deploy/a --replicas=6", "finds no node", "avoids pods with app=a in the same node"
+      ),
+    ])
+  func aDecisionNamesTheFieldBehindIt(
+    manifest: String, command: String, caption: String, field: String
+  ) {
+    var desk = Desk(picture: (120, 36))
+    desk.command("label node worker-2 disk=ssd")
+    desk.apply(manifest)
+    desk.pass(.seconds(30))
+    desk.command(command)
+    expect(opened(at: caption, &desk), has: field)
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aJobsDeadlineIsTheCauseOfItsEnd() {
+    var desk = Desk(picture: (120, 36))
+    desk.apply(Self.workload("Job", "activeDeadlineSeconds: 10, ", pod: "restartPolicy: Never, "))
+    desk.pass(.minutes(1))
+    desk.press("esc")
+    #expect(desk.line(with: "NOW").contains("deadline"), "\(desk.text)")
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func theBalancerCountsFailedChecks() {
     var desk = Desk(picture: (120, 36))
     desk.command("fail node/master-1")

@@ -29,8 +29,10 @@ struct JobDiagnosis {
     }
     let failed = Self.failures(among: pods)
     let isDeleting = job.template.spec.restartPolicy == "OnFailure" && failed.isEmpty
+    // After a deadline, a container's exit is the result and not the cause.
+    let exit = target.reason == "DeadlineExceeded" ? nil : lastExit(in: job)
     let failure = Obstacle.Controller.jobFailed(
-      message: target.message, lastExit: lastExit(in: job), losesLogs: isDeleting)
+      message: target.message, lastExit: exit, losesLogs: isDeleting)
     return chain.blocked(.controller(failure), failed)
   }
 

@@ -1,5 +1,4 @@
 import Basics
-import Controllers
 import Engine
 import KubeAPI
 
@@ -18,7 +17,7 @@ struct DecisionReading {
   private static let distanceToAnswer: UInt64 = 300
 
   var step: Step { decision.step }
-  private var note: Note? { entry?.record.note }
+  var note: Note? { entry?.record.note }
 
   init(_ step: Step, record: TraceID, in world: World) {
     self.world = world
@@ -40,8 +39,7 @@ struct DecisionReading {
     case .createsReplicaSet: readTemplate(finds: "no ReplicaSet with this template")
     case .returnsToVersion(let version, _):
       readTemplate(finds: "this template in the ReplicaSet of v\(version)")
-    case .scalesReplicaSet(let scaling):
-      decision.comparison = .count(scaling.rule.count(from: scaling.from, to: scaling.to))
+    case .scalesReplicaSet(let scaling): readScaling(scaling)
     case .createsPod(let missing): readCreation(missing)
     case .deletesPod(let tally): readCount(tally)
     case .releasesPod, .adoptsPod: readOwnership()
@@ -108,25 +106,7 @@ struct DecisionReading {
       .first { $0.subject == pod && $0.kind == .decision && $0.controller != nil }
     decision.comparison = answer?.basis?.comparison
     if case .replica(let tally)? = missing { readCount(tally) } else { readCount(nil) }
-    if let owner = target?.metadata.controller, let namespace = pod?.key.namespace {
-      readWish(of: ObjectKey(namespace: namespace, name: owner.name), lacking: missing)
-    }
-  }
-
-  /// What a Job or a StatefulSet asks for besides a number of pods.
-  private mutating func readWish(of owner: ObjectKey, lacking missing: Step.MissingPod?) {
-    switch missing {
-    case .completion?:
-      guard let job = object(ObjectReference(.job, owner)).map(Job.init), let all = job.completions
-      else { return }
-      let wish = "\(counted(Int(all), "completion")), from \(job.parallelism) at a time"
-      decision.facts = [Fact("needs", wish)]
-    case .ordinal?:
-      let set = object(ObjectReference(.statefulSet, owner)).map(StatefulSet.init)
-      guard set?.isOrdered == true else { return }
-      decision.facts = [Fact("goes", "in order: each pod waits until the one before it is ready")]
-    default: break
-    }
+    decision.facts = wish(lacking: missing)
   }
 
   private mutating func readCount(_ tally: Step.Tally?) {
@@ -172,41 +152,6 @@ struct DecisionReading {
     decision.comparison = .time(Basis.Patience(.progress, limit: deadline, elapsed: deadline))
   }
 
-  /// The Job controller ends a Job for other reasons than it creates pods for.
-  private mutating func readOwnDecision() {
-    guard case .controller(_, .other(let own))? = note?.reason else { return }
-    switch own.base {
-    case WorkloadDecision.completesJob(let succeeded, let wanted):
-      decision.comparison = .count(Basis.Count(succeeded, .completions, wanted: wanted))
-    case WorkloadDecision.backsOff(let failures, let delay):
-      decision.comparison = .time(
-        Basis.Patience(.backoff(failures: failures), limit: delay, elapsed: .zero))
-    case WorkloadDecision.deletes(.expired(let limit)):
-      decision.comparison = .time(Basis.Patience(.timeToLive, limit: limit, elapsed: limit))
-    case WorkloadDecision.failsJob("BackoffLimitExceeded"): readBackoffLimit()
-    case WorkloadDecision.failsJob, WorkloadDecision.deletes: decision.comparison = nil
-    case AutoscalerDecision.holds(_, _, let wanted, let span, _):
-      let wish = "\(span.brief) before it goes to \(wanted) (stabilization window)"
-      decision.facts = [Fact("waits", wish)]
-    case AutoscalerDecision.scales:
-      guard let scaler = target.map(HorizontalPodAutoscaler.init) else { return }
-      decision.facts = [Fact("allows", "\(scaler.minReplicas) to \(scaler.maxReplicas) pods")]
-    default: break
-    }
-  }
-
-  /// The status that the controller writes with its verdict has the failures that it has counted.
-  private mutating func readBackoffLimit() {
-    decision.comparison = nil
-    let states = step.targets.first.map { world.revisions(of: $0.reference) } ?? []
-    let written = states.first { $0.revision == step.revision }?.object
-    guard let job = written.map(Job.init), job.failed > job.backoffLimit else { return }
-    decision.facts = [
-      Fact("allows", "\(counted(Int(job.backoffLimit), "failure")) (backoffLimit)"),
-      Fact("counts", counted(Int(job.failed), "failed pod")),
-    ]
-  }
-
   // MARK: Services
 
   private mutating func readEndpoints(of service: String?) {
@@ -246,8 +191,32 @@ struct DecisionReading {
     if case .findsNoNode(let message) = step.kind, note?.basis == nil {
       decision.facts = [Fact("sees", message)]
     }
+    if let pod = target?.pod { decision.facts += demands(of: pod) }
     guard case .nodeChosen(let choice)? = note?.reason, !step.isAttempt else { return }
     decision.outcome = "writes nodeName: " + choice.node
+  }
+
+  /// What keeps a pod from the nodes, where their verdicts do not name it.
+  private func demands(of pod: Pod) -> [Fact] {
+    guard case .findsNoNode = step.kind else { return [] }
+    guard case .room(let room)? = decision.comparison else {
+      return pod.claims.map(\.key).filter {
+        object(ObjectReference(.persistentVolumeClaim, $0)).map(PersistentVolumeClaim.init)?.isBound
+          != true
+      }.map { Fact("needs", "a volume for the claim \($0.name), which has none") }
+    }
+    func rule(_ verb: String, _ terms: PodAffinity?, behind misfit: Basis.Room.Misfit) -> Fact? {
+      guard room.places.contains(where: { $0.verdict == .refused(misfit) }),
+        let term = terms?.required.only, let labels = term.labelSelector?.matchLabels,
+        !labels.isEmpty
+      else { return nil }
+      return Fact(verb, "pods with \(labels.text) in the same \(term.topologyKey.topologyNoun)")
+    }
+    let affinity = pod.spec.affinity
+    return [
+      rule("avoids", affinity?.podAntiAffinity, behind: .antiAffinity),
+      rule("needs", affinity?.podAffinity, behind: .podAffinity),
+    ].compactMap(\.self)
   }
 
   private mutating func readNode() {
@@ -313,9 +282,18 @@ struct DecisionReading {
 
   // MARK: Any other decision
 
+  /// The reason that the step's caption gives, and the component's own message.
+  var statedReason: [Fact] {
+    let names = TargetNames(step.targets, count: step.targetCount, naming: .byWorkload)
+    let phrase = step.kind.phrase(about: names)
+    let reason = phrase.reason.map { Fact("because", $0) }
+    let detail = phrase.detail.map { Fact("sees", $0) }
+    return [reason, detail].compactMap(\.self)
+  }
+
   private var listedInputs: [Fact] {
-    var facts: [Fact] = []
-    if let (desired, current) = note?.comparison {
+    var facts = statedReason
+    if facts.isEmpty, let (desired, current) = note?.comparison {
       facts = [Fact("wants", desired), Fact("sees", current)]
     }
     if let basis = note?.basis {
@@ -327,10 +305,6 @@ struct DecisionReading {
       }
     }
     guard facts.isEmpty else { return facts }
-    let phrase = step.kind.phrase(
-      about: TargetNames(step.targets, count: step.targetCount, naming: .byWorkload))
-    if let detail = phrase.detail { return [Fact("sees", detail)] }
-    if let reason = phrase.reason { return [Fact("because", reason)] }
     let trigger = world.trace.chain(from: entry?.cause ?? .none, limit: Self.distanceToCause).first
     return trigger.map { [Fact("follows", $0.record.note.message)] } ?? []
   }
@@ -347,6 +321,11 @@ extension Note {
 
 extension String {
   fileprivate var hasCapital: Bool { first?.isUppercase == true }
+
+  /// `node`, `zone`.
+  fileprivate var topologyNoun: String {
+    self == "kubernetes.io/hostname" ? "node" : String(split(separator: "/").last ?? "")
+  }
 
   /// etcd and kube-proxy keep their small letters.
   fileprivate func capitalisedAsName(of role: Process.Role?) -> String {

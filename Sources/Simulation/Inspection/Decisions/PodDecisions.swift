@@ -95,7 +95,7 @@ extension DecisionReading {
     let start =
       probe.initialDelaySeconds > 0 ? "after \(probe.initialDelaySeconds)s" : "from the start"
     return [
-      Fact("probes", "\(probe.action) every \(probe.periodSeconds)s, \(start)"),
+      Fact("probes", "\(probe.action) every \(probe.periodSeconds)s, \(start) (\(kind.name))"),
       Fact("acts at", "\(counted(Int(probe.failureThreshold), "failure")) in a row"),
     ]
   }

@@ -38,7 +38,7 @@ extension Decision.NodeVerdict {
       return ["breaks an anti-affinity", "anti-affinity", "anti-aff."]
     case .interPodAffinity?: return ["breaks a pod affinity", "pod affinity", "affinity"]
     case .volumeBinding?, .volumeZone?, .volumeRestrictions?, .nodeVolumeLimits?:
-      return ["cannot use the volume", "volume"]
+      return ["cannot use the volume", "no volume", "volume"]
     case .nodeResourcesFit?:
       guard case .insufficient(let name)? = reasons.first.flatMap(Complaint.init) else {
         return ["too many pods", "full"]

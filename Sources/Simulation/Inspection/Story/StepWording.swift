@@ -242,7 +242,7 @@ extension Step.MissingPod {
     case .replica(let tally): tally.reason
     case .completion: "a completion is missing"
     case .ordinal: "it is the next one that is missing"
-    case .daemon: "each node needs one"
+    case .daemon: "each node that qualifies needs one"
     }
   }
 }

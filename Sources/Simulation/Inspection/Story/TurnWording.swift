@@ -12,10 +12,10 @@ extension Step {
       lead.kind == .createsReplicaSet && parts.dropFirst().allSatisfy(\.kind.isScalingFromZero)
     let sequels = isFirstReplicaSet ? [] : parts.dropFirst()
     let phrases = [lead.phrase(naming)] + sequels.map { $0.phrase(naming, after: lead) }
-    guard parts.contains(where: { $0.kind == .evictionRefused }) else { return phrases }
-    // That no budget forbids one eviction would seem to contradict the refusal of another.
+    guard parts.contains(where: \.kind.isRefusal) else { return phrases }
+    // The reason why one pod is accepted would read as the reason why another is not.
     return zip(parts, phrases).map { part, phrase in
-      part.kind == .writes(.evict) ? Phrase(phrase.verb, phrase.object) : phrase
+      part.kind.isRefusal ? phrase : Phrase(phrase.verb, phrase.object)
     }
   }
 
@@ -42,6 +42,13 @@ extension Step {
 }
 
 extension Step.Kind {
+  fileprivate var isRefusal: Bool {
+    switch self {
+    case .evictionRefused, .findsNoNode: true
+    default: false
+    }
+  }
+
   fileprivate var isScalingFromZero: Bool {
     if case .scalesReplicaSet(let scaling) = self { scaling.from == 0 } else { false }
   }
