@@ -191,6 +191,13 @@ import Testing
     #expect(desk.line(with: "NOW").contains("deadline"), "\(desk.text)")
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func aPodWaitsForItsOwnScheduler() {
+    var desk = Desk(picture: (120, 36))
+    desk.apply(Self.pod("own", requests: "", more: "schedulerName: mine, "))
+    desk.pass(.seconds(2))
+    #expect(desk.text.contains("wants the scheduler mine"), "\(desk.text)")
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func theBalancerCountsFailedChecks() {
     var desk = Desk(picture: (120, 36))
     desk.command("fail node/master-1")

@@ -122,24 +122,23 @@ struct AttachmentFinder {
       $0.object?.metadata.uid == object.metadata.uid
     }
     let version = states.last?.version ?? 1
+    let hasFiles = uses.contains { $0.use == .files }
     guard uses.contains(where: { $0.use == .environment }) else {
-      let how = uses.contains { $0.use == .files } ? "as files" : "to pull images"
+      let how = hasFiles ? "as files" : "to pull images"
       return Attachment(
         topic, reference, remarks: [version > 1 ? "v\(version), \(how)" : how, how])
     }
     let outdated = version > 1 ? pods.compactMap { earlierState(among: states, readBy: $0) } : []
     guard let oldest = outdated.min() else {
-      let how = "as variables"
+      let how = hasFiles ? "as variables and files" : "as variables"
       return Attachment(
         topic, reference, remarks: [version > 1 ? "v\(version), \(how)" : how, how])
     }
     let who = pods.count == 1 ? "the pod" : counted(outdated.count, "pod")
     let start = oldest > 0 ? "with v\(oldest)" : "before that"
-    return Attachment(
-      topic, reference, .trouble,
-      remarks: [
-        "v\(version), but \(who) started \(start)", "\(who) started \(start)", "changed since",
-      ])
+    let remarks = ["v\(version), but \(who) started \(start)", "\(who) started \(start)"]
+    let files = hasFiles ? ["\(remarks[0]): only the files follow"] : []
+    return Attachment(topic, reference, .trouble, remarks: files + remarks + ["changed since"])
   }
 
   /// The version that a pod's containers started with, if its data differ from today's. It is 0 if a

@@ -79,8 +79,8 @@ scenes:
       - wait: 2s
       - {check: They have no node, that: {value: {nodeOf: app=web}, is: none}}
     explain: >
-      Controllers act on the stored state, so they cannot miss a request. They created a ReplicaSet
-      and two pods, which now wait for a node.
+      Controllers [[reconcile]]: they act on the stored state, so they cannot miss a request. They
+      created a ReplicaSet and two pods, which now wait for a node.
 
   - title: Add the scheduler
     stage: [masters, workers, api-server, etcd, controller-manager, scheduler, kubelet, addresses]

@@ -85,17 +85,20 @@ scenes:
       so that changing it starts a rollout.
 
   - title: A password
-    stage: [application, secrets]
-    focus: [swordfish]
+    stage: [application, configmaps, secrets]
+    focus: [Secret db, swordfish]
     setup:
       - kubectl: create secret generic db --from-literal=password=swordfish
+      - kubectl: set env deployment/shop --from=secret/db
+      - wait: 1m
     say: >
-      A password goes into a [[Secret]], which pods read in the same two ways. We have made one
-      named db. kubectl shows its password as c3dvcmRmaXNo.
+      A password goes into a [[Secret]], which pods read in the same two ways. shop now gets the one
+      named db as a variable. kubectl shows its password as c3dvcmRmaXNo.
     predict:
       question: Who can turn that back into the password?
       options: [Only the API server, Only a kubelet, Anybody]
       answer: c
+      shown: [a, b, {c: Anybody who sees it}]
       feedback:
         a: It takes no key. This is base64, an encoding.
         b: It takes no key. This is base64, an encoding.
@@ -106,5 +109,26 @@ scenes:
         show: true
       - {check: The Secret is stored, that: {object: {kind: secret, name: db}}}
     explain: >
-      A Secret is a kind of its own so that fewer users may read it. Guard etcd and its snapshots,
-      and have the API server encrypt Secrets.
+      That text is base64, which one command undoes. So a Secret hides nothing from those who may read
+      it. Guard etcd and its snapshots, and have the API server encrypt Secrets.
+
+  - title: Why a Secret, then?
+    edition: 2
+    focus: [blue, Forbidden]
+    setup:
+      - kubectl: create rolebinding jane --clusterrole=view --user=jane
+    say: >
+      Access is granted kind by kind. Jane has the usual permission to look around, named
+      view. She asks for the ConfigMap settings, and for the Secret db.
+    predict:
+      question: What does she get?
+      options: [Both, Only the ConfigMap, Neither]
+      answer: b
+      feedback:
+        a: view covers nearly every kind, but leaves out Secrets.
+        c: Settings are meant to be seen, so view covers them.
+    run:
+      - {kubectl: "get configmap settings --as jane -o jsonpath={.data.COLOR}", output: blue, show: true}
+      - {kubectl: get secret db --as jane, exitCode: 1, output: Forbidden, show: true}
+      - {check: Jane may not read Secrets, that: {user: jane, cannot: get secrets}}
+    explain: A Secret is a kind of its own so that fewer users may read it.

@@ -12,8 +12,8 @@ scenes:
     stage: [application, claims]
     focus: [No such file or directory]
     setup:
-      - kubectl: create deployment notes --image=nginx
-      - &isReady {until: {pods: {selector: app=notes, ready: 1}}, within: 2m}
+      - kubectl: create deployment notes --image=nginx --save-config
+      - {until: {pods: {selector: app=notes, ready: 1}}, within: 2m}
       - kubectl: exec deploy/notes -- sh -c "mkdir -p /data; echo milk > /data/list"
       - &noteThePod {let: {old: {podName: app=notes}}}
     say: The pod of notes has saved a shopping list as /data/list. We delete the pod, and a new one replaces it.
@@ -56,6 +56,7 @@ scenes:
   - title: Use it
     focus: [claim data, disk]
     setup:
+      - *noteThePod
       - ssh: workstation
         run: |
           cat > notes.yaml <<END
@@ -84,11 +85,14 @@ scenes:
       - check: The claim is bound
         that: {field: {kind: persistentvolumeclaim, name: data, path: status.phase, equals: Bound}}
         within: 1m
-      - {check: The new pod is ready, that: {value: {rolledOut: deployment/notes}, is: 1}, within: 2m}
+      - check: A new pod has replaced the old one
+        that: {object: {kind: pod, name: $(old), present: false}}
+        within: 2m
+      - until: {value: {rolledOut: deployment/notes}, is: 1}
       - wait: 5s
     explain: >
-      The scheduler chose a node, a disk was made, and the claim was bound to it. Then the kubelet
-      mounted it, and started the container.
+      A disk was made where the scheduler wanted the pod, and the claim was bound to it. Only then did
+      the pod get its node. The kubelet mounted the disk, and started the container.
 
   - title: The pod is replaced again
     focus: [milk]
@@ -103,9 +107,11 @@ scenes:
       - kubectl: delete pods --all
     run:
       - {check: The old pod is gone, that: {object: {kind: pod, name: $(old), present: false}}, within: 1m}
-      - *isReady
+      - {check: A pod is ready, that: {pods: {selector: app=notes, count: 1, ready: 1}}, within: 2m}
       - {kubectl: exec deploy/notes -- cat /data/list, output: milk, show: true}
-    explain: The new pod names the same claim, so it got the same disk, with the list.
+    explain: >
+      The new pod names the same claim, so it got the same disk, with the list. A disk serves one node
+      at a time, so a pod on another node has to wait until the disk has moved.
 
   - title: Cleaning up
     focus: [No resources found]

@@ -253,6 +253,9 @@ terms:
     also: [tolerate, tolerates, tolerated]
     lesson: L10
     means: A pod's permission to stay on a node with a taint, possibly for a limited time.
+  - term: reconcile
+    lesson: L02
+    means: What a controller does each time that it looks. It compares what is wanted with what there is, and acts.
   - term: rollout
     also: [rolled out, rolling out]
     lesson: tour3

@@ -169,7 +169,7 @@ scenes:
     run:
       - fail: etcd/master-1
       - {check: The API server cannot work, that: {apiserver: master-1, ready: false}, within: 1m}
-      - {kubectl: delete pod web, exitCode: 1}
+      - {kubectl: delete pod web, exitCode: 1, show: true}
     explain: >
       Without etcd, the API server cannot store anything, so kubectl fails. web runs on, because the
       runtime needs neither of them.
@@ -363,7 +363,7 @@ scenes:
         that: {value: {remaining: $(old)}, is: 0}
         within: 1m
         otherwise: at least one of the three is still there
-      - *threeAreReady
+      - {check: Three pods are ready, that: {pods: {selector: app=web, ready: 3}}, within: 1m}
     explain: The new pods have new names and new addresses. A client that knew the old ones has lost web.
 
   - title: A Service
@@ -381,12 +381,12 @@ scenes:
       - {check: Requests succeed, that: {traffic: web, atLeast: 100}, within: 10s}
       - {kubectl: get service web, show: true}
     explain: >
-      Users call the Service's address, and each request goes to one of its endpoints. The header
+      Users inside the cluster call the Service's address, and each request goes to one of its endpoints. The header
       shows how many test requests succeed.
 
   - title: The address outlives its pods
     stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager, kubelet,
-      runtime, kube-proxy, addresses, rules, requests]
+      kube-proxy, addresses, rules, requests]
     focus: [node/worker-1]
     setup: [*noteThePods]
     say: >
@@ -399,11 +399,12 @@ scenes:
     run:
       - *oldAreGone
       - {until: {endpoints: web, ready: 3}, within: 1m}
+      - {check: Requests succeed, that: {traffic: web, atLeast: 100}, within: 10s}
       - wait: 2s
     slow: request web
     explain: >
-      The client called the same address as before, and reached a new pod. The controller had
-      changed the endpoints, and each kube-proxy its rules.
+      Requests failed while no pod was ready. Now the client calls the same address as before, and
+      reaches a new pod. The controller has changed the endpoints, and each kube-proxy its rules.
 
   - title: The master dies
     focus: [node/master-1, requests 100%]
@@ -517,7 +518,7 @@ scenes:
 
   - title: One scheduler at a time
     stage: [masters, workers, kubectl, api-server, etcd, scheduler, controller-manager,
-      leaders, selection, master-agents, kubelet, runtime, kube-proxy]
+      leaders, node-status, selection, master-agents, kubelet, runtime, kube-proxy]
     focus: [node/$(old)]
     setup:
       - heal: node/$(leader)
@@ -525,9 +526,9 @@ scenes:
       - wait: 1m
       - let: {old: {leader: kube-scheduler}}
     say: >
-      Three masters give [[high availability]]. Like all nodes, they run a kubelet, a runtime and a
-      proxy. But three schedulers would get in each other's way. So only one leads, and its box is
-      filled. It holds a [[Lease]], a lock that expires.
+      Three masters give [[high availability]]. Their components are pods too, so each runs a kubelet,
+      a runtime and a proxy. But three schedulers would get in each other's way. So only one leads,
+      in a filled box. It holds a [[Lease]], a lock that expires.
     task: All are back, and the leading scheduler's machine is selected. Press f to cut its power.
     hints:
       - Select $(old) with the arrow keys, and press f.
@@ -601,6 +602,7 @@ scenes:
     solution:
       - kubectl: create namespace shop
     run:
+      - wait: 1s
       - check: shop has an account
         that: {object: {kind: serviceaccount, namespace: shop, name: default}}
         within: 5s
@@ -657,7 +659,7 @@ scenes:
       - let: {red: {etcd: revision}}
     say: >
       etcd is append-only: each write gets a number, its [[revision]], and overwrites nothing. Old
-      values stay until [[compaction]] discards them. Your key /color was green, and we have made it
+      values would fill the disk, so [[compaction]] discards them. Your key /color was green, and we have made it
       red.
     task: Change it again, with `:etcdctl put /color blue`.
     hints: [*type]
@@ -718,13 +720,16 @@ scenes:
     cluster: *oneMaster
     focus: [deployment/web]
     setup: [*three, *threeAreReady]
-    say: Now it is your turn. Outside a class, the snapshot becomes a real file in your folder.
+    say: >
+      Now it is your turn. A second tool, etcdutl, restores snapshots. Afterwards, we restart the
+      control plane for you.
     task: |
       Save it with `:etcdctl snapshot save tour.db`.
       Make the mistake with `:kubectl delete deployment web`. Then undo it with
       `:etcdutl snapshot restore tour.db --bump-revision 1000000000 --mark-compacted`.
     hints:
       - Click each command, and press Enter. If you deleted web before you saved, Ctrl-R starts again.
+    notes: Outside a class, tour.db is a real file in the folder that Orrery was started in.
     solution:
       - etcdctl: snapshot save tour.db
       - kubectl: delete deployment web
@@ -742,8 +747,8 @@ scenes:
       - {until: {value: {copies: web}, is: 3}, within: 3m}
       - wait: 30s
     explain: >
-      The two flags make all who watch read everything again, and we have restarted the control plane.
-      Save snapshots regularly, and keep them on another machine.
+      The two flags make all who watch read everything again. On a real cluster, stop the control plane
+      first. Save snapshots regularly, and keep them on another machine.
 
   - title: The whole dashboard
     cluster: {masters: 3, workers: 3}

@@ -189,21 +189,24 @@ struct Narration {
     let readsStage = player.scene.stage != nil && player.lesson.level == .beginner
     let hasFallenShort = player.hasActed(on: timeline) && !player.isJudging
     let hidesDetails = isBlind || (readsStage || player.isPuzzling) && !hasFallenShort
-    var (failing, others): ([Line], [Line]) = ([], [])
+    var rows: [(line: Line, isFailing: Bool)] = []
     for (name, checkpoint) in zip(player.scene.checkpoints, player.checkpoints(on: timeline)) {
       guard let checkpoint else {
-        others += wrap("[?] \(player.figures.fill(name)): PgDn checks this", .dim)
+        rows += wrap("[?] \(player.figures.fill(name)): PgDn checks this", .dim).map { ($0, false) }
         continue
       }
       if checkpoint.holds {
-        others += wrap("[x] " + checkpoint.name, .ok)
+        rows += wrap("[x] " + checkpoint.name, .ok).map { ($0, false) }
       } else {
         let detail = checkpoint.state.split(separator: "\n").joined(separator: " ")
         let text = "[ ] " + checkpoint.name + (hidesDetails ? "" : ": " + detail)
-        failing += wrap(text, .warn).prefix(2)
+        rows += wrap(text, .warn).prefix(2).map { ($0, true) }
       }
     }
-    return failing + others
+    // A long list may run on to a second page, so what is missing comes first.
+    let mostInOrder = 3
+    guard rows.count > mostInOrder else { return rows.map(\.line) }
+    return (rows.filter(\.isFailing) + rows.filter { !$0.isFailing }).map(\.line)
   }
 
   /// The question, and as many of the latest actions as fit.

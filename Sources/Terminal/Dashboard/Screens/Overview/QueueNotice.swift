@@ -20,6 +20,14 @@ struct QueueNotice {
     }
   }
 
+  private static func wish(of pod: Pod) -> String {
+    let scheduler = pod.spec.schedulerName
+    guard ["", "default-scheduler"].contains(scheduler) else {
+      return "wants the scheduler " + scheduler.escapingControls
+    }
+    return pod.spec.nodeSelector.isEmpty ? "" : "wants " + pod.spec.nodeSelector.text
+  }
+
   /// - Parameter now: what NOW says, if it is on the screen.
   private func notice(_ picture: PictureContext, columns: Int, now: Statement?) -> Box? {
     let context = picture.context
@@ -34,11 +42,7 @@ struct QueueNotice {
     let queue = rows.picture.queue
     guard let first = queue.first else { return nil }
     let words = ["waiting for a node:", "no node:"].fitting(columns - 2)
-    var wish = ""
-    if let labels = context.cluster.object(.pod, first.key)?.pod?.spec.nodeSelector, !labels.isEmpty
-    {
-      wish = "wants " + labels.text
-    }
+    var wish = context.cluster.object(.pod, first.key)?.pod.map(Self.wish) ?? ""
     let leastTiles = 8
     if context.isPuzzling || words.count + wish.count + leastTiles > columns { wish = "" }
     let tiles = PodTiles(cluster: rows.picture, picture: picture)
