@@ -26,6 +26,8 @@ package struct ActionLog: Sendable {
 
   /// Oldest first.
   package private(set) var rows: [Row] = []
+  /// Those of the newest row, which LAST needs in every frame.
+  private var newestCaptions: [Statement] = []
   private var reader: StepReader = StepReader(after: .none)
   /// The rounds so far of each rollout that is under way.
   private var rounds: [String: Int] = [:]
@@ -55,6 +57,12 @@ package struct ActionLog: Sendable {
     if world.isPlanted(.actionsOutOfOrder), rows.count > 1 {
       rows.swapAt(rows.count - 1, rows.count - 2)
     }
+    newestCaptions = rows.last?.step.captions ?? []
+  }
+
+  package func captions(of row: Row) -> [Statement] {
+    let isNewest = row.last.id == rows.last?.last.id && row.step.record == rows.last?.step.record
+    return isNewest ? newestCaptions : row.step.captions
   }
 
   private mutating func add(_ step: Step) {

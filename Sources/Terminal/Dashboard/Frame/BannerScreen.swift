@@ -66,7 +66,8 @@ struct BannerScreen {
     }
     var paged = state
     paged.modes.lesson.knownPages = banner.pages.count
-    KeyRow(state: paged).render(into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
+    KeyRow(state: paged, context: paged.layerContext).render(
+      into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
     return frame
   }
 
@@ -84,7 +85,7 @@ struct BannerScreen {
     frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
     banner.render(into: &frame, theme: theme)
     if hasKeys {
-      KeyRow(state: state).render(
+      KeyRow(state: state, context: state.layerContext).render(
         into: &frame, in: frame.buffer.bounds.row(height - 1), theme: theme)
     }
     return frame

@@ -10,7 +10,10 @@ import Widgets
 /// The bottom of the screen: a notice or suggestion, and the key hints.
 struct Footer {
   let state: AppState
-  private let layers: LayerContext
+  /// One serves the whole frame.
+  let layers: LayerContext
+  /// The rows of the command log and of a role's bar.
+  private let dockRows: Int
   /// The rows of LAST, NOW and NEXT on this screen.
   let storyRows: Int
   private let width: Int
@@ -23,6 +26,7 @@ struct Footer {
   init(state: AppState, width: Int, height: Int) {
     self.state = state
     layers = state.layerContext
+    dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
     self.width = width
     self.height = height
     let lines = StoryLines(state: state)
@@ -31,10 +35,6 @@ struct Footer {
       storyRows > 0 && height < Self.heightForOwnRow && lines.wrapsNow(width: width)
     suggestsBelow =
       losesSpareRow && state.sceneStage == nil && state.isSuggesting && state.hint != nil
-  }
-
-  private var dockRows: Int {
-    CommandLogView(context: layers).height + RoleBar(context: layers).height
   }
 
   /// The height of the command log and notice. On a narrow screen, every single-step notice gets
@@ -51,7 +51,7 @@ struct Footer {
   }
 
   /// Whether a row is taken only while a text needs it.
-  private var isFlexible: Bool { storyRows > 0 || state.showsPicture && !state.framing.hidesTabs }
+  private var isFlexible: Bool { storyRows > 0 || layers.showsPicture && !state.framing.hidesTabs }
 
   /// A short screen has its suggestion above LAST, and so keeps no row for it.
   private var keptRows: Int { storyRows == 0 || height >= Self.heightForOwnRow ? 1 : 0 }
@@ -74,7 +74,7 @@ struct Footer {
     let log: CommandLogView = CommandLogView(context: layers)
     let bar = RoleBar(context: layers)
     let (above, barPlace) = layout.message.cut(bottom: bar.height)
-    let (dock, below): (Rect, Rect) = above.cut(top: log.height)
+    let (dock, below): (Rect, Rect) = above.cut(top: dockRows - bar.height)
     if state.sceneStage != nil { frame.buffer.fill(layout.message, theme.base) }
     let barUnderStage = place(ofHeight: bar.height, under: frame.geometry.stage, above: above.y)
     bar.render(into: &frame, in: barUnderStage ?? barPlace, theme: theme)
@@ -91,7 +91,8 @@ struct Footer {
       renderPresent(into: &frame, in: message, theme)
     }
     if !state.framing.hidesKeys {
-      KeyRow(state: state).render(into: &frame, in: layout.hints, theme: theme, view: view)
+      KeyRow(state: state, context: layers).render(
+        into: &frame, in: layout.hints, theme: theme, view: view)
     }
   }
 
@@ -199,7 +200,8 @@ extension AppState {
 
   /// Whether this is a moment to suggest what to try.
   var isSuggesting: Bool {
-    let isLed = lesson != nil || session.drill != nil || RoleBar(context: layerContext).height > 0
+    let playsRole = !timeline.world.playedRoles.isEmpty && layerContext.playedRole != nil
+    let isLed = lesson != nil || session.drill != nil || isQuizzing || playsRole
     return overlays.isEmpty && !isInShell && !isLed && !isSilent && !isStoryPlaying
   }
 

@@ -10,7 +10,10 @@ import Widgets
 struct Header {
   let state: AppState
   /// Whether NOW says what is wrong, so that one word on convergence is enough.
-  let isBrief: Bool
+  private let isBrief: Bool
+  private let isBlind: Bool
+  private let isBooting: Bool
+  private let stage: Scene.Stage?
 
   /// The mode, the clock and the speed.
   private static let usualSegments: Int = 3
@@ -19,8 +22,16 @@ struct Header {
   private static let widthForTestRequests: Int = 130
   private static let widthForSucceed: Int = 150
 
+  init(state: AppState, layers: LayerContext, isBrief: Bool) {
+    self.state = state
+    self.isBrief = isBrief
+    isBlind = layers.isBlind
+    isBooting = state.isBooting
+    stage = layers.sceneStage
+  }
+
   func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
-    guard !state.isBlind, !state.framing.hidesTabs else {
+    guard !isBlind, !state.framing.hidesTabs else {
       return renderStatus(into: &frame, in: rect, screenWidth: rect.width, theme)
     }
     let tabs = TabRow(active: activeTab, headerWidth: rect.width)
@@ -37,7 +48,7 @@ struct Header {
     let faultsRole = state.faultsRole
     let faults = faults(theme[faultsRole])
     func right(_ words: RequestWords) -> [StatusLine.Segment] {
-      state.isBlind || isSlowMotion ? [] : alarms + requests(theme, words) + faults
+      isBlind || isSlowMotion ? [] : alarms + requests(theme, words) + faults
     }
     func spare(beside segments: [StatusLine.Segment]) -> Int {
       segments.reduce(rect.width - 2) { $0 - $1.spans.width - 2 } + 2
@@ -50,7 +61,7 @@ struct Header {
       columns: spare(beside: essential) - 2,
       forTroubles: spare(beside: left + right(RequestWords())) - 2, theme)
     frame.statements += verdict
-    if !state.isBlind, !isSlowMotion, has(.requests), let reach = state.snapshot.health.reach {
+    if !isBlind, !isSlowMotion, has(.requests), let reach = state.snapshot.health.reach {
       frame.statements.append(
         Statement("requests \(reach.percent)%", [.requests(reach.target, percent: reach.percent)]))
     }
@@ -93,13 +104,13 @@ struct Header {
   /// The picture is then of another moment than the header's figures would be.
   private var isSlowMotion: Bool { state.screen == .slowMotion }
 
-  private func has(_ part: Scene.Stage.Part) -> Bool { state.sceneStage?.has(part) ?? true }
+  private func has(_ part: Scene.Stage.Part) -> Bool { stage?.has(part) ?? true }
 
   /// Whether the cluster has converged and, as far as it fits, what is outstanding.
   private func convergence(columns: Int, forTroubles: Int, _ theme: Theme) -> (
     [StatusLine.Segment], [Statement]
   ) {
-    guard !state.isBooting, !state.isBlind, !isSlowMotion, has(.health) else { return ([], []) }
+    guard !isBooting, !isBlind, !isSlowMotion, has(.health) else { return ([], []) }
     // A lost quorum and an alarm have their own segments, which say more than this would.
     guard !hasLostQuorum, state.observation.alarms.isEmpty else { return ([], []) }
     let health = state.snapshot.health
@@ -133,7 +144,7 @@ struct Header {
   }
 
   private var hasLostQuorum: Bool {
-    !state.observation.hasQuorum && !state.isBooting && !state.observation.hasNoEtcd
+    !state.observation.hasQuorum && !isBooting && !state.observation.hasNoEtcd
   }
 
   private func left(_ theme: Theme) -> [StatusLine.Segment] {
@@ -146,7 +157,7 @@ struct Header {
       ]
     }
     let mode: Span
-    if let setup = state.setup, state.isBooting {
+    if let setup = state.setup, isBooting {
       mode = Span("\(glyphs.running) \(setup.progress(state.observation))", theme[.changed])
     } else if state.seek != nil {
       mode = Span("\(glyphs.running) SEEKING", theme[.changed])
@@ -166,7 +177,7 @@ struct Header {
       if let text = isRacing ? "\(pace.perMille / 1000)x" : pace.paceText {
         segments.append(StatusLine.Segment([Span(text, theme[.changed])], priority: 7))
       }
-    } else if !state.isBooting, state.sceneStage == nil || state.isRunning {
+    } else if !isBooting, stage == nil || state.isRunning {
       var speed = [Span(state.session.isPlayingScene ? "auto" : state.speed.text)]
       if state.isRunning, let reached = state.meter.shortfall(of: state.speed) {
         speed.append(Span(" (reached \(reached))", theme[.warn]))
@@ -192,11 +203,11 @@ struct Header {
 
   /// The clock text. It includes milliseconds while paused or running slower than real time.
   private var clock: String {
-    if state.guidedPace != nil || state.sceneStage != nil {
+    if state.guidedPace != nil || stage != nil {
       return String(clockText(state.timeline.now).prefix { $0 != "." })
     }
     let isSlow = state.speed.perMille.map { $0 < 1000 } ?? false
-    let isStanding = !state.isRunning && !state.isBooting && state.seek == nil
+    let isStanding = !state.isRunning && !isBooting && state.seek == nil
     return isStanding || isSlow
       ? preciseClockText(state.timeline.now) : clockText(state.timeline.now)
   }
@@ -241,7 +252,7 @@ struct Header {
           "\(theme.glyphs.error) NO \(isAlone ? "CONTROL PLANE" : "ETCD QUORUM")", theme[.error])
       segments.append(StatusLine.Segment([quorum], priority: 8))
     }
-    if let alarm = state.observation.alarmText, !state.isBooting {
+    if let alarm = state.observation.alarmText, !isBooting {
       segments.append(
         StatusLine.Segment(
           [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 8))
@@ -250,7 +261,7 @@ struct Header {
   }
 
   private func faults(_ style: Style) -> [StatusLine.Segment] {
-    guard has(.health), state.sceneStage == nil else { return [] }
+    guard has(.health), stage == nil else { return [] }
     return [StatusLine.Segment([Span(state.faultsText, style)], priority: 5)]
   }
 }

@@ -9,7 +9,7 @@ import Widgets
 extension AppState {
   /// The key hints that apply now, with titles adapted to the selection.
   func hints(_ glyphs: Glyphs) -> [HintLine.Hint] {
-    hints(glyphs, own: ownHints(ScreenContext(self)))
+    hints(glyphs, own: ownHints(ScreenContext(self)), layerContext)
   }
 
   /// The numbers of the keys that may get a hint. The others appear only in the help.
@@ -37,14 +37,15 @@ extension AppState {
     return own
   }
 
-  private func hints(_ glyphs: Glyphs, own: [(number: Int, hint: ScreenHint)]) -> [HintLine.Hint] {
+  private func hints(
+    _ glyphs: Glyphs, own: [(number: Int, hint: ScreenHint)], _ layers: LayerContext
+  ) -> [HintLine.Hint] {
     let context = context
     let isNarrow = screenSize.width < 100
     let hidesKeys = isBlind || isOnCall
     let showsOwnKeys = screen != .overview && screen != .topology
     let isInSlowMotion = screen == .slowMotion && context == .main
     let added = own.map(\.number).filter { !Self.hintedKeys.contains($0) }
-    let layers = layerContext
     var hints: [HintLine.Hint] = []
     for index in added.isEmpty ? Self.hintedKeys : (Self.hintedKeys + added).sorted() {
       let entry = keys.entries[index]
@@ -59,13 +60,13 @@ extension AppState {
         guard [.prompt, .help, .quit].contains(entry.intent) else { continue }
         priority = 4
       case .slowMotion:
-        let isWelcome = guidedPace != nil && (showsPicture || screen == .topology)
+        let isWelcome = guidedPace != nil && (layers.showsPicture || screen == .topology)
         guard isWelcome || selectedService != nil else { continue }
         title = isNarrow ? "Slow-mo" : "Slow motion"
         priority = 8
       case .role where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
       case .role where isRoleSelected: (title, priority) = ("Take over", 9)
-      case .quiz where showsPicture: (title, priority) = ("Quiz", 5)
+      case .quiz where layers.showsPicture: (title, priority) = ("Quiz", 5)
       case _ where ownHint != nil:
         title = ownHint?.title ?? title
         priority = ownHint?.priority ?? priority
@@ -121,9 +122,9 @@ extension AppState {
 
   /// The few hints that the footer has: the most useful of all views, and the open one's own.
   /// They depend on the view, the selection and the pace, and never on what has just happened.
-  func footerHints(_ glyphs: Glyphs, view: ScreenContext) -> [HintLine.Hint] {
+  func footerHints(_ glyphs: Glyphs, view: ScreenContext, layers: LayerContext) -> [HintLine.Hint] {
     let own = ownHints(view)
-    let all = hints(glyphs, own: own)
+    let all = hints(glyphs, own: own, layers)
     guard context == .main, screen != .slowMotion else { return all }
     let mostShared = 9
     let mostInAll = 11

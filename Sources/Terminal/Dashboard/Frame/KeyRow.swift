@@ -4,12 +4,12 @@ import Widgets
 /// The bottom row: the keys of the active modes, followed by as many of the dashboard's as fit.
 struct KeyRow {
   let state: AppState
+  let context: LayerContext
 
   /// - Parameter view: what the open view was drawn with; nil below a banner.
   func render(
     into frame: inout MainScreen.Frame, in row: Rect, theme: Theme, view: ScreenContext? = nil
   ) {
-    let context = state.layerContext
     let stack = state.modes.stack(in: context).filter { !($0 is TypingGuard) }
     // A shell takes every key, and a popup has keys of its own.
     var hinting = state.context == .main ? stack : []
@@ -21,7 +21,7 @@ struct KeyRow {
     let usual =
       hasBanner
       ? state.hints(theme.glyphs)
-      : state.footerHints(theme.glyphs, view: view ?? ScreenContext(state))
+      : state.footerHints(theme.glyphs, view: view ?? ScreenContext(state), layers: context)
     for hint in usual {
       let entry = state.keys.entries[hint.number]
       guard let key = entry.keys.first, !taken.contains(key),

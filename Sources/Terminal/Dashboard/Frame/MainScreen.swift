@@ -57,9 +57,10 @@ public enum MainScreen {
     let layout = ScreenLayout(
       width: width, height: height,
       messageRows: state.framing.hidesMessages ? 0 : footer.messageRows,
-      storyRows: footer.storyRows, isPicture: state.showsPicture,
+      storyRows: footer.storyRows, isPicture: footer.layers.showsPicture,
       hasTimeline: state.sceneStage == nil)
-    var canvas = Canvas(context: ScreenContext(state), frame: frame, theme: theme)
+    var canvas = Canvas(
+      context: ScreenContext(state, beside: footer.layers), frame: frame, theme: theme)
     canvas.coveredRows = footer.coveredRows
     frame.buffer = CellBuffer(width: 0, height: 0)
     renderView(state, footer, &canvas, layout)
@@ -67,7 +68,7 @@ public enum MainScreen {
     // Keep overlays above the notice line.
     let area = Rect(x: 0, y: 1, width: width, height: layout.message.y - 1)
     for overlay in state.overlays.suffix(2) {
-      overlay.render(into: &frame, in: area, state.layerContext, theme: theme)
+      overlay.render(into: &frame, in: area, footer.layers, theme: theme)
     }
     if !state.framing.hidesPrompt {
       footer.renderPrompt(into: &frame, layout: layout, theme: theme)
@@ -80,7 +81,7 @@ public enum MainScreen {
     _ state: AppState, _ footer: Footer, _ canvas: inout Canvas, _ layout: ScreenLayout
   ) {
     let theme = canvas.theme
-    Header(state: state, isBrief: !layout.story.isEmpty)
+    Header(state: state, layers: footer.layers, isBrief: !layout.story.isEmpty)
       .render(into: &canvas.frame, in: layout.header, theme: theme)
     var spareRow = Rect.zero
     if let hopLines = state.hopLines {
@@ -88,7 +89,7 @@ public enum MainScreen {
     } else {
       spareRow = StoryLines(state: state).render(&canvas, in: layout.story)
     }
-    let layers = state.layerContext
+    let layers = footer.layers
     let shell = ShellView(context: layers)
     let (main, below) = layout.main.cut(
       bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
@@ -98,7 +99,7 @@ public enum MainScreen {
       let bottom = below.isEmpty ? layout.message.y : below.y
       if state.isOnCall { canvas.frame.geometry.view = main }
       BlindScreen.render(
-        state.layerContext, &canvas,
+        layers, &canvas,
         in: Rect(x: 0, y: 1, width: layout.header.width, height: bottom - 1))
     } else {
       canvas.frame.geometry.view = main

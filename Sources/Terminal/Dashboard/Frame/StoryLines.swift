@@ -142,7 +142,8 @@ struct StoryLines {
     }
     let row = state.lastRow
     let forms = row.map { row in
-      captions(of: row.step).map { caption in
+      let own = state.lesson == nil ? state.snapshot.log.captions(of: row) : captions(of: row.step)
+      return own.map { caption in
         var past = row.action
         past.text = caption.text
         return past

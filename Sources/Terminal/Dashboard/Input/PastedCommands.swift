@@ -29,7 +29,8 @@ extension AppState {
 
   /// Whether a queued line can start.
   var hasLineReady: Bool {
-    lineQueue.hasLineReady(in: session) && !isBooting && seek == nil && context != .question
+    !lineQueue.isEmpty && lineQueue.hasLineReady(in: session) && !isBooting && seek == nil
+      && context != .question
       && !isInShell
   }
 

@@ -33,6 +33,8 @@ public struct Box {
   enum Content {
     case empty
     case text([[Span]], Alignment)
+    /// Text in one style. Only the form that is shown becomes a span.
+    case plainText([String], Style, Alignment)
     case row([Box], gap: Int)
     case column([Box], gap: Int)
     case choice([Box])
@@ -60,7 +62,7 @@ public struct Box {
 
   public static func text(_ forms: [String], _ style: Style, _ alignment: Alignment = .left) -> Box
   {
-    text(forms.map { [Span($0, style)] }, alignment)
+    Box(content: .plainText(forms, style, alignment))
   }
 
   public static func row(_ children: [Box], gap: Int = 0) -> Box {
@@ -130,6 +132,7 @@ extension Box {
       switch content {
       case .empty, .sized, .rule, .drawing: 0
       case .text(let forms, _): (isLeast ? forms.last : forms.first)?.width ?? 0
+      case .plainText(let forms, _, _): TextWidth.of((isLeast ? forms.last : forms.first) ?? "")
       case .row(let children, let gap):
         children.reduce(gap * max(children.count - 1, 0)) { $0 + $1.neededWidth(isLeast: isLeast) }
       case .column(let children, _):
@@ -146,7 +149,7 @@ extension Box {
     let inner =
       switch content {
       case .empty, .sized: 0
-      case .text, .rule, .drawing: 1
+      case .text, .plainText, .rule, .drawing: 1
       case .row(let children, _): children.reduce(0) { max($0, $1.neededHeight) }
       case .column(let children, let gap):
         children.reduce(gap * max(children.count - 1, 0)) { $0 + $1.neededHeight }

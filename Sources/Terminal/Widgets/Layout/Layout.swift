@@ -52,7 +52,14 @@ public struct Layout {
     guard !inner.isEmpty else { return }
     switch box.content {
     case .empty: break
-    case .text(let forms, let alignment): write(forms, alignment, in: inner, attributes: attributes)
+    case .text(let forms, let alignment):
+      guard let form = forms.first(where: { $0.width <= inner.width }) ?? forms.last else { return }
+      write(form, alignment, in: inner, attributes: attributes)
+    case .plainText(let forms, let style, let alignment):
+      guard let form = forms.first(where: { TextWidth.of($0) <= inner.width }) ?? forms.last else {
+        return
+      }
+      write([Span(form, style)], alignment, in: inner, attributes: attributes)
     case .row(let children, let gap): placeRow(children, gap, in: inner, attributes: attributes)
     case .column(let children, let gap):
       placeColumn(children, gap, in: inner, attributes: attributes)
@@ -103,10 +110,14 @@ public struct Layout {
   }
 
   private mutating func write(
-    _ forms: [[Span]], _ alignment: Alignment, in frame: Rect, attributes: Attributes
+    _ form: [Span], _ alignment: Alignment, in frame: Rect, attributes: Attributes
   ) {
-    var spans = forms.first { $0.width <= frame.width } ?? cut(forms.last ?? [], to: frame.width)
-    let width = spans.width
+    var spans = form
+    var width = spans.width
+    if width > frame.width {
+      spans = cut(spans, to: frame.width)
+      width = spans.width
+    }
     guard width > 0 else { return }
     if !attributes.isEmpty {
       for index in spans.indices { spans[index].style.attributes.formUnion(attributes) }

@@ -71,7 +71,12 @@ final class ScreenContext {
   /// The same screen, about the cluster at the time of a hop.
   let showing: (SlowMotionScreen.Still) -> ScreenContext
 
-  init(_ state: AppState, showing other: SlowMotionScreen.Still? = nil) {
+  /// - Parameter shared: the layers' context, if the frame has one already.
+  init(
+    _ state: AppState, showing other: SlowMotionScreen.Still? = nil,
+    beside shared: LayerContext? = nil
+  ) {
+    let layers = shared ?? state.layerContext
     hop = other?.hop
     calledService = other == nil ? nil : state[SlowMotionScreen.self].service
     cluster = other?.cluster ?? ClusterView(state.timeline)
@@ -92,7 +97,7 @@ final class ScreenContext {
     let paced = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
     stepProgress =
       other == nil ? paced : state[SlowMotionScreen.self].travel.progress(at: state.realNow)
-    let stage = state.sceneStage
+    let stage = layers.sceneStage
     let isMap = state.homeScreen == .topology
     let ownParts = stage.map(PictureParts.stage) ?? .overview
     parts = isMap ? .map : ownParts
@@ -109,7 +114,6 @@ final class ScreenContext {
     isBooting = state.isBooting
     isUnderNarration = state.framing.hidesTabs
     prefersPictures = state[OverviewScreen.self].layout != .tables
-    let layers = state.layerContext
     dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
     hasOverlay = !state.overlays.isEmpty || state.isInShell
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
