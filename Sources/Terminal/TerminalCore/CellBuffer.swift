@@ -82,7 +82,9 @@ public struct CellBuffer: Hashable, Sendable {
     for y in area.y..<area.bottom {
       detachEdges(area, y)
       let start = y * width + area.x
-      for index in start..<start + area.width { cells[index] = blank }
+      cells.withUnsafeMutableBufferPointer {
+        $0[start..<start + area.width].update(repeating: blank)
+      }
     }
   }
 
@@ -156,6 +158,19 @@ public struct CellBuffer: Hashable, Sendable {
       return set(cell, x: x, y: y)
     }
     cells[index].show(scalar, in: style)
+  }
+
+  /// Paints a row as far as its first wide character, and returns how many cells that were.
+  mutating func paintNarrowCells(_ scalar: Unicode.Scalar, in row: Rect, style: Style) -> Int {
+    let start = row.y * width + row.x
+    return cells.withUnsafeMutableBufferPointer { cells in
+      var count = 0
+      while count < row.width, cells[start + count].width == 1 {
+        cells[start + count].show(scalar, in: style)
+        count += 1
+      }
+      return count
+    }
   }
 
   private mutating func addMark(

@@ -19,8 +19,10 @@ extension CellBuffer {
 
   /// Draws a horizontal line over the top row of `rect`.
   public mutating func rule(_ rect: Rect, _ stroke: Unicode.Scalar, style: Style = .plain) {
-    guard rect.height > 0 else { return }
-    for x in clamped(rect.x, rect.right, width) { put(stroke, x: x, y: rect.y, style: style) }
+    let row = rect.row(0).intersection(bounds)
+    guard rect.height > 0, !row.isEmpty else { return }
+    let narrow = paintNarrowCells(stroke, in: row, style: style)
+    for x in row.x + narrow..<row.right { put(stroke, x: x, y: row.y, style: style) }
   }
 
   private func clamped(_ low: Int, _ high: Int, _ limit: Int) -> Range<Int> {
