@@ -195,7 +195,7 @@ import Testing
     var desk = Desk(picture: (120, 36))
     desk.apply(Self.pod("own", requests: "", more: "schedulerName: mine, "))
     desk.pass(.seconds(2))
-    #expect(desk.text.contains("wants the scheduler mine"), "\(desk.text)")
+    #expect(desk.text.contains(#"wants the scheduler "mine""#), "\(desk.text)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func theBalancerCountsFailedChecks() {

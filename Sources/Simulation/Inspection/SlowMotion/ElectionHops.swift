@@ -15,6 +15,7 @@ struct ElectionHops {
   private let candidate: ProcessID
   /// The votes that it has in the current round, its own among them.
   private var votes: Int = 1
+  private var isTrialRound: Bool = false
   /// Why each member that has been asked in the current round gives no vote.
   private var objections: [ProcessID: RaftEvent.VoteRejection] = [:]
   /// The cluster when the round had got as far as it ever does.
@@ -100,7 +101,8 @@ struct ElectionHops {
   }
 
   private var tally: [String] {
-    ["\(counted(votes, "vote")) of \(voters)", "\(votes) of \(voters)"]
+    let count = "\(votes) of \(voters)"
+    return [isTrialRound ? count + " would" : "\(counted(votes, "vote")) of \(voters)", count]
   }
 
   private func hop(
@@ -149,6 +151,7 @@ struct ElectionHops {
   private mutating func beginRound(_ call: SlowMotion.Hop, asking question: [String]) {
     let world = rerun.world
     votes = 1
+    isTrialRound = call.stage == .trial
     objections = [:]
     let messages = world.peers(of: candidate).map {
       let fate: Message.Fate = world.carries(from: candidate, to: $0) ? .arrives : .isLost

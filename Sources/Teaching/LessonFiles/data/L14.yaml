@@ -44,10 +44,8 @@ scenes:
 
   - title: Five nodes of eight
     cluster: new
-    view: nodes
-    stage: []
-    keys: v
-    focus: [worker-5, PartialDisruption, waiting to be tainted]
+    decider: node controller
+    focus: [worker-5, NotReady]
     setup: *web
     say: We start again with a healthy cluster. This time five kubelets stop.
     predict:
@@ -74,7 +72,6 @@ scenes:
 
   - title: All eight nodes
     cluster: new
-    view: overview
     stage: [masters, workers, api-server, kubelet, node-status, workloads, requests]
     focus: [NotReady, deployment/web, requests 0%]
     setup: *web
@@ -110,10 +107,8 @@ scenes:
       masters: 3
       workers: 5
       flags: {kube-controller-manager: {node-monitor-grace-period: 15s}}
-    view: nodes
-    stage: []
-    keys: v
-    focus: [4 of 8 Ready Normal]
+    stage: [masters, workers, api-server, controller-manager, kubelet, master-agents, node-status]
+    focus: [kubelet, NotReady]
     setup:
       - fail: process/worker-1/kubelet
       - fail: process/worker-2/kubelet

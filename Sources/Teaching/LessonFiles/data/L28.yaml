@@ -91,8 +91,8 @@ scenes:
       - until: {value: {rolledOut: deployment/notes}, is: 1}
       - wait: 5s
     explain: >
-      A disk was made where the scheduler wanted the pod, and the claim was bound to it. Only then did
-      the pod get its node. The kubelet mounted the disk, and started the container.
+      The scheduler chose a node, and waited until a disk had been made there and bound to the claim.
+      Then the kubelet mounted the disk, and started the container.
 
   - title: The pod is replaced again
     focus: [milk]

@@ -528,7 +528,7 @@ scenes:
     say: >
       Three masters give [[high availability]]. Their components are pods too, so each runs a kubelet,
       a runtime and a proxy. But three schedulers would get in each other's way. So only one leads,
-      in a filled box. It holds a [[Lease]], a lock that expires.
+      and only its box is now filled. It holds a [[Lease]], a lock that expires.
     task: All are back, and the leading scheduler's machine is selected. Press f to cut its power.
     hints:
       - Select $(old) with the arrow keys, and press f.

@@ -91,12 +91,14 @@ extension OpenedDecision {
     }
   }
 
-  /// The first decision of a turn. But a pod that needs a victim, or gets no node, comes before those that fit.
+  /// The first decision of a turn. But a pod that needs a victim, or gets no node, comes before those that fit,
+  /// and what follows for a whole zone before its nodes.
   private static func mostTelling<Item>(of items: [Item], step: (Item) -> Step) -> Item? {
     func rank(_ item: Item) -> (Int, TraceID) {
       switch step(item).kind {
       case .preempts: (0, step(item).record)
       case .findsNoNode: (1, step(item).record)
+      case .marksNotReady: (3, step(item).record)
       default: (2, step(item).record)
       }
     }

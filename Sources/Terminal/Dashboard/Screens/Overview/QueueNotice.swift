@@ -23,7 +23,7 @@ struct QueueNotice {
   private static func wish(of pod: Pod) -> String {
     let scheduler = pod.spec.schedulerName
     guard ["", "default-scheduler"].contains(scheduler) else {
-      return "wants the scheduler " + scheduler.escapingControls
+      return "wants the scheduler \"\(scheduler.escapingControls)\""
     }
     return pod.spec.nodeSelector.isEmpty ? "" : "wants " + pod.spec.nodeSelector.text
   }

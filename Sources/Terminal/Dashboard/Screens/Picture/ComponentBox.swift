@@ -31,7 +31,8 @@ struct ComponentBox {
     self.picture = picture
     self.process = process
     machine = cluster.hosts[host].name
-    title = role.boxNames
+    // A card of ten columns has no room for "controllers".
+    title = role.boxNames + (role == .controllerManager ? ["manager"] : [])
     guard !picture.context.hidesComponentStates else {
       look = .undisclosed
       title = title.map { $0 + " ?" }
@@ -70,10 +71,10 @@ struct ComponentBox {
     let isStrong = [.leading, .leadingAlone, .acting, .waiting, .stopped].contains(look)
     let note = HopNote(for: process, picture)
     let name = hasDetail ? roomyTitle : note?.after(title) ?? roomyTitle
-    var lines = [Box.text(name + [""], ink.adding(isStrong ? .bold : []), .center)]
-    if hasDetail { lines.append(.text((note?.forms ?? detail) + [""], ink, .center)) }
+    var lines = Box.text(name + [""], ink.adding(isStrong ? .bold : []), .center)
+    if hasDetail { lines = .column([lines, .text((note?.forms ?? detail) + [""], ink, .center)]) }
     let surface: Box.Surface = isSoft ? .soft(style) : .filled(style)
-    return Box.column(lines).padded(vertical: isSoft ? 1 : 0)
+    return lines.padded(vertical: isSoft ? 1 : 0)
       .on(look == .standingBy ? nil : surface)
       .height(.exactly(rows)).tagged(picture.tag(.item(row)))
   }
@@ -116,7 +117,9 @@ struct ComponentBox {
   private mutating func describe(_ look: Look, _ state: String, sign: String? = nil) {
     self.look = look
     let marked = sign.map { sign in title.flatMap { ["\(sign) \($0)", sign + $0] } } ?? []
-    title = title.prefix(2).map { "\($0) \(state)" } + marked + title
+    // "controllers" is plural, and the states are not.
+    let subjects = process.role == .controllerManager ? [title[0], "manager"] : title.prefix(2)
+    title = subjects.map { "\($0) \(state)" } + marked + title
   }
 
   private mutating func describeRunning() {
@@ -195,12 +198,10 @@ extension Process.Role {
   /// From the longest form to the shortest.
   var boxNames: [String] { Self.boxNames[self] ?? [] }
 
-  /// A single word of a name is whole, where a cut would leave a fragment.
+  /// The first word of a name is whole, where a cut would leave a fragment.
   private static let boxNames: [Process.Role: [String]] = Dictionary(
     uniqueKeysWithValues: allCases.map { role in
       let firstWord = String(role.shortName.prefix { $0 != " " })
-      let lastWord = String(role.longName.split(separator: " ").last ?? "")
-      let shortest = lastWord.count < firstWord.count ? lastWord : firstWord
-      return (role, [role.longName, role.shortName, firstWord, shortest].unique)
+      return (role, [role.longName, role.shortName, firstWord].unique)
     })
 }

@@ -190,6 +190,8 @@ struct PodTiles {
     case .ready, .ghost: []
     case .dead: tile.isTerminating ? [tile.status] : []
     case .notReady: ["not ready"]
+    // In slow motion, the kubelet may not even have heard of it.
+    case .starting where picture.context.hop != nil && tile.status == "Pending": ["placed", "new"]
     case .starting: ["starting", "new"]
     case .terminating: [tile.status, "stops"]
     case .completed: [tile.status, "done"]
