@@ -63,6 +63,18 @@ import Testing
     #expect(desk.text.contains("disk=ssd"), "\(desk.text)")
   }
 
+  @Test func theVeryFirstKeyOfAResumedLessonIsFollowedUp() throws {
+    let player = try LessonPlayer(builtIn: LessonLibrary.tour, scene: 21)
+    var desk = Desk(cold: Desk.options, overview: .picture)
+    desk.width = 100
+    desk.height = 30
+    desk.loop.edit { $0.play(player) }
+    _ = desk.loop.draw(width: 100, height: 30)
+    desk.press("f")
+    desk.watch(seconds: 20)
+    #expect(desk.text.contains("Solved"), "\(desk.text)")
+  }
+
   @Test func theApplicationKeepsAWrongSelectorToItself() throws {
     var desk = desk(try LessonPlayer(builtIn: "L11", scene: 3))
     #expect(!desk.text.contains("wbe"), "\(desk.text)")

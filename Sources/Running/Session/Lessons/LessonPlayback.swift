@@ -48,6 +48,8 @@ extension ClusterSession {
     if player.index == 0 { home.yieldToLesson() }
     load(Timeline(player.start.world))
     resumeHome(of: player)
+    // The learner's first key may come before the first turn of the loop.
+    lessonPlayback?.followedUp = timeline.seen
     guideScene()
   }
 
