@@ -128,7 +128,7 @@ import Testing
     }
     #expect(frames[0] != frames[1] && frames[0].contains(/\d+ [▶▲▼]|◀ \d+/), "\(frames[0])")
     desk.showHop(3)
-    #expect(desk.text.contains("2 of 3 have it"), "\(desk.text)")
+    #expect(desk.text.contains("2 of 3 have saved it"), "\(desk.text)")
     #expect(desk.hops[2].sentences[0].contains("entry \(index)"))
     #expect(!desk.details.contains { $0.sentences[0].contains("API server") })
   }

@@ -118,6 +118,8 @@ package struct RaftPicture: Sendable {
         "Committed."
       } else if holders.count == 1, quorum > 1 {
         "Only \(holders[0].name) has it" + (holders[0].view == nil ? ", so it may be lost." : ".")
+      } else if holders.count >= quorum {
+        "On \(holders.count) of \(members.count). The leader awaits their answers."
       } else {
         "On \(holders.count) of \(members.count), not committed yet."
       }

@@ -142,7 +142,6 @@ struct SceneScreens {
       let page = results.count > 1 ? ", page \(index + 1)" : ""
       lines += transcript(of: frame, when: "at its result" + page)
     }
-    if let lastHop { lines += transcript(of: lastHop, when: "after its slow motion") }
     return lines
   }
 

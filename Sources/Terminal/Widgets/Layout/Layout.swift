@@ -159,49 +159,49 @@ public struct Layout {
 /// The columns of a row, or the rows of a column, as they are handed out to its children.
 private struct Room {
   private var left: Int
+  /// The sum of the shares that have yet to be granted.
+  private var shares: Int = 0
 
   init(_ length: Int, among children: Int, gap: Int) {
     left = max(length - gap * max(children - 1, 0), 0)
   }
 
-  /// Exact lengths are granted first, then what contents need, and then the shares.
+  /// Exact and least lengths are granted first, then what contents need, and then the shares.
   mutating func divide(among count: Int, extent: (Int) -> Box.Extent, needed: (Int) -> Int) -> [Int]
   {
     var lengths = [Int](repeating: 0, count: count)
-    var shares = 0
-    var hasFitting = false
-    var growing: [Int] = []
     for index in 0..<count {
       switch extent(index) {
-      case .fit: hasFitting = true
+      case .fit: break
       case .exactly(let length): lengths[index] = grant(length)
       case .share(let share): shares += share
       case .growing(let least, _, let share):
         lengths[index] = grant(least)
         shares += share
-        growing.append(index)
       }
     }
-    for index in 0..<(hasFitting ? count : 0) {
+    for index in 0..<count {
       if case .fit = extent(index) { lengths[index] = grant(needed(index)) }
     }
     // What a child with a limit cannot use goes to those without one.
-    for isLimited in growing.isEmpty ? [] : [true, false] {
-      for index in growing where shares > 0 {
-        guard case .growing(let least, let most, let share) = extent(index),
-          (most < .max) == isLimited
-        else { continue }
-        lengths[index] += grant(min(left * share / shares, most - least))
-        shares -= share
+    for index in 0..<count where shares > 0 {
+      guard case .growing(let least, let most, let share) = extent(index), most < .max else {
+        continue
+      }
+      lengths[index] += grant(share: share, atMost: most - least)
+    }
+    for index in 0..<count where shares > 0 {
+      switch extent(index) {
+      case .share(let share), .growing(_, .max, let share): lengths[index] += grant(share: share)
+      case .fit, .exactly, .growing: break
       }
     }
-    guard shares > 0 else { return lengths }
-    for index in 0..<count {
-      guard case .share(let share) = extent(index), shares > 0 else { continue }
-      lengths[index] = grant(left * share / shares)
-      shares -= share
-    }
     return lengths
+  }
+
+  private mutating func grant(share: Int, atMost limit: Int = .max) -> Int {
+    defer { shares -= share }
+    return grant(min(left * share / shares, limit))
   }
 
   private mutating func grant(_ wanted: Int) -> Int {

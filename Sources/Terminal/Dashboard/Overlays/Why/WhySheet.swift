@@ -55,12 +55,8 @@ struct WhySheet: SheetOverlay {
   /// The tests replay the run by themselves, and the whole answer says what came of it.
   private mutating func showReplays() -> [LayerAction] {
     guard diagnosis.namesAnAction else {
-      let isLooking = investigation != nil
-      return [
-        .say(
-          isLooking
-            ? "Still looking for the cause" : "No action of yours is in this chain of causes")
-      ]
+      if investigation != nil { return [.say("Still looking for the cause")] }
+      return [.say("No action of yours is in this chain of causes")]
     }
     isWhole = true
     sheet = Sheet(sheet.title, lines)

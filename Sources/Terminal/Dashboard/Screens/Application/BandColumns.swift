@@ -53,6 +53,12 @@ struct BandColumns {
     let serviceName = most { $0.route?.service.key.name.count }
     let ownerName = most { $0.workload?.reference.key.name.count }
     caller = max(caller, most { $0.callerForms.last?.count })
+    // A wider screen keeps their place, so that nothing moves when a Service appears.
+    let needsRoutes = hasOwners || bands.contains { $0.route != nil }
+    if !needsRoutes {
+      caller = 0
+      service = 0
+    }
     owner = max(owner, most { $0.workload?.reference.kind.kind.count })
     group = most {
       guard $0.band.groups.first?.replicaSet != nil else { return nil }
@@ -66,7 +72,7 @@ struct BandColumns {
       (\.pod, Width.wholePod), (\.caller, most { $0.callerForms.first?.count }),
       (\.owner, "StatefulSet ".count + ownerName), (\.pod, ownerName + Width.podSuffix),
     ]
-    for (column, wish) in wishes {
+    for (column, wish) in wishes where needsRoutes || column == \.pod {
       self[keyPath: column] += max(min(wish - self[keyPath: column], width - total), 0)
     }
     let wires = 4

@@ -195,7 +195,7 @@ struct RaftMembers {
     else { return nil }
     let forms = canvas.context.forms(of: remark.forms, canvas.glyphs)
     let isCount = hop.stage.isInsideEtcd && !hop.stage.isOfElection
-    let words = (isCount ? forms.map { $0 + " have it" } : forms).fitting(width)
+    let words = (isCount ? forms.flatMap { [$0 + " have saved it", $0] } : forms).fitting(width)
     return [Span(words, canvas.colour(hop.isFailure ? .error : .title).adding(.bold))]
   }
 

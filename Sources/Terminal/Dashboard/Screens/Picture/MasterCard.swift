@@ -25,7 +25,7 @@ struct MasterCard {
       return poweredContent(width: width)
     }
     return picture.card(
-      content, isOff: !node.isPowered, width: plan.master.isCramped ? 0 : cardWidth
+      content, isOff: !node.isPowered, width: cardWidth, isCramped: plan.master.isCramped
     )
     .tagged(picture.tag(.item(.node(node.name))))
   }

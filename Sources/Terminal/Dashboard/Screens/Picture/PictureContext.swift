@@ -75,9 +75,9 @@ final class PictureContext {
   /// A machine, or a zone of them.
   ///
   /// - Parameter width: if it is narrow, a filled card gives its margins to its words.
-  func card(_ content: Box, isOff: Bool, width: Int = .max) -> Box {
+  func card(_ content: Box, isOff: Bool, width: Int = .max, isCramped: Bool = false) -> Box {
     let widthForMargins = 13
-    let isTight = width < widthForMargins
+    let isTight = isCramped || width < widthForMargins
     let ground = theme[isOff ? .cardOff : .card]
     let border = colour(isOff ? .error : .border)
     let surface: Box.Surface = theme.fillsCards ? .ground(ground) : .outline(border)
