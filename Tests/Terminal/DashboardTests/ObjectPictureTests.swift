@@ -22,6 +22,15 @@ import Testing
     return desk.text.replacing(/[ ]+/, with: " ")
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func aRunningClustersPictureShowsAWriteAtOnce() {
+    var desk = Desk(picture: (200, 50))
+    desk.press("p space")
+    desk.watch(seconds: 2)
+    #expect(desk.state.isRunning && !desk.state.isSlow)
+    desk.command("create configmap fresh")
+    #expect(desk.text.contains(/ConfigMap fresh +no pod uses it/), "\(desk.text)")
+  }
+
   @Test(arguments: [(120, 40), (200, 60)])
   func anObjectIsUnusedThenMissingThenOutdated(width: Int, height: Int) {
     var desk = Desk(picture: (width, height))

@@ -24,6 +24,8 @@ struct Snapshot: Sendable {
   private(set) var log: ActionLog = ActionLog()
   var setupEnd: Tick?
   private var lastTrace = TraceID.none
+  /// The newest record that is not routine.
+  private(set) var lastAction: TraceID?
   /// The branch that this snapshot was read from.
   private(set) var branch: BranchID = 0
 
@@ -71,6 +73,7 @@ struct Snapshot: Sendable {
       health = ClusterHealth()
       folded = 0
       lastTrace = .none
+      lastAction = nil
     } else {
       world.update(&observation)
     }
@@ -93,6 +96,7 @@ struct Snapshot: Sendable {
       let isListed: Bool = entry.record.note.isListedAsAction && !entry.record.note.isRoutine
       if !isListed { folded += 1 }
       if entry.record.note.isRoutine { continue }
+      lastAction = entry.id
       let row: ActionRow = ActionRow(world.action(entry))
       Self.add(row, to: &actions)
       if isListed { list(row) }

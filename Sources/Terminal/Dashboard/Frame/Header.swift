@@ -45,8 +45,8 @@ struct Header {
   ) {
     let left = left(theme)
     let alarms = alarms(theme)
-    let faultsRole = state.faultsRole
-    let faults = faults(theme[faultsRole])
+    let count = state.faultCount
+    let faults = faults(Span(count.text, theme[count.role]))
     func right(_ words: RequestWords) -> [StatusLine.Segment] {
       isBlind || isSlowMotion ? [] : alarms + requests(theme, words) + faults
     }
@@ -54,7 +54,7 @@ struct Header {
       segments.reduce(rect.width - 2) { $0 - $1.spans.width - 2 } + 2
     }
     // The word on convergence displaces the usual speed, and in a plain header "no faults" too.
-    let isPlain = left.count <= Self.usualSegments && faultsRole == .dim
+    let isPlain = left.count <= Self.usualSegments && count.role == .dim
     let leastPriority = isPlain ? Self.convergencePriority : Self.usualSpeedPriority
     let essential = (left + right(.bare)).filter { $0.priority > leastPriority }
     let (status, verdict) = convergence(
@@ -260,8 +260,8 @@ struct Header {
     return segments
   }
 
-  private func faults(_ style: Style) -> [StatusLine.Segment] {
+  private func faults(_ count: Span) -> [StatusLine.Segment] {
     guard has(.health), stage == nil else { return [] }
-    return [StatusLine.Segment([Span(state.faultsText, style)], priority: 5)]
+    return [StatusLine.Segment([count], priority: 5)]
   }
 }

@@ -8,7 +8,7 @@ import Lessons
 struct PictureRows: RowSource {
   @Shared private(set) var machines: MachineRows
   /// Nil while the Pods pane shows only slots.
-  let application: ApplicationPicture?
+  private let reading: ApplicationReading?
   let isApplicationAlone: Bool
   let actions: [ActionLog.Row]
   @Shared private(set) var decision: OpenedDecision?
@@ -19,6 +19,7 @@ struct PictureRows: RowSource {
   private let components: ComponentRows
 
   var picture: ClusterPicture { machines.picture }
+  var application: ApplicationPicture? { reading?.application }
 
   init(_ context: ScreenContext, layout: OverviewLayout, after last: PictureRows?) {
     let stage = context.parts.stage
@@ -32,11 +33,9 @@ struct PictureRows: RowSource {
       view.width >= PictureLayout.sizeForSidePanes.width && picture.hasTiles && !context.isBig
       && view.height + context.dockRows >= heightForApplication
     let hasApplication = stage?.has(.application) ?? (isApplicationAlone || isWide)
-    let application =
-      hasApplication
-      ? context.cluster.application(picture, draws: context.parts.draws).leading(
-        with: context.calledService) : nil
-    self.application = application
+    reading = hasApplication ? ApplicationReading(context, picture, after: last?.reading) : nil
+    let application = reading?.application
+
     let shown = (context.isPuzzling ? [] : context.snapshot.log.rows).prefix {
       $0.step.id < context.firstUnshownStep ?? TraceID(.max) || context.step.map($0.holds) == true
     }
