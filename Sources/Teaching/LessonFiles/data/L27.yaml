@@ -124,6 +124,7 @@ scenes:
       question: What does she get?
       options: [Both, Only the ConfigMap, Neither]
       answer: b
+      shown: [b, a, c]
       feedback:
         a: view covers nearly every kind, but leaves out Secrets.
         c: Settings are meant to be seen, so view covers them.
