@@ -1,3 +1,4 @@
+import Basics
 import FileAccess
 import Foundation
 import Lessons
@@ -114,7 +115,13 @@ struct LearnersWorkTests {
   @Test(arguments: [("web", "First: solved"), ("other", "First: not solved")])
   mutating func theTeachersNextSceneHandsTheWorkIn(pod: String, mark: String) throws {
     try open(scene: 0)
-    bench.run("run \(pod) --image=nginx")
+    // The teacher moves on as soon as the command has ended, before the pod is ready.
+    bench.session.perform(.run("run \(pod) --image=nginx"))
+    for _ in 0..<200 where bench.session.command?.isFinished != true {
+      bench.session.timeline.advance(to: bench.session.timeline.now + .milliseconds(5))
+      bench.session.pump()
+    }
+    #expect(bench.session.command?.text.contains("pod/\(pod) created") == true)
     #expect(bench.session.lesson?.solved == [])
     try open(scene: 1)
     #expect(try report().contains(mark))

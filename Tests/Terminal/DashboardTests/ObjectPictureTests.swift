@@ -24,6 +24,7 @@ import Testing
 
   @Test(.enabled(if: Repository.playsLongTests)) func aRunningClustersPictureShowsAWriteAtOnce() {
     var desk = Desk(picture: (200, 50))
+    if desk.state.guidedPace != nil { desk.press("a") }
     desk.press("p space")
     desk.watch(seconds: 2)
     #expect(desk.state.isRunning && !desk.state.isSlow)
