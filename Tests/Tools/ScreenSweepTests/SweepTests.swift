@@ -11,8 +11,9 @@ struct SweepTests {
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
   }
 
-  /// etcd without Kubernetes, a node that is joining, and an autoscaler that has just reached its limit.
-  @Test(.enabled(if: Repository.playsLongTests), arguments: [7002, 7016, 7069])
+  /// etcd without Kubernetes, a node that is joining, an autoscaler that has just reached its limit,
+  /// and a scene that begins between the scheduler's choice and its binding.
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [7002, 7016, 7069, 843_002])
   func scenesThatOnceMisled(seed: UInt64) {
     let result = SweepResult(seed: seed, of: Situation.scenes)
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")

@@ -28,6 +28,7 @@ struct StepReader: Sendable {
   /// The user's writes before this time are those of the opening.
   var setupEnd: Tick?
   private(set) var seen: TraceID
+  private var hasReadLeadIn: Bool = false
   private var uncommitted: [Uncommitted] = []
   private var early: [Early] = []
   private var lines: UserLines = UserLines()
@@ -44,6 +45,8 @@ struct StepReader: Sendable {
   /// The scheduler binds a pod only once its volumes exist.
   private static let patienceForVolumes: Span = .seconds(30)
   private static let mostUncommitted: Int = 200
+  /// So many records before the start may hold a decision whose write is still to come.
+  private static let leadIn: UInt64 = 400
   private static let mostCauses: Int = 2_000
   /// How many records may lie between a step and its cause.
   private static let causeDistance: Int = 16
@@ -68,21 +71,41 @@ struct StepReader: Sendable {
   mutating func read(_ world: World, inputs: ArraySlice<Timeline.Recorded>) -> [Step] {
     guard isBehind(world.trace.total) else { return [] }
     defer { seen = TraceID(world.trace.total) }
+    if !hasReadLeadIn { readLeadIn(of: world, inputs) }
     var found: [Step] = []
     var mover: Trace.Entry?
     for entry in world.trace.after(seen) {
       if entry.record.note.movesTraffic { mover = entry }
-      if !early.isEmpty { found += releaseEarlySteps(at: entry) }
-      var steps =
-        committed(by: entry, in: world).map { [$0] } ?? steps(of: entry, in: world, inputs)
-      if steps.isEmpty, let attempt = attempt(at: entry) { steps = [attempt] }
-      found += steps
-      for step in steps { remember(step) }
+      found += read(entry, in: world, inputs)
     }
     if let mover, watchesRequests, let step = changeOfRequests(after: mover, in: world) {
       found.append(step)
     }
     return found
+  }
+
+  /// Takes over what was under way at the start, so that a step is the same wherever reading begins.
+  private mutating func readLeadIn(of world: World, _ inputs: ArraySlice<Timeline.Recorded>) {
+    var earlier = self
+    let first = TraceID(seen.rawValue - min(seen.rawValue, Self.leadIn))
+    for entry in world.trace.after(first) {
+      guard entry.id <= seen else { break }
+      _ = earlier.read(entry, in: world, inputs)
+    }
+    uncommitted = earlier.uncommitted
+    early = earlier.early
+    election = earlier.election
+    hasReadLeadIn = true
+  }
+
+  private mutating func read(
+    _ entry: Trace.Entry, in world: World, _ inputs: ArraySlice<Timeline.Recorded>
+  ) -> [Step] {
+    let released = early.isEmpty ? [] : releaseEarlySteps(at: entry)
+    var own = committed(by: entry, in: world).map { [$0] } ?? steps(of: entry, in: world, inputs)
+    if own.isEmpty, let attempt = attempt(at: entry) { own = [attempt] }
+    for step in own { remember(step) }
+    return released + own
   }
 
   private mutating func steps(
