@@ -326,8 +326,8 @@ let package: Package = Package(
       "Running/Session",
       [
         "Basics", "Branching", "ContainerModel", "ControllerRuntime", "Engine", "Etcd", "Etcdctl",
-        "Explain", "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Lessons", "MVCC", "Manifests",
-        "Platform", "Scenarios", "TerminalCore",
+        "Explain", "FileAccess", "Inspection", "KubeAPI", "KubeRegistry", "Kubectl", "Lessons",
+        "MVCC", "Manifests", "Platform", "Scenarios", "TerminalCore",
       ]),
 
     module("Terminal/TerminalCore"),

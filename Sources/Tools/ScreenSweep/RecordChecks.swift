@@ -29,6 +29,7 @@ package struct RecordChecks: Sendable {
   /// What comes later may have a timer behind it.
   private static let atOnce: Span = .milliseconds(300)
   private static let mostFrames: Int = 30
+  private static let mostLateReaders: Int = 3
 
   package init(_ generated: GeneratedStory) {
     start = generated.replay
@@ -48,6 +49,7 @@ package struct RecordChecks: Sendable {
     checkInputs()
     checkCalm()
     checkRereading()
+    checkLateReading()
   }
 
   private mutating func fail(_ check: Check, _ text: String) { failures.append((check, text)) }
@@ -72,7 +74,7 @@ package struct RecordChecks: Sendable {
       // An undo renumbers a ReplicaSet and scales it in one write, and so in one record.
       let records = Set(
         members.filter { $0.isWrite && $0.id == write.id && !$0.isAttempt }.map(\.record))
-      let isRight = records.count == 1 || records.isEmpty && !end.world.mustTell(write)
+      let isRight = records.count == 1 || records.isEmpty && !write.mustBeTold(in: end.world)
       if !isRight { fail(.eachWriteOnce, "\(records.count) for \(write.record.note.message)") }
     }
   }
@@ -131,6 +133,17 @@ package struct RecordChecks: Sendable {
       if health.isWell {
         fail(.calmIsCalm, "\(entry.step.caption.text) Then: \(step.caption.text)")
       }
+    }
+  }
+
+  /// A lesson's scene, or the guided pace, may begin between a decision and its write.
+  private mutating func checkLateReading() {
+    let awaited = entries.flatMap(\.members).filter { $0.isWrite && $0.record < $0.id }
+    for step in awaited.suffix(Self.mostLateReaders) {
+      var story = Story(after: step.record)
+      let late = (story.read(end) + story.finish()).flatMap(\.members).first { $0.id == step.id }
+      guard late?.kind != step.kind || late?.grounds != step.grounds else { continue }
+      fail(.madeOnce, "\(step.caption.text), and read late: \(late?.caption.text ?? "nothing")")
     }
   }
 

@@ -81,7 +81,7 @@ struct Readings {
       return found.metadata.deletionTimestamp == nil
         ? .absent : .fails("\(reference.phrase) is still terminating", urgency: .stillTerminating)
     case .staleCaches:
-      let stale = world.staleCaches()
+      let stale = StaleCaches(in: world).holders
       return stale.isEmpty
         ? .works : .fails(Obstacle.ControlPlane.staleCaches(stale).long, urgency: .staleCaches)
     case .oneEtcd:

@@ -74,7 +74,7 @@ package struct ClusterHealth: Sendable {
   private mutating func refreshCaches(_ world: World, _ observation: Observation) {
     if cachesCheckedAt != world.trace.total {
       cachesCheckedAt = world.trace.total
-      staleCaches = world.staleCaches()
+      staleCaches = StaleCaches(in: world).holders
     }
     // In a large cluster, heartbeats raise the revision in every frame. The last other write is
     // recorded just after etcd applies it.

@@ -142,7 +142,7 @@ package struct ApplicationPicture: Sendable {
     var finder = AttachmentFinder(world)
     for (index, workload) in workloads.enumerated() {
       bands[index].groups = world.groups(of: workload)
-      bands[index].admittedCallers = pods[index].first.flatMap(world.admittedCallers)
+      bands[index].admittedCallers = pods[index].first.flatMap(AdmittedCallers(world: world).of)
       let isDenied = bands[index].routes.contains {
         $0.links.values.contains { $0.failure == .denied }
       }

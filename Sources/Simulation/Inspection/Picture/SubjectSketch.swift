@@ -36,7 +36,9 @@ package enum SubjectSketch: Sendable {
     } else if let policy = subject.objects.first(where: { $0.kind == .networkPolicy }),
       world.object(policy.kind, policy.key) != nil,
       let (workload, callers) = subject.workloads.lazy.compactMap({ workload in
-        world.pods(of: workload).first.flatMap(world.admittedCallers).map { (workload, $0) }
+        world.pods(of: workload).first.flatMap(AdmittedCallers(world: world).of).map {
+          (workload, $0)
+        }
       }).first
     {
       self = .policy(policy, admits: callers, workload)
@@ -97,33 +99,6 @@ package enum SubjectSketch: Sendable {
     let updated = mounting.count { fresh.contains($0.key) }
     return
       "the new file is in \(updated) of the \(counted(mounting.count, "pod")) that \(mounting.count == 1 ? "mounts" : "mount") it"
-  }
-}
-
-extension World {
-  /// Who the policies let call a pod: `role=teller`. Nil if they admit everybody.
-  func admittedCallers(to pod: Pod) -> [String]? {
-    let isolating = networkPolicies.filter { $0.isolates(pod, .ingress) }
-    guard !isolating.isEmpty else { return nil }
-    let rules = isolating.flatMap { $0.rules(.ingress) }.map { $0["from"]?.arrayValue ?? [] }
-    guard !rules.contains(where: \.isEmpty) else { return nil }
-    return rules.joined().map(Self.caller).unique
-  }
-
-  private static func caller(_ peer: JSONValue) -> String {
-    func labels(_ selector: JSONValue?) -> String? {
-      guard selector?["matchExpressions"] == nil else { return "some" }
-      let pairs = selector?["matchLabels"]?.objectValue?.fields.map {
-        "\($0.key)=\($0.value.stringValue ?? "")"
-      }
-      return pairs?.isEmpty == false ? pairs?.joined(separator: ",") : nil
-    }
-    if let block = peer["ipBlock"] { return block.string("cidr") }
-    let pods = labels(peer["podSelector"]).map { $0 == "some" ? "some pods" : $0 }
-    guard let namespaces = peer["namespaceSelector"] else { return pods ?? "its namespace" }
-    let place = labels(namespaces)?.replacing("kubernetes.io/metadata.name=", with: "")
-    return
-      "\(pods ?? "pods") in \(place.map { $0 == "some" ? "some namespaces" : $0 } ?? "any namespace")"
   }
 }
 

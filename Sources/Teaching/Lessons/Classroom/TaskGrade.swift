@@ -91,7 +91,8 @@ extension AnswerSheet.Attempt {
       switch action.input {
       case .request(let request):
         request.verb != .watch && world.isWaiting(command: request.options.command)
-      case .ssh(let login): world.isRunningCommand(in: login.terminal)
+      case .ssh(let login):
+        world.terminalState(login.terminal).end == nil && !world.isAtPrompt(login.terminal)
       default: false
       }
     }
@@ -111,12 +112,6 @@ extension AnswerSheet.Attempt {
       if isNew, isLeft, active.contains(request.options.command) { evictions.append(request) }
     }
     return evictions
-  }
-}
-
-extension World {
-  fileprivate func isRunningCommand(in terminal: UInt64) -> Bool {
-    terminalState(terminal).end == nil && !isAtPrompt(terminal)
   }
 }
 

@@ -105,7 +105,7 @@ struct DraftQuestions {
       !selector.isEmpty
     else { return nil }
     func hasPod(_ world: World) -> Bool {
-      world.undeletedPods(in: workload.key.namespace).contains {
+      undeletedPods(in: workload.key.namespace, of: world).contains {
         $0.spec.nodeName == node && selector.isSubset(of: $0.metadata.labels)
       }
     }
@@ -131,8 +131,8 @@ struct DraftQuestions {
       $0.kind == .releasesPod || $0.kind == .adoptsPod
     }
     guard let pod = handover?.pods.first else { return nil }
-    let before = situation.start.undeletedPods(in: pod.namespace).count
-    let after = situation.end.undeletedPods(in: pod.namespace).count
+    let before = undeletedPods(in: pod.namespace, of: situation.start).count
+    let after = undeletedPods(in: pod.namespace, of: situation.end).count
     let value = "value: {pods: \"\"\(Self.namespace(of: pod))}"
     return question(
       "Afterwards, how many pods are there in all?", topic: "owner",
@@ -165,7 +165,7 @@ struct DraftQuestions {
       let selector = owner.selector?.matchLabels, !selector.isEmpty
     else { return nil }
     func ready(_ world: World) -> Int {
-      world.undeletedPods(in: workload.key.namespace).count {
+      undeletedPods(in: workload.key.namespace, of: world).count {
         selector.isSubset(of: $0.metadata.labels)
           && $0.status.conditions.isTrue("Ready")
       }
@@ -243,12 +243,12 @@ struct DraftQuestions {
   private static func namespace(of key: ObjectKey) -> String {
     key.namespace == "default" ? "" : ", namespace: " + key.namespace
   }
-}
 
-extension World {
   /// Those that a lesson's measures count.
-  fileprivate func undeletedPods(in namespace: String) -> [Pod] {
-    objects(.pod, in: namespace).compactMap(\.pod).filter { $0.metadata.deletionTimestamp == nil }
+  private func undeletedPods(in namespace: String, of world: World) -> [Pod] {
+    world.objects(.pod, in: namespace).compactMap(\.pod).filter {
+      $0.metadata.deletionTimestamp == nil
+    }
   }
 }
 

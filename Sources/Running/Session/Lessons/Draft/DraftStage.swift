@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import KubeRegistry
 import Lessons
 
 /// The stage of a drafted act: its subject, and those who act on it.
@@ -47,7 +48,7 @@ struct DraftStage {
     if related.isEmpty, node != nil { related = last?.workloads ?? [] }
     let drawable = related.unique.filter { Scene.Stage.workloadKinds.contains($0.kind) }
     let served = { (workload: ObjectReference) in
-      [end, start].lazy.compactMap { $0.service(before: workload) }.first
+      [end, start].lazy.compactMap { Self.service(before: workload, in: $0) }.first
     }
     // Those that users call come first.
     workloads = Array(
@@ -75,9 +76,10 @@ struct DraftStage {
       ]
     } else {
       var kinds = subjectObjects.map(\.kind)
-      if workloads.contains(where: end.hasQuota) { kinds.append(.resourceQuota) }
-      let usesClaims = workloads.contains { start.hasClaims(for: $0) || end.hasClaims(for: $0) }
-      if usesClaims { kinds.append(.persistentVolumeClaim) }
+      let quotas = workloads.flatMap { end.objects(.resourceQuota, in: $0.key.namespace) }
+      if !quotas.isEmpty { kinds.append(.resourceQuota) }
+      let pods = workloads.flatMap { start.pods(of: $0) + end.pods(of: $0) }
+      if pods.contains(where: { !$0.claims.isEmpty }) { kinds.append(.persistentVolumeClaim) }
       parts =
         [.application, .decision] + Self.topics.filter { kinds.contains($0.kind) }.map(\.part)
     }
@@ -89,6 +91,15 @@ struct DraftStage {
       let isGenerated = object.kind == .pod && owner != object && owner.kind != .statefulSet
       return object.kind != .node && !isGenerated && !(workloads.contains(owner) && hasWorkloads)
     }
+  }
+
+  private static func service(before workload: ObjectReference, in world: World) -> ObjectKey? {
+    let pods = world.pods(of: workload)
+    let services = world.objects(.service, in: workload.key.namespace).compactMap(\.service)
+    // A headless Service has no address that could take requests.
+    return services.first {
+      !$0.spec.isHeadless && !$0.spec.selector.isEmpty && pods.contains(where: $0.selects)
+    }?.key
   }
 
   private var hasWorkloads: Bool { parts.contains(.application) || parts.contains(.workloads) }
@@ -135,24 +146,5 @@ extension Step {
     case .writes(.evict), .findsNoNode, .preempts, .evicts, .marksNotReady, .rejectsPod: true
     default: actor == Actor(controller: "daemonset")
     }
-  }
-}
-
-extension World {
-  fileprivate func hasQuota(for workload: ObjectReference) -> Bool {
-    !objects(.resourceQuota, in: workload.key.namespace).isEmpty
-  }
-
-  fileprivate func hasClaims(for workload: ObjectReference) -> Bool {
-    pods(of: workload).contains { !$0.claims.isEmpty }
-  }
-
-  fileprivate func service(before workload: ObjectReference) -> ObjectKey? {
-    let own = pods(of: workload)
-    return objects(.service, in: workload.key.namespace).compactMap(\.service).first { service in
-      // A headless Service has no address that could take requests.
-      let isHeadless = service.spec.clusterIP == "None"
-      return !isHeadless && !service.spec.selector.isEmpty && own.contains(where: service.selects)
-    }?.key
   }
 }

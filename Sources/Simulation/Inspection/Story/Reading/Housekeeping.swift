@@ -79,12 +79,11 @@ extension Note {
   }
 }
 
-extension World {
-  /// Whether a record is a write that must be in a step.
-  package func mustTell(_ entry: Trace.Entry) -> Bool {
-    let note = entry.record.note
-    guard note.kind == .write else { return false }
-    return Housekeeping.of(write: note, by: RecordReading.Client(of: entry, in: self, user: .user))
-      == nil
+extension Trace.Entry {
+  /// Whether it is a write that must be in a step.
+  package func mustBeTold(in world: World) -> Bool {
+    guard record.note.kind == .write else { return false }
+    let client = RecordReading.Client(of: self, in: world, user: .user)
+    return Housekeeping.of(write: record.note, by: client) == nil
   }
 }
