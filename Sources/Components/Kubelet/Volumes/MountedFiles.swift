@@ -76,7 +76,7 @@ extension KubeletWork {
     objects.entries[reference] = ObjectCache.Entry(object: response.object, fetchedAt: step.now)
     let change = Self.changeOfContent(from: old, to: response.object)
     for box in workers.values where mountedObjects(of: box.wrappedValue).contains(reference) {
-      if let change, box.wrappedValue.showsUpdates(of: reference) {
+      if let change, box.wrappedValue.shows(change) {
         box.wrappedValue.note(.updatedVolume(reference), saw: change, into: &step.effects)
       }
       updateContainers(of: box.wrappedValue, &step)
@@ -113,9 +113,12 @@ extension KubeletWork {
 }
 
 extension PodWorker {
-  /// Whether a running container has the object's volume as a whole. A `subPath` is never updated.
-  fileprivate func showsUpdates(of source: ObjectReference) -> Bool {
-    let names = volumes.mounts.filter { $0.name == source.key.name }.map(\.volume)
+  /// Whether a running container's files change. A `subPath` is never updated, and the files of a
+  /// required object outlast it.
+  fileprivate func shows(_ change: ObjectChange) -> Bool {
+    let source = change.object.reference
+    let own = volumes.mounts.filter { $0.kind == source.kind && $0.name == source.key.name }
+    let names = own.filter { change.after != nil || $0.isOptional }.map(\.volume)
     return isMounted
       && containers.indices.contains { at in
         containers[at].state == .running
