@@ -25,7 +25,7 @@ extension WaitReason {
     case .minReadySeconds(let seconds):
       "waits before it counts new pods of \(name) as available: minReadySeconds is \(seconds)"
     case .claimTerminating(let claim):
-      "waits with a pod of \(name): its claim \(claim.name) is still being deleted"
+      "holds back a pod of \(name): its claim \(claim.name) is still being deleted"
     case .partition(let partition, let outdated):
       "leaves \(Wording.count(outdated, "outdated pod")) of \(name): the partition is \(partition)"
     case .onDelete(let outdated):
@@ -38,11 +38,12 @@ extension WaitReason {
       "starts nothing for \(name): \"\(schedule)\" never comes"
     case .missedDeadline(let seconds):
       "skips a run of \(name): it is over \(seconds)s late (startingDeadlineSeconds)"
-    case .firstConsumer: "waits with the claim \(name): its class binds only when a pod has a node"
+    case .firstConsumer:
+      "leaves the claim \(name) Pending: its class binds only when a pod has a node"
     case .noMatchingVolume: "finds no volume for the claim \(name)"
     case .claimInUse(let pod): "keeps the claim \(name): the pod \(pod.name) still uses it"
     case .volumeBound(let claim): "keeps the volume \(name): it is bound to the claim \(claim.name)"
-    case .unavailableAPI(let api): "waits with the namespace \(name): \(api) does not answer"
+    case .unavailableAPI(let api): "keeps the namespace \(name): \(api) does not answer"
     // The usual way of things.
     case .staleCache, .ownChanges, .beingDeleted, .podsNotReady, .podTerminating, .replicaSet,
       .updateLimit, .podsRunning, .lastPod, .timeToLive, .nextRun, .selectsNoPod, .unmanagedPods,

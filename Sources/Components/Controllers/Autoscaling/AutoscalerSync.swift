@@ -15,10 +15,7 @@ struct AutoscalerSync: Sendable {
   /// The reason in the SuccessfulRescale event.
   var reason: String = ""
   /// The metric that asks for the most replicas, and how many.
-  private(set) var proposal: (replicas: Int, metric: AutoscalingMetric)?
-
-  /// The pods whose average that metric's reading is.
-  private(set) var measuredPods: Int = 0
+  private(set) var proposal: ReplicaCalculator.Proposal?
   /// What keeps `desired` from the proposal.
   private(set) var limit: AutoscalerDecision.Limit?
   private(set) var outcome: ReconcileOutcome = .done
@@ -68,8 +65,7 @@ struct AutoscalerSync: Sendable {
         let candidate = try calculator.propose(for: metric)
         readings.append(candidate.metric.status)
         guard candidate.replicas > proposal?.replicas ?? -1 else { continue }
-        proposal = (candidate.replicas, candidate.metric)
-        measuredPods = candidate.measuredPods
+        proposal = candidate
       } catch {
         readings.append(.object(JSONObject()))
         failures.append((metric, error.message))
@@ -88,7 +84,7 @@ struct AutoscalerSync: Sendable {
         "invalid metrics (\(failures.count) invalid out of \(readings.count)), first error is: "
           + "failed to get \(subject) metric value: \(message)", &context)
     }
-    guard let (replicas, metric) = proposal else { return }
+    guard let replicas = proposal?.replicas, let metric = proposal?.metric else { return }
     let scope: String = metric.type == "Resource" ? "resource" : "container resource"
     let source: String =
       metric.utilization == nil
@@ -143,13 +139,13 @@ struct AutoscalerSync: Sendable {
   /// `cpu 351%, target 50%`.
   var evidence: String {
     proposal.map { "\($0.metric.name) \($0.metric.currentText), target \($0.metric.targetText)" }
-      ?? "allowed are \(autoscaler.minReplicas) to \(autoscaler.maxReplicas)"
+      ?? "its range is \(autoscaler.minReplicas) to \(autoscaler.maxReplicas)"
   }
 
   var basis: Basis {
     var inputs: [Basis.Input] = [Basis.Input("replicas", .count(current), .server)]
     var rejected: [Basis.Alternative] = []
-    if let (replicas, metric) = proposal {
+    if let replicas = proposal?.replicas, let metric = proposal?.metric {
       inputs.append(Basis.Input("average \(metric.name)", metric.currentValue, .server))
       if replicas != desired {
         let limiter: String = conditions.isTrue("ScalingLimited") ? "ScalingLimited" : "AbleToScale"

@@ -178,7 +178,7 @@ struct HorizontalPodAutoscalerController: Controller {
     }
     let decision: AutoscalerDecision = .scales(
       target.name, from: sync.current, to: sync.desired, wanted: sync.proposal?.replicas,
-      measuredPods: sync.measuredPods, limit: sync.limit, evidence: sync.evidence)
+      measuredPods: sync.proposal?.measuredPods ?? 0, limit: sync.limit, evidence: sync.evidence)
     context.decide(sync.autoscaler.reference, decision, sync.basis)
     var request: APIRequest = APIRequest(
       .update, target.kind, namespace: target.key.namespace, name: target.name)
