@@ -17,6 +17,8 @@ package struct ClusterHealth: Sendable {
   package private(set) var advice: String?
   /// Why nothing can be written, so that objects show their last known state.
   package private(set) var frozenBy: String?
+  /// Whether the masters have an outage, and it leaves some of the user's pods running on workers.
+  package private(set) var doPodsKeepRunning: Bool = false
   /// Components whose caches disagree with etcd after a restore.
   package private(set) var staleCaches: [Process.Role] = []
   package private(set) var isConverged: Bool = false
@@ -55,6 +57,7 @@ package struct ClusterHealth: Sendable {
     // Before the first node registers, there is no state that could be frozen.
     let hasState = !world.awaitsInit && observation.nodes.contains { $0.age != nil }
     frozenBy = isFrozen && hasState ? outage?.brief : nil
+    doPodsKeepRunning = outage != nil && hasRunningPods(in: world, observation)
     outstanding = [outage, diagnosis.alarm].compactMap { $0.map(Trouble.controlPlane) }
     if outage == nil { addUnfinishedWork(in: world, observation) }
     lasting = lastingTroubles(in: world, observation)
@@ -96,6 +99,15 @@ package struct ClusterHealth: Sendable {
     reach = world.usersReach
     reachCheckedAt = (world.now, observation.faults)
     failingCalls = troubles.failingCalls
+  }
+
+  /// The runtimes are asked, because no pod's status changes during an outage.
+  private func hasRunningPods(in world: World, _ observation: Observation) -> Bool {
+    guard observation.pods.readyCount > 0 else { return false }
+    let workers = observation.nodes.lazy.filter { $0.roles != "control-plane" }
+    return workers.contains { node in
+      world.runningPods(on: world.hosts[node.host]).contains { !$0.key.isSystemComponent }
+    }
   }
 
   /// Why the user's writes cannot succeed.

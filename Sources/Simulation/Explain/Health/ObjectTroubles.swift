@@ -93,7 +93,9 @@ struct ObjectTroubles {
         $0.metadata.controller?.kind == "ReplicaSet"
       }
     let uncounted = observation.isLarge ? [] : world.workloadsWithUncountedLoss
-    return (replicaSets + pods.prefix(1) + uncounted).map(world.workload(of:)).unique
+    let owners = (replicaSets + pods.prefix(1) + uncounted).map(world.workload(of:)).unique
+    // The garbage collector may have yet to remove what a deleted owner has left.
+    return owners.filter { world.object($0.kind, $0.key) != nil }
       .map { .workload($0, .other("short of ready pods")) }
   }
 

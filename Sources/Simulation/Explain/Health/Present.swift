@@ -79,7 +79,7 @@ struct Present {
   private var comfort: Statement? {
     switch health.main {
     case .controlPlane(.noQuorum)?, .controlPlane(.noAPIServer)?, .controlPlane(.balancerDown)?:
-      return observation.hasPodsOnWorkers ? Statement("Pods keep running.") : nil
+      return health.doPodsKeepRunning ? Statement("Pods keep running.") : nil
     default: return nil
     }
   }
@@ -223,13 +223,5 @@ extension Observation.Node {
     return taints.first { taint in
       taint.effect != "PreferNoSchedule" && !automatic.contains { taint.key.hasPrefix($0) }
     }
-  }
-}
-
-extension Observation {
-  /// Whether there are pods that an outage of the masters leaves running.
-  package var hasPodsOnWorkers: Bool {
-    let hasWorker = nodes.contains { $0.isPowered && $0.age != nil && $0.roles != "control-plane" }
-    return hasWorker && pods.readyCount > 0
   }
 }

@@ -54,6 +54,8 @@ extension Trouble {
     case .nodes(let names, let state): state.clause(about: names)
     case .workload(let workload, let shortfall): shortfall.clause(about: workload.key.name)
     case .pods(1, let status, let pod): "the pod \(pod.name) \(Self.predicate(ofStatus: status))"
+    case .pods(let count, let status, _) where Self.startingStatuses.contains(status):
+      "\(count) pods are not running yet"
     case .pods(let count, let status, _): "\(count) pods show the status \(status)"
     case .unreportedExit(_, let node):
       "a container on \(node) has stopped, and its pod is still marked ready"
@@ -121,8 +123,10 @@ extension Trouble {
     names.count == 1 ? names[0] : "\(names.count) nodes"
   }
 
+  private static let startingStatuses: [String] = ["Pending", "ContainerCreating"]
+
   private static func predicate(ofStatus status: String) -> String {
-    ["Pending", "ContainerCreating"].contains(status) ? "is not running yet" : "shows " + status
+    startingStatuses.contains(status) ? "is not running yet" : "shows " + status
   }
 }
 

@@ -55,6 +55,7 @@ extension UnstablePods.Sign {
     case .ailing(.restarted(times: 1)): "a container of \(name) has just been restarted"
     case .ailing(.restarted): "the containers of \(name) keep restarting"
     case .ailing(.failsProbe(let kind)): "a container of \(name) is failing its \(kind) probe"
+    case .ailing(.beingEvicted): "the kubelet is evicting a pod of \(name)"
     case .evicted(let message): "pods of \(name) are being evicted: \(message)"
     }
   }
@@ -63,7 +64,7 @@ extension UnstablePods.Sign {
     switch self {
     case .ailing(.restarted): "restarted"
     case .ailing(.failsProbe): "fails a probe"
-    case .evicted: "evicted"
+    case .evicted, .ailing(.beingEvicted): "evicted"
     }
   }
 }

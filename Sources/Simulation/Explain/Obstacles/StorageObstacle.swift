@@ -44,7 +44,8 @@ extension Obstacle.Storage: ObstacleWords {
     case .lostVolume: "the \(name) has lost its volume"
     case .awaitsConsumer: "the \(name) waits for a pod"
     case .consumerNotScheduled: "a pod with a nodeName cannot bind the \(name)"
-    case .noVolume(let missingClass?): "there is no StorageClass \(missingClass)"
+    case .noVolume(let missingClass?):
+      "there is no StorageClass \(missingClass), and no volume matches"
     case .noVolume(nil), .released, .reserved: "no free volume matches the \(name)"
     case .noProvisioner(let provisioner): "the provisioner \(provisioner) does not run here"
     case .awaitsProvisioner, .awaitsBinding, .awaitsClass: "the \(name) is not bound yet"

@@ -33,7 +33,7 @@ struct QueueNotice {
     let context = picture.context
     if context.snapshot.health.frozenBy != nil, picture.has(.health) {
       // NOW tells of the outage, and in its longer forms of the pods too.
-      let comfort = context.observation.hasPodsOnWorkers ? ["Pods keep running."] : []
+      let comfort = context.snapshot.health.doPodsKeepRunning ? ["Pods keep running."] : []
       if let now, comfort.contains(where: now.text.contains) { return nil }
       let outage = "The control plane is down."
       let forms = now == nil ? comfort.map { outage + " " + $0 } + [outage] : comfort
