@@ -101,6 +101,11 @@ package struct GuidedPace: Sendable {
       || caption.claims.allSatisfy({ world.bearsOut($0) }) ? caption : nil
   }
 
+  /// The steps that are told with it, for as long as they are true.
+  package func stillTrueAlongside(in world: World) -> [Step] {
+    alongside.filter { step in step.caption.claims.allSatisfy { world.bearsOut($0) } }
+  }
+
   // MARK: Following the cluster
 
   /// Reads the new records. Returns whether the clock must stop for a step.

@@ -45,6 +45,7 @@ struct Recovery {
     let isDNS = trouble == .lookupsFail || trouble == .noDNS
     var phrase = Phrase("get", "over one problem by itself (\(trouble.brief))")
     if Self.health(of: timeline).isWell { phrase = Phrase("recover", "by itself") }
+    if trouble.isWorkInProgress { phrase = Phrase("settle", "down") }
     if isDNS { phrase = Phrase("answer", "all lookups again") }
     return Step(
       .other(phrase, topic: trouble.brief, isTrouble: false), by: isDNS ? .dns : .cluster,
@@ -65,4 +66,14 @@ struct Recovery {
 
 extension Fault {
   fileprivate var isIntermittent: Bool { if case .flap = effect { true } else { false } }
+}
+
+extension Trouble {
+  /// Whether nothing is broken, so that there is nothing to recover from.
+  fileprivate var isWorkInProgress: Bool {
+    switch self {
+    case .awaitsReaction, .deleting, .notUpYet, .workload(_, .beingDeleted): true
+    default: false
+    }
+  }
 }

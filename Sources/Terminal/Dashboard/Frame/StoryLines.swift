@@ -136,8 +136,9 @@ struct StoryLines {
     }
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
+      let others = pace.stillTrueAlongside(in: state.timeline.world)
       return Line(
-        label: "LAST", labelRole: .title, forms: captions(of: step, with: pace.alongside),
+        label: "LAST", labelRole: .title, forms: captions(of: step, with: others),
         style: strong)
     }
     let row = state.lastRow

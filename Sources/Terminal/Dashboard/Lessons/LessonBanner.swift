@@ -182,7 +182,8 @@ struct LessonBanner {
       pace.caption(in: context.timeline.world) != nil
     else { return nil }
     let isPuzzling = context.lesson?.isPuzzling == true
-    let told = ([step] + pace.alongside).filter { !isPuzzling || !$0.isTrouble }
+    let others = pace.stillTrueAlongside(in: context.timeline.world)
+    let told = ([step] + others).filter { !isPuzzling || !$0.isTrouble }
     let texts = told.compactMap { context.lesson?.scene.caption(of: $0)?.text }
     return texts.isEmpty ? nil : texts.joined(separator: " ")
   }
