@@ -39,6 +39,12 @@ extension Sweep {
       }
       let parts = ([step] + pace.alongside).flatMap { [$0] + $0.sequels }.flatMap(\.parts)
       restarted.formUnion(parts.filter(\.endsContainer).flatMap(\.pods))
+      // So does that of a pod which a restore has brought back, and which has yet to start.
+      let world = other.state.session.timeline.world
+      let idle = pods.userPods.filter {
+        $0.isReady && !world.bearsOut(.containerRuns($0.key, on: $0.node))
+      }
+      restarted.formUnion(idle.map(\.key))
       if let next = frame.next?.step ?? frame.next?.outlook.entry?.step,
         restarted.isDisjoint(with: next.pods),
         next.isShown(ofPods: pods).contains(true)
@@ -73,7 +79,7 @@ extension Step {
     let drawn = pods.map { table[$0] }
     return switch kind {
     case .createsPod: drawn.map { $0 != nil }
-    case .picksNode: drawn.map { $0?.node.isEmpty == false }
+    case .picksNode where !onlyNominates, .writes(.bind): drawn.map { $0?.node.isEmpty == false }
     case .reportsReady: drawn.map { $0?.isReady == true }
     case .deletesPod, .evicts: drawn.compactMap { $0?.isTerminating }
     default: []

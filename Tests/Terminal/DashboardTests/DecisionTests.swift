@@ -125,7 +125,7 @@ import Testing
       "{apiVersion: batch/v1, kind: Job, metadata: {name: sum}, spec: {completions: 3, template: {spec: "
         + "{restartPolicy: Never, containers: [{name: c, image: busybox}]}}}}")
     expect(
-      opened(at: "creates a pod", &desk), has: "needs 3 completions, from 1 at a time",
+      opened(at: "creates a pod", &desk), has: "needs 3 completions, 1 at a time",
       "0 active pods")
   }
 
@@ -215,6 +215,31 @@ import Testing
     expect(
       opened(at: "stops the container", &desk), has: "probes port 81 every 2s, from the start",
       "acts at ✗ ✗ ✗ 3 in a row")
+    expect(opened(at: "delays the next restart", &desk), has: "from now")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func theCloudControllerGoesByTheServicesType() {
+    var desk = Desk(settledInTurns: (120, 36))
+    desk.command("expose deployment web --name=public --port=80 --type=LoadBalancer")
+    expect(opened(at: "asks the cloud", &desk), has: "sees a Service of the type LoadBalancer")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aClaimWithoutAVolumeSaysWhatItWants() {
+    var desk = Desk(settledInTurns: (120, 36))
+    desk.apply(
+      "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: '', "
+        + "accessModes: [ReadWriteOnce], resources: {requests: {storage: 3Gi}}}}")
+    expect(opened(at: "finds no volume", &desk), has: "without a class, with at least 3Gi")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func anAdoptionOpensAtItsSurplus() throws {
+    var desk = Desk(settledInTurns: (80, 24))
+    let pod = try #require(
+      desk.state.timeline.world.objects(.pod, in: "default", prefix: "web").first)
+    desk.command("label pod \(pod.key.name) app=debug --overwrite")
+    desk.pass(.seconds(20))
+    desk.command("label pod \(pod.key.name) app=web --overwrite")
+    expect(opened(at: "adopts", &desk), has: "7 pods", "so it deletes")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func theActionsKeepTheirHistory() {

@@ -195,4 +195,36 @@ struct TurnStoryTests {
     desk.settle()
     #expect(desk.caption == "You repaired everything.")
   }
+
+  @Test func aCordonIsNothingToRecoverFrom() {
+    var desk = Desk(settledInTurns: (80, 24))
+    desk.command("cordon worker-5")
+    desk.press("esc N")
+    desk.settle()
+    #expect(!desk.text.contains("recover"), "\(desk.text)")
+    #expect(desk.present.contains("worker-5 is cordoned"), "\(desk.text)")
+  }
+
+  @Test func requestsToADeletedServiceDoNotRecover() {
+    var desk = Desk(settledInTurns: (80, 24))
+    desk.command("create namespace lab")
+    desk.command("create deployment api --image=nginx -n lab")
+    desk.command("expose deployment api --port=80 -n lab")
+    desk.pass(.seconds(15))
+    desk.command("delete namespace lab --wait=false")
+    desk.press("esc")
+    let story = desk.step(until: "finalizes").joined(separator: "\n")
+    #expect(story.contains("requests to api fail") && !story.contains("succeed"), "\(story)")
+  }
+
+  @Test func podsThatHaveLostTheirNodeDoNotKeepRunning() {
+    var desk = Desk(picture: (120, 36)) { $0.spec = ClusterSpec(masters: 1, workers: 1) }
+    desk.inject("node/master-1")
+    desk.pass(.seconds(10))
+    #expect(desk.text.contains("Pods keep running"), "\(desk.text)")
+    desk.inject("node/worker-1")
+    desk.command("heal node/worker-1")
+    desk.pass(.seconds(40))
+    #expect(!desk.text.contains("Pods keep running"), "\(desk.text)")
+  }
 }

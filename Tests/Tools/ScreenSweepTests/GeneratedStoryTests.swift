@@ -88,6 +88,51 @@ struct GeneratedStoryTests {
     #expect(words.contains { $0.hasPrefix("kubectl drain tries to evict") }, "\(words)")
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func aDeletionsConsequencesNameAllTheirObjects()
+    throws
+  {
+    let words = try words(after: [
+      "delete daemonset agent --wait=false", "delete replicaset cart --cascade=orphan --wait=false",
+    ])
+    for expected in [
+      /deletes 3 pods of agent and .*: DaemonSet agent is gone/,
+      /orphans pods cart-\w+ and cart-\w+: ReplicaSet cart is being deleted/,
+    ] {
+      #expect(words.contains { $0.contains(expected) }, "\(words)")
+    }
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aRequiredConfigMapsFilesOutlastIt() throws {
+    let words = try words(after: ["delete configmap settings"])
+    #expect(words.filter { $0.contains("settings") } == ["You deleted configmap settings."])
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func anAutoscalerSaysHowManyPodsItMeasured() throws
+  {
+    let words = try words(after: ["scale deployment shop --replicas=3"])
+    #expect(words.contains { $0.contains("measures only 2 of 3 pods") }, "\(words)")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func anEvictionUnderPressureIsToldOnce() throws {
+    let story = try GeneratedStory(seed: 21, in: try #require(Self.application))
+    try #require(story.name.hasSuffix("memory-pressure"))
+    let checks = RecordChecks(story)
+    #expect(checks.failures.map(\.text) == [])
+    for once in [/evicts [a-z ]*cart/, /reports MemoryPressure/] {
+      #expect(checks.words.count { $0.contains(once) } == 1, "\(checks.words)")
+    }
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aNodeIsPickedBeforeItsVolumeIsMade() throws {
+    let words = try words(after: ["scale statefulset db --replicas=3"])
+    let order = try [
+      /picks worker-. for db-2/, /provisions/, /binds db-2 to worker-.: its claims have/,
+    ].map { step in
+      try #require(words.firstIndex { $0.contains(step) }, "\(words)")
+    }
+    #expect(order == order.sorted(), "\(words)")
+  }
+
   #if PlantedBugs
     private static let scaling = ["scale replicaset cart --replicas=3"]
 

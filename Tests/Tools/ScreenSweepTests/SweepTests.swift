@@ -12,8 +12,10 @@ struct SweepTests {
   }
 
   /// etcd without Kubernetes, a node that is joining, an autoscaler that has just reached its limit,
-  /// and a scene that begins between the scheduler's choice and its binding.
-  @Test(.enabled(if: Repository.playsLongTests), arguments: [7002, 7016, 7069, 843_002])
+  /// pods that a restore brings back, a ReplicaSet that outlives its Deployment, and a scene that
+  /// begins between the scheduler's choice and its binding.
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: [7002, 7016, 7069, 9106, 9130, 843_002])
   func scenesThatOnceMisled(seed: UInt64) {
     let result = SweepResult(seed: seed, of: Situation.scenes)
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
@@ -27,10 +29,23 @@ struct SweepTests {
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
   }
 
+  /// The users' requests recover with a restart, and fail again while that is still told.
+  @Test(.enabled(if: Repository.playsLongTests)) func aStepThatIsToldAlongsideIsTakenBack() throws {
+    let failingLivenessProbe = 7
+    let result = SweepResult(seed: 9102) {
+      [try Situation.workload(failingLivenessProbe, in: Situation.shop(seed: $0))]
+    }
+    #expect(result.falsehoods.isEmpty, "\(result.text)")
+  }
+
   static let storiesInTurns: [[String]] = [
     ["create deployment shop --image=nginx --replicas=4", "create deployment cart --image=redis"],
     ["set image deployment/web *=nginx:1.28"], ["drain worker-2 --ignore-daemonsets --force"],
     Situation.preemption, ["set selector service web app=wbe"],
+    [
+      "create namespace a", "2", "run a -n a --image=nginx", "10",
+      "delete namespace a --wait=false",
+    ],
   ]
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: storiesInTurns)

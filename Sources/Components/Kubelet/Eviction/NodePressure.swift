@@ -73,7 +73,7 @@ enum EvictionDecision: ControllerDecision {
     let name: String = subject?.key.text ?? ""
     return switch self {
     case .pressure(let resource, let available, let threshold):
-      "reports \(resource.condition) on \(name): \(available) free, below \(threshold)"
+      "detects \(resource.condition) on \(name): \(available) free, below \(threshold)"
     case .relief(let resource):
       "clears \(resource.condition) on \(name) after 5m without a shortage"
     case .evict(let resource, let node, let usage, let request):

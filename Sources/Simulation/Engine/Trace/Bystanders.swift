@@ -56,6 +56,10 @@ struct Bystanders {
     case .event(let event) where event.type == "Warning" && event.involvedObject.kind == "Pod":
       let involved = event.involvedObject
       add(pods: [ObjectKey(namespace: involved.namespace, name: involved.name)], in: world)
+    case .event(let event) where event.involvedObject.kind == "Service":
+      let key = ObjectKey(
+        namespace: event.involvedObject.namespace, name: event.involvedObject.name)
+      if let service = world.object(.service, key) { add(service, in: world) }
     default: break
     }
   }

@@ -64,10 +64,10 @@ struct DecisionReading {
     case .asksForPreVotes, .campaigns, .leads: readElection()
     case .skipsServer, .usesServer: readHealthChecks()
     case .takesLease, .losesLease: decision.subject = ""
+    case .bindsVolume: readBinding()
     case .other: readOwnDecision()
     // These have their comparison in their record, or else list their inputs.
-    case .reportsRolledOut, .reportsStalled, .failsToReconcile, .bindsVolume, .warns,
-      .marksNotReady,
+    case .reportsRolledOut, .reportsStalled, .failsToReconcile, .warns, .marksNotReady,
       .schedulesEviction, .evicts, .cancelsEviction, .rejectsPod, .stepsDown,
       .dropsUncommittedEntries, .rejoins, .writes:
       break
@@ -118,6 +118,11 @@ struct DecisionReading {
     ]
   }
 
+  private mutating func readBinding() {
+    guard step.count == 1, let claim = step.grounds?.written?.after else { return }
+    decision.outcome = "binds the claim \(claim.key.name) to a volume"
+  }
+
   // MARK: Services
 
   private mutating func readEndpoints(isForOneService: Bool) {
@@ -161,7 +166,10 @@ struct DecisionReading {
     }
     if let pod = target?.pod { decision.limits = demands(of: pod) }
     guard case .nodeChosen(let choice)? = note?.reason, !step.isAttempt else { return }
-    decision.outcome = "writes nodeName: " + choice.node
+    decision.outcome =
+      step.onlyNominates
+      ? "nominates \(choice.node), and waits for the pod's volumes"
+      : "writes nodeName: " + choice.node
   }
 
   /// What keeps a pod from the nodes, where their verdicts do not name it.
@@ -262,7 +270,22 @@ struct DecisionReading {
         Fact($0.isChosen ? "takes" : "rejects", "\($0.option): \($0.reason.text)")
       }
     }
-    return facts
+    return facts.isEmpty ? standingWish : facts
+  }
+
+  /// What its object asks for, when the record has no input.
+  private var standingWish: [Fact] {
+    guard let target else { return [] }
+    if target.metadata.deletionTimestamp != nil, decision.saw == nil {
+      return [Fact("sees", "that \(target.key.name) is still being deleted")]
+    }
+    if let claim: PersistentVolumeClaim = target.view(), !claim.isBound {
+      let storageClass =
+        claim.className.isEmpty ? "without a class" : "of the class " + claim.className
+      return [Fact("wants", "a free volume \(storageClass), with at least \(claim.request.text)")]
+    }
+    guard step.role == .cloudControllerManager, let service = target.service else { return [] }
+    return [Fact("sees", "a Service of the type " + service.spec.type)]
   }
 }
 

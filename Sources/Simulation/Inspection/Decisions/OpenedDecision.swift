@@ -66,13 +66,13 @@ extension World {
 
 extension OpenedDecision {
   /// The first decision of a turn leads. But a pod that needs a victim, or gets no node, comes before
-  /// those that fit, and what follows for a whole zone before its nodes.
+  /// those that fit, what follows for a whole zone before its nodes, and a surplus before its adoption.
   fileprivate var rank: Int {
     switch step.kind {
     case _ where isEmpty: 4
     case .preempts: 0
     case .findsNoNode: 1
-    case .marksNotReady: 3
+    case .marksNotReady, .adoptsPod: 3
     default: 2
     }
   }

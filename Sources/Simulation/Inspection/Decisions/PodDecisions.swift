@@ -24,6 +24,8 @@ extension DecisionReading {
     case .seesStartupProbePass:
       decision.outcome = "counts the container as started"
       decision.facts = probeFacts(.startup, among: containers).prefix(1).map(\.self)
+    // No probe has decided this.
+    case .reportsNotReady where decision.comparison == nil: break
     case .reportsReady, .reportsNotReady, .countsAsUnready:
       decision.facts = probeFacts(.readiness, among: containers).prefix(1).map(\.self)
     case .reportsCompleted:

@@ -16,9 +16,8 @@ extension DecisionReading {
   /// What a workload asks for besides a number of pods.
   var wishes: [Fact] {
     if let job, let all = job.completions {
-      return [
-        Fact("needs", "\(counted(Int(all), "completion")), from \(job.parallelism) at a time")
-      ]
+      let pace = all > 1 ? ", \(job.parallelism) at a time (parallelism)" : ""
+      return [Fact("needs", counted(Int(all), "completion") + pace)]
     }
     if let statefulSet {
       let order = Fact("goes", "in order: each pod waits until the one before it is ready")
@@ -36,8 +35,8 @@ extension DecisionReading {
 
   private var daemonsPlaces: Fact {
     let labels = daemonSet?.template.spec.nodeSelector ?? StringMap()
-    let nodes = labels.isEmpty ? "that accepts it" : "with " + labels.text
-    return Fact("wants", "one pod on each node " + nodes)
+    let nodes = labels.isEmpty ? "node" : "node with " + labels.text
+    return Fact("wants", "one pod on each \(nodes) that accepts it")
   }
 
   mutating func readScaling(_ scaling: Step.Scaling) {

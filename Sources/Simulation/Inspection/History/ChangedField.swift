@@ -21,6 +21,8 @@ struct ChangedField: Sendable, Equatable {
   private static let maps: KeyValuePairs<String, String> = [
     "nodeSelector.": "nodeSelector", "selector.": "selector", "labels.": "label",
     "annotations.": "annotation", "requests.": "requests", "limits.": "limits",
+    "readinessProbe.": "readinessProbe", "livenessProbe.": "livenessProbe",
+    "startupProbe.": "startupProbe",
   ]
   private static let longestValue: Int = 24
 

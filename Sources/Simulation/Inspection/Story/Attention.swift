@@ -63,7 +63,8 @@ extension Step {
   fileprivate var canBeSequel: Bool {
     switch kind {
     case .createsPod, .deletesPod: actor == Actor(controller: "replicaset")
-    case .picksNode, .addsEndpoint, .removesEndpoint, .swapsEndpoints, .updatesRules: !isAttempt
+    case .picksNode: !isAttempt && !onlyNominates
+    case .addsEndpoint, .removesEndpoint, .swapsEndpoints, .updatesRules: !isAttempt
     default: false
     }
   }

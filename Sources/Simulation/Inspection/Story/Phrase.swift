@@ -89,4 +89,12 @@ package struct Phrase: Sendable, Equatable {
     }
     isInOwnWords = true
   }
+
+  /// The same action on several objects. Its reason was worded for one of them.
+  func applied(toAll objects: String) -> Phrase {
+    let words = reason?.split(separator: " ") ?? []
+    let isAboutOne = words.contains { ["it", "its", "pod"].contains($0) }
+    let shared = reason.map { (isAboutOne ? "for each, " : "") + $0 }
+    return Phrase(verb, objects, because: shared, detail: detail)
+  }
 }

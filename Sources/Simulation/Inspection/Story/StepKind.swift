@@ -187,6 +187,9 @@ extension Step.Kind {
       return .swapsEndpoints(service: first == last ? first : nil, removed: some + more)
     case (.updatesRules(let first), .updatesRules(let last)):
       return .updatesRules(last.reduce(first) { $0.adding($1) })
+    case (.other(var first, let topic, let isTrouble), .other(let last, _, _)):
+      if first.reason != last.reason, first.object != last.object { first.reason = nil }
+      return .other(first, topic: topic, isTrouble: isTrouble)
     default: return self == other ? self : general
     }
   }

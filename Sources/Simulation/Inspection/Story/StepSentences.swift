@@ -160,7 +160,7 @@ extension Step {
       ""
     // A pod is written to twice before it is gone.
     case .writes(.delete), .writes(.evict): ""
-    case .other where targets.count > 1: ", and \(count - 1) more"
+    case .other where targets.count > 1 && !hasOwnWordsForEachTarget: ", and \(count - 1) more"
     default: targets.count > 1 ? "" : ", \(count) times"
     }
   }

@@ -19,10 +19,21 @@ extension Step {
     phrase(about: TargetNames(targets, count: targetCount, naming: naming, areMore: isRemainder))
   }
 
+  /// Whether a controller's own words only name their object, as in `deletes pod web-1`.
+  var hasOwnWordsForEachTarget: Bool {
+    guard case .other(let phrase, _, _) = kind, let first = targets.first?.reference else {
+      return false
+    }
+    return phrase.object == "\(first.kind.singular) \(first.key.name)"
+  }
+
   private func phrase(about objects: TargetNames) -> Phrase {
     var names = objects
     names.steps = count
     var phrase = kind.phrase(about: names)
+    if names.isPlural, hasOwnWordsForEachTarget {
+      phrase = phrase.applied(toAll: names.kindsAndNames)
+    }
     phrase.reason = phrase.reason ?? because?.text(isPlural: names.isPlural)
     return phrase
   }

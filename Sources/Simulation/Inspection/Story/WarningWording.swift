@@ -15,11 +15,10 @@ struct WarningWording {
       case "FailedPreStopHook": Phrase("see", "the preStop hook of \(object) fail")
       case "FailedCreatePodSandBox", "NetworkNotReady":
         Phrase("fail", "to set up the network of \(object)")
-      case "FailedGetResourceMetric", "FailedComputeMetricsReplicas":
+      case "FailedGetResourceMetric":
         Phrase("fail", "to read the metrics of \(object)")
       case "SyncLoadBalancerFailed", "UpdateLoadBalancerFailed":
         Phrase("fail", "to set up the load balancer of \(object)")
-      case "Evicted": Phrase("evict", object, because: evictionReason)
       case "DeadlineExceeded": Phrase("give", "up on \(object)")
       default: Phrase("report", "a problem with \(object) (\(reason))")
       }
@@ -27,7 +26,4 @@ struct WarningWording {
     return phrase
   }
 
-  private var evictionReason: String {
-    Complaint(message) == .limitExceeded ? "it has exceeded its limit" : "the node is running short"
-  }
 }

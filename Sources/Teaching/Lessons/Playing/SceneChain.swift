@@ -77,7 +77,7 @@ extension Step {
     case _ where isTrouble || actor == .user: 0
     case .createsPod, .evicts, .preempts, .marksNotReady, .leads, .reportsRolledOut: 0
     case .updatesRules, .removesPod, .startsInitContainer, .seesInitContainerEnd, .campaigns: 4
-    case .addsEndpoint, .picksNode: 3
+    case .addsEndpoint, .picksNode, .writes(.bind): 3
     case .removesEndpoint, .schedulesEviction, .deletesPod, .reportsReady: 2
     default: 1
     }

@@ -48,7 +48,9 @@ extension RecordReading {
     case .created, .createdDefaults: return Draft(.writes(.create))
     case .deleted, .finalized, .markedTerminating, .markedForDeletion, .awaitsFinalizers:
       return Draft(.writes(.delete))
-    case .bound(let node): return Draft(.writes(.bind(node: node)), machine: node)
+    case .bound(let node):
+      let because = client == nil ? change?.reasonForLateBinding : nil
+      return Draft(.writes(.bind(node: node)), because: because, machine: node)
     case .scaled(let replicas): return Draft(.writes(.scale(replicas: replicas)))
     case .updated, .patched, .applied: return Draft(kindOfEdit)
     }

@@ -89,10 +89,11 @@ extension RecordReading {
       return kind(ofFailing: new, status: after.status).map { Draft($0, claims: statusClaims) }
     }
     guard old.isReportedReady, !new.isReportedReady, after.status == "Running" else { return nil }
-    // With all containers ready, a readiness gate is what fails.
     let count = new.readyContainers
+    let other = new.otherReasonForUnreadiness
     return Draft(
-      .reportsNotReady, comparing: count.counted < count.wanted ? .count(count) : nil,
+      .reportsNotReady,
+      comparing: other == nil && count.counted < count.wanted ? .count(count) : nil, because: other,
       claims: [.not(.ready(new.reference))])
   }
 
@@ -144,6 +145,15 @@ extension Pod {
       $0.ready && names.contains($0.name)
     }
     return Basis.Count(ready, .readyContainers, wanted: names.count)
+  }
+
+  /// What the Ready condition gives, unless that is a container which is not ready.
+  fileprivate var otherReasonForUnreadiness: Clause? {
+    switch status.conditions["Ready"]?.reason {
+    case "PodFailed": Clause(one: "it has failed", several: "they have failed")
+    case "ReadinessGatesNotReady": Clause("a readiness gate is not met")
+    default: nil
+    }
   }
 
   fileprivate var unpulledImage: String? {

@@ -42,7 +42,7 @@ struct StepReader: Sendable {
 
   /// A write that takes longer is told as an attempt.
   private static let patience: Span = .seconds(2)
-  /// The scheduler binds a pod only once its volumes exist.
+  /// The scheduler binds a pod only once its volumes exist, and a large cluster records no nomination.
   private static let patienceForVolumes: Span = .seconds(30)
   private static let mostUncommitted: Int = 200
   /// So many records before the start may hold a decision whose write is still to come.
@@ -211,7 +211,8 @@ struct StepReader: Sendable {
   /// writes any sends the last motive with all, so the subject comes first.
   private func decision(carriedOutBy write: Note) -> Int? {
     let kind: RecordReading.AwaitedWrite =
-      write.isBinding ? .binding : write.subresource == .status ? .status : .object
+      write.isBinding || isNominationForVolumes(write)
+      ? .binding : write.subresource == .status ? .status : .object
     let author = ActionText.author(of: write)
     let motive = write.circumstances?.motive
     let candidates = uncommitted.indices.filter {
@@ -227,6 +228,15 @@ struct StepReader: Sendable {
     return candidates.first {
       let step = uncommitted[$0].step
       return motive != nil && step.grounds?.motive === motive && step.kind != .bindsVolume
+    }
+  }
+
+  /// The scheduler's choice is the cause of a volume that waits for its first consumer. So it is told
+  /// when the node is nominated, and the binding is a later step.
+  private func isNominationForVolumes(_ write: Note) -> Bool {
+    guard let node = write.circumstances?.change?.nominatedNode else { return false }
+    return uncommitted.contains {
+      $0.step.kind == .picksNode(nodes: [node]) && $0.step.grounds?.note.subject == write.subject
     }
   }
 
@@ -255,7 +265,12 @@ struct StepReader: Sendable {
       step.claims = [Claim.requests(entrance, percent: 100).holding(doAllSucceed)]
       return step
     }
-    if doAllSucceed { return failingEntrance.take().map { step(.seesRequestsRecover, $0) } }
+    if doAllSucceed {
+      // An entrance that has been deleted no longer counts, and has not recovered.
+      let entrance = failingEntrance.take().flatMap { world.object($0.kind, $0.key) }
+      guard let entrance, world.reach(of: entrance)?.percent == 100 else { return nil }
+      return step(.seesRequestsRecover, entrance.reference)
+    }
     guard didAllSucceed, let reach else { return nil }
     failingEntrance = reach.target
     let pod = entry.record.note.subject.flatMap { world.object($0.kind, $0.key)?.pod }

@@ -35,6 +35,7 @@ extension RecordReading {
   private func drafts(ofComponents write: Note.Write) -> [Draft] {
     let isStatus = note.subresource == .status
     let isKubelets = ActionText.author(of: note) == .kubelet
+    if let orphaning = draftOfOrphaning() { return [orphaning] }
     var draft: Draft?
     switch note.subject?.kind {
     case .replicaSet? where client == nil && !isStatus && write != .created:
@@ -67,6 +68,18 @@ extension RecordReading {
 
   // MARK: Workloads
 
+  private func draftOfOrphaning() -> Draft? {
+    guard motive?.controller == "garbage-collector-controller", let change, let after = change.after
+    else { return nil }
+    let kept = after.metadata.ownerReferences.map(\.uid)
+    let former = change.before?.metadata.ownerReferences.first { !kept.contains($0.uid) }
+    // Otherwise it drops a reference to an owner that is gone.
+    guard let former, motive?.decision != .dropsMissingOwners else { return nil }
+    let reason = "\(former.kind) \(former.name) is being deleted (Orphan)"
+    let phrase = Phrase("orphan", "\(after.kind.singular) \(after.key.name)", because: reason)
+    return Draft(.other(phrase, topic: reason, isTrouble: false))
+  }
+
   /// An undo makes an old ReplicaSet the newest revision.
   private func draftOfRenumbering() -> Draft? {
     guard let change, let old = change.before, let new = change.after,
@@ -94,7 +107,8 @@ extension RecordReading {
   private func draft(created pod: ObjectReference) -> Draft {
     var because = compared.flatMap { Clause($0, version: objects.version(ofPod: pod)) }
     if let set: DaemonSet = motive?.reconciled?.view(), !set.template.spec.nodeSelector.isEmpty {
-      because = Clause("it wants one on each node with " + set.template.spec.nodeSelector.text)
+      let labels = set.template.spec.nodeSelector.text
+      because = Clause("it wants one on each node with \(labels) that accepts it")
     }
     return Draft(.createsPod, comparing: compared, because: because, claims: [.exists(pod)])
   }
@@ -131,7 +145,9 @@ extension RecordReading {
   private func draft(of event: KubeAPI.Event) -> Draft? {
     let toldOtherwise = [
       "FailedScheduling", "BackOff", "Failed", "FailedCreate", "NodeNotReady",
-      "FailedToUpdateEndpoint", "FailedToUpdateEndpointSlices",
+      "FailedToUpdateEndpoint", "FailedToUpdateEndpointSlices", "Evicted", "FailedDaemonPod",
+      "FailedGetScale", "FailedRescale", "FailedComputeMetricsReplicas", "AmbiguousSelector",
+      "SelectorRequired",
     ]
     let longestMessage = 110
     let involved = event.involvedObject

@@ -82,12 +82,19 @@ struct ComparisonRows {
       isOfJob ? counted(count.counted, "active pod") : count.unit.phrase(count.counted))
     // Other versions have the same labels, but for a hash.
     let scope =
-      decision.version.map { " of v\($0)" } ?? labels.map { " with " + $0.text.escapingControls }
+      podScope(of: count) ?? decision.version.map { " of v\($0)" }
+      ?? labels.map { " with " + $0.text.escapingControls }
     let tallies = (scope.map { [[tally, span($0)]] } ?? []) + [[tally]]
     return [
       DecisionLine(count.verb, [wanted + [limit], [limit]]),
       DecisionLine("counts", tallies.map { found + $0 } + [[tally]]),
     ]
+  }
+
+  /// Containers are counted in one pod, although a step may be about several.
+  private func podScope(of count: Basis.Count) -> String? {
+    guard count.unit == .readyContainers, decision.step.pods.count > 1 else { return nil }
+    return " in the first pod"
   }
 
   /// For a count whose limit goes without saying.

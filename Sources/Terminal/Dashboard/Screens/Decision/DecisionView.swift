@@ -87,8 +87,18 @@ struct DecisionView {
       return bodies + core.suffix(1).map { $0 + end }
     }
     let wrapped = facts.flatMap { $0.wrapped(columns: columns, picture) }
-    let fewer = (1...max(notes.count, 1)).reversed().map { Array(notes.prefix($0)) + end }
-    return [wrapped + end] + fewer
+    let fewer = stride(from: notes.count, to: 1, by: -1).map { Array(notes.prefix($0)) + end }
+    return [wrapped + end] + fewer + [factsInOneRow + end]
+  }
+
+  /// A limit says little without what was found, so the second fact joins the first if it fits.
+  private var factsInOneRow: [Box] {
+    guard let first = decision.facts.first, let second = decision.facts.dropFirst().first,
+      first.verb != "because", second.verb != "because"
+    else { return Array(notes.prefix(1)) }
+    let forms = ["\(first.text), and \(second.verb) \(second.text)", first.text].map(
+      \.escapingControls)
+    return [DecisionLine(first.verb, words: forms, picture.colour(.text)).box(picture)]
   }
 
   private var facts: [DecisionLine] {

@@ -90,7 +90,7 @@ struct RoomRows {
     if room.resource == "storage", let needed = room.needed {
       let lines = [
         ("wants", "\(needed.brief) for the claim"),
-        ("finds", "a free volume of \(place.capacity.brief)"),
+        ("finds", "a volume of \(place.capacity.brief)"),
       ]
       return lines.map { DecisionLine($0, words: [$1], picture.colour(.text)).box(picture) }
     }
