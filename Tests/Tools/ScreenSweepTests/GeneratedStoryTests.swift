@@ -66,6 +66,7 @@ struct GeneratedStoryTests {
     let words = try words(after: ["set resources deployment shop --requests=cpu=200m"])
     #expect(
       words.contains { $0.contains("a new template, with requests cpu: 100m → 200m") }, "\(words)")
+    #expect(words.contains { $0.contains("readyReplicas: 1 → 0") }, "\(words)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func theKubeletTellsItsOwnSteps() throws {
@@ -131,6 +132,12 @@ struct GeneratedStoryTests {
       try #require(words.firstIndex { $0.contains(step) }, "\(words)")
     }
     #expect(order == order.sorted(), "\(words)")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aDeletedNodesLeaseIsNoFailedAttempt() throws {
+    let words = try words(after: ["delete node worker-2"])
+    #expect(words.first == "You deleted node worker-2.")
+    #expect(!words.contains { $0.contains("not stored") }, "\(words)")
   }
 
   #if PlantedBugs

@@ -70,7 +70,9 @@ struct ChangedField: Sendable, Equatable {
     guard after.kind != .secret || !change.path.hasPrefix("data.") else {
       return ["\(field): a new value", field]
     }
-    guard let new = change.new.map(short) else { return ["\(field) removed", field] }
+    guard let new = change.isCountGone ? "0" : change.new.map(short) else {
+      return ["\(field) removed", field]
+    }
     let ownForms = ["\(field): \(new)", field]
     guard let old = change.old.map(short) else { return ownForms }
     return ["\(field): \(old) → \(new)"] + ownForms
@@ -106,6 +108,12 @@ struct ChangedField: Sendable, Equatable {
 }
 
 extension FieldChange {
+  /// A status leaves out a count that is zero.
+  fileprivate var isCountGone: Bool {
+    let isOfStatus = path == "status." + fieldName
+    return isOfStatus && new == nil && old.flatMap { Int($0) } != nil
+  }
+
   /// A condition's reason and message only explain its status.
   fileprivate var isRemark: Bool { path.contains("conditions[") && !path.hasSuffix("].status") }
 

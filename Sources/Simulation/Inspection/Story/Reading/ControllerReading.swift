@@ -8,6 +8,8 @@ extension RecordReading {
   func outcome(of action: Note.ControllerAction, by controller: String) -> Outcome {
     // It only mirrors the EndpointSlices.
     guard controller != "endpoints-controller", !isIdle(action) else { return .housekeeping }
+    // No write to a Lease is read, so the decision would seem never to be stored.
+    guard note.subject?.kind != .lease else { return .housekeeping }
     // The writes to the dependents tell it.
     if case .orphans = action { return .partOfStep }
     let awaited: AwaitedWrite?

@@ -150,7 +150,7 @@ extension Pod {
   /// What the Ready condition gives, unless that is a container which is not ready.
   fileprivate var otherReasonForUnreadiness: Clause? {
     switch status.conditions["Ready"]?.reason {
-    case "PodFailed": Clause(one: "it has failed", several: "they have failed")
+    case "PodFailed": Clause(one: "the pod has failed", several: "the pods have failed")
     case "ReadinessGatesNotReady": Clause("a readiness gate is not met")
     default: nil
     }

@@ -36,8 +36,8 @@ struct StepReader: Sendable {
   private var stepsByRecord: [TraceID: TraceID] = [:]
   private var election: RecordReading.Election?
   private var watchesRequests: Bool = false
-  /// The entrance at which the users' requests failed at the last look.
-  private var failingEntrance: ObjectReference?
+  /// The entrances at which the users' requests have fared worst, since all last succeeded.
+  private var failedEntrances: [ObjectReference] = []
   private var didAllSucceed: Bool = false
 
   /// A write that takes longer is told as an attempt.
@@ -62,7 +62,7 @@ struct StepReader: Sendable {
     watchesRequests = true
     let reach = world.usersReach
     didAllSucceed = reach?.percent == 100
-    failingEntrance = didAllSucceed ? nil : reach?.target
+    failedEntrances = didAllSucceed ? [] : [reach?.target].compactMap(\.self)
   }
 
   func isBehind(_ records: UInt64) -> Bool { records > seen.rawValue }
@@ -258,25 +258,31 @@ struct StepReader: Sendable {
     let reach = world.usersReach
     let doAllSucceed = reach?.percent == 100
     defer { didAllSucceed = doAllSucceed }
-    func step(_ kind: Step.Kind, _ entrance: ObjectReference) -> Step {
+    func step(_ kind: Step.Kind, _ entrances: [ObjectReference]) -> Step {
       var step = Step(
-        kind, by: .callers, about: [Step.Target(entrance)], record: entry.id, at: entry.at)
+        kind, by: .callers, about: entrances.map { Step.Target($0) }, record: entry.id, at: entry.at
+      )
       // The share goes on changing while the nodes' rules catch up, so the words give none.
-      step.claims = [Claim.requests(entrance, percent: 100).holding(doAllSucceed)]
+      step.claims = entrances.map { Claim.requests($0, percent: 100).holding(doAllSucceed) }
       return step
     }
     if doAllSucceed {
       // An entrance that has been deleted no longer counts, and has not recovered.
-      let entrance = failingEntrance.take().flatMap { world.object($0.kind, $0.key) }
-      guard let entrance, world.reach(of: entrance)?.percent == 100 else { return nil }
-      return step(.seesRequestsRecover, entrance.reference)
+      let recovered = failedEntrances.filter {
+        world.object($0.kind, $0.key).flatMap(world.reach(of:))?.percent == 100
+      }
+      failedEntrances = []
+      return recovered.isEmpty ? nil : step(.seesRequestsRecover, recovered)
     }
-    guard didAllSucceed, let reach else { return nil }
-    failingEntrance = reach.target
+    guard let reach, didAllSucceed || !failedEntrances.isEmpty else { return nil }
+    // An Ingress and its Service are one application to the users.
+    let isNew = failedEntrances.allSatisfy { $0 != reach.target && $0.kind == reach.target.kind }
+    if isNew { failedEntrances.append(reach.target) }
+    guard didAllSucceed else { return nil }
     let pod = entry.record.note.subject.flatMap { world.object($0.kind, $0.key)?.pod }
     let hasStopped = reach.failure == .refused && pod?.metadata.deletionTimestamp != nil
     let reason = hasStopped ? "a pod has stopped, and its route is still there" : reach.reason
-    var failure = step(.seesRequestsFail, reach.target)
+    var failure = step(.seesRequestsFail, [reach.target])
     failure.because = Clause(reason)
     return failure
   }

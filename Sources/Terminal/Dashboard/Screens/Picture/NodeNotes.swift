@@ -219,6 +219,8 @@ extension Observation.Node {
     if let taint = ownTaint {
       return (["taint " + taint.text, "taint " + taint.key, "tainted"], .warn)
     }
-    return taints.first { $0.key.hasSuffix("-pressure") }.map { ([$0.shortKey], .warn) }
+    return taints.first { $0.key.hasSuffix("-pressure") }.map {
+      (["taint " + $0.shortKey, $0.shortKey], .warn)
+    }
   }
 }
