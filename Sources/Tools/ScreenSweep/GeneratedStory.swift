@@ -64,7 +64,7 @@ package struct GeneratedStory: Sendable {
         target.kind == "node"
         ? "drain \(target.name) --ignore-daemonsets --force"
         : "delete \(target.kind) \(target.name) --wait=false"
-      timeline.enter(KubectlInvocation(line: words))
+      timeline.enter(line: words)
     } else if index < own.count, edit.isOne(in: 6) {
       words = "create a second \(target.kind)"
       let text = "---\n" + own[index].manifest(named: "second")
@@ -94,7 +94,7 @@ package struct GeneratedStory: Sendable {
     begin = timeline.now
     for line in lines {
       timeline.advance(to: timeline.now + .seconds(1))
-      timeline.enter(KubectlInvocation(line: line))
+      timeline.enter(line: line)
     }
     name = lines.joined(separator: ", ")
     kind = ""
@@ -118,7 +118,7 @@ package struct GeneratedStory: Sendable {
     let resource = start.world.kindsInUse.first { $0.kind.lowercased() == kind }
     guard let object = resource.flatMap({ start.world.objects($0).first { $0.key.name == name } })
     else {
-      timeline.enter(KubectlInvocation(line: "delete \(kind) \(name)"))
+      timeline.enter(line: "delete \(kind) \(name)")
       return "delete the missing \(kind) \(name)"
     }
     var line = ""
@@ -126,7 +126,7 @@ package struct GeneratedStory: Sendable {
       timeline = start
       let patch = edit.patch(for: object).text()
       line = "patch \(kind) \(name) --type=merge -p \(ShellWords.line([patch]))"
-      let isStored = timeline.enter(KubectlInvocation(line: line)).hasSuffix("patched\n")
+      let isStored = timeline.enter(line: line).hasSuffix("patched\n")
       if isStored { break }
     }
     return "change \(edit.path.joined(separator: ".")) of \(kind) \(name)"
@@ -134,6 +134,12 @@ package struct GeneratedStory: Sendable {
 }
 
 extension Timeline {
+  /// The line may name the cluster's custom kinds.
+  @discardableResult
+  fileprivate mutating func enter(line: String) -> String {
+    enter(KubectlInvocation(line: line, context: KubectlContext().discovering(world.registry)))
+  }
+
   /// Runs a command as one line of the user's, and returns its output.
   @discardableResult
   fileprivate mutating func enter(_ line: KubectlInvocation) -> String {

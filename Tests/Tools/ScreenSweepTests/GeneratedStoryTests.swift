@@ -115,9 +115,10 @@ struct GeneratedStoryTests {
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func anEvictionUnderPressureIsToldOnce() throws {
-    let story = try GeneratedStory(seed: 21, in: try #require(Self.application))
-    try #require(story.name.hasSuffix("memory-pressure"))
-    let checks = RecordChecks(story)
+    var timeline = try #require(Self.application)
+    try timeline.apply(.fail(Fault(words: ["node/worker-2", "memory-pressure"])))
+    timeline.advance(to: timeline.now + .milliseconds(1))
+    let checks = RecordChecks(GeneratedStory(typing: [], in: timeline))
     #expect(checks.failures.map(\.text) == [])
     for once in [/evicts [a-z ]*cart/, /reports MemoryPressure/] {
       #expect(checks.words.count { $0.contains(once) } == 1, "\(checks.words)")
@@ -138,6 +139,17 @@ struct GeneratedStoryTests {
     let words = try words(after: ["delete node worker-2"])
     #expect(words.first == "You deleted node worker-2.")
     #expect(!words.contains { $0.contains("not stored") }, "\(words)")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aCustomResourceIsToldByItsDiff() throws {
+    let words = try words(after: [
+      #"patch shirts.example.com polo --type=merge -p '{"spec":{"colour":"red"}}'"#,
+      "delete shirt polo",
+    ])
+    #expect(
+      words.prefix(2) == [
+        "You changed shirt polo (colour: blue → red).", "You deleted shirt polo.",
+      ])
   }
 
   #if PlantedBugs
