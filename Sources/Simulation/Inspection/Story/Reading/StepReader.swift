@@ -210,9 +210,7 @@ struct StepReader: Sendable {
   /// A write carries its decision's motive. A controller that decides about several objects before it
   /// writes any sends the last motive with all, so the subject comes first.
   private func decision(carriedOutBy write: Note) -> Int? {
-    let kind: RecordReading.AwaitedWrite =
-      write.isBinding || isNominationForVolumes(write)
-      ? .binding : write.subresource == .status ? .status : .object
+    let kind = awaitedKind(of: write)
     let author = ActionText.author(of: write)
     let motive = write.circumstances?.motive
     let candidates = uncommitted.indices.filter {
@@ -229,6 +227,11 @@ struct StepReader: Sendable {
       let step = uncommitted[$0].step
       return motive != nil && step.grounds?.motive === motive && step.kind != .bindsVolume
     }
+  }
+
+  private func awaitedKind(of write: Note) -> RecordReading.AwaitedWrite {
+    if write.isBinding || isNominationForVolumes(write) { return .binding }
+    return write.subresource == .status ? .status : .object
   }
 
   /// The scheduler's choice is the cause of a volume that waits for its first consumer. So it is told
