@@ -220,7 +220,7 @@ extension Observation.Node {
       return (["taint " + taint.text, "taint " + taint.key, "tainted"], .warn)
     }
     return taints.first { $0.key.hasSuffix("-pressure") }.map {
-      (["taint " + $0.shortKey, $0.shortKey], .warn)
+      (["taint " + $0.shortKey, "tainted"], .warn)
     }
   }
 }
