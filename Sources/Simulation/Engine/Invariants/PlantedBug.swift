@@ -52,6 +52,14 @@ public enum PlantedBug: Sendable, Equatable {
   case captionNeverRetired
   /// The picture's wires run through whatever words are in their way.
   case wiresCrossWords
+  /// The overview gives the machines fewer rows once the user has acted.
+  case layoutFollowsStory
+  /// The picture does not mark a selected master.
+  case selectedMasterUnmarked
+  /// The arrow keys never lead upward.
+  case arrowsNeverGoUp
+  /// A key that selects also lets time pass.
+  case selectingMovesClock
   /// Nothing describes the present.
   case presentUntold
   /// NEXT names the step after the next one.
