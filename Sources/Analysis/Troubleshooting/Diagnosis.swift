@@ -132,6 +132,8 @@ package struct Diagnosis: Sendable {
 
   /// The one that was asked about first, and then the worst.
   package internal(set) var findings: [Finding] = []
+  /// For the whole cluster: the list that the header counts.
+  package internal(set) var troubles: [Trouble] = []
   /// The topics of the tests that were seen to pass.
   var passed: [String] = []
   /// What the other tests that did not fail rest on, and what was left out.

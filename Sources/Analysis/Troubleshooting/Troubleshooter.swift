@@ -49,6 +49,7 @@ struct Troubleshooter {
   mutating func run(_ symptoms: [Symptom], leads: Bool, report: (Diagnosis) -> Void) -> Diagnosis {
     lab.budget = Self.budgets.test * scale
     diagnosis.question = leads ? symptoms.first : nil
+    if !leads { diagnosis.troubles = Triage(world).list.all }
     test(symptoms)
     lab.budget = Self.budgets.test * scale
     if diagnosis.findings.isEmpty, skipToTrouble(symptoms.filter { !$0.isCostly }) {
@@ -57,6 +58,7 @@ struct Troubleshooter {
     }
     lab.budget = Self.budgets.ahead * scale
     if diagnosis.findings.isEmpty {
+      diagnosis.remarks += diagnosis.troubles.filter(\.isWorthARemark).map(\.clause)
       diagnosis.faults = world.activeFaults.map(\.text)
       diagnosis.latest = search.acts.suffix(leads ? 0 : 3).reversed().map { act in
         "At \(act.at.clock), \(act.clause(by: actor, changes: search.undo(act, &lab)?.changes ?? []))."
@@ -198,7 +200,8 @@ struct Troubleshooter {
     if let end {
       // The test stops counting an old eviction, but nothing has been put right.
       if case .workload(let workload) = symptom,
-        case .evicted? = UnstablePods(world).sign(in: workload)
+        let object = world.object(workload.kind, workload.key),
+        case .unstable(_, _, .evicted)? = Triage(world).trouble(ofWorkload: object)
       {
         return nil
       }
@@ -306,5 +309,13 @@ struct Troubleshooter {
     }
     return silent.isRunning && ProcessDiagnosis(world).misconfiguration(of: silent) == nil
       && ActiveFaults(world).faultImpacts(toHost: silent.host).isEmpty
+  }
+}
+
+extension Trouble {
+  /// Whether it rules out an all-clear, although no test fails. A Service's own test remarks on a
+  /// missing load balancer.
+  fileprivate var isWorthARemark: Bool {
+    if case .noBalancer = self { false } else { !isWorkInProgress }
   }
 }

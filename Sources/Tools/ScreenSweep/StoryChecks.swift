@@ -107,13 +107,16 @@ extension Sweep {
     // In the middle of the turns, NOW leaves out what is only about to be done.
     guard diagnosis.delay == nil, !world.turns.isUnderWay, let now = frame.now else { return }
     let health = loop.state.health
+    // NOW cuts a long message short.
+    let leastQuoted = now.text.contains("…") ? 20 : Int.max
     for finding in diagnosis.findings {
       guard let found = finding.obstacle else { continue }
       if frame.isGreen {
         report(.otherObstacle, "NOW is green, but \(found.long) (\(finding.symptom))", frame)
       }
       guard case .workload(let object) = finding.symptom,
-        health.main?.goal == WhyNotGoal(working: object), !now.text.contains(found.short)
+        health.main?.goal == WhyNotGoal(working: object),
+        !now.text.contains(found.short.prefix(leastQuoted))
       else { continue }
       report(.otherObstacle, "\"\(now.text)\", but Why says that \(found.long)", frame)
     }

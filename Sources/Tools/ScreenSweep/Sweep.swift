@@ -84,8 +84,8 @@ package struct Sweep {
       frames += 1
       let time = UInt64(frames) * Self.frameTime
       let frame = loop.frame(keys: [], width: width, height: height) { time }
-      check(frame, of: .overview)
       checkThatTroubleIsTold(frame)
+      check(frame, of: .overview)
       checkNext(frame)
       checkActions(frame)
       if frames % 8 == 0 || !falsehoods.isEmpty { visit([.nodes, .pods, .etcd]) }
@@ -164,7 +164,8 @@ package struct Sweep {
   private mutating func checkThatTroubleIsTold(_ frame: MainScreen.Frame) {
     // etcd alone needs no API server.
     if world.spec.masters.isEmpty, world.etcdHealth.hasQuorum { return }
-    guard frame.now?.isReason != true, let missing = world.convergence().missing.first else {
+    let isTold = frame.now != nil && !loop.state.health.isWell
+    guard !isTold, let missing = world.convergence().missing.first else {
       return
     }
     report(.unexplained, missing, frame)

@@ -170,7 +170,7 @@ struct StatedReasonTests {
         app("Deployment", container: ", resources: {limits: {ephemeral-storage: 1Gi}}"),
         ":sleep 20",
         "exec deploy/app -- dd if=/dev/zero of=/tmp/big bs=1M count=1500", ":sleep 60",
-      ], subject: (.deployment, "app"), says: ["being evicted"], neverSays: ["ends by itself"]),
+      ], subject: (.deployment, "app"), says: ["was evicted"], neverSays: ["ends by itself"]),
     Case(
       testDescription: "a nodeName and a claim that waits for the scheduler",
       lines: [

@@ -166,7 +166,7 @@ struct RealClientTests {
         try await host.press(
           "''", until: "(?s)all that was asked for.*kube-controller-manager +deletes")
         try await host.shell(
-          "! tmux -S tmux capture-pane -p | grep -E 'no leader|nothing is repaired| you +created [0-9]' && kill $(cat pids)"
+          "! tmux -S tmux capture-pane -p | grep -E 'no leader|No controller manager leads| you +created [0-9]' && kill $(cat pids)"
         )
         try await host.shell("tmux -S tmux send-keys q")
         try await host.shell(

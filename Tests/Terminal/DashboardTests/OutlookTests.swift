@@ -54,7 +54,7 @@ import Testing
   @Test(.enabled(if: Repository.playsLongTests)) func aNodeWithoutKubeProxyIsNotWell() {
     let steps = ["delete ds/kube-proxy -n kube-system", "120"]
     let desk = Situation(steps: steps, now: "", next: "").play()
-    #expect(desk.state.snapshot.health.main?.brief == "kube-proxy missing")
+    #expect(desk.state.snapshot.health.main?.clause == "kube-proxy on master-1 is not running")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aLostQuorumIsNotBlamedOnAnotherComponent() {
@@ -140,8 +140,8 @@ import Testing
       now: "has all that was asked for", next: "Nothing changes in the next 15 minutes"),
     Situation(
       steps: ["fail link/worker-1/worker-2 flap 10s/5s", "1"],
-      now: "There is a fault",
-      next: "Nothing changes in the next 15 minutes"),
+      now: "goes down and up",
+      next: "No step comes in the next 15 minutes"),
     Situation(
       steps: [
         claim(), workload("Deployment", pod: mount + ", " + onWorker1, container: mounter), "40",
@@ -233,7 +233,7 @@ import Testing
       next: "will fail to reconcile web again and again, until you act"),
     Situation(
       steps: ["autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "90"],
-      now: "web has its maximum of 10 pods, but its load",
+      now: "web may have only 10 pods, but its load",
       next: "Nothing changes in the next 15 minutes"),
   ]
 

@@ -67,7 +67,8 @@ struct TurnStoryTests {
        storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
       """)
     desk.pass(.seconds(20))
-    #expect(desk.present.contains("data is Pending: there is no StorageClass fast"), "\(desk.text)")
+    #expect(
+      desk.present.contains("data is not bound: there is no StorageClass fast"), "\(desk.text)")
   }
 
   private func actors(of captions: [String]) -> [String] {

@@ -1,5 +1,4 @@
 import Basics
-import ControllerRuntime
 import Engine
 import Explain
 import Inspection
@@ -45,14 +44,9 @@ package struct Checklist {
     found += world.kindsInUse.filter { $0 != .event }.flatMap(world.objects).filter(isOverdue).map {
       .deletion($0.reference, $0.metadata.uid)
     }
-    found += world.objects(.persistentVolumeClaim).filter(isUnusedAndStuck).map {
-      .goal(.reconciled($0.reference), $0.reference)
-    }
-    let budgets = world.objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
-    found += world.objects(.node).compactMap { heldDrain(of: $0, by: budgets) }
-    found += budgets.filter(isUncountable).map {
-      .goal(.reconciled($0.reference), $0.reference)
-    }
+    let triage = Triage(world)
+    let drains = world.objects(.node).compactMap(\.node).compactMap(triage.blockedDrain)
+    found += (triage.unboundClaims + drains + triage.uncountableBudgets).compactMap(symptom(of:))
     found += world.objects(.horizontalPodAutoscaler).map {
       .goal(.autoscaled($0.key), $0.reference)
     }
@@ -68,39 +62,13 @@ package struct Checklist {
     return !world.spec.isBare || world[filesOf: master].exists("/root/.kube/config")
   }
 
-  /// A cordoned node has a pod that a budget does not let go.
-  private func heldDrain(of node: APIObject, by budgets: [PodDisruptionBudget]) -> Symptom? {
-    guard node.node?.spec.unschedulable == true, !budgets.isEmpty else { return nil }
-    let isHeld = world.objects(.pod).compactMap(\.pod).contains { pod in
-      guard pod.spec.nodeName == node.key.name else { return false }
-      // The API server evicts no pod that has two budgets.
-      let own = budgets.filter { $0.covers(pod) }
-      return own.count > 1 || own.first?.objection != nil
-    }
-    return isHeld ? .goal(.drained(node.key.name), node.reference) : nil
-  }
-
-  /// A budget that merely allows no eviction is doing its job.
-  private func isUncountable(_ budget: PodDisruptionBudget) -> Bool {
-    switch ControllerWaits(world).on(budget.reference).first?.reason {
-    case .selectsNoPod?, .unknownScale?, .unmanagedPods?: true
-    default: false
-    }
+  private func symptom(of trouble: Trouble) -> Symptom? {
+    guard let goal = trouble.goal, let subject = trouble.subject else { return nil }
+    return .goal(goal, subject)
   }
 
   private func isOverdue(_ object: APIObject) -> Bool {
     object.metadata.deletionTimestamp.map { world.wallClock - $0 > .seconds(5) } == true
-  }
-
-  /// A claim that a pod uses is explained with that pod.
-  private func isUnusedAndStuck(_ object: APIObject) -> Bool {
-    guard let claim: PersistentVolumeClaim = object.view(), claim.phase != "Bound" else {
-      return false
-    }
-    let storageClass: StorageClass? = world.object(.storageClass, ObjectKey(name: claim.className))?
-      .view()
-    return storageClass?.waitsForConsumer != true
-      && !world.livePods(in: claim.key.namespace).contains { $0.uses(claim: claim.key) }
   }
 
   /// The requests of the last ten minutes that RBAC refused.
@@ -144,8 +112,9 @@ package struct Checklist {
     var pods = Mechanism(world).pods(behind: reference)
     switch reference.kind {
     case .node:
-      let budgets = world.objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
-      if let drain = heldDrain(of: found, by: budgets) { own.append(drain) }
+      if let drain = found.node.flatMap(Triage(world).blockedDrain).flatMap(symptom(of:)) {
+        own.append(drain)
+      }
       return own + symptoms(aboutMachine: reference.key.name)
     case .httpRoute: own.append(.requests(reference))
     case .service, .ingress: own += [.requests(reference), .pages(reference)]

@@ -35,10 +35,10 @@ struct Grounds {
         let clause = wait.reason == .paused ? "\(subject.phrase) is paused" : wait.long
         return .notable(clause)
       }
-      if found.kind == .cronJob, Readings(world).latestJob(of: found) == nil {
+      if found.kind == .cronJob, Triage(world).latestJob(of: found) == nil {
         return .unobserved("\(subject.phrase), which has not run yet")
       }
-      let run = (found.kind == .cronJob ? Readings(world).latestJob(of: found) : nil) ?? found
+      let run = (found.kind == .cronJob ? Triage(world).latestJob(of: found) : nil) ?? found
       if run.view(as: Job.self).map({ $0.outcome == nil }) == true {
         return .unobserved("the end of \(run.reference.phrase), which is still running")
       }

@@ -137,7 +137,7 @@ struct Mechanism {
       object.pod != nil || object.workload != nil
     {
       found = world.pods(
-        of: (object.kind == .cronJob ? Readings(world).latestJob(of: object) : nil)?.reference
+        of: (object.kind == .cronJob ? Triage(world).latestJob(of: object) : nil)?.reference
           ?? reference
       )
       .filter { $0.metadata.deletionTimestamp == nil && $0.status.phase != "Succeeded" }

@@ -1,14 +1,16 @@
 import APIServer
 import Basics
-import ControllerRuntime
 import Engine
 import Explain
 import Inspection
 import KubeAPI
 
-/// The tests that need only look at the world.
+/// The tests that need only look at the world. `Triage` decides what is unwell, and this puts it in
+/// Why's words.
 struct Readings {
   private let world: World
+
+  private var triage: Triage { Triage(world) }
 
   init(_ world: World) { self.world = world }
 
@@ -20,10 +22,7 @@ struct Readings {
       else {
         return .absent
       }
-      return trouble(with: process).map {
-        .fails($0, urgency: role == .kubeProxy ? .kubeProxy : .component)
-      }
-        ?? .works
+      return reading(of: process, on: name)
     case .node(let name): return reading(ofNode: name)
     case .names(let client): return reading(ofLookupBy: client)
     case .requests(let target):
@@ -33,7 +32,7 @@ struct Readings {
       guard let reach = world.object(target.kind, target.key).flatMap(world.reach(of:)) else {
         return .absent
       }
-      guard let failure = reach.failure else { return .works }
+      guard triage.trouble(at: reach) != nil, let failure = reach.failure else { return .works }
       let share = reach.percent == 0 ? "all" : "\(100 - reach.percent)% of"
       let partial: Urgency = reach.path == .clusterIP ? .someRequests : .manyRequests
       let total: Urgency = reach.path == .clusterIP ? .manyRequests : .allOutsideRequests
@@ -81,11 +80,11 @@ struct Readings {
       return found.metadata.deletionTimestamp == nil
         ? .absent : .fails("\(reference.phrase) is still terminating", urgency: .stillTerminating)
     case .staleCaches:
-      let stale = StaleCaches(in: world).holders
+      let stale = triage.staleCaches
       return stale.isEmpty
         ? .works : .fails(Obstacle.ControlPlane.staleCaches(stale).long, urgency: .staleCaches)
     case .oneEtcd:
-      return ControlPlaneDiagnosis(world).split.map { .fails($0.long, urgency: .splitEtcd) }
+      return triage.etcdSplit.map { .fails($0.long, urgency: .splitEtcd) }
         ?? .works
     case .goal(let goal, let reference):
       guard world.object(reference.kind, reference.key) != nil else { return .absent }
@@ -97,51 +96,42 @@ struct Readings {
 
   // MARK: Machines
 
-  private func trouble(with process: Process) -> String? {
-    if !process.isRunning || ProcessDiagnosis(world).misconfiguration(of: process) != nil {
-      return ProcessDiagnosis(world).problem(with: process)
-    }
-    let host = world.hosts[process.host].name
-    let name = process.role.name
-    switch process.role {
-    case .apiServer where !world.isAPIServerReady(on: host):
-      return "\(name) on \(host) is not ready"
-    case .etcd where world.etcd.members[process.index].leader == 0:
-      return "\(name) on \(host) has no leader"
-    default: return nil
-    }
+  private func reading(of process: Process, on host: String) -> Reading {
+    guard let state = triage.state(of: process) else { return .works }
+    let problem =
+      switch state {
+      case .down, .misconfigured: ProcessDiagnosis(world).problem(with: process)
+      case .notReady, .leaderless: "\(process.role.name) on \(host) \(state.predicate)"
+      }
+    return .fails(problem, urgency: process.role == .kubeProxy ? .kubeProxy : .component)
   }
 
   private func reading(ofNode name: String) -> Reading {
     guard let host = world.host(named: name), !host.isRemoved else { return .absent }
-    func fails(_ text: String) -> Reading { .fails(text, urgency: .node) }
-    guard host.isPowered else { return fails("\(name) is off") }
-    if let join = ControlPlaneDiagnosis(world).blockedJoin(of: host.id) { return fails(join.short) }
-    let node = world.object(.node, ObjectKey(name: name))?.node
-    let isReady = node?.status.conditions.isTrue("Ready") == true
-    let state =
-      node == nil ? "is not a node of the cluster" : isReady ? "is failing" : "is NotReady"
-    if isReady,
-      let pressure = node?.status.conditions.first(where: {
-        $0.type.hasSuffix("Pressure") && $0.status == "True"
-      })
-    {
-      return fails("\(name) has \(pressure.type), and is tainted for it: \(pressure.message)")
+    return triage.state(of: host).map { .fails(words(for: $0, of: host), urgency: .node) } ?? .works
+  }
+
+  private func words(for state: Trouble.NodeState, of host: Host) -> String {
+    let name = host.name
+    guard host.isPowered else { return "\(name) is off" }
+    if let join = ControlPlaneDiagnosis(world).blockedJoin(of: host.id) { return join.short }
+    func message(_ type: String) -> String {
+      let node = world.object(.node, ObjectKey(name: name))?.node
+      return node?.status.conditions[type].map { ": " + $0.message } ?? ""
     }
-    let faulty = world.process(.kubelet, on: host.id).flatMap {
-      ProcessDiagnosis(world).misconfiguration(of: $0) == nil ? nil : $0
+    let predicate: String
+    switch state {
+    case .condition(let type): return "\(name) has \(type)\(message(type))"
+    case .unregistered: predicate = "is not a node of the cluster"
+    case .notReady: predicate = "is NotReady"
+    case .unheard, .lacks: predicate = "is failing"
+    default: return Trouble.nodes([name], state).clause
     }
-    if let process = faulty ?? EvictionDiagnosis(world).silentProcess(ofNode: name) {
-      let problem = ProcessDiagnosis(world).problem(with: process)
-      return fails(problem.hasPrefix(name) ? problem : "\(name) \(state): \(problem)")
+    guard let agent = triage.failingAgent(on: host) else {
+      return "\(name) \(predicate)\(message("Ready"))"
     }
-    guard let node else { return fails("\(name) \(state)") }
-    guard
-      let bad = node.status.conditions.first(where: {
-        ($0.status == "True") != ($0.type == "Ready")
-      })
-    else { return .works }
-    return fails("\(name) \(bad.type == "Ready" ? state : "has " + bad.type): \(bad.message)")
+    let problem = ProcessDiagnosis(world).problem(with: agent)
+    return problem.hasPrefix(name) ? problem : "\(name) \(predicate): \(problem)"
   }
 
   // MARK: Calls
@@ -192,65 +182,38 @@ struct Readings {
   }
 
   func failingCall(of workload: ObjectReference) -> PodCall? {
-    calls(of: workload).last(where: world.isFailing)
+    triage.failingCall(among: calls(of: workload))
   }
 
   // MARK: Workloads
 
-  /// A CronJob's latest Job. A Job's name ends in its scheduled time.
-  func latestJob(of cron: APIObject) -> APIObject? {
-    world.objects(.job, in: cron.key.namespace, prefix: cron.key.name).last {
-      $0.metadata.controller?.uid == cron.metadata.uid
-    }
-  }
-
   private func reading(ofWorkload object: APIObject) -> Reading {
     let name = object.reference.phrase
-    if object.kind == .cronJob {
-      if object.json()["spec"]?.isTrue("suspend") == true {
-        return .fails("\(name) starts no jobs", urgency: .suspended)
-      }
-      if ControllerWaits(world).on(object.reference).contains(where: { $0.error != nil }) {
-        return .fails("\(name) cannot start its job", urgency: .unfinishedJob)
-      }
-      guard latestJob(of: object).map(reading(ofWorkload:))?.isFailure == true else {
-        return .works
-      }
-      return .fails("the latest job of \(name) has not completed", urgency: .unfinishedJob)
-    }
-    if let job: Job = object.view() {
-      let live = world.pods(of: object.reference).filter(\.isLive)
-      let isRunningWell =
-        job.outcome == nil && job.failed == 0 && !live.isEmpty
-        && live.allSatisfy { $0.status.conditions.isTrue("Ready") && PodSummary($0).restarts == 0 }
-        && !WhyNot(.reconciled(object.reference), in: world).isFailing
-      if job.conditions.isTrue("Complete") || isRunningWell { return .works }
-      return .fails(
-        "\(name) has \(job.outcome == nil ? "not completed" : "failed")", urgency: .unfinishedJob)
-    }
-    if let pod = object.pod, !pod.isLive {
-      return pod.status.phase == "Failed"
-        ? .fails("\(name) has failed", urgency: .unfinishedJob) : .works
-    }
-    let pods = world.pods(of: object.reference).filter(\.isLive)
-    let instability = UnstablePods(world).sign(in: object.reference)
-    let unstable = instability.map { Reading.fails($0.clause(about: name), urgency: .unstablePods) }
-    // Between two evictions it looks well.
-    if case .evicted? = instability, let unstable { return unstable }
-    let progress = object.workload?.progress
-    let ready = pods.count { $0.status.conditions.isTrue("Ready") }
-    let desired = Int(progress?.desired ?? 1)
+    let desired = Int(object.workload?.progress?.desired ?? 1)
     if desired == 0, object.kind != .daemonSet { return .absent }
-    if ready < desired {
-      let state = progress == nil ? "is not ready" : "has \(ready) of \(desired) pods ready"
-      let isDown = ready == 0
-      return .fails("\(name) \(state)", urgency: isDown ? .noPodReady : .somePodsUnready)
+    switch triage.trouble(ofWorkload: object) {
+    case nil: return .works
+    case .unstable(_, _, let sign): return .fails(sign.clause(about: name), urgency: .unstablePods)
+    case .workload(_, .suspended): return .fails("\(name) starts no jobs", urgency: .suspended)
+    case .workload(_, .cannotStartJob):
+      return .fails("\(name) cannot start its job", urgency: .unfinishedJob)
+    case .workload where object.kind == .cronJob:
+      return .fails("the latest job of \(name) has not completed", urgency: .unfinishedJob)
+    case .workload(_, .completions):
+      return .fails("\(name) has not completed", urgency: .unfinishedJob)
+    case .pod where object.pod?.isLive == true:
+      return .fails("\(name) is not ready", urgency: .noPodReady)
+    case .pod, .workload(_, .jobFailed):
+      return .fails("\(name) has failed", urgency: .unfinishedJob)
+    case .workload(_, .noPods): return .fails("\(name) has no pods", urgency: .unfinishedRollout)
+    default:
+      let ready = triage.pods(of: object).count(where: \.isUp)
+      guard ready < desired else {
+        return .fails("the rollout of \(name) is not complete", urgency: .unfinishedRollout)
+      }
+      let urgency: Urgency = ready == 0 ? .noPodReady : .somePodsUnready
+      return .fails("\(name) has \(ready) of \(desired) pods ready", urgency: urgency)
     }
-    if progress?.isComplete == false {
-      return .fails("the rollout of \(name) is not complete", urgency: .unfinishedRollout)
-    }
-    if desired == 0 { return .fails("\(name) has no pods", urgency: .unfinishedRollout) }
-    return unstable ?? .works
   }
 }
 

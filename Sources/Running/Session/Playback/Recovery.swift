@@ -12,10 +12,11 @@ struct Recovery {
   /// Nil unless the main trouble of one timeline is gone in a later state of it.
   init?(from start: Timeline, to end: Timeline) {
     guard let trouble = Self.health(of: start).main, !Self.has(trouble, end) else { return nil }
-    // A drain only seems to end, because the copy lacks the user's retries. A link that flaps fails again.
-    if case .drainBlocked = trouble { return nil }
+    // A lost pod only seems to return, when the trace drops its record.
+    if case .lostPod = trouble { return nil }
     // A controller that has yet to look at a change has nothing to recover from.
     if case .workload(_, .generationNotObserved) = trouble { return nil }
+    // A link that flaps fails again.
     guard !start.world.observe().faults.contains(where: \.isIntermittent) else { return nil }
     self.trouble = trouble
     self.start = start
@@ -53,8 +54,7 @@ struct Recovery {
   }
 
   private static func has(_ trouble: Trouble, _ timeline: Timeline) -> Bool {
-    let health = health(of: timeline)
-    return (health.outstanding + health.lasting).contains { $0.isLike(trouble) }
+    Triage(timeline.world).list.all.contains { $0.isLike(trouble) }
   }
 
   private static func health(of timeline: Timeline) -> ClusterHealth {
@@ -65,15 +65,5 @@ struct Recovery {
 }
 
 extension Fault {
-  fileprivate var isIntermittent: Bool { if case .flap = effect { true } else { false } }
-}
-
-extension Trouble {
-  /// Whether nothing is broken, so that there is nothing to recover from.
-  fileprivate var isWorkInProgress: Bool {
-    switch self {
-    case .awaitsReaction, .deleting, .notUpYet, .workload(_, .beingDeleted): true
-    default: false
-    }
-  }
+  package var isIntermittent: Bool { if case .flap = effect { true } else { false } }
 }

@@ -48,6 +48,12 @@ struct JobDiagnosis {
       chain.fail(.controller(failures), Self.failures(among: pods))
     } else if live > 0 {
       chain.excuse("\(progress), with \(counted(live, "pod")) still running")
+    } else if world.completions(of: job) >= job.completions ?? 1
+      || job.conditions.isTrue("SuccessCriteriaMet")
+    {
+      chain.excuse("its controller has yet to mark it complete")
+    } else if pods.contains(where: { $0.status.phase == "Failed" }) {
+      chain.excuse("its controller has yet to count a failed pod")
     } else if let wait, wait.isTelling {
       chain.fail(.waiting(wait), [progress])
     } else {

@@ -123,7 +123,8 @@ struct PodDiagnosis {
       ?? unready.first
     {
       let problem =
-        worker.hasWhatItLacked(for: first) ? .notCreated : Self.problem(with: first, of: pod)
+        worker.hasWhatItLacked(for: first)
+        ? .notCreated : Self.problem(with: first, of: pod, at: world.wallClock(of: kubelet.host))
       chain.fail(.pod(.container(first.name, problem)), states)
     } else if let done: KubeletView.Container = regular.first(where: {
       Self.hasFinished($0, of: pod)
@@ -160,7 +161,7 @@ struct PodDiagnosis {
     return end.exitCode == 0 && (container.isInit || pod.spec.restartPolicy != "Always")
   }
 
-  private static func problem(with container: KubeletView.Container, of pod: Pod)
+  private static func problem(with container: KubeletView.Container, of pod: Pod, at now: Timestamp)
     -> Obstacle.ContainerProblem
   {
     if container.wasKilledByLiveness { return .killedByLiveness }
@@ -173,10 +174,14 @@ struct PodDiagnosis {
       default: return .waiting(reason: reason, message: message)
       }
     case .terminated(let end): return .exited(code: Int(end.exitCode), reason: end.reason)
-    case .running where container.probeProblem != nil:
+    // The problem may be that of a liveness probe, while the awaited one has yet to run.
+    case .running
+    where container.probeProblem != nil && pod.isAwaitedProbeDue(of: container, at: now):
       let probe = pod.awaitedProbe(of: container.name)
       return .failsProbe(kind: probe.kind, port: probe.port)
-    case .running: return container.isInit ? .initializing : .notReady
+    case .running:
+      let isSidecar = pod.container(named: container.name)?.restartPolicy == "Always"
+      return container.isInit && !isSidecar ? .initializing : .notReady
     default: return .notCreated
     }
   }
@@ -243,6 +248,14 @@ extension PodWait {
 extension Pod {
   fileprivate func container(named name: String) -> Container? {
     (spec.containers + spec.initContainers).first { $0.name == name }
+  }
+
+  fileprivate func isAwaitedProbeDue(of running: KubeletView.Container, at now: Timestamp) -> Bool {
+    guard awaitedProbe(of: running.name).kind == "readiness",
+      case .running(let start?) = running.state
+    else { return true }
+    guard let probe = container(named: running.name)?.readinessProbe else { return false }
+    return now - start >= .seconds(Int(probe.initialDelaySeconds))
   }
 
   /// Other probes do not run until the startup probe has passed.

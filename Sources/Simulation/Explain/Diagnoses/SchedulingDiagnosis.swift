@@ -47,7 +47,8 @@ struct SchedulingDiagnosis {
       ? world.schedulers[scheduler.index].objection(to: pod.key, on: closest.name) : nil
     return .closest(
       Obstacle.ClosestNode(
-        name: closest.name, problem: surgingDaemonSet(objection) ?? problem(with: closest),
+        name: closest.name,
+        problem: surgingDaemonSet(objection) ?? problem(with: closest, objection),
         reasons: closest.reasons.joined(separator: ", "), limit: limit, objection: objection))
   }
 
@@ -75,27 +76,42 @@ struct SchedulingDiagnosis {
     }
   }
 
-  private func problem(with verdict: Decision.NodeVerdict) -> Obstacle.ClosestNode.Problem {
+  private func problem(with verdict: Decision.NodeVerdict, _ objection: Objection?)
+    -> Obstacle.ClosestNode.Problem
+  {
     switch verdict.plugin {
     case .nodeUnschedulable?: return .cordon(isOnly: isOnlyCordoned(verdict.name))
     case .taintToleration?:
       return untoleratedTaint(on: verdict.name).map { .taint($0.text) } ?? .other
-    case .nodeAffinity? where !pod.wantedLabels.isEmpty:
+    case .nodeAffinity? where !pod.wantedLabels.isEmpty && !namesNodes:
       return .labels(pod.wantedLabels.map(\.text).joined(separator: ","))
     case .nodeResourcesFit?:
-      guard case .insufficient(let name)? = verdict.reasons.first.flatMap(Complaint.init) else {
-        return .other
+      // One node may lack CPU, and another only memory.
+      let full = verdicts.filter { $0.plugin == .nodeResourcesFit }
+      let common = verdict.reasons.first { reason in full.allSatisfy { $0.reasons.contains(reason) }
       }
+      guard let common else { return .lacks(resource: "room") }
+      guard case .insufficient(let name)? = Complaint(common) else { return .other }
       return .lacks(resource: name == "cpu" ? "CPU" : name)
-    case .nodePorts?, .volumeRestrictions?: return replacedPod ?? .other
-    case .interPodAffinity? where pod.spec.affinity?.podAntiAffinity != nil:
-      return replacedPod ?? .other
+    case .nodePorts?, .interPodAffinity?:
+      let rival = objection?.rival.flatMap { world.object(.pod, $0)?.pod }
+      return replacedPod(among: rival.map { [$0] } ?? []) ?? .other
+    case .volumeRestrictions?:
+      let near = world.livePods(in: pod.key.namespace).filter { other in
+        pod.claims.contains { other.uses(claim: $0.key) }
+      }
+      return replacedPod(among: near) ?? .other
     default: return .other
     }
   }
 
-  private var replacedPod: Obstacle.ClosestNode.Problem? {
-    let rollouts = world.livePods(in: pod.key.namespace).lazy.compactMap {
+  /// Whether its affinity asks for a node's name, so that the labels may well match.
+  private var namesNodes: Bool {
+    pod.spec.affinity?.nodeAffinity?.required?.first?.matchFields.isEmpty == false
+  }
+
+  private func replacedPod(among rivals: [Pod]) -> Obstacle.ClosestNode.Problem? {
+    let rollouts = rivals.lazy.compactMap {
       pod.rollout(replacing: $0, in: world)
     }
     return rollouts.first.map { .oldPod(of: $0.reference) }
@@ -117,6 +133,16 @@ struct SchedulingDiagnosis {
   private func isOnlyCordoned(_ node: String) -> Bool {
     let others = taints(on: node).filter { $0.key != "node.kubernetes.io/unschedulable" }
     return TaintToleration.firstUntolerated(pod.spec.tolerations, others) == nil
+  }
+}
+
+extension Objection {
+  /// The pod that is in the way.
+  fileprivate var rival: ObjectKey? {
+    switch self {
+    case .portInUse(_, let pod), .antiAffinity(_, let pod), .existingAntiAffinity(_, let pod): pod
+    case .missingTopologyKey, .affinity, .skew: nil
+    }
   }
 }
 

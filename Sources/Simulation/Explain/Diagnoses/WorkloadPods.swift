@@ -24,7 +24,9 @@ struct WorkloadPods {
     wanted = Int(workload.desired ?? 1)
     own = all.filter { $0.metadata.controller?.uid == creator }
     old = all.filter { pod in
-      sets.contains { $0.uid != creator && pod.metadata.controller?.uid == $0.uid }
+      // No rollout waits for a pod that has ended, unless that is being deleted.
+      (pod.isLive || pod.metadata.deletionTimestamp != nil)
+        && sets.contains { $0.uid != creator && pod.metadata.controller?.uid == $0.uid }
     }
     live = own.filter(\.isLive)
   }

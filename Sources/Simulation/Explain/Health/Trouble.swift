@@ -1,88 +1,102 @@
 import Engine
 import Inspection
 import KubeAPI
+import Kubelet
 
-/// Something that is not as it should be. What holds it up is an `Obstacle`.
+/// Something that is not as it should be: an object and its state. `Triage` finds it, and its `goal`
+/// leads to the reason that a component has recorded.
 package enum Trouble: Sendable, Equatable {
-  package enum NodeState: Sendable, Equatable {
-    /// It is off, and still marked Ready.
+  package enum NodeState: Sendable, Hashable {
     case off
-    /// No heartbeat of it arrives, and it is still marked Ready.
+    case offButReady
+    case cutOff
+    /// Its heartbeat is overdue or cannot arrive, and it is still marked Ready.
     case unheard
+    /// Its kubelet or its runtime does not run, and it is still marked Ready.
+    case lacks(Process.Role)
     case unregistered, notReady
-    /// Its kubelet has reported a shortage, and evicts pods.
-    case underPressure
+    /// A condition such as `MemoryPressure` is true.
+    case condition(String)
+    /// The cloud controller manager has yet to remove its taint.
+    case uninitialized
+    case joining, leaving
   }
+
+  package enum ComponentState: Sendable { case down, misconfigured, notReady, leaderless }
 
   /// How a workload falls short.
   package enum Shortfall: Sendable, Equatable {
-    /// The workload's status counts the available pods a moment after they are ready.
-    case pods(ready: Int, available: Int, desired: Int)
-    case rollingOut, stalled, paused, generationNotObserved, beingDeleted
-    case completions(done: Int, desired: Int, failed: Int)
-    /// In the words of `World.unsettledWorkloads`.
-    case other(String)
+    case pods(ready: Int, desired: Int)
+    /// It has its ready pods, and its status has other figures.
+    case uncounted
+    case rollingOut, stalled, generationNotObserved, beingDeleted
+    /// A DaemonSet finds no node.
+    case noPods
+    /// A Job that works off a queue wants no certain number.
+    case completions(done: Int, desired: Int?, failed: Int)
+    case jobFailed
+    case suspended, cannotStartJob
+  }
+
+  /// Why pods that may all look ready do not stay up.
+  package enum Instability: Sendable, Equatable {
+    case ailing(PodAilment)
+    /// A pod was evicted for its limit, and has been replaced by one like it.
+    case evicted(message: String)
   }
 
   case controlPlane(Obstacle.ControlPlane)
+  case undecodable(key: String)
   case nodes([String], NodeState)
+  case component(Process.Role, host: String, ComponentState)
   case workload(ObjectReference, Shortfall)
-  /// So many pods have this STATUS.
-  case pods(Int, status: String, example: ObjectKey)
+  case unstable(ObjectReference, pod: ObjectKey, Instability)
+  /// A pod that no workload's trouble accounts for, with its STATUS.
+  case pod(ObjectKey, status: String)
+  /// The cluster has removed a pod that had no controller.
+  case lostPod(ObjectKey)
   /// It is stored as ready, and none of its containers runs.
   case unreportedExit(ObjectKey, node: String)
   case noDNS
-  /// In the words of `World.convergence`.
-  case other(String)
-
-  // These can last in a cluster that has converged.
+  /// Some requests to the cluster's DNS Service fail.
+  case lookupsFail
   case requests(Reach)
   /// The Service has pods, or will have, and none of them has served yet.
   case notUpYet(ObjectReference)
-  case unstable(ObjectReference, UnstablePods.Sign)
-  /// A change has reached this controller, which has yet to act on it.
-  case awaitsReaction(Actor)
-  /// Some requests to the cluster's DNS Service fail.
-  case lookupsFail
-  case componentBroken(Process.Role, host: String)
-  case membersDown([String])
-  /// They run, and are cut off the network.
-  case membersCutOff([String])
-  case machinesOff([String])
-  case jobFailed(ObjectReference)
-  case unboundClaim(ObjectReference)
+  /// A Service has no load balancer. With the second value, it never gets one.
+  case noBalancer(ObjectReference, MissingBalancer?)
   /// A workload's own programs make calls that fail.
   case callsFail(ObjectReference, to: String, error: String)
-  /// A workload of the cluster's own has a pod whose container does not stay up.
-  case systemPodsFail(ObjectReference)
+  /// A change has reached this component, which has yet to act on it.
+  case awaitsReaction(Actor)
+  case unboundClaim(ObjectReference)
   /// An autoscaler waits before it follows its metrics.
-  case misscaled(ObjectReference, has: Int, needs: Int, metrics: String)
+  case misscaled(ObjectReference, by: ObjectReference, has: Int, needs: Int, metrics: String)
   /// An autoscaler would add pods if it were allowed to.
-  case atMaximum(ObjectReference, Int, metrics: String)
-  /// This autoscaler cannot read its metrics or its target.
+  case atMaximum(ObjectReference, by: ObjectReference, Int, metrics: String)
+  /// This autoscaler has any other reason not to follow its metrics.
   case notScaling(ObjectReference)
-  /// The user goes on asking for an eviction that is refused.
+  case uncountableBudget(ObjectReference)
+  /// A cordoned node has a pod that a budget does not let go.
   case drainBlocked(node: String)
-  /// So many objects are being deleted, of which this is one.
+  /// So many objects of one kind are being deleted, of which this is one.
   case deleting(Int, example: ObjectReference)
 
   /// The question that finds its obstacle; nil if its words say all.
   package var goal: WhyNotGoal? {
     switch self {
     case .workload(let object, .beingDeleted), .deleting(_, let object): .gone(object)
-    case .workload(let object, _), .jobFailed(let object), .systemPodsFail(let object),
-      .unboundClaim(let object):
+    case .workload(let object, _), .unboundClaim(let object), .uncountableBudget(let object):
       WhyNotGoal(working: object)
-    case .pods(_, _, let pod): .running(pod)
+    case .pod(let pod, _): .running(pod)
     case .notScaling(let autoscaler): .autoscaled(autoscaler.key)
-    case .noDNS: .rolledOut(Self.coreDNS)
-    case .componentBroken(let role, let host): role == .apiServer ? .serving(host) : nil
-    case .lookupsFail: .reachable(Self.dnsService)
+    case .noDNS: .rolledOut(Self.coreDNS.key)
+    case .component(let role, let host, let state):
+      role == .apiServer && state != .down ? .serving(host) : nil
+    case .lookupsFail: .reachable(Self.dnsService.key)
     case .drainBlocked(let node): .drained(node)
-    case .controlPlane, .nodes, .unreportedExit, .other, .requests, .membersDown, .membersCutOff,
-      .machinesOff,
-      .callsFail, .notUpYet, .unstable, .awaitsReaction,
-      .misscaled, .atMaximum:
+    case .controlPlane, .undecodable, .nodes, .unreportedExit, .requests, .callsFail, .notUpYet,
+      .unstable, .awaitsReaction, .misscaled, .atMaximum, .lostPod, .noBalancer:
       nil
     }
   }
@@ -93,28 +107,30 @@ package enum Trouble: Sendable, Equatable {
   }
 
   /// The object that a user would have changed to bring it about.
-  var subject: ObjectReference? {
+  package var subject: ObjectReference? {
     switch self {
-    case .workload(let object, _), .deleting(_, let object), .jobFailed(let object): object
-    case .pods(_, _, let pod): ObjectReference(.pod, pod)
+    case .workload(let object, _), .deleting(_, let object), .unstable(let object, _, _),
+      .unboundClaim(let object), .uncountableBudget(let object):
+      object
+    case .pod(let pod, _): ObjectReference(.pod, pod)
     case .requests(let reach): reach.target
-    case .unstable(let object, _), .unboundClaim(let object): object
     case .drainBlocked(let node): Claim.node(node)
     default: nil
     }
   }
 
-  /// Whether its sentence already says what the user has broken, or has nothing to do with that.
-  var namesItsCause: Bool {
+  /// Whether nothing is broken, so that there is nothing to recover from.
+  package var isWorkInProgress: Bool {
     switch self {
-    case .controlPlane(.noQuorum(let quorum)): quorum.cause != .membersDown
-    case .controlPlane(.leaderCutOff), .controlPlane(.balancerDown), .nodes(_, .off), .machinesOff,
-      .jobFailed, .misscaled, .atMaximum:
+    case .awaitsReaction, .deleting, .notUpYet, .workload(_, .beingDeleted),
+      .workload(_, .uncounted):
       true
     default: false
     }
   }
 
-  static let coreDNS: ObjectKey = ObjectKey(namespace: "kube-system", name: "coredns")
-  static let dnsService: ObjectKey = ObjectKey(namespace: "kube-system", name: "kube-dns")
+  static let coreDNS: ObjectReference = ObjectReference(
+    .deployment, ObjectKey(namespace: "kube-system", name: "coredns"))
+  static let dnsService: ObjectReference = ObjectReference(
+    .service, ObjectKey(namespace: "kube-system", name: "kube-dns"))
 }

@@ -7,160 +7,127 @@ extension Trouble {
   package var brief: String {
     switch self {
     case .controlPlane(let obstacle): obstacle.brief
-    case .nodes(let names, let state): "\(Self.name(ofNodes: names)) \(state.brief)"
+    case .undecodable: "1 key undecodable"
+    case .nodes(let names, let state):
+      "\(names.count == 1 ? names[0] : "\(names.count) machines") \(state.brief)"
+    case .component(let role, let host, _): "\(role.longName) on \(host) unavailable"
     case .workload(let workload, let shortfall): "\(workload.key.name) \(shortfall.brief)"
-    case .pods(let count, let status, _): "\(counted(count, "pod")) \(status)"
-    case .unreportedExit: "1 container stopped"
+    case .unstable(let workload, _, let sign): "\(workload.key.name) \(sign.brief)"
+    case .pod(let pod, let status): "\(pod.name) \(status == "Running" ? "not ready" : status)"
+    case .lostPod(let pod): "\(pod.name) gone"
+    case .unreportedExit: "a container stopped"
     case .noDNS: "CoreDNS unavailable"
-    case .other(let text): text
+    case .lookupsFail: "DNS lookups fail"
     case .requests: "requests fail"
     case .notUpYet(let service): "\(service.key.name) not up yet"
-    case .unstable(let workload, let sign): "\(workload.key.name) \(sign.brief)"
-    case .awaitsReaction: "reconciling"
-    case .lookupsFail: "DNS lookups fail"
-    case .componentBroken(.kubeProxy, _): "kube-proxy missing"
-    case .componentBroken(let role, _): "1 \(role.longName) down"
-    case .membersDown(let names): counted(names.count, "etcd member") + " down"
-    case .membersCutOff(let names): counted(names.count, "etcd member") + " cut off"
-    case .machinesOff(let names): Self.name(ofNodes: names) + " off"
-    case .jobFailed(let job): "\(job.key.name) failed"
-    case .unboundClaim: "1 claim Pending"
+    case .noBalancer(let service, _): "\(service.key.name) without a load balancer"
     case .callsFail(let client, _, _): "\(client.key.name)'s calls fail"
-    case .systemPodsFail(let workload): "\(workload.key.name)'s pods fail"
-    case .misscaled(let target, let has, let needs, _):
+    case .awaitsReaction: "reconciling"
+    case .unboundClaim(let claim): "\(claim.key.name) not bound"
+    case .misscaled(let target, _, let has, let needs, _):
       "\(target.key.name) waits to scale \(needs > has ? "up" : "down")"
-    case .atMaximum(let target, _, _): "\(target.key.name) at its maximum"
-    case .notScaling(let autoscaler): "\(autoscaler.key.name) not autoscaled"
+    case .atMaximum(let target, _, _, _): "\(target.key.name) at its maximum"
+    case .notScaling(let autoscaler): "autoscaler \(autoscaler.key.name) held up"
+    case .uncountableBudget(let budget): "budget \(budget.key.name) unusable"
     case .drainBlocked: "eviction blocked"
     case .deleting(let count, let example):
-      (count == 1 ? "1 " + example.kind.singular : "\(count) objects") + " Terminating"
+      "\(count) \(count == 1 ? example.kind.singular : example.kind.plural) Terminating"
     }
   }
 
   /// A whole sentence, without its obstacle.
-  package var statement: Statement {
-    var text = clause
-    if case .controlPlane(let obstacle) = self, let consequence = obstacle.consequence {
-      text += ", so " + consequence
+  package var assertion: Assertion {
+    guard case .controlPlane(let obstacle) = self, let consequence = obstacle.consequence else {
+      return Assertion(clause.asSentence, claim)
     }
-    var statement = Statement(text.asSentence, claims)
-    statement.isReason = true
-    return statement
+    return Assertion("\(clause), so \(consequence)".asSentence, claim)
   }
 
-  var clause: String {
+  package var clause: String {
     switch self {
     case .controlPlane(let obstacle): obstacle.short
+    case .undecodable(let key): "the value of \(key) cannot be decoded"
     case .nodes(let names, let state): state.clause(about: names)
+    case .component(let role, let host, let state): "\(role.name) on \(host) \(state.predicate)"
     case .workload(let workload, let shortfall): shortfall.clause(about: workload.key.name)
-    case .pods(1, let status, let pod): "the pod \(pod.name) \(Self.predicate(ofStatus: status))"
-    case .pods(let count, let status, _) where Self.startingStatuses.contains(status):
-      "\(count) pods are not running yet"
-    case .pods(let count, let status, _): "\(count) pods show the status \(status)"
+    case .unstable(let workload, _, let sign): sign.clause(about: workload.key.name)
+    case .pod(let pod, let status): "the pod \(pod.name) \(Self.predicate(ofStatus: status))"
+    case .lostPod(let pod): "the pod \(pod.name) is gone, and has no controller to replace it"
     case .unreportedExit(_, let node):
       "a container on \(node) has stopped, and its pod is still marked ready"
     case .noDNS: "CoreDNS has no available pod"
-    case .other(let text): "the cluster has not converged: \(text)"
-    case .componentBroken(let role, let host): "the \(role.longName) on \(host) does not run"
+    case .lookupsFail: "some DNS lookups fail"
+    case .requests(let reach): "\(reach.clause): \(reach.reason)"
     case .notUpYet(let service): "the \(service.kind.kind) \(service.key.name) is not up yet"
-    case .unstable(let workload, let sign): sign.clause(about: workload.key.name)
+    case .noBalancer(_, let missing?): missing.shortClause
+    case .noBalancer(let service, nil): "the Service \(service.key.name) has no load balancer yet"
+    case .callsFail(let client, let destination, let error):
+      "calls from \(client.key.name) to \(destination) fail: \(error)"
     // Several may have been woken, and it is not known yet which of them will act.
     case .awaitsReaction(let actor) where actor.isController:
       "the controllers have yet to react to the last change"
     case .awaitsReaction(let actor): "\(actor.inSentence) has yet to react to the last change"
-    case .lookupsFail: "some DNS lookups fail"
-    case .requests(let reach): String(reach.sentence.dropLast())
-    case .membersDown(let names), .membersCutOff(let names):
-      names.count == 1
-        ? "etcd on \(names[0]) is unavailable"
-        : "\(names.count) etcd members are unavailable"
-    case .machinesOff(let names):
-      "\(Self.name(ofNodes: names)) \(names.count == 1 ? "is" : "are") off"
-    case .jobFailed(let job): "the Job \(job.key.name) has failed for good"
-    case .unboundClaim(let claim): "the claim \(claim.key.name) is Pending"
-    case .callsFail(let client, let destination, let error):
-      "calls from \(client.key.name) to \(destination) fail: \(error)"
-    case .systemPodsFail(let workload):
-      "pods of \(workload.key.name), in \(workload.key.namespace), keep failing"
-    case .misscaled(let target, let has, let needs, let metrics):
-      "\(target.key.name) has \(counted(has, "pod")), but its load (\(metrics)) calls for \(needs)"
-    case .atMaximum(let target, let most, let metrics):
-      "\(target.key.name) has its maximum of \(counted(most, "pod")), but its load (\(metrics)) calls for more"
-    case .notScaling(let autoscaler): "the autoscaler \(autoscaler.key.name) cannot scale"
-    case .drainBlocked(let node): "\(node) cannot be drained"
+    case .unboundClaim(let claim): "the claim \(claim.key.name) is not bound"
+    case .misscaled(let target, _, let has, let needs, let metrics):
+      "\(target.key.name) has \(counted(has, "pod")), but its load (\(metrics)) calls for "
+        + (needs > has ? "more" : "fewer")
+    case .atMaximum(let target, _, let most, let metrics):
+      "\(target.key.name) may have only \(counted(most, "pod")), but its load (\(metrics)) calls for more"
+    case .notScaling(let autoscaler): "the autoscaler \(autoscaler.key.name) is held up"
+    case .uncountableBudget(let budget): "the budget \(budget.key.name) does not work"
+    case .drainBlocked(let node): "\(node) is cordoned, but not drained"
     case .deleting(1, let object): "the \(object.kind.singular) \(object.key.name) is being deleted"
-    case .deleting(let count, let object):
-      "\(count) objects are being deleted, such as the \(object.kind.singular) \(object.key.name)"
+    case .deleting(let count, let object): "\(count) \(object.kind.plural) are being deleted"
     }
   }
-
-  var claims: [Claim] {
-    let mostNodes = 3
-    return switch self {
-    case .controlPlane(let obstacle): obstacle.claims
-    case .nodes(let names, let state): names.prefix(mostNodes).flatMap(state.claims)
-    case .workload(let workload, let shortfall): shortfall.claims(about: workload)
-    case .pods(_, let status, let pod): [.podStatus(pod, status)]
-    case .unreportedExit(let pod, let node):
-      [.ready(ObjectReference(.pod, pod)), .not(.containerRuns(pod, on: node))]
-    case .other: [.not(.converged)]
-    case .requests(let reach): [.requests(reach.target, percent: reach.percent)]
-    case .machinesOff(let names): names.prefix(mostNodes).map { .not(.powered($0)) }
-    case .jobFailed(let job): [.jobFailed(job)]
-    case .unboundClaim(let claim): [.exists(claim)]
-    case .callsFail(let workload, _, _), .systemPodsFail(let workload), .notScaling(let workload),
-      .notUpYet(let workload):
-      [.exists(workload)]
-    case .deleting(_, let object): [.terminating(object)]
-    case .noDNS, .lookupsFail, .componentBroken, .membersDown, .membersCutOff, .misscaled,
-      .atMaximum,
-      .drainBlocked, .unstable, .awaitsReaction:
-      []
-    }
-  }
-
-  fileprivate static func name(ofNodes names: [String]) -> String {
-    names.count == 1 ? names[0] : "\(names.count) nodes"
-  }
-
-  private static let startingStatuses: [String] = ["Pending", "ContainerCreating"]
 
   private static func predicate(ofStatus status: String) -> String {
-    startingStatuses.contains(status) ? "is not running yet" : "shows " + status
+    switch status {
+    case "Pending", "ContainerCreating": "is not running yet"
+    case "Running": "is not available"
+    default: "shows " + status
+    }
   }
 }
 
 extension Trouble.NodeState {
   fileprivate var brief: String {
     switch self {
-    case .off: "off but Ready"
+    case .off: "off"
+    case .offButReady: "off but Ready"
+    case .cutOff: "cut off"
     case .unheard: "unheard but Ready"
+    case .lacks(let role): "without " + role.name
     case .unregistered: "not registered"
     case .notReady: "NotReady"
-    case .underPressure: "under pressure"
+    case .condition(let type): type
+    case .uninitialized: "not initialized"
+    case .joining: "joining etcd"
+    case .leaving: "being removed"
     }
   }
 
   fileprivate func clause(about names: [String]) -> String {
-    let nodes = Trouble.name(ofNodes: names)
+    let nodes = names.namedMachines
     let verb = names.count == 1 ? "is" : "are"
     return switch self {
-    case .off: "\(nodes) \(verb) off, but still marked Ready"
-    case .unheard: "no heartbeat arrives from \(nodes), which \(verb) still marked Ready"
-    case .unregistered: "\(nodes) \(verb) not registered"
-    case .notReady: "\(nodes) \(verb) NotReady"
-    case .underPressure: "\(nodes) \(verb) under pressure, so the kubelet evicts pods"
+    case .offButReady: "\(nodes) \(verb) off, but still marked Ready"
+    case .unheard: "\(nodes) \(verb) silent, but still marked Ready"
+    case .lacks(let role): "\(role.name) does not run on \(nodes)"
+    case .condition(let type): "\(nodes) \(names.count == 1 ? "has" : "have") \(type)"
+    case .uninitialized: "\(nodes) \(verb) waiting for the cloud controller manager"
+    case .off, .cutOff, .unregistered, .notReady, .joining, .leaving: "\(nodes) \(verb) \(brief)"
     }
   }
+}
 
-  fileprivate func claims(about name: String) -> [Claim] {
-    let ready = Claim.ready(Claim.node(name))
-    return switch self {
-    case .off: [ready, .not(.powered(name))]
-    case .unheard: [ready, .powered(name)]
-    case .unregistered: [.not(.exists(Claim.node(name)))]
-    case .notReady: [.not(ready)]
-    case .underPressure: [.exists(Claim.node(name))]
+extension Trouble.ComponentState {
+  package var predicate: String {
+    switch self {
+    case .down: "is not running"
+    case .misconfigured: "is misconfigured"
+    case .notReady: "is not ready"
+    case .leaderless: "has no leader"
     }
   }
 }
@@ -168,46 +135,67 @@ extension Trouble.NodeState {
 extension Trouble.Shortfall {
   fileprivate var brief: String {
     switch self {
-    case .pods(_, let available, let desired): "\(available)/\(desired) available"
+    case .pods(let ready, let desired): "\(ready)/\(desired) ready"
+    case .uncounted, .generationNotObserved: "not settled"
     case .rollingOut: "rolling out"
     case .stalled: "stalled"
-    case .paused: "paused"
-    case .generationNotObserved: "changed"
     case .beingDeleted: "being deleted"
-    case .completions(let done, let desired, _): "\(done)/\(desired) complete"
-    case .other(let state): state
+    case .noPods: "without pods"
+    case .completions(let done, let desired?, _): "\(done)/\(desired) complete"
+    case .completions: "not complete"
+    case .jobFailed: "failed"
+    case .suspended: "suspended"
+    case .cannotStartJob: "starts no Job"
     }
   }
 
   fileprivate func clause(about name: String) -> String {
     switch self {
-    case .pods(let ready, _, let desired) where ready < desired:
+    case .pods(let ready, let desired) where ready < desired:
       "\(name) has \(ready) of \(counted(desired, "pod")) ready"
-    case .pods(let ready, _, let desired) where ready > desired:
+    case .pods(let ready, let desired):
       "\(name) has \(counted(ready, "ready pod")), and wants \(desired)"
-    case .pods(_, let available, let desired) where available > desired:
-      "\(name) is going down to \(counted(desired, "pod"))"
-    case .pods: "\(name)'s pods are ready, but not yet counted as available"
+    case .uncounted: "the status of \(name) does not match its spec yet"
     case .rollingOut: "the rollout of \(name) is not complete"
     case .stalled: "the rollout of \(name) has stalled"
-    case .paused: "\(name) is not up to date"
-    case .generationNotObserved: "\(name) has been changed"
+    case .generationNotObserved: "\(name) has a new spec"
     case .beingDeleted: "\(name) is being deleted"
+    case .noPods: "\(name) has no ready pod"
     case .completions(let done, let desired, let failed):
-      "the Job \(name) has \(done) of \(counted(desired, "completion"))"
+      "the Job \(name) has \(Self.progress(done, of: desired))"
         + (failed > 0 ? " and \(counted(failed, "failure"))" : "")
-    case .other(let state): "\(name) is \(state)"
+    case .jobFailed: "the Job \(name) has failed for good"
+    case .suspended, .cannotStartJob: "the CronJob \(name) starts no Job"
     }
   }
 
-  fileprivate func claims(about workload: ObjectReference) -> [Claim] {
+  /// `2 of 4 completions`.
+  static func progress(_ done: Int, of desired: Int?) -> String {
+    desired.map { "\(done) of \(counted($0, "completion"))" } ?? counted(done, "completion")
+  }
+}
+
+extension Trouble.Instability {
+  package func clause(about name: String) -> String {
     switch self {
-    case .pods(let ready, let available, let desired):
-      [.readyPods(workload, ready), .available(workload, available, of: desired)]
-    case .rollingOut, .stalled: [.not(.rolledOut(workload))]
-    case .beingDeleted: [.terminating(workload)]
-    case .completions: [.exists(workload), .not(.jobFailed(workload))]
-    case .paused, .generationNotObserved, .other: [.exists(workload)]
+    case .ailing(.restarted(times: 1)): "a container of \(name) has just been restarted"
+    case .ailing(.restarted(let times)): "a container of \(name) has been restarted \(times) times"
+    case .ailing(.failsProbe(let kind)): "a container of \(name) is failing its \(kind) probe"
+    case .ailing(.beingEvicted): "the kubelet is evicting a pod of \(name)"
+    case .evicted(let message): "a pod of \(name) was evicted: \(message)"
     }
   }
+
+  fileprivate var brief: String {
+    switch self {
+    case .ailing(.restarted): "restarted"
+    case .ailing(.failsProbe): "fails a probe"
+    case .evicted, .ailing(.beingEvicted): "evicted"
+    }
+  }
+}
+
+extension [String] {
+  /// `worker-1 and worker-2`, or `3 machines`.
+  var namedMachines: String { count > 2 ? "\(count) machines" : joined(separator: " and ") }
 }

@@ -71,8 +71,8 @@ extension Obstacle.ControlPlane: ObstacleWords {
   package var short: String {
     switch self {
     case .noCluster: "there is no cluster until kubeadm init has run on a master"
-    case .starting: "the kubelet has yet to start the control plane's pods"
-    case .noPodNetwork: "the nodes stay NotReady until a network add-on configures them"
+    case .starting: "no node has registered yet"
+    case .noPodNetwork: "a node stays NotReady until a network add-on configures it"
     case .noQuorum(let quorum):
       switch quorum.cause {
       case .onlyMasterOff(let name): "\(name), the only master, is off"
@@ -123,19 +123,14 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .noQuorum(let quorum):
       switch quorum.cause {
       case .onlyMasterOff: "nothing can be changed"
-      case .kubeletDown: "nobody starts etcd"
-      case .fullDisk: "no quorum lasts"
+      case .kubeletDown: "etcd does not start"
+      case .fullDisk: nil
       case .membersDown: "nothing can be written"
       }
-    case .noEtcdLeader: "writes must wait"
-    case .splitEtcd: "each API server may give another answer"
-    case .alarm: "it refuses writes"
+    case .alarm: "it stores nothing new"
     case .dataLost: "the objects shown are those that it had"
-    case .balancerDown: "no worker or client reaches an API server"
-    case .noLeader(.scheduler): "new pods get no node"
-    case .noLeader: "nothing is repaired"
     case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .joinBlocked, .staleCaches,
-      .noAPIServer:
+      .noAPIServer, .noEtcdLeader, .splitEtcd, .balancerDown, .noLeader:
       nil
     }
   }
@@ -146,14 +141,18 @@ extension Obstacle.ControlPlane: ObstacleWords {
       switch quorum.cause {
       case .onlyMasterOff(let name): [.not(.powered(name)), .not(.writable)]
       case .fullDisk(let name): [.fault(.disk(name))]
-      case .membersDown, .kubeletDown: [.not(.writable)]
+      case .kubeletDown(let name): [.not(.running(.etcd, on: name)), .not(.writable)]
+      case .membersDown: [.not(.writable)]
       }
     case .alarm, .noCluster: [.not(.writable)]
     case .noEtcdLeader: [.not(.leads(.etcd, on: nil))]
     case .leaderCutOff(let name, let term): [.member(name, .leader, term: term)]
     case .balancerDown, .noAPIServer: [.any([.not(.writable), .not(.serverReady)])]
     case .noLeader(let role): [.not(.leads(role, on: nil))]
-    case .starting, .noPodNetwork, .splitEtcd, .joinBlocked, .dataLost, .staleCaches: []
+    case .starting, .noPodNetwork, .joinBlocked: [.not(.nothingMissing)]
+    case .splitEtcd(let clusters): [.etcdClusters(clusters.count)]
+    case .dataLost: [.etcdFellBack]
+    case .staleCaches: [.etcdWasRestored]
     }
   }
 

@@ -53,7 +53,7 @@ extension Obstacle.Controller: ObstacleWords {
       (existing == 0
         ? "it has no new pod" : "it has only \(existing) of \(counted(wanted, "new pod"))")
         + " (maxUnavailable \(maxUnavailable), maxSurge \(maxSurge))"
-    case .oldPods(let count): "the rollout is waiting for \(counted(count, "old pod")) to terminate"
+    case .oldPods(let count): "it still has \(counted(count, "old pod"))"
     case .noMetricsYet: "the autoscaler has not read any metrics yet"
     case .backingOff(let controller, let change, _):
       "\(change), but \(controller) is still backing off"

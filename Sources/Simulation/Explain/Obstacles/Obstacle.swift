@@ -61,14 +61,6 @@ package enum Obstacle: Sendable, Equatable {
     case .missing(let kind): Clause("the \(kind) does not exist")
     }
   }
-
-  /// Whether it names the machine or the process that the user has broken.
-  var namesAFault: Bool {
-    switch self {
-    case .pod(.processDown), .pod(.unheard), .deletion(.unconfirmed): true
-    default: false
-    }
-  }
 }
 
 extension Obstacle: ObstacleWords {

@@ -59,8 +59,8 @@ extension Obstacle.Pod: ObstacleWords {
     case .readinessGate: "a pod waits for its readiness gate"
     case .mountFails(let error): "a volume cannot be mounted (\(error))"
     case .container(let name, let problem): problem.short(container: name)
-    case .outlived(let running, _): "the container \(running) does not exit"
-    case .statusLags: "the kubelet is about to report"
+    case .outlived(let running, _): "the container \(running) is still running"
+    case .statusLags: "a pod's status is out of date"
     }
   }
 
@@ -93,8 +93,10 @@ extension Obstacle.Pod: ObstacleWords {
   package var claims: [Claim] {
     switch self {
     case .unheard(let node): [.powered(node)]
-    case .noSuchMachine, .processDown, .notReceived, .evictedForItsLimit, .evictedForShortage,
-      .finished, .mountFails, .container, .outlived, .statusLags, .beingDeleted, .noNetwork,
+    case .container(let name, _), .outlived(let name, _): [.unreadyContainer(name)]
+    case .noSuchMachine(let name): [.not(.powered(name))]
+    case .processDown, .notReceived, .evictedForItsLimit, .evictedForShortage,
+      .finished, .mountFails, .statusLags, .beingDeleted, .noNetwork,
       .noSandbox, .cannotStop, .readinessGate:
       []
     }
@@ -125,7 +127,7 @@ extension Obstacle.ContainerProblem {
       "a pod is starting"
     case .cannotPull(let image): "the image \(image) cannot be pulled"
     case .waiting(let reason, let message): message.isEmpty ? "a pod shows " + reason : message
-    case .killedByLiveness: "\(container) fails its liveness probe"
+    case .killedByLiveness: "\(container) has failed its liveness probe"
     case .failsProbe(let kind, let port):
       "\(container) fails its \(kind) probe" + (port.map { " on port " + $0 } ?? "")
     case .keepsExiting, .exited, .initializing, .notReady: "the container \(container) \(predicate)"

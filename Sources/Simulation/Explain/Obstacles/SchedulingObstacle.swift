@@ -145,8 +145,8 @@ extension Obstacle.ClosestNode {
     case .taint(let taint): "no node fits, and \(name) has the taint \(taint)"
     case .lacks(let resource): "no suitable node has enough \(resource)"
     case .labels(let labels): "no node has \(labels)"
-    case .oldPod: "an old pod is in the way on \(name)"
-    case .other: "no node fits (\(reasons))"
+    case .oldPod: "an old pod is in the way"
+    case .other: "no node fits (\(name): \(reasons))"
     }
   }
 

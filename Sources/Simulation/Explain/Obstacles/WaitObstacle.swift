@@ -111,8 +111,7 @@ extension ControllerWait: ObstacleWords {
   package var claims: [Claim] {
     switch reason {
     case .outdatedPodNotReady(let pod): [.not(.ready(ObjectReference(.pod, pod)))]
-    case .paused, .suspended, .error: [.exists(subject)]
-    default: []
+    default: [.heldUp(subject)]
     }
   }
 

@@ -7,21 +7,36 @@ import Raft
 package indirect enum Claim: Sendable, Hashable {
   case not(Claim)
   case any([Claim])
+  /// It is false if it is empty, so that no words pass for lack of claims.
+  case all([Claim])
 
   // What etcd holds.
   case exists(ObjectReference)
   case terminating(ObjectReference)
   /// A pod's or a node's Ready condition is true.
   case ready(ObjectReference)
+  /// The condition of this type is true.
+  case condition(ObjectReference, String)
+  /// The text of the field at a path such as `status.phase`; nil if it is not set.
+  case field(ObjectReference, String, String?)
+  /// A number that is not set is 0.
+  case number(ObjectReference, String, Int)
+  case tainted(String, key: String)
+  case undecodable(key: String)
   /// The STATUS that kubectl prints.
   case podStatus(ObjectKey, String)
   case restarts(ObjectKey, atLeast: Int)
   /// The number of the user's pods without a node is at least this.
   case unscheduled(atLeast: Int)
   case endpoint(ObjectKey, pod: String)
-  case available(ObjectReference, Int, of: Int)
   /// So many of a workload's pods are ready, and not being deleted.
   case readyPods(ObjectReference, Int)
+  case usersReadyPods(Int)
+  /// Some pod that is not ready has a container of this name.
+  case unreadyContainer(String)
+  /// The Service's selector matches a pod in any namespace.
+  case selectsPod(ObjectReference)
+  case completions(ObjectReference, Int, of: Int?)
   case jobFailed(ObjectReference)
   /// A workload's pods are all up to date and available.
   case rolledOut(ObjectReference)
@@ -29,7 +44,27 @@ package indirect enum Claim: Sendable, Hashable {
   case wellDeployment(ObjectReference)
 
   // What is really so.
+  /// The moment has come, but for the second that a write may take to be recorded.
+  case past(Tick)
   case powered(String)
+  case cutOff(String)
+  /// The machine's files have been opened, so they may differ from what kubeadm wrote.
+  case ownFiles(String)
+  /// The API server on the host passes `/readyz`.
+  case serves(String)
+  case knowsLeader(String)
+  /// The running members have so many cluster IDs.
+  case etcdClusters(Int)
+  /// Every running member has a lower revision than etcd once had.
+  case etcdFellBack
+  case etcdWasRestored
+  /// A controller has recorded why it stopped short with the object.
+  case heldUp(ObjectReference)
+  /// Its kubelet has recorded a restart, a failing probe or an eviction.
+  case ailing(ObjectKey)
+  case callFailed(to: String, error: String)
+  /// A controller or kube-proxy has a change that it has not acted on.
+  case workIsDue
   case running(Process.Role, on: String)
   /// With nil, on any host.
   case leads(Process.Role, on: String?)
@@ -51,9 +86,15 @@ package indirect enum Claim: Sendable, Hashable {
   /// The administrator's write succeeds at once. Checking it runs a copy.
   case writable
   case requests(ObjectReference, percent: Int)
+  /// The engine's own test of convergence misses nothing.
+  case nothingMissing
   case converged
 
   package func holding(_ isSo: Bool) -> Claim { isSo ? self : .not(self) }
+
+  package static func cordoned(_ name: String) -> Claim {
+    .field(node(name), "spec.unschedulable", "true")
+  }
 
   package static func node(_ name: String) -> ObjectReference {
     ObjectReference(.node, ObjectKey(name: name))
@@ -73,8 +114,6 @@ package struct Statement: Sendable, Hashable {
   package var promise: Promise?
   /// For a statement about the past: the revision of etcd at which its claims held.
   package var revision: Int64?
-  /// Whether it says why the cluster is not as it should be.
-  package var isReason: Bool = false
 
   package init(_ text: String, _ claims: [Claim] = [], promise: Promise? = nil) {
     (self.text, self.claims, self.promise) = (text, claims, promise)
@@ -87,7 +126,6 @@ package struct Statement: Sendable, Hashable {
     (joined.text, joined.claims, joined.promise) = (
       text + " " + other.text, claims + other.claims, other.promise
     )
-    joined.isReason = isReason || other.isReason
     return joined
   }
 }

@@ -23,12 +23,55 @@ extension World {
     func test(_ object: ObjectReference, _ isSo: (APIObject) -> Bool) -> Bool? {
       stored(Self.storageKey(of: object)).map { $0.contains(where: isSo) }
     }
+    func field(_ path: String, of object: APIObject) -> JSONValue? {
+      path.split(separator: ".").reduce(object.json() as JSONValue?) { $0?[String($1)] }
+    }
+    func allPods() -> [Pod]? {
+      stored(ResourceKind.pod.registryPrefix, isPrefix: true)?.compactMap(\.pod)
+    }
     func number(_ object: APIObject, _ part: String, _ field: String) -> Int {
       Int(object.json()[part]?[field]?.integerValue ?? 0)
     }
     switch claim {
     case .not(let other): return check(other, revision).map { !$0 }
     case .any(let others): return others.contains { bearsOut($0, at: revision) }
+    case .all(let others):
+      return !others.isEmpty && others.allSatisfy { bearsOut($0, at: revision) }
+    case .past(let time): return time - now < .seconds(1)
+    case .condition(let object, let type):
+      return test(object) { found in
+        let conditions = field("status.conditions", of: found)?.arrayValue ?? []
+        return conditions.contains { $0.string("type") == type && $0.string("status") == "True" }
+      }
+    case .field(let object, let path, let text):
+      return test(object) { field(path, of: $0).map { $0.stringValue ?? $0.text() } == text }
+    case .number(let object, let path, let count):
+      return test(object) { Int(field(path, of: $0)?.integerValue ?? 0) == count }
+    case .tainted(let name, let key):
+      return test(Claim.node(name)) { $0.node?.spec.taints.contains { $0.key == key } == true }
+    case .undecodable(let key): return stored(key)?.isEmpty
+    case .usersReadyPods(let count):
+      return allPods().map { pods in
+        pods.count { !$0.key.isSystemComponent && $0.status.conditions.isTrue("Ready") } == count
+      }
+    case .unreadyContainer(let name):
+      return allPods()?.contains { pod in
+        !pod.status.conditions.isTrue("Ready")
+          && (pod.spec.containers + pod.spec.initContainers).contains { $0.name == name }
+      }
+    case .selectsPod(let service):
+      return test(service) { found in
+        let labels = allPods()?.map(\.metadata.labels) ?? []
+        return labels.contains { found.service?.spec.selector.isSubset(of: $0) == true }
+      }
+    case .completions(let job, let done, let desired):
+      return test(job) { found in
+        let own = allPods()?.filter { $0.metadata.controller?.uid == found.metadata.uid } ?? []
+        let counted = number(found, "status", "succeeded")
+        let most = max(counted, own.count { $0.status.phase == "Succeeded" })
+        return (counted...most).contains(done)
+          && number(found, "spec", "completions") == desired ?? 0
+      }
     case .exists(let object): return test(object) { _ in true }
     case .terminating(let object): return test(object) { $0.metadata.deletionTimestamp != nil }
     case .ready(let object):
@@ -61,11 +104,6 @@ extension World {
             $0.targetRef?.name == pod && $0.ready != false
           } == true
       }
-    case .available(let object, let count, let wanted):
-      return test(object) {
-        number($0, "status", "availableReplicas") == count
-          && number($0, "spec", "replicas") == wanted
-      }
     case .readyPods(let workload, let count):
       let path = ResourceKind.pod.registryPrefix + workload.key.namespace + "/"
       return stored(path, isPrefix: true).map { pods in
@@ -75,6 +113,13 @@ extension World {
         return ready.count { self.workload(of: $0) == workload } == count
       }
     case .jobFailed(let job): return test(job) { Job($0).conditions.isTrue("Failed") }
+    case .rolledOut(let object) where object.kind == .daemonSet:
+      return test(object) { found in
+        number(found, "status", "observedGeneration") >= found.metadata.generation
+          && ["currentNumberScheduled", "updatedNumberScheduled", "numberAvailable"].allSatisfy {
+            number(found, "status", $0) == number(found, "status", "desiredNumberScheduled")
+          }
+      }
     case .rolledOut(let object):
       return test(object) { found in
         number(found, "status", "observedGeneration") >= found.metadata.generation
@@ -143,6 +188,37 @@ extension World {
     case .requests(let target, let percent): return checkRequests(to: target, percent: percent)
     case .converged where masterHosts.isEmpty: return etcdHealth.hasQuorum
     case .converged: return convergence().isConverged && isWritableSoon
+    case .nothingMissing: return convergence().missing.isEmpty
+    default: return checkComponents(claim)
+    }
+  }
+
+  private func checkComponents(_ claim: Claim) -> Bool? {
+    let running = processes.filter(\.isRunning)
+    let members = running.filter { $0.role == .etcd }
+    switch claim {
+    case .cutOff(let name):
+      return host(named: name).map { machine in hosts.contains { !isOpen(machine.id, $0.id) } }
+    case .ownFiles(let name): return host(named: name).map { nodes.contains($0.id) }
+    case .serves(let name): return isAPIServerReady(on: name)
+    case .knowsLeader(let name):
+      return members.contains { hosts[$0.host].name == name && etcd.members[$0.index].leader != 0 }
+    case .etcdClusters(let count):
+      return members.map { etcd.members[$0.index].config.clusterID }.unique.count == count
+    case .etcdFellBack:
+      return members.allSatisfy { etcd.members[$0.index].revision < store?.revision ?? 0 }
+    case .etcdWasRestored: return !restores.isEmpty
+    case .heldUp(let object):
+      return running.contains { controllerHost(of: $0.id)?.reasons(on: object).isEmpty == false }
+    case .ailing(let pod):
+      return running.filter { $0.role == .kubelet }.contains { kubelet in
+        kubelets[kubelet.index].ailments(at: wallClock(of: kubelet.host)).contains { $0.pod == pod }
+      }
+    case .callFailed(let destination, let error):
+      return calls.contains { $0.destination == destination && $0.error == error }
+    case .workIsDue:
+      return proxies.contains(where: \.awaitsTurn)
+        || running.contains { controllerHost(of: $0.id)?.controllersYetToReact.isEmpty == false }
     default: return nil
     }
   }

@@ -196,6 +196,12 @@ extension World {
       cpu += container.resources.requests.cpuMilli
       memory += container.resources.requests.memoryBytes
     }
+    // Init containers, sidecars and the pod's own figures count too, but few pods have any.
+    if !pod.spec.initContainers.isEmpty || PodResources.hasPodLevelRequests(pod) {
+      let requests = PodResources.requests(of: pod)
+      cpu = requests.cpuMilli
+      memory = requests.memoryBytes
+    }
     var summary: PodSummary = PodSummary(pod)
     // kubectl shows how an evicted pod's container ended, which may well be "Completed".
     if pod.status.reason == "Evicted" { summary.status = pod.status.reason }

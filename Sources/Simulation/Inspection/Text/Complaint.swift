@@ -1,3 +1,4 @@
+import Basics
 import Engine
 
 /// What an API error, an Event or a status message says. Kubernetes gives these and the logs only as
@@ -57,7 +58,8 @@ package enum Complaint: Equatable {
   /// Why the API server refused a controller's request, as a short clause.
   package static func refusal(in error: String) -> String {
     switch Complaint(error) {
-    case .quota(let name, _)?: "the quota \(name) refuses new pods"
+    case .quota(let name, _)?:
+      "the quota \(name) refuses " + (error.contains("pods \"") ? "new pods" : "its request")
     case .noServiceAccount(let name)?: "the ServiceAccount \(name) does not exist"
     case .noPriorityClass(let name)?: "the PriorityClass \(name) does not exist"
     default: plainRefusal(in: error)
@@ -65,14 +67,15 @@ package enum Complaint: Equatable {
   }
 
   private static func plainRefusal(in error: String) -> String {
+    let longestQuote = 60
     let meanings: KeyValuePairs<String, String> = [
       "violates PodSecurity": "its pods break the namespace's security level",
-      "usage per ": "its pods break the namespace's LimitRange",
+      "usage per ": "the namespace's LimitRange forbids it",
       "is being terminated": "its namespace is being deleted",
-      " cannot ": "no rule allows its request", " is invalid": "its request is invalid",
+      "\" cannot ": "no rule allows its request", " is invalid": "its request is invalid",
       "is forbidden": "the API server refuses its request",
     ]
-    return meanings.first { error.contains($0.key) }?.value ?? "its request fails"
+    return meanings.first { error.contains($0.key) }?.value ?? error.clipped(to: longestQuote)
   }
 
   /// Whether a pod's status, or an Event's reason, means that a kubelet has turned the pod away.
@@ -99,7 +102,8 @@ package enum Complaint: Equatable {
   /// Why a process has ended, as a short clause; nil if only its own message can say.
   static func reason(forExit error: String) -> String? {
     let meanings: KeyValuePairs<String, String> = [
-      "PostStartHook": "it cannot reach etcd", "context deadline exceeded": "it cannot reach etcd",
+      "PostStartHook": "its first reads from etcd fail",
+      "creating storage factory": "it gets no answer from etcd",
       "no space left": "its disk is full",
       "WAL": "it cannot use its log", "unknown flag": "it has an unknown flag",
       "no such file": "a file is missing", "permanently removed": "it is no longer a member",

@@ -20,15 +20,6 @@ package struct MissingBalancer: Sendable, Equatable {
     nodePort = spec.ports.map(\.nodePort).first { $0 > 0 }
   }
 
-  /// The first among the cluster's entrances.
-  package init?(in world: World) {
-    let services = world.entrances.lazy.compactMap(\.service)
-    guard let first = services.compactMap({ MissingBalancer($0, in: world) }).first else {
-      return nil
-    }
-    self = first
-  }
-
   /// Why the address never comes.
   package var reason: String {
     let kind = className.map { " of the class " + $0 } ?? ""
@@ -41,9 +32,9 @@ package struct MissingBalancer: Sendable, Equatable {
   }
 
   /// For a line with little room.
-  package var sentence: String {
+  package var shortClause: String {
     let alternative = nodePort.map { ": use node port \($0)" } ?? ""
-    return "Nothing here provides a load balancer for \(service.name)\(alternative)."
+    return "nothing here provides a load balancer for \(service.name)\(alternative)"
   }
 }
 

@@ -20,6 +20,8 @@ package struct Reach: Sendable, Hashable {
   package fileprivate(set) var isAssumed: Bool = false
   /// The Service has endpoints that kube-proxy has not put into its rules.
   fileprivate var areRulesBehind: Bool = false
+  /// Another of the target's ports or routes does better.
+  fileprivate var isPartial: Bool = false
 
   /// In a larger cluster, this many nodes and endpoints are tried, evenly spread, and so many ports.
   static let sampled: (nodes: Int, endpoints: Int, ports: Int) = (12, 64, 16)
@@ -93,11 +95,12 @@ extension World {
     -> Reach?
   {
     if let service = object.service {
-      return service.spec.ports.prefix(Reach.sampled.ports).compactMap { port in
+      let ports = service.spec.ports.prefix(Reach.sampled.ports).compactMap { port -> Reach? in
         var reach = reach(of: service, at: port, from: nodes, &check)
         if service.spec.ports.count > 1 { reach?.port = port.port }
         return reach
-      }.min { $0.percent < $1.percent }
+      }
+      return Reach.worst(of: ports)
     }
     let rules = ingressProxyRules
     let routes =
@@ -108,7 +111,7 @@ extension World {
       : Ingress(object).routes.spread(Reach.sampled.nodes).compactMap {
         Reach(object.reference, .ingress, [outcomes(of: $0, as: rules, check.policies)])
       }
-    return routes.min { $0.percent < $1.percent }
+    return Reach.worst(of: routes)
   }
 
   /// The result of a request to each endpoint of an Ingress rule; never empty.
@@ -239,23 +242,33 @@ extension Array {
 }
 
 extension Reach {
-  /// `33% of requests to web fail: they reach a pod that is not listening.`
-  package var sentence: String {
-    "\(percent == 0 ? "All" : "\(100 - percent)% of") requests to \(target.key.name) fail: \(reason)."
+  /// `33% of requests to web fail`. It names the port or the route if others do better.
+  package var clause: String {
+    let share = percent == 0 ? "all" : "\(100 - percent)% of"
+    let part = port.map { "port \($0) of " } ?? "a route of "
+    return "\(share) requests to \(isPartial ? part : "")\(target.key.name) fail"
+  }
+
+  /// The one that does worst, of an entrance's ports or routes.
+  fileprivate static func worst(of parts: [Reach]) -> Reach? {
+    guard var worst = parts.min(by: { $0.percent < $1.percent }) else { return nil }
+    worst.isPartial = parts.contains { $0.percent > worst.percent }
+    return worst
   }
 
   package var reason: String {
     switch failure {
     case .refused: "they reach a pod that is not listening"
     case .noEndpoint where areRulesBehind: "kube-proxy has no route to its pods"
-    case .noEndpoint: "it has no endpoint"
+    case .noEndpoint: "it has no ready endpoint"
     case .denied: "a NetworkPolicy drops them"
     case .noAddress: "it has no address"
-    case .noBackend: "its Service or port does not exist"
+    case .noBackend: "it has no usable backend"
     case .noRules: "kube-proxy has no rule for it"
     case .forbidden: "they get HTTP 403"
     case .serverError: "they get an HTTP server error"
-    default: "they time out"
+    case .noRoute: "no rule routes them"
+    case .unreachable, .outside, nil: "they time out"
     }
   }
 }

@@ -15,7 +15,7 @@ package struct Wait: Sendable {
     case election
     /// The kubelet starts a container or pulls an image again.
     case backOff
-    /// A container's first probe is due.
+    /// A probe's initial delay ends.
     case probe
     /// A terminating pod is killed.
     case termination

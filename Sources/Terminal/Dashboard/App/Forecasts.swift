@@ -22,7 +22,8 @@ extension AppState {
     return NextWords(
       outlook: outlook, step: outlook.entry?.remainder(in: timeline.world),
       advice: snapshot.health.advice,
-      hasClients: !session.clients.isEmpty,
+      isFlapping: observation.faults.contains(where: \.isIntermittent),
+      hasClients: !session.clients.isEmpty, mayGiveUp: snapshot.health.troubles.hasUnfinishedJob,
       hasFaults: !observation.faults.isEmpty, isRunning: isRunning)
   }
 

@@ -125,13 +125,14 @@ struct Footer {
     let health = state.snapshot.health
     guard !state.isSilent, !state.isBooting, !health.isWell, !state.isQuizzing, !state.isPuzzling
     else { return [] }
+    let present = health.present.map(\.statement)
     let next = state.next
     guard state.showsOutlook, let countdown = next.countdown(at: state.timeline.now),
       let words = next.sentences.last
-    else { return health.present }
+    else { return present }
     let coming = Statement(
       "\(words) in \(countdown.remaining(at: state.timeline.now).humanDuration).")
-    return health.present.map { $0.followed(by: coming) } + health.present
+    return present.map { $0.followed(by: coming) } + present
   }
 
   /// Describes what is wrong, and suggests what to try. In a single row the suggestion comes first,

@@ -116,13 +116,13 @@ struct Header {
     let health = state.snapshot.health
     var verdict = Statement("settling")
     if health.isConverged { verdict = Statement("converged", [.converged]) }
-    if !health.outstanding.isEmpty { verdict = Statement("not converged") }
+    if !health.troubles.outstanding.isEmpty { verdict = Statement("not converged") }
     var role: Role = health.isConverged ? .ok : .pending
     if !health.isWell { role = .warn }
     // The sign says that something is wrong which no controller has to do anything about.
-    let isMarked = health.outstanding.isEmpty && !health.lasting.isEmpty
+    let isMarked = health.troubles.outstanding.isEmpty && !health.isWell
     let word = (isMarked ? theme.glyphs.warn + " " : "") + verdict.text
-    let troubles = health.outstanding.isEmpty ? health.lasting : health.outstanding
+    let troubles = health.troubles.all
     let mostTroubles = isBrief || state.isPuzzling ? 0 : min(troubles.count, 3)
     var forms: [(text: String, troubles: ArraySlice<Trouble>)] = []
     for count in stride(from: mostTroubles, to: 0, by: -1) {
@@ -134,12 +134,15 @@ struct Header {
       if count == 1 || count == troubles.count { forms.append(("\(word): \(list)", shown)) }
       if count == 1 { forms.append((list, shown)) }
     }
+    if !troubles.isEmpty, !state.isPuzzling {
+      forms.append(("\(word)  \(counted(troubles.count, "problem"))", []))
+    }
     let form = forms.first { TextWidth.of($0.text) <= forTroubles } ?? (word, [])
     guard TextWidth.of(form.text) <= columns else { return ([], []) }
     let span = Span(form.text, Style(foreground: theme[role].foreground))
     return (
       [StatusLine.Segment([span], priority: Self.convergencePriority)],
-      [verdict] + form.troubles.map(\.statement)
+      [verdict] + form.troubles.map(\.assertion.statement)
     )
   }
 

@@ -13,17 +13,41 @@ struct StoryLines {
   static let labelWidth: Int = 7
   private static let heightsForSpareRows: [Int] = [22, 34]
 
+  /// What a line may say, from the longest form to the shortest.
+  private enum Words {
+    /// The sweep tests their claims against the world.
+    case facts([Assertion])
+    /// The sweep tests its outlook against a copy that runs ahead.
+    case forecast(NextWords)
+    /// About Orrery itself, in place of words about the cluster.
+    case notice([String])
+
+    var forms: [Statement] {
+      switch self {
+      case .facts(let assertions): assertions.map(\.statement)
+      case .forecast(let next): next.sentences.map { Statement($0) }
+      case .notice(let texts): texts.map { Statement($0) }
+      }
+    }
+  }
+
   /// One of the three.
   private struct Line {
     let label: String
-    var labelRole: Role = .dim
-    /// From the longest form to the shortest.
-    var forms: [Statement]
-    var style: Style
+    let labelRole: Role
+    let forms: [Statement]
+    let style: Style
     var countdown: Countdown?
     /// What follows the words: a full stop, or a time.
     var tail: Span = Span("")
     var rows: Int = 1
+
+    init(_ label: String, _ labelRole: Role, _ words: Words, style: Style) {
+      self.label = label
+      self.labelRole = labelRole
+      forms = words.forms
+      self.style = style
+    }
 
     /// The columns that the tail and the shortest bar take.
     var tailWidth: Int { tail.width + (countdown == nil ? 0 : 5) }
@@ -131,15 +155,13 @@ struct StoryLines {
   /// The guided pace's caption or, once that has had its time, the newest of the actions.
   private func past(_ canvas: borrowing Canvas) -> Line {
     guard !state.isPuzzling else {
-      return Line(
-        label: "LAST", forms: [Statement("Something went wrong.")], style: canvas.theme[.dim])
+      return Line("LAST", .dim, .notice(["Something went wrong."]), style: canvas.theme[.dim])
     }
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
       let others = pace.stillTrueAlongside(in: state.timeline.world)
-      return Line(
-        label: "LAST", labelRole: .title, forms: captions(of: step, with: others),
-        style: strong)
+      let facts = captions(of: step, with: others).map { Assertion($0, of: step) }
+      return Line("LAST", .title, .facts(facts), style: strong)
     }
     let row = state.lastRow
     let forms = row.map { row in
@@ -147,12 +169,11 @@ struct StoryLines {
       return own.map { caption in
         var past = row.action
         past.text = caption.text
-        return past
+        return Assertion(past, of: row.step)
       }
     }
-    return Line(
-      label: "LAST", forms: forms ?? [Statement("Nothing has happened yet.")],
-      style: canvas.theme[.dim])
+    let words = forms.map(Words.facts) ?? .notice(["Nothing has happened yet."])
+    return Line("LAST", .dim, words, style: canvas.theme[.dim])
   }
 
   /// In a lesson, they keep to the terms that the learner knows.
@@ -173,22 +194,20 @@ struct StoryLines {
 
   private func present(_ canvas: inout Canvas) -> Line {
     let context = canvas.context
-    let health = context.snapshot.health
-    var line = Line(
-      label: "NOW", labelRole: mood(context), forms: health.present, style: canvas.colour(.text))
-    canvas.frame.isGreen = line.labelRole == .ok
-    if context.isBooting {
-      line.forms = [Statement("The cluster is starting.")]
-    } else if context.isQuizzing {
-      line.forms = [Statement("During the quiz, the picture is all that you have.")]
-    } else if context.isPuzzling {
-      line.forms = [Statement("That is for you to find out. A hint brings these lines back.")]
-    } else if health.isWell, let command = context.runningCommand {
-      line.forms = [
-        Statement("\(command) is still running."), Statement("Your command is still running."),
-      ]
+    let mood = mood(context)
+    canvas.frame.isGreen = mood == .ok
+    let words = notice(context).map(Words.notice) ?? .facts(context.snapshot.health.present)
+    return Line("NOW", mood, words, style: canvas.colour(.text))
+  }
+
+  private func notice(_ context: ScreenContext) -> [String]? {
+    if context.isBooting { return ["The cluster is starting."] }
+    if context.isQuizzing { return ["During the quiz, the picture is all that you have."] }
+    if context.isPuzzling {
+      return ["That is for you to find out. A hint brings these lines back."]
     }
-    return line
+    guard context.snapshot.health.isWell, let command = context.runningCommand else { return nil }
+    return ["\(command) is still running.", "Your command is still running."]
   }
 
   private func mood(_ context: ScreenContext) -> Role {
@@ -203,13 +222,13 @@ struct StoryLines {
   private func future(_ canvas: inout Canvas) -> Line {
     let context = canvas.context
     func line(_ forms: [String]) -> Line {
-      Line(label: "NEXT", forms: forms.map { Statement($0) }, style: canvas.colour(.text))
+      Line("NEXT", .dim, .notice(forms), style: canvas.colour(.text))
     }
-    if context.isBooting { return line(["Each component starts once those that it needs are up."]) }
+    if context.isBooting { return line(["Orrery looks ahead once the cluster has started."]) }
     if context.isQuizzing { return line([Quiz.text]) }
     guard let next = context.next else { return line(["What do you expect?"]) }
     canvas.frame.next = next
-    var announced = line(next.sentences)
+    var announced = Line("NEXT", .dim, .forecast(next), style: canvas.colour(.text))
     if next.outlook.entry != nil { announced.tail = Span(".", announced.style) }
     guard let countdown = next.countdown(at: context.cluster.now) else { return announced }
     announced.countdown = countdown

@@ -14,10 +14,12 @@ extension AppState {
     if let advice = snapshot.health.staleCacheAdvice { return Statement(advice) }
     if let name = unseenDeployment { return Statement("press N to follow deployment \(name)") }
     let health = snapshot.health
-    if health.outstanding.first == .controlPlane(.noCluster), let master = observation.nodes.first {
+    if health.troubles.outstanding.first == .controlPlane(.noCluster),
+      let master = observation.nodes.first
+    {
       return Statement(":ssh \(master.name) to install the packages, or :lesson L23 to see how")
     }
-    if health.outstanding.contains(.controlPlane(.noPodNetwork)),
+    if health.troubles.outstanding.contains(.controlPlane(.noPodNetwork)),
       !timeline.world.objects(.daemonSet).contains(where: { $0.key.name != "kube-proxy" })
     {
       return Statement("apply the network add-on that kubeadm init named")
@@ -27,7 +29,8 @@ extension AppState {
     {
       return hint
     }
-    let isComparing = hasBranches && timeline.branch.parent != nil && health.lasting.isEmpty
+    let isComparing =
+      hasBranches && timeline.branch.parent != nil && health.troubles.lasting.isEmpty
     let isFailing = observation.pods.userTally.byStatus.contains {
       PodHealth(status: $0.status, isReady: $0.state.isReady) == .failing
     }
@@ -38,7 +41,7 @@ extension AppState {
     {
       return Statement("press N to see what happens next")
     }
-    if !health.outstanding.isEmpty && !isComparing || losesRequests {
+    if !health.troubles.outstanding.isEmpty && !isComparing || losesRequests {
       guard case .workload(let workload, _)? = health.main else {
         return Statement("press C to see what is wrong, and what repairs it")
       }
@@ -103,7 +106,8 @@ extension AppState {
       return Statement("press N: " + question, [off])
     }
     // A machine that is rebooting, or is off with its zone, has no fault of its own to heal.
-    guard observation.activeFault(of: .host(dark.name)) != nil, snapshot.health.outstanding.isEmpty
+    guard observation.activeFault(of: .host(dark.name)) != nil,
+      snapshot.health.troubles.outstanding.isEmpty
     else {
       return nil
     }

@@ -7,7 +7,7 @@ see marks worker-2 NotReady
 press N
 see out of their Services
 press N
-see not converged: cache 1/2 available
+see not converged: cache 1/2 ready
 # With room for NOW, that line names the cause.
 resize 200 60
 see NOW | 1 of 2 pods ready | worker-2 is off

@@ -31,16 +31,20 @@ struct CommandStatus {
   /// What is wrong with the control plane, if that may keep a command from its answer.
   private func outage(countsMembers: Bool) -> String? {
     let health = context.snapshot.health
-    let trouble = (health.outstanding + health.lasting).first {
+    let members = context.snapshot.observation.members
+    let trouble = health.troubles.all.first {
       switch $0 {
       case .controlPlane(.noQuorum), .controlPlane(.noAPIServer), .controlPlane(.balancerDown),
         .controlPlane(.noEtcdLeader):
         true
-      case .membersDown, .membersCutOff: countsMembers
+      case .component(.etcd, _, _): countsMembers
+      case .nodes(let names, .off), .nodes(let names, .offButReady), .nodes(let names, .cutOff),
+        .nodes(let names, .unheard), .nodes(let names, .notReady):
+        countsMembers && members.contains { !$0.isReachable && names.contains($0.name) }
       default: false
       }
     }
-    return trouble?.statement.text
+    return trouble?.assertion.text
   }
 
   /// A row for each waiting command, and one for the queued lines. The newest come last.

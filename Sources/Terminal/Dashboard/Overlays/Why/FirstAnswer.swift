@@ -1,3 +1,4 @@
+import Explain
 import Inspection
 import TerminalCore
 import Troubleshooting
@@ -7,7 +8,19 @@ struct FirstAnswer {
   let answer: WhyAnswer
   let diagnosis: Diagnosis
 
-  var lines: [SheetLine] { Array(sentences.map { [$0] }.joined(separator: [SheetLine("")])) }
+  var lines: [SheetLine] { sentences.map { [$0] }.joined(separator: [SheetLine("")]) + list }
+
+  /// All that the header counts, unless the answer has told the only entry.
+  private var list: [SheetLine] {
+    let troubles = diagnosis.troubles
+    guard troubles.count > 1 || troubles.first?.isWorkInProgress == true else { return [] }
+    let rows = troubles.map { trouble in
+      var row = line("- " + trouble.assertion.text, .text)
+      row.claims = trouble.assertion.statement.claims
+      return row
+    }
+    return [SheetLine(""), line(counted(troubles.count, "problem") + ":", .dim)] + rows
+  }
 
   private var sentences: [SheetLine] {
     guard let finding = diagnosis.findings.first else { return withoutFinding }

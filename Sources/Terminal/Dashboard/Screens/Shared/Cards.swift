@@ -76,12 +76,12 @@ extension Wait.Kind {
   var labels: [String] {
     switch self {
     case .heartbeat: ["marked NotReady in", "NotReady in", "grace"]
-    case .eviction: ["pods evicted in", "evict in", "evict"]
+    case .eviction: ["next eviction in", "evict in", "evict"]
     case .lease(let role):
       ["\(role == .scheduler ? "scheduler" : "controller") Lease", "Lease ends", "Lease"]
     case .election: ["election in", "timeout"]
-    case .probe: ["first probe in", "probe in", "probe"]
-    case .backOff: ["back-off ends in", "retry in", "retry"]
+    case .probe: ["probe delay ends in", "probe delay", "probe"]
+    case .backOff: ["retry in", "retry"]
     case .termination: ["pod must stop in", "stop in", "stop"]
     }
   }

@@ -1,0 +1,73 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// The words of NOW while nothing is unwell.
+struct Calm {
+  let world: World
+  let observation: Observation
+
+  private static let mostSearchedNodes: Int = 200
+
+  /// From the longest form to the shortest.
+  var forms: [Assertion] {
+    guard !observation.isEtcdOnly else {
+      let text = "etcd runs here without Kubernetes, and has a leader."
+      return [Assertion(text, .leads(.etcd, on: nil))]
+    }
+    let verdict =
+      runningJob ?? Assertion("The cluster has all that was asked for.", .nothingMissing)
+    let remarks = [outsideLeaders, FaultRemark(world: world).newest, closedNodes]
+    var forms = [[verdict] + readyPods, [verdict]]
+    if let remark = remarks.compactMap(\.self).first {
+      forms = (forms + [readyPods, []]).map { [remark] + $0 }
+    }
+    return forms.compactMap(Assertion.init(joining:))
+  }
+
+  private var runningJob: Assertion? {
+    let jobs = world.userObjects(.job).lazy.map(Job.init)
+    guard let job = jobs.first(where: { $0.outcome == nil }) else { return nil }
+    let done = world.completions(of: job)
+    let desired = job.completions.map(Int.init)
+    return Assertion(
+      "The Job \(job.key.name) is running: \(Trouble.Shortfall.progress(done, of: desired)).",
+      .completions(job.reference, done, of: desired))
+  }
+
+  private var readyPods: [Assertion] {
+    let ready = observation.pods.readyCount
+    guard ready > 0 else { return [] }
+    let text = "\(counted(ready, "pod")) \(ready == 1 ? "is" : "are") ready."
+    return [Assertion(text, .usersReadyPods(ready))]
+  }
+
+  private var outsideLeaders: Assertion? {
+    let roles = [Process.Role.scheduler, .controllerManager].filter {
+      world.outsideLeader(of: $0) != nil
+    }
+    let names = roles.compactMap(world.outsideLeader).unique
+    guard !names.isEmpty else { return nil }
+    let list = names.map { Actor(outside: $0).name }.joined(separator: " and ")
+    return Assertion(
+      "\(list) \(names.count == 1 ? "leads" : "lead") from outside.",
+      .all(roles.map { .not(.leads($0, on: nil)) }))
+  }
+
+  /// The nodes that the user has closed to new pods.
+  private var closedNodes: Assertion? {
+    let cordoned = observation.nodes.filter(\.isCordoned).map(\.name)
+    if let first = cordoned.first {
+      let subject = cordoned.count == 1 ? "\(first) is" : "\(cordoned.count) nodes are"
+      let claims = cordoned.prefix(Trouble.mostClaimed).map(Claim.cordoned)
+      return Assertion(subject + " cordoned.", .all(claims))
+    }
+    for node in observation.nodes.prefix(Self.mostSearchedNodes) {
+      guard let taint = node.ownTaint else { continue }
+      return Assertion(
+        "\(node.name) has the taint \(taint.text).", .tainted(node.name, key: taint.key))
+    }
+    return nil
+  }
+}

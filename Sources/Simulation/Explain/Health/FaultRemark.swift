@@ -1,0 +1,64 @@
+import Engine
+import Inspection
+
+/// Names a fault beside a trouble. Readers take it for the cause, so it must be able to be that.
+struct FaultRemark {
+  let world: World
+
+  /// NOW names the machines that are off or cut off in any case.
+  private var faults: [Fault] {
+    world.activeFaults.filter { fault in
+      if [.zone, .cloud].contains(fault.target.kind) { return false }
+      guard let host = world.host(named: fault.target.place) else { return true }
+      return host.isPowered && !world.isCutOff(host.id)
+    }
+  }
+
+  var newest: Assertion? { faults.last.map(words) }
+
+  func behind(_ trouble: Trouble) -> Assertion? {
+    if case .component(_, let host, .down) = trouble { return idleMaster(host) }
+    return faults.last { $0.canCause(trouble) }.map { idleMaster($0.target.place) ?? words($0) }
+  }
+
+  private func words(_ fault: Fault) -> Assertion {
+    guard let role = fault.target.role, fault.use?.impact == .stops, fault.effect != .removeManifest
+    else { return Assertion(fault.state.asSentence, .fault(fault.target)) }
+    let like = faults.filter { $0.target.role == role && $0.effect == fault.effect }.map(\.target)
+    let state = fault.effect == .pause ? "paused" : "stopped"
+    return Assertion(
+      "\(role.name) is \(state) on \(like.map(\.place).namedMachines).",
+      .all(like.prefix(Trouble.mostClaimed).map(Claim.fault)))
+  }
+
+  /// A master that has lost all of its static pods, as after `kubeadm reset`.
+  private func idleMaster(_ name: String) -> Assertion? {
+    guard let host = world.host(named: name) else { return nil }
+    let components = host.processes.map { world.processes[$0] }.filter(\.isStaticPod)
+    guard components.count > 1, !components.contains(where: \.isRunning) else { return nil }
+    return Assertion(
+      "\(name) runs none of its control-plane components.",
+      .all(components.map { .not(.running($0.role, on: name)) }))
+  }
+}
+
+extension Fault {
+  fileprivate func canCause(_ trouble: Trouble) -> Bool {
+    let isCut = target.kind == .link && use?.impact == .disconnects
+    switch trouble {
+    case .controlPlane(.noQuorum(let quorum)):
+      return quorum.cause == .membersDown && (isCut || target.role == .etcd)
+    case .controlPlane(.noEtcdLeader), .component(.etcd, _, .leaderless):
+      return isCut || target.role == .etcd
+    case .controlPlane(.noAPIServer):
+      return isCut || effect == .expireCertificates || [.etcd, .apiServer].contains(target.role)
+    case .controlPlane(.noLeader(let role)): return [.etcd, .apiServer, role].contains(target.role)
+    case .nodes(let names, .unheard), .nodes(let names, .notReady):
+      let isHarmless = [.kubeProxy, .scheduler, .controllerManager, .cloudControllerManager]
+        .contains(target.role)
+      return !isHarmless && names.contains(where: concerns)
+    case .requests(let reach): return isCut && reach.failure == .unreachable
+    default: return false
+    }
+  }
+}

@@ -1,0 +1,128 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+extension Triage {
+  /// A kubelet renews its Lease every 10 seconds.
+  static let heartbeatPatience: Span = .seconds(15)
+
+  /// Nil if the master or worker is well.
+  package func state(of host: Host) -> Trouble.NodeState? {
+    let node = world.object(.node, ObjectKey(name: host.name))?.node
+    let isReady = node?.status.conditions.isTrue("Ready") == true
+    guard host.isPowered else { return isReady ? .offButReady : .off }
+    guard let node else { return .unregistered }
+    guard isReady else { return .notReady }
+    if let agent = failingAgent(on: host) {
+      return agent.isRunning || world.isSilenced(host.id) ? .unheard : .lacks(agent.role)
+    }
+    if ControlPlaneDiagnosis(world).blockedJoin(of: host.id) != nil { return .joining }
+    if let condition = node.badCondition { return .condition(condition.type) }
+    return node.spec.taints.contains { $0.key == Taint.cloudUninitialized } ? .uninitialized : nil
+  }
+
+  /// The kubelet or the runtime, if it does not do its work.
+  package func failingAgent(on host: Host) -> Process? {
+    guard let kubelet = world.process(.kubelet, on: host.id) else { return nil }
+    if world.isSilenced(host.id) || state(of: kubelet) != nil { return kubelet }
+    return EvictionDiagnosis(world).silentProcess(ofNode: host.name)
+  }
+
+  func nodeTroubles(_ observation: Observation, waits: [Wait]) -> TroubleList {
+    let awaited = Set(waits.filter { $0.kind == .heartbeat }.map(\.host))
+    let isLarge = observation.isLarge
+    var found: [(name: String, state: Trouble.NodeState)] = []
+    for node in observation.nodes
+    where node.looksUnwell || awaited.contains(node.name) || !isLarge && hasEarlySign(node) {
+      guard let state = state(of: world.hosts[node.host]) else { continue }
+      switch state {
+      case .unregistered where !world.hasJoined(node.host): break
+      case .joining: break
+      // A node that is off is outstanding only until the controllers have reacted with a taint.
+      case .off where node.age == nil || node.hasAutomaticTaint: break
+      case .off: found.append((node.name, .notReady))
+      default: found.append((node.name, state))
+      }
+    }
+    var list = TroubleList(lasting: downMachines(besides: Set(found.map(\.name))))
+    for (state, members) in (found + machinesInTransit).grouped(by: { $0.state }) {
+      list.add(.nodes(members.map(\.name), state), isOutstanding: state.isOutstanding)
+    }
+    return list
+  }
+
+  /// The machines that are off, and those that are cut off.
+  func downMachines(besides listed: Set<String>) -> [Trouble] {
+    let hasFaults = !world.activeFaults.isEmpty
+    let down = world.hosts.filter {
+      (!$0.isPowered || hasFaults && world.isCutOff($0.id)) && $0.isInCluster
+        && !listed.contains($0.name)
+    }
+    return down.grouped(by: \.isPowered).map { isPowered, hosts in
+      .nodes(hosts.map(\.name), isPowered ? .cutOff : .off)
+    }
+  }
+
+  private var machinesInTransit: [(name: String, state: Trouble.NodeState)] {
+    world.machineChanges.phases.sortedKeys.compactMap { id in
+      let host = world.hosts[id]
+      switch world.machineChanges.phases[id] {
+      case .addingLearner, .promotingLearner: return host.isPowered ? (host.name, .joining) : nil
+      case .removingMember, .deletingNode: return (host.name, .leaving)
+      case nil: return nil
+      }
+    }
+  }
+
+  /// What an observation shows only a little later.
+  private func hasEarlySign(_ node: Observation.Node) -> Bool {
+    let agents: [Process.Role] = [.kubelet, .containerRuntime]
+    if agents.contains(where: { world.process($0, on: node.host)?.isRunning == false }) {
+      return true
+    }
+    return !node.faults.isEmpty
+      && world.object(.node, ObjectKey(name: node.name))?.node?.badCondition != nil
+  }
+}
+
+extension Trouble.NodeState {
+  fileprivate var isOutstanding: Bool {
+    switch self {
+    case .off, .cutOff, .condition, .lacks: false
+    case .offButReady, .unheard, .unregistered, .notReady, .uninitialized, .joining, .leaving: true
+    }
+  }
+}
+
+extension Node {
+  fileprivate var badCondition: Condition? {
+    status.conditions.first { $0.type != "Ready" && $0.status == "True" }
+  }
+}
+
+extension Observation.Node {
+  /// Whether it is worth the cost of a closer look.
+  fileprivate var looksUnwell: Bool {
+    let isLate = heartbeatAge ?? .zero > Triage.heartbeatPatience
+    return !isPowered || ready != "True" || isLate || hasAutomaticTaint
+  }
+
+  fileprivate var hasAutomaticTaint: Bool {
+    taints.contains { $0.isAutomatic && $0.key != "node.kubernetes.io/unschedulable" }
+  }
+
+  /// The first taint that somebody has set by hand, and that keeps pods away.
+  package var ownTaint: Taint? {
+    taints.first {
+      $0.effect != "PreferNoSchedule" && !$0.isAutomatic
+        && !$0.key.hasPrefix("node-role.kubernetes.io/")
+    }
+  }
+}
+
+extension Taint {
+  fileprivate var isAutomatic: Bool {
+    key.hasPrefix("node.kubernetes.io/") || key.hasPrefix("node.cloudprovider.")
+  }
+}

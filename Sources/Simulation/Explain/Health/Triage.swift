@@ -1,0 +1,125 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// The one type that decides what is unwell. The header counts its list, NOW shows the top, and `C` all
+/// of it. Why asks it about one object at a time, also on copies of the past and the future.
+///
+/// Its extensions have one rule for each kind of object.
+package struct Triage {
+  /// The costly parts of the last list, each with what it depends on.
+  struct Memory: Sendable {
+    fileprivate(set) var outage: Obstacle.ControlPlane?
+    fileprivate(set) var staleCaches: [Process.Role] = []
+    fileprivate(set) var reach: Reach?
+    fileprivate var records: UInt64?
+    fileprivate var lostPods: [ObjectKey] = []
+    fileprivate var stamp: Stamp?
+    fileprivate var objects: TroubleList = TroubleList()
+    fileprivate var exits: [Trouble]?
+    fileprivate var nodes: TroubleList = TroubleList()
+    fileprivate var traffic: [Trouble] = []
+    fileprivate var calls: [Trouble] = []
+    fileprivate var sampled: (time: Tick, faults: [Fault])?
+  }
+
+  fileprivate struct Stamp: Sendable, Equatable {
+    let counts: [Int]
+    let faults: [Fault]
+  }
+
+  let world: World
+
+  package init(_ world: World) { self.world = world }
+
+  /// The list, made from scratch.
+  package var list: TroubleList {
+    let observation = world.observe()
+    var memory = Memory()
+    return list(observation, waits: world.waits(observation), memory: &memory)
+  }
+
+  /// - Parameter memory: from an earlier state of the same branch.
+  func list(_ observation: Observation, waits: [Wait], memory: inout Memory) -> TroubleList {
+    refresh(&memory, observation, waits)
+    guard !world.isPlanted(.presentUntold) else { return TroubleList() }
+    let refusals = [memory.outage, ControlPlaneDiagnosis(world).alarm]
+    var list = TroubleList(
+      outstanding: refusals.compactMap { $0.map(Trouble.controlPlane) }, lasting: memory.traffic)
+    // While nothing can be written, the objects show only their last known state.
+    guard memory.outage == nil else {
+      list.lasting += downMachines(besides: []) + memory.calls
+      return list
+    }
+    list.outstanding += controlPlaneTroubles(observation, staleCaches: memory.staleCaches)
+    list.lasting += memory.lostPods.map(Trouble.lostPod)
+    list.append(memory.nodes)
+    list.lasting += componentTroubles(observation)
+    guard !observation.isEtcdOnly else { return list }
+    list.append(memory.objects)
+    list.lasting += memory.calls
+    guard !observation.isLarge else { return list }
+    list.lasting += unstableWorkloads(observation, besides: list.all.compactMap(\.subject))
+    // The rest are early signs of troubles, and would only repeat those that have shown.
+    if list.outstanding.isEmpty, world.spec.isSmall {
+      list.outstanding = memory.exits ?? unreportedExits(observation)
+      memory.exits = list.outstanding
+    }
+    if list.isEmpty { list.lasting = failingLookups + dueReactions }
+    return list
+  }
+
+  private func refresh(_ memory: inout Memory, _ observation: Observation, _ waits: [Wait]) {
+    memory.outage = outage(observation)
+    if memory.records != world.trace.total {
+      memory.lostPods = lostPods(after: TraceID(memory.records ?? 0), known: memory.lostPods)
+      memory.records = world.trace.total
+      memory.staleCaches = staleCaches
+      memory.exits = nil
+    }
+    let stamp = stamp(observation)
+    let hasChanged = memory.stamp != stamp
+    if hasChanged {
+      memory.stamp = stamp
+      memory.objects = objectTroubles(observation)
+      memory.exits = nil
+    }
+    // A large cluster is sampled once a second.
+    let isFresh = memory.sampled.map {
+      world.now - $0.time < .seconds(1) && $0.faults == observation.faults
+    }
+    let isDue = !observation.isLarge || isFresh != true
+    if isDue || hasChanged, memory.outage == nil {
+      memory.nodes = nodeTroubles(observation, waits: waits)
+    }
+    guard isDue else { return }
+    memory.sampled = (world.now, observation.faults)
+    memory.reach = world.usersReach
+    memory.traffic = memory.reach.flatMap(trouble(at:)).map { [$0] } ?? []
+    memory.calls = failingCalls
+  }
+
+  private func stamp(_ observation: Observation) -> Stamp {
+    // In a large cluster, heartbeats raise the revision in every frame. The last other write is
+    // recorded just after etcd applies it.
+    let version = observation.isLarge ? 0 : Int(observation.revision)
+    let counts = [
+      version, Int(world.lastWorkAt.microseconds), observation.nodes.count,
+      observation.nodes.readyCount, observation.pods.readyCount,
+      observation.nodes.count { $0.isPowered }, observation.control.count { $0.isLeader },
+    ]
+    return Stamp(counts: counts, faults: observation.faults)
+  }
+
+  private func objectTroubles(_ observation: Observation) -> TroubleList {
+    var list = TroubleList(outstanding: undecodableKeys, lasting: blockedDrains(observation))
+    list.lasting += heldAutoscalers
+    list.append(workloadTroubles(observation))
+    if list.outstanding.isEmpty { list.outstanding = stragglers(observation) }
+    list.append(deletions(observation))
+    if list.outstanding.isEmpty || !observation.isLarge { list.outstanding += missingBalancers }
+    list.lasting += unboundClaims + uncountableBudgets
+    return list
+  }
+}

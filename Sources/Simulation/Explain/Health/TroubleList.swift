@@ -1,0 +1,35 @@
+import Inspection
+
+/// All that is unwell, as `Triage` has found it.
+package struct TroubleList: Sendable {
+  /// What keeps the cluster from its desired state, most important first.
+  package internal(set) var outstanding: [Trouble] = []
+  /// What is wrong although no controller may have anything to do about it.
+  package internal(set) var lasting: [Trouble] = []
+
+  package var all: [Trouble] { outstanding + lasting }
+  package var count: Int { outstanding.count + lasting.count }
+  package var isEmpty: Bool { count == 0 }
+
+  package var hasUnfinishedJob: Bool {
+    [outstanding, lasting].joined().contains {
+      if case .workload(_, .completions) = $0 { true } else { false }
+    }
+  }
+
+  mutating func add(_ trouble: Trouble, isOutstanding: Bool) {
+    if isOutstanding { outstanding.append(trouble) } else { lasting.append(trouble) }
+  }
+
+  mutating func append(_ other: TroubleList) {
+    outstanding += other.outstanding
+    lasting += other.lasting
+  }
+}
+
+extension Observation {
+  /// Whether a scan of all objects is too slow for every frame.
+  package var isLarge: Bool { pods.count + nodes.count > 600 }
+
+  var isEtcdOnly: Bool { control.isEmpty && nodes.isEmpty }
+}
