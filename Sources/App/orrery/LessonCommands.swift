@@ -123,8 +123,12 @@ struct LessonCommand: ParsableCommand {
         Console.disclose($0, asksFirst: !check && !handout && html == nil)
       }
       loaded.seed = seed
-      if handout { return print(try loaded.handout(isForTeacher: teacher).escapingControls) }
-      if let html { return try writePage(html, force: force) { try LessonPage(loaded).html() } }
+      if handout {
+        return print(try export(loaded).handout(isForTeacher: teacher).escapingControls)
+      }
+      if let html {
+        return try writePage(html, force: force) { try LessonPage(export(loaded)).html() }
+      }
       guard check else { return try play(loaded) }
       let result: LessonCheck = try LessonCheck.onScreen(loaded, printsScreens: screens)
       for line in result.lines { print(line.escapingControls) }
@@ -132,6 +136,12 @@ struct LessonCommand: ParsableCommand {
     } catch let problem as ManifestProblem {
       Failure.badInput(problem.description)
     }
+  }
+
+  private func export(_ lesson: Lesson) -> LessonExport {
+    let export = LessonExport(lesson)
+    for warning in export.warnings { Failure.warn("warning: " + warning) }
+    return export
   }
 
   private func play(_ lesson: Lesson) throws {

@@ -1,41 +1,43 @@
 import Basics
 import Dashboard
+import KubeAPI
 import Lessons
+import Manifests
 import Session
 
 /// Saves a story as a lesson, and checks that as a teacher would.
 package struct DraftChecks: Sendable {
   package let text: String
   package private(set) var failures: [String] = []
-  package private(set) var questions: Int = 0
 
-  private static let length: Span = .seconds(70)
-
-  package init(_ story: GeneratedStory) {
-    var timeline = story.timeline
-    timeline.advance(to: timeline.now + Self.length)
-    let draft = LessonDraft(LessonDraft.Source(timeline, openedAt: story.begin), name: "story")
-    text = draft.text
+  /// - Parameter seed: chooses what the teacher does after the story; nil for nothing.
+  package init(_ story: GeneratedStory, seed: UInt64? = nil) {
+    let session = TeachersSession(story, seed: seed)
+    let source = LessonDraft.Source(session.timeline, openedAt: story.begin)
+    text = LessonDraft(source, name: "story").text
     do {
       let lesson = try LessonReader.read(bytes: Array(text.utf8), file: "story.yaml")
       let check = try LessonCheck.onScreen(lesson)
       failures = check.lines.filter { $0.contains("WARN ") || $0.contains("FAIL ") }
-      for scene in lesson.scenes {
+      let written = try YAMLTree.documents(text, file: "story.yaml").first?["scenes"]?.items ?? []
+      let runs = written.map { $0["run"]?.items ?? [] }
+      failures += session.missingActions(in: runs.flatMap(\.self).map(\.json))
+      var loader = SceneLoader(lesson)
+      for (index, scene) in lesson.scenes.enumerated() {
         if !scene.explanation.contains("Now ") {
           failures.append("\(scene.title) names no outcome")
         }
         guard let prediction = scene.prediction else { continue }
-        questions += 1
-        // The checkpoint is named after the option that it proves, and the options exclude each other.
-        let proven = prediction.options.indices.filter {
-          scene.checkpoints.contains(prediction.options[$0])
-        }
-        if proven != [prediction.answer] {
-          failures.append("\(scene.title) has not one right answer")
-        }
+        let trial = try QuestionTrial(
+          prediction.question, run: runs[index], from: loader.open(index).world)
+        let right = prediction.options.indices.filter { trial.isTrue(prediction.options[$0]) }
+        guard right != [prediction.answer] else { continue }
+        failures.append(
+          "\(scene.title): the answer to \"\(prediction.question)\" is \(right.map(prediction.label))"
+        )
       }
     } catch {
-      failures = ["\(error)"]
+      failures.append("\(error)")
     }
   }
 }

@@ -34,7 +34,7 @@ package struct StoryResult: Sendable {
         SubjectChecks(story, width: $0.width, height: $0.height).failures.prefix(1)
       }
     case .lessons:
-      let checks = DraftChecks(story)
+      let checks = DraftChecks(story, seed: seed)
       failures = checks.failures
       details = checks.text
     }

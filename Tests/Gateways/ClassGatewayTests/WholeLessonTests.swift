@@ -9,7 +9,7 @@ struct WholeLessonTests {
     let folder = try TemporaryFolder()
     let teacher = try ServedClass("tour", in: folder)
     let ada = try Learner("Ada", at: teacher)
-    try teacher.command("scene 33", expecting: "33/34")
+    try teacher.command("scene 33", expecting: "33/37")
     try ada.see("Your own backup")
     try ada.type("etcdctl snapshot save tour.db")
     try ada.see("Snapshot saved")

@@ -98,6 +98,7 @@ struct CourseTests {
     let tour = try LessonLibrary.load(LessonLibrary.tour)
     let place = try #require(LessonProgress(text: "31 started 3,31 tour3\n")[tour])
     #expect(tour.scenes[place.scene].title == "The whole dashboard")
+    #expect(tour.index(ofScene: 33, inEdition: 3) == place.scene)
     #expect(
       place.solved.sorted().map { tour.scenes[$0].title }
         == ["One place to ask", "The whole dashboard"])

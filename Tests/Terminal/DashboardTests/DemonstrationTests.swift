@@ -1,3 +1,6 @@
+import Basics
+import Engine
+import KubeAPI
 import Lessons
 import TestSupport
 import Testing
@@ -40,7 +43,55 @@ import Testing
 
     let row = /\|.*marks worker-2 NotReady/
     #expect(try lesson.handout(isForTeacher: true).contains(row))
-    #expect(try !lesson.handout().contains(row))
+    let handout = try lesson.handout()
+    #expect(!handout.contains(row) && !handout.contains("some requests fail"), "\(handout)")
+  }
+
+  @Test func aLostQuorumAsksAtTheFaultAndKeepsItsRefusedWrite() throws {
+    var desk = Desk(picture: (80, 24))
+    for master in ["master-2", "master-3"] {
+      desk.loop.edit { $0.give(.fail(Fault(.host(master))), said: "") }
+      desk.pass(.seconds(20))
+    }
+    desk.command("scale deployment web --replicas=9")
+    desk.pass(.seconds(5))
+    desk.command("heal all")
+    desk.pass(.seconds(30))
+    let lesson = try lesson(of: desk)
+    let fault = try #require(lesson.scenes.first { $0.title.hasSuffix("master-3") })
+    #expect(fault.prediction?.question.hasSuffix("how many requests succeed?") == true)
+    let index = try #require(lesson.scenes.firstIndex { $0.title.hasPrefix("Try kubectl scale") })
+    #expect(lesson.scenes[index...].allSatisfy { $0.prediction == nil })
+    var loader = SceneLoader(lesson)
+    let run = try loader.playModel(index).run
+    #expect(run.passed && run.actions.contains { $0.showsOutput && !$0.output.contains("scaled") })
+  }
+
+  @Test func hereDocumentsAreKeptAndATerminalIsSaidToBeLeftOut() throws {
+    var bench = try Workbench()
+    bench.run(
+      "kubectl apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: here}\nEOF")
+    bench.run("etcdctl txn <<EOF\n\nput /color green\n\n\nEOF")
+    bench.run("etcdctl get /color")
+    bench.type("kubectl create configmap elsewhere")
+    let draft = LessonDraft(bench.session, name: "demo")
+    let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
+    var loader = SceneLoader(lesson)
+    let (run, world) = try loader.playModel(lesson.scenes.count - 1)
+    #expect(world.object(.configMap, ObjectKey(namespace: "default", name: "here")) != nil)
+    #expect(run.actions.last?.output == "/color\ngreen\n", "\(draft.text)")
+    #expect(lesson.scenes.last?.narration.hasSuffix("is left out here.") == true, "\(draft.text)")
+    #expect(draft.omissions.count == 1 && !draft.text.contains("elsewhere"))
+  }
+
+  @Test func aTitleStaysAsItIsTyped() throws {
+    let title = #"The pod's "own" $(HOST) in *a*"#
+    var desk = Desk(picture: (80, 24))
+    desk.command("mark " + title)
+    desk.command("create configmap settings")
+    let lesson = try lesson(of: desk)
+    #expect(lesson.scenes.map(\.title) == [title])
+    #expect(try lesson.handout().contains(title.replacing("*", with: "\\*")))
   }
 
   @Test func aStatefulSetKeepsItsClaimAndItsHeadlessServiceIsNoOutage() throws {

@@ -65,9 +65,9 @@ struct LecturerTests {
     let draft = LessonDraft(session, name: "demo")
     let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
     #expect(try LessonCheck(lesson).passed, "\(draft.text)")
-    // Each scene's first sentence says how things stand.
+    // A scene's first sentence may say how things stand.
     return lesson.scenes.filter { !$0.title.hasPrefix("Waiting") }.map {
-      "\($0.title):\($0.narration.drop { $0 != "." }.dropFirst())"
+      $0.title + ": " + $0.narration.trimmingPrefix(/At this point[^.]*\.\s/)
     }
   }
 
@@ -178,6 +178,18 @@ struct LecturerTests {
     #expect(
       html.ranges(of: "</script>").count == 2 && !html.contains("<b>") && !html.contains("<!--"))
     #expect(html.contains("The scheduler picks") && html.contains("pod: One or a few containers"))
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func anOutputCannotEndItsCodeBlock() throws {
+    let text = """
+      apiVersion: orrery/v1
+      kind: Lesson
+      metadata: {name: a, title: A}
+      cluster: {masters: 1, workers: 1}
+      scenes: [{title: T, say: S, run: [{ssh: workstation, run: "echo '```'; echo end", show: true}]}]
+      """
+    let html = try LessonPage(LessonReader.read(bytes: Array(text.utf8), file: "a.yaml")).html()
+    #expect(html.contains(#"echo end\n```\nend"#))
   }
 
   @Test func onlyTheTeachersHandoutHasTheAnswers() throws {

@@ -181,7 +181,7 @@ struct GeneratedStoryTests {
       let application = try GeneratedStory.application(variant: 0, planting: .draftAnswersWrongly)
       let checks = DraftChecks(
         GeneratedStory(typing: ["scale statefulset db --replicas=0"], in: application))
-      #expect(checks.failures.contains { $0.contains("FAIL") }, "\(checks.text)")
+      #expect(checks.failures.contains { $0.contains("the answer to") }, "\(checks.text)")
     }
   #endif
 }

@@ -129,7 +129,8 @@ package struct Coursework: Sendable {
     var session = ClusterSession(options)
     session.lessonProgress = LessonProgress(text: work.progress)
     do {
-      if let scene = work.scene {
+      if let saved = work.scene {
+        let scene = saved.renumbered(for: try Lesson.inClass(saved.lesson))
         try session.resume(scene, with: player(of: scene.lesson, at: scene.index, in: session))
       } else if let drills = work.drills {
         try session.resume(drills)

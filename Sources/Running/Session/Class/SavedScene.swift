@@ -21,6 +21,19 @@ struct SavedScene: Codable, Equatable, Sendable {
   var showsSolution: Bool
   var attempt: Attempt?
   var cluster: SavedCluster
+  /// The edition of the lesson, whose scenes `index` counts.
+  var edition: Int?
+
+  /// That of the tour, when editions were not yet saved.
+  private static let unsavedEdition: Int = 3
+
+  /// The same, in a lesson that may have got more scenes since.
+  func renumbered(for lesson: Lesson) -> SavedScene {
+    let assumed = lesson.isBuiltIn ? Self.unsavedEdition : lesson.edition
+    var saved = self
+    saved.index = lesson.index(ofScene: index, inEdition: edition ?? assumed)
+    return saved
+  }
 }
 
 extension ClusterSession {
@@ -36,7 +49,8 @@ extension ClusterSession {
     return SavedScene(
       lesson: player.lesson.nameInClass, index: player.index, phase: phase, choice: player.choice,
       hints: player.hintsShown, showsSolution: player.showsSolution,
-      attempt: phase == .intro ? nil : lessonPlayback?.attempt, cluster: savedCluster())
+      attempt: phase == .intro ? nil : lessonPlayback?.attempt, cluster: savedCluster(),
+      edition: player.lesson.edition)
   }
 
   /// Repeats what the learner did, with a player that has just opened the scene.

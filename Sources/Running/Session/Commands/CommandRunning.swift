@@ -31,6 +31,7 @@ extension ClusterSession {
         return emit(.needsConfirmation(question))
       }
       start(invocation)
+      if let input, let run = jobs.foreground { standardInputs.append((run.recorded, input)) }
     case .kubectl(let words) where runsDirectly(words):
       adoptNamespace()
       var context = kubectlContext.discovering(timeline.world.registry)

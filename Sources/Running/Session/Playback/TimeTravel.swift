@@ -55,9 +55,11 @@ extension ClusterSession {
   mutating func mark(_ name: String) {
     let text = name.isEmpty ? "mark \(bookmarks.count + 1)" : name
     let branch = timeline.branchID
-    bookmarks.removeAll { $0.at == timeline.now && $0.branch == branch }
     let changes = timeline.inputs[..<timeline.seen].count {
       $0.at == timeline.now && $0.input.isChange
+    }
+    bookmarks.removeAll {
+      $0.at == timeline.now && $0.branch == branch && $0.changesBefore == changes
     }
     bookmarks.append(Bookmark(at: timeline.now, name: text, branch: branch, changesBefore: changes))
     bookmarks.sort { ($0.at, $0.branch) < ($1.at, $1.branch) }

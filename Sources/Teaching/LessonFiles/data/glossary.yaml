@@ -127,10 +127,10 @@ terms:
     also: [cloud controller, cloud-controller-manager]
     lesson: tour3
     part: cloud-controller-manager
-    means: The component that orders load balancers and routes from a cloud provider.
+    means: The component that orders load balancers and routes from a cloud provider, and asks it about the nodes' machines.
   - term: control plane
     lesson: tour3
-    means: "What runs on the masters: the API server, etcd, the scheduler and the controller managers."
+    means: "The components that manage the cluster: the API server, etcd, the scheduler and the controller managers."
   - term: high availability
     also: [highly available]
     lesson: tour3

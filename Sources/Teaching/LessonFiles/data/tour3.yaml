@@ -4,7 +4,7 @@ metadata:
   name: tour3
   title: Kubernetes, from one container up
   description: Name each component, say what it does, and predict what stops without it.
-  minutes: 45
+  minutes: 50
   level: beginner
 cluster:
   turns: true
@@ -408,7 +408,9 @@ scenes:
 
   - title: The master dies
     focus: [node/master-1, requests 100%]
-    say: All that runs on the master is called the [[control plane]]. Our only master loses power.
+    say: >
+      The API server, etcd, the scheduler and the controller manager make up the [[control plane]].
+      They run on our only master, which now loses power.
     predict:
       question: What happens to the users' requests?
       options: [They all succeed, Some of them fail, They all fail]
@@ -659,10 +661,14 @@ scenes:
       - {kubectl: exec app -n shop -- kubectl get pods --token=made-up, exitCode: 1, show: true}
     explain: >
       The same token now lists pods, because a RoleBinding names its account. A token without the API
-      server's signature names nobody.
+      server's signature names nobody. The controller manager used to create a lasting token for each
+      account. Now the API server signs one for each pod, and it expires.
+    notes: >
+      Many course notes still say that the controller manager creates the tokens. Since Kubernetes 1.24,
+      it does so only if you ask for a lasting one.
 
   - title: Inside etcd
-    stage: [masters, kubectl, api-server, etcd, /color, /registry/pods/shop]
+    stage: [masters, kubectl, etcdctl, api-server, etcd, /color, /registry/pods/shop]
     focus: [etcd, /registry/pods/shop/app]
     say: >
       etcd knows nothing of pods. It holds keys with values, and the API server keeps each object
@@ -800,6 +806,87 @@ scenes:
       The two flags make all who watch read everything again. On a real cluster, stop the control plane
       first. Save snapshots regularly, and keep them on another machine.
 
+  - title: Who compacts etcd
+    edition: 4
+    cluster: *oneMaster
+    view: etcd
+    stage: []
+    filter: color
+    focus: [compacted up to $(compacted), red]
+    setup:
+      - etcdctl: put /color green
+      - etcdctl: put /color red
+      - let: {red: {etcd: revision}}
+    say: >
+      Three questions are left. You have compacted etcd by hand, but every heartbeat adds a revision,
+      day and night. Here /color was green, and is red. We type nothing for ten minutes.
+    predict:
+      question: What becomes of green?
+      options: [The API server has it discarded, It stays until etcd is full]
+      answer: a
+      feedback:
+        b: A full etcd refuses writes. It discards nothing unless it is told to.
+    run:
+      - wait: 10m
+      - {check: The history is compacted, that: {value: {etcd: compacted}, atLeast: $(red)}, within: 30s}
+      - let: {compacted: {etcd: compacted}}
+    explain: >
+      Every five minutes, the API server tells etcd to compact up to the revision of five minutes
+      before. So etcd stays small, and a component that was briefly cut off can still catch up.
+    notes: etcd can compact by itself, but kubeadm leaves that off. Nobody defragments for you.
+
+  - title: A machine is gone for good
+    edition: 4
+    cluster: *oneMaster
+    view: overview
+    stage: [masters, workers, api-server, scheduler, controller-manager, cloud-controller-manager, cloud,
+      node-readiness, workloads]
+    focus: [cloud controller]
+    setup: [*three, *threeAreReady]
+    say: >
+      What else does the cloud controller manager do? A silent node may return, so its pods wait five
+      minutes. Only the cloud knows whether its machine still exists.
+    task: Delete a machine at the cloud provider, with `:fail cloud/worker-2`.
+    hints: [*type]
+    solution:
+      - fail: cloud/worker-2
+    run:
+      - {check: The node is removed, that: {object: {kind: node, name: worker-2, present: false}}, within: 2m}
+      - {until: {pods: {selector: app=web, node: worker-1, ready: 3}}, within: 2m}
+    explain: >
+      The cloud controller asked the cloud about the silent node, and removed it. So its pods were
+      replaced sooner. It also asks for each new node's address and place, and has the cloud route
+      the pods' addresses to their nodes.
+
+  - title: Why a master has a kubelet
+    edition: 4
+    cluster: *oneMaster
+    stage: [masters, api-server, etcd, scheduler, controller-manager, master-agents, kubelet, runtime,
+      kube-proxy]
+    focus: [kubelet, scheduler]
+    say: >
+      And who starts the control plane? Its components are containers, so a master needs a runtime.
+      Its kubelet reads their pods from files on its disk.
+    predict:
+      question: That kubelet stops, and the scheduler crashes. Who restarts the scheduler?
+      options: [The controller manager, The runtime, Nobody]
+      answer: c
+      feedback:
+        a: A controller only writes to the API server. It starts no container.
+        b: The runtime restarts nothing by itself, as the first scene showed.
+    run:
+      - fail: process/master-1/kubelet
+      - kill: process/master-1/kube-scheduler
+      - wait: 30s
+      - {check: The scheduler stays down, that: {leader: kube-scheduler, exists: false}}
+      - heal: process/master-1/kubelet
+      - {check: The kubelet starts it, that: {leader: kube-scheduler, is: master-1}, within: 1m}
+    explain: >
+      The scheduler stayed down until we brought the kubelet back. A kubelet starts the API
+      server too, from a file, as nobody else could. And kube-proxy runs here as on every node, so that
+      programs on a master can reach a Service.
+    notes: These are static pods. The kubelet, the runtime and kube-proxy are no part of the control plane.
+
   - title: The whole dashboard
     cluster: {masters: 3, workers: 3}
     stage: none
@@ -820,6 +907,7 @@ scenes:
       - kubectl: scale deployment web --replicas=6
     run:
       - {check: Six pods are ready, that: {pods: {selector: app=web, ready: 6}}, within: 1m}
+      - wait: 3s
     explain: >
       You asked the API server, which wrote to etcd. Controllers made pods, the scheduler chose their
       nodes, and kubelets ran them. Next comes `:lesson L01`.

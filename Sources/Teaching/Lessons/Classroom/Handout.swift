@@ -5,26 +5,31 @@ import Engine
 import Manifests
 
 extension Lesson {
+  public func handout(isForTeacher: Bool = false) throws(ManifestProblem) -> String {
+    try LessonExport(self).handout(isForTeacher: isForTeacher)
+  }
+}
+
+extension LessonExport {
   /// A worksheet in Markdown. Plays the lesson to fill in its commands and measured values.
   ///
   /// - Parameter isForTeacher: adds the answers, the solutions and the speaker's notes.
-  public func handout(isForTeacher: Bool = false) throws(ManifestProblem) -> String {
-    var loader = SceneLoader(self)
-    let heading = isBuiltIn ? "\(name): \(title)" : title
-    let hasFile = isBuiltIn || isForTeacher
+  package func handout(isForTeacher: Bool) throws(ManifestProblem) -> String {
+    var loader = SceneLoader(lesson)
+    let heading = lesson.isBuiltIn ? "\(lesson.name): \(lesson.title)" : lesson.title
+    let hasFile = lesson.isBuiltIn || isForTeacher
     let start = hasFile ? "Start with" : "Get the lesson's file from your teacher, and start with"
     var blocks = [
-      "# " + heading + (isForTeacher ? " (teacher's copy)" : ""), objective,
-      "\(start) `\(startingCommand)`. PgDn goes forward and PgUp goes back.",
-    ].map(Markdown.text)
-    var secrets = SecretValues(for: self)
-    for (index, scene) in scenes.enumerated() {
+      Markdown.heading(heading + (isForTeacher ? " (teacher's copy)" : ""), level: 1),
+      Markdown.text(lesson.objective),
+      Markdown.text("\(start) `\(lesson.startingCommand)`. PgDn goes forward and PgUp goes back."),
+      hasStandIns ? "Stand-ins such as `xxxxxx` take the place of the Secrets' values." : "",
+    ]
+    for (index, scene) in lesson.scenes.enumerated() {
       let start = try loader.open(index)
       let figures = start.state.figures
       let (run, end) = try loader.playModel(index)
-      secrets.collect(from: start.world)
-      secrets.collect(from: end)
-      blocks.append(Markdown.text("## \(index + 1). \(scene.title)"))
+      blocks.append(Markdown.heading("\(index + 1). \(scene.title)", level: 2))
       if let cluster: ClusterSpec = scene.cluster {
         blocks.append(Markdown.text(Self.describe(cluster)))
         let diagram: String = Self.diagram(cluster)
@@ -33,39 +38,39 @@ extension Lesson {
         }
       }
       // A built-in scene's setup is no part of its story.
-      if !isBuiltIn, scene.showsItsSteps {
-        blocks += Self.preparation(scene, figures, secrets)
+      if !lesson.isBuiltIn, scene.showsItsSteps {
+        blocks += Self.preparation(scene, figures)
       }
-      blocks += Self.exercise(scene, run, figures, secrets)
+      blocks += Self.exercise(scene, run, figures)
       if scene.showsItsSteps {
         blocks += Self.table(
-          of: SceneChain(in: end, since: start.world.now), in: scene, isFilled: isForTeacher)
+          of: SceneChain(in: end, after: start.world), in: scene, isFilled: isForTeacher)
       }
       blocks += isForTeacher ? Self.key(scene, run) : Self.blank(scene, run)
     }
-    return secrets.hiding(in: blocks.filter { !$0.isEmpty }.joined(separator: "\n\n"))
+    return mask.hiding(in: blocks.filter { !$0.isEmpty }.joined(separator: "\n\n"))
   }
 
   /// What a student needs to build the scene's cluster.
-  private static func preparation(_ scene: Scene, _ figures: Figures, _ secrets: SecretValues)
+  private static func preparation(_ scene: Scene, _ figures: Figures)
     -> [String]
   {
-    let lines = scene.setup.compactMap { $0.tree["kubectl"]?.json.stringValue }.map {
+    let lines = scene.setup.compactMap { $0.shownTree["kubectl"]?.json.stringValue }.map {
       "kubectl " + figures.fill($0)
     }
     let commands =
       lines.isEmpty ? [] : ["Before the scene, these commands have run:", Markdown.code(lines)]
-    return manifests(in: scene.setup, "Before the scene, this has been applied:", secrets)
+    return manifests(in: scene.setup, "Before the scene, this has been applied:")
       + commands
   }
 
   private static func manifests(
-    in steps: [LessonStep], _ introduction: String, _ secrets: SecretValues
+    in steps: [LessonStep], _ introduction: String
   ) -> [String] {
-    let objects = steps.compactMap { $0.tree["apply"]?.json }.flatMap { $0.arrayValue ?? [$0] }
+    let objects = steps.compactMap { $0.shownTree["apply"]?.json }.flatMap { $0.arrayValue ?? [$0] }
       .filter { $0.objectValue != nil }
     guard !objects.isEmpty else { return [] }
-    let text = objects.map { secrets.hiding(in: $0).yaml }.joined(separator: "---\n")
+    let text = objects.map(\.yaml).joined(separator: "---\n")
     return [
       introduction,
       Markdown.code(
@@ -96,7 +101,7 @@ extension Lesson {
 
   /// - Parameter figures: those that are known when the scene opens.
   private static func exercise(
-    _ scene: Scene, _ run: ScriptRun, _ figures: Figures, _ secrets: SecretValues
+    _ scene: Scene, _ run: ScriptRun, _ figures: Figures
   ) -> [String] {
     func text(_ lines: [String]) -> String { passage(lines, figures) }
     var blocks = [
@@ -104,7 +109,7 @@ extension Lesson {
     ]
     if scene.showsItsSteps, !run.actions.isEmpty {
       blocks += ["The scene does this:", code(run.actions)]
-      blocks += manifests(in: scene.steps, "It applies this:", secrets)
+      blocks += manifests(in: scene.steps, "It applies this:")
     }
     if let prediction = scene.prediction {
       let label = prediction.answer == nil ? "**Vote:** " : "**Predict:** "

@@ -8,9 +8,6 @@ public struct LessonCheck: Sendable {
   public private(set) var lines: [String] = []
   public private(set) var passed: Bool = true
   public private(set) var brokeInvariant: Bool = false
-  /// Why the last cluster refused requests. A `request` step does not wait for its answer, so a
-  /// refusal does not fail its scene.
-  package private(set) var refusals: [APIStatus] = []
 
   /// Throws if a scene cannot be set up, or a step names something that the cluster does not have.
   ///
@@ -42,7 +39,6 @@ public struct LessonCheck: Sendable {
         lines += problems.map { "   FAIL  " + $0 } + more
         if !problems.isEmpty { misplaced.append(String(index + 1)) }
       }
-      refusals = world.user.unreadRefusals
       held += run.checkpoints.count(where: \.holds)
       isBlocked = !run.passed
       passed = passed && run.passed && !brokeInvariant && misplaced.isEmpty

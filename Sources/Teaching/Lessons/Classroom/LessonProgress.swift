@@ -44,7 +44,25 @@ public struct LessonProgress: Sendable, Equatable {
 
   public subscript(lesson: Lesson) -> Place? {
     let order = lesson.scenesByEdition
-    return places[Self.key(lesson)]?.renumbered { order.indices.contains($0) ? order[$0] : $0 }
+    guard let key = ownKey(of: lesson) ?? keyOfOriginal(of: lesson) else { return nil }
+    return places[key]?.renumbered { order.indices.contains($0) ? order[$0] : $0 }
+  }
+
+  /// The key under which this very file was last played.
+  private func ownKey(of lesson: Lesson) -> String? {
+    guard !lesson.isBuiltIn else { return lesson.id }
+    let identity = LessonIdentity(lesson)
+    if let key = firstKey(where: identity.isEdit) { return key }
+    // Earlier releases kept only the name. That progress goes to the first file that has it.
+    return places[Self.key(lesson)] == nil ? nil : Self.key(lesson)
+  }
+
+  private func keyOfOriginal(of copy: Lesson) -> String? {
+    firstKey(where: LessonIdentity(copy).isCopy)
+  }
+
+  private func firstKey(where matches: (LessonIdentity) -> Bool) -> String? {
+    places.keys.sorted().first { LessonIdentity(key: $0).map(matches) == true }
   }
 
   public mutating func note(_ player: LessonPlayer) {
@@ -53,11 +71,14 @@ public struct LessonProgress: Sendable, Equatable {
     place.solved.formUnion(player.solved)
     place.isFinished = place.isFinished || player.phase == .summary
     let order = player.lesson.scenesByEdition
-    places[Self.key(player.lesson)] = place.renumbered { order.firstIndex(of: $0) ?? $0 }
+    if let earlier = ownKey(of: player.lesson) { places[earlier] = nil }
+    let key = player.lesson.isBuiltIn ? player.lesson.id : LessonIdentity(player.lesson).key
+    places[key] = place.renumbered { order.firstIndex(of: $0) ?? $0 }
   }
 
   /// Takes the places that differ between `old` and `new`, and keeps those of other dashboards.
   public mutating func update(from old: LessonProgress, to new: LessonProgress) {
+    for key in old.places.keys where new.places[key] == nil { places[key] = nil }
     for (key, place) in new.places where old.places[key] != place { places[key] = place }
   }
 
@@ -75,13 +96,21 @@ public struct LessonProgress: Sendable, Equatable {
     Int(number).flatMap { $0 > 0 ? $0 - 1 : nil }
   }
 
-  /// A copy of a built-in lesson has its own progress.
+  /// What the lesson calls itself. A copy of a built-in lesson differs from that lesson.
   package static func key(_ lesson: Lesson) -> String {
-    lesson.file == lesson.id ? lesson.id : "file \(lesson.id) \(lesson.title)"
+    lesson.file == lesson.id ? lesson.id : "file \(lesson.id) \(lesson.title)\(lesson.uid)"
   }
 }
 
 extension Lesson {
+  package var edition: Int { scenes.map(\.edition).max() ?? 1 }
+
+  /// The present index of a scene of an earlier edition.
+  package func index(ofScene index: Int, inEdition edition: Int) -> Int {
+    let earlier = scenes.indices.filter { scenes[$0].edition <= edition }
+    return earlier.indices.contains(index) ? earlier[index] : index
+  }
+
   /// The scenes' indexes in the order in which the file numbers them. A scene that is inserted later
   /// thus moves nobody's progress.
   fileprivate var scenesByEdition: [Int] {

@@ -24,6 +24,12 @@ enum Markdown {
     return lines.joined(separator: "\n")
   }
 
+  /// A heading that reads as it was typed, without emphasis or links.
+  static func heading(_ title: String, level: Int) -> String {
+    let line = Array(title.replacing("\n", with: " ").unicodeScalars)
+    return String(repeating: "#", count: level) + " " + escaped(line[...], also: "*_[#")
+  }
+
   /// A fenced block, whose fence is longer than any that the lines hold.
   static func code(_ lines: [String], language: String = "") -> String {
     let runs = lines.flatMap { $0.unicodeScalars.split { $0 != "`" } }
@@ -40,7 +46,7 @@ enum Markdown {
     return isFence ? String(language) : nil
   }
 
-  private static func escaped(_ line: Scalars) -> String {
+  private static func escaped(_ line: Scalars, also signs: String = "") -> String {
     var result = String.UnicodeScalarView()
     var rest = line
     while let scalar = rest.first {
@@ -52,7 +58,8 @@ enum Markdown {
       // Backticks without a partner are escaped together, so that no shorter span begins among them.
       let count = scalar == "`" ? rest.prefix { $0 == "`" }.count : 1
       rest = rest.dropFirst(count)
-      let written: [Unicode.Scalar] = isMarkup(scalar, before: rest) ? ["\\", scalar] : [scalar]
+      let needsEscape = signs.unicodeScalars.contains(scalar) || isMarkup(scalar, before: rest)
+      let written: [Unicode.Scalar] = needsEscape ? ["\\", scalar] : [scalar]
       for _ in 0..<count { result += written }
     }
     return String(result)
@@ -71,16 +78,12 @@ enum Markdown {
     case "`": true
     case "<": rest.first != " "
     // An entity, such as `&lt;` or `&#60;`.
-    case "&": rest.drop { isAlphanumeric($0) || $0 == "#" }.first == ";"
+    case "&": rest.drop { $0.isAlphanumeric || $0 == "#" }.first == ";"
     // It would escape what follows, or undo an escape.
-    case "\\": rest.first.map { $0.isASCII && $0 != " " && !isAlphanumeric($0) } == true
+    case "\\": rest.first.map { $0.isASCII && $0 != " " && !$0.isAlphanumeric } == true
     // The other kind of fence, which would not know the escapes inside it.
     case "~": rest.starts(with: "~~".unicodeScalars)
     default: false
     }
-  }
-
-  private static func isAlphanumeric(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
   }
 }

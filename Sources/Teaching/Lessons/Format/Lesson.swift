@@ -14,9 +14,9 @@ public struct Lesson: Sendable {
 
   /// What answers, progress and classes store.
   public let id: String
-  public let title: String
+  public internal(set) var title: String
   /// What the learner will be able to do afterwards.
-  public let objective: String
+  public internal(set) var objective: String
   /// The estimated class time; nil if the file does not give one.
   public let minutes: Int?
   public let level: Level?
@@ -26,6 +26,8 @@ public struct Lesson: Sendable {
   public var seed: UInt64?
   /// Never empty, and the first scene always has a cluster.
   public var scenes: [Scene]
+  /// Tells it from other lessons of the same name; empty if the file has none.
+  var uid: String = ""
 
   public var isBuiltIn: Bool { file == id }
 
@@ -119,8 +121,17 @@ public struct Scene: Sendable {
 /// A step as written. It is validated when the file is read, and read again when it runs, because
 /// only then are the figures in it known.
 public struct LessonStep: Sendable {
+  /// How an export shows a step, and what it hides in the step's output.
+  struct Cover: Sendable {
+    let tree: YAMLTree
+    let mask: SecretMask
+  }
+
   let tree: YAMLTree
   let syntax: ScenarioSyntax
+  var cover: Cover?
+
+  var shownTree: YAMLTree { cover?.tree ?? tree }
 
   var verb: String { tree.fields.first?.key ?? "" }
 

@@ -37,7 +37,7 @@ public struct LessonReader {
   private mutating func lesson(_ tree: YAMLTree) throws(ManifestProblem) -> Lesson {
     try syntax.check(tree, ["apiVersion", "kind", "metadata", "cluster", "scenes"])
     let metadata: YAMLTree = try syntax.required("metadata", in: tree)
-    try syntax.check(metadata, ["name", "title", "description", "minutes", "level"])
+    try syntax.check(metadata, ["name", "title", "description", "minutes", "level", "uid"])
     let id: String = try prose(syntax.required("name", in: metadata))
     let title: String = try prose(syntax.required("title", in: metadata))
     let objective: String = try prose(metadata["description"])
@@ -62,6 +62,7 @@ public struct LessonReader {
     var lesson = Lesson(
       id: id, title: title, objective: objective, minutes: minutes, level: level, file: syntax.file,
       scenes: scenes)
+    lesson.uid = try prose(metadata["uid"])
     lesson.findUnknownTerms()
     return lesson
   }

@@ -6,7 +6,7 @@
 public struct Prediction: Sendable {
   public static let letters: [String] = ["a", "b", "c", "d"]
 
-  public let question: String
+  public internal(set) var question: String
   public let options: [String]
   /// Nil for a poll, which has no right answer.
   public let answer: Int?

@@ -8,6 +8,9 @@ import Scenarios
 extension Condition {
   func shortfall(_ finding: Finding, in world: World) -> String {
     switch self {
+    case .comparison(_, let bounds) where bounds.contains { $0.limit.text == finding.found }:
+      // Such a limit is mostly an earlier reading of the same figure.
+      "it is still " + finding.found
     case .comparison: "it is \(finding.found), and should be \(text)"
     case .predicate(let predicate): predicate.shortfall(in: world) ?? finding.found
     }

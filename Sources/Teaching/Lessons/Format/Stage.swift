@@ -9,7 +9,7 @@ extension Scene {
   public struct Stage: Sendable, Equatable {
     public enum Part: String, Sendable, CaseIterable {
       // Machines
-      case masters, workers, kubectl, cloud
+      case masters, workers, kubectl, etcdctl, cloud
       case loadBalancer = "load-balancer"
       // Components
       case etcd, scheduler, kubelet, runtime

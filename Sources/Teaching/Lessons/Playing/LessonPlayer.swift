@@ -149,11 +149,11 @@ public struct LessonPlayer: Sendable {
   }
 
   /// Why the learner's work does not pass, if no checkpoint says so.
-  public func obstacle(on timeline: Timeline) -> ManifestProblem? {
+  public func obstacle(on timeline: Timeline) -> String? {
     guard let failure = judge.failure, failure.inputs == timeline.seen else {
-      return failedRun?.problem
+      return failedRun?.obstacle
     }
-    return failure.run.problem
+    return failure.run.obstacle
   }
 
   /// The task's checkpoints as they stand now, or as the last attempt left them if the learner has

@@ -13,11 +13,17 @@ package struct SceneChain: Sendable {
   /// So many records before the scene are enough to know its subject, and a retry from news.
   private static let memory: UInt64 = 4_000
 
-  package init(in world: World, since start: Tick) {
+  /// Without the steps that were made before the scene opened, at the same time.
+  package init(in world: World, after opening: World) {
+    self.init(in: world, since: opening.now, after: TraceID(opening.trace.total))
+  }
+
+  package init(in world: World, since start: Tick, after earlier: TraceID = .none) {
     let last = world.trace.newest(1, scanning: .max) { $0.at < start }.first?.id.rawValue ?? 0
     var story = Story(after: TraceID(last - min(last, Self.memory)))
     let entries = story.read(world, inputs: []) + story.finish()
-    steps = entries.filter { !$0.isRepeat && $0.step.at >= start }.map(\.step)
+    steps = entries.filter { !$0.isRepeat && $0.step.at >= start && $0.step.id > earlier }.map(
+      \.step)
     self.start = start
   }
 

@@ -86,12 +86,14 @@ public struct SceneLoader: Sendable {
     }
   }
 
+  /// What a scene's setup starts from; nil until the scene before it has been played.
+  mutating func base(of index: Int) -> Position? {
+    guard let cluster = cluster(of: index) else { return ends[index - 1] }
+    return Position(world: boot(cluster), state: ScriptState())
+  }
+
   private mutating func firstMissingPart(before index: Int) -> PartRun {
-    var base = ends[index - 1]
-    if let cluster = cluster(of: index) {
-      base = Position(world: boot(cluster), state: ScriptState())
-    }
-    if let base {
+    if let base = base(of: index) {
       let setup = ScriptRun(lesson.scenes[index].setup, state: base.state, at: base.world.now)
       return PartRun(part: .setup(index), script: setup, world: base.world)
     }

@@ -42,6 +42,8 @@ public struct ScriptRun: Sendable {
   public private(set) var checkpoints: [Checkpoint]
   /// Why the script stopped early.
   public private(set) var problem: ManifestProblem?
+  /// The same for a learner, with the cause first.
+  public private(set) var obstacle: String?
   /// The step that stopped it names something that the cluster does not have.
   public private(set) var isInvalid: Bool = false
   /// When the script next looks at the cluster; nil unless it is waiting. Until then, the caller may
@@ -70,7 +72,7 @@ public struct ScriptRun: Sendable {
   public var solutionActions: [Action] { actions.filter { $0.step < solutionLength } }
   public var isFinished: Bool { steps.isEmpty || problem != nil }
   /// Whether the next `step` runs a command, a fault or a move.
-  var isAboutToAct: Bool { wakeAt == nil && steps.first?.acts == true }
+  package var isAboutToAct: Bool { wakeAt == nil && steps.first?.acts == true }
   public var passed: Bool { problem == nil && checkpoints.allSatisfy(\.holds) }
 
   public mutating func finish(on timeline: inout some ScriptTarget) {
@@ -101,7 +103,8 @@ public struct ScriptRun: Sendable {
     }
   }
 
-  private mutating func stop(_ message: String) {
+  private mutating func stop(_ message: String, obstacle: String? = nil) {
+    self.obstacle = obstacle ?? message
     problem = steps.first.map { $0.syntax.problem($0.tree, message) }
   }
 
@@ -138,7 +141,7 @@ public struct ScriptRun: Sendable {
         checkpoints[checked] = result
         checked += 1
       } else if !finding.holds {
-        stop(result.detail)
+        stop(result.detail, obstacle: "\(result.state). The scene needs: \(condition.text).")
       }
     }
     return true
@@ -193,14 +196,19 @@ public struct ScriptRun: Sendable {
 
   /// The current step's command as its author typed it, quotes included.
   private func commandLine(_ step: ScenarioStep) -> String? {
+    guard let written = steps.first else { return nil }
+    func text(_ field: String) -> String {
+      let value = written.shownTree[field]?.json ?? .string("")
+      return state.figures.fill(value.stringValue ?? value.text())
+    }
     switch step.action {
     case .apply: return "$ kubectl apply -f -"
-    case .ssh(NodeLogin.workstation, let command, _): return "$ " + command
-    case .ssh(let host, let command, _): return "root@\(host):~# " + command
-    case .kubectl, .etcdctl:
-      return steps.first?.tree.fields.first.map {
-        "$ \($0.key) " + state.figures.fill($0.tree.json.stringValue ?? "")
-      }
+    case .ssh(NodeLogin.workstation, _, _): return "$ " + text("run")
+    case .ssh(let host, _, _): return "root@\(host):~# " + text("run")
+    case .etcdctl(_, let input?, _):
+      let end = input.hasSuffix("\n") ? "EOF" : "\nEOF"
+      return "$ \(written.verb) \(text(written.verb)) <<'EOF'\n" + text("input") + end
+    case .kubectl, .etcdctl: return "$ \(written.verb) " + text(written.verb)
     default: return nil
     }
   }
@@ -244,11 +252,17 @@ public struct ScriptRun: Sendable {
     } else {
       entries = try timeline.run([step])
     }
-    func shown(_ text: String) -> String { folder.map { text.replacing($0, with: "") } ?? text }
+    let mask = steps.first?.cover?.mask ?? SecretMask()
+    func shown(_ text: String) -> String {
+      mask.hiding(in: folder.map { text.replacing($0, with: "") } ?? text)
+    }
+    var obstacle: String?
     for entry in entries {
       switch entry {
       case .act(let act):
-        let text: String = commandLine(step) ?? act.text
+        let text: String = mask.hiding(in: commandLine(step) ?? act.text)
+        obstacle =
+          CommandFailure(step, typed: text, exitCode: act.exitCode, output: shown(act.output)).text
         actions.append(
           Action(
             text: text, output: shown(act.output), showsOutput: showsOutput,
@@ -257,7 +271,7 @@ public struct ScriptRun: Sendable {
       case .outcome(let outcome):
         guard !outcome.holds else { continue }
         let found: String = outcome.found.split(separator: "\n").joined(separator: " ")
-        stop(shown("expected that \(outcome.text), found: \(found)"))
+        stop(shown("expected that \(outcome.text), found: \(found)"), obstacle: obstacle)
       }
     }
   }

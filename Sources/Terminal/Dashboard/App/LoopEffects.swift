@@ -49,7 +49,8 @@ extension DashboardLoop {
   {
     // Draw a new frame, so that the screenshot does not show the `:export` prompt.
     let whole = draw(width: size.width, height: size.height).buffer
-    let buffer = isPaneAlone ? state.paneAlone(size: size, theme: theme) : whole
+    var buffer = isPaneAlone ? state.paneAlone(size: size, theme: theme) : whole
+    buffer.hideSecrets(state.secretMask)
     let text: String
     switch format {
     case .text: text = buffer.plainText()
@@ -92,8 +93,9 @@ extension DashboardLoop {
       let old = cast?.path
       let problem = finishCast()
       updateCrashNote()
+      let warning = state.secretMask.isEmpty ? "" : "; it does not hide the values of Secrets"
       return state.report(
-        problem ?? old.map { "the cast is in \($0)" } ?? "no cast is running",
+        problem ?? old.map { "the cast is in \($0)\(warning)" } ?? "no cast is running",
         isProblem: old == nil || problem != nil)
     }
     let next: SessionCast
@@ -122,7 +124,7 @@ extension DashboardLoop {
 
   /// What a screen reader says of an exported picture.
   private var pictureTitle: String {
-    "Orrery: " + (state.lesson?.scene.title ?? state.screen.title)
+    "Orrery: " + state.secretMask.hiding(in: state.lesson?.scene.title ?? state.screen.title)
   }
 
   private func emptyAnimation(title: String) -> AnimatedSVG {

@@ -40,6 +40,11 @@ extension AppState {
       session.jobs.enter([Jobs.Line(line)])
       return say("the command will run once the cluster has booted")
     }
+    // A title is prose, in which an apostrophe opens no quote.
+    if words[0] == "mark", let title = line.wholeMatch(of: /\s*mark\s+(.*\S)\s*/)?.1 {
+      let isQuoted = words.count == 2 && (title.hasPrefix("'") || title.hasPrefix("\""))
+      return send(.mark(isQuoted ? words[1] : String(title)))
+    }
     let isForShell = line.contains { "|<>;&".contains($0) } && !CommandWord.names.contains(words[0])
     guard !isForShell else { return send(.run(line)) }
     if let actions = DrillMode.submit(words, in: layerContext) {

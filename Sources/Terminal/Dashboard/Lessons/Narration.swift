@@ -172,8 +172,8 @@ struct Narration {
       wrap("Hint \($0 + 1): " + player.figures.fill($1), .changed)
     }
     var checkpoints: [Line] = checkpointLines(player, timeline)
-    if let problem = player.obstacle(on: timeline), !player.scene.isBlind {
-      checkpoints += wrap("Last attempt: " + problem.message, .warn)
+    if let obstacle = player.obstacle(on: timeline), !player.scene.isBlind {
+      checkpoints = wrap("Last attempt: " + obstacle, .warn) + checkpoints
     }
     var room: Int { rows - text.joined().count - notes.joined().count }
     if !notes.isEmpty || player.hasActed(on: timeline) {
@@ -270,7 +270,7 @@ struct Narration {
   private func failure(_ run: ScriptRun) -> [[Line]] {
     let failed: [ScriptRun.Checkpoint] = run.checkpoints.filter { !$0.holds }
     let reasons: [String] =
-      run.problem.map { [$0.message] } ?? failed.map { "\($0.name): \($0.state)" }
+      run.obstacle.map { [$0] } ?? failed.map { "\($0.name): \($0.state)" }
     return [
       wrap("The scene did not go as scripted. PgUp resets it.", .warn)
         + reasons.flatMap { wrap("- " + $0) }

@@ -1,3 +1,4 @@
+import Lessons
 import TerminalCore
 import Widgets
 
@@ -25,6 +26,8 @@ struct HopFilm {
       }
       start += screen.readingTime(at: index)
     }
+    let mask = shown.secretMask
+    for index in frames.indices { frames[index].buffer.hideSecrets(mask) }
   }
 
   private mutating func add(_ state: inout AppState, at microseconds: UInt64) {

@@ -12,7 +12,7 @@ package struct LessonPage {
   private var numbersOfRows: [String: Int] = [:]
   private var scenes: [JSONValue] = []
   private let lesson: Lesson
-  private var secrets: SecretValues
+  private let mask: SecretMask
   /// The last frame of the last scene, as an SVG.
   package private(set) var lastPicture: String = ""
 
@@ -21,10 +21,12 @@ package struct LessonPage {
   private static let phoneSize: (width: Int, height: Int) = (46, 46)
   private static var base: Style { AppState.pageTheme.base }
 
+  package init(_ lesson: Lesson) throws(ManifestProblem) { try self.init(LessonExport(lesson)) }
+
   /// Plays the whole lesson with its model solution.
-  package init(_ lesson: Lesson) throws(ManifestProblem) {
-    self.lesson = lesson
-    secrets = SecretValues(for: lesson)
+  package init(_ export: LessonExport) throws(ManifestProblem) {
+    lesson = export.lesson
+    mask = export.mask
     var players: [LessonPlayer] = []
     let check = try LessonCheck(lesson) { player in
       players.append(player)
@@ -54,18 +56,14 @@ package struct LessonPage {
       "scenes": hidingSecrets(in: .array(scenes)), "objective": lesson.objective,
       "hasIndex": JSONValue.bool(!course.isEmpty), "previous": link(by: -1), "next": link(by: 1),
     ])
-    let table = rows.map { row in
-      let runs = lesson.isBuiltIn ? nil : try? JSONParser.parse(Array("[\(row)]".utf8))
-      return runs.map { String(decoding: hidingSecrets(in: $0).encoded(), as: UTF8.self) }
-        ?? "[\(row)]"
-    }.joined(separator: ",")
+    let table = rows.map { "[\($0)]" }.joined(separator: ",")
     return PageTemplate.page(
       around: String(decoding: head.encoded().dropLast(), as: UTF8.self) + ",\"rows\":[\(table)]}")
   }
 
   private func hidingSecrets(in value: JSONValue) -> JSONValue {
     switch value {
-    case .string(let text): return .string(secrets.hiding(in: text))
+    case .string(let text): return .string(mask.hiding(in: text))
     case .array(let items): return .array(items.map(hidingSecrets))
     case .object(var object):
       for field in object.fields { object[field.key] = hidingSecrets(in: field.value) }
@@ -80,20 +78,24 @@ package struct LessonPage {
     var play = ScenePlay(player, size: Self.size)
     var pictures = [picture(of: &play.state, caption: "")]
     play.play { state, caption in pictures.append(picture(of: &state, caption: caption)) }
-    secrets.collect(from: player.start.world)
-    secrets.collect(from: play.state.timeline.world)
     scenes.append(Self.texts(of: player, after: play.state.lesson, pictures: pictures))
     if player.index == lesson.scenes.count - 1 {
-      lastPicture = Self.svg(of: &play.state, title: player.scene.title)
+      lastPicture = svg(of: &play.state, title: player.scene.title)
     }
   }
 
-  private static func svg(of state: inout AppState, title: String) -> String {
-    let buffer = state.renderOffScreen().buffer
+  private func frame(of state: inout AppState) -> MainScreen.Frame {
+    var frame = state.renderOffScreen()
+    frame.buffer.hideSecrets(mask)
+    return frame
+  }
+
+  private func svg(of state: inout AppState, title: String) -> String {
+    let buffer = frame(of: &state).buffer
     let rows = Self.pictureRows(of: buffer, in: state)
-    var picture = CellBuffer(width: buffer.width, height: rows.count, style: base)
+    var picture = CellBuffer(width: buffer.width, height: rows.count, style: Self.base)
     picture.copy(rows: rows, of: buffer, x: 0, y: 0)
-    let colours = CellBuffer.pageColours(of: base)
+    let colours = CellBuffer.pageColours(of: Self.base)
     return picture.svg(title: title, foreground: colours.foreground, background: colours.background)
   }
 
@@ -116,7 +118,7 @@ package struct LessonPage {
     let travel = isHop ? self.travel(of: state, dropsBlankRows: false) : .null
     let phoneTravel =
       isHop && phone.showsPicture ? self.travel(of: phone, dropsBlankRows: true) : .null
-    let frame = state.renderOffScreen()
+    let frame = self.frame(of: &state)
     let text = SpokenPicture(frame, rows: Self.pictureRows(of: frame.buffer, in: state)).lines
     return .fields([
       "caption": JSONValue.string(caption), "rows": wide, "phoneRows": narrow,
@@ -136,7 +138,7 @@ package struct LessonPage {
   }
 
   private mutating func rowNumbers(of state: inout AppState, dropsBlankRows: Bool) -> JSONValue {
-    let buffer = state.renderOffScreen().buffer
+    let buffer = frame(of: &state).buffer
     let blank = CellBuffer(width: buffer.width, height: 1, style: Self.base)
       .pageRuns(row: 0, base: Self.base)
     var runs = Self.pictureRows(of: buffer, in: state).map {
@@ -168,7 +170,7 @@ package struct LessonPage {
       ])
     }
     let shown = (after?.run?.actions ?? []).filter(\.showsOutput).map {
-      "```\n\($0.text)\n\($0.output)\n```\n"
+      code(($0.text + "\n" + $0.output).split(separator: "\n"))
     }
     let explanation = after?.figures.fill(scene.explanation) ?? ""
     return .fields([
@@ -181,25 +183,32 @@ package struct LessonPage {
       "task": paragraphs(scene.goal.map { "Think first: " + fill($0) } ?? ""),
       "solution": JSONValue.string(
         (after?.run?.solutionActions ?? []).map(\.text).joined(separator: "\n")),
-      "result": paragraphs(shown.joined() + explanation), "pictures": JSONValue.array(pictures),
+      "result": paragraphs(explanation, after: shown), "pictures": JSONValue.array(pictures),
     ])
   }
 
-  private static func paragraphs(_ text: String) -> JSONValue {
-    var found: [JSONValue] = []
+  private static func paragraphs(_ text: String, after first: [JSONValue] = []) -> JSONValue {
+    var found = first
     var explained: [String] = []
-    for (index, block) in text.split(separator: "```", omittingEmptySubsequences: false)
-      .enumerated()
-    {
-      let lines = block.split(separator: "\n").map(String.init)
-      let isCode = index % 2 == 1
-      for part in isCode ? [lines.joined(separator: "\n")] : lines {
-        let parts = isCode ? [phrase(part)] : phrases(of: part, explained: &explained)
-        found.append(
-          .fields(["phrases": JSONValue.array(parts), "isCode": JSONValue.bool(isCode)]))
+    let blocks = text.split(separator: "\n").split(omittingEmptySubsequences: false) {
+      $0.drop { $0 == " " }.hasPrefix("```")
+    }
+    for (index, lines) in blocks.enumerated() {
+      guard index % 2 == 0 else {
+        found.append(code(Array(lines)))
+        continue
+      }
+      for line in lines {
+        let parts = phrases(of: String(line), explained: &explained)
+        found.append(.fields(["phrases": JSONValue.array(parts), "isCode": JSONValue.bool(false)]))
       }
     }
     return .array(found)
+  }
+
+  private static func code(_ lines: [Substring]) -> JSONValue {
+    let parts = [phrase(lines.joined(separator: "\n"))]
+    return .fields(["phrases": JSONValue.array(parts), "isCode": JSONValue.bool(true)])
   }
 
   /// Splits a line at its commands, and at the first use of each term.

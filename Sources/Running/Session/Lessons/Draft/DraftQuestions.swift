@@ -12,10 +12,21 @@ struct DraftQuestions {
   struct Situation {
     let stage: DraftStage
     let start: World
-    let end: World
-    /// The user's steps in it.
+    var end: World
+    /// From its last action, or else from its start, to its checkpoint.
+    let wait: TimeSpan
+    /// Whether it only goes on with the wait of the scene before it.
+    let isSequel: Bool
+    /// The user's steps in its act.
     let actions: [Step]
     let reactions: [Step]
+
+    /// The time of the checkpoint, as a question names it. Nil if the scene hardly waits.
+    fileprivate var moment: String? {
+      guard wait >= DraftQuestions.shortestWait else { return nil }
+      let hasLongActions = end.now - start.now - wait > DraftQuestions.margin
+      return wait.inExactWords + (hasLongActions ? " after the last action" : " later")
+    }
   }
 
   private struct Wait {
@@ -23,11 +34,14 @@ struct DraftQuestions {
     let range: Range<TimeSpan>
   }
 
-  /// Whether the run's answer is made wrong, to test that a check notices.
+  /// A planted bug: a wrong option is marked, although the checkpoint holds.
   let isMistaken: Bool
   /// What has been asked, so that nothing is asked twice.
   private var asked: Set<String> = []
 
+  private static let shortestWait: TimeSpan = .seconds(2)
+  /// An answer must still hold so much later, since nobody can guess more exactly.
+  private static let margin: TimeSpan = .seconds(1)
   private static let waits: [Wait] = [
     Wait(words: "Under 15 seconds", range: .zero..<TimeSpan.seconds(15)),
     Wait(words: "15 to 90 seconds", range: TimeSpan.seconds(15)..<TimeSpan.seconds(90)),
@@ -44,20 +58,32 @@ struct DraftQuestions {
   init(isMistaken: Bool) { self.isMistaken = isMistaken }
 
   mutating func question(about situation: Situation) -> Question? {
-    let candidates =
-      situation.actions.isEmpty
-      ? [time(situation), readyPods(situation), requests(situation)]
-      : [
-        podsOnNode(situation), allPods(situation), claim(situation), requests(situation),
-        readyPods(situation),
-        actor(situation),
-      ]
-    let drawn = candidates.compactMap(\.self).filter {
-      situation.stage.shows(allIn: $0.text, worlds: [situation.start, situation.end])
+    guard situation.end.now - situation.start.now >= Self.shortestWait else { return nil }
+    var later = situation
+    later.end.advance(to: situation.end.now + Self.margin)
+    let lasting = candidates(about: later).map(\.check)
+    let drawn = candidates(about: situation).filter {
+      lasting.contains($0.check)
+        && situation.stage.shows(allIn: $0.text, worlds: [situation.start, situation.end])
     }
     guard let question = drawn.first(where: { !asked.contains($0.topic) }) else { return nil }
     asked.insert(question.topic)
     return question
+  }
+
+  /// The best comes first.
+  private func candidates(about situation: Situation) -> [Question] {
+    let isRepair = !situation.actions.isEmpty && situation.actions.allSatisfy(\.isRepair)
+    let isWait = situation.isSequel || situation.actions.isEmpty
+    let kinds: [(Situation) -> Question?] =
+      switch (isRepair, isWait) {
+      // That a repair helps is no surprise, but that no pod returns is one.
+      case (true, false): [podsOnNode]
+      case (true, true): []
+      case (false, true): [time, readyPods, requests]
+      case (false, false): [podsOnNode, allPods, claim, requests, readyPods, actor]
+      }
+    return kinds.compactMap { $0(situation) }
   }
 
   /// - Parameter conditions: for each option, what the checkpoint requires if that is the answer.
@@ -69,13 +95,13 @@ struct DraftQuestions {
     return Question(
       topic: topic + options[answer], text: text,
       options: options.indices.map { (options[$0], $0 == right ? nil : feedback($0)) },
-      check: "{check: \(options[right].lessonText), that: {\(conditions[right])}}")
+      check: "{check: \(options[right].lessonText), that: {\(conditions[answer])}}")
   }
 
   // MARK: What happens to the application
 
   private func requests(_ situation: Situation) -> Question? {
-    guard let service = situation.stage.service,
+    guard let service = situation.stage.service, let moment = situation.moment,
       let before = situation.stage.servedShare(in: situation.start),
       let after = situation.stage.servedShare(in: situation.end)
     else { return nil }
@@ -83,12 +109,13 @@ struct DraftQuestions {
     let isAtRisk =
       situation.actions.contains(where: \.breaksSomething)
       || situation.reactions.contains(where: \.isTrouble)
-    guard before != after || isAtRisk && !situation.actions.isEmpty else { return nil }
+    let isWorse = after.rawValue > before.rawValue
+    let isNews = situation.isSequel ? before != after : isWorse || before == after && isAtRisk
+    guard isNews else { return nil }
     let value = "value: {traffic: \(service.name)\(Self.namespace(of: service))}"
-    let time = (situation.end.now - situation.start.now).inWords
     return question(
-      "\(time.capitalisingFirst) later, how many requests succeed?",
-      topic: "requests",
+      "\(moment), how many requests succeed?",
+      topic: situation.end.observe().hasQuorum ? "requests" : "requests without a quorum",
       options: ServedShare.allCases.map(\.option), answer: after.rawValue,
       conditions: ServedShare.allCases.map { "\(value), \($0.condition)" }
     ) { _ in "At that moment, \(after.clause)." }
@@ -100,15 +127,16 @@ struct DraftQuestions {
       if case .injectsFault = $0.kind { true } else { false }
     }
     guard !isFault, let node = situation.stage.node, let workload = situation.stage.workloads.first,
-      let selector = situation.start.object(workload.kind, workload.key)?.workload?.selector?
-        .matchLabels,
-      !selector.isEmpty
+      let selector = selector(of: workload, in: situation)
     else { return nil }
     func hasPod(_ world: World) -> Bool {
       undeletedPods(in: workload.key.namespace, of: world).contains {
         $0.spec.nodeName == node && selector.isSubset(of: $0.metadata.labels)
       }
     }
+    // The picture still has a pod that is terminating, and the checkpoint does not count it.
+    let isDrawn = situation.end.pods(of: workload).contains { $0.spec.nodeName == node }
+    guard isDrawn == hasPod(situation.end) else { return nil }
     let feedback =
       switch (hasPod(situation.start), hasPod(situation.end)) {
       case (true, true): "Nothing has emptied the node."
@@ -133,6 +161,7 @@ struct DraftQuestions {
     guard let pod = handover?.pods.first else { return nil }
     let before = undeletedPods(in: pod.namespace, of: situation.start).count
     let after = undeletedPods(in: pod.namespace, of: situation.end).count
+    guard after == situation.end.objects(.pod, in: pod.namespace).count else { return nil }
     let value = "value: {pods: \"\"\(Self.namespace(of: pod))}"
     return question(
       "Afterwards, how many pods are there in all?", topic: "owner",
@@ -161,8 +190,7 @@ struct DraftQuestions {
 
   private func readyPods(_ situation: Situation) -> Question? {
     guard let workload = situation.stage.workloads.first, workload.kind != .job,
-      let owner = situation.start.object(workload.kind, workload.key)?.workload,
-      let selector = owner.selector?.matchLabels, !selector.isEmpty
+      let selector = selector(of: workload, in: situation), let moment = situation.moment
     else { return nil }
     func ready(_ world: World) -> Int {
       undeletedPods(in: workload.key.namespace, of: world).count {
@@ -173,15 +201,12 @@ struct DraftQuestions {
     let before = ready(situation.start)
     let after = ready(situation.end)
     let desired = situation.end.object(workload.kind, workload.key)?.workload?.desired.map(Int.init)
-    // That a workload gets what it asks for is no surprise, unless something stands in its way.
-    guard let desired, after != desired || situation.reactions.contains(where: \.isTrouble) else {
-      return nil
-    }
+    // That a workload gets what it asks for is no surprise, and its command may say the number.
+    guard let desired, after != desired else { return nil }
     let counts = Array([after, before, desired, 0, after + 1, after + 2].unique.prefix(3)).sorted()
     let value = "value: {readyPods: \(selector.text.quotedYAML)\(Self.namespace(of: workload.key))}"
-    let time = (situation.end.now - situation.start.now).inWords
     return question(
-      "\(time.capitalisingFirst) later, how many pods of \(workload.key.name) are ready?",
+      "\(moment), how many pods of \(workload.key.name) are ready?",
       topic: "ready",
       options: counts.map { $0 == 0 ? "None" : counted($0, "pod") },
       answer: counts.firstIndex(of: after) ?? 0,
@@ -189,26 +214,40 @@ struct DraftQuestions {
     ) { _ in "There were \(before), and in this run there are \(after) at the end." }
   }
 
+  /// Nil unless it selects just the workload's pods.
+  private func selector(of workload: ObjectReference, in situation: Situation) -> StringMap? {
+    let owner = situation.start.object(workload.kind, workload.key)?.workload
+    guard let labels = owner?.selector?.matchLabels, !labels.isEmpty else { return nil }
+    let selected = situation.end.objects(.pod, in: workload.key.namespace).count {
+      labels.isSubset(of: $0.metadata.labels)
+    }
+    return selected == situation.end.pods(of: workload).count ? labels : nil
+  }
+
   // MARK: Who acts, and when
 
   private func actor(_ situation: Situation) -> Question? {
-    guard let first = situation.reactions.first, let about = filter(finding: first, in: situation)
+    let chain = SceneChain(in: situation.end, since: situation.start.now)
+    guard let name = situation.stage.workloads.first?.key.name,
+      let first = situation.reactions.first,
+      chain.firstReaction(about: name)?.record == first.record
     else { return nil }
+    let about = ", about: " + name.quotedYAML
     // That a Deployment's controller answers a change of the Deployment is no question.
     let touched = (situation.actions.flatMap(\.subjects) + situation.stage.workloads).map(
       \.kind.singular)
     guard !touched.contains(first.actor.name) else { return nil }
     var actors = Array(Self.usualActors.map(\.actor).filter { $0 != first.actor }.prefix(2))
     actors.insert(first.actor, at: (asked.count + 1) % (actors.count + 1))
-    let text =
-      "Which component acts first\(situation.stage.workloads.first.map { " for " + $0.key.name } ?? "")?"
-    return question(
-      text, topic: "actor", options: actors.map(\.subject),
+    var asking = question(
+      "Which component acts first for \(name)?", topic: "actor", options: actors.map(\.subject),
       answer: actors.firstIndex(of: first.actor) ?? 0,
       conditions: actors.map { "value: {firstStep: actor\(about)}, is: \($0.name.quotedYAML)" }
     ) { index in
       Self.usualActors.first { $0.actor == actors[index] }?.job ?? "It does not act first."
     }
+    asking.actor = first.actor.name
+    return asking
   }
 
   private func time(_ situation: Situation) -> Question? {
@@ -253,6 +292,8 @@ struct DraftQuestions {
 }
 
 extension Step {
+  fileprivate var isRepair: Bool { if case .repairs = kind { true } else { false } }
+
   fileprivate var breaksSomething: Bool {
     parts.contains { part in
       switch part.kind {
@@ -264,6 +305,14 @@ extension Step {
 }
 
 extension TimeSpan {
+  /// `43 seconds`, `5 minutes and 3 seconds`.
+  fileprivate var inExactWords: String {
+    guard wholeSeconds >= 100 else { return counted(wholeSeconds, "second") }
+    let seconds = wholeSeconds % 60
+    return counted(wholeSeconds / 60, "minute")
+      + (seconds == 0 ? "" : " and " + counted(seconds, "second"))
+  }
+
   /// Rounded: `20 seconds`, `5 minutes`.
   var inWords: String {
     let seconds = (self + .milliseconds(500)).wholeSeconds

@@ -1,5 +1,6 @@
 import Basics
 import Lessons
+import Manifests
 
 /// One scene of a drafted lesson, and its YAML.
 struct DraftScene {
@@ -12,16 +13,20 @@ struct DraftScene {
     /// The checkpoint that proves the answer, and so disproves the other options.
     let check: String
     var isAboutWait: Bool = false
+    /// The answer, if that is a component, which a title may name.
+    var actor: String?
   }
 
   var title: String
   var stage: [String] = []
-  var setup: [String]
+  var setup: [DraftStep]
   var narration: String = "Watch the cluster."
   var question: Question?
-  var run: [String]
+  var run: [DraftStep]
+  /// The commands that show what the picture cannot.
+  var listings: [DraftStep] = []
   /// They run last, so that their output agrees with the picture.
-  var looks: [Demonstration.Look] = []
+  var looks: [DraftStep] = []
   var explanation: String = ""
 
   private static let letters: [String] = ["a", "b", "c", "d"]
@@ -29,10 +34,10 @@ struct DraftScene {
   /// The act as it was done, without any text.
   init(_ act: Demonstration.Act) {
     self.init(
-      title: act.title, setup: act.setup, run: act.run + Demonstration.waits(for: act.finalWait))
+      title: act.title, setup: act.setup, run: act.run + DraftStep.waits(for: act.finalWait))
   }
 
-  init(title: String, setup: [String], run: [String]) {
+  init(title: String, setup: [DraftStep], run: [DraftStep]) {
     self.title = title
     self.setup = setup
     self.run = run
@@ -44,30 +49,51 @@ struct DraftScene {
       [DraftStage.Part.nodeStatus.rawValue], with: [DraftStage.Part.nodeReadiness.rawValue])
   }
 
-  var text: String {
-    var lines = ["  - title: " + title.lessonText]
-    if !stage.isEmpty { lines.append("    stage: [\(stage.joined(separator: ", "))]") }
-    lines += Self.list("setup", setup) + Self.passage("say", narration)
-    if let question {
-      let lettered = Array(zip(Self.letters, question.options))
-      lines += [
-        "    predict:", "      question: " + question.text.lessonText,
-        "      options: [\(question.options.map(\.text.lessonText).joined(separator: ", "))]",
-        "      answer: " + (lettered.first { $1.feedback == nil }?.0 ?? ""), "      feedback:",
-      ]
-      lines += lettered.compactMap { letter, option in
-        option.feedback.map { "        \(letter): " + $0.lessonText }
-      }
-    }
-    lines +=
-      Self.list("run", run + [question?.check].compactMap(\.self) + looks.map(\.step))
-      + Self.passage("explain", explanation)
-    return lines.joined(separator: "\n") + "\n\n"
+  /// Gives up its question, or else its listings. Returns false if it has neither.
+  mutating func dropAddition() -> Bool {
+    if question.take() != nil { return true }
+    defer { listings = [] }
+    return !listings.isEmpty
   }
 
-  private static func list(_ field: String, _ steps: [String]) -> [String] {
+  var text: String { lines.map { $0.text + "\n" }.joined() }
+
+  /// Each line of its YAML, with the action that it belongs to.
+  var lines: [DraftStep] {
+    // A title takes no figures, so its dollars stay as they are.
+    var head = ["  - title: " + title.quotedYAML]
+    if !stage.isEmpty { head.append("    stage: [\(stage.joined(separator: ", "))]") }
+    // The checkpoint comes at once after the wait that its question names.
+    let check = question.map { [DraftStep(text: $0.check)] } ?? []
+    var lines = Self.plain(head) + Self.list("setup", setup)
+    lines += Self.plain(Self.passage("say", narration) + prediction)
+    lines += Self.list("run", run + check + listings + looks)
+    return lines + Self.plain(Self.passage("explain", explanation) + [""])
+  }
+
+  private var prediction: [String] {
+    guard let question else { return [] }
+    let lettered = Array(zip(Self.letters, question.options))
+    let feedback = lettered.compactMap { letter, option in
+      option.feedback.map { "        \(letter): " + $0.lessonText }
+    }
+    return [
+      "    predict:", "      question: " + question.text.lessonText,
+      "      options: [\(question.options.map(\.text.lessonText).joined(separator: ", "))]",
+      "      answer: " + (lettered.first { $1.feedback == nil }?.0 ?? ""), "      feedback:",
+    ] + feedback
+  }
+
+  private static func plain(_ lines: [String]) -> [DraftStep] { lines.map { DraftStep(text: $0) } }
+
+  private static func list(_ field: String, _ steps: [DraftStep]) -> [DraftStep] {
     guard !steps.isEmpty else { return [] }
-    return ["    \(field):"] + steps.map { "      - " + $0.replacing("\n    ", with: "\n        ") }
+    let items = steps.flatMap { step in
+      ("  - " + step.text).split(separator: "\n", omittingEmptySubsequences: false).map {
+        DraftStep(text: "    " + $0, action: step.action)
+      }
+    }
+    return plain(["    \(field):"]) + items
   }
 
   private static func passage(_ field: String, _ text: String) -> [String] {

@@ -46,6 +46,13 @@ struct DraftStage {
     if isAboutCluster || related.isEmpty { related += acted.map(end.workload(of:)) }
     node = subjectObjects.first { $0.kind == .node }?.key.name
     if related.isEmpty, node != nil { related = last?.workloads ?? [] }
+    let touchesMasters = actions.flatMap(\.parts).contains { step in
+      step.subjects.contains { $0.kind == .node && end.host(named: $0.key.name)?.role != .worker }
+    }
+    // The point of a lost master is what becomes of the application.
+    if related.isEmpty, touchesMasters {
+      related = start.userObjects(.pod).map(start.workload(of:))
+    }
     let drawable = related.unique.filter { Scene.Stage.workloadKinds.contains($0.kind) }
     let served = { (workload: ObjectReference) in
       [end, start].lazy.compactMap { Self.service(before: workload, in: $0) }.first
@@ -56,9 +63,6 @@ struct DraftStage {
     service = workloads.first.flatMap(served)
     machineNames = end.spec.machines.map(\.name)
     let all = (actions + reactions).flatMap(\.parts)
-    let touchesMasters = actions.flatMap(\.parts).contains { step in
-      step.subjects.contains { $0.kind == .node && end.host(named: $0.key.name)?.role != .worker }
-    }
     if touchesMasters || all.contains(where: \.isElection) {
       parts = [
         .masters, .apiServer, .etcd, .scheduler, .controllerManager, .raft, .leaders, .members,
@@ -100,6 +104,12 @@ struct DraftStage {
     return services.first {
       !$0.spec.isHeadless && !$0.spec.selector.isEmpty && pods.contains(where: $0.selects)
     }?.key
+  }
+
+  var withoutListings: DraftStage {
+    var stage = self
+    stage.undrawn = []
+    return stage
   }
 
   private var hasWorkloads: Bool { parts.contains(.application) || parts.contains(.workloads) }

@@ -19,6 +19,8 @@ package struct LessonDraft {
     /// What came before is the first scene's setup.
     let openedAt: Tick?
     let bookmarks: [Bookmark]
+    var standardInputs: [(command: RecordedCommand, text: String)] = []
+    var files: WorkstationFiles?
 
     package init(_ timeline: Timeline, openedAt: Tick?, bookmarks: [Bookmark] = []) {
       self.timeline = timeline
@@ -40,8 +42,11 @@ package struct LessonDraft {
     """
 
   package init(_ session: ClusterSession, name: String, asksQuestions: Bool = true) {
-    let source = Source(
+    var source = Source(
       session.timeline, openedAt: session.openedAt, bookmarks: session.bookmarksHere)
+    source.standardInputs = session.standardInputs
+    source.files = WorkstationFiles(
+      own: session.workstationFiles, directory: session.loginSettings.directory, user: session.user)
     self.init(source, name: name, asksQuestions: asksQuestions)
   }
 
@@ -49,101 +54,47 @@ package struct LessonDraft {
     let preamble = Recording(source.timeline.initialSpec).preamble(name: name).split(
       separator: "\n")
     let words = name.replacing("-", with: " ").replacing("_", with: " ")
+    let uid = source.timeline.world.digest().hexadecimal
     head =
       Self.opening
-      + "metadata: {name: \(name.lessonText), title: \(words.capitalisingFirst.lessonText)}\n"
+      + "metadata: {name: \(name.lessonText), title: \(words.capitalisingFirst.lessonText), "
+      + "uid: \(uid.quotedYAML)}\n"
       + preamble.drop { !$0.hasPrefix("cluster:") }.joined(separator: "\n") + "\nscenes:\n"
-    let attempts: [(fidelity: Demonstration.Fidelity, loss: String?)] = [
-      (.allCommands, nil),
-      (
-        .changingCommands,
-        "the commands that only read are left out, because one fails when it is repeated"
-      ),
-      (
-        .requestsOnly,
-        "a command fails when it is repeated, so the requests stand in place of all commands"
-      ),
-    ]
-    for (fidelity, loss) in attempts {
-      var demonstration = Demonstration(source, fidelity)
-      omissions = demonstration.omissions + [loss].compactMap(\.self)
-      let played = rehearse(&demonstration)
-      guard played.count == demonstration.acts.count else { continue }
-      if demonstration.hasRequestSteps { noteRefusedRequest() }
-      var writer = SceneWriter(asksQuestions: asksQuestions, planted: source.timeline.world)
-      write(zip(demonstration.acts, played).flatMap { writer.scenes(of: $0, played: $1) })
-      return
+    var demonstration = Demonstration(source)
+    let writer = SceneWriter(asksQuestions: asksQuestions, planted: source.timeline.world)
+    var run = write(demonstration.acts, with: writer)
+    while let failure = run.failure, let action = failure.action {
+      demonstration.mend(action, in: failure.world)
+      run = write(demonstration.acts, with: writer)
     }
-    omissions.append("a step still fails, which `orrery lesson FILE --check` shows")
-  }
-
-  private var lesson: Lesson? {
-    try? LessonReader.read(bytes: Array(text.utf8), file: "draft.yaml")
-  }
-
-  /// Plays the acts without any text, and mends those that fail for a pod's name.
-  private mutating func rehearse(_ demonstration: inout Demonstration) -> [PlayedAct] {
-    text = head + demonstration.acts.map { DraftScene($0).text }.joined()
-    let played = play()
-    guard played.count < demonstration.acts.count, var loader = lesson.map({ SceneLoader($0) }),
-      let start = try? loader.open(played.count),
-      demonstration.renamePods(ofAct: played.count, toThoseIn: start.world)
-    else { return played }
-    return rehearse(&demonstration)
-  }
-
-  private mutating func noteRefusedRequest() {
-    guard let lesson, let refusal = try? LessonCheck(lesson).refusals.first else { return }
-    omissions.append("a request is refused when it is repeated (\(refusal.message))")
-  }
-
-  /// Leaves out each look that keeps the lesson from passing.
-  private mutating func write(_ drafted: [DraftScene]) {
-    var scenes = drafted
-    text = head + scenes.map(\.text).joined()
-    while scenes.contains(where: { !$0.looks.isEmpty }) {
-      let failing = play().count
-      guard failing < scenes.count,
-        let index = scenes[...failing].lastIndex(where: { !$0.looks.isEmpty })
-      else { return }
-      let look = scenes[index].looks.removeLast()
-      omissions.append("`\(look.line)` is left out, because its scene fails when it is repeated")
-      text = head + scenes.map(\.text).joined()
+    omissions = demonstration.omissions
+    if run.failure != nil {
+      omissions.append("a step still fails, which `orrery lesson FILE --check` shows")
+    } else if demonstration.hasRequestSteps,
+      let refusal = run.played.last?.end.user.unreadRefusals.first
+    {
+      omissions.append("a request is refused when it is repeated (\(refusal.message))")
     }
   }
 
-  /// The scenes before the first that fails.
-  private func play() -> [PlayedAct] {
-    guard let lesson else { return [] }
-    var loader = SceneLoader(lesson)
-    var played: [PlayedAct] = []
-    for index in lesson.scenes.indices {
-      guard let start = try? loader.open(index) else { break }
-      var timeline = Timeline(start.world)
-      var script = loader.script(index, from: start, on: timeline, withSolution: true)
-      script.finish(on: &timeline)
-      guard script.passed else { break }
-      played.append(PlayedAct(timeline: timeline))
+  /// Plays the acts without any text, writes their scenes from that run, and plays those.
+  private mutating func write(_ acts: [Demonstration.Act], with blank: SceneWriter) -> DraftRun {
+    var scenes = acts.map { DraftScene($0) }
+    // A line in a shell may set a variable or write a file that a later act needs.
+    for (index, act) in acts.dropLast().enumerated() {
+      let lines = act.looks.map(\.step).filter { $0.text.hasPrefix("{ssh:") }
+      scenes[index + 1].setup.insert(contentsOf: lines, at: 0)
     }
-    return played
-  }
-}
-
-/// One act of a demonstration, as the lesson plays it.
-struct PlayedAct {
-  let timeline: Timeline
-
-  var start: World { world(at: timeline.start, isBeforeInputs: true) }
-  var end: World { timeline.world }
-
-  func world(at time: Tick, isBeforeInputs: Bool = false) -> World {
-    var past = timeline
-    if isBeforeInputs, !timeline.inputs.isEmpty {
-      past.rewind(toBeforeInput: 0)
-    } else {
-      past.rewind(to: time)
+    defer { text = head + scenes.map(\.text).joined() }
+    var run = DraftRun(head: head, scenes: scenes)
+    guard run.failure == nil else { return run }
+    var writer = blank
+    scenes = zip(acts, run.played).flatMap { writer.scenes(of: $0, played: $1) }
+    run = DraftRun(head: head, scenes: scenes)
+    while let failure = run.failure, failure.action == nil, scenes[failure.scene].dropAddition() {
+      run = DraftRun(head: head, scenes: scenes)
     }
-    return past.world
+    return run
   }
 }
 

@@ -18,13 +18,10 @@ struct SceneText {
   /// - Parameter intentions: for each of the user's steps, its forms.
   func introduction(to intentions: [[String]]) -> String {
     let actions = intentions.prefix(Self.mostActions).compactMap(firstDrawn)
-    let plan = actions.isEmpty ? ["Watch the cluster."] : actions
-    return (["At this point, \(state(in: before))."] + plan).joined(separator: " ")
+    return actions.isEmpty ? "Watch the cluster." : actions.unique.joined(separator: " ")
   }
 
-  var introductionToWait: String {
-    "At this point, \(state(in: before)). Nobody does anything, and time passes."
-  }
+  var openingState: String { "At this point, \(state(in: before))." }
 
   /// The chain with its waits, and the outcome.
   ///
@@ -46,7 +43,7 @@ struct SceneText {
       return "\(lead) \(wait.inWords), \(clause)"
     }
     let staysPut = steps.isEmpty && stage.node != nil && !stage.workloads.isEmpty
-    let events = staysPut ? ["No pod has been moved or replaced."] : chain
+    let events = staysPut ? ["No pod has been moved or replaced."] : chain.withoutEchoes
     return (events + ["Now \(state(in: after))."] + remarks).joined(separator: " ")
   }
 
@@ -172,6 +169,10 @@ extension ClusterPicture.Workload {
     if strandedPods > 0 { counts.append("\(strandedPods) still Terminating") }
     return "\(name) has " + counts.joined(separator: " and ")
   }
+}
+
+extension [String] {
+  fileprivate var withoutEchoes: [String] { zip([""] + self, self).filter { $0 != $1 }.map { $1 } }
 }
 
 extension Step {

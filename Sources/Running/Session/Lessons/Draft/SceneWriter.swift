@@ -12,6 +12,7 @@ struct SceneWriter {
   /// What was left of the last act's wait. It passes before the next act opens.
   private var leftover: TimeSpan = .zero
   private var lastStage: DraftStage?
+  private var hasAsked: Bool = false
   private var titles: Set<String> = []
 
   private static let longWait: TimeSpan = .seconds(20)
@@ -28,12 +29,14 @@ struct SceneWriter {
 
   mutating func scenes(of act: Demonstration.Act, played: PlayedAct) -> [DraftScene] {
     let start = played.start
-    let chain = SceneChain(in: played.end, since: start.now)
+    let chain = SceneChain(in: played.end, after: start)
     let actions = chain.steps.filter { $0.actor == .user }
-    let stage = DraftStage(
+    var stage = DraftStage(
       actions: actions, reactions: chain.reactions, start: start, end: played.end, after: lastStage)
+    // What changes nothing is seen against what came before it.
+    if act.isAttempt || chain.steps.isEmpty, let lastStage { stage = lastStage.withoutListings }
     let consequences = chain.consequences.filter { $0.actor == .user || stage.isAbout($0) }
-    let finalWait = Demonstration.written(act.finalWait)
+    let finalWait = DraftStep.written(act.finalWait)
     let waitBegins = played.end.now - finalWait
     var scenes: [DraftScene] = []
     var firstSteps: [TimeSpan] = []
@@ -46,12 +49,17 @@ struct SceneWriter {
       }
       let text = SceneText(stage: stage, before: before, after: after)
       let isSequel = !scenes.isEmpty
-      var scene = isSequel ? sequel(until: own.first, text) : opening(of: act, text)
-      scene.run += Demonstration.waits(for: end - passed) + stage.listings(in: after)
+      var scene = isSequel ? sequel(until: own.first) : opening(of: act, text)
+      scene.run += DraftStep.waits(for: end - passed)
+      scene.listings = stage.listings(in: after).map { DraftStep(text: $0) }
       let situation = DraftQuestions.Situation(
-        stage: stage, start: before, end: after, actions: isSequel ? [] : actions,
+        stage: stage, start: before, end: after, wait: end - passed, isSequel: isSequel,
+        actions: actions,
         reactions: own.filter { $0.actor != .user && !$0.actor.isCommand })
-      scene.question = questions?.question(about: situation)
+      if isSequel || !act.isAttempt { scene.question = questions?.question(about: situation) }
+      // In a handout, the state of things would answer the questions above it.
+      if !hasAsked { scene.narration = text.openingState + " " + scene.narration }
+      hasAsked = hasAsked || scene.question != nil
       scene.explanation = text.explanation(of: own, isSequel: isSequel)
       scene.stage = stage.items(for: scene.title + ". " + scene.narration)
       if isSequel, scene.question?.isAboutWait == true { scenes[scenes.count - 1].hideCountdowns() }
@@ -62,8 +70,12 @@ struct SceneWriter {
     }
     for look in act.looks {
       let index = firstSteps.lastIndex { $0 <= look.delay } ?? 0
-      scenes[index].looks.removeAll { $0.step == look.step }
-      scenes[index].looks.append(look)
+      scenes[index].looks.removeAll { $0.text == look.step.text && $0.text.hasPrefix("{kubectl:") }
+      scenes[index].looks.append(look.step)
+    }
+    let titles = scenes.map { $0.title.lowercased() }.joined(separator: "\n")
+    if let actor = scenes[0].question?.actor, titles.contains(actor.lowercased()) {
+      scenes[0].question = nil
     }
     leftover = finalWait - passed
     lastStage = stage
@@ -71,17 +83,20 @@ struct SceneWriter {
   }
 
   private func opening(of act: Demonstration.Act, _ text: SceneText) -> DraftScene {
-    let setup = Demonstration.waits(for: leftover) + act.setup
+    let setup = DraftStep.waits(for: leftover) + act.setup
     var scene = DraftScene(title: act.title, setup: setup, run: act.run)
     scene.narration = text.introduction(to: act.intentions)
+    for omission in act.omissions {
+      scene.narration += " \(omission.rawValue.capitalisingFirst) is left out here."
+    }
     return scene
   }
 
-  private mutating func sequel(until step: Step?, _ text: SceneText) -> DraftScene {
+  private mutating func sequel(until step: Step?) -> DraftScene {
     let wait = step.map { "Waiting for " + $0.actor.inSentence } ?? "Waiting"
     let title = titles.insert(wait).inserted ? wait : wait + " again"
     var scene = DraftScene(title: title, setup: [], run: [])
-    scene.narration = text.introductionToWait
+    scene.narration = "Nobody does anything, and time passes."
     return scene
   }
 

@@ -23,6 +23,7 @@ struct MachineDiagram {
       raft?.render(&canvas)
       APIWires(placed: placed, plan: plan, wiring: rows.wiring, circuit: circuit)
         .render(traffic, isBar: HubRow.isBar(plan, picture), &canvas, in: rect)
+      EtcdctlWire(placed: placed).render(&canvas, in: rect)
       var labels = WireLabels(circuit)
       FaultyLinks(wiring: rows.wiring, circuit: circuit).render(&labels, &canvas)
       if let hop = canvas.context.hop {

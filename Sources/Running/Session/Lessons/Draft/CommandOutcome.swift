@@ -1,0 +1,81 @@
+import Basics
+import Branching
+import Engine
+import Scenarios
+
+/// How a command of the session has ended. A timeline keeps only inputs, so this is found on a copy.
+struct CommandOutcome {
+  /// Nil if it was interrupted, or was still running when the user went on.
+  private(set) var exitCode: Int32?
+  private(set) var duration: TimeSpan = .zero
+  private(set) var hasOutput: Bool = false
+
+  /// A command that is answered at once takes less.
+  static let answerTime: TimeSpan = .seconds(2)
+  private static let pollInterval: TimeSpan = .milliseconds(20)
+
+  /// Runs the command again from just before its first input. Nil if it then sends nothing.
+  ///
+  /// - Parameter next: when the user made the next change, which a lesson cannot make meanwhile.
+  init?(of command: ScenarioStep.Action, inputs: [Int], before next: Tick?, in timeline: Timeline) {
+    let start = timeline.world(beforeInput: inputs[0])
+    let lastSent = timeline.inputs[inputs[inputs.count - 1]].at
+    let end = min(next ?? .distantFuture, lastSent + CommandRun.responseTimeout)
+    var step = ScenarioStep(command)
+    let limit = max(end - start.now, .zero) + Self.answerTime
+    step.timeout = limit
+    var runner = ScenarioRunner(
+      Scenario(name: "", cluster: start.spec, steps: [step]), world: start)
+    try? runner.run()
+    guard case .act(let act)? = runner.entries.first, !runner.inputs.isEmpty else { return nil }
+    duration = act.end - act.at
+    hasOutput = !act.output.isEmpty
+    exitCode = act.exitCode
+    let goesOnSending = runner.inputs.contains {
+      if case .request = $0.input { $0.at > lastSent + Self.answerTime } else { false }
+    }
+    guard goesOnSending || duration >= limit else { return }
+    exitCode = nil
+    duration = max((goesOnSending ? min(lastSent, end) : end) - start.now, Self.answerTime)
+  }
+
+  /// Replays a shell's line, which may have needed the user's files on its way.
+  init(of login: NodeLogin, input: Int, in timeline: Timeline) {
+    var past = timeline
+    past.rewind(toBeforeInput: input)
+    let start = past.now
+    var cursor = 0
+    exitCode = nil
+    while past.now <= timeline.now {
+      duration = past.now - start
+      past.advance(to: past.now + Self.pollInterval)
+      let update = past.world.terminal(login.terminal, after: cursor)
+      cursor = update.cursor
+      hasOutput = hasOutput || !update.chunks.isEmpty
+      if case .exited(let code)? = update.end { exitCode = code }
+      if update.end != nil { break }
+    }
+  }
+
+  var hasFailed: Bool { exitCode != nil && exitCode != 0 }
+
+  /// A step with these fields, which expects the same of its command.
+  func step(_ fields: [String], isLook: Bool, showsOutput: Bool) -> String {
+    var all = fields
+    if let exitCode {
+      if hasFailed { all.append("exitCode: \(exitCode)") }
+    } else {
+      all += ["timeout: \(isLook ? 1 : max(duration.wholeSeconds, 1))s", "exitCode: any"]
+    }
+    if showsOutput || isLook || hasFailed { all.append("show: true") }
+    return all.count == 1 ? all[0] : "{\(all.joined(separator: ", "))}"
+  }
+}
+
+extension Timeline {
+  func world(beforeInput index: Int) -> World {
+    var past = self
+    past.rewind(toBeforeInput: index)
+    return past.world
+  }
+}

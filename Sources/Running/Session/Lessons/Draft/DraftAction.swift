@@ -1,0 +1,94 @@
+import Basics
+import Branching
+import Engine
+import Manifests
+
+/// One thing that the user has done, with the steps that repeat it in a lesson.
+struct DraftAction {
+  enum Role: Equatable {
+    /// It runs when the user ran it.
+    case change
+    /// The same, for a command that has failed and has stored nothing.
+    case attempt
+    /// It changes only the workstation, and goes with what follows it.
+    case preparation
+    /// It runs at the end of its scene, so that its output agrees with the picture.
+    case look
+    case leftOut(Omission)
+  }
+
+  enum Omission: String {
+    case terminal = "what was typed in a terminal or an editor"
+    case watch = "a command that watches"
+    case file = "a command that has read a file and changed nothing"
+    case message = "a message that was held or dropped"
+    case etcd = "a direct change of etcd"
+    case unrepeatable = "a step that has another result when it is repeated"
+  }
+
+  /// The index of its first input, by which it is known.
+  let id: Int
+  let at: Tick
+  var role: Role
+  var duration: TimeSpan = .zero
+  var steps: [String] = []
+  /// The steps that send its requests, in case its command fails in the lesson.
+  var requests: [String] = []
+  /// The user's files that it needs, each with the step that puts it on the workstation.
+  var files: [(path: String, step: String)] = []
+  /// The command in a few words; empty for anything else.
+  var name: String = ""
+  /// Nil if it is not worth a scene of its own.
+  var title: String?
+  /// Each thing that the user sets out to do, from its longest form to its shortest.
+  var intentions: [[String]] = []
+
+  init(_ role: Role, startingAt id: Int, in timeline: Timeline) {
+    self.id = id
+    self.role = role
+    at = timeline.inputs[id].at
+  }
+
+  var keepsItsTime: Bool { role == .change || role == .attempt }
+  var omission: Omission? { if case .leftOut(let omission) = role { omission } else { nil } }
+
+  mutating func rename(_ old: String, to new: String) {
+    func renamed(_ text: String) -> String { text.replacing(old, with: new) }
+    title = title.map(renamed)
+    steps = steps.map(renamed)
+    requests = requests.map(renamed)
+    intentions = intentions.map { $0.map(renamed) }
+  }
+}
+
+/// A step of a drafted lesson, as YAML.
+struct DraftStep {
+  let text: String
+  /// The `id` of the action that it repeats.
+  var action: Int?
+
+  /// A wait as the lesson has it: in tenths of a second if it is short, and else in seconds.
+  static func written(_ span: TimeSpan) -> TimeSpan {
+    guard span >= .seconds(2) else {
+      return .milliseconds(Int(max(span, .zero).microseconds / 100_000 * 100))
+    }
+    return .seconds((span + .milliseconds(500)).wholeSeconds)
+  }
+
+  /// A lesson's step may wait for an hour.
+  static func waits(for span: TimeSpan) -> [DraftStep] {
+    let whole = written(span)
+    let hours = whole.wholeSeconds / 3_600
+    let rest = whole - .minutes(60 * hours)
+    var times = Array(repeating: "1h", count: hours)
+    if rest > .zero {
+      times.append(rest < .seconds(2) ? "\(rest.microseconds / 1_000)ms" : "\(rest.wholeSeconds)s")
+    }
+    return times.map { DraftStep(text: "wait: " + $0) }
+  }
+}
+
+extension String {
+  /// In quotes, for a field in which `$(name)` would be a figure.
+  var lessonText: String { replacing("$(", with: "$$(").quotedYAML }
+}

@@ -1,0 +1,102 @@
+import Basics
+import Branching
+import ContainerModel
+import Engine
+import FileAccess
+import Inspection
+import KubeAPI
+import Manifests
+
+// A line that needs a shell, as one with a pipe or a here-document does, becomes an `ssh` step.
+extension SessionActions {
+  private static let commandNotFound: Int32 = 127
+
+  /// Nil for a line that has only opened a terminal, or that names no command.
+  func action(of login: NodeLogin, input index: Int) -> DraftAction? {
+    guard !login.command.isEmpty else { return nil }
+    let typed = TypedCommand(login.command, .initial)
+    guard !typed.isEndless else { return leftOut(.watch, index) }
+    guard !login.isTTY, !isTypedInto(login, after: index) else { return leftOut(.terminal, index) }
+    let outcome = CommandOutcome(of: login, input: index, in: timeline)
+    let calls = ShellLine(login.command).calls.map { $0.words.compactMap(\.self) }
+    guard outcome.exitCode != Self.commandNotFound || calls.count > 1 else { return nil }
+
+    var action = DraftAction(.change, startingAt: index, in: timeline)
+    let main = calls.last { ["kubectl", "k", "etcdctl"].contains($0.first) } ?? calls.first
+    action.name = DraftAction.name(ofCommand: main ?? [])
+    action.duration = outcome.duration
+    action.files = files(ofLine: index)
+    action.describe(by: steps(ofLine: index))
+    if action.title == nil { action.role = role(of: login, words: calls.flatMap(\.self), outcome) }
+    let fields = ["ssh: " + login.host, "run: " + login.command.lessonText]
+    let showsOutput = action.title == nil && outcome.hasOutput
+    action.steps = [outcome.step(fields, isLook: action.role == .look, showsOutput: showsOutput)]
+    action.describeByName()
+    return action
+  }
+
+  /// For a line that has stored nothing.
+  private func role(of login: NodeLogin, words: [String], _ outcome: CommandOutcome)
+    -> DraftAction.Role
+  {
+    let isQuick = outcome.duration <= CommandOutcome.answerTime
+    if outcome.hasFailed, !login.isReading || !isQuick { return .attempt }
+    let staysHome =
+      login.host == NodeLogin.workstation && Set(words).isDisjoint(with: ["exec", "ssh", "cp"])
+    guard staysHome, isQuick else { return .change }
+    return outcome.hasOutput || outcome.hasFailed ? .look : .preparation
+  }
+
+  private func isTypedInto(_ login: NodeLogin, after index: Int) -> Bool {
+    inputs[index..<nextLogin(after: index)].contains {
+      switch $0.input {
+      case .terminal(login.terminal, .bytes), .terminal(login.terminal, .edited): true
+      default: false
+      }
+    }
+  }
+
+  private func isLogin(_ index: Int) -> Bool {
+    if case .ssh = inputs[index].input { true } else { false }
+  }
+
+  private func nextLogin(after index: Int) -> Int {
+    inputs.indices.dropFirst(index + 1).first(where: isLogin) ?? inputs.endIndex
+  }
+
+  /// A shell's requests are no inputs, so its steps are known by when they were begun.
+  private func steps(ofLine index: Int) -> [Step] {
+    let next = nextLogin(after: index)
+    let first = timeline.world(beforeInput: index).trace.total
+    let last = next < inputs.endIndex ? timeline.world(beforeInput: next).trace.total : .max
+    let others = Set(inputs.dropFirst(index + 1).map(\.record))
+    return story.filter { step in
+      guard let command = step.command, !others.contains(command) else { return false }
+      return command.rawValue > first && command.rawValue <= last
+    }
+  }
+
+  // MARK: The user's files
+
+  /// A line gets some files just before it starts, and the others when it asks for them.
+  private func files(ofLine index: Int) -> [(path: String, step: String)] {
+    var updates: [FileDelivery.Update] = []
+    for place in max(index - 1, 0)..<nextLogin(after: index) {
+      guard case .files(let delivery) = inputs[place].input else { continue }
+      for update in delivery.updates where !updates.contains(where: { $0.path == update.path }) {
+        if case .text = update.contents { updates.append(update) }
+      }
+    }
+    return updates.map {
+      ($0.path, "{ssh: workstation, run: \(Self.line(writing: $0).lessonText)}")
+    }
+  }
+
+  private static func line(writing update: FileDelivery.Update) -> String {
+    guard case .text(let text) = update.contents else { return "true" }
+    let path = ShellWords.quoted(update.path)
+    let folder = ShellWords.quoted(Paths.folder(of: update.path))
+    return "mkdir -p \(folder) && printf %s \(ShellWords.quoted(text)) >| \(path)"
+      + " && chmod \(String(update.mode, radix: 8)) \(path)"
+  }
+}

@@ -1,0 +1,85 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import KubeAPI
+
+/// The values of all Secrets of a run, from its commands and from what it has stored.
+struct SecretValues: Sendable {
+  private(set) var all: [SecretValue] = []
+  /// Of the Secrets that were stored.
+  private(set) var names: Set<String> = []
+  /// The names, images and keys of the cluster, which are on the screen anyway.
+  private var publicWords: Set<String> = []
+
+  private static let shortestDistinct: Int = 4
+  private static let longestPort: Int = 5
+  private static let namedKinds: [ResourceKind] = [
+    .namespace, .node, .pod, .deployment, .statefulSet, .service, .serviceAccount, .configMap,
+    .secret,
+  ]
+  private static let usualWords: Set<String> = [
+    "true", "false", "null", "none", "name", "kind", "data", "value", "password", "generic",
+    "ready",
+  ]
+
+  init() {}
+
+  init(_ timeline: Timeline) {
+    var given = GivenSecrets(origin: "a command")
+    for recorded in timeline.inputs {
+      switch recorded.input {
+      case .ssh(let login): given.add(shellLine: login.command)
+      case .request(let request) where request.kind == .secret:
+        given.add(command: recorded.command?.words ?? [])
+        if case .object(let object)? = request.body { given.add(secret: object.json()) }
+        if case .patch(let patch)? = request.body { given.add(patch: patch.document) }
+      default: break
+      }
+    }
+    add(given.values)
+    collect(from: timeline.world)
+  }
+
+  mutating func add(_ values: [SecretValue]) {
+    for value in values {
+      all.removeAll { $0.key == value.key && $0.bytes == value.bytes }
+      all.append(value)
+    }
+  }
+
+  mutating func collect(from world: World) {
+    for secret in world.objects(.secret) {
+      var stored = GivenSecrets(origin: "the Secret " + secret.key.text)
+      for state in [secret] + world.revisions(of: secret.reference).compactMap(\.object) {
+        stored.add(secret: state.json())
+      }
+      add(stored.values)
+      names.insert(secret.key.name)
+    }
+    guard !all.isEmpty else { return }
+    for object in Self.namedKinds.flatMap(world.objects) {
+      let images = object.pod?.spec.containers.map(\.image) ?? []
+      let labels = object.metadata.labels.entries.map(\.value)
+      for name in [object.key.name, object.kind.singular, object.kind.kind] + images + labels {
+        publicWords.formUnion([name] + name.split { "-/:".contains($0) }.map(String.init))
+      }
+    }
+    publicWords.formUnion(all.map(\.key))
+  }
+
+  func filter(_ isKept: (SecretValue) -> Bool) -> SecretValues {
+    var kept = self
+    kept.all = all.filter(isKept)
+    return kept
+  }
+
+  /// Whether the same word also stands for other things, as `postgres` or `5432` does. To replace it
+  /// everywhere would break commands, and would give it away.
+  func isOrdinary(_ part: String) -> Bool {
+    let word = String(String.UnicodeScalarView(BareText(part).scalars))
+    let isSmallNumber = word.count <= Self.longestPort && word.allSatisfy(\.isNumber)
+    return word.count < Self.shortestDistinct || isSmallNumber || publicWords.contains(word)
+      || Self.usualWords.contains(word)
+  }
+}
