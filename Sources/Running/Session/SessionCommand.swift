@@ -70,6 +70,7 @@ package enum SessionCommand: Sendable {
 
 extension ClusterSession {
   package mutating func perform(_ request: SessionCommand) {
+    endOpening(for: request)
     // Before the command, so that its own records become steps, and after it for the caption.
     guidedPace?.follow(timeline)
     defer {

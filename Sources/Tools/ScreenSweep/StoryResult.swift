@@ -30,9 +30,7 @@ package struct StoryResult: Sendable {
       failures = checks.failures.map { "\($0.check.rawValue): \($0.text)" }
       details = checks.words.map { "    " + $0 }.joined(separator: "\n")
     case .pictures:
-      failures = SubjectChecks.sizes.flatMap {
-        SubjectChecks(story, width: $0.width, height: $0.height).failures.prefix(1)
-      }
+      failures = FrameChecks.failures(of: story, seed: seed)
     case .lessons:
       let checks = DraftChecks(story, seed: seed)
       failures = checks.failures

@@ -47,7 +47,7 @@ extension Desk {
   init(picture size: (width: Int, height: Int)) {
     self = Self.once(in: Self.pictures, size) {
       var desk = Desk(opening: size)
-      desk.press("space esc")
+      desk.skipOpening()
       return desk
     }
   }
@@ -55,7 +55,13 @@ extension Desk {
   /// The same with other options, which takes a boot of its own.
   init(picture size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void) {
     self.init(opening: size, change)
-    press("space esc")
+    skipOpening()
+  }
+
+  private mutating func skipOpening() {
+    press("space")
+    loop.edit { $0.send(.finishSetup) }
+    press("esc")
   }
 
   /// The picture of a cluster that takes turns, once its application is up.

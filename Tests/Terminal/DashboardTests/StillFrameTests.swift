@@ -30,11 +30,6 @@ import Testing
     private var outlines: [String: Outline] = [:]
     private var footers: [String: [Range<Int>: Key]] = [:]
 
-    /// The user's action may change the subject, and the Overview then makes room for that.
-    mutating func expectNewSubject() {
-      outlines = outlines.filter { !$0.key.hasPrefix("\(ScreenID.overview) ") }
-    }
-
     mutating func look(at desk: Desk) {
       let geometry = desk.last.geometry
       let view = "\(desk.state.screen) at \(desk.width)"
@@ -88,7 +83,7 @@ import Testing
       guard let steps = Int(line) else {
         desk.command(line)
         desk.press(desk.state.context == .question ? "y" : "esc")
-        viewer.expectNewSubject()
+
         lookAround()
         continue
       }

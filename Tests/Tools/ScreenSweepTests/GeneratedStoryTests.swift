@@ -27,7 +27,7 @@ struct GeneratedStoryTests {
   }
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.anySeeds(4, cutTo: 2))
-  func thePictureKeepsToItsSubjectForAnySeed(seed: UInt64) throws {
+  func theFrameStandsStillForAnySeed(seed: UInt64) throws {
     #expect(try failures(seed: seed, in: .pictures) == [])
   }
 

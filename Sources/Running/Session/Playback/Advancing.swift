@@ -107,6 +107,24 @@ extension ClusterSession {
     emit(.worldChanged)
   }
 
+  /// The user's first action ends the opening where it is. What builds on the whole application waits for it.
+  mutating func endOpening(for request: SessionCommand) {
+    guard setup != nil, appliedAt != nil, !timeline.isInPast else { return }
+    switch request {
+    case .lesson, .drill, .changeTopology, .doScenarioStep: finishSetup()
+    case .apply, .run, .restore:
+      while setup?.hasApplied == false {
+        timeline.advance(to: timeline.now + .milliseconds(1))
+        pump()
+      }
+      // A scenario's steps begin once the cluster has converged.
+      guard guide == nil else { return }
+      setup?.end()
+      pump()
+    default: break
+    }
+  }
+
   private mutating func boot(_ hasTime: () -> Bool) {
     repeat {
       timeline.advance(to: timeline.now + .milliseconds(100))

@@ -34,6 +34,8 @@ package struct Setup: Sendable {
   /// Whether it has sent its last request.
   var hasApplied: Bool { stage == .settling || stage == .done }
 
+  mutating func end() { stage = .done }
+
   /// Moves to the next stage if the current one is complete.
   package mutating func poll(_ timeline: inout Timeline) {
     if command != nil { command?.pump(&timeline) }

@@ -35,9 +35,9 @@ extension AppState {
 
   mutating func why(about row: RowID) { act { WhyAnswers(context: $0).open(about: row) } }
 
-  /// A window of output would cover the steps that its command causes. One row may stay.
+  /// A command's output would cover the steps that it causes.
   mutating func closeLongOutput() {
-    guard stream == nil, !isOnCall, CommandLogView(context: layerContext).height > 1 else { return }
+    guard stream == nil, !isOnCall, CommandLogView(context: layerContext).isInTheWay else { return }
     commandLog.isVisible = false
   }
 

@@ -35,9 +35,6 @@ extension AppState {
     case .hangup: return effects.append(.quit)
     default: isNew = false
     }
-    // Any key but those that control time ends the opening sequence.
-    let controlsTime = keys.entries.contains { $0.group == KeyMap.time && $0.keys.contains(key) }
-    if setup != nil, !isBooting, !controlsTime, !isTyping { send(.finishSetup) }
 
     if !isTyping, let plain = key.withoutAlt, keys.intent(key, in: context) == nil {
       // Over a slow link, Esc and the next key can arrive together and look like Alt plus that key.
@@ -53,7 +50,7 @@ extension AppState {
     if case .paste = key { return }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
     if overlays.isEmpty, let spare = keys.spareIntent(key),
-      !openScreen.uses(intent, ScreenContext(self))
+      spare == .logs && isOnListedPod || !openScreen.uses(intent, ScreenContext(self))
     {
       return apply(spare)
     }
@@ -61,9 +58,18 @@ extension AppState {
     case .move, .click, .focusNext, .failOrHeal: modes.lesson.showsSelection = true
     default: break
     }
+    if case .move = intent, timeline.world.isPlanted(.selectingMovesClock) {
+      send(.step(.milliseconds(1)))
+    }
     // The letters go through a picture's items in order, and the arrows go where they point.
     if case .special = key, case .move(let direction) = intent, moveInPicture(direction) { return }
     apply(intent)
+  }
+
+  /// In the two views that are left out, a row has a cursor that moves sideways.
+  private var isOnListedPod: Bool {
+    guard ![.history, .beliefs].contains(screen), focus != .actions else { return false }
+    return reference(of: selectedRow)?.kind == .pod
   }
 
   /// Whether keys are text at the moment.

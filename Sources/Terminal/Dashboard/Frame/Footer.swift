@@ -18,8 +18,6 @@ struct Footer {
   let storyRows: Int
   private let width: Int
   private let height: Int
-  /// Whether the suggestion needs a row here, because NOW has taken the one above LAST.
-  private let suggestsBelow: Bool
 
   private static let heightForOwnRow: Int = 34
 
@@ -29,12 +27,7 @@ struct Footer {
     dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
     self.width = width
     self.height = height
-    let lines = StoryLines(state: state)
-    storyRows = lines.rows(width: width, height: height)
-    let losesSpareRow =
-      storyRows > 0 && height < Self.heightForOwnRow && lines.wrapsNow(width: width)
-    suggestsBelow =
-      losesSpareRow && state.sceneStage == nil && state.isSuggesting && state.hint != nil
+    storyRows = StoryLines(state: state).rows(width: width, height: height)
   }
 
   /// The height of the command log and notice. On a narrow screen, every single-step notice gets
@@ -53,7 +46,7 @@ struct Footer {
   /// Whether a row is taken only while a text needs it.
   private var isFlexible: Bool { storyRows > 0 || layers.showsPicture && !state.framing.hidesTabs }
 
-  /// A short screen has its suggestion above LAST, and so keeps no row for it.
+  /// A short screen has its suggestion below NEXT, and so keeps no row for it.
   private var keptRows: Int { storyRows == 0 || height >= Self.heightForOwnRow ? 1 : 0 }
 
   /// The rows that the message takes from the view. A picture is planned as if it had them.
@@ -62,11 +55,11 @@ struct Footer {
       return messageRows - RoleBar(context: layers).height
     }
     guard isFlexible, let text = state.notice?.text ?? (storyRows > 0 ? nil : state.caption?.text)
-    else { return suggestsBelow ? 1 - keptRows : 0 }
+    else { return 0 }
     return (TextWidth.of(text) > width - 2 ? 2 : 1) - keptRows
   }
 
-  /// - Parameter spareRow: the row above LAST, if that is free.
+  /// - Parameter spareRow: the row below NEXT, if that is free.
   func render(
     into frame: inout MainScreen.Frame, layout: ScreenLayout, spareRow: Rect, view: ScreenContext,
     theme: Theme
@@ -75,7 +68,14 @@ struct Footer {
     let bar = RoleBar(context: layers)
     let (above, barPlace) = layout.message.cut(bottom: bar.height)
     let (dock, below): (Rect, Rect) = above.cut(top: dockRows - bar.height)
-    if state.sceneStage != nil { frame.buffer.fill(layout.message, theme.base) }
+    if let notice = state.notice, showsBelowNext(notice, in: spareRow) {
+      render(
+        notice.text, theme[notice.role], into: &frame, in: spareRow.inset(horizontal: 1), theme)
+      return renderKeys(into: &frame, in: layout.hints, view: view, theme)
+    }
+    if layers.showsPicture || state.sceneStage != nil {
+      frame.buffer.fill(layout.message, theme.base)
+    }
     let barUnderStage = place(ofHeight: bar.height, under: frame.geometry.stage, above: above.y)
     bar.render(into: &frame, in: barUnderStage ?? barPlace, theme: theme)
     log.render(into: &frame.buffer, in: dock, theme: theme)
@@ -85,15 +85,26 @@ struct Footer {
     }
     if state.notice == nil, storyRows == 0, let caption = state.caption {
       render(caption, into: &frame, in: message, theme)
-    } else if message.isEmpty || keptRows == 0 && isFlexible && !suggestsBelow {
+    } else if message.isEmpty || keptRows == 0 && isFlexible {
       renderPresent(into: &frame, in: spareRow.inset(horizontal: 1), theme)
     } else if state.notice == nil {
       renderPresent(into: &frame, in: message, theme)
     }
-    if !state.framing.hidesKeys {
-      KeyRow(state: state, context: layers).render(
-        into: &frame, in: layout.hints, theme: theme, view: view)
-    }
+    renderKeys(into: &frame, in: layout.hints, view: view, theme)
+  }
+
+  /// There it covers nothing of a picture that fills the screen.
+  private func showsBelowNext(_ notice: AppState.Notice, in spareRow: Rect) -> Bool {
+    let isFull = layers.showsPicture && state.sceneStage == nil && keptRows + dockRows == 0
+    let fits = !spareRow.isEmpty && TextWidth.of(notice.text) <= spareRow.width - 2
+    return isFull && fits && state.overlays.isEmpty && state.podShell == nil
+  }
+
+  private func renderKeys(
+    into frame: inout MainScreen.Frame, in row: Rect, view: ScreenContext, _ theme: Theme
+  ) {
+    guard !state.framing.hidesKeys else { return }
+    KeyRow(state: state, context: layers).render(into: &frame, in: row, theme: theme, view: view)
   }
 
   /// On a tall screen, the footer is far from the picture. Nil if there is no room between them.
@@ -169,7 +180,7 @@ struct Footer {
 
   /// The setup progress, or a suggestion for what to try next.
   private func proposal(_ theme: Theme) -> ([Span], Statement?) {
-    if let setup = state.setup, !setup.isFast {
+    if let setup = state.setup, !setup.isFast, storyRows == 0 || setup.stage == .booting {
       return ([Span(setup.progress(state.observation), theme[.dim])], nil)
     }
     if let broken = state.observation.violations.first {

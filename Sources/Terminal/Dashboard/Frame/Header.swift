@@ -164,6 +164,8 @@ struct Header {
       mode = Span("\(glyphs.running) \(setup.progress(state.observation))", theme[.changed])
     } else if state.seek != nil {
       mode = Span("\(glyphs.running) SEEKING", theme[.changed])
+    } else if state.isRunning, state.lesson?.isChecking == true {
+      mode = Span("\(glyphs.running) CHECKING", theme[.changed].adding(.bold))
     } else if state.isRunning || state.session.isPlayingTask && state.guidedPace != nil {
       mode = Span(
         "\(glyphs.running) \(state.guidedPace == nil ? "RUN" : "GUIDED")", theme[.ok].adding(.bold))

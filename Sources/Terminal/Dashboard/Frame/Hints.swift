@@ -16,7 +16,7 @@ extension AppState {
   private static let hintedKeys: [Int] = {
     let occasional: Set<String> = [
       "open-step", "role", "quiz", "load-up", "load-down", "pod-shell", "tour", "lessons",
-      "slow-motion", "change-before", "back", "help", "why", "prompt", "quit",
+      "slow-motion", "next-reconcile", "change-before", "back", "help", "why", "prompt", "quit",
     ]
     return KeyMap.entries.indices.filter {
       KeyMap.entries[$0].priority > 0 || occasional.contains(KeyMap.entries[$0].id)
@@ -92,11 +92,15 @@ extension AppState {
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
       case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
       case .lesson("") where isNew && !offersTour: priority = 9
+      case .nextReconcile where layers.showsPicture && lesson == nil:
+        title = "Reconcile"
+        priority = 9
       case .nextMoment where isNarrow: title = "Next"
       case .guidedPace where guidedPace != nil: title = "Steady"
       case .guidedPace where lesson != nil || (isNew && isNarrow): continue
       case .guidedPace: (title, priority) = ("Guided", showsOwnKeys ? 7 : 8)
-      case .changeBefore where guidedPace != nil: (title, priority) = ("Back", 7)
+      case .changeBefore where guidedPace != nil:
+        (title, priority) = ("Back", layers.showsPicture ? 8 : 7)
       case .healAll where observation.faults.isEmpty: continue
       case .broken where observation.faults.isEmpty && exits.isEmpty: continue
       case .branches where !hasBranches: continue
@@ -126,8 +130,8 @@ extension AppState {
     let own = ownHints(view)
     let all = hints(glyphs, own: own, layers)
     guard context == .main, screen != .slowMotion else { return all }
-    let mostShared = 9
-    let mostInAll = 11
+    let mostShared = layers.showsPicture ? 10 : 9
+    let mostInAll = mostShared + 2
     // Keys below this, such as the one that heals everything, apply only now and then.
     let leastPriority = 7
     let quit = Self.keysOfIntent[.quit]?.first
@@ -143,6 +147,7 @@ extension AppState {
       switch keys.entries[hint.number].intent {
       case .toggleRun: hint.title = padded(hint.title, "Pause".count)
       case .failOrHeal: hint.title = padded(hint.title, "Cut power".count)
+      case .prompt where layers.showsPicture && screenSize.width < 90: break
       // These are the last to leave a narrow screen.
       case .why, .prompt, .quit: hint.priority = max(hint.priority, 9)
       case .help: hint.priority = 10

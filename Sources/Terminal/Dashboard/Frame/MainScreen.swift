@@ -24,10 +24,9 @@ public enum MainScreen {
     @Shared package var next: NextWords? = nil
     /// The words of its pictures, where their layouts have put them.
     package var words: [Layout.Words] = []
-    /// The rows of the actions, from the top.
+    /// The rows of the actions, oldest first.
     package var actions: [ActionLog.Row] = []
-    /// Nil while the subject is the whole cluster.
-    package var folds: Folds?
+    var marksSelection: Bool = false
     /// A pod or another object that has two boxes.
     package var objectDrawnTwice: String? {
       let parts = geometry.spots.filter { $0.pane == .pods }.map(\.index)
@@ -36,16 +35,6 @@ public enum MainScreen {
       }
     }
 
-    /// What the picture has folded, and what its Pods pane lists, by the workloads' names.
-    package struct Folds: Sendable {
-      package let subject: TraceID
-      /// The first of the subject's workloads that exists.
-      package let subjectName: String?
-      package let folded: [String]
-      package let whole: [String]
-      package var listed: [String] = []
-      package var hasFoldedMasters: Bool = false
-    }
     /// The decision that is open, and where.
     @Shared package var decision: (opened: OpenedDecision, place: Rect)? = nil
   }
@@ -123,8 +112,11 @@ public enum MainScreen {
         in: Rect(x: 0, y: 1, width: layout.header.width, height: bottom - 1))
     } else {
       canvas.frame.geometry.view = main
+      canvas.frame.geometry.plannedHeight = canvas.plannedHeight(of: main) + canvas.context.dockRows
       if below.isEmpty || !main.isEmpty { state.openScreen.render(&canvas, in: main) }
-      TimelineStrip(state: state).render(&canvas, in: layout.strip)
+      let strip = layout.strip.isEmpty ? canvas.frame.geometry.timelinePane : layout.strip
+      if canvas.coveredRows > 0 { canvas.frame.buffer.fill(strip, theme.base) }
+      TimelineStrip(state: state).render(&canvas, in: strip)
     }
     if !below.isEmpty { canvas.frame.buffer.fill(below, theme.base) }
     shell.render(&canvas, in: below)

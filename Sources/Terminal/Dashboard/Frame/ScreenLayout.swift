@@ -16,6 +16,8 @@ struct ScreenLayout: Sendable, Hashable {
   /// The picture has a narrow form, for a phone.
   static let leastPictureWidth: Int = 40
 
+  static let heightForStripBelowPicture: Int = 56
+
   static func leastWidth(ofPicture isPicture: Bool) -> Int {
     isPicture ? leastPictureWidth : minimum.width
   }
@@ -33,7 +35,8 @@ struct ScreenLayout: Sendable, Hashable {
     let (upper, hintRow) = rest.cut(bottom: 1)
     hints = hintRow
     let (content, messageRow) = upper.cut(bottom: messageRows)
-    let fitsStrip = hasTimeline && height >= (isPicture ? 56 : 34) && width >= 76
+    let fitsStrip =
+      hasTimeline && height >= (isPicture ? Self.heightForStripBelowPicture : 34) && width >= 76
     let stripRows = height >= 50 ? 5 : 3
     let (main, past) = content.cut(bottom: fitsStrip ? stripRows : 0)
     self.main = main

@@ -71,23 +71,19 @@ struct StoryLines {
     return 3 + spareRows
   }
 
-  /// Whether even the shortest form of NOW needs two rows.
-  func wrapsNow(width: Int) -> Bool {
-    let shortest = state.snapshot.health.present.last?.text ?? ""
-    return !state.isBooting && TextWidth.of(shortest) > width - Self.labelWidth - 1
-  }
-
-  /// Returns the row above the lines, if they have left it free.
+  /// Returns the row below the lines, if they have left it free.
   func render(_ canvas: inout Canvas, in rect: Rect) -> Rect {
     guard !rect.isEmpty else { return .zero }
     let columns = rect.width - Self.labelWidth - 1
     var lines = [present(&canvas), future(&canvas)]
     if state.sceneStage == nil { lines.insert(past(canvas), at: 0) }
     var spare = rect.height - lines.count
-    // The actions repeat an old LAST, so it leaves the only spare row to a suggestion.
-    let keepsRow = spare == 1 && state.caption == nil && state.notice == nil && state.isSuggesting
+    // The picture has the reason in its decision, so LAST leaves the only spare row free.
+    let hasSuggestion = spare == 1 && state.isSuggesting && state.hint != nil
+    let keepsRow = hasSuggestion || spare == 1 && state.showsPicture
+    if hasSuggestion { spare = 0 }
     // A line that would be cut gets a second row first. Then LAST gets one for its reason.
-    for index in lines.indices.dropFirst(keepsRow ? 1 : 0).reversed()
+    for index in lines.indices.reversed()
     where spare > 0 && needsWrap(lines[index], columns, isLeast: true) {
       lines[index].rows = 2
       spare -= 1
@@ -96,16 +92,14 @@ struct StoryLines {
       lines[0].rows = 2
       spare -= 1
     }
-    let hasGapBelow = rect.height > lines.count + 1 && spare > 0
-    let (free, used) = rect.cut(top: spare - (hasGapBelow ? 1 : 0))
-    var rest = used
+    var rest = rect
     for line in lines {
       render(line, &canvas, in: rest.cut(top: line.rows).top)
       rest = rest.cut(top: line.rows).rest
     }
     canvas.frame.hasOutlook = true
     canvas.frame.geometry.story = rect
-    return free.row(0)
+    return rest.cut(top: 1).top
   }
 
   private func needsWrap(_ line: Line, _ columns: Int, isLeast: Bool) -> Bool {

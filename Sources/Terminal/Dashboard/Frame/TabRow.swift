@@ -1,37 +1,31 @@
 import TerminalCore
 
 /// The views' tabs, at the end of the header. They depend only on its width and on the open view, which
-/// they always name. Up to five views have their own tab, and the others are behind "More".
+/// they always name. The views that have no room are behind "More", or behind the only tab.
 struct TabRow {
   private let active: ScreenID
   private let tabs: [ScreenID]
   /// The last tab, which lists all views.
   private let more: (keys: String, title: String)?
 
-  private static let ownTabs: Int = 5
-  private static let leastTabs: Int = 2
   /// What the clock, the health, the requests and the faults usually take of the header.
   private static let statusColumns: Int = 68
-  private static let widthForKeys: Int = 76
 
   init(active: ScreenID, headerWidth: Int) {
     self.active = active
     let room = headerWidth - Self.statusColumns
-    for count in (Self.leastTabs...Self.ownTabs).reversed() {
-      let own = Array(ScreenID.allCases.prefix(count))
+    let all = ScreenID.allCases
+    for count in (1...all.count).reversed() where count != all.count - 1 {
+      let own = Array(all.prefix(count))
       let shown = own.contains(active) ? own : own + [active]
-      let others = ("\(count + 1)-0", "More")
+      let others = count < all.count ? ("\(count + 1)-0", "More") : nil
       guard Self.width(of: shown, others) <= room else { continue }
       tabs = shown
       more = others
       return
     }
     tabs = [active]
-    if Self.width(of: tabs, ("1-0", "Views")) <= room {
-      more = ("1-0", "Views")
-    } else {
-      more = headerWidth >= Self.widthForKeys ? ("1-0", "") : nil
-    }
+    more = nil
   }
 
   var width: Int { Self.width(of: tabs, more) }
@@ -44,8 +38,7 @@ struct TabRow {
 
   private static func label(_ key: String, _ title: String) -> (key: String, title: String) {
     let spacedKey = key.isEmpty ? "" : " " + key
-    let spacedTitle = title.isEmpty ? " " : " \(title) "
-    return (spacedKey, spacedTitle)
+    return (spacedKey, " \(title) ")
   }
 
   func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
@@ -58,6 +51,11 @@ struct TabRow {
         [Span(label.key, keyStyle), Span(label.title, style)], in: rest)
       defer { rest = rest.cut(left: width).rest }
       return rest.cut(left: width).left
+    }
+    guard tabs.count > 1 || more != nil else {
+      let place = draw(active.key, active.title, isActive: true)
+      frame.geometry.moreViews = place
+      return
     }
     for screen in tabs {
       let place = draw(screen.key, screen.title, isActive: screen == active)

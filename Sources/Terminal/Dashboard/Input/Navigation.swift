@@ -8,12 +8,14 @@ extension AppState {
     focus = all[index]
   }
 
-  mutating func move(_ direction: Intent.Direction) {
+  /// How the index changes from one row to the one below. A picture lists its actions newest first.
+  private var downward: Int { focus == .actions && showsPicture ? -1 : 1 }
 
+  mutating func move(_ direction: Intent.Direction) {
     guard overlays.isEmpty else { return }
     switch direction {
-    case .up: select(focus, index: cursor(focus).index - 1)
-    case .down: select(focus, index: cursor(focus).index + 1)
+    case .up: select(focus, index: cursor(focus).index - downward)
+    case .down: select(focus, index: cursor(focus).index + downward)
     case _ where neighbour(-1) == focus && neighbour(1) == focus:
       say("there is no pane beside this one")
     case .left: focus = neighbour(-1)
@@ -25,8 +27,9 @@ extension AppState {
   /// picture that shows its selection.
   mutating func moveInPicture(_ direction: Intent.Direction) -> Bool {
     guard overlays.isEmpty, [.overview, .topology, .etcd].contains(screen), !isBlind,
-      geometry.tables[focus] == nil, !focus.followsNewest
+      geometry.tables[focus] == nil, !focus.followsNewest || direction != .down
     else { return false }
+    if direction == .up, timeline.world.isPlanted(.arrowsNeverGoUp) { return true }
     let arrows = PictureArrows(geometry.spots)
     let selected = ScreenGeometry.Spot.Item(pane: focus, index: cursor(focus).index)
     guard let here = arrows.spots.first(where: { $0.item == selected }) else { return false }
@@ -67,8 +70,11 @@ extension AppState {
   mutating func scroll(_ scroll: Intent.Scroll) {
     guard overlays.isEmpty else { return }
     let page = geometry.rows[focus] ?? 8
+    let last = rowCount(focus) - 1
+    func flipped(_ index: Int) -> Int { downward > 0 ? index : last - index }
     select(
-      focus, index: scroll.place(from: cursor(focus).index, page: page, last: rowCount(focus) - 1))
+      focus,
+      index: flipped(scroll.place(from: flipped(cursor(focus).index), page: page, last: last)))
   }
 
 }

@@ -18,8 +18,11 @@ struct PictureArrows {
 
   init(_ drawn: [Spot]) {
     var seen: Set<Spot.Item> = []
+    // Beside the machines, the arrows enter and leave a list of steps at its top.
+    let topStep =
+      drawn.contains(where: \.isMachine) ? drawn.first(where: \.pane.followsNewest) : nil
     spots = drawn.filter {
-      !$0.pane.followsNewest && !$0.rect.isEmpty && seen.insert($0.item).inserted
+      (!$0.pane.followsNewest || $0 == topStep) && !$0.rect.isEmpty && seen.insert($0.item).inserted
     }
   }
 

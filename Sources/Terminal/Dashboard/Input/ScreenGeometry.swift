@@ -63,8 +63,10 @@ struct ScreenGeometry: Sendable, Hashable {
   var view = Rect.zero
   /// The part of it that a lesson's stage fills.
   var stage: Rect = .zero
-  /// Where the field that the user has changed is drawn.
-  package var subject: Rect = .zero
+  /// The view's height without a notice, a role's bar or a docked command.
+  var plannedHeight: Int = 0
+  /// Where a wide picture has room for the timeline.
+  var timelinePane: Rect = .zero
   /// The area of the pod shell's output.
   var shell = Rect.zero
   /// A lesson's options, in the coordinates of the whole screen.
@@ -95,12 +97,14 @@ extension AppState {
     guard new != geometry || modes.lesson.focusSearch != nil else { return false }
     let before = (cursors, openScreen.hints(ScreenContext(self)))
     let isResized = new.view.width != geometry.view.width || new.view.height != geometry.view.height
+    // That pane shows the user's command.
+    let movesActions = new.panes[.actions] != geometry.panes[.actions]
     geometry = new
     // A wide overview has more rows.
     if isResized, screen == .overview { readRows() }
     settleCursors()
     // A new size may change the rows, so the search waits for the next frame.
-    return isResized || followFocusSearch()
+    return isResized || followFocusSearch() || movesActions
       || before != (cursors, openScreen.hints(ScreenContext(self)))
   }
 

@@ -25,10 +25,13 @@ struct LessonMode: Mode {
   /// When the answer to the scene's question appeared, in real microseconds, and whether that was only just now.
   private var answer: (since: UInt64, isFresh: Bool)?
 
+  private var strayTyping: StrayTyping = StrayTyping()
+
   /// A PgDn within this time was meant to skip the run, which has ended meanwhile.
   private static let reactionTime: UInt64 = 700_000
 
   mutating func follow(_ lesson: LessonPlayer?, at now: UInt64) {
+    strayTyping.follow(at: now)
     guard lesson?.phase == .result, lesson?.scene.prediction?.answer != nil else {
       return answer = nil
     }
@@ -45,7 +48,7 @@ struct LessonMode: Mode {
   func isActive(in context: LayerContext) -> Bool { context.lesson != nil }
 
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
-
+    if strayTyping.drops(key) { return [Self.ignoring(in: context)] }
     if case .paste(let text) = key, takesTyping(in: context) {
       return [.closeOverlays, .ask(text)]
     }
@@ -63,7 +66,7 @@ struct LessonMode: Mode {
       answers(lesson, context, hasHint: !hasMore), forward(lesson, context, hasMore: hasMore),
     ]
       + help(lesson, hasHint: !hasMore) + backward(lesson, context) + extras(lesson, context)
-      + [typing(lesson, context)]
+      + [typing(lesson, context), strayLetters(lesson, context)]
   }
 
   // MARK: Moving on and back
@@ -188,6 +191,24 @@ struct LessonMode: Mode {
     return LayerKey(.spare(letters), "Type the task's command", if: isOn) { _, key in
       [.closeOverlays, .ask(key.text)]
     }
+  }
+
+  private func strayLetters(_ lesson: LessonPlayer, _ context: LayerContext) -> LayerKey<Self> {
+    let isPlaying = lesson.isChecking || lesson.phase == .running && context.session.isRunning
+    let isOn = isPlaying && !isHidden && context.overlays.isEmpty && context.screen != .slowMotion
+    let letters = isOn ? Key.lowercaseLetters.filter { $0 != .char("q") } : []
+    return LayerKey(.spare(letters), "", if: isOn) { mode, _ in
+      mode.strayTyping.begin()
+      return [Self.ignoring(in: context)]
+    }
+  }
+
+  private static func ignoring(in context: LayerContext) -> LayerAction {
+    guard let lesson = context.lesson, lesson.phase == .running else {
+      return .say("That line was ignored. Press Enter, and type it again.", .warn)
+    }
+    let state = lesson.isChecking ? "your work is checked" : "the scene plays"
+    return .say("Letters do nothing while \(state). PgDn skips ahead.", .warn)
   }
 
   private func takesTyping(in context: LayerContext) -> Bool {

@@ -257,7 +257,7 @@ struct Narration {
       verdict.append(Phrase(text: "Solved.", role: .ok))
     }
     let output: [Line] = run.actions.filter(\.showsOutput).flatMap {
-      let shown = NarrowTable($0.output, width: columns)?.text ?? $0.output
+      let shown = NarrowTable($0.output, of: $0.text, width: columns)?.text ?? $0.output
       return wrap($0.text, .info) + wrap(shown, .info, isOutput: true)
     }
     return [

@@ -4,14 +4,14 @@ struct NarrowTable {
   /// Each is its cells with their padding, headed by its name.
   private var columns: [[String]]
 
-  /// These go first, in this order. After them, the last column does.
+  /// These go first, in this order. Then the others go from the right, unless a flag names them.
   private static let leastTelling: [String] = [
     "READINESS GATES", "NOMINATED NODE", "AGE", "IP", "RESTARTS",
   ]
   private static let gap: String = "  "
 
   /// Nil for a table that fits, and for any other output.
-  init?(_ output: String, width: Int) {
+  init?(_ output: String, of command: String = "", width: Int) {
     let rows = output.split(separator: "\n")
     guard let head = rows.first, head.hasPrefix("NAME"), rows.contains(where: { $0.count > width })
     else { return nil }
@@ -24,11 +24,24 @@ struct NarrowTable {
     columns = zip([0] + starts, starts + [.max]).map { start, end in
       rows.map { String($0.prefix(end).dropFirst(start)) }
     }
-    while columns.count > 1, lines.contains(where: { $0.count > width }) {
-      let dull = Self.leastTelling.compactMap { name in columns.firstIndex { $0[0].hasPrefix(name) }
+    let asked = Self.wordsInFlags(of: command)
+    while lines.contains(where: { $0.count > width }) {
+      let spare = columns.indices.dropFirst().filter { !asked.contains(name(ofColumn: $0)) }
+      let dull = Self.leastTelling.compactMap { name in
+        spare.first { columns[$0][0].hasPrefix(name) }
       }
-      columns.remove(at: dull.first ?? columns.count - 1)
+      guard let next = dull.first ?? spare.last else { break }
+      columns.remove(at: next)
     }
+  }
+
+  private func name(ofColumn index: Int) -> Substring { columns[index][0].prefix { $0 != " " } }
+
+  /// In capitals, as the heads of columns are: `LABELS` for `--show-labels`, and `APP` for `-L app`.
+  private static func wordsInFlags(of command: String) -> Set<Substring> {
+    let flags = command.uppercased().split(separator: " ").drop { !$0.hasPrefix("-") }
+    let words = flags.flatMap { $0.split(whereSeparator: "=,:/".contains) }
+    return Set(words.map { $0.trimmingPrefix("--SHOW-").trimmingPrefix("-L") })
   }
 
   var text: String { (lines + ["(A wider screen shows more columns.)"]).joined(separator: "\n") }

@@ -1,11 +1,44 @@
 import TerminalCore
 
-/// Draws the end of the command log above the footer.
+/// The end of the command log: in the picture's actions pane, or else docked above the footer.
 struct CommandLogView {
   let context: LayerContext
 
-  /// The height in rows, including the title.
+  /// The inside of the actions pane, if that is in sight and has room for a command.
+  private var pane: Rect? {
+    let leastHeight = 6
+    guard context.screen == .overview, context.showsPicture, !context.isUnderBanner,
+      context.lesson == nil, context.overlays.outputSource != .stream,
+      let pane = context.geometry.panes[.actions], pane.height >= leastHeight
+    else { return nil }
+    return pane.cut(top: 1).rest.inset(horizontal: 1)
+  }
+
+  /// Whether it takes rows that the next step needs.
+  var isInTheWay: Bool { pane != nil || height > 1 }
+
+  /// The last command and its result, or what it waits for. Empty if the log is docked.
+  func rowsInPane(about wanted: Int, _ glyphs: Glyphs) -> [TextRun] {
+    guard pane != nil else { return [] }
+    var status = statusRows
+    if !context.session.jobs.waiting.isEmpty {
+      let keys = offers(glyphs).suffix(2).map { "\($0.key) \($0.title)" }
+      status.append(TextRun(keys.joined(separator: "  "), .dim))
+    }
+    guard context.commandLog.isVisible else { return status }
+    let docked = context.commandLog.entries.filter(\.isDocked)
+    let followsLateResult = docked.dropLast().last?.isLate == true
+    let printed = docked.suffix(followsLateResult ? 2 : 1).flatMap { entry in
+      [TextRun("$ " + entry.line.escapingControls, .hintKey)]
+        + wrapped(entry.linesAboveStatus.dropFirst().suffix(rowLimit))
+    }
+    let room = docked.last?.isWaiting == true ? min(wanted, rowLimit + 1) : rowLimit + 1
+    return printed.suffix(max(room - status.count, 0)) + status
+  }
+
+  /// The dock's height in rows, including the title.
   var height: Int {
+    guard pane == nil else { return 0 }
     guard briefResult == nil else { return 1 }
     return rows.isEmpty ? 0 : rows.count + 1
   }
@@ -28,10 +61,13 @@ struct CommandLogView {
   private var rowLimit: Int {
     // The pane's title and the command's own line take two rows.
     if OnCall(context: context).showsLog { return max(context.geometry.view.height - 2, 1) }
+    if let pane { return min(pane.height - 2, 6) }
     return context.screenSize.height < 34 ? 3 : 6
   }
 
-  private var columns: Int { max(context.screenSize.width, ScreenLayout.minimum.width) - 2 }
+  private var columns: Int {
+    pane?.width ?? max(context.screenSize.width, ScreenLayout.minimum.width) - 2
+  }
 
   private var rows: [TextRun] {
     guard !context.isBlind || OnCall(context: context).showsList,
@@ -62,6 +98,18 @@ struct CommandLogView {
     }
   }
 
+  private func offers(_ glyphs: Glyphs) -> [(key: String, title: String)] {
+    func key(_ intent: Intent) -> String? { context.keys.keys(for: intent).first?.label(glyphs) }
+    var offers = [(key: key(.commandLog) ?? ":log", title: "Show all")]
+    if context.commandLog.isVisible { offers.append(("Esc", "Close")) }
+    guard !context.session.jobs.waiting.isEmpty else { return offers }
+    offers.append(("Ctrl-C", "Stop"))
+    if !context.session.isBusy, !context.hasLineReady, let run = key(.toggleRun) {
+      offers.append((run, "Let time pass"))
+    }
+    return offers
+  }
+
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
     if let (line, output) = briefResult {
@@ -72,20 +120,10 @@ struct CommandLogView {
         in: rect.inset(horizontal: 1))
       return
     }
-    func key(_ intent: Intent) -> String? {
-      context.keys.entries.first { $0.intent == intent }?.keys.first?.label(theme.glyphs)
-    }
-    var offers = [(key(.commandLog) ?? ":log", "Show all")]
-    if context.commandLog.isVisible { offers.append(("Esc", "Close")) }
-    if !context.session.jobs.waiting.isEmpty {
-      offers.append(("Ctrl-C", "Stop"))
-      if !context.session.isBusy, !context.hasLineReady, let run = key(.toggleRun) {
-        offers.append((run, "Let time pass"))
-      }
-    }
+    let offers = offers(theme.glyphs)
     let hints: [Span] = offers.enumerated().flatMap { place, offer in
       let gap = place == offers.count - 1 ? "" : "  "
-      return [Span(offer.0, theme[.hintKey]), Span(" " + offer.1 + gap)]
+      return [Span(offer.key, theme[.hintKey]), Span(" " + offer.title + gap)]
     }
     let inner: Rect = PaneFrame(
       title: "Command log", isFocused: false, subtitle: hints

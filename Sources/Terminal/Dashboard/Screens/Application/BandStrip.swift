@@ -69,9 +69,8 @@ struct BandStrip {
   private func level(_ box: Box) -> Box { box.padded(vertical: rows / 2) }
 
   private func object(_ reference: ObjectReference, _ forms: [String], isWell: Bool = true) -> Box {
-    var look: Role = isWell ? .boxPlain : .boxUnwell
-    if picture.context.isActedOn(reference.kind, reference.key) { look = .boxActor }
-    let style = picture.theme[look]
+    var style = picture.theme[isWell ? .boxPlain : .boxUnwell]
+    if picture.context.isActedOn(reference.kind, reference.key) { style = picture.theme.lit(style) }
     return level(.text(forms, .plain, .center)).on(rows > 1 ? .soft(style) : .filled(style))
       .tagged(picture.tag(.item(RowID(reference))))
   }

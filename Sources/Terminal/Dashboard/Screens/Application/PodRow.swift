@@ -25,7 +25,9 @@ struct PodRow {
       let isUnreachable = tile.state == .ready && failure(of: tile) != nil
       let fill = isUnreachable ? picture.theme[.boxUnwell] : tiles.fill(of: tile)
       let spans = spans(of: tile, sign: tiles.sign(tile), width: width)
-      let words = fill == nil ? spans : spans.map { Span($0.text) }
+      let emphasis: Attributes =
+        picture.context.isActedOn(.pod, tile.key) ? [.bold, .underline] : []
+      let words = spans.map { Span($0.text, (fill == nil ? $0.style : .plain).adding(emphasis)) }
       let pod = Box.text([words]).padded(horizontal: 1).on(fill.map { .filled($0) }).width(.fit)
         .tagged(picture.tag(.item(.pod(tile.uid))))
       guard width - spans.width > Self.widthForWait,
@@ -63,6 +65,7 @@ struct PodRow {
         picture.context.cluster.hasFailedProbe(tile.key)
           ? ["fails its probe", "probe fails"] : ["not ready"]
       case (.starting, _): ["starting"]
+      case (.failing, _): [tile.status, "fails"]
       default: [tile.status]
       }
     return restarts > 0 ? [(states.prefix(1) + [times]).joined(separator: ", ")] + states : states
@@ -85,7 +88,7 @@ struct PodRow {
       forms.first { $0.0.count + $0.1.count + ($0.0.isEmpty || $0.1.isEmpty ? 2 : 3) <= width }
       ?? (isNodeAtFault
         ? (names.last ?? "", tile.state == .dead ? "is down" : "cut off")
-        : (states.isEmpty ? short : "", states.last ?? ""))
+        : (states.isEmpty ? short : names[names.count - 1], states.last ?? ""))
     var role = Mark(tile.state).role
     if role == .text { role = restarts > 0 ? .warn : .dim }
     if failure(of: tile) != nil { role = .error }

@@ -3,60 +3,70 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// The actions pane: the list, and below it one decision, opened.
+/// The actions pane: the last decision, opened, and below it the user's command and the earlier steps.
 struct DecisionPane {
   let actions: [ActionLog.Row]
   let decision: OpenedDecision?
 
-  private static let rowsForGap: Int = 3
   private static let rowsOfUsualDecision: Int = 4
+  /// A list of this many rows has the opened step too, and a blank row above it.
+  private static let rowsOfLongList: Int = 3
 
-  /// The rows that the list keeps for itself.
-  private enum ListRows {
-    /// While it has the focus, or a lesson's text may point at it.
-    static let inUse: Int = 4
-    /// While no step is lit, and the last one was no trouble.
-    static let atRest: Int = 10
-    /// Otherwise, if it can have that many.
-    static let beside: Int = 2
-  }
-
+  /// The list keeps some rows while it has the focus, or while a lesson's text may point at it.
   private func leastListRows(of rows: Int, _ canvas: borrowing Canvas) -> Int {
-    let context = canvas.context
-    let isStaged = context.parts.stage != nil
+    let least = 2
     guard !actions.isEmpty else { return 0 }
-    if canvas.isFocused(.actions) || context.isUnderNarration && !isStaged { return ListRows.inUse }
-    if context.step == nil, decision?.step.isTrouble == false, !isStaged { return ListRows.atRest }
-    let spare = rows - Self.rowsOfUsualDecision
-    return spare < ListRows.beside ? 0 : ListRows.beside
+    if canvas.isFocused(.actions) { return least }
+    guard canvas.context.isUnderNarration else { return 0 }
+    guard canvas.context.parts.stage != nil else { return 2 * least }
+    return rows >= Self.rowsOfUsualDecision + least ? least : 0
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect, title: String? = nil) {
-    guard !canvas.context.isPuzzling else {
-      let inner = canvas.framed(.actions, in: rect, title: title)
-      return canvas.line(" A hint shows who has decided what.", .dim, in: inner)
+    let context = canvas.context
+    var rest = rect.cut(top: 1).rest
+    let listRows = leastListRows(of: rest.height, canvas)
+    let besideDecision = rest.height - (decision == nil ? 0 : Self.rowsOfUsualDecision)
+    let command = context.commandRows(besideDecision, canvas.glyphs).suffix(
+      max(rest.height - listRows, 0))
+    let opened = renderDecision(
+      &canvas, in: rect, rows: rest.height - listRows - command.count, title: title)
+    rest = rest.cut(top: opened).rest
+    let isLong = rest.height - command.count >= Self.rowsOfLongList
+    if opened > 0, isLong { rest = rest.cut(top: 1).rest }
+    for run in command {
+      canvas.line(run.text, run.role, in: rest.inset(horizontal: 1))
+      rest = rest.cut(top: 1).rest
     }
+    guard !context.isPuzzling else {
+      return canvas.line(" A hint shows who has decided what.", .dim, in: rest)
+    }
+    let isNewestOpen = opened > 0 && decision.map { actions.last?.holds($0.step) } == true
+    let skipsNewest = isNewestOpen && !isLong && listRows == 0
+    ActionRows(rows: actions.dropLast(skipsNewest ? 1 : 0)).render(&canvas, in: rest)
+  }
+
+  /// Draws the pane's title and the decision, and returns the rows that the decision takes.
+  private func renderDecision(_ canvas: inout Canvas, in rect: Rect, rows: Int, title: String?)
+    -> Int
+  {
     let picture = PictureContext(canvas)
-    let rows = rect.height - 1
-    let listRows = leastListRows(of: rows, canvas)
-    guard let decision, case let view = DecisionView(decision: decision, picture: picture),
-      let (box, hasHeading) = view.box(
-        width: rect.width - 2, height: rows - listRows, needsHeading: listRows > 0)
+    guard let decision, !canvas.context.isPuzzling,
+      case let view = DecisionView(decision: decision, picture: picture),
+      let (box, hasHeading) = view.box(width: rect.width - 2, height: rows, needsHeading: false)
     else {
-      return ActionRows(rows: actions).render(
-        &canvas, in: canvas.framed(.actions, in: rect, title: title))
+      _ = canvas.framed(.actions, in: rect, title: title)
+      return 0
     }
-    let columns = rect.width - TextWidth.of(title ?? Pane.actions.title) - 6
+    let columns = rect.width - TextWidth.of(title ?? Pane.actions.title) - 5
     let heading = hasHeading ? nil : view.headings.first { TextWidth.of($0) <= columns }
     let subtitle = heading.map { [Span($0, canvas.colour(.title).adding(.bold))] } ?? []
-    let inner = canvas.framed(.actions, in: rect, title: title, subtitle: subtitle)
-    let isAlone = actions.isEmpty || !hasHeading
-    let spare = isAlone ? 0 : inner.height - box.neededHeight
-    let (above, below) = inner.cut(top: spare)
-    let list = above.cut(bottom: spare >= Self.rowsForGap ? 1 : 0).rest
-    if !list.isEmpty { ActionRows(rows: actions).render(&canvas, in: list) }
-    canvas.draw(box, picture, in: below.inset(horizontal: 1))
-    canvas.frame.decision = (decision, below)
+    let place = canvas.framed(.actions, in: rect, title: title, subtitle: subtitle).cut(
+      top: box.neededHeight
+    ).top
+    canvas.draw(box, picture, in: place.inset(horizontal: 1))
+    canvas.frame.decision = (decision, place)
+    return place.height
   }
 }
 

@@ -3,149 +3,94 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// The actions pane of the picture: when, who, what it did, and why.
+/// The steps in the picture's actions pane, newest first: when, who, what it did, and why.
 struct ActionRows {
-  let rows: [ActionLog.Row]
+  /// Oldest first.
+  let rows: ArraySlice<ActionLog.Row>
 
   /// Where the columns start.
   private struct Columns {
     let actor: Int
     let action: Int
-    let isBrief: Bool
   }
 
-  /// A pane that is tall and narrow has each reason in a row of its own, and gaps between actions.
-  private static let heightForReasonRows: Int = 16
-  private static let widthForReasonsInLine: Int = 100
-
-  private static let heightForWait: Int = 5
+  private static let mostRowsOfStep: Int = 2
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    let wait = rect.height >= Self.heightForWait ? wait(canvas.context) : nil
-    let list = rect.cut(bottom: wait == nil ? 0 : 1).rest
-    let cursor = canvas.context.cursor(.actions)
-    let fitted = ListCursor(selected: cursor.index, offset: cursor.offset).fitted(
-      count: rows.count, visible: list.height)
-    canvas.frame.geometry.rows[.actions] = list.height
+    guard !rect.isEmpty, !rows.isEmpty else { return }
+    let selected = min(canvas.context.cursor(.actions).index, rows.count - 1)
+    canvas.frame.geometry.rows[.actions] = rect.height
     canvas.reportFocus(in: .actions, count: rows.count) {
       "\(rows[$0].step.actor.name) \(text(of: rows[$0])): \(rows[$0].reason)"
     }
-    let visible = rows.indices.dropFirst(fitted.offset).prefix(list.height)
-    let columns = columns(for: visible, width: list.width)
-    let room = max(list.width - columns.action - 1, 1)
-    let hasReasonRows =
-      list.height >= Self.heightForReasonRows && list.width < Self.widthForReasonsInLine
-    let gap = hasReasonRows ? 1 : 0
-    // A long action takes a second row, and the oldest ones give way.
-    var shown: [(index: Int, lines: [String], height: Int)] = []
-    let isScrolled = fitted.selected == visible.first
-    for index in isScrolled ? Array(visible) : visible.reversed() {
-      let text = text(of: rows[index])
-      let lines = list.height > 1 ? Self.lines(of: text, columns: room) : [text]
-      let reason = rows[index].reason
-      // The newest reason, and the selected one, wrap where the others are cut.
-      let isCut = TextWidth.of(lines[lines.count - 1] + ": " + reason) > room
-      let wraps = isCut && index == fitted.selected || hasReasonRows
-      let wanted = wraps && !reason.isEmpty ? Self.lines(of: reason, columns: room).count : 0
-      let reasonRows = min(wanted, max(list.height - lines.count - gap, 0))
-      let height = lines.count + reasonRows + gap
-      shown.append((index, lines, height))
-      while shown.count > 1, shown.reduce(0, { $0 + $1.height }) > list.height {
-        // The selected row is never the one to give way.
-        let isPastSelection = shown.dropLast().contains { $0.index == fitted.selected }
-        shown.remove(at: isPastSelection ? shown.count - 1 : 0)
-      }
-      if shown.last?.index != index { break }
-    }
-    var rest = list
-    for (index, lines, height) in shown.sorted(by: { $0.index < $1.index }) {
-      let place = rest.cut(top: height - gap).top
-      render(rows[index], lines, columns, &canvas, in: place.cut(right: 1).rest)
-      if canvas.isFocused(.actions), index == fitted.selected {
+    // However the newer steps wrap, they leave the selected one its rows.
+    let mostNewer = max(rect.height / Self.mostRowsOfStep - 1, 0)
+    let shown = rows.indices.prefix(selected + mostNewer + 1).suffix(rect.height)
+    let columns = columns(for: shown, width: rect.width)
+    var rest = rect.cut(right: 1).rest
+    for index in shown.reversed() where !rest.isEmpty {
+      let lines = lines(
+        of: rows[index], isSelected: index == selected, in: rest.cut(left: columns.action).rest,
+        canvas)
+      let place = rest.cut(top: lines.count).top
+      render(rows[index], lines, columns, &canvas, in: place)
+      if canvas.isFocused(.actions), index == selected {
         canvas.markSelection(inColumn: place.x, of: place)
       }
-      rest = rest.cut(top: height).rest
+      rest = rest.cut(top: lines.count).rest
     }
-    guard let wait else { return }
-    let row = rect.row(list.height - rest.height)
-    renderLead("next", wait.actor, columns, &canvas, in: row)
-    canvas.line(wait.action.escapingControls, .dim, in: row.cut(left: columns.action).rest)
-  }
-
-  /// The next step, if it comes after a wait. The list would otherwise seem to have ended.
-  private func wait(_ context: ScreenContext) -> (actor: String, action: String)? {
-    guard context.parts.isOverview, !context.isBooting, !context.isQuizzing,
-      let next = context.next, let entry = next.outlook.entry,
-      let countdown = next.countdown(at: context.cluster.now)
-    else { return nil }
-    let action = (next.step ?? entry.step).futureRow(isRepeat: entry.isRepeat)
-    return (entry.step.actor.name, "\(action) in \(context.timeLeft(of: countdown))")
   }
 
   private func text(of row: ActionLog.Row) -> String {
     ((row.round.map { "round \($0): " } ?? "") + row.action.text).escapingControls
   }
 
-  private static func lines(of text: String, columns: Int) -> [String] {
-    guard TextWidth.of(text) > columns else { return [text] }
-    let room = TextWidth.prefix(text, columns: columns + 1).text
-    let first = room.utf8.lastIndex(of: UInt8(ascii: " ")).map { room[..<$0] } ?? room.dropLast()
-    return [String(first), String(text[first.endIndex...].drop { $0 == " " })]
+  /// A reason is whole, or is left out. On a stage, that of the selected step may take more rows.
+  private func lines(
+    of row: ActionLog.Row, isSelected: Bool, in area: Rect, _ canvas: borrowing Canvas
+  ) -> [[Span]] {
+    var style = canvas.colour(row.step.isTrouble ? .warn : .text)
+    if canvas.context.step.map(row.holds) == true { style = style.adding(.bold) }
+    let action = Span(text(of: row), style)
+    let columns = max(area.width, 1)
+    let bare = TextPane.wrapped([action], columns: columns)
+    let most = min(Self.mostRowsOfStep, max(area.height, 1))
+    guard bare.count <= most else {
+      return bare[..<(most - 1)] + [Array(bare[(most - 1)...].joined(separator: [Span(" ")]))]
+    }
+    let room = isSelected && canvas.context.isUnderNarration ? area.height : bare.count
+    let reason = canvas.span(": " + row.reason.escapingControls, .dim)
+    guard !row.reason.isEmpty, action.width + reason.width <= room * columns else { return bare }
+    let whole = TextPane.wrapped([action, reason], columns: columns)
+    return whole.count <= room ? whole : bare
   }
 
   private func columns(for shown: Range<Int>, width: Int) -> Columns {
-    let newest = rows.indices.last.map { rows[$0].step.at } ?? .zero
-    let isBrief = newest < .zero + .minutes(60)
-    let isEarly = newest < .zero + .minutes(10)
-    let columnsWithinHour = isEarly ? 6 : 7
-    let actor = isBrief ? columnsWithinHour : 9
+    let actor = Self.time(of: rows[rows.count - 1]).count + 2
     let longestName = shown.map { rows[$0].step.actor.name.count }.max() ?? 0
-    let isWide = width >= Self.widthForReasonsInLine
-    let longestProgram = "kube-controller-manager".count
-    let mostColumns = width >= 2 * longestProgram ? max(width / 4, longestProgram) : width / 4
-    let names = min(max(longestName, isWide ? 15 : 10), mostColumns)
-    return Columns(actor: actor, action: actor + names + (isWide ? 2 : 1), isBrief: isBrief)
+    let usualName = min("node controller".count, width / 4)
+    return Columns(actor: actor, action: actor + min(max(longestName, usualName), width / 3) + 1)
   }
 
-  private func renderLead(
-    _ time: String, _ actor: String, _ columns: Columns, _ canvas: inout Canvas, in row: Rect
-  ) {
-    let name = canvas.wholeWords(columns.action - columns.actor - 1).text(actor)
-    let indent = String(repeating: " ", count: max(columns.actor - 1 - time.count, 0))
-    canvas.line([canvas.span(indent + time + " ", .dim), canvas.span(name)], in: row)
+  /// `0:48`, `12:03` or `1:00:07`.
+  private static func time(of row: ActionLog.Row) -> Substring {
+    let whole = clockText(row.step.at).prefix { $0 != "." }
+    return whole.hasPrefix("0:0") ? whole.dropFirst(3) : whole.trimmingPrefix("0:")
   }
 
   private func render(
-    _ row: ActionLog.Row, _ lines: [String], _ columns: Columns, _ canvas: inout Canvas,
+    _ row: ActionLog.Row, _ lines: [[Span]], _ columns: Columns, _ canvas: inout Canvas,
     in rect: Rect
   ) {
-    let step = row.step
-    var time = clockText(step.at).prefix { $0 != "." }
-    if columns.isBrief { time = time.dropFirst(time.hasPrefix("0:0") ? 3 : 2) }
-    renderLead(String(time), step.actor.name, columns, &canvas, in: rect.row(0))
-    var style = canvas.colour(step.isTrouble ? .warn : .text)
-    if canvas.context.step.map(row.holds) == true {
-      style = (step.isTrouble ? style : canvas.colour(.title)).adding([.bold, .underline])
-    }
-    let area = rect.cut(left: columns.action).rest
+    let time = Self.time(of: row)
+    let indent = padded("", max(columns.actor - 1 - time.count, 0))
+    let name = canvas.wholeWords(columns.action - columns.actor - 1).text(row.step.actor.name)
+    canvas.line("\(indent)\(time) \(name)", .dim, in: rect)
     for (index, line) in lines.enumerated() {
-      canvas.line([Span(line, style)], in: area, row: index)
+      canvas.line(line, in: rect.cut(left: columns.action).rest, row: index)
     }
     canvas.frame.statements.append(row.action)
-    canvas.frame.actions.append(row)
-    canvas.spot(.action(step.record), of: .actions, in: rect)
-    guard !row.reason.isEmpty else { return }
-    let (reason, last) = (row.reason.escapingControls, rect.row(lines.count - 1))
-    let end = columns.action + TextWidth.of(lines[lines.count - 1])
-    let leastRoom = 24
-    if rect.height > lines.count {
-      let pieces =
-        rect.height > lines.count + 1 ? Self.lines(of: reason, columns: area.width) : [reason]
-      for (index, piece) in pieces.enumerated() {
-        canvas.line(piece, .dim, in: area, row: lines.count + index)
-      }
-    } else if end + 2 + min(reason.count, leastRoom) <= last.width {
-      canvas.line(": " + reason, .dim, in: last.cut(left: end).rest)
-    }
+    canvas.frame.actions.insert(row, at: 0)
+    canvas.spot(.action(row.step.record), of: .actions, in: rect)
   }
 }

@@ -7,8 +7,8 @@ struct MemberRows {
   let picture: ClusterPicture
 
   /// The columns beside a name in which the term leaves room for two entries.
-  private static let widthForTerm: Int = 24
-  private static let mostEntries: Int = 5
+  private static let widthForTerm: Int = 23
+  private static let mostEntries: Int = 3
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let observation = canvas.context.observation
@@ -98,10 +98,12 @@ struct MemberRows {
     if hasTerm, member.role == .leader, member.state == .running, member.isReachable {
       state += ", term \(member.term)"
     }
+    let lag = (canvas.context.observation.members.map(\.lastIndex).max() ?? 0) - member.lastIndex
+    let isBehind = member.lastIndex > 0 && lag > 1
     let head = [
       Span(padded(name, nameWidth + 1), canvas.colour(member.state == .running ? .text : .error)),
       Span(
-        padded(state + " ", hasTerm ? 15 : 10),
+        padded(state + " ", hasTerm && !isBehind ? 15 : 10),
         canvas.colour(role).adding(role == .text ? [] : .bold)),
     ]
     draw(head, of: member, &canvas, in: rect)
@@ -109,26 +111,22 @@ struct MemberRows {
     if let wait = picture.waits.first(where: { $0.kind == .election && $0.host == member.name }) {
       return canvas.waitBar(wait, in: rest)
     }
-    renderLog(of: member, &canvas, in: rest)
+    guard isBehind else { return renderLog(of: member, &canvas, in: rest) }
+    let forms = ["\(lag) entries behind", "\(lag) behind", "-\(lag)"]
+    canvas.line([Span(forms.fitting(rest.width), canvas.colour(.warn))], in: rest)
   }
 
-  /// The indices of the newest entries. What a member lacks, or cannot commit, is the story.
+  /// The indices of the newest entries. They are dim, but for one that is missing or not committed.
   private func renderLog(of member: Observation.Member, _ canvas: inout Canvas, in rect: Rect) {
     let last = canvas.context.observation.members.map(\.lastIndex).max() ?? 0
     let digits = String(last).count
     let count = min((rect.width + 1) / (digits + 1), Self.mostEntries, Int(clamping: last))
     guard count > 0, member.lastIndex > 0 else { return }
     let first = last - UInt64(count - 1)
-    // A member that is far behind shows where its log ends.
-    let indices =
-      member.lastIndex < first
-      ? [member.lastIndex] + (first...last).dropFirst() : Array(first...last)
-    let entries = indices.map { index -> Span in
+    let entries = (first...last).map { index -> Span in
       let text = index <= member.lastIndex ? String(index) : canvas.mark(.missing).text
-      let isSettled = index <= member.commit
-      let style =
-        member.state != .running || index > member.lastIndex
-        ? canvas.theme[.dim] : canvas.colour(isSettled ? .info : .warn)
+      let isSettled = index <= member.commit || member.state != .running
+      let style = isSettled ? canvas.theme[.dim] : canvas.colour(.warn)
       return Span(padded(text, digits), style)
     }
     let label = rect.width >= count * (digits + 1) + "log".count ? [canvas.span("log ", .dim)] : []

@@ -23,7 +23,7 @@ struct OverviewScreen: Screen {
   }
 
   /// Makes the whole cluster the subject again.
-  mutating func dismissSubject() { dismissed = rows?.machines.folding?.subject.id ?? dismissed }
+  mutating func dismissSubject() { dismissed = rows?.machines.subject?.id ?? dismissed }
 
   func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
     guard context.parts.stage == nil else {

@@ -1,208 +1,120 @@
 import Inspection
 import TerminalCore
-import Widgets
 
-/// Where the picture's four panes and the application are. Spare room goes to the machines first,
-/// and to old actions last.
+/// Where the picture's panes are. That depends on the window, on the cluster's machines and on the
+/// layout that the user has chosen, and never on what happens.
 struct PictureLayout {
-  enum Place: Int { case nodes, subject, application, pods, etcd, actions }
+  enum Place { case nodes, application, pods, etcd, actions, timeline }
 
-  /// Nil if the application is drawn instead of the machines.
+  /// Nil if the machines are not drawn.
   private(set) var plan: MachinePlan?
-  private var frames: [Place: Rect] = [:]
+  private(set) var frames: [Place: Rect] = [:]
+  private let machines: MachineRows
+  private let context: ScreenContext
 
-  subscript(place: Place) -> Rect? { frames[place] }
-
-  /// From this size on, the panes stand at the right of the machines.
   static let sizeForSidePanes: (width: Int, height: Int) = (160, 24)
-  /// These count the pane's title too.
-  private static let leastActions: Int = 3
-  private static let leastMiddle: Int = 4
+  /// From this height on, the application and the timeline join the side panes.
+  static let heightForApplication: Int = 32
+  /// The rows of the panes below the machines, by the view's least height. All count their titles.
+  private static let rowsBelow: [(view: Int, panes: Int)] = [(28, 9), (17, 7), (16, 6), (0, 4)]
   private static let leastPane: Int = 2
-  /// Two rows of the list, and a whole decision.
-  private static let actionsInStory: Int = 9
-  /// All components and a few pods on each worker, in their small boxes.
-  private static let modestMachines: Int = 16
-  /// A story's actions can spare this many rows, so that the cards stay still.
-  private static let shortCommandLog: Int = 4
-  private static let heightForCommandLog: Int = 28
-  /// The masters in full, the workers, the middle panes and a decision need this many rows together.
-  private static let heightForMasters: Int = 21
+  private static let applicationRows: Int = 9
+  private static let timelineRows: Int = 6
+  private static let mostActionRows: Int = 22
 
-  /// - Parameters:
-  ///   - whole: the view as it is without a notice or the command log. The machines are planned for
-  ///     it, so that a notice does not move them.
-  ///   - visible: what those leave of it.
-  init(_ rows: PictureRows, _ context: ScreenContext, whole: Rect, visible: Rect) {
-    let root: Box
+  /// - Parameter hasTimeline: false if the screen has one elsewhere.
+  init(_ rows: PictureRows, _ context: ScreenContext, in view: Rect, hasTimeline: Bool) {
+    machines = rows.machines
+    self.context = context
+    var below = Self.rowsBelow.first { view.height >= $0.view }?.panes ?? 0
+    if context.cluster.isPlanted(.layoutFollowsStory), machines.subject != nil { below += 1 }
+    let side = Self.sizeForSidePanes
     if context.isZoomed {
-      root = zoomed(rows, context, in: whole)
+      placeZoomed(in: view, hasApplication: rows.application != nil)
     } else if rows.isApplicationAlone {
-      let leastActions = context.isUnderNarration ? 0 : Self.leastActions
-      let subject = rows.subjectRows?.height ?? 0
-      let height = max(min(rows.applicationHeight + 1, visible.height - leastActions - subject), 2)
-      root = .column([
-        Self.pane(.application).height(.exactly(height)),
-        Self.pane(.subject).height(.exactly(subject)),
-        Self.pane(.actions),
-      ])
-    } else if Self.hasSidePanes(whole) {
-      root = withSidePanes(rows, context, in: whole)
+      let wanted = context.isUnderNarration ? rows.applicationHeight + 1 : 0
+      let parts = view.cut(top: max(view.height - below, wanted))
+      frames = [.application: parts.top, .actions: parts.rest]
+    } else if view.width >= side.width, view.height >= side.height {
+      let (left, right) = view.cut(right: min(max(view.width / 3, 56), 76))
+      placeMachinesAndApplication(in: left.cut(right: 1).rest, has: rows.application != nil)
+      placeColumn(in: right, hasTimeline: hasTimeline && view.height >= Self.heightForApplication)
+    } else if view.width < ScreenLayout.minimum.width {
+      placeOnPhone(in: placeMachines(in: view, leaving: max(below, 3 * Self.leastPane)))
     } else {
-      root = withPanesBelow(rows, context, in: whole, visibleRows: visible.height)
-    }
-    for (tag, frame) in Layout(root, in: visible, ellipsis: "").frames {
-      // A pane needs a row besides its title.
-      guard let place = Place(rawValue: tag), frame.height > (place == .subject ? 0 : 1) else {
-        continue
-      }
-      frames[place] = frame
+      placeBelow(in: placeMachines(in: view, leaving: below))
     }
   }
 
-  static func hasSidePanes(_ view: Rect) -> Bool {
-    view.width >= sizeForSidePanes.width && view.height >= sizeForSidePanes.height
-  }
+  private var etcdRows: Int { max(context.observation.members.count + 1, Self.leastPane) }
 
-  /// Where there is room, the machines make way for the command log.
-  private static func plannedHeight(of rect: Rect, _ context: ScreenContext) -> Int {
-    rect.height - (rect.height >= heightForCommandLog ? context.dockRows : 0)
-  }
-
-  private static func pane(_ place: Place) -> Box { Box.spacer.tagged(place.rawValue) }
-
-  /// Returns the rows of the Nodes pane.
-  private mutating func planMachines(
-    _ rows: PictureRows, _ context: ScreenContext, width: Int, most: Int, wanted: Int? = nil,
-    foldsMasters: Bool = false
-  ) -> Int {
-    let (titleRows, margins) = (1, 2)
+  /// Returns what is left below them.
+  ///
+  /// - Parameter wished: the rows that they leave unless that takes a smaller form.
+  private mutating func placeMachines(in rect: Rect, leaving rows: Int, wished: Int = 0) -> Rect {
+    let inner = rect.cut(top: 1).rest.inset(horizontal: 1)
     let plan = MachinePlan.largest(
-      rows.machines, context, width: width - margins, most: most - titleRows,
-      wanted: wanted.map { $0 - titleRows }, foldsMasters: foldsMasters)
+      machines, context, width: inner.width, most: inner.height - rows,
+      wanted: inner.height - wished)
     self.plan = plan
-    return titleRows + plan.outline.neededHeight
+    let (place, rest) = rect.cut(top: 1 + plan.outline.neededHeight)
+    frames[.nodes] = place
+    return rest.cut(top: rest.height > rows ? 1 : 0).rest
   }
 
-  private mutating func zoomed(_ rows: PictureRows, _ context: ScreenContext, in rect: Rect) -> Box
-  {
+  private mutating func placeZoomed(in view: Rect, hasApplication: Bool) {
     switch context.focus {
-    case .pods: return Self.pane(rows.application == nil ? .pods : .application)
-    case .etcd: return Self.pane(.etcd)
-    case .actions: return Self.pane(.actions)
-    default:
-      _ = planMachines(rows, context, width: rect.width, most: rect.height)
-      return Self.pane(.nodes)
+    case .pods: frames[hasApplication ? .application : .pods] = view
+    case .etcd: frames[.etcd] = view
+    case .actions: frames[.actions] = view
+    default: _ = placeMachines(in: view, leaving: 0)
     }
   }
 
-  private mutating func withSidePanes(_ rows: PictureRows, _ context: ScreenContext, in rect: Rect)
-    -> Box
-  {
-    let sideWidth = min(max(rect.width / 3, 56), 76)
-    let bands = rows.application?.bands.count ?? 0
-    let mostBands = 3
-    let objects =
-      rows.application.map {
-        ApplicationView(picture: rows.picture, application: $0).rowsForObjects
-      } ?? 0
-    let strips = min(bands, mostBands) * BandStrip.tallRows + objects
-    let forApplication = strips == 0 ? 0 : 2 + strips
-    let subject = rows.subjectRows?.height ?? 0
-    let height = Self.plannedHeight(of: rect, context) - subject
-    let machines = planMachines(
-      rows, context, width: rect.width - sideWidth - 1, most: height,
-      wanted: min(rect.height - forApplication - subject, height))
-    var left = [Self.pane(.nodes).height(.exactly(machines))]
-    if subject > 0 { left.append(Self.pane(.subject).height(.exactly(subject))) }
-    if rows.application != nil { left.append(Self.pane(.application)) }
-    let pods = min(rows.picture.workloads.count + 2, rect.height / 3)
-    let side = [
-      Self.pane(.pods).height(.exactly(pods)),
-      Self.pane(.etcd).height(.exactly(context.observation.members.count + 1)), Self.pane(.actions),
-    ]
-    return .row(
-      [.column(left, gap: 1), Box.column(side, gap: 1).width(.exactly(sideWidth))], gap: 1)
+  private mutating func placeMachinesAndApplication(in rect: Rect, has hasApplication: Bool) {
+    guard hasApplication else {
+      _ = placeMachines(in: rect, leaving: 0)
+      return
+    }
+    frames[.application] = placeMachines(
+      in: rect, leaving: 2 * Self.leastPane, wished: Self.applicationRows)
   }
 
-  private mutating func withPanesBelow(
-    _ rows: PictureRows, _ context: ScreenContext, in rect: Rect, visibleRows: Int
-  ) -> Box {
-    let folded = rows.picture.workloads.count(where: \.isFolded)
-    let listed =
-      max(rows.picture.workloads.count - folded + min(folded, 1), context.observation.members.count)
-      + 1
-    let wantedMiddle = max(listed, Self.leastMiddle)
-    // Under a lesson's text, what the scene is about comes before the actions.
-    let isCrowded = context.isUnderNarration && rect.height < 16
-    var leastBelow = Self.leastMiddle + (isCrowded ? 0 : Self.leastActions)
-    if context.isUnderNarration, Self.hasWorkerInTrouble(rows, context) {
-      // Its card needs two rows for its notes.
-      leastBelow = min(leastBelow, Self.leastMiddle + Self.leastActions - 2)
-    }
-    let usefulActions = context.isBig ? Self.leastActions : max(rect.height / 5, 5)
-    let foldsMasters =
-      rows.machines.folding?.keepsMasters == false && rect.width >= ScreenLayout.minimum.width
-      && rect.height < Self.heightForMasters + (rows.subjectRows?.height ?? 0)
-    // Beside masters in full, the smallest screen has no row to spare.
-    let hasSubjectRows = foldsMasters || rect.height >= Self.heightForMasters
-    let subject =
-      hasSubjectRows ? rows.subjectRows?.height ?? 0 : min(rows.subjectRows?.height ?? 0, 1)
-    let isStory = rows.machines.folding != nil && !context.isBig
-    let actionsMakeWay = isStory && context.dockRows <= Self.shortCommandLog
-    let height = (actionsMakeWay ? rect.height : Self.plannedHeight(of: rect, context)) - subject
-    let leastWanted = foldsMasters ? 0 : min(height - leastBelow, 11)
-    // Whatever covers the lowest rows, each of the four panes keeps one.
-    let uncovered = isCrowded ? height : visibleRows - subject - 2 * Self.leastPane
-    var most = min(height - leastBelow, uncovered)
-    if isStory {
-      // In a story about a workload, the masters' boxes shrink before its decisions do.
-      let besideStory = rect.height - subject - Self.leastMiddle - Self.actionsInStory
-      most = min(most, max(besideStory, Self.modestMachines))
-    }
-    let machines = planMachines(
-      rows, context, width: rect.width, most: most,
-      wanted: max(height - wantedMiddle - usefulActions - 1, leastWanted),
-      foldsMasters: foldsMasters)
-    let below = height - machines
-    var middle = min(wantedMiddle, max(below - Self.leastActions, min(below, Self.leastMiddle)))
-    // On the smallest screen, each of the four panes keeps a row.
-    if !isCrowded, below - middle < Self.leastPane {
-      middle = max(below - Self.leastPane, Self.leastPane)
-    }
-    let gap =
-      below > middle + usefulActions
-        && visibleRows - machines - subject > middle + Self.leastActions ? 1 : 0
-    // The middle panes shrink for the command log, so that the actions stay in sight.
-    let left = visibleRows - machines - subject - gap
-    if !isCrowded { middle = max(min(middle, left - Self.leastActions), Self.leastPane) }
-    let etcdWidth = min(max(rect.width * 2 / 5 + 4, 35), rect.width / 2)
-    let widthForTwoPanes = ScreenLayout.minimum.width
-    let pair =
-      rect.width >= widthForTwoPanes
-      ? Box.row([Self.pane(.pods), Self.pane(.etcd).width(.exactly(etcdWidth))]).height(
-        .exactly(middle))
-      : phonePanes(rows, context, room: below - gap - Self.leastActions)
-    return .column([
-      Self.pane(.nodes).height(.exactly(machines)), .blank(rows: gap),
-      Self.pane(.subject).height(.exactly(subject)), pair, Self.pane(.actions),
-    ])
+  /// The actions come first, because LAST is just above them.
+  private mutating func placeColumn(in column: Rect, hasTimeline: Bool) {
+    let (actions, lower) = column.cut(top: min(column.height / 2, Self.mostActionRows))
+    let (middle, timeline) = lower.cut(bottom: hasTimeline ? Self.timelineRows : 0)
+    frames[.actions] = actions.cut(bottom: 1).rest
+    frames[.timeline] = timeline
+    placePodsOverEtcd(in: middle.cut(bottom: hasTimeline ? 1 : 0).rest)
   }
 
-  private static func hasWorkerInTrouble(_ rows: PictureRows, _ context: ScreenContext) -> Bool {
-    context.observation.nodes.contains { node in
-      guard node.isWorker else { return false }
-      return !node.faults.isEmpty
-        || rows.picture.tiles(on: node.name).contains { $0?.state == .ghost }
+  private mutating func placeBelow(in rect: Rect) {
+    // Under a lesson's text, the pods and the members matter more than a decision.
+    guard !context.isUnderNarration || rect.height > etcdRows + Self.leastPane else {
+      let (pair, actions) = rect.cut(top: 2 * Self.leastPane)
+      let (pods, etcd) = pair.cut(right: rect.width * 9 / 20)
+      frames[.pods] = pods
+      frames[.etcd] = etcd
+      frames[.actions] = actions
+      return
     }
+    let (left, actions) = rect.cut(left: rect.width * 2 / 5 + 1)
+    frames[.actions] = actions
+    placePodsOverEtcd(in: left)
   }
 
-  /// A phone has no room for two panes side by side.
-  private func phonePanes(_ rows: PictureRows, _ context: ScreenContext, room: Int) -> Box {
-    let members = min(context.observation.members.count + 1, max(room / 2, 2))
-    let pods = min(rows.picture.workloads.count + 1, max(room - members, 2))
-    return .column([
-      Self.pane(.pods).height(.exactly(max(pods, 2))), Self.pane(.etcd).height(.exactly(members)),
-    ])
+  private mutating func placeOnPhone(in rect: Rect) {
+    let (upper, actions) = rect.cut(top: min(etcdRows + 3, rect.height - Self.leastPane))
+    frames[.actions] = actions
+    placePodsOverEtcd(in: upper)
+  }
+
+  private mutating func placePodsOverEtcd(in rect: Rect) {
+    let rowsOfTwoWorkloads = 3
+    let room = max(rect.height - rowsOfTwoWorkloads, Self.leastPane)
+    let (pods, etcd) = rect.cut(bottom: min(etcdRows, room))
+    frames[.pods] = pods
+    frames[.etcd] = etcd
   }
 }

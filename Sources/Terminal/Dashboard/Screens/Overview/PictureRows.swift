@@ -23,8 +23,6 @@ struct PictureRows: RowSource {
   var picture: ClusterPicture { machines.picture }
   var application: ApplicationPicture? { reading?.application }
 
-  var subjectRows: SubjectRows? { sketch.map { SubjectRows(sketch: $0, cluster: picture) } }
-
   /// - Parameter dismissed: the user's step whose subject the user has given up.
   init(
     _ context: ScreenContext, layout: OverviewLayout, dismissed: TraceID? = nil,
@@ -40,25 +38,20 @@ struct PictureRows: RowSource {
     let action = start.flatMap { shown[$0].step.record == dismissed ? nil : shown[$0].step }
     let machines = MachineRows(
       context, hasVerdicts: !isApplicationAlone, following: action, after: last?.machines)
-    let sketch = machines.folding.flatMap {
-      context.cluster.sketch(of: $0.subject, after: shown[(start ?? 0)...].flatMap(\.step.parts))
+    let sketch = machines.subject.flatMap {
+      context.cluster.sketch(of: $0, after: shown[(start ?? 0)...].flatMap(\.step.parts))
     }
     _machines = Shared(wrappedValue: machines)
     let picture = machines.picture
     let view = context.geometry.view
-    let heightForApplication = 32
+
     let isWide =
       view.width >= PictureLayout.sizeForSidePanes.width && picture.hasTiles && !context.isBig
-      && view.height + context.dockRows >= heightForApplication
+      && context.geometry.plannedHeight >= PictureLayout.heightForApplication
     let hasApplication = stage?.has(.application) ?? (isApplicationAlone || isWide)
     reading = hasApplication ? ApplicationReading(context, picture, after: last?.reading) : nil
     let application = reading?.application
-    // The application's picture has the Service already.
-    if case .service(let service, let selector, _)? = sketch, application != nil {
-      _sketch = Shared(wrappedValue: .fields(service, forms: ["selects " + selector], effect: nil))
-    } else {
-      _sketch = Shared(wrappedValue: sketch)
-    }
+    _sketch = Shared(wrappedValue: sketch)
 
     actions =
       stage.map { $0.has(.actions) ? shown.suffix(40).filter { context.tells($0.step) } : [] }

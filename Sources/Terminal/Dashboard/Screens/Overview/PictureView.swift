@@ -15,32 +15,65 @@ struct PictureView {
 
   func render(_ canvas: inout Canvas, in visible: Rect) {
     let context = canvas.context
-    let covered = context.isZoomed ? 0 : context.dockRows + canvas.coveredRows
-    let whole = Rect(
-      x: visible.x, y: visible.y, width: visible.width, height: visible.height + covered)
-    let layout = PictureLayout(rows, context, whole: whole, visible: visible)
-    canvas.frame.folds = rows.machines.folds
-    canvas.frame.folds?.hasFoldedMasters = layout.plan?.foldsMasters == true
-    if let place = layout[.nodes], let plan = layout.plan { renderNodes(plan, &canvas, in: place) }
-    if let place = layout[.subject] {
-      rows.subjectRows?.render(&canvas, in: place.inset(horizontal: 1))
+    // A notice is drawn over the panes. A role's bar, or a docked command, cuts their lowest rows off.
+    func view(adding rows: Int) -> Rect {
+      Rect(x: visible.x, y: visible.y, width: visible.width, height: visible.height + rows)
     }
-    if let place = layout[.application], let application = rows.application {
-      let inner = canvas.framed(.pods, in: place, title: "Application").inset(horizontal: 1)
-      let view = ApplicationView(picture: picture, application: application)
-      if layout.plan == nil {
-        view.render(&canvas, in: inner)
-      } else {
-        view.renderStrips(&canvas, in: inner)
-      }
+    let uncut = view(adding: canvas.coveredRows)
+    let whole = context.isZoomed ? uncut : view(adding: canvas.coveredRows + context.dockRows)
+    let hasStrip = canvas.frame.buffer.height >= ScreenLayout.heightForStripBelowPicture
+    let layout = PictureLayout(rows, context, in: whole, hasTimeline: !hasStrip)
+    // A pane needs a row besides its title.
+    let places = layout.frames.mapValues { $0.intersection(uncut) }.filter { $0.value.height > 1 }
+    if let place = places[.nodes], let plan = layout.plan { renderNodes(plan, &canvas, in: place) }
+    if let place = places[.application] {
+      renderApplication(&canvas, in: place, isAlone: layout.plan == nil)
     }
-    if let place = layout[.pods] {
-      renderPods(&canvas, in: place, takesFocus: layout[.application] == nil)
+    if let place = places[.pods] {
+      WorkloadsPane(picture: picture, sketch: rows.sketch)
+        .render(&canvas, in: place, takesFocus: places[.application] == nil)
     }
-    if let place = layout[.etcd] { MemberRows(picture: picture).render(&canvas, in: place) }
-    guard let place = layout[.actions] else { return }
-    if let hops { return hops.render(&canvas, in: place) }
-    DecisionPane(actions: rows.actions, decision: rows.decision).render(&canvas, in: place)
+    if let place = places[.etcd] { MemberRows(picture: picture).render(&canvas, in: place) }
+    if let place = places[.timeline], hops == nil {
+      canvas.frame.geometry.timelinePane = canvas.framed("Timeline", in: place)
+    }
+    if let place = places[.actions] { renderActions(&canvas, in: place) }
+    nameSelectionIfUnmarked(&canvas)
+  }
+
+  private func renderApplication(_ canvas: inout Canvas, in rect: Rect, isAlone: Bool) {
+    guard let application = rows.application else { return }
+    let title = "Application"
+    let change = isAlone ? rows.sketch?.words(columns: rect.width - title.count - 6, canvas) : nil
+    let inner = canvas.framed(.pods, in: rect, title: title, subtitle: change ?? [])
+    let view = ApplicationView(picture: picture, application: application)
+    if isAlone {
+      view.render(&canvas, in: inner.inset(horizontal: 1))
+    } else {
+      view.renderStrips(&canvas, in: inner.inset(horizontal: 1))
+    }
+  }
+
+  private func renderActions(_ canvas: inout Canvas, in rect: Rect) {
+    if let hops { return hops.render(&canvas, in: rect) }
+    if let newest = rows.actions.last {
+      canvas.spot(.action(newest.step.record), of: .actions, in: rect.row(0))
+    }
+    DecisionPane(actions: rows.actions, decision: rows.decision).render(&canvas, in: rect)
+  }
+
+  /// Keys act on what is selected, even if the picture has no room for it.
+  private func nameSelectionIfUnmarked(_ canvas: inout Canvas) {
+    let context = canvas.context
+    guard !canvas.frame.marksSelection, context.showsSelection, !context.hasOverlay,
+      let selectedName = context.selectedName,
+      let pane = canvas.frame.geometry.panes[context.focus] ?? canvas.frame.geometry.panes[.nodes]
+    else { return }
+    let name = canvas.wholeWords(pane.width * 2 / 3).name(selectedName)
+    let label = canvas.span(" " + canvas.glyphs.selected + name, .borderFocused)
+    let place = pane.row(0).cut(right: 1).rest.cut(left: "Application".count + 2).rest
+    canvas.frame.buffer.fill(place, canvas.theme.base)
+    canvas.line([label], in: place)
   }
 
   private func renderNodes(_ plan: MachinePlan, _ canvas: inout Canvas, in rect: Rect) {
@@ -83,18 +116,16 @@ struct PictureView {
     }
   }
 
-  private func renderPods(_ canvas: inout Canvas, in rect: Rect, takesFocus: Bool) {
-    var subtitle: [Span] = []
-    if canvas.isFocused(.pods), case .pod(let uid)? = canvas.context.selectedRow(in: .pods),
-      let pod = canvas.context.observation.pods[uid]
-    {
-      let forms = ["\(pod.key.name) \(pod.summary.status)", pod.key.name]
-      subtitle = [canvas.span(forms.fitting(rect.width - 10), .title)]
+}
+
+extension ScreenContext {
+  fileprivate var selectedName: String? {
+    switch selectedRow {
+    case .control(let role, let host)?: "\(role.shortName) on \(host)"
+    case .member(let name)?, .host(let name)?: name
+    // A worker that has no card is named by its zone.
+    case .action?, .node?: nil
+    default: selectedObject()?.key.name
     }
-    let inner =
-      takesFocus
-      ? canvas.framed(.pods, in: rect, subtitle: subtitle)
-      : canvas.framed(Pane.pods.title, in: rect, subtitle: subtitle)
-    WorkloadSlots(picture: picture).render(&canvas, in: inner.inset(horizontal: 1))
   }
 }

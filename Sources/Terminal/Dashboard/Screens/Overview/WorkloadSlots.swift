@@ -3,9 +3,13 @@ import Inspection
 import KubeAPI
 import TerminalCore
 
-/// The Pods pane of the picture: for each workload, one slot per desired replica.
+/// For each workload, one slot per desired replica.
 struct WorkloadSlots {
   let picture: ClusterPicture
+  var sketch: SubjectSketch?
+
+  /// A narrower row says `6/8` for `want 8, ready 6`.
+  private static let widthForWords: Int = 28
 
   /// What all rows have in common, so that they line up.
   private struct Columns {
@@ -45,21 +49,29 @@ struct WorkloadSlots {
         "\(listed - order.count) more, "
         + (hidden > 0 ? "\(hidden) of them short of pods" : "all ready")
     }
-    canvas.frame.folds?.listed = order.map { all[$0].reference.key.name }
     let nameWidth = min(
       (order.map { all[$0].reference.key.name.count }.max() ?? 0) + 1,
       max(rect.width / 3, rect.width - 32))
     let columns = Columns(
       nameWidth: nameWidth, mostDesired: all.map { $0.desired }.max() ?? 0,
-      remarkWidth: all.compactMap { $0.remarks.last?.count }.max() ?? 0)
+      remarkWidth: order.compactMap { remarks(on: all[$0], canvas).last?.count }.max() ?? 0)
     let tiles = PodTiles(cluster: picture, picture: PictureContext(canvas))
     for (row, index) in order.enumerated() {
       render(index, columns, tiles, &canvas, in: rect.row(row))
     }
-    // The cluster's own pods are the story only while nothing else is.
-    let isStory = order.count < listed || canvas.context.step == nil && canvas.context.hop == nil
-    guard order.count < rect.height, isStory else { return }
+    guard order.count < rect.height else { return }
     canvas.line(summary, .dim, in: rect, row: order.count)
+  }
+
+  /// From the longest form to the shortest.
+  private func remarks(on workload: ClusterPicture.Workload, _ canvas: borrowing Canvas) -> [String]
+  {
+    guard case .service(let service, _, let targets)? = sketch,
+      let target = targets.first(where: { $0.workload == workload.reference })
+    else { return workload.remarks }
+    guard target.hasEndpoints else { return [target.labels.escapingControls, ""] }
+    let arrow = canvas.glyphs.alphabet == .ascii ? "<" : "◀"
+    return ["\(arrow) Service \(service.key.name)", "\(arrow) Service", arrow]
   }
 
   private func render(
@@ -71,28 +83,29 @@ struct WorkloadSlots {
     let isLit = canvas.context.isActedOn(workload.reference.kind, workload.reference.key)
     canvas.frame.buffer.line(
       canvas.wholeWords(name.width - 1).name(workload.reference.key.name), in: name,
-      style: (isLit ? canvas.theme[.boxActor] : colour).adding(.bold),
+      style: colour.adding(isLit ? [.bold, .underline] : .bold),
       ellipsis: canvas.glyphs.ellipsis)
     // The slots have room for a rollout's surge, so that the counts stay where they are.
     let most = columns.mostDesired
-    let countsWidth = "want , ready ".count + 2 * String(most).count + 1
-    let remarkWidth = columns.remarkWidth
-    let (slots, words) = rest.cut(
-      left: max(
-        min(max(min(most, rest.width) * 3 + 1, 16), rest.width - countsWidth - remarkWidth), 4))
+    let hasWords = rect.width >= Self.widthForWords
+    let countsWidth = (hasWords ? "want , ready " : "/").count + 2 * String(most).count + 1
+    let spare = rest.width - countsWidth
+    let leastSlots = min(most + 2, 8)
+    let hasRemarks = columns.remarkWidth > 0 && spare - columns.remarkWidth >= leastSlots
+    // Without a remark, the counts need no blank after them.
+    let room = hasRemarks ? spare - columns.remarkWidth : spare + 1
+    let (slots, words) = rest.cut(left: max(min(max(min(most, rest.width) * 3 + 1, 16), room), 4))
     let working = workload.ready - workload.dead
     let noun = workload.reference.kind == .job ? "done" : workload.dead > 0 ? "alive" : "ready"
     let shortage: Role = workload.dead > 0 || working == 0 ? .error : .warn
     let role: Role = working >= workload.desired ? .text : shortage
-    canvas.line(
-      [
-        canvas.span("want \(workload.desired), \(noun) "),
-        Span("\(working)", canvas.colour(role).adding(.bold)),
-      ],
-      in: words)
+    let count = Span("\(working)", canvas.colour(role).adding(.bold))
+    let sentence = [canvas.span("want \(workload.desired), \(noun) "), count]
+    canvas.line(hasWords ? sentence : [count, canvas.span("/\(workload.desired)")], in: words)
     let remarks =
       workload.dead > 0
-      ? ["but etcd says \(workload.ready)", "etcd says \(workload.ready)"] : workload.remarks
+      ? ["but etcd says \(workload.ready)", "etcd says \(workload.ready)"]
+      : remarks(on: workload, canvas)
     let end = words.cut(left: countsWidth).rest
     canvas.line(
       (remarks + [""]).fitting(end.width),

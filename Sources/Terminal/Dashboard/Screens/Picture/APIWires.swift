@@ -16,7 +16,7 @@ struct APIWires {
     let context = canvas.context
     let masters = plan.masters.map { context.observation.nodes[$0] }
     var strokes = StrokeGrid(rect)
-    for master in masters where master.isPowered && !plan.foldsMasters {
+    for master in masters where master.isPowered {
       addInnerWires(of: master.name, to: &strokes)
     }
     addStoreWire(masters, context, to: &strokes)

@@ -22,10 +22,6 @@ struct Circuit {
     guard let hub = placed[.hub] else { return }
     let nodes = context.observation.nodes
     let masters = plan.masters.map { nodes[$0].name }
-    if plan.foldsMasters, let server = masters.lazy.compactMap({ placed[.apiServer, on: $0] }).first
-    {
-      for name in masters { toHub[name] = [Point(x: server.middle.x, y: hub.y)] }
-    }
     for name in masters {
       guard let card = placed[.item(.node(name))] else { continue }
       let x = placed[.aisle(name)]?.x ?? card.middle.x

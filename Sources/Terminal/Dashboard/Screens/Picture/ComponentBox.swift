@@ -19,8 +19,6 @@ struct ComponentBox {
   private var title: [String]
   /// The second line of a tall box.
   private var detail: [String] = []
-  /// What it has compared, if it acts.
-  private var comparison: [String] = []
 
   /// Nil if the machine has no such component.
   init?(_ role: Process.Role, on host: Int, _ wiring: Wiring, _ picture: PictureContext) {
@@ -47,17 +45,16 @@ struct ComponentBox {
     case .running: describeRunning()
     }
     guard picture.isActing(process) else { return }
-    // Gold says more than white would.
+    // The leader stays gold.
     if look != .leading { look = .acting }
     if picture.context.hop?.isFailure == true { look = .stopped }
-    comparison = picture.context.step?.comparison ?? []
-    detail = comparison + detail
   }
 
   /// Whether it is worth a place on a card that has none for it otherwise.
   var isNotable: Bool {
     let isUnwell = [.unwell, .waiting, .stopped].contains(look)
-    return isUnwell || look == .acting || picture.selection == row
+    let isInHop = look == .acting && picture.context.hop != nil
+    return isUnwell || isInHop || picture.selection == row
   }
 
   private var row: RowID { RowID(process.role, on: machine) }
@@ -85,10 +82,9 @@ struct ComponentBox {
     return hasShortName ? title.prefix(1).map { " \($0) " } + title.dropFirst() : title
   }
 
-  /// The words for the row below a low box: that it stands by, or what it has compared.
+  /// The words for the row below a low box: that it stands by.
   var note: Box {
-    guard comparison.isEmpty else { return picture.note(comparison + [""], .title) }
-    return look == .standingBy ? picture.note(detail + [""], .dim) : .spacer
+    look == .standingBy ? picture.note(detail + [""], .dim) : .spacer
   }
 
   /// Its title without the name of etcd, for a box that has the machine's name instead.
@@ -104,7 +100,7 @@ struct ComponentBox {
     case .standingBy: theme[.dim]
     case .leading: theme[.boxLeader]
     case .leadingAlone: theme[.boxStaleLeader]
-    case .acting: theme[.boxActor]
+    case .acting: theme.lit(theme[.box])
     case .waiting: theme[.boxWaiting]
     case .unwell: theme[.boxUnwell]
     case .stopped: theme[.boxAlarm]

@@ -46,15 +46,13 @@ struct MachineDiagram {
       case .raftWire: return Box.spacer.tagged(picture.tag(.raftRow))
       case .etcd: return EtcdMachines(plan: plan, rows: rows, picture: picture).box(width: width)
       case .storeWire: return Box.spacer.tagged(picture.tag(.storeRow))
-      case .masters where plan.foldsMasters:
-        return FoldedMasters(plan: plan, rows: rows, picture: picture).box
       case .masters: return masters(picture, in: masterRow)
       case .hub:
         let hasWiresBelow = plan.hasUplinks && !plan.workers.isEmpty
         let hub = HubRow(
           plan: plan, wiring: rows.wiring, picture: picture, isUserSending: isUserSending,
           width: width,
-          tapsAbove: plan.foldsMasters ? Array(width / 3...width * 3 / 5) : masterRow.middles,
+          tapsAbove: masterRow.middles,
           tapsBelow: hasWiresBelow ? workers.row.middles : [])
         return .column(hub.boxes)
       case .workers(let line):

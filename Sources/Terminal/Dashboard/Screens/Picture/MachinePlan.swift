@@ -8,7 +8,7 @@ enum PictureScale: Comparable, CaseIterable {
   case compact
   /// As compact, with a row of wires above and below the load balancer.
   case linked
-  /// With wires inside the masters, and each worker's kubelet.
+  /// With wires inside the masters.
   case medium
   /// With every component, in tall boxes that have a second line.
   case tall
@@ -31,7 +31,7 @@ struct MachinePlan {
   let masters: [Int]
   let workers: [Int]
   private(set) var master: MasterForm
-  let worker: WorkerForm
+  private(set) var worker: WorkerForm
   let workerWidth: Int
   let arrangement: Workers
   private(set) var hasRaftRow: Bool
@@ -42,8 +42,6 @@ struct MachinePlan {
   private(set) var workerRows: Int
   /// Whether it has had to give up rows that its smallest form has.
   private(set) var isSqueezed: Bool = false
-  /// Whether all masters share one row.
-  private(set) var foldsMasters: Bool = false
   private let hasZones: Bool
 
   static let widestMaster: Int = 49
@@ -51,6 +49,8 @@ struct MachinePlan {
   private static let narrowestWorker: Int = 12
   private static let wideWorker: Int = 21
   private static let mostPodRows: Int = 8
+  /// The overview's cards do not grow with their pods.
+  private static let podsInOverview: Int = 4
   private static let mostCellRows: Int = 10
 
   /// Whether the wires to the load balancer have rows of their own.
@@ -65,7 +65,7 @@ struct MachinePlan {
       if hasRaftRow { tiers.append(tier(.raftWire, rows: 1)) }
       if etcdRows > 0 { tiers += [tier(.etcd, rows: etcdRows), tier(.storeWire, rows: 1)] }
       tiers += [
-        tier(.masters, rows: foldsMasters ? 1 : master.height),
+        tier(.masters, rows: master.height),
         tier(.hub, rows: hasUplinks ? 2 : 1),
       ]
     }
@@ -87,21 +87,17 @@ struct MachinePlan {
   /// - Parameters:
   ///   - most: the rows that it may take. If even its least form needs more, it is higher.
   ///   - wanted: the rows beyond which the workers' cards do not grow.
-  ///   - foldsMasters: whether the masters give their room to the story's subject.
   static func largest(
-    _ rows: MachineRows, _ context: ScreenContext, width: Int, most: Int, wanted: Int? = nil,
-    foldsMasters: Bool = false
+    _ rows: MachineRows, _ context: ScreenContext, width: Int, most: Int, wanted: Int? = nil
   ) -> MachinePlan {
     let nodes = Nodes(rows, context)
+    let isOverview = context.parts.isOverview
     let heightForThreeLines = 36
     let mostLines = most >= heightForThreeLines ? 3 : 2
     func plan(_ scale: PictureScale, _ arrangement: Workers) -> MachinePlan {
-      var plan = MachinePlan(scale, arrangement, nodes, context, width: width)
-      plan.foldsMasters = foldsMasters
-      if foldsMasters { plan.hasRaftRow = false }
-      return plan
+      MachinePlan(scale, arrangement, nodes, context, width: width)
     }
-    let scales = (foldsMasters ? [.compact] : PictureScale.allCases).reversed().filter {
+    let scales = PictureScale.allCases.reversed().filter {
       $0 < .tall
         || cardWidth(nodes.masters.count, in: width, widestMaster) >= MasterForm.widthForPair
     }
@@ -112,8 +108,10 @@ struct MachinePlan {
     let area = Rect(x: 0, y: 0, width: width, height: most)
     var chosen =
       usable.lazy.map { plan($0.0, $0.1) }.first { $0.outline.fits(area) }
-      ?? plan(.compact, cards.first?.isOneLine == true ? cards[0] : .cells).squeezed(into: most)
-    chosen.growWorkers(rows, toward: min(wanted ?? most, most))
+      ?? plan(.compact, cards.first?.isOneLine == true ? cards[0] : .cells).squeezed(
+        into: most, keepsKubelet: !isOverview)
+    chosen.growWorkers(
+      pods: isOverview ? podsInOverview : rows.capacity, toward: min(wanted ?? most, most))
     return chosen
   }
 
@@ -151,22 +149,23 @@ struct MachinePlan {
     workerRows = arrangement.isCards ? worker.fixedRows + leastPodRows : leastCellRows
   }
 
-  /// Gives up the second row of pods, then Raft's wire, and then a row of the masters.
-  private func squeezed(into most: Int) -> MachinePlan {
+  /// Gives up the kubelet if it may, the second row of pods, Raft's wire, and then a row of the masters.
+  private func squeezed(into most: Int, keepsKubelet: Bool) -> MachinePlan {
     var plan = self
     plan.isSqueezed = true
+    if !keepsKubelet { plan.worker.dropKubelet() }
     plan.workerRows = max(
-      workerRows - (outline.neededHeight - most), arrangement.isCards ? worker.fixedRows + 1 : 2)
+      workerRows - (outline.neededHeight - most),
+      arrangement.isCards ? plan.worker.fixedRows + 1 : 2)
     if plan.outline.neededHeight > most { plan.hasRaftRow = false }
     if plan.outline.neededHeight > most { plan.master.pairUp() }
     return plan
   }
 
-  private mutating func growWorkers(_ rows: MachineRows, toward height: Int) {
+  private mutating func growWorkers(pods: Int, toward height: Int) {
     let noteRows = 1
-    // What the masters give up is taken at once, so that a new pod moves no pane.
-    let leastPods = foldsMasters ? 3 : 2
-    let podRows = min(max(rows.capacity, leastPods), Self.mostPodRows) * (scale == .tall ? 2 : 1)
+    let leastPods = 2
+    let podRows = min(max(pods, leastPods), Self.mostPodRows) * (scale == .tall ? 2 : 1)
     let useful = worker.fixedRows + podRows + noteRows + (scale >= .medium ? 1 : 0)
     let spare = (height - outline.neededHeight).atLeastZero / max(lines, 1)
     workerRows = max(
@@ -243,6 +242,12 @@ private struct Nodes {
     let mostCards = 60
     if hasZones, workers.count <= mostCards {
       workers.sort { (nodes[$0].zone, $0) < (nodes[$1].zone, $1) }
+    }
+    guard !context.parts.isOverview else {
+      let rowsWithoutWorkers = 4
+      if masters.count == 1 || context.cluster.isBare { statusRows = 1 }
+      if workers.isEmpty { statusRows = rowsWithoutWorkers }
+      return
     }
     let running = masters.map { nodes[$0] }.filter(\.isPowered)
     let guests = running.map { rows.picture.tiles(on: $0.name).count }.max() ?? 0

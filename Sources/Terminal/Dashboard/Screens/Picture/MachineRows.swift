@@ -7,14 +7,11 @@ struct MachineRows: Sendable {
   let picture: ClusterPicture
   let wiring: Wiring
   /// Nil while the subject is the whole cluster.
-  let folding: Folding?
+  let subject: StorySubject?
   /// The most tiles in one card.
   let capacity: Int
   /// The scheduler's verdicts for the lit step, or else for the first pod that waits for a node.
   private(set) var choice: (step: TraceID?, choice: SchedulingChoice)?
-
-  /// From this height of the view on, every pod has room for its name.
-  private static let heightForAllPods: Int = 32
 
   /// - Parameters:
   ///   - hasVerdicts: whether the scheduler's verdicts will be drawn.
@@ -24,14 +21,9 @@ struct MachineRows: Sendable {
     after last: MachineRows?
   ) {
     var picture = context.picture(after: last?.picture)
-    folding =
-      picture.hasTiles
-      ? action.flatMap { Folding(after: $0, context, picture, last: last?.folding) } : nil
-    picture.mark(subject: folding?.subject.workloads ?? [])
-    let isShort = context.geometry.view.height + context.dockRows < Self.heightForAllPods
-    if let folding, isShort, !context.isZoomed, !folding.subject.workloads.isEmpty {
-      picture.fold(besides: folding.keptWorkloads)
-    }
+    subject =
+      picture.hasTiles ? action.flatMap { Self.subject(of: $0, context, last?.subject) } : nil
+    picture.mark(subject: subject?.workloads ?? [])
     if let stage = context.parts.stage, !stage.workloads.isEmpty {
       picture.fold(
         besides: Set(picture.workloads.map(\.reference).filter(stage.isAbout(workload:))))
@@ -55,17 +47,17 @@ struct MachineRows: Sendable {
     }
   }
 
-  var folds: MainScreen.Frame.Folds? {
-    guard let folding else { return nil }
-    func names(_ matches: (ClusterPicture.Workload) -> Bool) -> [String] {
-      picture.workloads.filter(matches).map(\.reference.key.name)
+  /// It is found once, unless the user's command goes on to more objects.
+  private static func subject(of step: Step, _ context: ScreenContext, _ known: StorySubject?)
+    -> StorySubject?
+  {
+    if let known, known.id == step.record, known.objects.count >= step.subjects.unique.count {
+      return known
     }
-    return MainScreen.Frame.Folds(
-      subject: folding.subject.id, subjectName: names(\.isSubject).first, folded: names(\.isFolded),
-      whole: names(\.isWhole))
+    return context.cluster.subject(of: step)
   }
 
-  /// A size that shrinks only when half is left over, so that the panes do not move with every pod.
+  /// A size that shrinks only when half is left over, so that a stage does not move with every pod.
   static func steady(_ wanted: Int, _ before: Int?) -> Int {
     before.flatMap { wanted * 2 >= $0 ? max($0, wanted) : nil } ?? wanted
   }

@@ -31,13 +31,16 @@ struct MasterCard {
   }
 
   private func title(width: Int, note: Box?) -> Box {
-    CardTitle(name: node.name, picture: picture, isOff: !node.isPowered, isLit: notes.isActedOn)
-      .withPort(width: width) { columns in
-        let zone = plan.zoneNote(of: node, picture)
-        guard let badge = notes.badge(columns: columns) else { return note ?? zone }
-        guard let zone, zone.longestWidth + badge.longestWidth < columns else { return badge }
-        return .row([zone.width(.fit), badge], gap: 1)
-      }
+    CardTitle(
+      name: node.name, picture: picture, isOff: !node.isPowered,
+      isLit: notes.isLit(besides: plan.master.roles)
+    )
+    .withPort(width: width) { columns in
+      let zone = plan.zoneNote(of: node, picture)
+      guard let badge = notes.badge(columns: columns) else { return note ?? zone }
+      guard let zone, zone.longestWidth + badge.longestWidth < columns else { return badge }
+      return .row([zone.width(.fit), badge], gap: 1)
+    }
   }
 
   // MARK: A master that runs
@@ -45,7 +48,7 @@ struct MasterCard {
   private func poweredContent(width: Int) -> Box {
     let form = plan.master
     let ownNotes = notes.all(besides: form.roles)
-    var boxes = [title(width: width, note: form.hasStatus ? nil : ownNotes.first)]
+    var boxes = [title(width: width, note: form.hasStatus ? nil : besideName(ownNotes))]
     var above: [ComponentBox?] = []
     for tier in form.tiers {
       switch tier {
@@ -60,6 +63,13 @@ struct MasterCard {
       }
     }
     return .column(boxes)
+  }
+
+  /// Without a row for them, the user's pods or else the first note stand beside the name.
+  private func besideName(_ notes: [Box]) -> Box? {
+    let tiles = rows.picture.tiles(on: node.name)
+    guard !tiles.isEmpty, node.faults.isEmpty else { return notes.first }
+    return PodTiles(cluster: rows.picture, picture: picture).box(tiles, capacity: 0)
   }
 
   private func component(_ role: Process.Role) -> ComponentBox? {

@@ -14,9 +14,12 @@ struct NodeNotes {
   private var context: ScreenContext { picture.context }
   private var isCutOff: Bool { context.cluster.isCutOff(node.host) }
 
-  /// Whether the current step changes the Node itself.
-  var isActedOn: Bool {
-    node.isPowered && !isCutOff && context.isActedOn(.node, ObjectKey(name: node.name))
+  /// Whether the current step changes the Node itself, or is that of a component without a box.
+  func isLit(besides drawn: [Process.Role]) -> Bool {
+    guard node.isPowered, !isCutOff else { return false }
+    if context.isActedOn(.node, ObjectKey(name: node.name)) { return true }
+    guard context.parts.isOverview, let role = context.step?.role else { return false }
+    return !drawn.contains(role) && context.isActing(role, on: node.name)
   }
 
   /// What is really wrong with the machine, in a word or two.
@@ -161,7 +164,7 @@ struct NodeNotes {
   /// The node's values of the labels that pods ask for, or on a stage all that the user has set.
   private var labels: Box? {
     let hasAll = picture.has(.labels)
-    let wanted = (rows.picture.wantedLabels + (rows.folding?.subject.changedNodeLabels ?? []))
+    let wanted = (rows.picture.wantedLabels + (rows.subject?.changedNodeLabels ?? []))
       .unique
     guard hasAll || !wanted.isEmpty && context.parts.stage == nil,
       let own = context.cluster.object(.node, ObjectKey(name: node.name))?.metadata.labels
@@ -185,7 +188,7 @@ struct NodeNotes {
   private var shortage: Box? {
     let shortPercent: Int64 = 85
     let isShort = node.cpuRequested * 100 >= node.cpuAllocatable * shortPercent
-    let isSubject = node.isWorker && rows.folding?.subject.changesRequestedCPU == true
+    let isSubject = node.isWorker && rows.subject?.changesRequestedCPU == true
     let isWanted =
       context.parts.stage.map { $0.has(.cpu) && node.isWorker } ?? (isShort || isSubject)
     guard isWanted, node.cpuAllocatable > 0 else { return nil }

@@ -14,7 +14,7 @@ enum PicturePart: Hashable {
   case aisle(String)
   /// Where the wire of a worker, or of a zone, leaves its card.
   case uplink(String)
-  case raftRow, storeRow, hub, foldedMasters
+  case raftRow, storeRow, hub
   /// Where a wire of the application starts, turns or ends.
   case anchor(Int)
 }
@@ -88,7 +88,7 @@ final class PictureContext {
   func name(_ name: String, columns: Int, isOff: Bool, isLit: Bool) -> Box {
     let text = WholeWords(columns: columns, ellipsis: theme.glyphs.ellipsis).name(name)
     let usual = colour(isOff ? .error : .title)
-    let style = isLit ? theme[.boxActor] : usual
+    let style = isLit ? theme.lit(theme[.boxPlain]) : usual
     return .text([text], style.adding(.bold))
   }
 

@@ -27,7 +27,9 @@ struct PlacedPicture {
   /// The frame of what is selected. A component or a worker that is not drawn has that of what holds it.
   fileprivate func frame(of selection: RowID, _ context: ScreenContext) -> Rect? {
     if let own = frames[.item(selection)] { return own }
-    guard context.parts.isMap || context.focus == .control, let machine = context.selectedMachine
+    // The overview names such a component in its title instead.
+    guard context.parts.isMap || context.focus == .control && !context.parts.isOverview,
+      let machine = context.selectedMachine
     else { return nil }
     return frames[.item(.node(machine))]
   }
@@ -85,7 +87,12 @@ extension Canvas {
       }
     }
     guard let x = columns.first(where: { isFree($0, in: frame.buffer) }) else {
-      return frame.buffer.restyle(place, Style(attributes: [.bold, .underline]))
+      frame.buffer.restyle(place, Style(attributes: [.bold, .underline]))
+      let edge = [place.x, place.right - 1].first {
+        frame.buffer[$0, place.middle.y].scalar == 0x20
+      }
+      if let edge { markSelection(inColumn: edge, of: place) }
+      return
     }
     // The first and the last row of a tall box are only half filled.
     markSelection(inColumn: x, of: isCard || place.height < 3 ? place : place.inset(vertical: 1))

@@ -29,7 +29,7 @@ struct PodTiles {
     tile.workload.map { cluster.workloads[$0].isFolded } ?? false
   }
 
-  /// A small mark for each pod that the story is not about.
+  /// A small mark for each pod that a stage is not about.
   private func marks(_ tiles: [Tile]) -> Box {
     .sized { width, _ in
       let sign = picture.isAscii ? "." : "▪"
@@ -124,13 +124,12 @@ struct PodTiles {
   /// The fill of a pod's tile; nil if it has none.
   func fill(of tile: Tile) -> Style? {
     let theme = picture.theme
-    // A pod that fails keeps its colour.
-    if picture.context.isActedOn(.pod, tile.key), tile.state != .failing {
-      // In a rollout, the shade tells the versions apart.
-      let isMixed = tile.workload.map { cluster.workloads[$0].isMixed } ?? false
-      return isMixed && picture.context.hop == nil ? hue(of: tile).box : theme[picture.lit]
-    }
+    let isLit = picture.context.isActedOn(.pod, tile.key)
+    if isLit, picture.context.hop != nil, tile.state != .failing { return theme[picture.lit] }
+    // In a rollout, the shade tells the versions apart.
+    let isMixed = tile.workload.map { cluster.workloads[$0].isMixed } ?? false
     return switch tile.state {
+    case .ready where isLit && !isMixed: theme.lit(hue(of: tile).box)
     case .ready: hue(of: tile).box
     case .notReady, .ghost: theme[.boxUnwell]
     case .failing: theme[.boxAlarm]
@@ -142,9 +141,8 @@ struct PodTiles {
   func tile(_ tile: Tile, hasName: Bool, rows: Int = 1) -> Box {
     let fill = fill(of: tile)
     let isLit = picture.context.isActedOn(.pod, tile.key)
-    let inkOnFill = Style(
-      attributes: isLit ? (fill == picture.theme[picture.lit] ? .bold : [.bold, .underline]) : [])
-    let ink = fill == nil ? sign(tile).style : inkOnFill
+    let usualInk = fill == nil ? sign(tile).style : Style.plain
+    let ink = usualInk.adding(isLit ? [.bold, .underline] : [])
     // The words keep clear of a volume's.
     let margin = tile.volume != nil && hasName ? 1 : 0
     let words = Box.sized { width, _ in

@@ -30,7 +30,8 @@ struct WorkerCard {
   private func title(of node: Observation.Node, _ notes: NodeNotes, width: Int) -> Box {
     let room = width - TextWidth.of(node.name)
     let title = CardTitle(
-      name: node.name, picture: picture, isOff: !node.isPowered, isLit: notes.isActedOn)
+      name: node.name, picture: picture, isOff: !node.isPowered,
+      isLit: notes.isLit(besides: plan.worker.roles))
     if let badge = notes.badge(columns: max(room, "OFF".count)) ?? notes.badge(columns: width / 2) {
       return title.followed(by: badge, width: width)
     }
@@ -88,9 +89,11 @@ struct WorkerForm {
   /// The rows of the name and of the components.
   var fixedRows: Int { 1 + upper.count * upperRows + lower.count }
 
+  mutating func dropKubelet() { upper = [] }
+
   init(_ scale: PictureScale, _ parts: PictureParts, cardWidth: Int) {
     upperRows = scale == .tall ? 3 : 1
-    if parts.isOverview ? scale >= .medium : parts.draws(.kubelet) { upper = [[.kubelet]] }
+    if parts.draws(.kubelet) { upper = [[.kubelet]] }
     guard parts.drawsAgents(onWorker: true, at: scale) else { return }
     let others = [Process.Role.containerRuntime, .kubeProxy].filter(parts.draws)
     guard !others.isEmpty else { return }

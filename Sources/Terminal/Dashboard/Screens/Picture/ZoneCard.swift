@@ -187,7 +187,7 @@ struct ZoneCard {
     let isLit =
       context.isActing(.kubelet, on: node.name)
       || context.isActedOn(.node, ObjectKey(name: node.name))
-    if isLit { return .boxActor }
+    if isLit { return .box }
     return health[member] == .ok ? .boxPlain : .boxUnwell
   }
 

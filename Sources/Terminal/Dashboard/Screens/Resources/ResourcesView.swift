@@ -25,7 +25,9 @@ struct ResourcesView {
       space -= width + 2
     }
     if space < -2 || settings.skippedColumns > 0 {
-      subtitle.insert(canvas.span("h l Scroll  ", .hintKey), at: 0)
+      // On a pod, `l` shows the logs.
+      let keys = settings.kind == .pod ? "Arrows" : "h l"
+      subtitle.insert(canvas.span(keys + " Scroll  ", .hintKey), at: 0)
     }
     let inner: Rect = canvas.framed(.resources, in: rect, title: settings.title, subtitle: subtitle)
     let placeholder: String =

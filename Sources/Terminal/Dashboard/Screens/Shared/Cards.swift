@@ -32,6 +32,12 @@ extension Canvas {
 
   /// The mark that stands beside whatever is selected, which keeps its own colours.
   mutating func markSelection(inColumn x: Int, of place: Rect) {
+    frame.marksSelection = true
+    if context.cluster.isPlanted(.selectedMasterUnmarked),
+      context.masters.contains(context.selectedMachine ?? "")
+    {
+      return
+    }
     let rightSign = glyphs.alphabet == .ascii ? "<" : "▐"
     for y in place.y..<place.bottom {
       frame.buffer.text(

@@ -4,6 +4,7 @@ import Inspection
 import KubeAPI
 import Lessons
 import Session
+import TerminalCore
 
 /// What a screen may read. Like `ClusterView`, it lasts for one frame or key.
 final class ScreenContext {
@@ -17,6 +18,8 @@ final class ScreenContext {
   let hasOverlay: Bool
   /// The rows that the command log takes from the view.
   let dockRows: Int
+  /// The user's command, if the actions pane shows it. One that waits keeps to about so many rows.
+  let commandRows: (_ rows: Int, Glyphs) -> [TextRun]
   /// Whether the overview is a picture. Other screens with two layouts open in the same one.
   let prefersPictures: Bool
   /// Whether time is stopped or slow enough to follow single messages.
@@ -35,7 +38,7 @@ final class ScreenContext {
   /// The user's command, while it goes on changing the cluster.
   let runningCommand: String?
   let parts: PictureParts
-  /// Whether the picture gives its room to what the user has last changed.
+  /// Whether the picture shows what the user has last changed.
   let followsSubject: Bool
   /// Whether a picture marks what is selected.
   let showsSelection: Bool
@@ -118,6 +121,7 @@ final class ScreenContext {
     isUnderNarration = state.framing.hidesTabs
     prefersPictures = state[OverviewScreen.self].layout != .tables
     dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
+    commandRows = { CommandLogView(context: layers).rowsInPane(about: $0, $1) }
     hasOverlay = !state.overlays.isEmpty || state.isInShell
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabels, geometry) = (state.track, state.clientLabels, state.geometry)
