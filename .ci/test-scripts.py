@@ -19,7 +19,7 @@ PATIENCE_SECONDS = 120
 
 # The only real programs on the scripts' PATH. There is no flock and no package manager.
 REAL_TOOLS = """awk bash cat chmod cut dirname env find getconf grep head ln mkdir mktemp mv paste
-    pgrep renice rm sed sleep sort tail tee touch""".split()
+    pgrep rm sed sleep sort tail tee timeout touch""".split()
 
 SWIFT = r"""
 echo "$ORRERY_GATEWAYS swift $*" >>calls
@@ -53,6 +53,21 @@ if [ -n "$BUILD_HANGS" ]; then
 fi
 printf '%s\n' '#!/bin/sh' 'echo "orrery ran: $*"' >"$bin/orrery"
 chmod +x "$bin/orrery"
+"""
+
+BUILT_TESTS = """#!/bin/sh
+echo "long=$ORRERY_LONG_TESTS whole=$ORRERY_ALL_SEEDS seed=$ORRERY_FIRST_SEED $*" >>played
+cat test-output
+case "$*" in
+  *"--filter ^($FAILS)"*) exit 1 ;;
+esac
+"""
+
+PARTS = """stored 1 Stored
+clients 1 Clients
+short 0 Short
+long 999 Long
+optimiser 999
 """
 
 MANIFEST = """commands:
@@ -129,6 +144,7 @@ class Checkout:
         for name in ["Sources/run", "Tests/run"]:
             shutil.copy(ROOT / name, self.root / name)
         self.write("Package.swift", "")
+        self.write(".ci/parts.txt", PARTS)
         self.write("Sources/Small.swift", "x" * 70_000)
         self.write("Sources/Large.swift", "x" * 270_000)
         self.write("manifest", MANIFEST.format(root=self.root))
@@ -165,14 +181,15 @@ class Checkout:
         assert process.returncode == status, f"status {process.returncode}: {output}"
         return output
 
-    def run_ci(self, architecture: str, skipped: str, status: int = 0) -> str:
-        """Runs .ci/run, with passing lints and tests, and returns what follows the tests."""
+    def run_ci(self, architecture: str = "x86_64", skipped: str = "", status: int = 0,
+               arguments: str = "", **variables: str) -> str:
+        """Runs .ci/run, with passing lints and tests, and returns what follows the build."""
         self.write("README.md", README)
         self.write(".ci/lint", "#!/bin/sh\n")
-        self.write(".ci/check-optimiser.py", "#!/bin/sh\n")
+        self.write(".ci/check-optimiser.py", '#!/bin/sh\necho "$*" >>optimised\n')
         products = ".build/tests/products/debug"
         (self.root / products).mkdir(parents=True, exist_ok=True)
-        self.write(f"{products}/orreryPackageTests.xctest", "#!/bin/sh\ncat test-output\n")
+        self.write(f"{products}/orreryPackageTests.xctest", BUILT_TESTS)
         (self.root / products / "orreryPackageTests.xctest").chmod(0o755)
         self.write("test-output", skipped + PASSING.replace("1 test", "2 tests"))
         self.fake("uname", f'[ "$1" = -m ] && echo {architecture} || echo Linux')
@@ -181,7 +198,7 @@ class Checkout:
         self.fake("micromamba", MICROMAMBA)
         self.fake("python3", 'mkdir -p "$3/bin"; printf "#!/bin/sh\\n" >"$3/bin/pip"\n'
                   'chmod +x "$3/bin/pip"')
-        output = self.run(".ci/run", status=status, GITHUB_SHA="1234567")
+        output = self.run(f".ci/run {arguments}", status, **{"GITHUB_SHA": "1234567", **variables})
         return output.partition("== real clients and lint\n")[2]
 
     def build_calls(self) -> list[str]:
@@ -424,6 +441,41 @@ def test_amd64_needs_every_client(checkout: Checkout) -> None:
     assert "kubernetes-client=1.34 kubernetes-server=1.34" in checkout.read("installed")
     output = checkout.run_ci("x86_64", SKIPPED_FOR_KUBERNETES, status=1)
     assert SKIPPED_FOR_KUBERNETES in output.partition("== what failed\n")[2], output
+
+
+def test_a_part_leaves_out_the_earlier_ones(checkout: Checkout) -> None:
+    checkout.run_ci(arguments="--part long")
+    [played] = checkout.read("played").splitlines()
+    assert played.startswith("long=1 whole=1 "), played
+    assert played.endswith("--filter ^(Long) --skip ^(Stored|Clients|Short)"), played
+    assert "one of: stored clients" in checkout.run("Tests/run --part other", status=2)
+
+
+def test_ci_runs_what_fits_and_names_the_rest(checkout: Checkout) -> None:
+    output = checkout.run_ci()
+    assert "short passed" in output and "long was left out" in output, output
+    assert "short FAILED" in checkout.run_ci(status=1, FAILS="Short")
+
+
+def test_ci_runs_the_essentials_even_without_time(checkout: Checkout) -> None:
+    output = checkout.run_ci(ORRERY_CI_SECONDS="-1", GITHUB_SHA="000000f")
+    for line in ["readme passed", "stored passed", "clients passed", "short was left out"]:
+        assert line in output, output
+    assert "long=0 whole=0 seed=16 " in checkout.read("played")
+    assert " Dashboard " in checkout.read("optimised")
+
+
+def test_a_part_that_is_stopped_fails_only_if_a_test_has(checkout: Checkout) -> None:
+    (checkout.bin / "timeout").unlink()
+    checkout.fake("timeout", 'limit=$1; shift; "$@"; [ "$limit" = 0 ] || exit 124')
+    assert "short was stopped" in checkout.run_ci()
+    assert "short FAILED" in checkout.run_ci(skipped=FAILING, status=1)
+
+
+def test_a_tag_must_be_the_binarys_version(checkout: Checkout) -> None:
+    checkout.fake("orrery", 'echo "orrery 1.10.0 (engine revision 8)"')
+    checkout.run(".ci/check-tag v1.10.0 orrery")
+    assert "version is 1.10.0" in checkout.run(".ci/check-tag v1.1 orrery", status=1)
 
 
 def failure_of(test: Callable[[Checkout], None]) -> Optional[str]:

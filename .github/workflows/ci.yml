@@ -1,4 +1,4 @@
-# Tests every change. A tag such as v0.9.0 also publishes the packages and the image.
+# Tests every change, and main once a week. A tag such as v0.10.0 also publishes the packages and the image.
 name: CI
 
 on:
@@ -6,6 +6,8 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
 
 permissions:
   contents: read
@@ -35,6 +37,39 @@ jobs:
           init-shell: none
       - run: .ci/run
 
+  list-parts:
+    runs-on: ubuntu-24.04
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        run: |
+          source .ci/parts.sh
+          echo "names=$(part_names | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  part:
+    needs: list-parts
+    strategy:
+      fail-fast: false
+      matrix:
+        name: ${{ fromJSON(needs.list-parts.outputs.names) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    container:
+      image: swift:6.3-bookworm
+      options: --init
+    steps:
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - name: Try new seeds each week, also without a new commit
+        if: github.event_name == 'schedule'
+        run: echo "ORRERY_FIRST_SEED=$((GITHUB_RUN_NUMBER * 1000))" >>"$GITHUB_ENV"
+      - run: .ci/run --part ${{ matrix.name }}
+
   # These two jobs run the README's commands as a newcomer would.
   newest-swift:
     runs-on: ubuntu-24.04
@@ -58,7 +93,7 @@ jobs:
 
   package:
     if: github.ref_type == 'tag'
-    needs: test
+    needs: [test, part]
     strategy:
       matrix:
         include:
@@ -78,6 +113,7 @@ jobs:
       - name: Build the image from the same packages, and try it
         run: |
           docker build -f .ci/Containerfile -t orrery .
+          .ci/check-tag "$GITHUB_REF_NAME" docker run --rm orrery
           docker run --rm orrery lesson tour --check
       - uses: docker/login-action@v4
         with:

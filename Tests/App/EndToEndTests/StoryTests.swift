@@ -13,7 +13,7 @@ import Testing
   private static var stories: [Story] {
     let isChosen = ProcessInfo.processInfo.environment["STORY"] != nil
     let step = Repository.playsLongTests || isChosen ? 1 : 64
-    return Story.all.enumerated().filter { $0.offset % step == 0 }.map(\.element)
+    return Repository.sample.of(Story.all, takingEvery: step)
   }
 
   /// A story that times out is retried, because other tests may be overloading the machine. Wrong

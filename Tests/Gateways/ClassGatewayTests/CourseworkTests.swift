@@ -8,15 +8,13 @@ import TestSupport
 import Testing
 
 struct CourseworkTests {
-  @Test(arguments: LessonLibrary.ids.prefix(Repository.sweep(1...100, cutTo: 1).count))
+  @Test(arguments: Repository.sweep(LessonLibrary.ids, takingEvery: LessonLibrary.ids.count))
   func aSceneIsResumedAndHandedOutBitForBit(id: String) throws {
     let options = ClusterSession.Options()
     var (work, session) = (
       Coursework(Coursework.Files(), options: options), ClusterSession(options)
     )
-    for index in try Lesson.inClass(id).scenes.indices.prefix(
-      Repository.sweep(1...100, cutTo: 2).count)
-    {
+    for index in try Repository.sweep(Array(Lesson.inClass(id).scenes.indices), takingEvery: 8) {
       try work.take(.scene(lesson: id, index: index), in: &session)
       // Playing from the past replaces the timeline.
       for command in [SessionCommand.step(.seconds(2)), .jump(session.timeline.now + .seconds(1))] {

@@ -27,13 +27,14 @@ struct LoseTheLeaderTests {
   @Test(.enabled(if: Repository.playsLongTests)) func othersTakeOverAndNoWriteIsLost() async throws
   {
     let shop = try DataFile.manifests("k8s/shop.yaml")
-    let outcomes = await overSeeds(Repository.sweep(1...60, cutTo: 3)) { seed in
+    let seeds = Repository.sweep(1...60, cutTo: 3)
+    let outcomes = await overSeeds(seeds) { seed in
       var outcome = Outcome()
       do { try Self.run(shop, seed, &outcome) } catch { outcome.problems.append("\(error)") }
       return outcome
     }
-    for (index, outcome) in outcomes.enumerated() {
-      #expect(outcome.problems.isEmpty, "seed \(index + 1)")
+    for (seed, outcome) in zip(seeds, outcomes) {
+      #expect(outcome.problems.isEmpty, "seed \(seed)")
     }
     let good = outcomes.filter(\.problems.isEmpty)
     let refusals = Set(good.map(\.refusal)).sorted()

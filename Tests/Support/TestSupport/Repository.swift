@@ -36,20 +36,24 @@ package enum Repository {
   package static let isThorough: Bool =
     ProcessInfo.processInfo.environment["ORRERY_ALL_SEEDS"] == "1"
 
-  /// All the seeds of a long sweep, or without `--all` only the first ones.
+  /// CI takes it from the commit's hash.
+  private static let firstSeed: UInt64 =
+    ProcessInfo.processInfo.environment["ORRERY_FIRST_SEED"].flatMap { UInt64($0) } ?? 1
+
+  package static let sample: Sample = Sample(offset: firstSeed &- 1)
+
+  /// All the seeds of a long sweep, or a sample of so many.
   package static func sweep(_ seeds: ClosedRange<UInt64>, cutTo count: Int) -> [UInt64] {
-    Array(seeds.prefix(isThorough ? seeds.count : count))
+    isThorough ? Array(seeds) : sample.of(Array(seeds), count: count)
   }
 
-  /// All the cases of a long sweep, or without `--all` a sample from all over it.
+  /// All the cases of a long sweep, or a sample from all over it.
   package static func sweep<Case>(_ cases: [Case], takingEvery step: Int) -> [Case] {
-    stride(from: 0, to: cases.count, by: isThorough ? 1 : step).map { cases[$0] }
+    isThorough ? cases : sample.of(cases, takingEvery: step)
   }
 
-  /// Seeds for a test that must hold for every seed, and so has `AnySeed` in its name. CI takes the
-  /// first from the commit's hash.
+  /// Seeds for a test that must hold for every seed, and so has `AnySeed` in its name.
   package static func anySeeds(_ count: Int, cutTo few: Int) -> [UInt64] {
-    let first = ProcessInfo.processInfo.environment["ORRERY_FIRST_SEED"].flatMap { UInt64($0) } ?? 1
-    return sweep(first...first + UInt64(count - 1), cutTo: few)
+    Array(firstSeed..<firstSeed + UInt64(isThorough ? count : few))
   }
 }

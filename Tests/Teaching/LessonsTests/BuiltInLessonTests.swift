@@ -5,7 +5,7 @@ import Testing
 
 /// `LessonPlayerTests` checks that every lesson passes with its model solution.
 @Suite struct BuiltInLessonTests {
-  private static let lessons = Repository.isThorough ? LessonLibrary.ids : ["L06", "L15"]
+  private static let lessons = Repository.sweep(LessonLibrary.ids, takingEvery: 15)
 
   @Test func everyFileIsEmbeddedUnderItsOwnName() throws {
     let folder = Repository.path("Sources/Teaching/LessonFiles/data")
@@ -18,7 +18,7 @@ import Testing
     for id in LessonLibrary.ids { #expect(try LessonLibrary.load(id.uppercased()).id == id) }
   }
 
-  @Test(arguments: lessons)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: lessons)
   func failsWithoutTheFaultsOfAnyOneScene(id: String) throws {
     let whole = try LessonLibrary.load(id)
     let faulty = whole.scenes.indices.filter {
@@ -36,7 +36,7 @@ import Testing
     }
   }
 
-  @Test(arguments: lessons)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: lessons)
   func eachTaskFailsWithoutItsSolution(id: String) throws {
     let lesson = try LessonLibrary.load(id)
     for index in lesson.scenes.indices where lesson.scenes[index].task != nil {

@@ -9,10 +9,7 @@ import Testing
 @Suite struct DrillTests {
   private static let builtIn: [DrillSource] = (try? DrillLibrary().drills) ?? []
 
-  /// Without `--all`, only the first drill of each topic is played.
-  private static let played: [String] = builtIn.map(\.id).filter {
-    Repository.isThorough || $0.hasSuffix("-1")
-  }
+  private static let played: [String] = Repository.sweep(builtIn.map(\.id), takingEvery: 11)
 
   private static let file: String = """
     apiVersion: orrery/v1

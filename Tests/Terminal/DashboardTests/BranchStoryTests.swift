@@ -7,7 +7,7 @@ import Testing
 /// Compares a branch in which a worker loses power with one in which it is drained.
 @Suite struct BranchStoryTests {
   @Test(
-    "two branchs are compared at the moment shown, with what people look for first", .looksAhead,
+    "two branchs are compared at the moment shown, with what people look for first",
     .enabled(if: Repository.playsLongTests))
   func compared() throws {
     var desk = Desk(width: 120, height: 40)
@@ -38,7 +38,7 @@ import Testing
   }
 
   @Test(
-    "a branch that has just begun is compared where the other one has come to", .looksAhead,
+    "a branch that has just begun is compared where the other one has come to",
     .enabled(if: Repository.playsLongTests))
   func young() throws {
     var desk = Desk(width: 120, height: 40)

@@ -12,7 +12,7 @@ import Widgets
 @testable import Session
 
 /// Random clusters with random faults, drawn at random sizes.
-@Suite(.looksAhead) struct DiagramPropertyTests {
+struct DiagramPropertyTests {
   private struct Sample {
     var desk: Desk
     var chance: PRNG
@@ -164,7 +164,7 @@ import Widgets
 
   @Test(
     .enabled(if: Repository.playsLongTests),
-    arguments: 1...(Repository.isThorough ? 16 : 4) as ClosedRange<UInt64>)
+    arguments: Repository.sweep(1...16, cutTo: 4))
   func smallClusters(seed: UInt64) { check(seed: seed, workers: 1...14) }
 
   @Test(

@@ -71,7 +71,7 @@ struct KubectlLineTests {
     #expect(!desk.text.contains("watching;"))
   }
 
-  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
+  @Test(.enabled(if: Repository.playsLongTests))
   func theNewestOfAWatchIsInSight() {
     var desk = Desk(width: 80, height: 18)
     desk.command("get events -w")
@@ -104,7 +104,7 @@ struct KubectlLineTests {
     #expect(desk.text.contains("deployment \"web\" successfully rolled out"), "\(desk.text)")
   }
 
-  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
+  @Test(.enabled(if: Repository.playsLongTests))
   func aRolloutThatGetsStuckIsWaitedForUntilItsDeadline() {
     var desk = Desk(width: 120, height: 40)
     desk.press(":")

@@ -9,7 +9,7 @@ import Testing
 @testable import Dashboard
 
 /// The views' text is readable: untruncated if there is space, and in the right order.
-@Suite(.looksAhead) struct LegibilityTests {
+struct LegibilityTests {
   @Test("the trace explains its shapes", arguments: [(80, 24), (120, 40)])
   func legend(size: (width: Int, height: Int)) {
     var desk = Desk(width: size.width, height: size.height)

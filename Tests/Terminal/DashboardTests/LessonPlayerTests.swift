@@ -37,7 +37,7 @@ extension Desk {
   static let lessons = LessonLibrary.ids
 
   @Test(
-    .enabled(if: Repository.playsLongTests), arguments: Repository.isThorough ? lessons : ["L06"],
+    .enabled(if: Repository.playsLongTests), arguments: Repository.sweep(lessons, takingEvery: 15),
     [false, true])
   func everySceneFitsOnOnePage(id: String, isBig: Bool) throws {
     var desk = try Desk(lesson: id, size: isBig ? (120, 40) : (80, 24), isBig: isBig)

@@ -38,7 +38,7 @@ struct NodeCommandTests {
     #expect(desk.text.contains("worker-1 is leaving the cluster (same as `:node remove`)"))
   }
 
-  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
+  @Test(.enabled(if: Repository.playsLongTests))
   func everyViewSurvivesAChangeOfMastersAndItsRewind() {
     var desk = Desk(width: 200, height: 60)
     let start = desk.microseconds

@@ -5,7 +5,7 @@ import Testing
 @testable import Dashboard
 
 /// The objects in the application's picture.
-@Suite(.looksAhead, .enabled(if: Repository.playsLongTests)) struct ObjectPictureTests {
+@Suite(.enabled(if: Repository.playsLongTests)) struct ObjectPictureTests {
   static let notes = """
     {apiVersion: v1, kind: Pod, metadata: {name: notes}, spec: {serviceAccountName: notes,
       volumes: [{name: d, persistentVolumeClaim: {claimName: data}}],

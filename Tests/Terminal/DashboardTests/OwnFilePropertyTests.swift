@@ -98,7 +98,7 @@ struct OwnFilePropertyTests {
   }
 
   @Test(
-    .looksAhead, .enabled(if: Repository.playsLongTests),
+    .enabled(if: Repository.playsLongTests),
     arguments: Repository.sweep(1...12, cutTo: 1))
   func nothingIsLostOrSilentlyUnsaved(seed: UInt64) throws {
     #expect(try violation(seed: seed) == nil)
@@ -106,7 +106,7 @@ struct OwnFilePropertyTests {
 
   #if PlantedBugs
     @Test(
-      .looksAhead, .enabled(if: Repository.playsLongTests),
+      .enabled(if: Repository.playsLongTests),
       arguments: [
         (UserMachine.PlantedBug.keepsNoCopy, "bytes are lost"),
         (.ignoresOutsideEdits, "bytes are lost"),

@@ -43,7 +43,7 @@ struct PlainShellTests {
     }
   }
 
-  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
+  @Test(.enabled(if: Repository.playsLongTests))
   func aLineThatDoesNotEndIsShownInPieces() {
     let text = transcript(
       "kubectl run -it --rm --restart=Never box --image=busybox -- sh -c "

@@ -65,7 +65,7 @@ struct PodShellTests {
     #expect(desk.text.contains("red ^[]0;title end"))
   }
 
-  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
+  @Test(.enabled(if: Repository.playsLongTests))
   mutating func anEndlessPasteIsCut() {
     enter("sleep 1000")
     desk.frame(keys: [.paste(String(repeating: "x", count: 1 << 20))])

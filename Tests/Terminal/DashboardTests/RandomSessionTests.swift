@@ -15,7 +15,7 @@ import Testing
 ///
 /// `ORRERY_RANDOM_KEYS=200000` makes the run longer, and `ORRERY_RANDOM_SEED=17` sets the first
 /// seed.
-@Suite(.looksAhead) struct RandomSessionTests {
+struct RandomSessionTests {
   typealias Dice = RandomTests.Dice
 
   private static func number(_ name: String) -> Int? {
@@ -51,9 +51,10 @@ import Testing
   /// `ORRERY_REPLAY_RUNS=200` sets the number of runs.
   @Test(
     .enabled(if: Repository.playsLongTests),
-    arguments: 0..<(number("ORRERY_REPLAY_RUNS") ?? (Repository.isThorough ? 3 : 1)))
-  func recordedRunsReplay(run: Int) throws {
-    var monkey = try Monkey(seed: Self.seeds[0] + UInt64(run))
+    arguments: number("ORRERY_REPLAY_RUNS").map { Array(0..<UInt64($0)) }
+      ?? Repository.sweep(0...2, cutTo: 1))
+  func recordedRunsReplay(run: UInt64) throws {
+    var monkey = try Monkey(seed: UInt64(Self.number("ORRERY_RANDOM_SEED") ?? 1) + run)
     defer { monkey.cleanUp() }
     try monkey.expectReplay(turns: 60)
   }
@@ -133,6 +134,9 @@ struct Monkey {
     turns += 1
     branches = max(branches, desk.state.timeline.branches.count)
     #expect(desk.last.buffer.width == desk.width && desk.last.buffer.height == desk.height)
+    for pane in desk.state.screen.panes {
+      #expect((0..<max(desk.state.rowCount(pane), 1)).contains(desk.state.cursor(pane).index))
+    }
     #expect(spent < 20, "seed \(seed), frame \(turns): \(keys) took \(spent) s")
   }
 

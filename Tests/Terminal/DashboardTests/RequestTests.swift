@@ -15,7 +15,7 @@ import Testing
     return desk.details
   }
 
-  @Test("a new pod passes every stage, with the revision that it really got", .looksAhead)
+  @Test("a new pod passes every stage, with the revision that it really got")
   func create() throws {
     var desk = Desk()
     let steps = try steps(of: "run solo --image=nginx", &desk)

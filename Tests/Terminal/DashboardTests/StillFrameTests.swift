@@ -7,7 +7,7 @@ import Testing
 @testable import Dashboard
 
 /// While a story plays, only the content of a view changes, and it has whole words.
-@Suite(.looksAhead) struct StillFrameTests {
+struct StillFrameTests {
   private static let sizes: [(width: Int, height: Int)] = [(80, 24), (160, 45)]
 
   /// Each line is a command, or a number of steps.

@@ -5,7 +5,7 @@ import Testing
 @testable import Session
 
 /// The picture follows what the user last changed, and a newcomer finds the keys for it.
-@Suite(.looksAhead) struct SubjectTests {
+struct SubjectTests {
   @Test func aKeyScalesAndTheFourPanesStay() {
     var desk = Desk(picture: (80, 24))
     desk.press(")")

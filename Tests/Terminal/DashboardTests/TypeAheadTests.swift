@@ -25,8 +25,7 @@ import Testing
   }
 
   @Test(
-    "a branch that catches up is compared where it arrives", .looksAhead,
-    .enabled(if: Repository.playsLongTests)
+    "a branch that catches up is compared where it arrives", .enabled(if: Repository.playsLongTests)
   )
   func compared() {
     var (hasty, patient) = (catchingUp(), catchingUp())
@@ -56,7 +55,7 @@ import Testing
   }
 
   @Test(
-    "a third branch repeats all that the second was to repeat", .looksAhead,
+    "a third branch repeats all that the second was to repeat",
     .enabled(if: Repository.playsLongTests))
   func thereAndBack() {
     var desk = catchingUp()

@@ -8,7 +8,8 @@ import Testing
 /// Each built-in task's solution, typed as at a shell and so without its colon, is ticked with no further key.
 struct TypedSolutionTests {
   @Test(
-    .looksAhead, .enabled(if: Repository.playsLongTests), arguments: LessonLibrary.ids)
+    .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(LessonLibrary.ids, takingEvery: 4))
   func aTaskIsTicked(id: String) throws {
     let lesson = try LessonLibrary.load(id)
     for (index, scene) in lesson.scenes.enumerated() where scene.task != nil {

@@ -60,7 +60,7 @@ struct UpgradeTests {
   }
 
   @Test(
-    .looksAhead, .enabled(if: Repository.playsLongTests),
+    .enabled(if: Repository.playsLongTests),
     arguments: Repository.sweep(5...10, cutTo: 2))
   func aRandomRunResumesWhole(seed: UInt64) throws {
     var (desk, draws) = (Desk(), Draws(seed, 1))

@@ -51,7 +51,7 @@ import Testing
     desk.command("goto \(Int(desk.microseconds / 1_000_000) + seconds)s")
   }
 
-  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
+  @Test(.enabled(if: Repository.playsLongTests))
   func aPoweredOffNodeAndItsTerminatingPod() throws {
     var desk = Desk(width: 80, height: 24)
     let pod = try #require(desk.state.observation.pods.first { $0.node == "worker-2" })
@@ -85,7 +85,7 @@ import Testing
     #expect(!prose(desk).contains("applied manifests"))
   }
 
-  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
+  @Test(.enabled(if: Repository.playsLongTests))
   func aMissingNodeLabelIsNamed() throws {
     var desk = Desk(width: 80, height: 24)
     desk.command(
@@ -104,7 +104,7 @@ import Testing
     #expect(prose(desk).contains("bound pod \(pod.key.text) to worker-3"))
   }
 
-  @Test(.looksAhead, .enabled(if: Repository.playsLongTests))
+  @Test(.enabled(if: Repository.playsLongTests))
   func aServiceThatFailsAfterARestore() {
     let path = FileManager.default.temporaryDirectory.appendingPathComponent(
       "orrery-why-\(UUID().uuidString).db"

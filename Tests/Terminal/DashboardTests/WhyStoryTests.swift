@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test(
-    "`:why` asks any question by words, each is answered in a sheet", .looksAhead,
+    "`:why` asks any question by words, each is answered in a sheet",
     .enabled(if: Repository.playsLongTests))
   func words() {
     var desk = Desk(width: 120, height: 40)
@@ -270,7 +270,7 @@ import Testing
   }
 
   @Test(
-    "r, or the last line, runs the world again without the cause", .looksAhead,
+    "r, or the last line, runs the world again without the cause",
     .enabled(if: Repository.playsLongTests), arguments: ["r", "G enter"])
   func without(_ keys: String) {
     var desk = Desk(width: 120, height: 40)

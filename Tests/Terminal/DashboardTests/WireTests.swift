@@ -10,7 +10,7 @@ import Testing
 /// The overview's wires and panes, for every shape of cluster.
 struct WireTests {
   @Test(
-    .looksAhead, .enabled(if: Repository.playsLongTests),
+    .enabled(if: Repository.playsLongTests),
     arguments: [(1, false), (2, false), (5, false), (7, false), (3, true), (7, true)])
   func everyPaneAndMemberIsThereAtEverySize(masters: Int, isExternal: Bool) {
     var desk = Desk(picture: (80, 24)) {
