@@ -11,12 +11,22 @@ struct RealControlPlaneTests {
       if: FileManager.default.fileExists(atPath: Repository.shared("oracle/masters")),
       "needs ../shared"))
   func theSharedRecordingsAgree() async throws {
-    try await replay(Repository.isThorough ? ["first", "second"] : ["etcd-stopped", "two-off"])
+    try await replay(
+      Repository.isThorough ? ["first", "second"] : sample(in: Repository.shared("oracle/masters")))
   }
 
   @Test(.enabled(if: Repository.playsLongTests))
   func theRepositorysRecordingsAgree() async throws {
-    try await replay(Repository.isThorough ? ["third"] : ["external-quorum", "force-new-cluster"])
+    try await replay(
+      Repository.isThorough
+        ? ["third"] : sample(in: Repository.path("Tests/Comparisons/masters/recordings")))
+  }
+
+  private func sample(in folder: String) throws -> [String] {
+    let files = try FileManager.default.contentsOfDirectory(atPath: folder).filter {
+      $0.hasSuffix(".txt")
+    }
+    return Repository.sample.of(files.sorted(), count: 2).map { $0.replacing(".txt", with: "") }
   }
 
   private func replay(_ names: [String]) async throws {

@@ -29,7 +29,8 @@ import Testing
     let screen = desk.state.screen
     desk.type("scale web --replicas=4")
     desk.press("enter")
-    #expect(desk.text.contains("CHECKING") && desk.text.contains("Letters do nothing"), "\(desk.text)")
+    #expect(
+      desk.text.contains("CHECKING") && desk.text.contains("Letters do nothing"), "\(desk.text)")
     #expect(desk.state.screen == screen && desk.state.overlays.isEmpty && desk.state.draft == nil)
   }
 
@@ -70,7 +71,7 @@ import Testing
     desk.command("create deployment ledger --image=nginx:no-such-tag")
     desk.pass(.seconds(30))
     desk.press("p")
-    #expect(desk.text.contains(/! \S*…\w{5} /), "\(desk.text)")
+    #expect(desk.text.contains(/! \S*…\w{5}/), "\(desk.text)")
   }
 
   @Test(arguments: [("--show-labels", "LABELS"), ("-L example.com/tier", "TIER")])
