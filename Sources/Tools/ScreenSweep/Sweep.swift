@@ -27,7 +27,6 @@ package struct Sweep {
   package struct Falsehood: Sendable {
     package enum Kind: String, Sendable {
       case falseClaim = "false claim"
-      case brokenPromise = "never comes true"
       case wrongNext = "not the next step"
       case lastNotShown = "LAST is not in the picture"
       case nextShown = "NEXT is in the picture already"
@@ -149,14 +148,6 @@ package struct Sweep {
         if !world.bearsOut(claim, at: statement.revision) {
           report(.falseClaim, "\"\(statement.text)\" (\(claim))", frame, of: view)
         }
-      }
-      guard view == .overview, case .follows(let claim, let key)? = statement.promise,
-        tried.insert("\(statement.text) \(timeline.seen)").inserted
-      else { continue }
-      var other = loop
-      other.press(key)
-      if !other.state.session.timeline.world.bearsOut(claim) {
-        report(.brokenPromise, "\"\(statement.text)\"", frame)
       }
     }
   }

@@ -38,6 +38,7 @@ import Testing
     let steps = try steps(in: "README.md") + steps(in: "Sources/Manual/views.md")
     try #require(steps.count == Self.promises.count)
     var desk = Desk(opening: (80, 24))
+    desk.loop.edit { $0.send(.finishSetup) }
     for (words, promises) in zip(steps, Self.promises) {
       var seen = ""
       /// Looks on, as a reader would, for as long as something is playing.

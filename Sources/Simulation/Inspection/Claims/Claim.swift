@@ -103,29 +103,23 @@ package indirect enum Claim: Sendable, Hashable {
 
 /// Words on the screen, with all that they assert.
 package struct Statement: Sendable, Hashable {
-  /// What is said about the future.
-  package enum Promise: Sendable, Hashable {
-    /// Pressing the key makes it so.
-    case follows(Claim, key: String)
-  }
 
   package var text: String
   package var claims: [Claim]
-  package var promise: Promise?
   /// For a statement about the past: the revision of etcd at which its claims held.
   package var revision: Int64?
 
-  package init(_ text: String, _ claims: [Claim] = [], promise: Promise? = nil) {
-    (self.text, self.claims, self.promise) = (text, claims, promise)
+  package init(_ text: String, _ claims: [Claim] = []) {
+    self.text = text
+    self.claims = claims
   }
 
-  /// Both in one line. Only the second may make a promise.
+  /// Both in one line.
   package func followed(by other: Statement?) -> Statement {
     guard let other else { return self }
     var joined = self
-    (joined.text, joined.claims, joined.promise) = (
-      text + " " + other.text, claims + other.claims, other.promise
-    )
+    joined.text += " " + other.text
+    joined.claims += other.claims
     return joined
   }
 }

@@ -10,12 +10,6 @@ extension [Observation.Node] {
     return count
   }
 
-  /// The first node that is powered off.
-  public var firstPoweredOff: Observation.Node? {
-    for at in indices where !self[at].isPowered { return self[at] }
-    return nil
-  }
-
   /// The length of the longest status, in bytes.
   public var widestStatus: Int {
     var widest = 0

@@ -192,5 +192,4 @@ extension AppState {
   }
 
   /// What `f` would act on.
-  var failTarget: Fault.Target? { FaultActions(context: layerContext).target }
 }

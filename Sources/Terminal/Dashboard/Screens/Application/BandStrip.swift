@@ -57,7 +57,7 @@ struct BandStrip {
         boxes += replicaSets(columns: width - requestsWidth - ownerWidth - Self.leastPodsWidth)
       }
       if !isPhone { boxes.append((owner ?? .spacer).width(.exactly(ownerWidth))) }
-      return .row(boxes, gap: 1)
+      return .row(boxes)
     }.height(.exactly(rows))
   }
 
@@ -75,14 +75,14 @@ struct BandStrip {
       .tagged(picture.tag(.item(RowID(reference))))
   }
 
-  private func arrow(isBroken: Bool) -> [Span] {
+  private func arrow(isBroken: Bool, length: Int = 3) -> [Span] {
     let rightHead = picture.isAscii ? ">" : "▶"
     let head = isBroken ? picture.mark(.cut) : Span(rightHead, picture.colour(.text))
-    return [Span(String(dash), wire), head]
+    return [Span(String(repeating: String(dash), count: length - 1), wire), head]
   }
 
   private func requests(serviceWidth: Int) -> [Box] {
-    let callerWidth = "users -->".count + 1
+    let callerWidth = "users -->".count + 2
     guard let route = view.route else { return [.blank(columns: callerWidth + serviceWidth + 4)] }
     guard !view.band.sharesServiceAbove else {
       let branch = Span(picture.isAscii ? "`-" : "╰─", wire)
@@ -104,7 +104,7 @@ struct BandStrip {
       level(.text([[caller] + arrow(isBroken: false)], .right)).width(.exactly(callerWidth)),
       object(route.service, ["Service " + name, name], isWell: route.isHealthy).width(
         .exactly(serviceWidth)),
-      level(.text([arrow(isBroken: !route.isHealthy)])).width(.exactly(2)),
+      level(.text([arrow(isBroken: !route.isHealthy, length: 4)])).width(.exactly(4)),
     ]
   }
 
@@ -127,11 +127,11 @@ struct BandStrip {
       named.append(level(picture.note(["\(missing) missing"], .warn)).width(.fit))
     }
     return .sized { width, _ in
-      let row = Box.row(named + tail, gap: 1)
+      let row = Box.row([Box.row(named, gap: 1).width(.fit)] + tail)
       guard row.longestWidth + leastTail > width else { return row }
       let signs = level(tiles.signs(workload.tiles))
       return .row(
-        [signs.width(.exactly(min(2 * workload.tiles.count, width - leastTail)))] + tail, gap: 1)
+        [signs.width(.exactly(min(2 * workload.tiles.count, width - leastTail)))] + tail)
     }
   }
 
@@ -149,7 +149,8 @@ struct BandStrip {
         + (view.hasVersions || isBrief ? ["v\(group.revision)"] : [])
       return group.replicaSet.map { object($0, [" \(words.joined(separator: " ")) "]).width(.fit) }
     }
-    return sets.isEmpty ? [] : sets + [level(ownership).width(.exactly(2))]
+    return sets.isEmpty
+      ? [] : [Box.row(sets, gap: 1).width(.fit), level(ownership).width(.exactly(4))]
   }
 
   private var owner: Box? {

@@ -40,7 +40,7 @@ struct ComponentBox {
     case .stopped: describe(.stopped, "is stopped", sign: picture.theme.glyphs.error)
     case .paused: describe(.unwell, "is paused", sign: picture.theme.glyphs.paused)
     case .starting where picture.context.isBooting: describe(.standingBy, "starts")
-    case .starting: describe(.waiting, "restarts", sign: picture.theme.glyphs.pending)
+    case .starting: describe(.waiting, "starts", sign: picture.theme.glyphs.pending)
     case .running where role == .etcd: describeMember(wiring)
     case .running: describeRunning()
     }
@@ -61,8 +61,8 @@ struct ComponentBox {
 
   /// - Parameter isQuiet: whether it takes the darker blue, which sets it off from a box that it touches.
   func box(rows: Int, isQuiet: Bool = false) -> Box {
-    let isSoft = rows >= 3
-    let hasDetail = rows - (isSoft ? 2 : 0) > 1
+    let isTall = rows >= 3
+    let hasDetail = rows - (isTall ? 2 : 0) > 1
     let style = style(isQuiet: isQuiet)
     let ink = look == .standingBy ? style : Style.plain
     let isStrong = [.leading, .leadingAlone, .acting, .waiting, .stopped].contains(look)
@@ -70,8 +70,10 @@ struct ComponentBox {
     let name = hasDetail ? roomyTitle : note?.after(title) ?? roomyTitle
     var lines = Box.text(name + [""], ink.adding(isStrong ? .bold : []), .center)
     if hasDetail { lines = .column([lines, .text((note?.forms ?? detail) + [""], ink, .center)]) }
+    // Half a row at its edge would part a box from its wire. Only the kubelet has none there.
+    let isSoft = isTall && process.role == .kubelet
     let surface: Box.Surface = isSoft ? .soft(style) : .filled(style)
-    return lines.padded(vertical: isSoft ? 1 : 0)
+    return lines.padded(vertical: isTall ? 1 : 0)
       .on(look == .standingBy ? nil : surface)
       .height(.exactly(rows)).tagged(picture.tag(.item(row)))
   }

@@ -68,7 +68,7 @@ struct MasterForm {
       let groups = isStacked || cutsNames ? roles.filter(parts.draws).map { [$0] } : [roles]
       tiers += groups.map { .components($0, rows: rows) }
     }
-    /// A tall box has half a row above and below its lines.
+    /// A tall box has a row above and below its lines.
     func rows(lines: Int) -> Int { isTall ? lines + 2 : 1 }
 
     let isWired = scale >= .medium
@@ -77,7 +77,7 @@ struct MasterForm {
       if parts.has(.etcdKeys), parts.has(.etcd) { tiers.append(.keys) }
     }
     add([.apiServer], rows: rows(lines: 1), isWired: isWired)
-    let pairRows = rows(lines: parts.has(.leaders) ? 2 : 1)
+    let pairRows = isTall && parts.has(.leaders) ? 2 : rows(lines: 1)
     let hasAgents = parts.drawsAgents(onWorker: false, at: scale)
     let hasCloud = !parts.isOverview && parts.has(.cloudControllerManager) && !hasAgents
     // Without a scheduler, the two managers stand side by side.
@@ -86,9 +86,10 @@ struct MasterForm {
       [isCloudBeside ? .cloudControllerManager : .scheduler, .controllerManager], rows: pairRows,
       isWired: isWired)
     if hasAgents {
-      add([.kubelet, .cloudControllerManager], rows: 1, isWired: false)
+      add([.kubelet, .cloudControllerManager], rows: 1, isWired: isTall)
       add([.containerRuntime, .kubeProxy], rows: 1, isWired: false)
     } else if hasCloud, !isCloudBeside {
+      if isTall { tiers.append(.wires) }
       tiers.append(.components([.cloudControllerManager], rows: 1))
     }
     let leastStatusRows = scale >= .medium || tiers.isEmpty ? 1 : 0
