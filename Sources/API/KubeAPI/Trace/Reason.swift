@@ -11,8 +11,7 @@ extension Note {
     indirect case poweredOn(host: String)
     indirect case machineAdded(host: String, isMaster: Bool)
     indirect case machineRemoved(host: String)
-    /// Something that the user did in a node's shell, such as `edits /etc/default/kubelet`.
-    indirect case nodeAction(String, host: String)
+    indirect case nodeAction(NodeAction, host: String)
     indirect case compactionRequested(revision: Int64)
     indirect case backendUp(host: String)
     indirect case backendDown(host: String, failedChecks: Int)

@@ -107,6 +107,6 @@ extension NodeEtcdAccess: EtcdMachine {
       throw FaultProblem(message: "data-dir \"\(directory)\" not empty or could not be read")
     }
     try held.world.writeEtcdDirectory(path, for: member, of: cluster, from: restore, on: host)
-    held.world.record(action: "restores an etcd snapshot into \(path)", on: host)
+    held.world.record(action: .restoresSnapshot(path: path), on: host)
   }
 }

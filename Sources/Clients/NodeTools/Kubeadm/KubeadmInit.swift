@@ -38,7 +38,7 @@ extension Procedure.Run {
       begin(phase: name)
       then { run, world in
         if name != "preflight", world.spec.isBare { world.founding = founding }
-        let cause = world.record(action: "runs the \(name) phase of kubeadm init", on: run.host)
+        let cause = world.record(action: .runs("the \(name) phase of kubeadm init"), on: run.host)
         let isChosen = { (own: String) in
           ["all", "local", own].contains(part) && !skipped.contains("\(name)/\(own)")
         }

@@ -143,7 +143,7 @@ extension Procedure.Run {
     }
     then { run, world in
       guard let kubelet = world.process(.kubelet, on: host)?.id else { return }
-      let cause = world.record(action: "runs kubeadm join", on: host)
+      let cause = world.record(action: .runs("kubeadm join"), on: host)
       let time = world.wallClock(of: host)
       if isMaster { world.prepareEtcdJoin(of: host) }
       world[systemOf: host].installKubeadmFiles(at: time)

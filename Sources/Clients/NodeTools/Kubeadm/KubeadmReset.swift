@@ -19,7 +19,7 @@ extension Procedure.Run {
     }
     thenPrint("[preflight] Running pre-flight checks")
     then { run, world in
-      let (host, cause) = (run.host, world.record(action: "runs kubeadm reset", on: run.host))
+      let (host, cause) = (run.host, world.record(action: .runs("kubeadm reset"), on: run.host))
       let hasEtcd = world.process(.etcd, on: host) != nil
       // Without admin.conf kubeadm finds no other member, and the last one cannot be removed.
       if hasEtcd, world[filesOf: host].exists(Self.adminConfig),

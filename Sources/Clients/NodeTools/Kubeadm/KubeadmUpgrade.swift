@@ -105,7 +105,7 @@ extension Procedure.Run {
     }
     let (host, backups) = (host, backupFolder("backup-manifests", world))
     let cause = world.record(
-      action: "upgrades the control plane to \(target) with kubeadm", on: host)
+      action: .upgradesControlPlane(version: "\(target)"), on: host)
     phase = "control-plane"
     print(
       "[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version \"\(target)\"..."

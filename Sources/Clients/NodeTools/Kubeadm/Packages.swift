@@ -81,7 +81,7 @@ extension Procedure.Run {
       if let version { run.store(NodePackage(name: name, version: version, isHeld: false), &world) }
       world[systemOf: run.host].unpack(name)
       world.reloadUnits(on: run.host)
-      let cause = world.record(action: "installs \(name)", on: run.host)
+      let cause = world.record(action: .installs(name), on: run.host)
       world.noticeFiles(on: run.host, cause: cause)
       if version == nil, let runtime = world.process(.containerRuntime, on: run.host) {
         world.startService(runtime.id, cause: cause)
@@ -250,7 +250,7 @@ extension Procedure.Run {
         var package = old
         (package.version, package.isHeld) = (new, false)
         run.store(package, &world)
-        world.record(action: "installs \(old.name) \(new)", on: run.host)
+        world.record(action: .installs("\(old.name) \(new)"), on: run.host)
         run.print("Setting up \(old.name) (\(new.packageVersion)) ...")
       }
     }

@@ -211,7 +211,7 @@ struct Crictl: NodeProgram {
     _ container: HostContainer, by verb: String, _ world: inout World, _ runtime: Process
   ) {
     let cause = world.record(
-      action: "runs crictl \(verb) for \(container.pod.name)", on: runtime.host)
+      action: .runs("crictl \(verb) for \(container.pod.name)"), on: runtime.host)
     if let process = container.process {
       // An earlier run is only a record.
       guard container.state == .running || !process.exists else { return }

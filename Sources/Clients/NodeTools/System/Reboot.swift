@@ -12,7 +12,7 @@ struct Reboot: NodeProgram {
   static func run(reboots: Bool, _ io: inout ProgramIO, _ world: inout World) {
     guard io.host != world.workstation else { return io.refuse("switching off the workstation") }
     if reboots {
-      world.reboot(io.host, cause: world.record(action: "runs reboot", on: io.host))
+      world.reboot(io.host, cause: world.record(action: .runs("reboot"), on: io.host))
     } else {
       _ = try? world.carryOut(.fail(Fault(.host(world.hosts[io.host].name), .shutdown)))
     }

@@ -78,7 +78,8 @@ struct Systemctl: NodeProgram {
     }
     switch verb {
     case "start", "stop", "restart":
-      let cause = world.record(action: "runs systemctl \(verb) \(unit.process.role.name)", on: host)
+      let cause = world.record(
+        action: .runs("systemctl \(verb) \(unit.process.role.name)"), on: host)
       if verb == "start" { world.startService(id, cause: cause) }
       if verb == "stop" { world.stopService(id, cause: cause) }
       if verb == "restart" { world.restartService(id, cause: cause) }

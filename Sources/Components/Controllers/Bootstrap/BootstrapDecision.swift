@@ -1,13 +1,13 @@
 import KubeAPI
 
 /// What the bootstrap signer and the token cleaner decide.
-enum BootstrapDecision: ControllerDecision {
+package enum BootstrapDecision: ControllerDecision {
   case signs(tokens: Int)
   case deletesExpiredToken
 
-  var telling: Telling { .atWrite }
+  package var telling: Telling { .atWrite }
 
-  func text(about subject: ObjectReference?) -> String {
+  package func text(about subject: ObjectReference?) -> String {
     let name = subject?.key.name ?? ""
     return switch self {
     case .signs(0): "removes the signatures from \(name): no bootstrap token is valid"

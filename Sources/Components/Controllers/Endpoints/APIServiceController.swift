@@ -81,15 +81,15 @@ extension APIObject {
   }
 }
 
-private struct Availability: ControllerDecision {
-  let condition: Condition
+package struct Availability: ControllerDecision {
+  package let condition: Condition
 
-  var telling: Telling { .atStatusWrite }
+  package var telling: Telling { .atStatusWrite }
 
-  func text(about subject: ObjectReference?) -> String {
+  package func text(about subject: ObjectReference?) -> String {
     "marks apiservice \(subject?.name ?? "") as "
       + "\(condition.status == "True" ? "available" : "unavailable"): \(condition.message)"
   }
 
-  var comparison: (desired: String, current: String)? { nil }
+  package var comparison: (desired: String, current: String)? { nil }
 }

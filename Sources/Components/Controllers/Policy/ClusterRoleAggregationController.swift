@@ -46,18 +46,18 @@ struct ClusterRoleAggregationController: Controller {
   }
 }
 
-struct RoleAggregation: ControllerDecision {
-  let sources: Int
-  let desired: Int
-  let current: Int
+package struct RoleAggregation: ControllerDecision {
+  package let sources: Int
+  package let desired: Int
+  package let current: Int
 
-  var telling: Telling { .atWrite }
+  package var telling: Telling { .atWrite }
 
-  func text(about subject: ObjectReference?) -> String {
+  package func text(about subject: ObjectReference?) -> String {
     "gives clusterrole \(subject?.key.name ?? "") the rules of \(Wording.count(sources, "selected role"))"
   }
 
-  var comparison: (desired: String, current: String)? {
+  package var comparison: (desired: String, current: String)? {
     (Wording.count(desired, "rule"), String(current))
   }
 }

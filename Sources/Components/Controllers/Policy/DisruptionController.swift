@@ -188,17 +188,19 @@ struct DisruptionController: Controller {
   }
 }
 
-private struct Allowance: ControllerDecision {
-  let allowed: Int
-  let healthy: Int
-  let desired: Int
+package struct Allowance: ControllerDecision {
+  package let allowed: Int
+  package let healthy: Int
+  package let desired: Int
 
-  var telling: Telling { .atStatusWrite }
+  package var telling: Telling { .atStatusWrite }
 
-  func text(about subject: ObjectReference?) -> String {
+  package func text(about subject: ObjectReference?) -> String {
     "allows \(Wording.count(allowed, "eviction")) under budget \(subject?.name ?? ""): "
       + "\(healthy) healthy, \(desired) must stay"
   }
 
-  var comparison: (desired: String, current: String)? { ("\(desired) healthy", String(healthy)) }
+  package var comparison: (desired: String, current: String)? {
+    ("\(desired) healthy", String(healthy))
+  }
 }

@@ -96,9 +96,9 @@ struct ResourceQuotaController: Controller {
   }
 }
 
-struct QuotaCount: ControllerDecision {
-  let used: ResourceList
-  let hard: ResourceList
+package struct QuotaCount: ControllerDecision {
+  package let used: ResourceList
+  package let hard: ResourceList
 
   var room: Basis.Room? {
     let places = zip(used.entries, hard.entries).map {
@@ -107,9 +107,9 @@ struct QuotaCount: ControllerDecision {
     return places.first.map { Basis.Room($0.name, needed: nil, in: places) }
   }
 
-  var telling: Telling { .atStatusWrite }
+  package var telling: Telling { .atStatusWrite }
 
-  func text(about subject: ObjectReference?) -> String {
+  package func text(about subject: ObjectReference?) -> String {
     let counts: [String] = zip(used.entries, hard.entries).map {
       "\($0.name) \($0.quantity.text) of \($1.quantity.text)"
     }

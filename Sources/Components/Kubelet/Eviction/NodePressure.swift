@@ -61,15 +61,15 @@ extension Pod {
   var isCritical: Bool { isMirror || spec.priority ?? 0 >= 2_000_000_000 }
 }
 
-enum EvictionDecision: ControllerDecision {
+package enum EvictionDecision: ControllerDecision {
   case pressure(NodeResource, available: String, threshold: String)
   case relief(NodeResource)
   case evict(NodeResource, node: String, usage: String, request: String)
   case overLimit(usage: String, limit: String)
 
-  var telling: Telling { .atOnce }
+  package var telling: Telling { .atOnce }
 
-  func text(about subject: ObjectReference?) -> String {
+  package func text(about subject: ObjectReference?) -> String {
     let name: String = subject?.key.text ?? ""
     return switch self {
     case .pressure(let resource, let available, let threshold):
@@ -84,7 +84,7 @@ enum EvictionDecision: ControllerDecision {
     }
   }
 
-  var comparison: (desired: String, current: String)? {
+  package var comparison: (desired: String, current: String)? {
     switch self {
     case .pressure(_, let available, let threshold): ("\(threshold) free", "\(available) free")
     case .relief: nil

@@ -106,15 +106,15 @@ extension Pod {
   }
 }
 
-enum StaticPodDecision: ControllerDecision {
+package enum StaticPodDecision: ControllerDecision {
   case added, started, stopped, replaced, mirrorReplaced, mirrorOutdated
   case mirrorRefused(String)
 
   static let path: Basis.Parameter = Basis.Parameter("staticPodPath", "/etc/kubernetes/manifests")
 
-  var telling: Telling { .atOnce }
+  package var telling: Telling { .atOnce }
 
-  func text(about subject: ObjectReference?) -> String {
+  package func text(about subject: ObjectReference?) -> String {
     let name: String = subject?.key.name ?? ""
     return switch self {
     case .added: "runs static pod \(name) from its manifest"
@@ -127,7 +127,7 @@ enum StaticPodDecision: ControllerDecision {
     }
   }
 
-  var comparison: (desired: String, current: String)? {
+  package var comparison: (desired: String, current: String)? {
     switch self {
     case .added, .started: ("running", "stopped")
     case .stopped: ("stopped", "running")

@@ -54,7 +54,7 @@ extension World {
 
   /// Records something that the user does in a node's shell.
   @discardableResult
-  package mutating func record(action: String, on host: HostID) -> TraceID {
+  package mutating func record(action: Note.NodeAction, on host: HostID) -> TraceID {
     let name = hosts[host].name
     let subject = ObjectReference(.node, ObjectKey(name: name))
     return record(Note(.input, subject, .nodeAction(action, host: name)), by: nil, cause: .none)
@@ -74,11 +74,12 @@ extension World {
     noticeEtcdFiles(on: host)
     let (version, files) = (self[filesOf: host].version, configuration(of: host))
     nodes.modify(host) { ($0.seenVersion, $0.seenFiles) = (version, files) }
-    let changes =
-      state.seenFiles.entries.filter { files[$0.key] == nil }.map { "removes " + $0.key }
-      + files.entries.filter { state.seenFiles[$0.key] != $0.value }.map {
-        (state.seenFiles[$0.key] == nil ? "creates " : "edits ") + $0.key
-      }
+    let removed = state.seenFiles.entries.filter { files[$0.key] == nil }
+    let written = files.entries.filter { state.seenFiles[$0.key] != $0.value }
+    var changes = removed.map { Note.FileChange(.removes, $0.key) }
+    changes += written.map {
+      Note.FileChange(state.seenFiles[$0.key] == nil ? .creates : .edits, $0.key)
+    }
     for file in files.entries where cause == nil && state.seenFiles[file.key] != file.value {
       for subject in self[systemOf: host].unsimulated(in: file.key, state) {
         broadcast("[orrery] not simulated: " + subject, on: host)
@@ -88,10 +89,7 @@ extension World {
     if !changes.isEmpty { reloadCertificates(on: host) }
     let hasNewFaults = listFileFaults(on: host)
     guard !changes.isEmpty || hasNewFaults else { return }
-    let more = changes.count > 2 ? " and \(changes.count - 2) more files" : ""
-    let action =
-      changes.isEmpty ? "changes files" : changes.prefix(2).joined(separator: ", ") + more
-    let cause = cause ?? record(action: action, on: host)
+    let cause = cause ?? record(action: .changesFiles(changes), on: host)
     for id in hosts[host].processes where processes[id].container?.waiting != nil {
       processes[id].container?.waiting = nil
       startContainer(id, cause: cause)

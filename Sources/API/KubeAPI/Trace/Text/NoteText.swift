@@ -54,7 +54,7 @@ extension Note {
     case .machineAdded(let host, let isMaster):
       "\(host) is added with kubeadm join\(isMaster ? " --control-plane" : "")"
     case .machineRemoved(let host): "\(host) is removed with kubeadm reset"
-    case .nodeAction(let action, let host): "\(action) on \(host)"
+    case .nodeAction(let action, let host): "\(action.text) on \(host)"
     case .poweredOn(let host): "\(host) is powered on"
     case .compactionRequested(let revision): "compacts etcd to revision \(revision)"
     case .backendUp(let host): "kube-apiserver on \(host) is up"
