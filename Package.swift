@@ -431,7 +431,7 @@ let package: Package = Package(
     tests(
       "Tools/ScreenSweep",
       [
-        "Basics", "ScreenSweep",
+        "Basics", "Inspection", "KubeAPI", "ScreenSweep",
       ]),
     tests(
       "Analysis/WhatIf",

@@ -50,6 +50,8 @@ public enum ClientEffect: ComponentEffect {
   case note(Note)
   /// Attribute the later effects of this step to an earlier record instead of the current event.
   case because(TraceID)
+  /// A pass has ended. That changes nothing in the simulation.
+  indirect case pass(Pass)
   /// Exit the process, for example on "leaderelection lost". Its supervisor restarts it.
   case exit(code: Int, reason: String)
 }
@@ -61,6 +63,7 @@ extension EffectBuffer<ClientEffect> {
     append(.request(id, request))
   }
   public mutating func cancel(_ id: RequestID) { append(.cancel(id)) }
+  public mutating func end(_ pass: Pass) { append(.pass(pass)) }
   public mutating func hangUp() { append(.hangUp) }
   public mutating func exit(code: Int, reason: String) { append(.exit(code: code, reason: reason)) }
 }

@@ -6,10 +6,10 @@ struct ControllerLane: Sendable {
   /// A key being reconciled.
   struct Running: Sendable {
     var cause: TraceID
+    let began: Tick
+    var pass: Pass
     var outstanding = 0
-    /// What the pass began with, and its last decision.
-    var reconciled: APIObject?
-    var sightings: [Sighting] = []
+    /// The last decision of the pass.
     var decided: Motive?
     var outcome: ReconcileOutcome = .done
     var failure: String?
@@ -86,8 +86,8 @@ public struct ControllerContext: Sendable {
   var observed: Sighting?
   /// The running controller's last decision about the current key.
   var decided: Motive?
-  /// The first request made since the last reconcile began.
-  var firstRequest: Reconcile.Request?
+  /// The pass that a controller's timer is making.
+  @Shared var periodicPass: Pass? = nil
   private var nextCloudID: UInt64 = 1
   private var cloudCalls = LookupTable<UInt64, (lane: Int, call: ControllerCall)>()
 
@@ -196,7 +196,7 @@ public struct ControllerContext: Sendable {
     if let key { lanes[lane].running[key]?.outstanding += 1 }
     let id = nextCloudID
     nextCloudID += 1
-    firstRequest = firstRequest ?? .cloud
+    updatePass { $0.actions.append(.callsCloud) }
     cloudCalls[id] = (lane, ControllerCall(key: key, step: step, verb: .get, target: target))
     cloudRequests.append(CloudRequest(id: id, operation: operation))
   }
@@ -210,7 +210,7 @@ public struct ControllerContext: Sendable {
     let call = ControllerCall(
       key: key, step: step, verb: request.verb,
       target: ObjectReference(request.kind, request.key))
-    firstRequest = firstRequest ?? .api(request.verb, request.kind, request.subresource)
+    if let action = Pass.Action(request) { updatePass { $0.actions.append(action) } }
     lanes[lane].client.call(motivated(request), tag: call, now: now, into: &effects)
   }
 

@@ -58,8 +58,6 @@ public struct ControllerHost: Sendable {
   private var isAwaited: KindTable<Bool> = KindTable(repeating: false)
   public private(set) var elector: LeaderElector
   public internal(set) var context: ControllerContext
-  /// The latest reconcile of any controller. It does not affect their behavior.
-  public internal(set) var lastReconcile: Reconcile?
   var base: APIClient<BaseCall>
   /// Events of the process itself. Each controller has its own broadcaster.
   var events: EventBroadcaster
@@ -444,8 +442,7 @@ public struct ControllerHost: Sendable {
       let lane = Self.lane(ofPeriodic: timer)
       guard lane < controllers.count else { return }
       guard mayAct(lane) else { return heldTimers.append(timer) }
-      enter(lane, nil)
-      controllers[lane].timer(UInt32(truncatingIfNeeded: timer.payload), &context)
+      runPeriodicPass(UInt32(truncatingIfNeeded: timer.payload), of: lane)
     case Self.turnTag: takeTurn()
     case Self.eventRetryTag: retryEvent(timer)
     case Self.baseClientTag:

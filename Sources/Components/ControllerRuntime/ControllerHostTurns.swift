@@ -37,7 +37,7 @@ extension ControllerHost {
       let isHeld = heldChanges.contains { $0.lane == lane && ObjectChange($0.delta).isNews }
       let isQueued = canTakeKey(lane) && own.sightings.hasNews
       let isRunning = own.running.sortedKeys.contains {
-        own.running[$0]?.sightings.contains(where: \.change.isNews) == true
+        own.running[$0]?.pass.sightings.contains(where: \.change.isNews) == true
       }
       return !standsAside(lane) && (isHeld || isQueued || isRunning)
     }.map { context.lanes[$0].name }

@@ -64,7 +64,7 @@ extension ControllerHost {
     enter(lane, nil)
     let isFailed = running.failure != nil
     if isFailed || running.outcome == .waiting(.staleCache) {
-      context.lanes[lane].sightings.putBack(running.sightings, for: key)
+      context.lanes[lane].sightings.putBack(running.pass.sightings, for: key)
     }
     controllers[lane].finished(key, failed: isFailed, &context)
     var outcome = running.outcome
@@ -89,6 +89,22 @@ extension ControllerHost {
     }
     context.keep(outcome, for: key)
     context.lanes[lane].queue.done(key)
+    endPass(of: running)
+  }
+
+  private mutating func endPass(of running: ControllerLane.Running) {
+    var pass = running.pass
+    pass.duration = context.now - running.began
+    pass.failure = running.failure
+    if case .waiting(let reason) = running.outcome { pass.wait = .controller(reason) }
+    context.effects.end(pass)
+  }
+
+  mutating func runPeriodicPass(_ id: UInt32, of lane: Int) {
+    enter(lane, nil)
+    context.periodicPass = Pass(of: context.lanes[lane].name, on: nil)
+    controllers[lane].timer(id, &context)
+    if let pass = context.periodicPass.take() { context.effects.end(pass) }
   }
 
   mutating func runAll() {
@@ -116,30 +132,26 @@ extension ControllerHost {
   mutating func run(_ lane: Int) {
     // Limit the work per step, or a key that requeues itself without a call would loop forever.
     var budget = context.lanes[lane].queue.count + 64
-    var round: Reconcile?
     while budget > 0, context.lanes[lane].running.count < context.lanes[lane].workers,
       let (key, cause) = context.lanes[lane].queue.get()
     {
       budget -= 1
       context.effects.because(cause)
-      var running = ControllerLane.Running(cause: cause)
+      var pass = Pass(of: context.lanes[lane].name, on: key)
       if config.recordsSightings {
-        running.sightings = context.lanes[lane].sightings.take(for: key)
-        running.reconciled = context.isCached(key) ? context[key.kind][key.key] : nil
+        pass.sightings = context.lanes[lane].sightings.take(for: key)
+        pass.reconciled = context.isCached(key) ? context[key.kind][key.key] : nil
       }
-      context.lanes[lane].running[key] = running
+      context.lanes[lane].running[key] = ControllerLane.Running(
+        cause: cause, began: context.now, pass: pass)
       context.lanes[lane].reconciles += 1
       enter(lane, key)
       context.coalesced = context.lanes[lane].queue.takeCoalesced(key)
-      context.firstRequest = nil
       let outcome = controllers[lane].reconcile(key, &context)
       if outcome != .done { context.conclude(outcome, for: key) }
       context.coalesced = []
       proceed(lane, key)
-      round = round ?? Reconcile(controller: context.lanes[lane].name, at: context.now, key: key)
-      round?.add(key, asking: context.firstRequest)
     }
-    if let round { lastReconcile = round }
   }
 
   private mutating func armQueue(_ lane: Int) {

@@ -41,7 +41,7 @@ struct Sightings: Sendable {
 
 extension ObjectChange {
   /// Whether it changes what is asked for, or what there is.
-  var isNews: Bool {
+  public var isNews: Bool {
     guard let old = before?.metadata, let new = after?.metadata else { return true }
     return old.generation != new.generation || old.labels != new.labels
       || old.deletionTimestamp != new.deletionTimestamp || before?.node?.spec != after?.node?.spec
@@ -53,7 +53,7 @@ extension ObjectChange {
     return Job(before).outcome == nil && Job(after).outcome != nil
   }
 
-  init(_ delta: Delta) {
+  public init(_ delta: Delta) {
     switch delta {
     case .added(let object): self.init(from: nil, to: object)
     case .updated(let old, let new): self.init(from: old, to: new)
@@ -69,9 +69,9 @@ extension ControllerContext {
       return Motive(lanes[lane].name, decision: decision, basis: basis)
     }
     let running = key.flatMap { lanes[lane].running[$0] }
-    let seen = observed.map { [$0] } ?? running?.sightings
+    let seen = observed.map { [$0] } ?? running?.pass.sightings
     return Motive(
-      lanes[lane].name, reconciling: running?.reconciled, saw: seen ?? [], decision: decision,
+      lanes[lane].name, reconciling: running?.pass.reconciled, saw: seen ?? [], decision: decision,
       basis: basis)
   }
 

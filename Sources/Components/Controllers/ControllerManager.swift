@@ -149,9 +149,6 @@ public struct ControllerManager: Sendable, Digestible {
   /// What a dashboard shows.
   public var view: ControllerHostView { host.view }
 
-  /// The newest reconcile of any of its controllers.
-  public var lastReconcile: Reconcile? { host.lastReconcile }
-
   /// The zones of the node lifecycle controller: state, and nodes that wait for their taint.
   public var zoneStates: [ZoneView] {
     for case let controller as NodeLifecycleController in host.controllers {

@@ -270,8 +270,12 @@ struct KubeProxyWork: Sendable {
     dirtyOrder = []
     dirty.removeAll()
     var changes: [Note.RouteChange] = []
+    var passes: [Pass] = []
     for key in changed {
       let wanted = wantedRules(key)
+      if effects.recordsPasses {
+        passes.append(Pass(on: key, from: rules.services[key], to: wanted))
+      }
       if config.takesTurns, let change = rules.change(of: key, to: wanted) {
         changes.append(change)
       }
@@ -285,6 +289,7 @@ struct KubeProxyWork: Sendable {
         "kube-proxy", host: config.nodeName,
         .syncedRules(
           services: rules.services.count, endpoints: rules.endpointCount, changes: changes)))
+    for pass in passes { effects.end(pass) }
   }
 
   /// Services without a cluster IP have no rules.

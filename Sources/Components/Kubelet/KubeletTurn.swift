@@ -29,6 +29,9 @@ extension Kubelet {
     work.turn.reports.map(\.kind) + (work.turn.changes.isEmpty ? [] : [.other])
   }
 
+  /// How many of the changes that it holds back are more than a status.
+  public var heldSyncs: Int { work.turn.changes.count { ObjectChange($0.delta).isNews } }
+
   /// Whether a new pod is on its way to being ready.
   public func isStartingPod(at now: Tick) -> Bool {
     work.workers.contains { $0.value.wrappedValue.isStarting(at: now) }

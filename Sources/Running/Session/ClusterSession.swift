@@ -47,6 +47,7 @@ public struct ClusterSession: Sendable {
   package internal(set) var seek: Seek?
   package internal(set) var guidedPace: GuidedPace?
   @Shared var foresight: Foresight = Foresight()
+  @Shared var passStepping: PassStepping = PassStepping()
   /// How far the copy runs for a screen that says what comes next. Most tests shorten it.
   var shownHorizon: TimeSpan = Outlook.horizon
   /// Whether the last frame simulated less virtual time than the speed required.

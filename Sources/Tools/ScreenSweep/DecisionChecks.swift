@@ -31,10 +31,12 @@ struct DecisionChecks {
 
   private func figures(of decision: OpenedDecision) -> [String] {
     switch decision.comparison {
-    case .count(let count)? where count.unit != .allowedEvictions:
+    case .count(let count)? where ![.allowedEvictions, .expectedPods].contains(count.unit):
       [String(count.wanted), "\(count.counted) "]
     case .labels(let selection)?: [selection.selector.text]
     case .time(let patience)? where patience.limit > .zero: [patience.limit.brief]
+    case .scaling(let scaling)?:
+      [scaling.maximum, scaling.window?.pods, scaling.rateLimit].compactMap { $0.map(String.init) }
     case .ranking(let ranking)?: ranking.entries.prefix(1).map { "priority \($0.priority)" }
     default: []
     }

@@ -57,7 +57,7 @@ package struct RecordChecks: Sendable {
   private static func words(of entry: Story.Entry, in world: World) -> String {
     var lines = [entry.step.caption.text]
     for decision in entry.step.parts.compactMap(world.decision(of:)) {
-      lines += decision.saw.map { ["saw " + $0] } ?? []
+      lines += decision.saw.first.map { ["saw " + $0] } ?? []
       lines += (decision.facts + decision.limits).map { "\($0.verb) \($0.text)" }
       if case .count(let count)? = decision.comparison {
         lines.append(
@@ -96,7 +96,7 @@ package struct RecordChecks: Sendable {
       fail(
         .sawWhatHappened, "\(step.caption.text) It saw \(sight.object.text) at \(sight.revision).")
     }
-    if let comparison = grounds.comparison, !comparison.gives(step.kind) {
+    if let comparison = grounds.comparison, !comparison.gives(step) {
       fail(.comparisonGivesOutcome, "\(step.caption.text) It compared \(comparison).")
     }
   }

@@ -238,7 +238,7 @@ struct TestCluster {
         schedule(span, isCloud ? .toCloudManager(.timer(timer)) : .toManager(.timer(timer)))
       case .note(let note): notes.append((now, note.subject, note.message))
       case .exit(_, let reason): exits.append(reason)
-      case .cancel, .hangUp, .because: break
+      case .cancel, .hangUp, .because, .pass: break
       }
     }
   }

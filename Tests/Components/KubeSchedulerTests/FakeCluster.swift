@@ -117,7 +117,7 @@ struct FakeCluster {
       timers.append((now + span, order, timer))
     case .note(let note): notes.append(note)
     case .exit(_, let reason): exits.append(reason)
-    case .cancel, .hangUp, .because: break
+    case .cancel, .hangUp, .because, .pass: break
     }
   }
 

@@ -216,7 +216,7 @@ final class Lab {
     case .arm(let timer, let span):
       post(.kubelet(.client(.timer(timer)), epoch: kubeletEpoch), after: span)
     case .note(let note): notes.append(note.message)
-    case .because: break
+    case .because, .pass: break
     case .exit: break
     }
   }

@@ -32,7 +32,7 @@ import Testing
     for step in decisions {
       let opened = world.decision(of: step)
       #expect(opened?.outcome.isEmpty == false, "\(step.caption.text)")
-      #expect(opened?.comparison == nil && opened?.saw == nil, "\(step.caption.text)")
+      #expect(opened?.comparison == nil && opened?.saw == [], "\(step.caption.text)")
     }
     #expect(WordingTests.steps.contains { $0.actor == .user && world.decision(of: $0) == nil })
   }
@@ -125,7 +125,7 @@ import Testing
       "{apiVersion: batch/v1, kind: Job, metadata: {name: sum}, spec: {completions: 3, template: {spec: "
         + "{restartPolicy: Never, containers: [{name: c, image: busybox}]}}}}")
     expect(
-      opened(at: "creates a pod", &desk), has: "needs 3 completions, 1 at a time",
+      opened(at: "creates a pod", &desk), has: "needs 3 completions, at most 1 at a time",
       "0 active pods")
   }
 
@@ -185,6 +185,72 @@ import Testing
     expect(opened(at: caption, &desk), has: field)
   }
 
+  private static let pinned: String = "nodeName: worker-1, "
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ([pod("a", requests: "", more: pinned)], "a ready", "nodeName: worker-1, from no scheduler"),
+      (
+        [
+          pod("a", requests: "", more: "nodeName: master-1, "), "taint node master-1 x=y:NoExecute",
+        ], "evicts a ", "no owner to replace a"
+      ),
+      (
+        [
+          pod(
+            "a", requests: "",
+            more: pinned
+              + "tolerations: [{key: x, operator: Exists, effect: NoExecute, tolerationSeconds: 60}], "
+          ),
+          "taint node worker-1 x=y:NoExecute",
+        ], "schedules the eviction", "a toleration for 60 seconds"
+      ),
+      (
+        [
+          workload(
+            "StatefulSet",
+            "volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}], "
+          ),
+          "delete pod a-0 --wait=false",
+        ], "creates a-0", "the claim data-a-0, and reuses it"
+      ),
+      (
+        [
+          pod("a", requests: "", more: "nodeName: master-1, "), "label pod a x=y",
+          "create pdb a --selector=x=y --max-unavailable=1",
+          "drain master-1 --pod-selector=x=y --force",
+        ], "to evict", "expects 0 pods"
+      ),
+      (["fail node/master-3 cut", "heal node/master-3"], "rejoins", "entries behind"),
+      (
+        [
+          "create priorityclass vip --value=1000",
+          workload("Deployment", "", pod: "nodeSelector: {kubernetes.io/hostname: worker-1}, ")
+            .replacing("name: c,", with: "name: c, resources: {requests: {cpu: 3}},"),
+          pod(
+            "vip", requests: "cpu: 3",
+            more: "nodeSelector: {kubernetes.io/hostname: worker-1}, priorityClassName: vip, "),
+        ],
+        "no node for a pod of a", "3 held"
+      ),
+      (
+        [
+          "autoscale deploy/cache --cpu=50% --min=2 --max=8", "goto 2m",
+          "load deployment/cache 2000", "load deployment/cache 10",
+        ],
+        "earlier recommendation", "from earlier in its 5m"
+      ),
+    ])
+  func aDecisionHasTheFigureThatTippedIt(lines: [String], caption: String, figure: String) {
+    var desk = Desk(settledInTurns: (80, 24))
+    for line in lines {
+      desk.pass(.seconds(20))
+      if line.hasPrefix("{") { desk.apply(line) } else { desk.command(line) }
+    }
+    expect(opened(at: caption, &desk).replacing(/\s+/, with: " "), has: figure)
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func aJobsDeadlineIsTheCauseOfItsEnd() {
     var desk = Desk(picture: (120, 36))
     desk.apply(Self.workload("Job", "activeDeadlineSeconds: 10, ", pod: "restartPolicy: Never, "))
@@ -204,7 +270,7 @@ import Testing
     var desk = Desk(picture: (120, 36))
     desk.command("fail node/master-1")
     expect(
-      opened(at: "stops sending", &desk), has: "probes GET /healthz every 2s", "3 failed probes")
+      opened(at: "stops sending", &desk), has: "every 2s", "3 failed checks")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aProbeCountsFailures() {
@@ -213,7 +279,7 @@ import Testing
       "{apiVersion: v1, kind: Pod, metadata: {name: slow}, spec: {containers: [{name: c, image: nginx, "
         + "livenessProbe: {tcpSocket: {port: 81}, periodSeconds: 2}}]}}")
     expect(
-      opened(at: "stops the container", &desk), has: "probes port 81 every 2s, from the start",
+      opened(at: "stops the container", &desk), has: "probes port 81 every 2s (liveness)",
       "acts at ✗ ✗ ✗ 3 in a row")
     expect(opened(at: "delays the next restart", &desk), has: "from now")
   }

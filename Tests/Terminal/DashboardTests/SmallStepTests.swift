@@ -43,13 +43,13 @@ import Testing
       ])
   }
 
-  @Test("at 80 columns a step is told to its last word", arguments: [";", "R"])
-  func narrow(key: String) throws {
+  @Test("at 80 columns a step is told to its last word")
+  func narrow() throws {
     var desk = scaled()
     (desk.width, desk.height) = (80, 24)
     var longest = 0
     for _ in 0..<12 {
-      let said = steps(key, 1, on: &desk)[0]
+      let said = steps(";", 1, on: &desk)[0]
       longest = max(longest, said.count)
       let rows = desk.lines[(said.count > 78 ? 21 : 22)...22]
       let shown = rows.flatMap { $0.split(separator: " ") }
@@ -65,18 +65,6 @@ import Testing
     let said = steps(";", 60, on: &desk)
     #expect(said.contains { $0.contains("etcd on master-2 (paused, so this waits): Raft tick") })
     #expect(!said.contains { $0.contains("etcd on master-2:") })
-  }
-
-  @Test("a change goes from controller to controller, and some find nothing to do")
-  func reconciles() throws {
-    var desk = scaled()
-    try expect(
-      steps("R", 12, on: &desk),
-      inOrder: [
-        "deployment-controller: update replicaset, for deployment/default/web",
-        "replicaset-controller: create pod", "nothing to write",
-        "replicaset-controller: update replicaset/status",
-      ])
   }
 
   @Test(

@@ -82,9 +82,9 @@ struct TurnStoryTests {
     #expect(
       captions.filter { !$0.isEmpty }.unique == [
         "kubectl apply creates 2 deployments and 2 services.",
-        "The Deployment controller creates ReplicaSets for web and cache: the pod template is new.",
+        "The Deployment controller creates ReplicaSets for web and cache: none has the pod template.",
         "The ReplicaSet controller creates 6 pods of web and 2 of cache: together they want 8 and count 0.",
-        "The scheduler picks nodes for 6 pods of web and 2 of cache: each gets the best node that fits.",
+        "The scheduler picks nodes for 6 pods of web and 2 of cache.",
       ] + captions.suffix(4))
     #expect(
       actors(of: captions.suffix(4)) == ["kubelets", "Deployment", "EndpointSlice", "kube-proxy"])

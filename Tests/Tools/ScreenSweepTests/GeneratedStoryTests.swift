@@ -65,7 +65,7 @@ struct GeneratedStoryTests {
   @Test(.enabled(if: Repository.playsLongTests)) func aNewTemplateShowsWhatHasChanged() throws {
     let words = try words(after: ["set resources deployment shop --requests=cpu=200m"])
     #expect(
-      words.contains { $0.contains("a new template, with requests cpu: 100m → 200m") }, "\(words)")
+      words.contains { $0.contains("a template with requests cpu: 100m → 200m") }, "\(words)")
     #expect(words.contains { $0.contains("readyReplicas: 1 → 0") }, "\(words)")
   }
 

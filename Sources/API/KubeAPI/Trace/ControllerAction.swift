@@ -89,10 +89,11 @@ extension Note {
     /// What was counted for a change of size; nil if the rule counts nothing.
     public func count(from size: Int) -> Basis.Count? {
       switch self {
-      case .maxSurge(let limit, let current): Basis.Count(current, .pods, wanted: limit, .atMost)
+      case .maxSurge(let limit, let current):
+        Basis.Count(current, .replicas, wanted: limit, .atMost)
       case .minAvailable(let least, let current):
         Basis.Count(current, .availablePods, wanted: least, .atLeast)
-      case .replicas(let wanted): Basis.Count(size, .pods, wanted: wanted)
+      case .replicas(let wanted): Basis.Count(size, .replicas, wanted: wanted)
       case .unavailable, .recreate, .rolloutComplete, .proportional: nil
       }
     }

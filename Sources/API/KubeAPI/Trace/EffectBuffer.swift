@@ -14,6 +14,8 @@ public struct EffectBuffer<Element: ComponentEffect>: Sendable {
   @usableFromInline var lastCause: TraceID
   // A note replaces `cause` for later effects, but its trace ID is not known here.
   @usableFromInline var hasNoted: Bool = false
+  /// Whether the owner wants to hear of the passes of a scheduler, a kubelet or a kube-proxy.
+  public var recordsPasses: Bool = false
 
   public init(cause: TraceID = .none) { lastCause = cause }
 

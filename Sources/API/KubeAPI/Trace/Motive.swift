@@ -85,11 +85,14 @@ public final class Circumstances: Sendable {
     public let voters: Int
     /// For how long the record's member had been running.
     public let uptime: Span
+    /// By how many entries its log was shorter than that of the leader with the highest term.
+    public let entriesBehind: Int
 
-    public init(leaders: [String], voters: Int, uptime: Span) {
+    public init(leaders: [String], voters: Int, uptime: Span, entriesBehind: Int) {
       self.leaders = leaders
       self.voters = voters
       self.uptime = uptime
+      self.entriesBehind = entriesBehind
     }
   }
 

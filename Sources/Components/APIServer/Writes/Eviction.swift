@@ -118,6 +118,13 @@ extension APIStatus {
       causes: [Cause(reason: "DisruptionBudget", message: detail, field: "")],
       retryAfterSeconds: budget.observedGeneration < budget.metadata.generation ? 10 : 0)
     guard budget.observedGeneration >= budget.metadata.generation else { return refusal }
+    // A budget that could not be worked out keeps its old figures.
+    guard budget.conditions["DisruptionAllowed"]?.reason != "SyncFailed" else { return refusal }
+    guard budget.expectedPods > 0 else {
+      refusal.comparison = .count(
+        Basis.Count(Int(budget.expectedPods), .expectedPods, wanted: 1, .atLeast))
+      return refusal
+    }
     // Each eviction is taken from the allowance at once, and the pods are counted again later.
     let healthy = Basis.Count(
       Int(budget.currentHealthy), .healthyPods, wanted: Int(budget.desiredHealthy), .atLeast,

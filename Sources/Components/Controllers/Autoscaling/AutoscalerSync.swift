@@ -17,7 +17,8 @@ struct AutoscalerSync: Sendable {
   /// The metric that asks for the most replicas, and how many.
   private(set) var proposal: ReplicaCalculator.Proposal?
   /// What keeps `desired` from the proposal.
-  private(set) var limit: AutoscalerDecision.Limit?
+  private var window: Basis.Scaling.Window?
+  private var rateLimit: Int?
   private(set) var outcome: ReconcileOutcome = .done
 
   init(_ autoscaler: HorizontalPodAutoscaler, now: Timestamp) {
@@ -113,10 +114,11 @@ struct AutoscalerSync: Sendable {
     let limit: Int = history.rateLimit(isUp: isUp, current: current, autoscaler, now: now)
     desired = isUp ? min(bounded, limit) : max(bounded, limit)
     let count: String = "the desired replica count is"
-    if stable != wanted { self.limit = .window }
-    if bounded != stable { self.limit = .range }
-    if desired != bounded { self.limit = .rate }
+    if stable != wanted {
+      window = Basis.Scaling.Window(pods: stable, length: autoscaler.window(isUp: stable < wanted))
+    }
     if desired != bounded {
+      rateLimit = limit
       set(
         "ScalingLimited", true, isUp ? "ScaleUpLimit" : "ScaleDownLimit",
         "\(count) \(isUp ? "increasing" : "decreasing") faster than the maximum scale rate")
@@ -142,6 +144,20 @@ struct AutoscalerSync: Sendable {
       ?? "its range is \(autoscaler.minReplicas) to \(autoscaler.maxReplicas)"
   }
 
+  var comparison: Basis.Comparison {
+    var scaling = Basis.Scaling(
+      current: current, minimum: Int(autoscaler.minReplicas), maximum: Int(autoscaler.maxReplicas))
+    scaling.reading = proposal.map {
+      Basis.Scaling.Reading(
+        $0.metric.name, usage: $0.metric.currentValue, target: $0.metric.targetValue,
+        measuredPods: $0.measuredPods, assumedPods: $0.assumedPods, tolerance: $0.tolerance,
+        neededPods: $0.replicas)
+    }
+    scaling.window = window
+    scaling.rateLimit = rateLimit
+    return .scaling(scaling)
+  }
+
   var basis: Basis {
     var inputs: [Basis.Input] = [Basis.Input("replicas", .count(current), .server)]
     var rejected: [Basis.Alternative] = []
@@ -154,7 +170,7 @@ struct AutoscalerSync: Sendable {
       }
     }
     return Basis(
-      "replicas * usage / target, rounded up", comparing: proposal.map { .room($0.metric.room) },
+      "replicas * usage / target, rounded up", comparing: comparison,
       inputs: inputs,
       parameters: [
         Basis.Parameter("minReplicas", .count(Int(autoscaler.minReplicas)), isDefault: false),
@@ -165,12 +181,7 @@ struct AutoscalerSync: Sendable {
 
 extension AutoscalingMetric {
   fileprivate var currentValue: Basis.Value { value(in: current) }
-
-  /// The pods' average, against the target.
-  fileprivate var room: Basis.Room {
-    let average = Basis.Room.Place(name, capacity: value(in: target), used: currentValue)
-    return Basis.Room(name, needed: nil, in: [average])
-  }
+  fileprivate var targetValue: Basis.Value { value(in: target) }
 
   private func value(in values: JSONValue) -> Basis.Value {
     let unknown = Basis.Value.text("<unknown>")
@@ -183,18 +194,7 @@ extension AutoscalingMetric {
 }
 
 package enum AutoscalerDecision: ControllerDecision {
-  package enum Limit: Sendable, Equatable {
-    /// A recommendation within the stabilization window.
-    case window
-    /// `minReplicas` or `maxReplicas`.
-    case range
-    /// The most that one pass may add or remove.
-    case rate
-  }
-
-  /// - Parameter wanted: what the metrics call for; nil if they were not read.
-  case scales(
-    String, from: Int, to: Int, wanted: Int?, measuredPods: Int, limit: Limit?, evidence: String)
+  case scales(String, from: Int, to: Int, evidence: String)
   case holds(String, at: Int, wanted: Int, for: Span, evidence: String)
   case fails(String)
 
@@ -202,7 +202,7 @@ package enum AutoscalerDecision: ControllerDecision {
 
   package func text(about subject: ObjectReference?) -> String {
     switch self {
-    case .scales(let target, let from, let to, _, _, _, let evidence):
+    case .scales(let target, let from, let to, let evidence):
       "scales \(target) from \(from) to \(to): \(evidence)"
     case .holds(let target, let current, let wanted, let span, let evidence):
       "waits \(span.brief) before scaling \(target) \(wanted > current ? "up" : "down"): \(evidence)"
@@ -212,7 +212,7 @@ package enum AutoscalerDecision: ControllerDecision {
 
   package var comparison: (desired: String, current: String)? {
     switch self {
-    case .scales(_, let current, let desired, _, _, _, _),
+    case .scales(_, let current, let desired, _),
       .holds(_, let current, let desired, _, _):
       (Wording.count(desired, "pod"), String(current))
     case .fails: nil

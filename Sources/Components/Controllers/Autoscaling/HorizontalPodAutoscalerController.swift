@@ -162,6 +162,7 @@ struct HorizontalPodAutoscalerController: Controller {
     let wasHeld: Bool = history.held != nil
     sync.normalize(wanted, &history, now: context.now)
     histories[key] = history
+    context.compare(sync.comparison)
     if !wasHeld, let (replicas, until) = history.held {
       let decision: AutoscalerDecision = .holds(
         sync.autoscaler.targetName, at: sync.current, wanted: replicas, for: until - context.now,
@@ -177,8 +178,7 @@ struct HorizontalPodAutoscalerController: Controller {
       return sync.writeStatus(&context)
     }
     let decision: AutoscalerDecision = .scales(
-      target.name, from: sync.current, to: sync.desired, wanted: sync.proposal?.replicas,
-      measuredPods: sync.proposal?.measuredPods ?? 0, limit: sync.limit, evidence: sync.evidence)
+      target.name, from: sync.current, to: sync.desired, evidence: sync.evidence)
     context.decide(sync.autoscaler.reference, decision, sync.basis)
     var request: APIRequest = APIRequest(
       .update, target.kind, namespace: target.key.namespace, name: target.name)

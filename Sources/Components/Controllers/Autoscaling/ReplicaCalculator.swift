@@ -14,6 +14,8 @@ struct ReplicaCalculator {
     let metric: AutoscalingMetric
     /// The pods whose average that is.
     let measuredPods: Int
+    let assumedPods: Int
+    let tolerance: Double
   }
 
   /// A pod's usage and its request, in thousandths of the resource's unit.
@@ -55,7 +57,8 @@ struct ReplicaCalculator {
       && ((value > target) != (ratio > 1) || (ratio > 1) != (replicas > currentReplicas))
     return Proposal(
       replicas: isTolerated || isReversed ? currentReplicas : replicas, metric: reading,
-      measuredPods: ready.count)
+      measuredPods: ready.count, assumedPods: all.count - ready.count,
+      tolerance: tolerance(ratio > 1 ? "scaleUp" : "scaleDown"))
   }
 
   private func tolerance(_ direction: String) -> Double {

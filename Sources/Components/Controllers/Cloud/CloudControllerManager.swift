@@ -91,9 +91,6 @@ public struct CloudControllerManager: Sendable, Digestible {
   /// What a dashboard shows.
   public var view: ControllerHostView { host.view }
 
-  /// The newest reconcile of any of its controllers.
-  public var lastReconcile: Reconcile? { host.lastReconcile }
-
   /// Until when any controller's spam filter drops Events about an object; nil if none does.
   public func eventsHeldUntil(about object: APIObject, at now: Tick) -> Tick? {
     host.eventsHeldUntil(about: object, at: now)

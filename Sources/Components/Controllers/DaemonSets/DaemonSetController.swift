@@ -67,6 +67,7 @@ struct DaemonSetController: Controller {
       rosters.removeValue(forKey: key.key) ?? DaemonRoster(set, hash: hash, context)
     defer { rosters[key.key] = roster }
     roster.refresh(context)
+    context.compare(.count(count(roster)))
     let mayAct = pods.expectations.isSatisfied(key.key, now: context.now)
     if mayAct { act(set, &roster, &context) }
     if let (due, node) = roster.nextRecheck {
@@ -97,9 +98,13 @@ struct DaemonSetController: Controller {
       basis: basis(roster), &context)
   }
 
+  private func count(_ roster: DaemonRoster) -> Basis.Count {
+    Basis.Count(Int(roster[.scheduled]), .pods, wanted: Int(roster[.desired]))
+  }
+
   private func basis(_ roster: DaemonRoster) -> Basis {
     // During a surge, every node has a pod already.
-    let count = Basis.Count(Int(roster[.scheduled]), .pods, wanted: Int(roster[.desired]))
+    let count = count(roster)
     return Basis(
       "one pod on each eligible node",
       comparing: count.counted < count.wanted ? .count(count) : nil,

@@ -189,18 +189,42 @@ public struct EndpointSliceController: Controller {
     for at in updated.indices {
       updated[at].metadata.annotations[EndpointTriggers.annotation] = time
     }
+    let mostCountedPods = 100
+    let isWorthCounting = matching <= mostCountedPods
+    let selection =
+      isWorthCounting ? selection(of: service, groups, matching: matching, existing) : nil
+    context.compare(selection)
     guard created.count + updated.count + deleted.count > 0 else { return }
     let before: Int = existing.reduce(0) { sum, slice in
       sum + slice.endpoints.count { $0.ready ?? true }
     }
-    let selection = Basis.Selection(service.spec.selector, matching: matching, ready: figures.ready)
     context.decide(
       service.reference,
       .writesEndpoints(desired: figures.ready, current: before, changes: figures.text),
-      Basis("syncService", comparing: .labels(selection)))
+      Basis("syncService", comparing: selection))
     for slice in created { context.call(.create(slice)) }
     for slice in updated { context.call(.update(slice)) }
     for slice in deleted { context.call(.delete(.endpointSlice, slice.key)) }
+  }
+
+  private func selection(
+    of service: Service, _ groups: [(ports: [EndpointPort], endpoints: [Endpoint])], matching: Int,
+    _ existing: [EndpointSlice]
+  ) -> Basis.Comparison {
+    func readyPods(_ endpoints: [Endpoint]) -> [String] {
+      endpoints.filter { $0.ready ?? true }.map { $0.targetRef?.name ?? "" }
+    }
+    var kept = 0
+    for group in groups {
+      let listed = Set(readyPods(existing.filter { $0.ports == group.ports }.flatMap(\.endpoints)))
+      kept += readyPods(group.endpoints).count(where: listed.contains)
+    }
+    return .labels(
+      Basis.Selection(
+        service.spec.selector, matching: matching,
+        ready: readyPods(groups.flatMap(\.endpoints)).count,
+        listed: readyPods(existing.flatMap(\.endpoints)).count, kept: kept,
+        ignoresReadiness: service.spec.publishNotReadyAddresses))
   }
 
   /// Ensures that a Service always has at least one slice, even if it is empty.

@@ -96,6 +96,8 @@ struct JobController: Controller {
       job, pods: owned, tracked: owned.filter { $0.isTrackedByJob && !released.contains($0.key) },
       backoff: backoffs[key.key] ?? JobBackoff(),
       mayAct: pods.expectations.isSatisfied(key.key, now: context.now), now: context.time.wall)
+    // A Job that ends, or whose last changes are not in the cache yet, has not worked out a number.
+    if sync.wanted > 0 { context.compare(sync.activePods) }
     planWakeups(sync, &context)
     work[key] = Work(sync: sync)
     advance(key, &context)
@@ -112,10 +114,13 @@ struct JobController: Controller {
     guard let backoff: JobBackoff = sync.delay else { return }
     let delay: Span = max(Self.batchPeriod, backoff.remaining(at: context.time.wall))
     if !sync.ledger.recorded.isEmpty {
+      let wait = Basis.Patience(
+        .backoff(failures: backoff.failures), limit: backoff.length, elapsed: backoff.length - delay
+      )
       context.decide(
         key,
         WorkloadDecision.backsOff(failures: backoff.failures, delay: delay, of: backoff.length),
-        basis(sync))
+        basis(sync, comparing: .time(wait)))
     }
     wakeups.plan(
       key, after: delay, .retry,
@@ -143,7 +148,8 @@ struct JobController: Controller {
       for deletion in sync.toDelete where sync.verdict == nil { release(deletion.pod, &context) }
     case .managePods:
       pods.start(
-        for: job.object, creating: sync.toCreate, deleting: sync.toDelete, basis: basis(sync),
+        for: job.object, creating: sync.toCreate, deleting: sync.toDelete,
+        basis: basis(sync, comparing: sync.activePods),
         &context)
     case .recordFinished:
       if let change: Condition = sync.suspension {
@@ -162,7 +168,11 @@ struct JobController: Controller {
           outcome.type == "Failed"
           ? .failsJob(reason: outcome.reason)
           : .completesJob(succeeded: sync.ledger.succeeded, wanted: Int(job.completions ?? 1))
-        context.decide(job.reference, decision, basis(sync))
+        let completions = Basis.Count(
+          sync.ledger.succeeded, .completions, wanted: Int(job.completions ?? 1), .atLeast)
+        let isByCount = outcome.type == "Complete" && outcome.reason != "SuccessPolicy"
+        context.decide(
+          job.reference, decision, basis(sync, comparing: isByCount ? .count(completions) : nil))
       }
       updateStatus(sync, &context)
     }
@@ -181,11 +191,10 @@ struct JobController: Controller {
     context.call(.patch(.pod, pod.key, [("metadata", metadata)]), step: WorkloadStep.finalizer)
   }
 
-  private func basis(_ sync: JobSync) -> Basis {
+  private func basis(_ sync: JobSync, comparing comparison: Basis.Comparison?) -> Basis {
     let job: Job = sync.job
-    let running = Basis.Count(sync.active.count, .pods, wanted: sync.wanted)
     return Basis(
-      "syncJob", comparing: .count(running),
+      "syncJob", comparing: comparison,
       inputs: [
         Basis.Input(
           "spec.completions", job.completions.map { Basis.Value.count(Int($0)) } ?? .text("unset"),
@@ -212,7 +221,7 @@ struct JobController: Controller {
       {
         context.decide(
           pod.reference, .createdReplica(desired: sync.wanted, current: sync.active.count),
-          basis(sync))
+          basis(sync, comparing: sync.activePods))
         work[key]?.sync.created += 1
       }
       if call.verb == .delete, outcome != .ok { work[key] = nil }
@@ -257,5 +266,11 @@ struct JobController: Controller {
     ownership.digest(into: &digest)
     writes.digest(into: &digest)
     wakeups.digest(into: &digest)
+  }
+}
+
+extension JobSync {
+  fileprivate var activePods: Basis.Comparison {
+    .count(Basis.Count(active.count, .pods, wanted: wanted))
   }
 }

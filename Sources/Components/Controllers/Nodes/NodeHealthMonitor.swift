@@ -30,10 +30,21 @@ extension NodeLifecycleController {
       }
       examine(node, lease, counts: true, &context)
     }
+    let now = context.now
+    context.compare(longestSilence(among: nodes.compactMap { $0.value.node }, at: now))
     if known.count != nodes.count { forgetRemoved(&context) }
     handleDisruption(&context)
     // If a taint was just removed, defer tainting so that watchers see the removal.
     if isAnyFreed { armTainting(after: .zero, &context) } else { taint(&context) }
+  }
+
+  /// Among the nodes that have reported, and are not marked as silent yet.
+  private func longestSilence(among nodes: [Node], at now: Tick) -> Basis.Comparison? {
+    let reporting = nodes.filter { $0.status.conditions["Ready"]?.status ?? "Unknown" != "Unknown" }
+    guard let oldest = reporting.compactMap({ health[$0.metadata.name]?.probedAt }).min() else {
+      return nil
+    }
+    return .time(Basis.Patience(.heartbeats, limit: config.gracePeriod, elapsed: now - oldest))
   }
 
   /// Registers a node that is new to this process and removes its NoExecute taints. A new leader

@@ -20,8 +20,8 @@ public struct TaintEvictionController: Controller {
     var tries = 0
     /// The toleration time, for the trace; zero if the taint is not tolerated.
     var tolerated: Span
-    /// The key of the taint that decides.
-    var taint: String
+    /// The taint that decides.
+    var taint: Basis.Patience.Subject
     var node: String
 
     var outcome: ReconcileOutcome {
@@ -99,22 +99,24 @@ public struct TaintEvictionController: Controller {
     switch Tolerance(of: pod.spec.tolerations, for: taints) {
     case .lacking(let taint):
       cancel(pod.key, .evictedNow, &context)
-      plan(pod, tolerating: taint, for: .zero, &context)
+      plan(pod, under: .untoleratedTaint(key: taint), for: .zero, &context)
     case .endless:
-      context.conclude(.waiting(.endlessToleration(node: pod.spec.nodeName)), for: pod.reference)
+      let outcome = ReconcileOutcome.waiting(.endlessToleration(node: pod.spec.nodeName))
+      context.conclude(outcome, for: pod.reference)
       cancel(pod.key, .toleratedForever, &context)
+      context.endPass(on: pod.reference, outcome, comparing: nil)
     case .limited(let tolerated, let taint):
       if let earlier = plans[pod.key] {
         // A deletion keeps its time, even if the pod is given a longer or a shorter toleration.
         if earlier.createdAt < context.now { return }
         cancel(pod.key, .rescheduled, &context)
       }
-      plan(pod, tolerating: taint, for: tolerated, &context)
+      plan(pod, under: .taint(key: taint), for: tolerated, &context)
     }
   }
 
   private mutating func plan(
-    _ pod: Pod, tolerating taint: String, for tolerated: Span,
+    _ pod: Pod, under taint: Basis.Patience.Subject, for tolerated: Span,
     _ context: inout ControllerContext
   ) {
     let plan = Plan(
@@ -123,11 +125,10 @@ public struct TaintEvictionController: Controller {
     plans[pod.key] = plan
     context.conclude(plan.outcome, for: pod.reference)
     if tolerated > .zero {
+      let basis = basis(plan, elapsed: .zero)
       context.notice(
-        pod.reference,
-        .schedulesEviction(node: pod.spec.nodeName, delay: tolerated),
-        basis(plan, elapsed: .zero)
-      )
+        pod.reference, .schedulesEviction(node: pod.spec.nodeName, delay: tolerated), basis)
+      context.endPass(on: pod.reference, plan.outcome, comparing: basis.comparison)
     }
     context.enqueue(pod.reference, after: tolerated)
   }
@@ -135,11 +136,10 @@ public struct TaintEvictionController: Controller {
   private func basis(_ plan: Plan, elapsed: Span) -> Basis {
     let node = plan.node
     let tolerated = plan.tolerated
-    let taint = Basis.Patience.Subject.taint(key: plan.taint)
     let taints = (tainted[node] ?? []).map { "\($0.key):\($0.effect)" }
     return Basis(
       "processPodOnNode",
-      comparing: .time(Basis.Patience(taint, limit: tolerated, elapsed: elapsed)),
+      comparing: .time(Basis.Patience(plan.taint, limit: tolerated, elapsed: elapsed)),
       inputs: [
         Basis.Input(
           "spec.taints", taints.isEmpty ? "none" : taints.joined(separator: ", "),

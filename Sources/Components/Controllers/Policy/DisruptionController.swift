@@ -87,10 +87,13 @@ struct DisruptionController: Controller {
     }
     let updated: APIObject = PodDisruptionBudget(counted).allowing(
       Int32(clamping: allowed), disrupted: disrupted, now: context.time.wall)
+    let count =
+      expected > 0
+      ? Basis.Count(healthy, .healthyPods, wanted: desired, .atLeast, selector: budget.selector)
+      : Basis.Count(expected, .expectedPods, wanted: 1, .atLeast)
+    context.compare(.count(count))
     if updated !== budget.object {
       if healthy != budget.currentHealthy || desired != budget.desiredHealthy {
-        let count = Basis.Count(
-          healthy, .healthyPods, wanted: desired, .atLeast, selector: budget.selector)
         context.decide(
           budget.reference, Allowance(allowed: allowed, healthy: healthy, desired: desired),
           Basis("trySync", comparing: .count(count)))

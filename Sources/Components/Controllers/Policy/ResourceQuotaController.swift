@@ -63,6 +63,8 @@ struct ResourceQuotaController: Controller {
       }
     }
     let updated: APIObject = quota.with(used: used, enforced: quota.hard)
+    context.compare(
+      QuotaCount(used: used, hard: quota.hard.amounts(of: used.names)).room.map { .room($0) })
     guard updated !== quota.object else { return .done }
     let changed: [String] = used.names.filter {
       used[$0]?.text != quota.used[$0]?.text || quota.hard[$0] != quota.enforced[$0]

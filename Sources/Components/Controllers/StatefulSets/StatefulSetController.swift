@@ -68,6 +68,7 @@ struct StatefulSetController: Controller {
       condemnedCount: sync.pods.count { !set.ordinals.contains($0.key) },
       statusUpdate: sync.statusUpdate)
     work[key.key] = item
+    context.compare(basis(item).comparison)
     history.prune(&context) { revision in
       revision.key == current.key
         || sync.pods.values.contains { $0.revisionLabel == revision.key.name }
@@ -96,16 +97,19 @@ struct StatefulSetController: Controller {
     switch step {
     case .create(let object):
       let isPod = object.kind == .pod
+      let claims = existingClaims(of: object, in: item.set, context)
       let motive =
         isPod
-        ? context.motive(for: nil, basis(item, without: item.condemnedCount))
+        ? context.motive(for: nil, basis(item, without: item.condemnedCount, claims: claims))
         : context.motive(for: WorkloadDecision.createdClaim)
       context.then(
         .create(object: object).sent(for: motive),
         step: isPod ? WorkloadStep.pod : WorkloadStep.claim)
     case .delete(let deletion):
       let pod: Pod = deletion.pod
-      context.decide(pod.reference, deletion.action, basis(item))
+      // With a gap in the ordinals, a pod goes although there are not too many.
+      let isSurplus = item.podCount > Int(item.set.replicas)
+      context.decide(pod.reference, deletion.action, basis(item, isByCount: isSurplus))
       context.then(.delete(.pod, pod.key, uid: pod.metadata.uid), step: WorkloadStep.pod)
     case .setOwner(let claim):
       context.decide(
@@ -129,15 +133,28 @@ struct StatefulSetController: Controller {
     if let wait { context.decide(item.set.reference, wait, basis(item)) }
   }
 
-  private func basis(_ item: Work, without uncounted: Int = 0) -> Basis {
-    Basis(
-      "one pod for each ordinal",
-      comparing: .count(
-        Basis.Count(item.podCount - uncounted, .pods, wanted: Int(item.set.replicas))),
+  /// The claims from the set's templates that a new pod finds already there.
+  private func existingClaims(
+    of object: APIObject, in set: StatefulSet, _ context: ControllerContext
+  ) -> [Basis.Input] {
+    let own = (object.pod?.claims ?? []).filter {
+      pod(ofClaim: $0.key.name, in: set) == object.key.name
+    }
+    return own.compactMap { context[.persistentVolumeClaim][$0.key] }.map {
+      Basis.Input("existing claim", $0.key.name, of: $0.reference, revision: $0.resourceVersion)
+    }
+  }
+
+  private func basis(
+    _ item: Work, without uncounted: Int = 0, claims: [Basis.Input] = [], isByCount: Bool = true
+  ) -> Basis {
+    let count = Basis.Count(item.podCount - uncounted, .pods, wanted: Int(item.set.replicas))
+    return Basis(
+      "one pod for each ordinal", comparing: isByCount ? .count(count) : nil,
       inputs: [
         Basis.Input("spec.replicas", .count(Int(item.set.replicas)), of: item.set.reference),
         Basis.Input("pods", .count(item.podCount)),
-      ],
+      ] + claims,
       parameters: [
         Basis.Parameter(
           "podManagementPolicy", item.set.spec.string("podManagementPolicy"),

@@ -112,6 +112,7 @@ public struct DeploymentController: Controller {
       write(rollout, status: rollout.countedStatus(), &context)
       return .waiting(.beingDeleted)
     }
+    context.compare(rollout.standing.map { .count($0) })
     notePause(&rollout)
     if deployment.spec.paused || rollout.isScalingEvent {
       rollout.syncRevision()
@@ -272,7 +273,12 @@ public struct DeploymentController: Controller {
       || copy.metadata.annotations != rollout.original.metadata.annotations
     {
       // Like the real controller, write the revision annotation together with the status.
-      context.then(.update(copy, .status), step: Step.status)
+      let basis = rollout.comparison(behind: status).map {
+        Basis("syncRolloutStatus", comparing: $0)
+      }
+      var request = APIRequest.update(copy, .status)
+      if let basis { request.motive = context.motive(for: nil, basis) }
+      context.then(request, step: Step.status)
     } else if let wait = rollout.nextProgressCheck(status) {
       context.enqueue(reference, after: wait)
     }
@@ -380,6 +386,34 @@ public struct DeploymentController: Controller {
   public func digest(into digest: inout Digest) {
     digest.combine(table: told) { $0.combine($1.scalings.count) }
     digest.combine(map: orphans)
+  }
+}
+
+extension Rollout {
+  /// What a pass finds: the size of the only ReplicaSet, or the available pods of a rolling update.
+  fileprivate var standing: Basis.Count? {
+    guard let current else { return nil }
+    if oldSpecTotal == 0 {
+      return Basis.Count(Int(sets[current].wanted), .replicas, wanted: Int(deployment.wanted))
+    }
+    guard deployment.isRollingUpdate, !deployment.spec.paused else { return nil }
+    return Basis.Count(
+      Int(availableTotal), .availablePods, wanted: Int(deployment.minAvailable), .atLeast)
+  }
+
+  /// Nil unless this status is the first to say that the rollout is complete, or has stalled.
+  fileprivate func comparison(behind status: DeploymentStatus) -> Basis.Comparison? {
+    let before = original.status.conditions["Progressing"]
+    let reason = status.conditions["Progressing"]?.reason
+    guard reason != before?.reason else { return nil }
+    if reason == "NewReplicaSetAvailable" {
+      return .count(
+        Basis.Count(Int(status.availableReplicas), .availablePods, wanted: Int(deployment.wanted)))
+    }
+    guard reason == "ProgressDeadlineExceeded", let limit = deployment.progressDeadline,
+      let since = before?.lastUpdateTime
+    else { return nil }
+    return .time(Basis.Patience(.progress, limit: limit, elapsed: now - since))
   }
 }
 

@@ -124,6 +124,7 @@ public struct ReplicaSetController: Controller {
     let status = count(set, active, terminating, context.time.wall)
     let want = Int(set.spec.replicas ?? 1)
     let item = Work(object: object, set: set, status: status, have: active.count)
+    context.compare(basis(item).comparison)
     let isDeleted = set.metadata.deletionTimestamp != nil
     guard needsSync, !isDeleted, active.count != want else {
       updateStatus(item, &context)

@@ -41,7 +41,7 @@ struct Rollout {
   // MARK: Counting
 
   var specTotal: Int32 { sets.reduce(0) { $0 + $1.wanted } }
-  private var oldSpecTotal: Int32 { old.reduce(0) { $0 + sets[$1].wanted } }
+  var oldSpecTotal: Int32 { old.reduce(0) { $0 + sets[$1].wanted } }
   var availableTotal: Int32 { sets.reduce(0) { $0 + $1.status.availableReplicas } }
 
   /// The indices of the sets with a nonzero replica count.

@@ -16,15 +16,17 @@ enum CountedResource {
   }
 
   /// The one that is short on most of these nodes, or else that the pod would fill most.
-  static func scarcest(for pod: PodInfo, on slots: [Int], _ cache: SchedulerCache) -> Self {
+  static func scarcest(
+    for pod: PodInfo, on slots: [Int], _ cache: SchedulerCache, _ nominator: Nominator
+  ) -> Self {
     let all: [Self] =
       [.memory, .cpu, .ephemeralStorage] + pod.requests.scalars.map { .scalar($0.name) }
     let requested = all.filter { $0.request(of: pod) > 0 }
     func shortages(of resource: Self) -> Int {
-      slots.count { resource.share(with: pod, on: $0, cache) > 1 }
+      slots.count { resource.share(with: pod, on: $0, cache, nominator) > 1 }
     }
     func fullest(_ resource: Self) -> Double {
-      slots.map { resource.share(with: pod, on: $0, cache) }.max() ?? 0
+      slots.map { resource.share(with: pod, on: $0, cache, nominator) }.max() ?? 0
     }
     if let short = (requested + [.pods]).max(by: { shortages(of: $0) < shortages(of: $1) }),
       shortages(of: short) > 0
@@ -43,6 +45,8 @@ enum CountedResource {
     case .scalar(let name): pod.requests[scalar: name]
     }
   }
+
+  func request(of pods: [PodInfo]) -> Int64 { pods.reduce(0) { $0 + request(of: $1) } }
 
   func capacity(of slot: Int, _ cache: SchedulerCache) -> Int64 {
     switch self {
@@ -73,7 +77,11 @@ enum CountedResource {
   }
 
   /// How full the node would be with the pod. Above 1, the pod does not fit.
-  private func share(with pod: PodInfo, on slot: Int, _ cache: SchedulerCache) -> Double {
-    Double(taken(on: slot, cache) + request(of: pod)) / Double(capacity(of: slot, cache))
+  private func share(
+    with pod: PodInfo, on slot: Int, _ cache: SchedulerCache, _ nominator: Nominator
+  ) -> Double {
+    let held = request(of: nominator.pods(on: cache.details[slot].name, before: pod))
+    return Double(taken(on: slot, cache) + held + request(of: pod))
+      / Double(capacity(of: slot, cache))
   }
 }

@@ -12,7 +12,8 @@ enum CycleBasis {
 
   /// The chosen node, the runners-up and the rejections, before the pod is assumed on the node.
   static func binding(
-    to chosen: Int, total: Int64, _ table: CycleTable, _ state: CycleState, _ cache: SchedulerCache
+    to chosen: Int, total: Int64, _ table: CycleTable, _ state: CycleState, _ cache: SchedulerCache,
+    _ nominator: Nominator
   ) -> Basis {
     var others: [(total: Int64, slot: Int)] = []
     for (position, score) in table.totals.enumerated() {
@@ -34,33 +35,41 @@ enum CycleBasis {
     }
     if cache.nodeCount <= mostNodesWithRefusals { alternatives += refusals(table, state, cache) }
     return Basis(
-      rule, comparing: room(chosen: chosen, table, state, cache), alternatives: alternatives)
+      rule, comparing: room(chosen: chosen, table, state, cache, nominator),
+      alternatives: alternatives)
   }
 
-  static func refusal(_ table: CycleTable, _ state: CycleState, _ cache: SchedulerCache) -> Basis {
+  static func refusal(
+    _ table: CycleTable, _ state: CycleState, _ cache: SchedulerCache, _ nominator: Nominator
+  ) -> Basis {
     Basis(
-      rule, comparing: room(chosen: nil, table, state, cache),
+      rule, comparing: room(chosen: nil, table, state, cache, nominator),
       alternatives: refusals(table, state, cache))
   }
 
   /// The victims, and the pods that may stay on their node.
   static func preemption(
-    of candidate: DefaultPreemption.Candidate, for preemptor: PodInfo, _ cache: SchedulerCache
+    of candidate: DefaultPreemption.Candidate, for preemptor: PodInfo, _ cache: SchedulerCache,
+    _ nominator: Nominator
   ) -> Basis {
     let slot = Int(candidate.slot)
-    let resource = CountedResource.scarcest(for: preemptor, on: [slot], cache)
+    let resource = CountedResource.scarcest(for: preemptor, on: [slot], cache, nominator)
     let spared = cache.details[slot].pods.filter { pod in
       !pod.key.isSystemComponent && !candidate.victims.contains { $0.uid == pod.uid }
     }
     let ranked =
       candidate.victims.reversed() + spared.sorted { ($0.priority, $0.key) < ($1.priority, $1.key) }
-    let entries = ranked.prefix(mostRanked).enumerated().map { rank, pod in
+    let entries = ranked.prefix(max(mostRanked, candidate.victims.count)).enumerated().map {
+      rank, pod in
       Basis.Ranking.Entry(
         pod.key, priority: Int(pod.priority), request: resource.value(resource.request(of: pod)),
         isChosen: rank < candidate.victims.count)
     }
+    let held = resource.request(of: nominator.pods(on: cache.details[slot].name, before: preemptor))
+    let free = resource.capacity(of: slot, cache) - resource.taken(on: slot, cache) - held
     let claimant = Basis.Ranking.Claimant(
-      priority: Int(preemptor.priority), needed: resource.value(resource.request(of: preemptor)))
+      priority: Int(preemptor.priority), needed: resource.value(resource.request(of: preemptor)),
+      free: resource.value(free))
     return Basis(
       "selectVictimsOnNode",
       comparing: .ranking(Basis.Ranking(resource.name, for: claimant, entries: entries)))
@@ -88,14 +97,15 @@ enum CycleBasis {
   }
 
   private static func room(
-    chosen: Int?, _ table: CycleTable, _ state: CycleState, _ cache: SchedulerCache
+    chosen: Int?, _ table: CycleTable, _ state: CycleState, _ cache: SchedulerCache,
+    _ nominator: Nominator
   ) -> Basis.Comparison? {
     guard cache.nodeCount <= mostNodesWithRoom else { return nil }
     let judged = cache.tree.order.map(Int.init).filter { !table.verdicts[$0].isUnknown }
     let short = judged.filter { table.verdicts[$0].plugin == .nodeResourcesFit }
     let fitting = judged.filter { table.verdicts[$0].isFeasible }
     let deciding = [short, fitting].first { !$0.isEmpty } ?? judged
-    let resource = CountedResource.scarcest(for: state.info, on: deciding, cache)
+    let resource = CountedResource.scarcest(for: state.info, on: deciding, cache, nominator)
     let best = chosen.flatMap { table.feasible.firstIndex(of: Int32($0)) }
     let places = judged.map { slot in
       let position = table.feasible.firstIndex(of: Int32(slot))
@@ -105,11 +115,14 @@ enum CycleBasis {
       if slot == chosen {
         verdict = .chosen(score: score)
       } else if table.verdicts[slot].isRefusal {
-        verdict = .refused(misfit(table.verdicts[slot], on: slot, state, cache))
+        verdict = .refused(misfit(table.verdicts[slot], on: slot, state, cache, nominator))
       }
+      let nominated = nominator.pods(on: cache.details[slot].name, before: state.info)
+      let held = resource.request(of: nominated)
+      let hold = Basis.Room.Hold(resource.value(held), for: nominated.map(\.key))
       return Basis.Room.Place(
         cache.details[slot].name, capacity: resource.value(resource.capacity(of: slot, cache)),
-        used: resource.value(resource.taken(on: slot, cache)), verdict)
+        used: resource.value(resource.taken(on: slot, cache)), held: held > 0 ? hold : nil, verdict)
     }
     return .room(
       Basis.Room(
@@ -141,7 +154,8 @@ enum CycleBasis {
   }
 
   private static func misfit(
-    _ verdict: Verdict, on slot: Int, _ state: CycleState, _ cache: SchedulerCache
+    _ verdict: Verdict, on slot: Int, _ state: CycleState, _ cache: SchedulerCache,
+    _ nominator: Nominator
   ) -> Basis.Room.Misfit {
     let spec = state.info.pod.spec
     switch verdict.plugin {
@@ -149,7 +163,8 @@ enum CycleBasis {
     case .taintToleration?:
       let taints = cache.taints.sets[Int(cache.rows[slot].taints)]
       return .taint(key: TaintToleration.firstUntolerated(spec.tolerations, taints)?.key ?? "")
-    case .nodeAffinity?, .nodeName?, nil:
+    case .nodeName?, nil: return .notNamed
+    case .nodeAffinity?:
       var lacking = StringMap()
       for label in spec.nodeSelector.entries
       where cache.details[slot].labels[label.key] != label.value {
@@ -158,7 +173,8 @@ enum CycleBasis {
       return lacking.isEmpty ? .nodeAffinity : .lacksLabels(lacking)
     case .nodePorts?: return .portInUse
     case .nodeResourcesFit?:
-      return .tooLittle(resource: CountedResource.scarcest(for: state.info, on: [slot], cache).name)
+      return .tooLittle(
+        resource: CountedResource.scarcest(for: state.info, on: [slot], cache, nominator).name)
     case .podTopologySpread?: return .spread
     case .interPodAffinity?:
       guard case .affinity? = state.objection(of: .interPodAffinity, on: slot, cache) else {

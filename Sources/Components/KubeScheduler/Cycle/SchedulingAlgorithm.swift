@@ -129,9 +129,7 @@ struct SchedulingAlgorithm: Sendable {
   func filter(
     _ slot: Int, _ state: inout CycleState, _ cache: inout SchedulerCache, _ nominator: Nominator
   ) -> Verdict {
-    let others = nominator.pods(on: cache.details[slot].name).filter {
-      $0.priority >= state.info.priority && $0.uid != state.info.uid
-    }
+    let others = nominator.pods(on: cache.details[slot].name, before: state.info)
     if others.isEmpty { return state.verdict(slot, cache) }
     for other in others { state.count(other, on: slot, sign: 1, &cache) }
     let verdict = state.verdict(slot, cache)

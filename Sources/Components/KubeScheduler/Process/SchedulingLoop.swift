@@ -20,6 +20,7 @@ extension SchedulerProcess {
     while now >= busyUntil, let pod = queue.pop() {
       busyUntil = now + config.cycleTime
       scheduleOne(pod, at: time, into: &effects)
+      if effects.recordsPasses { effects.end(Pass(on: pod.info.reference)) }
     }
   }
 
@@ -100,7 +101,7 @@ extension SchedulerProcess {
     let (rejectors, main) = refusers(of: queued.info)
     var queued = queued
     queued.mainRejector = main
-    let basis = CycleBasis.refusal(algorithm.table, state, cache)
+    let basis = CycleBasis.refusal(algorithm.table, state, cache, nominator)
     var prng = randomSource(of: queued)
     let result = DefaultPreemption(budgets: disruptionBudgets, now: time.wall).run(
       &state, algorithm, &cache, nominator, prng: &prng)
@@ -108,7 +109,7 @@ extension SchedulerProcess {
     lastCycle?.preemption = Decision.Preemption(result, cache)
     if let best = result.best.first {
       let node = cache.details[Int(best.slot)].name
-      let ranking = CycleBasis.preemption(of: best, for: queued.info, cache)
+      let ranking = CycleBasis.preemption(of: best, for: queued.info, cache, nominator)
       evict(best.victims, for: queued.info, on: node, basis: ranking, at: time, into: &effects)
       fail(
         queued, rejectors: rejectors, message: message, nomination: node, basis: basis, at: time,
@@ -143,7 +144,7 @@ extension SchedulerProcess {
     let info = queued.info
     lastCycle?.node = node
     let basis = cache.slot(of: node).map {
-      CycleBasis.binding(to: $0, total: total, algorithm.table, state, cache)
+      CycleBasis.binding(to: $0, total: total, algorithm.table, state, cache, nominator)
     }
     cache.assume(info, on: node)
     nominator.remove(info.uid)

@@ -10,6 +10,11 @@ struct Nominator: Sendable {
   func node(of uid: UID) -> String? { nodes[uid] }
   func pods(on node: String) -> [PodInfo] { byNode[node] ?? [] }
 
+  /// The nominated pods to which a pod must leave their room.
+  func pods(on node: String, before pod: PodInfo) -> [PodInfo] {
+    pods(on: node).filter { $0.priority >= pod.priority && $0.uid != pod.uid }
+  }
+
   /// Sets or replaces the nomination of a pod.
   mutating func add(_ info: PodInfo, node: String) {
     remove(info.uid)

@@ -48,6 +48,7 @@ extension ClusterSession {
     guard !foresight.isWorking else { return }
     if !isBusy || lesson?.isJudging == true && !isRunning { guidedPace?.showOwnSteps() }
     if let distance = distanceToLook(isShown: isShown) { runAhead(by: distance, while: hasTime) }
+    if isShown { answerChange() }
     if guidedPace != nil {
       let outlook = outlook
       guidedPace?.aim(at: outlook, timeline)

@@ -11,7 +11,8 @@ extension ClusterSession {
     /// Waits for the copy that runs ahead to find the next step.
     case outlook
     case step(Story.Entry, since: Tick)
-    case reconcile(Search)
+    /// Looks for a pass after the one with this number.
+    case reconcile(Search, after: UInt64)
     /// Waits until one of the waiting commands prints something or ends.
     case output(since: Tick)
     /// Advances to a time. `then` is a command that was deferred until arrival.
@@ -93,7 +94,7 @@ extension ClusterSession {
     case .outlook: findStep(hasTime)
     case .step(let goal, let start): goOn(to: goal, since: start, hasTime)
     case .write(let search): seekWrite(search, hasTime)
-    case .reconcile(let search): seekReconcile(search, hasTime)
+    case .reconcile(let search, let number): seekPass(search, after: number, hasTime)
     case .output(let start): seekOutput(since: start, hasTime)
     case .comparison: continueCatchUp(hasTime)
     case nil: break

@@ -1,10 +1,9 @@
 import Basics
-import ControllerRuntime
 import Engine
 import Inspection
 import KubeAPI
 
-/// Single-steps through messages, timers and reconciles, most of which leave no trace record.
+/// Single-steps through messages and timers, most of which leave no trace record.
 extension ClusterSession {
   /// Delivers and describes one message or timer, including heartbeats. Skips obsolete ones.
   mutating func stepEvent() {
@@ -20,7 +19,7 @@ extension ClusterSession {
     }
   }
 
-  private mutating func endStep(_ search: Search, with words: String) {
+  mutating func endStep(_ search: Search, with words: String) {
     end(search, with: words)
     emit(.stepped)
   }
@@ -32,39 +31,5 @@ extension ClusterSession {
     let state = world.processes[item.process].state == .paused ? " (paused, so this waits)" : ""
     let receiver = world.processes[item.process].longName(among: world.hosts)
     return "\(sender)\(receiver)\(state): \(item.words)"
-  }
-
-  /// Advances until any controller reconciles an item from its work queue.
-  mutating func seekReconcile(_ begun: Search, _ hasTime: () -> Bool) {
-    var search = begun
-    let known = timeline.world.lastReconciles
-    repeat {
-      for _ in 0..<256 {
-        guard let records = nextRecords(&search) else { return giveUp(search, "no reconcile") }
-        if let found = timeline.world.lastReconciles.first(where: { !known.contains($0) }) {
-          emit(.foundRecord)
-          return endStep(search, with: words(found, records))
-        }
-      }
-    } while hasTime()
-    seek = .reconcile(search)
-  }
-
-  /// Describes a reconcile by its trace message, or else by the request that it sent.
-  private func words(_ reconcile: Reconcile, _ records: [Trace.Entry]) -> String {
-    let more = reconcile.keys > 1 ? " (and \(reconcile.keys - 1) more)" : ""
-    if let told = records.first {
-      let message = told.record.note.message
-      let head = told.record.note.controller != nil ? "" : reconcile.controller + ": "
-      return head + message + more
-    }
-    let outcome =
-      switch reconcile.request {
-      case .api(let verb, let kind, let part)?:
-        "\(verb.rawValue) \(kind.singular)" + (part.map { "/" + $0.rawValue } ?? "")
-      case .cloud?: "call the cloud API"
-      case nil: "nothing to write"
-      }
-    return "\(reconcile.controller): \(outcome), for \(reconcile.key.text)\(more)"
   }
 }

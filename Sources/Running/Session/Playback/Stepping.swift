@@ -16,13 +16,18 @@ extension ClusterSession {
     foresight.earlier = nil
     runAhead(by: Outlook.horizon, while: hasTime)
     let hasWaitingCommand = jobs.waiting.contains(where: \.isAwaited)
+    answerChange()
     switch outlook {
     case .step(let goal, _):
+      passStepping.close()
       seek = .step(goal, since: timeline.now)
       continueSeek(hasTime)
     case .quiet where hasWaitingCommand, .repeats where hasWaitingCommand:
       seek = .output(since: timeline.now)
     case .quiet(let span):
+      if let number = nextWokenPass {
+        return seekPass(Search(from: self), after: number - 1, hasTime)
+      }
       seek = nil
       let isWell =
         timeline.world.convergence().missing.isEmpty

@@ -175,7 +175,7 @@ extension World {
       if case .member(_, .becameLeader) = entry.record.note.reason { true } else { false }
     }.first?.record.process
     let timeout = Basis.Patience(
-      .leader, limit: span(ofTicks: ticks), elapsed: span(ofTicks: ticks))
+      .leader, limit: RaftTiming(spec).election, elapsed: span(ofTicks: ticks))
     return Basis(
       "campaign", comparing: .time(timeout),
       parameters: [

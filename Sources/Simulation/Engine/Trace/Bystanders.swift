@@ -1,6 +1,8 @@
 import Basics
+import Etcd
 import KubeAPI
 import MVCC
+import Raft
 
 /// Finds the objects that a record mentions, and their owners, as etcd holds them at that moment.
 /// With those, a record can be told in the same words after they have changed or gone.
@@ -19,7 +21,8 @@ struct Bystanders {
     if case .member = note.reason {
       let uptime = process.map { world.now - world.processes[$0].startedAt } ?? .zero
       let state = Circumstances.EtcdState(
-        leaders: world.leaders(of: "etcd"), voters: world.etcdVoters, uptime: uptime)
+        leaders: world.leaders(of: "etcd"), voters: world.etcdVoters, uptime: uptime,
+        entriesBehind: process.map { entriesBehind($0, in: world) } ?? 0)
       return Circumstances(objects: [], etcd: state)
     }
     let own = note.circumstances
@@ -34,6 +37,16 @@ struct Bystanders {
       isCommandUnderWay: !world.user.waiting.isEmpty)
   }
 
+  private static func entriesBehind(_ id: ProcessID, in world: World) -> Int {
+    let process = world.processes[id]
+    let leaders = world.etcd.members.filter { $0.isRunning && $0.role == .leader }
+    guard process.role == .etcd, let leader = leaders.max(by: { $0.term < $1.term }) else {
+      return 0
+    }
+    let own = world.etcd.members[process.index].lastIndex
+    return Int(clamping: leader.lastIndex - min(own, leader.lastIndex))
+  }
+
   private mutating func gather(for note: Note, in world: World) {
     guard let change = note.circumstances?.change else {
       if let subject = note.subject { add(subject, in: world) }
@@ -42,6 +55,9 @@ struct Bystanders {
         if let user = pods.first(where: { $0.pod?.uses(claim: claim.key) == true }) {
           add(user, in: world)
         }
+      }
+      if case .process(_, _, .syncedRules(_, _, let changes)) = note.reason {
+        for change in changes { add(ObjectReference(.service, change.service), in: world) }
       }
       return add(pods: note.otherPods, in: world)
     }

@@ -127,6 +127,7 @@ extension World {
 
   mutating func stepClient(_ id: ProcessID, _ event: ClientEvent, cause: TraceID) {
     effects.reset(cause: cause)
+    effects.recordsPasses = spec.recordsCircumstances
     let index = processes[id].index
     let time = time(of: id)
     switch processes[id].role {
@@ -151,6 +152,7 @@ extension World {
 
   mutating func stepKubelet(_ id: ProcessID, _ event: KubeletEvent, cause: TraceID) {
     effects.reset(cause: cause)
+    effects.recordsPasses = spec.recordsCircumstances
     criRequests.removeAll(keepingCapacity: true)
     let index = processes[id].index
     let host = processes[id].host
@@ -221,6 +223,7 @@ extension World {
         sendToServer(id, .apiRequest(0, request, body), cause: cause)
       case .cancel(let request): sendToServer(id, .apiCancel(0, request), cause: cause)
       case .hangUp: hangUp(id)
+      case .pass(let pass): passes.append(pass, by: id, at: now, after: TraceID(trace.total))
       case .arm(let timer, let span): arm(id, timer.rawValue, after: span, cause: cause)
       case .note(let note): cause = record(note, by: id, cause: cause)
       case .because(let other): cause = other

@@ -55,6 +55,7 @@ public struct World: Sendable {
   var addons: AddonInstallation = AddonInstallation()
   package var faultState: FaultState = FaultState()
   package var heartbeats: Heartbeats = Heartbeats()
+  package internal(set) var passes: PassLog = PassLog()
   @Shared package var turns: Turns = Turns()
   /// The changes lost in each restore, in order. Members restored together share the first one's
   /// report.

@@ -21,7 +21,7 @@ struct DecisionReading {
       actor: actor.hasCapital ? actor : actor.capitalisedAsName(of: step.role),
       subject: names.objects, outcome: step.outcome)
     decision.comparison = step.grounds?.comparison
-    decision.saw = sights.summary
+    decision.saw = sights.summaries
     read()
     if decision.comparison == nil, decision.facts.isEmpty { decision.facts = listedInputs }
   }
@@ -55,6 +55,7 @@ struct DecisionReading {
     case .preempts:
       let preemptor = note?.subject.map(objects.target)
       decision.subject = preemptor?.workload ?? preemptor?.reference.key.name ?? ""
+      decision.limits = lackOfOwner
     case .startsInitContainer, .seesInitContainerEnd, .obtains, .updatesVolume,
       .seesStartupProbePass, .countsAsUnready, .reportsReady, .reportsNotReady, .reportsCompleted,
       .seesExit, .seesProbeFail, .stopsContainer, .restarts, .delaysRestart, .failsToPull,
@@ -66,10 +67,12 @@ struct DecisionReading {
     case .takesLease, .losesLease: decision.subject = ""
     case .bindsVolume: readBinding()
     case .other: readOwnDecision()
+    case .evicts: decision.limits = lackOfOwner
+    case .rejoins: readReturn()
     // These have their comparison in their record, or else list their inputs.
     case .reportsRolledOut, .reportsStalled, .failsToReconcile, .warns, .marksNotReady,
-      .schedulesEviction, .evicts, .cancelsEviction, .rejectsPod, .stepsDown,
-      .dropsUncommittedEntries, .rejoins, .writes:
+      .schedulesEviction, .cancelsEviction, .rejectsPod, .stepsDown,
+      .dropsUncommittedEntries, .writes:
       break
     case .runsCommand, .requestUnanswered, .injectsFault, .repairs, .killsProcess, .addsMachine,
       .removesMachine, .setsLoad, .takesRole, .handsBackRole, .seesRequestsFail,
@@ -80,6 +83,12 @@ struct DecisionReading {
 
   var target: APIObject? { step.targets.first.flatMap { objects[$0.reference] } }
 
+  /// For a step that removes pods.
+  private var lackOfOwner: [Fact] {
+    let bare = step.pods.filter { objects.pod($0)?.metadata.ownerReferences.isEmpty == true }
+    return bare.isEmpty ? [] : [Fact("sees", "no owner to replace " + bare.map(\.name).listed)]
+  }
+
   // MARK: Workloads
 
   private mutating func readTemplates() {
@@ -88,13 +97,13 @@ struct DecisionReading {
     decision.comparison = nil
     let images = templates.wanted.spec.containers.map(\.image).listed
     guard let newest = templates.newest else {
-      decision.facts = [Fact("wants", "pods with " + images), Fact("finds", "no ReplicaSet yet")]
+      decision.facts = [Fact("wants", "pods with " + images), Fact("finds", "no ReplicaSet")]
       return
     }
     let change = ChangedField.between(newest.asPod, templates.wanted.asPod).first?.text
-    if let change, decision.saw?.hasSuffix(change) == true { decision.saw = nil }
+    if let change, decision.saw.contains(change) { decision.saw = [] }
     decision.facts = [
-      Fact("wants", "a new template" + (change.map { ", with " + $0 } ?? "")),
+      Fact("wants", change.map { "a template with " + $0 } ?? "another template"),
       Fact("finds", "no ReplicaSet with this template"),
     ]
   }
@@ -112,9 +121,15 @@ struct DecisionReading {
 
   private mutating func readOwnership() {
     guard let pod = target, let wanted = workload?.workload?.selector else { return }
+    // The label that decides may be one that a controller has added.
+    let plain = wanted.matchLabels.withoutAutomaticLabels
+    let isPlainEnough =
+      wanted.matchExpressions.isEmpty
+      && plain.isSubset(of: pod.metadata.labels) == (step.kind == .adoptsPod)
+    let labels = isPlainEnough ? pod.metadata.labels.withoutAutomaticLabels : pod.metadata.labels
     decision.facts = [
-      Fact("selects", wanted.matchLabels.withoutAutomaticLabels.text),
-      Fact("finds", "\(pod.metadata.labels.withoutAutomaticLabels.textOrNone) on the pod"),
+      Fact("selects", isPlainEnough ? plain.text : wanted.text),
+      Fact("finds", "\(labels.textOrNone) on the pod"),
     ]
   }
 
@@ -164,6 +179,7 @@ struct DecisionReading {
     if case .findsNoNode(let message) = step.kind, note?.basis == nil {
       decision.facts = [Fact("sees", message)]
     }
+    if case .findsNoNode = step.kind { decision.outcome = "finds no node" }
     if let pod = target?.pod { decision.limits = demands(of: pod) }
     guard case .nodeChosen(let choice)? = note?.reason, !step.isAttempt else { return }
     decision.outcome =
@@ -175,7 +191,7 @@ struct DecisionReading {
   /// What keeps a pod from the nodes, where their verdicts do not name it.
   private func demands(of pod: Pod) -> [Fact] {
     if pod.metadata.controller?.kind == ResourceKind.daemonSet.kind {
-      return [Fact("sees", "that the DaemonSet has tied this pod to one node")]
+      return [Fact("sees", "a DaemonSet's pod, tied to one node")]
     }
     guard case .findsNoNode = step.kind else { return [] }
     guard case .room(let room)? = decision.comparison else {
@@ -184,7 +200,7 @@ struct DecisionReading {
     func rule(_ verb: String, _ terms: PodAffinity?, behind misfit: Basis.Room.Misfit) -> Fact? {
       guard room.places.contains(where: { $0.verdict == .refused(misfit) }),
         let term = terms?.required.only, let labels = term.labelSelector?.matchLabels,
-        !labels.isEmpty
+        !labels.isEmpty, term.labelSelector?.matchExpressions.isEmpty == true
       else { return nil }
       return Fact(verb, "pods with \(labels.text) in the same \(term.topologyKey.topologyNoun)")
     }
@@ -204,7 +220,7 @@ struct DecisionReading {
     if case .reportsNodeProblem(let type, _) = step.kind, type != "NotReady" { condition = type }
     decision.facts =
       step.kind == .registersNode
-      ? [Fact("finds", "no Node named \(node.metadata.name)"), Fact("offers", offers.listed)]
+      ? [Fact("offers", offers.listed)]
       : node.status.conditions[condition].map { [Fact("sees", $0.message)] } ?? []
   }
 
@@ -212,13 +228,26 @@ struct DecisionReading {
     decision.subject = ""
     guard decision.comparison == nil, let voters = step.grounds?.etcd?.voters else { return }
     let majority = "\(voters / 2 + 1) of \(counted(voters, "vote")) to lead"
-    decision.facts = [Fact("knows", "no leader"), Fact("needs", majority)]
+    decision.facts = [Fact("needs", majority)]
+  }
+
+  private mutating func readReturn() {
+    guard let behind = step.grounds?.etcd?.entriesBehind, behind > 0 else { return }
+    decision.facts = [
+      Fact("hears", "the leader"),
+      Fact("is", "\(behind) \(behind == 1 ? "entry" : "entries") behind the leader's log"),
+    ]
+    decision.outcome = "follows the leader, to catch up"
   }
 
   private mutating func readHealthChecks() {
-    let check = Fact("probes", "GET /healthz every \(LoadBalancer.interval.brief)")
-    let rise = Fact("needs", counted(LoadBalancer.rise, "answer") + " in a row")
-    decision.facts = step.kind == .usesServer ? [check, rise] : [check]
+    let checks =
+      step.kind == .usesServer
+      ? counted(LoadBalancer.rise, "passed check") : counted(LoadBalancer.fall, "failed check")
+    decision.facts = [
+      Fact("checks", "each API server every \(LoadBalancer.interval.brief)"),
+      Fact("acts at", checks + " in a row"),
+    ]
   }
 
   // MARK: The API server
@@ -240,7 +269,7 @@ struct DecisionReading {
   private mutating func readRefusedEviction() {
     decision.outcome = "refuses the eviction"
     if case .count(let count)? = decision.comparison, count.unit == .healthyPods {
-      decision.outcome += ": the budget has no pod to spare"
+      decision.outcome += ": none to spare"
     } else if decision.comparison == nil, case .requestRefused(_, _, let message, _)? = note?.reason
     {
       decision.facts = [Fact("finds", message)]
@@ -262,7 +291,7 @@ struct DecisionReading {
     if facts.isEmpty, let (desired, current) = note?.comparison {
       facts = [Fact("wants", desired), Fact("sees", current)]
     }
-    if let basis = note?.basis, facts.isEmpty || decision.saw == nil {
+    if let basis = note?.basis, facts.isEmpty || decision.saw.isEmpty {
       facts += basis.absence.map { [Fact("misses", "\($0.what) for \($0.silence.brief)")] } ?? []
       facts += basis.inputs.map { Fact("reads", "\($0.what): \($0.value.text)") }
       facts += basis.parameters.map { Fact("uses", "\($0.name): \($0.value.text)") }
@@ -276,13 +305,13 @@ struct DecisionReading {
   /// What its object asks for, when the record has no input.
   private var standingWish: [Fact] {
     guard let target else { return [] }
-    if target.metadata.deletionTimestamp != nil, decision.saw == nil {
+    if target.metadata.deletionTimestamp != nil, decision.saw.isEmpty {
       return [Fact("sees", "that \(target.key.name) is still being deleted")]
     }
     if let claim: PersistentVolumeClaim = target.view(), !claim.isBound {
       let storageClass =
         claim.className.isEmpty ? "without a class" : "of the class " + claim.className
-      return [Fact("wants", "a free volume \(storageClass), with at least \(claim.request.text)")]
+      return [Fact("wants", "a volume \(storageClass), with at least \(claim.request.text)")]
     }
     guard step.role == .cloudControllerManager, let service = target.service else { return [] }
     return [Fact("sees", "a Service of the type " + service.spec.type)]

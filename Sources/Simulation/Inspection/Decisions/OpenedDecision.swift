@@ -30,8 +30,8 @@ package struct OpenedDecision: Sendable, Equatable {
   package internal(set) var subject: String
   /// Which of a Deployment's templates the counted pods have; nil unless there have been several.
   package internal(set) var version: Int?
-  /// The change that has woken the actor: `Service pay  selector track: blue → green`.
-  package internal(set) var saw: String?
+  /// The change that has woken the actor: `Service pay  selector track: blue → green`, and shorter forms.
+  package internal(set) var saw: [String] = []
   package internal(set) var comparison: Basis.Comparison?
   package internal(set) var nearMiss: NearMiss?
   package internal(set) var facts: [Fact] = []
@@ -40,41 +40,22 @@ package struct OpenedDecision: Sendable, Equatable {
   /// `creates 3 pods of web`.
   package internal(set) var outcome: String
 
-  /// The other decisions of the same step.
-  package internal(set) var others: [OpenedDecision] = []
+  /// For a pass: whose work waits after it.
+  package internal(set) var queued: QueuedWork?
 
-  package var isEmpty: Bool { comparison == nil && facts.isEmpty && saw == nil }
+  package var isEmpty: Bool { comparison == nil && facts.isEmpty && saw.isEmpty }
 }
 
 extension World {
   /// Nil for what is nobody's decision: the user's actions, those of outside programs, and what users see.
   package func decision(of step: Step) -> OpenedDecision? {
-    let decisions = step.parts.filter(\.isDecision).map { DecisionReading($0, in: self).decision }
-    guard var decision = decisions.min(by: { $0.rank < $1.rank }) else { return nil }
-    decision.others = decisions.filter { $0.step != decision.step && !$0.isEmpty }
-    // A failed search leads to a preemption. Below it, it would read as its result.
-    if case .preempts = decision.step.kind {
-      decision.others.removeAll { if case .findsNoNode = $0.step.kind { true } else { false } }
-    }
+    guard let part = step.parts.first(where: \.isDecision) else { return nil }
+    var decision = DecisionReading(part, in: self).decision
     if isPlanted(.decisionMiscounts), case .count(let count)? = decision.comparison {
       decision.comparison = .count(
         Basis.Count(count.counted + 1, count.unit, wanted: count.wanted, count.bound))
     }
     return decision
-  }
-}
-
-extension OpenedDecision {
-  /// The first decision of a turn leads. But a pod that needs a victim, or gets no node, comes before
-  /// those that fit, what follows for a whole zone before its nodes, and a surplus before its adoption.
-  fileprivate var rank: Int {
-    switch step.kind {
-    case _ where isEmpty: 4
-    case .preempts: 0
-    case .findsNoNode: 1
-    case .marksNotReady, .adoptsPod: 3
-    default: 2
-    }
   }
 }
 

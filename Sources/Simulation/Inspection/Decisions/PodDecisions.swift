@@ -7,12 +7,12 @@ extension DecisionReading {
     let pod = target?.pod
     let containers = (pod?.spec.initContainers ?? []) + (pod?.spec.containers ?? [])
     let statuses = (pod?.status.initContainerStatuses ?? []) + (pod?.status.containerStatuses ?? [])
-    let policy = Fact("wants", wish(ofRestartPolicy: pod?.spec.restartPolicy))
+    let policy = pod.map(wishes) ?? []
     switch step.kind {
     case .startsInitContainer, .seesInitContainerEnd:
       let names = pod?.spec.initContainers.map(\.name) ?? []
       decision.facts = [
-        Fact("runs", (names + ["the pod's containers"]).joined(separator: ", then "))
+        Fact("starts", (names + ["the pod's containers"]).joined(separator: ", then "))
       ]
       if case .seesInitContainerEnd = step.kind {
         decision.facts.append(Fact("sees", "exit code 0"))
@@ -24,12 +24,11 @@ extension DecisionReading {
     case .seesStartupProbePass:
       decision.outcome = "counts the container as started"
       decision.facts = probeFacts(.startup, among: containers).prefix(1).map(\.self)
-    // No probe has decided this.
-    case .reportsNotReady where decision.comparison == nil: break
-    case .reportsReady, .reportsNotReady, .countsAsUnready:
+    case .reportsReady, .reportsNotReady: decision.facts = pod.map(readiness) ?? []
+    case .countsAsUnready:
       decision.facts = probeFacts(.readiness, among: containers).prefix(1).map(\.self)
     case .reportsCompleted:
-      decision.facts = [policy, Fact("sees", "exit code 0 from every container")]
+      decision.facts = policy + [Fact("sees", "exit code 0 from each app container")]
     case .seesExit(let code):
       decision.outcome = "counts this run as failed"
       guard case .containerExited(let name, _, let reason, _)? = note?.reason else { return }
@@ -37,11 +36,11 @@ extension DecisionReading {
       let limit = containers.lazy.filter { $0.name == name }.compactMap {
         $0.resources.limits["memory"]
       }.first
-      let allowance = limit.map { Fact("allows", "\($0.text) of memory") }
+      let allowance = limit.map { [Fact("allows", "\($0.text) of memory")] } ?? []
       decision.facts =
         isOutOfMemory
-        ? [allowance ?? policy, Fact("sees", "the kernel kill it for more: exit code \(code)")]
-        : [policy, Fact("sees", "exit code \(code)")]
+        ? allowance + [Fact("sees", "an out-of-memory kill: exit code \(code)")]
+        : policy + [Fact("sees", "exit code \(code)")]
     case .seesProbeFail(let name, let output):
       decision.outcome = "counts a failure of the \(name) probe"
       let kind = ProbeKind.allCases.first { $0.name == name }
@@ -54,18 +53,18 @@ extension DecisionReading {
       }
       let stopped = containers.filter { $0.name == name }
       decision.facts = Array(probeFacts(kind, among: stopped).prefix(1))
-      decision.outcome = "sends \(name) SIGTERM, and kills it if the grace period runs out"
+      decision.outcome = "stops the container " + name
     case .restarts:
       guard case .pod(.restarted(_, let end))? = note?.reason else { return }
       if case .exited(let code) = end {
-        decision.facts = [policy, Fact("sees", "exit code \(code)")]
+        decision.facts = policy + [Fact("sees", "exit code \(code)")]
       } else {
-        decision.facts = [policy, Fact("because", end.text)]
+        decision.facts = policy + [Fact("because", end.text)]
       }
     case .delaysRestart: break
     case .failsToStart:
       decision.facts = [
-        policy, Fact("sees", waitMessage(in: statuses) ?? "a container that does not run"),
+        Fact("sees", waitMessage(in: statuses) ?? "a container that does not run")
       ]
     case .failsToPull(let image):
       decision.facts = [
@@ -74,20 +73,48 @@ extension DecisionReading {
       ]
     case .stopsDeletedPod:
       decision.facts = [
-        Fact("runs", "the pod's containers"), Fact("finds", "no such pod in the API"),
+        Fact("has", "the pod's sandbox"), Fact("finds", "no such pod in the API"),
       ]
     default:
       decision.facts = [Fact("sees", "that the pod is to be deleted")]
     }
   }
 
-  private func wish(ofRestartPolicy policy: String?) -> String {
-    switch policy {
-    case "Never": "one run (restartPolicy: Never)"
-    case "OnFailure": "a run that succeeds (restartPolicy: OnFailure)"
-    case "Always": "running containers (restartPolicy: Always)"
-    default: "what the pod's restartPolicy says"
+  /// Nothing if a container does not go by the pod's policy.
+  private func wishes(of pod: Pod) -> [Fact] {
+    let policy = pod.spec.restartPolicy
+    let containers = pod.spec.initContainers + pod.spec.containers
+    guard containers.allSatisfy({ ($0.restartPolicy ?? "").isEmpty }) else { return [] }
+    let wish =
+      switch policy {
+      case "Never": "one run"
+      case "OnFailure": "a run that succeeds"
+      default: "running containers"
+      }
+    return [Fact("wants", "\(wish) (restartPolicy: \(policy))")]
+  }
+
+  /// From the status that the kubelet has written.
+  private func readiness(of pod: Pod) -> [Fact] {
+    let statuses = pod.status.initContainerStatuses + pod.status.containerStatuses
+    let containers = pod.lastingContainers
+    let unready = containers.filter { container in
+      !statuses.contains { $0.name == container.name && $0.ready }
     }
+    let gates = pod.spec.readinessGates.map {
+      Fact("sees", "the readiness gate \($0) \(pod.status.conditions.isTrue($0) ? "met" : "unmet")")
+    }
+    guard step.kind == .reportsReady else {
+      return unready.map { Fact("sees", "that the container \($0.name) is not ready") } + gates
+    }
+    let origin = (step.grounds?.motive?.namesRead(of: .node) ?? []).map {
+      Fact("got", "the pod with nodeName: \($0), from no scheduler")
+    }
+    let isProbed = containers.contains { $0.readinessProbe != nil }
+    let subject = containers.count == 1 ? "the container" : counted(containers.count, "container")
+    let state = Fact("sees", subject + (isProbed ? " ready" : " run, with no readiness probe"))
+    let probe = Array(probeFacts(.readiness, among: containers).prefix(1))
+    return origin + probe + [state] + gates
   }
 
   private func waitMessage(in statuses: [ContainerStatus]) -> String? {
@@ -101,9 +128,9 @@ extension DecisionReading {
   private func probeFacts(_ kind: ProbeKind, among containers: [Container]) -> [Fact] {
     guard let probe = containers.compactMap(kind.probe).only else { return [] }
     let start =
-      probe.initialDelaySeconds > 0 ? "after \(probe.initialDelaySeconds)s" : "from the start"
+      probe.initialDelaySeconds > 0 ? ", after \(probe.initialDelaySeconds)s" : ""
     return [
-      Fact("probes", "\(probe.action) every \(probe.periodSeconds)s, \(start) (\(kind.name))"),
+      Fact("probes", "\(probe.action) every \(probe.periodSeconds)s\(start) (\(kind.name))"),
       Fact("acts at", "\(counted(Int(probe.failureThreshold), "failure")) in a row"),
     ]
   }

@@ -16,21 +16,23 @@ extension DecisionReading {
   /// What a workload asks for besides a number of pods.
   var wishes: [Fact] {
     if let job, let all = job.completions {
-      let pace = all > 1 ? ", \(job.parallelism) at a time (parallelism)" : ""
+      let pace = all > 1 ? ", at most \(job.parallelism) at a time" : ""
       return [Fact("needs", counted(Int(all), "completion") + pace)]
     }
     if let statefulSet {
-      let order = Fact("goes", "in order: each pod waits until the one before it is ready")
-      return claimsByNumber + (statefulSet.isOrdered ? [order] : [])
+      let order = Fact("goes", "in order, each when the last is ready")
+      return claimsByNumber + (statefulSet.isOrdered && statefulSet.replicas > 1 ? [order] : [])
     }
     return daemonSet == nil ? [] : [daemonsPlaces]
   }
 
   private var claimsByNumber: [Fact] {
     guard let pod = step.grounds?.written?.after?.pod else { return [] }
+    let kept = step.grounds?.motive?.namesRead(of: .persistentVolumeClaim) ?? []
+    guard kept.isEmpty else { return kept.map { Fact("finds", "the claim \($0), and reuses it") } }
     let own = Array(pod.claims.map(\.key.name).filter { $0.hasSuffix(pod.key.name) })
     return own.isEmpty
-      ? [] : [Fact("gives", "\(pod.key.name) the claim of that name: \(own.listed)")]
+      ? [] : [Fact("gives", "\(pod.key.name) the claim \(own.listed)")]
   }
 
   private var daemonsPlaces: Fact {
@@ -55,7 +57,6 @@ extension DecisionReading {
     guard case .controller(_, .other(let own))? = note?.reason else { return }
     if daemonSet != nil, !step.isWrite { decision.facts = [daemonsPlaces] + statedReason }
     if let decision = own.base as? WorkloadDecision { read(decision) }
-    if let decision = own.base as? AutoscalerDecision { read(decision) }
   }
 
   private mutating func read(_ own: WorkloadDecision) {
@@ -87,7 +88,7 @@ extension DecisionReading {
       guard let statefulSet else { return facts }
       let partition = statefulSet.partition ?? 0
       let end = partition > 0 ? "to \(partition) (partition)" : "to the lowest"
-      return facts + [Fact("goes", "one by one, from the highest number down " + end)]
+      return facts + [Fact("goes", "from the highest number down " + end)]
     case .nodeIneligible(let node):
       return [daemonsPlaces, Fact("finds", "a pod on \(node), which is no longer such a node")]
     case .jobEnding(let reason): return facts(ofJobsEnd: reason)
@@ -110,32 +111,9 @@ extension DecisionReading {
     let failed = written?.failed ?? 0
     return [
       Fact("allows", "\(counted(Int(job.backoffLimit), "failure")) (backoffLimit)"),
-      Fact("counts", failed > job.backoffLimit ? counted(Int(failed), "failed pod") : "more"),
+      failed > job.backoffLimit
+        ? Fact("counts", counted(Int(failed), "failed pod"))
+        : Fact("sees", "that this limit is reached"),
     ]
-  }
-
-  private mutating func read(_ own: AutoscalerDecision) {
-    switch own {
-    case .holds(_, _, let wanted, let span, _):
-      let wait = "\(span.brief) before it goes to \(wanted) (stabilization window)"
-      decision.limits = [Fact("waits", wait)]
-    case .scales(_, let from, let to, let wanted, let measured, let limit, _):
-      guard let scaler = target.map(HorizontalPodAutoscaler.init) else { return }
-      decision.limits = [Fact("allows", "\(scaler.minReplicas) to \(scaler.maxReplicas) pods")]
-      guard let wanted else { return }
-      if measured < from {
-        let share = "only \(measured) of \(from) pods: the rest have no usable reading"
-        decision.limits.insert(Fact("measures", share), at: 0)
-      }
-      let obstacle =
-        switch limit {
-        case .rate?: ", but in one pass it may only go to \(to)"
-        case .window?: ", but the stabilization window keeps \(to)"
-        case .range?: ", which is outside that range"
-        case nil: ""
-        }
-      decision.limits.append(Fact("needs", counted(wanted, "pod") + obstacle))
-    case .fails: break
-    }
   }
 }

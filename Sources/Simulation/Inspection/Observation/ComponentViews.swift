@@ -43,12 +43,6 @@ extension World {
     return cloudControllerManagers[process.index].view
   }
 
-  /// The newest reconcile of each controller manager and cloud controller manager that has made one.
-  public var lastReconciles: [Reconcile] {
-    controllerManagers.compactMap(\.lastReconcile)
-      + cloudControllerManagers.compactMap(\.lastReconcile)
-  }
-
   /// The node lifecycle controller's zones, as the leading controller manager has them.
   public var zoneStates: [ZoneView] {
     leadingControllerManager?.zoneStates ?? []

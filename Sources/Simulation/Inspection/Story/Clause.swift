@@ -38,6 +38,14 @@ package struct Clause: Sendable, Equatable {
     self.tally = tally
   }
 
+  /// The same, for a StatefulSet's pod whose claims exist already.
+  func keeping(_ claims: [String]) -> Clause {
+    guard let one, !claims.isEmpty else { return self }
+    let noun = claims.count == 1 ? "claim" : "claims"
+    return Clause(
+      one: "\(one). The pod gets the existing \(noun) \(claims.listed)", several: several)
+  }
+
   func text(isPlural: Bool) -> String? { isPlural ? several : one }
 
   /// What is true of two like steps.
@@ -63,7 +71,8 @@ extension Clause {
     case .count(let count): self.init(count, version: version)
     case .time(let patience): self.init(patience.clause)
     case .labels(let selection): self.init(selection.clause)
-    case .template: self.init("the pod template is new")
+    case .scaling(let scaling): self.init(scaling.clause)
+    case .template: self.init("none has the pod template")
     case .room, .ranking: return nil
     }
   }
@@ -73,19 +82,13 @@ extension Clause {
     switch count.unit {
     case .pods where count.bound == .exactly:
       self.init(Tally(desired: count.wanted, current: found, version: version))
-    case .pods, .availablePods, .completions: return nil
+    case .pods, .availablePods, .completions, .replicas, .runningContainers, .routedPods: return nil
+    case .expectedPods: self.init("a disruption budget expects no pods, so none may go")
+    case .healthyPods where found > count.wanted: return nil
     case .healthyPods:
       self.init(
         "a disruption budget needs \(count.wanted) healthy, and counts \(found), so none may go")
     case .allowedEvictions: self.init("a disruption budget allows no more for now")
-    case .readyContainers where found == count.wanted: self.init("all containers run")
-    case .readyContainers:
-      let one = count.wanted == 1 ? "its container is not ready" : nil
-      self.init(
-        one: one ?? "\(found) of its \(count.wanted) containers \(found == 1 ? "is" : "are") ready",
-        several: nil)
-    case .runningContainers where found == 0: self.init("no container runs any more")
-    case .runningContainers: return nil
     case .failures: self.init("the probe has failed \(Self.inARow(found))")
     case .successes: self.init("the probe has passed \(Self.inARow(found))")
     case .votes: self.init("it has \(counted(found, "vote")), a majority")
@@ -100,16 +103,29 @@ extension Clause {
 extension Basis.Selection {
   fileprivate var clause: String {
     guard matching > 0 else { return "its selector matches no pod" }
-    let pods = ready == 0 ? "no ready pod" : counted(ready, "ready pod")
+    let noun = ignoresReadiness ? "started pod" : "ready pod"
+    let pods = ready == 0 ? "no " + noun : counted(ready, noun)
     return "\(pods) \(ready > 1 ? "have" : "has") \(selector.text)"
+  }
+}
+
+extension Basis.Scaling {
+  /// The figure that has set the direction.
+  fileprivate var clause: String {
+    guard let reading else { return "its range is \(minimum) to \(maximum)" }
+    if let window, window.pods >= current, reading.neededPods <= current {
+      return "an earlier recommendation was higher"
+    }
+    return "\(reading.resource) \(reading.usage.text), target \(reading.target.text)"
   }
 }
 
 extension Basis.Patience {
   fileprivate var clause: String {
     switch subject {
+    case .heartbeats where elapsed < limit: "no further node has been silent for \(limit.brief)"
     case .heartbeats: "no heartbeat came for \(elapsed.wholeSeconds) seconds"
-    case .taint where limit == .zero: "the node's taint is not tolerated"
+    case .untoleratedTaint: "the node's taint is not tolerated"
     case .taint where elapsed >= limit: "the toleration of \(limit.humanDuration) has run out"
     case .taint: "the node's taint is tolerated for \(limit.humanDuration)"
     case .renewals: "it has seen no renewal for \(elapsed.wholeSeconds) seconds"
@@ -118,7 +134,7 @@ extension Basis.Patience {
     case .backoff(let failures): "it backs off after \(counted(failures, "failed pod"))"
     case .restartBackoff: "it backs off for \(limit.brief) (CrashLoopBackOff)"
     case .progress: "it has made no progress for \(limit.humanDuration). Nothing is rolled back"
-    case .timeToLive: "it finished \(limit.brief) ago (ttlSecondsAfterFinished)"
+    case .timeToLive: "it finished \(elapsed.humanDuration) ago (ttlSecondsAfterFinished)"
     }
   }
 }
@@ -127,9 +143,9 @@ extension Basis.Patience {
 extension Clause {
   init?(_ rule: Note.ScalingRule) {
     switch rule {
-    case .maxSurge(let limit, _): self.init("maxSurge allows \(counted(limit, "pod")) in all")
+    case .maxSurge(let limit, _): self.init("maxSurge allows \(counted(limit, "replica")) in all")
     case .minAvailable(let minimum, _): self.init("\(minimum) must stay available")
-    case .unavailable: self.init("the outdated pods are not available")
+    case .unavailable: self.init("it has pods that are not available")
     case .recreate: self.init("the strategy is Recreate")
     case .rolloutComplete: self.init("the new one is complete")
     case .replicas, .proportional: return nil
@@ -138,13 +154,15 @@ extension Clause {
 
   init(_ choice: Note.NodeChoice) {
     guard !choice.wasNominated else {
-      self.init(one: "it has made room there", several: nil)
+      self.init(one: "the pod was nominated for that node", several: nil)
       return
     }
     let fit = choice.feasible == 1 ? "fits" : "fit"
-    self.init(
-      one: "\(choice.feasible) of \(counted(choice.total, "node")) \(fit)",
-      several: "each gets the best node that fits")
+    let nodes = counted(choice.total, "node")
+    let share =
+      choice.evaluated < choice.total && choice.feasible > 1
+      ? "at least \(choice.feasible)" : "\(choice.feasible)"
+    self.init(one: "\(share) of \(nodes) \(fit)", several: nil)
   }
 
   /// Nil for several Services, and for one that has no rules any more.
@@ -155,7 +173,7 @@ extension Clause {
     switch (change.added.count, change.removed.count) {
     case _ where pods == 0: self.init("the Service has no ready endpoint")
     // A kube-proxy that starts finds all of them new.
-    case (pods, 0): self.init("the Service has \(counted(pods, "ready endpoint"))")
+    case (pods, 0): self.init("the Service has \(counted(pods, "endpoint")) to use")
     case (_, 0): self.init(joined)
     case (0, _): self.init("\(some(change.removed)) left the Service")
     default: self.init("\(joined), and \(some(change.removed)) left")

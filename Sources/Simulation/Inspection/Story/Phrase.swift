@@ -51,7 +51,7 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
   }
 
   private static func takesEs(_ stem: Substring) -> Bool {
-    ["ss", "sh", "ch", "x"].contains { stem.hasSuffix($0) }
+    ["ss", "sh", "ch", "x", "o"].contains { stem.hasSuffix($0) }
   }
 }
 

@@ -12,12 +12,19 @@ package struct Sight: Sendable, Equatable {
     case appeared
     /// The component has found the object in a list, and so does not know its age.
     case wasListed
+    /// Only particulars of a pod's status have changed, such as a container's ID.
+    case reported
   }
 
   package let object: ObjectReference
   /// The revision of the object that was seen.
   package let revision: Int64
   let event: Event
+
+  /// The ends of the paths in a pod's status on which somebody may act.
+  private static let tellingPodStatus: [String] = [
+    ".phase", ".podIP", ".restartCount", ".nominatedNodeName", "].status",
+  ]
 
   package init?(_ sighting: Sighting) {
     guard let event = Self.event(of: sighting) else { return nil }
@@ -40,7 +47,12 @@ package struct Sight: Sendable, Equatable {
     if let old = before.pod, let new = after.pod, old.isReportedReady != new.isReportedReady {
       return .readiness(new.isReportedReady)
     }
-    return ChangedField.between(before, after).first { !$0.isIncidental }.map(Event.changed)
+    let fields = ChangedField.between(before, after).filter { !$0.isIncidental }
+    guard after.kind == .pod, !fields.isEmpty else { return fields.first.map(Event.changed) }
+    let telling = fields.first {
+      !$0.isStatus || tellingPodStatus.contains(where: $0.path.hasSuffix)
+    }
+    return telling.map(Event.changed) ?? .reported
   }
 
   /// The lower, the more it tells.
@@ -53,6 +65,7 @@ package struct Sight: Sendable, Equatable {
     case .readiness: 2
     case .appeared: 3
     case .wasListed: 5
+    case .reported: 7
     }
   }
 
@@ -73,23 +86,34 @@ package struct Sight: Sendable, Equatable {
     case .changed(let field) where isLabelChange:
       Clause(
         one: "its labels have changed (\(field.forms[0]))", several: "their labels have changed")
-    case .changed, .appeared, .wasListed: nil
+    case .changed, .appeared, .wasListed, .reported: nil
     }
   }
 
   /// `Service pay  selector track: blue → green`, `2 pods become ready`.
   ///
   /// - Parameter count: how many objects of its kind have had the same event.
-  func text(count: Int) -> String {
+  func forms(count: Int) -> [String] {
+    let forms = [text(count: count, isNamed: true), text(count: count, isNamed: false)]
+    guard case .changed(let field) = event else { return forms }
+    return forms + [field.text] + field.forms
+  }
+
+  private func text(count: Int, isNamed: Bool) -> String {
     let kind = object.kind
     let name = kind == .pod ? "pod" : kind.kind
-    let subject = count == 1 ? "\(name) \(object.key.name)" : "\(count) \(kind.plural)"
+    let article = name.first.map("AEIOU".contains) == true ? "an" : "a"
+    let one = isNamed ? "\(name) \(object.key.name)" : "\(article) \(name)"
+    let subject = count == 1 ? one : "\(count) \(kind.plural)"
     return switch event {
+    case .changed(let field) where count == 1 && !isNamed: "\(name)  \(field.text)"
     case .changed(let field): "\(subject)  \(field.text)"
     case .finishes(let hasSucceeded): subject + (hasSucceeded ? " succeed" : " fail")
     case .vanished: subject + " disappear"
     case .terminates: "the deletion of " + subject
     case .readiness(let isReady): subject + (isReady ? " become ready" : " become unready")
+    case .reported: "a new status of " + subject
+    case .appeared where count == 1 && !isNamed: "a new " + name
     case .appeared: count == 1 ? "the new " + subject : "\(count) new \(kind.plural)"
     case .wasListed: subject + ", when it listed them all"
     }
@@ -100,11 +124,11 @@ extension [Sight] {
   /// The newest of those that tell most.
   var mostTelling: Sight? { reversed().min { $0.rank < $1.rank } }
 
-  /// The most telling one, counted with those that are like it.
-  var summary: String? {
-    guard let lead = mostTelling else { return nil }
+  /// The most telling one, counted with those that are like it, from the longest form to the shortest.
+  var summaries: [String] {
+    guard let lead = mostTelling else { return [] }
     let like = filter { $0.event == lead.event && $0.object.kind == lead.object.kind }
-    return lead.text(count: like.map(\.object).unique.count)
+    return lead.forms(count: like.map(\.object).unique.count)
   }
 }
 

@@ -1,4 +1,5 @@
 import Basics
+import Controllers
 import Engine
 import KubeAPI
 
@@ -29,6 +30,14 @@ package final class StepGrounds: Sendable, Equatable {
   package var motive: Motive? { circumstances?.motive }
   /// The changes that have woken the actor, oldest first.
   package var sights: [Sight] { motive?.sightings.compactMap(Sight.init) ?? [] }
+  /// The pods that an autoscaler has settled on, or the evictions that a budget now allows.
+  package var decidedNumber: Int? {
+    guard case .other(let decision)? = motive?.decision else { return nil }
+    switch decision.base as? AutoscalerDecision {
+    case .scales(_, _, let pods, _)?, .holds(_, let pods, _, _, _)?: return pods
+    case .fails?, nil: return (decision.base as? Allowance)?.allowed
+    }
+  }
   var etcd: Circumstances.EtcdState? { circumstances?.etcd }
 
   func objects(in world: World) -> RecordedObjects { RecordedObjects(circumstances, in: world) }
@@ -93,5 +102,12 @@ struct RecordedObjects {
       let deployment = owner(of: set, .deployment)
     else { return nil }
     return max(deployment.rolloutRevision, set.rolloutRevision) > 1 ? set.rolloutRevision : nil
+  }
+}
+
+extension Motive {
+  /// The objects of a kind among the inputs of the decision.
+  func namesRead(of kind: ResourceKind) -> [String] {
+    (basis?.inputs ?? []).compactMap(\.object).filter { $0.kind == kind }.map(\.key.name)
   }
 }

@@ -79,6 +79,8 @@ extension AppState {
       openLongNotice()
     case .stepped:
       notice?.isSmallStep = true
+      let isToldByLast = session.shownPass != nil && !geometry.story.isEmpty && sceneStage == nil
+      if isToldByLast { notice = nil }
       closeLongOutput()
     case .foundRecord:
       closeLongOutput()

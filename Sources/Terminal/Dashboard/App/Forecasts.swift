@@ -24,7 +24,7 @@ extension AppState {
       advice: snapshot.health.advice,
       isFlapping: observation.faults.contains(where: \.isIntermittent),
       hasClients: !session.clients.isEmpty, mayGiveUp: snapshot.health.troubles.hasUnfinishedJob,
-      hasFaults: !observation.faults.isEmpty, isRunning: isRunning)
+      hasFaults: !observation.faults.isEmpty, isRunning: isRunning, idleChange: session.idleChange)
   }
 
   package mutating func lookAhead(while hasTime: () -> Bool) {

@@ -32,6 +32,7 @@ extension AppState {
 
   /// The step that LAST tells.
   var shownStep: Step? {
+    if let step = session.shownPass?.step, step.grounds != nil { return step }
     if caption != nil, let step = guidedPace?.step { return step }
     return lastRow?.step
   }

@@ -151,6 +151,10 @@ struct StoryLines {
     guard !state.isPuzzling else {
       return Line("LAST", .dim, .notice(["Something went wrong."]), style: canvas.theme[.dim])
     }
+    if let pass = state.session.shownPass {
+      let facts = captions(of: pass.step).map { Assertion(Statement($0.text), of: pass.step) }
+      return Line("LAST", .title, .facts(facts), style: canvas.colour(.title).adding(.bold))
+    }
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
       let others = pace.stillTrueAlongside(in: state.timeline.world)

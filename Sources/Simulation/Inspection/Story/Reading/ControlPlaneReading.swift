@@ -114,7 +114,10 @@ extension RecordReading {
     // A message of a former leader may arrive late.
     guard note.circumstances?.etcd?.leaders.contains(leader) == true else { return .housekeeping }
     let isLate = election.map { entry.at - $0.at > .seconds(1) } ?? true
+    let behind = note.circumstances?.etcd?.entriesBehind ?? 0
+    let lag = behind > 1 ? ", and is \(behind) entries behind" : ""
     return isLate
-      ? .step(Draft(.rejoins, because: Clause("it hears the leader, \(leader)"))) : .partOfStep
+      ? .step(Draft(.rejoins, because: Clause("it hears the leader, \(leader)" + lag)))
+      : .partOfStep
   }
 }

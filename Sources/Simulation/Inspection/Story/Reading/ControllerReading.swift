@@ -56,10 +56,11 @@ extension RecordReading {
         .releasesPod, because: selector.map { Clause("the labels no longer match " + $0) })
     case .adopts where isAboutPod:
       return Draft(.adoptsPod, because: selector.map { Clause("the labels match " + $0) })
-    case .deletesReplica(let desired, let current):
-      let count = compared ?? .count(Basis.Count(current, .pods, wanted: desired))
+    case .deletesReplica:
       let version = note.subject.flatMap(objects.version(ofPod:))
-      return Draft(.deletesPod, comparing: count, because: Clause(count, version: version))
+      return Draft(
+        .deletesPod, comparing: compared, because: compared.flatMap { Clause($0, version: version) }
+      )
     case .marksUnknown(_, _, clockLag: nil): return Draft(.marksNotReady, comparing: compared)
     case .schedulesEviction(let node, _):
       return Draft(.schedulesEviction(node: node), comparing: compared, machine: node)
@@ -153,11 +154,7 @@ extension Note.ControllerAction {
       return recorded
     }
     return switch own {
-    case .completesJob(let succeeded, let wanted):
-      .count(Basis.Count(succeeded, .completions, wanted: wanted))
-    case .backsOff(let failures, let delay, let whole):
-      .time(Basis.Patience(.backoff(failures: failures), limit: whole, elapsed: whole - delay))
-    case .deletes(.expired): recorded
+    case .completesJob, .backsOff, .deletes(.expired): recorded
     default: nil
     }
   }

@@ -11,16 +11,12 @@ extension RecordReading {
     case .restarted(_, let end): return .step(Draft(.restarts, because: Clause(end.text)))
     // The report that the pod is ready follows at once.
     case .probeDecided(_, "readiness", passes: true, _, _): return .partOfStep
-    case .probeDecided(_, _, passes: true, let results, let threshold):
+    case .probeDecided(_, _, passes: true, _, _):
       var draft = Draft(.seesStartupProbePass)
-      draft.comparison = .count(Basis.Count(results, .successes, wanted: threshold, .atLeast))
+      draft.comparison = compared
       return .step(draft)
-    case .probeDecided(_, _, _, let results, let threshold):
-      let failures = Basis.Count(results, .failures, wanted: threshold, .atMost)
-      return .step(Draft(.countsAsUnready, comparing: .count(failures)))
-    case .backsOff(_, let delay, let elapsed, let restarts):
-      let wait = Basis.Patience(.restartBackoff(restarts: restarts), limit: delay, elapsed: elapsed)
-      return .step(Draft(.delaysRestart, comparing: .time(wait)))
+    case .probeDecided: return .step(Draft(.countsAsUnready, comparing: compared))
+    case .backsOff: return .step(Draft(.delaysRestart, comparing: compared))
     case .updatedVolume(let source):
       guard case .changed(let field)? = sights.first?.event else {
         return .step(Draft(.updatesVolume(from: source)))
@@ -46,13 +42,7 @@ extension RecordReading {
   }
 
   func draft(ofStop name: String, _ reason: Note.KillReason) -> Draft {
-    var draft = Draft(.stopsContainer(name), because: Clause(reason.text))
-    switch reason {
-    case .livenessProbe(let failures), .startupProbe(let failures):
-      draft.comparison = .count(Basis.Count(failures, .failures, wanted: failures, .atMost))
-    case .postStartHook, .changedDefinition, .restartRule: break
-    }
-    return draft
+    Draft(.stopsContainer(name), comparing: compared, because: Clause(reason.text))
   }
 
   // MARK: Reports
@@ -62,7 +52,7 @@ extension RecordReading {
     let running = pod.status.containerStatuses.count(where: \.state.isRunning)
     guard running == 0 else { return Draft(.removesPod) }
     return Draft(
-      .removesPod, comparing: .count(Basis.Count(running, .runningContainers, wanted: 0)))
+      .removesPod, because: Clause("no container runs any more"))
   }
 
   func draft(from old: Pod, to new: Pod) -> Draft? {
@@ -76,9 +66,11 @@ extension RecordReading {
     if new.isReportedReady, !old.isReportedReady {
       // Without a probe, a container that is about to crash again counts as ready for a moment.
       guard after.restarts == 0 || isProbed || !hasNewStatus else { return nil }
+      let running = Clause(
+        new.spec.initContainers.isEmpty ? "all containers run" : "all app containers run")
       return Draft(
-        .reportsReady, comparing: .count(new.readyContainers),
-        because: isProbed ? Clause("the readiness probe passes") : nil,
+        .reportsReady,
+        because: isProbed ? Clause("the readiness probe passes") : running,
         claims: [.ready(new.reference), .containerRuns(new.key, on: new.spec.nodeName)])
     }
     if hasNewStatus, after.status == "Completed", new.status.phase == "Succeeded" {
@@ -89,11 +81,8 @@ extension RecordReading {
       return kind(ofFailing: new, status: after.status).map { Draft($0, claims: statusClaims) }
     }
     guard old.isReportedReady, !new.isReportedReady, after.status == "Running" else { return nil }
-    let count = new.readyContainers
-    let other = new.otherReasonForUnreadiness
     return Draft(
-      .reportsNotReady,
-      comparing: other == nil && count.counted < count.wanted ? .count(count) : nil, because: other,
+      .reportsNotReady, because: new.otherReasonForUnreadiness ?? new.unreadyContainers,
       claims: [.not(.ready(new.reference))])
   }
 
@@ -139,12 +128,14 @@ extension Pod {
   /// Those that must be ready for the pod to be: all but the init containers that end.
   var lastingContainers: [Container] { spec.initContainers.filter(\.isSidecar) + spec.containers }
 
-  fileprivate var readyContainers: Basis.Count {
+  fileprivate var unreadyContainers: Clause? {
     let names = lastingContainers.map(\.name)
     let ready = (status.initContainerStatuses + status.containerStatuses).count {
       $0.ready && names.contains($0.name)
     }
-    return Basis.Count(ready, .readyContainers, wanted: names.count)
+    guard ready < names.count else { return nil }
+    let share = "\(ready) of its \(names.count) containers \(ready == 1 ? "is" : "are") ready"
+    return Clause(one: names.count == 1 ? "its container is not ready" : share, several: nil)
   }
 
   /// What the Ready condition gives, unless that is a container which is not ready.

@@ -133,7 +133,6 @@ struct RecordReading {
       .step(
         Draft(
           .skipsServer, about: [Step.Target(node: master)],
-          comparing: .count(Basis.Count(failures, .failures, wanted: LoadBalancer.fall, .atMost)),
           because: Clause("\(counted(failures, "health check")) have failed")))
     case .backendUp(let master):
       .step(

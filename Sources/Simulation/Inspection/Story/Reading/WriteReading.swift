@@ -110,6 +110,7 @@ extension RecordReading {
       let labels = set.template.spec.nodeSelector.text
       because = Clause("it wants one on each node with \(labels) that accepts it")
     }
+    because = because?.keeping(motive?.namesRead(of: .persistentVolumeClaim) ?? [])
     return Draft(.createsPod, comparing: compared, because: because, claims: [.exists(pod)])
   }
 
@@ -120,20 +121,12 @@ extension RecordReading {
     case before?.reason: return nil
     case "NewReplicaSetAvailable"
     where !objects.pods(of: new.reference).contains(where: \.mayCrashAgain):
-      let available = Basis.Count(
-        Int(new.status.availableReplicas), .availablePods, wanted: Int(new.spec.replicas ?? 1))
       return Draft(
-        .reportsRolledOut, comparing: .count(available), claims: [.rolledOut(new.reference)],
+        .reportsRolledOut, comparing: compared, claims: [.rolledOut(new.reference)],
         by: "deployment")
     case "ProgressDeadlineExceeded":
-      var wait: Basis.Comparison?
-      if let seconds = new.spec.progressDeadlineSeconds, let since = before?.lastUpdateTime,
-        let now = after?.lastUpdateTime
-      {
-        wait = .time(Basis.Patience(.progress, limit: .seconds(Int(seconds)), elapsed: now - since))
-      }
       return Draft(
-        .reportsStalled, comparing: wait, claims: [.not(.rolledOut(new.reference))],
+        .reportsStalled, comparing: compared, claims: [.not(.rolledOut(new.reference))],
         by: "deployment")
     default: return nil
     }

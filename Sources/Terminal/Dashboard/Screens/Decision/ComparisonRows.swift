@@ -11,45 +11,24 @@ struct ComparisonRows {
 
   /// More are told by their number alone.
   private static let mostMarks: Int = 16
-  private static let longestBar: Int = 24
-
-  /// What the subject asks for, to follow its name in the heading.
-  static func need(in comparison: Basis.Comparison) -> String? {
-    switch comparison {
-    case .room(let room):
-      let amount = room.needed.flatMap { $0 == .count(1) && room.resource == "pods" ? nil : $0 }
-      let needs = [
-        amount.map { $0.amount(of: room.resource) }, room.labels.isEmpty ? nil : room.labels.text,
-      ]
-      .compactMap(\.self)
-      return needs.isEmpty ? nil : "which needs " + needs.joined(separator: " and ")
-    case .ranking(let ranking):
-      return ranking.claimant.map {
-        "which has priority \($0.priority) and needs \($0.needed.amount(of: ranking.resource))"
-      }
-    case .count, .labels, .time, .template: return nil
-    }
-  }
+  private static let longestBar: Int = 16
 
   /// Its forms, from the most rows to the fewest. There are none if it has no comparison.
   func rows(columns: Int) -> [[Box]] {
     switch decision.comparison {
     case .count(let count)?:
-      [lines(of: count).map { $0.box(picture) }, [line(of: count).box(picture)]]
-    case .labels(let selection)?: withLastAlone(lines(of: selection).map { $0.box(picture) })
+      [lines(of: count, columns: columns).map { $0.box(picture) }, [line(of: count).box(picture)]]
+    case .labels(let selection)?: forms(of: selection)
     case .time(let patience)?: withLastAlone(rows(of: patience))
     case .room(let room)?:
-      RoomRows(room: room, isMetric: isAboutAutoscaler, picture: picture).forms(columns: columns)
-    case .ranking(let ranking)?: forms(of: ranking)
+      RoomRows(room: room, picture: picture).forms(columns: columns)
+    case .ranking(let ranking)?: forms(of: ranking, columns: columns)
+    case .scaling(let scaling)?: ScalingRows(scaling: scaling, picture: picture).forms
     case .template?, nil: []
     }
   }
 
-  private func withLastAlone(_ rows: [Box]) -> [[Box]] { [rows, Array(rows.suffix(1))] }
-
-  private var isAboutAutoscaler: Bool {
-    decision.step.targets.first?.reference.kind == .horizontalPodAutoscaler
-  }
+  private func withLastAlone(_ rows: [Box]) -> [[Box]] { rows.indices.map { Array(rows[$0...]) } }
 
   private func span(_ text: String, _ role: Role = .text) -> Span {
     Span(text, picture.colour(role))
@@ -57,7 +36,7 @@ struct ComparisonRows {
 
   // MARK: A count
 
-  private func lines(of count: Basis.Count) -> [DecisionLine] {
+  private func lines(of count: Basis.Count, columns: Int) -> [DecisionLine] {
     if let line = onlyLine(of: count) { return [line] }
     let isFailure = count.unit == .failures
     let slots = max(count.wanted, count.counted)
@@ -73,28 +52,25 @@ struct ComparisonRows {
       ? span(Mark.missing.sign(picture.theme.glyphs), .dim) : picture.mark(.missing)
     let found = marks(count.counted, sign, rest: gap)
     let limit = span(count.limitWords)
-    let labels = count.selector.map(\.matchLabels.withoutAutomaticLabels).flatMap {
+    let plainSelector = count.selector.flatMap { $0.matchExpressions.isEmpty ? $0 : nil }
+    let labels = plainSelector.map(\.matchLabels.withoutAutomaticLabels).flatMap {
       $0.isEmpty ? nil : $0
     }
     // A Job has pods that have finished, too.
-    let isOfJob = decision.step.kind.isCreation && decision.step.actor == Actor(controller: "job")
+    let isOfJob = count.unit == .pods && decision.step.actor == Actor(controller: "job")
     let tally = span(
       isOfJob ? counted(count.counted, "active pod") : count.unit.phrase(count.counted))
     // Other versions have the same labels, but for a hash.
     let scope =
-      podScope(of: count) ?? decision.version.map { " of v\($0)" }
+      decision.version.map { " of v\($0)" }
       ?? labels.map { " with " + $0.text.escapingControls }
     let tallies = (scope.map { [[tally, span($0)]] } ?? []) + [[tally]]
+    // The marks are compared by eye, so both rows have them or neither.
+    let fits = DecisionLine.verbWidth + found.width + max(tally.width, limit.width) <= columns
     return [
-      DecisionLine(count.verb, [wanted + [limit], [limit]]),
-      DecisionLine("counts", tallies.map { found + $0 } + [[tally]]),
+      DecisionLine(count.verb, [(fits ? wanted : []) + [limit]]),
+      DecisionLine("counts", tallies.map { (fits ? found : []) + $0 }),
     ]
-  }
-
-  /// Containers are counted in one pod, although a step may be about several.
-  private func podScope(of count: Basis.Count) -> String? {
-    guard count.unit == .readyContainers, decision.step.pods.count > 1 else { return nil }
-    return " in the first pod"
   }
 
   /// For a count whose limit goes without saying.
@@ -102,8 +78,14 @@ struct ComparisonRows {
     switch count.unit {
     case .allowedEvictions:
       DecisionLine(
-        "allows", [[span("\(count.counted) more evictions: the budget is already used")]])
-    case .runningContainers: DecisionLine("counts", [[span(count.unit.phrase(count.counted))]])
+        "allows", [[span("\(count.counted) more evictions for now")]])
+    case .expectedPods:
+      DecisionLine(
+        "expects",
+        words: [
+          "\(count.counted) pods: the budget covers no workload's replicas",
+          "\(count.counted) pods: the budget covers no replicas",
+        ], picture.colour(.text))
     default: nil
     }
   }
@@ -111,15 +93,20 @@ struct ComparisonRows {
   /// Both sides in one row.
   private func line(of count: Basis.Count) -> DecisionLine {
     if let line = onlyLine(of: count) { return line }
-    if count.unit == .readyContainers {
-      let share = "\(count.counted) of \(counted(count.wanted, "container")) ready"
-      return DecisionLine("counts", [[span(share)]])
-    }
     return DecisionLine(
       count.verb, [[span("\(count.limitWords), and counts \(count.unit.phrase(count.counted))")]])
   }
 
   // MARK: Labels
+
+  private func forms(of selection: Basis.Selection) -> [[Box]] {
+    let rows = lines(of: selection).map { $0.box(picture) }
+    let outdated = selection.listed - selection.kept
+    let words =
+      counted(selection.listed, "ready endpoint")
+      + (outdated > 0 ? ", \(outdated) out of date" : "")
+    return [rows + [DecisionLine("lists", [[span(words)]]).box(picture)]] + withLastAlone(rows)
+  }
 
   private func lines(of selection: Basis.Selection) -> [DecisionLine] {
     func label(_ labels: StringMap, _ role: Role) -> Span {
@@ -140,8 +127,9 @@ struct ComparisonRows {
       return span(mark.sign(picture.theme.glyphs) + " ", mark == .ready ? .info : .warn)
     }
     let ready = selection.ready == selection.matching ? "all" : String(selection.ready)
-    let share =
-      selection.matching == 1 ? (selection.ready == 1 ? "ready" : "not ready") : "\(ready) ready"
+    let state = selection.ignoresReadiness ? "published" : "ready"
+    let single = selection.ready == 1 ? state : "not " + state
+    let share = selection.matching == 1 ? single : "\(ready) \(state)"
     let words = span("\(counted(selection.matching, "pod")), \(share)")
     let forms =
       selection.matching <= Self.mostMarks ? [marks + [Span(" "), words], [words]] : [[words]]
@@ -153,12 +141,12 @@ struct ComparisonRows {
   private func rows(of patience: Basis.Patience) -> [Box] {
     let (verb, words) = patience.cause
     let first = DecisionLine(
-      verb, words: [words.escapingControls], picture.colour(.text))
-    guard patience.limit > .zero else {
-      return [
-        first.box(picture), DecisionLine("waits", [[span("not at all", .warn)]]).box(picture),
-      ]
+      verb, words: words.map(\.escapingControls), picture.colour(.text))
+    var rows = [first.box(picture)]
+    if let toleration = patience.toleration {
+      rows.append(DecisionLine("finds", [[span(toleration)]]).box(picture))
     }
+    guard patience.limit > .zero else { return rows }
     let theme = picture.theme
     let fill = picture.colour(.warn)
     let bar = Box.drawing { buffer, frame in
@@ -168,23 +156,34 @@ struct ComparisonRows {
     }
     let wait = Box.row(
       [
-        picture.note([patience.limit.brief], .text, .left).width(.fit),
+        picture.note(
+          [(patience.subject == .leader ? "at least " : "") + patience.limit.brief], .text, .left
+        ).width(.fit),
         bar.width(.exactly(Self.longestBar)),
         picture.note([patience.progress, ""], .warn, .left),
       ], gap: 1)
-    return [first.box(picture), DecisionLine.box("waits", wait, picture)]
+    return rows + [DecisionLine.box("waits", wait, picture)]
   }
 
   // MARK: A ranking
 
-  private func forms(of ranking: Basis.Ranking) -> [[Box]] {
+  private func forms(of ranking: Basis.Ranking, columns: Int) -> [[Box]] {
+    let isNarrow = columns < RoomRows.wideColumns
+    // A pod may also have to go for its port or its labels.
+    let isAboutRoom = ranking.claimant.map { $0.free.magnitude < $0.needed.magnitude } ?? true
     let names = ranking.entries.map(\.pod.name.escapingControls)
     let cells = ranking.entries.map { entry in
-      let amount = entry.request.amount(of: ranking.resource)
-      let usage = entry.usage.map { "uses \($0.brief), asked for \(entry.request.brief)" }
-      return ["priority \(entry.priority)", usage ?? "frees \(amount)"]
+      let amount =
+        isNarrow && ranking.resource != "cpu"
+        ? entry.request.brief : entry.request.amount(of: ranking.resource)
+      let usage = entry.usage.map {
+        isNarrow
+          ? "uses \($0.brief) of \(entry.request.brief)"
+          : "uses \($0.brief), asked for \(entry.request.brief)"
+      }
+      return ["priority \(entry.priority)", isAboutRoom ? usage ?? "frees \(amount)" : ""]
     }
-    let longestName = 24
+    let longestName = isNarrow ? 12 : 18
     let widths =
       [min(names.map(\.count).max() ?? 0, longestName)]
       + [0, 1].map { column in
@@ -201,9 +200,22 @@ struct ComparisonRows {
         entry.isChosen
         ? ["\(picture.theme.glyphs.cross) must go", picture.theme.glyphs.cross] : ["stays", ""]
       return Box.row(
-        columns + [picture.note(verdict, entry.isChosen ? .warn : .dim, .left)], gap: 2)
+        columns + [picture.note(verdict, entry.isChosen ? .warn : .dim, .left)],
+        gap: isNarrow ? 1 : 2)
     }
-    return (1...max(rows.count, 1)).reversed().map { Array(rows.prefix($0)) }
+    var head: [Box] = []
+    if let claimant = ranking.claimant {
+      let need = isAboutRoom ? claimant.needed.amount(of: ranking.resource) : "a place"
+      let brief = "\(need) at priority \(claimant.priority)"
+      let free =
+        isAboutRoom
+        ? [
+          "\(brief), and finds \(claimant.free.brief) free",
+          "\(brief); \(claimant.free.brief) free",
+        ] : []
+      head = [DecisionLine("needs", words: free + [brief], picture.colour(.text)).box(picture)]
+    }
+    return rows.indices.map { head + rows.dropLast($0) } + [Array(rows.prefix(1))]
   }
 }
 
@@ -227,13 +239,14 @@ extension Basis.Count {
 
 extension Basis.Count.Unit {
   fileprivate func phrase(_ number: Int) -> String {
+    guard self != .routedPods else { return counted(number, "pod") + " in its rules" }
     let noun =
       switch self {
-      case .pods: "pod"
+      case .pods, .expectedPods, .routedPods: "pod"
       case .availablePods: "available pod"
       case .healthyPods: "healthy pod"
       case .completions: "completion"
-      case .readyContainers: "ready container"
+      case .replicas: "replica"
       case .runningContainers: "running container"
       case .failures: "failed probe"
       case .successes: "passed probe"
@@ -250,19 +263,30 @@ extension Basis.Patience {
     return elapsed < .seconds(1) ? "from now" : (limit - elapsed).brief + " left"
   }
 
-  /// What the wait is about.
-  fileprivate var cause: (verb: String, words: String) {
+  fileprivate var toleration: String? {
     switch subject {
-    case .heartbeats: ("expects", "heartbeats, and has had none for \(elapsed.wholeSeconds)s")
-    case .taint(let key): ("sees", "the taint \(key.shortTaint) on the pod's node")
-    case .renewals: ("expects", "the leader to renew its Lease")
-    case .answers: ("expects", "answers to its renewals of the Lease")
-    case .backoff(let failures): ("counts", counted(failures, "failed pod"))
+    case .taint: "a toleration for \(limit.wholeSeconds) seconds"
+    case .untoleratedTaint: "no toleration for it"
+    default: nil
+    }
+  }
+
+  /// What the wait is about, from the longest form to the shortest.
+  fileprivate var cause: (verb: String, words: [String]) {
+    switch subject {
+    case .heartbeats where elapsed < limit:
+      ("checks", ["heartbeats: the longest wait is \(elapsed.wholeSeconds)s"])
+    case .heartbeats: ("expects", ["heartbeats, and has had none for \(elapsed.wholeSeconds)s"])
+    case .taint(let key), .untoleratedTaint(let key):
+      ("sees", ["the taint \(key.shortTaint) on the pod's node", "the taint " + key.shortTaint])
+    case .renewals: ("expects", ["the leader to renew its Lease"])
+    case .answers: ("tries", ["to renew its Lease"])
+    case .backoff(let failures): ("counts", [counted(failures, "failed pod")])
     case .restartBackoff(let restarts):
-      ("counts", counted(restarts, "restart") + ", and one more exit")
-    case .leader: ("hears", "no leader")
-    case .progress: ("expects", "the rollout to make progress")
-    case .timeToLive: ("sees", "that the Job has finished")
+      ("counts", [counted(restarts, "restart") + ", and one more exit"])
+    case .leader: ("hears", ["no leader"])
+    case .progress: ("expects", ["the rollout to make progress"])
+    case .timeToLive: ("sees", ["that the Job has finished"])
     }
   }
 }

@@ -79,10 +79,13 @@ extension OpenedDecision {
     let cursor = context.cursor(.actions).index
     let selected =
       context.focus == .actions && actions.indices.contains(cursor) ? actions[cursor] : nil
+    if context.cursor(.actions).id == nil || selected == nil, let pass = context.pass {
+      return pass.decision
+    }
     let lit = context.step.flatMap { context.tells($0) ? $0 : nil }
     // Of several attempts that fail alike, the newest has seen the cluster as it is.
     guard let step = (selected?.latest ?? lit) ?? actions.last?.latest else { return nil }
-    if let last, step.parts.contains(last.step) { return last }
+    if let last, last.queued == nil, step.parts.contains(last.step) { return last }
     return context.cluster.decision(of: step).flatMap { $0.isEmpty ? nil : $0 }
   }
 }

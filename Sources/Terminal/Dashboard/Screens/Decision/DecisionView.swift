@@ -15,6 +15,9 @@ struct DecisionView {
   let picture: PictureContext
 
   private static let mostFacts: Int = 5
+  private static let mostRowsOfFact: Int = 3
+  private static let rowsOfBothSides: Int = 2
+  private static let rowsForWrapping: Int = 4
   private static let indent: Int = 2
 
   /// From the longest form to the shortest.
@@ -23,102 +26,71 @@ struct DecisionView {
     let isKnown = picture.context.isUnderstood(decision.actor)
     let actor = isKnown ? decision.actor : "A controller"
     let about = subject.isEmpty ? actor : "\(actor), for \(subject)"
-    let need = decision.comparison.flatMap(ComparisonRows.need)
-    let forms = need.map { need in
-      let briefSubject = subject.prefix { $0 != "," }
-      return [
-        "\(about), \(need)", "\(actor), for \(briefSubject), \(need)",
-        "for \(briefSubject), \(need)",
-      ]
-    }
-    return (forms ?? []) + [about, actor]
+    let briefActor = actor.replacing(" controller", with: "")
+    let briefSubject = subject.prefix { $0 != "," }
+    guard isKnown, !subject.isEmpty else { return [about, actor] }
+    let noun = briefSubject.trimmingPrefix("the Service ")
+    return [about, "\(actor), for \(briefSubject)", "\(briefActor), \(noun)", actor, briefActor]
   }
 
   /// The fullest form that fits, and whether that has the heading. Nil if none does.
   func box(width: Int, height: Int, needsHeading: Bool) -> (box: Box, hasHeading: Bool)? {
+    let columns = width - (needsHeading ? Self.indent : 0)
+    let rows = height - (needsHeading ? 1 : 0)
+    guard let body = body(columns: columns, rows: rows).map({ Box.column($0) }) else { return nil }
+    guard needsHeading else { return (body, false) }
     let heading = Box.text(headings, picture.colour(.title).adding(.bold))
-    let columns = width - Self.indent
-    for body in (withOthers(columns: columns) + bodies(columns: columns)).map({ Box.column($0) }) {
-      let whole = Box.column([heading, .row([.blank(columns: Self.indent), body])])
-      if whole.neededHeight <= height { return (whole, true) }
-      if !needsHeading, body.neededHeight <= height { return (body, false) }
-    }
-    return nil
+    return (Box.column([heading, .row([.blank(columns: Self.indent), body])]), true)
   }
 
-  /// A step with two actions opens both, if there is room.
-  private func withOthers(columns: Int) -> [[Box]] {
-    guard let other = decision.others.first else { return [] }
-    let second = DecisionView(decision: other, picture: picture)
-    let title =
-      other.subject == decision.subject
-      ? [] : [picture.note(["and for " + other.subject.escapingControls], .title, .left)]
-    guard let sequel = second.wholeBodies(columns: columns).last,
-      let lead = wholeBodies(columns: columns).last
-    else { return [] }
-    let fullest = wholeBodies(columns: columns)[0]
-    return [[saw, fullest, title, sequel], [lead, title, sequel]].map { Array($0.joined()) }
-  }
-
-  /// From the fullest to the barest. What woke the actor is the first to go, and its outcome the last.
-  private func bodies(columns: Int) -> [[Box]] {
-    let whole = wholeBodies(columns: columns)
-    var bodies = whole.prefix(1).map { saw + $0 }
-    // The row of a changed selector has the new one.
-    if case .labels? = decision.comparison,
-      decision.step.grounds?.sights.contains(where: \.isSelectorChange) == true
-    {
-      bodies += whole.suffix(1).map { saw + $0 }
-    }
-    return bodies + whole + [[outcome.box(picture)]]
-  }
-
-  /// Those that end with the outcome.
-  private func wholeBodies(columns: Int) -> [[Box]] {
-    let core = ComparisonRows(decision: decision, picture: picture).rows(columns: columns)
-    let end = [outcome.box(picture)]
-    guard core.isEmpty else {
-      let limits = decision.limits.map { DecisionLine($0, picture).box(picture) }
-      var bodies: [[Box]] = []
-      for rows in core {
-        bodies.append(Array([notes, rows, limits, end].joined()))
-        bodies.append(Array([rows, Array(limits.suffix(1)), end].joined()))
+  /// The outcome gets its rows first. Then come the comparison, the facts, and what woke the actor.
+  private func body(columns: Int, rows: Int) -> [Box]? {
+    guard rows > 0 else { return nil }
+    let isRoomy = rows >= Self.rowsForWrapping
+    let end =
+      isRoomy
+      ? outcome.wrapped(columns: columns, mostRows: 2, picture) + queued : [outcome.box(picture)]
+    var spare = rows - end.count
+    func take(_ facts: [OpenedDecision.Fact], keeping reserved: Int = 0) -> [Box] {
+      var taken: [Box] = []
+      let shown = facts.prefix(max(min(spare - reserved, Self.mostFacts), 0))
+      for (index, fact) in shown.enumerated() {
+        let room = spare - reserved - (shown.count - index - 1)
+        let lines = DecisionLine(fact, picture).wrapped(
+          columns: columns, mostRows: min(room, Self.mostRowsOfFact), picture)
+        taken += lines
+        spare -= lines.count
       }
-      return bodies + core.suffix(1).map { $0 + end }
+      return taken
     }
-    let wrapped = facts.flatMap { $0.wrapped(columns: columns, picture) }
-    let fewer = stride(from: notes.count, to: 1, by: -1).map { Array(notes.prefix($0)) + end }
-    return [wrapped + end] + fewer + [factsInOneRow + end]
+    let forms = ComparisonRows(decision: decision, picture: picture).rows(columns: columns)
+    let limits = take(decision.limits, keeping: min(forms.first?.count ?? 0, Self.rowsOfBothSides))
+    let core = forms.first { $0.count <= spare } ?? []
+    spare -= core.count
+    let facts = take(decision.facts)
+    return Array([spare > 0 ? saw : [], facts, core, limits, end].joined())
   }
-
-  /// A limit says little without what was found, so the second fact joins the first if it fits.
-  private var factsInOneRow: [Box] {
-    guard let first = decision.facts.first, let second = decision.facts.dropFirst().first,
-      first.verb != "because", second.verb != "because"
-    else { return Array(notes.prefix(1)) }
-    let forms = ["\(first.text), and \(second.verb) \(second.text)", first.text].map(
-      \.escapingControls)
-    return [DecisionLine(first.verb, words: forms, picture.colour(.text)).box(picture)]
-  }
-
-  private var facts: [DecisionLine] {
-    let listed = decision.facts + (decision.comparison == nil ? decision.limits : [])
-    return listed.prefix(Self.mostFacts).map { DecisionLine($0, picture) }
-  }
-
-  private var notes: [Box] { facts.map { $0.box(picture) } }
 
   private var saw: [Box] {
-    guard let text = decision.saw, picture.context.isUnderstood(text) else { return [] }
-    let plain = picture.isAscii ? text.replacing("→", with: "->") : text
-    return [
-      DecisionLine("saw", words: [plain.escapingControls], picture.colour(.text)).box(picture)
-    ]
+    guard let whole = decision.saw.first, picture.context.isUnderstood(whole) else { return [] }
+    let forms = decision.saw.map { picture.plain($0) }
+    return [DecisionLine("saw", words: forms, picture.colour(.text)).box(picture)]
   }
 
   private var outcome: DecisionLine {
     let style = picture.colour(decision.step.isTrouble ? .warn : .title).adding(.bold)
-    return DecisionLine("so it", words: [decision.outcome.escapingControls], style)
+    return DecisionLine("so it", words: [picture.plain(decision.outcome)], style)
+  }
+
+  private var queued: [Box] {
+    guard let work = decision.queued else { return [] }
+    return [DecisionLine("queued", words: work.forms, picture.colour(.info)).box(picture)]
+  }
+}
+
+extension PictureContext {
+  fileprivate func plain(_ text: String) -> String {
+    (isAscii ? text.replacing("→", with: "->") : text).escapingControls
   }
 }
 
@@ -128,7 +100,7 @@ struct DecisionLine {
   /// From the longest form to the shortest.
   let forms: [[Span]]
 
-  static let verbWidth: Int = 9
+  static let verbWidth: Int = 8
 
   init(_ verb: String, _ forms: [[Span]]) {
     self.verb = verb
@@ -140,7 +112,7 @@ struct DecisionLine {
   }
 
   init(_ fact: OpenedDecision.Fact, _ picture: PictureContext) {
-    self.init(fact.verb, words: [fact.text.escapingControls], picture.colour(.text))
+    self.init(fact.verb, words: [picture.plain(fact.text)], picture.colour(.text))
   }
 
   func box(_ picture: PictureContext) -> Box { Self.box(verb, .text(forms), picture) }
@@ -149,9 +121,7 @@ struct DecisionLine {
     .row([picture.note([verb], .dim, .left).width(.exactly(verbWidth)), content])
   }
 
-  /// A long text takes up to three rows.
-  func wrapped(columns: Int, _ picture: PictureContext) -> [Box] {
-    let mostRows = 3
+  func wrapped(columns: Int, mostRows: Int, _ picture: PictureContext) -> [Box] {
     guard let whole = forms.first?.first, columns > Self.verbWidth else { return [box(picture)] }
     let rows = TextWidth.wrapped(whole.text, columns: columns - Self.verbWidth)
     let kept = rows.prefix(mostRows - 1) + [rows.dropFirst(mostRows - 1).joined(separator: " ")]

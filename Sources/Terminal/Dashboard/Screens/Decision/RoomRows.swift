@@ -12,10 +12,10 @@ struct RoomRows {
   typealias Place = Basis.Room.Place
 
   let room: Basis.Room
-  /// Whether the usage is the pods' average and the capacity a target, as for an autoscaler.
-  let isMetric: Bool
   let picture: PictureContext
 
+  /// A narrower pane gets shorter bars and gaps.
+  static let wideColumns: Int = 56
   private static let barWidth: Int = 10
   private static let longestName: Int = 20
   private static let narrowestColumn: Int = 14
@@ -27,7 +27,30 @@ struct RoomRows {
   /// From the most rows to the fewest.
   func forms(columns: Int) -> [[Box]] {
     let places = shownPlaces
-    guard places.count > 1 else { return places.map(single) }
+    guard places.count > 1 else {
+      let rows = need + places.flatMap(single)
+      return rows.indices.map { Array(rows[$0...]) }
+    }
+    let tables = tables(of: places, columns: columns)
+    return tables.flatMap { [need + $0, $0] }
+  }
+
+  /// What is to be placed.
+  private var need: [Box] {
+    var needs: [String] = []
+    if let amount = room.needed, hasBars { needs.append(amount.amount(of: room.resource)) }
+    if !room.labels.isEmpty { needs.append(room.labels.text.escapingControls) }
+    return needs.isEmpty ? [] : [line("needs", needs.joined(separator: " and "))]
+  }
+
+  private func line(_ verb: String, _ words: String) -> Box {
+    DecisionLine(verb, words: [words.escapingControls], picture.colour(.text)).box(picture)
+  }
+
+  private func tables(of places: [Place], columns: Int) -> [[Box]] {
+    func table(of shown: [Place], among places: [Place]) -> [Box] {
+      self.table(of: shown, among: places, isWide: columns >= Self.wideColumns)
+    }
     let list = table(of: mostTelling(Self.mostRows, of: places), among: places)
     let abreast = mostTelling(max((columns + 1) / (Self.narrowestColumn + 1), 1), of: places)
     let oneRow = table(of: mostTelling(1, of: places), among: [])
@@ -73,47 +96,38 @@ struct RoomRows {
     }
   }
 
-  private func table(of shown: [Place], among places: [Place]) -> [Box] {
+  private func table(of shown: [Place], among places: [Place], isWide: Bool) -> [Box] {
     let nameWidth = min(shown.map(\.name.count).max() ?? 0, Self.longestName)
     let freeWidth = shown.map { freeWords(of: $0).count }.max() ?? 0
     let rows = shown.map { place in
-      let gauge = hasBars ? [bar(of: place).width(.exactly(Self.barWidth))] : []
+      let gauge =
+        hasBars ? [bar(of: place).width(.exactly(isWide ? Self.barWidth : Self.barWidth / 2))] : []
       let figures = [free(place).width(.exactly(freeWidth)), verdict(place)]
-      return Box.row([name(of: place).width(.exactly(nameWidth))] + gauge + figures, gap: 2)
+      return Box.row(
+        [name(of: place).width(.exactly(nameWidth))] + gauge + figures, gap: isWide ? 2 : 1)
     }
     let rest = places.count - shown.count
     return rows + (rest > 0 ? [picture.note(["and \(rest) more"], .dim, .left)] : [])
   }
 
-  /// A quota, a volume or an autoscaler's metric.
+  /// A quota, a volume or the only node.
   private func single(_ place: Place) -> [Box] {
-    if room.resource == "storage", let needed = room.needed {
-      let lines = [
-        ("wants", "\(needed.brief) for the claim"),
-        ("finds", "a volume of \(place.capacity.brief)"),
-      ]
-      return lines.map { DecisionLine($0, words: [$1], picture.colour(.text)).box(picture) }
+    guard room.resource != "storage" else {
+      return [line("finds", "a volume of \(place.capacity.brief)")]
     }
-    let owner = place.name == room.resource ? "" : " in " + place.name.escapingControls
-    let limit =
-      isMetric
-      ? "\(place.capacity.brief) of \(isShare(place) ? "the requested " : "")\(room.resource.resourceNoun)"
-      : "\(place.capacity.amount(of: room.resource))\(owner)"
+    let owner = place.name == room.resource ? "" : " in " + place.name
+    let hold =
+      place.held.map { [line("holds", "\($0.amount.amount(of: room.resource)) for \($0.holders)")] }
+      ?? []
+    let taken = place.used.brief + " taken" + (place.held.map { ", \($0.amount.brief) held" } ?? "")
     let usage = Box.row(
       [
-        bar(of: place).width(.exactly(Self.barWidth)),
-        picture.note([place.used.brief + (isMetric ? " on average" : " taken")], .text, .left)
-          .width(.fit),
-        verdict(place),
+        bar(of: place).width(.exactly(Self.barWidth / 2)),
+        picture.note([taken], .text, .left).width(.fit), verdict(place),
       ], gap: 2)
-    let first = DecisionLine(
-      isMetric ? "wants" : "allows", words: [limit.escapingControls],
-      picture.colour(.text))
-    return [first.box(picture), DecisionLine.box("sees", usage, picture)]
-  }
-
-  private func isShare(_ place: Place) -> Bool {
-    if case .percent = place.capacity { true } else { false }
+    return [line("allows", place.capacity.amount(of: room.resource) + owner)] + hold + [
+      DecisionLine.box("sees", usage, picture)
+    ]
   }
 
   // MARK: One place
@@ -127,6 +141,10 @@ struct RoomRows {
 
   private func freeWords(of place: Place) -> String {
     guard room.needed != nil else { return "\(place.used.brief) of \(place.capacity.brief)" }
+    if let hold = place.held, hasBars {
+      return
+        "\(place.capacity.less(place.used).less(hold.amount).brief) free, \(hold.amount.brief) held"
+    }
     if room.resource == "pods" { return counted(Int(place.used.magnitude), "pod") }
     let left = place.capacity.less(place.used)
     return (room.resource == "cpu" ? left.amount(of: room.resource) : left.brief) + " free"
@@ -134,10 +152,10 @@ struct RoomRows {
 
   private func free(_ place: Place) -> Box { picture.note([freeWords(of: place)], .text, .left) }
 
-  /// What is taken, and after it what the newcomer takes where it goes.
+  /// What is taken, and after it what is held, or what the newcomer takes.
   private func bar(of place: Place) -> Box {
-    var added = 0.0
-    if case .chosen? = place.verdict { added = room.needed?.magnitude ?? 0 }
+    var added = place.held?.amount.magnitude ?? 0
+    if case .chosen? = place.verdict { added += room.needed?.magnitude ?? 0 }
     let used = place.used.magnitude
     let capacity = place.capacity.magnitude
     let whole = max(capacity, used, 1e-9)
@@ -185,15 +203,20 @@ struct RoomRows {
   private func forms(of misfit: Basis.Room.Misfit, at place: Place) -> [String] {
     switch misfit {
     case .tooLittle(let resource):
-      let amount = resource == room.resource && resource != "pods" ? [freeWords(of: place)] : []
-      return [resource.hasSuffix("pods") ? "too many pods" : "too little \(resource.resourceNoun)"]
-        + amount + ["no room"]
+      guard !resource.hasSuffix("pods") else { return ["too many pods", "no room"] }
+      let lack = "too little \(resource.resourceNoun)"
+      guard resource == room.resource, let needed = room.needed else { return [lack, "no room"] }
+      let need = "needs " + needed.brief
+      let hold = place.held.map { ["\(need); held for \($0.holders)"] } ?? []
+      return shownPlaces.count > 1
+        ? hold + ["\(lack): \(need)", need, "no room"] : [lack, "no room"]
+    case .notNamed: return ["the pod names another node", "not its node"]
     case .lacksLabels(let labels):
       return ["no " + labels.text.escapingControls, "lacks a label", "no label"]
     case .taint(let key):
       return ["has the taint " + key.shortTaint, "taint " + key.shortTaint, "tainted"]
     case .cordoned: return ["cordoned"]
-    case .nodeAffinity: return ["its labels do not match", "wrong labels"]
+    case .nodeAffinity: return ["breaks the node affinity", "node affinity"]
     case .portInUse: return ["the host port is in use", "port in use"]
     case .spread: return ["breaks the spread rule", "spread rule"]
     case .podAffinity: return ["breaks a pod affinity", "pod affinity"]
@@ -204,14 +227,20 @@ struct RoomRows {
   }
 }
 
+extension Basis.Room.Hold {
+  fileprivate var holders: String {
+    pods.count == 1 ? pods[0].name.escapingControls : counted(pods.count, "pod")
+  }
+}
+
 extension Basis.Room.Preference {
   /// What a node is worse in than the chosen one, from the longest form to the shortest.
   fileprivate var shortcomings: [String] {
     switch self {
-    case .freeRoom: ["fits, but has less room", "less room"]
+    case .freeRoom: ["fits, but would be fuller", "fuller"]
     case .balance: ["fits, but balances CPU and memory worse", "less even"]
     case .spread: ["fits, but spreads the pods less", "less spread"]
-    case .image: ["fits, but lacks the image", "no image"]
+    case .image: ["fits, but lacks an image", "lacks image"]
     case .nodeAffinity: ["fits, but the pod prefers other labels", "not preferred"]
     case .podAffinity: ["fits, but the pod prefers other neighbours", "not preferred"]
     case .taints: ["fits, but has a PreferNoSchedule taint", "tainted"]
@@ -221,7 +250,7 @@ extension Basis.Room.Preference {
 }
 
 extension Basis.Value {
-  fileprivate var magnitude: Double {
+  var magnitude: Double {
     switch self {
     case .count(let number), .percent(let number): max(Double(number), 0)
     case .quantity(let quantity): max(Double(quantity.milliValue) / 1000, 0)
@@ -241,7 +270,7 @@ extension Basis.Value {
 }
 
 extension String {
-  fileprivate var resourceNoun: String {
+  var resourceNoun: String {
     let name = String(trimmingPrefix("requests.").trimmingPrefix("limits."))
     return name == "cpu" ? "CPU" : name.escapingControls
   }

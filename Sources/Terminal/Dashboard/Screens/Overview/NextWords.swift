@@ -17,6 +17,7 @@ package struct NextWords: Sendable {
   /// The steps leave out the cluster's own pods, which a fault may affect too.
   let hasFaults: Bool
   let isRunning: Bool
+  var idleChange: IdleChange?
 
   /// Nil unless the step is far enough away for its time to matter.
   func countdown(at now: Tick) -> Countdown? {
@@ -30,7 +31,7 @@ package struct NextWords: Sendable {
   var sentences: [String] {
     switch outlook {
     case .step(let entry, _): (step ?? entry.step).announcements(isRepeat: entry.isRepeat)
-    case .quiet(let span): forms(ofQuiet: span)
+    case .quiet(let span): withAnswer(forms(ofQuiet: span))
     case .repeats(let retry): forms(ofRepeating: retry)
     case .sceneEnds: ["The scene is about to end."]
     case .upTo(let program):
@@ -38,6 +39,14 @@ package struct NextWords: Sendable {
     case .looking: ["Looking ahead…"]
     case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
     }
+  }
+
+  private func withAnswer(_ forms: [String]) -> [String] {
+    guard let idleChange, advice == nil else { return forms }
+    let answer =
+      idleChange == .wokeNobody
+      ? "Your change woke no controller." : "N shows whom your change wakes."
+    return forms.map { "\($0) \(answer)" } + forms
   }
 
   private func forms(ofRepeating retry: Step) -> [String] {

@@ -29,6 +29,8 @@ final class ScreenContext {
   /// The step of the guided pace that is lit, and the first one that has not been shown yet.
   let step: Step?
   let firstUnshownStep: TraceID?
+  /// The pass that the user has just run.
+  @Shared private(set) var pass: OpenedPass?
   /// How far the lit step's message has travelled, in thousandths.
   let stepProgress: Int
   /// Nil while it would give away the answer to a question.
@@ -97,7 +99,10 @@ final class ScreenContext {
     let recent = state.guidedPace?.step.flatMap {
       !state.isRunning && state.timeline.now - $0.at < .milliseconds(50) ? $0 : nil
     }
-    step = other == nil ? state.guidedPace?.lit ?? recent : nil
+    let opened = other == nil ? state.session.shownPass : nil
+    _pass = Shared(wrappedValue: opened)
+    let told = state.guidedPace?.lit ?? recent
+    step = other == nil ? opened?.step ?? told : nil
     firstUnshownStep = state.guidedPace?.firstUnshown
     let paced = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
     stepProgress =

@@ -1,0 +1,88 @@
+import Basics
+import Branching
+import ControllerRuntime
+import Engine
+import Inspection
+import KubeAPI
+
+/// What NEXT adds after a change that leads to no step.
+package enum IdleChange: Sendable {
+  case wokeNobody
+  /// Some of the passes that it wakes have not been shown.
+  case wakesPasses
+}
+
+/// The passes that the user's last change wakes, as a copy of the cluster has run them.
+struct ChangeAnswer: Sendable {
+  private let branch: BranchID
+  private let input: Int
+  private let at: Tick
+  /// The numbers of those that can be opened; nil unless the last step is a write of the user's.
+  private(set) var passes: [UInt64]?
+  private(set) var wakesAnybody: Bool = false
+
+  /// The autoscaler takes longest to look at a change: 15 seconds.
+  private static let horizon: TimeSpan = .seconds(20)
+  /// The log of passes reaches further back than this.
+  private static let oldestChange: TimeSpan = .seconds(4)
+
+  init(to input: Int, in timeline: Timeline) {
+    self.input = input
+    branch = timeline.branchID
+    at = timeline.inputs[input].at
+    guard timeline.world.spec.isSmall, timeline.now - at < Self.oldestChange,
+      let step = Story.recentNews(in: timeline).last?.step, step.actor == .user, step.at >= at,
+      case .writes = step.kind
+    else { return }
+    passes = []
+    var copy = timeline.world
+    var seen: UInt64 = 0
+    let start = copy.trace[step.command ?? step.record]?.at ?? at
+    while copy.now < at + Self.horizon {
+      for entry in copy.passes.after(seen) where entry.at > start {
+        // The scheduler records no sightings, and runs no pass unless something has changed.
+        let isWoken =
+          copy.processes[entry.process].role == .scheduler
+          || entry.pass.sightings.contains { step.subjects.contains($0.change.object.reference) }
+        guard isWoken else { continue }
+        wakesAnybody = true
+        if PassReading(entry, in: copy).isShown { passes?.append(entry.number) }
+      }
+      seen = copy.passes.total
+      copy.advance(to: copy.now + .seconds(1))
+    }
+  }
+
+  func isAboutLastChange(of timeline: Timeline) -> Bool {
+    branch == timeline.branchID && input == timeline.lastChange && timeline.inputs[input].at == at
+  }
+
+  func isRecent(at now: Tick) -> Bool { now - at < Self.horizon }
+}
+
+extension ClusterSession {
+  package var idleChange: IdleChange? {
+    guard let answer, answer.passes != nil else { return nil }
+    guard answer.wakesAnybody else { return .wokeNobody }
+    return nextWokenPass == nil ? nil : .wakesPasses
+  }
+
+  var nextWokenPass: UInt64? {
+    let seen = lastPassSeen
+    return answer?.passes?.first { $0 > seen }
+  }
+
+  private var answer: ChangeAnswer? {
+    passStepping.answer.flatMap {
+      $0.isRecent(at: timeline.now) && $0.isAboutLastChange(of: timeline) ? $0 : nil
+    }
+  }
+
+  /// Works the answer out once, when it is known that no step follows.
+  mutating func answerChange() {
+    guard case .quiet = outlook, !isBusy, let input = timeline.lastChange,
+      passStepping.answer?.isAboutLastChange(of: timeline) != true
+    else { return }
+    passStepping.answer = ChangeAnswer(to: input, in: timeline)
+  }
+}
