@@ -88,6 +88,7 @@ struct FuzzCommand: ParsableCommand {
         ($0, try GeneratedStory.application(variant: $0))
       })
     var failures = 0
+    var shares = DecisionShares()
     Parallel.map(count: seeds, threads: threads.count) { [seed, stories] index in
       let number = seed + UInt64(index)
       let application = applications[GeneratedStory.variant(ofSeed: number)]
@@ -97,7 +98,9 @@ struct FuzzCommand: ParsableCommand {
       if !result.failures.isEmpty { failures += 1 }
       say(result.text)
       if verbose { say(result.details) }
+      shares.add(result.shares)
     }
+    if !shares.counts.isEmpty { say(shares.text) }
     if failures > 0 { throw ExitCode(3) }
   }
 

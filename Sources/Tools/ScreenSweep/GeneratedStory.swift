@@ -36,7 +36,7 @@ package struct GeneratedStory: Sendable {
     var timeline = Timeline(world)
     try timeline.apply(manifest: SampleApplication.definition)
     timeline.advance(to: timeline.now + .seconds(5))
-    for object in SampleApplication.objects {
+    for object in SampleApplication.objects where !object.isRestless {
       try timeline.apply(
         manifest: object.manifest(named: object.name), registry: timeline.world.registry)
     }
@@ -56,6 +56,7 @@ package struct GeneratedStory: Sendable {
       index < own.count
       ? (kind: own[index].kind, name: own[index].name) : Self.others[index - own.count]
     var timeline = application
+    try timeline.addRestless(among: [target.kind])
     begin = timeline.now
     timeline.advance(to: timeline.now + .seconds(1))
     var words: String
@@ -91,6 +92,8 @@ package struct GeneratedStory: Sendable {
   /// A story of chosen lines, such as `scale deployment shop --replicas=3`.
   package init(typing lines: [String], in application: Timeline) {
     var timeline = application
+    // If that fails, so does the line that names the object.
+    try? timeline.addRestless(among: lines.flatMap { $0.split { !$0.isLetter }.map(String.init) })
     begin = timeline.now
     for line in lines {
       timeline.advance(to: timeline.now + .seconds(1))
@@ -134,6 +137,13 @@ package struct GeneratedStory: Sendable {
 }
 
 extension Timeline {
+  fileprivate mutating func addRestless(among kinds: [String]) throws {
+    for object in SampleApplication.objects where object.isRestless && kinds.contains(object.kind) {
+      try apply(manifest: object.manifest(named: object.name), registry: world.registry)
+      advance(to: now + .seconds(10))
+    }
+  }
+
   /// The line may name the cluster's custom kinds.
   @discardableResult
   fileprivate mutating func enter(line: String) -> String {

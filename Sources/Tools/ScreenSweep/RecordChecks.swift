@@ -20,12 +20,13 @@ package struct RecordChecks: Sendable {
   package private(set) var entries: [Story.Entry] = []
   /// What each step says, opened too, as it was read live.
   package private(set) var words: [String] = []
+  package private(set) var shares: DecisionShares = DecisionShares()
+  /// False if a fault has left etcd unable to compact its history.
+  package private(set) var wasReadAfterCompaction: Bool = false
   private let start: Timeline
   private var end: Timeline
 
   private static let length: Span = .seconds(100)
-  /// The API servers compact etcd's history of the five minutes before the last five.
-  private static let timeToCompaction: Span = .minutes(11)
   /// What comes later may have a timer behind it.
   private static let atOnce: Span = .milliseconds(300)
   private static let mostFrames: Int = 30
@@ -41,6 +42,7 @@ package struct RecordChecks: Sendable {
       isOver = !end.skipToRecord(through: deadline, atMost: 1_000)
       for entry in story.read(end) + (isOver ? story.finish() : []) {
         entries.append(entry)
+        shares.count(entry.step, in: end.world)
         words.append(Self.words(of: entry, in: end.world))
         entry.members.forEach { checkGrounds(of: $0) }
       }
@@ -74,8 +76,12 @@ package struct RecordChecks: Sendable {
       // An undo renumbers a ReplicaSet and scales it in one write, and so in one record.
       let records = Set(
         members.filter { $0.isWrite && $0.id == write.id && !$0.isAttempt }.map(\.record))
-      let isRight = records.count == 1 || records.isEmpty && !write.mustBeTold(in: end.world)
-      if !isRight { fail(.eachWriteOnce, "\(records.count) for \(write.record.note.message)") }
+      if records.count == 1 { continue }
+      if records.isEmpty {
+        guard let tellable = TellableWrite(write.record.note) else { continue }
+        if members.contains(where: tellable.isCarryingOut) { continue }
+      }
+      fail(.eachWriteOnce, "\(records.count) for \(write.record.note.message)")
     }
   }
 
@@ -152,7 +158,7 @@ package struct RecordChecks: Sendable {
     var resumed = start
     resumed.advance(to: end.now)
     var compacted = resumed
-    compacted.advance(to: end.now + Self.timeToCompaction)
+    wasReadAfterCompaction = compacted.compactHistory()
     // What is still open at the end may go on.
     let last = end.now - .seconds(20)
     let live = zip(entries, words).filter { $0.0.step.at < last }.map(\.1)
@@ -164,6 +170,20 @@ package struct RecordChecks: Sendable {
       let pair = zip(live + ["nothing"], later + ["nothing"]).first { $0 != $1 }
       fail(.madeOnce, "\(pair?.0 ?? ""), and \(name): \(pair?.1 ?? "")")
     }
+  }
+}
+
+extension Timeline {
+  /// Does at once what the API servers do every five minutes. Returns whether etcd has done it.
+  fileprivate mutating func compactHistory() -> Bool {
+    guard let revision = world.store?.revision else { return false }
+    // A leader that is cut off still thinks that it leads.
+    for leader in world.leaders(of: "etcd") {
+      guard let client = try? apply(.etcdOpen(member: leader)) else { continue }
+      _ = try? apply(.etcdRequest(client: client, .compact(revision: revision)))
+    }
+    advance(to: now + .seconds(2))
+    return world.store?.compactRevision == revision
   }
 }
 

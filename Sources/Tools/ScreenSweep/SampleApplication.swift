@@ -7,6 +7,9 @@ enum SampleApplication {
     /// With `NAME` for its name, so that a second one can be made.
     let template: String
 
+    /// Whether it makes steps by itself. It would fill every story, so it exists only in its own.
+    var isRestless: Bool { kind == "job" || kind == "cronjob" }
+
     func manifest(named name: String) -> String { template.replacing("NAME", with: name) }
   }
 
@@ -34,7 +37,7 @@ enum SampleApplication {
       "StatefulSet", "db",
       "replicas: 2, serviceName: db, volumeClaimTemplates: [{metadata: {name: data}, spec: "
         + "{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}],"),
-    object("batch/v1", "Job", "import", "spec: {completions: 2, template: \(sleeper(for: 100))}"),
+    object("batch/v1", "Job", "import", "spec: {completions: 2, template: \(sleeper(for: 60))}"),
     object(
       "batch/v1", "CronJob", "report",
       "spec: {schedule: '*/2 * * * *', jobTemplate: {spec: {template: \(sleeper(for: 5))}}}"),

@@ -7,6 +7,7 @@ package struct StoryResult: Sendable {
   package private(set) var failures: [String] = []
   /// Its steps, or its lesson.
   package private(set) var details: String = ""
+  package private(set) var shares: DecisionShares = DecisionShares()
   private let seed: UInt64
   private let aspect: Aspect
   private var name: String = "no story"
@@ -27,6 +28,7 @@ package struct StoryResult: Sendable {
     switch aspect {
     case .steps:
       let checks = RecordChecks(story)
+      shares = checks.shares
       failures = checks.failures.map { "\($0.check.rawValue): \($0.text)" }
       details = checks.words.map { "    " + $0 }.joined(separator: "\n")
     case .pictures:

@@ -6,10 +6,11 @@ import KubeAPI
 /// Checks the steps of a cluster that takes turns against the trace and the store, in the order in which
 /// they are told.
 struct TurnChecks {
-  /// The records that have led to a step which has been told, each with that step's caption.
-  private var causes: [TraceID: String] = [:]
+  /// The records that have led to a step which has been told, each with that step.
+  private var causes: [TraceID: (caption: String, actor: Actor)] = [:]
   /// What the world held at the last frame.
   private var shown: (records: UInt64, revision: Int64, caption: String)?
+  private var lastActor: Actor?
 
   private static let longestChain: Int = 64
 
@@ -21,9 +22,12 @@ struct TurnChecks {
     // The users' requests change with a record of somebody else's.
     let members = entries.flatMap(\.members).filter { $0.actor != .callers }
     for member in members {
-      if let effect = causes[member.record] {
-        found.append((.effectBeforeCause, "\"\(effect)\" before \"\(caption)\""))
+      // An actor's records form a chain, whether or not one action has led to the next.
+      if let effect = causes[member.record], effect.actor != member.actor {
+        found.append((.effectBeforeCause, "\"\(effect.caption)\" before \"\(caption)\""))
       }
+      // The actions of one turn overlap.
+      guard member.actor != lastActor else { continue }
       if let shown, member.id.rawValue <= shown.records || member.revision ?? .max <= shown.revision
       {
         found.append((.laterStepShown, "\"\(caption)\" at \"\(shown.caption)\""))
@@ -31,10 +35,11 @@ struct TurnChecks {
     }
     for member in members {
       for cause in world.trace.chain(from: member.record, limit: Self.longestChain).dropFirst() {
-        causes[cause.id] = caption
+        causes[cause.id] = (caption, member.actor)
       }
     }
     shown = (world.trace.total, world.store?.revision ?? 0, caption)
+    lastActor = members.last?.actor
     return found
   }
 }

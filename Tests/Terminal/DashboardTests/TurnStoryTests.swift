@@ -96,10 +96,13 @@ struct TurnStoryTests {
     desk.command("set image deployment/web nginx=nginx:1.28")
     let round = desk.step(until: "kube-proxy")
     #expect(
-      actors(of: round) == ["Deployment", "ReplicaSet", "scheduler", "EndpointSlice", "kube-proxy"])
-    #expect(
-      round[0].contains("creates a ReplicaSet for web, and scales it to 3 and the old one to 5"))
-    #expect(round[1].contains("creates 3 pods of web, and deletes a pod: v2 wants 3"))
+      actors(of: round).unique == [
+        "Deployment", "ReplicaSet", "scheduler", "EndpointSlice", "kube-proxy",
+      ])
+    #expect(round[0].contains("creates a ReplicaSet for web: "))
+    #expect(round[1].contains("scales the old ReplicaSet of web from 6 to 5: "))
+    #expect(round.contains { $0.contains("creates 3 pods of web: v2 wants 3") }, "\(round)")
+    #expect(round.contains { $0.contains("deletes a pod of web: v1 wants 5") }, "\(round)")
     #expect(desk.present.contains("5 old pods still serve."))
     desk.pass(.seconds(30))
     desk.command("rollout undo deployment/web")
@@ -113,8 +116,7 @@ struct TurnStoryTests {
     desk.pass(.seconds(2))
     desk.command("set image deployment/web nginx=nginx:1.28")
     let round = desk.step(until: "ReplicaSet controller")
-    #expect(round[0].contains("the old one to 5 and the new one to 1"), "\(round)")
-    #expect(round.last?.contains(/deletes.*creates/) == true, "\(round)")
+    #expect(round.joined().contains(/old .* from 6 to 5.* new .* from 0 to 1/), "\(round)")
   }
 
   @Test func whyAboutARouteTestsItsService() {
@@ -126,13 +128,13 @@ struct TurnStoryTests {
     #expect(!desk.text.contains("nothing wrong"), "\(desk.text)")
   }
 
-  @Test func aReleasedPodIsReplacedInTheSameStep() throws {
+  @Test func aReleasedPodIsReplacedInTheNextStep() throws {
     var desk = settled()
     let pod = try #require(
       desk.state.observation.pods.userPods.first { $0.key.name.hasPrefix("web") })
     desk.command("label pod \(pod.key.name) app-")
-    let caption = desk.step(until: "ReplicaSet controller")[0]
-    #expect(caption.contains("releases") && caption.contains("creates a pod"), "\(caption)")
+    let captions = desk.step(until: "creates a pod")
+    #expect(captions.count == 2 && captions[0].contains("releases"), "\(captions)")
   }
 
   @Test func nowSaysWhatAStoppedKubeletMeansForItsPods() {
@@ -176,7 +178,7 @@ struct TurnStoryTests {
     desk.command("create pdb web --selector=app=web --min-available=6")
     desk.pass(.seconds(2))
     desk.enter("drain worker-2 --ignore-daemonsets")
-    for part in ["You cordoned worker-2", "evicted a pod of cache", "tried to evict a pod of web"] {
+    for part in ["You ran kubectl drain worker-2", "a pod is evicted", "one cannot be evicted"] {
       #expect(desk.caption.contains(part), "\(desk.caption)")
     }
   }
@@ -194,7 +196,7 @@ struct TurnStoryTests {
     var desk = settled()
     desk.press("j f j f H")
     desk.settle()
-    #expect(desk.caption == "You repaired everything.")
+    #expect(desk.caption == "You repaired every fault.")
   }
 
   @Test func aCordonIsNothingToRecoverFrom() {

@@ -107,7 +107,8 @@ struct WordingTests {
         by: Actor(controller: "garbage-collector-controller"),
         [
           .other(
-            Phrase(summary: "deletes pod web-1: its owner is gone"), topic: "", isTrouble: false)
+            Phrase("delete", "pod web-1", because: "its owner is gone"), topic: "", isTrouble: false
+          )
         ])
   }
 

@@ -9,7 +9,7 @@ import Testing
 /// Edits that nobody chose: their steps, their pictures, and the lessons that they become.
 /// These are samples. `orrery fuzz --stories` plays as many as it is asked for.
 struct GeneratedStoryTests {
-  private static let application = try? GeneratedStory.application(variant: 0)
+  static let application = try? GeneratedStory.application(variant: 0)
 
   /// Unless the sweeps are whole, every seed plays in the one application that the tests share.
   private func failures(seed: UInt64, in aspect: StoryResult.Aspect) throws -> [String] {
@@ -50,6 +50,7 @@ struct GeneratedStoryTests {
   private func words(after lines: [String]) throws -> [String] {
     let checks = RecordChecks(GeneratedStory(typing: lines, in: try #require(Self.application)))
     #expect(checks.failures.map(\.text) == [])
+    #expect(checks.wasReadAfterCompaction)
     return checks.words
   }
 
@@ -96,7 +97,7 @@ struct GeneratedStoryTests {
       "delete daemonset agent --wait=false", "delete replicaset cart --cascade=orphan --wait=false",
     ])
     for expected in [
-      /deletes 3 pods of agent and .*: DaemonSet agent is gone/,
+      /deletes 3 pods.*: DaemonSet agent is gone/,
       /orphans pods cart-\w+ and cart-\w+: ReplicaSet cart is being deleted/,
     ] {
       #expect(words.contains { $0.contains(expected) }, "\(words)")

@@ -258,6 +258,10 @@ package struct GuidedPace: Sendable {
     guard let shown = lit, let next = queue.first, next.step.at - shown.at < instant else {
       return false
     }
+    // The picture has nothing of a decision that writes nothing, so it can wait for its own frame.
+    let isOwnAction =
+      next.step.actor == shown.actor && shown.takesTurns && next.step.revision == nil
+    if isOwnAction, !next.isRepeat, showsNews { return false }
     queue.removeFirst()
     quietUntil = next.quietUntil
     guard !next.isRepeat else { return true }

@@ -205,8 +205,7 @@ struct LookAhead: Sendable {
     guard let last = upcoming.last?.step, reached - now > Story.longestBackoff,
       reached - last.at < max(Story.longestBackoff, (last.at - now) * 2)
     else { return nil }
-    let steps = upcoming.filter { last.at - $0.step.at < Story.longestBackoff }.flatMap(
-      \.step.parts)
+    let steps = upcoming.filter { last.at - $0.step.at < Story.longestBackoff }.map(\.step)
     // In a crash loop, the restart is what the user waits for.
     let restart = steps.first { $0.kind == .restarts }
     return restart ?? steps.first(where: \.isTrouble)

@@ -30,8 +30,8 @@ package struct OpenedPass: Sendable {
     .map { PassReading($0, in: world) }
     let reading = PassReading(lead, in: world)
     var reader = StepReader(after: reading.recordBefore)
-    let stored = reader.read(world, inputs: []).filter { step in peers.contains { $0.hasMade(step) }
-    }
+    let told = reader.read(world, inputs: []) + reader.postponed.steps
+    let stored = told.filter { step in peers.contains { $0.hasMade(step) } }
     let held = lead.pass.duration == .zero ? reader.heldSteps.filter(reading.hasMade) : []
     var opened: OpenedDecision
     if let step = Self.main(of: stored + held.map { $0.asAttempt() }) {

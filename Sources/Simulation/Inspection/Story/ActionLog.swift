@@ -82,7 +82,7 @@ package struct ActionLog: Sendable {
       return
     }
     if page.rows.count >= mostRows * 2 { page.rows.removeFirst(mostRows) }
-    let round = step.parts.compactMap { Self.round(of: $0, &page.rounds) }.first
+    let round = Self.round(of: step, &page.rounds)
     page.rows.append(
       Row(
         step: step, round: round, action: step.action, reason: step.reason,

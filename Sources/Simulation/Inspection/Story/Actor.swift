@@ -60,7 +60,7 @@ package struct Actor: Sendable, Hashable {
   package init(_ role: Process.Role) {
     let hasProperName = [.etcd, .kubeProxy].contains(role)
     self.init(role.longName, (hasProperName ? "" : "The ") + role.longName, .singular)
-    hasReplicasOfItsOwn = ![.kubelet, .loadBalancer, .cloud, .user].contains(role)
+    hasReplicasOfItsOwn = ![.kubelet, .kubeProxy, .loadBalancer, .cloud, .user].contains(role)
   }
 
   /// - Parameter controller: its name in the controller manager, such as `replicaset-controller`.

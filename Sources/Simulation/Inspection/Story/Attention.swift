@@ -9,7 +9,8 @@ struct Attention: Sendable {
   private var command: TraceID?
   /// When the user's recent commands were given.
   private var commands: [(id: TraceID, at: Tick)] = []
-  private var introduced: Set<Actor> = []
+  /// When each actor's first turn in this story began.
+  private var introduced: [Actor: Tick] = [:]
   /// A budget that runs out, and one that recovers, are each told once.
   private var budgetCounts: Set<String> = []
   /// When each pod last had a step.
@@ -27,10 +28,12 @@ struct Attention: Sendable {
     }
     guard command != nil else { return step }
     var weighed = step
-    weighed.isFamiliar = step.canBeSequel && introduced.contains(step.actor)
+    let turn = step.turn ?? step.at
+    let hasHadTurn = introduced[step.actor].map { $0 != turn } ?? false
+    weighed.isFamiliar = step.canBeSequel && hasHadTurn
     if step.recountsBudget { weighed.isFamiliar = !budgetCounts.insert(step.form).inserted }
     if !step.isTrouble, step.actor != .user, isAside(step) { weighed.isRepeat = true }
-    if !weighed.isRepeat { introduced.insert(step.actor) }
+    if !weighed.isRepeat, !hasHadTurn { introduced[step.actor] = turn }
     if pods.count > Self.mostPods { pods = [:] }
     for pod in step.pods { pods[pod] = step.at }
     return weighed
@@ -43,7 +46,7 @@ struct Attention: Sendable {
     guard own != command else { return }
     command = own
     commands = commands.filter { step.at - $0.at < Self.aftermath } + [(own, step.at)]
-    introduced = []
+    introduced = [:]
     budgetCounts = []
   }
 
@@ -67,46 +70,5 @@ extension Step {
     case .addsEndpoint, .removesEndpoint, .swapsEndpoints, .updatesRules: !isAttempt
     default: false
     }
-  }
-
-  /// What has followed, from the longest form to the shortest: `Then 3 pods are created and placed.`
-  var sequelsSentences: [String] {
-    let all = sequels.flatMap(\.parts)
-    func pods(_ matches: (Kind) -> Bool) -> Int {
-      all.filter { matches($0.kind) }.reduce(0) { $0 + $1.targetCount }
-    }
-    let created = pods { $0 == .createsPod }
-    let deleted = pods { $0 == .deletesPod }
-    let placed = pods { if case .picksNode = $0 { true } else { false } }
-    let joined = pods {
-      switch $0 {
-      case .addsEndpoint, .swapsEndpoints: true
-      default: false
-      }
-    }
-    let left = pods { if case .removesEndpoint = $0 { true } else { false } }
-    let isRouted = all.contains { $0.role == .kubeProxy }
-    var clauses: [String] = []
-    func say(_ count: Int, _ one: String, _ several: String) {
-      guard count > 0 else { return }
-      let subject =
-        clauses.isEmpty ? (count == 1 ? "a pod" : "\(count) pods") : count == 1 ? "one" : "\(count)"
-      clauses.append("\(subject) \(count == 1 ? one : several)")
-    }
-    let creation = placed == created ? "created and placed" : "created"
-    say(created, "is " + creation, "are " + creation)
-    if placed != created { say(placed, "gets a node", "get nodes") }
-    say(deleted, "is deleted", "are deleted")
-    let brief = clauses.map { $0.replacing(creation, with: "created") }
-    say(
-      joined, isRouted ? "starts to get requests" : "joins its Service",
-      isRouted ? "start to get requests" : "join their Service")
-    if deleted == 0 {
-      say(
-        left, isRouted ? "gets no more requests" : "leaves its Service",
-        isRouted ? "get no more requests" : "leave their Service")
-    }
-    if clauses.isEmpty, isRouted { clauses = ["kube-proxy follows"] }
-    return [clauses, brief].filter { !$0.isEmpty }.map { "Then \($0.listed)." }.unique
   }
 }

@@ -9,28 +9,8 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
     "lose": "lost", "make": "made", "put": "put", "reset": "reset", "run": "ran", "send": "sent",
     "set": "set", "shut": "shut", "stop": "stopped", "take": "took", "write": "wrote",
   ]
-  /// The verbs that the trace writes in the past tense.
-  private static let tracedInPast: [Verb] = [
-    "attach", "create", "detach", "expand", "install", "lose", "provision", "raise", "save",
-    "scale", "find", "start",
-  ]
 
   package init(stringLiteral base: String) { self.base = base }
-
-  /// From the third person, or from one of the trace's past forms.
-  init(conjugated word: String) {
-    if let known = Self.tracedInPast.first(where: { $0.past == word }) {
-      self = known
-    } else if word == "is" {
-      base = "be"
-    } else if word.hasSuffix("ies") {
-      base = word.dropLast(3) + "y"
-    } else if word.hasSuffix("es"), Self.takesEs(word.dropLast(2)) {
-      base = String(word.dropLast(2))
-    } else {
-      base = word.hasSuffix("s") ? String(word.dropLast()) : word
-    }
-  }
 
   var thirdPerson: String {
     if base == "be" { return "is" }
@@ -57,6 +37,20 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
 
 /// What somebody does and why, without its subject and its tense.
 package struct Phrase: Sendable, Equatable {
+  /// The place of a step's objects, which are known only once like steps have been merged.
+  struct Slot: Sendable, Equatable {
+    let before: String
+    /// Nil for the name of their kind.
+    let noun: String?
+    let after: String
+
+    init(_ before: String = "", noun: String? = nil, after: String = "") {
+      self.before = before
+      self.noun = noun
+      self.after = after
+    }
+  }
+
   package let verb: Verb
   /// All that follows the verb.
   package let object: String
@@ -64,8 +58,7 @@ package struct Phrase: Sendable, Equatable {
   package var reason: String?
   /// The component's own message, which the list of actions has, and the three lines do not.
   package var detail: String?
-  /// Whether it is a record's summary, which may end in anything, so that no other object can follow it.
-  private(set) var isInOwnWords: Bool = false
+  private(set) var slot: Slot?
 
   package init(
     _ verb: Verb, _ object: String, because reason: String? = nil, detail: String? = nil
@@ -76,25 +69,14 @@ package struct Phrase: Sendable, Equatable {
     self.detail = detail
   }
 
-  /// From a trace record's summary, such as `deletes pod web-1: its node no longer exists`.
-  init(summary: String) {
-    let parts = summary.split(separator: ": ", maxSplits: 1)
-    let reason = parts.dropFirst().first.map(String.init)
-    let words = (parts.first ?? "").split(separator: " ", maxSplits: 1).map(String.init)
-    let rest = words.dropFirst().joined()
-    switch words.first ?? "" {
-    case "will": self.init("plan", "to " + rest, because: reason)
-    case "cannot": self.init("fail", "to " + rest, because: reason)
-    case let verb: self.init(Verb(conjugated: verb), rest, because: reason)
-    }
-    isInOwnWords = true
+  init(_ verb: Verb, slot: Slot) {
+    self.init(verb, slot.before + (slot.noun ?? "objects") + slot.after)
+    self.slot = slot
   }
 
-  /// The same action on several objects. Its reason was worded for one of them.
-  func applied(toAll objects: String) -> Phrase {
-    let words = reason?.split(separator: " ") ?? []
-    let isAboutOne = words.contains { ["it", "its", "pod"].contains($0) }
-    let shared = reason.map { (isAboutOne ? "for each, " : "") + $0 }
-    return Phrase(verb, objects, because: shared, detail: detail)
+  func filled(with names: TargetNames) -> Phrase {
+    guard let slot else { return self }
+    let objects = slot.noun.map(names.called) ?? names.kindsAndNames
+    return Phrase(verb, slot.before + objects + slot.after, because: reason, detail: detail)
   }
 }

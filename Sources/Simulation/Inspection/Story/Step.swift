@@ -38,6 +38,8 @@ package struct Step: Sendable, Equatable {
   package internal(set) var command: TraceID?
   /// For a request of the user's command: who is said to make it, if it is not the command's first step.
   var program: Actor?
+  /// For a request of the user's command: the typed line, or its first words if it cannot be quoted.
+  var line: String?
   /// When the turn began in which it was made; nil without turns.
   var turn: Tick?
   /// Nil for a step that no component has recorded.
@@ -70,14 +72,14 @@ package struct Step: Sendable, Equatable {
   var isFamiliar: Bool = false
   /// The familiar steps that have followed at once, and that are told with it.
   package private(set) var sequels: [Step] = []
-  /// The unlike decisions of one turn, of which it has the kind of the first. Empty if there is one.
-  private var decisions: [Step] = []
+  /// The unlike requests of one line of the user's, of which it has the kind of the first.
+  private var requests: [Step] = []
   /// Whether it is the rest of a step that has begun.
   private(set) var isRemainder: Bool = false
   /// Equal for steps that differ only in their particulars.
   package private(set) var form: String = ""
 
-  private static let mostTargets: Int = 100
+  static let mostTargets: Int = 100
 
   package init(
     _ kind: Kind, by actor: Actor, on host: String = "", about targets: [Target] = [],
@@ -93,7 +95,7 @@ package struct Step: Sendable, Equatable {
     form = "\(actor.name) \(kind.topic(on: host, about: targets.first))"
   }
 
-  /// One step for several of one actor, of which it has the end. Beside news, repeats go unsaid.
+  /// One step for several like ones, or for one line of the user's. It has the end of the last.
   init(merging steps: [Step]) {
     let news = steps.filter { !$0.isRepeat }
     var parts: [Step] = []
@@ -105,31 +107,10 @@ package struct Step: Sendable, Equatable {
       parts[index].merge(step)
       parts[index].takeEnd(of: step)
     }
-    parts = Place.allCases.flatMap { place in parts.filter { $0.place == place } }
+    parts = parts.filter { !$0.isTrouble } + parts.filter(\.isTrouble)
     self = parts[0]
     takeEnd(of: steps[steps.count - 1])
-    if parts.count > 1 { decisions = parts }
-  }
-
-  /// Where a decision stands in the sentence of its turn.
-  private enum Place: CaseIterable { case addition, removal, replacement, wait }
-
-  /// Whether it adds pods in a rollout without surge, in which an old pod must go first.
-  var needsRoom: Bool {
-    guard let owner = grounds?.motive?.reconciled else { return false }
-    if case .scalesReplicaSet(let scaling) = kind, case .maxSurge(let limit, _) = scaling.rule {
-      return limit == owner.workload?.desired.map(Int.init)
-    }
-    let annotations = owner.metadata.annotations
-    guard kind == .createsPod, let most = annotations[DeploymentAnnotation.maxReplicas]
-    else { return false }
-    return most == annotations[DeploymentAnnotation.desiredReplicas]
-  }
-
-  private var place: Place {
-    if kind.takesAway { return .removal }
-    if needsRoom { return .replacement }
-    return isOther && !isWrite && actor.isController && !targets.isEmpty ? .wait : .addition
+    if parts.count > 1 { requests = parts }
   }
 
   /// The same step, which now ends with the last of these.
@@ -173,13 +154,13 @@ package struct Step: Sendable, Equatable {
     form == other.form && (!kind.isScaling || workloads == other.workloads)
   }
 
-  /// Each kind of thing that its actor does in it.
-  package var parts: [Step] { decisions.isEmpty ? [self] : decisions }
+  /// Each kind of request that a line of the user's has made. Any other step is its own only part.
+  package var parts: [Step] { requests.isEmpty ? [self] : requests }
 
   /// The objects and machines that were acted on. A machine is given as a node.
   package var subjects: [ObjectReference] {
     let own = (machine.map { [Claim.node($0)] } ?? []) + targets.map(\.reference)
-    return decisions.dropFirst().flatMap(\.subjects) + own
+    return requests.dropFirst().flatMap(\.subjects) + own
   }
 
   package var isTrouble: Bool { isAttempt || kind.isTrouble }
@@ -192,7 +173,7 @@ package struct Step: Sendable, Equatable {
 
   package func isActing(on machine: String) -> Bool {
     machine == host || otherHosts.contains(machine)
-      || decisions.contains { $0.isActing(on: machine) }
+      || requests.contains { $0.isActing(on: machine) }
   }
 
   /// The pod that the scheduler has just judged the nodes for, unless it has placed several.
@@ -210,8 +191,11 @@ package struct Step: Sendable, Equatable {
     assert(other.form == form, "only like steps are merged")
     let addsWorkload = !other.workloads.allSatisfy(workloads.contains)
     kind = kind.merged(with: other.kind)
+    let isOtherVersion = because?.tally?.version != other.because?.tally?.version
     if case .updatesRules(let changes) = kind {
       because = Clause(changes)
+    } else if isOtherVersion, !addsWorkload, because?.tally?.isSum != true {
+      because = nil
     } else {
       because = other.because.flatMap { because?.merged(with: $0, addsWorkload: addsWorkload) }
     }
@@ -227,7 +211,7 @@ package struct Step: Sendable, Equatable {
   func asRemainder() -> Step {
     var rest = self
     rest.isRemainder = true
-    if !decisions.isEmpty { rest.decisions[0].isRemainder = true }
+    if !requests.isEmpty { rest.requests[0].isRemainder = true }
     return rest
   }
 

@@ -33,18 +33,29 @@ extension Step {
     }
   }
 
+  /// Whether one verb and one reason are true of both.
+  func isSameAction(as other: Step) -> Bool {
+    guard isLike(other), isRepeat == other.isRepeat else { return false }
+    switch kind {
+    // A Deployment may have several old ReplicaSets.
+    case .scalesReplicaSet: return grounds?.note.subject == other.grounds?.note.subject
+    case .schedulesEviction, .evicts, .stopsContainer, .restarts, .preempts:
+      return because?.text(isPlural: true) == other.because?.text(isPlural: true)
+    default: return true
+    }
+  }
+
   /// Whether it is like some of these steps, has the same origin, and says something that they do not.
   func joins(_ earlier: some BidirectionalCollection<Step>) -> Bool {
-    func isLike(_ other: Step) -> Bool { other.form == form && other.isRepeat == isRepeat }
-    let like = earlier.suffix(Self.mostCompared).filter(isLike)
-    guard let first = earlier.first(where: isLike), let last = like.last,
+    let like = earlier.suffix(Self.mostCompared).filter(isSameAction)
+    guard let first = earlier.first(where: isSameAction), let last = like.last,
       at - first.at < Self.longestGroup,
       at - last.at <= Story.lag
     else { return false }
     if let origin, like.contains(where: { $0.origin != nil && $0.origin != origin }) {
       return false
     }
-    if case .scalesReplicaSet = kind { return first.workloads == workloads }
+    if kind.isScaling { return true }
     let isOneCommand = command != nil && command == first.command
     let addsObject = targets.contains { target in !like.contains { $0.targets.contains(target) } }
     // Each node's kube-proxy makes the same change.

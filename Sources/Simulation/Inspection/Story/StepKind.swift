@@ -98,7 +98,7 @@ extension Step {
     case seesRequestsFail
     case seesRequestsRecover
 
-    /// Any other record, in its component's own words. Steps with one `topic` are alike.
+    /// Any other record, worded from its values. Steps with one `topic` are alike.
     case other(Phrase, topic: String, isTrouble: Bool)
   }
 
@@ -148,14 +148,6 @@ extension Step.Kind {
   }
 
   var isScaling: Bool { if case .scalesReplicaSet = self { true } else { false } }
-  /// Whether something is removed, or refused.
-  var takesAway: Bool {
-    switch self {
-    case .preempts, .deletesPod, .evictionRefused: true
-    case .scalesReplicaSet(let scaling): scaling.to < scaling.from
-    default: false
-    }
-  }
 
   package var isCreation: Bool { self == .createsPod }
 
@@ -170,7 +162,7 @@ extension Step.Kind {
       let phrase = general.phrase(about: TargetNames.anonymous)
       let troubled = isTrouble ? target?.workload ?? name : ""
       let scope = namesItsHost ? host : troubled
-      return "\(phrase.verb.base) \(phrase.object) \(scope)"
+      return "\(phrase.verb.base) \(phrase.object)\(phrase.reason ?? "") \(scope)"
     }
   }
 
@@ -187,9 +179,6 @@ extension Step.Kind {
       return .swapsEndpoints(service: first == last ? first : nil, removed: some + more)
     case (.updatesRules(let first), .updatesRules(let last)):
       return .updatesRules(last.reduce(first) { $0.adding($1) })
-    case (.other(var first, let topic, let isTrouble), .other(let last, _, _)):
-      if first.reason != last.reason, first.object != last.object { first.reason = nil }
-      return .other(first, topic: topic, isTrouble: isTrouble)
     default: return self == other ? self : general
     }
   }

@@ -18,24 +18,21 @@ extension Step {
   /// What made the actor do it. It is empty if that is not known.
   package var reason: String {
     guard !isAttempt else { return "" }
-    let phrases = phrases(.exact)
-    return (phrases.compactMap(\.detail).first ?? phrases.reasonForms.first) ?? ""
+    let phrase = phrase(.exact)
+    if let detail = phrase.detail { return detail }
+    return phrase.reason ?? ""
   }
 
-  /// Who does what and why, from the longest form to the shortest.
+  /// Who does what and why, from the longest form to the shortest. A chain has no reason.
   package var captions: [Statement] {
-    let own = ownCaptions
-    guard !sequels.isEmpty else { return own }
-    let leads = [own[0], captionsWithoutReason[0]].map(\.text).unique
-    return leads.flatMap { lead in sequelsSentences.map { Statement("\(lead) \($0)", claims) } }
-      + own
-  }
-
-  private var ownCaptions: [Statement] {
+    let bare = captionsWithoutReason
+    let sums = ChainSummary(unnamedRequests + sequels).sentences
+    guard sums.isEmpty else {
+      return sums.map { Statement("\(bare[0].text) \($0)", claims) } + bare
+    }
+    guard !isAttempt, let reason = phrase(.byWorkload).reason else { return bare }
     let words = predicate(.byWorkload, grammar)
-    let reasons = isAttempt ? [] : phrases(.byWorkload).reasonForms
-    let whole = reasons.flatMap { reason in subjectForms.map { "\($0) \(words): \(reason)" } }
-    return whole.map { Statement($0.withFullStop, claims) } + captionsWithoutReason
+    return subjectForms.map { Statement("\($0) \(words): \(reason)".withFullStop, claims) } + bare
   }
 
   package var captionsWithoutReason: [Statement] {
@@ -43,10 +40,7 @@ extension Step {
     let forms = subjectForms.map { "\($0) \(words)" }
     let brief = "\(subjectForms[subjectForms.count - 1]) \(predicate(.byKind, grammar))"
     let isShorter = brief.count < forms[forms.count - 1].count
-    let own = (forms + (isShorter ? [brief] : [])).map { Statement($0.withFullStop, claims) }
-    // Where not even that fits, the actions have the rest.
-    let lead = phrases(.byKind).count > 1 ? parts[0].captionsWithoutReason : []
-    return own + lead.map { Statement($0.text, claims) }
+    return (forms + (isShorter ? [brief] : [])).map { Statement($0.withFullStop, claims) }
   }
 
   package var caption: Statement { captions[0] }
@@ -54,18 +48,15 @@ extension Step {
   /// The caption with the objects' own names, and with the component's message.
   package var wholeSentence: String {
     let words = "\(subjectForms[0]) \(predicate(.exact, grammar))"
-    return (reason.isEmpty ? words : "\(words): \(reason)").withFullStop
+    let sentence = (reason.isEmpty ? words : "\(words): \(reason)").withFullStop
+    return ([sentence] + ChainSummary(unnamedRequests).sentences.prefix(1)).joined(separator: " ")
   }
 
   /// What the user sets out to do, before it is known whether that works: `We drain worker-1.`
   package var intentions: [String] {
-    let forms = [TargetNames.Naming.byWorkload, .byKind].map { naming in
-      parts.map { part in
-        var tried = part
-        if part.kind == .evictionRefused { tried.kind = .writes(.evict) }
-        return tried
-      }.uniqueByKind.map { $0.phrase(naming) }.predicate(\.base)
-    }
+    var tried = self
+    if kind == .evictionRefused { tried.kind = .writes(.evict) }
+    let forms = [TargetNames.Naming.byWorkload, .byKind].map { tried.phrase($0).predicate(\.base) }
     if case .requestRefused = kind { return ["We try the command."] }
     return forms.map { "We \($0)".withFullStop }
   }
@@ -80,7 +71,7 @@ extension Step {
 
   /// What the actor does and why, for a table that has the actor in a column.
   package var summary: String {
-    let reason = phrases(.byWorkload).reasonForms.first.map { ": " + $0 } ?? ""
+    let reason = phrase(.byWorkload).reason.map { ": " + $0 } ?? ""
     return predicate(.byWorkload, actor.grammar) + reason
   }
 
@@ -93,8 +84,7 @@ extension Step {
     let forms = subjects.map { "\($0) \(action)" }
     let briefAction = futureAction(isRepeat: isRepeat, naming: .byKind)
     let brief = briefAction.count < action.count ? subjects.suffix(1) : []
-    let lead = phrases(.byKind).count > 1 ? parts[0].announcements(isRepeat: isRepeat) : []
-    return forms + brief.map { "\($0) \(briefAction)" } + lead
+    return forms + brief.map { "\($0) \(briefAction)" }
   }
 
   /// `will create a pod of web`.
@@ -109,7 +99,7 @@ extension Step {
 
   private func futureAction(isRepeat: Bool, naming: TargetNames.Naming) -> String {
     let again = isRepeat && isTrouble ? " again" : ""
-    return "will \(isAttempt ? "try to " : "")\(phrases(naming).predicate(\.base))\(again)"
+    return "will \(isAttempt ? "try to " : "")\(phrase(naming).predicate(\.base))\(again)"
   }
 
   /// `The scheduler would pick worker-1 for web: …`
@@ -120,12 +110,12 @@ extension Step {
   }
 
   private func predicate(_ naming: TargetNames.Naming, _ grammar: Actor.Grammar) -> String {
-    let phrases = phrases(naming)
-    guard !isAttempt else { return "tries to \(phrases.predicate(\.base)), but that is not stored" }
+    let phrase = phrase(naming)
+    guard !isAttempt else { return "tries to \(phrase.predicate(\.base)), but that is not stored" }
     return switch grammar {
-    case .past: phrases.predicate(\.past)
-    case .plural: phrases.predicate(\.base)
-    case .singular: phrases.predicate(\.thirdPerson)
+    case .past: phrase.predicate(\.past)
+    case .plural: phrase.predicate(\.base)
+    case .singular: phrase.predicate(\.thirdPerson)
     }
   }
 
@@ -133,7 +123,7 @@ extension Step {
 
   private var namesItsHost: Bool { kind.namesItsHost || actor.hasReplicasOfItsOwn && isOther }
   private var isBySeveralKubelets: Bool {
-    role == .kubelet && parts.contains { !$0.otherHosts.isEmpty || $0.host != host }
+    role == .kubelet && !otherHosts.isEmpty
   }
   private var grammar: Actor.Grammar { isBySeveralKubelets ? .plural : actor.grammar }
 
@@ -160,7 +150,8 @@ extension Step {
       ""
     // A pod is written to twice before it is gone.
     case .writes(.delete), .writes(.evict): ""
-    case .other where targets.count > 1 && !hasOwnWordsForEachTarget: ", and \(count - 1) more"
+    case .other(let phrase, _, _) where targets.count > 1 && phrase.slot == nil:
+      ", and \(count - 1) more"
     default: targets.count > 1 ? "" : ", \(count) times"
     }
   }
@@ -174,10 +165,8 @@ extension String {
   }
 }
 
-extension [Step] {
-  fileprivate var uniqueByKind: [Step] {
-    indices.filter { index in !self[..<index].contains { $0.kind == self[index].kind } }.map {
-      self[$0]
-    }
+extension Phrase {
+  fileprivate func predicate(_ conjugate: (Verb) -> String) -> String {
+    conjugate(verb) + " " + object
   }
 }

@@ -21,7 +21,7 @@ extension Step.Kind {
     case .requestUnanswered(let error):
       return Phrase("get", "no answer from the API server", detail: error)
     case .injectsFault(let fault): return fault.phrase
-    case .repairs(let fault): return fault?.repair ?? Phrase("repair", "everything")
+    case .repairs(let fault): return fault?.repair ?? Phrase("repair", "every fault")
     case .killsProcess(let process):
       let several = (names.steps > 1 ? String(names.steps) : "several") + " processes"
       return Phrase("kill", process.map { "\($0.name) on \($0.host)" } ?? several)
@@ -51,13 +51,16 @@ extension Step.Kind {
         "fail", "to reconcile \(names.workloads)", because: Complaint.refusal(in: error),
         detail: Complaint.withoutPreamble(error))
     case .addsEndpoint(let service):
-      return Phrase("add", "\(objects) to \(Self.name(ofService: service))")
+      return Phrase("add", "\(objects) to \(Self.name(ofService: service, names))")
     case .swapsEndpoints(let service, let removed):
-      let others = removed == 1 ? "another" : "\(removed) others"
-      return Phrase("add", "\(objects) to \(Self.name(ofService: service)), in place of \(others)")
+      var others = removed == 1 ? "another" : "\(removed) others"
+      // The same pods may have left each of several Services.
+      if service == nil { others = "others" }
+      return Phrase(
+        "add", "\(objects) to \(Self.name(ofService: service, names)), in place of \(others)")
     case .updatesRules(let changes): return changes.phrase
     case .removesEndpoint(let service):
-      return Phrase("take", "\(objects) out of \(Self.name(ofService: service))")
+      return Phrase("take", "\(objects) out of \(Self.name(ofService: service, names))")
     case .findsNoPod(let service): return Phrase("write", "no endpoint for the Service \(service)")
     case .bindsVolume:
       return Phrase("give", "\(objects) \(names.isPlural ? "volumes" : "a volume")")
@@ -87,7 +90,7 @@ extension Step.Kind {
     case .reportsReady: return Phrase("report", "\(objects) ready")
     case .reportsNotReady: return Phrase("report", "\(objects) not ready")
     case .reportsCompleted: return Phrase("report", "\(objects) completed")
-    case .seesExit(let code): return Phrase("see", "\(objects) exit with code \(code)")
+    case .seesExit(let code): return Phrase("see", "\(names.containers) exit with code \(code)")
     case .seesProbeFail(let probe, let output):
       return Phrase(
         "see", "the \(probe) probe of \(objects) fail", detail: output.isEmpty ? nil : output)
@@ -123,12 +126,12 @@ extension Step.Kind {
 
     case .seesRequestsFail: return Phrase("see", "requests to \(objects) fail")
     case .seesRequestsRecover: return Phrase("see", "all requests to \(objects) succeed")
-    case .other(let phrase, _, _): return phrase
+    case .other(let phrase, _, _): return phrase.filled(with: names)
     }
   }
 
-  private static func name(ofService service: String?) -> String {
-    service.map { "the Service " + $0 } ?? "their Services"
+  private static func name(ofService service: String?, _ names: TargetNames) -> String {
+    service.map { "the Service " + $0 } ?? (names.isPlural ? "their" : "its") + " Services"
   }
 }
 
@@ -165,7 +168,7 @@ extension Note.Requirement {
     switch self {
     case .volumes: Phrase("mount", "the volumes that \(pods) lacked")
     case .configuration: Phrase("find", "the configuration that \(pods) lacked")
-    case .image: Phrase("get", "the image that \(pods) lacked")
+    case .image: Phrase("get", "an image for \(pods)")
     case .network: Phrase("set", "up the network that \(pods) lacked")
     }
   }

@@ -178,21 +178,25 @@ package struct Story: Sendable {
   }
 
   private mutating func told(_ entries: [Entry]) -> [Entry] {
-    entries.filter { isTold?($0.step) ?? true }.map { entry in
-      var counted = attributed(entry)
+    entries.filter { isTold?($0.step) ?? true }.flatMap { attributed($0) }.map { entry in
+      var counted = entry
       counted.predecessors = repeats.count(entry.step)
       return counted
     }
   }
 
   /// A line is one step of the user's. Any later one is the command's own.
-  private mutating func attributed(_ entry: Entry) -> Entry {
-    guard let command = entry.step.command, entry.step.program != nil else { return entry }
+  private mutating func attributed(_ entry: Entry) -> [Entry] {
+    guard let command = entry.step.command, entry.step.program != nil else { return [entry] }
     guard !toldCommands.contains(command) else {
-      return Entry(members: entry.members.map { $0.asProgramsOwn() }, quietUntil: entry.quietUntil)
+      let requests = entry.members.map { $0.asProgramsOwn() }
+      let actions = requests.map(\.form).unique.map { form in
+        Entry(members: requests.filter { $0.form == form }, quietUntil: entry.quietUntil)
+      }
+      return actions.sorted { $0.step.id < $1.step.id }
     }
     toldCommands = toldCommands.suffix(Self.mostToldCommands) + [command]
-    return entry
+    return [entry]
   }
 }
 

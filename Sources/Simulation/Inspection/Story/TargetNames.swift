@@ -1,3 +1,4 @@
+import Basics
 import KubeAPI
 
 /// How a step's words name its objects, in the singular or the plural.
@@ -19,6 +20,7 @@ struct TargetNames {
   /// `web`, `web and cache`, `3 workloads`.
   let workloads: String
   let isPlural: Bool
+  private let count: Int
   /// Whether there is no room for more than the kind.
   private let isBrief: Bool
   private var areNames: Bool = false
@@ -36,16 +38,14 @@ struct TargetNames {
     return areNames && !isPlural ? objects + "'s container" : "\(some) in \(objects)"
   }
 
-  /// For objects that the sentence has named already.
-  var asPronoun: TargetNames {
-    var names = self
-    names.objects = isPlural ? "them" : "it"
-    names.kindsAndNames = names.objects
-    return names
+  /// `claim data`, `3 claims`.
+  func called(_ noun: String) -> String {
+    areNames ? "\(noun)\(isPlural ? "s" : "") \(objects)" : counted(count, noun)
   }
 
   init(_ targets: [Step.Target], count: Int, naming: Naming, areMore: Bool = false) {
     isPlural = count > 1
+    self.count = count
     isBrief = naming == .byKind
     self.areMore = areMore
     let owners = targets.map(\.owner).unique

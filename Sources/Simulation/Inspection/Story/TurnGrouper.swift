@@ -2,42 +2,57 @@ import Basics
 import Engine
 import KubeAPI
 
-/// Makes one step of all that an actor decides before another acts, in a cluster that takes turns.
+/// Makes one step of each action of a turn, in a cluster that takes turns.
 ///
 ///     read:  create a, delete x, create b │ pick a, pick b
-///     told:  create a and b, and delete x │ pick a and b
+///     told:  delete x; create a and b     │ pick a and b
 ///
-/// Only neighbours are joined, so the steps are told in the order in which they happened.
+/// Steps are told in the order of their ends, and none reaches across another actor's.
 struct TurnGrouper: StepGrouper {
-  private struct Group: Sendable {
-    /// Never empty.
-    var members: [Step]
+  private struct Member: Sendable {
+    let step: Step
+    /// Its place among all steps that have been read.
+    let order: Int
     var quietUntil: Tick
 
-    var last: Step { members[members.count - 1] }
-    var isRepeat: Bool { members.allSatisfy(\.isRepeat) }
-    var entry: Story.Entry { Story.Entry(members: members, quietUntil: quietUntil) }
+    /// Whether it must be told first.
+    func precedes(_ later: Member) -> Bool {
+      guard order < later.order else { return false }
+      return later.step.cause == step.id
+        || later.step.targets.contains(where: step.targets.contains)
+    }
+  }
+
+  private struct Group: Sendable {
+    /// Never empty.
+    var members: [Member]
+
+    var end: Member { members[members.count - 1] }
+    var last: Step { end.step }
+    var steps: [Step] { members.map(\.step) }
+    var entry: Story.Entry { Story.Entry(members: steps, quietUntil: end.quietUntil) }
 
     /// Whether it can be told with a group before it, as one step.
     func follows(_ lead: Group) -> Bool {
-      let cause = lead.members[0]
-      guard members.allSatisfy({ $0.isFamiliar && !$0.isRepeat }),
-        last.at - lead.last.at < TurnGrouper.longestChain,
-        cause.actor != .user, !lead.members.contains(where: \.isTrouble), !lead.isRepeat
+      let cause = lead.last
+      guard members.allSatisfy({ $0.step.isFamiliar && !$0.step.isRepeat }),
+        last.at - cause.at < TurnGrouper.longestChain,
+        cause.actor != .user, cause.actor != last.actor, !cause.isTrouble, !cause.isRepeat
       else { return false }
       // A pod that is created or deleted for any other reason is news.
-      let isScaled = lead.members.contains(where: \.kind.isScaling) || cause.actor.isCommand
-      let movesPods = members.contains { $0.kind == .createsPod || $0.kind == .deletesPod }
-      let workloads = lead.members.flatMap(\.workloads)
+      let isScaled = cause.kind.isScaling || cause.actor.isCommand
+      let movesPods = last.kind == .createsPod || last.kind == .deletesPod
+      let workloads = lead.steps.flatMap(\.workloads)
       let isRelated =
         last.recountsBudget || cause.recountsBudget
-        || members.flatMap(\.workloads).contains(where: workloads.contains)
+        || steps.flatMap(\.workloads).contains(where: workloads.contains)
       return (isScaled || !movesPods) && isRelated
     }
   }
 
-  /// Oldest first.
+  /// In the order of their ends.
   private var open: [Group] = []
+  private var count: Int = 0
 
   /// A chain ends within this time of its first step, so that whoever looks ahead knows its end.
   private static let longestChain: Span = .milliseconds(700)
@@ -45,17 +60,13 @@ struct TurnGrouper: StepGrouper {
   private static let settleTime: Span = .milliseconds(40)
 
   mutating func add(_ step: Step, in world: World) {
+    count += 1
     endQuiet(before: step, in: world)
-    var members = [step]
-    if world.isPlanted(.storyIgnoresTurns),
-      let like = open.firstIndex(where: { step.joins($0.members) })
-    {
-      members = open.remove(at: like).members + members
-    } else if let index = groupToJoin(step) {
-      members = open[index...].flatMap(\.members) + members
-      open.removeSubrange(index...)
-    }
-    open.append(Group(members: members, quietUntil: step.at + Self.settleTime))
+    var index = groupToJoin(step)
+    if world.isPlanted(.storyIgnoresTurns) { index = open.firstIndex { step.joins($0.steps) } }
+    var group = index.map { open.remove(at: $0) } ?? Group(members: [])
+    group.members.append(Member(step: step, order: count, quietUntil: step.at + Self.settleTime))
+    open.append(group)
   }
 
   mutating func takeComplete(at now: Tick) -> [Story.Entry] {
@@ -63,6 +74,7 @@ struct TurnGrouper: StepGrouper {
     while let lead = open.first {
       let chain = [lead] + open.dropFirst().prefix { $0.follows(lead) }
       guard chain[chain.count - 1].last.at + Story.lag < now else { break }
+      if splitCause(before: lead.end.order) { continue }
       open.removeFirst(chain.count)
       complete.append(chain.count == 1 ? lead.entry : Story.Entry(chain: chain.map(\.entry)))
     }
@@ -70,8 +82,8 @@ struct TurnGrouper: StepGrouper {
   }
 
   mutating func remove(_ entry: Story.Entry) -> Bool {
-    func isTold(_ step: Step) -> Bool {
-      entry.members.contains { $0.id == step.id && $0.form == step.form }
+    func isTold(_ member: Member) -> Bool {
+      entry.members.contains { $0.id == member.step.id && $0.form == member.step.form }
     }
     guard open.contains(where: { $0.members.contains(where: isTold) }) else { return false }
     for index in open.indices { open[index].members.removeAll(where: isTold) }
@@ -79,46 +91,68 @@ struct TurnGrouper: StepGrouper {
     return true
   }
 
-  /// The kubelets work side by side. If a later pod goes through what an earlier one has, all that lies
-  /// between becomes one step.
+  /// The kubelets work side by side, so their like steps are gathered from several turns.
   private func groupToJoin(_ step: Step) -> Int? {
     let ownRun = open.indices.reversed().prefix { open[$0].last.actor == step.actor }
     guard let newest = ownRun.first else { return nil }
-    let candidates = step.role == .kubelet ? Array(ownRun) : [newest]
-    if let like = candidates.first(where: { step.joins(open[$0].members) }) { return like }
-    return isSameTurn(step, as: open[newest].last) ? newest : nil
+    if step.isOfSameInput(as: open[newest].last) { return newest }
+    return ownRun.first { index in
+      let last = open[index].last
+      let isSameTurn = step.isOfSameTurn(as: last)
+      if isSameTurn, step.isSameAction(as: last) { return true }
+      let isNear = index == newest || step.role == .kubelet
+      return isNear && step.joins(open[index].members.lazy.map(\.step))
+    }
   }
 
-  private func isSameTurn(_ step: Step, as earlier: Step) -> Bool {
-    if step.isSameFault(as: earlier) { return true }
-    guard step.isPartOfTurn, earlier.isPartOfTurn else { return false }
-    // A command waits for no turn. What it sends at once belongs together.
-    guard step.request == nil else {
-      return step.command == earlier.command && step.at - earlier.at < UserLines.firstStepTime
+  /// If a group that ends later has led to an earlier one of its actor, its first members become a
+  /// group of their own. Returns whether such a group now ends before the limit.
+  private mutating func splitCause(before limit: Int) -> Bool {
+    let ownRun = open.indices.prefix { open[$0].last.actor == open[0].last.actor }
+    for index in ownRun where open[index].members[0].order < limit {
+      for effect in open[..<index] {
+        let head = open[index].members.filter { $0.order < effect.end.order }
+        let isCause = head.contains { effect.members.contains(where: $0.precedes) }
+        guard isCause, head.count < open[index].members.count, head.allSatisfy({ $0.order < limit })
+        else { continue }
+        open[index].members.removeFirst(head.count)
+        open.insert(Group(members: head), at: 0)
+        return true
+      }
     }
-    return step.turn != nil && step.turn == earlier.turn
+    return false
   }
 
   private mutating func endQuiet(before step: Step, in world: World) {
     guard let index = open.indices.last, !world.isPlanted(.frameOutlastsTurn) else { return }
     let previous = open[index].last
-    var end = min(open[index].quietUntil, step.firstShownAt)
+    var end = min(open[index].end.quietUntil, step.firstShownAt)
     if let start = step.turn, start > previous.at {
       end = min(end, start - .microseconds(1))
     }
-    open[index].quietUntil = max(end, previous.at)
+    open[index].members[open[index].members.count - 1].quietUntil = max(end, previous.at)
   }
 }
 
 extension Step {
-  /// A container that exits, an election and a fault wait for no turn.
-  fileprivate var isPartOfTurn: Bool {
-    guard !isAttempt else { return false }
-    switch role {
-    case .scheduler, .controllerManager, .cloudControllerManager:
-      return !kind.namesItsHost && (actor.isController || role == .scheduler && !isOther)
-    case .kubelet: return isWrite
-    default: return request != nil && !actor.isOutside
-    }
+  /// What one line or key of the user's does at once is one step.
+  fileprivate func isOfSameInput(as earlier: Step) -> Bool {
+    if isSameFault(as: earlier) { return true }
+    return command != nil && command == earlier.command && isSentWith(earlier)
   }
+
+  func isOfSameTurn(as earlier: Step) -> Bool {
+    guard actor == earlier.actor else { return false }
+    // A command waits for no turn.
+    guard request == nil else { return command == earlier.command && isSentWith(earlier) }
+    return takesTurns && turn != nil && turn == earlier.turn
+  }
+
+  private func isSentWith(_ earlier: Step) -> Bool {
+    let areRequests = request != nil && earlier.request != nil && !actor.isOutside
+    return areRequests && at - earlier.at < UserLines.firstStepTime
+  }
+
+  /// A container that exits, an election and a fault wait for no turn.
+  package var takesTurns: Bool { actor.isController || role == .scheduler }
 }

@@ -84,12 +84,13 @@ package enum Complaint: Equatable {
   }
 
   /// Why a kubelet has turned a pod away, as a short clause.
-  static func reason(forRejection message: String) -> String {
+  static func reason(forRejection message: String) -> String? {
     let meanings: KeyValuePairs<String, String> = [
-      "NodeAffinity": "the node lacks the labels that it asks for",
-      "enough resource": "the node is too full", "NodePorts": "its port is taken on the node",
+      "NodeAffinity": "the node's labels are not those that it asks for",
+      "enough resource": "the node has too little room for it",
+      "NodePorts": "its port is taken on the node",
     ]
-    return meanings.first { message.contains($0.key) }?.value ?? "the node cannot run it"
+    return meanings.first { message.contains($0.key) }?.value
   }
 
   /// An error without the part that names the refused object.
@@ -114,9 +115,9 @@ package enum Complaint: Equatable {
   /// What an HTTP status means, as a short clause.
   static func meaning(ofCode code: Int) -> String? {
     let meanings = [
-      400: "the request is malformed", 401: "it does not know you", 403: "that is not allowed",
-      404: "there is no such object", 409: "it clashes with what is stored",
-      422: "the object is invalid", 429: "it has too many requests", 504: "etcd does not answer",
+      401: "it does not know you", 403: "that is not allowed",
+      404: "something that you named does not exist", 409: "it clashes with what is stored",
+      422: "the object is invalid", 429: "it has too many requests",
     ]
     return meanings[code]
   }

@@ -46,6 +46,8 @@ extension RecordReading {
     if note.subresource == .eviction { return Draft(.writes(.evict)) }
     switch write {
     case .created, .createdDefaults: return Draft(.writes(.create))
+    case .finalized where client != nil:
+      return Draft(saying: Phrase("remove", slot: Phrase.Slot("the last finalizer of ")))
     case .deleted, .finalized, .markedTerminating, .markedForDeletion, .awaitsFinalizers:
       return Draft(.writes(.delete))
     case .bound(let node):
@@ -69,7 +71,7 @@ extension RecordReading {
   }
 
   /// Nil for a line that is too long to be quoted.
-  private var typedLine: String? {
+  var typedLine: String? {
     let longestLine = 70
     // A Secret's value may stand in it.
     guard let words = line?.words, note.subject?.kind != .secret else { return nil }
@@ -103,7 +105,10 @@ extension RecordReading {
     guard !isOneOfSeveralRepairs else {
       return Draft(.repairs(nil), about: target.machine.map { [Step.Target(node: $0)] } ?? [])
     }
-    return Draft(.repairs(lastFault(of: target)), about: [], machine: target.machine)
+    // Nothing may have been wrong with it.
+    let request = Draft(saying: Phrase("ask", "to heal " + target.noun)).kind
+    let kind = lastFault(of: target).map(Step.Kind.repairs) ?? request
+    return Draft(kind, about: [], machine: target.machine)
   }
 
   /// Whether the user has healed all faults at once, and there were several.
@@ -118,14 +123,18 @@ extension RecordReading {
     return repairs > 1
   }
 
-  private func lastFault(of target: Fault.Target) -> Fault {
+  /// Nil if the user has not broken it since it was last healed.
+  private func lastFault(of target: Fault.Target) -> Fault? {
     var faults: [Fault] = []
-    for earlier in world.recordedInputs.reversed() where earlier.record < entry.id {
-      if case .heal(target) = earlier.input, !faults.isEmpty { break }
+    var isLatest = true
+    for earlier in world.recordedInputs.reversed() where earlier.record <= entry.id {
+      // The latest input is this repair.
+      if earlier.input.heals(target), !isLatest { break }
+      isLatest = false
       if case .fail(let fault) = earlier.input, fault.target == target { faults.append(fault) }
     }
     // A machine that is off has no other trouble that matters.
-    return (faults.first { $0.use?.impact == .stops } ?? faults.first) ?? Fault(target)
+    return faults.first { $0.use?.impact == .stops } ?? faults.first
   }
 }
 
@@ -133,6 +142,15 @@ extension Note {
   /// The client that has sent a request.
   fileprivate var sender: String? {
     if case .requestSent(_, let name) = reason { name } else { nil }
+  }
+}
+
+extension Input {
+  fileprivate func heals(_ target: Fault.Target) -> Bool {
+    switch self {
+    case .heal(target), .healAll: true
+    default: false
+    }
   }
 }
 

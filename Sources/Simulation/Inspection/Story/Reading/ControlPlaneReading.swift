@@ -18,7 +18,7 @@ extension RecordReading {
     let name = preemptor?.workload ?? preemptor?.reference.key.name ?? ""
     return Draft(
       .preempts(node: node), about: objects.targets(ofPods: victims), comparing: compared,
-      because: Clause("\(name) has a higher priority, and needs the room"), machine: node)
+      because: Clause("\(name) has a higher priority"), machine: node)
   }
 
   // MARK: Processes
@@ -56,12 +56,28 @@ extension RecordReading {
       return !change.service.isSystemComponent && (!change.removed.isEmpty || !isAboutToCrash)
     }
     guard !changes.isEmpty else { return .housekeeping }
+    guard changes.allSatisfy(isRoutedToAllReadyPods) else {
+      let services = changes.map { Step.Target(ObjectReference(.service, $0.service)) }
+      var draft = Draft(
+        saying: Phrase("update", slot: Phrase.Slot("its rules for ")),
+        because: Clause("the endpoints have changed"))
+      draft.targets = services
+      return .step(draft)
+    }
     return .step(
       Draft(
         .updatesRules(changes),
         about: objects.targets(ofPods: changes.flatMap { $0.added + $0.removed }),
         because: Clause(changes),
         claims: changes.map { .routes($0.service, on: host, pods: $0.pods ?? 0) }))
+  }
+
+  /// A node may use only its own pods, and falls back on terminating ones if none is ready.
+  private func isRoutedToAllReadyPods(_ change: Note.RouteChange) -> Bool {
+    let service = objects[ObjectReference(.service, change.service)]?.service
+    let isLocal = service?.spec.internalTrafficPolicy == "Local" && change.pods != nil
+    let fallsBack = change.added.contains { objects.pod($0)?.metadata.deletionTimestamp != nil }
+    return !isLocal && !fallsBack
   }
 
   // MARK: etcd
@@ -87,26 +103,35 @@ extension RecordReading {
       return rejoining(peer, in: term)
     case .entriesReplaced:
       return .step(Draft(.dropsUncommittedEntries, because: Clause("the leader's log differs")))
-    case .memberAdded, .memberPromoted, .memberRemoved:
-      // A member that starts goes through its log again.
-      let replayTime = Span.seconds(3)
-      guard state?.uptime ?? replayTime >= replayTime else { return .housekeeping }
-      return .step(
-        Draft(.other(Phrase(summary: note.summary), topic: note.summary, isTrouble: false)))
-    case .alarmRaised:
-      return .step(
-        Draft(.other(Phrase(summary: note.summary), topic: note.summary, isTrouble: true)))
+    case .memberAdded(let peer): return changeOfMembers(Phrase("see", peer + " added"))
+    case .memberPromoted(let peer): return changeOfMembers(Phrase("see", peer + " promoted"))
+    case .memberRemoved(let peer): return changeOfMembers(Phrase("see", peer + " removed"))
+    case .alarmRaised(let alarm):
+      return .step(Draft(saying: Phrase("raise", "alarm \(alarm)"), isTrouble: true))
     case .restored where note.kind == .input:
       return other(Phrase("restore", "etcd on \(member) from a snapshot"))
     case .forcedNewCluster where note.kind == .input:
       return other(Phrase("restart", "etcd on \(member) with --force-new-cluster"))
-    case .restored, .forcedNewCluster, .snapshotInstalled, .transfersLeadership, .lostElection:
-      return other(Phrase(summary: note.summary))
+    case .restored(let revision):
+      return other(Phrase("be", "restored from a snapshot, at revision \(revision)"))
+    case .forcedNewCluster(let revision):
+      return other(Phrase("be", "restarted with --force-new-cluster at revision \(revision)"))
+    case .snapshotInstalled(let index, let revision):
+      return other(Phrase("install", "snapshot \(index), now at revision \(revision)"))
+    case .transfersLeadership(let peer): return other(Phrase("transfer", "leadership to " + peer))
+    case .lostElection(let term): return other(Phrase("lose", "the election of term \(term)"))
     case .startedEmpty, .recovered, .joining, .ignoredByPeer, .snapshotSaved, .snapshotSent,
       .snapshotFailed, .slowFsync, .lateHeartbeat, .compacted, .requestTimedOut, .sawHigherTerm,
       .lostLeader, .follows:
       return .housekeeping
     }
+  }
+
+  private func changeOfMembers(_ phrase: Phrase) -> Outcome {
+    // A member that starts goes through its log again.
+    let replayTime = Span.seconds(3)
+    let uptime = note.circumstances?.etcd?.uptime ?? replayTime
+    return uptime < replayTime ? .housekeeping : .step(Draft(saying: phrase))
   }
 
   /// After an election, everybody who can hear the new leader follows it at once.

@@ -52,10 +52,9 @@ extension RecordReading {
     switch action {
     case .createsReplicaSet: return Draft(.createsReplicaSet, comparing: compared)
     case .releases where isAboutPod:
-      return Draft(
-        .releasesPod, because: selector.map { Clause("the labels no longer match " + $0) })
+      return Draft(.releasesPod, because: Clause("the labels no longer match " + unmatched))
     case .adopts where isAboutPod:
-      return Draft(.adoptsPod, because: selector.map { Clause("the labels match " + $0) })
+      return Draft(.adoptsPod, because: selector.map { Clause("the labels match " + $0.text) })
     case .deletesReplica:
       let version = note.subject.flatMap(objects.version(ofPod:))
       return Draft(
@@ -68,14 +67,6 @@ extension RecordReading {
     case .cancelsEviction(.taintsRemoved(let node)):
       return Draft(.cancelsEviction(node: node), because: Clause("the taint is gone from \(node)"))
     case .retries(let error): return Draft(.failsToReconcile(error: error), comparing: compared)
-    case .zoneChanged(let zone, _, let notReady, let size, let interval):
-      return draft(ofZone: zone, notReady: notReady, size: size, evicts: interval != nil)
-    case .suspendsEvictions:
-      let phrase = Phrase("stop", "all evictions", because: "no node in any zone is Ready")
-      return Draft(.other(phrase, topic: note.summary, isTrouble: false))
-    case .resumesEvictions:
-      let phrase = Phrase("allow", "evictions again", because: "some nodes are Ready")
-      return Draft(.other(phrase, topic: note.summary, isTrouble: false))
     case .other(let decision):
       if case StorageDecision.binds = decision.base { return draftOfBinding() }
       return draftInOwnWords(action, note)
@@ -84,21 +75,17 @@ extension RecordReading {
   }
 
   /// The labels by which the object that is being reconciled selects its pods.
-  private var selector: String? {
+  private var selector: StringMap? {
     let labels = motive?.reconciled?.workload?.selector?.matchLabels.withoutAutomaticLabels
-    return labels.flatMap { $0.isEmpty ? nil : $0.text }
+    return labels.flatMap { $0.isEmpty ? nil : $0 }
   }
 
-  private func draft(ofZone key: String, notReady: Int, size: Int, evicts: Bool) -> Draft {
-    // The controller's name for a zone begins with its region.
-    let zone = key.split(separator: ":").last.map(String.init) ?? "the zone"
-    let phrase =
-      notReady == size
-      ? Phrase("count", "\(zone) as lost", because: "none of its nodes is Ready")
-      : Phrase(
-        evicts ? "slow" : "stop", "the evictions in \(zone)",
-        because: "\(notReady) of its \(size) nodes are not Ready")
-    return Draft(.other(phrase, topic: note.summary, isTrouble: false))
+  /// The selector may also have expressions, and labels that a controller has added.
+  private var unmatched: String {
+    guard let selector, let pod = note.subject.flatMap({ objects[$0] }),
+      !selector.isSubset(of: pod.metadata.labels)
+    else { return "its selector" }
+    return selector.text
   }
 
   /// It is about the pod that needs the volume, if there is one.
@@ -113,41 +100,19 @@ extension RecordReading {
 
   // MARK: Any other decision
 
-  /// Where the record says too much. NEXT gives a step's time, so a wait's length is not in the action.
-  private func shortPhrase(of action: Note.ControllerAction, target: String) -> Phrase? {
-    guard case .other(let decision) = action else { return nil }
-    switch decision.base {
-    case WorkloadDecision.createdClaim: return Phrase(summary: "created claim " + target)
-    case WorkloadDecision.backsOff(let failures, _, _):
-      let reason = "it backs off after \(counted(failures, "failed pod"))"
-      return Phrase("delay", "the next pod of \(target)", because: reason)
-    case AutoscalerDecision.holds(_, let current, let wanted, let span, let evidence):
-      let direction = wanted > current ? "up" : "down"
-      return Phrase(
-        "put", "off scaling \(target) \(direction)", because: "it waits \(span.brief) (\(evidence))"
-      )
-    default: return nil
-    }
-  }
-
   private func draftInOwnWords(_ action: Note.ControllerAction, _ decision: Note) -> Draft {
-    let subject = decision.subject
-    // An autoscaler's own decisions are about its target.
-    let scaler: HorizontalPodAutoscaler? = subject.flatMap { objects[$0] }?.view()
-    let name = (action.isControllersOwn ? scaler?.targetName : nil) ?? subject?.key.name ?? ""
-    let summary = decision.summary(calling: name)
-    let phrase = shortPhrase(of: action, target: name) ?? Phrase(summary: summary)
-    let workload = subject.flatMap { $0.kind == .pod ? objects.target($0).workload : nil }
-    let topic = workload.map { decision.summary(calling: $0).filter { !$0.isNumber } } ?? summary
-    var draft = Draft(.other(phrase, topic: topic, isTrouble: decision.kind == .failure))
+    let reconciled = motive?.reconciled ?? decision.subject.flatMap { objects[$0] }
+    let wording = ControllerWording(
+      subject: decision.subject, reconciled: reconciled, comparison: compared)
+    let words = wording.words(for: action, quoting: decision)
+    var draft = Draft(
+      saying: words.phrase, because: words.because, isTrouble: decision.kind == .failure)
     draft.comparison = action.comparison(among: compared)
     return draft
   }
 }
 
 extension Note.ControllerAction {
-  fileprivate var isControllersOwn: Bool { if case .other = self { true } else { false } }
-
   /// A workload's controller notes its count of pods with each decision, whatever has made it act.
   fileprivate func comparison(among recorded: Basis.Comparison?) -> Basis.Comparison? {
     guard case .other(let decision) = self, let own = decision.base as? WorkloadDecision else {
@@ -157,17 +122,5 @@ extension Note.ControllerAction {
     case .completesJob, .backsOff, .deletes(.expired): recorded
     default: nil
     }
-  }
-}
-
-extension Note {
-  /// The summary, with this name for its subject and without the default namespace.
-  fileprivate func summary(calling name: String) -> String {
-    guard var subject else { return summary }
-    // It gives the subject's whole path.
-    if case .controller(_, .givesUp) = reason { return summary }
-    subject.key.name = name
-    if subject.key.namespace == "default" { subject.key.namespace = "" }
-    return Note(kind, subject, reason).summary
   }
 }

@@ -78,12 +78,3 @@ extension Note {
     return old.ports != new.ports && !old.endpoints.isEmpty && !new.endpoints.isEmpty
   }
 }
-
-extension Trace.Entry {
-  /// Whether it is a write that must be in a step.
-  package func mustBeTold(in world: World) -> Bool {
-    guard record.note.kind == .write else { return false }
-    let client = RecordReading.Client(of: self, in: world, user: .user)
-    return Housekeeping.of(write: record.note, by: client) == nil
-  }
-}

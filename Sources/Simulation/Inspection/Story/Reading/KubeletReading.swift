@@ -70,12 +70,16 @@ extension RecordReading {
         new.spec.initContainers.isEmpty ? "all containers run" : "all app containers run")
       return Draft(
         .reportsReady,
-        because: isProbed ? Clause("the readiness probe passes") : running,
+        because: new.reasonForReadiness(after: old) ?? running,
         claims: [.ready(new.reference), .containerRuns(new.key, on: new.spec.nodeName)])
     }
     if hasNewStatus, after.status == "Completed", new.status.phase == "Succeeded" {
+      // A sidecar is stopped at the end, and its exit code does not count.
+      let hasSidecar = new.spec.initContainers.contains(where: \.isSidecar)
+      let containers = hasSidecar ? "app containers" : "containers"
       return Draft(
-        .reportsCompleted, because: Clause("all containers have succeeded"), claims: statusClaims)
+        .reportsCompleted, because: Clause("all \(containers) have succeeded"), claims: statusClaims
+      )
     }
     if hasNewStatus, PodHealth(status: after.status, isReady: new.isReportedReady) == .failing {
       return kind(ofFailing: new, status: after.status).map { Draft($0, claims: statusClaims) }
@@ -93,8 +97,15 @@ extension RecordReading {
       "CrashLoopBackOff":
       nil
     case "ErrImagePull": .failsToPull(image: pod.unpulledImage ?? "the image")
-    default: Complaint.isRejection(status) ? nil : .failsToStart(status: status)
+    case "StartError", "ContainerCannotRun": .failsToStart(status: status)
+    case let reason where pod.hasContainer(waitingFor: reason): .failsToStart(status: status)
+    // A deadline and a node's shutdown end a pod that has started.
+    default: Complaint.isRejection(status) ? nil : Self.report(of: status)
     }
+  }
+
+  private static func report(of status: String) -> Step.Kind {
+    Draft(saying: Phrase("report", slot: Phrase.Slot(after: " as " + status)), isTrouble: true).kind
   }
 
   func draft(from old: Node, to new: Node) -> Draft? {
@@ -144,6 +155,25 @@ extension Pod {
     case "PodFailed": Clause(one: "the pod has failed", several: "the pods have failed")
     case "ReadinessGatesNotReady": Clause("a readiness gate is not met")
     default: nil
+    }
+  }
+
+  /// What has changed since a status in which it was not ready; nil if neither a probe nor a gate has.
+  fileprivate func reasonForReadiness(after old: Pod) -> Clause? {
+    if old.status.conditions["Ready"]?.reason == "ReadinessGatesNotReady" {
+      return Clause("the readiness gates are met")
+    }
+    let statuses = old.status.initContainerStatuses + old.status.containerStatuses
+    let readyBefore = statuses.filter(\.ready).map(\.name)
+    let hasPassed = lastingContainers.contains {
+      $0.readinessProbe != nil && !readyBefore.contains($0.name)
+    }
+    return hasPassed ? Clause("the readiness probe passes") : nil
+  }
+
+  fileprivate func hasContainer(waitingFor reason: Substring) -> Bool {
+    (status.initContainerStatuses + status.containerStatuses).contains {
+      if case .waiting(let own, _) = $0.state { own == reason } else { false }
     }
   }
 

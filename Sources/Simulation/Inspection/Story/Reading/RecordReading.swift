@@ -31,6 +31,13 @@ struct RecordReading {
     /// The decision that a write carries out, if the write's record is all there is.
     var decision: Note?
 
+    /// Steps with the same words and the same reason are alike.
+    init(saying phrase: Phrase, because: Clause? = nil, isTrouble: Bool = false) {
+      let reason = phrase.reason ?? because?.text(isPlural: true)
+      let topic = "\(phrase.verb.base) \(phrase.object) \(reason ?? "")"
+      self.init(.other(phrase, topic: topic, isTrouble: isTrouble), because: because)
+    }
+
     /// - Parameter because: nil leaves the reason to the comparison.
     init(
       _ kind: Step.Kind, about targets: [Step.Target]? = nil,
@@ -103,7 +110,7 @@ struct RecordReading {
     case .etcdRequestSent(let command, _): .step(Draft(.runsCommand("etcdctl " + command)))
     case .roleChanged(let role, let isTaken):
       .step(Draft(isTaken ? .takesRole(role) : .handsBackRole(role)))
-    case .nodeAction: other(Phrase(summary: note.summary))
+    case .nodeAction(let action, let host): other(action.phrase(on: host))
     case .valueCorrupted(let path, let host):
       client == nil ? .partOfStep : other(Phrase("corrupt", "the value of \(path) on \(host)"))
     case .messageIntercepted: other(Phrase("intercept", "a message", because: note.summary))
@@ -170,6 +177,7 @@ struct RecordReading {
     step.command = line.id
     guard let request = client?.request, user == .user else { return step }
     step.program = line.program
+    if line.words != nil { step.line = typedLine ?? line.program.name }
     return request.at - line.at > UserLines.firstStepTime ? step.asProgramsOwn() : step
   }
 

@@ -31,6 +31,7 @@ struct StepReader: Sendable {
   private var hasReadLeadIn: Bool = false
   private var uncommitted: [Uncommitted] = []
   private var early: [Early] = []
+  private(set) var postponed: PostponedSteps = PostponedSteps()
   private var lines: UserLines = UserLines()
   /// The `id` of each recent step, by the records that it was made of.
   private var stepsByRecord: [TraceID: TraceID] = [:]
@@ -97,6 +98,7 @@ struct StepReader: Sendable {
     }
     uncommitted = earlier.uncommitted
     early = earlier.early
+    postponed = earlier.postponed
     election = earlier.election
     hasReadLeadIn = true
   }
@@ -104,7 +106,11 @@ struct StepReader: Sendable {
   private mutating func read(
     _ entry: Trace.Entry, in world: World, _ inputs: ArraySlice<Timeline.Recorded>
   ) -> [Step] {
-    let released = early.isEmpty ? [] : releaseEarlySteps(at: entry)
+    var released = early.isEmpty ? [] : releaseEarlySteps(at: entry)
+    if !postponed.isEmpty {
+      released += postponed.release(at: entry, behind: uncommitted.lazy.map(\.step))
+      for step in released { remember(step) }
+    }
     var own = committed(by: entry, in: world).map { [$0] } ?? steps(of: entry, in: world, inputs)
     if own.isEmpty, let attempt = attempt(at: entry) { own = [attempt] }
     for step in own { remember(step) }
@@ -134,7 +140,7 @@ struct StepReader: Sendable {
         hold(step, until: awaited, in: world)
       } else if let creation = unrecordedCreation(before: step, in: world) {
         early.append(Early(step: step, creation: creation))
-      } else {
+      } else if !postponed.postpone(step, behind: uncommitted.lazy.map(\.step)) {
         return step
       }
       return nil

@@ -76,14 +76,14 @@ extension RecordReading {
     // Otherwise it drops a reference to an owner that is gone.
     guard let former, motive?.decision != .dropsMissingOwners else { return nil }
     let reason = "\(former.kind) \(former.name) is being deleted (Orphan)"
-    let phrase = Phrase("orphan", "\(after.kind.singular) \(after.key.name)", because: reason)
-    return Draft(.other(phrase, topic: reason, isTrouble: false))
+    return Draft(saying: Phrase("orphan", slot: Phrase.Slot()), because: Clause(reason))
   }
 
   /// An undo makes an old ReplicaSet the newest revision.
   private func draftOfRenumbering() -> Draft? {
     guard let change, let old = change.before, let new = change.after,
-      old.metadata.controller != nil, old.rolloutRevision < new.rolloutRevision
+      old.metadata.controller != nil, old.rolloutRevision > 0,
+      old.rolloutRevision < new.rolloutRevision
     else { return nil }
     return Draft(
       .returnsToVersion(old.rolloutRevision, renumbered: new.rolloutRevision),
@@ -106,7 +106,9 @@ extension RecordReading {
 
   private func draft(created pod: ObjectReference) -> Draft {
     var because = compared.flatMap { Clause($0, version: objects.version(ofPod: pod)) }
-    if let set: DaemonSet = motive?.reconciled?.view(), !set.template.spec.nodeSelector.isEmpty {
+    if let set: DaemonSet = motive?.reconciled?.view(), !set.template.spec.nodeSelector.isEmpty,
+      set.template.spec.affinity?.nodeAffinity == nil
+    {
       let labels = set.template.spec.nodeSelector.text
       because = Clause("it wants one on each node with \(labels) that accepts it")
     }

@@ -39,7 +39,7 @@ struct MachineRows: Sendable {
       choice =
         last?.choice?.step == step.id
         ? last?.choice : context.cluster.schedulingChoice(for: pod).map { (step.id, $0) }
-    } else if let pod = picture.queue.first,
+    } else if context.step == nil, let pod = picture.queue.first,
       let found = context.cluster.schedulingChoice(for: pod.key), found.chosen == nil,
       !found.verdicts.values.contains(where: { if case .fits = $0 { true } else { false } })
     {
