@@ -72,13 +72,11 @@ extension Sweep {
   private func firstStep(within span: Span) -> Step? {
     var copy = timeline
     var story = Story(before: copy)
-    story.catchUp(with: copy)
+    story.read(copy)
     _ = story.finish()
     let end = copy.now + span
     while copy.skipToRecord(through: end, atMost: 1_000) {
-      // Whether the users' requests are a step depends on when a reader began to watch them.
-      if let entry = (story.read(copy) + story.finish()).first(where: { $0.step.actor != .callers })
-      {
+      if let entry = (story.read(copy) + story.finish()).first {
         return entry.step
       }
     }

@@ -19,8 +19,7 @@ struct TurnChecks {
   {
     guard world.spec.takesTurns, let caption = entries.first?.step.caption.text else { return [] }
     var found: [(Sweep.Falsehood.Kind, String)] = []
-    // The users' requests change with a record of somebody else's.
-    let members = entries.flatMap(\.members).filter { $0.actor != .callers }
+    let members = entries.flatMap(\.members)
     for member in members {
       // An actor's records form a chain, whether or not one action has led to the next.
       if let effect = causes[member.record], effect.actor != member.actor {

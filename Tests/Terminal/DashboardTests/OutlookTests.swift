@@ -265,9 +265,10 @@ import Testing
     #expect(!told.contains { $0.contains("rollout") || $0.contains("new pod") }, "\(told)")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests)) func failingRequestsGetTheirCaption() {
+  @Test(.enabled(if: Repository.playsLongTests)) func failingRequestsAreToldByNowAndAreNoStep() {
     let screens = lines(after: ["taint node worker-2 maint=true:NoExecute"], \.text)
-    #expect(screens.contains { $0.contains("Users see requests to web fail") })
+    #expect(screens.contains { $0.contains(/NOW .*requests to \w+ fail/) })
+    #expect(!screens.contains { $0.contains(/(LAST|NEXT) +Users/) })
     #expect(screens.contains { $0.contains("the taint maint on the pod's node") }, "\(screens[1])")
   }
 

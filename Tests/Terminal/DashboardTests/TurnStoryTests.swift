@@ -208,18 +208,6 @@ struct TurnStoryTests {
     #expect(desk.present.contains("worker-5 is cordoned"), "\(desk.text)")
   }
 
-  @Test func requestsToADeletedServiceDoNotRecover() {
-    var desk = Desk(settledInTurns: (80, 24))
-    desk.command("create namespace lab")
-    desk.command("create deployment api --image=nginx -n lab")
-    desk.command("expose deployment api --port=80 -n lab")
-    desk.pass(.seconds(15))
-    desk.command("delete namespace lab --wait=false")
-    desk.press("esc")
-    let story = desk.step(until: "finalizes").joined(separator: "\n")
-    #expect(story.contains("requests to api fail") && !story.contains("succeed"), "\(story)")
-  }
-
   @Test func podsThatHaveLostTheirNodeDoNotKeepRunning() {
     var desk = Desk(picture: (120, 36)) { $0.spec = ClusterSpec(masters: 1, workers: 1) }
     desk.inject("node/master-1")

@@ -153,9 +153,6 @@ struct WordingTests {
           .asksForPreVotes, .campaigns(term: 3), .leads(term: 3), .stepsDown,
           .dropsUncommittedEntries, .rejoins,
         ])
-      + steps(
-        by: .callers, about: Step.Target(web),
-        [.seesRequestsFail, .seesRequestsRecover])
   }
 
   static var steps: [Step] {

@@ -71,7 +71,7 @@ package struct GuidedPace: Sendable {
     story.isTold = isTold
     // A lesson chooses its steps itself.
     story.followsSubject = isTold == nil
-    story.catchUp(with: timeline)
+    story.read(timeline)
   }
 
   /// In real microseconds.
@@ -169,7 +169,7 @@ package struct GuidedPace: Sendable {
     perMille = Self.realTime
     passed = (TraceID(timeline.world.trace.total), timeline.now)
     reached = (timeline.world.events, timeline.branchID)
-    let complete = story.catchUp(with: timeline)
+    let complete = story.read(timeline)
     // What is still open stays so, since more may join it.
     return (complete + story.openEntries).filter { !$0.isRepeat }
   }

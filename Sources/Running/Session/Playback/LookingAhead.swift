@@ -46,7 +46,9 @@ extension ClusterSession {
     findEndedSteps(while: hasTime)
     foresight.isWorking = guidedPace?.isUndecided == true
     guard !foresight.isWorking else { return }
-    if !isBusy || lesson?.isJudging == true && !isRunning { guidedPace?.showOwnSteps() }
+    let isStanding = !isBusy || lesson?.isJudging == true && !isRunning
+    // An input that is only replayed waits for its turn, as any other step does.
+    if isStanding, !timeline.isInPast { guidedPace?.showOwnSteps() }
     if let distance = distanceToLook(isShown: isShown) { runAhead(by: distance, while: hasTime) }
     if isShown { answerChange() }
     if guidedPace != nil {
@@ -151,7 +153,7 @@ extension ClusterSession {
     {
       story = last.read
     }
-    story.catchUp(with: timeline)
+    story.read(timeline)
     foresight.story = (story, timeline.branchID, timeline.world.events)
     return story
   }

@@ -75,8 +75,7 @@ struct DecisionReading {
       .dropsUncommittedEntries, .writes:
       break
     case .runsCommand, .requestUnanswered, .injectsFault, .repairs, .killsProcess, .addsMachine,
-      .removesMachine, .setsLoad, .takesRole, .handsBackRole, .seesRequestsFail,
-      .seesRequestsRecover:
+      .removesMachine, .setsLoad, .takesRole, .handsBackRole:
       break
     }
   }

@@ -68,7 +68,6 @@ extension Step {
     guard parts.count == 1 else { return parts.contains(where: \.isDecision) }
     return switch kind {
     case .evictionRefused, .requestRefused: true
-    case .seesRequestsFail, .seesRequestsRecover: false
     // A member applies what its cluster has committed, and has no choice in that.
     case .other where actor == Actor(.etcd): false
     default:

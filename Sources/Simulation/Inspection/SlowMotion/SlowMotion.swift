@@ -109,9 +109,6 @@ extension SlowMotion {
     let step = whole.parts[0]
     if let request = step.request { return SlowMotion(.request(request), in: timeline) }
     if let direct = etcdctlWrite(step.record, in: timeline) { return direct }
-    if step.actor == .callers, let entrance = step.targets.first?.reference {
-      return TrafficHops(to: entrance, in: timeline.world)?.motion
-    }
     let own = step.isElection ? election(of: step, in: timeline) : write(of: step, in: timeline)
     return (own ?? writeBehind(step, in: timeline)) ?? SlowMotion(.traffic(nil), in: timeline)
   }

@@ -26,8 +26,6 @@ package struct Actor: Sendable, Hashable {
   package static let machine: Actor = Actor("machine", "The machine", .singular)
   package static let cluster: Actor = Actor("cluster", "The cluster", .singular)
   package static let dns: Actor = Actor("CoreDNS", "CoreDNS", .singular)
-  /// Those who send requests to the application.
-  package static let callers: Actor = Actor("users", "Users", .plural)
 
   private static let kinds: [String] = [
     "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "EndpointSlice",

@@ -43,7 +43,7 @@ struct Repeats: Sendable {
     if isNewAction || troubles.count + latest.count > Self.mostRemembered { self = Repeats() }
     lastCommand = step.command ?? lastCommand
     forgetTroubles(endedBy: step)
-    let isRepeat = step.isTrouble || step.actor == .callers ? lasts(step) : isUnchanged(step)
+    let isRepeat = step.isTrouble ? lasts(step) : isUnchanged(step)
     for target in step.targets { latest[target.reference] = step }
     let isPartOfLoop = followPods(step, isRepeat: isRepeat)
     guard step.kind == .delaysRestart, let pod = step.pods.first else {

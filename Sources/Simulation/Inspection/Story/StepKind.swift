@@ -94,10 +94,6 @@ extension Step {
     case dropsUncommittedEntries
     case rejoins
 
-    // The application's users
-    case seesRequestsFail
-    case seesRequestsRecover
-
     /// Any other record, worded from its values. Steps with one `topic` are alike.
     case other(Phrase, topic: String, isTrouble: Bool)
   }
@@ -130,7 +126,7 @@ extension Step.Kind {
     case .evictionRefused, .requestRefused, .requestUnanswered, .reportsStalled, .failsToReconcile,
       .findsNoNode, .reportsNotReady, .seesExit, .seesProbeFail, .stopsContainer, .restarts,
       .delaysRestart, .failsToPull, .failsToStart, .rejectsPod, .reportsNodeProblem, .losesLease,
-      .asksForPreVotes, .stepsDown, .seesRequestsFail, .warns, .findsNoPod, .countsAsUnready:
+      .asksForPreVotes, .stepsDown, .warns, .findsNoPod, .countsAsUnready:
       true
     case .other(_, _, let isTrouble): isTrouble
     default: false

@@ -124,8 +124,6 @@ extension Step.Kind {
     case .dropsUncommittedEntries: return Phrase("drop", "its uncommitted entries")
     case .rejoins: return Phrase("rejoin", "the cluster")
 
-    case .seesRequestsFail: return Phrase("see", "requests to \(objects) fail")
-    case .seesRequestsRecover: return Phrase("see", "all requests to \(objects) succeed")
     case .other(let phrase, _, _): return phrase.filled(with: names)
     }
   }

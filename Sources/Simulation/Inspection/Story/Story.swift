@@ -68,7 +68,6 @@ package struct Story: Sendable {
   /// How many steps have been read, before any were merged.
   package private(set) var stepsRead: Int = 0
   package private(set) var lastStepAt: Tick?
-  private var isWatching: Bool = false
   /// The latest commands that have had their one step of the user's.
   private var toldCommands: [TraceID] = []
 
@@ -118,16 +117,6 @@ package struct Story: Sendable {
   /// Whether reading on costs no more than starting afresh.
   package func canCatchUp(with timeline: Timeline) -> Bool {
     (position.rawValue...position.rawValue + Self.memory).contains(timeline.world.trace.total)
-  }
-
-  /// Reads the past. From now on, a dip in the users' requests is a step too, if a `read` follows
-  /// each event.
-  @discardableResult
-  package mutating func catchUp(with timeline: Timeline) -> [Entry] {
-    let entries = read(timeline)
-    if !isWatching { reader.watch(timeline.world) }
-    isWatching = true
-    return entries
   }
 
   /// Reads the new records, and returns the steps that are complete, in the order of their ends.

@@ -114,8 +114,8 @@ struct QuizMode: Mode {
     }
     guard !context.session.isRunning, !context.session.isLookingAhead else { return [] }
     switch context.session.outlook {
-    // Neither the user nor the application's users are components, so time passes until one acts.
-    case .step(let entry, _) where [.user, .opening, .callers, .cluster].contains(entry.step.actor):
+    // The user is no component, so time passes until one acts.
+    case .step(let entry, _) where [.user, .opening, .cluster].contains(entry.step.actor):
       return [.send(.nextStep)]
     case .step(let entry, _): return ask(about: entry.step, in: context)
     case .quiet: return ask(about: nil, in: context)
@@ -138,7 +138,7 @@ struct QuizMode: Mode {
       $0.id <= last && !(step?.continues($0) ?? false)
     }
     let chain = shown.lastIndex { $0.actor == .user }.map {
-      shown[$0...].filter { $0.actor != .callers }
+      Array(shown[$0...])
     }
     questionsAsked += 1
     let question = Quiz.Question(

@@ -36,10 +36,6 @@ struct StepReader: Sendable {
   /// The `id` of each recent step, by the records that it was made of.
   private var stepsByRecord: [TraceID: TraceID] = [:]
   private var election: RecordReading.Election?
-  private var watchesRequests: Bool = false
-  /// The entrances at which the users' requests have fared worst, since all last succeeded.
-  private var failedEntrances: [ObjectReference] = []
-  private var didAllSucceed: Bool = false
 
   /// A write that takes longer is told as an attempt.
   private static let patience: Span = .seconds(2)
@@ -51,23 +47,9 @@ struct StepReader: Sendable {
   private static let mostCauses: Int = 2_000
   /// How many records may lie between a step and its cause.
   private static let causeDistance: Int = 16
-  private static let mostWatchedHosts: Int = 30
 
   /// - Parameter start: the last record to leave out.
   init(after start: TraceID) { seen = start }
-
-  /// Starts from this world's present. From now on, a dip in the users' requests is a step too. That
-  /// needs a `read` after each event.
-  mutating func watch(_ world: World) {
-    guard world.hosts.count <= Self.mostWatchedHosts else { return }
-    watchesRequests = true
-    let reach = world.usersReach
-    didAllSucceed = reach?.percent == 100
-    failedEntrances = didAllSucceed ? [] : [reach?.target].compactMap(\.self)
-  }
-
-  /// The decisions that it has read, and cannot tell yet.
-  var heldSteps: [Step] { uncommitted.map(\.step) + early.map(\.step) }
 
   func isBehind(_ records: UInt64) -> Bool { records > seen.rawValue }
 
@@ -77,13 +59,8 @@ struct StepReader: Sendable {
     defer { seen = TraceID(world.trace.total) }
     if !hasReadLeadIn { readLeadIn(of: world, inputs) }
     var found: [Step] = []
-    var mover: Trace.Entry?
     for entry in world.trace.after(seen) {
-      if entry.record.note.movesTraffic { mover = entry }
       found += read(entry, in: world, inputs)
-    }
-    if let mover, watchesRequests, let step = changeOfRequests(after: mover, in: world) {
-      found.append(step)
     }
     return found
   }
@@ -262,50 +239,5 @@ struct StepReader: Sendable {
     step.id = entry.id
     step.at = entry.at
     return step
-  }
-
-  // MARK: The users' requests
-
-  private mutating func changeOfRequests(after entry: Trace.Entry, in world: World) -> Step? {
-    let reach = world.usersReach
-    let doAllSucceed = reach?.percent == 100
-    defer { didAllSucceed = doAllSucceed }
-    func step(_ kind: Step.Kind, _ entrances: [ObjectReference]) -> Step {
-      var step = Step(
-        kind, by: .callers, about: entrances.map { Step.Target($0) }, record: entry.id, at: entry.at
-      )
-      // The share goes on changing while the nodes' rules catch up, so the words give none.
-      step.claims = entrances.map { Claim.requests($0, percent: 100).holding(doAllSucceed) }
-      return step
-    }
-    if doAllSucceed {
-      // An entrance that has been deleted no longer counts, and has not recovered.
-      let recovered = failedEntrances.filter {
-        world.object($0.kind, $0.key).flatMap(world.reach(of:))?.percent == 100
-      }
-      failedEntrances = []
-      return recovered.isEmpty ? nil : step(.seesRequestsRecover, recovered)
-    }
-    guard let reach, didAllSucceed || !failedEntrances.isEmpty else { return nil }
-    // An Ingress and its Service are one application to the users.
-    let isNew = failedEntrances.allSatisfy { $0 != reach.target && $0.kind == reach.target.kind }
-    if isNew { failedEntrances.append(reach.target) }
-    guard didAllSucceed else { return nil }
-    let pod = entry.record.note.subject.flatMap { world.object($0.kind, $0.key)?.pod }
-    let hasStopped = reach.failure == .refused && pod?.metadata.deletionTimestamp != nil
-    let reason = hasStopped ? "a pod has stopped, and its route is still there" : reach.reason
-    var failure = step(.seesRequestsFail, [reach.target])
-    failure.because = Clause(reason)
-    return failure
-  }
-}
-
-extension Note {
-  /// Whether requests may fare differently after this.
-  fileprivate var movesTraffic: Bool {
-    switch reason {
-    case .containerExited, .containerStarted, .podTerminated, .process(_, _, .syncedRules): true
-    default: kind == .input
-    }
   }
 }
