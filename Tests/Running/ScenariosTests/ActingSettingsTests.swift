@@ -14,7 +14,7 @@ struct ActingSettingsTests {
     "snapshot-count": "50", "kube-api-qps": "1", "event-qps": "1",
     "leader-elect-retry-period": "3s",
     "snapshot-catchup-entries": "1000", "experimental-initial-corrupt-check": "true",
-    "strict-reconfig-check": "false",
+    "strict-reconfig-check": "false", "controllers": "*,-deployment",
     "feature-gates": "InitialCorruptCheck=true", "quota-backend-bytes": "200000",
     "leader-elect-lease-duration": "40s",
     "node-monitor-grace-period": "20s", "request-timeout": "1s",

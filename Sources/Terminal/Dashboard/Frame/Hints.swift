@@ -94,7 +94,7 @@ extension AppState {
       case .lesson("") where isNew && !offersTour: priority = 9
       case .nextReconcile where layers.showsPicture && lesson == nil:
         title = "Reconcile"
-        priority = 9
+        priority = screenSize.width < 80 ? 7 : 9
       case .nextMoment where isNarrow: title = "Next"
       case .guidedPace where guidedPace != nil: title = "Steady"
       case .guidedPace where lesson != nil || (isNew && isNarrow): continue

@@ -92,7 +92,8 @@ struct StoryLines {
       lines[0].rows = 2
       spare -= 1
     }
-    var rest = rect
+    let hasGapAbove = rect.height == lines.count + 2 && spare > 0
+    var rest = rect.cut(top: hasGapAbove ? 1 : 0).rest
     for line in lines {
       render(line, &canvas, in: rest.cut(top: line.rows).top)
       rest = rest.cut(top: line.rows).rest

@@ -57,13 +57,13 @@ enum KeyMap {
       Entry(
         "next-event", "Next message or timer", time, [.char(";")], [.main, .popup], .nextEvent),
       Entry(
+        "next-moment", "Next step", time, [.char("N")], [.main, .popup], priority: 9,
+        .nextMoment),
+      Entry(
         "next-reconcile", "Next reconcile", time, [.char("R")], [.main, .popup], .nextReconcile),
       Entry(
         "next-write", "Next non-heartbeat write", time, [.char("n")], [.main, .popup],
         .nextWrite),
-      Entry(
-        "next-moment", "Next step", time, [.char("N")], [.main, .popup], priority: 9,
-        .nextMoment),
       Entry(
         "faster", "Faster", time, [.char("+"), .char("=")], [.main, .popup], priority: 5, .faster),
       Entry("slower", "Slower", time, [.char("-")], [.main, .popup], priority: 3, .slower),

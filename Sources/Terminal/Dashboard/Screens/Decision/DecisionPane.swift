@@ -53,13 +53,13 @@ struct DecisionPane {
     let picture = PictureContext(canvas)
     guard let decision, !canvas.context.isPuzzling,
       case let view = DecisionView(decision: decision, picture: picture),
-      let (box, hasHeading) = view.box(width: rect.width - 2, height: rows, needsHeading: false)
+      let box = view.box(width: rect.width - 2, height: rows)
     else {
       _ = canvas.framed(.actions, in: rect, title: title)
       return 0
     }
     let columns = rect.width - TextWidth.of(title ?? Pane.actions.title) - 5
-    let heading = hasHeading ? nil : view.headings.first { TextWidth.of($0) <= columns }
+    let heading = view.headings.first { TextWidth.of($0) <= columns }
     let subtitle = heading.map { [Span($0, canvas.colour(.title).adding(.bold))] } ?? []
     let place = canvas.framed(.actions, in: rect, title: title, subtitle: subtitle).cut(
       top: box.neededHeight

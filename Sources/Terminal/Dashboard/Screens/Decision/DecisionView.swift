@@ -18,7 +18,6 @@ struct DecisionView {
   private static let mostRowsOfFact: Int = 3
   private static let rowsOfBothSides: Int = 2
   private static let rowsForWrapping: Int = 4
-  private static let indent: Int = 2
 
   /// From the longest form to the shortest.
   var headings: [String] {
@@ -33,14 +32,9 @@ struct DecisionView {
     return [about, "\(actor), for \(briefSubject)", "\(briefActor), \(noun)", actor, briefActor]
   }
 
-  /// The fullest form that fits, and whether that has the heading. Nil if none does.
-  func box(width: Int, height: Int, needsHeading: Bool) -> (box: Box, hasHeading: Bool)? {
-    let columns = width - (needsHeading ? Self.indent : 0)
-    let rows = height - (needsHeading ? 1 : 0)
-    guard let body = body(columns: columns, rows: rows).map({ Box.column($0) }) else { return nil }
-    guard needsHeading else { return (body, false) }
-    let heading = Box.text(headings, picture.colour(.title).adding(.bold))
-    return (Box.column([heading, .row([.blank(columns: Self.indent), body])]), true)
+  /// The fullest form that fits. Nil if none does.
+  func box(width: Int, height: Int) -> Box? {
+    body(columns: width, rows: height).map { Box.column($0) }
   }
 
   /// The outcome gets its rows first. Then come the comparison, the facts, and what woke the actor.

@@ -14,6 +14,8 @@ struct ActionRows {
     let action: Int
   }
 
+  /// In a narrower pane, each action follows its actor at once.
+  private static let widthForColumns: Int = 56
   private static let mostRowsOfStep: Int = 2
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
@@ -26,12 +28,14 @@ struct ActionRows {
     // However the newer steps wrap, they leave the selected one its rows.
     let mostNewer = max(rect.height / Self.mostRowsOfStep - 1, 0)
     let shown = rows.indices.prefix(selected + mostNewer + 1).suffix(rect.height)
-    let columns = columns(for: shown, width: rect.width)
+
     var rest = rect.cut(right: 1).rest
     for index in shown.reversed() where !rest.isEmpty {
-      let lines = lines(
-        of: rows[index], isSelected: index == selected, in: rest.cut(left: columns.action).rest,
-        canvas)
+      let isAligned = rect.width >= Self.widthForColumns
+      let columns = columns(for: isAligned ? shown : index..<index + 1, width: rect.width)
+      let area = (index == selected ? rest : rect.cut(right: 1).rest).cut(left: columns.action).rest
+      let lines = lines(of: rows[index], isSelected: index == selected, in: area, canvas)
+      guard lines.count <= rest.height else { break }
       let place = rest.cut(top: lines.count).top
       render(rows[index], lines, columns, &canvas, in: place)
       if canvas.isFocused(.actions), index == selected {
@@ -68,7 +72,7 @@ struct ActionRows {
   private func columns(for shown: Range<Int>, width: Int) -> Columns {
     let actor = Self.time(of: rows[rows.count - 1]).count + 2
     let longestName = shown.map { rows[$0].step.actor.name.count }.max() ?? 0
-    let usualName = min("node controller".count, width / 4)
+    let usualName = width >= Self.widthForColumns ? "node controller".count : 0
     return Columns(actor: actor, action: actor + min(max(longestName, usualName), width / 3) + 1)
   }
 

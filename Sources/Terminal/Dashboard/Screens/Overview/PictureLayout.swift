@@ -55,7 +55,7 @@ struct PictureLayout {
     let inner = rect.cut(top: 1).rest.inset(horizontal: 1)
     let plan = MachinePlan.largest(
       machines, context, width: inner.width, most: inner.height - rows,
-      wanted: inner.height - wished)
+      wanted: inner.height - max(wished, rows + 1))
     self.plan = plan
     let (place, rest) = rect.cut(top: 1 + plan.outline.neededHeight)
     frames[.nodes] = place

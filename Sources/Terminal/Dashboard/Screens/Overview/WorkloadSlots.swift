@@ -145,10 +145,10 @@ struct WorkloadSlots {
   )
     -> [Span]?
   {
-    guard max(workload.desired, workload.tiles.count) <= columns else { return nil }
     if workload.isMixed, workload.reference.kind != .statefulSet {
       return versions(of: workload, tiles, columns: columns)
     }
+    guard max(workload.desired, workload.tiles.count) <= columns else { return nil }
     var signs: [Span] = []
     if workload.reference.kind == .statefulSet {
       // Each ordinal has one slot, which a pod keeps until it is gone.
