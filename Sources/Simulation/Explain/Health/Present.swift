@@ -29,7 +29,8 @@ struct Present {
       return Assertion(joining: machines + parts + remarks.map(\.words) + count(of: untold))
     }
     guard !top.isDownMachine else { return [form([])].compactMap(\.self) }
-    let own = wordings(of: top)
+    // A bare name before "worker-2 is off" would say nothing about its object.
+    let own = wordings(of: top, mayOmitState: machines.count == down.count)
     let fault = FaultRemark(world: world).behind(top)
     let leads = (fault.map { [[$0, own[0]]] } ?? []) + own.map { [$0] }
     var forms = remarks(among: others).flatMap { remarks in
@@ -80,13 +81,13 @@ struct Present {
     }
   }
 
-  private func wordings(of top: Trouble) -> [Assertion] {
+  private func wordings(of top: Trouble, mayOmitState: Bool) -> [Assertion] {
     guard let reason else {
       return [top.assertion, Assertion(top.clause.asSentence, top.claim)].unique
     }
     let claim = Claim.all([top.claim] + reason.claims)
     let whole = Assertion("\(top.clause): \(reason.short)".asSentence, claim)
-    guard let subject = top.subject else { return [whole] }
+    guard mayOmitState, let subject = top.subject else { return [whole] }
     return [whole, Assertion("\(shortName(of: subject)): \(reason.short)".asSentence, claim)]
   }
 

@@ -65,7 +65,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .outsideScheduler(let name): "a pod waits for \(name) to choose a node"
     case .playedByUser: "a pod waits for you to choose a node"
     case .mayNotBind: long
-    case .notQueued, .queued: "a pod waits for the scheduler"
+    case .notQueued, .queued: "it waits for the scheduler"
     case .binding: "the scheduler is placing a pod"
     case .gated: "a pod has a scheduling gate"
     case .awaitsVictims(let node): "a pod waits for those that it preempted on \(node) to stop"

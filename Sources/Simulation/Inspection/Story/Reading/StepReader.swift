@@ -51,6 +51,9 @@ struct StepReader: Sendable {
   /// - Parameter start: the last record to leave out.
   init(after start: TraceID) { seen = start }
 
+  /// The decisions that it has read, and cannot tell yet.
+  var heldSteps: [Step] { uncommitted.map(\.step) + early.map(\.step) }
+
   func isBehind(_ records: UInt64) -> Bool { records > seen.rawValue }
 
   /// - Parameter inputs: those that the world has had, for the user's command lines.
