@@ -43,7 +43,8 @@ import Testing
     desk.command("scale deployment web --replicas=8")
     let pane = opened(at: "creates 2 pods", &desk)
     expect(
-      pane, has: "ReplicaSet controller, for web", "wants ■ ■ ■ ■ ■ ■ ■ ■ 8",
+      pane, has: width == 80 ? "ReplicaSet, web" : "ReplicaSet controller, for web",
+      "wants ■ ■ ■ ■ ■ ■ ■ ■ 8",
       "counts ■ ■ ■ ■ ■ ■ · · 6 pods with app=web")
     #expect(pane.contains("so it creates 2 pods of web"))
   }
@@ -54,7 +55,9 @@ import Testing
     desk.command("label node worker-2 disk=ssd")
     desk.apply(Self.pod("report", requests: "memory: 30Gi", more: "nodeSelector: {disk: ssd}, "))
     let pane = opened(at: "finds no node", &desk)
-    expect(pane, has: "needs 30Gi of memory and disk=ssd", "worker-5", "✗ no disk=ssd", "Gi free")
+    expect(
+      pane, has: width == 80 ? "✗ needs 30Gi" : "needs 30Gi of memory and disk=ssd", "worker-5",
+      "✗ no disk=ssd", "Gi free")
     #expect(!pane.contains("master"))
   }
 
@@ -236,7 +239,7 @@ import Testing
       ),
       (
         [
-          "autoscale deploy/cache --cpu=50% --min=2 --max=8", "goto 2m",
+          "autoscale deploy/cache --cpu=50% --min=2 --max=20", "goto 2m",
           "load deployment/cache 2000", "load deployment/cache 10",
         ],
         "earlier recommendation", "from earlier in its 5m"
@@ -305,7 +308,7 @@ import Testing
     desk.command("label pod \(pod.key.name) app=debug --overwrite")
     desk.pass(.seconds(20))
     desk.command("label pod \(pod.key.name) app=web --overwrite")
-    expect(opened(at: "adopts", &desk), has: "7 pods", "so it deletes")
+    expect(opened(at: "controller deletes", &desk), has: "7 pods", "so it deletes")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func theActionsKeepTheirHistory() {

@@ -36,7 +36,10 @@ import Testing
       ],
       ["scheduler"]
     ),
-    ([statefulSet, "annotate sts a a=b"], ["statefulset", "persistentvolume"]),
+    (
+      [statefulSet, "annotate sts a a=b"],
+      ["statefulset", "persistentvolume", "CSI provisioner", "attach-detach"]
+    ),
     (
       [
         "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: a}, spec: {\(selector)\(template)}}"
@@ -45,18 +48,25 @@ import Testing
     (["create cronjob a --image=busybox --schedule='* * * * *'"], ["cronjob", "job"]),
     (["create pdb a --selector=app=web --min-available=5"], ["disruption"]),
     (["create quota a --hard=pods=20", "goto 345s"], ["resourcequota"]),
-    (["autoscale deploy/cache --min=3 --max=3 --cpu=50%", "goto 2m"], ["autoscaler"]),
+    (["autoscale deploy/cache --min=3 --max=3 --cpu=50%"], ["autoscaler"]),
     (
       ["fail node/worker-2", "taint node worker-1 a=b:NoExecute"],
       ["node controller", "taint-eviction"]
     ),
+    (
+      [
+        "expose deploy/web --name=a --port=80 --type=LoadBalancer", "delete service a --wait=false",
+      ], ["cloud controller"]
+    ),
+    (["create namespace a", "delete namespace a --wait=false"], ["namespace", "serviceaccount"]),
     (["delete deploy/cache --cascade=foreground --wait=false"], ["garbage collector"]),
   ]
 
   private func press(_ key: String, _ desk: inout Desk) throws -> OpenedPass {
     desk.press(key)
     desk.settle()
-    return try #require(desk.state.session.shownPass, "\(desk.text)")
+    let opened = desk.state.session.shownPass
+    return try #require(opened, "\(desk.text)")
   }
 
   private func pane(_ desk: Desk) -> String {
@@ -80,9 +90,6 @@ import Testing
           "\(desk.text)")
         let acts = !opened.pass.actions.isEmpty || opened.step.isWrite
         missing.remove(opened.step.actor.name + (acts ? " acts" : " rests"))
-        print(
-          "DUMP", opened.step.caption.text, "\n" + desk.text(in: desk.last.decision?.place ?? .zero)
-        )
       }
       while unwatched.events < desk.state.timeline.world.events { unwatched.step() }
       unwatched.now = desk.state.timeline.now
@@ -115,7 +122,7 @@ import Testing
     #expect(desk.line(with: "LAST").contains("node controller does nothing"), "\(desk.text)")
     #expect(pane(desk).contains("heartbeats") && pane(desk).contains("queued no other work"))
     desk.press(".")
-    #expect(desk.state.session.shownPass == nil)
+    #expect(!desk.line(with: "LAST").contains("does nothing"))
   }
 
   @Test(.looksAhead, .enabled(if: Repository.playsLongTests))

@@ -16,6 +16,7 @@ struct Recovery {
     if case .lostPod = trouble { return nil }
     // A controller that has yet to look at a change has nothing to recover from.
     if case .workload(_, .generationNotObserved) = trouble { return nil }
+    if case .awaitsReaction = trouble { return nil }
     // A link that flaps fails again.
     guard !start.world.observe().faults.contains(where: \.isIntermittent) else { return nil }
     self.trouble = trouble

@@ -72,6 +72,16 @@ extension World {
     }
   }
 
+  /// A follower that was cut off has been asking for pre-votes, and returns without a new term.
+  mutating func recordReturn(after note: EtcdNote, of id: ProcessID, cause: TraceID) {
+    guard case .raft(let event) = note, case .becameFollower(let leader, .leaderFound) = event.kind
+    else { return }
+    let host = hosts[processes[id].host].name
+    let follows = Note.MemberEvent.follows(leader: memberName(leader), term: event.term)
+    _ = record(Note(.leadership, nil, .member(host, follows)), by: id, cause: cause)
+    etcd.returnRecords += 1
+  }
+
   /// The evidence for an alarm: the database would exceed its quota, or differs from the other
   /// members'.
   private func basis(_ alarm: Alarm, at member: Int) -> Basis {

@@ -121,6 +121,7 @@ extension World {
         exit(id, code: 1, reason: reason, cause: diskFaultRecord(index) ?? cause)
       case .note(let note):
         wakeProbes(after: note, ofMember: index)
+        recordReturn(after: note, of: id, cause: cause)
         if let words = describe(note, member: index) {
           cause = record(words, by: id, cause: cause)
         }

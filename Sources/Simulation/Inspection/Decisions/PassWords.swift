@@ -88,6 +88,11 @@ struct PassWords {
     case .controller(.podsNotReady(let pods))?:
       Fact("waits", "for \(counted(pods, "pod")) to become ready")
     case .controller(.replicaSet)?: Fact("waits", "for a ReplicaSet's pods")
+    case .controller(.podsRunning(let pods))?:
+      Fact("waits", "for \(counted(pods, "pod")) to finish")
+    // The figures show these.
+    case .controller(.scalingLimited)?, .controller(.stabilizing)?, .controller(.tooFewHealthy)?:
+      nil
     case .controller(let reason)?:
       pass.subject.map {
         Fact("notes", explain(ControllerWait(pass.controller ?? "", on: $0, reason)))

@@ -44,6 +44,8 @@ package struct QueuedWork: Sendable, Equatable {
     shares[index].passes += passes
   }
 
+  package var isEmpty: Bool { shares.isEmpty }
+
   /// From the longest form to the shortest: `deployment, scheduler (2)`.
   package var forms: [String] {
     let names = shares.map { $0.actor.name + ($0.passes > 1 ? " (\($0.passes))" : "") }

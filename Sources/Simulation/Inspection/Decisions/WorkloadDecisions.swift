@@ -38,7 +38,7 @@ extension DecisionReading {
   private var daemonsPlaces: Fact {
     let labels = daemonSet?.template.spec.nodeSelector ?? StringMap()
     let nodes = labels.isEmpty ? "node" : "node with " + labels.text
-    return Fact("wants", "one pod on each \(nodes) that accepts it")
+    return Fact("keeps", "one pod on each \(nodes) that accepts it")
   }
 
   mutating func readScaling(_ scaling: Step.Scaling) {

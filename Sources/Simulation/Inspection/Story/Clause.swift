@@ -123,7 +123,7 @@ extension Basis.Scaling {
 extension Basis.Patience {
   fileprivate var clause: String {
     switch subject {
-    case .heartbeats where elapsed < limit: "no further node has been silent for \(limit.brief)"
+    case .heartbeats where elapsed < limit: "no Ready node has been silent for \(limit.brief)"
     case .heartbeats: "no heartbeat came for \(elapsed.wholeSeconds) seconds"
     case .untoleratedTaint: "the node's taint is not tolerated"
     case .taint where elapsed >= limit: "the toleration of \(limit.humanDuration) has run out"

@@ -47,7 +47,9 @@ package struct Sight: Sendable, Equatable {
     if let old = before.pod, let new = after.pod, old.isReportedReady != new.isReportedReady {
       return .readiness(new.isReportedReady)
     }
-    let fields = ChangedField.between(before, after).filter { !$0.isIncidental }
+    let fields = ChangedField.between(before, after).filter {
+      !$0.isIncidental && $0.path != "status.fullyLabeledReplicas"
+    }
     guard after.kind == .pod, !fields.isEmpty else { return fields.first.map(Event.changed) }
     let telling = fields.first {
       !$0.isStatus || tellingPodStatus.contains(where: $0.path.hasSuffix)

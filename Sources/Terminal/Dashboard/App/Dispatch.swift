@@ -44,6 +44,7 @@ extension AppState {
 
   package mutating func updateSession(_ change: (inout ClusterSession) -> Void) {
     let shown = (guidedPace?.step?.id, guidedPace?.firstUnshown, guidedPace?.lit?.id)
+    let pass = session.shownPass?.number
     let risk = typingAtRisk
     change(&session)
     // A caption replaces whatever was said before it.
@@ -53,7 +54,9 @@ extension AppState {
       notice = nil
     }
     defer {
-      if shown != (guidedPace?.step?.id, guidedPace?.firstUnshown, guidedPace?.lit?.id) {
+      let isOtherStep =
+        shown != (guidedPace?.step?.id, guidedPace?.firstUnshown, guidedPace?.lit?.id)
+      if isOtherStep || pass != session.shownPass?.number {
         readRows()
         settleCursors()
       }

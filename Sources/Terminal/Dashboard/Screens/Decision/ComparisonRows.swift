@@ -275,7 +275,13 @@ extension Basis.Patience {
   fileprivate var cause: (verb: String, words: [String]) {
     switch subject {
     case .heartbeats where elapsed < limit:
-      ("checks", ["heartbeats: the longest wait is \(elapsed.wholeSeconds)s"])
+      (
+        "checks",
+        [
+          "Ready nodes' heartbeats: \(elapsed.wholeSeconds)s at most without one",
+          "heartbeats of Ready nodes",
+        ]
+      )
     case .heartbeats: ("expects", ["heartbeats, and has had none for \(elapsed.wholeSeconds)s"])
     case .taint(let key), .untoleratedTaint(let key):
       ("sees", ["the taint \(key.shortTaint) on the pod's node", "the taint " + key.shortTaint])

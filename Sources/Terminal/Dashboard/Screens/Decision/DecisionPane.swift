@@ -28,7 +28,7 @@ struct DecisionPane {
     let listRows = leastListRows(of: rest.height, canvas)
     let besideDecision = rest.height - (decision == nil ? 0 : Self.rowsOfUsualDecision)
     let command = context.commandRows(besideDecision, canvas.glyphs).suffix(
-      max(rest.height - listRows, 0))
+      context.pass == nil ? max(rest.height - listRows, 0) : 0)
     let opened = renderDecision(
       &canvas, in: rect, rows: rest.height - listRows - command.count, title: title)
     rest = rest.cut(top: opened).rest

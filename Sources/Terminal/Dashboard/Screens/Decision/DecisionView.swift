@@ -14,6 +14,9 @@ struct DecisionView {
   let decision: OpenedDecision
   let picture: PictureContext
 
+  private static let kindsForControllers: [String] = [
+    "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "EndpointSlice",
+  ]
   private static let mostFacts: Int = 5
   private static let mostRowsOfFact: Int = 3
   private static let rowsOfBothSides: Int = 2
@@ -25,14 +28,16 @@ struct DecisionView {
     let isKnown = picture.context.isUnderstood(decision.actor)
     let actor = isKnown ? decision.actor : "A controller"
     let about = subject.isEmpty ? actor : "\(actor), for \(subject)"
-    let briefActor = actor.replacing(" controller", with: "")
+    // "Node, worker-2" would read as the node itself.
+    let kind = actor.replacing(" controller", with: "")
+    let briefActor = Self.kindsForControllers.contains(kind) ? kind : actor
     let briefSubject = subject.prefix { $0 != "," }
     guard isKnown, !subject.isEmpty else { return [about, actor] }
     let noun = briefSubject.trimmingPrefix("the Service ")
-    return [about, "\(actor), for \(briefSubject)", "\(briefActor), \(noun)", actor, briefActor]
+    return [about, "\(actor), for \(briefSubject)", "\(briefActor), \(noun)", actor, kind]
   }
 
-  /// The fullest form that fits. Nil if none does.
+  /// The fullest form that fits; nil if none does.
   func box(width: Int, height: Int) -> Box? {
     body(columns: width, rows: height).map { Box.column($0) }
   }
@@ -41,10 +46,9 @@ struct DecisionView {
   private func body(columns: Int, rows: Int) -> [Box]? {
     guard rows > 0 else { return nil }
     let isRoomy = rows >= Self.rowsForWrapping
-    let end =
-      isRoomy
-      ? outcome.wrapped(columns: columns, mostRows: 2, picture) + queued : [outcome.box(picture)]
-    var spare = rows - end.count
+    let outcome = outcome.wrapped(columns: columns, mostRows: isRoomy ? 2 : 1, picture)
+    let reservesQueue = isRoomy && decision.queued?.isEmpty == false
+    var spare = rows - outcome.count - (reservesQueue ? 1 : 0)
     func take(_ facts: [OpenedDecision.Fact], keeping reserved: Int = 0) -> [Box] {
       var taken: [Box] = []
       let shown = facts.prefix(max(min(spare - reserved, Self.mostFacts), 0))
@@ -62,7 +66,9 @@ struct DecisionView {
     let core = forms.first { $0.count <= spare } ?? []
     spare -= core.count
     let facts = take(decision.facts)
-    return Array([spare > 0 ? saw : [], facts, core, limits, end].joined())
+    let saw = spare > 0 ? saw : []
+    let queued = reservesQueue || spare > saw.count ? queued : []
+    return Array([saw, facts, core, limits, outcome, queued].joined())
   }
 
   private var saw: [Box] {
