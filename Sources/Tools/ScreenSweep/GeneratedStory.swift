@@ -17,6 +17,9 @@ package struct GeneratedStory: Sendable {
 
   /// Most changes of a field are refused, or change nothing.
   private static let mostTries: Int = 30
+  private static let replicatedKinds: [String] = [
+    "deployment", "replicaset", "daemonset", "statefulset",
+  ]
   /// Besides the application's own objects.
   private static let others: [(kind: String, name: String)] = [
     ("node", "worker-2"), ("pod", "db-0"),
@@ -125,9 +128,13 @@ package struct GeneratedStory: Sendable {
       return "delete the missing \(kind) \(name)"
     }
     var line = ""
-    for _ in 0..<mostTries {
+    // Few of a workload's fields make its controller decide anything.
+    let mustMovePods = replicatedKinds.contains(kind) && !edit.isOne(in: 4)
+    for tries in 1...mostTries {
       timeline = start
       let patch = edit.patch(for: object).text()
+      let movesPods = edit.path.contains("template") || edit.path.contains("replicas")
+      if mustMovePods, !movesPods, tries < mostTries { continue }
       line = "patch \(kind) \(name) --type=merge -p \(ShellWords.line([patch]))"
       let isStored = timeline.enter(line: line).hasSuffix("patched\n")
       if isStored { break }

@@ -58,7 +58,7 @@ package struct RecordChecks: Sendable {
 
   private static func words(of entry: Story.Entry, in world: World) -> String {
     var lines = [entry.step.caption.text]
-    for decision in entry.step.parts.compactMap(world.decision(of:)) {
+    if let decision = world.decision(of: entry.step) {
       lines += decision.saw.first.map { ["saw " + $0] } ?? []
       lines += (decision.facts + decision.limits).map { "\($0.verb) \($0.text)" }
       if case .count(let count)? = decision.comparison {

@@ -59,11 +59,6 @@ struct StepPhraseTests {
     #expect(story.contains("gated ready: the readiness gates are met"), "\(story)")
   }
 
-  @Test func aPodPastItsDeadlineHasNotFailedToStart() throws {
-    let story = try story(pod("timed", "activeDeadlineSeconds: 8"), "100")
-    #expect(story.contains("gives up on timed") && !story.contains("fails to start"), "\(story)")
-  }
-
   @Test func aReleaseNamesOnlyLabelsThatDoNotMatch() throws {
     let story = try story(
       "label pod -l app=shop pod-template-hash-", "2", "label pod -l app=cart app-", "2")

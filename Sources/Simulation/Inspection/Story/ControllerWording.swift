@@ -10,9 +10,9 @@ struct ControllerWording {
     let phrase: Phrase
     let because: Clause?
 
-    init(_ verb: Verb, _ object: String, because reason: String? = nil) {
-      phrase = Phrase(verb, object, because: reason)
-      because = nil
+    init(_ verb: Verb, _ object: String, because: Clause? = nil) {
+      phrase = Phrase(verb, object)
+      self.because = because
     }
 
     /// For an action that one step may do to several objects.
@@ -40,7 +40,7 @@ struct ControllerWording {
   private func words(for action: Note.ControllerAction) -> Words? {
     switch action {
     case .givesUp(let retries, let error):
-      Words("give", "up on \(object) after \(retries) retries", because: error)
+      Words("give", "up on \(object) after \(retries) retries", because: Clause(error))
     case .adopts(let owner):
       Words("adopt", Slot(after: " for " + owner), because: Clause("the labels match"))
     case .releases(let owner):
@@ -52,10 +52,13 @@ struct ControllerWording {
     case .marksUnknown(let silence, _, _):
       Words(
         "mark", "\(name) NotReady",
-        because: "its Lease has shown no newer heartbeat for \(silence.wholeSeconds) seconds")
+        because: Clause(
+          "its Lease has shown no newer heartbeat for \(silence.wholeSeconds) seconds"))
     case .suspendsEvictions:
-      Words("stop", "all evictions for node failures", because: "no node that it counts is Ready")
-    case .resumesEvictions: Words("allow", "evictions again", because: "a node is Ready")
+      Words(
+        "stop", "all evictions for node failures",
+        because: Clause("no node that it counts is Ready"))
+    case .resumesEvictions: Words("allow", "evictions again", because: Clause("a node is Ready"))
     case .zoneChanged(let zone, _, let notReady, let size, let interval):
       words(forZone: zone, notReady: notReady, size: size, evicts: interval != nil)
     case .nodeMissing: Words("find", "pods that are bound to the missing node " + name)
@@ -81,11 +84,11 @@ struct ControllerWording {
     // The controller's name for a zone begins with its region.
     let zone = key.split(separator: ":").last.map(String.init) ?? "the zone"
     guard notReady < size else {
-      return Words("count", "\(zone) as lost", because: "none of its nodes is Ready")
+      return Words("count", "\(zone) as lost", because: Clause("none of its nodes is Ready"))
     }
     return Words(
       evicts ? "slow" : "stop", "new evictions in \(zone)",
-      because: "\(notReady) of its \(size) nodes are not Ready")
+      because: Clause("\(notReady) of its \(size) nodes are not Ready"))
   }
 
   private func clause(_ cause: Note.DeletionCause) -> Clause {
@@ -123,7 +126,7 @@ struct ControllerWording {
     case let own as Availability:
       Words(
         "mark", "\(object) as \(own.condition.status == "True" ? "available" : "unavailable")",
-        because: own.condition.message)
+        because: Clause(own.condition.message))
     default: nil
     }
   }
@@ -133,7 +136,8 @@ struct ControllerWording {
     let addsUp = allowance.allowed == max(allowance.healthy - allowance.desired, 0)
     return Words(
       "allow", "\(counted(allowance.allowed, "eviction")) under budget \(name)",
-      because: addsUp ? "\(allowance.healthy) healthy, \(allowance.desired) must stay" : nil)
+      because: addsUp ? Clause("\(allowance.healthy) healthy, \(allowance.desired) must stay") : nil
+    )
   }
 
   private func words(for count: QuotaCount) -> Words {
@@ -142,7 +146,7 @@ struct ControllerWording {
     }
     return Words(
       "count", "the usage of quota " + name,
-      because: shares.isEmpty ? nil : shares.joined(separator: ", "))
+      because: shares.isEmpty ? nil : Clause(shares.joined(separator: ", ")))
   }
 
   private func words(for decision: EvictionDecision) -> Words {
@@ -150,26 +154,32 @@ struct ControllerWording {
     case .pressure(let resource, let available, let threshold):
       Words(
         "detect", "\(resource.condition) on \(name)",
-        because: "\(available) free, below \(threshold)")
+        because: Clause("\(available) free, below \(threshold)"))
     case .relief(let resource):
-      Words("clear", "\(resource.condition) on \(name)", because: "the shortage has not come back")
+      Words(
+        "clear", "\(resource.condition) on \(name)",
+        because: Clause("the shortage has not come back"))
     case .evict(let resource, let node, _, _):
       Words("evict", Slot(), because: Clause("\(node) is low on \(resource.noun)"))
     case .overLimit(let usage, let limit):
-      Words("evict", object, because: "it uses \(usage) of disk space, over its limit of \(limit)")
+      Words(
+        "evict", object,
+        because: Clause("it uses \(usage) of disk space, over its limit of \(limit)"))
     }
   }
 
   private func words(for decision: StaticPodDecision) -> Words {
     switch decision {
     case .added: Words("find", "the manifest of static pod " + name)
-    case .started: Words("start", "static pod " + name, because: "its manifest is back")
-    case .stopped: Words("stop", "static pod " + name, because: "no valid manifest has it")
-    case .replaced: Words("replace", "static pod " + name, because: "its manifest has changed")
+    case .started: Words("start", "static pod " + name, because: Clause("its manifest is back"))
+    case .stopped: Words("stop", "static pod " + name, because: Clause("no valid manifest has it"))
+    case .replaced:
+      Words("replace", "static pod " + name, because: Clause("its manifest has changed"))
     case .mirrorReplaced: Words("recreate", "mirror pod " + name)
-    case .mirrorOutdated: Words("delete", "mirror pod " + name, because: "it matches no manifest")
+    case .mirrorOutdated:
+      Words("delete", "mirror pod " + name, because: Clause("it matches no manifest"))
     case .mirrorRefused(let problem):
-      Words("fail", "to create mirror pod " + name, because: problem)
+      Words("fail", "to create mirror pod " + name, because: Clause(problem))
     }
   }
 
@@ -177,7 +187,7 @@ struct ControllerWording {
     switch decision {
     case .signs(0): Words("remove", "the signatures from " + name)
     case .signs(let tokens): Words("sign", "\(name) with \(counted(tokens, "bootstrap token"))")
-    case .deletesExpiredToken: Words("delete", object, because: "its token has expired")
+    case .deletesExpiredToken: Words("delete", object, because: Clause("its token has expired"))
     }
   }
 }

@@ -11,7 +11,7 @@ extension ControllerWording {
     case .deletes(let cause): Words("delete", Slot(), because: clause(cause))
     case .createdRevision(let number): Words("save", "the pod template as revision \(number)")
     case .restoresRevision(let number):
-      Words("make", "\(name) revision \(number)", because: "its template is back")
+      Words("make", "\(name) revision \(number)", because: Clause("its template is back"))
     case .createdDaemonPod: Words("create", Slot())
     case .createdClaim: Words("create", Slot(noun: "claim"))
     case .setsClaimOwner(let owner?):
@@ -19,19 +19,21 @@ extension ControllerWording {
     case .setsClaimOwner(nil): Words("mark", Slot(noun: "claim", after: " to be retained"))
     case .restoresIdentity: Words("restore", Slot("the labels that identify "))
     case .awaitsReady(let pod):
-      Words("wait", "for \(pod) to be \(awaitedState)", because: "it goes in order")
+      Words("wait", "for \(pod) to be \(awaitedState)", because: Clause("it goes in order"))
     case .awaitsTermination(let pod):
-      Words("wait", "until \(pod) is gone", because: "it is still Terminating")
+      Words("wait", "until \(pod) is gone", because: Clause("it is still Terminating"))
     case .backsOff(let failures, _, _):
       Words(
         "delay", "the next pod of " + name,
-        because: "it backs off after \(counted(failures, "failed pod"))")
+        because: Clause("it backs off after \(counted(failures, "failed pod"))"))
     case .completesJob(let succeeded, _):
-      Words("mark", object + " Complete", because: "\(counted(succeeded, "pod")) succeeded")
-    case .failsJob(let reason): Words("mark", object + " Failed", because: reason)
+      Words("mark", object + " Complete", because: Clause("\(counted(succeeded, "pod")) succeeded"))
+    case .failsJob(let reason): Words("mark", object + " Failed", because: Clause(reason))
     case .createdJob(let schedule): Words("create", "\(object) on schedule \"\(schedule)\"")
     case .postponesRun(let job):
-      Words("postpone", object, because: "job \(job) has not finished (concurrencyPolicy Forbid)")
+      Words(
+        "postpone", object,
+        because: Clause("job \(job) has not finished (concurrencyPolicy Forbid)"))
     }
   }
 
@@ -63,13 +65,13 @@ extension ControllerWording {
   func words(for decision: AutoscalerDecision) -> Words {
     switch decision {
     case .scales(let target, let from, let to, _):
-      let reason = comparison.flatMap { Clause($0) }?.text(isPlural: false)
+      let reason = comparison.flatMap { Clause($0) }
       return Words("scale", "\(target) from \(from) to \(to)", because: reason)
     case .holds(_, let current, let wanted, let span, let evidence):
       return Words(
         "put", "off scaling \(scaledName) \(wanted > current ? "up" : "down")",
-        because: "it waits \(span.brief) (\(evidence))")
-    case .fails(let cause): return Words("fail", "to scale " + scaledName, because: cause)
+        because: Clause("it waits \(span.brief) (\(evidence))"))
+    case .fails(let cause): return Words("fail", "to scale " + scaledName, because: Clause(cause))
     }
   }
 
@@ -82,11 +84,11 @@ extension ControllerWording {
     let noun = subject?.kind == .persistentVolumeClaim ? "claim" : "volume"
     let object = "\(noun) \(name)"
     return switch decision {
-    case .unbinds: Words("unbind", object, because: "its claim is bound to another volume")
+    case .unbinds: Words("unbind", object, because: Clause("its claim is bound to another volume"))
     case .assignsDefaultClass(let name):
       Words("give", Slot(noun: noun, after: " the default class " + name))
     case .changesPhase(_, let phase, let reason):
-      Words("mark", "\(object) \(phase)", because: reason)
+      Words("mark", "\(object) \(phase)", because: Clause(reason))
     case .reclaims(let policy):
       Words(
         "reclaim", Slot(noun: noun),
@@ -98,13 +100,13 @@ extension ControllerWording {
     case .awaitsDetach(let holder, let node):
       Words(
         "fail", "to attach a volume to " + node,
-        because: "it is attached to \(holder) (Multi-Attach)")
+        because: Clause("it is attached to \(holder) (Multi-Attach)"))
     case .detaches(let node, .outOfService):
-      Words("force-detach", "a volume from " + node, because: "the node is out of service")
+      Words("force-detach", "a volume from " + node, because: Clause("the node is out of service"))
     case .detaches(let node, .timedOut(let wait)):
       Words(
         "force-detach", "a volume from " + node,
-        because: "no unmount was confirmed in " + wait.brief)
+        because: Clause("no unmount was confirmed in " + wait.brief))
     case .createsClaim(let pod): Words("create", "\(object) for an ephemeral volume of pod \(pod)")
     // A binding has a kind of its own, and the others are no steps.
     case .binds, .requestsVolume, .attaches, .detaches(_, .unmounted), .attached, .detached,
@@ -116,46 +118,49 @@ extension ControllerWording {
   /// For the waits that `NewWait` records.
   func words(for wait: WaitReason) -> Words? {
     switch wait {
-    case .paused: Words("hold", "back any rollout of " + name, because: "it is paused")
+    case .paused: Words("hold", "back any rollout of " + name, because: Clause("it is paused"))
     case .recreate:
-      Words("wait", "for the old pods of \(name) to stop", because: "the strategy is Recreate")
+      Words(
+        "wait", "for the old pods of \(name) to stop", because: Clause("the strategy is Recreate"))
     case .minReadySeconds(let seconds):
       Words(
         "wait", "before it counts pods of \(name) as available",
-        because: "minReadySeconds is \(seconds)")
+        because: Clause("minReadySeconds is \(seconds)"))
     case .claimTerminating(let claim):
       Words(
-        "hold", "back a pod of " + name, because: "its claim \(claim.name) is still being deleted")
+        "hold", "back a pod of " + name,
+        because: Clause("its claim \(claim.name) is still being deleted"))
     case .partition(let partition, let outdated):
       Words(
         "leave", "\(counted(outdated, "outdated pod")) of \(name)",
-        because: "the partition is \(partition)")
+        because: Clause("the partition is \(partition)"))
     case .onDelete(let outdated):
       Words(
         "leave", "\(counted(outdated, "outdated pod")) of \(name)",
-        because: "the strategy is OnDelete")
-    case .noEligibleNode: Words("create", "no pod of " + name, because: "no node qualifies")
-    case .suspended: Words("start", "nothing for " + name, because: "it is suspended")
-    case .noParallelism: Words("create", "no pod of " + name, because: "its parallelism is 0")
+        because: Clause("the strategy is OnDelete"))
+    case .noEligibleNode: Words("create", "no pod of " + name, because: Clause("no node qualifies"))
+    case .suspended: Words("start", "nothing for " + name, because: Clause("it is suspended"))
+    case .noParallelism:
+      Words("create", "no pod of " + name, because: Clause("its parallelism is 0"))
     case .managedBy(let manager):
-      Words("leave", name + " alone", because: "it is managed by \(manager)")
+      Words("leave", name + " alone", because: Clause("it is managed by \(manager)"))
     case .impossibleSchedule(let schedule):
-      Words("start", "nothing for " + name, because: "\"\(schedule)\" never comes")
+      Words("start", "nothing for " + name, because: Clause("\"\(schedule)\" never comes"))
     case .missedDeadline(let seconds):
       Words(
-        "skip", "a run of " + name, because: "it is over \(seconds)s late (startingDeadlineSeconds)"
-      )
+        "skip", "a run of " + name,
+        because: Clause("it is over \(seconds)s late (startingDeadlineSeconds)"))
     case .firstConsumer:
       Words(
         "leave", Slot(noun: "claim", after: " Pending"),
         because: Clause("the class binds only when the scheduler picks a node"))
     case .noMatchingVolume: Words("find", "no volume for the claim " + name)
     case .claimInUse(let pod):
-      Words("keep", "the claim " + name, because: "the pod \(pod.name) still uses it")
+      Words("keep", "the claim " + name, because: Clause("the pod \(pod.name) still uses it"))
     case .volumeBound(let claim):
-      Words("keep", "the volume " + name, because: "it is bound to the claim " + claim.name)
+      Words("keep", "the volume " + name, because: Clause("it is bound to the claim " + claim.name))
     case .unavailableAPI(let api):
-      Words("keep", "the namespace " + name, because: "\(api) does not answer")
+      Words("keep", "the namespace " + name, because: Clause("\(api) does not answer"))
     default: nil
     }
   }
