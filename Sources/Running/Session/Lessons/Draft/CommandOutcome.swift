@@ -40,20 +40,27 @@ struct CommandOutcome {
   }
 
   /// Replays a shell's line, which may have needed the user's files on its way.
-  init(of login: NodeLogin, input: Int, in timeline: Timeline) {
+  ///
+  /// - Parameter close: the input that has closed its terminal, and so has discarded its exit code.
+  init(of login: NodeLogin, input: Int, close: Int?, in timeline: Timeline) {
     var past = timeline
     past.rewind(toBeforeInput: input)
     let start = past.now
     var cursor = 0
-    exitCode = nil
+    let closedAt = close.map { timeline.inputs[$0].at } ?? .distantFuture
     while past.now <= timeline.now {
+      let isLast = past.now + Self.pollInterval >= closedAt
+      if isLast, let close {
+        past.rewind(toBeforeInput: close)
+      } else {
+        past.advance(to: past.now + Self.pollInterval)
+      }
       duration = past.now - start
-      past.advance(to: past.now + Self.pollInterval)
       let update = past.world.terminal(login.terminal, after: cursor)
       cursor = update.cursor
       hasOutput = hasOutput || !update.chunks.isEmpty
       if case .exited(let code)? = update.end { exitCode = code }
-      if update.end != nil { break }
+      if update.end != nil || isLast { break }
     }
   }
 

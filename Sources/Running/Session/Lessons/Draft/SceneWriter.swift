@@ -13,6 +13,7 @@ struct SceneWriter {
   private var leftover: TimeSpan = .zero
   private var lastStage: DraftStage?
   private var hasAsked: Bool = false
+  private var openingStates: Set<String> = []
   private var titles: Set<String> = []
 
   private static let longWait: TimeSpan = .seconds(20)
@@ -58,7 +59,9 @@ struct SceneWriter {
         reactions: own.filter { $0.actor != .user && !$0.actor.isCommand })
       if isSequel || !act.isAttempt { scene.question = questions?.question(about: situation) }
       // In a handout, the state of things would answer the questions above it.
-      if !hasAsked { scene.narration = text.openingState + " " + scene.narration }
+      if !hasAsked, openingStates.insert(text.openingState).inserted {
+        scene.narration = text.openingState + " " + scene.narration
+      }
       hasAsked = hasAsked || scene.question != nil
       scene.explanation = text.explanation(of: own, isSequel: isSequel)
       scene.stage = stage.items(for: scene.title + ". " + scene.narration)

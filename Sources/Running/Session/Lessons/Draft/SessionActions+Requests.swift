@@ -33,7 +33,7 @@ extension SessionActions {
     var action = DraftAction(.change, startingAt: first, in: timeline)
     action.duration = inputs[last].at - action.at
     action.steps = writes.flatMap { index in
-      applyStep(at: index).map { [$0] } ?? requestSteps(of: [index])
+      (refusedStep(at: index) ?? applyStep(at: index)).map { [$0] } ?? requestSteps(of: [index])
     }
     action.requests = requestSteps(of: writes)
     action.describe(by: steps(of: writes))
@@ -59,6 +59,21 @@ extension SessionActions {
 
   private func isRefused(_ index: Int) -> Bool {
     parts(ofRequest: index).contains(where: \.isTrouble)
+  }
+
+  /// For a refused request of a command that differs from `apply`, which might succeed in its place.
+  private func refusedStep(at index: Int) -> String? {
+    guard isRefused(index), let request = write(at: index)?.unconditional,
+      let verb = inputs[index].command?.verb
+    else { return nil }
+    var line = "kubectl " + verb + (request.namespace.isEmpty ? "" : " -n " + request.namespace)
+    switch (verb, request.body) {
+    case ("create", .object(let object)?), ("replace", .object(let object)?):
+      line += " -f - <<'EOF'\n\(object.json().yaml)EOF"
+    case ("delete", _): line += " " + ShellWords.line([request.kind.singular, request.name])
+    default: return nil
+    }
+    return "{ssh: workstation, run: \(line.lessonText), exitCode: 1, show: true}"
   }
 
   /// Nil unless applying a manifest has the request's effect.

@@ -17,7 +17,10 @@ extension SessionActions {
     let typed = TypedCommand(login.command, .initial)
     guard !typed.isEndless else { return leftOut(.watch, index) }
     guard !login.isTTY, !isTypedInto(login, after: index) else { return leftOut(.terminal, index) }
-    let outcome = CommandOutcome(of: login, input: index, in: timeline)
+    let close = inputs[index...].firstIndex {
+      if case .terminal(login.terminal, .close) = $0.input { true } else { false }
+    }
+    let outcome = CommandOutcome(of: login, input: index, close: close, in: timeline)
     let calls = ShellLine(login.command).calls.map { $0.words.compactMap(\.self) }
     guard outcome.exitCode != Self.commandNotFound || calls.count > 1 else { return nil }
 
@@ -25,7 +28,7 @@ extension SessionActions {
     let main = calls.last { ["kubectl", "k", "etcdctl"].contains($0.first) } ?? calls.first
     action.name = DraftAction.name(ofCommand: main ?? [])
     action.duration = outcome.duration
-    action.files = files(ofLine: index)
+    action.files = files(ofLine: index..<(close ?? nextLogin(after: index)))
     action.describe(by: steps(ofLine: index))
     if action.title == nil { action.role = role(of: login, words: calls.flatMap(\.self), outcome) }
     let fields = ["ssh: " + login.host, "run: " + login.command.lessonText]
@@ -79,9 +82,9 @@ extension SessionActions {
   // MARK: The user's files
 
   /// A line gets some files just before it starts, and the others when it asks for them.
-  private func files(ofLine index: Int) -> [(path: String, step: String)] {
+  private func files(ofLine own: Range<Int>) -> [(path: String, step: String)] {
     var updates: [FileDelivery.Update] = []
-    for place in max(index - 1, 0)..<nextLogin(after: index) {
+    for place in max(own.lowerBound - 1, 0)..<own.upperBound {
       guard case .files(let delivery) = inputs[place].input else { continue }
       for update in delivery.updates where !updates.contains(where: { $0.path == update.path }) {
         if case .text = update.contents { updates.append(update) }
