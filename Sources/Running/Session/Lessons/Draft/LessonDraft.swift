@@ -70,11 +70,18 @@ package struct LessonDraft {
     omissions = demonstration.omissions
     if run.failure != nil {
       omissions.append("a step still fails, which `orrery lesson FILE --check` shows")
-    } else if demonstration.hasRequestSteps,
-      let refusal = run.played.last?.end.user.unreadRefusals.first
-    {
+    } else if demonstration.hasRequestSteps, let refusal = firstRefusal {
       omissions.append("a request is refused when it is repeated (\(refusal.message))")
     }
+  }
+
+  /// A `request` step does not read its answer, so a refusal does not fail its scene.
+  private var firstRefusal: APIStatus? {
+    guard let lesson = try? LessonReader.read(bytes: Array(text.utf8), file: "draft.yaml") else {
+      return nil
+    }
+    var loader = SceneLoader(lesson)
+    return try? loader.playModel(lesson.scenes.count - 1).world.user.unreadRefusals.first
   }
 
   /// Plays the acts without any text, writes their scenes from that run, and plays those.
