@@ -36,6 +36,11 @@ struct GeneratedStoryTests {
     #expect(try failures(seed: seed + 4, in: .lessons) == [])
   }
 
+  /// The patch of a Job has its UID, which is another one in the lesson.
+  @Test(.enabled(if: Repository.playsLongTests)) func aLessonKeepsACommandThatNamesAUID() throws {
+    #expect(try failures(seed: 33, in: .lessons) == [])
+  }
+
   /// A StatefulSet's first ordinal moves, and a CronJob keeps no history.
   @Test(
     .enabled(if: Repository.playsLongTests),

@@ -32,7 +32,7 @@ struct Demonstration {
 
   private let source: LessonDraft.Source
   private var actions: [DraftAction]
-  /// The actions whose pods have been looked for in the lesson.
+  /// The actions whose generated names have been looked for in the lesson.
   private var renamed: Set<Int> = []
 
   private static let mostActs: Int = 30
@@ -161,7 +161,7 @@ struct Demonstration {
   /// - Parameter world: the lesson's cluster just before that action.
   mutating func mend(_ id: Int, in world: World?) {
     guard let index = actions.firstIndex(where: { $0.id == id }) else { return }
-    if renamed.insert(id).inserted, let world, renamePods(from: index, toThoseIn: world) { return }
+    if renamed.insert(id).inserted, let world, adoptNames(of: world, from: index) { return }
     if !actions[index].keepsItsTime {
       actions[index].role = .change
     } else if actions[index].requests.isEmpty {
@@ -172,24 +172,16 @@ struct Demonstration {
     }
   }
 
-  /// A pod may have another generated name in the lesson. Its like there takes its place from this action
-  /// on. Returns whether any name has changed.
-  private mutating func renamePods(from index: Int, toThoseIn world: World) -> Bool {
-    let text = actions[index].steps.joined()
-    let named = source.timeline.world(beforeInput: actions[index].id).objects(.pod).compactMap(
-      \.pod
-    )
-    .filter { !$0.metadata.generateName.isEmpty && text.contains($0.key.name) }
-    var taken = named.map(\.key)
-    for pod in named where world.object(.pod, pod.key) == nil {
-      let like = world.objects(.pod, in: pod.key.namespace).compactMap(\.pod).filter {
-        $0.metadata.generateName == pod.metadata.generateName && !taken.contains($0.key)
-      }
-      guard let twin = like.first(where: { $0.spec.nodeName == pod.spec.nodeName }) ?? like.first
-      else { continue }
-      taken.append(twin.key)
-      for later in index..<actions.count { actions[later].rename(pod.key.name, to: twin.key.name) }
+  /// Generated names and UIDs may differ in the lesson. Its own take their place from this action on.
+  /// Returns whether any has changed.
+  private mutating func adoptNames(of lesson: World, from index: Int) -> Bool {
+    let session = source.timeline.world(beforeInput: actions[index].id)
+    let names = GeneratedNames(
+      text: actions[index].steps.joined(), session: session, lesson: lesson)
+    let changes = names.pods + names.uids
+    for (old, new) in changes {
+      for later in index..<actions.count { actions[later].rename(old, to: new) }
     }
-    return taken.count > named.count
+    return !changes.isEmpty
   }
 }

@@ -49,8 +49,9 @@ struct DraftStage {
     let touchesMasters = actions.flatMap(\.parts).contains { step in
       step.subjects.contains { $0.kind == .node && end.host(named: $0.key.name)?.role != .worker }
     }
-    // The point of a lost master is what becomes of the application.
-    if related.isEmpty, touchesMasters {
+    let isFault = actions.contains { if case .injectsFault = $0.kind { true } else { false } }
+    // The point of a lost master, or of any fault, is what becomes of the application.
+    if related.isEmpty, touchesMasters || isFault {
       related = start.userObjects(.pod).map(start.workload(of:))
     }
     let drawable = related.unique.filter { Scene.Stage.workloadKinds.contains($0.kind) }
@@ -71,7 +72,8 @@ struct DraftStage {
       parts = [
         .workers, .scheduler, .controllerManager, .kubelet, .nodeStatus, .workloads, .decision,
       ]
-    } else if isAboutCluster && !reactions.isEmpty || all.contains(where: \.needsMachines)
+    } else if isAboutCluster && (isFault || !reactions.isEmpty)
+      || all.contains(where: \.needsMachines)
       || subjectObjects.contains(where: { $0.kind == .node })
     {
       masters = ["kube-controller-manager", "kube-scheduler"].flatMap(start.leaders(of:)).unique

@@ -164,6 +164,9 @@ extension ClusterPicture.Workload {
     var condition = dead > 0 ? "running" : "ready"
     if reference.kind == .job { condition = "done" }
     var counts = ["\(working) of \(counted(desired, "pod")) \(condition)"]
+    if working > desired {
+      counts = ["\(counted(working, "pod")) \(condition) instead of \(desired)"]
+    }
     let failing = tiles.count { $0.state == .failing }
     if failing > 0 { counts.append("\(failing) failing") }
     if strandedPods > 0 { counts.append("\(strandedPods) still Terminating") }

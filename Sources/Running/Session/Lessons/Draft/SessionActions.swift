@@ -109,13 +109,14 @@ extension DraftAction {
     title = (brief.isEmpty ? words[...] : brief).joined(separator: " ").capitalisingFirst
   }
 
-  /// For a command that has made no such step. It does not tell whether an attempt fails.
+  /// For a command that has made no such step, or one whose words a stage cannot use.
   mutating func describeByName() {
-    guard title == nil, keepsItsTime, !name.isEmpty else { return }
+    guard keepsItsTime, !name.isEmpty else { return }
     let verb = role == .attempt ? "try" : "run"
     let brief = name.split(separator: " ").prefix(2).joined(separator: " ")
-    title = "\(verb.capitalisingFirst) \(name)"
-    intentions = [["`\(name)`", "`\(brief)`", "a command"].map { "We \(verb) \($0)." }]
+    let forms = ["`\(name)`", "`\(brief)`", "a command"].map { "We \(verb) \($0)." }
+    title = title ?? "\(verb.capitalisingFirst) \(name)"
+    intentions = [(intentions.first ?? []) + forms] + intentions.dropFirst()
   }
 
   /// A command's program and its first words, without flags and values.
