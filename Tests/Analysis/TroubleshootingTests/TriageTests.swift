@@ -4,6 +4,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Kubectl
 import TestSupport
 import Testing
 
@@ -125,6 +126,16 @@ struct TriageTests {
     world.advance(to: world.now + .seconds(50))
     #expect(Readings(world).reading(of: .workload(dns)).isFailure)
     #expect(Triage(world).list.all == [.workload(dns, .pods(ready: 1, desired: 2))])
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aForcedDrainIsNotAskedForForce() throws {
+    var world = try play([
+      Self.pod("solo", "nodeName: worker-1"),
+      "create pdb solo --selector=app=solo --min-available=1", ":sleep 9",
+    ]).world
+    let drain = ["drain", "worker-1", "--ignore-daemonsets", "--force"]
+    _ = KubectlInvocation.run(drain, on: &world, for: .seconds(20))
+    #expect(now(in: world)[0].text.contains("the disruption budget solo allows no eviction"))
   }
 
   @Test func wordsWithoutAClaimAreFalse() {

@@ -11,6 +11,15 @@ struct DrainDiagnosis {
 
   init(_ world: World) { self.world = world }
 
+  /// A drain that has asked for a pod's eviction had the flags that the pod needs.
+  private func wasAskedToLeave(_ pod: Pod) -> Bool {
+    let mostRead = 200
+    return world.recordedInputs.reversed().prefix(mostRead).contains {
+      guard case .request(let request) = $0.input else { return false }
+      return request.subresource == .eviction && request.key == pod.key
+    }
+  }
+
   /// Why `kubectl drain` has not finished. It cordons the node, aborts if one of its filters
   /// rejects a pod (`drain/filters.go`), requests each pod's eviction, and then waits until all are
   /// gone, by default without a timeout.
@@ -38,7 +47,7 @@ struct DrainDiagnosis {
     let refused = plan.errors.map { error in
       (words: error.words, pods: error.pods.filter { $0.metadata.deletionTimestamp == nil })
     }
-    if let error = refused.first(where: { !$0.pods.isEmpty }) {
+    if let error = refused.first(where: { !$0.pods.allSatisfy(wasAskedToLeave) }) {
       return chain.blocked(
         .eviction(.refusedByKubectl(pods: error.words)), names(error.pods),
         advice: "If you can afford to lose them, run \(drain)")
