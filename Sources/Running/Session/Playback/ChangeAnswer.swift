@@ -32,7 +32,7 @@ struct ChangeAnswer: Sendable {
     at = timeline.inputs[input].at
     guard timeline.world.spec.isSmall, timeline.now - at < Self.oldestChange,
       let step = Story.recentNews(in: timeline).last?.step, step.actor == .user, step.at >= at,
-      case .writes = step.kind
+      step.revision != nil
     else { return }
     passes = []
     var copy = timeline.world
