@@ -75,7 +75,7 @@ struct TriageTests {
     Case(
       lines: [
         pod("a", "nodeName: worker-1", container: "resources: {requests: {cpu: 3}}"),
-        pod("b", "nodeName: worker-2", container: "resources: {requests: {memory: 7Gi}}"),
+        pod("b", "nodeName: worker-2", container: "resources: {requests: {memory: 14Gi}}"),
         ":sleep 9", pod("c", container: "resources: {requests: {cpu: 2, memory: 4Gi}}"), ":sleep 5",
       ], says: "enough room"),
     Case(
@@ -107,7 +107,9 @@ struct TriageTests {
     #expect(try #require(forms.last).text.count <= 2 * 73)
     #expect(longest.statement.claims.filter { !world.bearsOut($0) } == [])
     // Claims that hold anywhere would check nothing.
-    let other = try play(Triage(world).list.isEmpty ? ["run new --image=redis"] : []).world
+    let starting = ["run ledger --image=redis"]
+    let well = starting + ["expose deployment web --name=two --port=80", ":sleep 20"]
+    let other = try play(Triage(world).list.isEmpty ? starting : well).world
     #expect(longest.statement.claims.contains { !other.bearsOut($0) })
   }
 

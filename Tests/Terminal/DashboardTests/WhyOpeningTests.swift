@@ -31,7 +31,7 @@ import Testing
     desk.press("esc C")
     let first = sentences(desk)
     #expect(first.count == 3 && Set(first).count == 3, "\(first)")
-    #expect(desk.text.contains("w 1 more problem"), "\(desk.text)")
+    #expect(desk.text.contains(" problems:"), "\(desk.text)")
     #expect(!first.joined().contains(/copy|replay/), "\(first)")
     desk.press("w")
     #expect(sentences(desk).contains { $0.hasPrefix("2. ") })

@@ -9,15 +9,27 @@ extension Triage {
 
   /// Nil if the master or worker is well.
   package func state(of host: Host) -> Trouble.NodeState? {
-    let node = world.object(.node, ObjectKey(name: host.name))?.node
+    let node = storedNode(host.name)
     let isReady = node?.status.conditions.isTrue("Ready") == true
+    return state(of: host, isRegistered: node != nil, isReady: isReady, asksAgents: true)
+  }
+
+  private func storedNode(_ name: String) -> Node? {
+    world.object(.node, ObjectKey(name: name))?.node
+  }
+
+  /// - Parameter asksAgents: false if they are known to work. Proving that reads every pending timer.
+  private func state(of host: Host, isRegistered: Bool, isReady: Bool, asksAgents: Bool)
+    -> Trouble.NodeState?
+  {
     guard host.isPowered else { return isReady ? .offButReady : .off }
-    guard let node else { return .unregistered }
+    guard isRegistered else { return .unregistered }
     guard isReady else { return .notReady }
-    if let agent = failingAgent(on: host) {
+    if asksAgents, let agent = failingAgent(on: host) {
       return agent.isRunning || world.isSilenced(host.id) ? .unheard : .lacks(agent.role)
     }
     if ControlPlaneDiagnosis(world).blockedJoin(of: host.id) != nil { return .joining }
+    guard let node = storedNode(host.name) else { return nil }
     if let condition = node.badCondition { return .condition(condition.type) }
     return node.spec.taints.contains { $0.key == Taint.cloudUninitialized } ? .uninitialized : nil
   }
@@ -33,9 +45,13 @@ extension Triage {
     let awaited = Set(waits.filter { $0.kind == .heartbeat }.map(\.host))
     let isLarge = observation.isLarge
     var found: [(name: String, state: Trouble.NodeState)] = []
-    for node in observation.nodes
-    where node.looksUnwell || awaited.contains(node.name) || !isLarge && hasEarlySign(node) {
-      guard let state = state(of: world.hosts[node.host]) else { continue }
+    for node in observation.nodes {
+      let isSuspect = node.isLate || awaited.contains(node.name) || !isLarge && hasEarlySign(node)
+      guard isSuspect || node.looksUnwell,
+        let state = state(
+          of: world.hosts[node.host], isRegistered: node.age != nil, isReady: node.ready == "True",
+          asksAgents: isSuspect)
+      else { continue }
       switch state {
       case .unregistered where !world.hasJoined(node.host): break
       case .joining: break
@@ -81,8 +97,7 @@ extension Triage {
     if agents.contains(where: { world.process($0, on: node.host)?.isRunning == false }) {
       return true
     }
-    return !node.faults.isEmpty
-      && world.object(.node, ObjectKey(name: node.name))?.node?.badCondition != nil
+    return !node.faults.isEmpty && storedNode(node.name)?.badCondition != nil
   }
 }
 
@@ -103,10 +118,9 @@ extension Node {
 
 extension Observation.Node {
   /// Whether it is worth the cost of a closer look.
-  fileprivate var looksUnwell: Bool {
-    let isLate = heartbeatAge ?? .zero > Triage.heartbeatPatience
-    return !isPowered || ready != "True" || isLate || hasAutomaticTaint
-  }
+  fileprivate var looksUnwell: Bool { !isPowered || ready != "True" || hasAutomaticTaint }
+
+  fileprivate var isLate: Bool { heartbeatAge ?? .zero > Triage.heartbeatPatience }
 
   fileprivate var hasAutomaticTaint: Bool {
     taints.contains { $0.isAutomatic && $0.key != "node.kubernetes.io/unschedulable" }

@@ -118,7 +118,9 @@ package struct Triage {
     list.append(workloadTroubles(observation))
     if list.outstanding.isEmpty { list.outstanding = stragglers(observation) }
     list.append(deletions(observation))
-    if list.outstanding.isEmpty || !observation.isLarge { list.outstanding += missingBalancers }
+    // A large cluster that is at work changes in every frame, so these scans wait until it is done.
+    guard list.outstanding.isEmpty || !observation.isLarge else { return list }
+    list.outstanding += missingBalancers
     list.lasting += unboundClaims + uncountableBudgets
     return list
   }

@@ -67,7 +67,9 @@ struct WhySheet: SheetOverlay {
   private var otherForm: String {
     let others = diagnosis.findings.count - 1
     if isWhole { return "In short" }
-    return others > 0 ? counted(others, "more problem") : "Show the evidence"
+    // The list has its own count.
+    let hasList = diagnosis.troubles.count > 1
+    return others > 0 && !hasList ? counted(others, "more problem") : "Show the evidence"
   }
 
   /// The first replay at or after the selection, or else the last.
