@@ -61,6 +61,9 @@ package struct RecordChecks: Sendable {
     if let decision = world.decision(of: entry.step) {
       lines += decision.saw.first.map { ["saw " + $0] } ?? []
       lines += (decision.facts + decision.limits).map { "\($0.verb) \($0.text)" }
+      if case .scaling(let scaling)? = decision.comparison, let reading = scaling.reading {
+        lines.append("measures \(reading.measuredPods) of \(scaling.current) pods")
+      }
       if case .count(let count)? = decision.comparison {
         lines.append(
           "counts \(count.counted) \(count.unit), and wants \(count.bound) \(count.wanted)")

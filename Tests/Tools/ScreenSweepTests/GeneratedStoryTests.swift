@@ -117,7 +117,7 @@ struct GeneratedStoryTests {
   @Test(.enabled(if: Repository.playsLongTests)) func anAutoscalerSaysHowManyPodsItMeasured() throws
   {
     let words = try words(after: ["scale deployment shop --replicas=3"])
-    #expect(words.contains { $0.contains("measures only 2 of 3 pods") }, "\(words)")
+    #expect(words.contains { $0.contains("measures 2 of 3 pods") }, "\(words)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func anEvictionUnderPressureIsToldOnce() throws {
