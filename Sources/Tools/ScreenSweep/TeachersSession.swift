@@ -88,6 +88,11 @@ struct TeachersSession {
     return missing
   }
 
+  /// The lesson's objects have their own.
+  private static func withoutUIDs(_ word: String) -> String {
+    word.replacing(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/, with: "")
+  }
+
   private func repeats(_ recorded: Timeline.Recorded, _ step: JSONValue) -> Bool {
     switch recorded.input {
     case .fail(let fault): return ShellWords.split(step.string("fault")) == fault.words
@@ -97,7 +102,8 @@ struct TeachersSession {
       let typed = Array(recorded.command?.words.dropFirst() ?? [])
       guard typed.first != "apply" else { return step["apply"] != nil || step["request"] != nil }
       let expectsFailure = step["exitCode"] == .integer(1)
-      return ShellWords.split(step.string("kubectl")).starts(with: typed)
+      return ShellWords.split(step.string("kubectl")).map(Self.withoutUIDs).starts(
+        with: typed.map(Self.withoutUIDs))
         && (expectsFailure || !failed.contains(typed))
     }
   }
