@@ -30,7 +30,7 @@ import Testing
     wait(30, at: &desk)
     desk.press("esc C")
     let first = sentences(desk)
-    #expect(first.count == 3 && Set(first).count == 3, "\(first)")
+    #expect(first.firstIndex(of: "2 problems:") == 3 && Set(first).count == 6, "\(first)")
     #expect(desk.text.contains(" problems:"), "\(desk.text)")
     #expect(!first.joined().contains(/copy|replay/), "\(first)")
     desk.press("w")
