@@ -87,7 +87,7 @@ struct ApplicationTests {
     if !desk.caption.contains("picks") { desk.step(until: "The scheduler picks") }
     #expect(desk.card(of: "worker-1").contains("cordoned"), "\(desk.text)")
     #expect(desk.card(of: "worker-5").contains("chosen"), "\(desk.text)")
-    #expect(desk.text.ranges(of: "fits").count == 3)
+    #expect((2...4).allSatisfy { desk.card(of: "worker-\($0)").contains("fits") }, "\(desk.text)")
     #expect(!desk.card(of: "worker-5").contains(/\d{3}/), "\(desk.text)")
   }
 
