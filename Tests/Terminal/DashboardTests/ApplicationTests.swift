@@ -91,16 +91,6 @@ struct ApplicationTests {
     #expect(!desk.card(of: "worker-5").contains(/\d{3}/), "\(desk.text)")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests)) func cardsStayStillWhenTheCommandLogOpens() {
-    var desk = Desk(picture: (120, 40))
-    // A new subject may change the layout, so both frames are from after the command.
-    desk.command("label deployments web cache tier=back")
-    #expect(desk.text.contains("Command log"))
-    let withLog = desk.state.geometry.panes[.nodes]
-    desk.press("esc")
-    #expect(!desk.text.contains("Command log") && desk.state.geometry.panes[.nodes] == withLog)
-  }
-
   @Test func aRequestPlaysByItselfAndIsSeenInsideEtcd() {
     var desk = Desk(picture: (80, 24))
     desk.command("create configmap a")

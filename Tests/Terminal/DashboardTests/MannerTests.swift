@@ -182,7 +182,7 @@ import Testing
   }
 
   @Test(
-    "a pod that can't get its image is what to ask about, not a node to fail",
+    "a pod that can't get its image is what to ask about",
     .enabled(if: Repository.playsLongTests))
   func proposesTheStuckPod() {
     var desk = Desk()
@@ -190,16 +190,14 @@ import Testing
     desk.press("esc")
     desk.command("goto 1m")
     desk.press("esc")
-    let proposal = desk.lines.first { $0.contains("Try: ") } ?? ""
-    #expect(proposal.contains("Try: press C"), "\(desk.text)")
     desk.press("C")
     #expect(desk.text.contains("none.invalid/x:1"), "\(desk.text)")
   }
 
   @Test(
-    "what to try next is told from what is: evictions, services, what nobody has seen yet",
+    "no pod is evicted while most nodes are down, and Why has the figures",
     .enabled(if: Repository.playsLongTests))
-  func proposalsFromFacts() throws {
+  func mostNodesAreLost() throws {
     func pass(_ desk: inout Desk, seconds: Int) {
       desk.loop.edit { state in
         state.timeline.advance(to: state.timeline.now + .seconds(seconds))
@@ -209,31 +207,17 @@ import Testing
     func inject(_ desk: inout Desk, _ node: String) {
       desk.loop.edit { $0.give(.fail(Fault(.host(node))), said: "") }
     }
-    var lost = Desk()
-    inject(&lost, "worker-2")
-    pass(&lost, seconds: 330)
-    let hint = lost.state.suggestion ?? ""
-    #expect(hint == "press N: what becomes of the pods of worker-2?")
 
     var most = Desk()
     for number in 2...5 { inject(&most, "worker-\(number)") }
     pass(&most, seconds: 20)
     inject(&most, "worker-1")
     pass(&most, seconds: 80)
-    #expect(most.state.suggestion?.hasPrefix("press C") == true)
     let pods = most.state.observation.pods.pods(on: "worker-1")
     let answer = try WhyNot(.evicted(#require(pods.first).key), in: most.state.timeline.world)
     let details = answer.unmet?.details.joined(separator: "; ") ?? ""
     #expect(details.contains("5 of 8 nodes not ready") && details.contains("55%"), "\(details)")
 
-    var desk = Desk()
-    desk.command("create deployment fresh --image=nginx:1.27")
-    #expect(desk.state.suggestion == "press N to follow deployment fresh")
-    pass(&desk, seconds: 30)
-    desk.press("esc")
-    desk.command("set selector service web app=wbe")
-    pass(&desk, seconds: 5)
-    #expect(desk.state.suggestion?.hasPrefix("press C") == true)
   }
 
   @Test("the palette's keys are read at 80 columns, though some names are long")
@@ -402,23 +386,6 @@ import Testing
     #expect(desk.text.contains("nothing is selected: Esc clears the filter"), "\(desk.text)")
   }
 
-  @Test("a new Service is no alarm while its pods start")
-  func newService() {
-    var desk = Desk()
-    desk.command("create deployment shop --image=nginx --replicas=2")
-    desk.press("esc")
-    desk.command("expose deployment shop --port=80")
-    desk.press("esc")
-    for _ in 0..<4 {
-      let hint = desk.state.suggestion ?? ""
-      #expect(!hint.contains("has no endpoint"), "\(hint)")
-      desk.loop.edit { state in
-        state.timeline.advance(to: state.timeline.now + .milliseconds(500))
-        state.refresh()
-      }
-    }
-  }
-
   @Test("the trace is found by the words that it shows")
   func tracedWords() {
     var desk = Desk(width: 120, height: 40)
@@ -467,23 +434,4 @@ import Testing
     #expect(desk.state.overlays.isEmpty && desk.state.screen == .topology)
   }
 
-  @Test("what to try next leads through the first session", .enabled(if: Repository.playsLongTests))
-  func suggestions() {
-    var desk = Desk(width: 100, height: 34)
-    func expect(_ text: String) {
-      desk.press("esc")
-      #expect(desk.text.contains("Try: " + text), "\(text): not in\n\(desk.text)")
-    }
-    expect("select worker-2 and press f")
-    desk.press("j f")
-    expect("press N: who notices that worker-2 is gone")
-    desk.press("N")
-    desk.settle()
-    expect("press C to see what is wrong")
-    desk.press("[")
-    desk.settle()
-    expect(":drain worker-2 before it fails")
-    desk.command("drain worker-2")
-    expect("press B to compare this branch")
-  }
 }

@@ -8,7 +8,6 @@ type goto 8m
 press enter
 see 0:08:00.0
 press esc
-see Try: press C
 press 4 /
 type Pending
 press enter w

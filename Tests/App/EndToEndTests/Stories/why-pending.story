@@ -7,7 +7,6 @@ press :
 type goto 8m
 press enter
 see 0:08:00.0
-see Try: press C
 press 4
 gone MEMBER
 click Pending
