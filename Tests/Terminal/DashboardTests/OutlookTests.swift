@@ -383,7 +383,6 @@ import Testing
     desk.inject("disk/master-1 lost")
     desk.pass(.seconds(6))
     #expect(desk.present.contains("etcd has lost its data"), "\(desk.text)")
-    #expect(desk.text.contains("press C"), "\(desk.text)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func theOnlyMasterIsNoMatterOfQuorum() {

@@ -29,9 +29,13 @@ public enum MainScreen {
     var marksSelection: Bool = false
     /// A pod or another object that has two boxes.
     package var objectDrawnTwice: String? {
-      let parts = geometry.spots.filter { $0.pane == .pods }.map(\.index)
+      // A wide screen has each pod on its machine, and again in the application.
+      let cards = geometry.panes[.nodes] ?? .zero
+      let parts = geometry.spots.filter { $0.pane == .pods }.map {
+        (index: $0.index, isOnCard: cards.contains($0.rect.middle))
+      }
       return parts.first { part in parts.count { $0 == part } > 1 }.map {
-        "part \($0) of the Pods pane"
+        "part \($0.index) of the Pods pane"
       }
     }
 

@@ -32,7 +32,8 @@ struct CommandLogView {
       [TextRun("$ " + entry.line.escapingControls, .hintKey)]
         + wrapped(entry.linesAboveStatus.dropFirst().suffix(rowLimit))
     }
-    let room = docked.last?.isWaiting == true ? min(wanted, rowLimit + 1) : rowLimit + 1
+    let makesWay = docked.last?.isWaiting == true && context.session.isRunning
+    let room = makesWay ? min(wanted, rowLimit + 1) : rowLimit + 1
     return printed.suffix(max(room - status.count, 0)) + status
   }
 

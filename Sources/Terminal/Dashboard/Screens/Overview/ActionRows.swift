@@ -66,7 +66,7 @@ struct ActionRows {
     let reason = canvas.span(": " + row.reason.escapingControls, .dim)
     guard !row.reason.isEmpty, action.width + reason.width <= room * columns else { return bare }
     let whole = TextPane.wrapped([action, reason], columns: columns)
-    return whole.count <= room ? whole : bare
+    return whole.count <= room && canvas.context.isUnderstood(row.reason) ? whole : bare
   }
 
   private func columns(for shown: Range<Int>, width: Int) -> Columns {

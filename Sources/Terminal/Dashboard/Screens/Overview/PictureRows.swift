@@ -54,7 +54,12 @@ struct PictureRows: RowSource {
     _sketch = Shared(wrappedValue: sketch)
 
     actions =
-      stage.map { $0.has(.actions) ? shown.suffix(40).filter { context.tells($0.step) } : [] }
+      stage.map {
+        $0.has(.actions)
+          ? shown.suffix(40).filter {
+            context.tells($0.step) && context.isUnderstood($0.action.text)
+          } : []
+      }
       ?? Array(shown)
     let decision = OpenedDecision.shown(
       among: stage?.has(.actions) == false ? Self.decisions(among: shown, context) : actions,
