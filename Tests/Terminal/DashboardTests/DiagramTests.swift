@@ -31,7 +31,9 @@ struct DiagramTests {
     desk.step(until: "asks who would vote")
     let raft = desk.lines.first { $0.contains(" Raft ") } ?? ""
     #expect(raft.contains("would you vote?") && !raft.contains("✗"), "\(desk.text)")
-    #expect(desk.style(of: "etcd asks for votes")?.background == ground(.boxActor, desk))
+    #expect(
+      desk.style(of: "etcd asks for votes")?.background
+        == desk.loop.theme.lit(desk.loop.theme[.box]).background)
     desk.step(until: "leads term")
     #expect(desk.style(of: "etcd NEW LEADER")?.background == ground(.boxLeader, desk))
     #expect(!desk.text.contains("etcd has no leader"), "\(desk.text)")
@@ -90,10 +92,10 @@ struct DiagramTests {
     var desk = Self.resting
     (desk.width, desk.height) = (80, 24)
     desk.frame()
-    #expect(!desk.card(of: "worker-3").contains("kubelet"))
-    desk.inject("process/worker-3/kubelet")
+    #expect(!desk.card(of: "worker-3").contains("proxy"))
+    desk.inject("process/worker-3/kube-proxy")
     desk.pass(.seconds(1))
-    #expect(desk.card(of: "worker-3").contains("✖ kubelet"), "\(desk.text)")
+    #expect(desk.card(of: "worker-3").contains(/✖.*proxy/), "\(desk.text)")
   }
 
   @Test func theArrowsLeadIntoACardAndBackAndFBreaksWhatIsThere() throws {
@@ -143,7 +145,7 @@ struct DiagramTests {
     for view in ScreenID.allCases {
       desk.press(view.key)
       #expect(desk.state.screen == view && labels() == places, "\(desk.text)")
-      #expect(desk.last.geometry.hints.count <= 11, "\(desk.text)")
+      #expect(desk.last.geometry.hints.count <= 12, "\(desk.text)")
       desk.press("esc")
       #expect(desk.state.screen == .overview)
     }

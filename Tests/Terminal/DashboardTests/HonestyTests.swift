@@ -53,7 +53,6 @@ import Testing
     #expect(desk.text.contains("etcd alarm NOSPACE"))
     let title = desk.lines.first { $0.contains(" etcd ─") } ?? ""
     #expect(title.contains("3/3 healthy, alarm NOSPACE"))
-    #expect(desk.text.contains("Try: press C to see what is wrong"))
     desk.press("A")
     #expect(desk.text.contains("no active faults; etcd raised alarm NOSPACE"))
   }

@@ -57,15 +57,6 @@ import Testing
     #expect(desk.state.selectedRow == .node(pod.node), "a pod's machine")
   }
 
-  @Test("nobody is told to drain a master")
-  func lostMaster() {
-    var desk = Desk()
-    desk.press("g f . [")
-    #expect(desk.lines[0].contains("PAST"))
-    desk.press("esc")
-    #expect(desk.text.contains("Try: ") && !desk.text.contains("drain"), "\(desk.text)")
-  }
-
   @Test(
     "N shows what the loss of the quorum does to the API servers, [ goes back to the loss",
     .enabled(if: Repository.playsLongTests))

@@ -234,6 +234,6 @@ struct PictureTests {
     desk.frame()
     #expect(desk.text.unicodeScalars.allSatisfy { $0.isASCII })
     #expect(
-      ["OFF", "X web", "marked Ready", "alive 5"].allSatisfy(desk.text.contains), "\(desk.text)")
+      ["OFF", "Xweb", "marked Ready", "alive 5"].allSatisfy(desk.text.contains), "\(desk.text)")
   }
 }

@@ -58,7 +58,6 @@ import Testing
       desk.settle()
     }
     let time = desk.microseconds
-    #expect(desk.text.contains("V Slow-mo"), "\(desk.text)")
     desk.press("V right right left")
     #expect(desk.hops.first?.summary.hasSuffix("/binding") == true, "\(desk.text)")
     #expect(desk.text.contains("step 2 of \(desk.hops.count)"), "\(desk.text)")

@@ -45,8 +45,9 @@ extension Triage {
     guard let host = world.host(named: pod.node) else {
       return !pod.isReady || world.hosts.contains { $0.name == pod.node }
     }
-    let staysWithNode = pod.isTerminating || pod.owner.hasPrefix("DaemonSet ")
-    return !pod.isReady && (host.isPowered || !staysWithNode)
+    guard !pod.isReady, !host.isPowered else { return !pod.isReady }
+    let isDaemon = world.object(.pod, pod.key)?.metadata.controller?.kind == "DaemonSet"
+    return !pod.isTerminating && !isDaemon
   }
 
   /// A kubelet takes up to a second to notice that a container has stopped.

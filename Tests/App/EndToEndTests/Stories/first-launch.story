@@ -9,6 +9,6 @@ press j
 see want 6, ready 6
 press f
 see marked Ready
-see no heartbeat came
+see marks worker-2 NotReady
 press v
 see POWER

@@ -29,7 +29,7 @@ struct DecisionView {
     let actor = isKnown ? decision.actor : "A controller"
     let about = subject.isEmpty ? actor : "\(actor), for \(subject)"
     // "Node, worker-2" would read as the node itself.
-    let kind = actor.replacing(" controller", with: "")
+    let kind = String(actor.prefix { !$0.isWhitespace })
     let briefActor = Self.kindsForControllers.contains(kind) ? kind : actor
     let briefSubject = subject.prefix { $0 != "," }
     guard isKnown, !subject.isEmpty else { return [about, actor] }

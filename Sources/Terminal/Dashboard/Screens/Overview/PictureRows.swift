@@ -30,7 +30,11 @@ struct PictureRows: RowSource {
   ) {
     let stage = context.parts.stage
     isApplicationAlone = stage.map { !$0.hasMachines } ?? (layout == .application)
-    let shown = (context.isPuzzling ? [] : context.snapshot.log.rows).prefix {
+    let all = context.isPuzzling ? [] : context.snapshot.log.rows
+    // A lesson does not explain how its cluster has booted.
+    let first =
+      context.isInLesson ? all.firstIndex { [.user, .opening].contains($0.step.actor) } : nil
+    let shown = all.dropFirst(first ?? 0).prefix {
       $0.step.id < context.firstUnshownStep ?? TraceID(.max) || context.step.map($0.holds) == true
     }
     let start =
@@ -39,7 +43,8 @@ struct PictureRows: RowSource {
     let machines = MachineRows(
       context, hasVerdicts: !isApplicationAlone, following: action, after: last?.machines)
     let sketch = machines.subject.flatMap {
-      context.cluster.sketch(of: $0, after: shown[(start ?? 0)...].flatMap(\.step.parts))
+      context.cluster.sketch(
+        of: $0, after: shown[(start ?? shown.startIndex)...].flatMap(\.step.parts))
     }
     _machines = Shared(wrappedValue: machines)
     let picture = machines.picture
@@ -57,7 +62,7 @@ struct PictureRows: RowSource {
       stage.map {
         $0.has(.actions)
           ? shown.suffix(40).filter {
-            context.tells($0.step) && context.isUnderstood($0.action.text)
+            context.tells($0.step)
           } : []
       }
       ?? Array(shown)

@@ -37,6 +37,7 @@ final class ScreenContext {
   let next: NextWords?
   let isQuizzing: Bool
   let isPuzzling: Bool
+  let isInLesson: Bool
   /// The user's command, while it goes on changing the cluster.
   let runningCommand: String?
   let parts: PictureParts
@@ -121,6 +122,7 @@ final class ScreenContext {
     decider = stage == nil ? "" : state.lesson?.scene.decider ?? ""
     isQuizzing = state.isQuizzing
     isPuzzling = state.isPuzzling
+    isInLesson = state.lesson != nil
     runningCommand = state.session.jobs.all.last { $0.isForeseeable && !$0.isRewound }?.title
     isBooting = state.isBooting
     isUnderNarration = state.framing.hidesTabs
