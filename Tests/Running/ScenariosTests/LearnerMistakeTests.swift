@@ -108,7 +108,8 @@ struct LearnerMistakeTests {
     ).world
     let reach = try #require(world.usersReach)
     #expect(reach.percent == 100 && reach.path == .nodePort)
-    #expect(MissingBalancer(in: world)?.nodePort != nil)
+    let service = try #require(world.object(.service, reach.target.key)?.service)
+    #expect(MissingBalancer(service, in: world)?.nodePort != nil)
   }
 
   @Test func kubectlNeedsTheRightsThatTheRealOneNeeds() throws {
