@@ -65,7 +65,7 @@ struct DiagramTests {
       #expect(desk.card(of: machine).contains("CUT OFF"), "\(desk.text)")
     }
     #expect(!desk.card(of: "worker-2").contains("CUT") && desk.text.contains("2 of 6 are cut off"))
-    #expect(desk.present.contains("machines in zone-1 are cut off."), "\(desk.text)")
+    #expect(desk.present.contains("master-1 and worker-1 are cut off."), "\(desk.text)")
   }
 
   @Test func aPodHasItsVolumeBesideIt() {

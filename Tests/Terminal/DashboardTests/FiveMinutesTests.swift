@@ -11,7 +11,7 @@ import Testing
 @Suite(.looksAhead) struct FiveMinutesTests {
   /// What each step promises: texts that must all be seen while it plays.
   private static let promises: [[String]] = [
-    ["marked Ready", "requests to", "NotReady", "evicts", "ready: all"],
+    ["marked Ready", "requests to", "NotReady", "evicts", "8 pods are ready"],
     ["PAST", "Why? worker-2", "you powered off worker-2"],
     ["reports web rolled out"],
     ["Service web", "ReplicaSet v2", "ReplicaSet v3", "reports web rolled out"],

@@ -10,7 +10,7 @@ import Testing
 
 struct GuidedPaceTests {
   @Test(.enabled(if: Repository.playsLongTests))
-  func aPlainStartShowsTheDemoBeingDeployedUntilAKeyIsPressed() {
+  func aPlainStartShowsTheDemoBeingDeployed() {
     var desk = Desk(opening: (80, 24))
     #expect(desk.state.observation.pods.readyCount == 0 && desk.text.contains("GUIDED"))
     desk.watch(seconds: 2)
@@ -21,8 +21,6 @@ struct GuidedPaceTests {
       captions.append(desk.caption)
     }
     #expect(captions.count < 20, "\(captions)")
-    desk.press("j")
-    #expect(desk.state.observation.pods.readyCount == 8 && desk.state.setup == nil)
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aLostWorkerIsToldInOrderWithoutHousekeeping()

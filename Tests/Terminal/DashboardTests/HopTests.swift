@@ -117,8 +117,11 @@ import Testing
       else { continue }
       methods[String(match.2 + (match.3 ?? "")), default: []].insert(match.1)
     }
-    // The node's condition, its taint, and the eviction.
-    #expect(methods == ["nodes/status": ["PUT"], "nodes": ["PATCH"], "pods": ["DELETE"]])
+    // The node's condition, its taint, the eviction, and a pod's status.
+    #expect(
+      methods == [
+        "nodes/status": ["PUT"], "nodes": ["PATCH"], "pods": ["DELETE"], "pods/status": ["PATCH"],
+      ])
   }
 
   @Test func aWriteWithoutAQuorumMayBeCommittedLater() throws {

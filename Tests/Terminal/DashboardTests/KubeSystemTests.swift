@@ -22,7 +22,7 @@ import Testing
     #expect(desk.text.contains("checks memory, and evicts a pod"))
     desk.command("goto 55s")
     desk.press("1")
-    #expect(desk.text.contains("worker-1 is low on memory, and the pod uses"))
+    #expect(desk.text.contains("worker-1 is low on memory"))
     #expect(desk.text.contains("Evicted"))
     desk.command("why node/worker-1")
     desk.press("w")

@@ -238,7 +238,9 @@ import Testing
       told.insert(desk.caption)
     }
     #expect(desk.state.command?.isFinished ?? false)
-    #expect(told.count > 2, "\(told)")
+    for words in ["are evicted", "The ReplicaSet controller creates", "removes a pod"] {
+      #expect(told.joined().contains(words), "\(told)")
+    }
   }
 
   @Test("Tab is offered where it does something, and completes the file behind -f")

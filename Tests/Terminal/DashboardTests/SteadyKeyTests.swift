@@ -44,7 +44,7 @@ import Testing
 
   @Test func aMemberSaysHowFarBehindItIs() {
     var desk = Desk(picture: (80, 24))
-    desk.inject("node/master-3")
+    desk.inject("node/master-3 cut")
     desk.pass(.seconds(30))
     let ends = desk.state.observation.members.map(\.lastIndex)
     #expect(desk.text.contains(" \(max(ends[0], ends[1]) - ends[2]) behind"), "\(desk.text)")
@@ -79,5 +79,7 @@ import Testing
     let output = "NAME   READY   STATUS    \(column)\nweb    1/1     Running   tier=front"
     let table = NarrowTable(output, of: "kubectl get pods " + flag, width: 26)
     #expect(table?.text.contains("web    1/1     tier=front") == true)
+    let narrower = NarrowTable(output, of: "kubectl get pods " + flag, width: 16)
+    #expect(narrower?.text.contains("web    1/1     \n  tier=front") == true)
   }
 }

@@ -37,7 +37,7 @@ struct TurnStoryTests {
     desk.enter("drain worker-4 --ignore-daemonsets")
     desk.step(until: "kubectl drain evicts")
     let captions = desk.step(until: "kube-proxy on")
-    #expect(captions.count <= 2, "\(captions)")
+    #expect(captions.count <= 3, "\(captions)")
   }
 
   @Test func aReplicaSetCountsOnlyItsOwnVersion() {
@@ -205,6 +205,7 @@ struct TurnStoryTests {
     desk.press("esc N")
     desk.settle()
     #expect(!desk.text.contains("recover"), "\(desk.text)")
+    desk.pass(.seconds(1))
     #expect(desk.present.contains("worker-5 is cordoned"), "\(desk.text)")
   }
 

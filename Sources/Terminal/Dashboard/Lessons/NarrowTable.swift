@@ -4,6 +4,9 @@ struct NarrowTable {
   /// Each is its cells with their padding, headed by its name.
   private var columns: [[String]]
 
+  /// A column that was asked for and is too wide even by itself. Each cell goes below its row.
+  private var below: [String] = []
+
   /// These go first, in this order. Then the others go from the right, unless a flag names them.
   private static let leastTelling: [String] = [
     "READINESS GATES", "NOMINATED NODE", "AGE", "IP", "RESTARTS",
@@ -25,6 +28,9 @@ struct NarrowTable {
       rows.map { String($0.prefix(end).dropFirst(start)) }
     }
     let asked = Self.wordsInFlags(of: command)
+    let last = columns.count - 1
+    let isTooWide = zip(columns[0], columns[last]).contains { $0.count + $1.count > width }
+    if isTooWide, asked.contains(name(ofColumn: last)) { below = columns.removeLast() }
     while lines.contains(where: { $0.count > width }) {
       let spare = columns.indices.dropFirst().filter { !asked.contains(name(ofColumn: $0)) }
       let dull = Self.leastTelling.compactMap { name in
@@ -44,7 +50,13 @@ struct NarrowTable {
     return Set(words.map { $0.trimmingPrefix("--SHOW-").trimmingPrefix("-L") })
   }
 
-  var text: String { (lines + ["(A wider screen shows more columns.)"]).joined(separator: "\n") }
+  var text: String {
+    guard !below.isEmpty else {
+      return (lines + ["(A wider screen shows more columns.)"]).joined(separator: "\n")
+    }
+    let rows = zip(lines, below).dropFirst().flatMap { [$0, Self.gap + $1] }
+    return ([lines[0]] + rows).joined(separator: "\n")
+  }
 
   private var lines: [String] {
     columns[0].indices.map { row in columns.map { $0[row] }.joined() }

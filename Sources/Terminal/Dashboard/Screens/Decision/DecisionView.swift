@@ -65,7 +65,8 @@ struct DecisionView {
     let limits = take(decision.limits, keeping: min(forms.first?.count ?? 0, Self.rowsOfBothSides))
     let core = forms.first { $0.count <= spare } ?? []
     spare -= core.count
-    let facts = take(decision.facts)
+    let facts = take(
+      decision.facts.filter { picture.context.isUnderstood($0.verb + " " + $0.text) })
     let saw = spare > 0 ? saw : []
     let queued = reservesQueue || spare > saw.count ? queued : []
     return Array([saw, facts, core, limits, outcome, queued].joined())

@@ -73,7 +73,8 @@ struct ActionRows {
     let actor = Self.time(of: rows[rows.count - 1]).count + 2
     let longestName = shown.map { rows[$0].step.actor.name.count }.max() ?? 0
     let usualName = width >= Self.widthForColumns ? "node controller".count : 0
-    return Columns(actor: actor, action: actor + min(max(longestName, usualName), width / 3) + 1)
+    return Columns(
+      actor: actor, action: actor + min(max(longestName, usualName), width * 3 / 7) + 1)
   }
 
   /// `0:48`, `12:03` or `1:00:07`.

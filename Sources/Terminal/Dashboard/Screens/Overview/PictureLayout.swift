@@ -27,7 +27,7 @@ struct PictureLayout {
     machines = rows.machines
     self.context = context
     var below = Self.rowsBelow.first { view.height >= $0.view }?.panes ?? 0
-    if context.cluster.isPlanted(.layoutFollowsStory), machines.subject != nil { below += 1 }
+    if context.cluster.isPlanted(.layoutFollowsStory), context.step != nil { below += 1 }
     let side = Self.sizeForSidePanes
     if context.isZoomed {
       placeZoomed(in: view, hasApplication: rows.application != nil)

@@ -42,6 +42,11 @@ struct NodeNotes {
       + [wait, belief, ghosts, rules, verdict, fault, restarts, labels, shortage].compactMap(\.self)
   }
 
+  /// Those that are worth more than the names of the node's pods.
+  func urgent(besides drawn: [Process.Role]) -> [Box] {
+    components(besides: drawn) + [wait, belief, ghosts, fault].compactMap(\.self)
+  }
+
   // MARK: The machine
 
   private func components(besides drawn: [Process.Role]) -> [Box] {
@@ -135,7 +140,8 @@ struct NodeNotes {
       // Masters take no pods as a rule, which is worth saying only when nothing else does either.
       let isUsual = !node.isWorker && choice.chosen != nil && context.parts.isOverview
       guard !isUsual, node.isPowered, forms != node.belief(in: context)?.forms else { return nil }
-      let isBrief = !node.isWorker || choice.chosen != nil
+      let isUnderText = context.isUnderNarration && context.parts.isOverview
+      let isBrief = !node.isWorker || choice.chosen != nil || isUnderText
       return picture.note(
         isBrief ? Array(forms.suffix(forms.count > 2 ? 2 : 1)) : forms,
         choice.chosen == nil ? .warn : .dim)

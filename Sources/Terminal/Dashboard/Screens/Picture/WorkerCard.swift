@@ -10,6 +10,8 @@ struct WorkerCard {
   let rows: MachineRows
   let picture: PictureContext
 
+  private static let widthOfShortName: Int = 6
+
   private var node: Observation.Node { picture.context.observation.nodes[index] }
 
   var box: Box {
@@ -61,7 +63,11 @@ struct WorkerCard {
       : picture.note([counted(node.pods, "pod")], .text).height(.rest)
     let hasPods = !tiles.isEmpty || !rows.picture.hasTiles
     return .sized { _, height in
-      let all = notes.all(besides: plan.worker.roles)
+      let namesInARow = max(width / Self.widthOfShortName, 1)
+      let isFull =
+        picture.context.parts.isOverview && height == 2 && tiles.count { $0 != nil } > namesInARow
+      let all =
+        isFull ? notes.urgent(besides: plan.worker.roles) : notes.all(besides: plan.worker.roles)
       guard height == 1, hasPods, let note = all.first else {
         return .column([pods] + all.prefix(height - (hasPods ? 1 : 0)).reversed())
       }
