@@ -57,8 +57,10 @@ extension Desk {
       desk.runScene()
       let run = try #require(desk.state.lesson?.run)
       #expect(desk.text.contains("You chose:") == (scene.prediction != nil))
-      // Feedback may move the explanation to a second page.
-      if scene.prediction?.feedback.isEmpty == false, desk.text.contains("PgDn More") {
+      // Feedback, or the commands of a solution, may move the explanation to a second page.
+      if scene.prediction?.feedback.isEmpty == false || scene.task != nil,
+        desk.text.contains("PgDn More")
+      {
         desk.press("page-down")
       }
       try #require(desk.showsWhole(run.state.figures.fill(scene.explanation)), "\(desk.text)")

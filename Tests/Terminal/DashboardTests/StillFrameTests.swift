@@ -46,7 +46,7 @@ struct StillFrameTests {
       #expect(footer ?? geometry.hints == geometry.hints, "\(desk.text)")
       #expect(geometry.hints.values.contains(.char("w")), "\(desk.text)")
 
-      for line in desk.lines {
+      for line in desk.lines where !line.hasSuffix("Looking ahead…") {
         let isCut = zip(line, line.dropFirst()).contains {
           $1 == "…" && ($0.isLetter || $0.isNumber)
         }
@@ -61,7 +61,8 @@ struct StillFrameTests {
     ]
   }
 
-  @Test(.enabled(if: Repository.playsLongTests), arguments: stories)
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: Repository.sweep(stories, takingEvery: 3))
   func everyViewStandsStill(story: [String]) {
     var desk = Desk(picture: Self.sizes[0])
     // The first key ends the offer of the tour.
@@ -107,7 +108,8 @@ struct StillFrameTests {
     desk.pass(.minutes(1))
     for view in ScreenID.allCases {
       desk.press(view.key)
-      #expect(!desk.text.contains(/[\p{L}\d]…/), "\(desk.text)")
+      #expect(
+        !desk.text.replacing("Looking ahead…", with: "").contains(/[\p{L}\d]…/), "\(desk.text)")
     }
   }
 

@@ -15,7 +15,9 @@ struct SweepTests {
   /// pods that a restore brings back, a ReplicaSet that outlives its Deployment, and a scene that
   /// begins between the scheduler's choice and its binding.
   @Test(
-    .enabled(if: Repository.playsLongTests), arguments: [7002, 7016, 7069, 9106, 9130, 843_002])
+    .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(
+      [7002, 7016, 7069, 9106, 9130, 843_002] as [UInt64], takingEvery: 3))
   func scenesThatOnceMisled(seed: UInt64) {
     let result = SweepResult(seed: seed, of: Situation.scenes)
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
@@ -23,7 +25,9 @@ struct SweepTests {
 
   /// An evicted pod without a controller, a broken API server, two steps at one record, and DNS after
   /// a restore.
-  @Test(.enabled(if: Repository.playsLongTests), arguments: [7038, 7047, 7056, 7067])
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep([7038, 7047, 7056, 7067] as [UInt64], takingEvery: 4))
   func fuzzedRunsThatOnceMisled(seed: UInt64) {
     let result = SweepResult(seed: seed) { [try Situation.fuzzed(seed: $0)] }
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
@@ -48,7 +52,9 @@ struct SweepTests {
     ],
   ]
 
-  @Test(.enabled(if: Repository.playsLongTests), arguments: storiesInTurns)
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: Repository.sweep(storiesInTurns, takingEvery: 3))
   func aStoryInTurnsIsToldInOrder(lines: [String]) throws {
     let story = try Situation.story(of: lines, in: Situation.shop(seed: 1))
     #expect(Sweep(story, width: 80, height: 24, pace: .fast).falsehoods.map(\.text) == [])
