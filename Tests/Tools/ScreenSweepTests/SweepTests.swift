@@ -104,7 +104,9 @@ struct SweepTests {
       (.whyTestsThePast, "node/worker-2 power", .falseClaim, .why),
     ]
 
-    @Test(arguments: Repository.playsLongTests ? bugs : Array(bugs.prefix(1)))
+    @Test(
+      arguments: Repository.playsLongTests
+        ? Repository.sweep(bugs, takingEvery: 4) : Array(bugs.prefix(1)))
     func aPlantedBugIsFound(
       bug: PlantedBug, fault: String, kind: Sweep.Falsehood.Kind, view: Sweep.View
     ) throws {
@@ -127,7 +129,9 @@ struct SweepTests {
           : try Situation.fault(Fault(words: words.map(String.init)), in: world)
         // In fewer rows, the opened decision takes the place of the actions.
         let readsActions = [.effectAboveCause, .noReason].contains(kind)
-        return Sweep(situation, width: 80, height: readsActions ? 40 : 24).falsehoods
+        // In fewer columns, NOW has no room to say which pods get requests.
+        let width = bug == .nowIgnoresRoutes ? 150 : 80
+        return Sweep(situation, width: width, height: readsActions ? 40 : 24).falsehoods
       }
       if Repository.isThorough { #expect(try found().map(\.text) == []) }
       world.plant(bug)

@@ -67,19 +67,18 @@ struct PodTiles {
   private func severalToARow(_ tiles: [Tile], width: Int, height: Int) -> Box {
     let perRow = tiles.count.dividedRoundingUp(by: height)
     let columns = (width + 1) / perRow - 1
-    let natural = tiles.map { labelWidth(of: $0) + ($0.state == .ready ? 0 : 1) }
-    if height == 1, natural.contains(where: { $0 > columns }),
-      natural.reduce(tiles.count - 1, +) <= width
-    {
-      return .row(zip(tiles, natural).map { tile($0, hasName: false).width(.exactly($1)) }, gap: 1)
+    let lines = stride(from: 0, to: tiles.count, by: perRow).map { tiles[$0...].prefix(perRow) }
+    func box(widths: (Tile) -> Int) -> Box {
+      .column(
+        lines.map { line in
+          .row(line.map { tile($0, hasName: false).width(.exactly(widths($0))) }, gap: 1)
+        })
     }
+    func natural(_ tile: Tile) -> Int { labelWidth(of: tile) + (tile.state == .ready ? 0 : 1) }
+    let fitsWhole = lines.allSatisfy { $0.map(natural).reduce($0.count - 1, +) <= width }
+    if fitsWhole, tiles.contains(where: { natural($0) > columns }) { return box(widths: natural) }
     let needed = tiles.map { shortestLabel(of: $0).count + ($0.state == .ready ? 0 : 1) }
-    guard columns >= needed.max() ?? 1 else { return signs(tiles) }
-    let lines = stride(from: 0, to: tiles.count, by: perRow).map { first in
-      let own = tiles[first...].prefix(perRow)
-      return Box.row(own.map { tile($0, hasName: false).width(.exactly(columns)) }, gap: 1)
-    }
-    return .column(lines)
+    return columns >= needed.max() ?? 1 ? box { _ in columns } : signs(tiles)
   }
 
   /// A cell for each pod. Pods in trouble are never the ones left out.
