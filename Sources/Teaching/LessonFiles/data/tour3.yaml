@@ -644,9 +644,9 @@ scenes:
     setup:
       - kubectl: create role reader --verb=list --resource=pods -n shop
     say: >
-      app cannot write itself a better token. The controller manager used to create tokens. Now the API
-      server signs each one, with a key that only the masters have. Rights come from [[RBAC]] instead:
-      the role reader allows listing pods, and a RoleBinding gives a role to an account.
+      app cannot write itself a better token. The API server signs each one, with a key that only the
+      masters have. Rights come from [[RBAC]] instead: the role reader allows listing pods, and a
+      RoleBinding gives a role to an account.
     task: |
       Bind it, with
       `:kubectl create rolebinding app-reads --role=reader --serviceaccount=shop:default -n shop`.
@@ -661,7 +661,8 @@ scenes:
       - {kubectl: exec app -n shop -- kubectl get pods --token=made-up, exitCode: 1, show: true}
     explain: >
       The same token now lists pods, because a RoleBinding names its account. A token without the API
-      server's signature names nobody.
+      server's signature names nobody. The controller manager used to create a lasting token for each
+      account. Now the API server signs one for each pod, and it expires.
     notes: >
       Many course notes still say that the controller manager creates the tokens. Since Kubernetes 1.24,
       it does so only if you ask for a lasting one.
