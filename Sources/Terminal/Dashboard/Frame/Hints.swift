@@ -100,7 +100,8 @@ extension AppState {
       case .guidedPace where lesson != nil || (isNew && isNarrow): continue
       case .guidedPace: (title, priority) = ("Guided", showsOwnKeys ? 7 : 8)
       case .changeBefore where guidedPace != nil:
-        (title, priority) = ("Back", layers.showsPicture ? 8 : 7)
+        title = "Back"
+        priority = layers.showsPicture ? 8 : 7
       case .healAll where observation.faults.isEmpty: continue
       case .broken where observation.faults.isEmpty && exits.isEmpty: continue
       case .branches where !hasBranches: continue
