@@ -153,6 +153,7 @@ extension World {
     layOut(restored, for: own.id, at: index)
     if isFirst { forgetCauses(after: restored.state) }
     begin(restored.clusterID, from: restored.state)
+    installAddons(ifForeign: restored.state.store)
     noteDivergence()
     etcd.restoredHosts = (isFirst ? [] : etcd.restoredHosts) + [restore.host]
     startAfterMaintenance(process, cause: cause)
@@ -181,7 +182,6 @@ extension World {
     etcd.restoreCount += 1
     etcd.lastStore = state.store
     activateKinds(in: state.store)
-    if !Self.hasAddons(state.store) { beginAddonInstallation() }
     monitor.restored(state.store, index: state.index, at: now)
   }
 
@@ -252,6 +252,16 @@ extension World {
   }
 
   // MARK: Starting with an empty data directory
+
+  /// Whether the current etcd cluster began without data, in the place of an earlier one.
+  package var hasEtcdStartedEmpty: Bool {
+    let isReplacement = etcd.forcedFrom.contains(etcd.clusterID)
+    let emptyRevision = Store().revision
+    return isReplacement
+      && etcd.launches.contains {
+        $0.clusterID == etcd.clusterID && $0.restoredRevision == emptyRevision
+      }
+  }
 
   /// Prepares a member's start. A joining member without data gets its ID from its peers. Returns
   /// the error that prevents the start, or nil (server/etcdserver/bootstrap.go).

@@ -18,7 +18,6 @@ struct AddonInstallation: Sendable {
 
 // kubeadm creates whatever is missing, so a lost or refused request is sent again.
 extension World {
-  /// Also runs after a restore, because a snapshot may predate the add-ons.
   mutating func beginAddonInstallation() {
     guard spec.hasKubeSystem, !spec.isBare, !processes.apiServers.isEmpty, !addons.isActive else {
       return
@@ -27,12 +26,16 @@ extension World {
     schedule(.control(.installAddons), to: processes.user, at: now + .seconds(10), cause: .none)
   }
 
-  static func hasAddons(_ store: MVCC.Store) -> Bool {
-    KubeadmManifests.addons.contains { addon in
-      let request: RangeRequest = RangeRequest(
-        prefix: Key(storageKey(of: addon.reference)), serializable: true)
-      return (try? store.range(request))?.kvs.isEmpty == false
+  /// A snapshot without a trace of kubeadm comes from another kind of cluster, and would be of no
+  /// use here without the add-ons. In any other, what is missing stays missing.
+  mutating func installAddons(ifForeign snapshot: MVCC.Store) {
+    let settings = KubeadmManifests.configuration.filter { $0.key.name == "kubeadm-config" }
+    let isFromKubeadm = (settings + KubeadmManifests.addons).contains { object in
+      let key = Key(Self.storageKey(of: object.reference))
+      return (try? snapshot.range(RangeRequest(prefix: key, serializable: true)))?.kvs.isEmpty
+        == false
     }
+    if !isFromKubeadm { beginAddonInstallation() }
   }
 
   mutating func installAddons() {

@@ -225,6 +225,7 @@ extension World {
     _ = report(cluster, of: source, Note(.lifecycle, nil, reason), cause: cause)
     forgetCauses(after: cluster.state)
     begin(id, from: cluster.state)
+    installAddons(ifForeign: cluster.state.store)
   }
 
   /// Makes a cluster the current one, if no member of the current one is left running.
