@@ -58,7 +58,12 @@ struct EtcdctlArguments: Sendable {
     (words, flags) = (parsed.operands, parsed.options)
   }
 
-  subscript(flag: String) -> String? { flags.last { $0.name == flag }?.value }
+  /// A flag's last value. Only `--endpoints` is a list, whose values add up.
+  subscript(flag: String) -> String? {
+    let values = flags.filter { $0.name == flag }.map(\.value)
+    return flag == "endpoints" && values.count > 1 ? values.joined(separator: ",") : values.last
+  }
+
   func isSet(_ flag: String) -> Bool { self[flag].map { $0 != "false" } ?? false }
 
   func integer(_ flag: String) throws(EtcdctlProblem) -> Int64 {

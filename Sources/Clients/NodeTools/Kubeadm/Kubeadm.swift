@@ -22,6 +22,7 @@ extension Procedure.Run {
       guard let options = Arguments(["kubeadm"] + words.dropFirst(path.count), flags + " v=") else {
         throw Procedure.Stop.unsimulated()
       }
+      try checkIgnoredChecks(options)
       guard let extra = options.operands.dropFirst(operands).first else { return options }
       throw failure("unknown command \"\(extra)\" for \"kubeadm \(command)\"")
     }
@@ -157,16 +158,33 @@ extension Procedure.Run {
     }
   }
 
+  private func checkIgnoredChecks(_ options: Arguments) throws {
+    let ignored = options.ignoredChecks
+    guard ignored.contains("all"), ignored.count > 1 else { return }
+    throw failure(
+      "ignore-preflight-errors: Invalid value: \"\(ignored.joined(separator: ","))\": "
+        + "don't specify individual checks if 'all' is used")
+  }
+
+  /// kubeadm deploys nothing older than the minor version before its own.
+  func checkSupport(for version: KubernetesVersion, _ world: World) throws {
+    let oldestMinor = world[systemOf: host].installedVersion(of: "kubeadm").minor - 1
+    guard version.minor < oldestMinor else { return }
+    throw failure(
+      "this version of kubeadm only supports deploying clusters with the control plane version "
+        + ">= 1.\(oldestMinor).0. Current version: \(version)")
+  }
+
   /// Fails unless the user has chosen to ignore all of these errors.
   mutating func report(
     preflight errors: [(check: String, text: String)], _ options: Arguments
   )
     throws
   {
-    let ignored = (options["ignore-preflight-errors"] ?? "").lowercased().split(separator: ",")
+    let ignored = options.ignoredChecks
     var fatal = ""
     for (check, text) in errors {
-      if ignored.contains("all") || ignored.contains(check.lowercased()[...]) {
+      if ignored.contains("all") || ignored.contains(check.lowercased()) {
         warn("\t[WARNING \(check)]: \(text)")
       } else {
         fatal += "\t[ERROR \(check)]: \(text)\n"
@@ -273,12 +291,7 @@ extension Procedure.Run {
       guard let version = World.version(configuredIn: maps.first) else {
         throw run.failure("the kubeadm-config ConfigMap has no valid kubernetesVersion")
       }
-      let own = world[systemOf: run.host].installedVersion(of: "kubeadm")
-      guard version.minor >= own.minor - 1 else {
-        throw run.failure(
-          "this version of kubeadm only supports deploying clusters with the control plane version "
-            + ">= 1.\(own.minor - 1).0. Current version: \(version)")
-      }
+      try run.checkSupport(for: version, world)
       let text = maps[0].configMap?.data["ClusterConfiguration"] ?? ""
       for setting in ClusterConfiguration.unsimulated(in: text, on: run.host, world) {
         run.warn("[orrery] not simulated: the effect of \(setting) in kubeadm-config")
@@ -298,5 +311,16 @@ extension Procedure.Run {
         "[\(tag)] Error reading configuration from the Cluster. Falling back to default configuration\n"
       run.print(result.error == nil ? "" : fallback)
     }
+  }
+}
+
+extension Arguments {
+  /// The items of a list flag, which may be repeated and may hold commas (pflag's `StringSlice`).
+  func items(_ name: String) -> [String] {
+    all(name).flatMap { $0.split(separator: ",") }.map(String.init)
+  }
+
+  fileprivate var ignoredChecks: [String] {
+    Set(items("ignore-preflight-errors").map { $0.lowercased() }).sorted()
   }
 }

@@ -28,7 +28,7 @@ extension Procedure.Run {
         "that phase; there are " + Self.phases.joined(separator: ", "))
     }
     let founding = try settings(options, continuing: only != nil, world)
-    let skipped = (options["skip-phases"] ?? "").split(separator: ",").map(String.init)
+    let skipped = options.items("skip-phases")
     let (token, key) = (
       options["token"] ?? newToken(world), options["certificate-key"] ?? newCertificateKey(world)
     )
@@ -133,8 +133,9 @@ extension Procedure.Run {
       ?? Founding(
         endpoint: machine.ip + ":6443",
         version: world[systemOf: host].installedVersion(of: "kubeadm"))
-    if let text = given["kubernetes-version"], !text.hasPrefix("stable") {
-      founding.version = try version(text)
+    if let text = given["kubernetes-version"], !["stable", "stable-1"].contains(text) {
+      founding.version = try release(labelled: text) ?? version(text)
+      try checkSupport(for: founding.version, world)
     }
     if let endpoint = given["control-plane-endpoint"] {
       (founding.endpoint, founding.isEndpointStable) = (
@@ -157,6 +158,14 @@ extension Procedure.Run {
     }
     founding.podNetwork = CIDR(base: range.base & ~UInt32(range.size - 1), prefix: range.prefix)
     return founding
+  }
+
+  /// The release that a label such as `stable-1.35` stands for; nil if the text is no such label.
+  private func release(labelled text: String) throws -> KubernetesVersion? {
+    guard text.hasPrefix("stable-") else { return nil }
+    guard let release = KubernetesVersion.releases.first(where: { "stable-" + $0.series == text })
+    else { throw Procedure.Stop.unsimulated("the label \(text); give a full version") }
+    return release
   }
 
   private func read(configuration path: String, into given: inout StringMap, _ world: World) throws
@@ -238,18 +247,22 @@ extension Procedure.Run {
   private mutating func create(_ names: [String], _ world: World) {
     for template in KubeadmManifests.configuration + KubeadmManifests.addons
     where names.contains(template.key.name) {
-      let (object, isNew) = (
-        world[systemOf: host].expanded(template), world.object(template.kind, template.key) == nil
-      )
-      guard
-        isNew || object.kind == .configMap && object.key.name != "coredns"
-          || KubeadmManifests.addons.contains(where: { $0.kind == object.kind })
-      else { continue }
-      var request = APIRequest(
-        isNew ? .create : .update, object.kind, namespace: object.key.namespace,
-        name: object.key.name)
-      request.body = .object(object)
-      send(request, to: "create \(object.kind.kind) \"\(object.key.name)\"")
+      let object = world[systemOf: host].expanded(template)
+      let isSettings = object.kind == .configMap && object.key.name != "coredns"
+      let isWorkload = KubeadmManifests.addons.contains { $0.kind == object.kind }
+      store(object, replacing: isSettings || isWorkload)
+    }
+  }
+
+  private mutating func store(_ object: APIObject, replacing: Bool) {
+    let read = APIRequest(.get, object.kind, namespace: object.key.namespace, name: object.key.name)
+    attempt(read) { run, _, result in
+      let exists = result.error == nil
+      guard !exists || replacing else { return }
+      var write = read
+      write.verb = exists ? .update : .create
+      write.body = .object(object)
+      run.send(write, to: "create \(object.kind.kind) \"\(object.key.name)\"")
     }
   }
 

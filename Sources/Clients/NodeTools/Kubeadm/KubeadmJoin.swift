@@ -15,8 +15,8 @@ extension Procedure.Run {
       throw failure(
         "discovery.bootstrapToken.token: Invalid value: \"\": the bootstrap token is invalid")
     }
-    let hash = options["discovery-token-ca-cert-hash"]
-    guard hash != nil || options.isSet("discovery-token-unsafe-skip-ca-verification") else {
+    let hashes = options.items("discovery-token-ca-cert-hash").map { $0.lowercased() }
+    guard !hashes.isEmpty || options.isSet("discovery-token-unsafe-skip-ca-verification") else {
       throw failure(
         "discovery.bootstrapToken: Invalid value: \"\": using token-based discovery without "
           + "caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config "
@@ -30,7 +30,7 @@ extension Procedure.Run {
       throw Procedure.Stop.unsimulated(
         "a change of role; this machine joins \(isMaster ? "with" : "without") --control-plane")
     }
-    discover(id: id, secret: secret, hash: hash, until: world.now + .minutes(5))
+    discover(id: id, secret: secret, hashes: hashes, until: world.now + .minutes(5))
     authenticate(id: id)
     readConfiguration(for: "preflight") { run, world, configuration in
       guard !isMaster || configuration.text.contains("controlPlaneEndpoint") else {
@@ -50,7 +50,8 @@ extension Procedure.Run {
   }
 
   /// Waits for the bootstrap signer to sign `cluster-info` with the token, and checks the signature.
-  private mutating func discover(id: String, secret: String, hash: String?, until deadline: Tick) {
+  private mutating func discover(id: String, secret: String, hashes: [String], until deadline: Tick)
+  {
     let key = BootstrapToken.clusterInfo
     let request = APIRequest(.get, .configMap, namespace: key.namespace, name: key.name)
     attempt(request) { run, world, result in
@@ -62,7 +63,7 @@ extension Procedure.Run {
           ?? "could not find a JWS signature in the cluster-info ConfigMap for token ID \"\(id)\""
         guard world.now < deadline else { throw run.failure(prefix + reason) }
         run.sleep(.seconds(5))
-        return run.discover(id: id, secret: secret, hash: hash, until: deadline)
+        return run.discover(id: id, secret: secret, hashes: hashes, until: deadline)
       }
       let content = data?["kubeconfig"] ?? ""
       guard signature == BootstrapToken.signature(of: content, id: id, secret: secret) else {
@@ -72,7 +73,7 @@ extension Procedure.Run {
         )
       }
       let actual = Self.authorityHash(world)
-      guard hash?.lowercased().split(separator: ",").contains(actual[...]) == false else { return }
+      if hashes.isEmpty || hashes.contains(actual) { return }
       throw run.failure(
         prefix + "cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "
           + "\"\(actual)\" are pinned")
