@@ -12,6 +12,7 @@ package struct KubectlDriver: Sendable {
   package private(set) var number: UInt64?
   private var delayed: [(at: Tick, call: Call)] = []
   private var open: [(id: UInt64, call: Call)] = []
+  private var reflector: WatchReflector?
   /// A client's HTTP/2 streams have odd IDs, from 1 on each connection.
   private var nextStream: Int = 1
 
@@ -27,22 +28,27 @@ package struct KubectlDriver: Sendable {
   package init(_ invocation: KubectlInvocation) { self.invocation = invocation }
 
   /// When the next delayed request is due, or an open one times out.
-  package var nextWake: Tick? { (delayed.map(\.at) + open.compactMap(\.call.deadline)).min() }
-  /// Whether it is between two polls, as `kubectl wait` often is.
-  package var isSleeping: Bool {
-    open.isEmpty && !delayed.isEmpty && delayed.allSatisfy { $0.call.retries == 0 }
+  package var nextWake: Tick? {
+    var times = delayed.map(\.at) + open.compactMap(\.call.deadline)
+    if let wake = reflector?.nextWake { times.append(wake) }
+    return times.min()
   }
-  package var hasOpenRequests: Bool { !open.isEmpty }
+  /// Whether it waits for an object to change, so that silence is no fault of the server.
+  package var isWatchingObject: Bool { reflector?.isIdle == true }
+  /// Whether it waits for the cluster and not for a response: on a watch, or between two polls.
+  package var isSleeping: Bool {
+    let isBetweenPolls = !delayed.isEmpty && delayed.allSatisfy { $0.call.retries == 0 }
+    return open.isEmpty && (isWatchingObject || isBetweenPolls)
+  }
+  package var hasOpenRequests: Bool { !open.isEmpty || reflector?.isOpen == true }
 
   /// Delivers the responses that have arrived, and sends the requests that are due.
   package mutating func pump(_ cluster: inout some KubectlTransport) {
     for (id, call) in open {
-      let isWatch: Bool = call.outgoing.request.isInitialWatch
-      let response: APIResponse? =
-        isWatch ? Self.initialObjects(of: id, &cluster) : cluster.takeAnswer(id)
+      let response = cluster.takeAnswer(id)
       guard response != nil || cluster.now >= call.deadline ?? .distantFuture else { continue }
       open.removeAll { $0.id == id }
-      if response == nil || isWatch, open.isEmpty { hangUp(&cluster) }
+      if response == nil, open.isEmpty { hangUp(&cluster) }
       lastResponseAt = cluster.now
       invocation.versions.server = cluster.serverGitVersion
       let timeout = APIResponse.status(.transport("context deadline exceeded"))
@@ -54,6 +60,7 @@ package struct KubectlDriver: Sendable {
         watchEnd = "the watch has ended" + (batch.status.map { ": " + $0.message } ?? "")
       }
     }
+    pumpReflector(&cluster)
     let now = cluster.now
     for outgoing in invocation.takeRequests(seed: cluster.seed) {
       let start: Tick = now + outgoing.delay
@@ -69,32 +76,42 @@ package struct KubectlDriver: Sendable {
     if let number { cluster.hangUp(command: number) }
   }
 
+  private mutating func pumpReflector(_ cluster: inout some KubectlTransport) {
+    repeat {
+      if let order = invocation.watchOrder.take() {
+        if reflector.take()?.isOpen == true { hangUp(&cluster) }
+        if case .start(let watch) = order { reflector = WatchReflector(watch, at: cluster.now) }
+      }
+      // Once the verb is done with a watch, the rest of its events are dropped.
+      for output in reflector?.receive(from: &cluster) ?? [] where invocation.watchOrder == nil {
+        lastResponseAt = cluster.now
+        invocation.receive(output, now: cluster.wallClock)
+      }
+    } while invocation.watchOrder != nil
+    if let request = reflector?.dueRequest(at: cluster.now), let id = transmit(request, &cluster) {
+      reflector?.noteSent(id: id)
+    }
+  }
+
   private mutating func send(_ call: Call, _ cluster: inout some KubectlTransport) {
     var call: Call = call
     call.stream = nextStream
+    let request = call.outgoing.request
+    guard let id = transmit(request, &cluster) else { return }
+    if request.verb == .watch { invocation.watchNumber = id } else { open.append((id, call)) }
+  }
+
+  /// The world accepts every request. A failure comes back as its response.
+  private mutating func transmit(_ request: APIRequest, _ cluster: inout some KubectlTransport)
+    -> UInt64?
+  {
     nextStream += 2
-    var request: APIRequest = call.outgoing.request
+    var request = request
     request.dialsAnew = number == nil
     request.options.command = number ?? cluster.unusedCommandNumber
     request.options.server = invocation.givenServer ?? ""
     number = request.options.command
-    // The world accepts every request. A failure comes back as its response.
-    guard let id = cluster.send(request) else { return }
-    let isFollowed: Bool = request.verb == .watch && !request.isInitialWatch
-    if isFollowed { invocation.watchNumber = id } else { open.append((id, call)) }
-  }
-
-  /// The API server sends them together, with the bookmark that marks their end.
-  private static func initialObjects(of watch: UInt64, _ cluster: inout some KubectlTransport)
-    -> APIResponse?
-  {
-    guard let batch = cluster.takeWatchEvents(watch) else { return nil }
-    guard let end = batch.events.firstIndex(where: { $0.kind == .bookmark }) else {
-      return batch.isOver ? .status(batch.status ?? .transport("EOF")) : nil
-    }
-    return .list(
-      batch.events[..<end].map(\.object), resourceVersion: batch.events[end].object.resourceVersion,
-      continueToken: "")
+    return cluster.send(request)
   }
 
   private mutating func receive(

@@ -60,7 +60,7 @@ public struct KubectlInvocation: Sendable {
   private var verb: (any KubectlVerb)?
   /// Whether the command is read-only.
   public var isReading: Bool { verb?.isReading ?? true }
-  /// What it waits for between its polls; nil if it does not wait for the cluster.
+  /// What it waits for; nil if it does not wait for the cluster.
   package var awaited: KubectlWait? { verb?.awaited }
   private var outgoing: [Outgoing] = []
   private var open = LookupTable<Int, KubectlRequest>()
@@ -73,6 +73,10 @@ public struct KubectlInvocation: Sendable {
   private var unloggedWatch: APIRequest?
   /// The caller's ID for the open watch.
   public var watchNumber: UInt64?
+  /// Whether the verb waits for the events of an `ObjectWatch`.
+  private var isWatchingObject: Bool = false
+  /// What the driver has yet to do about that watch.
+  var watchOrder: KubectlIO.WatchOrder?
   private var options: CommonOptions = CommonOptions()
   /// The server in the kubeconfig.
   package var configuredServer: String = ControlPlaneEndpoint.url
@@ -186,9 +190,22 @@ public struct KubectlInvocation: Sendable {
     log(request.request, response, now: now)
     let unsent: Int = outgoing.count
     advance(.answer(request, response, now))
-    for next in outgoing[unsent...]
-    where next.request.verb == .watch && !next.request.isInitialWatch {
+    for next in outgoing[unsent...] where next.request.verb == .watch {
       log(next.request, nil, now: now)
+    }
+  }
+
+  /// Handles what the verb's `ObjectWatch` has brought.
+  mutating func receive(_ output: WatchReflector.Output, now: Timestamp) {
+    switch output {
+    case .event(let event): advance(.observed(event, now))
+    case .response(let request, let response): log(request, response, now: now)
+    case .warning(let error):
+      take(Piece(text: RequestLog.failedWatch(error, now: now) + "\n", isError: true))
+    case .closed(let status):
+      watchOrder = .stop
+      let closed = "error: watch closed before UntilWithoutRetry timeout"
+      refuse(KubectlProblem(message: status.map(KubectlIO.text) ?? closed))
     }
   }
 
@@ -281,7 +298,7 @@ public struct KubectlInvocation: Sendable {
 
   private mutating func emit(_ request: KubectlRequest) {
     open[nextToken] = request
-    if request.request.verb == .watch, !request.request.isInitialWatch { watch = nextToken }
+    if request.request.verb == .watch { watch = nextToken }
     outgoing.append(
       Outgoing(
         token: nextToken, request: request.request.clearingVersionOnCreate, delay: request.delay))
@@ -295,6 +312,7 @@ public struct KubectlInvocation: Sendable {
   private enum Progress {
     case begin(UInt64)
     case answer(KubectlRequest, APIResponse, Timestamp)
+    case observed(ObjectWatch.Event, Timestamp)
     case edited(String, String)
     case streamEnded(Result<Int32, APIStatus>)
   }
@@ -310,6 +328,10 @@ public struct KubectlInvocation: Sendable {
     case .answer(let request, let response, let now):
       io.now = now
       verb.receive(request, response, &io)
+    case .observed(let event, let now):
+      io.now = now
+      if case .timedOut = event { io.stopWatching() }
+      verb.observe(event, &io)
     case .edited(let text, let file): verb.edited(text, in: file, &io)
     case .streamEnded(let result): verb.streamEnded(result, &io)
     }
@@ -322,6 +344,7 @@ public struct KubectlInvocation: Sendable {
       turn = nextToken
       emit(queue.removeFirst())
     }
+    if let order = io.watchOrder { pass(order) }
     draft = io.draft
     savedFiles += io.savedFiles
     forwards += io.forwards
@@ -329,7 +352,19 @@ public struct KubectlInvocation: Sendable {
       (terminalRequest, isStreaming) = (request, context.isInShell)
       log(request, nil, now: io.now)
     }
-    if open.isEmpty, draft == nil, !isStreaming, exitCode == nil { finish() }
+    if open.isEmpty, draft == nil, !isStreaming, !isWatchingObject, exitCode == nil { finish() }
+  }
+
+  private mutating func pass(_ order: KubectlIO.WatchOrder) {
+    switch order {
+    case .start(var watch):
+      watch.list.credentials = options.credentials
+      watchOrder = .start(watch)
+      isWatchingObject = true
+    case .stop:
+      watchOrder = .stop
+      isWatchingObject = false
+    }
   }
 }
 
@@ -355,7 +390,7 @@ struct KubectlIO {
   var failureCode: Int32 = 1
   /// The world's seed. Set only during `begin`.
   fileprivate(set) var seed: UInt64 = 0
-  /// The user's wall clock. Set only during `receive` and `follow`.
+  /// The user's wall clock. Set only during `receive`, `observe` and `follow`.
   fileprivate(set) var now: Timestamp = .powerOn
   fileprivate(set) var versions: (client: String, server: String) = ("", "")
 
@@ -365,6 +400,18 @@ struct KubectlIO {
   fileprivate var stream: APIRequest?
   fileprivate var savedFiles: [(name: String, text: String)] = []
   fileprivate var forwards: [(local: Int32, pod: ObjectKey, port: Int32)] = []
+
+  enum WatchOrder {
+    case start(ObjectWatch)
+    case stop
+  }
+
+  fileprivate var watchOrder: WatchOrder?
+
+  /// Replaces the verb's watch. `KubectlVerb.observe` receives its events.
+  mutating func watch(_ watch: ObjectWatch) { watchOrder = .start(watch) }
+
+  mutating func stopWatching() { watchOrder = .stop }
 
   mutating func edit(_ text: String) { draft = text }
 
@@ -482,7 +529,9 @@ protocol KubectlVerb: Sendable {
   var awaited: KubectlWait? { get }
   mutating func begin(_ io: inout KubectlIO)
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO)
-  /// Handles events from the verb's watch.
+  /// Handles an event of the `ObjectWatch` that the verb waits on.
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO)
+  /// Handles the events of `--watch`.
   mutating func follow(_ events: [WatchEvent], _ io: inout KubectlIO)
   /// Handles the text returned by the user's editor.
   mutating func edited(_ text: String, in file: String, _ io: inout KubectlIO)
@@ -495,6 +544,7 @@ extension KubectlVerb {
   static var isReading: Bool { false }
   var isReading: Bool { Self.isReading }
   var awaited: KubectlWait? { .other }
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {}
   mutating func follow(_ events: [WatchEvent], _ io: inout KubectlIO) {}
   mutating func edited(_ text: String, in file: String, _ io: inout KubectlIO) {}
 }

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// What a command waits for between its polls.
+/// What a command waits for the cluster to do.
 package enum KubectlWait: Sendable {
   /// The API server has refused to evict a pod, for the reason that it gives.
   case eviction(pod: String, refusal: String?)

@@ -47,7 +47,7 @@ struct ReplaceVerb: KubectlVerb {
     delete(&io) { $0.begin(&$1) }
   }
 
-  /// Runs one step of the deletion, which is done when no request is pending.
+  /// Runs one step of the deletion, which is done when no request or watch is open.
   private mutating func delete(
     _ io: inout KubectlIO, _ step: (inout DeleteVerb, inout KubectlIO) -> Void
   ) {
@@ -55,8 +55,13 @@ struct ReplaceVerb: KubectlVerb {
     let before = io.requests.count
     step(&verb, &io)
     open += io.requests.count - before
-    deletion = open == 0 ? nil : verb
-    if open == 0, !io.hasFailed { goOn(&io) }
+    let isDone = open == 0 && !verb.isWatching
+    deletion = isDone ? nil : verb
+    if isDone, !io.hasFailed { goOn(&io) }
+  }
+
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
+    delete(&io) { $0.observe(event, &$1) }
   }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {

@@ -22,8 +22,7 @@ extension KubectlFlags {
   }
 
   private func bool(_ text: String, of name: String) throws(KubectlProblem) -> Bool {
-    if ["1", "t", "T", "true", "TRUE", "True"].contains(text) { return true }
-    if ["0", "f", "F", "false", "FALSE", "False"].contains(text) { return false }
+    if let value = Bool(flagValue: text) { return value }
     throw invalid(text, of: name, "strconv.ParseBool: parsing \"\(text)\": invalid syntax")
   }
 
@@ -65,5 +64,16 @@ extension KubectlFlags {
 
   private func invalid(_ text: String, of name: String, _ why: String) -> KubectlProblem {
     problem("invalid argument \"\(text)\" for \"\(shown(name))\" flag: \(why)")
+  }
+}
+
+extension Bool {
+  /// Go's `strconv.ParseBool`.
+  init?(flagValue text: String) {
+    switch text {
+    case "1", "t", "T", "true", "TRUE", "True": self = true
+    case "0", "f", "F", "false", "FALSE", "False": self = false
+    default: return nil
+    }
   }
 }

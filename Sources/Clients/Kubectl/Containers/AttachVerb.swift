@@ -10,14 +10,7 @@ struct AttachVerb: KubectlVerb {
   private var finder: PodFinder?
   private var container: String
   private var pod: Pod?
-  private var poll: ObjectPoll?
-  private var polls: Int = 0
   private var exitCode: Int32 = 0
-
-  private static let pollTag: Int = -1
-  private static let pollInterval: Span = .milliseconds(250)
-  /// `--pod-running-timeout`, in polls.
-  private static let pollLimit: Int = 240
 
   init(_ arguments: KubectlArguments, after first: APIRequest, container: String) {
     (self.arguments, self.first, self.container) = (arguments, first, container)
@@ -61,7 +54,6 @@ struct AttachVerb: KubectlVerb {
   mutating func begin(_ io: inout KubectlIO) { io.send(first) }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
-    if request.tag == Self.pollTag { return look(response, &io) }
     if request.request.verb == .delete, let key = pod?.key {
       return io.print("pod \"\(key.name)\" deleted from \(key.namespace) namespace")
     }
@@ -76,25 +68,36 @@ struct AttachVerb: KubectlVerb {
     }
     var found = finder?.pods(in: response, &io).first
     if finder == nil, case .object(let object) = response { found = object.pod }
-    guard let found else { return }
+    if let found { choose(found, &io) }
+  }
+
+  private mutating func choose(_ found: Pod, _ io: inout KubectlIO) {
     if finder != nil, let problem = problem(attachingTo: found) {
       return io.fail("error: " + problem)
     }
     (pod, finder) = (found, nil)
     if container.isEmpty { container = PodFinder.defaultContainer(of: found, &io) }
-    follow(found, &io)
+    if !attach(to: found, &io) { watchPod(&io) }
   }
 
-  private mutating func look(_ response: APIResponse, _ io: inout KubectlIO) {
-    switch poll?.receive(response, &io) {
-    case .found(let object)?:
-      pod = object.pod
-      if let pod { follow(pod, &io) }
-    case .gone?:
-      io.fail(.notFound(.pod, pod?.key.name ?? ""))
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
+    guard let known = pod else {
+      if let found = finder?.pod(in: event, &io) { choose(found, &io) }
+      return
+    }
+    switch event {
+    case .found(let object):
+      // After an attach has failed, only a new state is worth another try.
+      guard let changed = object.pod, changed.status != known.status else { return }
+      pod = changed
+      if attach(to: changed, &io) { io.stopWatching() }
+    case .absent, .deleted:
+      io.stopWatching()
+      io.fail(.notFound(.pod, known.key.name))
       finish(&io)
-    case .unknown?: wait(Self.pollInterval, &io)
-    case nil: break
+    case .timedOut:
+      io.fail("error: " + ObjectWatch.timeoutText)
+      finish(&io)
     }
   }
 
@@ -109,7 +112,8 @@ struct AttachVerb: KubectlVerb {
       + "\(pod.key.name) out of: " + names.joined(separator: ", ")
   }
 
-  private mutating func follow(_ pod: Pod, _ io: inout KubectlIO) {
+  /// Returns false if it is too early.
+  private mutating func attach(to pod: Pod, _ io: inout KubectlIO) -> Bool {
     let json = pod.status.json
     let status = (json.items("containerStatuses") + json.items("ephemeralContainerStatuses"))
       .first { $0.string("name") == container }
@@ -117,7 +121,8 @@ struct AttachVerb: KubectlVerb {
       ?? (isOwn ? status?["lastState"]?["terminated"] : nil)
     {
       exitCode = Int32(clamping: end["exitCode"]?.integerValue ?? 0)
-      return printLog(&io)
+      printLog(&io)
+      return true
     }
     // Without a shell there is nobody to type, so it waits for the end.
     if status?["state"]?["running"] != nil, arguments.context.isInShell {
@@ -127,19 +132,15 @@ struct AttachVerb: KubectlVerb {
       }
       var request = APIRequest.exec(in: pod.key, options)
       request.subresource = .attach
-      return io.connect(request)
+      io.connect(request)
+      return true
     }
-    wait(Self.pollInterval, &io)
+    return false
   }
 
-  private mutating func wait(_ delay: Span, _ io: inout KubectlIO) {
-    polls += 1
-    guard let pod, polls <= Self.pollLimit else {
-      io.fail("error: timed out waiting for the condition")
-      return finish(&io)
-    }
-    poll = poll ?? ObjectPoll(ObjectReference(.pod, pod.key), tag: Self.pollTag, mayGet: true)
-    poll?.ask(after: delay, &io)
+  private func watchPod(_ io: inout KubectlIO) {
+    guard let pod else { return }
+    io.watch(ObjectWatch(ObjectReference(.pod, pod.key), timeout: PodFinder.podRunningTimeout))
   }
 
   /// The command has just made the container.
@@ -157,7 +158,7 @@ struct AttachVerb: KubectlVerb {
       exitCode = code
       finish(&io)
     // It has ended in the meantime.
-    case .failure(let status) where isOwn && status.code != 403: wait(.seconds(1), &io)
+    case .failure(let status) where isOwn && status.code != 403: watchPod(&io)
     case .failure(let status): io.fail(status)
     }
   }

@@ -67,6 +67,10 @@ struct DebugVerb: KubectlVerb {
     io.send(write)
   }
 
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
+    attach?.observe(event, &io)
+  }
+
   mutating func streamEnded(_ result: Result<Int32, APIStatus>, _ io: inout KubectlIO) {
     attach?.streamEnded(result, &io)
   }

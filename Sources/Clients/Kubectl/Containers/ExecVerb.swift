@@ -3,7 +3,7 @@ import KubeAPI
 /// `kubectl exec`. With a terminal it only finds the container, and the caller connects to it.
 struct ExecVerb: KubectlVerb {
   private let arguments: KubectlArguments
-  private let finder: PodFinder
+  private var finder: PodFinder
   private let command: [String]
   let opensTerminal: Bool
 
@@ -49,7 +49,14 @@ struct ExecVerb: KubectlVerb {
     if case .status(let status) = response, request.request.subresource == .exec {
       return streamEnded(.failure(status), &io)
     }
-    guard let pod: Pod = finder.pods(in: response, &io).first else { return }
+    if let pod = finder.pods(in: response, &io).first { execute(in: pod, &io) }
+  }
+
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
+    if let pod = finder.pod(in: event, &io) { execute(in: pod, &io) }
+  }
+
+  private mutating func execute(in pod: Pod, _ io: inout KubectlIO) {
     guard !["Succeeded", "Failed"].contains(pod.status.phase) else {
       return io.fail(
         "error: cannot exec into a container in a completed pod; current phase is \(pod.status.phase)"

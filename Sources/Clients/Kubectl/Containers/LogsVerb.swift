@@ -6,9 +6,11 @@ struct LogsVerb: KubectlVerb {
   static var isReading: Bool { true }
 
   private let arguments: KubectlArguments
-  private let finder: PodFinder
+  private var finder: PodFinder
   private var options: LogOptions = LogOptions()
   private(set) var isFollowing: Bool = false
+
+  private static let podRunningTimeout: Span = .seconds(20)
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
     self.arguments = arguments
@@ -23,6 +25,7 @@ struct LogsVerb: KubectlVerb {
           + "POD or TYPE/NAME is a required argument for the logs command")
     }
     finder = try words.isEmpty ? PodFinder(selecting: arguments) : PodFinder(words[0], arguments)
+    finder.timeout = Self.podRunningTimeout
     options.container = arguments["container"] ?? words.dropFirst().first ?? ""
     options.previous = arguments.isSet("previous")
     options.timestamps = arguments.isSet("timestamps")
@@ -70,6 +73,10 @@ struct LogsVerb: KubectlVerb {
     asked.cursor = output.cursor
     isFollowing = true
     io.send(.log(of: request.request.key, asked), after: .seconds(1))
+  }
+
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
+    if let pod = finder.pod(in: event, &io) { ask([pod], &io) }
   }
 
   private func ask(_ pods: [Pod], _ io: inout KubectlIO) {

@@ -1,9 +1,17 @@
+import Basics
 import KubeAPI
 
 /// Finds the pod that `NAME` or `TYPE/NAME` refers to, and the container to use in it.
 struct PodFinder: Sendable {
   /// The first request to send.
   let request: APIRequest
+  /// How long it waits for a workload's first pod.
+  var timeout: Span = podRunningTimeout
+  /// The list of the workload's pods, once it is sent.
+  private var podList: APIRequest?
+
+  /// The default of `--pod-running-timeout`.
+  static let podRunningTimeout: Span = .seconds(60)
 
   init(_ word: String, _ arguments: KubectlArguments) throws(KubectlProblem) {
     let (kind, name) = try arguments.resources([word.contains("/") ? word : "pods/" + word]).named[
@@ -17,16 +25,18 @@ struct PodFinder: Sendable {
     request = list
   }
 
-  /// The pods, with a workload's ready ones first. Empty after a failure or while a request is
-  /// pending.
-  func pods(in response: APIResponse, _ io: inout KubectlIO) -> [Pod] {
+  /// The pods, with a workload's ready ones first. Empty after a failure or while a request or a
+  /// watch is pending.
+  mutating func pods(in response: APIResponse, _ io: inout KubectlIO) -> [Pod] {
     switch response {
     case .status(let status): io.fail(status)
     case .list(let items, _, _) where request.verb == .list:
       if items.isEmpty { io.warn("No resources found in \(request.namespace) namespace.") }
       return items.compactMap(\.pod)
-    case .list(let items, _, _):
-      if items.isEmpty { io.fail("error: \(request.kind.printed(request.name)) has no pods") }
+    case .list(let items, let version, _):
+      if items.isEmpty, let podList {
+        io.watch(ObjectWatch(after: podList, at: version, timeout: timeout))
+      }
       return items.compactMap(\.pod).sorted { Self.rank($0) < Self.rank($1) }
     case .object(let object):
       if let pod: Pod = object.pod { return [pod] }
@@ -40,11 +50,20 @@ struct PodFinder: Sendable {
       if selector.isEmpty {
         io.fail("error: \(object.printedName) does not select pods")
       } else {
+        podList = list
         io.send(list)
       }
     default: break
     }
     return []
+  }
+
+  /// The first pod of a workload that had none.
+  func pod(in event: ObjectWatch.Event, _ io: inout KubectlIO) -> Pod? {
+    if case .timedOut = event { io.fail("error: " + ObjectWatch.timeoutText) }
+    guard case .found(let object) = event else { return nil }
+    io.stopWatching()
+    return object.pod
   }
 
   private static func rank(_ pod: Pod) -> Int {

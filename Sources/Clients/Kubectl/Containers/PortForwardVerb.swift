@@ -5,7 +5,7 @@ import KubeAPI
 struct PortForwardVerb: KubectlVerb {
   static var isReading: Bool { true }
 
-  private let finder: PodFinder
+  private var finder: PodFinder
   private var ports: [(local: Int32, remote: String)] = []
   private var service: Service?
   private var isListening: Bool = false
@@ -30,7 +30,14 @@ struct PortForwardVerb: KubectlVerb {
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if isListening, response.refusal != nil { return io.fail("error: lost connection to pod") }
     if case .object(let object) = response, object.kind == .service { service = object.service }
-    guard let pod = finder.pods(in: response, &io).first else { return }
+    if let pod = finder.pods(in: response, &io).first { forward(to: pod, &io) }
+  }
+
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
+    if let pod = finder.pod(in: event, &io) { forward(to: pod, &io) }
+  }
+
+  private mutating func forward(to pod: Pod, _ io: inout KubectlIO) {
     guard pod.status.phase == "Running" else {
       return io.fail(
         "error: unable to forward port because pod is not running. Current status=\(pod.status.phase)"

@@ -12,7 +12,7 @@ struct DeleteVerb: KubectlVerb {
   private var named: [(kind: ResourceKind, key: ObjectKey, file: String)] = []
   private let arguments: KubectlArguments
   private let grace: Int64?
-  private let propagation: String
+  private let cascade: Cascade
   private let dryRun: DryRun
   private let ignoresNotFound: Bool
   private let isNameOnly: Bool
@@ -24,13 +24,12 @@ struct DeleteVerb: KubectlVerb {
   private var leaving: [(kind: ResourceKind, key: ObjectKey, uid: UID?)] = []
   private let timeout: Span
   private var waitsSince: Timestamp?
-  /// Nil while the first of `leaving` is being read with a plain get.
-  private var poll: ObjectPoll?
+  private(set) var isWatching: Bool = false
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
     self.arguments = arguments
     grace = try Self.grace(arguments)
-    propagation = try Self.propagation(arguments["cascade"] ?? "background")
+    cascade = try Cascade(arguments)
     dryRun = try DryRun(arguments)
     let limit = try arguments.duration("timeout") ?? .zero
     timeout = limit == .zero ? .hours(168) : limit
@@ -72,18 +71,6 @@ struct DeleteVerb: KubectlVerb {
     selectors = try ListSelectors(arguments, of: chosen)
   }
 
-  private static func propagation(_ cascade: String) throws(KubectlProblem) -> String {
-    switch cascade {
-    case "background": return "Background"
-    case "foreground": return "Foreground"
-    case "orphan": return "Orphan"
-    default:
-      throw KubectlProblem(
-        message: "error: invalid cascade value (\(cascade)). Must be \"background\", "
-          + "\"foreground\", or \"orphan\"")
-    }
-  }
-
   /// The grace period in seconds; nil uses each object's own (`DeleteOptions.Complete` and
   /// `Validate`).
   private static func grace(_ arguments: KubectlArguments) throws(KubectlProblem) -> Int64? {
@@ -107,6 +94,7 @@ struct DeleteVerb: KubectlVerb {
   }
 
   mutating func begin(_ io: inout KubectlIO) {
+    if let warning = cascade.warning { io.warn(warning) }
     if grace == 0 {
       io.warn(
         "Warning: Immediate deletion does not wait for confirmation that the running resource has "
@@ -145,7 +133,7 @@ struct DeleteVerb: KubectlVerb {
     var request = APIRequest(.delete, kind, namespace: key.namespace, name: key.name)
     request.options.gracePeriodSeconds = grace
     request.options.dryRun = dryRun == .server
-    request.options.propagationPolicy = propagation
+    request.options.propagationPolicy = cascade.propagationPolicy
     io.send(request, tag: Tag.delete)
     pending += 1
   }
@@ -196,45 +184,46 @@ struct DeleteVerb: KubectlVerb {
   }
 
   private mutating func waitForNext(_ io: inout KubectlIO) {
-    poll = nil
+    isWatching = false
+    io.stopWatching()
     guard let next = leaving.first else { return }
     io.send(.get(ObjectReference(next.kind, next.key)), tag: Tag.wait)
   }
 
   private mutating func look(_ response: APIResponse, _ io: inout KubectlIO) {
     guard let next = leaving.first else { return }
-    if poll == nil, let status = response.refusal, !status.isNotFound {
-      // A user who may delete an object and not read it is simply not kept waiting.
-      if status.reason != .forbidden { io.fail(atEnd: .status(status)) }
+    if case .object(let object) = response, !isReplacement(object) {
+      let start = waitsSince ?? io.now
+      waitsSince = start
+      isWatching = true
+      let target = ObjectReference(next.kind, next.key)
+      return io.watch(ObjectWatch(target, timeout: timeout - (io.now - start)))
+    }
+    // A user who may delete an object and not read it is simply not kept waiting.
+    if let status = response.refusal, !status.isNotFound, status.reason != .forbidden {
+      io.fail(atEnd: .status(status))
+    }
+    leaving.removeFirst()
+    waitForNext(&io)
+  }
+
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
+    guard let next = leaving.first else { return }
+    switch event {
+    case .found(let object) where !isReplacement(object): break
+    case .found, .absent, .deleted:
       leaving.removeFirst()
-      return waitForNext(&io)
+      waitForNext(&io)
+    case .timedOut:
+      isWatching = false
+      io.fail("error: \(ObjectWatch.timeoutText) on \(next.kind.plural)/\(next.key.name)")
     }
-    let first = ObjectPoll.Look(response)
-    guard let found = poll == nil ? first : poll?.receive(response, &io) else { return }
-    let isGone =
-      switch found {
-      case .gone: true
-      // A different UID means that the deleted object is gone and its name was reused.
-      case .found(let object): next.uid.map { $0 != object.metadata.uid } ?? false
-      case .unknown: false
-      }
-    if isGone {
-      leaving.removeFirst()
-      return waitForNext(&io)
-    }
-    let start = waitsSince ?? io.now
-    waitsSince = start
-    let left = timeout - (io.now - start)
-    guard left > .zero else {
-      return io.fail(
-        "error: timed out waiting for the condition on \(next.kind.plural)/\(next.key.name)")
-    }
-    if poll == nil {
-      poll = ObjectPoll(ObjectReference(next.kind, next.key), tag: Tag.wait, mayGet: true)
-      poll?.ask(after: .zero, &io)
-    } else {
-      poll?.ask(after: min(left, ObjectPoll.interval), &io)
-    }
+  }
+
+  /// A different UID means that the deleted object is gone and its name was reused.
+  private func isReplacement(_ object: APIObject) -> Bool {
+    guard let uid = leaving.first?.uid else { return false }
+    return uid != object.metadata.uid
   }
 }
 

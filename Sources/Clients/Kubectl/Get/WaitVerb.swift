@@ -19,8 +19,9 @@ struct WaitVerb: KubectlVerb {
   /// The index of the first goal that the current object has not reached.
   private var goal = 0
   private var startedAt: Timestamp?
-  /// Nil while the current object is being read with a plain get.
-  private var poll: ObjectPoll?
+
+  /// `--for=create` is the one goal that kubectl polls for.
+  private static let creationInterval: Span = .milliseconds(500)
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
     var goals: [Goal] = []
@@ -109,10 +110,9 @@ struct WaitVerb: KubectlVerb {
     if request.tag == ObjectQuery.firstFreeTag { return look(response, &io) }
     guard let objects = query.receive(request, response, &io) else { return }
     if waitsForCreation, !query.hasFailed, objects.isEmpty || objects.count < query.named.count {
-      guard let delay = delay(io.now) else {
-        return io.fail("error: timed out waiting for the condition")
-      }
-      return query.begin(&io, after: delay)
+      let left = timeLeft(at: io.now)
+      guard left > .zero else { return io.fail("error: " + ObjectWatch.timeoutText) }
+      return query.begin(&io, after: min(left, Self.creationInterval))
     }
     if objects.isEmpty, !waitsForDeletion, !query.hasFailed {
       return io.fail("error: no matching resources found")
@@ -121,16 +121,13 @@ struct WaitVerb: KubectlVerb {
     turn(&io)
   }
 
-  /// The delay before the next poll; nil after the timeout.
-  private func delay(_ now: Timestamp) -> Span? {
-    let left = timeout - (now - (startedAt ?? now))
-    return left > .zero ? min(left, ObjectPoll.interval) : nil
-  }
+  /// All objects and goals share the timeout.
+  private func timeLeft(at now: Timestamp) -> Span { timeout - (now - (startedAt ?? now)) }
 
   /// Starts on the current object's current goal.
   private mutating func turn(_ io: inout KubectlIO) {
+    io.stopWatching()
     guard let target = targets.first else { return }
-    poll = nil
     switch goals[goal] {
     case .created: reached(&io)
     case .condition where timeout > .zero, .path where timeout > .zero: watch(target, &io)
@@ -139,9 +136,8 @@ struct WaitVerb: KubectlVerb {
     }
   }
 
-  private mutating func watch(_ target: APIObject, _ io: inout KubectlIO) {
-    poll = ObjectPoll(target.reference, tag: ObjectQuery.firstFreeTag, mayGet: !query.named.isEmpty)
-    poll?.ask(after: .zero, &io)
+  private func watch(_ target: APIObject, _ io: inout KubectlIO) {
+    io.watch(ObjectWatch(target.reference, timeout: timeLeft(at: io.now)))
   }
 
   private mutating func reached(_ io: inout KubectlIO) {
@@ -161,37 +157,40 @@ struct WaitVerb: KubectlVerb {
     turn(&io)
   }
 
+  /// Handles the plain get that comes before a wait for deletion, or in place of a wait.
   private mutating func look(_ response: APIResponse, _ io: inout KubectlIO) {
+    if let status = response.refusal {
+      return status.isNotFound ? observe(.absent, &io) : give(up: .status(status), &io)
+    }
+    guard case .object(let object) = response, !settle(on: object, &io) else { return }
+    guard timeout == .zero else { return watch(object, &io) }
+    give(up: .words("condition not met for \(object.kind.plural)/\(object.key.name)"), &io)
+  }
+
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
     guard let target = targets.first else { return }
-    if poll == nil, let status = response.refusal, !status.isNotFound {
-      return give(up: .status(status), &io)
+    switch (event, goals[goal]) {
+    case (.found(let object), _): _ = settle(on: object, &io)
+    case (.absent, .deleted), (.deleted, .deleted): reached(&io)
+    case (.absent, _): give(up: .status(.notFound(target.kind, target.key.name)), &io)
+    // A new object of the same name may still meet the condition.
+    case (.deleted, _): break
+    case (.timedOut, _):
+      let name = target.kind.plural + "/" + target.key.name
+      give(up: .words("\(ObjectWatch.timeoutText) on \(name)"), &io)
     }
-    let isWatching = poll != nil
-    let first = ObjectPoll.Look(response)
-    guard let found = isWatching ? poll?.receive(response, &io) : first else { return }
-    var verdict = Verdict.not
-    switch found {
-    case .found(let object):
-      let isReplaced = object.metadata.uid != target.metadata.uid
-      if case .deleted = goals[goal], isReplaced { return reached(&io) }
-      verdict = judge(object)
-      targets[0] = object
-    case .gone:
-      if case .deleted = goals[goal] { return reached(&io) }
-      return give(up: .status(.notFound(target.kind, target.key.name)), &io)
-    case .unknown: break
-    }
+  }
+
+  /// Moves on if this state of the object decides the current goal. Returns whether it does.
+  private mutating func settle(on object: APIObject, _ io: inout KubectlIO) -> Bool {
+    let verdict = judge(object)
+    targets[0] = object
     switch verdict {
-    case .met: return reached(&io)
-    case .never(let problem): return give(up: .words(problem), &io)
-    case .not: break
+    case .met: reached(&io)
+    case .never(let problem): give(up: .words(problem), &io)
+    case .not: return false
     }
-    let name = target.kind.plural + "/" + target.key.name
-    if timeout == .zero { return give(up: .words("condition not met for \(name)"), &io) }
-    guard let delay = delay(io.now) else {
-      return give(up: .words("timed out waiting for the condition on \(name)"), &io)
-    }
-    if isWatching { poll?.ask(after: delay, &io) } else { watch(target, &io) }
+    return true
   }
 
   private enum Verdict {
@@ -202,7 +201,7 @@ struct WaitVerb: KubectlVerb {
   private func judge(_ object: APIObject) -> Verdict {
     switch goals[goal] {
     case .created: return .met
-    case .deleted: return .not
+    case .deleted: return object.metadata.uid == targets[0].metadata.uid ? .not : .met
     case .condition(let type, let status):
       return Self.isTrue(type, status, object.json()) ? .met : .not
     case .path(let path, let wanted):

@@ -30,6 +30,11 @@ struct DrainVerb: KubectlVerb {
   private var evictedAt: Timestamp?
   private let grace: Int64?
   private let dryRun: DryRun
+  private var usesEviction: Bool { !arguments.isSet("disable-eviction") }
+
+  /// A drain polls for its pods' deletion, as the real one does.
+  private static let pollInterval: Span = .seconds(1)
+  private static let retryDelay: Span = .seconds(5)
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
     cordoning = try Cordoning(arguments, isCordon: true)
@@ -66,14 +71,16 @@ struct DrainVerb: KubectlVerb {
       if unreadDaemonSets == 0 { evict(&io) }
     case (Tag.list, .status(let status)): giveUp(status.message, &io)
     case (Tag.retry, _): retry(request.request.key, response, &io)
+    case (Tag.evict, _) where !usesEviction: deleted(request.request.key, response, &io)
     case (Tag.evict, .status(let status)) where status.code >= 400 || status.code == 0:
       refused(request, status, &io)
     case (Tag.evict, _) where dryRun == .server: gone(request.request.key, &io)
     case (Tag.evict, _): wait(request.request.key, &io, after: .zero)
     case (Tag.wait, .object(let object)): look(object, &io)
     case (Tag.wait, .status(let status)) where status.isNotFound: gone(request.request.key, &io)
-    // Retry a failed poll, as kubectl does.
-    case (Tag.wait, _): wait(request.request.key, &io, after: .seconds(1))
+    case (Tag.wait, .status(let status)):
+      io.print("pod/\(request.request.name) \(usesEviction ? "eviction" : "deletion") failed")
+      stopWaiting(for: request.request.key, status.message, &io)
     default: break
     }
   }
@@ -132,6 +139,7 @@ struct DrainVerb: KubectlVerb {
     }
     if wanted.isEmpty || dryRun == .client { return finish(&io) }
     leaving = wanted.map { ($0.key, $0.metadata.uid) }
+    guard usesEviction else { return send(wanted[0].key, &io) }
     for pod in wanted {
       announce(pod.key, &io)
       send(pod.key, &io)
@@ -139,7 +147,20 @@ struct DrainVerb: KubectlVerb {
   }
 
   private func announce(_ pod: ObjectKey, _ io: inout KubectlIO) {
-    if !arguments.isSet("disable-eviction") { io.print("evicting pod \(pod.text)\(dryRun.suffix)") }
+    io.print("evicting pod \(pod.text)\(dryRun.suffix)")
+  }
+
+  /// Without eviction, pods are deleted one by one until a deletion fails, and then awaited.
+  private mutating func deleted(_ pod: ObjectKey, _ response: APIResponse, _ io: inout KubectlIO) {
+    if let status = response.refusal, !status.isNotFound {
+      for entry in leaving { abandon(entry.pod, status.message, &io) }
+    } else if let next = leaving.drop(while: { $0.pod != pod }).dropFirst().first {
+      send(next.pod, &io)
+    } else if dryRun == .server {
+      for entry in leaving { gone(entry.pod, &io) }
+    } else {
+      for entry in leaving { wait(entry.pod, &io, after: .zero) }
+    }
   }
 
   /// Retries an eviction that a disruption budget blocked, unless the pod was replaced or the
@@ -152,14 +173,14 @@ struct DrainVerb: KubectlVerb {
     }
     announce(pod, &io)
     guard let timeout, let evictedAt, io.now - evictedAt >= timeout else { return send(pod, &io) }
-    abandon(pod, "global timeout reached: \(timeout.brief)", &io)
+    stopEvicting(pod, "global timeout reached: \(timeout.brief)", &io)
   }
 
   private func send(_ pod: ObjectKey, _ io: inout KubectlIO) {
     var request = APIRequest(
-      arguments.isSet("disable-eviction") ? .delete : .create, .pod, namespace: pod.namespace,
+      usesEviction ? .create : .delete, .pod, namespace: pod.namespace,
       name: pod.name)
-    if !arguments.isSet("disable-eviction") { request.subresource = .eviction }
+    if usesEviction { request.subresource = .eviction }
     request.options.gracePeriodSeconds = grace
     request.options.dryRun = dryRun == .server
     io.send(request, tag: Tag.evict)
@@ -175,18 +196,24 @@ struct DrainVerb: KubectlVerb {
         "error when evicting pods/\"\(pod.name)\" -n \"\(pod.namespace)\" (will retry after 5s): "
           + status.message)
       blocked.append((pod, status.causes.first?.message))
-      return wait(pod, &io, after: .seconds(5), tag: Tag.retry)
+      return wait(pod, &io, after: Self.retryDelay, tag: Tag.retry)
     }
-    abandon(pod, status.message, &io)
+    stopEvicting(pod, status.message, &io)
+  }
+
+  private mutating func stopEvicting(_ pod: ObjectKey, _ error: String, _ io: inout KubectlIO) {
+    abandon(pod, "error when evicting pods/\"\(pod.name)\" -n \"\(pod.namespace)\": \(error)", &io)
+  }
+
+  private mutating func stopWaiting(for pod: ObjectKey, _ error: String, _ io: inout KubectlIO) {
+    let context =
+      "error when waiting for pod \"\(pod.name)\" in namespace \"\(pod.namespace)\" to terminate: "
+    abandon(pod, usesEviction ? context + error : error, &io)
   }
 
   private mutating func abandon(_ pod: ObjectKey, _ error: String, _ io: inout KubectlIO) {
     leaving.removeAll { $0.pod == pod }
-    stuck.append(
-      (
-        pod,
-        "error when evicting pods/\"\(pod.name)\" -n \"\(pod.namespace)\": \(error)"
-      ))
+    stuck.append((pod, error))
     if leaving.isEmpty { finish(&io) }
   }
 
@@ -198,29 +225,21 @@ struct DrainVerb: KubectlVerb {
 
   private mutating func look(_ object: APIObject, _ io: inout KubectlIO) {
     // A pod with the same name but another UID is a replacement.
-    guard
-      let at = leaving.firstIndex(where: {
-        $0.pod == object.key && $0.uid == object.metadata.uid
-      })
-    else { return gone(object.key, &io) }
-    guard let timeout, let evictedAt, io.now - evictedAt >= timeout else {
-      return wait(object.key, &io, after: .seconds(1))
+    let isSamePod = leaving.contains { $0.pod == object.key && $0.uid == object.metadata.uid }
+    guard isSamePod else { return gone(object.key, &io) }
+    var delay = Self.pollInterval
+    if let timeout, let evictedAt { delay = min(delay, timeout - (io.now - evictedAt)) }
+    guard delay > .zero else {
+      return stopWaiting(for: object.key, "context deadline exceeded", &io)
     }
-    leaving.remove(at: at)
-    stuck.append(
-      (
-        object.key,
-        "error when waiting for pod \"\(object.key.name)\" in namespace "
-          + "\"\(object.key.namespace)\" to terminate: context deadline exceeded"
-      ))
-    if leaving.isEmpty { finish(&io) }
+    wait(object.key, &io, after: delay)
   }
 
   private mutating func gone(_ pod: ObjectKey, _ io: inout KubectlIO) {
     guard let index = leaving.firstIndex(where: { $0.pod == pod }) else { return }
     leaving.remove(at: index)
     if dryRun == .none {
-      io.print("pod/\(pod.name) \(arguments.isSet("disable-eviction") ? "deleted" : "evicted")")
+      io.print("pod/\(pod.name) \(usesEviction ? "evicted" : "deleted")")
     }
     if leaving.isEmpty { finish(&io) }
   }
@@ -232,7 +251,7 @@ struct DrainVerb: KubectlVerb {
       io.print("node/\(node) drained\(dryRun.suffix)")
       return goOn(&io)
     }
-    let error = stuck.map(\.error).aggregate
+    let error = usesEviction ? stuck.map(\.error).aggregate : stuck[0].error
     io.warn("There are pending pods in node \"\(node)\" when an error occurred: \(error)")
     for (pod, _) in stuck { io.warn("pod/\(pod.name)") }
     giveUp(error, &io)

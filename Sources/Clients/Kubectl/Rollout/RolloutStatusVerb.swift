@@ -9,11 +9,8 @@ struct RolloutStatusVerb: KubectlVerb {
   private let revision: Int64
   private let timeout: Span?
   private let watches: Bool
-  /// The remaining workloads. The first is the one being polled.
+  /// The remaining workloads. The first is the one being watched.
   private var waiting: [APIObject] = []
-  private var startedAt = Timestamp.powerOn
-  private var seen: Int64 = -1
-  private var poll: ObjectPoll?
 
   init(_ query: ObjectQuery, _ arguments: KubectlArguments) throws(KubectlProblem) {
     self.query = query
@@ -31,30 +28,29 @@ struct RolloutStatusVerb: KubectlVerb {
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
-    if request.tag >= 0 {
-      guard let objects = query.receive(request, response, &io) else { return }
-      if objects.isEmpty { query.reportNoResources(&io) }
-      waiting = objects
-      return start(&io)
-    }
-    guard let current = waiting.first, let found = poll?.receive(response, &io) else { return }
-    switch found {
-    case .found(let object) where object.metadata.uid == current.metadata.uid: look(object, &io)
-    case .found, .gone: end("object has been deleted", &io)
-    case .unknown: ask(&io)
+    guard let objects = query.receive(request, response, &io) else { return }
+    if objects.isEmpty { query.reportNoResources(&io) }
+    waiting = objects
+    start(&io)
+  }
+
+  mutating func observe(_ event: ObjectWatch.Event, _ io: inout KubectlIO) {
+    switch event {
+    case .found(let object): look(object, &io)
+    case .absent: break
+    case .deleted: end("object has been deleted", &io)
+    case .timedOut: end(ObjectWatch.timeoutText, &io)
     }
   }
 
   /// Starts on the first remaining workload.
   private mutating func start(_ io: inout KubectlIO) {
-    startedAt = io.now
-    seen = -1
+    io.stopWatching()
     guard let first = waiting.first else { return }
     guard RolloutRevisions.kinds.contains(first.kind) else {
       return end("no status viewer has been implemented for \(first.kind.groupKind)", &io)
     }
-    poll = ObjectPoll(first.reference, tag: -1, mayGet: !query.named.isEmpty)
-    poll?.ask(after: .zero, &io)
+    io.watch(ObjectWatch(first.reference, timeout: timeout))
   }
 
   private mutating func end(_ problem: String?, _ io: inout KubectlIO) {
@@ -64,27 +60,13 @@ struct RolloutStatusVerb: KubectlVerb {
   }
 
   private mutating func look(_ object: APIObject, _ io: inout KubectlIO) {
-    guard object.resourceVersion != seen else { return ask(&io) }
-    seen = object.resourceVersion
     do throws(KubectlProblem) {
       let (line, isDone) = try Self.status(of: object, revision: revision)
       io.print(line)
-      if isDone || !watches { end(nil, &io) } else { ask(&io) }
+      if isDone || !watches { end(nil, &io) }
     } catch {
       end(error.message, &io)
     }
-  }
-
-  private mutating func ask(_ io: inout KubectlIO) {
-    var delay = ObjectPoll.interval
-    if let timeout {
-      let left = startedAt + timeout - io.now
-      guard left > .zero else {
-        return end("timed out waiting for the condition", &io)
-      }
-      delay = min(delay, left)
-    }
-    poll?.ask(after: delay, &io)
   }
 
   /// The status line, and whether the rollout is complete (`DeploymentStatusViewer.Status`).

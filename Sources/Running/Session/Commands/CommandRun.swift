@@ -36,7 +36,7 @@ package struct CommandRun: Sendable {
   private var stop: Stop?
   package let startedAt: Tick
   /// The time of the last response, or else the start time. The timeout counts from here, because
-  /// commands such as `rollout status` poll.
+  /// commands such as `drain` poll. A quiet watch counts as a response.
   package private(set) var lastResponseAt: Tick
   /// Why the command or its watch ended, if it was interrupted or the watch closed.
   package private(set) var ending: String?
@@ -96,7 +96,7 @@ package struct CommandRun: Sendable {
     }
   }
 
-  /// The server that the command is waiting for; nil between polls, as in `kubectl wait`.
+  /// The server that the command is waiting for; nil while it waits for the cluster instead.
   package var server: String? {
     switch program {
     case .kubectl(let driver): driver.isSleeping ? nil : "the API server"
@@ -224,7 +224,7 @@ package struct CommandRun: Sendable {
   }
 
   /// Call it before a jump. The past replays kubectl's requests, so it can go on from the end of
-  /// the branch. A watch or a shell would get its output twice, and so it ends.
+  /// the branch. `--watch` or a shell would get its output twice, and so it ends.
   mutating func prepareForJump(from branch: BranchID) {
     guard !isFinished, !isRewound else { return }
     guard case .kubectl = program, isAwaited, !opensTerminal else {
@@ -326,7 +326,10 @@ package struct CommandRun: Sendable {
       if case .kubectl(let driver) = program, let number = driver.number, !timeline.isInPast,
         timeline.world.isWaiting(command: number)
       {
+        // A recording has no other sign of how long the command has watched.
+        if driver.isWatchingObject { timeline.command = recorded }
         driver.hangUp(&timeline)
+        timeline.command = nil
       }
     }
     guard case .etcd(var invocation) = program else { return }
@@ -348,6 +351,7 @@ package struct CommandRun: Sendable {
         driver.invocation.dropDraft("plain mode has no editor; use `kubectl patch`")
       }
       lastResponseAt = max(lastResponseAt, driver.lastResponseAt ?? .zero)
+      if driver.isWatchingObject { lastResponseAt = timeline.now }
       ending = driver.watchEnd
       program = .kubectl(driver)
     case .etcd(var invocation):

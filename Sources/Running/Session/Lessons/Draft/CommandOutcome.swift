@@ -19,7 +19,8 @@ struct CommandOutcome {
   /// - Parameter next: when the user made the next change, which a lesson cannot make meanwhile.
   init?(of command: ScenarioStep.Action, inputs: [Int], before next: Tick?, in timeline: Timeline) {
     let start = timeline.world(beforeInput: inputs[0])
-    let lastSent = timeline.inputs[inputs[inputs.count - 1]].at
+    let last = timeline.inputs[inputs[inputs.count - 1]]
+    let lastSent = last.at
     let end = min(next ?? .distantFuture, lastSent + CommandRun.responseTimeout)
     var step = ScenarioStep(command)
     let limit = max(end - start.now, .zero) + Self.answerTime
@@ -34,9 +35,11 @@ struct CommandOutcome {
     let goesOnSending = runner.inputs.contains {
       if case .request = $0.input { $0.at > lastSent + Self.answerTime } else { false }
     }
-    guard goesOnSending || duration >= limit else { return }
+    var wasInterrupted = goesOnSending
+    if case .hangUp = last.input, act.end > lastSent + Self.answerTime { wasInterrupted = true }
+    guard wasInterrupted || duration >= limit else { return }
     exitCode = nil
-    duration = max((goesOnSending ? min(lastSent, end) : end) - start.now, Self.answerTime)
+    duration = max((wasInterrupted ? min(lastSent, end) : end) - start.now, Self.answerTime)
   }
 
   /// Replays a shell's line, which may have needed the user's files on its way.
