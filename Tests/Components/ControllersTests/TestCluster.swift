@@ -22,6 +22,7 @@ struct TestCluster {
   var api = FakeAPIServer()
   var manager = ControllerManager(ControllerManager.Config(identity: "master-1_a", seed: 1))
   var notes: [(at: Tick, subject: ObjectReference?, message: String)] = []
+  var passes: [Pass] = []
   var exits: [String] = []
   var cloudManager: CloudControllerManager?
   var cloud = SimulatedCloud()
@@ -85,6 +86,13 @@ struct TestCluster {
       name: object.metadata.name)
     request.body = .object(object.boxed)
     _ = api.handle(0, request, now: wall)
+    flushWatches()
+  }
+
+  /// Stores an object as it is, with its UID, age and status.
+  mutating func store(_ object: APIObject) {
+    let isNew = api.objects[object.kind]?[object.key] == nil
+    _ = api.put(object, isNew ? .added : .modified)
     flushWatches()
   }
 
@@ -238,7 +246,8 @@ struct TestCluster {
         schedule(span, isCloud ? .toCloudManager(.timer(timer)) : .toManager(.timer(timer)))
       case .note(let note): notes.append((now, note.subject, note.message))
       case .exit(_, let reason): exits.append(reason)
-      case .cancel, .hangUp, .because, .pass: break
+      case .pass(let pass): passes.append(pass)
+      case .cancel, .hangUp, .because: break
       }
     }
   }
