@@ -35,6 +35,52 @@ import Testing
     #expect(cluster.api.all(EndpointSlice.self).map(\.endpoints.count) == [2])
   }
 
+  @Test func aServiceThatAFinalizerHoldsFollowsItsPods() {
+    var cluster = cluster()
+    cluster.change(web) { (service: inout Service) in service.metadata.finalizers = ["a/hold"] }
+    cluster.delete(.service, "default", "web")
+    for pod in cluster.pods() { cluster.delete(.pod, "default", pod.metadata.name) }
+    cluster.run(.seconds(10))
+    let listed = cluster.api.all(EndpointSlice.self).flatMap(\.endpoints).flatMap(\.addresses)
+    #expect(listed.count == 2)
+    #expect(listed.sorted() == cluster.pods().map(\.status.podIP).sorted())
+  }
+
+  @Test func aNewServiceReplacesTheOrphanedSlicesOfItsName() throws {
+    var cluster = cluster()
+    let service: Service = try #require(cluster.api.get(web))
+    cluster.delete(.service, "default", "web", policy: "Orphan")
+    cluster.run(.seconds(5))
+    #expect(cluster.api.list(.endpointSlice).map(\.metadata.ownerReferences.count) == [0])
+    cluster.create(service)
+    cluster.run(.seconds(5))
+    #expect(cluster.api.list(.endpointSlice).map(\.metadata.ownerReferences.count) == [1])
+  }
+
+  @Test(arguments: [
+    EndpointSliceController.Label.managedBy, EndpointSliceController.Label.serviceName,
+  ])
+  func aSliceThatIsLabelledForAnotherIsLeftAlone(label: String) throws {
+    var cluster = cluster()
+    // The process that wrote the slice would take its absence for a stale cache.
+    cluster.restartManager()
+    cluster.run(.seconds(30))
+    let key = try #require(cluster.api.list(.endpointSlice).first).key
+    cluster.change(key) { (slice: inout EndpointSlice) in slice.metadata.labels[label] = "other" }
+    cluster.run(.seconds(2))
+    #expect(cluster.api.all(EndpointSlice.self).map(\.endpoints.count) == [2, 2])
+  }
+
+  @Test(arguments: [("tier", false), ("app", true)])
+  func aPodsLabelWakesOnlyAServiceThatGainsOrLosesIt(label: String, wakes: Bool) throws {
+    var cluster = cluster()
+    cluster.passes = []
+    let key = try #require(cluster.pods().first).key
+    cluster.change(key) { (pod: inout Pod) in pod.metadata.labels[label] = "other" }
+    cluster.run(.milliseconds(500))
+    #expect(cluster.passes.contains { $0.controller == "endpointslice-controller" } == wakes)
+  }
+
   @Test func anEndpointThatIsNoLongerReadyIsCounted() throws {
     var cluster = cluster()
     #expect(cluster.said("writes the endpoints of web: 2 of 2 ready, "))

@@ -24,6 +24,7 @@ public struct EndpointSliceController: Controller {
   /// `endpointSliceChangeMinSyncDelay`: batches the sync after several slices change.
   static let sliceChangeDelay = Span.seconds(1)
   private var tracker = EndpointSliceTracker()
+  private var index: EndpointSliceIndex = EndpointSliceIndex()
   private var triggers = EndpointTriggers()
 
   public init() {}
@@ -47,17 +48,26 @@ public struct EndpointSliceController: Controller {
   private mutating func observe(
     _ delta: Delta, _ slice: EndpointSlice, _ context: inout ControllerContext
   ) {
-    guard slice.metadata.labels[Label.managedBy] == Label.controller,
-      let service = slice.metadata.labels[Label.serviceName]
-    else { return }
-    let key = ObjectKey(namespace: slice.metadata.namespace, name: service)
-    let shouldSync: Bool
-    if case .deleted = delta {
-      shouldSync = tracker.isUnexpected(deletionOf: slice.metadata.name, of: key)
-    } else {
-      shouldSync = tracker.shouldSync(slice, of: key)
+    let service = slice.managedService
+    switch delta {
+    case .added: index.replace(nil, with: slice)
+    case .updated(let old, _):
+      index.replace(old.endpointSlice, with: slice)
+      if let former = old.endpointSlice?.managedService, former != service {
+        resync(former, &context)
+      }
+    case .deleted:
+      index.replace(slice, with: nil)
+      if let service, tracker.isUnexpected(deletionOf: slice.metadata.name, of: service) {
+        resync(service, &context)
+      }
+      return
     }
-    if shouldSync { context.enqueue(ObjectReference(.service, key), after: Self.sliceChangeDelay) }
+    if let service, tracker.shouldSync(slice, of: service) { resync(service, &context) }
+  }
+
+  private func resync(_ service: ObjectKey, _ context: inout ControllerContext) {
+    context.enqueue(ObjectReference(.service, service), after: Self.sliceChangeDelay)
   }
 
   // MARK: Sync
@@ -70,7 +80,7 @@ public struct EndpointSliceController: Controller {
       triggers.forget(key.key)
       return .done
     }
-    guard service.selectsPods, service.metadata.deletionTimestamp == nil else { return .done }
+    guard service.selectsPods else { return .done }
     let existing = slices(of: service, context)
     guard tracker.isFresh(key.key, existing) else {
       return context.fail("EndpointSlice informer cache is out of date")
@@ -88,25 +98,18 @@ public struct EndpointSliceController: Controller {
   }
 
   private func slices(of service: Service, _ context: ControllerContext) -> [EndpointSlice] {
-    var found: [EndpointSlice] = []
-    context[.endpointSlice].owned(by: service.metadata.uid).forEach { _, object in
-      if let slice = object.endpointSlice,
-        slice.metadata.labels[Label.managedBy] == Label.controller,
-        slice.metadata.deletionTimestamp == nil
-      {
-        found.append(slice)
-      }
-      return true
-    }
-    return found
+    index[service.key]
+      .map { ObjectKey(namespace: service.metadata.namespace, name: $0) }
+      .compactMap { context.get($0, as: EndpointSlice.self) }
+      .filter { $0.metadata.deletionTimestamp == nil }
   }
 
   /// Returns the desired endpoints grouped by ports, and the pods that were skipped because their
   /// node is unknown.
   private func desired(
     _ service: Service, _ pods: [Pod], _ context: ControllerContext, _ skipped: inout [String]
-  ) -> [(ports: [EndpointPort], endpoints: [Endpoint])] {
-    var groups: [(ports: [EndpointPort], endpoints: [Endpoint])] = []
+  ) -> [EndpointGroup] {
+    var groups: [EndpointGroup] = []
     let hasNamedPorts = service.spec.ports.contains { port in
       if case .string = port.targetPort { return true }
       return false
@@ -130,7 +133,7 @@ public struct EndpointSliceController: Controller {
         if let at = groups.firstIndex(where: { $0.ports == ports }) {
           groups[at].endpoints.append(endpoint)
         } else {
-          groups.append((ports, [endpoint]))
+          groups.append(EndpointGroup(ports: ports, endpoints: [endpoint]))
         }
       } else {
         groups[0].endpoints.append(endpoint)
@@ -158,57 +161,36 @@ public struct EndpointSliceController: Controller {
   // MARK: Writing
 
   private func apply(
-    _ service: Service, _ groups: [(ports: [EndpointPort], endpoints: [Endpoint])],
+    _ service: Service, _ groups: [EndpointGroup],
     matching: Int, _ existing: [EndpointSlice], _ trigger: Timestamp?,
     _ context: inout ControllerContext
   ) {
-    var created: [EndpointSlice] = []
-    var updated: [EndpointSlice] = []
-    var deleted: [EndpointSlice] = []
-    var figures = EndpointFigures()
-    for group in groups {
-      let plan = EndpointSlicePlan(
-        desired: group.endpoints, existing: existing.filter { $0.ports == group.ports })
-      created += plan.created.map { newSlice(service, group.ports, $0) }
-      updated += plan.updated
-      deleted += plan.deleted
-      figures.add(plan.figures)
-    }
-    // Delete the slices whose ports are no longer in use. An empty placeholder may be kept below.
-    let stale = existing.filter { slice in !groups.contains { $0.ports == slice.ports } }
-    figures.removed += stale.reduce(0) { $0 + $1.endpoints.count }
-    deleted += stale
-    keepPlaceholder(service, existing, &created, &deleted)
-    reuse(&created, &updated, &deleted)
-    relabel(service, existing, &updated, deleted)
-    // If there is no trigger time, this removes the previous annotation.
-    let time = trigger?.rfc3339
-    for at in created.indices {
-      created[at].metadata.annotations[EndpointTriggers.annotation] = time
-    }
-    for at in updated.indices {
-      updated[at].metadata.annotations[EndpointTriggers.annotation] = time
-    }
+    let writes = EndpointSliceWrites(service, desired: groups, existing: existing, trigger: trigger)
     let mostCountedPods = 100
     let isWorthCounting = matching <= mostCountedPods
     let selection =
       isWorthCounting ? selection(of: service, groups, matching: matching, existing) : nil
     context.compare(selection)
-    guard created.count + updated.count + deleted.count > 0 else { return }
+    guard !writes.isEmpty else { return }
     let before: Int = existing.reduce(0) { sum, slice in
       sum + slice.endpoints.count { $0.ready ?? true }
     }
     context.decide(
       service.reference,
-      .writesEndpoints(desired: figures.ready, current: before, changes: figures.text),
+      .writesEndpoints(
+        desired: writes.figures.ready, current: before, changes: writes.figures.text),
       Basis("syncService", comparing: selection))
-    for slice in created { context.call(.create(slice)) }
-    for slice in updated { context.call(.update(slice)) }
-    for slice in deleted { context.call(.delete(.endpointSlice, slice.key)) }
+    for slice in writes.created { context.call(.create(slice)) }
+    for slice in writes.updated { context.call(.update(slice)) }
+    for slice in writes.deleted {
+      let request = APIRequest.delete(.endpointSlice, slice.key)
+      // A slice goes only once its replacement exists.
+      if writes.created.isEmpty { context.call(request) } else { context.then(request) }
+    }
   }
 
   private func selection(
-    of service: Service, _ groups: [(ports: [EndpointPort], endpoints: [Endpoint])], matching: Int,
+    of service: Service, _ groups: [EndpointGroup], matching: Int,
     _ existing: [EndpointSlice]
   ) -> Basis.Comparison {
     func readyPods(_ endpoints: [Endpoint]) -> [String] {
@@ -216,7 +198,7 @@ public struct EndpointSliceController: Controller {
     }
     var kept = 0
     for group in groups {
-      let listed = Set(readyPods(existing.filter { $0.ports == group.ports }.flatMap(\.endpoints)))
+      let listed = Set(readyPods(existing.filter(group.hasPorts).flatMap(\.endpoints)))
       kept += readyPods(group.endpoints).count(where: listed.contains)
     }
     return .labels(
@@ -225,76 +207,6 @@ public struct EndpointSliceController: Controller {
         ready: readyPods(groups.flatMap(\.endpoints)).count,
         listed: readyPods(existing.flatMap(\.endpoints)).count, kept: kept,
         ignoresReadiness: service.spec.publishNotReadyAddresses))
-  }
-
-  /// Ensures that a Service always has at least one slice, even if it is empty.
-  private func keepPlaceholder(
-    _ service: Service, _ existing: [EndpointSlice], _ created: inout [EndpointSlice],
-    _ deleted: inout [EndpointSlice]
-  ) {
-    guard created.isEmpty, existing.count == deleted.count else { return }
-    if deleted.count == 1, deleted[0].endpoints.isEmpty, deleted[0].ports.isEmpty {
-      deleted = []
-    } else {
-      created.append(newSlice(service, [], []))
-    }
-  }
-
-  /// Merges a create and a delete into one update, which saves a write.
-  private func reuse(
-    _ created: inout [EndpointSlice], _ updated: inout [EndpointSlice],
-    _ deleted: inout [EndpointSlice]
-  ) {
-    while let old = deleted.first, var new = created.popLast() {
-      new.metadata.name = old.metadata.name
-      new.metadata.generateName = old.metadata.generateName
-      new.metadata.uid = old.metadata.uid
-      new.metadata.creationTimestamp = old.metadata.creationTimestamp
-      new.metadata.generation = old.metadata.generation
-      new.resourceVersion = old.resourceVersion
-      updated.append(new)
-      deleted.removeFirst()
-    }
-  }
-
-  /// Copies the Service's labels to its slices.
-  private func relabel(
-    _ service: Service, _ existing: [EndpointSlice], _ updated: inout [EndpointSlice],
-    _ deleted: [EndpointSlice]
-  ) {
-    let wanted = labels(service)
-    for at in updated.indices { updated[at].metadata.labels = wanted }
-    for slice in existing where slice.metadata.labels != wanted {
-      let name = slice.metadata.name
-      guard !updated.contains(where: { $0.metadata.name == name }),
-        !deleted.contains(where: { $0.metadata.name == name })
-      else { continue }
-      var copy = slice
-      copy.metadata.labels = wanted
-      updated.append(copy)
-    }
-  }
-
-  private func labels(_ service: Service) -> StringMap {
-    var labels = service.metadata.labels
-    labels[Label.serviceName] = service.metadata.name
-    labels[Label.managedBy] = Label.controller
-    labels[Label.headless] = service.spec.clusterIP == "None" ? "" : nil
-    return labels
-  }
-
-  private func newSlice(
-    _ service: Service, _ ports: [EndpointPort], _ endpoints: [Endpoint]
-  ) -> EndpointSlice {
-    var slice = EndpointSlice()
-    slice.metadata.generateName = service.metadata.name + "-"
-    slice.metadata.namespace = service.metadata.namespace
-    slice.metadata.labels = labels(service)
-    slice.metadata.ownerReferences = [.controller(of: service)]
-    slice.addressType = service.spec.ipFamilies.first ?? "IPv4"
-    slice.ports = ports
-    slice.endpoints = endpoints
-    return slice
   }
 
   public mutating func answered(

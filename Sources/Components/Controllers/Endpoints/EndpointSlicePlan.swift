@@ -64,7 +64,11 @@ struct EndpointSlicePlan {
   private var next = 0
   private var left: Int
 
-  init(desired: [Endpoint], existing: [EndpointSlice], limit: Int = 100) {
+  /// `isOutdated` picks the slices that need a write even if their endpoints are right.
+  init(
+    desired: [Endpoint], existing: [EndpointSlice], limit: Int = 100,
+    isOutdated: (EndpointSlice) -> Bool = { _ in false }
+  ) {
     precondition(limit > 0, "a slice without capacity")
     self.limit = limit
     self.desired = desired
@@ -73,25 +77,29 @@ struct EndpointSlicePlan {
     figures.total = desired.count
     figures.ready = desired.filter { $0.ready == true }.count
     for (at, endpoint) in desired.enumerated() { positions[Identity(endpoint)] = at }
-    let unchanged = keep(existing)
+    let unchanged = keep(existing, isOutdated)
     fillUpdated()
     fillRest(unchanged)
   }
 
   /// Removes unwanted endpoints from each slice. Returns the slices that did not change.
-  private mutating func keep(_ existing: [EndpointSlice]) -> [EndpointSlice] {
+  private mutating func keep(_ existing: [EndpointSlice], _ isOutdated: (EndpointSlice) -> Bool)
+    -> [EndpointSlice]
+  {
     var unchanged: [EndpointSlice] = []
     for slice in existing {
       var kept: [Endpoint] = []
       kept.reserveCapacity(slice.endpoints.count)
-      var isChanged = false
-      for endpoint in slice.endpoints {
+      var isChanged = isOutdated(slice)
+      for var endpoint in slice.endpoints {
         guard let at = positions[Identity(endpoint)], !isPlaced[at] else {
           figures.removed += 1
           continue
         }
         isPlaced[at] = true
         left -= 1
+        // Older releases recorded the pod's version, which is no reason for a write.
+        endpoint.targetRef?.resourceVersion = ""
         if endpoint != desired[at] { isChanged = true }
         if endpoint.ready != desired[at].ready {
           if desired[at].ready == true { figures.gained += 1 } else { figures.lost += 1 }
@@ -145,7 +153,7 @@ struct EndpointSlicePlan {
       for (at, slice) in untouched.enumerated() where slice.endpoints.count + left <= limit {
         if slice.endpoints.count > best.map({ untouched[$0].endpoints.count }) ?? -1 { best = at }
       }
-      if let best {
+      if let best, left < limit {
         var slice = untouched.remove(at: best)
         slice.endpoints.append(contentsOf: take(left))
         updated.append(slice)

@@ -51,14 +51,17 @@ extension ControllerContext {
       return pod.isEndpoint ? services(selecting: pod) : []
     }
     guard old.isEndpoint || pod.isEndpoint else { return [] }
-    if old.metadata.labels != pod.metadata.labels {
-      return services(selecting: pod) + services(selecting: old)
-    }
     let isChanged: Bool =
       old.isEndpoint != pod.isEndpoint || old.isReady != pod.isReady
       || old.status.podIP != pod.status.podIP || old.spec.nodeName != pod.spec.nodeName
       || (old.metadata.deletionTimestamp == nil) != (pod.metadata.deletionTimestamp == nil)
-    return isChanged ? services(selecting: pod) : []
+    guard old.metadata.labels != pod.metadata.labels else {
+      return isChanged ? services(selecting: pod) : []
+    }
+    let current = services(selecting: pod)
+    let former = services(selecting: old)
+    // New labels alone matter only to the Services that gain or lose the pod.
+    return (current + former).filter { isChanged || current.contains($0) != former.contains($0) }
   }
 
   private mutating func services(selecting pod: Pod) -> [ObjectKey] {
