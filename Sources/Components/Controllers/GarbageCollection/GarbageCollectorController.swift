@@ -38,9 +38,7 @@ public struct GarbageCollectorController: Controller {
   public let watches: [ResourceKind] = ResourceKind.essential.filter { $0 != .event }
   public let watchesDiscoveredKinds: Bool = true
   private var suspects = LookupTable<ObjectReference, Suspect>()
-  /// The last 500 UIDs known to be deleted (`ReferenceCache`).
-  private var absent = LookupSet<UID>()
-  private var absentOrder = BoundedQueue<UID>(capacity: 501)
+  private var absent: AbsentOwners = AbsentOwners()
 
   public init() {}
 
@@ -94,7 +92,7 @@ public struct GarbageCollectorController: Controller {
 
   private mutating func deleted(_ object: APIObject, _ context: inout ControllerContext) {
     let metadata = object.metadata
-    noteAbsent(metadata.uid)
+    absent.insert(metadata.uid, at: object.reference)
     for reference in dependents(of: metadata.uid, context) { context.enqueue(reference) }
     unblock(metadata.ownerReferences, metadata.namespace, &context)
   }
@@ -124,14 +122,9 @@ public struct GarbageCollectorController: Controller {
 
   /// Whether any owner is missing from the cache, or is waiting for its dependents to be deleted.
   private func isSuspicious(_ metadata: ObjectMeta, _ context: ControllerContext) -> Bool {
-    if metadata.namespace.isEmpty,
-      metadata.ownerReferences.contains(where: { isNamespaced($0, context) })
-    {
-      return false
-    }
-    return metadata.ownerReferences.contains { owner in
+    metadata.ownerReferences.contains { owner in
       guard context.registry.kind(apiVersion: owner.apiVersion, kind: owner.kind) != nil else {
-        return absent.contains(owner.uid)
+        return absent.contains(owner, in: metadata.namespace)
       }
       guard let cached = cachedOwner(owner, metadata.namespace, context) else { return true }
       let its = cached.metadata
@@ -139,8 +132,6 @@ public struct GarbageCollectorController: Controller {
     }
   }
 
-  /// A cluster-scoped object cannot have a namespaced owner. One that names such an owner is
-  /// skipped (`namespacedOwnerOfClusterScopedObjectErr`).
   private func isNamespaced(_ owner: OwnerReference, _ context: ControllerContext) -> Bool {
     context.registry.kind(apiVersion: owner.apiVersion, kind: owner.kind)?.isNamespaced == true
   }
@@ -171,12 +162,6 @@ public struct GarbageCollectorController: Controller {
     return found
   }
 
-  private mutating func noteAbsent(_ uid: UID) {
-    guard absent.insert(uid) else { return }
-    absentOrder.push(uid)
-    if absentOrder.count > 500, let oldest = absentOrder.pop() { absent.remove(oldest) }
-  }
-
   // MARK: Sync
 
   public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
@@ -200,8 +185,39 @@ public struct GarbageCollectorController: Controller {
       return .done
     }
     guard isSuspicious(metadata, context) else { return .done }
+    warnOfOwnerInOtherNamespace(object, &context)
+    // A cluster-scoped object that names a namespaced owner is never collected
+    // (`namespacedOwnerOfClusterScopedObjectErr`).
+    let hasNamespacedOwner = metadata.ownerReferences.contains { isNamespaced($0, context) }
+    if metadata.namespace.isEmpty, hasNamespacedOwner { return .done }
     context.call(.get(object.kind, key.key), step: Step.item)
     return .done
+  }
+
+  /// `reportInvalidNamespaceOwnerRef`. An owner that exists nowhere gives no Event.
+  private func warnOfOwnerInOtherNamespace(_ object: APIObject, _ context: inout ControllerContext)
+  {
+    let namespace = object.key.namespace
+    let misplaced = object.metadata.ownerReferences.first {
+      exists($0, outside: namespace, context)
+    }
+    guard let owner = misplaced else { return }
+    context.event(
+      object, type: "Warning", reason: "OwnerRefInvalidNamespace",
+      message: "ownerRef [\(owner.apiVersion)/\(owner.kind), namespace: \(namespace), "
+        + "name: \(owner.name), uid: \(owner.uid.text)] does not exist in namespace \"\(namespace)\""
+    )
+  }
+
+  private func exists(
+    _ owner: OwnerReference, outside namespace: String, _ context: ControllerContext
+  ) -> Bool {
+    guard let kind = reference(owner, namespace, context)?.kind, kind.isNamespaced, kind != .event
+    else { return false }
+    return context[.namespace].objects.contains { other, _ in
+      let candidate = context[kind][ObjectKey(namespace: other.name, name: owner.name)]
+      return other.name != namespace && candidate?.metadata.uid == owner.uid
+    }
   }
 
   /// `attemptToOrphan`: removes the owner reference from each dependent, then the owner's
@@ -276,7 +292,7 @@ public struct GarbageCollectorController: Controller {
     else { return .ok }
     var suspect = Suspect(object: object)
     for (position, owner) in metadata.ownerReferences.enumerated() {
-      if absent.contains(owner.uid) {
+      if absent.contains(owner, in: metadata.namespace) {
         suspect.dangling.append(owner.uid)
       } else if let reference = reference(owner, metadata.namespace, context) {
         suspect.unanswered += 1
@@ -306,7 +322,9 @@ public struct GarbageCollectorController: Controller {
       if isWaiting { suspect.waiting.append(uid) } else { suspect.solid.append(uid) }
     } else if response.object != nil || response.refusal?.isObjectNotFound == true {
       suspect.dangling.append(uid)
-      noteAbsent(uid)
+      if let place = reference(owners[position], key.key.namespace, context) {
+        absent.insert(uid, at: place)
+      }
     } else {
       suspects.removeValue(forKey: key)
       return .usual(response)
@@ -374,6 +392,6 @@ public struct GarbageCollectorController: Controller {
       $0.combine(keys: $1.dangling)
       $0.combine(keys: $1.waiting)
     }
-    digest.combine(keys: absent.sorted)
+    absent.digest(into: &digest)
   }
 }
