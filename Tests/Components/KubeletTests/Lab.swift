@@ -28,6 +28,8 @@ final class Lab {
   var sent: [String] = []
   /// The services that exist. `looked` lists those that containers looked up.
   var services: Set<ObjectKey> = []
+  /// What those Services answer.
+  var page: Page = Page()
   var looked: [ObjectKey] = []
   /// If true, every request to the API server fails with a broken connection.
   var isCutOff = false
@@ -140,7 +142,7 @@ final class Lab {
           let response =
             services.contains(service)
             ? NetworkResponse(
-              outbound.request.port == nil ? .resolved : .connected(Page()), name: service.name,
+              outbound.request.port == nil ? .resolved : .connected(page), name: service.name,
               addresses: ["10.96.0.9"])
             : NetworkResponse(.unknownName, name: service.name)
           post(.runtime(.response(outbound.caller, response), epoch: runtimeEpoch), after: .zero)

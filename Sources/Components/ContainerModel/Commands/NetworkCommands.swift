@@ -169,6 +169,7 @@ extension Shell {
     guard case .connected(let page) = response.outcome, page.latency <= client.timeout else {
       return reportFailure(response, client)
     }
+    if client.arguments.program == Client.prober { return continueProbe(after: page, client) }
     if client.arguments.program == "wget" || client.arguments.has("L"),
       let next = client.request.redirected(by: page)
     {
@@ -184,8 +185,6 @@ extension Shell {
       return endCurl(client, code: "000", status: status, problem)
     }
     switch client.arguments.program {
-    case Client.prober:
-      return page.status < 400 ? 0 : fail("HTTP probe failed with statuscode: \(page.status)")
     case Client.kubelet, Client.bash: return 0
     case "wget": return wget(page, client)
     case "curl": return curl(page, client)
@@ -196,6 +195,19 @@ extension Shell {
       let whole = client.request.path == nil ? page : Page(body: page.message(at: time.wall))
       return client.arguments.has("z") ? 0 : save(page.body == nil ? page : whole, client, as: "-")
     default: return query(client.arguments)
+    }
+  }
+
+  private mutating func continueProbe(after page: Page, _ client: Client) -> Int32 {
+    switch ProbeStep(after: page, for: client.request) {
+    case .follows(let next):
+      let waiting = Client(arguments: client.arguments, request: next, timeout: client.timeout)
+      push(.request(waiting))
+      requests.append(next.sent(fromNode: container.setup.nodeIP))
+      return 0
+    case .ends(.failure(let problem)): return fail(problem)
+    case .ends(.warning(let text)): return fail(text, status: 0)
+    case .ends: return 0
     }
   }
 
@@ -234,9 +246,7 @@ extension Shell {
     case Client.kubelet, Client.prober:
       let problem: String =
         !isResolved ? "no such host" : isRefused ? "connect: connection refused" : "i/o timeout"
-      return fail(
-        (client.request.path.map { "Get \"http://\(host):\(port)\($0)\": " } ?? "")
-          + "dial tcp \(host):\(port): \(problem)")
+      return fail(client.request.kubeletError("dial tcp \(host):\(port): \(problem)"))
     case Client.bash:
       let problem =
         !isResolved ? "Invalid argument" : isRefused ? "Connection refused" : "Connection timed out"

@@ -34,6 +34,8 @@ public struct NetworkRequest: Sendable, Equatable {
   var version: String = "1.1"
   /// The proxies and redirects that it has been through.
   var hops: Int = 0
+  /// The redirects that the kubelet has followed, which have a limit of their own.
+  var probeRedirects: Int = 0
   /// The answers to the `upstream` requests that the server has made for this one.
   public var upstreamResponses: [NetworkResponse] = []
 
@@ -44,6 +46,7 @@ public struct NetworkRequest: Sendable, Equatable {
   /// `db:5432`, or the name alone for a lookup.
   public var destination: String { port ?? 0 == 0 ? host : authority }
 
+  var scheme: String { isSecure ? "https" : "http" }
   var authority: String { port == (isSecure ? 443 : 80) ? host : "\(host):\(port ?? 0)" }
 
   /// The name under which wget saves the download.
@@ -74,11 +77,28 @@ extension NetworkRequest {
     }
   }
 
+  static func isAbsolute(_ location: String) -> Bool {
+    location.hasPrefix("http://") || location.hasPrefix("https://")
+  }
+
+  /// A bare request for a `Location`, which may be relative to this one.
+  func resolving(_ location: String) -> NetworkRequest? {
+    if Self.isAbsolute(location) { return NetworkRequest(url: location) }
+    if location.hasPrefix("//") { return NetworkRequest(url: "\(scheme):\(location)") }
+    let own = (path ?? "/").prefix { $0 != "?" }
+    let base: Substring =
+      switch location.first {
+      case "/": ""
+      case "?": own
+      default: own.lastIndex(of: "/").map { own[...$0] } ?? "/"
+      }
+    return NetworkRequest(url: "\(scheme)://\(authority)\(base)\(location)")
+  }
+
   /// The request that follows a redirect; nil if the page is none, or one too many.
   func redirected(by page: Page) -> NetworkRequest? {
     guard let location = page.location, hops < Limits.hops else { return nil }
-    let own = (isSecure ? "https://" : "http://") + authority
-    var next = NetworkRequest(url: location.first == "/" ? own + location : location)
+    var next = resolving(location)
     next?.headers = headers
     next?.headers["host"] = nil
     next?.hops = hops + 1

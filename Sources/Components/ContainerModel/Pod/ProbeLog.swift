@@ -44,13 +44,13 @@ extension PodMachine {
         func time(_ run: Int64) -> Timestamp { log.next + Span(microseconds: run * period) }
         var runs = 0..<(now - log.next).microseconds / period + 1
         containers[index].probes[position].log?.next = time(runs.upperBound)
-        if state.kind == .startup, state.result == .success {
+        if state.kind == .startup, state.result.passes {
           runs = 0..<1
           containers[index].probes[position].hasLoggedStart = true
           containers[index].probes[position].log = nil
         } else if state.kind != .startup, let startup {
           // The other probes wait for the startup probe.
-          guard startup.result == .success else { continue }
+          guard startup.result.passes else { continue }
           let wait = startup.log.map { ($0.next - log.next).microseconds } ?? 0
           runs = runs.clamped(to: (wait + period - 1) / period ..< .max)
         }

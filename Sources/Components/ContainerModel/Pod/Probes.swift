@@ -22,11 +22,20 @@ public enum ProbeKind: UInt8, Sendable, CaseIterable {
 
 public enum ProbeResult: Sendable, Equatable {
   case success
+  /// It passes, but has ended at a redirect that the kubelet does not follow.
+  case warning(String)
   case failure(String)
   /// The probe could not be made, which says nothing about the container.
   case error(String)
   /// The command's first run has not finished yet.
   case pending
+
+  package var passes: Bool {
+    switch self {
+    case .success, .warning: true
+    case .failure, .error, .pending: false
+    }
+  }
 }
 
 struct ProbeState: Sendable {
@@ -111,7 +120,7 @@ extension PodMachine {
     // Another pod may yet write a missing page.
     let isSettled =
       visit.log.allSatisfy { files.leadsToLog($0.path) }
-      && (visit.result == .success || !containers[index].mounts.contains(where: \.isPersistent))
+      && (visit.result.passes || !containers[index].mounts.contains(where: \.isPersistent))
     setLog(
       ofProbe: position, in: index, isSettled ? visit.log : [], server: containers[visit.server].id,
       at: time)
@@ -163,16 +172,12 @@ extension PodMachine {
       if state.command == nil, let visit = connect(state, in: index, at: time) {
         containers[index].probes[position].result = visit.result
         write(visit.log, in: visit.server, at: time.wall)
-      } else if var request = state.request(from: containers[index].setup) {
+      } else if let request = state.request(from: containers[index].setup) {
         let client = Client(
           arguments: Arguments(program: Client.prober), request: request, timeout: state.timeout)
         let id = containers[index].begin(.probe(state.kind), .request(client))
-        // The kubelet makes the call, so localhost is the node.
-        if request.isToLoopback {
-          request.host = containers[index].setup.nodeIP
-          request.isToNodeLoopback = true
-        }
-        actions.append(.request(Caller(container: containers[index].id, process: id), request))
+        let sent = request.sent(fromNode: containers[index].setup.nodeIP)
+        actions.append(.request(Caller(container: containers[index].id, process: id), sent))
       } else if !containers[index].sessions.values.contains(where: { $0.kind == .probe(state.kind) }
       ) {
         containers[index].beginProbe(position, at: now)
@@ -191,8 +196,10 @@ extension PodMachine {
       ? "command timed out: \"\(line)\" timed out after \(state.timeout.brief)"
       : session.output.stdout + session.output.stderr
     let hasPassed: Bool = session.isAssumed || !hasTimedOut && session.output.exitCode == 0
-    containers[index].probes[position].result =
-      hasPassed ? .success : .failure(message.prefix(bytes: 1024))
+    let output = message.prefix(bytes: 1024)
+    // A network probe that passes prints nothing but its warning.
+    let pass: ProbeResult = state.isNetworked && !output.isEmpty ? .warning(output) : .success
+    containers[index].probes[position].result = hasPassed ? pass : .failure(output)
     if hasPassed, kind == .startup, state.nextRun != nil {
       containers[index].probes.remove(at: position)
     }
@@ -212,9 +219,6 @@ extension PodMachine {
     if request.isToLoopback, setup.podSpec.hostNetwork { return (.success, [], index) }
     guard request.host == setup.podIP else { return nil }
     let address = "\(setup.podIP):\(port)"
-    let attempt = request.path.map {
-      "Get \"http\(request.isSecure ? "s" : "")://\(address)\($0)\": "
-    }
     let isGRPC = state.probe.carried["grpc"] != nil
     guard
       let (owner, _, server) = listener(
@@ -225,7 +229,7 @@ extension PodMachine {
       let problem =
         isGRPC
         ? "timeout: failed to connect service \"\(address)\" within \(state.timeout.brief): context deadline exceeded"
-        : (attempt ?? "") + "dial tcp \(address): connect: connection refused"
+        : request.refusal
       return (.failure(problem), [], index)
     }
     if isGRPC, let health = server.healthService, health.port == port {
@@ -236,32 +240,24 @@ extension PodMachine {
           ? #"service unhealthy (responded with "NOT_SERVING")"# : nil
       return (problem.map(ProbeResult.failure) ?? .success, [], owner)
     }
-    var (next, page, log) = (Optional(request), Page(), [LogEntry]())
-    // The kubelet follows a redirect to the same server.
-    while var asked = next, asked.host == request.host, asked.port == port {
-      asked.headers["host"] = request.headers["host"]
+    var asked = request
+    var log: [LogEntry] = []
+    while let (answering, _, server) = listener(
+      on: Socket(port: asked.port ?? port, scope: .external), at: time.monotonic)
+    {
+      // A visit has the log of one container, so a redirect to another goes through the network.
+      guard answering == owner else { return nil }
       let exchange = containers[owner].exchange(
         asked, from: setup.gatewayAddress, with: server, containers[owner].fileSystem(volumes),
         at: time)
       guard exchange.page.upstream == nil else { return nil }
-      (page, next) = (exchange.page, asked.redirected(by: exchange.page))
       log += exchange.log
+      switch ProbeStep(after: exchange.page, for: asked) {
+      case .follows(let next): asked = next
+      case .ends(let result): return (result, log, owner)
+      }
     }
-    if let next, next.host == request.host, let other = next.port,
-      listener(on: Socket(port: other, scope: .external), at: time.monotonic) == nil
-    {
-      let url = "http\(next.isSecure ? "s" : "")://\(next.authority)\(next.path ?? "")"
-      return (
-        .failure("Get \"\(url)\": dial tcp \(next.host):\(other): connect: connection refused"),
-        log, owner
-      )
-    }
-    if let mismatch = page.mismatch {
-      let problem = mismatch == .notTLS ? "http: server gave HTTP response to HTTPS client" : "EOF"
-      return (.failure((attempt ?? "") + problem), log, owner)
-    }
-    let problem = "HTTP probe failed with statuscode: \(page.status)"
-    return (page.status < 400 ? .success : .failure(problem), log, owner)
+    return (.failure(asked.refusal), log, owner)
   }
 }
 
@@ -301,7 +297,7 @@ extension ContainerInstance {
 }
 
 extension NetworkRequest {
-  fileprivate var isToLoopback: Bool {
-    [Socket.loopbackAddress, "localhost", "::1"].contains(host)
+  fileprivate var refusal: String {
+    kubeletError("dial tcp \(host):\(port ?? 0): connect: connection refused")
   }
 }
