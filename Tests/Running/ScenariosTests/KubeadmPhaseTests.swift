@@ -57,6 +57,13 @@ struct KubeadmPhaseTests {
         run: kubeadm init --ignore-preflight-errors=all --ignore-preflight-errors=Mem
         exitCode: 1
         output: don't specify individual checks
+      - ssh: master-1
+        run: |
+          cd /etc/kubernetes/pki/etcd
+          export ETCDCTL_CACERT=ca.crt ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
+          flags="--endpoints master-1:2379 --endpoints localhost:2379"
+          etcdctl $flags endpoint health 2>&1 | grep -c 'is healthy'
+        output: "2"
       """, cluster: "masters: 1, workers: 1")
   }
 }

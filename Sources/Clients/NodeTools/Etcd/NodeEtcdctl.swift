@@ -58,7 +58,10 @@ struct NodeEtcdctl: NodeProgram {
     }
     // The workstation is set up to reach every member.
     let isOnNode = io.host != world.workstation
-    var flags = isOnNode ? ["--endpoints=127.0.0.1:2379"] : []
+    let isInEnvironment =
+      io.call.words[0] == "etcdctl" && io.call.variables["ETCDCTL_ENDPOINTS"]?.isEmpty == false
+    let hasEndpoints = isInEnvironment || typed.flag("endpoints") != nil
+    var flags = isOnNode && !hasEndpoints ? ["--endpoints=127.0.0.1:2379"] : []
     for (key, value) in io.call.variables.entries.map({ ($0.key, $0.value) })
     where key.hasPrefix("ETCDCTL_") && io.call.words[0] == "etcdctl" && !value.isEmpty {
       let flag = key.dropFirst("ETCDCTL_".count).lowercased().replacing("_", with: "-")
