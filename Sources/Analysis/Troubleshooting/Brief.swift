@@ -36,6 +36,9 @@ extension Diagnosis {
 
   /// What to say once every test has ended, and none has failed.
   package var allClear: String? { isComplete && findings.isEmpty ? verdict : nil }
+
+  /// What an all-clear rests on.
+  package var examined: [String] { allClear == nil ? [] : grounds.compactMap(\.self) }
 }
 
 extension Finding {
@@ -48,6 +51,9 @@ extension Finding {
   fileprivate var remedy: String? {
     if let cure = repair {
       guard cure.repair.commands != nil else { return "Repair it by \(cure.repair.text)." }
+      if cure.ground.isFailure {
+        return "To repair it, run \(cure.repair.text). Another problem will remain."
+      }
       // A repair that rests on an assumption is only worth a try.
       return "To repair it, \(cure.ground == .works ? "run" : "try") \(cure.repair.text)."
     }

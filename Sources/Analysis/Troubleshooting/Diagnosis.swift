@@ -18,18 +18,19 @@ package struct Finding: Sendable {
   struct Cure: Sendable {
     let repair: Repair
     let time: Span
-    /// What the copy's reading then rests on.
-    let ground: Reading
+    /// What the copy's reading then rests on. It is a failure if another problem remains.
+    var ground: Reading
     /// The edited field and the lines of the edit, if the repair is one.
     var edit: (end: LooseEnd, diff: [String])?
   }
 
-  package let symptom: Symptom
+  package internal(set) var symptom: Symptom
   let problem: String
   let urgency: Urgency
   /// The bottom of its chain of requirements, that chain's facts, and advice whose commands are tried.
   var reason: String?
   package internal(set) var obstacle: Obstacle?
+  package internal(set) var culprit: Culprit?
   var details: [String] = []
   var advice: Advice?
   package internal(set) var evidence: String?
@@ -99,6 +100,10 @@ package struct Finding: Sendable {
   private var repairText: String? {
     guard let cure = repair else { return nil }
     let time = max(cure.time, .seconds(1)).inRoundSeconds
+    if case .fails(let rest, _) = cure.ground {
+      return
+        "On a copy, \(cure.repair.text) ends this within \(time). Another problem remains: \(rest)."
+    }
     let opening = "A copy \(cure.ground == .works ? "works" : "stops failing") \(time) after"
     let caveat =
       switch cure.ground {
@@ -134,8 +139,10 @@ package struct Diagnosis: Sendable {
   package internal(set) var findings: [Finding] = []
   /// For the whole cluster: the list that the header counts.
   package internal(set) var troubles: [Trouble] = []
-  /// The topics of the tests that were seen to pass.
-  var passed: [String] = []
+  /// Where the pod comes from, if the question or the first finding is about a static pod.
+  package internal(set) var staticPod: StaticPodSource?
+  /// The tests that were seen to pass.
+  var passed: [Symptom] = []
   /// What the other tests that did not fail rest on, and what was left out.
   var assumed: [String] = []
   var untried: [String] = []
@@ -169,7 +176,7 @@ package struct Diagnosis: Sendable {
     guard !findings.isEmpty else {
       guard isComplete else { return progress }
       return [Line(part: .headline, text: verdict)] + remarkLines(isVerdict: true).flatMap(note)
-        + grounds.flatMap(note)
+        + note(staticPod?.text) + grounds.flatMap(note)
         + note(Self.limits)
         + (latest.isEmpty ? [] : note("The latest changes:") + latest.flatMap { note("  " + $0) })
     }
@@ -183,7 +190,8 @@ package struct Diagnosis: Sendable {
     if findings.count > Self.listLimit {
       lines += note("There are \(findings.count - Self.listLimit) more.")
     }
-    return lines + remarkLines(isVerdict: false).flatMap(note) + note(list("Not tried", untried))
+    return lines + remarkLines(isVerdict: false).flatMap(note) + note(staticPod?.text)
+      + note(list("Not tried", untried))
       + progress
   }
 
@@ -201,9 +209,11 @@ package struct Diagnosis: Sendable {
     remarks.prefix(Self.listLimit).dropFirst(isVerdict ? 1 : 0).map { "Also, \($0)." }
   }
 
-  private var grounds: [String?] {
-    [
-      passed.isEmpty ? nil : "Seen working: \(passed.joined(separator: ", ")).",
+  var grounds: [String?] {
+    let areNamed = question != nil && passed.count <= Self.listLimit
+    let seen = passed.map { areNamed ? $0.examined : $0.topic }.unique
+    return [
+      seen.isEmpty ? nil : "Seen working: \(seen.joined(separator: ", ")).",
       list("Assumed", assumed), list("Not tried", untried),
     ]
   }
@@ -233,7 +243,8 @@ extension Cause {
     }
     let list = told.map { "at \($0.time) \($0.action)" }.joined(separator: "; ")
     switch kind {
-    case .eachNeeded where acts.count == 1:
+    case .oneOfSeveral,
+      .eachNeeded where acts.count == 1:
       let opening = hasWorked ? "It worked until \(told[0].time), when" : "At \(told[0].time)"
       return "\(opening) \(told[0].action)."
     case .eachNeeded: return "It took \(acts.count) steps: \(list)."
@@ -247,6 +258,7 @@ extension Cause {
     switch kind {
     case .eachNeeded where acts.count == 1: "A replay without that works."
     case .eachNeeded: "Leave out any one of them, and a replay works."
+    case .oneOfSeveral: "A replay without that fails for another reason."
     case .eachEnough: "Only a replay without all of them works."
     case .unexplained(let time):
       "It still worked at \(time.clock). No replay has found what broke it."

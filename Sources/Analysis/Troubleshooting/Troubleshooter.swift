@@ -86,6 +86,8 @@ struct Troubleshooter {
       )
     }
     diagnosis.findings.sort { rank($0) > rank($1) }
+    let told = [asked, diagnosis.findings.first?.symptom].compactMap(\.self)
+    diagnosis.staticPod = told.compactMap(Mechanism(world).staticPod(behind:)).first
   }
 
   // MARK: The present
@@ -93,6 +95,8 @@ struct Troubleshooter {
   private mutating func test(_ symptoms: [Symptom]) {
     var hasErrorPage = false
     diagnosis.remarks = []
+    diagnosis.passed = []
+    diagnosis.staticPod = diagnosis.question.flatMap(Mechanism(world).staticPod(behind:))
     for symptom in symptoms.filter({ $0 == .writes }) + symptoms.filter({ $0 != .writes }) {
       let cannotWrite = diagnosis.findings.first?.urgency == .allWrites
       if cannotWrite, symptom.isCostly || isOnlyUnheard(symptom) { continue }
@@ -101,7 +105,7 @@ struct Troubleshooter {
       let (reading, detail) = lab.examine(symptom, in: world)
       if case .pages = symptom, reading != .absent { hasErrorPage = true }
       switch reading == .works ? Grounds(world).ground(of: symptom) : reading {
-      case .works: diagnosis.passed.appendNew(symptom.topic)
+      case .works: diagnosis.passed.append(symptom)
       case .assumed(let what): diagnosis.assumed.appendNew(what)
       case .unobserved(let what): diagnosis.untried.appendNew(what)
       case .unknown: diagnosis.untried.appendNew(symptom.topic + ", since the cluster is too large")
@@ -117,7 +121,7 @@ struct Troubleshooter {
         diagnosis.findings.append(finding)
       }
     }
-    if hasErrorPage { diagnosis.passed.removeAll { $0 == Symptom.requestsTopic } }
+    if hasErrorPage { diagnosis.passed.removeAll(where: \.isRequest) }
     diagnosis.findings.sort { $0.urgency > $1.urgency }
     for index in diagnosis.findings.indices.prefix(Diagnosis.listLimit * 2) {
       explain(&diagnosis.findings[index])
@@ -130,6 +134,7 @@ struct Troubleshooter {
     finding.details = chain?.facts ?? []
     finding.advice = chain?.suggestion
     finding.obstacle = chain?.rootObstacle
+    finding.culprit = Culprit(behind: finding.symptom, in: world)
     func advice(_ role: Process.Role, on name: String) -> Advice? {
       world.host(named: name).flatMap { world.process(role, on: $0.id) }.flatMap {
         ProcessDiagnosis(world).misconfiguration(of: $0)
@@ -248,7 +253,13 @@ struct Troubleshooter {
       finding.evidence = nil
     }
     let isLasting = finding.outlook?.isLasting == true
-    let cause = search.cause(of: finding.symptom, isLasting: isLasting, &lab)
+    // The cause and the repair are those of what the headline blames.
+    var blamed = finding.symptom
+    if case .part(let part)? = finding.culprit { blamed = part }
+    let cause = search.cause(of: blamed, isLasting: isLasting, &lab)
+    if case .oneOfSeveral = cause.kind, let culprit = finding.culprit {
+      blamed = .blaming(culprit, for: finding.symptom)
+    }
     lab.budget = Self.budgets.repair * scale / share
     let undos = cause.spared == nil ? [] : cause.acts.map { search.undo($0, &lab) }
     finding.origin = cause.account(by: actor, changes: undos.map { $0?.changes ?? [] })
@@ -274,7 +285,7 @@ struct Troubleshooter {
     }
     undoing.removeAll { $0.steps.isEmpty || $0.steps.count > 4 }
     var repairs = RepairSearch(for: finding, in: world, lab: lab)
-    let cured = repairs.run(undoing: undoing)
+    let cured = repairs.run(undoing: undoing, curing: blamed)
     (finding, lab) = (repairs.finding, repairs.lab)
     if isLasting, finding.isUnexplained { finding.history = cause.admission }
     diagnosis.findings[index] = finding

@@ -14,6 +14,8 @@ package struct StaticManifest: Sendable {
 
   /// The name of the control-plane component that it runs, if this host can run it.
   package let component: String?
+  /// The kubelet's error, if the file is not a valid pod.
+  package var refusal: String?
 }
 
 extension NodeSystem {
@@ -30,7 +32,8 @@ extension NodeSystem {
         problems.append(
           "\"Could not process manifest file\" err=\(error.message.goQuoted) path=\"\(path)\""
         )
-        return StaticManifest(path: path, text: text, pod: nil, revision: 0, component: nil)
+        return StaticManifest(
+          path: path, text: text, pod: nil, revision: 0, component: nil, refusal: error.message)
       }
     }
     return (manifests, problems)

@@ -27,7 +27,7 @@ import Testing
     var desk = Desk(width: 80, height: 24)
     desk.command("set image deployment/web nginx=nginx:nope")
     desk.command("set image deployment/cache redis=redis:nope")
-    wait(30, at: &desk)
+    desk.skip(seconds: 30)
     desk.press("esc C")
     let first = sentences(desk)
     #expect(first.firstIndex(of: "2 problems:") == 3 && Set(first).count == 6, "\(first)")
@@ -42,13 +42,9 @@ import Testing
   @Test(.enabled(if: Repository.playsLongTests)) func theReplayKeyShowsTheReplayOfANamedAction() {
     var desk = Desk(width: 80, height: 24)
     desk.command("set image deployment/web nginx=nginx:nope")
-    wait(30, at: &desk)
+    desk.skip(seconds: 30)
     desk.press("esc C r")
     #expect(prose(desk).contains("A replay without that works."), "\(desk.text)")
-  }
-
-  private func wait(_ seconds: Int, at desk: inout Desk) {
-    desk.command("goto \(Int(desk.microseconds / 1_000_000) + seconds)s")
   }
 
   @Test(.enabled(if: Repository.playsLongTests))
@@ -60,7 +56,7 @@ import Testing
     #expect(
       prose(desk).contains("worker-2 is off, but the node stays Ready until its grace period"))
     desk.press("esc")
-    wait(60, at: &desk)
+    desk.skip(seconds: 60)
     desk.press("w")
     #expect(
       sentences(desk) == [
@@ -90,14 +86,14 @@ import Testing
     var desk = Desk(width: 80, height: 24)
     desk.command(
       #"patch deploy web -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'"#)
-    wait(3, at: &desk)
+    desk.skip(seconds: 3)
     let pod = try #require(desk.state.observation.pods.first { $0.node.isEmpty })
     desk.command("why pod/\(pod.key.name)")
     #expect(prose(desk).contains("The pod needs disk=ssd; no node has it."))
     #expect(prose(desk).contains("To repair it, run `kubectl rollout undo deployment/web`"))
     desk.press("esc")
     desk.command("label node worker-3 disk=ssd")
-    wait(5, at: &desk)
+    desk.skip(seconds: 5)
     desk.press("8 /")
     desk.type("bound \(pod.key.name)")
     desk.press("enter G w")
@@ -113,11 +109,11 @@ import Testing
     var desk = Desk(width: 80, height: 24)
     desk.command("etcdctl snapshot save \(path)")
     desk.command("delete deploy web")
-    wait(10, at: &desk)
+    desk.skip(seconds: 10)
     desk.command("etcdutl snapshot restore \(path)")
     desk.press("y")
     desk.settle()
-    wait(40, at: &desk)
+    desk.skip(seconds: 40)
     desk.press("esc 7 G k w")
     #expect(
       prose(desk).contains("All requests to web fail (no endpoint) because caches still hold"))
@@ -126,7 +122,7 @@ import Testing
   @Test(.enabled(if: Repository.playsLongTests)) func aWrongTargetPort() {
     var desk = Desk(width: 80, height: 24)
     desk.command(#"patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"#)
-    wait(4, at: &desk)
+    desk.skip(seconds: 4)
     desk.command("why service/web")
     #expect(
       prose(desk).contains("All requests to web fail (refused) because they go to port 81 of"))
@@ -138,7 +134,7 @@ import Testing
     var desk = Desk(width: 80, height: 24)
     let pod = try #require(desk.state.observation.pods.first { $0.node == "worker-2" })
     desk.command("fail cloud/worker-2")
-    wait(75, at: &desk)
+    desk.skip(seconds: 75)
     desk.command("why pod/\(pod.key.name)")
     #expect(prose(desk).contains("the pod is waiting for garbage collection"))
     desk.press("w")

@@ -113,7 +113,7 @@ extension WordingTests {
       .unreachable, .notJoined, .heldDown,
       .kubeadmFailed(KubeadmFailure(.join, phase: "preflight", message: "Port 10250\n\tis in use")),
       .manifestShadowed(used: manifest + ".bak", ignored: manifest),
-      .manifestUnparsable(path: manifest),
+      .manifestRefused(path: manifest, error: "static pods may not reference secrets"),
       .fails(error: "unknown flag: --fast", file: manifest), .cannotDial(error: "Unauthorized"),
       .trustsOtherCluster,
     ]
@@ -135,7 +135,8 @@ extension WordingTests {
       .runtimeNotReported(runtime, timeout: .seconds(30)), .stillReady(node: "worker-2"),
       .notTainted(isThrottled: false), .notTainted(isThrottled: true), .underWay, .notCordoned,
       .refusedByKubectl(pods: "Pods with local storage"), .severalBudgets(pod: "db-0"),
-      .budgetNotCounted, .notAsked(1, of: 3), .terminating(2),
+      .budgetNotCounted, .notAsked(1, of: 3), .namesNode(workload: "web", node: "worker-2"),
+      .toleratesCordon(workload: "web"), .terminating(2),
     ]
     return all.map(Obstacle.eviction)
   }

@@ -12,6 +12,8 @@ struct Cause: Sendable {
     case eachNeeded
     /// Only a replay without all of them works.
     case eachEnough
+    /// A replay without the act fails too, but has another culprit.
+    case oneOfSeveral
     /// It worked at that time, and no replay explains why it stopped.
     case unexplained(Tick)
     /// It never worked, and no replay does.
@@ -95,7 +97,9 @@ struct CauseSearch {
     let actual = comparedWorld(for: symptom, after: acts[turn], &lab)
     let end = actual.now
     let witnesses = Witnesses(of: symptom, in: actual)
-    func spared(_ indices: [Int], _ search: inout CauseSearch, _ lab: inout Lab) -> World? {
+    func spared(
+      _ indices: [Int], from tested: Symptom? = nil, _ search: inout CauseSearch, _ lab: inout Lab
+    ) -> World? {
       let omitted = indices.sorted().map { search.acts[$0] }
       guard var world = search.world(before: omitted[0], &lab),
         search.replay(
@@ -105,7 +109,8 @@ struct CauseSearch {
       lab.patience = .seconds(2)
       defer { lab.patience = patience }
       let extra: Span = isLasting ? .seconds(30) : .zero
-      let recovery = lab.watch([symptom], in: &world, for: extra, givingUpAfter: .seconds(8))[0]
+      let recovery = lab.watch(
+        [tested ?? symptom], in: &world, for: extra, givingUpAfter: .seconds(8))[0]
       return recovery != nil && witnesses.areAll(in: world) ? world : nil
     }
     let later = acts.indices.filter { $0 >= turn + (hasWorked ? 0 : 1) && acts[$0].at <= end }
@@ -138,6 +143,13 @@ struct CauseSearch {
         guard let still = spared(needed.filter { $0 != index }, &self, &lab) else { continue }
         (world, needed) = (still, needed.filter { $0 != index })
       }
+      if let culprit = Culprit(behind: symptom, in: actual) {
+        for index in needed {
+          guard let other = spared([index], from: .blaming(culprit, for: symptom), &self, &lab)
+          else { continue }
+          return Cause(kind: .oneOfSeveral, acts: [acts[index]], spared: other)
+        }
+      }
       return Cause(
         kind: .eachEnough, acts: needed.map { acts[$0] }, hasWorked: hasWorked, spared: world)
     }
@@ -167,7 +179,11 @@ struct CauseSearch {
     let keyframes = timeline.branchLog.keyframes.filter {
       $0.world.now >= lastAct + lab.patience && $0.world.now < timeline.now
     }
-    return keyframes.prefix(12).first { lab.test(symptom, in: $0.world).isFailure }?.world
-      ?? timeline.world
+    let culprit = Culprit(behind: symptom, in: timeline.world)
+    let first = keyframes.prefix(12).first {
+      guard lab.test(symptom, in: $0.world).isFailure else { return false }
+      return culprit == nil || Culprit(behind: symptom, in: $0.world) == culprit
+    }
+    return first?.world ?? timeline.world
   }
 }

@@ -17,6 +17,7 @@ struct RepairCandidates {
     case .staleCaches: lists = [[.restart(includesNodes: false)], [.restart(includesNodes: true)]]
     case .writes where world.newestEtcdState?.alarms.isEmpty == false:
       lists = [[.etcdctl(["alarm", "disarm"])]]
+    case .newPods: lists = openingOfMaster
     case .configuration(let workload): lists = [[workload.kubectl("rollout", "restart")]]
     default: break
     }
@@ -33,11 +34,21 @@ struct RepairCandidates {
       if pod?.spec.nodeName == "" {
         let cordoned = world.objects(.node).filter { $0.node?.spec.unschedulable == true }
         lists += cordoned.prefix(2).map { [.kubectl(["uncordon", $0.key.name])] }
+        lists += openingOfMaster
       }
     }
     let heals = world.activeFaults.reversed().map { Command.heal($0.target) }
     lists += heals.prefix(3).map { [$0] } + ((2...6).contains(heals.count) ? [heals] : [])
     return lists.map { Repair($0) }
+  }
+
+  /// Only a cluster without workers should run its pods on a master.
+  private var openingOfMaster: [[Command]] {
+    guard !world.hosts.contains(where: { $0.role == .worker && !$0.isRemoved }),
+      let master = world.objects(.node).first?.node,
+      let taint = master.spec.taints.first(where: \.isOfControlPlane)
+    else { return [] }
+    return [[.kubectl(["taint", "node", master.key.name, taint.key + "-"])]]
   }
 
   /// What an administrator does about expired certificates. `:heal` would do too.

@@ -17,8 +17,28 @@ struct RepairSearch {
     (self.finding, self.world, self.lab) = (finding, world, lab)
   }
 
+  /// - Parameter blamed: the finding's own symptom, or the test of what its headline blames.
   /// - Returns: the cured copy.
-  mutating func run(undoing: [Repair]) -> World? {
+  mutating func run(undoing: [Repair], curing blamed: Symptom) -> World? {
+    guard blamed != finding.symptom else { return run(undoing: undoing) }
+    var narrow = self
+    narrow.finding.symptom = blamed
+    guard let copy = narrow.run(undoing: undoing), var cure = narrow.finding.repair else {
+      // There may be a way around a part that cannot be repaired.
+      return run(undoing: undoing)
+    }
+    lab = narrow.lab
+    let rest = lab.test(finding.symptom, in: copy)
+    if let whole = attempt(cure.repair, nudges: true) {
+      finding.repair = whole.cure
+      return whole.copy
+    }
+    cure.ground = rest.isFailure ? rest : .unobserved(finding.symptom.examined)
+    finding.repair = cure
+    return copy
+  }
+
+  private mutating func run(undoing: [Repair]) -> World? {
     if case .ends(let end)? = finding.outlook {
       guard end > .seconds(30) else { return nil }
       // It is no cure unless it is clearly faster than waiting.

@@ -26,6 +26,7 @@ package struct Checklist {
     found +=
       [.writes, .oneEtcd, .staleCaches, .names(from: nil), .newPods]
       + machines.map { .node($0.name) }
+    found += machines.flatMap(manifestSymptoms)
     found += world.masterHosts.filter(expectsKubectl).map { .kubectl(onNode: world.hosts[$0].name) }
     let services = world.userObjects(.service).filter { $0.key != ObjectKey.apiService }
     found += [world.objects(.ingress), services].flatMap { $0.prefix(Self.mostFetched) }.map {
@@ -60,6 +61,13 @@ package struct Checklist {
   private func expectsKubectl(on master: Int) -> Bool {
     guard world.nodes.contains(master), world.hosts[master].isPowered else { return false }
     return !world.spec.isBare || world[filesOf: master].exists("/root/.kube/config")
+  }
+
+  private func manifestSymptoms(on host: Host) -> [Symptom] {
+    guard world.nodes.contains(host.id), world.process(.kubelet, on: host.id)?.isRunning == true
+    else { return [] }
+    let folder = world.nodes[host.id]?.staticPodPath ?? ""
+    return world[filesOf: host.id].files(in: folder).isEmpty ? [] : [.manifests(onNode: host.name)]
   }
 
   private func symptom(of trouble: Trouble) -> Symptom? {
@@ -190,7 +198,8 @@ package struct Checklist {
   package func symptoms(about process: Process) -> [Symptom] {
     let host = world.hosts[process.host].name
     switch process.role {
-    case .kubelet, .containerRuntime: return [.node(host)]
+    case .kubelet: return [.node(host)] + manifestSymptoms(on: world.hosts[process.host])
+    case .containerRuntime: return [.node(host)]
     case .scheduler, .controllerManager: return [.process(process.role, host: host), .newPods]
     default: return [.process(process.role, host: host)]
     }
@@ -202,7 +211,16 @@ package struct Checklist {
       .filter { $0.role != .user && $0.role != .cloud }.flatMap(symptoms(about:))
   }
 
+  /// The first is the one that the summary of the goal's chain is about.
   package func symptoms(of goal: WhyNotGoal) -> [Symptom] {
+    let own = ownSymptoms(of: goal)
+    guard case .part(let part)? = Culprit(of: goal, in: world), let first = own.first,
+      first.subject != nil, Culprit(behind: first, in: world) != .part(part)
+    else { return own }
+    return [part] + own
+  }
+
+  private func ownSymptoms(of goal: WhyNotGoal) -> [Symptom] {
     switch goal {
     case .running(let key), .evicted(let key), .rescheduled(let key):
       return symptoms(about: ObjectReference(.pod, key))

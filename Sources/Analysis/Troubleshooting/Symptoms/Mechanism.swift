@@ -15,8 +15,9 @@ struct Mechanism {
     case .writes: return WhyNot(.committed, in: world)
     case .process(.apiServer, let host): return WhyNot(.serving(host), in: world)
     case .kubectl, .process, .node, .newPods, .access, .staleCaches, .oneEtcd, .pages,
-      .configuration:
+      .configuration, .manifests, .blaming:
       return nil
+    case .leader(let role): return WhyNot(.leader(role.name), in: world)
     case .names(let client): return Readings(world).failedLookup(by: client)
     case .requests(let target): return WhyNot(.served(TrafficProbe(target)), in: world)
     case .request(let client, let service):
@@ -31,6 +32,16 @@ struct Mechanism {
     case .deletion(let object, _): return WhyNot(.gone(object), in: world)
     case .goal(let goal, _): return WhyNot(goal, in: world)
     }
+  }
+
+  /// Nil unless the symptom is about a static pod.
+  func staticPod(behind symptom: Symptom) -> StaticPodSource? {
+    if case .process(let role, let name) = symptom {
+      let process = world.host(named: name).flatMap { world.process(role, on: $0.id) }
+      return process.flatMap { StaticPodSource($0, in: world) }
+    }
+    let pod = symptom.subject.flatMap { world.object($0.kind, $0.key)?.pod }
+    return pod.flatMap { StaticPodSource(mirror: $0, in: world) }
   }
 
   /// The Service that a call names, or else those that it may have been meant for.

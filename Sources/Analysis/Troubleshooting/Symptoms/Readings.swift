@@ -23,7 +23,18 @@ struct Readings {
         return .absent
       }
       return reading(of: process, on: name)
+    case .leader(let role):
+      let isLed = !world.leaders(of: role.name).isEmpty || world.outsideLeader(of: role) != nil
+      return isLed
+        ? .works : .fails(Obstacle.ControlPlane.noLeader(role).short, urgency: .component)
     case .node(let name): return reading(ofNode: name)
+    case .manifests(let name):
+      guard let host = world.host(named: name) else { return .absent }
+      let trouble = triage.manifestTroubles(on: host).first
+      return trouble.map { .fails($0.clause, urgency: .noPodReady) } ?? .works
+    case .blaming(let culprit, let whole):
+      let isAnothers = Culprit(behind: whole, in: world).map { $0 != culprit } == true
+      return isAnothers ? .works : reading(of: whole)
     case .names(let client): return reading(ofLookupBy: client)
     case .requests(let target):
       if world.object(target.kind, target.key)?.service?.spec.type == "ExternalName" {

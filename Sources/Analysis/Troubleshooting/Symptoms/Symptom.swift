@@ -12,7 +12,11 @@ package enum Symptom: Sendable, Equatable {
   /// kubectl is run on a master, with root's kubeconfig.
   case kubectl(onNode: String)
   case process(Process.Role, host: String)
+  /// Some replica of the component leads.
+  case leader(Process.Role)
   case node(String)
+  /// Each file in a kubelet's `staticPodPath` gives a pod that kubectl lists.
+  case manifests(onNode: String)
   /// A Deployment in a new namespace gets its pod.
   case newPods
   /// A Service's name is looked up, by a pod of a workload or by any pod.
@@ -37,6 +41,8 @@ package enum Symptom: Sendable, Equatable {
   case pages(ObjectReference)
   /// Whatever a chain of requirements decides about an object.
   case goal(WhyNotGoal, ObjectReference)
+  /// Another symptom, for as long as no other culprit is to blame for it.
+  indirect case blaming(Culprit, for: Symptom)
 
   /// The object that it is about.
   var subject: ObjectReference? {
@@ -58,17 +64,35 @@ package enum Symptom: Sendable, Equatable {
     }
   }
 
-  static let requestsTopic: String = "requests"
+  var isRequest: Bool {
+    switch self {
+    case .requests, .request, .pages: true
+    default: false
+    }
+  }
+
+  /// What the test examines, by name.
+  var examined: String {
+    switch self {
+    case .process(let role, let host): "\(role.name) on \(host)"
+    case .node(let name): "the conditions of \(name)"
+    case .workload(let object): object.phrase
+    case .requests(let object): "requests to " + object.phrase
+    default: topic
+    }
+  }
 
   /// The kind of test, for a list.
   var topic: String {
     switch self {
     case .writes, .kubectl: "writes"
-    case .process, .staleCaches, .oneEtcd: "components"
+    case .process, .leader, .staleCaches, .oneEtcd: "components"
+    case .manifests: "static pods' manifests"
+    case .blaming(_, let whole): whole.topic
     case .node: "nodes"
     case .newPods: "starting a pod"
     case .names: "DNS"
-    case .requests, .request, .pages: Self.requestsTopic
+    case .requests, .request, .pages: "requests"
     case .ownCalls: "the pods' own calls"
     case .workload: "workloads"
     case .configuration: "no stale configuration"

@@ -3,6 +3,7 @@ import ControllerRuntime
 import Engine
 import Inspection
 import KubeAPI
+import KubeScheduler
 import SimulationKernel
 
 /// Why a drain does not finish.
@@ -18,6 +19,20 @@ struct DrainDiagnosis {
       guard case .request(let request) = $0.input else { return false }
       return request.subresource == .eviction && request.key == pod.key
     }
+  }
+
+  /// How the pod's replacement gets onto a cordoned node; nil if it cannot.
+  private func bypassOfCordon(by pod: Pod) -> Obstacle.Eviction? {
+    let owner = world.workload(of: pod.boxed)
+    guard let spec = world.object(owner.kind, owner.key)?.workload?.template.spec else {
+      return nil
+    }
+    if spec.nodeName == pod.spec.nodeName {
+      return .namesNode(workload: owner.key.name, node: spec.nodeName)
+    }
+    let cordon = Taint(key: "node.kubernetes.io/unschedulable", effect: "NoSchedule")
+    let isTolerated = TaintToleration.firstUntolerated(spec.tolerations, [cordon]) == nil
+    return isTolerated ? .toleratesCordon(workload: owner.key.name) : nil
   }
 
   /// Why `kubectl drain` has not finished. It cordons the node, aborts if one of its filters
@@ -67,6 +82,10 @@ struct DrainDiagnosis {
       {
         return BudgetDiagnosis(world).whyNoDisruption(budget, chain)
       }
+    }
+    let bypasses = staying.compactMap(bypassOfCordon)
+    if let first = bypasses.first, bypasses.count == staying.count {
+      return chain.blocked(.eviction(first), names(Array(staying.prefix(4))))
     }
     chain.require(
       staying.isEmpty, "every pod was evicted",

@@ -46,7 +46,7 @@ struct PodDiagnosis {
     var chain: RequirementChain = chain
     followToleration(of: pod, &chain)
     chain.fail(
-      .pod(.processDown(problem: ProcessDiagnosis(world).problem(with: missing))),
+      .pod(.processDown(ProcessDiagnosis(world).failure(of: missing))),
       [ProcessDiagnosis(world).state(of: missing)],
       advice: ProcessDiagnosis(world).misconfiguration(of: missing)?.advice)
     guard DeletionDiagnosis(world).restart(of: missing) == nil,
@@ -90,7 +90,7 @@ struct PodDiagnosis {
       chain.fail(
         .pod(
           world.isSilenced(kubelet.host)
-            ? .processDown(problem: ProcessDiagnosis(world).problem(with: kubelet))
+            ? .processDown(ProcessDiagnosis(world).failure(of: kubelet))
             : .notReceived(node: node)))
       let message: PendingItem? = world.next {
         $0.process == kubelet.id && $0.subject == pod.reference

@@ -32,7 +32,8 @@ extension ProcessDiagnosis {
     }
     if process.isStaticPod, file == nil {
       let broken = node.manifests.first { $0.pod == nil && $0.path.contains(role) }
-      return broken.map { .manifestUnparsable(path: $0.path) }
+      guard let broken, let error = broken.refusal else { return nil }
+      return .manifestRefused(path: broken.path, error: error)
     }
     if let failure = launch?.failure {
       let error = launch?.remarks.last { $0.hasPrefix("grpc") } ?? failure.message

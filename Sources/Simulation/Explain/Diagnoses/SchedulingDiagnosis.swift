@@ -8,7 +8,7 @@ import KubeScheduler
 struct SchedulingDiagnosis {
   /// How near a node came to fitting, nearest first.
   private enum Nearness: Comparable {
-    case failedFilter, onlyCordoned, lostNode, cordonedAndTainted, tainted
+    case failedFilter, onlyCordoned, lostNode, cordonedAndTainted, tainted, controlPlane
   }
 
   let pod: Pod
@@ -70,6 +70,8 @@ struct SchedulingDiagnosis {
   private func nearness(of verdict: Decision.NodeVerdict) -> Nearness {
     switch verdict.plugin {
     case .nodeUnschedulable?: isOnlyCordoned(verdict.name) ? .onlyCordoned : .cordonedAndTainted
+    case .taintToleration? where untoleratedTaint(on: verdict.name)?.isOfControlPlane == true:
+      .controlPlane
     case .taintToleration?:
       EvictionDiagnosis(world).silentProcess(ofNode: verdict.name) == nil ? .tainted : .lostNode
     default: .failedFilter
@@ -134,6 +136,11 @@ struct SchedulingDiagnosis {
     let others = taints(on: node).filter { $0.key != "node.kubernetes.io/unschedulable" }
     return TaintToleration.firstUntolerated(pod.spec.tolerations, others) == nil
   }
+}
+
+extension Taint {
+  /// Whether it is the one with which kubeadm keeps ordinary pods off a master.
+  package var isOfControlPlane: Bool { key == "node-role.kubernetes.io/control-plane" }
 }
 
 extension Objection {

@@ -55,7 +55,7 @@ package struct Triage {
     list.outstanding += controlPlaneTroubles(observation, staleCaches: memory.staleCaches)
     list.lasting += memory.lostPods.map(Trouble.lostPod)
     list.append(memory.nodes)
-    list.lasting += componentTroubles(observation)
+    list.lasting += componentTroubles(observation) + manifestTroubles
     guard !observation.isEtcdOnly else { return list }
     list.append(memory.objects)
     list.lasting += memory.calls

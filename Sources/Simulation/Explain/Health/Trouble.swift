@@ -49,6 +49,10 @@ package enum Trouble: Sendable, Equatable {
   case undecodable(key: String)
   case nodes([String], NodeState)
   case component(Process.Role, host: String, ComponentState)
+  /// A kubelet runs no static pod from this file.
+  case refusedManifest(node: String, path: String, error: String)
+  /// The API server does not take the mirror pod of this static pod.
+  case refusedMirror(ObjectKey, error: String)
   case workload(ObjectReference, Shortfall)
   case unstable(ObjectReference, pod: ObjectKey, Instability)
   /// A pod that no workload's trouble accounts for, with its STATUS.
@@ -96,7 +100,8 @@ package enum Trouble: Sendable, Equatable {
     case .lookupsFail: .reachable(Self.dnsService.key)
     case .drainBlocked(let node): .drained(node)
     case .controlPlane, .undecodable, .nodes, .unreportedExit, .requests, .callsFail, .notUpYet,
-      .unstable, .awaitsReaction, .misscaled, .atMaximum, .lostPod, .noBalancer:
+      .unstable, .awaitsReaction, .misscaled, .atMaximum, .lostPod, .noBalancer, .refusedManifest,
+      .refusedMirror:
       nil
     }
   }

@@ -23,6 +23,8 @@ extension Trouble {
     case .lostPod(let pod): .not(.exists(ObjectReference(.pod, pod)))
     case .unreportedExit(let pod, let node):
       .all([.ready(ObjectReference(.pod, pod)), .not(.containerRuns(pod, on: node))])
+    case .refusedManifest(let node, let path, _): .invalidManifest(path, on: node)
+    case .refusedMirror(let pod, _): .not(.exists(ObjectReference(.pod, pod)))
     case .noDNS: .number(Self.coreDNS, "status.availableReplicas", 0)
     case .lookupsFail: .not(.requests(Self.dnsService, percent: 100))
     case .requests(let reach): .requests(reach.target, percent: reach.percent)

@@ -8,6 +8,8 @@ extension Trouble {
     switch self {
     case .controlPlane(let obstacle): obstacle.brief
     case .undecodable: "1 key undecodable"
+    case .refusedManifest: "manifest refused"
+    case .refusedMirror: "mirror pod refused"
     case .nodes(let names, let state):
       "\(names.count == 1 ? names[0] : "\(names.count) machines") \(state.brief)"
     case .component(let role, let host, _): "\(role.longName) on \(host) unavailable"
@@ -48,6 +50,12 @@ extension Trouble {
     case .controlPlane(let obstacle): obstacle.short
     case .undecodable(let key): "the value of \(key) cannot be decoded"
     case .nodes(let names, let state): state.clause(about: names)
+    case .refusedManifest(let node, let path, let error):
+      Obstacle.Component(
+        role: .kubelet, host: node, problem: .manifestRefused(path: path, error: error)
+      ).long
+    case .refusedMirror(let pod, let error):
+      "the static pod \(pod.name) has no mirror pod, so kubectl does not list it: \(error)"
     case .component(let role, let host, let state): "\(role.name) on \(host) \(state.predicate)"
     case .workload(let workload, let shortfall): shortfall.clause(about: workload.key.name)
     case .unstable(let workload, _, let sign): sign.clause(about: workload.key.name)

@@ -27,7 +27,7 @@ extension Obstacle {
       case kubeadmFailed(KubeadmFailure)
       case heldDown
       case manifestShadowed(used: String, ignored: String)
-      case manifestUnparsable(path: String)
+      case manifestRefused(path: String, error: String)
       case fails(error: String, file: String?)
       case cannotDial(error: String)
       /// Its kubeconfig names another authority than the one that has signed the API servers.
@@ -68,7 +68,8 @@ extension Obstacle.Component: OneClause {
     case .manifestShadowed(let used, let ignored):
       "the kubelet on \(host) runs \(role.name) from \(used), and ignores \(ignored.baseName), "
         + "which names the same pod"
-    case .manifestUnparsable(let path): "the kubelet on \(host) cannot parse \(path)"
+    case .manifestRefused(let path, let error):
+      "the kubelet on \(host) refuses \(path): \(error.trimmingPrefix(path + ": "))"
     case .fails(let error, _): "\(name) fails: \(error)"
     case .cannotDial(let error): "\(name) cannot reach an API server: \(error)"
     case .trustsOtherCluster:
@@ -86,7 +87,7 @@ extension Obstacle.Component: OneClause {
       "Start it with \(Command.onNode(host, script: "systemctl enable --now \(role.name)"))"
     case .manifestShadowed(let used, _):
       "Move it out of the folder with \(Command.onNode(host, script: ShellWords.line(["mv", used, "/root/"])))"
-    case .manifestUnparsable: "\(logIn) and correct that file; the kubelet's journal has the error"
+    case .manifestRefused: "\(logIn) and correct that file"
     case .fails(_, let file):
       "\(logIn) and correct \(file ?? "the files that systemctl cat kubelet names")"
     case .trustsOtherCluster: "\(logIn), run kubeadm reset, and join it to this cluster"

@@ -15,6 +15,9 @@ extension Obstacle {
     case severalBudgets(pod: String)
     case budgetNotCounted
     case notAsked(Int, of: Int)
+    /// The workload's template has a `nodeName`.
+    case namesNode(workload: String, node: String)
+    case toleratesCordon(workload: String)
     case terminating(Int)
   }
 }
@@ -34,6 +37,10 @@ extension Obstacle.Eviction: OneClause {
     case .severalBudgets(let pod): "pod \(pod) has more than one disruption budget"
     case .budgetNotCounted: "its pods have not been counted yet"
     case .notAsked(let count, let all): "\(count) of \(all) pods have not been evicted"
+    case .namesNode(let workload, let node):
+      "the pods of \(workload) are created with nodeName \(node), so they pass no scheduler, and a cordon does not keep them out"
+    case .toleratesCordon(let workload):
+      "the pods of \(workload) tolerate the taint of a cordon, so it does not keep them out"
     case .terminating(let count): "the drain is waiting for \(counted(count, "terminating pod"))"
     }
   }

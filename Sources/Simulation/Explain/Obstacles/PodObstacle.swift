@@ -7,8 +7,8 @@ extension Obstacle {
   package enum Pod: Sendable, Equatable {
     case beingDeleted
     case noSuchMachine(String)
-    /// Its kubelet or its container runtime is down, as the clause says.
-    case processDown(problem: String)
+    /// Its kubelet or its container runtime is down.
+    case processDown(Component)
     /// Its containers are well, but its kubelet's reports do not arrive.
     case unheard(node: String)
     case notReceived(node: String)
@@ -46,7 +46,7 @@ extension Obstacle.Pod: ObstacleWords {
     switch self {
     case .beingDeleted: "the pod is being deleted"
     case .noSuchMachine(let name): "there is no machine named \(name)"
-    case .processDown(let problem): problem
+    case .processDown(let process): process.long
     case .unheard(let node): "a pod still runs on \(node), whose reports do not arrive"
     case .notReceived: "a pod is starting"
     case .evictedForItsLimit: "a pod was evicted for exceeding its limit"
@@ -68,7 +68,7 @@ extension Obstacle.Pod: ObstacleWords {
     switch self {
     case .beingDeleted: "the pod is being deleted"
     case .noSuchMachine(let name): "there is no machine named \(name)"
-    case .processDown(let problem): "\(problem), so the pod cannot be started or checked"
+    case .processDown(let process): "\(process.long), so the pod cannot be started or checked"
     case .unheard(let node):
       "the pod still runs on \(node), but the API server does not hear from its kubelet"
     case .notReceived(let node): "the kubelet on \(node) has not received the pod"

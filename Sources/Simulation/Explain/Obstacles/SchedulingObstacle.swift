@@ -152,12 +152,18 @@ extension Obstacle.ClosestNode {
 
   fileprivate var long: String { verdict + (objection.map { "; " + $0.clause(about: name) } ?? "") }
 
+  /// The scheduler's own words do not name a taint.
+  private var grounds: String {
+    guard case .taint(let taint) = problem else { return reasons }
+    return "\(name) has the untolerated taint \(taint)"
+  }
+
   private var verdict: String {
     let state =
-      if case .cordon = problem { "is cordoned" } else { "does not fit the pod: \(reasons)" }
+      if case .cordon = problem { "is cordoned" } else { "does not fit the pod: \(grounds)" }
     return switch limit {
-    case nil: "no node fits the pod: \(reasons)"
-    case .selector(let labels)?: "no node with \(labels) fits the pod: \(reasons)"
+    case nil: "no node fits the pod: \(grounds)"
+    case .selector(let labels)?: "no node with \(labels) fits the pod: \(grounds)"
     case .affinity?: "the pod can run only on \(name), and \(name) \(state)"
     case .volume(let claim, let place)?:
       "the volume of claim \(claim) is \(place), and \(name) \(state)"

@@ -35,6 +35,11 @@ extension Inquiry {
     // The last write of an object says nothing about its state.
     if case .object(let it) = subject, world.object(it.kind, it.key) != nil { return answer }
     let fact: String = self.fact(subject) ?? self.fact(effect)
+    // Its chain leads to the last change, without which it might be just as well.
+    guard !isHealthy(subject) else {
+      answer.summary = fact.asSentence
+      return answer
+    }
     let last: Explanation.Step =
       answer.steps.last(where: \.isRoot) ?? answer.steps[answer.steps.count - 1]
     guard let input: RecordedInput = last.recordedInput else {
@@ -56,6 +61,16 @@ extension Inquiry {
       answer.summary = "\(fact): \(error)".asSentence
     }
     return answer
+  }
+
+  private func isHealthy(_ subject: WhySubject) -> Bool {
+    switch subject {
+    case .field(let object, let path) where path == "status.conditions[Ready].status":
+      world.object(object.kind, object.key).flatMap { FieldDiff.value(at: path, of: $0) } == "True"
+    case .process(let id): world.processes[id].isRunning
+    case .backend(let host): isBackendUp(host)
+    default: false
+    }
   }
 
   /// The state in question, as a clause; nil if only the record describes it.

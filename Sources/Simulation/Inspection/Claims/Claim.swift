@@ -50,6 +50,8 @@ package indirect enum Claim: Sendable, Hashable {
   case cutOff(String)
   /// The machine's files have been opened, so they may differ from what kubeadm wrote.
   case ownFiles(String)
+  /// The kubelet has read this file, and has found no valid pod in it.
+  case invalidManifest(String, on: String)
   /// The API server on the host passes `/readyz`.
   case serves(String)
   case knowsLeader(String)

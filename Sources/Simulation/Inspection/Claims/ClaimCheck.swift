@@ -200,6 +200,9 @@ extension World {
     case .cutOff(let name):
       return host(named: name).map { machine in hosts.contains { !isOpen(machine.id, $0.id) } }
     case .ownFiles(let name): return host(named: name).map { nodes.contains($0.id) }
+    case .invalidManifest(let path, let name):
+      let manifests = host(named: name).flatMap { nodes[$0.id] }?.manifests ?? []
+      return manifests.contains { $0.path == path && $0.pod == nil }
     case .serves(let name): return isAPIServerReady(on: name)
     case .knowsLeader(let name):
       return members.contains { hosts[$0.host].name == name && etcd.members[$0.index].leader != 0 }

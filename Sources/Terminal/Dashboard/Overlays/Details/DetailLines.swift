@@ -38,7 +38,17 @@ struct DetailLines: ContextReader {
   }
 
   func lines(of row: RowID) -> [SheetLine] {
-    (purpose(of: row).map { [SheetLine($0), SheetLine("")] } ?? []) + stateLines(of: row)
+    let opening = [purpose(of: row), staticPod(of: row)?.text].compactMap(\.self)
+    return opening.flatMap { [SheetLine($0), SheetLine("")] } + stateLines(of: row)
+  }
+
+  private func staticPod(of row: RowID) -> StaticPodSource? {
+    let world = timeline.world
+    if let process = WhyAnswers(context: context).process(of: row) {
+      return StaticPodSource(process, in: world)
+    }
+    let pod = context.reference(of: row).flatMap { world.object($0.kind, $0.key)?.pod }
+    return pod.flatMap { StaticPodSource(mirror: $0, in: world) }
   }
 
   private func stateLines(of row: RowID) -> [SheetLine] {
@@ -91,7 +101,8 @@ struct DetailLines: ContextReader {
       ),
     ]
     for fault in node.faults { lines.append(.field("Fault", fault.text, .error)) }
-    return lines
+    let refusals = Triage(timeline.world).manifestTroubles(on: timeline.world.hosts[node.host])
+    return lines + refusals.map { .field("Static pod", $0.clause, .error) }
   }
 
   private static func conditionsAndTaints(_ node: Node) -> [SheetLine] {

@@ -8,7 +8,10 @@ struct FirstAnswer {
   let answer: WhyAnswer
   let diagnosis: Diagnosis
 
-  var lines: [SheetLine] { sentences.map { [$0] }.joined(separator: [SheetLine("")]) + list }
+  var lines: [SheetLine] {
+    let source = diagnosis.staticPod.map { [line($0.text, .text)] } ?? []
+    return (sentences + source).map { [$0] }.joined(separator: [SheetLine("")]) + list
+  }
 
   /// All that the header counts, unless the answer has told the only entry.
   private var list: [SheetLine] {
@@ -25,12 +28,13 @@ struct FirstAnswer {
   private var sentences: [SheetLine] {
     guard let finding = diagnosis.findings.first else { return withoutFinding }
     let isOwn = diagnosis.isAboutQuestion || answer.summary.isEmpty
-    guard let brief = diagnosis.brief(opening: isOwn && answer.isObstacle ? answer.summary : nil)
+    guard
+      let brief = diagnosis.brief(opening: answer.isHeadline(of: diagnosis) ? answer.summary : nil)
     else { return [] }
     var remedy = line(brief.remedy, .info, meanwhile: "Looking for a repair…")
     remedy.opens = finding.cure?.commands.map(SheetLink.commands)
     // The tests have found something that is not what was asked about.
-    let link = answer.isObstacle ? "Related: " : "However: "
+    let link = answer.isObstacle ? "Also: " : "However: "
     var problem = isOwn ? line(brief.problem, .title) : line(link + brief.problem, .text)
     if diagnosis.delay == nil { problem.claims = finding.symptom.claims }
     guard isOwn else { return [line(answer.summary, .title), problem, remedy] }
@@ -40,11 +44,12 @@ struct FirstAnswer {
   private var withoutFinding: [SheetLine] {
     let isUntested = diagnosis.isComplete && answer.isObstacle && !diagnosis.isRemark
     let verdict = isUntested ? WhyAnswer.untested : diagnosis.allClear
+    let examined = isUntested ? [] : diagnosis.examined.map { line($0, .dim) }
     let testing = "Testing on a copy of the cluster…"
     guard !answer.summary.isEmpty, !diagnosis.isRemark else {
-      return [line(verdict, .title, meanwhile: testing)]
+      return [line(verdict, .title, meanwhile: testing)] + examined
     }
-    return [line(answer.summary, .title), line(verdict, .info, meanwhile: testing)]
+    return [line(answer.summary, .title), line(verdict, .info, meanwhile: testing)] + examined
   }
 
   private func line(_ sentence: String?, _ role: Role, meanwhile: String = "") -> SheetLine {

@@ -12,6 +12,8 @@ struct WhyAnswer: Sendable {
   var summary: String = ""
   /// Whether the summary names an obstacle, and so takes precedence over what the tests find.
   var isObstacle: Bool = false
+  /// What the summary blames.
+  var culprit: Culprit?
   /// The chains, below the opening.
   var body: [SheetLine] = []
   /// Nil for the whole cluster.
@@ -24,6 +26,13 @@ struct WhyAnswer: Sendable {
     symptoms = { world in own(world) + objects.flatMap { Checklist(world).symptoms(about: $0) } }
   }
 
+  /// Whether the summary can stand above the first finding's cause and repair.
+  func isHeadline(of diagnosis: Diagnosis) -> Bool {
+    guard isObstacle, diagnosis.isAboutQuestion else { return false }
+    guard let culprit, let found = diagnosis.findings.first?.culprit else { return true }
+    return culprit == found
+  }
+
   /// The whole answer: the summary, the report and the chains.
   func lines(_ diagnosis: Diagnosis) -> [SheetLine] {
     guard symptoms != nil else { return Self.lines(diagnosis.report, diagnosis) }
@@ -32,10 +41,11 @@ struct WhyAnswer: Sendable {
     if diagnosis.findings.isEmpty, diagnosis.isComplete, isObstacle, !diagnosis.isRemark {
       // An obstacle that no test covers, such as a pod that is not moved back.
 
-      return lines + [SheetLine("  " + Self.untested, .info), SheetLine("")] + body
+      let notes = [Self.untested, diagnosis.staticPod?.text].compactMap(\.self)
+      return lines + notes.map { SheetLine("  " + $0, .info) } + [SheetLine("")] + body
     }
     // The chains below repeat the details of the object's own finding.
-    if isObstacle, diagnosis.isAboutQuestion { report.removeAll { $0.part == .detail } }
+    if isHeadline(of: diagnosis) { report.removeAll { $0.part == .detail } }
     var printed = Self.lines(report, diagnosis)
     // As plain text, the first finding is two paragraphs: what fails, and what follows from that.
     let own = report.dropFirst().prefix { $0.part != .headline && $0.part != .diff }
@@ -46,11 +56,11 @@ struct WhyAnswer: Sendable {
         !isBesideDetail && index != own.firstIndex { $0.part != .evidence }
     }
     if diagnosis.isAboutQuestion {
-      if isObstacle { printed.removeFirst() } else { lines = [] }
+      if isHeadline(of: diagnosis) { printed.removeFirst() } else { lines = [] }
     } else if summary.isEmpty || diagnosis.isRemark {
       lines = []
     } else if report.first?.part == .headline {
-      let link = diagnosis.findings.isEmpty ? "" : isObstacle ? "Related: " : "However: "
+      let link = diagnosis.findings.isEmpty ? "" : isObstacle ? "Also: " : "However: "
       printed[0] = SheetLine("  " + link + (report.first?.text ?? ""), .info)
     }
     return lines + printed + [SheetLine("")] + body
@@ -111,6 +121,7 @@ extension WhyAnswers {
       guard chain.unmet != nil else { continue }
       answer.summary = chain.summary
       answer.isObstacle = chain.isFailing
+      answer.culprit = Culprit(of: goal, in: timeline.world)
       return answer
     }
     let chains = questions.lazy.compactMap {
