@@ -1,5 +1,6 @@
 import Branching
 import Engine
+import Explain
 import KubeAPI
 import Platform
 import Synchronization
@@ -41,6 +42,8 @@ package final class Investigation: Sendable {
       let wanted = list + (timeline.world.masterHosts.isEmpty ? [] : [.writes])
       list = wanted.count > 500 ? wanted : wanted.unique
     }
+    // Whatever else is missing then goes back to this.
+    if Triage(timeline.world).emptiedEtcd != nil { list.append(.etcdData) }
     var troubleshooter = Troubleshooter(timeline, actor: actor) { [self] in
       isCancelled.load(ordering: .relaxed)
     }

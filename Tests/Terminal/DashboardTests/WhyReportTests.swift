@@ -49,6 +49,15 @@ import Testing
     #expect(answer.contains(/no mirror pod.*namespaces "shop" not found/), "\(answer)")
   }
 
+  @Test func anEmptiedEtcdIsToldFirst() {
+    var desk = desk(after: "ssh master-1 rm -rf /var/lib/etcd/*; reboot")
+    desk.skip(seconds: 90)
+    #expect(desk.state.health.present.first?.text.contains("data is gone") == true)
+    let answer = desk.why("cluster")
+    #expect(answer.first?.contains("data is gone") == true, "\(answer)")
+    #expect(answer.joined().contains("rm -rf"), "\(answer)")
+  }
+
   @Test func anAllClearSaysWhatWasExamined() {
     var desk = Desk.smallShop
     desk.command("why node/worker-1")

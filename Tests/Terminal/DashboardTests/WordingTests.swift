@@ -282,7 +282,8 @@ struct WordingTests {
       .noCluster, .starting, .noPodNetwork, .noEtcdLeader, .leaderCutOff("master-1", term: 2),
       .splitEtcd([["master-1"], ["master-2", "master-3"]]),
       .joinBlocked(machine: "master-4", by: ["master-1"]),
-      .alarm("NOSPACE", list: "NOSPACE on master-1"), .dataLost, .staleCaches([.scheduler]),
+      .alarm("NOSPACE", list: "NOSPACE on master-1"), .dataLost, .emptied,
+      .staleCaches([.scheduler]),
       .balancerDown,
       .noAPIServer, .noLeader(.scheduler),
     ]

@@ -21,7 +21,8 @@ struct Witnesses {
       case .names(nil), .newPods: clients
       case .requests, .pages: clients + hosts
       case .workload, .names, .request, .ownCalls, .configuration: hosts
-      case .writes, .kubectl, .process, .node, .access, .deletion, .staleCaches, .oneEtcd, .goal,
+      case .writes, .kubectl, .process, .node, .access, .deletion, .staleCaches, .oneEtcd,
+        .etcdData, .goal,
         .leader, .manifests, .blaming:
         []
       }

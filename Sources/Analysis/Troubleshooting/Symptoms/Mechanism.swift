@@ -14,7 +14,7 @@ struct Mechanism {
     switch symptom {
     case .writes: return WhyNot(.committed, in: world)
     case .process(.apiServer, let host): return WhyNot(.serving(host), in: world)
-    case .kubectl, .process, .node, .newPods, .access, .staleCaches, .oneEtcd, .pages,
+    case .kubectl, .process, .node, .newPods, .access, .staleCaches, .oneEtcd, .etcdData, .pages,
       .configuration, .manifests, .blaming:
       return nil
     case .leader(let role): return WhyNot(.leader(role.name), in: world)

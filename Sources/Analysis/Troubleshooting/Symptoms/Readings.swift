@@ -94,6 +94,7 @@ struct Readings {
       let stale = triage.staleCaches
       return stale.isEmpty
         ? .works : .fails(Obstacle.ControlPlane.staleCaches(stale).long, urgency: .staleCaches)
+    case .etcdData: return triage.emptiedEtcd.map { .fails($0.long, urgency: .lostData) } ?? .works
     case .oneEtcd:
       return triage.etcdSplit.map { .fails($0.long, urgency: .splitEtcd) }
         ?? .works

@@ -37,6 +37,8 @@ package enum Symptom: Sendable, Equatable {
   case staleCaches
   /// etcd's members form one cluster.
   case oneEtcd
+  /// etcd has not started again without its data.
+  case etcdData
   /// An Ingress's paths, or a Service's first page, are fetched, and the answers' HTTP statuses read.
   case pages(ObjectReference)
   /// Whatever a chain of requirements decides about an object.
@@ -86,7 +88,7 @@ package enum Symptom: Sendable, Equatable {
   var topic: String {
     switch self {
     case .writes, .kubectl: "writes"
-    case .process, .leader, .staleCaches, .oneEtcd: "components"
+    case .process, .leader, .staleCaches, .oneEtcd, .etcdData: "components"
     case .manifests: "static pods' manifests"
     case .blaming(_, let whole): whole.topic
     case .node: "nodes"

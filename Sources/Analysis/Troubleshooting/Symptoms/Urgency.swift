@@ -7,5 +7,5 @@ enum Urgency: Sendable, Comparable {
   case manyRequests
   case unstablePods, kubeProxy, allOutsideRequests, noPodReady
   case component, node, newPods, clusterDNS, slowWrites, staleCaches, splitEtcd, someWrites,
-    allWrites
+    allWrites, lostData
 }

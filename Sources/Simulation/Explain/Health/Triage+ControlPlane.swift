@@ -10,6 +10,12 @@ extension Triage {
 
   package var etcdSplit: Obstacle.ControlPlane? { ControlPlaneDiagnosis(world).split }
 
+  /// It stands until a snapshot is restored, or kubeadm has set a cluster up again.
+  package var emptiedEtcd: Obstacle.ControlPlane? {
+    let settings = ObjectKey(namespace: "kube-system", name: "kubeadm-config")
+    return world.hasEtcdStartedEmpty && world.object(.configMap, settings) == nil ? .emptied : nil
+  }
+
   /// Nil if it is well.
   package func state(of process: Process) -> Trouble.ComponentState? {
     let fault = ProcessDiagnosis(world).misconfiguration(of: process)

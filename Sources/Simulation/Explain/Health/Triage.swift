@@ -44,9 +44,9 @@ package struct Triage {
   func list(_ observation: Observation, waits: [Wait], memory: inout Memory) -> TroubleList {
     refresh(&memory, observation, waits)
     guard !world.isPlanted(.presentUntold) else { return TroubleList() }
-    let refusals = [memory.outage, ControlPlaneDiagnosis(world).alarm]
+    let gravest = [emptiedEtcd, memory.outage, ControlPlaneDiagnosis(world).alarm]
     var list = TroubleList(
-      outstanding: refusals.compactMap { $0.map(Trouble.controlPlane) }, lasting: memory.traffic)
+      outstanding: gravest.compactMap { $0.map(Trouble.controlPlane) }, lasting: memory.traffic)
     // While nothing can be written, the objects show only their last known state.
     guard memory.outage == nil else {
       list.lasting += downMachines(besides: []) + memory.calls

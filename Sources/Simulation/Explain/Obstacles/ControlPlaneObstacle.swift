@@ -22,6 +22,8 @@ extension Obstacle {
     case alarm(String, list: String)
     /// The members have started again with empty disks.
     case dataLost
+    /// A new etcd cluster has begun in an empty data directory.
+    case emptied
     case staleCaches([Process.Role])
     case balancerDown
     case noAPIServer
@@ -60,7 +62,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .splitEtcd(let clusters): "\(clusters.count) etcd clusters"
     case .joinBlocked(let machine, _): "\(machine) cannot join"
     case .alarm(let kind, _): "alarm " + kind
-    case .dataLost: "etcd lost its data"
+    case .dataLost, .emptied: "etcd lost its data"
     case .staleCaches: "stale caches"
     case .balancerDown, .noAPIServer: "no API server"
     case .noLeader(let role):
@@ -87,6 +89,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
       "\(machine) cannot join while etcd's member on \(members.joined(separator: " and ")) cannot be reached"
     case .alarm(let kind, _): "etcd has raised the alarm \(kind)"
     case .dataLost: "etcd has lost its data"
+    case .emptied: "etcd has started empty: the cluster's data is gone"
     case .staleCaches: "stale caches still hold the state from before the restore"
     case .balancerDown: "the load balancer is down"
     case .noAPIServer: "no API server is ready and within reach"
@@ -113,7 +116,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .balancerDown: return "the load balancer is down, so clients cannot reach an API server"
     case .noAPIServer: return "no API server is available"
     case .noLeader: return "no replica has taken over the leader lease yet"
-    case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .dataLost: return short
+    case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .dataLost, .emptied: return short
     }
   }
 
@@ -130,7 +133,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .alarm: "it stores nothing new"
     case .dataLost: "the objects shown are those that it had"
     case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .joinBlocked, .staleCaches,
-      .noAPIServer, .noEtcdLeader, .splitEtcd, .balancerDown, .noLeader:
+      .noAPIServer, .noEtcdLeader, .splitEtcd, .balancerDown, .noLeader, .emptied:
       nil
     }
   }
@@ -152,6 +155,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .starting, .noPodNetwork, .joinBlocked: [.not(.nothingMissing)]
     case .splitEtcd(let clusters): [.etcdClusters(clusters.count)]
     case .dataLost: [.etcdFellBack]
+    case .emptied: [.etcdStartedEmpty]
     case .staleCaches: [.etcdWasRestored]
     }
   }
@@ -170,7 +174,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .splitEtcd: "Restore the same snapshot on every member, as one cluster"
     case .joinBlocked: "Repair that member, or remove it with etcdctl member remove"
     case .alarm: "Clear the cause, and disarm the alarm"
-    case .dataLost: "Restore a snapshot"
+    case .dataLost, .emptied: "Restore a snapshot"
     case .staleCaches: "Restart the components"
     case .balancerDown: "Start the load balancer"
     case .noAPIServer: "Bring an API server back within reach"

@@ -60,6 +60,7 @@ package indirect enum Claim: Sendable, Hashable {
   /// Every running member has a lower revision than etcd once had.
   case etcdFellBack
   case etcdWasRestored
+  case etcdStartedEmpty
   /// A controller has recorded why it stopped short with the object.
   case heldUp(ObjectReference)
   /// Its kubelet has recorded a restart, a failing probe or an eviction.

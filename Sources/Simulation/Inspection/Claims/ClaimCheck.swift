@@ -210,6 +210,7 @@ extension World {
       return members.map { etcd.members[$0.index].config.clusterID }.unique.count == count
     case .etcdFellBack:
       return members.allSatisfy { etcd.members[$0.index].revision < store?.revision ?? 0 }
+    case .etcdStartedEmpty: return hasEtcdStartedEmpty
     case .etcdWasRestored: return !restores.isEmpty
     case .heldUp(let object):
       return running.contains { controllerHost(of: $0.id)?.reasons(on: object).isEmpty == false }
