@@ -8,6 +8,32 @@ import Testing
 
 /// Keys do what the screen says, and the picture says what is so.
 @Suite(.enabled(if: Repository.playsLongTests)) struct SteadyKeyTests {
+  @Test func stepsGoBothWaysWithoutTheGuidedPace() throws {
+    var desk = Desk(settledInTurns: (120, 36))
+    desk.press("a")
+    desk.command("scale deployment web --replicas=8")
+    var told: [String] = []
+    for _ in 0..<3 {
+      let promised = try #require(desk.nextStep)
+      desk.press("N")
+      desk.settle()
+      told.append(desk.line(with: " LAST "))
+      #expect(promised.captions.contains { desk.line(with: " LAST ").contains($0.text) })
+      #expect(desk.state.notice == nil)
+    }
+    desk.press("[")
+    #expect(desk.line(with: " LAST ") == told[1])
+  }
+
+  @Test func aFaultDuringAHeldStepIsNotAnnouncedAsNext() {
+    var desk = Desk(opening: (80, 24))
+    desk.press("space")
+    desk.step(until: "The scheduler")
+    desk.press("space f")
+    for _ in 0..<10 { desk.frame() }
+    #expect(desk.caption.hasPrefix("You cut the power"), "\(desk.text)")
+  }
+
   @Test(arguments: ["right", "4", "?", "w", "p", "f"])
   func onlyTimeKeysSkipTheOpening(key: String) {
     var desk = Desk(opening: (80, 24))

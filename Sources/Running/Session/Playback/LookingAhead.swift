@@ -48,12 +48,21 @@ extension ClusterSession {
     guard !foresight.isWorking else { return }
     let isStanding = !isBusy || lesson?.isJudging == true && !isRunning
     // An input that is only replayed waits for its turn, as any other step does.
-    if isStanding, !timeline.isInPast { guidedPace?.showOwnSteps() }
+    if isStanding || isFaultTheLastInput, !timeline.isInPast { guidedPace?.showOwnSteps() }
     if let distance = distanceToLook(isShown: isShown) { runAhead(by: distance, while: hasTime) }
     if isShown { answerChange() }
     if guidedPace != nil {
       let outlook = outlook
       guidedPace?.aim(at: outlook, timeline)
+    }
+  }
+
+  /// The user's own fault or repair shows in the picture at once, and so does not wait its turn.
+  private var isFaultTheLastInput: Bool {
+    guard !isPlayingScene, !isReplayingDrill else { return false }
+    return switch timeline.inputs.last?.input {
+    case .fail?, .heal?, .healAll?, .kill?: true
+    default: false
     }
   }
 

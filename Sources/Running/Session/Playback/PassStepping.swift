@@ -23,6 +23,8 @@ struct PassStepping: Sendable {
 
   /// The pass that was opened last. It is shown until the cluster moves on.
   var opened: (pass: OpenedPass, at: Position)?
+  /// The same for the step that the user has gone to without the guided pace.
+  var reached: (step: Step, at: Position)?
   var answer: ChangeAnswer?
 
   mutating func close() { opened = nil }
@@ -38,6 +40,13 @@ extension ClusterSession {
     guard !isRunning, let opened = passStepping.opened, opened.at == PassStepping.Position(timeline)
     else { return nil }
     return opened.pass
+  }
+
+  package var reachedStep: Step? {
+    guard guidedPace == nil, !isRunning, let reached = passStepping.reached,
+      reached.at == PassStepping.Position(timeline)
+    else { return nil }
+    return reached.step
   }
 
   /// The number of the pass after which the user goes on.

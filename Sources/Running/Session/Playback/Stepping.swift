@@ -74,7 +74,7 @@ extension ClusterSession {
     return isRecorded && timeline.now + lead >= goal.step.at
   }
 
-  /// Without the guided pace there is no caption, so a notice tells the step.
+  /// The notice is for a screen that has no room for LAST.
   private mutating func announce(_ goal: Story.Entry, after start: Tick) {
     while !goal.step.isElection, goal.quietUntil > timeline.now,
       deliverEvent(through: goal.quietUntil)
@@ -82,30 +82,37 @@ extension ClusterSession {
     let waited = timeline.now - start
     let lead = waited >= .seconds(1) ? "\(waited.humanDuration) later: " : ""
     say(lead + goal.step.caption.text.escapingControls, .changed)
+    passStepping.reached = (goal.step, PassStepping.Position(timeline))
     emit(.worldChanged)
+    emit(.stepped)
   }
 
   /// Rewinds to the step before the one that is shown. Returns false if there is none.
   mutating func stepBack() -> Bool {
     guidedPace?.follow(timeline)
-    guard let pace = guidedPace else { return false }
+    guard guidedPace != nil || reachedStep != nil else { return false }
     let reread = Story.recentNews(in: timeline)
     // What has been told knew its future. Some of it cannot be read afterwards either, such as the
     // eviction of a pod that is gone.
-    let told = pace.told.filter { timeline.world.trace[$0.step.id]?.at == $0.step.at }
+    let told = (guidedPace?.told ?? []).filter {
+      timeline.world.trace[$0.step.id]?.at == $0.step.at
+    }
     let firstTold = told.first?.step.id ?? TraceID(.max)
     let lastTold = told.last?.step.id ?? TraceID(.max)
     let steps =
       reread.filter { $0.step.id < firstTold } + told + reread.filter { $0.step.id > lastTold }
     // Long after a step, going back means going to that step.
-    let shown = pace.step.flatMap { timeline.now - $0.at > .seconds(1) ? nil : $0.id }
-    let limit = (shown ?? pace.firstUnshown) ?? TraceID(.max)
+    let shown = (reachedStep ?? guidedPace?.step).flatMap {
+      timeline.now - $0.at > .seconds(1) ? nil : $0.id
+    }
+    let limit = (shown ?? guidedPace?.firstUnshown) ?? TraceID(.max)
     guard let entry = steps.last(where: { $0.step.id < limit }),
       entry.step.at >= max((appliedAt ?? openedAt) ?? .zero, timeline.start)
     else { return false }
     prepareForJump()
     timeline.rewind(to: entry.step.isElection ? entry.step.at : min(entry.quietUntil, timeline.now))
     guidedPace?.show(entry, in: timeline)
+    passStepping.reached = (entry.step, PassStepping.Position(timeline))
     emit(.worldChanged)
     return true
   }

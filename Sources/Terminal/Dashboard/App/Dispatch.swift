@@ -81,8 +81,9 @@ extension AppState {
       say(text, .error)
       openLongNotice()
     case .stepped:
-      notice?.isSmallStep = true
-      let isToldByLast = session.shownPass != nil && !geometry.story.isEmpty && sceneStage == nil
+      notice?.isSmallStep = session.reachedStep == nil
+      let hasStep = session.shownPass != nil || session.reachedStep != nil
+      let isToldByLast = hasStep && !geometry.story.isEmpty && sceneStage == nil
       if isToldByLast { notice = nil }
       closeLongOutput()
     case .foundRecord:

@@ -222,14 +222,15 @@ struct Header {
     guard has(.requests), let reach = state.snapshot.health.reach else { return [] }
     let percent = reach.percent
     let name = WholeWords(columns: 14, ellipsis: theme.glyphs.ellipsis).text(reach.target.key.name)
-    func style(_ percent: Int) -> Style {
-      Style(foreground: theme[percent == 100 ? .ok : .error].foreground)
-    }
+    // A Service that has yet to start has no outage.
+    let isStarting = state.snapshot.health.troubles.lasting.contains(.notUpYet(reach.target))
+    let shortage: Role = isStarting ? .pending : .error
+    let style = Style(foreground: theme[percent == 100 ? .ok : shortage].foreground)
     return [
       StatusLine.Segment(
         [
           Span((percent < 100 && words.hasName ? name + " " : "") + words.noun + " "),
-          Span("\(percent)%", style(percent).adding(.bold)), Span(words.verb),
+          Span("\(percent)%", style.adding(.bold)), Span(words.verb),
         ],
         priority: 7)
     ]

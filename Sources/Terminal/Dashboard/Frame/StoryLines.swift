@@ -152,8 +152,8 @@ struct StoryLines {
     guard !state.isPuzzling else {
       return Line("LAST", .dim, .notice(["Something went wrong."]), style: canvas.theme[.dim])
     }
-    if let pass = state.session.shownPass {
-      let facts = captions(of: pass.step).map { Assertion(Statement($0.text), of: pass.step) }
+    if let step = state.session.shownPass?.step ?? state.session.reachedStep {
+      let facts = captions(of: step).map { Assertion(Statement($0.text), of: step) }
       return Line("LAST", .title, .facts(facts), style: canvas.colour(.title).adding(.bold))
     }
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {

@@ -30,9 +30,9 @@ struct ActionRows {
     let shown = rows.indices.prefix(selected + mostNewer + 1).suffix(rect.height)
 
     var rest = rect.cut(right: 1).rest
+    let aligned = rect.width >= Self.widthForColumns ? columns(for: shown, width: rect.width) : nil
     for index in shown.reversed() where !rest.isEmpty {
-      let isAligned = rect.width >= Self.widthForColumns
-      let columns = columns(for: isAligned ? shown : index..<index + 1, width: rect.width)
+      let columns = aligned ?? columns(for: index..<index + 1, width: rect.width)
       let area = (index == selected ? rest : rect.cut(right: 1).rest).cut(left: columns.action).rest
       let lines = lines(of: rows[index], isSelected: index == selected, in: area, canvas)
       guard lines.count <= rest.height else { break }

@@ -108,7 +108,9 @@ struct MemberRows {
     ]
     draw(head, of: member, &canvas, in: rect)
     let rest = rect.cut(left: head.width).rest
-    if let wait = picture.waits.first(where: { $0.kind == .election && $0.host == member.name }) {
+    if let wait = picture.waits.first(where: { $0.kind == .election && $0.host == member.name }),
+      wait.kind.labels.contains(where: { $0.count + wait.countdown.timeWidth < rest.width })
+    {
       return canvas.waitBar(wait, in: rest)
     }
     guard isBehind else { return renderLog(of: member, &canvas, in: rest) }

@@ -8,8 +8,8 @@ struct WorkloadSlots {
   let picture: ClusterPicture
   var sketch: SubjectSketch?
 
-  /// A narrower row says `6/8` for `want 8, ready 6`.
-  private static let widthForWords: Int = 28
+  /// A row that has no room for so many slots says `6/8` for `want 8, ready 6`.
+  private static let mostSlotsBeforeWords: Int = 16
 
   /// What all rows have in common, so that they line up.
   private struct Columns {
@@ -87,8 +87,11 @@ struct WorkloadSlots {
       ellipsis: canvas.glyphs.ellipsis)
     // The slots have room for a rollout's surge, so that the counts stay where they are.
     let most = columns.mostDesired
-    let hasWords = rect.width >= Self.widthForWords
-    let countsWidth = (hasWords ? "want , ready " : "/").count + 2 * String(most).count + 1
+    let digits = 2 * String(most).count + 1
+    let wordsWidth = "want , ready ".count + digits
+    // The words give way to a slot for each pod.
+    let hasWords = rest.width - wordsWidth >= min(most, Self.mostSlotsBeforeWords)
+    let countsWidth = hasWords ? wordsWidth : "/".count + digits
     let spare = rest.width - countsWidth
     let leastSlots = min(most + 2, 8)
     let hasRemarks = columns.remarkWidth > 0 && spare - columns.remarkWidth >= leastSlots

@@ -116,14 +116,16 @@ struct MasterCard {
     }
     let pods = PodTiles(cluster: rows.picture, picture: picture).box(tiles, capacity: 0)
     return .sized { width, height in
+      let hasHalves = cardWidth >= MasterForm.widthForPair
       guard height == 1 else {
-        return .column([pods] + notes.prefix(height - (tiles.isEmpty ? 0 : 1)).reversed())
+        let besideWire = hasHalves ? Box.row([pods, .spacer], gap: 1) : pods
+        return .column([besideWire] + notes.prefix(height - (tiles.isEmpty ? 0 : 1)).reversed())
       }
       // A short note leaves the middle to the wire.
       let shown = (tiles.isEmpty ? [] : [pods]) + notes
       let halves = Box.row([shown[0], shown.dropFirst().first ?? .spacer], gap: 1)
       let fitsHalf = tiles.isEmpty && shown[0].longestWidth > 0 && shown[0].longestWidth < width / 2
-      let isShared = shown.count > 1 && cardWidth >= MasterForm.widthForPair
+      let isShared = hasHalves && (shown.count > 1 || !tiles.isEmpty)
       return fitsHalf || isShared ? halves : shown[0]
     }
   }

@@ -215,6 +215,11 @@ struct PodTiles {
     return (firstPart.count < base.count ? firstPart + "-…" : base) + ordinal
   }
 
+  private static let shortStatuses: [String: String] = [
+    "CrashLoopBackOff": "crashes", "ErrImagePull": "no image", "ImagePullBackOff": "no image",
+    "CreateContainerConfigError": "bad config", "OOMKilled": "OOM",
+  ]
+
   private func states(of tile: Tile) -> [String] {
     switch tile.state {
     case .ready, .ghost: []
@@ -225,7 +230,9 @@ struct PodTiles {
     case .starting: ["starting", "new"]
     case .terminating: [tile.status, "stops"]
     case .completed: [tile.status, "done"]
-    case .failing: [tile.status, "fails"].filter(picture.context.isUnderstood)
+    case .failing:
+      [tile.status, Self.shortStatuses[tile.status] ?? "fails", "fails"].filter(
+        picture.context.isUnderstood)
     case .unscheduled: [tile.status]
     }
   }

@@ -102,7 +102,7 @@ final class ScreenContext {
     }
     let opened = other == nil ? state.session.shownPass : nil
     _pass = Shared(wrappedValue: opened)
-    let told = state.guidedPace?.lit ?? recent
+    let told = state.guidedPace.map { $0.lit ?? recent } ?? state.session.reachedStep
     step = other == nil ? opened?.step ?? told : nil
     firstUnshownStep = state.guidedPace?.firstUnshown
     let paced = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
