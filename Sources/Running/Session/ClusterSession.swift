@@ -69,6 +69,7 @@ public struct ClusterSession: Sendable {
   var setupCommand: RecordedCommand?
   /// The here-documents of etcdctl's commands, which the timeline does not keep.
   var standardInputs: [(command: RecordedCommand, text: String)] = []
+  var localCommands: [LocalCommand] = []
   /// When the setup had applied its manifests.
   var setupAppliedAt: Tick?
   var givenInputs: Int = 0

@@ -41,6 +41,22 @@ struct HandoutTextTests {
     #expect(handout.ranges(of: "<x>").count == 12)
   }
 
+  @Test func onlyTheTeacherGetsSpoilersAndErrors() throws {
+    let lesson = try lesson(
+      "say: It fails.\nspoilers: [title, say, run]\nrun: [{etcdctl: pt, exitCode: 1, show: true}]")
+    let students = try lesson.handout()
+    let teachers = try lesson.handout(isForTeacher: true)
+    for text in ["First", "It fails.", "etcdctl pt", "unknown command"] {
+      #expect(teachers.contains(text) && !students.contains(text), "\(text)")
+    }
+  }
+
+  @Test func aLaterSceneDoesNotAnswerAnEarlierOne() throws {
+    let handout = try LessonLibrary.load("L06").handout()
+    #expect(handout.contains("How many members can fail"))
+    #expect(!handout.contains("survive one failure") && !handout.contains("/failed two"))
+  }
+
   @Test func aCommandStaysAsItIsTyped() throws {
     let handout = try lesson("say: x\nrun: [{etcdctl: \"put /a '<b> $$(HOST) ```'\"}]").handout()
     #expect(handout.contains("````\n$ etcdctl put /a '<b> $(HOST) ```'\n````"), "\(handout)")

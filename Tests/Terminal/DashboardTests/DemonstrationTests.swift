@@ -84,6 +84,20 @@ import Testing
     #expect(draft.omissions.count == 1 && !draft.text.contains("elsewhere"))
   }
 
+  @Test func commandsThatSendNothingKeepTheirPlaces() throws {
+    let lines = [
+      "kubectl run a --imag=nginx", "etcdctl pt /a", "kubectl run a --image=nginx",
+      "kubectl run b --image=nginx --dry-run=client -o yaml", "kubectl scale --replica=2",
+    ]
+    var bench = try Workbench()
+    for line in lines + ["kubectl apply -f missing.yaml"] { bench.run(line) }
+    let draft = LessonDraft(bench.session, name: "demo")
+    let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
+    let commands = try lesson.handout().split(separator: "\n").filter { $0.hasPrefix("$ ") }
+    #expect(commands.map { String($0.dropFirst(2)) } == lines, "\(draft.text)")
+    #expect(draft.omissions.map { $0.hasSuffix("(kubectl apply)") } == [true], "\(draft.omissions)")
+  }
+
   @Test func aTitleStaysAsItIsTyped() throws {
     let title = #"The pod's "own" $(HOST) in *a*"#
     var desk = Desk(picture: (80, 24))

@@ -125,6 +125,35 @@ import Testing
     }
   }
 
+  @Test func aPictureNamesWhatItCannotHide() {
+    var desk = Desk(picture: (80, 24))
+    desk.command(
+      "create secret generic db --from-literal=pin=917 --from-literal=word=Xq7swordfish42")
+    desk.command("create secret generic typo --from-literl=other=opensesame")
+    let secrets = desk.state.secrets
+    #expect(secrets.mask.hiding(in: "opensesame") == "**********")
+    let encoded = Base64.encode(Array("a:Xq7swordfish42".utf8))
+    for text in ["word=Xq7swo│", "│fish42  Ready", "word=Xq…", "WHE3c3dv", encoded] {
+      #expect(
+        secrets.warning(about: text)?.hasSuffix("word in the Secret default/db") == true, "\(text)")
+    }
+    #expect(secrets.warning(about: "pin=*** word=******** 19170 passwords") == nil)
+    desk.command("get secret db -o jsonpath={.data.pin} | base64 -d")
+    _ = desk.loop.screenshot(as: .text, size: (80, 24))
+    #expect(desk.state.notice?.text.contains("pin in the Secret default/db") == true)
+  }
+
+  @Test func aMisspeltCommandShowsNoValue() throws {
+    let lines = [
+      "create secret generic a --from-literl=a=walrus1", "create secret generic a a=walrus2",
+      "creat secrets generic a --from-literal a=walrus3",
+      "create secret docker-registry a --docker-pasword=walrus4",
+    ]
+    let steps = lines.map { "{kubectl: \($0), exitCode: 1, show: true}" }.joined(separator: ", ")
+    let handout = try lesson(running: steps).handout(isForTeacher: true)
+    #expect(handout.contains("--from-literl=a=") && !handout.contains("walrus"), "\(handout)")
+  }
+
   private func lesson(running steps: String) throws -> Lesson {
     let text = """
       apiVersion: orrery/v1

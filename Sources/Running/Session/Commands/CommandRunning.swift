@@ -134,6 +134,7 @@ extension ClusterSession {
     } else {
       run.pump(&timeline)
     }
+    noteIfLocal(run)
     // Find the pod at once, or what is typed ahead would act as the dashboard's keys.
     // Plain mode goes on to its next line, so a stream gets time for its first output.
     let isStreaming = !hasScreen && run.isOnNode && !timeline.isInPast

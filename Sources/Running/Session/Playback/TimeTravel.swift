@@ -78,7 +78,7 @@ extension ClusterSession {
 
   /// For each ancestor, the time up to which it shares history with the current branch. The current
   /// branch maps to the distant future.
-  private var sharedPast: [BranchID: Tick] {
+  var sharedPast: [BranchID: Tick] {
     let branches = timeline.branches
     var shared: [BranchID: Tick] = [:]
     var limit = Tick.distantFuture

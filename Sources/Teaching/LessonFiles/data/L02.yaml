@@ -125,6 +125,7 @@ scenes:
     explain: The kubelet started the containers. Both pods are ready, but no node has rules for web.
 
   - title: The last piece
+    spoilers: [say, task]
     stage: [masters, workers, api-server, kubelet, runtime, kube-proxy, master-agents, addresses, rules,
       requests]
     focus: [worker-1]

@@ -124,6 +124,7 @@ scenes:
       rebalances the ones that are running.
 
   - title: Rebalance
+    spoilers: [title, say, task]
     cluster: new
     stage: [masters, workers, api-server, scheduler, workloads]
     focus: node/worker-2

@@ -9,6 +9,7 @@ metadata:
 cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: Three members
+    spoilers: [run]
     view: etcd
     stage: [members]
     focus: [1 healthy, quorum 2, QUORUM LOST]
@@ -54,6 +55,7 @@ scenes:
       more parts that can fail.
 
   - title: Four members
+    spoilers: [say, run]
     cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 4}
     stage: [members]
     focus: [2 healthy, quorum 3, QUORUM LOST]

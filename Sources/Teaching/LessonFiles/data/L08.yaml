@@ -71,6 +71,7 @@ scenes:
       one that is running but silent.
 
   - title: The network fails
+    spoilers: [say]
     cluster: new
     stage: [masters, workers, api-server, controller-manager, heartbeats, node-status, workloads]
     focus: [worker-1, statefulset/db]
@@ -118,6 +119,7 @@ scenes:
       force a deletion only if you know that the pod has stopped.
 
   - title: Back to one copy
+    spoilers: [title, say, task]
     stage: [workers, node-status, workloads]
     focus: [worker-2, worker-1]
     say: No kubectl command can reach the old db-0 while worker-2 is cut off.

@@ -89,6 +89,7 @@ scenes:
       afterwards $(second) steps down, and the others elect $(third).
 
   - title: The partition heals
+    spoilers: [say]
     stage: [members, log]
     focus: [etcd/$(second), red]
     say: $(second) still has blue in its log, as the entry in brackets. We repair the links.

@@ -50,6 +50,7 @@ scenes:
       must fit on one node.
 
   - title: Make room
+    spoilers: [title, say, task]
     stage: [masters, workers, api-server, scheduler, cpu, decision]
     decider: scheduler
     focus: [pod/big]

@@ -59,6 +59,7 @@ scenes:
       although all three pods are ready.
 
   - title: Repair the rules
+    spoilers: [title, say]
     focus: [worker-1, requests 100%]
     say: One node has stale rules.
     task: Make every request succeed.

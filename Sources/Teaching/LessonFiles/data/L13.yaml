@@ -37,6 +37,7 @@ scenes:
       ones. More old pods are removed only as new ones become ready.
 
   - title: A slow node
+    spoilers: [question]
     view: pods
     stage: [requests]
     keys: "Y"
@@ -68,6 +69,7 @@ scenes:
       Its kubelet sends SIGTERM, and every kube-proxy removes its rule. Neither waits for the other.
 
   - title: A hook and a probe
+    spoilers: [question]
     cluster: new
     view: pods
     stage: [requests]
@@ -142,6 +144,7 @@ scenes:
       deadline but never rolls back by itself.
 
   - title: Recover from the bad image
+    spoilers: [say]
     cluster: new
     decider: deployment
     focus: [deployment/web]

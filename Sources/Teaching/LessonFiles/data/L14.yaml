@@ -103,6 +103,7 @@ scenes:
       pods are still marked not ready, so no request reaches them.
 
   - title: Find the threshold
+    spoilers: [say]
     cluster:
       masters: 3
       workers: 5

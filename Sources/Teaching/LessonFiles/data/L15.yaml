@@ -102,6 +102,7 @@ scenes:
       we could simply remove it.
 
   - title: Promote it
+    spoilers: [task]
     stage: [members]
     focus: [etcd/etcd-3, can lose 1 more]
     say: The learner, etcd-3, has caught up with the leader.

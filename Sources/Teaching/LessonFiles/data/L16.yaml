@@ -37,6 +37,7 @@ scenes:
       kubectl retries every five seconds.
 
   - title: Unblock the drain
+    spoilers: [title, say, task]
     stage: [workers, node-status, application, budgets]
     focus: [node/$(node), budget]
     say: $(node) is cordoned, but still runs web. PgDn will drain it again.

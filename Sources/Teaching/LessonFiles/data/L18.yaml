@@ -106,6 +106,7 @@ scenes:
       pages inside it, and the quota applies to the whole file.
 
   - title: Recover
+    spoilers: [say, task]
     stage: [members, log]
     focus: [file]
     say: Half of the file is free pages now, but the alarm is still raised.

@@ -35,6 +35,7 @@ scenes:
       as long as it hears from a leader.
 
   - title: The API servers
+    spoilers: [say]
     view: overview
     stage: [masters, kubectl, load-balancer, api-server, etcd, raft]
     focus: [node/$(cut)]
@@ -56,6 +57,7 @@ scenes:
       each member, not just the quorum.
 
   - title: Work around it
+    spoilers: [task]
     view: etcd
     stage: [members]
     focus: [etcd/$(other)]

@@ -135,6 +135,7 @@ scenes:
       still answered at its address, but no pod could look that address up.
 
   - title: Pods were killed
+    spoilers: [task]
     cluster: new
     view: overview
     stage: [workers, kubelet, node-status]

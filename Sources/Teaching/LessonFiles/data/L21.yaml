@@ -44,6 +44,7 @@ scenes:
     explain: A role is only a list of rules. It takes a binding to give them to somebody.
 
   - title: Just enough access
+    spoilers: [say, task]
     focus: [jane, RoleBinding]
     say: Jane needs the Role's permissions, and no others.
     task: Let Jane list pods in this namespace only.

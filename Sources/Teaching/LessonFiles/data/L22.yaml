@@ -47,6 +47,7 @@ scenes:
     explain: The target is 100m a pod, and 580m / 100m rounds up to 6.
 
   - title: The load goes away
+    spoilers: [say]
     decider: autoscaler
     focus: [wants 1]
     say: >

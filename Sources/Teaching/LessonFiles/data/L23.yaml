@@ -28,6 +28,7 @@ scenes:
     explain: containerd runs. The kubelet does not, because nobody has told it what to do yet.
 
   - title: Preflight checks
+    spoilers: [run]
     focus: master-1
     say: A fresh machine has swap on, and does not forward packets. We try kubeadm init anyway.
     predict:
@@ -64,6 +65,7 @@ scenes:
     explain: The kubelet reports that there is no network configuration, and CoreDNS waits for one.
 
   - title: A pod network
+    spoilers: [title, say]
     focus: master-1
     say: A network add-on is a DaemonSet. Its pod puts a CNI configuration on each node. We apply flannel.
     run:

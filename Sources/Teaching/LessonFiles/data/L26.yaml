@@ -78,6 +78,7 @@ scenes:
       twenty filters, and scores the nodes that pass them.
 
   - title: More pods
+    spoilers: [say]
     focus: [node/worker-2]
     setup:
       - kubectl: scale deployment db --replicas=3

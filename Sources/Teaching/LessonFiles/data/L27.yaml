@@ -68,6 +68,7 @@ scenes:
     explain: The kubelet rewrote the file. No controller restarts a pod because its ConfigMap has changed.
 
   - title: Make it count
+    spoilers: [say]
     focus: [blue]
     say: The variable is still red, and only a new container gets a new one.
     task: Get shop to run with COLOR=blue.

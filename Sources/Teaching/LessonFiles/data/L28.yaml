@@ -54,6 +54,7 @@ scenes:
     explain: This class waits for the first pod, so that the disk is made where the scheduler puts that pod.
 
   - title: Use it
+    spoilers: [say]
     focus: [claim data, disk]
     setup:
       - *noteThePod
@@ -95,6 +96,7 @@ scenes:
       Then the kubelet mounted the disk, and started the container.
 
   - title: The pod is replaced again
+    spoilers: [say]
     focus: [milk]
     setup:
       - kubectl: exec deploy/notes -- sh -c "echo milk > /data/list"

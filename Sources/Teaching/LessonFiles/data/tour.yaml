@@ -112,6 +112,7 @@ scenes:
       The pod is valid, so it is stored. No node passes the filters, so it waits until one changes.
 
   - title: Give the pod a node
+    spoilers: [title, task]
     view: overview
     layout: picture
     focus: pod/db

@@ -112,6 +112,7 @@ scenes:
       name, and started it.
 
   - title: The API server checks
+    spoilers: [title]
     focus: [API server, already exists]
     say: The API server does not just take notes. It asks who you are, whether you may, and whether your request makes sense.
     predict:

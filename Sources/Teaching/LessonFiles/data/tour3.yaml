@@ -112,6 +112,7 @@ scenes:
       name, and started it.
 
   - title: The API server checks
+    spoilers: [title]
     focus: [API server]
     say: >
       kubectl is only a web client. Each pod has a URL, and kubectl makes a [[REST]] call to it: GET
@@ -496,6 +497,7 @@ scenes:
       kubectl scale would not get that far. It reads the Deployment first, and a read needs a quorum too.
 
   - title: An election
+    spoilers: [say]
     stage: {add: [selection]}
     focus: [node/$(leader), shop]
     setup:
@@ -807,6 +809,7 @@ scenes:
       first. Save snapshots regularly, and keep them on another machine.
 
   - title: Who compacts etcd
+    spoilers: [title]
     edition: 4
     cluster: *oneMaster
     view: etcd
@@ -859,6 +862,7 @@ scenes:
       the pods' addresses to their nodes.
 
   - title: Why a master has a kubelet
+    spoilers: [title, run]
     edition: 4
     cluster: *oneMaster
     stage: [masters, api-server, etcd, scheduler, controller-manager, master-agents, kubelet, runtime,

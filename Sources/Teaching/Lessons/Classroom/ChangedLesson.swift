@@ -20,7 +20,7 @@ extension AnswerSheet {
         continue
       }
       let scene = lesson.scenes[index]
-      if scene.digest != entry.digest {
+      if !entry.fits(scene) {
         var change = name + " has changed since it was answered"
         if let option = entry.option {
           entry.prediction = scene.prediction?.option(savedAs: option)
@@ -40,6 +40,13 @@ extension AnswerSheet {
     let free = lesson.scenes.indices.filter { scenes[$0] == nil }
       .sorted { abs($0 - old) < abs($1 - old) }
     let sameTitle = free.filter { lesson.scenes[$0].title == entry.title }
-    return (sameTitle + free).first { lesson.scenes[$0].digest == entry.digest } ?? sameTitle.first
+    return (sameTitle + free).first { entry.fits(lesson.scenes[$0]) } ?? sameTitle.first
+  }
+}
+
+extension AnswerSheet.Entry {
+  /// Whether the scene is marked as it was when it was answered.
+  fileprivate func fits(_ scene: Scene) -> Bool {
+    scene.equivalentDigests.contains { $0 == digest }
   }
 }

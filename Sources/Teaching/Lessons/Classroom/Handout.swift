@@ -25,7 +25,9 @@ extension LessonExport {
       Markdown.text("\(start) `\(lesson.startingCommand)`. PgDn goes forward and PgUp goes back."),
       hasStandIns ? "Stand-ins such as `xxxxxx` take the place of the Secrets' values." : "",
     ]
-    for (index, scene) in lesson.scenes.enumerated() {
+    for (index, written) in lesson.scenes.enumerated() {
+      let scene = isForTeacher ? written : written.withoutSpoilers
+      let listsActions = scene.showsItsSteps && (isForTeacher || !scene.spoilers.contains(.run))
       let start = try loader.open(index)
       let figures = start.state.figures
       let (run, end) = try loader.playModel(index)
@@ -41,7 +43,7 @@ extension LessonExport {
       if !lesson.isBuiltIn, scene.showsItsSteps {
         blocks += Self.preparation(scene, figures)
       }
-      blocks += Self.exercise(scene, run, figures)
+      blocks += Self.exercise(scene, actions: listsActions ? run.actions : [], figures)
       if scene.showsItsSteps {
         blocks += Self.table(
           of: SceneChain(in: end, after: start.world), in: scene, isFilled: isForTeacher)
@@ -101,14 +103,14 @@ extension LessonExport {
 
   /// - Parameter figures: those that are known when the scene opens.
   private static func exercise(
-    _ scene: Scene, _ run: ScriptRun, _ figures: Figures
+    _ scene: Scene, actions: [ScriptRun.Action], _ figures: Figures
   ) -> [String] {
     func text(_ lines: [String]) -> String { passage(lines, figures) }
     var blocks = [
       text([scene.narration]), text(scene.openingTerms.map { "- *\($0.name):* \($0.meaning)" }),
     ]
-    if scene.showsItsSteps, !run.actions.isEmpty {
-      blocks += ["The scene does this:", code(run.actions)]
+    if !actions.isEmpty {
+      blocks += ["The scene does this:", code(actions)]
       blocks += manifests(in: scene.steps, "It applies this:")
     }
     if let prediction = scene.prediction {
@@ -131,17 +133,32 @@ extension LessonExport {
     var blocks: [String] = []
     if let prediction = scene.prediction, let answer = prediction.answer {
       blocks.append(text(["**Answer:** " + prediction.label(answer)]))
-      let feedback = prediction.order.compactMap { option in
-        prediction.feedback[option].map { "- Not \(prediction.letter(of: option)): \($0)" }
+      let reasons = prediction.order.compactMap { prediction.feedback[$0] }.unique
+      let feedback = reasons.map { reason in
+        let letters = prediction.order.filter { prediction.feedback[$0] == reason }.map(
+          prediction.letter)
+        return "- Not \(letters.joined(separator: " or ")): \(reason)"
       }
       blocks.append(text(feedback))
     }
     if !run.solutionActions.isEmpty {
       blocks += ["**Solution:**", code(run.solutionActions)]
     }
+    blocks += failures(in: scene, run)
     blocks.append(text([scene.explanation]))
     if !scene.notes.isEmpty { blocks.append(text(["**Notes:** " + scene.notes])) }
     return blocks
+  }
+
+  /// The errors that the scene shows, which its explanation does not repeat.
+  private static func failures(in scene: Scene, _ run: ScriptRun) -> [String] {
+    let steps = scene.solution + scene.steps
+    return run.actions.flatMap { action -> [String] in
+      let exitCode = steps.dropFirst(action.step).first?.tree["exitCode"]?.json.integerValue ?? 0
+      guard exitCode != 0, action.showsOutput, !action.output.isEmpty else { return [] }
+      let lines = action.output.split(separator: "\n").map(String.init)
+      return ["This command fails:", Markdown.code([action.text] + lines)]
+    }
   }
 
   private static func passage(_ lines: [String], _ figures: Figures) -> String {
@@ -201,4 +218,13 @@ extension LessonExport {
 extension Scene {
   /// What a blind scene does is its secret, and what follows a task would give that away.
   fileprivate var showsItsSteps: Bool { !isBlind && task == nil }
+
+  fileprivate var withoutSpoilers: Scene {
+    var scene = self
+    if spoilers.contains(.title) { scene.title = task == nil ? "The next scene" : "Your turn" }
+    if spoilers.contains(.say) { scene.narration = "Read this scene's text on the screen." }
+    if spoilers.contains(.question) { scene.prediction?.question = "The screen has the question." }
+    if spoilers.contains(.task), task != nil { scene.task = "Do what the screen asks." }
+    return scene
+  }
 }

@@ -64,9 +64,14 @@ public struct Scene: Sendable {
 
   public enum Layout: String, Sendable, CaseIterable { case picture, tables, application }
 
+  /// A field that can answer a question for somebody who reads ahead.
+  enum Spoiler: String, Sendable, CaseIterable { case title, say, question, task, run }
+
   public var title: String
   /// Identifies the scene as written, so that saved answers notice an edit.
   var digest: String = ""
+  /// That one, and those that it had before it gained the waits at its end.
+  var equivalentDigests: [String] = []
   /// The edition of the lesson that added it. Saved progress numbers the older scenes first.
   var edition: Int = 1
   /// The heading of the part of the lesson that it belongs to.
@@ -104,6 +109,8 @@ public struct Scene: Sendable {
   public var slowMotion: Slow?
   /// Shown only if every checkpoint holds.
   public var explanation: String = ""
+  /// What the students' handout leaves out.
+  var spoilers: Set<Spoiler> = []
   /// For the teacher.
   public var notes: String = ""
   /// The terms that its narration and its explanation introduce.

@@ -75,16 +75,17 @@ public struct LessonReader {
       [
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
         "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
-        "slow", "puzzle", "edition", "decider",
+        "slow", "puzzle", "edition", "decider", "spoilers",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
-    var digest = Digest()
-    // Only what decides a mark.
-    for field in ["cluster", "setup", "predict", "task", "run"] {
-      digest.combine(tree[field].map(Self.withoutArrangement) ?? "")
+    let digests = SceneDigests(tree: tree)
+    scene.digest = digests.current
+    scene.equivalentDigests = digests.equivalents
+    if let spoilers = tree["spoilers"] {
+      for item in try syntax.list(spoilers, of: "fields", 0...Scene.Spoiler.allCases.count) {
+        scene.spoilers.insert(try syntax.choice(item))
+      }
     }
-    if let poll = tree["poll"] { digest.combine(Self.withoutArrangement(poll)) }
-    scene.digest = digest.hexadecimal
     if let edition = tree["edition"] { scene.edition = try syntax.integer(edition, 1...1000) }
     scene.view = previous?.view ?? .overview
     if let view: YAMLTree = tree["view"] { scene.view = try self.view(view) }
@@ -157,15 +158,6 @@ public struct LessonReader {
         claim, "expected a check under run that verifies this, such as " + example)
     }
     return scene
-  }
-
-  /// How a question's options are shown decides no mark.
-  private static func withoutArrangement(_ tree: YAMLTree) -> String {
-    guard case .object(var object) = tree.json, object["shown"] != nil else {
-      return tree.json.text()
-    }
-    object["shown"] = nil
-    return JSONValue.object(object).text()
   }
 
   /// By its name on the screen, or by its older one.

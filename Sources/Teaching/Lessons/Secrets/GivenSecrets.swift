@@ -10,6 +10,8 @@ struct GivenSecrets {
   private(set) var indirectCommands: [[String]] = []
   private let origin: String
 
+  private static let mostTypos: Int = 2
+
   init(origin: String) { self.origin = origin }
 
   init(_ step: LessonStep) {
@@ -101,21 +103,46 @@ struct GivenSecrets {
       let patches = Self.values(of: "-p", in: words) + Self.values(of: "--patch", in: words)
       for patch in patches.flatMap(Self.documents) { add(patch: patch) }
     }
-    let created = words.drop { $0 != "create" }.first {
-      ["secret", "configmap", "cm"].contains($0)
-    }
-    guard created == "secret" else { return }
-    for literal in Self.values(of: "--from-literal", in: words) {
+    guard let arguments = Self.argumentsOfCreation(in: words) else { return }
+    for literal in Self.literals(in: arguments) {
       let (key, value) = literal.cut(at: "=") ?? ("--from-literal", literal)
       add(.string(value), key: key)
     }
-    for password in Self.values(of: "--docker-password", in: words) {
-      add(.string(password), key: "--docker-password")
+    for flag in Self.flags(like: "--docker-password", orWith: "pass", in: arguments) {
+      for password in Self.values(of: flag, in: arguments) { add(.string(password), key: flag) }
     }
     let files = ["--from-file", "--from-env-file", "--key"].flatMap {
       Self.values(of: $0, in: words)
     }
     if hasExpansion || !files.isEmpty { indirectCommands.append(words) }
+  }
+
+  /// What follows `create secret`, even if that is misspelt.
+  private static func argumentsOfCreation(in words: [String]) -> [String]? {
+    let rest = words.drop { !resembles($0, "create") }.dropFirst()
+    let kind = rest.firstIndex { resembles($0, "secret") || ["configmap", "cm"].contains($0) }
+    guard let kind, resembles(rest[kind], "secret") else { return nil }
+    return Array(rest[kind...].dropFirst())
+  }
+
+  /// Each `KEY=VALUE`, even if its flag is misspelt or forgotten.
+  private static func literals(in words: [String]) -> [String] {
+    let bare = zip(words, words.dropFirst()).filter { previous, word in
+      let belongsToFlag = previous.hasPrefix("-") && !previous.contains("=")
+      return !belongsToFlag && !word.hasPrefix("-") && word.contains("=")
+    }
+    let flags = flags(like: "--from-literal", orWith: "lit", in: words)
+    return flags.flatMap { values(of: $0, in: words) } + bare.map(\.1)
+  }
+
+  private static func flags(like flag: String, orWith stem: String, in words: [String]) -> [String]
+  {
+    let names = words.filter { $0.hasPrefix("-") }.map { String($0.prefix { $0 != "=" }) }
+    return names.filter { resembles($0, flag) || $0.contains(stem) }.unique
+  }
+
+  private static func resembles(_ word: String, _ meant: String) -> Bool {
+    abs(word.count - meant.count) <= mostTypos && word.editDistance(to: meant) <= mostTypos
   }
 
   private static func values(of flag: String, in words: [String]) -> [String] {

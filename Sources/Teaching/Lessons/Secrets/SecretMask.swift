@@ -1,5 +1,4 @@
 import Basics
-import Branching
 import KubeAPI
 
 /// Replaces known values of Secrets in a text, however it quotes them, and also in base64.
@@ -23,7 +22,7 @@ package struct SecretMask: Sendable {
   private var fragments: Set<ArraySlice<Unicode.Scalar>> = []
 
   private static let shortestInWord: Int = 8
-  private static let fragmentLength: Int = 12
+  static let fragmentLength: Int = 12
   /// No run of these is an escape, a number or a boolean.
   private static let letters: BareText.Scalars = ["x", "z", "w", "v", "q", "k", "j"]
 
@@ -72,9 +71,6 @@ package struct SecretMask: Sendable {
     }
     spellings.sort { $0.scalars.count > $1.scalars.count }
   }
-
-  /// For a picture of a live cluster.
-  package init(covering timeline: Timeline) { self.init(covering: SecretValues(timeline)) }
 
   package var isEmpty: Bool { spellings.isEmpty }
 

@@ -25,8 +25,10 @@ struct SecretValues: Sendable {
 
   init() {}
 
-  init(_ timeline: Timeline) {
+  /// - Parameter commands: the words of those that the timeline lacks.
+  init(_ timeline: Timeline, commands: [[String]]) {
     var given = GivenSecrets(origin: "a command")
+    for words in commands { given.add(command: words) }
     for recorded in timeline.inputs {
       switch recorded.input {
       case .ssh(let login): given.add(shellLine: login.command)
@@ -79,7 +81,11 @@ struct SecretValues: Sendable {
   func isOrdinary(_ part: String) -> Bool {
     let word = String(String.UnicodeScalarView(BareText(part).scalars))
     let isSmallNumber = word.count <= Self.longestPort && word.allSatisfy(\.isNumber)
-    return word.count < Self.shortestDistinct || isSmallNumber || publicWords.contains(word)
-      || Self.usualWords.contains(word)
+    return word.count < Self.shortestDistinct || isSmallNumber || isPublic(word)
+  }
+
+  /// Whether a screen may have the word anyway.
+  func isPublic(_ word: String) -> Bool {
+    publicWords.contains(word) || Self.usualWords.contains(word)
   }
 }

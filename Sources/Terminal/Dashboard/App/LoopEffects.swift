@@ -42,22 +42,40 @@ extension DashboardLoop {
     }
   }
 
+  /// Tells the user if it may show a Secret's value.
   package mutating func screenshot(
     as format: ExportFormat, size: (width: Int, height: Int), isPaneAlone: Bool = false
   )
     -> String
   {
+    let (text, warning) = picture(as: format, size: size, isPaneAlone: isPaneAlone)
+    if let warning { warn(warning) }
+    return text
+  }
+
+  private mutating func warn(_ text: String) {
+    state.say(text, .warn)
+    state.openLongNotice()
+  }
+
+  private mutating func picture(
+    as format: ExportFormat, size: (width: Int, height: Int), isPaneAlone: Bool
+  ) -> (text: String, warning: String?) {
     // Draw a new frame, so that the screenshot does not show the `:export` prompt.
     let whole = draw(width: size.width, height: size.height).buffer
     var buffer = isPaneAlone ? state.paneAlone(size: size, theme: theme) : whole
-    buffer.hideSecrets(state.secretMask)
+    let secrets = state.secrets
+    buffer.hideSecrets(secrets.mask)
+    var shown = buffer.plainText()
     let text: String
     switch format {
-    case .text: text = buffer.plainText()
+    case .text: text = shown
     case .ansi: text = buffer.ansiText(depth: depth)
     case .svg where state.screen == .slowMotion, .html where state.screen == .slowMotion:
       var animation = emptyAnimation(title: pictureTitle)
-      HopFilm(of: state, theme: theme).write(into: &animation)
+      let film = HopFilm(of: state, theme: theme)
+      film.write(into: &animation)
+      shown = film.plainText
       text = (format == .html ? ExportFormat.htmlStart : "") + animation.text
     case .svg, .html:
       text =
@@ -65,17 +83,18 @@ extension DashboardLoop {
         + buffer.svg(
           title: pictureTitle, foreground: svgColours.foreground, background: svgColours.background)
     }
-    return text
+    return (text, secrets.warning(about: shown))
   }
 
   private mutating func export(
     _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int),
     isPaneAlone: Bool = false
   ) {
-    let text = screenshot(as: format, size: size, isPaneAlone: isPaneAlone)
+    let (text, warning) = picture(as: format, size: size, isPaneAlone: isPaneAlone)
     do throws(FileProblem) {
       try OutputFile(path, as: format.outputType, force: force, inputs: files.inputPaths).write(
         text)
+      if let warning { return warn("written: \(path), but \(warning)") }
       state.report("written: \(path)", isProblem: false)
     } catch {
       report(error)

@@ -43,6 +43,8 @@ struct HopFilm {
     rows = first..<max(rows.upperBound, (last ?? 0) + 1, first + 1)
   }
 
+  var plainText: String { frames.map { $0.buffer.plainText() }.joined(separator: "\n") }
+
   func write(into animation: inout AnimatedSVG) {
     animation.interval = 0
     for (buffer, milliseconds) in frames {

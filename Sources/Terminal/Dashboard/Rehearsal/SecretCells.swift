@@ -20,7 +20,10 @@ extension CellBuffer {
 
 extension AppState {
   /// A built-in lesson's Secrets are made up.
-  var secretMask: SecretMask {
-    lesson?.lesson.isBuiltIn == true ? SecretMask() : SecretMask(covering: session.timeline)
+  var secrets: ScreenSecrets {
+    guard lesson?.lesson.isBuiltIn != true else { return ScreenSecrets() }
+    return ScreenSecrets(session.timeline, commands: session.wordsOfLocalCommands)
   }
+
+  var secretMask: SecretMask { secrets.mask }
 }

@@ -28,11 +28,22 @@ struct Demonstration {
     var isAttempt: Bool = false
   }
 
-  private typealias Start = (title: String, cut: SessionCut)
+  private struct Start {
+    let title: String
+    let cut: SessionCut
+    /// When its clock starts. That is after the cut if it begins with preparations.
+    let at: Tick
+
+    init(_ title: String, _ cut: SessionCut, at time: Tick? = nil) {
+      self.title = title
+      self.cut = cut
+      at = time ?? cut.at
+    }
+  }
 
   private let source: LessonDraft.Source
   private var actions: [DraftAction]
-  /// The actions whose generated names have been looked for in the lesson.
+  /// The indexes of the actions whose generated names have been looked for in the lesson.
   private var renamed: Set<Int> = []
 
   private static let mostActs: Int = 30
@@ -59,16 +70,16 @@ struct Demonstration {
 
   var acts: [Act] {
     let starts = actStarts
-    let ends = starts.dropFirst().map(\.cut) + [SessionCut(endOf: source.timeline)]
+    let ends = Array(starts.dropFirst()) + [Start("", SessionCut(endOf: source.timeline))]
     return starts.indices.map { act(from: starts[$0], to: ends[$0], isFirst: $0 == 0) }
   }
 
-  private func act(from start: Start, to end: SessionCut, isFirst: Bool) -> Act {
+  private func act(from start: Start, to end: Start, isFirst: Bool) -> Act {
     var act = Act(title: start.title)
-    let all = actions.filter { $0.id >= start.cut.input && $0.id < end.input }
+    let all = actions.filter { $0.start >= start.cut && $0.start < end.cut }
     let own = all.filter { $0.omission == nil }
     act.omissions = all.compactMap(\.omission).unique
-    var now = start.cut.at
+    var now = start.at
     if isFirst {
       // Nobody needs to watch the cluster idle before the first action.
       now = own.first?.at ?? now
@@ -81,12 +92,12 @@ struct Demonstration {
       var texts = action.steps
       for (path, step) in action.files {
         if paths.insert(path).inserted {
-          act.setup.append(DraftStep(text: step, action: action.id))
+          act.setup.append(DraftStep(text: step, action: action.start))
         } else if !act.setup.contains(where: { $0.text == step }) {
           texts.insert(step, at: 0)
         }
       }
-      let steps = texts.map { DraftStep(text: $0, action: action.id) }
+      let steps = texts.map { DraftStep(text: $0, action: action.start) }
       guard index < timed.count else {
         act.looks += steps.map { Look(step: $0, delay: action.at - now) }
         continue
@@ -101,7 +112,7 @@ struct Demonstration {
   }
 
   private func setup(before cut: SessionCut, until end: Tick) -> [DraftStep] {
-    let earlier = kept.filter { $0.id < cut.input && $0.role != .look }
+    let earlier = kept.filter { $0.start < cut && $0.role != .look }
     var now = earlier.first?.at ?? cut.at
     var steps: [DraftStep] = []
     for action in earlier {
@@ -109,7 +120,7 @@ struct Demonstration {
         steps += DraftStep.waits(for: action.at - now)
       }
       steps += (action.files.map(\.step) + action.steps).map {
-        DraftStep(text: $0, action: action.id)
+        DraftStep(text: $0, action: action.start)
       }
       now = max(now, action.at + action.duration)
     }
@@ -125,32 +136,33 @@ struct Demonstration {
     var starts: [Start] = []
     for mark in source.bookmarks where (openedAt...timeline.now).contains(mark.at) {
       let cut = SessionCut(at: mark.at, afterChanges: mark.changesBefore, in: timeline)
-      guard cut.at < timeline.now || cut.input < timeline.seen else { continue }
+      let isFollowed = cut.input < timeline.seen || actions.contains { $0.start >= cut }
+      guard cut.at < timeline.now || isFollowed else { continue }
       // A branch's own bookmark replaces the one that it inherits at the same place.
       starts.removeAll { $0.cut.at == cut.at && $0.cut.input >= cut.input }
-      starts.append((mark.name, cut))
+      starts.append(Start(mark.name, cut))
     }
     guard let first = starts.first else { return actionStarts(after: opening) }
-    let hasPrelude = actions.contains { $0.id >= opening.input && $0.id < first.cut.input }
-    return hasPrelude ? [("The start", opening)] + starts : starts
+    let hasPrelude = actions.contains { $0.start >= opening && $0.start < first.cut }
+    return hasPrelude ? [Start("The start", opening)] + starts : starts
   }
 
   /// Without bookmarks, an act begins with each command or fault that was meant to change the cluster.
   private func actionStarts(after opening: SessionCut) -> [Start] {
-    let own = kept.filter { $0.id >= opening.input }
+    let own = kept.filter { $0.start >= opening }
     var starts: [Start] = []
     for (index, action) in own.enumerated() where starts.count < Self.mostActs {
       guard var title = action.title else { continue }
       if starts.contains(where: { $0.title == title }) { title += " again" }
       // Beside a later picture, the output of a first look would be out of date.
       if starts.isEmpty, own[..<index].contains(where: { $0.role == .look }) {
-        starts.append(("The start", opening))
+        starts.append(Start("The start", opening))
       }
       let preparations = own[..<index].reversed().prefix { $0.role == .preparation }
-      let cut = SessionCut(at: action.at, input: preparations.last?.id ?? action.id)
-      starts.append((title, starts.isEmpty ? opening : cut))
+      let cut = (preparations.last ?? action).start
+      starts.append(starts.isEmpty ? Start(title, opening) : Start(title, cut, at: action.at))
     }
-    return starts.isEmpty ? [("What happens", opening)] : starts
+    return starts.isEmpty ? [Start("What happens", opening)] : starts
   }
 
   // MARK: Mending
@@ -159,9 +171,9 @@ struct Demonstration {
   /// leave it out.
   ///
   /// - Parameter world: the lesson's cluster just before that action.
-  mutating func mend(_ id: Int, in world: World?) {
-    guard let index = actions.firstIndex(where: { $0.id == id }) else { return }
-    if renamed.insert(id).inserted, let world, adoptNames(of: world, from: index) { return }
+  mutating func mend(_ start: SessionCut, in world: World?) {
+    guard let index = actions.firstIndex(where: { $0.start == start }) else { return }
+    if renamed.insert(index).inserted, let world, adoptNames(of: world, from: index) { return }
     if !actions[index].keepsItsTime {
       actions[index].role = .change
     } else if actions[index].requests.isEmpty {
@@ -175,7 +187,9 @@ struct Demonstration {
   /// Generated names and UIDs may differ in the lesson. Its own take their place from this action on.
   /// Returns whether any has changed.
   private mutating func adoptNames(of lesson: World, from index: Int) -> Bool {
-    let session = source.timeline.world(beforeInput: actions[index].id)
+    let timeline = source.timeline
+    let input = actions[index].start.input
+    let session = input < timeline.seen ? timeline.world(beforeInput: input) : timeline.world
     let names = GeneratedNames(
       text: actions[index].steps.joined(), session: session, lesson: lesson)
     let changes = names.pods + names.uids

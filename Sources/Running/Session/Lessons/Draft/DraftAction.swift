@@ -20,15 +20,14 @@ struct DraftAction {
   enum Omission: String {
     case terminal = "what was typed in a terminal or an editor"
     case watch = "a command that watches"
-    case file = "a command that has read a file and changed nothing"
+    case file = "a command that needs a file and has changed nothing"
     case message = "a message that was held or dropped"
     case etcd = "a direct change of etcd"
     case unrepeatable = "a step that has another result when it is repeated"
   }
 
-  /// The index of its first input, by which it is known.
-  let id: Int
-  let at: Tick
+  /// Just before it. No two actions have the same.
+  let start: SessionCut
   var role: Role
   var duration: TimeSpan = .zero
   var steps: [String] = []
@@ -43,12 +42,16 @@ struct DraftAction {
   /// Each thing that the user sets out to do, from its longest form to its shortest.
   var intentions: [[String]] = []
 
-  init(_ role: Role, startingAt id: Int, in timeline: Timeline) {
-    self.id = id
+  init(_ role: Role, start: SessionCut) {
     self.role = role
-    at = timeline.inputs[id].at
+    self.start = start
   }
 
+  init(_ role: Role, startingAt input: Int, in timeline: Timeline) {
+    self.init(role, start: SessionCut(at: timeline.inputs[input].at, input: input))
+  }
+
+  var at: Tick { start.at }
   var keepsItsTime: Bool { role == .change || role == .attempt }
   var omission: Omission? { if case .leftOut(let omission) = role { omission } else { nil } }
 
@@ -64,8 +67,8 @@ struct DraftAction {
 /// A step of a drafted lesson, as YAML.
 struct DraftStep {
   let text: String
-  /// The `id` of the action that it repeats.
-  var action: Int?
+  /// The `start` of the action that it repeats.
+  var action: SessionCut?
 
   /// A wait as the lesson has it: in tenths of a second if it is short, and else in seconds.
   static func written(_ span: TimeSpan) -> TimeSpan {

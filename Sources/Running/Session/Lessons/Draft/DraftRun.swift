@@ -9,7 +9,7 @@ struct DraftRun {
   struct Failure {
     let scene: Int
     /// Nil for a step that the draft has added, such as a checkpoint.
-    let action: Int?
+    let action: SessionCut?
     /// Just before the step; nil if its scene has not opened.
     let world: World?
   }

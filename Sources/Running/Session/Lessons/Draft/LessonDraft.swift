@@ -20,6 +20,7 @@ package struct LessonDraft {
     let openedAt: Tick?
     let bookmarks: [Bookmark]
     var standardInputs: [(command: RecordedCommand, text: String)] = []
+    var localCommands: [LocalCommand] = []
     var files: WorkstationFiles?
 
     package init(_ timeline: Timeline, openedAt: Tick?, bookmarks: [Bookmark] = []) {
@@ -45,6 +46,7 @@ package struct LessonDraft {
     var source = Source(
       session.timeline, openedAt: session.openedAt, bookmarks: session.bookmarksHere)
     source.standardInputs = session.standardInputs
+    source.localCommands = session.localCommandsHere
     source.files = WorkstationFiles(
       own: session.workstationFiles, directory: session.loginSettings.directory, user: session.user)
     self.init(source, name: name, asksQuestions: asksQuestions)

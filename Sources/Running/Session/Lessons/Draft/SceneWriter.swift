@@ -64,6 +64,9 @@ struct SceneWriter {
       }
       hasAsked = hasAsked || scene.question != nil
       scene.explanation = text.explanation(of: own, isSequel: isSequel)
+      if act.isAttempt, actions.isEmpty, !isSequel {
+        scene.explanation = "The command does not succeed. " + scene.explanation
+      }
       scene.stage = stage.items(for: scene.title + ". " + scene.narration)
       if isSequel, scene.question?.isAboutWait == true { scenes[scenes.count - 1].hideCountdowns() }
       scenes.append(scene)

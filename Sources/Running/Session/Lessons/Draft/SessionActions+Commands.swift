@@ -51,6 +51,22 @@ extension SessionActions {
     return [action] + resumption(of: command, inputs: group, after: end)
   }
 
+  func action(ofLocal local: LocalCommand) -> DraftAction {
+    let command = local.command
+    let hasFailed = local.exitCode != 0
+    let needsSnapshot = !command.isKubectl && SnapshotFiles.file(of: command.words) != nil
+    var action = DraftAction(local.role, start: local.start)
+    action.name = DraftAction.name(ofCommand: command.words)
+    if let hindrance = needsSnapshot ? .file : command.hindrance(hasInput: false) {
+      action.role = .leftOut(hindrance)
+      return action
+    }
+    let failure = hasFailed ? ", exitCode: \(local.exitCode)" : ""
+    action.steps = ["{\(command.field(command.arguments))\(failure), show: true}"]
+    action.describeByName()
+    return action
+  }
+
   /// For a command that has stored nothing.
   private func role(of command: RecordedCommand, _ outcome: CommandOutcome, hasChanges: Bool)
     -> DraftAction.Role

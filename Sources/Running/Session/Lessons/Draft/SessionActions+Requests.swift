@@ -97,9 +97,17 @@ extension SessionActions {
 
   /// The manifest as the user wrote it, if kubectl has kept that.
   private static func writtenManifest(in json: JSONValue) -> JSONValue? {
-    json["metadata"]?["annotations"]?[lastApplied]?.stringValue.flatMap {
-      try? JSONParser.parse($0)
+    guard let text = json["metadata"]?["annotations"]?[lastApplied]?.stringValue,
+      var manifest = (try? JSONParser.parse(text))?.objectValue
+    else { return nil }
+    // kubectl adds `annotations: {}`.
+    if var metadata = manifest["metadata"]?.objectValue,
+      metadata["annotations"]?.objectValue?.fields.isEmpty == true
+    {
+      metadata["annotations"] = nil
+      manifest["metadata"] = .object(metadata)
     }
+    return .object(manifest)
   }
 
   private static func applyStep(_ manifest: JSONValue, fails: Bool) -> String {

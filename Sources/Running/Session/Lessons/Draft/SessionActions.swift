@@ -39,10 +39,11 @@ struct SessionActions {
 
   /// In the order in which they were begun.
   var all: [DraftAction] {
-    groups.flatMap { group -> [DraftAction] in
+    let sent = groups.flatMap { group -> [DraftAction] in
       if let command = inputs[group[0]].command { return actions(of: command, inputs: group) }
       return [action(ofInput: group[0])].compactMap(\.self)
-    }.sorted { $0.id < $1.id }
+    }
+    return (sent + source.localCommands.map(action(ofLocal:))).sorted { $0.start < $1.start }
   }
 
   private func action(ofInput index: Int) -> DraftAction? {
