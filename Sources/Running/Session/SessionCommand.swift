@@ -147,7 +147,7 @@ extension ClusterSession {
 
 extension SessionCommand {
   package static func heal(_ target: Fault.Target) -> SessionCommand {
-    .apply(.heal(target), notice: "\(target.text) is healed")
+    .apply(.heal(target), notice: target.healNotice)
   }
 
   package static func healAll(count: Int) -> SessionCommand {
@@ -157,4 +157,8 @@ extension SessionCommand {
   package static func kill(_ process: String, on host: String) -> SessionCommand {
     .apply(.kill(host: host, process: process), notice: "\(process) on \(host) is killed")
   }
+}
+
+extension Fault.Target {
+  package var healNotice: String { "\(noun) is healed" }
 }

@@ -15,7 +15,7 @@ import Testing
     desk.command("drain worker-5 --ignore-daemonsets --delete-emptydir-data")
     desk.press("esc")
     desk.command("goto 12m")
-    #expect(BranchMenu.what(began: desk.state.timeline.branch) == "worker-5 is drained")
+    #expect(BranchMenu.what(began: desk.state.timeline.branch) == "drain worker-5")
 
     desk.press("B down enter")
     #expect(desk.text.contains("branched at 0:00:59.0, compared at 0:12:00.0"))

@@ -225,7 +225,7 @@ import Testing
           "drain master-1 --pod-selector=x=y --force",
         ], "to evict", "expects 0 pods"
       ),
-      (["fail node/master-3 cut", "heal node/master-3"], "rejoins", "entries behind"),
+      (["fail node/master-3 cut", "heal node/master-3"], "follows the leader", "entries behind"),
       (
         [
           "create priorityclass vip --value=1000",

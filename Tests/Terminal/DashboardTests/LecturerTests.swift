@@ -121,7 +121,7 @@ struct LecturerTests {
     .enabled(if: Repository.playsLongTests),
     arguments: [
       ("fail node/master-3", "master-3 is powered on", "We power on master-3."),
-      ("fail node/master-3 cut", "node/master-3 is healed", "We reconnect master-3."),
+      ("fail node/master-3 cut", "master-3 is healed", "We reconnect master-3."),
     ])
   func onlyAMachineThatWasOffIsPoweredOn(fault: String, notice: String, narration: String) throws {
     var desk = Desk(picture: (80, 24))

@@ -230,7 +230,7 @@ import Testing
     Situation(
       steps: ["create quota team --hard=pods=10", "5", "scale deployment web --replicas=12", "60"],
       now: "8 of 12 pods ready: the quota team refuses new pods",
-      next: "will fail to reconcile web again and again, until you act"),
+      next: "will fail to reconcile web again and again"),
     Situation(
       steps: ["autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "90"],
       now: "web may have only 10 pods, but its load",
@@ -337,7 +337,7 @@ import Testing
       .play()
     for _ in 0..<12 {
       desk.pass(.seconds(7))
-      #expect(desk.next.contains("again and again, until you act"), "\(desk.text)")
+      #expect(desk.next.contains("again and again"), "\(desk.text)")
     }
   }
 

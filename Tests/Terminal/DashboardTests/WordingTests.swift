@@ -151,7 +151,7 @@ struct WordingTests {
         by: Actor(.etcd),
         [
           .asksForPreVotes, .campaigns(term: 3), .leads(term: 3), .stepsDown,
-          .dropsUncommittedEntries, .rejoins,
+          .dropsUncommittedEntries, .followsLeader,
         ])
   }
 

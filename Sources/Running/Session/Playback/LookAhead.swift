@@ -35,6 +35,8 @@ struct LookAhead: Sendable {
   private var newsAt: Tick?
   /// The time of the step after which a recovery has been looked for.
   private var soughtRecoveryAfter: Tick?
+  /// When the trouble that was then found ends.
+  private(set) var recoveryTime: Tick?
   /// No other step comes before this time.
   private var reached: Tick
   /// How many deliveries the copy has made, and how many it may be ahead.
@@ -144,11 +146,17 @@ struct LookAhead: Sendable {
 
   /// If no step is coming, looks whether a trouble of the real cluster ends by itself.
   mutating func seekRecovery(of real: Timeline) {
+    if let time = recoveryTime, time <= real.now {
+      recoveryTime = nil
+      soughtRecoveryAfter = nil
+    }
     let isQuiet = upcoming.isEmpty && reached - real.now >= Outlook.horizon
     guard isQuiet, !isLarge, scene == nil, soughtRecoveryAfter != lastStepAt else { return }
     soughtRecoveryAfter = lastStepAt
-    guard let step = Recovery(from: real, to: copy)?.step(before: reached) else { return }
-    note([Story.Entry(step)])
+    guard let recovery = Recovery(from: real, to: copy) else { return }
+    let moment = recovery.moment(before: reached)
+    recoveryTime = moment.now
+    if let step = recovery.step(in: moment) { note([Story.Entry(step)]) }
   }
 
   private mutating func note(_ found: [Story.Entry]) {

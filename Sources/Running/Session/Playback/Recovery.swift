@@ -24,7 +24,7 @@ struct Recovery {
   }
 
   /// Finds the first whole second without the trouble.
-  func step(before end: Tick) -> Step {
+  func moment(before end: Tick) -> Timeline {
     var before = start
     var stride = TimeSpan.seconds(1)
     var isNarrowing = false
@@ -38,19 +38,17 @@ struct Recovery {
         stride = stride / 2
         isNarrowing = true
       } else {
-        return step(in: probe)
+        return probe
       }
     }
   }
 
-  private func step(in timeline: Timeline) -> Step {
-    let isDNS = trouble == .lookupsFail || trouble == .noDNS
-    var phrase = Phrase("get", "over one problem by itself (\(trouble.brief))")
-    if Self.health(of: timeline).isWell { phrase = Phrase("recover", "by itself") }
-    if trouble.isWorkInProgress { phrase = Phrase("settle", "down") }
-    if isDNS { phrase = Phrase("answer", "all lookups again") }
+  /// Nil unless it is the work of CoreDNS, whose own pods have no steps.
+  func step(in timeline: Timeline) -> Step? {
+    guard trouble == .lookupsFail || trouble == .noDNS else { return nil }
+    let phrase = Phrase("answer", "lookups again")
     return Step(
-      .other(phrase, topic: trouble.brief, isTrouble: false), by: isDNS ? .dns : .cluster,
+      .other(phrase, topic: trouble.brief, isTrouble: false), by: .dns,
       record: TraceID(timeline.world.trace.total), at: timeline.now)
   }
 
@@ -62,6 +60,13 @@ struct Recovery {
     var health = ClusterHealth()
     health.update(timeline.world, timeline.world.observe())
     return health
+  }
+}
+
+extension ClusterSession {
+  /// When the main trouble ends, if it does so without any step.
+  package var recoveryTime: Tick? {
+    foresight.lookAhead?.recoveryTime.flatMap { $0 > timeline.now ? $0 : nil }
   }
 }
 

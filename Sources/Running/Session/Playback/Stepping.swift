@@ -28,6 +28,10 @@ extension ClusterSession {
       if let number = nextWokenPass {
         return seekPass(Search(from: self), after: number - 1, hasTime)
       }
+      if let recoveryTime {
+        seek = .time(recoveryTime)
+        return
+      }
       seek = nil
       let isWell =
         timeline.world.convergence().missing.isEmpty
@@ -36,7 +40,7 @@ extension ClusterSession {
       say("nothing happens in the next \(span.humanDuration): \(advice)")
     case .repeats:
       seek = nil
-      say("this repeats until you act: press C to see what is wrong, or space to watch it")
+      say("this keeps repeating: press C to see what is wrong, or space to watch it")
     case .sceneEnds: seek = nil
     case .upTo(let program):
       seek = nil

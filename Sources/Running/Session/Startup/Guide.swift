@@ -45,7 +45,7 @@ package struct Guide: Sendable {
     case .kubectl(let words, _): ":\(words.joined(separator: " ")) (press x)"
     case .etcdctl, .ssh: ":\(step.commandText ?? "") (press x)"
     case .fail(let fault): "\(fault.text) (press x)"
-    case .heal(let target): "heal \(target.text) (press x)"
+    case .heal(let target): "heal \(target.noun) (press x)"
     case .healAll: "heal everything (press x)"
     case .kill(let host, let process): "kill \(process) on \(host) (press x)"
     case .request, .input: "\(step.recordedInput?.summary ?? "") (press x)"
@@ -106,7 +106,7 @@ extension ClusterSession {
       return say("still waiting: \(guide?.text ?? "")\(left) (press + to speed up)")
     }
     switch step.work(in: timeline.world, context: kubectlContext) {
-    case .inputs(let inputs): for input in inputs { give(input, said: input.summary) }
+    case .inputs(let inputs): for input in inputs { give(input, said: input.notice) }
     case .kubectl(let invocation):
       // The user's own commands may open any file.
       let files = kubectlContext.files
@@ -184,5 +184,11 @@ extension ClusterSession {
     guard let end = guide?.waitEnd, timeline.now >= end, isRunning else { return false }
     followGuide()
     return !isRunning
+  }
+}
+
+extension Input {
+  fileprivate var notice: String {
+    if case .heal(let target) = self { target.healNotice } else { summary }
   }
 }

@@ -16,7 +16,7 @@ extension Input {
     switch self {
     case .fail(let fault): return "\(actor) \(fault.pastAction)"
     case .kill(let host, let process): return "\(actor) killed \(process) on \(host)"
-    case .heal(let target): return "\(actor) healed \(target.text)"
+    case .heal(let target): return "\(actor) healed \(target.noun)"
     case .healAll: return "\(actor) healed all faults"
     case .load(let load):
       return "\(actor) set the load on \(load.target.key.name) to \(load.rate) requests/s"

@@ -63,6 +63,11 @@ struct Meaning {
       return Assertion(
         "\(subject) \(isOne ? "is" : "are") deleted, but \(runs).", .all(alive + deleted))
     }
+    // The rules name pods, and a StatefulSet's next pod has the same name.
+    let hasSuccessor = zip(running, stored).contains { own, pod in
+      pod != nil && pod?.spec.nodeName != own.node
+    }
+    guard !hasSuccessor else { return Assertion("\(subject) \(runs).", .all(alive)) }
     let routed = running.count { isRouted($0.pod, on: $0.node) }
     let isInService = stored.contains { $0.map(isSelected) == true }
     if isInService, routed == 0 || world.isPlanted(.nowIgnoresRoutes) {
@@ -83,7 +88,8 @@ struct Meaning {
       $0.isLive && $0.status.conditions.isTrue("Ready")
     }
     guard !old.isEmpty else { return nil }
-    let doServe = old.allSatisfy { isRouted($0.key, on: $0.spec.nodeName) }
+    let areRouted = old.allSatisfy { isRouted($0.key, on: $0.spec.nodeName) }
+    let doServe = areRouted && health.reach?.failure == nil
     let verb = doServe ? "serve" : "run"
     let claims = old.prefix(Trouble.mostClaimed).flatMap { pod -> [Claim] in
       [.ready(pod.reference)] + (doServe ? [.routed(pod.key, on: pod.spec.nodeName)] : [])

@@ -84,11 +84,7 @@ extension Triage {
   /// act on.
   var dueReactions: [Trouble] {
     guard !world.isPlanted(.calmIgnoresDueWork) else { return [] }
-    let managers = world.masterHosts.compactMap { world.process(.controllerManager, on: $0) }
-    let busy = managers.filter(\.isRunning).flatMap {
-      world.controllerHost(of: $0.id)?.controllersYetToReact ?? []
-    }
-    let actors = busy.map(Actor.init(controller:))
+    let actors = world.controllersYetToReact.map(Actor.init(controller:))
     if let first = actors.first(where: { Self.moversOfPods.contains($0.name) }) {
       return [.awaitsReaction(first)]
     }

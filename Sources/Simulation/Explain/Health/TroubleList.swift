@@ -11,12 +11,6 @@ package struct TroubleList: Sendable {
   package var count: Int { outstanding.count + lasting.count }
   package var isEmpty: Bool { count == 0 }
 
-  package var hasUnfinishedJob: Bool {
-    [outstanding, lasting].joined().contains {
-      if case .workload(_, .completions) = $0 { true } else { false }
-    }
-  }
-
   mutating func add(_ trouble: Trouble, isOutstanding: Bool) {
     if isOutstanding { outstanding.append(trouble) } else { lasting.append(trouble) }
   }

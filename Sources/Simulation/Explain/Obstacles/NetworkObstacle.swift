@@ -63,7 +63,7 @@ extension Obstacle.Network: OneClause {
     case .noNamedPort(let name, let others):
       "the pods have no port named \(name) "
         + (others.isEmpty ? "(they name none)" : "(they have: \(others.joined(separator: ", ")))")
-    case .sliceLacksPods: "the EndpointSlice does not list the ready pods yet"
+    case .sliceLacksPods: "the EndpointSlice does not list the pods yet"
     case .sliceStillLists(let address): "the EndpointSlice still lists \(address) as ready"
     case .stillAnEndpoint(let silent?): "\(silent.long), but its pod is still a ready endpoint"
     case .stillAnEndpoint(nil): "the pod is a ready endpoint"
@@ -77,11 +77,11 @@ extension Obstacle.Network: OneClause {
     case .onlyLocalNodesAnswer:
       "its externalTrafficPolicy is Local, so only the nodes that run its pods answer"
     case .noLocalPod(let node):
-      "the Service's internalTrafficPolicy is Local, and \(node) runs none of its pods"
+      "the Service's internalTrafficPolicy is Local, and \(node) runs none of its ready pods"
     case .stillRouted(let pod, let obstacle?, let proxy):
       "in pod \(pod), \(obstacle.long), but \(proxy) still routes to it"
     case .stillRouted(let pod, nil, let proxy):
-      "pod \(pod) was deleted and has stopped listening, but \(proxy) still routes to it"
+      "pod \(pod) was deleted and refuses connections, but \(proxy) still routes to it"
     case .nothingListens(let port, let target):
       "they go to port \(port) of \(target), where nothing listens"
     case .listensOnLoopback(let port, let target):
@@ -102,8 +102,8 @@ extension Obstacle.Network: OneClause {
           "; there is one in namespace \($0), but an Ingress reaches only its own namespace"
         } ?? "")
     case .noServicePort(let service, let port, let others):
-      "service \(service) has no port \(port), only "
-        + others.map { String($0) }.joined(separator: ", ")
+      "service \(service) has no port \(port)"
+        + (others.isEmpty ? "" : ", only " + others.map { String($0) }.joined(separator: ", "))
     case .noRoute(let gateway):
       "no HTTPRoute is attached to Gateway \(gateway), so every request gets 404"
     case .noParent(let route): "HTTPRoute \(route) has no parentRefs"

@@ -68,7 +68,7 @@ struct DecisionReading {
     case .bindsVolume: readBinding()
     case .other: readOwnDecision()
     case .evicts: decision.limits = lackOfOwner
-    case .rejoins: readReturn()
+    case .followsLeader: readReturn()
     // These have their comparison in their record, or else list their inputs.
     case .reportsRolledOut, .reportsStalled, .failsToReconcile, .warns, .marksNotReady,
       .schedulesEviction, .cancelsEviction, .rejectsPod, .stepsDown,

@@ -71,7 +71,7 @@ extension Step {
     // A member applies what its cluster has committed, and has no choice in that.
     case .other where actor == Actor(.etcd): false
     default:
-      ![.user, .opening, .machine, .cluster, .dns].contains(actor) && !actor.isOutside
+      ![.user, .opening, .machine, .dns].contains(actor) && !actor.isOutside
         && !actor.isCommand
     }
   }

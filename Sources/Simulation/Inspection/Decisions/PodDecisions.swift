@@ -73,7 +73,7 @@ extension DecisionReading {
       ]
     case .stopsDeletedPod:
       decision.facts = [
-        Fact("has", "the pod's sandbox"), Fact("finds", "no such pod in the API"),
+        Fact("has", "the pod's sandbox"), Fact("finds", "no pod with its UID in the API"),
       ]
     default:
       decision.facts = [Fact("sees", "that the pod is to be deleted")]

@@ -34,6 +34,12 @@ package struct QueuedWork: Sendable, Equatable {
       default: break
       }
     }
+    if shares.isEmpty { addUnseenChanges(in: world) }
+  }
+
+  /// A change is in no queue until its controller has looked at it.
+  private mutating func addUnseenChanges(in world: World) {
+    for name in world.controllersYetToReact { add(1, for: Actor(controller: name)) }
   }
 
   private mutating func add(_ passes: Int, for actor: Actor) {
@@ -52,6 +58,15 @@ package struct QueuedWork: Sendable, Equatable {
     guard !names.isEmpty else { return ["no other work"] }
     return names.indices.map { omitted in
       names.dropLast(omitted).joined(separator: ", ") + (omitted > 0 ? " and \(omitted) more" : "")
+    }
+  }
+}
+
+extension World {
+  package var controllersYetToReact: [String] {
+    let managers = masterHosts.compactMap { process(.controllerManager, on: $0) }
+    return managers.filter(\.isRunning).flatMap {
+      controllerHost(of: $0.id)?.controllersYetToReact ?? []
     }
   }
 }

@@ -15,12 +15,12 @@ extension DecisionReading {
 
   /// What a workload asks for besides a number of pods.
   var wishes: [Fact] {
-    if let job, let all = job.completions {
+    if let job, let all = job.completions, job.spec["successPolicy"] == nil {
       let pace = all > 1 ? ", at most \(job.parallelism) at a time" : ""
       return [Fact("needs", counted(Int(all), "completion") + pace)]
     }
     if let statefulSet {
-      let order = Fact("goes", "in order, each when the last is ready")
+      let order = Fact("goes", "in order, each after the last is ready")
       return claimsByNumber + (statefulSet.isOrdered && statefulSet.replicas > 1 ? [order] : [])
     }
     return daemonSet == nil ? [] : [daemonsPlaces]
@@ -71,7 +71,7 @@ extension DecisionReading {
     case .postponesRun(let active):
       decision.facts = [
         Fact("allows", "one Job at a time (concurrencyPolicy: Forbid)"),
-        Fact("sees", "that \(active) still runs"),
+        Fact("sees", "that \(active) has not finished"),
       ]
     case .completesJob, .backsOff, .createdRevision, .restoresRevision, .createdDaemonPod,
       .createdClaim, .setsClaimOwner, .restoresIdentity, .awaitsReady, .awaitsTermination:
@@ -87,7 +87,8 @@ extension DecisionReading {
       ]
       guard let statefulSet else { return facts }
       let partition = statefulSet.partition ?? 0
-      let end = partition > 0 ? "to \(partition) (partition)" : "to the lowest"
+      let lowest = statefulSet.ordinals.lowerBound + Int(partition)
+      let end = partition > 0 ? "to \(lowest) (partition)" : "to the lowest"
       return facts + [Fact("goes", "from the highest number down " + end)]
     case .nodeIneligible(let node):
       return [daemonsPlaces, Fact("finds", "a pod on \(node), which is no longer such a node")]

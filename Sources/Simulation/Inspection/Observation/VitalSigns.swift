@@ -9,7 +9,7 @@ public struct VitalSigns: Sendable, Hashable {
   /// The components whose leaders are reported.
   public static let components: [Process.Role] = [.etcd, .controllerManager, .scheduler]
 
-  /// The leader's host for each of `components`; empty if there is no leader.
+  /// The leader's host for each of `components`, or `outside`; empty if there is no leader.
   public let leaders: [String]
   /// The number of active faults.
   public let faults: Int
@@ -23,10 +23,15 @@ extension World {
   public var vitalSigns: VitalSigns {
     let health = etcdHealth
     return VitalSigns(
-      leaders: VitalSigns.components.map { leadingHost(of: $0).map { hosts[$0].name } ?? "" },
+      leaders: VitalSigns.components.map(leadersPlace),
       faults: activeFaults.count,
       canWrite: health.hasQuorum && processes.apiServers.contains { processes[$0].isRunning },
       revision: health.revision)
+  }
+
+  private func leadersPlace(of role: Process.Role) -> String {
+    if let host = leadingHost(of: role) { return hosts[host].name }
+    return outsideLeader(of: role) == nil ? "" : "outside"
   }
 
   private func leadingHost(of role: Process.Role) -> HostID? {

@@ -24,7 +24,6 @@ package struct Actor: Sendable, Hashable {
   /// What applies the first manifests, before the user has done anything.
   package static let opening: Actor = Actor("kubectl", "kubectl apply", .singular)
   package static let machine: Actor = Actor("machine", "The machine", .singular)
-  package static let cluster: Actor = Actor("cluster", "The cluster", .singular)
   package static let dns: Actor = Actor("CoreDNS", "CoreDNS", .singular)
 
   private static let kinds: [String] = [

@@ -103,7 +103,7 @@ extension Clause {
 extension Basis.Selection {
   fileprivate var clause: String {
     guard matching > 0 else { return "its selector matches no pod" }
-    let noun = ignoresReadiness ? "started pod" : "ready pod"
+    let noun = ignoresReadiness ? "published pod" : "ready pod"
     let pods = ready == 0 ? "no " + noun : counted(ready, noun)
     return "\(pods) \(ready > 1 ? "have" : "has") \(selector.text)"
   }

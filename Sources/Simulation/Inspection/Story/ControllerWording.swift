@@ -161,10 +161,10 @@ struct ControllerWording {
         because: Clause("the shortage has not come back"))
     case .evict(let resource, let node, _, _):
       Words("evict", Slot(), because: Clause("\(node) is low on \(resource.noun)"))
-    case .overLimit(let usage, let limit):
+    case .overLimit(_, let limit):
       Words(
         "evict", object,
-        because: Clause("it uses \(usage) of disk space, over its limit of \(limit)"))
+        because: Clause("it has exceeded a disk limit of \(limit)"))
     }
   }
 

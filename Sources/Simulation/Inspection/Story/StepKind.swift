@@ -92,7 +92,7 @@ extension Step {
     case leads(term: UInt64)
     case stepsDown
     case dropsUncommittedEntries
-    case rejoins
+    case followsLeader
 
     /// Any other record, worded from its values. Steps with one `topic` are alike.
     case other(Phrase, topic: String, isTrouble: Bool)
@@ -137,7 +137,7 @@ extension Step.Kind {
   var namesItsHost: Bool {
     switch self {
     case .takesLease, .losesLease, .asksForPreVotes, .campaigns, .leads, .stepsDown,
-      .dropsUncommittedEntries, .rejoins:
+      .dropsUncommittedEntries, .followsLeader:
       true
     default: false
     }

@@ -122,7 +122,7 @@ extension Step.Kind {
     case .leads(let term): return Phrase("lead", "term \(term)")
     case .stepsDown: return Phrase("step", "down")
     case .dropsUncommittedEntries: return Phrase("drop", "its uncommitted entries")
-    case .rejoins: return Phrase("rejoin", "the cluster")
+    case .followsLeader: return Phrase("follow", "the leader")
 
     case .other(let phrase, _, _): return phrase.filled(with: names)
     }

@@ -13,7 +13,8 @@ struct WarningWording {
       case "ProvisioningFailed": Phrase("fail", "to get a volume for \(object)")
       case "FailedPostStartHook": Phrase("see", "the postStart hook of \(object) fail")
       case "FailedPreStopHook": Phrase("see", "the preStop hook of \(object) fail")
-      case "FailedCreatePodSandBox", "NetworkNotReady":
+      case "FailedCreatePodSandBox": Phrase("fail", "to create the sandbox of \(object)")
+      case "NetworkNotReady":
         Phrase("fail", "to set up the network of \(object)")
       case "FailedGetResourceMetric":
         Phrase("fail", "to read the metrics of \(object)")

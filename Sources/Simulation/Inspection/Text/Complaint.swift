@@ -98,6 +98,9 @@ package enum Complaint: Equatable {
     error.split(separator: " is forbidden: ").last.map(String.init) ?? error
   }
 
+  /// An overloaded server answers with the same code.
+  static func isBudgetsRefusal(_ message: String) -> Bool { message.hasPrefix("Cannot evict pod") }
+
   static func isLostLease(_ error: String) -> Bool { error.contains("leaderelection lost") }
 
   /// Why a process has ended, as a short clause; nil if only its own message can say.
@@ -117,7 +120,7 @@ package enum Complaint: Equatable {
     let meanings = [
       401: "it does not know you", 403: "that is not allowed",
       404: "something that you named does not exist", 409: "it clashes with what is stored",
-      422: "the object is invalid", 429: "it has too many requests",
+      422: "the request is invalid", 429: "it has too many requests",
     ]
     return meanings[code]
   }

@@ -19,11 +19,13 @@ extension AppState {
 
   var next: NextWords {
     let outlook = session.outlook.planting(timeline.world)
+    let isFlapping = observation.faults.contains(where: \.isIntermittent)
+    let recovers = session.recoveryTime != nil
     return NextWords(
       outlook: outlook, step: outlook.entry?.remainder(in: timeline.world),
-      advice: snapshot.health.advice,
-      isFlapping: observation.faults.contains(where: \.isIntermittent),
-      hasClients: !session.clients.isEmpty, mayGiveUp: snapshot.health.troubles.hasUnfinishedJob,
+      advice: recovers ? nil : snapshot.health.advice,
+      changesWithoutStep: isFlapping || recovers,
+      hasClients: !session.clients.isEmpty,
       hasFaults: !observation.faults.isEmpty, isRunning: isRunning, idleChange: session.idleChange)
   }
 

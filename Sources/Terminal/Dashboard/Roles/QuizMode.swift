@@ -115,13 +115,13 @@ struct QuizMode: Mode {
     guard !context.session.isRunning, !context.session.isLookingAhead else { return [] }
     switch context.session.outlook {
     // The user is no component, so time passes until one acts.
-    case .step(let entry, _) where [.user, .opening, .cluster].contains(entry.step.actor):
+    case .step(let entry, _) where [.user, .opening].contains(entry.step.actor):
       return [.send(.nextStep)]
     case .step(let entry, _): return ask(about: entry.step, in: context)
     case .quiet: return ask(about: nil, in: context)
     case .repeats:
       quiz = nil
-      return [.say("The quiz is over: the same steps repeat until you act", .info)]
+      return [.say("The quiz is over: the same steps keep repeating", .info)]
     case .upTo(let program):
       quiz = nil
       return [

@@ -3,6 +3,7 @@ see PAUSE
 press j F a
 see the clock of worker-2 is 60s ahead
 press A
-see clock/worker-2 offset 60s
+see Active faults
+see the clock of worker-2
 press esc H
 see no faults

@@ -4,7 +4,8 @@ see PAUSE
 press j f
 see 1 fault
 press A
-see node/worker-2
+see Active faults
+see worker-2 loses power
 hangup
 replays mine.yaml
 holds mine.yaml digest:

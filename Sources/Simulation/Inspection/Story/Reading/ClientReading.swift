@@ -83,7 +83,7 @@ extension RecordReading {
     let tooManyRequests = 429
     // A program meets conflicts and missing objects all the time, and deals with them.
     guard client?.actor == user else { return .housekeeping }
-    let isEviction = code == tooManyRequests && note.subject?.kind == .pod
+    let isEviction = code == tooManyRequests && Complaint.isBudgetsRefusal(message)
     let kind: Step.Kind =
       isEviction ? .evictionRefused : .requestRefused(code: code, message: message)
     return .step(Draft(kind, comparing: compared))

@@ -97,10 +97,10 @@ extension RecordReading {
         Draft(
           .stepsDown, because: Clause("it hears from no majority"),
           claims: [.not(.leads(.etcd, on: member))]))
-    case .follows(let leader, let term) where leader != member: return rejoining(leader, in: term)
+    case .follows(let leader, let term) where leader != member: return following(leader, in: term)
     case .sawHigherTerm(let term, let peer)
     where peer == election?.leader && term == election?.term:
-      return rejoining(peer, in: term)
+      return following(peer, in: term)
     case .entriesReplaced:
       return .step(Draft(.dropsUncommittedEntries, because: Clause("the leader's log differs")))
     case .memberAdded(let peer): return changeOfMembers(Phrase("see", peer + " added"))
@@ -119,7 +119,8 @@ extension RecordReading {
     case .snapshotInstalled(let index, let revision):
       return other(Phrase("install", "snapshot \(index), now at revision \(revision)"))
     case .transfersLeadership(let peer): return other(Phrase("transfer", "leadership to " + peer))
-    case .lostElection(let term): return other(Phrase("lose", "the election of term \(term)"))
+    // It may have lost only a pre-vote, which begins no term.
+    case .lostElection: return other(Phrase("get", "too few votes"))
     case .startedEmpty, .recovered, .joining, .ignoredByPeer, .snapshotSaved, .snapshotSent,
       .snapshotFailed, .slowFsync, .lateHeartbeat, .compacted, .requestTimedOut, .sawHigherTerm,
       .lostLeader, .follows:
@@ -135,14 +136,14 @@ extension RecordReading {
   }
 
   /// After an election, everybody who can hear the new leader follows it at once.
-  private func rejoining(_ leader: String, in term: UInt64) -> Outcome {
+  private func following(_ leader: String, in term: UInt64) -> Outcome {
     // A message of a former leader may arrive late.
     guard note.circumstances?.etcd?.leaders.contains(leader) == true else { return .housekeeping }
     let isLate = election.map { entry.at - $0.at > .seconds(1) } ?? true
     let behind = note.circumstances?.etcd?.entriesBehind ?? 0
     let lag = behind > 1 ? ", and is \(behind) entries behind" : ""
     return isLate
-      ? .step(Draft(.rejoins, because: Clause("it hears the leader, \(leader)" + lag)))
+      ? .step(Draft(.followsLeader, because: Clause("it hears \(leader)" + lag)))
       : .partOfStep
   }
 }

@@ -16,8 +16,7 @@ struct ActiveFaultsMenu: ContextReader {
 
   private func healableItems() -> [MenuItem] {
     var items = observation.faults.map { fault in
-      MenuItem(
-        nil, fault.text, fault.words.joined(separator: " "), .heal(fault.target))
+      MenuItem(nil, fault.text, .heal(fault.target))
     }
     // A node can be powered off without a matching fault, so list those nodes too.
     for node in observation.nodes where !node.isPowered {
@@ -28,7 +27,7 @@ struct ActiveFaultsMenu: ContextReader {
       guard !isNamed else { continue }
       items.append(
         MenuItem(
-          nil, "\(node.name) has no power", "node/\(node.name)",
+          nil, "\(node.name) has no power",
           .input(.heal(.host(node.name)), said: "\(node.name) is powered on")))
     }
     guard !items.isEmpty else { return [] }

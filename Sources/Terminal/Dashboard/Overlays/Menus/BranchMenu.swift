@@ -72,14 +72,14 @@ struct BranchMenu: ContextReader {
     return actions
   }
 
-  private static func drain(_ node: String) -> String { "\(node) is drained" }
+  private static func drain(_ node: String) -> String { "drain \(node)" }
   private static func cordon(_ node: String) -> String { "\(node) is cordoned" }
 
   /// Describes one input, or returns nil if it is too minor to describe a branch.
   private static func words(_ input: Input, listed node: String) -> String? {
     switch input {
     case .fail(let fault): fault.text
-    case .heal(let target): target.text + " is healed"
+    case .heal(let target): target.healNotice
     case .healAll: "everything is healed"
     case .kill(let host, let process): "\(process) on \(host) is killed"
     case .request(let request) where request.subresource == .eviction:

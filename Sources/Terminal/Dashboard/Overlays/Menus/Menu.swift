@@ -111,7 +111,7 @@ struct MenuItem: Sendable {
     case theme(String)
 
     static func heal(_ target: Fault.Target) -> Act {
-      .input(.heal(target), said: "\(target.text) is healed")
+      .input(.heal(target), said: target.healNotice)
     }
   }
 

@@ -80,12 +80,7 @@ struct ComparisonRows {
       DecisionLine(
         "allows", [[span("\(count.counted) more evictions for now")]])
     case .expectedPods:
-      DecisionLine(
-        "expects",
-        words: [
-          "\(count.counted) pods: the budget covers no workload's replicas",
-          "\(count.counted) pods: the budget covers no replicas",
-        ], picture.colour(.text))
+      DecisionLine("expects", [[span("\(count.counted) pods under the budget")]])
     default: nil
     }
   }
@@ -144,7 +139,8 @@ struct ComparisonRows {
       verb, words: words.map(\.escapingControls), picture.colour(.text))
     var rows = [first.box(picture)]
     if let toleration = patience.toleration {
-      rows.append(DecisionLine("finds", [[span(toleration)]]).box(picture))
+      rows.append(
+        DecisionLine(patience.isOver ? "found" : "finds", [[span(toleration)]]).box(picture))
     }
     guard patience.limit > .zero else { return rows }
     let theme = picture.theme
@@ -183,6 +179,8 @@ struct ComparisonRows {
       }
       return ["priority \(entry.priority)", isAboutRoom ? usage ?? "frees \(amount)" : ""]
     }
+    // A kubelet evicts one pod at a time, and may take the next a second later.
+    let spared = ranking.claimant == nil ? [""] : ["stays", ""]
     let longestName = isNarrow ? 12 : 18
     let widths =
       [min(names.map(\.count).max() ?? 0, longestName)]
@@ -198,7 +196,7 @@ struct ComparisonRows {
       }
       let verdict =
         entry.isChosen
-        ? ["\(picture.theme.glyphs.cross) must go", picture.theme.glyphs.cross] : ["stays", ""]
+        ? ["\(picture.theme.glyphs.cross) must go", picture.theme.glyphs.cross] : spared
       return Box.row(
         columns + [picture.note(verdict, entry.isChosen ? .warn : .dim, .left)],
         gap: isNarrow ? 1 : 2)
@@ -263,6 +261,9 @@ extension Basis.Patience {
     return elapsed < .seconds(1) ? "from now" : (limit - elapsed).brief + " left"
   }
 
+  /// An eviction keeps its time, even if its taint or its toleration is replaced during the wait.
+  fileprivate var isOver: Bool { limit > .zero && elapsed >= limit }
+
   fileprivate var toleration: String? {
     switch subject {
     case .taint: "a toleration for \(limit.wholeSeconds) seconds"
@@ -284,10 +285,13 @@ extension Basis.Patience {
       )
     case .heartbeats: ("expects", ["heartbeats, and has had none for \(elapsed.wholeSeconds)s"])
     case .taint(let key), .untoleratedTaint(let key):
-      ("sees", ["the taint \(key.shortTaint) on the pod's node", "the taint " + key.shortTaint])
+      (
+        isOver ? "saw" : "sees",
+        ["the taint \(key.shortTaint) on the pod's node", "the taint " + key.shortTaint]
+      )
     case .renewals: ("expects", ["the leader to renew its Lease"])
     case .answers: ("tries", ["to renew its Lease"])
-    case .backoff(let failures): ("counts", [counted(failures, "failed pod")])
+    case .backoff(let failures): ("counts", [counted(failures, "failed pod") + " in a row"])
     case .restartBackoff(let restarts):
       ("counts", [counted(restarts, "restart") + ", and one more exit"])
     case .leader: ("hears", ["no leader"])

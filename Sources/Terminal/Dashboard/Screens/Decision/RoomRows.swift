@@ -184,7 +184,7 @@ struct RoomRows {
       let fitting = room.places.count { if case .fits? = $0.verdict { true } else { false } } + 1
       let equals = room.places.count { $0.verdict == .fits(score: score) } + 1
       var words = ["the best of \(fitting)", "the best"]
-      if equals > 1 { words = ["drawn by lot from \(equals) equals", "drawn by lot", "by lot"] }
+      if equals > 1 { words = ["one of \(equals) equals", "tied"] }
       if fitting == 1 {
         words = room.places.count > 1 ? ["the only one that fits", "only one", "fits"] : ["fits"]
       }
@@ -241,8 +241,8 @@ extension Basis.Room.Preference {
     case .balance: ["fits, but balances CPU and memory worse", "less even"]
     case .spread: ["fits, but spreads the pods less", "less spread"]
     case .image: ["fits, but lacks an image", "lacks image"]
-    case .nodeAffinity: ["fits, but the pod prefers other labels", "not preferred"]
-    case .podAffinity: ["fits, but the pod prefers other neighbours", "not preferred"]
+    case .nodeAffinity: ["fits, but scores less on node affinity", "not preferred"]
+    case .podAffinity: ["fits, but scores less on pod affinity", "not preferred"]
     case .taints: ["fits, but has a PreferNoSchedule taint", "tainted"]
     case .volumes: ["fits, but suits the volumes less", "worse volume"]
     }

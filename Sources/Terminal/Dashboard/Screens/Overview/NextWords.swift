@@ -9,11 +9,9 @@ package struct NextWords: Sendable {
   package let step: Step?
   /// What Why suggests for the obstacle that NOW names.
   let advice: String?
-  /// A link that flaps changes the cluster without any step.
-  let isFlapping: Bool
+  /// A link flaps, or a trouble is about to end.
+  let changesWithoutStep: Bool
   let hasClients: Bool
-  /// A Job may give up later than the copy has looked.
-  let mayGiveUp: Bool
   /// The steps leave out the cluster's own pods, which a fault may affect too.
   let hasFaults: Bool
   let isRunning: Bool
@@ -53,17 +51,16 @@ package struct NextWords: Sendable {
     var announcements = retry.announcements(isRepeat: false)
     // It is the user's command that tries again.
     if retry.actor == .user { announcements = ["kubectl " + retry.futureAction(isRepeat: false)] }
-    let ending = mayGiveUp ? "." : ", until you act."
-    let forms = announcements.map { $0 + " again and again" + ending }
+    let forms = announcements.map { $0 + " again and again." }
     let advised = advice.map { advice in forms.prefix(1).map { "\($0) \(advice)" } } ?? []
-    return advised + forms + ["The same steps repeat" + ending]
+    return advised + forms + ["The same steps repeat."]
   }
 
   private func forms(ofQuiet span: TimeSpan) -> [String] {
     let time = Self.words(for: span)
     let condition = hasClients ? ", unless a client acts" : ""
     let verdict =
-      "\(isFlapping ? "No step comes" : "Nothing changes") in the next \(time)\(condition)."
+      "\(changesWithoutStep ? "No step comes" : "Nothing changes") in the next \(time)\(condition)."
     guard span >= Outlook.horizon else {
       return [verdict + " Orrery has looked no further.", verdict]
     }
