@@ -67,6 +67,26 @@ import Testing
     #expect(decision(at: "evicts a ", after: [pod] + taints).contains("saw the taint x"))
   }
 
+  @Test func aFailedPullHasNoCountdownAndItsUndoNamesTheReplicas() {
+    let typo = "set image deployment/web *=nginx:nope"
+    var desk = desk(after: [typo])
+    desk.pass(.seconds(40))
+    #expect(desk.text.contains("nope") && !desk.text.contains("retry"), "\(desk.text)")
+    let text = decision(at: "from 5 to 6", after: [typo, "rollout undo deployment/web"])
+    #expect(text.contains("wants only 6"))
+  }
+
+  @Test func aReasonIsStaleOnceItsControllerHasNews() {
+    let set = Self.statefulSet("").replacing("StatefulSet", with: "DaemonSet")
+      .replacing("containers:", with: "nodeSelector: {disk: ssd}, containers:")
+    var desk = desk(after: [set])
+    desk.pass(.seconds(5))
+    #expect(desk.line(with: "NOW").contains("no node suits"))
+    desk.command("label node worker-1 disk=ssd")
+    #expect(desk.next.contains("will create"))
+    #expect(!desk.line(with: "NOW").contains("no node suits"))
+  }
+
   @Test func onlyABudgetRefusesAnEviction() {
     #expect(!Complaint.isBudgetsRefusal("Too many requests, please try again later."))
     let lines = [

@@ -77,6 +77,9 @@ struct Present {
     switch health.obstacle {
     case .controller(.surging)?, .controller(.oldPods)?:
       return world.turns.isUnderWay ? nil : health.obstacle
+    // The controller gave its reason before the change that it is about to look at.
+    case .waiting(let wait)? where world.controllersYetToReact.contains(wait.controller):
+      return world.turns.isUnderWay ? nil : health.obstacle
     default: return health.obstacle
     }
   }
@@ -86,6 +89,15 @@ struct Present {
       return [top.assertion, Assertion(top.clause.asSentence, top.claim)].unique
     }
     let claim = Claim.all([top.claim] + reason.claims)
+    guard !reason.short.hasPrefix(top.clause) else {
+      return [Assertion(reason.short.asSentence, claim)]
+    }
+    // The kubelet has what it lacked, and the pod's status has yet to show that.
+    if case .pod(.container(_, .notCreated)) = reason, case .pod(let pod, let status) = top,
+      PodHealth(status: status, isReady: false) == .failing
+    {
+      return [Assertion("\(pod.name): \(reason.short)".asSentence, claim)]
+    }
     let whole = Assertion("\(top.clause): \(reason.short)".asSentence, claim)
     guard mayOmitState, let subject = top.subject else { return [whole] }
     return [whole, Assertion("\(shortName(of: subject)): \(reason.short)".asSentence, claim)]

@@ -144,6 +144,8 @@ struct DecisionReading {
       let name = slice.metadata.labels["kubernetes.io/service-name"]
     else { return }
     decision.subject = "the Service \(name)" + (isForOneService ? "" : ", and likewise for others")
+    // The figures are those of the first Service alone.
+    if !isForOneService { decision.outcome = "updates the endpoints of " + name }
     guard case .labels(let selection)? = decision.comparison, selection.matching == 0 else {
       return
     }

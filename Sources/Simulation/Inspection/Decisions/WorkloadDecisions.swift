@@ -49,7 +49,13 @@ extension DecisionReading {
       decision.facts = [
         Fact("wants", "\(counted(desired, "pod")), shared among its ReplicaSets by their size")
       ]
-    case .maxSurge, .minAvailable, .replicas, .unavailable, .rolloutComplete: break
+    case .maxSurge(let limit, let current):
+      let leavesRoom = current + scaling.to - scaling.from < limit
+      guard leavesRoom, workload?.deployment?.spec.replicas.map(Int.init) == scaling.to else {
+        return
+      }
+      decision.limits = [Fact("wants", "only \(scaling.to) (replicas)")]
+    case .minAvailable, .replicas, .unavailable, .rolloutComplete: break
     }
   }
 

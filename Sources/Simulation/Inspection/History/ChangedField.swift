@@ -55,7 +55,7 @@ struct ChangedField: Sendable, Equatable {
     }
     let essential = changes.filter { !incidental.contains(where: $0.path.hasSuffix) }
     return (essential.isEmpty ? changes : essential).sorted {
-      (rank($0), $0.isRemark ? 1 : 0, $0.path) < (rank($1), $1.isRemark ? 1 : 0, $1.path)
+      (rank($0), $0.isSecondary ? 1 : 0, $0.path) < (rank($1), $1.isSecondary ? 1 : 0, $1.path)
     }
   }
 
@@ -116,6 +116,12 @@ extension FieldChange {
 
   /// A condition's reason and message only explain its status.
   fileprivate var isRemark: Bool { path.contains("conditions[") && !path.hasSuffix("].status") }
+
+  /// A new probe gets its thresholds and times by default.
+  fileprivate var isSecondary: Bool {
+    let isTuning = path.hasSuffix("Threshold") || path.hasSuffix("Seconds")
+    return isRemark || old == nil && isTuning && path.contains("Probe.")
+  }
 
   /// The last part of its path, the key of a map, or the type of a condition.
   fileprivate var fieldName: String {

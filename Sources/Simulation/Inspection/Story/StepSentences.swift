@@ -133,8 +133,8 @@ extension Step {
     if namesItsHost { return [placed] }
     if isBySeveralKubelets { return [actor.subject + "s"] }
     if role == .kubeProxy {
-      let nodes = otherHosts.isEmpty ? host : "\(otherHosts.count + 1) nodes"
-      return ["\(actor.subject) on \(nodes)", actor.subject]
+      guard !otherHosts.isEmpty else { return [placed] }
+      return ["\(actor.subject) on \(otherHosts.count + 1) nodes", actor.subject]
     }
     let isAboutItsNode = targets.first?.reference.kind == .node
     let needsPlace = role == .kubelet && !host.isEmpty && !isAboutItsNode

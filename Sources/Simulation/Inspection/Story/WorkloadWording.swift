@@ -91,7 +91,7 @@ extension ControllerWording {
       Words("mark", "\(object) \(phase)", because: Clause(reason))
     case .reclaims(let policy):
       Words(
-        "reclaim", Slot(noun: noun),
+        policy == "Delete" ? "delete" : "recycle", Slot(noun: noun),
         because: Clause("the claim is gone and the policy is " + policy))
     case .provisioned(let size, let zone):
       Words("provision", "\(size) for \(object)" + (zone.map { " in " + $0 } ?? ""))

@@ -101,6 +101,9 @@ package enum Complaint: Equatable {
   /// An overloaded server answers with the same code.
   static func isBudgetsRefusal(_ message: String) -> Bool { message.hasPrefix("Cannot evict pod") }
 
+  /// Whether the scheduler had picked a node before it failed.
+  static func isBindingFailure(_ message: String) -> Bool { message.contains("Bind plugin") }
+
   static func isLostLease(_ error: String) -> Bool { error.contains("leaderelection lost") }
 
   /// Why a process has ended, as a short clause; nil if only its own message can say.

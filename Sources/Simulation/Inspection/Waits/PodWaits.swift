@@ -43,9 +43,11 @@ extension World {
             .backOff, on: pod.node, pod: pod.key, due: due, length: max(length, due - now))
         }
       }
-      // A failed pull, a missing Secret or a back-off that has run out waits for the pod's next sync.
-      let hasExited = ["Error", "Completed", "OOMKilled", "CrashLoopBackOff"].contains(
-        pod.summary.status.trimmingPrefix("Init:"))
+      // Most syncs fall within a pull's back-off, and try nothing.
+      let status = pod.summary.status.trimmingPrefix("Init:")
+      guard status != "ErrImagePull", status != "ImagePullBackOff" else { return nil }
+      // A missing Secret or a back-off that has run out waits for the pod's next sync.
+      let hasExited = ["Error", "Completed", "OOMKilled", "CrashLoopBackOff"].contains(status)
       guard let due = syncs.first, !hasExited || pod.summary.restarts > 0 else { return nil }
       return Wait(
         .backOff, on: pod.node, pod: pod.key, due: due, length: Wait.usualLength(atLeast: due - now)

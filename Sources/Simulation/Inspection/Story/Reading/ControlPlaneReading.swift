@@ -13,6 +13,12 @@ extension RecordReading {
     return draft
   }
 
+  func draft(ofFailedBinding message: String) -> Draft {
+    var phrase = Phrase("fail", slot: Phrase.Slot("to bind "))
+    phrase.detail = message
+    return Draft(saying: phrase, isTrouble: true)
+  }
+
   func draft(preempting victims: [ObjectKey], on node: String) -> Draft {
     let preemptor = note.subject.map(objects.target)
     let name = preemptor?.workload ?? preemptor?.reference.key.name ?? ""

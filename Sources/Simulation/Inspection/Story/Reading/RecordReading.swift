@@ -116,6 +116,8 @@ struct RecordReading {
     case .messageIntercepted: other(Phrase("intercept", "a message", because: note.summary))
 
     case .nodeChosen(let choice): .step(draft(of: choice))
+    case .unschedulable(let message) where Complaint.isBindingFailure(message):
+      .step(draft(ofFailedBinding: message))
     case .unschedulable(let message):
       .step(
         Draft(
