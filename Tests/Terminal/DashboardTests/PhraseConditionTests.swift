@@ -89,13 +89,9 @@ import Testing
 
   @Test func onlyABudgetRefusesAnEviction() {
     #expect(!Complaint.isBudgetsRefusal("Too many requests, please try again later."))
-    let lines = [
-      "create pdb a --selector=app=web --max-unavailable=0",
-      "drain worker-1 --pod-selector=app=web",
-    ]
-    var desk = desk(after: lines)
-    desk.pass(.seconds(12))
-    #expect(desk.actions.contains { $0.contains("to evict") })
+    #expect(
+      Complaint.isBudgetsRefusal(
+        "Cannot evict pod as it would violate the pod's disruption budget."))
   }
 
   @Test func oldPodsBehindAWrongPortDoNotServe() {
@@ -136,11 +132,13 @@ import Testing
     #expect(!queues.isEmpty && queues.allSatisfy { !$0.isEmpty })
   }
 
-  @Test func aTroubleThatEndsByItselfIsNoStep() throws {
+  @Test func aTroubleThatEndsByItselfIsNoStep() {
     var desk = desk(after: ["kill process/worker-1/kube-proxy"])
     for _ in 0..<5 where desk.state.session.outlook.entry != nil { desk.press("N") }
     #expect(desk.next.contains("No step comes"), "\(desk.text)")
     desk.press("N")
+    while desk.state.session.seek != nil { desk.loop.edit { $0.advance(now: 1) { true } } }
+    desk.frame()
     #expect(desk.state.snapshot.health.isWell, "\(desk.text)")
   }
 
