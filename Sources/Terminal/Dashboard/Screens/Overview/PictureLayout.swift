@@ -16,7 +16,9 @@ struct PictureLayout {
   /// From this height on, the application and the timeline join the side panes.
   static let heightForApplication: Int = 32
   /// The rows of the panes below the machines, by the view's least height. All count their titles.
-  private static let rowsBelow: [(view: Int, panes: Int)] = [(28, 9), (17, 7), (16, 6), (0, 4)]
+  private static let rowsBelow: [(view: Int, panes: Int)] = [
+    (46, 16), (40, 11), (28, 9), (17, 7), (16, 6), (0, 4),
+  ]
   private static let leastPane: Int = 2
   private static let applicationRows: Int = 9
   private static let timelineRows: Int = 6
