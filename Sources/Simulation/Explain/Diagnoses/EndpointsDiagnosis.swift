@@ -22,6 +22,12 @@ struct EndpointsDiagnosis {
     }
     let pods = everywhere.filter { $0.metadata.namespace == key.namespace }
     let chosen = pods.filter { spec.selector.isSubset(of: $0.metadata.labels) }
+    let hasOnlyFinished =
+      chosen.isEmpty
+      && world.objects(.pod, in: key.namespace).contains {
+        spec.selector.isSubset(of: $0.metadata.labels)
+      }
+    if hasOnlyFinished { return chain.observed("the pods that the service selects have finished") }
     chain.require(
       !chosen.isEmpty, "\(spec.selector.text) selects \(Wording.count(chosen.count, "pod"))",
       else: .network(.selectsNoPod(namespace: key.namespace, selector: spec.selector.text)),
@@ -32,8 +38,15 @@ struct EndpointsDiagnosis {
     // Check port names before readiness, because a wrong name fails even when the pods are ready.
     for port in spec.ports {
       guard case .string(let name) = port.targetPort else { continue }
-      let names = chosen.flatMap(\.spec.containers).flatMap(\.ports)
-        .filter { !$0.name.isEmpty && $0.protocolName == port.protocolName }.map(\.name).unique
+      let declared = chosen.flatMap {
+        $0.spec.containers + $0.spec.initContainers.filter(\.isSidecar)
+      }.flatMap(\.ports)
+      let names = declared.filter { !$0.name.isEmpty && $0.protocolName == port.protocolName }.map(
+        \.name
+      ).unique
+      if !names.contains(name), declared.contains(where: { $0.name == name }) {
+        return chain.observed("the pods' port \(name) is not for \(port.protocolName)")
+      }
       guard names.contains(name) else {
         return chain.blocked(.network(.noNamedPort(name, others: names)))
       }

@@ -15,7 +15,7 @@ package struct RoutingDiagnosis {
   func whyStillRouted(_ service: ObjectKey, _ address: String) -> WhyNot {
     var chain = RequirementChain("why is service \(service.text) still sending to \(address)?")
     let pod = world.objects(.pod).compactMap(\.pod).first { $0.status.podIP == address }
-    if let pod, pod.status.conditions.isTrue("Ready") { return whyStillCounted(pod, chain) }
+    if let pod, pod.isUp { return whyStillCounted(pod, chain) }
     chain.pass("no ready pod has that address")
     let endpoint = EndpointsDiagnosis(world).endpointSlices(of: service).flatMap(\.endpoints).first
     {

@@ -159,6 +159,9 @@ struct ServiceDiagnosis {
           problem,
           behind: .network(.noLocalPod(node: node)))
       }
+      if backends.isEmpty, world.backends(of: service.key, portName: port.name).isEmpty {
+        return chain.observed(problem, ["no EndpointSlice has an endpoint for port \(port.port)"])
+      }
       if backends.isEmpty || broken != nil && !proxy.isRunning {
         let stopped = proxy.isRunning ? nil : ProcessDiagnosis(world).failure(of: proxy).long
         chain.fail(

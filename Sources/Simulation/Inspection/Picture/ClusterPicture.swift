@@ -263,7 +263,7 @@ extension ClusterPicture.Workload {
       reference: object.reference, desired: desired ?? 1, ready: ready ?? 0,
       newestRevision: object.rolloutRevision)
     if let strays = number("status", "numberMisscheduled"), strays > 0 {
-      remarks = ["\(strays) on a node that no longer suits it", "\(strays) misscheduled"]
+      remarks = ["(\(strays) on a node that no longer suits it)", "(\(strays) misscheduled)"]
     }
     guard let job: Job = object.view() else { return }
     hasFailed = job.outcome?.type == "Failed"

@@ -81,8 +81,9 @@ extension AppState {
       say(text, .error)
       openLongNotice()
     case .stepped:
-      notice?.isSmallStep = session.reachedStep == nil
-      let hasStep = session.shownPass != nil || session.reachedStep != nil
+      let isWholeStep = session.reachedStep != nil
+      notice?.isSmallStep = !isWholeStep
+      let hasStep = session.shownPass != nil || isWholeStep
       let isToldByLast = hasStep && !geometry.story.isEmpty && sceneStage == nil
       if isToldByLast { notice = nil }
       closeLongOutput()
