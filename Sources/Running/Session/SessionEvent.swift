@@ -10,6 +10,8 @@ package enum SessionEvent: Sendable {
   case refused(String)
   /// The last notice describes a single message, timer or reconcile.
   case stepped
+  /// Without the guided pace, the user has gone to the step that the last notice tells.
+  case reachedStep
   /// A search stopped at the newest trace record.
   case foundRecord
   /// A seek that the last notice announced has finished.

@@ -88,7 +88,7 @@ extension ClusterSession {
     say(lead + goal.step.caption.text.escapingControls, .changed)
     passStepping.reached = (goal.step, PassStepping.Position(timeline))
     emit(.worldChanged)
-    emit(.stepped)
+    emit(.reachedStep)
   }
 
   /// Rewinds to the step before the one that is shown. Returns false if there is none.

@@ -81,12 +81,10 @@ extension AppState {
       say(text, .error)
       openLongNotice()
     case .stepped:
-      let isWholeStep = session.reachedStep != nil
-      notice?.isSmallStep = !isWholeStep
-      let hasStep = session.shownPass != nil || isWholeStep
-      let isToldByLast = hasStep && !geometry.story.isEmpty && sceneStage == nil
-      if isToldByLast { notice = nil }
+      notice?.isSmallStep = true
+      if session.shownPass != nil { dropNoticeThatLastRepeats() }
       closeLongOutput()
+    case .reachedStep: dropNoticeThatLastRepeats()
     case .foundRecord:
       closeLongOutput()
       refresh()
@@ -133,6 +131,10 @@ extension AppState {
         TextSheet(comparing: comparison, among: timeline.branches, at: moment, after: catchUp))
     case .listedFiles(let paths): modes.prompt.fileChoices = paths
     }
+  }
+
+  private mutating func dropNoticeThatLastRepeats() {
+    if !geometry.story.isEmpty, sceneStage == nil { notice = nil }
   }
 
   /// Discards everything read from the previous timeline, and opens the scene's view, if there is one.
