@@ -169,6 +169,7 @@ struct Troubleshooter {
         ControlPlaneDiagnosis(world).blockedJoin(of: $0.id)
       }
       finding.reason = join?.long ?? Mechanism(world).addressProblem(ofNode: name)
+      finding.details += Mechanism(world).deadMembers(keepingOut: name)
       finding.advice = join?.advice ?? advice(.kubelet, on: name)
     case .oneEtcd: finding.advice = ControlPlaneDiagnosis(world).split?.advice
     default: break

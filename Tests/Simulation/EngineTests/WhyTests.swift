@@ -141,7 +141,7 @@ struct WhyTests {
     world.advance(to: world.now + .seconds(20))
     let back = world.why(ready)
     try Self.check(back, in: world)
-    #expect(back.summary.contains(" is Ready "))
+    #expect(back.summary.hasSuffix(" is Ready."))
     #expect(back.roots == [repair], "\(back.lines().map(\.text))")
   }
 
@@ -377,7 +377,7 @@ struct WhyTests {
     world.advance(to: world.now + .seconds(70))
     let answer = world.why(.field(Self.node("worker-2"), "status.conditions[Ready].status"))
     try Self.check(answer, in: world)
-    #expect(answer.summary.contains(" is Ready "))
+    #expect(answer.summary.hasSuffix(" is Ready."))
     #expect(!answer.steps.contains { $0.basis?.absence != nil })
     #expect(answer.steps.last?.recordedInput == nil, "nobody did anything: the node started")
   }
@@ -447,7 +447,7 @@ struct WhyTests {
     world.advance(to: world.now + .seconds(20))
     let answer = world.why(.field(pod.reference, "status.conditions[Ready].status"))
     try Self.check(answer, in: world)
-    #expect(answer.summary.contains(" is Ready "))
+    #expect(answer.summary.hasSuffix(" is Ready."))
     let lines = answer.lines().map(\.words)
     let start = try #require(lines.firstIndex { $0.hasSuffix(" started") }, "\(lines)")
     let end = try #require(lines.firstIndex { $0.contains("exited with code 1") }, "\(lines)")

@@ -58,6 +58,23 @@ import Testing
     #expect(answer.joined().contains("rm -rf"), "\(answer)")
   }
 
+  @Test func anotherStaticPodPathIsNamed() {
+    let edit = "sed -i s,/etc/kubernetes/manifests,/etc/kubelet.d, /var/lib/kubelet/config.yaml"
+    let answer = desk(after: "ssh master-1 \(edit); systemctl restart kubelet").why("cluster")
+    #expect(answer.joined().contains("staticPodPath, /etc/kubelet.d"), "\(answer)")
+  }
+
+  @Test func aDeletedNodeComesBackWithItsKubelet() {
+    let answer = desk(after: "delete node worker-1").why("node/worker-1")
+    #expect(answer.joined().contains("systemctl restart kubelet"), "\(answer)")
+  }
+
+  @Test func failingCallsTakeThePercentageOutOfTheHeader() {
+    let calls = "while true; do wget -T 2 web:81; sleep 3; done"
+    let header = desk(after: "run front --image=busybox -- sh -c '\(calls)'").lines[0]
+    #expect(header.contains("calls fail") && !header.contains("100%"), "\(header)")
+  }
+
   @Test func anAllClearSaysWhatWasExamined() {
     var desk = Desk.smallShop
     desk.command("why node/worker-1")

@@ -113,6 +113,7 @@ extension WordingTests {
       .unreachable, .notJoined, .heldDown,
       .kubeadmFailed(KubeadmFailure(.join, phase: "preflight", message: "Port 10250\n\tis in use")),
       .manifestShadowed(used: manifest + ".bak", ignored: manifest),
+      .noManifest(folder: "/etc/kubelet.d"),
       .manifestRefused(path: manifest, error: "static pods may not reference secrets"),
       .fails(error: "unknown flag: --fast", file: manifest), .cannotDial(error: "Unauthorized"),
       .trustsOtherCluster,

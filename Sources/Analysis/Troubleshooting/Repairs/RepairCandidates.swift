@@ -17,6 +17,9 @@ struct RepairCandidates {
     case .staleCaches: lists = [[.restart(includesNodes: false)], [.restart(includesNodes: true)]]
     case .writes where world.newestEtcdState?.alarms.isEmpty == false:
       lists = [[.etcdctl(["alarm", "disarm"])]]
+    // A kubelet registers its node only when it starts.
+    case .node(let name) where world.object(.node, ObjectKey(name: name)) == nil:
+      lists = [[.onNode(name, script: "systemctl restart kubelet")]]
     case .newPods: lists = openingOfMaster
     case .configuration(let workload): lists = [[workload.kubectl("rollout", "restart")]]
     default: break

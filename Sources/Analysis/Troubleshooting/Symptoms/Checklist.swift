@@ -18,6 +18,8 @@ package struct Checklist {
     let components = world.installedProcesses.filter { process in
       let host = world.hosts[process.host]
       let isNode = host.role == .master || host.role == .worker
+      // A machine that has been reset is one problem, whatever it used to run.
+      if isNode, isReset(host) { return false }
       return !host.isRemoved && (host.isPowered || !isNode)
         && ![.kubelet, .containerRuntime, .cloud, .user].contains(process.role)
     }
@@ -61,6 +63,11 @@ package struct Checklist {
   private func expectsKubectl(on master: Int) -> Bool {
     guard world.nodes.contains(master), world.hosts[master].isPowered else { return false }
     return !world.spec.isBare || world[filesOf: master].exists("/root/.kube/config")
+  }
+
+  private func isReset(_ host: Host) -> Bool {
+    world.nodes.contains(host.id) && world.process(.kubelet, on: host.id)?.isRunning == false
+      && !world[filesOf: host.id].exists(NodePath.kubeletKubeconfig)
   }
 
   private func manifestSymptoms(on host: Host) -> [Symptom] {

@@ -13,7 +13,7 @@ struct Grounds {
   /// - Parameter symptom: one whose reading is `works`.
   func ground(of symptom: Symptom) -> Reading {
     if let setting = unsimulatedSetting(behind: symptom) {
-      return .assumed("\(setting) is harmless (not simulated)")
+      return .unobserved("\(setting) (not simulated)")
     }
     guard let subject = symptom.subject, let found = world.object(subject.kind, subject.key) else {
       return .works

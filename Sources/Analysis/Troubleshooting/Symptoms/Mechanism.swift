@@ -132,6 +132,16 @@ struct Mechanism {
     return ControllerWaits(world).of("node-ipam-controller", on: node.reference)?.long
   }
 
+  /// The etcd members that have made `kubeadm join` fail its check on a machine.
+  func deadMembers(keepingOut name: String) -> [String] {
+    guard let host = world.host(named: name),
+      world.machineChanges.kubeadmFailures[host.id]?.phase == "check-etcd"
+    else { return [] }
+    return world.observe().members.filter { !$0.isRemoved && $0.state != .running }.map {
+      "\($0.name) does not run etcd, but is a member until etcdctl member remove takes it out"
+    }
+  }
+
   /// The Services that an object is or routes to.
   func services(behind reference: ObjectReference) -> [Service] {
     guard let found = world.object(reference.kind, reference.key) else { return [] }

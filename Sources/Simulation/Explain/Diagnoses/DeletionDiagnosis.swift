@@ -25,7 +25,7 @@ struct DeletionDiagnosis {
     if found.kind == .namespace {
       let content = content(of: object.key.name)
       guard content.isEmpty else { return whyNotEmptied(object, content, chain) }
-      chain.pass("the namespace is empty")
+      chain.pass("etcd holds nothing in the namespace")
     }
     for wait in ControllerWaits(world).on(object) {
       if let answer = follow(wait, chain) { return answer }

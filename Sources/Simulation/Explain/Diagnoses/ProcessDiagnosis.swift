@@ -58,6 +58,9 @@ package struct ProcessDiagnosis {
     case .stopped, .starting:
       if !process.isHeldDown, let error = lastError(of: process) { return .exited(error: error) }
       let wait = world.startWait(of: process)
+      if wait == .manifest, let folder = world.nodes[process.host]?.staticPodPath {
+        return .noManifest(folder: folder)
+      }
       if wait == .pod, process.role == .kubeProxy, let absence = missingProxy(on: process.host) {
         return absence
       }

@@ -13,6 +13,7 @@ extension Obstacle {
       case exited(error: String)
       case notRunning(isStarting: Bool, StartWait?)
       case paused
+      case noManifest(folder: String)
       // kube-proxy runs only where its DaemonSet puts a pod with its image.
       case noDaemonSet
       case untolerated(taint: String)
@@ -56,6 +57,9 @@ extension Obstacle.Component: OneClause {
       "\(name) does not run, since its DaemonSet does not tolerate the node's taint \(taint)"
     case .otherImage(let image):
       "\(name) does not run: Orrery does not take its pod's image \(image) for kube-proxy"
+    case .noManifest(let folder):
+      "\(name) is stopped: its manifest is not in the kubelet's staticPodPath, "
+        + (folder.isEmpty ? "which is not set" : folder)
     case .paused: "\(name) is paused"
     case .deadEndpoint(let address, let master, let isPowered):
       "\(name) dials \(address), which is \(master) alone, and that "
@@ -93,7 +97,7 @@ extension Obstacle.Component: OneClause {
     case .trustsOtherCluster: "\(logIn), run kubeadm reset, and join it to this cluster"
     case .cannotDial: "\(logIn), correct its kubeconfig in /etc/kubernetes, and restart it"
     case .machineOff, .noDaemonSet, .untolerated, .otherImage, .lacksEtcd, .failedProbe, .exited,
-      .notRunning, .paused, .deadEndpoint,
+      .notRunning, .noManifest, .paused, .deadEndpoint,
       .unheard, .unreachable, .kubeadmFailed:
       nil
     }

@@ -221,6 +221,11 @@ struct Header {
   private func requests(_ theme: Theme, _ words: RequestWords) -> [StatusLine.Segment] {
     guard has(.requests), let reach = state.snapshot.health.reach else { return [] }
     let percent = reach.percent
+    let hasFailingCalls = state.snapshot.health.troubles.lasting.contains {
+      if case .callsFail = $0 { true } else { false }
+    }
+    // Readers would take the test requests for the application's own.
+    guard percent < 100 || !hasFailingCalls else { return [] }
     let name = WholeWords(columns: 14, ellipsis: theme.glyphs.ellipsis).text(reach.target.key.name)
     // A Service that has yet to start has no outage.
     let isStarting = state.snapshot.health.troubles.lasting.contains(.notUpYet(reach.target))
