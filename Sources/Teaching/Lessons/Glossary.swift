@@ -46,6 +46,7 @@ public enum Glossary {
 
   /// The text with "a controller" for each controller that is named after one of these terms.
   static func withoutControllers(namedAfter terms: [Term], in text: String) -> String {
+    guard !terms.isEmpty else { return text }
     var plain = text
     for use in uses(in: text).reversed() where terms.contains(use.term) {
       let noun = " controller"
@@ -98,6 +99,7 @@ public enum Glossary {
   private static func matches(_ form: [UInt8], _ text: [UInt8], at start: Int) -> Bool {
     let end = start + form.count
     guard end <= text.count, end == text.count || !isLetter(text[end]) else { return false }
+    guard form.count == 1 || text[end - 1] == form[form.count - 1] else { return false }
     return (text[start] == form[0] || lowercased(text[start]) == form[0])
       && text[(start + 1)..<end].elementsEqual(form.dropFirst())
   }

@@ -18,6 +18,7 @@ package struct Triage {
     fileprivate var stamp: Stamp?
     fileprivate var objects: TroubleList = TroubleList()
     fileprivate var exits: [Trouble]?
+    fileprivate var lookups: [Trouble]?
     fileprivate var nodes: TroubleList = TroubleList()
     fileprivate var traffic: [Trouble] = []
     fileprivate var calls: [Trouble] = []
@@ -66,7 +67,10 @@ package struct Triage {
       list.outstanding = memory.exits ?? unreportedExits(observation)
       memory.exits = list.outstanding
     }
-    if list.isEmpty { list.lasting = failingLookups + dueReactions }
+    guard list.isEmpty else { return list }
+    let lookups = memory.lookups ?? failingLookups
+    memory.lookups = lookups
+    list.lasting = lookups + dueReactions
     return list
   }
 
@@ -77,6 +81,7 @@ package struct Triage {
       memory.records = world.trace.total
       memory.staleCaches = staleCaches
       memory.exits = nil
+      memory.lookups = nil
     }
     let stamp = stamp(observation)
     let hasChanged = memory.stamp != stamp
@@ -84,6 +89,7 @@ package struct Triage {
       memory.stamp = stamp
       memory.objects = objectTroubles(observation)
       memory.exits = nil
+      memory.lookups = nil
     }
     // A large cluster is sampled once a second.
     let isFresh = memory.sampled.map {

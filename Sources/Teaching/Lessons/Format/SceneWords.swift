@@ -17,7 +17,14 @@ extension Scene {
     return understandable(captions, \.text, keepsOthers: stage == nil)
   }
 
-  package func caption(of step: Step) -> Statement? { captions(of: step).first }
+  package func caption(of step: Step) -> Statement? {
+    guard stage?.isAbout(step) ?? true else { return nil }
+    // The longest mostly needs no new term, which spares the search of the others.
+    guard let longest = step.captions.first,
+      Glossary.terms(in: longest.text, among: unintroducedTerms).isEmpty
+    else { return captions(of: step).first }
+    return longest
+  }
 
   /// The same for a hop in slow motion.
   package func sentences(of hop: SlowMotion.Hop) -> [String] {

@@ -38,6 +38,7 @@ struct ActionRows {
       guard lines.count <= rest.height else { break }
       let place = rest.cut(top: lines.count).top
       render(rows[index], lines, columns, &canvas, in: place)
+      canvas.spot(action: index, in: place)
       if canvas.isFocused(.actions), index == selected {
         canvas.markSelection(inColumn: place.x, of: place)
       }
@@ -57,7 +58,7 @@ struct ActionRows {
     if canvas.context.step.map(row.holds) == true { style = style.adding(.bold) }
     let action = Span(text(of: row), style)
     let columns = max(area.width, 1)
-    let bare = TextPane.wrapped([action], columns: columns)
+    let bare = action.width <= columns ? [[action]] : TextPane.wrapped([action], columns: columns)
     let most = min(Self.mostRowsOfStep, max(area.height, 1))
     guard bare.count <= most else {
       return bare[..<(most - 1)] + [Array(bare[(most - 1)...].joined(separator: [Span(" ")]))]
@@ -65,7 +66,8 @@ struct ActionRows {
     let room = isSelected && canvas.context.isUnderNarration ? area.height : bare.count
     let reason = canvas.span(": " + row.reason.escapingControls, .dim)
     guard !row.reason.isEmpty, action.width + reason.width <= room * columns else { return bare }
-    let whole = TextPane.wrapped([action, reason], columns: columns)
+    let whole =
+      room == 1 ? [[action, reason]] : TextPane.wrapped([action, reason], columns: columns)
     return whole.count <= room && canvas.context.isUnderstood(row.reason) ? whole : bare
   }
 
@@ -96,6 +98,5 @@ struct ActionRows {
     }
     canvas.frame.statements.append(row.action)
     canvas.frame.actions.insert(row, at: 0)
-    canvas.spot(.action(row.step.record), of: .actions, in: rect)
   }
 }

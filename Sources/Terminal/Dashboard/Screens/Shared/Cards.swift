@@ -60,6 +60,13 @@ extension Canvas {
       ScreenGeometry.Spot(pane: pane, index: index, rect: rect, isMachine: isMachine))
   }
 
+  /// The same for a row of the actions, by its index.
+  mutating func spot(action index: Int, in rect: Rect) {
+    guard !context.parts.isMap, context.screen.panes.contains(.actions) else { return }
+    frame.geometry.spots.append(
+      ScreenGeometry.Spot(pane: .actions, index: index, rect: rect, isMachine: false))
+  }
+
   /// The same for a node, by its index. It spares a large cluster the search for its name.
   mutating func spot(node index: Int, in rect: Rect) {
     guard !context.parts.isMap else {
