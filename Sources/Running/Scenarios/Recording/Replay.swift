@@ -2,9 +2,11 @@ import Basics
 import Branching
 import ContainerModel
 import Engine
+import Etcd
 import FileAccess
 import KubeAPI
 import Kubectl
+import MVCC
 
 /// Plays the recorded steps of a scenario.
 ///
@@ -26,6 +28,10 @@ struct Replay: Sendable {
   /// How long after a write the next input may wait for its response. Recorded commands often follow
   /// each other within milliseconds, and must not overtake each other on a slower engine.
   private static let orderingWindow: Span = .milliseconds(100)
+
+  /// Another engine may have renewed a few Leases less. A compaction up to what was then the newest
+  /// revision must not fail for that.
+  private static let revisionDrift: Int64 = 10
 
   private let isExact: Bool
   /// For each command that runs again, the time of its last recorded request.
@@ -105,6 +111,11 @@ struct Replay: Sendable {
     var input: Input = recorded
     if !isExact, case .request(let request) = input {
       input = .request(request.unconditional.withUIDs(of: world))
+    }
+    if !isExact, case .etcdRequest(let client, .compact(let revision)) = input,
+      let newest = world.store?.revision, (newest...newest + Self.revisionDrift).contains(revision)
+    {
+      input = .etcdRequest(client: client, .compact(revision: newest))
     }
     log.command = step.command
     defer { log.command = nil }
