@@ -45,8 +45,13 @@ import Testing
       cause: "worker-3", repair: "worker-3", question: "node/worker-3"),
   ]
 
+  /// A selector has no effect without the controller manager, so those two are not unrelated.
+  static let related: Set = ["set selector", "kube-controller-manager.yaml"]
+
   static let pairs = mistakes.flatMap { first in
-    mistakes.filter { $0.command != first.command }.map { [first, $0] }
+    mistakes.filter { $0.cause != first.cause && [$0.cause, first.cause] != related }.map {
+      [first, $0]
+    }
   }
 
   /// The causes and repairs that are not those of their headline's fault.

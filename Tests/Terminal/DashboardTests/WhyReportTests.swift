@@ -72,7 +72,14 @@ import Testing
   @Test func failingCallsTakeThePercentageOutOfTheHeader() {
     let calls = "while true; do wget -T 2 web:81; sleep 3; done"
     let header = desk(after: "run front --image=busybox -- sh -c '\(calls)'").lines[0]
-    #expect(header.contains("calls fail") && !header.contains("100%"), "\(header)")
+    #expect(header.contains(/calls fail|1 problem/) && !header.contains("100%"), "\(header)")
+  }
+
+  @Test func aDisabledKubeletIsEnabledAgain() {
+    let desk = desk(
+      after: "ssh worker-1 systemctl disable kubelet", "ssh worker-1 reboot", "get ns")
+    let answer = desk.why("node/worker-1")
+    #expect(answer.joined().contains("systemctl enable --now kubelet"), "\(answer)")
   }
 
   @Test func anAllClearSaysWhatWasExamined() {

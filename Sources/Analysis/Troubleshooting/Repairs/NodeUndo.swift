@@ -66,7 +66,10 @@ struct NodeUndo {
       lines.append("systemctl restart kubelet")
       started.append("kubelet")
     }
-    lines += stopped.filter { !started.contains($0) }.map { "systemctl start " + $0 }
+    lines += stopped.filter { !started.contains($0) }.map { service in
+      let isEnabled = after.exists(NodePath.link(enabling: service))
+      return "systemctl \(isEnabled ? "start" : "enable --now") \(service)"
+    }
     return (1...5).contains(lines.count)
       ? .onNode(host, script: lines.joined(separator: "; ")) : nil
   }

@@ -29,7 +29,7 @@ struct AutoscalerDiagnosis {
     let wait = ControllerWaits(world).on(autoscaler.reference).first
     chain.follow(wait)
     guard let wait else {
-      let isRead = !autoscaler.conditions.isEmpty
+      let isRead = !autoscaler.lacksMetrics
       let fact =
         "\(autoscaler.targetName) has the size that its metrics call for (\(autoscaler.metricsSummary))"
       chain.require(isRead, fact, else: .controller(.noMetricsYet))

@@ -67,7 +67,7 @@ extension Triage {
     world.objects(.horizontalPodAutoscaler).map(HorizontalPodAutoscaler.init).compactMap { scaler in
       let own = scaler.reference
       guard let reason = ControllerWaits(world).on(own).first?.reason else {
-        return scaler.conditions.isEmpty ? .notScaling(own) : nil
+        return scaler.lacksMetrics ? .notScaling(own) : nil
       }
       guard let target = scaler.target(in: world.registry) else { return .notScaling(own) }
       let metrics = scaler.metricsSummary
@@ -106,6 +106,9 @@ extension Triage {
 }
 
 extension HorizontalPodAutoscaler {
+  /// A sync that only enforces the bounds reads no metrics, and leaves the last failure standing.
+  var lacksMetrics: Bool { conditions.isEmpty || conditions["ScalingActive"]?.status == "False" }
+
   fileprivate var isCapped: Bool {
     desiredReplicas == maxReplicas && metrics.contains(where: \.isAboveTarget)
   }

@@ -65,7 +65,7 @@ struct ControllerWording {
     case .finishesDeletion:
       Words("allow", Slot("the deletion of "), because: Clause("no dependent blocks it"))
     case .dropsMissingOwners: Words("remove", Slot("the stale owner references from "))
-    case .emptiesNamespace: Words("empty", object + ", pods first")
+    case .emptiesNamespace: Words("empty", object)
     case .finalizesNamespace: Words("finalize", Slot(), because: Clause(state: "empty"))
     case .deletesLoadBalancer: Words("delete", "the load balancer of " + name)
     case .publishesAddress(let ip): Words("publish", "address \(ip) of \(name)")

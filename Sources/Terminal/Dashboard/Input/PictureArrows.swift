@@ -38,9 +38,11 @@ struct PictureArrows {
       guard spot.isMachine || !staysOnMachines else { return nil }
       return Self.cost(from: here.anchor, to: spot.anchor, direction).map { ($0, spot.item) }
     }
-    return costs.min { $0.cost < $1.cost }.map {
-      Move(from: here.item, to: $0.item, direction: direction)
-    }
+    // A low card has a stopped component beside its name, where no other arrow leads.
+    let besideName = spots.first { !$0.isMachine && here.anchor.contains($0.rect.middle) }
+    let fallback = here.isMachine && direction == .up ? besideName?.item : nil
+    let target = costs.min { $0.cost < $1.cost }?.item ?? fallback
+    return target.map { Move(from: here.item, to: $0, direction: direction) }
   }
 
   /// Nil unless the other frame lies in that direction.

@@ -86,7 +86,8 @@ struct SceneText {
   /// How the subject is, as a clause.
   private func state(in world: World) -> String {
     let observation = world.observe()
-    if stage.isAboutControlPlane {
+    let hasLostMember = [before.observe(), observation].contains { $0.healthyMembers < $0.voters }
+    if stage.isAboutControlPlane, hasLostMember || stage.workloads.isEmpty {
       let members = "\(observation.healthyMembers) of \(counted(observation.voters, "member"))"
       let quorum = observation.hasQuorum ? "a quorum" : "no quorum"
       let requests = stage.servedShare(in: world).map { ", and " + $0.clause } ?? ""

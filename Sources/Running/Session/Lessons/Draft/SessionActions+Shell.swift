@@ -23,6 +23,9 @@ extension SessionActions {
     let outcome = CommandOutcome(of: login, input: index, close: close, in: timeline)
     let calls = ShellLine(login.command).calls.map { $0.words.compactMap(\.self) }
     guard outcome.exitCode != Self.commandNotFound || calls.count > 1 else { return nil }
+    // The time that it took becomes a wait.
+    let onlySleeps = calls.map(\.first) == ["sleep"] && !outcome.hasFailed
+    guard !onlySleeps else { return nil }
 
     var action = DraftAction(.change, startingAt: index, in: timeline)
     let main = calls.last { ["kubectl", "k", "etcdctl"].contains($0.first) } ?? calls.first

@@ -38,17 +38,19 @@ struct DetailLines: ContextReader {
   }
 
   func lines(of row: RowID) -> [SheetLine] {
-    let opening = [purpose(of: row), staticPod(of: row)?.text].compactMap(\.self)
+    let opening = [purpose(of: row), mirrorSource(of: row)?.text].compactMap(\.self)
     return opening.flatMap { [SheetLine($0), SheetLine("")] } + stateLines(of: row)
   }
 
-  private func staticPod(of row: RowID) -> StaticPodSource? {
+  private func mirrorSource(of row: RowID) -> StaticPodSource? {
     let world = timeline.world
-    if let process = WhyAnswers(context: context).process(of: row) {
-      return StaticPodSource(process, in: world)
-    }
     let pod = context.reference(of: row).flatMap { world.object($0.kind, $0.key)?.pod }
     return pod.flatMap { StaticPodSource(mirror: $0, in: world) }
+  }
+
+  private func sourceLines(of id: ProcessID) -> [SheetLine] {
+    let source = StaticPodSource(timeline.world.processes[id], in: timeline.world)
+    return source.map { [SheetLine(""), SheetLine($0.text)] } ?? []
   }
 
   private func stateLines(of row: RowID) -> [SheetLine] {
@@ -217,7 +219,7 @@ struct DetailLines: ContextReader {
     ]
     let host = timeline.world.host(named: name)
     let processes = host.map { processSection(on: $0.id, isNamed: true) } ?? []
-    return fields + processes + recordLines(of: .etcd, on: name)
+    return fields + processes + sourceLines(of: member.process) + recordLines(of: .etcd, on: name)
   }
 
   private func processLines(_ role: Process.Role, _ host: String) -> [SheetLine] {
@@ -235,7 +237,8 @@ struct DetailLines: ContextReader {
         .field("Transitions", "\(lease.transitions)"),
       ]
     }
-    return lines + processSection(on: machine.id, isNamed: true) + recordLines(of: role, on: host)
+    return lines + processSection(on: machine.id, isNamed: true) + sourceLines(of: process.id)
+      + recordLines(of: role, on: host)
   }
 
   /// The latest trace records of a process.
