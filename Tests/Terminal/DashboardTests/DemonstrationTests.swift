@@ -67,6 +67,15 @@ import Testing
     #expect(run.passed && run.actions.contains { $0.showsOutput && !$0.output.contains("scaled") })
   }
 
+  @Test func aSleepIsAWaitAndNoScene() throws {
+    var desk = Desk(picture: (80, 24))
+    desk.command("scale deployment web --replicas=7")
+    desk.command("sleep 15")
+    desk.pass(.seconds(20))
+    let titles = try lesson(of: desk).scenes.map(\.title)
+    #expect(titles.count == 1 && titles[0].hasPrefix("Scale"), "\(titles)")
+  }
+
   @Test func hereDocumentsAreKeptAndATerminalIsSaidToBeLeftOut() throws {
     var bench = try Workbench()
     bench.run(

@@ -82,6 +82,16 @@ import Testing
     #expect(answer.joined().contains("systemctl enable --now kubelet"), "\(answer)")
   }
 
+  @Test func anAutoscalerWithoutMetricsStaysATroubleWhileItEnforcesItsBounds() {
+    var desk = desk(
+      after: "create deployment api --image=nginx", "autoscale deploy api --max=2 --cpu=50%")
+    desk.command("scale deploy api --replicas=4")
+    for _ in 0..<8 {
+      desk.skip(seconds: 4)
+      #expect(desk.state.health.troubles.all.contains { $0.brief == "autoscaler api held up" })
+    }
+  }
+
   @Test func anAllClearSaysWhatWasExamined() {
     var desk = Desk.smallShop
     desk.command("why node/worker-1")

@@ -2,4 +2,4 @@
 see PAUSE
 press j f N
 see worker-2 | NotReady | OFF
-see s later: The node controller marks worker-2 NotReady
+see LAST  The node controller marks worker-2 NotReady

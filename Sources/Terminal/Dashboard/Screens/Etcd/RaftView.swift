@@ -41,7 +41,8 @@ struct RaftView {
         "\(index)", in: head.cut(left: nameWidth + column * step).rest.cut(left: step - 1).left,
         style: canvas.theme[index == picture.notableIndex ? .title : .dim], align: .center)
     }
-    for (row, member) in picture.members.enumerated() where row * pitch < rest.height {
+    for (row, member) in shownMembers(of: picture, rows: rest.height / pitch, context).enumerated()
+    {
       let (name, cells) = rest.row(row * pitch).cut(left: nameWidth)
       if let observed = context.observation.members.named(member.name) {
         let (sign, role) = EtcdPane.mark(observed, canvas.glyphs)
@@ -54,6 +55,18 @@ struct RaftView {
       renderLog(of: member, picture.indices, step: step, &canvas, in: cells)
     }
     renderEntries(picture, &canvas, in: rest.cut(top: count * pitch).rest)
+  }
+
+  /// Where the rows are short, a leader and a member with an uncommitted entry keep theirs.
+  private func shownMembers(of picture: RaftPicture, rows: Int, _ context: ScreenContext)
+    -> [RaftPicture.Member]
+  {
+    let telling = picture.members.filter { member in
+      context.observation.members.named(member.name)?.role == .leader
+        || member.log[member.lastIndex]?.isCommitted == false
+    }
+    let kept = (telling + picture.members).map(\.name).unique.prefix(max(rows, 0))
+    return picture.members.filter { kept.contains($0.name) }
   }
 
   private func renderLog(
