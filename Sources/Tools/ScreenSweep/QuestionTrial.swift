@@ -52,7 +52,9 @@ struct QuestionTrial {
       return pods(of: match.1).contains { $0.spec.nodeName == match.2 } == (option != "None")
     }
     if let match = question.firstMatch(of: /acts first for (\S+)\?/) {
-      return reactions.first { $0.workloads.contains(String(match.1)) }?.actor.subject == option
+      // What comes in the very instant of a fault, such as a container's exit, is the fault itself.
+      let later = reactions.filter { $0.at > start.now }
+      return later.first { $0.workloads.contains(String(match.1)) }?.actor.subject == option
     }
     if let match = question.firstMatch(of: /does it take until (.*)\?/) {
       let step = reactions.first { $0.presentForms.contains(String(match.1)) }

@@ -35,6 +35,12 @@ struct DecisionReading {
   }
 
   private mutating func read() {
+    if case .controller(_, .nodeMissing(let quarantine))? = note?.reason {
+      decision.facts = [
+        Fact("sees", "no Node of that name"), Fact("waits", "\(quarantine.brief) for it to return"),
+      ]
+      return
+    }
     switch step.kind {
     case .evictionRefused, .requestRefused: readRefusal()
     case .createsReplicaSet: readTemplates()
