@@ -26,8 +26,7 @@ struct CronScheduleTests {
   @Test func findsTheLastOfManyMissedRuns() throws {
     let end = try #require(Timestamp(rfc3339: "2040-01-01T12:00:00Z"))
     let missed = try CronSchedule("* 9 * * *").latest(after: .powerOn, upTo: end)
-    #expect(missed?.time.rfc3339 == "2040-01-01T09:59:00Z")
-    #expect(missed?.isOneOfMany == true)
+    #expect(missed?.rfc3339 == "2040-01-01T09:59:00Z")
   }
 
   @Test(arguments: [

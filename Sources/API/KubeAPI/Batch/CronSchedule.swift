@@ -71,17 +71,17 @@ package struct CronSchedule: Sendable {
     return nil
   }
 
-  /// The last scheduled time after `start` and up to `end`, and whether there were over 100.
+  /// The last scheduled time after `start` and up to `end`.
   package func latest(after start: Timestamp, upTo end: Timestamp)
-    -> (time: Timestamp, isOneOfMany: Bool)?
+    -> Timestamp?
   {
     guard var latest: Timestamp = next(after: start), latest <= end else { return nil }
     if let interval {
       let more: Int = Int((end - latest).microseconds / interval.microseconds)
-      return (latest + interval * more, more >= 100)
+      return latest + interval * more
     }
     for _ in 0..<100 {
-      guard let time: Timestamp = next(after: latest), time <= end else { return (latest, false) }
+      guard let time: Timestamp = next(after: latest), time <= end else { return latest }
       latest = time
     }
     // Bisect: nothing is scheduled after `bound` and up to `end`.
@@ -94,7 +94,7 @@ package struct CronSchedule: Sendable {
         bound = middle
       }
     }
-    return (latest, true)
+    return latest
   }
 
   /// If both the day of the month and the day of the week are restricted, either may match.

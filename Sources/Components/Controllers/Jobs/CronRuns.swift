@@ -21,7 +21,7 @@ struct CronRuns {
     // So it can overlook the missed runs of an uneven schedule.
     let period = second - first
     let missed = Int((now - first).microseconds / period.microseconds) + 1
-    due = schedule.latest(after: first + period * (missed - 2), upTo: now)?.time
+    due = schedule.latest(after: first + period * (missed - 2), upTo: now)
     hasMissedTooMany = missed > Self.mostMissed
     next = schedule.next(after: due ?? now)
   }
