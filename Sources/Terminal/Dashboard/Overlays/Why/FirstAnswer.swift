@@ -34,7 +34,7 @@ struct FirstAnswer {
     var remedy = line(brief.remedy, .info, meanwhile: "Looking for a repair…")
     remedy.opens = finding.cure?.commands.map(SheetLink.commands)
     // The tests have found something that is not what was asked about.
-    let link = answer.isObstacle ? "Also: " : "However: "
+    let link = answer.linkToOtherFinding
     var problem = isOwn ? line(brief.problem, .title) : line(link + brief.problem, .text)
     if diagnosis.delay == nil { problem.claims = finding.symptom.claims }
     guard isOwn else { return [line(answer.summary, .title), problem, remedy] }

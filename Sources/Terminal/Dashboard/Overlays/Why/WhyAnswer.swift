@@ -26,6 +26,9 @@ struct WhyAnswer: Sendable {
     symptoms = { world in own(world) + objects.flatMap { Checklist(world).symptoms(about: $0) } }
   }
 
+  /// What introduces a finding that was not asked about.
+  var linkToOtherFinding: String { isObstacle ? "Also: " : "However: " }
+
   /// Whether the summary can stand above the first finding's cause and repair.
   func isHeadline(of diagnosis: Diagnosis) -> Bool {
     guard isObstacle, diagnosis.isAboutQuestion else { return false }
@@ -60,7 +63,7 @@ struct WhyAnswer: Sendable {
     } else if summary.isEmpty || diagnosis.isRemark {
       lines = []
     } else if report.first?.part == .headline {
-      let link = diagnosis.findings.isEmpty ? "" : isObstacle ? "Also: " : "However: "
+      let link = diagnosis.findings.isEmpty ? "" : linkToOtherFinding
       printed[0] = SheetLine("  " + link + (report.first?.text ?? ""), .info)
     }
     return lines + printed + [SheetLine("")] + body
