@@ -24,11 +24,11 @@ package struct DecisionShares: Sendable {
     counts.merge(other.counts, uniquingKeysWith: +)
   }
 
-  /// `40 decisions: Deployment 25 %, Job 20 %, …`
+  /// `40 decisions: Deployment 10 (25 %), Job 8 (20 %), …`
   package var text: String {
     let total = counts.values.reduce(0, +)
     let shares = counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map {
-      "\($0.key) \(($0.value * 100 + total / 2) / total) %"
+      "\($0.key) \($0.value) (\(($0.value * 100 + total / 2) / total) %)"
     }
     return "\(total) decisions: " + shares.joined(separator: ", ")
   }

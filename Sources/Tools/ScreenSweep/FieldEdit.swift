@@ -7,7 +7,13 @@ struct FieldEdit {
   /// The path of the field that was changed last.
   private(set) var path: [String] = []
 
+  /// How that path has to begin.
+  private var start: [String] = []
+
   private static let deepest: Int = 8
+  private static let numbers: [Int64] = [0, 1, 3, 5, 30]
+  /// A StatefulSet repeats the same seven steps for each further pod.
+  private static let replicas: [Int64] = [0, 1, 3]
   private static let words: [String] = ["other", "shop", "cart", "nginx:1.28", "worker-1"]
   private static let quantities: [String] = ["1", "50m", "64Mi", "2Gi", "64"]
   private static let keys: [String] = ["app", "cpu", "memory", "pods", "storage", "tier"]
@@ -15,11 +21,14 @@ struct FieldEdit {
   init(_ random: PRNG) { self.random = random }
 
   /// A merge patch that changes the labels or one field of the object's own.
-  mutating func patch(for object: APIObject) -> JSONValue {
+  /// - Parameter start: the path of that field, or of one that contains it.
+  mutating func patch(for object: APIObject, under start: [String]) -> JSONValue {
+    self.start = start
     path = []
     let fixed = ["apiVersion", "kind", "metadata", "status"]
     let own = object.kind.root.fields.filter { !fixed.contains($0.name) }
-    guard !own.isEmpty, !isOne(in: 30) else {
+    let changesLabels = own.isEmpty || start.isEmpty && isOne(in: 30)
+    guard !changesLabels else {
       path = ["metadata", "labels"]
       return Self.object(
         "metadata", Self.object("labels", changed(nil, object.kind.root["metadata"]["labels"])))
@@ -53,7 +62,8 @@ struct FieldEdit {
     -> FieldOutline
   {
     let present = fields.filter { value?[$0.name] != nil }
-    let field = pick(present.isEmpty || isOne(in: 3) ? fields : present)
+    let given = fields.first { $0.name == start.dropFirst(path.count).first }
+    let field = given ?? pick(present.isEmpty || isOne(in: 3) ? fields : present)
     path.append(field.name)
     return field
   }
@@ -62,7 +72,8 @@ struct FieldEdit {
     guard field.values.isEmpty else { return .string(pick(field.values)) }
     return switch field.type {
     case "boolean": .bool(value != .bool(true))
-    case "integer", "IntOrString": .integer(pick([0, 1, 3, 5, 30]))
+    case "integer", "IntOrString":
+      .integer(pick(field.name == "replicas" ? Self.replicas : Self.numbers))
     case "Quantity": .string(pick(Self.quantities))
     default: .string(pick(Self.words))
     }

@@ -17,8 +17,15 @@ package struct GeneratedStory: Sendable {
 
   /// Most changes of a field are refused, or change nothing.
   private static let mostTries: Int = 30
-  private static let replicatedKinds: [String] = [
-    "deployment", "replicaset", "daemonset", "statefulset",
+  /// Few of the fields in a workload's spec make its controller decide anything. These do.
+  private static let decidingFields: [String: [String]] = [
+    "deployment": ["replicas", "template"], "replicaset": ["replicas"],
+    "daemonset": ["template"], "statefulset": ["replicas", "template"],
+    "job": ["parallelism", "suspend", "activeDeadlineSeconds"],
+  ]
+  /// Each gets two stories in a round of the kinds. A DaemonSet has its share from the nodes' faults.
+  private static let doubledKinds: [String] = [
+    "deployment", "replicaset", "statefulset", "job", "cronjob",
   ]
   /// Besides the application's own objects.
   private static let others: [(kind: String, name: String)] = [
@@ -53,7 +60,8 @@ package struct GeneratedStory: Sendable {
   package init(seed: UInt64, in application: Timeline) throws {
     let world = application.world
     var edit = FieldEdit(PRNG(seed: seed))
-    let own = SampleApplication.objects
+    let doubled = SampleApplication.objects.filter { Self.doubledKinds.contains($0.kind) }
+    let own = SampleApplication.objects + doubled
     let index = Int(seed % UInt64(own.count + Self.others.count))
     let target =
       index < own.count
@@ -128,13 +136,11 @@ package struct GeneratedStory: Sendable {
       return "delete the missing \(kind) \(name)"
     }
     var line = ""
-    // Few of a workload's fields make its controller decide anything.
-    let mustMovePods = replicatedKinds.contains(kind) && !edit.isOne(in: 4)
-    for tries in 1...mostTries {
+    var path: [String] = []
+    if let fields = decidingFields[kind], !edit.isOne(in: 4) { path = ["spec", edit.pick(fields)] }
+    for _ in 1...mostTries {
       timeline = start
-      let patch = edit.patch(for: object).text()
-      let movesPods = edit.path.contains("template") || edit.path.contains("replicas")
-      if mustMovePods, !movesPods, tries < mostTries { continue }
+      let patch = edit.patch(for: object, under: path).text()
       line = "patch \(kind) \(name) --type=merge -p \(ShellWords.line([patch]))"
       let isStored = timeline.enter(line: line).hasSuffix("patched\n")
       if isStored { break }

@@ -38,7 +38,14 @@ struct GeneratedStoryTests {
 
   /// The patch of a Job has its UID, which is another one in the lesson.
   @Test(.enabled(if: Repository.playsLongTests)) func aLessonKeepsACommandThatNamesAUID() throws {
-    #expect(try failures(seed: 33, in: .lessons) == [])
+    var application = try #require(Self.application)
+    application.type("create job a --image=busybox -- sleep 60")
+    let uid = try #require(application.world.objects(.job).first).metadata.uid.text
+    let patch =
+      #"{"spec":{"parallelism":2,"selector":{"matchLabels":{"batch.kubernetes.io/controller-uid":"\#(uid)"}}}}"#
+    let checks = DraftChecks(
+      GeneratedStory(typing: ["patch jobs a --type=merge -p '\(patch)'"], in: application))
+    #expect(checks.failures == [], "\(checks.text)")
   }
 
   /// A StatefulSet's first ordinal moves, and a CronJob keeps no history.
