@@ -49,7 +49,7 @@ public struct LeaderElector: Sendable {
   private var observed: Lease?
   private var observedRevision: Int64 = 0
   /// After a takeover: the previous holder, how long it had not renewed, and its last revision.
-  private var taken: (holder: String, silence: Span, revision: Int64)?
+  private var taken: (holder: String, silence: Span, limit: Span, revision: Int64)?
   private var isCalling = false
   private var renewedAt = Tick.zero
   /// When the current renewal attempt began; nil between renewals.
@@ -144,7 +144,7 @@ public struct LeaderElector: Sendable {
         return (nil, outcome)
       }
       if holder != config.identity {
-        taken = (holder, time.monotonic - observedAt, observedRevision)
+        taken = (holder, time.monotonic - observedAt, duration(of: lease), observedRevision)
       }
       return (begin(update(lease, time)), outcome)
     case (.get, .status(let status)) where status.isNotFound:
@@ -186,15 +186,15 @@ public struct LeaderElector: Sendable {
           last: lease, lastRevision: taken.revision)
       }
     }
-    let wait = absence.map {
-      Basis.Patience(.renewals, limit: config.timing.leaseDuration, elapsed: $0.silence)
-    }
+    // The holder's setting counts, which it has written into the Lease.
+    let limit = taken?.limit ?? config.timing.leaseDuration
+    let wait = absence.map { Basis.Patience(.renewals, limit: limit, elapsed: $0.silence) }
+    let leaseDuration = wait?.limit ?? config.timing.leaseDuration
     return Basis(
       "LeaderElector.tryAcquireOrRenew", comparing: wait.map { .time($0) }, inputs: inputs,
       parameters: [
         Basis.Parameter(
-          "leaseDuration", .span(config.timing.leaseDuration),
-          isDefault: config.timing.leaseDuration == Timing().leaseDuration)
+          "leaseDuration", .span(leaseDuration), isDefault: leaseDuration == Timing().leaseDuration)
       ],
       absence: absence)
   }

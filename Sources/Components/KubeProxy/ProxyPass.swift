@@ -13,12 +13,14 @@ extension Pass {
       guard earlier?.resourceVersion != object.resourceVersion else { continue }
       sightings.append(Sighting(ObjectChange(from: earlier, to: object)))
     }
-    comparison = .count(
-      Basis.Count(old?.pods.count ?? 0, .routedPods, wanted: new?.pods.count ?? 0))
     let isSame =
       old?.backends == new?.backends && old?.frontend == new?.frontend
       && old?.service.service?.status == new?.service.service?.status
     if !isSame { actions = [.rewritesRules] }
+    let count = Basis.Count(old?.pods.count ?? 0, .routedPods, wanted: new?.pods.count ?? 0)
+    let differsByNode = old?.isLocal == true || new?.isLocal == true
+    let givesOutcome = isSame || count.counted != count.wanted
+    if givesOutcome, !differsByNode { comparison = .count(count) }
   }
 }
 

@@ -58,9 +58,17 @@ public struct ServiceRules: Sendable {
   public var endpointCount: Int
 
   /// The pods that receive traffic on any port.
-  public var pods: [ObjectKey] {
+  public var pods: [ObjectKey] { pods(onlyOn: nil) }
+
+  /// Whether each node sends requests for the cluster IP only to its own pods.
+  var isLocal: Bool { service.service?.spec.internalTrafficPolicy == "Local" }
+
+  /// The pods that get a node's requests for the cluster IP.
+  public func pods(calledFrom node: String) -> [ObjectKey] { pods(onlyOn: isLocal ? node : nil) }
+
+  private func pods(onlyOn node: String?) -> [ObjectKey] {
     let backends = (service.service?.spec.ports ?? []).flatMap {
-      EndpointChoice(slices, portName: $0.name).backends(onlyOn: nil)
+      EndpointChoice(slices, portName: $0.name).backends(onlyOn: node)
     }
     return backends.compactMap(\.target).unique
   }

@@ -90,7 +90,11 @@ extension KubeletWork {
     let containers = worker.containers.indices.map { at in
       let status = at < statuses.count ? statuses[at] : nil
       let record = worker.containers[at]
-      let kill = record.lastLivenessKill
+      let passesLiveness = record.probes.contains {
+        $0.kind == .liveness && $0.run > 0 && $0.wasSuccess == true
+      }
+      let hasOtherProblem = record.state == .running && passesLiveness && record.probeProblem != nil
+      let kill = hasOtherProblem ? nil : record.lastLivenessKill
       return KubeletView.Container(
         name: worker.spec(at).name, isInit: record.isInit, state: status?.state ?? .none,
         isReady: record.isReady, restartCount: record.restartCount, backoff: record.backoff.span,

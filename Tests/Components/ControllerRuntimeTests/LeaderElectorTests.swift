@@ -38,6 +38,17 @@ import Testing
     #expect((15...20).contains(at), "took over after \(at) s")
   }
 
+  @Test func theHoldersDurationIsTheLimit() {
+    var elector = LeaderElector(.init(leaseName: "kube-scheduler", identity: "b"))
+    var lease = Lease(name: "kube-scheduler", namespace: "kube-system")
+    lease.spec.holderIdentity = "a"
+    lease.spec.leaseDurationSeconds = 5
+    #expect(elector.answered(.get, .object(lease.boxed), time(0)).next == nil)
+    #expect(elector.answered(.get, .object(lease.boxed), time(6)).next != nil)
+    let wait = Basis.Patience(.renewals, limit: .seconds(5), elapsed: .seconds(6))
+    #expect(elector.basis(process: "kube-scheduler").comparison == .time(wait))
+  }
+
   /// An elector that has just acquired a free lease.
   private func leader() -> LeaderElector {
     var elector = LeaderElector(.init(leaseName: "kube-scheduler", identity: "b"))

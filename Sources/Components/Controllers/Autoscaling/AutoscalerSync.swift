@@ -198,7 +198,13 @@ package enum AutoscalerDecision: ControllerDecision {
   case holds(String, at: Int, wanted: Int, for: Span, evidence: String)
   case fails(String)
 
-  package var telling: Telling { if case .scales = self { .atWrite } else { .atOnce } }
+  package var telling: Telling {
+    switch self {
+    case .scales: .atWrite
+    case .fails: .atStatusWrite
+    case .holds: .atOnce
+    }
+  }
 
   package func text(about subject: ObjectReference?) -> String {
     switch self {

@@ -97,7 +97,7 @@ struct JobController: Controller {
       backoff: backoffs[key.key] ?? JobBackoff(),
       mayAct: pods.expectations.isSatisfied(key.key, now: context.now), now: context.time.wall)
     // A Job that ends, or whose last changes are not in the cache yet, has not worked out a number.
-    if sync.wanted > 0 { context.compare(sync.activePods) }
+    if sync.wanted > 0, let pods = sync.activePods { context.compare(pods) }
     planWakeups(sync, &context)
     work[key] = Work(sync: sync)
     advance(key, &context)
@@ -270,7 +270,9 @@ struct JobController: Controller {
 }
 
 extension JobSync {
-  fileprivate var activePods: Basis.Comparison {
-    .count(Basis.Count(active.count, .pods, wanted: wanted))
+  /// Nil if something else limits the new pods, such as an index that has failed for good.
+  fileprivate var activePods: Basis.Comparison? {
+    let isLimited = !toCreate.isEmpty && active.count + toCreate.count < wanted
+    return isLimited ? nil : .count(Basis.Count(active.count, .pods, wanted: wanted))
   }
 }

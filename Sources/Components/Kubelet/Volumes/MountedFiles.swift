@@ -118,7 +118,10 @@ extension PodWorker {
   fileprivate func shows(_ change: ObjectChange) -> Bool {
     let source = change.object.reference
     let own = volumes.mounts.filter { $0.kind == source.kind && $0.name == source.key.name }
-    let names = own.filter { change.after != nil || $0.isOptional }.map(\.volume)
+    let names = own.filter { mount in
+      let hasChangedKey = mount.keys.isEmpty || mount.keys.contains(where: change.changesData)
+      return hasChangedKey && (change.after != nil || mount.isOptional)
+    }.map(\.volume)
     return isMounted
       && containers.indices.contains { at in
         containers[at].state == .running
@@ -126,5 +129,12 @@ extension PodWorker {
             names.contains($0.string("name")) && $0["subPath"] == nil
           }
       }
+  }
+}
+
+extension ObjectChange {
+  /// For a ConfigMap or a Secret.
+  fileprivate func changesData(at key: String) -> Bool {
+    ["data", "binaryData"].contains { before?.json()[$0]?[key] != after?.json()[$0]?[key] }
   }
 }
