@@ -16,6 +16,10 @@ package struct StaticManifest: Sendable {
   package let component: String?
   /// The kubelet's error, if the file is not a valid pod.
   package var refusal: String?
+
+  package func mirrorKey(on node: String) -> ObjectKey? {
+    pod.map { ObjectKey(namespace: $0.key.namespace, name: "\($0.key.name)-\(node)") }
+  }
 }
 
 extension NodeSystem {

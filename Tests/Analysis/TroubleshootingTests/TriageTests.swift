@@ -83,6 +83,63 @@ struct TriageTests {
         "run a --image=nginx:missing", "run b --image=nginx:missing",
         "run c --image=nginx:missing\(String(repeating: "x", count: 110))", ":sleep 9",
       ], says: "(+2 more)"),
+    Case(
+      lines: [
+        "expose deployment web --name=front --port=80 --type=NodePort",
+        "set selector service web app=wbe", ":sleep 5",
+      ], says: "All requests to web fail"),
+    Case(lines: [":fail link/master-1/lb-1", ":sleep 9"], says: "through the load balancer"),
+    Case(
+      lines: [pod("up", "nodeName: master-1"), ":sleep 15", ":fail node/master-1", ":sleep 5"],
+      says: "master-1", neverSays: "Pods keep running"),
+    Case(
+      lines: [
+        "{apiVersion: batch/v1, kind: CronJob, metadata: {name: backup}, spec: {schedule: '0 9 * * *', "
+          + "jobTemplate: {spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, "
+          + "containers: [{name: c, image: busybox, command: ['false']}]}}}}}}",
+        "create job trial --from=cronjob/backup", ":sleep 20",
+      ], says: "trial has failed"),
+    Case(
+      lines: [
+        "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {updateStrategy: {type: OnDelete}, "
+          + "selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, "
+          + "spec: {containers: [{name: c, image: nginx}]}}}}", ":sleep 9",
+        "set image sts/db c=redis", ":sleep 5",
+      ], says: "on the old template", neverSays: "all that was asked for"),
+    Case(
+      lines: [
+        pod("a", "nodeName: worker-1", container: "resources: {requests: {cpu: 2}}"),
+        pod("b", "nodeName: worker-1", container: "resources: {requests: {cpu: 1}}"), ":sleep 9",
+        #"patch pod b --subresource=resize -p '{"spec":{"containers":[{"name":"main","resources":{"requests":{"cpu":3}}}]}}'"#,
+        ":sleep 5",
+      ], says: "The resize of b is pending"),
+    Case(
+      lines: [
+        ":fail process/worker-1/kubelet", ":sleep 45", ":fail link/worker-1/worker-2 delay 20ms",
+      ],
+      says: "kubelet", neverSays: "slow"),
+    Case(
+      lines: [
+        pod(
+          "side",
+          "initContainers: [{name: log, image: busybox, restartPolicy: Always, command: [echo]}]"),
+        ":sleep 40",
+      ], says: "the container log"),
+    Case(
+      lines: [
+        pod(
+          "both",
+          container: "readinessProbe: {httpGet: {port: 80}}, livenessProbe: {httpGet: {port: 80}}"),
+        ":sleep 9", ":fail container/default/both/main probes liveness", ":sleep 36",
+        ":heal container/default/both/main", ":sleep 60",
+        ":fail container/default/both/main probes readiness", ":sleep 40",
+      ], says: "fails its readiness probe", neverSays: "liveness"),
+    Case(
+      lines: [
+        "scale deployment web --replicas=0", ":sleep 5", "delete service web",
+        "expose deployment web --port=80", ":sleep 5",
+      ],
+      says: "no ready endpoint", neverSays: "not up yet"),
   ]
 
   private func play(_ lines: [String]) throws -> Timeline {

@@ -345,7 +345,7 @@ extension ListedQuestion {
       .why(.copies(try world.pod(on: "worker-2").reference))
     },
 
-    ListedQuestion("why did the endpoint return", mark: "node/worker-2 is healed") { hasRule in
+    ListedQuestion("why did the endpoint return", mark: "worker-2 is healed") { hasRule in
       try Booted.missed().with { world in
         if hasRule { try world.apply(.heal(.host("worker-2"))) }
         world.wait(60)

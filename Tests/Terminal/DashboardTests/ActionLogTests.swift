@@ -67,10 +67,11 @@ struct ActionLogTests {
     desk.inject("node/master-1")
     desk.inject("container/default/\(pod) crash")
     desk.pass(.seconds(20))
-    #expect(desk.actions.contains("kubelet restarts \(pod)'s container"), "\(desk.actions)")
+    #expect(desk.actions.contains("kubelet restarts \(pod)'s container redis"), "\(desk.actions)")
     desk.command("heal all")
     desk.pass(.seconds(90))
-    #expect(desk.actions.count { $0.contains("restarts " + pod) } == 1, "\(desk.actions)")
+    #expect(
+      desk.actions.count { $0.contains("restarts " + pod) } == 1, "\(desk.actions)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func everyActorAndEveryActionOfTheUserIsNamed()

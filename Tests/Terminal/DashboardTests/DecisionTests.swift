@@ -242,7 +242,7 @@ import Testing
           "autoscale deploy/cache --cpu=50% --min=2 --max=20", "goto 2m",
           "load deployment/cache 2000", "load deployment/cache 10",
         ],
-        "earlier recommendation", "from earlier in its 5m"
+        "earlier recommendation", "because of its 5m"
       ),
     ])
   func aDecisionHasTheFigureThatTippedIt(lines: [String], caption: String, figure: String) {

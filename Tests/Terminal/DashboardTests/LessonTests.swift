@@ -27,7 +27,7 @@ import Testing
         shown.append((text, 1))
       }
     }
-    let parts = ["no heartbeat came", "out of their Services", "is tolerated for 5m"]
+    let parts = ["no heartbeat came", "out of several Services", "is tolerated for 5m"]
     for part in parts {
       let frames = shown.first { $0.text.contains(part) }?.frames ?? 0
       // A second and a half, at 30 frames a second.
@@ -99,7 +99,7 @@ import Testing
       desk.press(key)
       desk.settle()
     }
-    #expect(desk.text.contains("nothing happens in the next 15m"), "\(desk.text)")
+    #expect(desk.text.contains("no step comes in the next 15m"), "\(desk.text)")
     #expect(desk.microseconds == now && !desk.state.timeline.isInPast)
     desk.press("j f")
     #expect(desk.state.observation.faults.count == 1)
@@ -207,7 +207,7 @@ import Testing
       desk.press("N")
       desk.settle()
     }
-    #expect(desk.text.contains(/pull|nothing happens/), "\(desk.text)")
+    #expect(desk.text.contains(/pull|no step comes/), "\(desk.text)")
     #expect(!told.contains { $0.contains("compacts etcd") }, "\(told)")
   }
 
@@ -220,7 +220,7 @@ import Testing
     desk.press("a N")
     desk.settle()
     #expect(!desk.state.isRunning && desk.microseconds == now, "\(desk.text)")
-    #expect(desk.text.contains("nothing happens in the next 15m"), "\(desk.text)")
+    #expect(desk.text.contains("no step comes in the next 15m"), "\(desk.text)")
   }
 
   @Test(

@@ -137,7 +137,7 @@ import Testing
       next: "completed in"),
     Situation(
       steps: ["create cronjob tick --image=busybox --schedule=@daily -- true", "15"],
-      now: "has all that was asked for", next: "Nothing changes in the next 15 minutes"),
+      now: "has all that was asked for", next: "No step comes in the next 15 minutes"),
     Situation(
       steps: ["fail link/worker-1/worker-2 flap 10s/5s", "1"],
       now: "goes down and up",
@@ -153,7 +153,7 @@ import Testing
         claim(), workload("Deployment", pod: mount + ", " + onWorker1, container: mounter), "40",
         "fail node/worker-1", "400",
       ], now: "worker-1 still holds the volume",
-      next: "Nothing changes in the next 15 minutes"),
+      next: "No step comes in the next 15 minutes"),
     Situation(
       steps: ["fail node/master-1", "fail disk/master-3 full", "40"],
       now: "etcd keeps exiting on master-3, whose disk is full",
@@ -200,7 +200,7 @@ import Testing
       now: "quota", next: "will fail to reconcile web again"),
     Situation(
       steps: ["create pdb all --selector=app=web --min-available=6", "cordon worker-2", "20"],
-      now: "worker-2 is cordoned", next: "Nothing changes in the next 15 minutes"),
+      now: "worker-2 is cordoned", next: "No step comes in the next 15 minutes"),
     Situation(
       steps: ["rollout pause deployment web", "set image deployment/web nginx=nginx:1.28", "20"],
       now: "the rollout is paused", next: "rollout resume deployment/web"),
@@ -234,7 +234,7 @@ import Testing
     Situation(
       steps: ["autoscale deployment web --cpu=50% --min=2 --max=10", "load web 900", "90"],
       now: "web may have only 10 pods, but its load",
-      next: "Nothing changes in the next 15 minutes"),
+      next: "No step comes in the next 15 minutes"),
   ]
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: situations)
@@ -390,7 +390,7 @@ import Testing
     desk.inject("node/master-1")
     desk.pass(.seconds(30))
     #expect(desk.present.contains(/the only master, is off.*Pods keep running/), "\(desk.text)")
-    #expect(desk.next.contains("Nothing changes"), "\(desk.text)")
+    #expect(desk.next.contains("No step comes"), "\(desk.text)")
     #expect(!desk.text.lowercased().contains("quorum"), "\(desk.text)")
   }
 
@@ -403,7 +403,7 @@ import Testing
       desk.frame()
     }
     #expect(
-      desk.state.timeline.now == start && desk.text.contains("nothing happens"), "\(desk.text)")
+      desk.state.timeline.now == start && desk.text.contains("no step comes"), "\(desk.text)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: [true, false])
@@ -433,7 +433,7 @@ import Testing
 
   @Test func aPausedDashboardStopsLookingAhead() {
     let desk = Desk(picture: (80, 24))
-    #expect(desk.next.contains("Nothing changes in the next 15 minutes."), "\(desk.text)")
+    #expect(desk.next.contains("No step comes in the next 15 minutes."), "\(desk.text)")
     #expect(!desk.state.session.isLookingAhead && !desk.state.isBusy)
   }
 }

@@ -56,7 +56,7 @@ import Testing
     let before = desk.state.track.moments
     desk.press("N")
     desk.settle()
-    #expect(desk.text.contains("nothing happens") && desk.state.track.moments == before)
+    #expect(desk.text.contains("no step comes") && desk.state.track.moments == before)
   }
 
   @Test("a time without a leader is on the strip, though it passed between two pictures")

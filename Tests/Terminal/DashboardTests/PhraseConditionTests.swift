@@ -87,6 +87,30 @@ import Testing
     #expect(!desk.line(with: "NOW").contains("no node suits"))
   }
 
+  @Test func aStepThatHappensDuringAReadIsNotPromised() {
+    let spec =
+      "nodeSelector: {kubernetes.io/hostname: worker-1}, containers: [{name: c, "
+      + "image: nginx, resources: {requests: {cpu: 3}}}]"
+    var desk = desk(after: ["create priorityclass high --value=9", Self.pod(spec)])
+    desk.pass(.seconds(15))
+    desk.apply(Self.pod("priorityClassName: high, " + spec).replacing("name: a", with: "name: b"))
+    desk.step(until: "finds no node")
+    #expect(desk.next.contains("will preempt"), "\(desk.text)")
+    desk.command("get pods")
+    desk.press("esc")
+    #expect(desk.next.contains("Done meanwhile: the scheduler preempts"), "\(desk.text)")
+  }
+
+  @Test func aLocalServicesRulesHaveOnlyTheNodesOwnPods() throws {
+    var desk = desk(after: [#"patch service web -p '{"spec":{"internalTrafficPolicy":"Local"}}'"#])
+    desk.pass(.seconds(3))
+    let world = desk.state.timeline.world
+    let host = try #require(world.host(named: "worker-1"))
+    let rules = world.proxyRules(on: host.id)?.services[
+      ObjectKey(namespace: "default", name: "web")]
+    #expect(rules?.pods.count == 6 && rules?.pods(calledFrom: host.name).count == 1)
+  }
+
   @Test func onlyABudgetRefusesAnEviction() {
     #expect(!Complaint.isBudgetsRefusal("Too many requests, please try again later."))
     #expect(

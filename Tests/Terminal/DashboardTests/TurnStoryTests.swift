@@ -160,7 +160,7 @@ struct TurnStoryTests {
     desk.press("N")
     desk.settle()
     #expect(desk.microseconds == before)
-    #expect(desk.next.contains("restart crash's container again and again"))
+    #expect(desk.next.contains("restart a container in crash again and again"))
   }
 
   @Test func whyAsksAboutTheStepUntilSomethingIsSelected() {

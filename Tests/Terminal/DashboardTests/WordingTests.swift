@@ -285,7 +285,7 @@ struct WordingTests {
       .alarm("NOSPACE", list: "NOSPACE on master-1"), .dataLost, .emptied,
       .staleCaches([.scheduler]),
       .balancerDown,
-      .noAPIServer, .noLeader(.scheduler),
+      .noAPIServer, .notThroughBalancer, .noLeader(.scheduler),
     ]
     let quorums = causes.map {
       Obstacle.ControlPlane.noQuorum(Obstacle.Quorum(healthy: 1, voters: 3, cause: $0))

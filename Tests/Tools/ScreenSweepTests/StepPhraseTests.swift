@@ -93,6 +93,40 @@ struct StepPhraseTests {
     #expect(own.map { $0.contains("powered on") } == [false, false, true, false], "\(own)")
   }
 
+  @Test func aPodThatWasOnceRestartedStillJoinsAService() throws {
+    let story = try story(
+      "run a --image=nginx", "9", "set image pod/a a=nginx:1.28", "30", "expose pod a --port=80",
+      "3")
+    #expect(story.contains("adds a to the Service a"), "\(story)")
+    #expect(story.contains("routes requests for a"), "\(story)")
+  }
+
+  @Test func readinessIsNoReasonForAServiceThatIgnoresIt() throws {
+    let story = try story(
+      #"patch service shop -p '{"spec":{"publishNotReadyAddresses":true,"selector":{"app":"cart"}}}'"#,
+      "3",
+      "scale replicaset cart --replicas=0", "9")
+    #expect(story.contains("out of the Service") && !story.contains("no longer ready"), "\(story)")
+  }
+
+  @Test(arguments: ["mode", "other"]) func onlyAMountedKeyChangesFiles(key: String) throws {
+    let story = try story(
+      pod(
+        "a", "volumes: [{name: v, configMap: {name: m, items: [{key: mode, path: mode}]}}]",
+        container: "volumeMounts: [{name: v, mountPath: /m}]"),
+      "create configmap m --from-literal=mode=old", "15",
+      #"patch configmap m -p '{"data":{"\#(key)":"new"}}'"#, "100")
+    #expect(story.contains("updates the files") == (key == "mode"), "\(story)")
+  }
+
+  @Test func namesakesInTwoNamespacesAreTwoWorkloads() throws {
+    let story = try story(
+      "create deployment twin --image=nginx --replicas=2", "9",
+      "create deployment twin --image=nginx --replicas=2 -n lab", "9",
+      "delete pod -A -l app=twin --wait=false", "3")
+    #expect(story.contains("together they want 4"), "\(story)")
+  }
+
   @Test func decisionsCountForTheirTopmostWorkload() throws {
     let application = try #require(GeneratedStoryTests.application)
     let checks = RecordChecks(

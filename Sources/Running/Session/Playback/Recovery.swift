@@ -71,5 +71,5 @@ extension ClusterSession {
 }
 
 extension Fault {
-  package var isIntermittent: Bool { if case .flap = effect { true } else { false } }
+  fileprivate var isIntermittent: Bool { if case .flap = effect { true } else { false } }
 }

@@ -37,7 +37,7 @@ extension ClusterSession {
         timeline.world.convergence().missing.isEmpty
         && timeline.world.usersReach?.percent ?? 100 == 100
       let advice = isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
-      say("nothing happens in the next \(span.humanDuration): \(advice)")
+      say("no step comes in the next \(span.humanDuration): \(advice)")
     case .repeats:
       seek = nil
       say("this keeps repeating: press C to see what is wrong, or space to watch it")

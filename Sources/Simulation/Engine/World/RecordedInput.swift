@@ -15,7 +15,7 @@ extension RecordedInput {
     switch input {
     case .fail(let fault): return "FAULT \(fault.text)"
     case .kill(let host, let process): return "FAULT \(process) on \(host) is killed"
-    case .heal(let target): return "\(target.text) is healed"
+    case .heal(let target): return "\(target.noun) is healed"
     case .request(let request):
       return "\(request.clientName): \(request.verb.rawValue) \(request.path)"
     default: return world.trace[record]?.record.note.message ?? "an input"

@@ -32,8 +32,11 @@ struct BudgetDiagnosis {
       let unready = pods.first(where: { budget.covers($0) && !$0.status.conditions.isTrue("Ready") }
       )
     else {
-      return chain.waiting(
-        problem, cause: wait.long, for: .user("Add a replica, or relax the budget"))
+      // Any other budget's demand grows with the replicas.
+      let needsFixedNumber = budget.spec["minAvailable"]?.integerValue != nil
+      let advice: Advice =
+        needsFixedNumber ? "Add a replica, or relax the budget" : "Relax the budget"
+      return chain.waiting(problem, cause: wait.long, for: .user(advice))
     }
     let pod: WhyNot = PodDiagnosis(world).whyNotRunning(unready.key)
     chain.fail(

@@ -55,7 +55,8 @@ package struct ControlPlaneDiagnosis {
     let hasBackend = world.loadBalancer.backends.contains {
       $0.isUp && serves($0.server) && world.isOpen(balancerHost, world.processes[$0.server].host)
     }
-    return hasBackend && world.isOpen(laptop, balancerHost) ? nil : .noAPIServer
+    if hasBackend, world.isOpen(laptop, balancerHost) { return nil }
+    return hasServingAPIServer ? .notThroughBalancer : .noAPIServer
   }
 
   /// Whether the masters' own components can write, whatever becomes of the load balancer.

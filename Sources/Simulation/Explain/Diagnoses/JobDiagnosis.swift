@@ -28,9 +28,10 @@ struct JobDiagnosis {
       return job.outcome == nil ? nil : chain.reached("it has ended")
     }
     let failed = Self.failures(among: pods)
-    let isDeleting = job.template.spec.restartPolicy == "OnFailure" && failed.isEmpty
-    // After a deadline, a container's exit is the result and not the cause.
-    let exit = target.reason == "DeadlineExceeded" ? nil : lastExit(in: job)
+    // After a deadline, a container's exit is the result and not the cause, and no policy keeps its pod.
+    let isLate = target.reason == "DeadlineExceeded"
+    let isDeleting = job.template.spec.restartPolicy == "OnFailure" && failed.isEmpty && !isLate
+    let exit = isLate ? nil : lastExit(in: job)
     let failure = Obstacle.Controller.jobFailed(
       message: target.message, lastExit: exit, losesLogs: isDeleting)
     return chain.blocked(.controller(failure), failed)

@@ -158,6 +158,7 @@ struct PodDiagnosis {
   /// Whether a container has succeeded and will not be restarted.
   private static func hasFinished(_ container: KubeletView.Container, of pod: Pod) -> Bool {
     guard case .terminated(let end) = container.state else { return false }
+    guard pod.container(named: container.name)?.restartPolicy != "Always" else { return false }
     return end.exitCode == 0 && (container.isInit || pod.spec.restartPolicy != "Always")
   }
 

@@ -11,24 +11,35 @@ struct PreemptionHistory {
 
   /// The last preemption of a pod that matches, as a clause.
   func preemption(of isVictim: (ObjectKey) -> Bool) -> String? {
+    lastPreemption(of: isVictim).flatMap { preemption(in: $0.record.note, of: isVictim) }
+  }
+
+  private func lastPreemption(of isVictim: (ObjectKey) -> Bool) -> Trace.Entry? {
     // Searching the trace is slow, and most clusters use no priorities.
     guard world.userObjects(.pod).contains(where: { $0.pod?.spec.priority ?? 0 != 0 }) else {
       return nil
     }
-    let found: Trace.Entry? = world.trace.newest(1, scanning: .max) {
+    return world.trace.newest(1, scanning: .max) {
       guard case .preempting(let victims, _) = $0.record.note.reason else { return false }
       return victims.contains(where: isVictim)
     }.first
-    return found.flatMap { preemption(in: $0.record.note, of: isVictim) }
   }
 
-  /// The last preemption of a pod, or of another pod of the same owner.
+  /// The last preemption of a pod, or of another pod of the same owner, while the preemptor has its place.
   func preemption(ofPodLike pod: Pod) -> String? {
     let prefix: String = pod.metadata.generateName
-    return preemption {
-      $0 == pod.key
-        || !prefix.isEmpty && $0.namespace == pod.key.namespace && $0.name.hasPrefix(prefix)
+    func isAlike(_ key: ObjectKey) -> Bool {
+      let isSibling =
+        key.name.hasPrefix(prefix) && key.name.dropFirst(prefix.count).allSatisfy { $0 != "-" }
+      return key == pod.key || !prefix.isEmpty && key.namespace == pod.key.namespace && isSibling
     }
+    guard let entry = lastPreemption(of: isAlike), let preemptor = entry.record.note.subject,
+      let created = pod.metadata.creationTimestamp,
+      world.object(.pod, preemptor.key)?.pod?.isLive == true
+    else { return nil }
+    // An older pod does not replace the victim. A timestamp has only whole seconds.
+    let isNewer = world.wallClock - created < world.now - entry.at + .seconds(1)
+    return isNewer ? preemption(in: entry.record.note, of: isAlike) : nil
   }
 
   /// Nil unless the note records a preemption.

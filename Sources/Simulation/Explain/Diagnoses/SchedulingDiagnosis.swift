@@ -88,6 +88,9 @@ struct SchedulingDiagnosis {
     case .nodeAffinity? where !pod.wantedLabels.isEmpty && !namesNodes:
       return .labels(pod.wantedLabels.map(\.text).joined(separator: ","))
     case .nodeResourcesFit?:
+      // These filters come later, and might refuse this node too.
+      let later: [Plugin?] = [.interPodAffinity, .podTopologySpread]
+      guard !verdicts.contains(where: { later.contains($0.plugin) }) else { return .other }
       // One node may lack CPU, and another only memory.
       let full = verdicts.filter { $0.plugin == .nodeResourcesFit }
       let common = verdict.reasons.first { reason in full.allSatisfy { $0.reasons.contains(reason) }

@@ -45,9 +45,3 @@ package struct StaticPodSource: Sendable, Equatable {
       + "kubectl shows only its mirror pod. Deleting that changes nothing: the kubelet creates it again."
   }
 }
-
-extension StaticManifest {
-  func mirrorKey(on node: String) -> ObjectKey? {
-    pod.map { ObjectKey(namespace: $0.key.namespace, name: "\($0.key.name)-\(node)") }
-  }
-}

@@ -16,8 +16,9 @@ struct Calm {
       let text = "etcd runs here without Kubernetes, and has a leader."
       return [Assertion(text, .leads(.etcd, on: nil))]
     }
+    let unfinished = [runningJob, heldUpdate, pendingResize].compactMap(\.self)
     let verdict =
-      runningJob ?? Assertion("The cluster has all that was asked for.", .nothingMissing)
+      unfinished.first ?? Assertion("The cluster has all that was asked for.", .nothingMissing)
     let remarks = [outsideLeaders, FaultRemark(world: world).newest, closedNodes]
     var forms = [[verdict] + readyPods, [verdict]]
     if let remark = remarks.compactMap(\.self).first {
@@ -34,6 +35,23 @@ struct Calm {
     return Assertion(
       "The Job \(job.key.name) is running: \(Trouble.Shortfall.progress(done, of: desired)).",
       .completions(job.reference, done, of: desired))
+  }
+
+  /// A StatefulSet is complete even while its strategy keeps pods on an old template.
+  private var heldUpdate: Assertion? {
+    let wait = ControllerWaits(world).of("statefulset-controller").first(where: \.isIntended)
+    return wait.map { Assertion($0.short.asSentence, .all($0.claims)) }
+  }
+
+  private var pendingResize: Assertion? {
+    let condition = "PodResizePending"
+    guard world.spec.isSmall,
+      let pod = world.userObjects(.pod).first(where: {
+        $0.pod?.status.conditions.isTrue(condition) == true
+      })
+    else { return nil }
+    return Assertion(
+      "The resize of \(pod.key.name) is pending.", .condition(pod.reference, condition))
   }
 
   private var readyPods: [Assertion] {

@@ -58,9 +58,9 @@ package struct ClusterHealth: Sendable {
   /// The runtimes are asked, because no pod's status changes during an outage.
   private func runningPods(in world: World, _ observation: Observation) -> Claim? {
     let mostAsked = 30
-    let workers = observation.nodes.lazy.filter { $0.roles != "control-plane" }
+    let nodes = observation.nodes.lazy
     let asked =
-      Array(workers.filter { !$0.isPowered }.prefix(mostAsked)) + workers.prefix(mostAsked)
+      Array(nodes.filter { !$0.isPowered }.prefix(mostAsked)) + nodes.prefix(mostAsked)
     var claims: [Claim] = []
     for node in asked {
       let running = world.runningPods(on: world.hosts[node.host]).map(\.key)

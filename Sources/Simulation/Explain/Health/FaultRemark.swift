@@ -18,7 +18,11 @@ struct FaultRemark {
 
   func behind(_ trouble: Trouble) -> Assertion? {
     if case .component(_, let host, .down) = trouble { return idleMaster(host) }
-    return faults.last { $0.canCause(trouble) }.map { idleMaster($0.target.place) ?? words($0) }
+    let causes = faults.filter { $0.canCause(trouble) }
+    let stops = causes.filter { $0.use?.impact == .stops }
+    let told = (stops.isEmpty ? causes : stops).map { idleMaster($0.target.place) ?? words($0) }
+    // Of several, it is not known which is to blame.
+    return Set(told.map(\.text)).count == 1 ? told.last : nil
   }
 
   private func words(_ fault: Fault) -> Assertion {
@@ -50,9 +54,10 @@ extension Fault {
       return quorum.cause == .membersDown && (isCut || target.role == .etcd)
     case .controlPlane(.noEtcdLeader), .component(.etcd, _, .leaderless):
       return isCut || target.role == .etcd
+    case .controlPlane(.notThroughBalancer): return isCut
     case .controlPlane(.noAPIServer):
       return isCut || effect == .expireCertificates || [.etcd, .apiServer].contains(target.role)
-    case .controlPlane(.noLeader(let role)): return [.etcd, .apiServer, role].contains(target.role)
+    case .controlPlane(.noLeader(let role)): return target.role == role
     case .nodes(let names, .unheard), .nodes(let names, .notReady):
       let isHarmless = [.kubeProxy, .scheduler, .controllerManager, .cloudControllerManager]
         .contains(target.role)

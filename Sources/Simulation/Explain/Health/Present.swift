@@ -79,6 +79,8 @@ struct Present {
       return world.turns.isUnderWay ? nil : health.obstacle
     // The controller gave its reason before the change that it is about to look at.
     case .waiting(let wait)? where world.controllersYetToReact.contains(wait.controller):
+      // After an error, that is only its own retry.
+      guard wait.error == nil else { return health.obstacle }
       return world.turns.isUnderWay ? nil : health.obstacle
     default: return health.obstacle
     }

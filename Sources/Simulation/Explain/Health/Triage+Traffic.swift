@@ -32,6 +32,17 @@ extension Triage {
     return reach?.failure == nil ? [] : [.lookupsFail]
   }
 
+  /// Services without an endpoint that users do not call themselves.
+  var emptyInnerServices: [Trouble] {
+    guard world.spec.isSmall else { return [] }
+    let entrances = world.entrances.map(\.reference)
+    let inner = world.userObjects(.service).filter {
+      !entrances.contains($0.reference) && $0.service?.spec.selector.isEmpty == false
+    }
+    return inner.prefix(Reach.entranceLimit).compactMap(world.reach(of:))
+      .filter { $0.failure == .noEndpoint }.map(Trouble.requests)
+  }
+
   var missingBalancers: [Trouble] {
     world.objects(.service).compactMap(\.service)
       .filter { $0.spec.type == "LoadBalancer" && $0.status.ingress.isEmpty }
@@ -62,9 +73,9 @@ extension Triage {
   private func isAwaitingPods(_ service: Service) -> Bool {
     let namespace = service.key.namespace
     let kinds: [ResourceKind] = [.deployment, .statefulSet, .daemonSet]
-    let templates = kinds.flatMap { world.objects($0, in: namespace) }.compactMap {
-      $0.workload?.template.metadata.labels
-    }
+    let workloads = kinds.flatMap { world.objects($0, in: namespace) }.compactMap(\.workload)
+    let templates = workloads.filter { $0.reference.kind == .daemonSet || $0.desired != 0 }
+      .map(\.template.metadata.labels)
     let labels = templates + world.livePods(in: namespace).map(\.metadata.labels)
     return !service.spec.selector.isEmpty && labels.contains(where: service.spec.selector.isSubset)
   }

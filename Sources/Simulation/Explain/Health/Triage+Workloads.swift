@@ -24,11 +24,13 @@ extension Triage {
       .filter { world.workload(of: $0) == object.reference }.compactMap(\.pod)
   }
 
-  /// A Job's name ends in its scheduled time.
+  /// One that the user has created from it counts too, whatever its name.
   package func latestJob(of cron: APIObject) -> APIObject? {
-    world.objects(.job, in: cron.key.namespace, prefix: cron.key.name).last {
+    func creation(_ job: APIObject) -> Timestamp { job.metadata.creationTimestamp ?? .powerOn }
+    let own = world.objects(.job, in: cron.key.namespace).filter {
       $0.metadata.controller?.uid == cron.metadata.uid
     }
+    return own.max { (creation($0), $0.key.name) < (creation($1), $1.key.name) }
   }
 
   // MARK: The list

@@ -18,7 +18,7 @@ package struct Triage {
     fileprivate var stamp: Stamp?
     fileprivate var objects: TroubleList = TroubleList()
     fileprivate var exits: [Trouble]?
-    fileprivate var lookups: [Trouble]?
+    fileprivate var innerTraffic: [Trouble]?
     fileprivate var nodes: TroubleList = TroubleList()
     fileprivate var traffic: [Trouble] = []
     fileprivate var calls: [Trouble] = []
@@ -68,9 +68,9 @@ package struct Triage {
       memory.exits = list.outstanding
     }
     guard list.isEmpty else { return list }
-    let lookups = memory.lookups ?? failingLookups
-    memory.lookups = lookups
-    list.lasting = lookups + dueReactions
+    let inner = memory.innerTraffic ?? failingLookups + emptyInnerServices
+    memory.innerTraffic = inner
+    list.lasting = inner + dueReactions
     return list
   }
 
@@ -81,7 +81,7 @@ package struct Triage {
       memory.records = world.trace.total
       memory.staleCaches = staleCaches
       memory.exits = nil
-      memory.lookups = nil
+      memory.innerTraffic = nil
     }
     let stamp = stamp(observation)
     let hasChanged = memory.stamp != stamp
@@ -89,7 +89,7 @@ package struct Triage {
       memory.stamp = stamp
       memory.objects = objectTroubles(observation)
       memory.exits = nil
-      memory.lookups = nil
+      memory.innerTraffic = nil
     }
     // A large cluster is sampled once a second.
     let isFresh = memory.sampled.map {

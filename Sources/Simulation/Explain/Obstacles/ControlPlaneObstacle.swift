@@ -27,6 +27,8 @@ extension Obstacle {
     case staleCaches([Process.Role])
     case balancerDown
     case noAPIServer
+    /// One is ready, but the load balancer has yet to notice that, or a link is cut.
+    case notThroughBalancer
     case noLeader(Process.Role)
   }
 
@@ -64,7 +66,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .alarm(let kind, _): "alarm " + kind
     case .dataLost, .emptied: "etcd lost its data"
     case .staleCaches: "stale caches"
-    case .balancerDown, .noAPIServer: "no API server"
+    case .balancerDown, .noAPIServer, .notThroughBalancer: "no API server"
     case .noLeader(let role):
       "no \(role == .controllerManager ? "controller" : role.longName) leader"
     }
@@ -92,7 +94,8 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .emptied: "etcd has started empty: the cluster's data is gone"
     case .staleCaches: "stale caches still hold the state from before the restore"
     case .balancerDown: "the load balancer is down"
-    case .noAPIServer: "no API server is ready and within reach"
+    case .noAPIServer: "no API server is available"
+    case .notThroughBalancer: "no ready API server is reached through the load balancer"
     case .noLeader(let role): "no \(role.longName) leads"
     }
   }
@@ -116,7 +119,9 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .balancerDown: return "the load balancer is down, so clients cannot reach an API server"
     case .noAPIServer: return "no API server is available"
     case .noLeader: return "no replica has taken over the leader lease yet"
-    case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .dataLost, .emptied: return short
+    case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .dataLost, .emptied,
+      .notThroughBalancer:
+      return short
     }
   }
 
@@ -133,7 +138,8 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .alarm: "it stores nothing new"
     case .dataLost: "the objects shown are those that it had"
     case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .joinBlocked, .staleCaches,
-      .noAPIServer, .noEtcdLeader, .splitEtcd, .balancerDown, .noLeader, .emptied:
+      .noAPIServer, .notThroughBalancer, .noEtcdLeader, .splitEtcd, .balancerDown, .noLeader,
+      .emptied:
       nil
     }
   }
@@ -150,7 +156,8 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .alarm, .noCluster: [.not(.writable)]
     case .noEtcdLeader: [.not(.leads(.etcd, on: nil))]
     case .leaderCutOff(let name, let term): [.member(name, .leader, term: term)]
-    case .balancerDown, .noAPIServer: [.any([.not(.writable), .not(.serverReady)])]
+    case .balancerDown, .noAPIServer, .notThroughBalancer:
+      [.any([.not(.writable), .not(.serverReady)])]
     case .noLeader(let role): [.not(.leads(role, on: nil))]
     case .starting, .noPodNetwork, .joinBlocked: [.not(.nothingMissing)]
     case .splitEtcd(let clusters): [.etcdClusters(clusters.count)]
@@ -177,9 +184,9 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .dataLost, .emptied: "Restore a snapshot"
     case .staleCaches: "Restart the components"
     case .balancerDown: "Start the load balancer"
-    case .noAPIServer: "Bring an API server back within reach"
-    case .noLeader(let role): "Start a \(role.longName)"
-    case .starting, .noEtcdLeader, .leaderCutOff: nil
+    case .noAPIServer: "Bring an API server back"
+    case .noLeader(let role): "Bring a \(role.longName) back"
+    case .starting, .noEtcdLeader, .leaderCutOff, .notThroughBalancer: nil
     }
   }
 }

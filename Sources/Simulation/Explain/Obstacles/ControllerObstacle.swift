@@ -57,6 +57,7 @@ extension Obstacle.Controller: ObstacleWords {
     case .noMetricsYet: "the autoscaler has not read any metrics yet"
     case .backingOff(let controller, let change, _):
       "\(change), but \(controller) is still backing off"
+    case .failedPods(let count, .max): "\(counted(count, "pod")) failed so far"
     case .failedPods(let count, let limit):
       "\(counted(count, "pod")) failed so far (backoffLimit \(limit))"
     case .jobFailed(let message, let lastExit, _):

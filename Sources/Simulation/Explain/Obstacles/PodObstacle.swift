@@ -59,7 +59,7 @@ extension Obstacle.Pod: ObstacleWords {
     case .readinessGate: "a pod waits for its readiness gate"
     case .mountFails(let error): "a volume cannot be mounted (\(error))"
     case .container(let name, let problem): problem.short(container: name)
-    case .outlived(let running, _): "the container \(running) is still running"
+    case .outlived: long
     case .statusLags: "a pod's status is out of date"
     }
   }
@@ -107,6 +107,7 @@ extension Obstacle.Pod: ObstacleWords {
     case .noSuchMachine: "Recreate the pod with a valid nodeName"
     case .evictedForItsLimit: "Raise that limit, or let the program write less"
     case .evictedForShortage: "Free the node's memory or disk, and request what the pod really uses"
+    case .finished(let status) where Complaint.isRejection(status): nil
     case .finished: "Recreate it to run it again"
     case .outlived(let running, _):
       "If \(running) never exits, make it a sidecar: move it to initContainers with restartPolicy: Always"

@@ -101,7 +101,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .outsideScheduler, .mayNotBind, .notQueued, .queued, .binding, .awaitsVictims: nil
     case .gated: "Remove its scheduling gates, or wait for any preemption to finish"
     case .preempted:
-      "Give the pod a priorityClassName that is at least as high, or make room for both"
+      "Make room for both, or give the pod a priorityClassName that is higher still"
     case .unschedulable(let rejection): rejection.advice
     }
   }
@@ -112,7 +112,7 @@ extension Obstacle.Rejection {
     switch self {
     case .noNodes: "there is no node"
     case .noNodeWithLabels(let labels): "no node has \(labels)"
-    case .volumeOutOfReach(let claim, _, _): "no node can reach the volume of \(claim)"
+    case .volumeOutOfReach(let claim, _, _): "no suitable node can reach the volume of \(claim)"
     case .closest(let node): node.short
     }
   }

@@ -51,7 +51,7 @@ extension Obstacle.Storage: ObstacleWords {
     case .awaitsProvisioner, .awaitsBinding, .awaitsClass: "the \(name) is not bound yet"
     case .noDefaultClass: "there is no default StorageClass"
     case .noDriver(let driver): "the CSI driver \(driver) does not run here"
-    case .awaitsAttachment(let node): "a volume is being attached to \(node)"
+    case .awaitsAttachment(let node): "a volume is not attached to \(node) yet"
     case .awaitsReportOfUse: "a volume is being mounted"
     case .attachedElsewhere(let node, _): "\(node) still holds the volume of \(claim.name)"
     }

@@ -9,20 +9,24 @@ struct DecisionReading {
   private let objects: RecordedObjects
   var decision: OpenedDecision
 
-  var step: Step { decision.step }
+  /// The part of the decision's step that its grounds are about.
+  let step: Step
   var note: Note? { step.grounds?.note }
 
-  init(_ step: Step, in world: World) {
+  init(_ whole: Step, in world: World) {
+    let share = FirstShare(of: whole)
+    step = share.step
     objects = step.grounds?.objects(in: world) ?? RecordedObjects(nil, in: world)
     let names = TargetNames(step.targets, count: step.targetCount, naming: .byWorkload)
     let actor = String(step.actor.subject.trimmingPrefix("The "))
     decision = OpenedDecision(
-      step: step, record: step.record,
+      step: whole, record: step.record,
       actor: actor.hasCapital ? actor : actor.capitalisedAsName(of: step.role),
       subject: names.objects, outcome: step.outcome)
     decision.comparison = step.grounds?.comparison
     decision.saw = sights.summaries
     read()
+    decision.subject += share.remark
     if decision.comparison == nil, decision.facts.isEmpty { decision.facts = listedInputs }
   }
 
@@ -50,6 +54,7 @@ struct DecisionReading {
     case .scalesReplicaSet(let scaling): readScaling(scaling)
     case .createsPod:
       readOwner()
+      readShortfall()
       decision.facts = wishes
     case .deletesPod: readOwner()
     case .releasesPod, .adoptsPod: readOwnership()
@@ -117,11 +122,17 @@ struct DecisionReading {
     guard let first = step.targets.first else { return }
     decision.version = objects.version(ofPod: first.reference)
     let version = decision.version.map { " v\($0)" } ?? ""
-    let others = step.workloads.dropFirst()
-    decision.subject =
-      (first.workload ?? first.reference.key.name) + version
-      + (others.isEmpty
-        ? "" : ", and likewise for \(others.count == 1 ? others.joined() : "others")")
+    decision.subject = first.owner + version
+  }
+
+  /// The API server may have refused the others, or they may be still to come.
+  private mutating func readShortfall() {
+    guard case .count(let count)? = decision.comparison, step.workloads.count == 1,
+      workload?.kind != .statefulSet, !step.isAttempt, !step.isRemainder
+    else { return }
+    let missing = count.wanted - count.counted
+    guard step.targetCount < missing else { return }
+    decision.outcome = "creates \(step.targetCount) of the \(missing) missing pods so far"
   }
 
   private mutating func readOwnership() {
@@ -265,7 +276,8 @@ struct DecisionReading {
       return readRefusedEviction()
     }
     let answer = code == Step.Kind.timeoutCode ? "gives up" : "answers \(code)"
-    decision.outcome = answer + (Complaint.meaning(ofCode: code).map { ": " + $0 } ?? "")
+    decision.outcome =
+      answer + (Complaint.meaning(ofCode: code, message: message).map { ": " + $0 } ?? "")
     guard decision.comparison == nil else { return }
     if case .requestRefused(let request, _, _, _)? = note?.reason {
       decision.facts = [Fact("gets", request)]

@@ -40,7 +40,7 @@ extension DecisionReading {
       decision.facts =
         isOutOfMemory
         ? allowance + [Fact("sees", "an out-of-memory kill: exit code \(code)")]
-        : policy + [Fact("sees", "exit code \(code)")]
+        : [Fact("sees", "exit code \(code)")]
     case .seesProbeFail(let name, let output):
       decision.outcome = "counts a failure of the \(name) probe"
       let kind = ProbeKind.allCases.first { $0.name == name }

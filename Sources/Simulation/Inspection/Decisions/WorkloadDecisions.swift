@@ -116,11 +116,12 @@ extension DecisionReading {
     // The status that the controller writes with its verdict has the failures that it has counted.
     let written: Job? = step.grounds?.written?.after?.view()
     let failed = written?.failed ?? 0
-    return [
-      Fact("allows", "\(counted(Int(job.backoffLimit), "failure")) (backoffLimit)"),
-      failed > job.backoffLimit
-        ? Fact("counts", counted(Int(failed), "failed pod"))
-        : Fact("sees", "that this limit is reached"),
-    ]
+    let limit = Fact("allows", "\(counted(Int(job.backoffLimit), "failure")) (backoffLimit)")
+    guard failed <= job.backoffLimit else {
+      return [limit, Fact("counts", counted(Int(failed), "failed pod"))]
+    }
+    let countsRestarts = job.template.spec.restartPolicy == "OnFailure"
+    let restarts = countsRestarts ? [Fact("counts", "container restarts too")] : []
+    return [limit] + restarts + [Fact("sees", "that this limit is reached")]
   }
 }

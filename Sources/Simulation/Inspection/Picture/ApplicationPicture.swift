@@ -254,7 +254,8 @@ private struct RouteFinder {
           ip: ip, port: port?.port ?? 0, nodeName: endpoint.nodeName ?? "",
           target: ObjectKey(namespace: service.key.namespace, name: pod))
         let failure = port.flatMap { self.failure(backend, $0.protocolName ?? "TCP", path) }
-        links[pod] = (backend.port, failure)
+        let lacksPort = port == nil && !service.spec.ports.isEmpty
+        links[pod] = (backend.port, lacksPort ? .noEndpoint : failure)
       }
     }
     let selector = service.spec.selector.entries.map { "\($0.key)=\($0.value)" }

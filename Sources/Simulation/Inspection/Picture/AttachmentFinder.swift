@@ -38,17 +38,8 @@ struct AttachmentFinder {
       account($0, in: namespace, of: live.first)
     }
     found += pods.flatMap(\.claims).map(\.key).unique.map(claim)
-    if let pod = pods.first {
-      found += policies.filter { $0.isolates(pod, .ingress) }.map {
-        Attachment(
-          .policy, $0.object.reference, isDenied ? .trouble : .well,
-          remarks: [isDenied ? "blocks the requests" : "limits who may call"])
-      }
-      found += policies.filter { $0.isolates(pod, .egress) && !$0.isolates(pod, .ingress) }.map {
-        Attachment(.policy, $0.object.reference, remarks: ["limits what the pods may call"])
-      }
-      found += budgets.filter { $0.covers(pod) }.map(Self.budget)
-    }
+    found += policies.compactMap { Self.policy($0, over: pods, isDenied: isDenied) }
+    found += budgets.filter { budget in pods.contains { budget.covers($0) } }.map(Self.budget)
     found += scalers.filter { $0.target(in: world.registry) == workload }.map(Self.autoscaler)
     placed.formUnion(found.flatMap(\.links).compactMap(\.reference))
     return found
@@ -137,8 +128,7 @@ struct AttachmentFinder {
     let who = pods.count == 1 ? "the pod" : counted(outdated.count, "pod")
     let start = oldest > 0 ? "with v\(oldest)" : "before that"
     let remarks = ["v\(version), but \(who) started \(start)", "\(who) started \(start)"]
-    let files = hasFiles ? ["\(remarks[0]): only the files follow"] : []
-    return Attachment(topic, reference, .trouble, remarks: files + remarks + ["changed since"])
+    return Attachment(topic, reference, .trouble, remarks: remarks + ["changed since"])
   }
 
   /// The version that a pod's containers started with, if its data differ from today's. It is 0 if a
@@ -207,6 +197,21 @@ struct AttachmentFinder {
   }
 
   // MARK: What governs pods
+
+  /// Policies only ever allow, so that no single one can be said to block.
+  private static func policy(_ policy: NetworkPolicy, over pods: [Pod], isDenied: Bool)
+    -> Attachment?
+  {
+    let reference = policy.object.reference
+    if pods.contains(where: { policy.isolates($0, .ingress) }) {
+      return Attachment(
+        .policy, reference, isDenied ? .trouble : .well,
+        remarks: isDenied
+          ? ["does not admit the blocked requests", "does not admit them"] : ["says who may call"])
+    }
+    guard pods.contains(where: { policy.isolates($0, .egress) }) else { return nil }
+    return Attachment(.policy, reference, remarks: ["says what the pods may call"])
+  }
 
   private static func autoscaler(_ scaler: HorizontalPodAutoscaler) -> Attachment {
     let reference = scaler.object.reference

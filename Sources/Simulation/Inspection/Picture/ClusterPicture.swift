@@ -3,6 +3,7 @@ import Engine
 import KubeAPI
 import Kubelet
 import MVCC
+import NodeOS
 
 /// What the overview draws: each pod as it really is and as etcd has it, each workload's desired
 /// and current state, and what everything is waiting for.
@@ -160,16 +161,17 @@ package struct ClusterPicture: Sendable {
       if indices[owner] == nil {
         // A pod without a workload, or one whose workload is gone, stands for itself.
         indices[owner] = workloads.count
-        workloads.append(
-          Workload(
-            reference: owner, desired: owner.kind == .pod && !pod.isTerminating ? 1 : 0, ready: 0))
+        let isWanted = owner.kind == .pod && !pod.isTerminating && pod.phase != "Succeeded"
+        workloads.append(Workload(reference: owner, desired: isWanted ? 1 : 0, ready: 0))
       }
       guard let index = indices[owner] else { continue }
       var tile = Tile(
         pod, of: index, revision: world.templateRevision(of: object),
         isDark: darkNodes.contains(pod.node),
         isUnaware: pod.isTerminating && world.runsUnaware(pod))
-      if tile.state == .starting, !world.kubeletHas(pod) { tile.state = .placed }
+      if tile.state == .starting, object.pod?.status.startTime == nil, !world.kubeletHas(pod) {
+        tile.state = .placed
+      }
       if tile.state == .ready, running[pod.node]?.contains(where: { $0.key == pod.key }) == false {
         tile.state = .stopped
       }
@@ -183,7 +185,10 @@ package struct ClusterPicture: Sendable {
       if pod.node.isEmpty { queue.append(tile) } else { placed[pod.node, default: []].append(tile) }
     }
     for node in observation.nodes {
-      let ghosts = Self.ghosts(among: running[node.name] ?? [], on: node.name, observation)
+      // A static pod runs under another UID than its mirror pod has.
+      let statics = world.nodes[node.host]?.manifests.map { $0.mirrorKey(on: node.name) } ?? []
+      let ordinary = (running[node.name] ?? []).filter { !statics.contains($0.key) }
+      let ghosts = Self.ghosts(among: ordinary, on: node.name, observation)
       let tiles = (placed[node.name] ?? []) + ghosts
       if !tiles.isEmpty {
         slots[node.name] = Self.arrange(tiles, like: last?.slots[node.name] ?? [])
@@ -221,7 +226,8 @@ extension ClusterPicture.Tile {
   ) {
     let state: State =
       switch PodHealth(status: pod.summary.status, isReady: pod.isReady) {
-      case .completed: .completed
+      // kubectl also prints Completed for a container that exits with 0 again and again.
+      case .completed where pod.phase == "Succeeded" || pod.summary.restarts == 0: .completed
       case _ where isDark: .dead
       case _ where pod.isTerminating: isUnaware ? .ghost : .terminating
       case _ where pod.node.isEmpty: .unscheduled
@@ -229,7 +235,7 @@ extension ClusterPicture.Tile {
       case .notReady: .notReady
       case .starting: .starting
       case .terminating: .terminating
-      case .failing: .failing
+      case .failing, .completed: .failing
       }
     self.init(
       uid: pod.uid, key: pod.key, node: pod.node, state: state, status: pod.summary.status,
@@ -256,7 +262,11 @@ extension ClusterPicture.Workload {
       switch object.kind {
       case .daemonSet:
         (number("status", "desiredNumberScheduled") ?? 0, number("status", "numberReady"))
-      case .job: (number("spec", "completions"), number("status", "succeeded"))
+      case .job:
+        (
+          number("spec", "completions") ?? number("spec", "parallelism"),
+          number("status", "succeeded")
+        )
       default: (number("spec", "replicas"), number("status", "readyReplicas"))
       }
     self.init(
@@ -267,10 +277,13 @@ extension ClusterPicture.Workload {
     }
     guard let job: Job = object.view() else { return }
     hasFailed = job.outcome?.type == "Failed"
-    remarks =
-      job.outcome.map { hasFailed ? ["Failed: " + $0.reason, "Failed"] : [$0.type] }
-      ?? (job.failed > 0
-        ? ["\(job.failed) failed, limit \(job.backoffLimit)", "\(job.failed) failed"] : [])
+    if let outcome = job.outcome {
+      remarks = hasFailed ? ["Failed: " + outcome.reason, "Failed"] : [outcome.type]
+    } else if job.failed > 0 {
+      let failures = "\(job.failed) failed"
+      remarks =
+        (job.backoffLimit < .max ? ["\(failures), limit \(job.backoffLimit)"] : []) + [failures]
+    }
   }
 
   fileprivate mutating func add(_ tile: ClusterPicture.Tile) {

@@ -45,7 +45,7 @@ struct PodReference: Sendable, Equatable {
         return PodReference(
           object: ObjectReference(field.kind, ObjectKey(namespace: namespace, name: name)),
           use: field.use,
-          isOptional: holder.isTrue("optional") || field.use == .imagePulls)
+          isOptional: holder.isTrue("optional"))
       }
     }
   }

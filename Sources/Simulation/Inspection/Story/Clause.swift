@@ -145,7 +145,7 @@ extension Clause {
     switch rule {
     case .maxSurge(let limit, _): self.init("maxSurge allows \(counted(limit, "replica")) in all")
     case .minAvailable(let minimum, _): self.init("\(minimum) must stay available")
-    case .unavailable: self.init("it has pods that are not available")
+    case .unavailable: self.init("some of its replicas are not available")
     case .recreate: self.init("the strategy is Recreate")
     case .rolloutComplete: self.init("the new one is complete")
     case .replicas, .proportional: return nil
@@ -171,7 +171,7 @@ extension Clause {
     func some(_ pods: [ObjectKey]) -> String { pods.count == 1 ? "one has" : "\(pods.count) have" }
     let joined = "\(some(change.added)) joined the Service"
     switch (change.added.count, change.removed.count) {
-    case _ where pods == 0: self.init("the Service has no ready endpoint")
+    case _ where pods == 0: self.init("the Service has no endpoint to use")
     // A kube-proxy that starts finds all of them new.
     case (pods, 0): self.init("the Service has \(counted(pods, "endpoint")) to use")
     case (_, 0): self.init(joined)

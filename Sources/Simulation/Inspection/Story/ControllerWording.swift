@@ -63,7 +63,7 @@ struct ControllerWording {
       words(forZone: zone, notReady: notReady, size: size, evicts: interval != nil)
     case .nodeMissing: Words("find", "pods that are bound to the missing node " + name)
     case .finishesDeletion:
-      Words("allow", Slot("the deletion of "), because: Clause("no dependent blocks it"))
+      Words("allow", Slot("the deletion of "), because: Clause("no blocking dependent is left"))
     case .dropsMissingOwners: Words("remove", Slot("the stale owner references from "))
     case .emptiesNamespace: Words("empty", object)
     case .finalizesNamespace: Words("finalize", Slot(), because: Clause(state: "empty"))

@@ -80,7 +80,7 @@ extension Fault {
       Phrase("power", "on \(name)")
     case (.host(let name), .cut), (.zone(let name), .cut): Phrase("reconnect", name)
     case (.link(let from, let to, _), _): Phrase("repair", "the link from \(from) to \(to)")
-    case (.process, .stop), (.process, .terminate): Phrase("start", target.noun)
+    case (.process, .stop), (.process, .terminate): Phrase("allow", target.noun + " to start")
     case (.process, .pause): Phrase("resume", target.noun)
     default: Phrase("repair", target.noun)
     }

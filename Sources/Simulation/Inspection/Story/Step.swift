@@ -14,6 +14,13 @@ package struct Step: Sendable, Equatable {
       self.reference = reference
       self.workload = workload
     }
+
+    /// An object without a workload stands for itself.
+    var owner: String { workload ?? reference.key.name }
+
+    func isOfSameWorkload(as other: Target) -> Bool {
+      owner == other.owner && reference.key.namespace == other.reference.key.namespace
+    }
   }
 
   struct End: Sendable, Equatable {
@@ -184,12 +191,12 @@ package struct Step: Sendable, Equatable {
     }
   }
 
-  package var workloads: [String] { targets.map { $0.workload ?? $0.reference.key.name }.unique }
+  package var workloads: [String] { targets.map(\.owner).unique }
 
   /// Makes it stand for a like step too. It keeps only what is true of both.
   package mutating func merge(_ other: Step) {
     assert(other.form == form, "only like steps are merged")
-    let addsWorkload = !other.workloads.allSatisfy(workloads.contains)
+    let addsWorkload = !other.targets.allSatisfy { targets.contains(where: $0.isOfSameWorkload) }
     kind = kind.merged(with: other.kind)
     let isOtherVersion = because?.tally?.version != other.because?.tally?.version
     if case .updatesRules(let changes) = kind {

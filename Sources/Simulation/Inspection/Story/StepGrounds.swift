@@ -38,6 +38,16 @@ package final class StepGrounds: Sendable, Equatable {
     case .fails?, nil: return (decision.base as? Allowance)?.allowed
     }
   }
+  /// The container that has exited, been restarted or been probed.
+  var container: String? {
+    switch note.reason {
+    case .containerExited(let name, _, _, _), .pod(.restarted(let name, _)),
+      .pod(.probeDecided(let name, _, _, _, _)):
+      name
+    default: nil
+    }
+  }
+
   var etcd: Circumstances.EtcdState? { circumstances?.etcd }
 
   func objects(in world: World) -> RecordedObjects { RecordedObjects(circumstances, in: world) }

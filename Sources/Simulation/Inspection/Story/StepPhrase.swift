@@ -7,6 +7,7 @@ extension Step {
     guard parts.count == 1 else { return phraseOfLine(naming) }
     var names = TargetNames(targets, count: targetCount, naming: naming, areMore: isRemainder)
     names.steps = count
+    if naming == .exact, count == 1 { names.container = grounds?.container }
     var phrase = kind.phrase(about: names)
     phrase.reason = phrase.reason ?? because?.text(isPlural: names.isPlural)
     return phrase

@@ -16,7 +16,8 @@ extension Step.Kind {
     case .requestRefused(let code, let message):
       let answer = code == Self.timeoutCode ? "a timeout" : "error \(code)"
       return Phrase(
-        "get", "\(answer) from the API server", because: Complaint.meaning(ofCode: code),
+        "get", "\(answer) from the API server",
+        because: Complaint.meaning(ofCode: code, message: message),
         detail: message)
     case .requestUnanswered(let error):
       return Phrase("get", "no answer from the API server", detail: error)
@@ -51,16 +52,18 @@ extension Step.Kind {
         "fail", "to reconcile \(names.workloads)", because: Complaint.refusal(in: error),
         detail: Complaint.withoutPreamble(error))
     case .addsEndpoint(let service):
-      return Phrase("add", "\(objects) to \(Self.name(ofService: service, names))")
+      return Phrase("add", "\(objects) to \(Self.name(ofService: service, else: names.possessive))")
     case .swapsEndpoints(let service, let removed):
       var others = removed == 1 ? "another" : "\(removed) others"
       // The same pods may have left each of several Services.
       if service == nil { others = "others" }
       return Phrase(
-        "add", "\(objects) to \(Self.name(ofService: service, names)), in place of \(others)")
+        "add",
+        "\(objects) to \(Self.name(ofService: service, else: names.possessive)), in place of \(others)"
+      )
     case .updatesRules(let changes): return changes.phrase
     case .removesEndpoint(let service):
-      return Phrase("take", "\(objects) out of \(Self.name(ofService: service, names))")
+      return Phrase("take", "\(objects) out of \(Self.name(ofService: service, else: "several"))")
     case .findsNoPod(let service): return Phrase("write", "no endpoint for the Service \(service)")
     case .bindsVolume:
       return Phrase("give", "\(objects) \(names.isPlural ? "volumes" : "a volume")")
@@ -128,8 +131,8 @@ extension Step.Kind {
     }
   }
 
-  private static func name(ofService service: String?, _ names: TargetNames) -> String {
-    service.map { "the Service " + $0 } ?? (names.isPlural ? "their" : "its") + " Services"
+  private static func name(ofService service: String?, else determiner: String) -> String {
+    service.map { "the Service " + $0 } ?? determiner + " Services"
   }
 }
 

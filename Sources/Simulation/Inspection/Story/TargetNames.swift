@@ -26,17 +26,22 @@ struct TargetNames {
   private var areNames: Bool = false
   /// How many like steps there are.
   var steps: Int = 0
+  /// The one container that is meant, if it is to be named.
+  var container: String?
   /// Whether others have come before them.
   let areMore: Bool
 
   static let anonymous: TargetNames = TargetNames([], count: 0, naming: .exact)
 
-  /// `db-0's container`, `containers in 2 pods of web`.
+  /// `db-0's container redis`, `containers in 2 pods of web`.
   var containers: String {
+    if let container { return "\(objects)'s container \(container)" }
     let some = isPlural ? "containers" : "a container"
     guard !isBrief else { return some }
-    return areNames && !isPlural ? objects + "'s container" : "\(some) in \(objects)"
+    return "\(some) in \(objects)"
   }
+
+  var possessive: String { isPlural ? "their" : "its" }
 
   /// `claim data`, `3 claims`.
   func called(_ noun: String) -> String {
@@ -94,8 +99,6 @@ struct TargetNames {
 extension Step.Target {
   /// A generated name is longer, and means nothing to a reader.
   private static let longestPlainName: Int = 12
-
-  fileprivate var owner: String { workload ?? reference.key.name }
 
   /// A StatefulSet's pod is named by its ordinal, and any other workload's by chance.
   fileprivate var hasGeneratedName: Bool {

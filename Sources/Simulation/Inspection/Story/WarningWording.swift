@@ -16,8 +16,6 @@ struct WarningWording {
       case "FailedCreatePodSandBox": Phrase("fail", "to create the sandbox of \(object)")
       case "NetworkNotReady":
         Phrase("fail", "to set up the network of \(object)")
-      case "FailedGetResourceMetric":
-        Phrase("fail", "to read the metrics of \(object)")
       case "SyncLoadBalancerFailed", "UpdateLoadBalancerFailed":
         Phrase("fail", "to set up the load balancer of \(object)")
       case "DeadlineExceeded": Phrase("give", "up on \(object)")

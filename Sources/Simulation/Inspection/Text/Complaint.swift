@@ -104,6 +104,8 @@ package enum Complaint: Equatable {
   /// Whether the scheduler had picked a node before it failed.
   static func isBindingFailure(_ message: String) -> Bool { message.contains("Bind plugin") }
 
+  static func isMultiAttach(_ message: String) -> Bool { message.hasPrefix("Multi-Attach") }
+
   static func isLostLease(_ error: String) -> Bool { error.contains("leaderelection lost") }
 
   /// Why a process has ended, as a short clause; nil if only its own message can say.
@@ -119,7 +121,8 @@ package enum Complaint: Equatable {
   }
 
   /// What an HTTP status means, as a short clause.
-  static func meaning(ofCode code: Int) -> String? {
+  static func meaning(ofCode code: Int, message: String) -> String? {
+    if case .quota(let name, _)? = Complaint(message) { return "the quota \(name) forbids it" }
     let meanings = [
       401: "it does not know you", 403: "that is not allowed",
       404: "something that you named does not exist", 409: "it clashes with what is stored",

@@ -7,6 +7,7 @@ import SimulationKernel
 /// The share of requests to a Service or an Ingress that succeed, over all the ways they can take.
 package struct Reach: Sendable, Hashable {
   package enum Path: Sendable { case ingress, loadBalancer, nodePort, clusterIP }
+  fileprivate enum Gap: Sendable { case noneReady, noSuchPort, notInRules }
 
   package let target: ObjectReference
   package let path: Path
@@ -18,8 +19,8 @@ package struct Reach: Sendable, Hashable {
   package fileprivate(set) var port: Int32?
   /// A pod behind it is taken to accept connections, although its server is not simulated.
   package fileprivate(set) var isAssumed: Bool = false
-  /// The Service has endpoints that kube-proxy has not put into its rules.
-  fileprivate var areRulesBehind: Bool = false
+  /// Why kube-proxy has no endpoint to send to.
+  fileprivate var gap: Gap = .noneReady
   /// Another of the target's ports or routes does better.
   fileprivate var isPartial: Bool = false
 
@@ -210,18 +211,18 @@ extension World {
       }
     }
     var reach = Reach(service.reference, path, groups.isEmpty ? [[.unreachable]] : groups)
-    if reach?.failure == .noEndpoint { reach?.areRulesBehind = hasReadyEndpoint(service) }
+    if reach?.failure == .noEndpoint { reach?.gap = gap(of: service, at: port) }
     return reach
   }
 
-  private func hasReadyEndpoint(_ service: Service) -> Bool {
+  private func gap(of service: Service, at port: ServicePort) -> Reach.Gap {
     let slices = objects(.endpointSlice, in: service.key.namespace).filter {
       $0.metadata.labels["kubernetes.io/service-name"] == service.key.name
     }
-    return service.spec.ports.allSatisfy { port in
-      let backends = EndpointChoice(slices, portName: port.name).backends(onlyOn: nil)
-      return !backends.isEmpty
-    }
+    let backends = EndpointChoice(slices, portName: port.name).backends(onlyOn: nil)
+    guard backends.isEmpty else { return .notInRules }
+    let endpoints = slices.compactMap(\.endpointSlice).flatMap(\.endpoints)
+    return endpoints.contains { $0.ready != false } ? .noSuchPort : .noneReady
   }
 }
 
@@ -259,7 +260,8 @@ extension Reach {
   package var reason: String {
     switch failure {
     case .refused: "they reach a pod that is not listening"
-    case .noEndpoint where areRulesBehind: "kube-proxy has no route to its pods"
+    case .noEndpoint where gap == .notInRules: "kube-proxy has no route to its pods"
+    case .noEndpoint where gap == .noSuchPort: "its ready endpoints lack the port that it names"
     case .noEndpoint: "it has no ready endpoint"
     case .denied: "a NetworkPolicy drops them"
     case .noAddress: "it has no address"

@@ -55,9 +55,13 @@ extension World {
     }
   }
 
-  /// Whether a pod is not ready because a probe has failed, and not because none has run yet.
+  /// Whether a pod is not ready because a probe has failed, and not because none has run yet or its
+  /// node is silent.
   func hasFailedProbe(_ pod: ObjectKey) -> Bool {
-    objects(.event, in: pod.namespace, prefix: pod.name + ".").contains {
+    guard object(.pod, pod)?.pod?.status.conditions.isTrue("ContainersReady") == false else {
+      return false
+    }
+    return objects(.event, in: pod.namespace, prefix: pod.name + ".").contains {
       $0.event?.reason == "Unhealthy"
     }
   }

@@ -19,14 +19,14 @@ extension AppState {
 
   var next: NextWords {
     let outlook = session.outlook.planting(timeline.world)
-    let isFlapping = observation.faults.contains(where: \.isIntermittent)
+    let isAboutSystem = snapshot.health.main?.subject?.key.isSystemComponent == true
     let recovers = session.recoveryTime != nil
     return NextWords(
       outlook: outlook, step: outlook.entry?.remainder(in: timeline.world),
       advice: recovers ? nil : snapshot.health.advice,
-      changesWithoutStep: isFlapping || recovers,
       hasClients: !session.clients.isEmpty,
-      hasFaults: !observation.faults.isEmpty, isRunning: isRunning, idleChange: session.idleChange)
+      concernsSystemPods: isAboutSystem || !observation.faults.isEmpty, isRunning: isRunning,
+      idleChange: session.idleChange)
   }
 
   package mutating func lookAhead(while hasTime: () -> Bool) {

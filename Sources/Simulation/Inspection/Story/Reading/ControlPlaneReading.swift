@@ -58,7 +58,7 @@ extension RecordReading {
   private func outcome(of all: [Note.RouteChange]) -> Outcome {
     let objects = objects
     let changes = all.filter { change in
-      let isAboutToCrash = change.added.allSatisfy { objects.pod($0)?.mayCrashAgain == true }
+      let isAboutToCrash = change.added.allSatisfy { objects.pod($0).map(mayCrashAgain) == true }
       return !change.service.isSystemComponent && (!change.removed.isEmpty || !isAboutToCrash)
     }
     guard !changes.isEmpty else { return .housekeeping }

@@ -91,8 +91,10 @@ extension RecordReading {
   /// It is about the pod that needs the volume, if there is one.
   private func draftOfBinding() -> Draft {
     guard let claim = note.subject else { return Draft(.bindsVolume) }
+    // No pod can start with a claim that is being deleted.
+    let isUsable = objects[claim]?.metadata.deletionTimestamp == nil
     let user = objects.all(.pod, in: claim.key.namespace).first {
-      $0.pod?.uses(claim: claim.key) == true
+      isUsable && $0.pod?.uses(claim: claim.key) == true
     }
     return Draft(
       .bindsVolume, about: [objects.target(user?.reference ?? claim)], comparing: compared)

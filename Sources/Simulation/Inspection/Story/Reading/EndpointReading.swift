@@ -14,7 +14,7 @@ extension RecordReading {
     guard let pod = added.first ?? removed.first else {
       return old == nil ? draft(ofNew: service) : nil
     }
-    guard added.isEmpty || objects.pod(pod)?.mayCrashAgain != true else { return nil }
+    guard added.isEmpty || objects.pod(pod).map(mayCrashAgain) != true else { return nil }
     let kind: Step.Kind =
       switch (added.count, removed.count) {
       case (_, 0): .addsEndpoint(service: name)
@@ -34,6 +34,7 @@ extension RecordReading {
       let outcome = selection.matching == 0 ? ", which matches no pod" : ""
       return Clause("the selector is now \(selection.selector.text)" + outcome)
     }
+    if case .labels(let selection)? = compared, selection.ignoresReadiness { return nil }
     guard added.isEmpty || removed.isEmpty else { return nil }
     let clauses = (added + removed).map { pod in
       sights.filter { sight in

@@ -45,6 +45,18 @@ extension RecordReading {
     Draft(.stopsContainer(name), comparing: compared, because: Clause(reason.text))
   }
 
+  /// Without a probe, a container that is about to crash again counts as ready for a moment.
+  func mayCrashAgain(_ pod: Pod) -> Bool {
+    guard pod.spec.containers.allSatisfy({ $0.readinessProbe == nil }) else { return false }
+    let moment = Span.seconds(5)
+    let ageOfRecord = world.now - entry.at
+    return pod.status.containerStatuses.contains { status in
+      guard case .running(let start?) = status.state else { return true }
+      let hasJustStarted = world.wallClock - start < ageOfRecord + moment
+      return status.restartCount > 0 && hasJustStarted && !status.wasEndedByReboot
+    }
+  }
+
   // MARK: Reports
 
   func draft(removing pod: Pod?) -> Draft {
@@ -66,11 +78,13 @@ extension RecordReading {
     if new.isReportedReady, !old.isReportedReady {
       // Without a probe, a container that is about to crash again counts as ready for a moment.
       guard after.restarts == 0 || isProbed || !hasNewStatus else { return nil }
+      // The node controller had marked it unready, and nothing about its containers has changed.
+      let wasOnlyUnheard = old.status.conditions.isTrue("ContainersReady")
       let running = Clause(
         new.spec.initContainers.isEmpty ? "all containers run" : "all app containers run")
       return Draft(
         .reportsReady,
-        because: new.reasonForReadiness(after: old) ?? running,
+        because: new.reasonForReadiness(after: old) ?? (wasOnlyUnheard ? nil : running),
         claims: [.ready(new.reference), .containerRuns(new.key, on: new.spec.nodeName)])
     }
     if hasNewStatus, after.status == "Completed", new.status.phase == "Succeeded" {
@@ -130,11 +144,6 @@ extension RecordReading {
 }
 
 extension Pod {
-  /// Without a probe, a container that is about to crash again counts as ready for a moment.
-  var mayCrashAgain: Bool {
-    spec.containers.allSatisfy { $0.readinessProbe == nil }
-      && status.containerStatuses.contains { $0.restartCount > 0 || !$0.state.isRunning }
-  }
 
   /// Those that must be ready for the pod to be: all but the init containers that end.
   var lastingContainers: [Container] { spec.initContainers.filter(\.isSidecar) + spec.containers }
@@ -182,5 +191,11 @@ extension Pod {
       if case .waiting("ErrImagePull", _) = $0.state { true } else { false }
     }
     return (spec.initContainers + spec.containers).first { $0.name == failed?.name }?.image
+  }
+}
+
+extension ContainerStatus {
+  fileprivate var wasEndedByReboot: Bool {
+    if case .terminated(let end) = lastState { end.reason == "Unknown" } else { false }
   }
 }

@@ -122,7 +122,7 @@ extension RecordReading {
     switch after?.reason {
     case before?.reason: return nil
     case "NewReplicaSetAvailable"
-    where !objects.pods(of: new.reference).contains(where: \.mayCrashAgain):
+    where !objects.pods(of: new.reference).contains(where: mayCrashAgain):
       return Draft(
         .reportsRolledOut, comparing: compared, claims: [.rolledOut(new.reference)],
         by: "deployment")
@@ -142,7 +142,8 @@ extension RecordReading {
       "FailedScheduling", "BackOff", "Failed", "FailedCreate", "NodeNotReady",
       "FailedToUpdateEndpoint", "FailedToUpdateEndpointSlices", "Evicted", "FailedDaemonPod",
       "FailedGetScale", "FailedRescale", "FailedComputeMetricsReplicas", "AmbiguousSelector",
-      "SelectorRequired",
+      "SelectorRequired", "FailedGetResourceMetric", "FailedGetContainerResourceMetric",
+      "FailedGetPodsMetric", "FailedGetObjectMetric", "FailedGetExternalMetric",
     ]
     let longestMessage = 110
     let involved = event.involvedObject
@@ -172,8 +173,10 @@ extension RecordReading {
       let (probe, output) = Complaint.probeFailure(in: message)
       return Draft(.seesProbeFail(probe: probe, output: output), about: targets)
     }
-    // The rejection is a step of its own.
-    guard !Complaint.isRejection(event.reason) else { return nil }
+    // These decisions are steps of their own.
+    guard !Complaint.isRejection(event.reason), !Complaint.isMultiAttach(message) else {
+      return nil
+    }
     return Draft(.warns(reason: event.reason, message: message), about: targets)
   }
 }

@@ -34,7 +34,8 @@ struct CommandStatus {
     let members = context.snapshot.observation.members
     let trouble = health.troubles.all.first {
       switch $0 {
-      case .controlPlane(.noQuorum), .controlPlane(.noAPIServer), .controlPlane(.balancerDown),
+      case .controlPlane(.noQuorum), .controlPlane(.noAPIServer),
+        .controlPlane(.notThroughBalancer), .controlPlane(.balancerDown),
         .controlPlane(.noEtcdLeader):
         true
       case .component(.etcd, _, _): countsMembers

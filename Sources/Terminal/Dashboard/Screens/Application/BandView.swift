@@ -37,7 +37,8 @@ struct BandView {
   }
 
   var strayNote: String? {
-    route?.strayLabels.map { "The Service selects \($0), which no pod has" }
+    guard let route, let labels = route.strayLabels else { return nil }
+    return "The Service selects \(labels), which no pod has in \(route.service.key.namespace)"
   }
 
   /// The rows that its Service, its pods and its owners want. A Service needs a row above and below.

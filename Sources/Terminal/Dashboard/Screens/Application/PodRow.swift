@@ -46,9 +46,7 @@ struct PodRow {
     let times = counted(restarts, "restart")
     if tile.state == .failing, ["Error", "CrashLoopBackOff"].contains(tile.status) {
       guard restarts > 0 else { return [tile.status, "crashes"] }
-      return [
-        "\(tile.status), \(times)", "crashed \(restarts + 1) times", "\(restarts + 1) crashes",
-      ]
+      return ["\(tile.status), \(times)", "crashes, " + times, times]
     }
     let port = view.route?.links[tile.key.name]?.port ?? 0
     let states: [String] =
@@ -59,6 +57,9 @@ struct PodRow {
       case (.terminating, _): ["stopping"]
       case (.ready, .unreachable?): ["unreachable", "cut off"]
       case (.ready, .denied?): ["blocked"]
+      case (.ready, .forbidden?): ["answers HTTP 403", "HTTP 403"]
+      case (.ready, .serverError?): ["answers with an error", "HTTP error"]
+      case (.ready, .noEndpoint?): ["has no port of that name", "no such port"]
       case (.ready, _?): ["port \(port) is closed", "port closed"]
       case (.ready, nil): []
       case (.notReady, _):

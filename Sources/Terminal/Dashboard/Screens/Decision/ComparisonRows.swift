@@ -52,10 +52,7 @@ struct ComparisonRows {
       ? span(Mark.missing.sign(picture.theme.glyphs), .dim) : picture.mark(.missing)
     let found = marks(count.counted, sign, rest: gap)
     let limit = span(count.limitWords)
-    let plainSelector = count.selector.flatMap { $0.matchExpressions.isEmpty ? $0 : nil }
-    let labels = plainSelector.map(\.matchLabels.withoutAutomaticLabels).flatMap {
-      $0.isEmpty ? nil : $0
-    }
+    let labels = count.selector.flatMap(labels(standingFor:))
     // A Job has pods that have finished, too.
     let isOfJob = count.unit == .pods && decision.step.actor == Actor(controller: "job")
     let tally = span(
@@ -71,6 +68,19 @@ struct ComparisonRows {
       DecisionLine(count.verb, [(fits ? wanted : []) + [limit]]),
       DecisionLine("counts", tallies.map { (fits ? found : []) + $0 }),
     ]
+  }
+
+  /// Nil if they would also fit a pod that the selector does not, such as a canary's.
+  private func labels(standingFor selector: LabelSelector) -> StringMap? {
+    let labels = selector.matchLabels.withoutAutomaticLabels
+    guard selector.matchExpressions.isEmpty, !labels.isEmpty, !picture.context.observation.isLarge
+    else { return nil }
+    let namespace = decision.step.targets.first?.reference.key.namespace
+    let areShared = picture.context.cluster.objects(.pod).contains {
+      $0.key.namespace == namespace && labels.isSubset(of: $0.metadata.labels)
+        && !selector.matches($0.metadata.labels)
+    }
+    return areShared ? nil : labels
   }
 
   /// For a count whose limit goes without saying.
@@ -153,7 +163,7 @@ struct ComparisonRows {
     let wait = Box.row(
       [
         picture.note(
-          [(patience.subject == .leader ? "at least " : "") + patience.limit.brief], .text, .left
+          [(patience.isLowerBound ? "at least " : "") + patience.limit.brief], .text, .left
         ).width(.fit),
         bar.width(.exactly(Self.longestBar)),
         picture.note([patience.progress, ""], .warn, .left),
@@ -165,8 +175,11 @@ struct ComparisonRows {
 
   private func forms(of ranking: Basis.Ranking, columns: Int) -> [[Box]] {
     let isNarrow = columns < RoomRows.wideColumns
-    // A pod may also have to go for its port or its labels.
-    let isAboutRoom = ranking.claimant.map { $0.free.magnitude < $0.needed.magnitude } ?? true
+    // A pod may also have to go for its port, its labels or another resource.
+    let freed = ranking.entries.filter(\.isChosen).map(\.request.magnitude)
+    let freedWithOneFewer = freed.sorted().dropFirst().reduce(0, +)
+    let isAboutRoom =
+      ranking.claimant.map { $0.free.magnitude + freedWithOneFewer < $0.needed.magnitude } ?? true
     let names = ranking.entries.map(\.pod.name.escapingControls)
     let cells = ranking.entries.map { entry in
       let amount =
@@ -245,7 +258,7 @@ extension Basis.Count.Unit {
       case .healthyPods: "healthy pod"
       case .completions: "completion"
       case .replicas: "replica"
-      case .runningContainers: "running container"
+      case .runningContainers: "running app container"
       case .failures: "failed probe"
       case .successes: "passed probe"
       case .allowedEvictions: "allowed eviction"
@@ -256,6 +269,14 @@ extension Basis.Count.Unit {
 }
 
 extension Basis.Patience {
+  /// An election timeout is drawn at random, and a restart waits for the pod's next sync.
+  fileprivate var isLowerBound: Bool {
+    switch subject {
+    case .leader, .restartBackoff: true
+    default: false
+    }
+  }
+
   fileprivate var progress: String {
     if elapsed >= limit { return "over" }
     return elapsed < .seconds(1) ? "from now" : (limit - elapsed).brief + " left"
@@ -313,7 +334,10 @@ extension Basis.Value {
 
   /// `3Gi of memory`, `2 CPUs`.
   func amount(of resource: String) -> String {
-    switch resource.split(separator: ".").last {
+    if resource.hasPrefix("limits.") {
+      return amount(of: String(resource.trimmingPrefix("limits."))) + " as limits"
+    }
+    return switch resource.split(separator: ".").last {
     case "cpu"?: brief + (brief == "1" || brief.hasSuffix("m") ? " CPU" : " CPUs")
     case "pods"?: "room for \(brief) \(brief == "1" ? "pod" : "pods")"
     case "memory"?: brief + " of memory"

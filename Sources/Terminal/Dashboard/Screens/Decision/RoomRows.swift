@@ -204,7 +204,8 @@ struct RoomRows {
     switch misfit {
     case .tooLittle(let resource):
       guard !resource.hasSuffix("pods") else { return ["too many pods", "no room"] }
-      let lack = "too little \(resource.resourceNoun)"
+      let isAmount = ["cpu", "memory", "storage"].contains(where: resource.hasSuffix)
+      let lack = (isAmount ? "too little " : "no room for more ") + resource.resourceNoun
       guard resource == room.resource, let needed = room.needed else { return [lack, "no room"] }
       let need = "needs " + needed.brief
       let hold = place.held.map { ["\(need); held for \($0.holders)"] } ?? []
@@ -237,7 +238,11 @@ extension Basis.Room.Preference {
   /// What a node is worse in than the chosen one, from the longest form to the shortest.
   fileprivate var shortcomings: [String] {
     switch self {
-    case .freeRoom: ["fits, but would be fuller", "fuller"]
+    case .freeRoom:
+      [
+        "fits, but CPU and memory together would be fuller", "fits, but would be fuller overall",
+        "fuller overall",
+      ]
     case .balance: ["fits, but balances CPU and memory worse", "less even"]
     case .spread: ["fits, but spreads the pods less", "less spread"]
     case .image: ["fits, but lacks an image", "lacks image"]

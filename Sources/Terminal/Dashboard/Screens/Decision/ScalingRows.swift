@@ -8,7 +8,7 @@ import Widgets
 ///
 ///     sees    CPU at 35% of requests, target 50%
 ///     needs   3 pods, and has 4
-///     keeps   18 from earlier in its 5m window
+///     keeps   18 because of its 5m window
 ///     allows  1 to 8 pods
 struct ScalingRows {
   let scaling: Basis.Scaling
@@ -19,7 +19,7 @@ struct ScalingRows {
     var rows =
       scaling.reading.map(self.rows(of:)) ?? [row("counts", [counted(scaling.current, "pod")])]
     if let window = scaling.window {
-      let lead = "\(window.pods) from earlier in its \(window.length.humanDuration)"
+      let lead = "\(window.pods) because of its \(window.length.humanDuration)"
       rows.append(row("keeps", [lead + " stabilization window", lead + " window"]))
     }
     let range = "\(scaling.minimum) to \(scaling.maximum) pods"

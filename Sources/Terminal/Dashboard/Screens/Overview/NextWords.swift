@@ -9,11 +9,9 @@ package struct NextWords: Sendable {
   package let step: Step?
   /// What Why suggests for the obstacle that NOW names.
   let advice: String?
-  /// A link flaps, or a trouble is about to end.
-  let changesWithoutStep: Bool
   let hasClients: Bool
-  /// The steps leave out the cluster's own pods, which a fault may affect too.
-  let hasFaults: Bool
+  /// The steps leave out the cluster's own pods, which a fault or a change may affect too.
+  let concernsSystemPods: Bool
   let isRunning: Bool
   var idleChange: IdleChange?
 
@@ -28,6 +26,9 @@ package struct NextWords: Sendable {
   /// From the longest form to the shortest. A step's forms lack their time and their full stop.
   var sentences: [String] {
     switch outlook {
+    // A command that only reads takes a few milliseconds too, in which the cluster goes on.
+    case .step(let entry, _) where step == nil && entry.step.revision != nil && !isRunning:
+      entry.step.presentForms.map { "Done meanwhile: " + $0 }
     case .step(let entry, _): (step ?? entry.step).announcements(isRepeat: entry.isRepeat)
     case .quiet(let span): withAnswer(forms(ofQuiet: span))
     case .repeats(let retry): forms(ofRepeating: retry)
@@ -60,14 +61,15 @@ package struct NextWords: Sendable {
     let time = Self.words(for: span)
     let condition = hasClients ? ", unless a client acts" : ""
     let verdict =
-      "\(changesWithoutStep ? "No step comes" : "Nothing changes") in the next \(time)\(condition)."
+      "No step comes in the next \(time)\(condition)."
     guard span >= Outlook.horizon else {
       return [verdict + " Orrery has looked no further.", verdict]
     }
     guard let advice else {
-      return hasFaults ? [verdict.dropLast() + ", not counting system pods.", verdict] : [verdict]
+      return concernsSystemPods
+        ? [verdict.dropLast() + ", not counting system pods.", verdict] : [verdict]
     }
-    return ["\(verdict) \(advice)", "Nothing for \(time). \(advice)", verdict]
+    return ["\(verdict) \(advice)", "No step for \(time). \(advice)", verdict]
   }
 
   /// Rounded down, so that it stays true.

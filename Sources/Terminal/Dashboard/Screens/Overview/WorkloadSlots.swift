@@ -43,11 +43,8 @@ struct WorkloadSlots {
       // A summary does not take the row of a workload that matters.
       let keepsSummary = rect.height > 1 && wanted.count != rect.height
       let kept = ranked.prefix(keepsSummary ? rect.height - 1 : rect.height)
-      let hidden = order.count { !kept.contains($0) && !all[$0].isWhole }
+      summary = Self.summary(ofHidden: order.filter { !kept.contains($0) }.map { all[$0] })
       order = order.filter(kept.contains)
-      summary =
-        "\(listed - order.count) more, "
-        + (hidden > 0 ? "\(hidden) of them short of pods" : "all ready")
     }
     let nameWidth = min(
       (order.map { all[$0].reference.key.name.count }.max() ?? 0) + 1,
@@ -61,6 +58,14 @@ struct WorkloadSlots {
     }
     guard order.count < rect.height else { return }
     canvas.line(summary, .dim, in: rect, row: order.count)
+  }
+
+  private static func summary(ofHidden workloads: [ClusterPicture.Workload]) -> String {
+    let more = "\(workloads.count) more"
+    let lasting = workloads.filter { $0.reference.kind != .job && $0.desired > 0 }
+    let short = lasting.count { $0.ready - $0.dead < $0.desired }
+    guard short == 0 else { return "\(more), \(short) of them short of pods" }
+    return lasting.count(where: \.isWhole) == workloads.count ? more + ", all ready" : more
   }
 
   /// From the longest form to the shortest.
@@ -156,7 +161,9 @@ struct WorkloadSlots {
     if workload.reference.kind == .statefulSet {
       // Each ordinal has one slot, which a pod keeps until it is gone.
       let owners = workload.tiles.map { Int($0.key.name.split(separator: "-").last ?? "") ?? 0 }
-      let first = owners.min().flatMap { $0 >= workload.desired ? $0 : nil } ?? 0
+      let set: StatefulSet? = canvas.context.cluster.object(.statefulSet, workload.reference.key)?
+        .view()
+      let first = set?.ordinals.lowerBound ?? 0
       let ordinals = Set(owners).union(first..<first + workload.desired).sorted()
       let isNumbered = ordinals.reduce(-1) { $0 + String($1).count + 2 } <= columns
       for ordinal in ordinals {

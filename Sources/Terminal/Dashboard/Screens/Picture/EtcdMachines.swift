@@ -43,7 +43,7 @@ struct EtcdMachines {
         let past =
           hasLed
           ? ["was the etcd leader", "was leader", "OFF"]
-          : [picture.has(.raft) ? "was an etcd follower" : "", ""]
+          : [picture.has(.raft) ? "was an etcd member" : "", ""]
         return .column([title, .spacer, picture.note(past, .error), .spacer])
       }
       let member = ComponentBox(.etcd, on: host.id, rows.wiring, picture)

@@ -173,6 +173,6 @@ struct MasterCard {
     }
     let wasMember = context.observation.members.contains { $0.name == node.name && !$0.isRemoved }
     guard lines.isEmpty, picture.has(.raft), wasMember else { return lines }
-    return [["was an etcd follower", "was a follower", ""]]
+    return [["was an etcd member", "was a member", ""]]
   }
 }

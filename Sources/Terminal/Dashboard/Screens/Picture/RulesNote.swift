@@ -17,7 +17,9 @@ struct RulesNote {
     guard let rules = cluster.proxyRules(on: node.host)?.services[service] else {
       return picture.note(["no rules for \(service.name)", "no rules"], .error)
     }
-    let hosts = rules.pods.map { cluster.object(.pod, $0)?.pod?.spec.nodeName }
+    let hosts = rules.pods(calledFrom: node.name).map {
+      cluster.object(.pod, $0)?.pod?.spec.nodeName
+    }
     let route = "\(service.name) \(picture.isAscii ? "->" : "→") \(counted(hosts.count, "pod"))"
     let gone = hosts.count { $0 == nil }
     let off = picture.context.observation.nodes.filter { !$0.isPowered }.map(\.name)
