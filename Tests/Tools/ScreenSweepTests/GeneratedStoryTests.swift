@@ -36,6 +36,15 @@ struct GeneratedStoryTests {
     #expect(try failures(seed: seed + 4, in: .lessons) == [])
   }
 
+  @Test(.enabled(if: Repository.playsLongTests)) func aLostMastersLessonNamesOnlyWhatItDraws()
+    throws
+  {
+    let story = GeneratedStory(typing: ["label pod notes a=b"], in: try #require(Self.application))
+    let checks = DraftChecks(story, seed: 10)
+    #expect(checks.text.contains("Cut the power of master-1"))
+    #expect(checks.failures == [], "\(checks.text)")
+  }
+
   /// The patch of a Job has its UID, which is another one in the lesson.
   @Test(.enabled(if: Repository.playsLongTests)) func aLessonKeepsACommandThatNamesAUID() throws {
     var application = try #require(Self.application)

@@ -93,15 +93,17 @@ struct SceneText {
       let requests = stage.servedShare(in: world).map { ", and " + $0.clause } ?? ""
       return "etcd has \(members), which is \(quorum)" + requests
     }
+    let ready = observation.pods.readyCount
+    let application =
+      "the application has " + (ready == 0 ? "no ready pod" : counted(ready, "ready pod"))
     let gone = stage.workloads.filter {
       before.object($0.kind, $0.key) != nil && world.object($0.kind, $0.key) == nil
     }
     var clauses = gone.map { "\($0.key.name) is gone" } + workloads(in: world).map(\.state)
+    // That stage draws no workload, so the text names none.
+    if stage.isAboutControlPlane { clauses = [application] }
     if let served = stage.servedShare(in: world) { clauses.append(served.clause) }
-    guard let last = clauses.popLast() else {
-      let ready = observation.pods.readyCount
-      return "the application has " + (ready == 0 ? "no ready pod" : counted(ready, "ready pod"))
-    }
+    guard let last = clauses.popLast() else { return application }
     return clauses.isEmpty ? last : clauses.joined(separator: ", ") + ", and " + last
   }
 
