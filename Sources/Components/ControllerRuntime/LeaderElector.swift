@@ -174,6 +174,7 @@ public struct LeaderElector: Sendable {
     let lease = leaseReference
     var inputs: [Basis.Input] = []
     var absence: Basis.Absence?
+    var wait: Basis.Patience?
     if let taken {
       inputs.append(
         Basis.Input(
@@ -184,11 +185,10 @@ public struct LeaderElector: Sendable {
         absence = Basis.Absence(
           "renewals of \(lease.text)", from: "\(process)@\(host)", silence: taken.silence,
           last: lease, lastRevision: taken.revision)
+        // The limit is the duration that the holder has written into the Lease.
+        wait = Basis.Patience(.renewals, limit: taken.limit, elapsed: taken.silence)
       }
     }
-    // The holder's setting counts, which it has written into the Lease.
-    let limit = taken?.limit ?? config.timing.leaseDuration
-    let wait = absence.map { Basis.Patience(.renewals, limit: limit, elapsed: $0.silence) }
     let leaseDuration = wait?.limit ?? config.timing.leaseDuration
     return Basis(
       "LeaderElector.tryAcquireOrRenew", comparing: wait.map { .time($0) }, inputs: inputs,
