@@ -60,12 +60,14 @@ echo "long=$ORRERY_LONG_TESTS whole=$ORRERY_ALL_SEEDS seed=$ORRERY_FIRST_SEED $*
 cat test-output
 case "$*" in
   *"--filter ^($FAILS)"*) exit 1 ;;
+  *"--filter ^($HANGS)"*) exec sleep 600 ;;
 esac
 """
 
 PARTS = """stored 1 Stored
 clients 1 Clients
-short 0 Short
+main-stories 1 Main
+short 1 Short
 long 999 Long
 optimiser 999
 """
@@ -447,7 +449,7 @@ def test_a_part_leaves_out_the_earlier_ones(checkout: Checkout) -> None:
     checkout.run_ci(arguments="--part long")
     [played] = checkout.read("played").splitlines()
     assert played.startswith("long=1 whole=1 "), played
-    assert played.endswith("--filter ^(Long) --skip ^(Stored|Clients|Short)"), played
+    assert played.endswith("--filter ^(Long) --skip ^(Stored|Clients|Main|Short)"), played
     assert "one of: stored clients" in checkout.run("Tests/run --part other", status=2)
 
 
@@ -459,7 +461,8 @@ def test_ci_runs_what_fits_and_names_the_rest(checkout: Checkout) -> None:
 
 def test_ci_runs_the_essentials_even_without_time(checkout: Checkout) -> None:
     output = checkout.run_ci(ORRERY_CI_SECONDS="-1", GITHUB_SHA="000000f")
-    for line in ["readme passed", "stored passed", "clients passed", "short was left out"]:
+    for line in ["readme passed", "stored passed", "clients passed", "main-stories passed",
+                 "short was left out"]:
         assert line in output, output
     assert "long=0 whole=0 seed=16 " in checkout.read("played")
     assert " Dashboard " in checkout.read("optimised")
@@ -467,9 +470,15 @@ def test_ci_runs_the_essentials_even_without_time(checkout: Checkout) -> None:
 
 def test_a_part_that_is_stopped_fails_only_if_a_test_has(checkout: Checkout) -> None:
     (checkout.bin / "timeout").unlink()
-    checkout.fake("timeout", 'limit=$1; shift; "$@"; [ "$limit" = 0 ] || exit 124')
-    assert "short was stopped" in checkout.run_ci()
-    assert "short FAILED" in checkout.run_ci(skipped=FAILING, status=1)
+    checkout.fake("timeout", 'limit=$1; shift; "$@"; [ "$limit" -ge 180 ] || exit 124')
+    assert "short was stopped" in checkout.run_ci(ORRERY_CI_SECONDS="170")
+    assert "short FAILED" in checkout.run_ci(skipped=FAILING, status=1, ORRERY_CI_SECONDS="170")
+
+
+def test_a_part_that_hangs_fails(checkout: Checkout) -> None:
+    for part, pattern in [("short", "Short"), ("main-stories", "Main")]:
+        output = checkout.run_ci(status=1, HANGS=pattern, ORRERY_CI_HANG_SECONDS="4")
+        assert f"{part} FAILED, far beyond its estimate" in output, output
 
 
 def test_a_tag_must_be_the_binarys_version(checkout: Checkout) -> None:
