@@ -8,7 +8,7 @@ struct StoredReleaseTests {
   private static let samples: [(release: String, names: [String])] = [
     ("139a6a24", ["run", "bare", "what_if", "results", "marks"]),
     ("015fe926", ["run", "exam", "mock", "marks", "download"]),
-    ("836e1efd", []), ("6a7e67fe", []), ("bf56a23a", []), ("c350204c", []),
+    ("836e1efd", []), ("6a7e67fe", []), ("bf56a23a", []), ("c350204c", []), ("2331b3f3", []),
   ]
 
   /// Without names, it checks all samples.
