@@ -79,6 +79,7 @@ extension ClusterSession {
       dropStaleLookAhead()
       podShell?.endIfRewound(timeline)
     }
+    extendTrail(for: request)
     switch request {
     case .nextWrite where isSearching, .nextReconcile where isSearching,
       .nextStep where isSearching:
@@ -99,6 +100,7 @@ extension ClusterSession {
     case .forward(let span): startSeek(.time(destination + span))
     case .jump(let tick): jump(to: tick)
     case .previousChange(let entersSetup):
+      guard !undoStep() else { return }
       passStepping.close()
       jumpToChange(isForward: false, entersSetup: entersSetup)
     case .nextChange: jumpToChange(isForward: true)

@@ -24,7 +24,7 @@ extension Basis.Comparison {
     case .room(let room): RoomFigures(room).gives(deed.kind)
     case .ranking(let ranking): ranking.gives(victims: deed.pods)
     case .scaling(let scaling): scaling.gives(pods: deed.number)
-    case .template(let templates): deed.kind == .createsReplicaSet && templates.differ
+    case .template(let templates): deed.kind.isNewReplicaSet && templates.differ
     }
   }
 }

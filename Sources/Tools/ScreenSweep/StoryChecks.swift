@@ -112,7 +112,7 @@ extension Sweep {
       if frame.isGreen {
         report(.otherObstacle, "NOW is green, but \(found.long) (\(finding.symptom))", frame)
       }
-      guard case .workload(let object) = finding.symptom,
+      guard case .workload(let object) = finding.symptom, !found.isRoutine,
         health.main?.goal == WhyNotGoal(working: object),
         !now.text.contains(found.short.prefix(leastQuoted))
       else { continue }

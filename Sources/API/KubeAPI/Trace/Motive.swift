@@ -78,6 +78,18 @@ public final class Circumstances: Sendable {
   public let isCommandUnderWay: Bool
   /// Only for the record of an etcd member.
   public let etcd: EtcdState?
+  /// For the failure of a component that was running: what it needs, and did not have.
+  public let lacked: Dependency?
+
+  public enum Dependency: Sendable {
+    /// The one API server that its kubeconfig names.
+    case apiServer
+    /// An etcd member that its API server can reach.
+    case etcdMember
+    /// A leader for that member.
+    case etcdLeader
+    case loadBalancer
+  }
 
   public struct EtcdState: Sendable {
     /// The members that thought they led.
@@ -98,7 +110,8 @@ public final class Circumstances: Sendable {
 
   public init(
     motive: Motive? = nil, change: ObjectChange? = nil, objects: [APIObject]? = nil,
-    turn: Tick? = nil, isCommandUnderWay: Bool = false, etcd: EtcdState? = nil
+    turn: Tick? = nil, isCommandUnderWay: Bool = false, etcd: EtcdState? = nil,
+    lacked: Dependency? = nil
   ) {
     self.motive = motive
     self.change = change
@@ -106,5 +119,6 @@ public final class Circumstances: Sendable {
     self.turn = turn
     self.isCommandUnderWay = isCommandUnderWay
     self.etcd = etcd
+    self.lacked = lacked
   }
 }

@@ -35,7 +35,7 @@ extension Note {
     case podTerminated
     case orphanedPodKilled
     indirect case addressAssigned(ip: String)
-    indirect case containerStarted(String)
+    indirect case containerStarted(String, ContainerStart)
     indirect case containerExited(String, code: Int, reason: String, wasStopped: Bool)
     /// The kubelet stops a container of a pod that goes on.
     indirect case containerKilled(String, KillReason)
@@ -80,7 +80,7 @@ extension Note {
 
   /// A process lifecycle event.
   public enum ProcessEvent: Sendable, Equatable {
-    case started
+    case started(ProcessStart)
     case ready
     case killed
     case exited(code: Int, error: String)

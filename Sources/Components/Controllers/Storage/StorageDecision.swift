@@ -23,12 +23,11 @@ package enum StorageDecision: ControllerDecision {
   package var telling: Telling {
     switch self {
     case .binds, .unbinds, .assignsDefaultClass, .provisioned, .expanded, .createsClaim: .atWrite
-    case .changesPhase(_, "Bound", _), .changesPhase(_, "Available", _), .detaches(_, .unmounted):
-      .housekeeping
+    case .changesPhase(_, "Bound", _), .changesPhase(_, "Available", _): .housekeeping
     case .changesPhase: .atStatusWrite
-    case .detaches: .atWrite
+    case .attaches, .detaches: .atWrite
     case .reclaims, .awaitsDetach: .atOnce
-    case .requestsVolume, .attaches, .attached, .detached, .liftsProtection: .housekeeping
+    case .requestsVolume, .attached, .detached, .liftsProtection: .housekeeping
     }
   }
 

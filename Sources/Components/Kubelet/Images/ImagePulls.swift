@@ -36,6 +36,7 @@ extension KubeletWork {
         "Container image \"\(spec.image)\" already present on machine and can be accessed by the pod",
         &step)
       worker.containers[at].image = present
+      worker.containers[at].wasPulled = false
       return configure(&worker, at, &step)
     }
     if spec.imagePullPolicy == "Never" {
@@ -127,6 +128,7 @@ extension KubeletWork {
       "Successfully pulled image \"\(item.image)\" in \(text(pulling)) "
         + "(\(text(step.now - item.queuedAt)) including waiting). Image size: \(info.sizeBytes) bytes.",
       &step)
+    worker.containers[item.container].wasPulled = true
     if !configure(&worker, item.container, &step) { continueSync(&worker, &step) }
   }
 

@@ -14,16 +14,16 @@ package struct CommandTiming: Sendable {
   package private(set) var phase: Phase = .immediate
   /// A scenario's step gets its time at a pause, even if it waits for the cluster.
   var isScripted: Bool = false
-  /// One that has only seen a pause gets its answer however long that takes, if only an error.
   private var hasSeenClockRun: Bool = false
 
   mutating func update(waitsForCluster: Bool, isOverdue: Bool, isClockRunning: Bool) {
     guard phase != .waitsForCluster else { return }
     if isClockRunning { hasSeenClockRun = true }
-    if waitsForCluster, hasSeenClockRun || !isScripted {
+    let followsClock = hasSeenClockRun || !isScripted
+    if waitsForCluster, followsClock {
       phase = .waitsForCluster
     } else {
-      phase = isOverdue && hasSeenClockRun ? .waitsForAnswer : .immediate
+      phase = isOverdue && followsClock ? .waitsForAnswer : .immediate
     }
   }
 }

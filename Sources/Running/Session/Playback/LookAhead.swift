@@ -20,7 +20,7 @@ struct LookAhead: Sendable {
   }
 
   let basis: Basis
-  private var copy: Timeline
+  private(set) var copy: Timeline
   private var story: Story
   // Whatever goes on sending inputs without the user.
   private var commands: [CommandRun]
@@ -28,7 +28,7 @@ struct LookAhead: Sendable {
   private var scene: LessonPlayer?
 
   /// The copy's steps that the real cluster has yet to complete.
-  private var upcoming: [Story.Entry] = []
+  private(set) var upcoming: [Story.Entry] = []
   /// Those that it has completed since they were last taken.
   private var ended: [Story.Entry] = []
   /// When the first of the upcoming steps that is news ends.
@@ -216,7 +216,7 @@ struct LookAhead: Sendable {
     let steps = upcoming.filter { last.at - $0.step.at < Story.longestBackoff }.map(\.step)
     // In a crash loop, the restart is what the user waits for.
     let restart = steps.first { $0.kind == .restarts }
-    return restart ?? steps.first(where: \.isTrouble)
+    return restart ?? steps.first { $0.isTrouble || $0.kind == .skipsServer }
   }
 }
 

@@ -50,7 +50,10 @@ extension ClusterSession {
     // An input that is only replayed waits for its turn, as any other step does.
     if isStanding || isFaultTheLastInput, !timeline.isInPast { guidedPace?.showOwnSteps() }
     if let distance = distanceToLook(isShown: isShown) { runAhead(by: distance, while: hasTime) }
-    if isShown { answerChange() }
+    if isShown {
+      answerChange()
+      explainIdleFault()
+    }
     if guidedPace != nil {
       let outlook = outlook
       guidedPace?.aim(at: outlook, timeline)

@@ -26,6 +26,8 @@ struct PassStepping: Sendable {
   /// The same for the step that the user has gone to without the guided pace.
   var reached: (step: Step, at: Position)?
   var answer: ChangeAnswer?
+  var trail: StepTrail = StepTrail()
+  var idleFault: IdleFault?
 
   mutating func close() { opened = nil }
 }

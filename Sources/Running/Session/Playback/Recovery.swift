@@ -4,26 +4,24 @@ import Engine
 import Explain
 import Inspection
 
-/// The end of a trouble that no component takes a step for, as when DNS answers again.
+/// The end of the troubles that no component takes a step for, as when DNS answers again.
 struct Recovery {
-  private let trouble: Trouble
+  private let passing: [Trouble]
+  /// Those that stay.
+  private let lasting: [Trouble]
   private let start: Timeline
 
-  /// Nil unless the main trouble of one timeline is gone in a later state of it.
+  /// Nil unless a trouble of one timeline is gone in a later state of it.
   init?(from start: Timeline, to end: Timeline) {
-    guard let trouble = Self.health(of: start).main, !Self.has(trouble, end) else { return nil }
-    // A lost pod only seems to return, when the trace drops its record.
-    if case .lostPod = trouble { return nil }
-    // A controller that has yet to look at a change has nothing to recover from.
-    if case .workload(_, .generationNotObserved) = trouble { return nil }
-    if case .awaitsReaction = trouble { return nil }
     // A link that flaps fails again.
-    guard !start.world.observe().faults.contains(where: \.isIntermittent) else { return nil }
-    self.trouble = trouble
+    guard !start.world.activeFaults.contains(where: \.isIntermittent) else { return nil }
+    lasting = Triage(end.world).list.all
+    passing = Self.troubles(of: start, besides: lasting)
+    guard !passing.isEmpty else { return nil }
     self.start = start
   }
 
-  /// Finds the first whole second without the trouble.
+  /// Finds the first whole second without them.
   func moment(before end: Tick) -> Timeline {
     var before = start
     var stride = TimeSpan.seconds(1)
@@ -31,7 +29,7 @@ struct Recovery {
     while true {
       var probe = before
       probe.advance(to: .zero + .seconds((before.now + stride - .zero).wholeSeconds))
-      if Self.has(trouble, probe), probe.now < end {
+      if !Self.troubles(of: probe, besides: lasting).isEmpty, probe.now < end {
         before = probe
         if !isNarrowing { stride = stride + stride }
       } else if stride > .seconds(1) {
@@ -45,26 +43,39 @@ struct Recovery {
 
   /// Nil unless it is the work of CoreDNS, whose own pods have no steps.
   func step(in timeline: Timeline) -> Step? {
-    guard trouble == .lookupsFail || trouble == .noDNS else { return nil }
-    let phrase = Phrase("answer", "lookups again")
+    guard let trouble = passing.first(where: { $0 == .lookupsFail || $0 == .noDNS }) else {
+      return nil
+    }
+    let pods = timeline.world.objects(.pod, in: "kube-system", prefix: "coredns")
+    let isReplaced = pods.contains {
+      $0.pod?.isUp == true && start.world.object(.pod, $0.key) == nil
+    }
+    let phrase = Phrase(
+      "answer", "lookups again", because: isReplaced ? "a new pod of it is ready" : nil)
     return Step(
       .other(phrase, topic: trouble.brief, isTrouble: false), by: .dns,
       record: TraceID(timeline.world.trace.total), at: timeline.now)
   }
 
-  private static func has(_ trouble: Trouble, _ timeline: Timeline) -> Bool {
-    Triage(timeline.world).list.all.contains { $0.isLike(trouble) }
-  }
-
-  private static func health(of timeline: Timeline) -> ClusterHealth {
-    var health = ClusterHealth()
-    health.update(timeline.world, timeline.world.observe())
-    return health
+  private static func troubles(of timeline: Timeline, besides lasting: [Trouble]) -> [Trouble] {
+    Triage(timeline.world).list.all.filter { trouble in
+      switch trouble {
+      // A lost pod only seems to return, when the trace drops its record.
+      case .lostPod, .awaitsReaction: false
+      default: !lasting.contains(where: trouble.isLike)
+      }
+    }
   }
 }
 
 extension ClusterSession {
-  /// When the main trouble ends, if it does so without any step.
+  /// Whether nothing changes any more unless the user acts.
+  package var isAtRest: Bool {
+    guard case .quiet(let span) = outlook else { return false }
+    return span >= Outlook.horizon && recoveryTime == nil
+  }
+
+  /// When the troubles end that do so without any step.
   package var recoveryTime: Tick? {
     foresight.lookAhead?.recoveryTime.flatMap { $0 > timeline.now ? $0 : nil }
   }

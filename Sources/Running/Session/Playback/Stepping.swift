@@ -17,6 +17,7 @@ extension ClusterSession {
     runAhead(by: Outlook.horizon, while: hasTime)
     let hasWaitingCommand = jobs.waiting.contains(where: \.isAwaited)
     answerChange()
+    explainIdleFault()
     switch outlook {
     case .step(let goal, _):
       passStepping.close()
@@ -36,7 +37,9 @@ extension ClusterSession {
       let isWell =
         timeline.world.convergence().missing.isEmpty
         && timeline.world.usersReach?.percent ?? 100 == 100
-      let advice = isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
+      var advice = isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
+      if !timeline.world.activeFaults.isEmpty { advice = "press H to heal the cluster" }
+      if let offer = idleFault?.offer { advice = "press x to " + offer.title }
       say("no step comes in the next \(span.humanDuration): \(advice)")
     case .repeats:
       seek = nil

@@ -18,8 +18,6 @@ package struct EtcdCluster: Sendable {
   var forcedFrom: LookupTable<UInt64, UInt64> = LookupTable()
   /// How many times a restore has replaced the store.
   package var restoreCount: Int = 0
-  /// How many records tell that a candidate has found its leader. The digest does not count them.
-  var returnRecords: UInt64 = 0
   /// The hosts that have received the latest restore.
   var restoredHosts: [String] = []
   /// The latest restore and its decoded snapshot, which the other members' restores reuse.

@@ -79,7 +79,7 @@ extension World {
     let host = hosts[processes[id].host].name
     let follows = Note.MemberEvent.follows(leader: memberName(leader), term: event.term)
     _ = record(Note(.leadership, nil, .member(host, follows)), by: id, cause: cause)
-    etcd.returnRecords += 1
+    undigestedRecords += 1
   }
 
   /// The evidence for an alarm: the database would exceed its quota, or differs from the other

@@ -160,13 +160,7 @@ extension World {
     setState(of: id, to: .running)
     processes[id].startedAt = now
     if process.incarnation > 0 { processes[id].restarts += 1 }
-    var cause = cause
-    if process.role != .user && process.role != .cloud && process.role != .loadBalancer {
-      let host = hosts[process.host].name
-      cause = record(
-        Note(.lifecycle, nil, .process(process.role.name, host: host, .started)), by: id,
-        cause: cause)
-    }
+    let cause = recordStart(of: process, cause: cause)
     processes[id].startedBy = cause
     processes[id].container?.starts += 1
     containerChanged(id, cause: cause)
@@ -208,6 +202,22 @@ extension World {
     case .cloud, .user: break
     }
     resumeComponents(after: id, cause: cause)
+  }
+
+  /// Returns the cause of what the process does next.
+  ///
+  /// - Parameter process: as it was before the start.
+  private mutating func recordStart(of process: Process, cause: TraceID) -> TraceID {
+    guard process.role != .user, process.role != .cloud else { return cause }
+    let host = hosts[process.host]
+    let isBoot = process.startedAt <= host.poweredAt
+    if process.role == .loadBalancer {
+      guard !isBoot else { return cause }
+      undigestedRecords += 1
+    }
+    let start: Note.ProcessStart = isBoot ? .atBoot : .again(delay: process.backoff)
+    let note = Note(.lifecycle, nil, .process(process.role.name, host: host.name, .started(start)))
+    return record(note, by: process.id, cause: cause)
   }
 
   /// Handles the control events that the engine schedules for itself.

@@ -34,7 +34,8 @@ struct Bystanders {
     return Circumstances(
       motive: own?.motive, change: own?.change, objects: bystanders.found,
       turn: world.spec.takesTurns ? world.turns.current?.began ?? world.now : nil,
-      isCommandUnderWay: !world.user.waiting.isEmpty)
+      isCommandUnderWay: !world.user.waiting.isEmpty,
+      lacked: FailedDependency.behind(note, by: process, in: world))
   }
 
   private static func entriesBehind(_ id: ProcessID, in world: World) -> Int {

@@ -35,7 +35,7 @@ extension World {
       digest.combine(nodes[host]?.seenVersion ?? 0)
       nodes[host]?.shells?.digest(into: &digest)
     }
-    digest.combine(trace.total - etcd.returnRecords)
+    digest.combine(trace.total - undigestedRecords)
     return digest
   }
 }

@@ -56,6 +56,8 @@ public struct World: Sendable {
   package var faultState: FaultState = FaultState()
   package var heartbeats: Heartbeats = Heartbeats()
   package internal(set) var passes: PassLog = PassLog()
+  /// How many records were made only to be told, and so do not count in the digest.
+  var undigestedRecords: UInt64 = 0
   @Shared package var turns: Turns = Turns()
   /// The changes lost in each restore, in order. Members restored together share the first one's
   /// report.

@@ -22,6 +22,8 @@ struct Calm {
     let remarks = [outsideLeaders, FaultRemark(world: world).newest, closedNodes]
     var forms = [[verdict] + readyPods, [verdict]]
     if let remark = remarks.compactMap(\.self).first {
+      // Beside a fault, that verdict would read as if the fault did no harm.
+      if unfinished.isEmpty, !world.activeFaults.isEmpty { forms = [] }
       forms = (forms + [readyPods, []]).map { [remark] + $0 }
     }
     return forms.compactMap(Assertion.init(joining:))

@@ -46,6 +46,19 @@ package struct ClusterHealth: Sendable {
     present = Present(health: self, world: world, observation: observation).forms
   }
 
+  /// Whether all is well, but for a change that a component has yet to look at.
+  package var onlyAwaitsReaction: Bool {
+    if case .awaitsReaction? = main { troubles.count == 1 } else { false }
+  }
+
+  /// For whoever knows that nothing comes of that change.
+  package mutating func expectNoReaction(_ world: World, _ observation: Observation) {
+    assert(onlyAwaitsReaction)
+    troubles = TroubleList()
+    main = nil
+    present = Present(health: self, world: world, observation: observation).forms
+  }
+
   private func isFrozen(_ world: World, _ observation: Observation) -> Bool {
     // Before the first node registers, there is no state that could be frozen.
     guard memory.outage != nil, !world.awaitsInit,
@@ -77,7 +90,7 @@ package struct ClusterHealth: Sendable {
   private func mainTrouble(in world: World) -> Trouble? {
     // NOW names the machines that are down in any case.
     let all = troubles.all.filter { !$0.isDownMachine }
-    guard let worst = all.first else { return troubles.lasting.first }
+    guard let worst = all.first else { return troubles.all.first }
     if case .controlPlane = worst { return worst }
     guard case .request(let request)? = world.recordedInputs.last?.input else { return worst }
     var touched = ObjectReference(request.kind, request.key)

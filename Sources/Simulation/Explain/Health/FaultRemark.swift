@@ -31,7 +31,7 @@ struct FaultRemark {
     let like = faults.filter { $0.target.role == role && $0.effect == fault.effect }.map(\.target)
     let state = fault.effect == .pause ? "paused" : "stopped"
     return Assertion(
-      "\(role.name) is \(state) on \(like.map(\.place).namedMachines).",
+      "\(role == .kubelet ? "The " : "")\(role.name) is \(state) on \(like.map(\.place).namedMachines).",
       .all(like.prefix(Trouble.mostClaimed).map(Claim.fault)))
   }
 
@@ -62,6 +62,7 @@ extension Fault {
       let isHarmless = [.kubeProxy, .scheduler, .controllerManager, .cloudControllerManager]
         .contains(target.role)
       return !isHarmless && names.contains(where: concerns)
+    case .nodes(let names, .lacks): return effect == .shutdown && names.contains(where: concerns)
     case .requests(let reach): return isCut && reach.failure == .unreachable
     default: return false
     }

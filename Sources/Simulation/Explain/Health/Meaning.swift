@@ -18,6 +18,7 @@ struct Meaning {
     case .nodes(let names, .notReady)?, .nodes(let names, .unheard)?: return pods(onLost: names)
     case .workload(let object, .rollingOut)?, .workload(let object, .stalled)?:
       return oldPods(of: object)
+    case .controlPlane(.noLeader(.scheduler))?: return Progress(world: world).unscheduledPods
     case .requests(let reach)? where reach.failure == .noEndpoint:
       return straySelector(of: reach.target)
     default: return nil

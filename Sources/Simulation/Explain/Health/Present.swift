@@ -3,14 +3,8 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// The words of NOW: the machines that are down, the top of the list, and how many entries are left.
+/// The words of NOW: the machines that are down, and the top of the list. The header counts the rest.
 struct Present {
-  /// Words, and the entry of the list that they tell, if there is one.
-  private struct Remark {
-    let words: Assertion
-    var entry: Trouble?
-  }
-
   let health: ClusterHealth
   let world: World
   let observation: Observation
@@ -22,11 +16,11 @@ struct Present {
   var forms: [Assertion] {
     guard let top = health.main else { return Calm(world: world, observation: observation).forms }
     let down = Triage(world).downMachines(besides: [])
+    let starting = health.troubles.onTime.filter(\.isDownMachine)
     let machines = down.filter { !isTold($0, by: top) }.map(words(ofDown:))
-    let others = health.troubles.all.filter { $0 != top && !$0.isDownMachine }
-    func form(_ parts: [Assertion], _ remarks: [Remark] = []) -> Assertion? {
-      let untold = others.filter { other in !remarks.contains { $0.entry == other } }
-      return Assertion(joining: machines + parts + remarks.map(\.words) + count(of: untold))
+    let others = health.troubles.problems.filter { $0 != top }
+    func form(_ parts: [Assertion], _ remarks: [Assertion] = []) -> Assertion? {
+      Assertion(joining: machines + starting.map(\.assertion) + parts + remarks)
     }
     guard !top.isDownMachine else { return [form([])].compactMap(\.self) }
     // A bare name before "worker-2 is off" would say nothing about its object.
@@ -50,6 +44,8 @@ struct Present {
   private func isTold(_ down: Trouble, by top: Trouble) -> Bool {
     switch top {
     case .nodes(let names, .offButReady): return down == .nodes(names, .off)
+    case .nodes(let names, .unheard), .nodes(let names, .notReady):
+      return down == .nodes(names, .cutOff)
     case .controlPlane(.leaderCutOff(let name, _)): return down == .nodes([name], .cutOff)
     case .controlPlane(.noQuorum(let quorum)):
       guard case .onlyMasterOff(let name) = quorum.cause else { return false }
@@ -87,6 +83,19 @@ struct Present {
   }
 
   private func wordings(of top: Trouble, mayOmitState: Bool) -> [Assertion] {
+    if case .nodes(let names, let state) = top, state != .offButReady,
+      let cut = Triage(world).downMachines(besides: []).first(where: { isTold($0, by: top) })
+    {
+      let belief = state == .unheard ? ", but still marked Ready" : " and NotReady"
+      assert(cut == .nodes(names, .cutOff))
+      return [Assertion((cut.clause + belief).asSentence, .all([cut.claim, top.claim]))]
+    }
+    let onTime = health.troubles.onTime
+    if onTime.contains(top),
+      let words = Progress(world: world).words(for: top, heldBy: reason, among: onTime)
+    {
+      return [words]
+    }
     guard let reason else {
       return [top.assertion, Assertion(top.clause.asSentence, top.claim)].unique
     }
@@ -116,30 +125,24 @@ struct Present {
   // MARK: The rest
 
   /// What may follow the top entry, from most to nothing. Failing requests matter most.
-  private func remarks(among others: [Trouble]) -> [[Remark]] {
+  private func remarks(among others: [Trouble]) -> [[Assertion]] {
     let meaning = Meaning(health: health, world: world, observation: observation).assertion
-    let meant = meaning.map { [Remark(words: $0)] } ?? []
+    let meant = meaning.map { [$0] } ?? []
     guard let traffic = others.first(where: \.isTraffic) else {
       return meant.isEmpty ? [[]] : [meant, []]
     }
-    var told = [Remark(words: traffic.assertion, entry: traffic)]
+    var told = [traffic.assertion]
     if case .requests(let reach) = traffic {
-      told.append(Remark(words: Assertion(reach.clause.asSentence, traffic.claim), entry: traffic))
+      told.append(Assertion(reach.clause.asSentence, traffic.claim))
     }
     return (meant.isEmpty ? [] : [meant + told.prefix(1)]) + told.map { [$0] } + [[]]
-  }
-
-  private func count(of untold: [Trouble]) -> [Assertion] {
-    guard !untold.isEmpty else { return [] }
-    let claims = untold.prefix(Trouble.mostClaimed).map(\.claim)
-    return [Assertion("(+\(untold.count) more)", .all(claims))]
   }
 }
 
 extension Trouble {
   var isDownMachine: Bool {
     switch self {
-    case .nodes(_, .off), .nodes(_, .cutOff): true
+    case .nodes(_, .off), .nodes(_, .cutOff), .nodes(_, .starting): true
     default: false
     }
   }

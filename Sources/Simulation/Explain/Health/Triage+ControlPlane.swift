@@ -65,12 +65,26 @@ extension Triage {
       let host = world.hosts[process.host]
       guard host.isPowered, !host.isRemoved, !world.isCutOff(host.id) else { return nil }
       if process.role == .kubeProxy, !world.hasJoined(host.id) { return nil }
-      if state == .leaderless, observation.etcdVacancy != nil { return nil }
+      if state == .leaderless, observation.etcdVacancy != nil || isAboutToHearLeader(process) {
+        return nil
+      }
       // A component that a program outside stands in for is meant to be stopped.
       let isElected = [.scheduler, .controllerManager].contains(process.role)
       if isElected, world.outsideLeader(of: process.role) != nil { return nil }
       return .component(process.role, host: host.name, state)
     }
+  }
+
+  /// A member that takes part in an election learns the result a moment later.
+  private func isAboutToHearLeader(_ process: Process) -> Bool {
+    let own = world.etcd.members[process.index]
+    guard own.role != .candidate else { return true }
+    return own.role == .follower
+      && world.processes.etcd.map { world.processes[$0] }.contains { other in
+        let member = world.etcd.members[other.index]
+        return other.isRunning && member.role == .leader && member.term == own.term
+          && world.isOpen(other.host, process.host)
+      }
   }
 
   /// Only the user can store such a value.

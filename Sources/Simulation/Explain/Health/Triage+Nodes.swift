@@ -104,7 +104,7 @@ extension Triage {
 extension Trouble.NodeState {
   fileprivate var isOutstanding: Bool {
     switch self {
-    case .off, .cutOff, .condition, .lacks: false
+    case .off, .cutOff, .condition, .lacks, .starting: false
     case .offButReady, .unheard, .unregistered, .notReady, .uninitialized, .joining, .leaving: true
     }
   }

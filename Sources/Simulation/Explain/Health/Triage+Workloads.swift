@@ -48,11 +48,21 @@ extension Triage {
         dns.status.availableReplicas == 0, dns.spec.replicas != 0
       {
         list.outstanding.append(.noDNS)
-      } else if !isOnlyOnLostNodes(object, trouble, pods, observation) {
+      } else if concernsUser(object, pods), !isOnlyOnLostNodes(object, trouble, pods, observation) {
         list.add(trouble, isOutstanding: isOutstanding(trouble, of: object, pods))
       }
     }
     return list
+  }
+
+  /// The cluster's own pods count if the user has touched them, or if they keep failing. What their
+  /// absence does to the application has entries of its own.
+  private func concernsUser(_ object: APIObject, _ pods: [Pod]?) -> Bool {
+    guard object.key.isSystemComponent, object.metadata.generation <= 1 else { return true }
+    let keepsFailing = pods?.contains {
+      $0.component == nil && PodSummary($0).status == "CrashLoopBackOff"
+    }
+    return keepsFailing == true || world.isUsersSubject(object.key)
   }
 
   private enum Rank: Comparable { case networkPlugin, users, system }

@@ -45,6 +45,14 @@ package struct Triage {
   func list(_ observation: Observation, waits: [Wait], memory: inout Memory) -> TroubleList {
     refresh(&memory, observation, waits)
     guard !world.isPlanted(.presentUntold) else { return TroubleList() }
+    var list = entries(observation, memory: &memory)
+    guard !list.isEmpty, !observation.isLarge else { return list }
+    list = StartingMachines(in: world).fold(list)
+    list.onTime = Progress(world: world).onTime(among: list.all)
+    return list
+  }
+
+  private func entries(_ observation: Observation, memory: inout Memory) -> TroubleList {
     let gravest = [emptiedEtcd, memory.outage, ControlPlaneDiagnosis(world).alarm]
     var list = TroubleList(
       outstanding: gravest.compactMap { $0.map(Trouble.controlPlane) }, lasting: memory.traffic)

@@ -20,6 +20,8 @@ package enum Trouble: Sendable, Equatable {
     /// The cloud controller manager has yet to remove its taint.
     case uninitialized
     case joining, leaving
+    /// It has just been powered on, and its components are coming up.
+    case starting
   }
 
   package enum ComponentState: Sendable { case down, misconfigured, notReady, leaderless }

@@ -7,6 +7,10 @@ package struct TroubleList: Sendable {
   /// What is wrong although no controller may have anything to do about it.
   package internal(set) var lasting: [Trouble] = []
 
+  /// Those of both that only take their usual time, such as a pod that is starting.
+  package internal(set) var onTime: [Trouble] = []
+
+  package var problems: [Trouble] { all.filter { !onTime.contains($0) } }
   package var all: [Trouble] { outstanding + lasting }
   package var count: Int { outstanding.count + lasting.count }
   package var isEmpty: Bool { count == 0 }

@@ -91,7 +91,8 @@ extension Trouble {
 
   private static func predicate(ofStatus status: String) -> String {
     switch status {
-    case "Pending", "ContainerCreating": "is not running yet"
+    case "Pending": "is Pending"
+    case "ContainerCreating": "is not running yet"
     case "Running": "is not available"
     default: "shows " + status
     }
@@ -110,6 +111,7 @@ extension Trouble.NodeState {
     case .notReady: "NotReady"
     case .condition(let type): type
     case .uninitialized: "not initialized"
+    case .starting: "starting"
     case .joining: "joining etcd"
     case .leaving: "being removed"
     }
@@ -121,10 +123,11 @@ extension Trouble.NodeState {
     return switch self {
     case .offButReady: "\(nodes) \(verb) off, but still marked Ready"
     case .unheard: "\(nodes) \(verb) silent, but still marked Ready"
-    case .lacks(let role): "\(role.name) does not run on \(nodes)"
+    case .lacks(let role): "\(role == .kubelet ? "the " : "")\(role.name) does not run on \(nodes)"
     case .condition(let type): "\(nodes) \(names.count == 1 ? "has" : "have") \(type)"
     case .uninitialized: "\(nodes) \(verb) waiting for the cloud controller manager"
-    case .off, .cutOff, .unregistered, .notReady, .joining, .leaving: "\(nodes) \(verb) \(brief)"
+    case .off, .cutOff, .unregistered, .notReady, .joining, .leaving, .starting:
+      "\(nodes) \(verb) \(brief)"
     }
   }
 }

@@ -82,6 +82,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
       case .onlyMasterOff(let name): "\(name), the only master, is off"
       case .kubeletDown(let name): "the kubelet on \(name) does not run"
       case .fullDisk(let name): "etcd keeps exiting on \(name), whose disk is full"
+      case .membersDown where quorum.voters == 1: "etcd's only member is down"
       case .membersDown: "etcd has \(quorum.healthy) of \(quorum.voters) members and no quorum"
       }
     case .noEtcdLeader: "etcd has no leader"

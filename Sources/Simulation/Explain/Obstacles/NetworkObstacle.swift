@@ -66,12 +66,13 @@ extension Obstacle.Network: OneClause {
     case .sliceLacksPods: "the EndpointSlice does not list the pods yet"
     case .sliceStillLists(let address): "the EndpointSlice still lists \(address) as ready"
     case .stillAnEndpoint(let silent?): "\(silent.long), but its pod is still a ready endpoint"
-    case .stillAnEndpoint(nil): "the pod is a ready endpoint"
+    case .stillAnEndpoint(nil): "a pod that does not answer is still a ready endpoint"
     case .cutOff(let clients, let node):
       "\(clients) cannot reach the pod, which stays ready because its probes run on \(node)"
 
     case .cachesFromBeforeRestore: "caches still hold the state from before the etcd restore"
-    case .staleRules(let proxy): "the rules of \(proxy) are out of date"
+    case .staleRules(let proxy):
+      "the rules of \(proxy.replacing("@", with: " on ")) are out of date"
     case .staleRulesOnNodes(let count): "the rules on \(counted(count, "node")) are out of date"
     case .rulesNotUpdated(let proxy): "\(proxy) has not updated its rules"
     case .onlyLocalNodesAnswer:

@@ -57,10 +57,10 @@ extension Obstacle.Pod: ObstacleWords {
     case .noSandbox: "a pod's sandbox cannot be created"
     case .cannotStop: "a container cannot be stopped"
     case .readinessGate: "a pod waits for its readiness gate"
-    case .mountFails(let error): "a volume cannot be mounted (\(error))"
+    case .mountFails(let error): "a volume failed to mount at the last try (\(error))"
     case .container(let name, let problem): problem.short(container: name)
     case .outlived: long
-    case .statusLags: "a pod's status is out of date"
+    case .statusLags: "a kubelet has yet to report on a pod"
     }
   }
 
@@ -127,6 +127,8 @@ extension Obstacle.ContainerProblem {
     case .notCreated, .waiting("ContainerCreating", _), .waiting("PodInitializing", _):
       "a pod is starting"
     case .cannotPull(let image): "the image \(image) cannot be pulled"
+    // The message stays until the kubelet tries again, even if its cause has gone.
+    case .waiting("CreateContainerConfigError", let message): message + " at the last try"
     case .waiting(let reason, let message): message.isEmpty ? "a pod shows " + reason : message
     case .killedByLiveness: "\(container) has failed its liveness probe"
     case .failsProbe(let kind, let port):

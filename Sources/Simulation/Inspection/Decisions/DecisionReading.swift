@@ -21,7 +21,8 @@ struct DecisionReading {
     let actor = String(step.actor.subject.trimmingPrefix("The "))
     decision = OpenedDecision(
       step: whole, record: step.record,
-      actor: actor.hasCapital ? actor : actor.capitalisedAsName(of: step.role),
+      actor: actor.hasCapital || step.actor == .systemd
+        ? actor : actor.capitalisedAsName(of: step.role),
       subject: names.objects, outcome: step.outcome)
     decision.comparison = step.grounds?.comparison
     decision.saw = sights.summaries
@@ -67,7 +68,7 @@ struct DecisionReading {
       let preemptor = note?.subject.map(objects.target)
       decision.subject = preemptor?.workload ?? preemptor?.reference.key.name ?? ""
       decision.limits = lackOfOwner
-    case .startsInitContainer, .seesInitContainerEnd, .obtains, .updatesVolume,
+    case .startsContainers, .startsInitContainer, .seesInitContainerEnd, .obtains, .updatesVolume,
       .seesStartupProbePass, .countsAsUnready, .reportsReady, .reportsNotReady, .reportsCompleted,
       .seesExit, .seesProbeFail, .stopsContainer, .restarts, .delaysRestart, .failsToPull,
       .failsToStart, .stopsDeletedPod, .removesPod:
@@ -76,6 +77,7 @@ struct DecisionReading {
     case .asksForPreVotes, .campaigns, .leads: readElection()
     case .skipsServer, .usesServer: readHealthChecks()
     case .takesLease, .losesLease: decision.subject = ""
+    case .startsComponents(let components, _): readSupervision(of: components)
     case .bindsVolume: readBinding()
     case .other: readOwnDecision()
     case .evicts: decision.limits = lackOfOwner
@@ -256,6 +258,13 @@ struct DecisionReading {
       Fact("is", "\(behind) \(behind == 1 ? "entry" : "entries") behind the leader's log"),
     ]
     decision.outcome = "follows the leader, to catch up"
+  }
+
+  private mutating func readSupervision(of components: [Step.Component]) {
+    let isProxy = components.contains { $0.role == .kubeProxy }
+    let pods = isProxy ? "the pods of its node running" : "its static pods running"
+    decision.facts = [Fact("keeps", step.role == .kubelet ? pods : "its enabled services running")]
+    decision.facts += statedReason
   }
 
   private mutating func readHealthChecks() {

@@ -34,7 +34,7 @@ extension Step {
     switch kind {
     case .createsReplicaSet, .createsPod, .deletesPod, .releasesPod, .adoptsPod, .reportsRolledOut,
       .reportsReady, .reportsCompleted, .startsInitContainer, .seesInitContainerEnd,
-      .seesStartupProbePass, .restarts, .bindsVolume:
+      .seesStartupProbePass, .restarts, .bindsVolume, .startsContainers:
       true
     case .other: !pods.isEmpty && grounds?.motive?.reconciled?.workload != nil
     default: false

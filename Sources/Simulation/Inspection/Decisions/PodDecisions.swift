@@ -18,6 +18,12 @@ extension DecisionReading {
         decision.facts.append(Fact("sees", "exit code 0"))
         decision.outcome = "counts this container as done"
       }
+    case .startsContainers:
+      guard case .containerStarted(_, let start)? = note?.reason else { return }
+      decision.facts = [
+        Fact("sees", "a new pod on its node"),
+        Fact(start.wasPulled ? "needs" : "has", "the image " + start.image),
+      ]
     case .obtains:
       decision.facts = [Fact("tries", "again, and this time it works")]
     case .updatesVolume: decision.facts = [Fact("keeps", "the volume's files equal to the object")]

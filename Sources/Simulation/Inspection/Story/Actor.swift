@@ -24,6 +24,7 @@ package struct Actor: Sendable, Hashable {
   /// What applies the first manifests, before the user has done anything.
   package static let opening: Actor = Actor("kubectl", "kubectl apply", .singular)
   package static let machine: Actor = Actor("machine", "The machine", .singular)
+  package static let systemd: Actor = Actor("systemd", "systemd", .singular)
   package static let dns: Actor = Actor("CoreDNS", "CoreDNS", .singular)
 
   private static let kinds: [String] = [

@@ -13,6 +13,12 @@ struct Attention: Sendable {
   private var introduced: [Actor: Tick] = [:]
   /// A budget that runs out, and one that recovers, are each told once.
   private var budgetCounts: Set<String> = []
+  /// When the first container of each workload was started in this story.
+  private var firstStarts: [String: Tick] = [:]
+  /// A rollout has so many steps that kube-proxy gets none of its own.
+  private var isRollout: Bool = false
+  /// After a repair, the kube-proxies catch up one by one, and the first stands for all.
+  private var isRepair: Bool = false
   /// When each pod last had a step.
   private var pods: [ObjectKey: Tick] = [:]
 
@@ -31,9 +37,15 @@ struct Attention: Sendable {
     let turn = step.turn ?? step.at
     let hasHadTurn = introduced[step.actor].map { $0 != turn } ?? false
     weighed.isFamiliar = step.canBeSequel && hasHadTurn
+    if case .createsReplicaSet(let set?) = step.kind, set.version != nil { isRollout = true }
+    if isRollout, step.role == .kubeProxy { weighed.isFamiliar = true }
     if step.recountsBudget { weighed.isFamiliar = !budgetCounts.insert(step.form).inserted }
     if !step.isTrouble, step.actor != .user, isAside(step) { weighed.isRepeat = true }
+    if isRepair, step.role == .kubeProxy, hasHadTurn { weighed.isRepeat = true }
     if !weighed.isRepeat, !hasHadTurn { introduced[step.actor] = turn }
+    if step.kind.isContainerStart, let name = step.workloads.first, firstStarts[name] == nil {
+      firstStarts[name] = step.at
+    }
     if pods.count > Self.mostPods { pods = [:] }
     for pod in step.pods { pods[pod] = step.at }
     return weighed
@@ -48,11 +60,19 @@ struct Attention: Sendable {
     commands = commands.filter { step.at - $0.at < Self.aftermath } + [(own, step.at)]
     introduced = [:]
     budgetCounts = []
+    firstStarts = [:]
+    isRollout = false
+    if case .repairs = step.kind { isRepair = true } else { isRepair = false }
   }
 
   private func isAside(_ step: Step) -> Bool {
     if step.kind == .removesPod, let pod = step.pods.first {
       return pods[pod].map { step.at - $0 < Self.promptStop } ?? false
+    }
+    if step.kind.isContainerStart, let first = step.workloads.first.flatMap({ firstStarts[$0] }) {
+      // The report that the pods are ready is the news of a later round.
+      let isLaterRound = step.pods.contains { pods[$0].map { $0 > first } == true }
+      if isLaterRound { return true }
     }
     let isAftermath = commands.contains { $0.id == step.origin }
     return !isAftermath && subject?.isBeside(step) == true

@@ -9,8 +9,20 @@ package struct Clause: Sendable, Equatable {
     let current: Int
     /// Which template of its Deployment a ReplicaSet has, if there have been several.
     let version: Int?
-    /// Whether it is the sum for several workloads.
+    /// Whether it stands for several workloads, of which it has the first one's figures.
     var isSum: Bool = false
+    /// Whether they all differ from their wish by as much.
+    var isEven: Bool = true
+
+    var missing: Int { desired - current }
+
+    fileprivate var text: String {
+      guard isSum else {
+        return "\(version.map { "v\($0)" } ?? "it") wants \(desired) and counts \(current)"
+      }
+      let amount = abs(missing) == 1 ? "one " : "\(abs(missing)) "
+      return "each has \(isEven ? amount : "")too \(missing > 0 ? "few" : "many")"
+    }
   }
 
   /// Nil if it was different for each of several objects.
@@ -30,20 +42,20 @@ package struct Clause: Sendable, Equatable {
   init(state: String) { self.init(one: "it is " + state, several: "they are " + state) }
 
   init(_ tally: Tally) {
-    let owner = tally.version.map { "v\($0)" } ?? "it"
-    self.init(
-      tally.isSum
-        ? "together they want \(tally.desired) and count \(tally.current)"
-        : "\(owner) wants \(tally.desired) and counts \(tally.current)")
+    self.init(tally.text)
     self.tally = tally
   }
 
   /// The same, for a StatefulSet's pod whose claims exist already.
   func keeping(_ claims: [String]) -> Clause {
-    guard let one, !claims.isEmpty else { return self }
+    guard !claims.isEmpty else { return self }
     let noun = claims.count == 1 ? "claim" : "claims"
-    return Clause(
-      one: "\(one). The pod gets the existing \(noun) \(claims.listed)", several: several)
+    return adding("The pod gets the existing \(noun) \(claims.listed)")
+  }
+
+  /// The same, with a sentence about a single object after it.
+  func adding(_ sentence: String) -> Clause {
+    Clause(one: one.map { "\($0). \(sentence)" }, several: several)
   }
 
   func text(isPlural: Bool) -> String? { isPlural ? several : one }
@@ -56,10 +68,11 @@ package struct Clause: Sendable, Equatable {
     }
     // The first count is the one that the controller acted on.
     guard addsWorkload else { return tally.isSum || tally.desired == later.desired ? self : nil }
-    return Clause(
-      Tally(
-        desired: tally.desired + later.desired, current: tally.current + later.current,
-        version: nil, isSum: true))
+    guard tally.missing.signum() == later.missing.signum(), tally.missing != 0 else { return nil }
+    var sum = tally
+    sum.isSum = true
+    sum.isEven = tally.isEven && later.isEven && tally.missing == later.missing
+    return Clause(sum)
   }
 }
 
@@ -72,7 +85,7 @@ extension Clause {
     case .time(let patience): self.init(patience.clause)
     case .labels(let selection): self.init(selection.clause)
     case .scaling(let scaling): self.init(scaling.clause)
-    case .template: self.init("none has the pod template")
+    case .template: self.init("the pod template is new")
     case .room, .ranking: return nil
     }
   }
@@ -144,7 +157,8 @@ extension Clause {
   init?(_ rule: Note.ScalingRule) {
     switch rule {
     case .maxSurge(let limit, _): self.init("maxSurge allows \(counted(limit, "replica")) in all")
-    case .minAvailable(let minimum, _): self.init("\(minimum) must stay available")
+    case .minAvailable(let minimum, let available):
+      self.init("of \(counted(available, "available pod")), \(minimum) must stay")
     case .unavailable: self.init("some of its replicas are not available")
     case .recreate: self.init("the strategy is Recreate")
     case .rolloutComplete: self.init("the new one is complete")

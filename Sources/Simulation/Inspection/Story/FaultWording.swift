@@ -11,9 +11,24 @@ extension Fault {
     case (.host(let name), .pressure(let resource)):
       Phrase("make", "\(name) run out of \(resource.noun)")
     case (.cloud(let name), .powerOff): Phrase("terminate", "the cloud's instance \(name)")
-    case (.process, .stop), (.process, .terminate): Phrase("stop", target.noun)
-    case (.process, .pause): Phrase("pause", target.noun)
-    case (.link(let from, let to, _), .cut): Phrase("cut", "the link from \(from) to \(to)")
+    case (.host(let name), .removeNetwork): Phrase("remove", "the CNI configuration of \(name)")
+    case (.host(let name), .expireCertificates): Phrase("let", "the certificates of \(name) expire")
+    case (.process, .stop): Phrase("stop", subject)
+    case (.process, .terminate): Phrase("stop", subject, because: "it gets SIGTERM")
+    case (.process, .pause): Phrase("pause", subject)
+    case (.process, .removeManifest): Phrase("remove", "the manifest of " + target.noun)
+    case (.process, .overload(let cost)):
+      Phrase("overload", target.noun, because: "each request takes \(cost.text)")
+    case (.link, .cut): Phrase("cut", subject)
+    case (.link, .loss(let percent)): Phrase("make", "\(subject) lose \(percent)% of its packets")
+    case (.link, .flap(let up, let down)):
+      Phrase("make", subject + " flap", because: "\(up.text) up, \(down.text) down")
+    case (.disk(let name), .unsynced):
+      Phrase("crash", "etcd on \(name)", because: "its unsynced writes are lost")
+    case (.disk(let name), .corruptLog): Phrase("corrupt", "etcd's write-ahead log on \(name)")
+    case (.disk(let name), .corruptValue): Phrase("corrupt", "a value in etcd on \(name)")
+    case (.disk(let name), .lost): Phrase("replace", "etcd's disk on \(name) with an empty one")
+    case (.clock, _): Phrase("change", target.noun, because: outcome)
     case (.container(let pod, _), .crash): Phrase("crash", "a container of \(pod.name)")
     case (.container(let pod, _), .oomKill):
       Phrase("make", "a container of \(pod.name) run out of memory")
@@ -35,6 +50,7 @@ extension Fault {
     switch effect {
     case .pressure(let resource): "\(target.noun) is short of \(resource.noun)"
     case .expireCertificates: "the certificates of \(target.noun) have expired"
+    case .terminate: "\(target.noun) is stopped"
     case .shutdown: "\(target.noun) is shutting down"
     case .cut where target.kind == .link: "\(subject) is cut"
     case .delay, .slow: "\(subject) is slow"
@@ -68,9 +84,12 @@ extension Fault {
     }
   }
 
-  private var subject: String {
-    guard case .link(let from, let to, _) = target else { return target.noun }
-    return "the link from \(from) to \(to)"
+  var subject: String {
+    if let role = target.role, role == .kubelet || role == .loadBalancer {
+      return "the \(role.longName) on \(target.place)"
+    }
+    guard case .link(let from, let to, let isOneWay) = target else { return target.noun }
+    return isOneWay ? "the link from \(from) to \(to)" : "the link between \(from) and \(to)"
   }
 
   /// The words for ending it.
@@ -79,10 +98,15 @@ extension Fault {
     case (.host(let name), .powerOff), (.host(let name), .shutdown), (.zone(let name), .powerOff):
       Phrase("power", "on \(name)")
     case (.host(let name), .cut), (.zone(let name), .cut): Phrase("reconnect", name)
-    case (.link(let from, let to, _), _): Phrase("repair", "the link from \(from) to \(to)")
-    case (.process, .stop), (.process, .terminate): Phrase("allow", target.noun + " to start")
-    case (.process, .pause): Phrase("resume", target.noun)
-    default: Phrase("repair", target.noun)
+    case (.cloud(let name), _): Phrase("bring", "back the cloud's instance \(name)")
+    case (.host(let name), .pressure(let resource)): Phrase("free", "\(resource.noun) on \(name)")
+    case (.host(let name), .removeNetwork): Phrase("put", "back the CNI configuration of \(name)")
+    case (.host(let name), .expireCertificates): Phrase("renew", "the certificates of \(name)")
+    case (.process, .removeManifest): Phrase("put", "back the manifest of " + target.noun)
+    case (.process, .overload): Phrase("end", "the overload of " + target.noun)
+    case (.process, .stop), (.process, .terminate): Phrase("allow", subject + " to start")
+    case (.process, .pause): Phrase("resume", subject)
+    default: Phrase("repair", subject)
     }
   }
 }

@@ -3,9 +3,10 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
   package let base: String
 
   private static let irregularPasts: KeyValuePairs<String, String> = [
-    "be": "were", "bind": "bound", "break": "broke", "find": "found", "cut": "cut",
+    "be": "were", "bind": "bound", "break": "broke", "bring": "brought", "find": "found",
+    "cut": "cut",
     "drop": "dropped", "get": "got",
-    "give": "gave",
+    "give": "gave", "have": "had", "let": "let",
     "lose": "lost", "make": "made", "put": "put", "reset": "reset", "run": "ran", "send": "sent",
     "set": "set", "shut": "shut", "stop": "stopped", "take": "took", "write": "wrote",
   ]
@@ -14,6 +15,7 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
 
   var thirdPerson: String {
     if base == "be" { return "is" }
+    if base == "have" { return "has" }
     if endsInConsonantAndY { return base.dropLast() + "ies" }
     return base + (Self.takesEs(base[...]) ? "es" : "s")
   }

@@ -29,6 +29,9 @@ struct Repeats: Sendable {
   /// How often each form has been told since the user last acted.
   private var told: [String: Int] = [:]
   private var lastCommand: TraceID?
+  private var swings: Set<Trouble> = []
+  /// When each member last asked for pre-votes. It goes on with that, whatever the user does.
+  private var canvasses: [String: Tick]
 
   /// Only a controller's retry waits longer. A trouble that has not been seen for this time is over.
   static let longestBackoff: Span = .minutes(6)
@@ -37,13 +40,23 @@ struct Repeats: Sendable {
   private static let backOffsShown: Int = 3
   private static let mostRemembered: Int = 4_000
 
+  /// Longer than an election timeout.
+  private static let canvassGap: Span = .seconds(3)
+
+  init(canvasses: [String: Tick] = [:]) { self.canvasses = canvasses }
+
   /// Returns whether the step is a repeat.
   mutating func note(_ step: Step) -> Bool {
     let isNewAction = step.command != nil && step.command != lastCommand
-    if isNewAction || troubles.count + latest.count > Self.mostRemembered { self = Repeats() }
+    if isNewAction, step.isTrouble, step.pods.isEmpty {
+      // A command that has failed changes nothing.
+      troubles = troubles.filter { $0.key.form != step.form }
+    } else if isNewAction || troubles.count + latest.count > Self.mostRemembered {
+      self = Repeats(canvasses: canvasses)
+    }
     lastCommand = step.command ?? lastCommand
     forgetTroubles(endedBy: step)
-    let isRepeat = step.isTrouble ? lasts(step) : isUnchanged(step)
+    let isRepeat = step.isTrouble ? lasts(step) : isUnchanged(step) || swingsAgain(step)
     for target in step.targets { latest[target.reference] = step }
     let isPartOfLoop = followPods(step, isRepeat: isRepeat)
     guard step.kind == .delaysRestart, let pod = step.pods.first else {
@@ -75,17 +88,36 @@ struct Repeats: Sendable {
   }
 
   private mutating func lasts(_ step: Step) -> Bool {
-    let objects: [ObjectReference?] = step.targets.isEmpty ? [nil] : step.targets.map(\.reference)
+    if step.kind == .asksForPreVotes,
+      let last = canvasses.updateValue(step.at, forKey: step.host), step.at - last < Self.canvassGap
+    {
+      troubles[Trouble(form: step.form, object: nil)] = last
+    }
+    var objects: [ObjectReference?] = step.targets.isEmpty ? [nil] : step.targets.map(\.reference)
+    // A controller that cannot reach the cloud fails for one node after another.
+    if case .failsToReconcile = step.kind, objects[0]?.kind == .node { objects = [nil] }
+    let form =
+      step.form + step.kind.startedComponents.map { " \($0.role.name) \($0.host)" }.joined()
     let seen = objects.map {
-      troubles.updateValue(step.at, forKey: Trouble(form: step.form, object: $0))
+      troubles.updateValue(step.at, forKey: Trouble(form: form, object: $0))
     }
     var lifetime = Self.longestBackoff
     if case .failsToReconcile = step.kind { lifetime = Self.longestWorkQueueBackoff }
+    // A component may take minutes to fail again after its back-off.
+    if step.targets.isEmpty { lifetime = Self.longestBackoff * 2 }
     return seen.allSatisfy { last in last.map { step.at - $0 < lifetime } ?? false }
+  }
+
+  /// Over a bad link, a member or an API server is lost and found for ever.
+  private mutating func swingsAgain(_ step: Step) -> Bool {
+    guard [.followsLeader, .skipsServer, .usesServer].contains(step.kind) else { return false }
+    return !swings.insert(Trouble(form: step.form, object: step.targets.first?.reference)).inserted
   }
 
   private func isUnchanged(_ step: Step) -> Bool {
     guard step.command == nil, !step.targets.isEmpty else { return false }
+    // An eviction takes two writes, and a pod may have several containers.
+    guard step.kind != .writes(.evict), !step.kind.isContainerStart else { return false }
     return step.targets.allSatisfy { target in
       guard let last = latest[target.reference] else { return false }
       // Each node's kube-proxy makes the same change.
@@ -105,6 +137,7 @@ struct Repeats: Sendable {
       }
       troubles = troubles.filter { !($0.key.object.map(objects.contains) ?? false) }
     case .leads, .takesLease:
+      canvasses[step.host] = nil
       // A member that is cut off goes on asking for votes, whoever leads.
       troubles = troubles.filter { $0.key.object != nil || !$0.key.form.hasSuffix(step.host) }
     default: break

@@ -6,6 +6,9 @@ extension [Note.RouteChange] {
   var phrase: Phrase {
     if let only { return only.phrase }
     let mostNamed = 2
+    if count == mostNamed, allSatisfy({ $0.pods == 0 }) {
+      return Phrase("reject", "requests for " + map(\.service.name).listed)
+    }
     guard count == mostNamed, let first = self[0].pods, let second = self[1].pods, first > 0,
       second > 0
     else { return Phrase("update", "its rules for \(counted(count, "Service"))") }

@@ -55,7 +55,7 @@ extension Step {
     if let origin, like.contains(where: { $0.origin != nil && $0.origin != origin }) {
       return false
     }
-    if kind.isScaling { return true }
+    if kind.isScaling || kind.isContainerStart || !kind.startedComponents.isEmpty { return true }
     let isOneCommand = command != nil && command == first.command
     let addsObject = targets.contains { target in !like.contains { $0.targets.contains(target) } }
     // Each node's kube-proxy makes the same change.

@@ -22,7 +22,7 @@ extension Step {
     case handsBackRole(PlayedRole)
 
     // Workload controllers
-    case createsReplicaSet
+    case createsReplicaSet(NewReplicaSet?)
     /// The ReplicaSet of an earlier template is the new one again, and gets the next number.
     case returnsToVersion(Int, renumbered: Int)
     case scalesReplicaSet(Scaling)
@@ -54,6 +54,8 @@ extension Step {
     case preempts(node: String)
 
     // The kubelet
+    /// With the images that were pulled for them; none unless each container needed a pull.
+    case startsContainers(pulled: [String])
     case startsInitContainer(String, isSidecar: Bool)
     case seesInitContainerEnd(String)
     /// The pod can go on, because something that it lacked is there.
@@ -83,6 +85,8 @@ extension Step {
     case updatesRules([Note.RouteChange])
 
     // The control plane's processes
+    /// A restart follows an exit, after the delay that the kubelet or systemd has chosen.
+    case startsComponents([Component], isRestart: Bool)
     case takesLease
     case losesLease
     case skipsServer
@@ -111,10 +115,23 @@ extension Step {
     package let host: String
   }
 
+  package struct Component: Sendable, Hashable {
+    package let role: Process.Role
+    package let host: String
+  }
+
+  package struct NewReplicaSet: Sendable, Equatable {
+    let replicas: Int
+    /// Which of its Deployment's templates it has; nil for the first, and if that is not recorded.
+    var version: Int?
+  }
+
   package struct Scaling: Sendable, Equatable {
     package var from: Int
     package var to: Int
     package var rule: Note.ScalingRule
+    /// Which of its Deployment's templates the ReplicaSet has, if that is recorded.
+    var version: Int?
   }
 
 }
@@ -128,7 +145,7 @@ extension Step.Kind {
       .delaysRestart, .failsToPull, .failsToStart, .rejectsPod, .reportsNodeProblem, .losesLease,
       .asksForPreVotes, .stepsDown, .warns, .findsNoPod, .countsAsUnready:
       true
-    case .other(_, _, let isTrouble): isTrouble
+    case .other(_, _, let isTrouble), .startsComponents(_, let isTrouble): isTrouble
     default: false
     }
   }
@@ -145,6 +162,13 @@ extension Step.Kind {
 
   var isScaling: Bool { if case .scalesReplicaSet = self { true } else { false } }
 
+  package var isNewReplicaSet: Bool { if case .createsReplicaSet = self { true } else { false } }
+  package var isContainerStart: Bool { if case .startsContainers = self { true } else { false } }
+
+  package var startedComponents: [Step.Component] {
+    if case .startsComponents(let components, _) = self { components } else { [] }
+  }
+
   package var isCreation: Bool { self == .createsPod }
 
   /// Equal for steps that differ only in the pod or, unless they are bad news, in the workload.
@@ -152,6 +176,7 @@ extension Step.Kind {
     let name = target?.reference.key.name ?? ""
     switch self {
     case .other(_, let topic, _): return topic
+    case .failsToReconcile where target?.reference.kind == .node: return "fails to reconcile a node"
     case .scalesReplicaSet(let scaling):
       return "scales \(scaling.setName) \(scaling.to > scaling.from ? "up" : "down")"
     default:
@@ -173,6 +198,10 @@ extension Step.Kind {
       return .picksNode(nodes: nodes.count <= mostNamed ? nodes : nil)
     case (.swapsEndpoints(let first, let some), .swapsEndpoints(let last, let more)):
       return .swapsEndpoints(service: first == last ? first : nil, removed: some + more)
+    case (.startsContainers(let first), .startsContainers(let last)):
+      return .startsContainers(pulled: first.isEmpty || last.isEmpty ? [] : (first + last).unique)
+    case (.startsComponents(let first, let isRestart), .startsComponents(let last, _)):
+      return .startsComponents(first + last.filter { !first.contains($0) }, isRestart: isRestart)
     case (.updatesRules(let first), .updatesRules(let last)):
       return .updatesRules(last.reduce(first) { $0.adding($1) })
     default: return self == other ? self : general
@@ -190,6 +219,9 @@ extension Step.Kind {
     case .swapsEndpoints: .swapsEndpoints(service: nil, removed: 0)
     case .updatesRules: .updatesRules([])
     case .picksNode: .picksNode(nodes: nil)
+    case .createsReplicaSet: .createsReplicaSet(nil)
+    case .startsContainers: .startsContainers(pulled: [])
+    case .startsComponents(_, let isRestart): .startsComponents([], isRestart: isRestart)
     default: self
     }
   }

@@ -136,7 +136,7 @@ extension Step {
       guard !otherHosts.isEmpty else { return [placed] }
       return ["\(actor.subject) on \(otherHosts.count + 1) nodes", actor.subject]
     }
-    let isAboutItsNode = targets.first?.reference.kind == .node
+    let isAboutItsNode = targets.first?.reference.kind == .node || !kind.startedComponents.isEmpty
     let needsPlace = role == .kubelet && !host.isEmpty && !isAboutItsNode
     return needsPlace ? [placed, actor.subject] : [actor.subject]
   }
@@ -145,8 +145,7 @@ extension Step {
   private var repeats: String {
     switch kind {
     case _ where count == 1 || parts.count > 1, .scalesReplicaSet, .runsCommand, .killsProcess,
-      .repairs,
-      .updatesRules:
+      .repairs, .updatesRules, .startsComponents, .startsContainers:
       ""
     // A pod is written to twice before it is gone.
     case .writes(.delete), .writes(.evict): ""

@@ -25,7 +25,8 @@ extension Step.Kind {
     case .repairs(let fault): return fault?.repair ?? Phrase("repair", "every fault")
     case .killsProcess(let process):
       let several = (names.steps > 1 ? String(names.steps) : "several") + " processes"
-      return Phrase("kill", process.map { "\($0.name) on \($0.host)" } ?? several)
+      let one = process.map { Fault(.process(host: $0.host, name: $0.name)).subject }
+      return Phrase("kill", one ?? several)
     case .addsMachine: return Phrase("add", "\(objects) with kubeadm join")
     case .removesMachine: return Phrase("remove", "\(objects) with kubeadm reset")
     case .setsLoad(0): return Phrase("turn", "off the load on \(objects)")
@@ -33,14 +34,18 @@ extension Step.Kind {
     case .takesRole(let role): return Phrase("take", "the place of the \(role.title)")
     case .handsBackRole(let role): return Phrase("give", "the \(role.title) its work back")
 
-    case .createsReplicaSet:
+    case .createsReplicaSet(let set?) where !names.isPlural:
+      let name = set.version.map { "ReplicaSet v\($0)" } ?? "a ReplicaSet"
       return Phrase(
-        "create", "\(names.isPlural ? "ReplicaSets" : "a ReplicaSet") for \(names.workloads)")
+        "create", "\(name) for \(names.workloads), with \(counted(set.replicas, "replica"))")
+    case .createsReplicaSet: return Phrase("create", "ReplicaSets for " + names.workloads)
     case .returnsToVersion(let version, let renumbered):
       return Phrase("return", "\(names.workloads) to v\(version), now called v\(renumbered)")
     case .scalesReplicaSet(let scaling):
       let start = names.areMore ? "further," : "from \(scaling.from)"
-      return Phrase("scale", "\(scaling.setName) of \(names.workloads) \(start) to \(scaling.to)")
+      return Phrase(
+        "scale",
+        "\(scaling.versionName ?? scaling.setName) of \(names.workloads) \(start) to \(scaling.to)")
     case .createsPod: return Phrase("create", objects)
     case .deletesPod: return Phrase("delete", objects)
     case .releasesPod: return Phrase("release", objects)
@@ -51,8 +56,8 @@ extension Step.Kind {
       return Phrase(
         "fail", "to reconcile \(names.workloads)", because: Complaint.refusal(in: error),
         detail: Complaint.withoutPreamble(error))
-    case .addsEndpoint(let service):
-      return Phrase("add", "\(objects) to \(Self.name(ofService: service, else: names.possessive))")
+    case .addsEndpoint(let service?): return Phrase("add", "\(objects) to the Service \(service)")
+    case .addsEndpoint: return Phrase("add", "\(names.summed) to \(names.possessive) Services")
     case .swapsEndpoints(let service, let removed):
       var others = removed == 1 ? "another" : "\(removed) others"
       // The same pods may have left each of several Services.
@@ -62,8 +67,11 @@ extension Step.Kind {
         "\(objects) to \(Self.name(ofService: service, else: names.possessive)), in place of \(others)"
       )
     case .updatesRules(let changes): return changes.phrase
-    case .removesEndpoint(let service):
-      return Phrase("take", "\(objects) out of \(Self.name(ofService: service, else: "several"))")
+    case .removesEndpoint(let service?):
+      return Phrase("take", "\(objects) out of the Service \(service)")
+    case .removesEndpoint:
+      let whose = names.isPlural ? "their" : "several"
+      return Phrase("take", "\(names.summed) out of \(whose) Services")
     case .findsNoPod(let service): return Phrase("write", "no endpoint for the Service \(service)")
     case .bindsVolume:
       return Phrase("give", "\(objects) \(names.isPlural ? "volumes" : "a volume")")
@@ -80,6 +88,9 @@ extension Step.Kind {
       return Phrase("find", "no node for \(objects)", detail: message)
     case .preempts(let node): return Phrase("preempt", "\(objects) on \(node)")
 
+    case .startsContainers(let images):
+      let pull = images.isEmpty || names.isBrief ? "" : "pull \(images.only ?? "the images") and "
+      return Phrase("have", "the runtime \(pull)start \(names.summed)")
     case .startsInitContainer(let name, let isSidecar):
       return Phrase(
         "start", "the \(isSidecar ? "sidecar" : "init container") \(name) in \(objects)")
@@ -105,21 +116,26 @@ extension Step.Kind {
     case .rejectsPod(let message):
       let reason = Complaint.reason(forRejection: message)
       return Phrase("reject", objects, because: reason, detail: message)
-    case .stopsDeletedPod: return Phrase("stop", objects)
+    case .stopsDeletedPod: return Phrase("clear", "away " + objects)
     case .removesPod: return Phrase("remove", objects)
     case .registersNode: return Phrase("register", objects + " with the API server")
     case .reportsNodeReady: return Phrase("report", "\(objects) Ready")
     case .reportsNodeProblem("NotReady", let message):
-      return Phrase("report", "\(objects) NotReady", detail: message)
+      let reason = names.isPlural ? nil : Complaint.reason(forUnreadyNode: message)
+      return Phrase("report", "\(objects) NotReady", because: reason, detail: message)
     case .reportsNodeProblem(let condition, let message):
       return Phrase("report", "\(condition) on \(objects)", detail: message)
 
+    case .startsComponents(let components, let isRestart):
+      return Phrase(isRestart ? "restart" : "start", components.text(isBrief: names.isBrief))
     case .takesLease: return Phrase("take", "the leader's Lease")
     case .losesLease: return Phrase("exit", "as the leader")
     case .skipsServer:
       return Phrase(
         "stop", "sending to \(names.steps > 2 ? "\(names.steps) API servers" : objects)")
-    case .usesServer: return Phrase("send", "to \(objects)")
+    case .usesServer:
+      return Phrase(
+        "start", "sending to \(names.steps > 2 ? "\(names.steps) API servers" : objects)")
     case .asksForPreVotes: return Phrase("ask", "who would vote for it")
     case .campaigns(let term): return Phrase("ask", "for votes in term \(term)")
     case .leads(let term): return Phrase("lead", "term \(term)")
@@ -151,7 +167,27 @@ extension Step.Change {
   }
 }
 
+extension [Step.Component] {
+  /// `etcd and the API server on master-1`, `kube-proxy on 5 machines`.
+  fileprivate func text(isBrief: Bool) -> String {
+    let roles = map(\.role).unique
+    let hosts = map(\.host).unique.sorted()
+    let place = hosts.count > 2 ? "\(hosts.count) machines" : hosts.listed
+    let areAlikeOnAll = roles.count * hosts.count == count
+    let isControlPlane = roles.count > 3 && roles.allSatisfy(\.isControlPlane)
+    if isControlPlane { return "the \(isBrief ? "" : "control plane's ")static pods on \(place)" }
+    let mostNamed = isBrief ? 1 : 3
+    guard areAlikeOnAll, roles.count <= mostNamed else { return "\(count) components on \(place)" }
+    return "\(roles.map { Actor($0).inSentence }.listed) on \(place)"
+  }
+}
+
 extension Step.Scaling {
+  /// As the picture calls it during a rollout.
+  fileprivate var versionName: String? {
+    if case .replicas = rule { nil } else { version.map { "v\($0)" } }
+  }
+
   /// The rule tells which it is. The revisions do not, because a rollback renumbers them.
   var setName: String {
     switch rule {

@@ -22,8 +22,9 @@ struct TargetNames {
   let isPlural: Bool
   private let count: Int
   /// Whether there is no room for more than the kind.
-  private let isBrief: Bool
+  let isBrief: Bool
   private var areNames: Bool = false
+  private var sum: String?
   /// How many like steps there are.
   var steps: Int = 0
   /// The one container that is meant, if it is to be named.
@@ -40,6 +41,9 @@ struct TargetNames {
     guard !isBrief else { return some }
     return "\(some) in \(objects)"
   }
+
+  /// The same as `objects`, but the pods of two workloads are only counted: `3 pods`.
+  var summed: String { sum ?? objects }
 
   var possessive: String { isPlural ? "their" : "its" }
 
@@ -87,6 +91,7 @@ struct TargetNames {
       objects = amount(count)
     } else if owners.count == 2, count == targets.count {
       let share = targets.count { $0.owner == owners[0] }
+      sum = amount(count)
       let rest = count - share == 1 ? "one" : String(count - share)
       objects = "\(amount(share)) of \(owners[0]) and \(rest) of \(owners[1])"
     } else {

@@ -101,6 +101,10 @@ extension ControllerWording {
       Words(
         "fail", "to attach a volume to " + node,
         because: Clause("it is attached to \(holder) (Multi-Attach)"))
+    case .attaches(let node, _):
+      Words("attach", "a volume to " + node, because: Clause("a pod there needs it"))
+    case .detaches(let node, .unmounted):
+      Words("detach", "a volume from " + node, because: Clause("no pod there uses it"))
     case .detaches(let node, .outOfService):
       Words("force-detach", "a volume from " + node, because: Clause("the node is out of service"))
     case .detaches(let node, .timedOut(let wait)):
@@ -109,9 +113,7 @@ extension ControllerWording {
         because: Clause("no unmount was confirmed in " + wait.brief))
     case .createsClaim(let pod): Words("create", "\(object) for an ephemeral volume of pod \(pod)")
     // A binding has a kind of its own, and the others are no steps.
-    case .binds, .requestsVolume, .attaches, .detaches(_, .unmounted), .attached, .detached,
-      .liftsProtection:
-      nil
+    case .binds, .requestsVolume, .attached, .detached, .liftsProtection: nil
     }
   }
 

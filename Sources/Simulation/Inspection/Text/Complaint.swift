@@ -73,6 +73,7 @@ package enum Complaint: Equatable {
       "usage per ": "the namespace's LimitRange forbids it",
       "is being terminated": "its namespace is being deleted",
       "\" cannot ": "no rule allows its request", " is invalid": "its request is invalid",
+      "i/o timeout": "its call times out",
       "is forbidden": "the API server refuses its request",
     ]
     return meanings.first { error.contains($0.key) }?.value ?? error.clipped(to: longestQuote)
@@ -113,11 +114,22 @@ package enum Complaint: Equatable {
     let meanings: KeyValuePairs<String, String> = [
       "PostStartHook": "its first reads from etcd fail",
       "creating storage factory": "it gets no answer from etcd",
+      "already been bootstrapped": "it is still a member, but its data is gone",
       "no space left": "its disk is full",
       "WAL": "it cannot use its log", "unknown flag": "it has an unknown flag",
       "no such file": "a file is missing", "permanently removed": "it is no longer a member",
     ]
     return meanings.first { error.contains($0.key) }?.value
+  }
+
+  /// Why a kubelet reports its node NotReady, as a short clause.
+  static func reason(forUnreadyNode message: String) -> String? {
+    let meanings: KeyValuePairs<String, String> = [
+      "runtime is down": "its container runtime does not answer",
+      "PLEG is not healthy": "its container runtime does not answer",
+      "network not ready": "its pod network is not set up",
+    ]
+    return meanings.first { message.contains($0.key) }?.value
   }
 
   /// What an HTTP status means, as a short clause.

@@ -21,6 +21,8 @@ package struct Reach: Sendable, Hashable {
   package fileprivate(set) var isAssumed: Bool = false
   /// Why kube-proxy has no endpoint to send to.
   fileprivate var gap: Gap = .noneReady
+  /// A node whose rules still name a pod that no longer exists.
+  fileprivate var staleNode: String?
   /// Another of the target's ports or routes does better.
   fileprivate var isPartial: Bool = false
 
@@ -212,7 +214,17 @@ extension World {
     }
     var reach = Reach(service.reference, path, groups.isEmpty ? [[.unreachable]] : groups)
     if reach?.failure == .noEndpoint { reach?.gap = gap(of: service, at: port) }
+    if reach?.failure == .refused || reach?.failure == .unreachable {
+      reach?.staleNode = entries.first { namesMissingPod(of: service, on: $0) }.map {
+        hosts[$0].name
+      }
+    }
     return reach
+  }
+
+  private func namesMissingPod(of service: Service, on node: HostID) -> Bool {
+    let pods = proxyRules(on: node)?.services[service.key]?.pods ?? []
+    return pods.prefix(Reach.sampled.endpoints).contains { object(.pod, $0) == nil }
   }
 
   private func gap(of service: Service, at port: ServicePort) -> Reach.Gap {
@@ -258,7 +270,8 @@ extension Reach {
   }
 
   package var reason: String {
-    switch failure {
+    if let staleNode { return "the rules on \(staleNode) still name a pod that is gone" }
+    return switch failure {
     case .refused: "they reach a pod that is not listening"
     case .noEndpoint where gap == .notInRules: "kube-proxy has no route to its pods"
     case .noEndpoint where gap == .noSuchPort: "its ready endpoints lack the port that it names"

@@ -80,6 +80,8 @@ extension Scene {
       switch step.kind {
       // A script takes a component away, or brings it in, behind the scenes.
       case .takesRole, .handsBackRole: return false
+      case .startsComponents(let started, _) where !started.contains { draws($0.role) }:
+        return false
       default: break
       }
       let names = workloads.map { String($0.drop { $0 != "/" }.dropFirst()) }

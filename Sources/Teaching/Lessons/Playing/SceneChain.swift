@@ -82,7 +82,9 @@ extension Step {
     switch kind {
     case _ where isTrouble || actor == .user: 0
     case .createsPod, .evicts, .preempts, .marksNotReady, .leads, .reportsRolledOut: 0
-    case .updatesRules, .removesPod, .startsInitContainer, .seesInitContainerEnd, .campaigns: 4
+    case .updatesRules, .removesPod, .startsInitContainer, .seesInitContainerEnd, .campaigns,
+      .startsContainers, .startsComponents:
+      4
     case .addsEndpoint, .picksNode, .writes(.bind): 3
     case .removesEndpoint, .schedulesEviction, .deletesPod, .reportsReady: 2
     default: 1

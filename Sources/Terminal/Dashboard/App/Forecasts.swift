@@ -19,19 +19,25 @@ extension AppState {
 
   var next: NextWords {
     let outlook = session.outlook.planting(timeline.world)
-    let isAboutSystem = snapshot.health.main?.subject?.key.isSystemComponent == true
     let recovers = session.recoveryTime != nil
     return NextWords(
       outlook: outlook, step: outlook.entry?.remainder(in: timeline.world),
       advice: recovers ? nil : snapshot.health.advice,
       hasClients: !session.clients.isEmpty,
-      concernsSystemPods: isAboutSystem || !observation.faults.isEmpty, isRunning: isRunning,
-      idleChange: session.idleChange)
+      isRunning: isRunning,
+      idleChange: session.idleChange, silence: session.idleFault?.reason,
+      offer: offeredTrial.map { keys.naming("Press x to \($0.title).") }, settles: recovers)
   }
+
+  /// A scenario's steps have the same key.
+  var offeredTrial: FaultTrial? { session.hasStepsLeft ? nil : session.idleFault?.offer }
 
   package mutating func lookAhead(while hasTime: () -> Bool) {
     let isShown = showsOutlook || quiz != nil && !isRunning
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
+    if snapshot.health.onlyAwaitsReaction, case .quiet = session.outlook {
+      snapshot.expectNoReaction(in: timeline.world)
+    }
     guard isQuizzing else { return }
     withMode(\.quiz) { $0.follow($1) }
     run(takeCommands())

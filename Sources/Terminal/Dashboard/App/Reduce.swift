@@ -146,7 +146,7 @@ extension AppState {
     case .whyCluster: act { WhyAnswers(context: $0).openForCluster() }
     case .whatIf: act(WhatIfSheet.open)
     case .runWithout: say("Press w, then press r to replay without the cause")
-    case .doStep: send(.doScenarioStep)
+    case .doStep: perform(offeredTrial.map(FaultActions.run) ?? [.send(.doScenarioStep)])
     case .help where overlays.isEmpty: act { [.open(FirstKeysSheet(in: $0))] }
     case .help: act(HelpSheet.open)
     case .words: perform([Words(on: self).sheet])

@@ -79,6 +79,8 @@ struct Snapshot: Sendable {
     world.masterHosts.map { world.hosts[$0].name }
   }
 
+  mutating func expectNoReaction(in world: World) { health.expectNoReaction(world, observation) }
+
   /// Updates the Event index, for views that show the selected object's Events.
   mutating func readEvents(_ world: World) { events.update(from: world) }
 

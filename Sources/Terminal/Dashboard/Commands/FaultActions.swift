@@ -76,13 +76,30 @@ struct FaultActions: ContextReader {
   var nothingBroken: String {
     if let advice = snapshot.health.staleCacheAdvice { return advice }
     let wrong = (observation.alarmText.map { ["etcd raised \($0)"] } ?? []) + exits.map { $0.words }
-    return wrong.isEmpty
-      ? "nothing is broken" : "no active faults; " + wrong.joined(separator: "; ")
+    let reported = wrong.isEmpty ? [] : [wrong.joined(separator: "; ")]
+    let problems = snapshot.health.troubles.problems.map(\.clause)
+    let rest = Leftovers(session).remarks + reported + problems
+    return rest.first.map { "no active faults; " + $0 } ?? "nothing is broken"
   }
 
   func healAll() -> [LayerAction] {
     let count = observation.faults.count
-    return [count > 0 ? .send(.healAll(count: count)) : .say(nothingBroken)]
+    let leftovers = Leftovers(session)
+    guard count > 0 else {
+      return [leftovers.undoing.isEmpty ? .say(nothingBroken) : .enter(leftovers.undoing)]
+    }
+    let healing = LayerAction.send(.healAll(count: count))
+    guard let rest = leftovers.remarks.first else { return [healing] }
+    // kubectl may work only once the healed machines are back.
+    let advice = leftovers.undoing.isEmpty ? "" : ": press H again"
+    return [.send(.apply(.healAll, notice: "\(counted(count, "fault")) healed; \(rest)\(advice)"))]
+  }
+
+  static func run(_ trial: FaultTrial) -> [LayerAction] {
+    switch trial.action {
+    case .kubectl(let line): [.apply(.submit(line))]
+    case .inputs(let inputs): inputs.map { .send(.apply($0, notice: "you " + trial.title)) }
+    }
   }
 
   // MARK: Commands

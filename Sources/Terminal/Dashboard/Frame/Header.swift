@@ -115,12 +115,15 @@ struct Header {
     guard !hasLostQuorum, state.observation.alarms.isEmpty else { return ([], []) }
     let health = state.snapshot.health
     var verdict = Statement("settling")
+    // At a pause, the copy that runs ahead knows that the quiet lasts.
+    let isAtRest = !state.isRunning && state.session.isAtRest
+    if isAtRest { verdict = Statement("converged", [.nothingMissing]) }
     if health.isConverged { verdict = Statement("converged", [.converged]) }
     if !health.troubles.outstanding.isEmpty { verdict = Statement("not converged") }
-    var role: Role = health.isConverged ? .ok : .pending
-    if !health.isWell { role = .warn }
+    var role: Role = health.isConverged || isAtRest ? .ok : .pending
+    if !health.troubles.problems.isEmpty { role = .warn }
     // The sign says that something is wrong which no controller has to do anything about.
-    let isMarked = health.troubles.outstanding.isEmpty && !health.isWell
+    let isMarked = health.troubles.outstanding.isEmpty && role == .warn
     let word = (isMarked ? theme.glyphs.warn + " " : "") + verdict.text
     let troubles = health.troubles.all
     let mostTroubles = isBrief || state.isPuzzling ? 0 : min(troubles.count, 3)
@@ -134,8 +137,9 @@ struct Header {
       if count == 1 || count == troubles.count { forms.append(("\(word): \(list)", shown)) }
       if count == 1 { forms.append((list, shown)) }
     }
-    if !troubles.isEmpty, !state.isPuzzling {
-      forms.append(("\(word)  \(counted(troubles.count, "problem"))", []))
+    let problems = health.troubles.problems
+    if !problems.isEmpty, !state.isPuzzling {
+      forms.append(("\(word)  \(counted(problems.count, "problem"))", []))
     }
     let form = forms.first { TextWidth.of($0.text) <= forTroubles } ?? (word, [])
     guard TextWidth.of(form.text) <= columns else { return ([], []) }

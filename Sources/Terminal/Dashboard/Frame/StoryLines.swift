@@ -188,7 +188,11 @@ struct StoryLines {
       let plain = step.captionsWithoutReason
       return forms(step).first(where: plain.contains) ?? step.caption
     }
-    return [bare.dropFirst().reduce(bare[0]) { $0.followed(by: $1) }] + own
+    let withLastReason = bare.dropLast() + others.suffix(1).flatMap { forms($0).prefix(1) }
+    let joined = [Array(withLastReason), bare].map { parts in
+      parts.dropFirst().reduce(parts[0]) { $0.followed(by: $1) }
+    }
+    return joined + own
   }
 
   private func present(_ canvas: inout Canvas) -> Line {
@@ -211,7 +215,8 @@ struct StoryLines {
 
   private func mood(_ context: ScreenContext) -> Role {
     guard !context.isBooting else { return .pending }
-    guard context.snapshot.health.isWell else { return .warn }
+    let troubles = context.snapshot.health.troubles
+    guard troubles.isEmpty else { return troubles.problems.isEmpty ? .pending : .warn }
     // A cordon may be what is left of a drain that has given up.
     let isUnfinished =
       context.runningCommand != nil || context.observation.nodes.contains(where: \.isCordoned)

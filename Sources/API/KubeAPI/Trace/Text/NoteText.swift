@@ -76,7 +76,7 @@ extension Note {
     case .podTerminated: "pod \(key) is terminated"
     case .orphanedPodKilled: "kills pod \(key): it no longer exists in the API"
     case .addressAssigned(let ip): "sandbox of pod \(key) has the address \(ip)"
-    case .containerStarted(let container): "container \(container) of pod \(key) started"
+    case .containerStarted(let container, _): "container \(container) of pod \(key) started"
     case .containerExited(let container, let code, let reason, _):
       "container \(container) of pod \(key) exited with code \(code) (\(reason))"
     case .containerKilled(let container, let reason):

@@ -190,7 +190,8 @@ extension Step {
   /// Whether its reason goes without saying.
   fileprivate var isRoutine: Bool {
     switch kind {
-    case .picksNode, .reportsReady, .addsEndpoint, .updatesRules, .removesPod: true
+    case .picksNode, .reportsReady, .addsEndpoint, .updatesRules, .removesPod, .startsContainers:
+      true
     default: false
     }
   }

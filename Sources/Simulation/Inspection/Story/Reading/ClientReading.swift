@@ -30,6 +30,13 @@ extension RecordReading {
       request = world.trace.chain(from: entry.cause, limit: 2)
         .prefix { note.kind != .write || $0.record.note.kind != .write }
         .first { $0.record.note.sender != nil }
+      // An exec writes nothing. A component's write may follow from it, and is still its own.
+      if note.kind == .write, ActionText.author(of: note) == .kubelet,
+        case .request(let sent)? = request.flatMap({ world.recordedInput(of: $0.id) })?.input,
+        sent.isConnection
+      {
+        return nil
+      }
       guard let sender = name ?? request?.record.note.sender else {
         guard ActionText.author(of: note) == .user else { return nil }
         actor = user

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Kubelet
 import KubeAPI
 
 // The records of the scheduler, of etcd's members, and of processes.
@@ -30,8 +31,11 @@ extension RecordReading {
   // MARK: Processes
 
   var outcomeOfLeadership: Outcome {
-    guard let role = process?.role, role != .cloudControllerManager else { return .housekeeping }
-    guard note.isElectionWin else { return .step(Draft(.losesLease, comparing: compared)) }
+    guard let role = process?.role else { return .housekeeping }
+    guard note.isElectionWin else {
+      let because = lacked.map { Clause("it cannot renew its Lease, since " + $0.ofLeader) }
+      return .step(Draft(.losesLease, comparing: compared, because: because))
+    }
     return .step(Draft(.takesLease, comparing: compared, claims: [.leads(role, on: host)]))
   }
 
@@ -42,23 +46,64 @@ extension RecordReading {
     case .killed: return other(Phrase("be", "killed"))
     case .syncedRules(_, _, let changes): return outcome(of: changes)
     case .exited(let code, let error):
-      guard process?.role != .cloudControllerManager else { return .housekeeping }
-      guard !Complaint.isLostLease(error) else { return .partOfStep }
+      // Whoever has asked it to stop has a step.
+      guard !Complaint.isLostLease(error), code != 0 else { return .partOfStep }
       let reason = Complaint.reason(forExit: error)
       return other(
         Phrase("exit", "with code \(code)", because: reason, detail: error), isTrouble: true)
     case .failedProbe(let probe, let error):
-      let reason = "its \(probe) probe keeps failing"
-      return other(
-        Phrase("be", "stopped for a restart", because: reason, detail: error), isTrouble: true)
-    case .started, .ready, .logged: return .housekeeping
+      let lack = lacked?.ofServer.map { ", since it " + $0 } ?? ""
+      let reason = "its \(probe) probe keeps failing" + lack
+      let component = process.map { Actor($0.role).inSentence } ?? name
+      return other(Phrase("stop", component, because: reason, detail: error), isTrouble: true)
+    case .started(let start): return outcome(of: start)
+    case .ready, .logged: return .housekeeping
     }
+  }
+
+  private func outcome(of start: Note.ProcessStart) -> Outcome {
+    guard let process else { return .housekeeping }
+    guard case .again(let delay) = start else { return outcome(ofBoot: process) }
+    let started = [Step.Component(role: process.role, host: host)]
+    guard delay > .zero else { return .step(Draft(.startsComponents(started, isRestart: false))) }
+    let wait = process.container == nil ? "restart delay" : "back-off"
+    let because = delay > .seconds(1) ? Clause("the \(wait) of \(delay.brief) is over") : nil
+    return .step(Draft(.startsComponents(started, isRestart: true), because: because))
+  }
+
+  /// A kubelet starts all its static pods at once, and each takes its own time to come up.
+  private func outcome(ofBoot process: Process) -> Outcome {
+    let isFirstBoot = world.recordedInputs.first.map { $0.record > entry.id } ?? true
+    guard !isFirstBoot else { return .housekeeping }
+    let all = world.hosts[process.host].processes.map { world.processes[$0] }
+    let together = process.isStaticPod ? all.filter(\.isStaticPod) : [process]
+    // kube-proxy's first rules tell that it runs.
+    guard together.first?.id == process.id, process.role != .kubeProxy else { return .partOfStep }
+    let started = together.map { Step.Component(role: $0.role, host: host) }
+    return .step(Draft(.startsComponents(started, isRestart: false)))
+  }
+
+  /// A component's start has a record of its own, and its end has only the kubelet's.
+  var stopsStaticPod: Bool {
+    guard case .controller(_, .other(let decision)) = note.reason else { return false }
+    return switch decision.base as? StaticPodDecision {
+    case .stopped?, .replaced?: true
+    default: false
+    }
+  }
+
+  func draft(skipping master: String, after failures: Int) -> Draft {
+    let checks = "\(counted(failures, "health check")) have failed"
+    let lack = lacked?.ofServer.map { ", since its API server " + $0 } ?? ""
+    return Draft(
+      .skipsServer, about: [Step.Target(node: master)],
+      because: Clause(one: checks + lack, several: checks))
   }
 
   private func outcome(of all: [Note.RouteChange]) -> Outcome {
     let objects = objects
     let changes = all.filter { change in
-      let isAboutToCrash = change.added.allSatisfy { objects.pod($0).map(mayCrashAgain) == true }
+      let isAboutToCrash = change.added.allSatisfy { objects.pod($0).map(isInCrashLoop) == true }
       return !change.service.isSystemComponent && (!change.removed.isEmpty || !isAboutToCrash)
     }
     guard !changes.isEmpty else { return .housekeeping }
@@ -109,13 +154,20 @@ extension RecordReading {
       return following(peer, in: term)
     case .entriesReplaced:
       return .step(Draft(.dropsUncommittedEntries, because: Clause("the leader's log differs")))
-    case .memberAdded(let peer): return changeOfMembers(Phrase("see", peer + " added"))
-    case .memberPromoted(let peer): return changeOfMembers(Phrase("see", peer + " promoted"))
+    case .memberAdded(let peer):
+      // A member has no name until it has started.
+      let name = world.host(named: peer) == nil ? "a new member" : peer
+      return changeOfMembers(Phrase("see", name + " added"))
+    case .memberPromoted(let peer):
+      return changeOfMembers(Phrase("see", peer + " promoted to a voter"))
     case .memberRemoved(let peer): return changeOfMembers(Phrase("see", peer + " removed"))
     case .alarmRaised(let alarm):
       return .step(Draft(saying: Phrase("raise", "alarm \(alarm)"), isTrouble: true))
     case .restored where note.kind == .input:
-      return other(Phrase("restore", "etcd on \(member) from a snapshot"))
+      let slot = Phrase.Slot("etcd on ", noun: "member", after: " from a snapshot")
+      var draft = Draft(saying: Phrase("restore", slot: slot))
+      draft.targets = [Step.Target(node: member)]
+      return .step(draft)
     case .forcedNewCluster where note.kind == .input:
       return other(Phrase("restart", "etcd on \(member) with --force-new-cluster"))
     case .restored(let revision):
@@ -138,6 +190,10 @@ extension RecordReading {
     // A member that starts goes through its log again.
     let replayTime = Span.seconds(3)
     let uptime = note.circumstances?.etcd?.uptime ?? replayTime
+    // Every member applies the change, and the leader stands for them.
+    if let leaders = note.circumstances?.etcd?.leaders, !leaders.isEmpty, !leaders.contains(host) {
+      return .partOfStep
+    }
     return uptime < replayTime ? .housekeeping : .step(Draft(saying: phrase))
   }
 

@@ -50,7 +50,8 @@ extension RecordReading {
   private func draft(of action: Note.ControllerAction) -> Draft {
     let isAboutPod = note.subject?.kind == .pod
     switch action {
-    case .createsReplicaSet: return Draft(.createsReplicaSet, comparing: compared)
+    case .createsReplicaSet(_, let replicas):
+      return Draft(.createsReplicaSet(Step.NewReplicaSet(replicas: replicas)), comparing: compared)
     case .releases where isAboutPod:
       return Draft(.releasesPod, because: Clause("the labels no longer match " + unmatched))
     case .adopts where isAboutPod:
@@ -60,7 +61,10 @@ extension RecordReading {
       return Draft(
         .deletesPod, comparing: compared, because: compared.flatMap { Clause($0, version: version) }
       )
-    case .marksUnknown(_, _, clockLag: nil): return Draft(.marksNotReady, comparing: compared)
+    case .marksUnknown(_, _, clockLag: nil):
+      var draft = Draft(.marksNotReady, comparing: compared)
+      if let lack = lacked?.ofKubelet { draft.because = draft.because?.adding(lack) }
+      return draft
     case .schedulesEviction(let node, _):
       return Draft(.schedulesEviction(node: node), comparing: compared, machine: node)
     case .evicts(let node, _): return Draft(.evicts(node: node), comparing: compared, machine: node)

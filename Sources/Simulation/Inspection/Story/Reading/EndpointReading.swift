@@ -14,7 +14,7 @@ extension RecordReading {
     guard let pod = added.first ?? removed.first else {
       return old == nil ? draft(ofNew: service) : nil
     }
-    guard added.isEmpty || objects.pod(pod).map(mayCrashAgain) != true else { return nil }
+    guard added.isEmpty || objects.pod(pod).map(isInCrashLoop) != true else { return nil }
     let kind: Step.Kind =
       switch (added.count, removed.count) {
       case (_, 0): .addsEndpoint(service: name)

@@ -57,6 +57,11 @@ extension RecordReading {
     }
   }
 
+  /// The same, if its last run has ended at once.
+  func isInCrashLoop(_ pod: Pod) -> Bool {
+    mayCrashAgain(pod) && pod.status.containerStatuses.contains(where: \.keepsExiting)
+  }
+
   // MARK: Reports
 
   func draft(removing pod: Pod?) -> Draft {
@@ -195,6 +200,14 @@ extension Pod {
 }
 
 extension ContainerStatus {
+  fileprivate var keepsExiting: Bool {
+    let briefRun = Span.seconds(2)
+    guard restartCount > 0, case .terminated(let end) = lastState, let start = end.startedAt,
+      let finish = end.finishedAt
+    else { return !state.isRunning }
+    return finish - start < briefRun
+  }
+
   fileprivate var wasEndedByReboot: Bool {
     if case .terminated(let end) = lastState { end.reason == "Unknown" } else { false }
   }

@@ -80,14 +80,20 @@ struct RecordReading {
   var objects: RecordedObjects { RecordedObjects(note.circumstances, in: world) }
   /// What the record's component has compared.
   var compared: Basis.Comparison? { (note.basis ?? motive?.basis)?.comparison }
+  var lacked: Circumstances.Dependency? { note.circumstances?.lacked }
   var process: Process? { entry.record.process.map { world.processes[$0] } }
   var host: String { process.map { world.hosts[$0.host].name } ?? "" }
 
   func steps() -> [(step: Step, awaits: AwaitedWrite?)] {
-    guard client?.actor == user || note.subject?.key.isSystemComponent != true,
-      case .steps(let drafts) = outcome
-    else { return [] }
+    guard !isAboutOtherSystemObject, case .steps(let drafts) = outcome else { return [] }
     return drafts.map { (step(from: $0), $0.awaits) }
+  }
+
+  private var isAboutOtherSystemObject: Bool {
+    guard let key = note.subject?.key, key.isSystemComponent, client?.actor != user else {
+      return false
+    }
+    return !stopsStaticPod && !world.isUsersSubject(key, before: entry.id)
   }
 
   private var outcome: Outcome {
@@ -132,24 +138,31 @@ struct RecordReading {
     case .containerKilled(let name, let reason): .step(draft(ofStop: name, reason))
     case .podRejected(let message): .step(Draft(.rejectsPod(message: message), comparing: compared))
     case .orphanedPodKilled:
-      .step(Draft(.stopsDeletedPod, because: Clause("the API server no longer has the pod")))
-    case .nodeRegistered: .step(Draft(.registersNode))
-    // The kubelet's next report tells these.
-    case .containerStarted, .addressAssigned, .podTerminated, .nodeReadiness: .partOfStep
-
-    case .leaderElected, .leadershipLost: outcomeOfLeadership
-    case .backendDown(let master, let failures):
       .step(
         Draft(
-          .skipsServer, about: [Step.Target(node: master)],
-          because: Clause("\(counted(failures, "health check")) have failed")))
+          .stopsDeletedPod,
+          because: Clause(
+            one: "the API server no longer has the pod",
+            several: "the API server no longer has them")))
+    case .nodeRegistered: .step(Draft(.registersNode))
+    case .containerStarted(_, let start):
+      // An init container and a restart have records of their own.
+      start.isFirstOfApp
+        ? .step(Draft(.startsContainers(pulled: start.wasPulled ? [start.image] : [])))
+        : .partOfStep
+    // The kubelet's next report tells these.
+    case .addressAssigned, .podTerminated, .nodeReadiness: .partOfStep
+
+    case .leaderElected, .leadershipLost: outcomeOfLeadership
+    case .leaseReleased: other(Phrase("give", "up its Lease", because: "it is shutting down"))
+    case .backendDown(let master, let failures): .step(draft(skipping: master, after: failures))
     case .backendUp(let master):
       .step(
         Draft(
           .usesServer, about: [Step.Target(node: master)], because: Clause("the health checks pass")
         ))
 
-    case .poweredOn, .compactionRequested, .leaderObserved, .leaseReleased, .preemptionFailed,
+    case .poweredOn, .compactionRequested, .leaderObserved, .preemptionFailed,
       .authorization, .requestSlow, .remark:
       .housekeeping
     }
@@ -157,10 +170,15 @@ struct RecordReading {
 
   private func step(from draft: Draft) -> Step {
     let isWrite = note.kind == .write
-    let role = client == nil ? ActionText.author(of: note) ?? process?.role : nil
+    var role = client == nil ? ActionText.author(of: note) ?? process?.role : nil
     let controller = note.controller ?? (isWrite ? motive?.controller : nil) ?? draft.controller
-    let actor =
+    var actor =
       client?.actor ?? controller.map(Actor.init(controller:)) ?? role.map(Actor.init) ?? .machine
+    if note.isSupervisors {
+      // The record is the process's own, and its supervisor has acted.
+      role = process?.container == nil ? nil : .kubelet
+      actor = role.map(Actor.init) ?? .systemd
+    }
     var step = Step(
       draft.kind, by: actor,
       on: role == .kubelet && isWrite ? ActionText.place(of: world.action(entry)) : host,
@@ -203,6 +221,12 @@ struct RecordReading {
     var draft = Draft(.other(phrase, topic: topic, isTrouble: isTrouble || note.kind == .failure))
     draft.comparison = compared
     return .step(draft)
+  }
+}
+
+extension Note {
+  fileprivate var isSupervisors: Bool {
+    if case .process(_, _, .failedProbe) = reason { true } else { isProcessStart }
   }
 }
 

@@ -33,6 +33,7 @@ struct StepReader: Sendable {
   private var early: [Early] = []
   private(set) var postponed: PostponedSteps = PostponedSteps()
   private var lines: UserLines = UserLines()
+  private var retries: CommandRetries = CommandRetries()
   /// The `id` of each recent step, by the records that it was made of.
   private var stepsByRecord: [TraceID: TraceID] = [:]
   private var election: RecordReading.Election?
@@ -80,6 +81,7 @@ struct StepReader: Sendable {
     early = earlier.early
     postponed = earlier.postponed
     election = earlier.election
+    retries = earlier.retries
     hasReadLeadIn = true
   }
 
@@ -105,6 +107,7 @@ struct StepReader: Sendable {
     let user: Actor = setupEnd.map { entry.at < $0 } == true ? .opening : .user
     let client = RecordReading.Client(of: entry, in: world, user: user)
     let isUsers = client?.actor == user
+    if isUsers, retries.isRetry(entry, among: inputs) { return [] }
     let reading = RecordReading(
       entry: entry, world: world, client: client,
       line: isUsers ? lines.line(behind: client?.request ?? entry, among: inputs) : nil,
@@ -190,6 +193,12 @@ struct StepReader: Sendable {
     var step = uncommitted.remove(at: index).step
     step.revision = note.revision
     step.grounds = step.grounds?.carriedOut(by: note)
+    if case .createsReplicaSet(var set?) = step.kind,
+      let version = step.grounds?.written?.after?.rolloutRevision, version > 1
+    {
+      set.version = version
+      step.kind = .createsReplicaSet(set)
+    }
     step.cause = step.cause ?? world.trace[step.record].flatMap { stepBehind($0, in: world) }
     step.id = entry.id
     step.at = entry.at

@@ -97,8 +97,9 @@ extension RecordReading {
     let name = objects.target(set).workload ?? set.key.name
     let deployment = ObjectReference(
       .deployment, ObjectKey(namespace: set.key.namespace, name: name))
+    let version = (note.circumstances?.change?.after?.rolloutRevision).flatMap { $0 > 0 ? $0 : nil }
     var draft = Draft(
-      .scalesReplicaSet(Step.Scaling(from: from, to: to, rule: rule)),
+      .scalesReplicaSet(Step.Scaling(from: from, to: to, rule: rule, version: version)),
       about: [Step.Target(deployment)], because: Clause(rule))
     draft.comparison = compared
     return draft

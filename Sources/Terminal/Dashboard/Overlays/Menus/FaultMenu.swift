@@ -50,7 +50,7 @@ struct FaultMenu: ContextReader {
 
   func items(_ subject: FaultSubject) -> [MenuItem] {
     switch subject {
-    case .host(let name): hostItems(name)
+    case .host(let name): hostItems(name) + processList(ofHost: name)
     case .process(let host, let name): processItems(host, name)
     case .pod(let uid): podItems(uid)
     case .link(let a, let b): linkItems(a, b)
@@ -84,6 +84,27 @@ struct FaultMenu: ContextReader {
 
   // MARK: Machines
 
+  /// Power off, isolate, drain, cordon and terminate.
+  private static let keysForClass: [Unicode.Scalar] = ["o", "c", "D", "C", "X"]
+
+  /// What a class uses, what can be undone, and the processes.
+  func firstItems(ofHost name: String) -> [MenuItem] {
+    let all = hostItems(name)
+    let more = MenuItem("m", "More", "links, the clock, and others", .menu(.moreFaults(name)))
+    return all.filter(Self.comesFirst) + [more] + processList(ofHost: name)
+  }
+
+  func moreItems(ofHost name: String) -> [MenuItem] {
+    let rest = hostItems(name).filter { !Self.comesFirst($0) }
+    let isEmptyHeading = { (index: Int) in rest[index...].prefix(2).allSatisfy { $0.act == nil } }
+    return rest.indices.filter { !isEmptyHeading($0) }.map { rest[$0] }
+  }
+
+  private static func comesFirst(_ item: MenuItem) -> Bool {
+    if case .input(.heal, _)? = item.act { return true }
+    return item.key.map(keysForClass.contains) == true
+  }
+
   private func hostItems(_ name: String) -> [MenuItem] {
     guard let host = timeline.world.host(named: name) else { return [] }
     let isNode = host.role == .master || host.role == .worker
@@ -108,7 +129,12 @@ struct FaultMenu: ContextReader {
     if host.role != .loadBalancer {
       items += [.heading("Log in"), MenuItem("I", "Shell", "ssh", .kubectl("ssh " + name))]
     }
-    items.append(.heading("Processes"))
+    return items
+  }
+
+  private func processList(ofHost name: String) -> [MenuItem] {
+    guard let host = timeline.world.host(named: name) else { return [] }
+    var items = [MenuItem.heading("Processes")]
     let keys = Array("1234567890".unicodeScalars)
     for (index, id) in host.processes.prefix(10).enumerated() {
       let process = timeline.world.processes[id]
@@ -138,7 +164,7 @@ struct FaultMenu: ContextReader {
         : MenuItem("C", "Cordon", "no new pods", .kubectl("cordon \(name)")),
       MenuItem(
         "T", "Taint", "NoExecute: evicts pods without a toleration",
-        .kubectl("taint nodes \(name) experiment=yes:NoExecute")),
+        .kubectl("taint nodes \(name) \(Leftovers.taintKey)=yes:NoExecute")),
     ]
     items += [.heading("The node's resources and files")] + entries(.host(name), in: .pressure)
     items += [.heading("Cloud and zone")] + entries(.cloud(name))
@@ -240,14 +266,8 @@ struct FaultMenu: ContextReader {
     for effect in target.effects {
       let fault = Fault(target, effect)
       guard let use = fault.use else { continue }
-      if case .probes = effect, let name = effect.words.last, hasProbe[name] == false {
-        items.append(
-          MenuItem(
-            use.key, use.title, "not configured",
-            warning: "\(container.name) has no \(name) probe", nil))
-      } else {
-        items.append(item(use.key, use.title, fault, detail: use.detail))
-      }
+      if case .probes = effect, let name = effect.words.last, hasProbe[name] == false { continue }
+      items.append(item(use.key, use.title, fault, detail: use.detail))
     }
     return items + [badImage(pod, container)]
   }
@@ -262,16 +282,14 @@ struct FaultMenu: ContextReader {
     return items
   }
 
-  /// The `-n` flag for commands on this pod. Empty in the default namespace.
   private func namespaceFlag(_ pod: Pod) -> String {
-    let namespace = pod.metadata.namespace
-    return namespace == session.defaultNamespace ? "" : " -n " + namespace
+    pod.key.flag(besides: session.defaultNamespace)
   }
 
   /// A menu item that sets a nonexistent image tag on the pod's workload, or on the pod if it has
   /// none.
   private func badImage(_ pod: Pod, _ container: Container) -> MenuItem {
-    let image = String(container.image.prefix { $0 != ":" && $0 != "@" }) + ":no-such-tag"
+    let image = String(container.image.prefix { $0 != ":" && $0 != "@" }) + Leftovers.badTag
     var what = "pod/" + pod.metadata.name
     if let owner = pod.metadata.controller, ["StatefulSet", "DaemonSet"].contains(owner.kind) {
       what = owner.kind.lowercased() + "/" + owner.name

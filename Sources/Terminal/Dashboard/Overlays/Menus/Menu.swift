@@ -8,6 +8,8 @@ struct Menu: Overlay {
   enum Topic: Sendable, Hashable {
     /// The faults and actions available for the selection.
     case faults(FaultSubject)
+    /// The rest of a machine's faults.
+    case moreFaults(String)
     /// Chooses the other end of a network link.
     case linkTo(String)
     case palette
@@ -27,6 +29,8 @@ struct Menu: Overlay {
   let topic: Topic
   let title: String
   private(set) var items: [MenuItem]
+  /// Those under "More", whose keys work here too.
+  private(set) var folded: [MenuItem]
   /// The search field. Nil in menus where a letter chooses an item directly.
   private(set) var search: TextInput?
   private(set) var shown: [MenuItem]
@@ -34,7 +38,11 @@ struct Menu: Overlay {
   /// The theme to restore if the menu is cancelled.
   var before = ""
 
-  init(_ topic: Topic, title: String, items: [MenuItem], isSearched: Bool = false) {
+  init(
+    _ topic: Topic, title: String, items: [MenuItem], folded: [MenuItem] = [],
+    isSearched: Bool = false
+  ) {
+    self.folded = folded
     self.topic = topic
     self.title = title
     self.items = items
@@ -177,7 +185,7 @@ extension Menu {
   /// The menu as text: each available item with its equivalent command.
   var narration: [String] {
     [title]
-      + items.filter { $0.act != nil }.map { item in
+      + (items + folded).filter { $0.act != nil }.map { item in
         let detail = item.detail.isEmpty ? "" : ": " + item.detail
         return "  " + item.title + (item.line.map { " (\($0))" } ?? detail)
       }

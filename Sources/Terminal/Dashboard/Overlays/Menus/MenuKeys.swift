@@ -80,7 +80,7 @@ extension Menu {
   }
 
   private func choose(lettered letter: Unicode.Scalar, in context: LayerContext) -> [LayerAction] {
-    let meant = shown.filter { $0.key == letter }
+    let meant = (shown + folded).filter { $0.key == letter }
     if let item = meant.first(where: { $0.act != nil }) { return choose(item, in: context) }
     guard let item = meant.first else {
       return [.say("press a listed key, Enter to select or Esc to cancel", .warn)]

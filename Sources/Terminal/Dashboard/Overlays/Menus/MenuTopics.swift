@@ -24,6 +24,12 @@ extension Menu {
   private static func make(_ topic: Topic, in context: LayerContext) -> Menu {
     let faults = FaultMenu(context: context)
     return switch topic {
+    case .faults(.host(let name)):
+      Menu(
+        topic, title: "Faults for " + name, items: faults.firstItems(ofHost: name),
+        folded: faults.moreItems(ofHost: name))
+    case .moreFaults(let name):
+      Menu(topic, title: "More faults for " + name, items: faults.moreItems(ofHost: name))
     case .faults(let subject):
       Menu(topic, title: "Faults for \(subject.title(in: context))", items: faults.items(subject))
     case .linkTo(let host):

@@ -13,7 +13,7 @@ struct FirstAnswer {
     return (sentences + source).map { [$0] }.joined(separator: [SheetLine("")]) + list
   }
 
-  /// All that the header counts, unless the answer has told the only entry.
+  /// All of `Triage`'s list, unless the answer has told the only entry.
   private var list: [SheetLine] {
     let troubles = diagnosis.troubles
     guard troubles.count > 1 || troubles.first?.isWorkInProgress == true else { return [] }
@@ -22,7 +22,7 @@ struct FirstAnswer {
       row.claims = trouble.assertion.statement.claims
       return row
     }
-    return [SheetLine(""), line(counted(troubles.count, "problem") + ":", .dim)] + rows
+    return [SheetLine(""), line("The whole list:", .dim)] + rows
   }
 
   private var sentences: [SheetLine] {

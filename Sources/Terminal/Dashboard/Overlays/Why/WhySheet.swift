@@ -67,9 +67,8 @@ struct WhySheet: SheetOverlay {
   private var otherForm: String {
     let others = diagnosis.findings.count - 1
     if isWhole { return "In short" }
-    // The list has its own count.
     let hasList = diagnosis.troubles.count > 1
-    return others > 0 && !hasList ? counted(others, "more problem") : "Show the evidence"
+    return others > 0 && !hasList ? "Show other findings" : "Show the evidence"
   }
 
   /// The first replay at or after the selection, or else the last.

@@ -10,10 +10,14 @@ package struct NextWords: Sendable {
   /// What Why suggests for the obstacle that NOW names.
   let advice: String?
   let hasClients: Bool
-  /// The steps leave out the cluster's own pods, which a fault or a change may affect too.
-  let concernsSystemPods: Bool
   let isRunning: Bool
   var idleChange: IdleChange?
+  /// Why the user's fault leads to no step.
+  var silence: String?
+  /// The sentence that offers to show its harm.
+  var offer: String?
+  /// Whether what NOW tells ends by itself.
+  var settles: Bool = false
 
   /// Nil unless the step is far enough away for its time to matter.
   func countdown(at now: Tick) -> Countdown? {
@@ -30,6 +34,9 @@ package struct NextWords: Sendable {
     case .step(let entry, _) where step == nil && entry.step.revision != nil && !isRunning:
       entry.step.presentForms.map { "Done meanwhile: " + $0 }
     case .step(let entry, _): (step ?? entry.step).announcements(isRepeat: entry.isRepeat)
+    case .quiet where silence != nil: formsOfIdleFault
+    case .quiet where settles && idleChange == nil:
+      ["No step comes, and the rest settles by itself.", "The rest settles by itself."]
     case .quiet(let span): withAnswer(forms(ofQuiet: span))
     case .repeats(let retry): forms(ofRepeating: retry)
     case .sceneEnds: ["The scene is about to end."]
@@ -38,6 +45,10 @@ package struct NextWords: Sendable {
     case .looking: ["Looking ahead…"]
     case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
     }
+  }
+
+  private var formsOfIdleFault: [String] {
+    [["No step comes: \(silence ?? "").", offer].compactMap(\.self).joined(separator: " ")]
   }
 
   private func withAnswer(_ forms: [String]) -> [String] {
@@ -65,10 +76,7 @@ package struct NextWords: Sendable {
     guard span >= Outlook.horizon else {
       return [verdict + " Orrery has looked no further.", verdict]
     }
-    guard let advice else {
-      return concernsSystemPods
-        ? [verdict.dropLast() + ", not counting system pods.", verdict] : [verdict]
-    }
+    guard let advice else { return [verdict] }
     return ["\(verdict) \(advice)", "No step for \(time). \(advice)", verdict]
   }
 

@@ -1,0 +1,69 @@
+import Basics
+import Branching
+import Inspection
+
+/// Where the user stood before each press of `N` or `R`, so that `[` can undo it.
+struct StepTrail: Sendable {
+  struct Stop: Sendable {
+    let at: Tick
+    let position: PassStepping.Position
+    let pass: OpenedPass?
+    let entry: Story.Entry?
+    /// The step that was shown without the guided pace.
+    let reached: Step?
+
+    func isSame(as other: Stop) -> Bool {
+      at == other.at && pass?.number == other.pass?.number && entry?.step == other.entry?.step
+    }
+  }
+
+  private var stops: [Stop] = []
+
+  private static let mostStops: Int = 100
+
+  mutating func add(_ stop: Stop) { stops = stops.suffix(Self.mostStops) + [stop] }
+
+  /// A press that has led nowhere is not worth undoing.
+  mutating func takeStop(before present: Stop) -> Stop? {
+    while let stop = stops.popLast() {
+      guard stop.position.branch == present.position.branch, stop.at <= present.at else { break }
+      if !stop.isSame(as: present) { return stop }
+    }
+    return nil
+  }
+}
+
+extension ClusterSession {
+  private var presentStop: StepTrail.Stop {
+    let entry = guidedPace?.told.last.flatMap { $0.step == guidedPace?.lit ? $0 : nil }
+    return StepTrail.Stop(
+      at: timeline.now, position: PassStepping.Position(timeline), pass: shownPass, entry: entry,
+      reached: reachedStep)
+  }
+
+  /// The trail ends with whatever else the user does.
+  mutating func extendTrail(for request: SessionCommand) {
+    switch request {
+    case .nextStep, .nextReconcile:
+      guard seek == nil, !isRunning, !isPlayingScene else { return }
+      let stop = presentStop
+      passStepping.trail.add(stop)
+    case .previousChange, .closeCommand, .pause: break
+    default: passStepping.trail = StepTrail()
+    }
+  }
+
+  /// Returns false unless the last move was made with `N` or `R`.
+  mutating func undoStep() -> Bool {
+    let present = presentStop
+    guard let stop = passStepping.trail.takeStop(before: present) else { return false }
+    prepareForJump()
+    timeline.rewind(to: stop.at)
+    if let entry = stop.entry { guidedPace?.show(entry, in: timeline) }
+    let position = PassStepping.Position(timeline)
+    passStepping.opened = stop.pass.map { ($0, position) }
+    passStepping.reached = stop.reached.map { ($0, position) }
+    emit(.worldChanged)
+    return true
+  }
+}

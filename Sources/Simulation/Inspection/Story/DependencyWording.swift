@@ -1,0 +1,35 @@
+import KubeAPI
+
+// The words for what a component needed, and did not have.
+extension Circumstances.Dependency {
+  /// For a scheduler or a controller manager that has lost its Lease.
+  var ofLeader: String {
+    switch self {
+    case .apiServer: "its own API server is down"
+    case .etcdMember: "its API server gets no answer from etcd"
+    case .etcdLeader: "its API server has no etcd leader"
+    case .loadBalancer: "it cannot reach the load balancer"
+    }
+  }
+
+  /// A sentence about a node that has fallen silent.
+  var ofKubelet: String? {
+    let use = "Its kubelet uses only one API server, which "
+    return switch self {
+    case .apiServer: use + "is down"
+    case .etcdMember: use + "gets no answer from etcd"
+    case .etcdLeader: use + "has no etcd leader"
+    // The picture shows that.
+    case .loadBalancer: nil
+    }
+  }
+
+  /// After "the API server".
+  var ofServer: String? {
+    switch self {
+    case .etcdMember: "gets no answer from etcd"
+    case .etcdLeader: "has no etcd leader"
+    case .apiServer, .loadBalancer: nil
+    }
+  }
+}
