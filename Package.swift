@@ -451,6 +451,7 @@ let package: Package = Package(
         "TerminalCore",
         "Themes",
       ], exclude: ["Golden"]),
+    tests("Terminal/KeyStory", ["Dashboard"], exclude: ["Scripts"]),
     tests(
       "Tools/Fuzzing", ["Basics", "Engine", "Etcd", "Fuzzing", "Linearizability", "Scenarios"]),
     tests(

@@ -1,0 +1,129 @@
+import Basics
+import Branching
+import Engine
+import FileAccess
+import Foundation
+import Inspection
+import TerminalCore
+import TestSupport
+
+@testable import Dashboard
+@testable import Session
+
+/// A plain `orrery` without a terminal, paused at the guided pace. A copy shares nothing.
+struct Console: @unchecked Sendable {
+  enum Cluster: Hashable { case usual, oneMaster, externalEtcd }
+
+  struct Start: Hashable {
+    var cluster = Cluster.usual
+    var seed: UInt64 = 1
+  }
+
+  private var loop: DashboardLoop
+  /// Looking ahead takes most of the time. Once a repair has made all well, a minute of that is enough.
+  var isRepairing = false
+  private var realTime: UInt64 = 1_000_000
+  private(set) var frame = MainScreen.Frame(buffer: CellBuffer(width: 0, height: 0))
+
+  private static let settled = Memo<Start, Console>()
+
+  var state: AppState { loop.state }
+  var world: World { state.timeline.world }
+
+  /// The machines are up, and the application is about to be applied.
+  init(opening start: Start, bug: PlantedBug? = nil) {
+    var options = AppState.Options()
+    options.spec = ClusterSpec(
+      masters: start.cluster == .oneMaster ? 1 : 3,
+      etcd: start.cluster == .externalEtcd ? .external : .stacked, seed: start.seed)
+    options.spec.takesTurns = true
+    options.manifests = DemoApplication.manifests
+    options.isGuided = true
+    options.plantedBug = bug
+    loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    while state.isBooting { turn([]) }
+    press("space")
+  }
+
+  /// The application is up, and the clock shows 0:01:00.
+  static func atRest(_ start: Start, bug: PlantedBug? = nil) -> Console {
+    func make() -> Console {
+      var console = Console(opening: start, bug: bug)
+      console.enter("goto 60s")
+      return console
+    }
+    return bug == nil ? settled.value(for: start) { make() } : make()
+  }
+
+  mutating func keepFiles(in folder: URL) {
+    loop.edit {
+      $0.session.user = UserMachine(
+        folder: folder.path, state: PrivateFolder(folder.path + "/state"))
+    }
+  }
+
+  mutating func select(machine name: String) {
+    loop.edit { $0.perform([.selectNode(name)]) }
+  }
+
+  mutating func open(_ topic: Menu.Topic) {
+    loop.edit { $0.perform([.openMenu(topic)]) }
+  }
+
+  /// Keys by name, such as `F o`. Any other word is typed.
+  mutating func press(_ names: String) {
+    settle(
+      after: names.split(separator: " ").flatMap { name in
+        Key(name: String(name)).map { [$0] } ?? name.unicodeScalars.map(Key.char)
+      })
+  }
+
+  mutating func enter(_ line: String) {
+    settle(after: (":" + line).unicodeScalars.map(Key.char) + [.enter])
+  }
+
+  private mutating func settle(after keys: [Key]) {
+    turn(keys)
+    while state.isBusy && !state.isRunning || state.hasLineReady { turn([]) }
+    turn([])
+    if isRepairing, !hasRecovered, state.session.outlook.entry == nil { turn([], looksFar: true) }
+  }
+
+  var hasRecovered: Bool {
+    guard case .looking = state.session.outlook else { return false }
+    return isRepairing && state.health.isWell
+      && state.session.foresight.lookAhead?.upcoming.isEmpty == true
+  }
+
+  private mutating func turn(_ keys: [Key], looksFar: Bool = false) {
+    loop.state.session.shownHorizon = isRepairing && !looksFar ? .seconds(70) : Outlook.horizon
+    var time = realTime
+    frame = loop.frame(keys: keys, width: 120, height: 36) {
+      time += 20
+      return time
+    }
+    realTime += 1_000_000
+  }
+
+  func screen(width: Int, height: Int) -> String {
+    var copy = loop
+    return copy.draw(width: width, height: height).buffer.plainText()
+  }
+
+  /// LAST, NOW or NEXT as it is drawn, in one line.
+  func sentence(_ label: String) -> String {
+    let rows = frame.buffer.plainText().components(separatedBy: "\n")
+    guard let first = rows.firstIndex(where: { $0.hasPrefix(" \(label) ") }) else { return "" }
+    let wrapped = rows[(first + 1)...].prefix(1).filter { $0.prefixMatch(of: /\ {7}\S/) != nil }
+    return ([rows[first]] + wrapped).joined(separator: " ").split(separator: " ").dropFirst()
+      .joined(separator: " ")
+  }
+
+  /// The header between its clock and its count of faults.
+  var status: String {
+    let header = frame.buffer.plainText().prefix { $0 != "\n" }
+    let parts = header.components(separatedBy: "  ").map { $0.trimmingCharacters(in: .whitespaces) }
+    return parts.filter { !$0.isEmpty }.dropFirst(2)
+      .prefix { !$0.contains(/fault|down$|Overview/) }.joined(separator: ", ")
+  }
+}

@@ -1,0 +1,95 @@
+import Engine
+import Foundation
+import TestSupport
+import Testing
+
+/// `STORY` is a regular expression for the stories to play.
+private func isChosen(_ name: String) -> Bool {
+  let pattern = ProcessInfo.processInfo.environment["STORY"].flatMap { try? Regex($0) }
+  return pattern.map(name.contains) ?? true
+}
+
+private let scriptedSeed: UInt64 = 1
+private let otherSeeds: [UInt64] = [2, 3]
+
+@discardableResult
+private func playMain(_ name: String, seed: UInt64) throws -> Performance {
+  let played = try Performance(#require(MainStories.story(name, seed: seed)), seed: seed)
+  #expect(played.flaws == [], "seed \(seed)\n\(played.script)")
+  return played
+}
+
+private func playMenus(seed: UInt64, takingEvery step: Int, where isMeant: (String) -> Bool) throws
+{
+  let meant = MenuStories(seed: seed).all.filter {
+    isMeant($0.file) && isChosen("\($0.file) \($0.story.title)")
+  }
+  for (file, story) in Repository.sweep(meant, takingEvery: step) {
+    let played = try Performance(story, seed: seed, takesOffer: true)
+    #expect(played.flaws == [], "seed \(seed)\n\(played.script)")
+    if seed == scriptedSeed {
+      try ScriptFile(name: file).expect(played.script, titled: story.title)
+    }
+  }
+}
+
+struct MainStoryTests {
+  @Test(.enabled(if: Repository.playsLongTests), arguments: MainStories.names.filter(isChosen))
+  func aStoryKeepsToItsScript(name: String) throws {
+    let played = try playMain(name, seed: scriptedSeed)
+    #expect(played.pressesBeforeRepair <= 15)
+    let frames = played.frames.map { "\n" + $0.withoutGeneratedNames + "\n" }.joined()
+    try ScriptFile(name: "Main/" + name).expect(played.script + frames, titled: name)
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aChangeOfThePictureWithoutAStepIsFound() throws {
+    let story = KeyStory(title: "scale", moves: [.keys(")")], repair: [])
+    let flaws = try Performance(story, seed: scriptedSeed, bug: .writeFallsThrough).flaws
+    #expect(flaws.contains { "\($0)".contains("existence") }, "\(flaws)")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests))
+  func aStoryWithoutAStepOrAReasonIsFound() throws {
+    let story = KeyStory(title: "idle", moves: [.line("create configmap idle")], repair: [])
+    #expect(try Performance(story, seed: scriptedSeed).flaws == [.unexplained])
+  }
+
+  @Test func theScriptsAreThoseOfTheMenusEntries() throws {
+    let files = try FileManager.default.contentsOfDirectory(atPath: ScriptFile.folder)
+    let scripted = files.filter { $0.hasSuffix(".txt") }.flatMap {
+      ScriptFile(name: String($0.dropLast(".txt".count))).scripts.keys
+    }
+    let entries = MenuStories(seed: scriptedSeed).all.map(\.story.title)
+    #expect(Set(entries).symmetricDifference(scripted).sorted() == [])
+  }
+}
+
+@Suite(.enabled(if: Repository.playsLongTests))
+struct MenuStoryTests {
+  @Test func ofProcesses() throws {
+    try playMenus(seed: scriptedSeed, takingEvery: 4) { $0.hasPrefix("process") }
+  }
+
+  @Test func ofLinks() throws {
+    try playMenus(seed: scriptedSeed, takingEvery: 4) { $0.hasPrefix("link") }
+  }
+
+  @Test func ofMachinesAndPods() throws {
+    try playMenus(seed: scriptedSeed, takingEvery: 4) { !$0.starts(with: /process|link/) }
+  }
+}
+
+/// Other seeds have other leaders and other timing. They keep the rules, and have no scripts.
+@Suite(.enabled(if: Repository.playsLongTests))
+struct OtherSeedTests {
+  @Test(arguments: otherSeeds) func mainStories(seed: UInt64) throws {
+    for name in Repository.sweep(MainStories.names.filter(isChosen), takingEvery: 5) {
+      try playMain(name, seed: seed)
+    }
+  }
+
+  @Test(arguments: otherSeeds) func menuStories(seed: UInt64) throws {
+    try playMenus(seed: seed, takingEvery: 20) { _ in true }
+  }
+}
