@@ -114,6 +114,9 @@ private struct Cell: CustomStringConvertible {
 }
 
 struct SingleMistakeTests {
+  /// Why names their field, but finds no edit that cures them.
+  private static let knownMisses: Set<String> = []
+
   @Test(.enabled(if: Repository.playsLongTests))
   func whyNamesTheFieldAndNearlyAlwaysItsEdit() throws {
     let all = Cell.Mistake.allCases.flatMap { mistake in
@@ -123,7 +126,6 @@ struct SingleMistakeTests {
         }
     }
     let cells = Repository.sweep(all, takingEvery: 10)
-    var missed: [String] = []
     for cell in cells {
       var timeline = Clusters.booted()[0]
       for line in cell.lines { try timeline.perform(line) }
@@ -138,10 +140,7 @@ struct SingleMistakeTests {
       #expect(
         edits.allSatisfy { $0.contains(cell.field.name) && $0.contains(cell.field.right) },
         "\(report)")
-      if edits.isEmpty { missed.append(report) }
+      #expect(edits.isEmpty == Self.knownMisses.contains(cell.description), "\(report)")
     }
-    // The share holds for the whole sweep. A sample may have more than its part of the misses.
-    let allowed = min(all.count / 10, cells.count / 2)
-    #expect(missed.count <= allowed, "\(missed.joined(separator: "\n\n"))")
   }
 }

@@ -116,7 +116,7 @@ import Testing
   }
 
   @Test func template() {
-    expect(Deed(kind: .createsReplicaSet), at: 2, notAt: 1) { version in
+    expect(Deed(kind: .createsReplicaSet(nil)), at: 2, notAt: 1) { version in
       var wanted = PodTemplateSpec()
       wanted.metadata.labels["version"] = String(version)
       var newest = wanted

@@ -35,7 +35,7 @@ struct ChangedField: Sendable, Equatable {
 
   /// The longest form, with what the field belongs to: `selector track: blue → green`.
   var text: String {
-    if let map = Self.maps.first(where: { path.contains($0.key) }) {
+    if !path.hasPrefix("data."), let map = Self.maps.first(where: { path.contains($0.key) }) {
       return "\(map.value) \(forms[0])"
     }
     let parts = path.split(separator: "[")
@@ -125,12 +125,13 @@ extension FieldChange {
 
   /// The last part of its path, the key of a map, or the type of a condition.
   fileprivate var fieldName: String {
+    // The user chooses these keys, so they may look like any path.
+    if path.hasPrefix("data.") { return String(path.trimmingPrefix("data.")) }
     for map in ["labels.", "annotations.", "selector.", "nodeSelector."] {
       if let range = path.firstRange(of: map) {
         return path[range.upperBound...].lastPart(after: "/")
       }
     }
-    if path.hasPrefix("data.") { return String(path.trimmingPrefix("data.")) }
     guard path.contains("conditions["), !isRemark else { return path.lastPart(after: ".") }
     return path.dropLast("].status".count).lastPart(after: "[")
   }

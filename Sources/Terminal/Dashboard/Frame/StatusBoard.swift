@@ -30,7 +30,7 @@ struct StatusBoard {
     let servers: (ready: Int, all: Int) = observation.apiServerCounts
     let hasLostQuorum: Bool = !observation.hasQuorum && !observation.isEtcdStarting
     let (status, alert): (String, Role?) = isFrozen ? ("frozen", .warn) : ("ready", nil)
-    // The board shows what is true: a machine that is off is not ready, whatever etcd says.
+    // The board shows what is true: a machine that is off is not alive, even while it is marked Ready.
     let dark = observation.nodes.filter { !$0.isPowered }
     let deadPods = dark.flatMap { observation.pods.pods(on: $0.name) }.count {
       $0.isReady && !$0.isTerminating && !$0.key.isSystemComponent
@@ -42,6 +42,8 @@ struct StatusBoard {
     let ready = leaving.reduce(observation.pods.readyCount) {
       $0 - ($1.state.isReady ? $1.count : 0)
     }
+    let deadNodes = dark.count { $0.ready == "True" }
+    func word(lessDead dead: Int) -> String { dead > 0 && !isFrozen ? "alive" : status }
     let users = requests.map {
       Tile(
         name: "requests", status: "succeed", good: $0, all: 100, alert: $0 < 100 ? .error : nil,
@@ -49,11 +51,11 @@ struct StatusBoard {
     }
     return (users.map { [$0] } ?? []) + [
       Tile(
-        name: "nodes", status: status,
-        good: observation.nodes.readyCount - dark.count { $0.ready == "True" },
+        name: "nodes", status: word(lessDead: deadNodes),
+        good: observation.nodes.readyCount - deadNodes,
         all: observation.nodes.count, alert: alert),
       Tile(
-        name: "pods", status: status, good: max(ready - deadPods, 0),
+        name: "pods", status: word(lessDead: deadPods), good: max(ready - deadPods, 0),
         all: leaving.reduce(observation.pods.userCount) { $0 - $1.count }, alert: alert),
       Tile(name: "API", status: "ready", good: servers.ready, all: servers.all),
       Tile(

@@ -5,8 +5,8 @@ import TerminalCore
 struct TabRow {
   private let active: ScreenID
   private let tabs: [ScreenID]
-  /// The last tab, which lists all views.
-  private let more: (keys: String, title: String)?
+  /// Whether there is a last tab that lists all views.
+  private let hasMore: Bool
 
   /// What the clock, the health, the requests and the faults usually take of the header.
   private static let statusColumns: Int = 68
@@ -18,21 +18,21 @@ struct TabRow {
     for count in (1...all.count).reversed() where count != all.count - 1 {
       let own = Array(all.prefix(count))
       let shown = own.contains(active) ? own : own + [active]
-      let others = count < all.count ? ("\(count + 1)-0", "More") : nil
-      guard Self.width(of: shown, others) <= room else { continue }
+      let leavesSomeOut = count < all.count
+      guard Self.width(of: shown, hasMore: leavesSomeOut) <= room else { continue }
       tabs = shown
-      more = others
+      hasMore = leavesSomeOut
       return
     }
     tabs = [active]
-    more = nil
+    hasMore = false
   }
 
-  var width: Int { Self.width(of: tabs, more) }
+  var width: Int { Self.width(of: tabs, hasMore: hasMore) }
 
-  private static func width(of tabs: [ScreenID], _ more: (keys: String, title: String)?) -> Int {
+  private static func width(of tabs: [ScreenID], hasMore: Bool) -> Int {
     var labels = tabs.map { label($0.key, $0.title) }
-    if let more { labels.append(label(more.keys, more.title)) }
+    if hasMore { labels.append(label("", "More")) }
     return labels.reduce(0) { $0 + $1.key.utf8.count + $1.title.utf8.count }
   }
 
@@ -52,7 +52,7 @@ struct TabRow {
       defer { rest = rest.cut(left: width).rest }
       return rest.cut(left: width).left
     }
-    guard tabs.count > 1 || more != nil else {
+    guard tabs.count > 1 || hasMore else {
       let place = draw(active.key, active.title, isActive: true)
       frame.geometry.moreViews = place
       return
@@ -61,8 +61,8 @@ struct TabRow {
       let place = draw(screen.key, screen.title, isActive: screen == active)
       if !screen.key.isEmpty { frame.geometry.screens[screen] = place }
     }
-    guard let more else { return }
-    let place = draw(more.keys, more.title, isActive: false)
+    guard hasMore else { return }
+    let place = draw("", "More", isActive: false)
     frame.geometry.moreViews = place
   }
 }

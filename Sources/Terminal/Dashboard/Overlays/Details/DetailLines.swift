@@ -94,7 +94,7 @@ struct DetailLines: ContextReader {
     }
     lines += [
       .field("Roles", node.roles), .field("Address", node.ip), .field("Zone", node.zone),
-      .field("Pods", "\(node.pods)"),
+      .field("Pods", "\(node.pods) of yours"),
       .field(
         "CPU", "\(coresText(node.cpuRequested)) of \(coresText(node.cpuAllocatable)) requested"),
       .field(

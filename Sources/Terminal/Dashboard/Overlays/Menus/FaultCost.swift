@@ -19,15 +19,12 @@ struct FaultCost: ContextReader {
   func question(before fault: Fault) -> Question? {
     guard warning(before: fault) != nil else { return nil }
     let forecast: QuorumForecast = observation.quorumForecast(for: fault, in: timeline.world)
-    let end =
-      fault.use?.impact == .erases
-      ? "another is back or etcd is restored from a snapshot (a member with an empty disk cannot rejoin)"
-      : "one is back"
+    let loss = fault.use?.impact == .erases ? " A member with an empty disk cannot rejoin." : ""
+    // What follows from that is for the class to predict.
     return Question(
       title: "Quorum will be lost",
       text: "\(fault.text): \(forecast.healthy) of \(observation.voters) etcd members left, "
-        + "\(observation.quorum) needed. Nothing can be written until \(end); "
-        + "existing pods keep running.",
+        + "\(observation.quorum) needed." + loss,
       command: FaultActions(context: context).injection(of: fault))
   }
 

@@ -228,7 +228,7 @@ struct NodesView {
     return [
       SheetLine([TextRun(" cpu      ", .dim), TextRun(cpu + " requested")]),
       SheetLine([TextRun(" memory   ", .dim), TextRun(memory + " requested")]),
-      SheetLine([TextRun(" pods     ", .dim), TextRun("\(node.pods)")]),
+      SheetLine([TextRun(" pods     ", .dim), TextRun("\(node.pods)"), TextRun(" of yours", .dim)]),
       SheetLine([TextRun(" taints   ", .dim), TextRun(taints, node.taints.isEmpty ? .dim : .warn)]),
       SheetLine([TextRun(" machine  ", .dim), machine]),
     ]

@@ -36,9 +36,9 @@ struct WorkloadSlots {
     // The subject has the first rows, so that nothing moves it.
     order = subject + order.filter { !all[$0].isSubject }
     if listed > rect.height {
-      // After the subject, workloads that are short of pods are the last to be left out.
-      let wanted =
-        subject.prefix(1) + order.dropFirst(min(subject.count, 1)).filter { !all[$0].isWhole }
+      // Workloads that are short of pods are the last to be left out, and then the subject.
+      let short = order.filter { all[$0].isShortOfPods }
+      let wanted = (short + subject.prefix(1) + order.filter { !all[$0].isWhole }).unique
       let ranked = (wanted + order).unique
       // A summary does not take the row of a workload that matters.
       let keepsSummary = rect.height > 1 && wanted.count != rect.height
@@ -63,7 +63,7 @@ struct WorkloadSlots {
   private static func summary(ofHidden workloads: [ClusterPicture.Workload]) -> String {
     let more = "\(workloads.count) more"
     let lasting = workloads.filter { $0.reference.kind != .job && $0.desired > 0 }
-    let short = lasting.count { $0.ready - $0.dead < $0.desired }
+    let short = workloads.count(where: \.isShortOfPods)
     guard short == 0 else { return "\(more), \(short) of them short of pods" }
     return lasting.count(where: \.isWhole) == workloads.count ? more + ", all ready" : more
   }
@@ -185,4 +185,8 @@ struct WorkloadSlots {
     let gap = signs.width + signs.count - 1 <= columns ? " " : ""
     return signs.map { Span($0.text + gap, $0.style) }
   }
+}
+
+extension ClusterPicture.Workload {
+  fileprivate var isShortOfPods: Bool { reference.kind != .job && ready - dead < desired }
 }

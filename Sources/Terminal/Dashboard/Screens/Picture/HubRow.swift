@@ -203,7 +203,7 @@ struct HubRow {
       }
     }
     // Its shortest state leaves something out.
-    let wanted = "cloud: \(states.dropLast().last ?? states[0])".count
+    let wanted = "cloud: \(states.dropLast().last ?? states.joined())".count
     let place = places.first { $0.room >= wanted } ?? places[min(places.count - 1, 1)]
     let style = picture.theme[cluster.isCloudDown ? .boxAlarm : look]
     let label = tagged(picture.label([forms.fitting(place.room)], style).width(.fit), as: .cloud)
@@ -219,6 +219,8 @@ struct HubRow {
     let address = balancers.count == 1 ? " (\(balancers[0].address))" : ""
     let whole = counted(balancers.count, "load balancer")
     let short = "\(balancers.count) LB"
+    // Beside the API's load balancer, a count of none would seem to deny it.
+    if balancers.isEmpty, context.parts.isOverview, context.parts.stage == nil { return [] }
     guard context.parts.isMap else { return [whole + address, whole, short] }
     let disks = counted(cluster.cloudDiskCount, "disk")
     return ["\(whole)\(address), \(disks)", "\(whole), \(disks)", "\(short), \(disks)", short]
