@@ -21,9 +21,9 @@ extension Fault {
     package static let cordonOfMaster: Silence = Silence(
       "a cordon only keeps new pods away, as kubeadm's taint on a master does", try: .scaleUp)
     package static let drain: Silence = Silence(
-      "a drain leaves static pods and the pods of DaemonSets", try: .scaleUp)
+      "a drain cordons the node, and leaves static pods and those of DaemonSets", try: .scaleUp)
     package static let taint: Silence = Silence(
-      "static pods and kube-proxy tolerate the taint, and other system pods have no steps",
+      "static pods and kube-proxy tolerate the taint",
       try: .scaleUp)
   }
 
@@ -56,7 +56,8 @@ extension Fault {
     case .expireCertificates: Silence("a certificate is checked only when a connection is opened")
     case .probes(let probes) where probes == .startup:
       Silence("a startup probe runs only until it has passed once")
-    case .pressure, .removeNetwork, .unsynced, .crash, .oomKill, .probes: nil
+    case .pressure: Silence("the kubelet evicts no static pod, and no other critical one")
+    case .removeNetwork, .unsynced, .crash, .oomKill, .probes: nil
     }
   }
 

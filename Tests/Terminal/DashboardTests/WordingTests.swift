@@ -68,7 +68,10 @@ struct WordingTests {
     let nodeController = Actor(controller: "node-lifecycle-controller")
     return steps(
       by: Actor(controller: "deployment"), about: Step.Target(web),
-      [.createsReplicaSet, .returnsToVersion(1, renumbered: 3), .reportsRolledOut, .reportsStalled]
+      [
+        .createsReplicaSet(Step.NewReplicaSet(replicas: 2)), .returnsToVersion(1, renumbered: 3),
+        .reportsRolledOut, .reportsStalled,
+      ]
         + scalings)
       + steps(
         by: Actor(controller: "replicaset"),
@@ -127,6 +130,8 @@ struct WordingTests {
           .startsInitContainer("setup", isSidecar: false), .seesInitContainerEnd("setup"),
           .obtains(.volumes),
           .obtains(.configuration), .obtains(.image), .obtains(.network), .seesStartupProbePass,
+          .startsContainers(pulled: ["nginx:1.28"]),
+          .startsComponents([Step.Component(role: .scheduler, host: "master-1")], isRestart: true),
           .countsAsUnready,
           .updatesVolume(from: ObjectReference(.configMap, data)), .reportsReady, .reportsNotReady,
           .reportsCompleted,

@@ -52,7 +52,7 @@ struct Performance {
 
     for move in story.moves { play(move) }
     if presses == 0, console.frame.next?.silence == nil { flaws.append(.unexplained) }
-    if takesOffer, console.frame.next?.offer != nil { play(.keys("x")) }
+    while takesOffer, console.frame.next?.offer != nil { play(.keys("x")) }
     pressesBeforeRepair = presses
     frames.append(console.screen(width: 80, height: 24))
     console.isRepairing = true

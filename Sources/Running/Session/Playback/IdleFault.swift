@@ -18,7 +18,8 @@ package struct IdleFault: Sendable {
     branch = timeline.branchID
     at = timeline.inputs[input].at
     guard let silence = Self.silence(of: timeline.inputs[input], in: timeline.world),
-      let last = lastStep(), last.actor == .user
+      let last = lastStep(),
+      last.actor == .user || Self.onlyCarriesOut(timeline.inputs[input].input, last)
     else { return }
     reason = silence.reason
     guard let kind = silence.trial, timeline.world.spec.isSmall else { return }
@@ -29,6 +30,15 @@ package struct IdleFault: Sendable {
 
   fileprivate func isAboutLastChange(of timeline: Timeline) -> Bool {
     branch == timeline.branchID && input == timeline.lastChange && timeline.inputs[input].at == at
+  }
+
+  /// Whether the kubelet has done no more than take note of the fault.
+  private static func onlyCarriesOut(_ input: Input, _ step: Step) -> Bool {
+    guard case .fail(let fault) = input, step.role == .kubelet else { return false }
+    return switch fault.effect {
+    case .pressure, .removeManifest: step.pods.allSatisfy(\.isSystemComponent)
+    default: false
+    }
   }
 
   private static func silence(of recorded: Timeline.Recorded, in world: World) -> Fault.Silence? {

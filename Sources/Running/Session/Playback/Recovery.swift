@@ -50,8 +50,9 @@ struct Recovery {
     let isReplaced = pods.contains {
       $0.pod?.isUp == true && start.world.object(.pod, $0.key) == nil
     }
+    guard isReplaced || passing.contains(.noDNS) else { return nil }
     let phrase = Phrase(
-      "answer", "lookups again", because: isReplaced ? "a new pod of it is ready" : nil)
+      "answer", "lookups again", because: isReplaced ? "a new pod has replaced a lost one" : nil)
     return Step(
       .other(phrase, topic: trouble.brief, isTrouble: false), by: .dns,
       record: TraceID(timeline.world.trace.total), at: timeline.now)

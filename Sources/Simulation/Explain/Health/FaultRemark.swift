@@ -25,11 +25,25 @@ struct FaultRemark {
     return Set(told.map(\.text)).count == 1 ? told.last : nil
   }
 
+  /// For a process that the user has stopped or paused, the fault says more than "does not run".
+  func inPlace(of trouble: Trouble) -> Assertion? {
+    let target: Fault.Target
+    switch trouble {
+    case .component(let role, let host, .down) where idleMaster(host) == nil:
+      target = .process(host: host, name: role.name)
+    case .nodes(let names, .lacks(let role)) where names.count == 1:
+      target = .process(host: names[0], name: role.name)
+    default: return nil
+    }
+    return faults.last { $0.target == target && $0.use?.impact == .stops }.map(words)
+  }
+
   private func words(_ fault: Fault) -> Assertion {
     guard let role = fault.target.role, fault.use?.impact == .stops, fault.effect != .removeManifest
     else { return Assertion(fault.state.asSentence, .fault(fault.target)) }
     let like = faults.filter { $0.target.role == role && $0.effect == fault.effect }.map(\.target)
-    let state = fault.effect == .pause ? "paused" : "stopped"
+    var state = fault.effect == .pause ? "paused" : "stopped"
+    if world.bearsOut(.running(role, on: fault.target.place)) { state = "shutting down" }
     return Assertion(
       "\(role == .kubelet ? "The " : "")\(role.name) is \(state) on \(like.map(\.place).namedMachines).",
       .all(like.prefix(Trouble.mostClaimed).map(Claim.fault)))
@@ -62,7 +76,6 @@ extension Fault {
       let isHarmless = [.kubeProxy, .scheduler, .controllerManager, .cloudControllerManager]
         .contains(target.role)
       return !isHarmless && names.contains(where: concerns)
-    case .nodes(let names, .lacks): return effect == .shutdown && names.contains(where: concerns)
     case .requests(let reach): return isCut && reach.failure == .unreachable
     default: return false
     }

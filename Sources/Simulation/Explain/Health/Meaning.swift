@@ -15,7 +15,9 @@ struct Meaning {
     if let survivors = health.survivors { return Assertion("Pods keep running.", survivors) }
     guard !observation.isLarge else { return nil }
     switch health.main {
-    case .nodes(let names, .notReady)?, .nodes(let names, .unheard)?: return pods(onLost: names)
+    case .nodes(let names, .notReady)?: return pods(onLost: names) ?? overdueStatus(of: names)
+    case .nodes(let names, .unheard)?: return pods(onLost: names)
+    case .controlPlane(.balancerDown)?, .controlPlane(.notThroughBalancer)?: return oldRules
     case .workload(let object, .rollingOut)?, .workload(let object, .stalled)?:
       return oldPods(of: object)
     case .controlPlane(.noLeader(.scheduler))?: return Progress(world: world).unscheduledPods
@@ -23,6 +25,23 @@ struct Meaning {
       return straySelector(of: reach.target)
     default: return nil
     }
+  }
+
+  /// No pod is marked ready any more, and no kube-proxy has heard of that.
+  private var oldRules: Assertion? {
+    guard observation.pods.readyCount == 0, let reach = health.reach, reach.failure == nil else {
+      return nil
+    }
+    return Assertion("kube-proxy's old rules still work.", .requests(reach.target, percent: 100))
+  }
+
+  /// A renewed Lease does not make a node Ready.
+  private func overdueStatus(of nodes: [String]) -> Assertion? {
+    guard nodes.count == 1, let node = observation.nodes.first(where: { $0.name == nodes[0] }),
+      node.ready == "Unknown", health.troubles.count == 1, world.activeFaults.isEmpty,
+      !world.isSilenced(node.host), world.process(.kubelet, on: node.host)?.isRunning == true
+    else { return nil }
+    return Assertion("Its kubelet has yet to post a new status.", .running(.kubelet, on: node.name))
   }
 
   private func straySelector(of service: ObjectReference) -> Assertion? {
@@ -72,8 +91,14 @@ struct Meaning {
     let routed = running.count { isRouted($0.pod, on: $0.node) }
     let isInService = stored.contains { $0.map(isSelected) == true }
     if isInService, routed == 0 || world.isPlanted(.nowIgnoresRoutes) {
+      let keepsOwnRules = nodes.compactMap(world.host(named:)).contains { host in
+        let routed = world.proxyRules(on: host.id)?.services.flatMap(\.value.pods) ?? []
+        return !world.isCutOff(host.id) && running.contains { routed.contains($0.pod) }
+      }
+      let source = keepsOwnRules ? " from other nodes" : ""
       return Assertion(
-        "\(subject) \(runs), but \(gets) no requests.", .all(alive + routes.map(Claim.not)))
+        "\(subject) \(runs), but \(gets) no requests\(source).", .all(alive + routes.map(Claim.not))
+      )
     }
     let isReached = nodes.compactMap(world.host(named:)).allSatisfy { !world.isCutOff($0.id) }
     guard routed == running.count, isReached else {

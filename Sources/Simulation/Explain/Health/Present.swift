@@ -16,7 +16,7 @@ struct Present {
   var forms: [Assertion] {
     guard let top = health.main else { return Calm(world: world, observation: observation).forms }
     let down = Triage(world).downMachines(besides: [])
-    let starting = health.troubles.onTime.filter(\.isDownMachine)
+    let starting = health.troubles.all.filter(\.isChangingPower)
     let machines = down.filter { !isTold($0, by: top) }.map(words(ofDown:))
     let others = health.troubles.problems.filter { $0 != top }
     func form(_ parts: [Assertion], _ remarks: [Assertion] = []) -> Assertion? {
@@ -25,7 +25,7 @@ struct Present {
     guard !top.isDownMachine else { return [form([])].compactMap(\.self) }
     // A bare name before "worker-2 is off" would say nothing about its object.
     let own = wordings(of: top, mayOmitState: machines.count == down.count)
-    let fault = FaultRemark(world: world).behind(top)
+    let fault = FaultRemark(world: world).behind(top) ?? failedEtcd(behind: top)
     let leads = (fault.map { [[$0, own[0]]] } ?? []) + own.map { [$0] }
     var forms = remarks(among: others).flatMap { remarks in
       leads.compactMap { form($0, remarks) }
@@ -82,6 +82,15 @@ struct Present {
     }
   }
 
+  /// A master without its etcd member has no API server, and so its kubelet falls silent.
+  private func failedEtcd(behind top: Trouble) -> Assertion? {
+    guard case .nodes(let names, let state) = top, state == .unheard || state == .notReady else {
+      return nil
+    }
+    let members = names.map { Trouble.component(.etcd, host: $0, .down) }
+    return members.first(where: health.troubles.all.contains)?.assertion
+  }
+
   private func wordings(of top: Trouble, mayOmitState: Bool) -> [Assertion] {
     if case .nodes(let names, let state) = top, state != .offButReady,
       let cut = Triage(world).downMachines(besides: []).first(where: { isTold($0, by: top) })
@@ -90,6 +99,7 @@ struct Present {
       assert(cut == .nodes(names, .cutOff))
       return [Assertion((cut.clause + belief).asSentence, .all([cut.claim, top.claim]))]
     }
+    if let own = FaultRemark(world: world).inPlace(of: top) { return [own] }
     let onTime = health.troubles.onTime
     if onTime.contains(top),
       let words = Progress(world: world).words(for: top, heldBy: reason, among: onTime)
@@ -142,8 +152,16 @@ struct Present {
 extension Trouble {
   var isDownMachine: Bool {
     switch self {
-    case .nodes(_, .off), .nodes(_, .cutOff), .nodes(_, .starting): true
-    default: false
+    case .nodes(_, .off), .nodes(_, .cutOff): true
+    default: isChangingPower
+    }
+  }
+
+  fileprivate var isChangingPower: Bool {
+    if case .nodes(_, let state) = self {
+      state == .starting || state == .shuttingDown
+    } else {
+      false
     }
   }
 

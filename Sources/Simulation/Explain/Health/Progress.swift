@@ -74,6 +74,7 @@ struct Progress {
       }
       return starting(workloads)
     case .workload(_, .pods) where obstacle == .scheduling(.queued): return unscheduledPods
+    case .workload where obstacle?.isUnseenChange == true: return top.assertion
     case .pod(let pod, _) where obstacle?.isPodStarting == true:
       return Assertion("The pod \(pod.name) is starting.", top.claim)
     case .workload(let workload, .uncounted) where obstacle == nil:
@@ -126,6 +127,10 @@ extension Obstacle {
     }
   }
 
+  fileprivate var isUnseenChange: Bool {
+    if case .controller(.generationNotObserved) = self { true } else { false }
+  }
+
   /// Whether every rollout or deletion passes through it.
   package var isRoutine: Bool {
     switch self {
@@ -133,7 +138,7 @@ extension Obstacle {
       .scheduling(.queued), .scheduling(.notQueued), .scheduling(.binding),
       .deletion(.stopping(_, nil)):
       true
-    default: isPodStarting
+    default: isPodStarting || isUnseenChange
     }
   }
 }

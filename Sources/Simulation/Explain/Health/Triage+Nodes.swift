@@ -55,6 +55,7 @@ extension Triage {
       switch state {
       case .unregistered where !world.hasJoined(node.host): break
       case .joining: break
+      case .unheard where isOnlyLate(node): break
       // A node that is off is outstanding only until the controllers have reacted with a taint.
       case .off where node.age == nil || node.hasAutomaticTaint: break
       case .off: found.append((node.name, .notReady))
@@ -66,6 +67,18 @@ extension Triage {
       list.add(.nodes(members.map(\.name), state), isOutstanding: state.isOutstanding)
     }
     return list
+  }
+
+  /// A sound worker misses a heartbeat when its API server fails, and then turns to another. A kubelet
+  /// that has just started or reported is about to renew its Lease.
+  private func isOnlyLate(_ node: Observation.Node) -> Bool {
+    guard node.faults.isEmpty, !world.isSilenced(node.host),
+      let kubelet = world.process(.kubelet, on: node.host), kubelet.isRunning
+    else { return false }
+    let becameReady = storedNode(node.name)?.status.conditions["Ready"]?.lastTransitionTime
+    let hasJustReported = becameReady.map { world.wallClock - $0 < Self.heartbeatPatience } == true
+    let hasMissedOne = node.isWorker && node.heartbeatAge ?? .zero < Self.heartbeatPatience * 2
+    return hasMissedOne || hasJustReported || world.now - kubelet.startedAt < .seconds(1)
   }
 
   /// The machines that are off, and those that are cut off.
@@ -104,7 +117,7 @@ extension Triage {
 extension Trouble.NodeState {
   fileprivate var isOutstanding: Bool {
     switch self {
-    case .off, .cutOff, .condition, .lacks, .starting: false
+    case .off, .cutOff, .condition, .lacks, .starting, .shuttingDown: false
     case .offButReady, .unheard, .unregistered, .notReady, .uninitialized, .joining, .leaving: true
     }
   }

@@ -47,7 +47,8 @@ package struct Triage {
     guard !world.isPlanted(.presentUntold) else { return TroubleList() }
     var list = entries(observation, memory: &memory)
     guard !list.isEmpty, !observation.isLarge else { return list }
-    list = StartingMachines(in: world).fold(list)
+    list = PowerChange(startingIn: world).fold(list)
+    list = PowerChange(shuttingDownIn: world).fold(list)
     list.onTime = Progress(world: world).onTime(among: list.all)
     return list
   }

@@ -22,6 +22,7 @@ package enum Trouble: Sendable, Equatable {
     case joining, leaving
     /// It has just been powered on, and its components are coming up.
     case starting
+    case shuttingDown
   }
 
   package enum ComponentState: Sendable { case down, misconfigured, notReady, leaderless }

@@ -51,7 +51,7 @@ extension Trouble.NodeState {
     case .off: .not(.powered(name))
     case .offButReady: .all([.ready(node), .not(.powered(name))])
     case .cutOff: .cutOff(name)
-    case .starting: .powered(name)
+    case .starting, .shuttingDown: .powered(name)
     case .unheard: .all([.ready(node), .powered(name), .not(.wellNode(name))])
     case .lacks(let role): .not(.running(role, on: name))
     case .unregistered: .not(.exists(node))

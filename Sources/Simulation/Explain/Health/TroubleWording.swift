@@ -112,6 +112,7 @@ extension Trouble.NodeState {
     case .condition(let type): type
     case .uninitialized: "not initialized"
     case .starting: "starting"
+    case .shuttingDown: "shutting down"
     case .joining: "joining etcd"
     case .leaving: "being removed"
     }
@@ -126,7 +127,7 @@ extension Trouble.NodeState {
     case .lacks(let role): "\(role == .kubelet ? "the " : "")\(role.name) does not run on \(nodes)"
     case .condition(let type): "\(nodes) \(names.count == 1 ? "has" : "have") \(type)"
     case .uninitialized: "\(nodes) \(verb) waiting for the cloud controller manager"
-    case .off, .cutOff, .unregistered, .notReady, .joining, .leaving, .starting:
+    case .off, .cutOff, .unregistered, .notReady, .joining, .leaving, .starting, .shuttingDown:
       "\(nodes) \(verb) \(brief)"
     }
   }

@@ -137,9 +137,10 @@ extension Obstacle.ControlPlane: ObstacleWords {
       case .membersDown: "nothing can be written"
       }
     case .alarm: "it stores nothing new"
+    case .balancerDown: "workers reach no API server"
     case .dataLost: "the objects shown are those that it had"
     case .noCluster, .starting, .noPodNetwork, .leaderCutOff, .joinBlocked, .staleCaches,
-      .noAPIServer, .notThroughBalancer, .noEtcdLeader, .splitEtcd, .balancerDown, .noLeader,
+      .noAPIServer, .notThroughBalancer, .noEtcdLeader, .splitEtcd, .noLeader,
       .emptied:
       nil
     }

@@ -68,7 +68,7 @@ extension Obstacle.Network: OneClause {
     case .stillAnEndpoint(let silent?): "\(silent.long), but its pod is still a ready endpoint"
     case .stillAnEndpoint(nil): "a pod that does not answer is still a ready endpoint"
     case .cutOff(let clients, let node):
-      "\(clients) cannot reach the pod, which stays ready because its probes run on \(node)"
+      "\(clients) cannot reach the pod on \(node), which stays ready because its probes run there"
 
     case .cachesFromBeforeRestore: "caches still hold the state from before the etcd restore"
     case .staleRules(let proxy):

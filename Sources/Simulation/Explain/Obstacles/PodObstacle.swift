@@ -60,7 +60,7 @@ extension Obstacle.Pod: ObstacleWords {
     case .mountFails(let error): "a volume failed to mount at the last try (\(error))"
     case .container(let name, let problem): problem.short(container: name)
     case .outlived: long
-    case .statusLags: "a kubelet has yet to report on a pod"
+    case .statusLags: "the stored status has yet to catch up"
     }
   }
 

@@ -19,6 +19,7 @@ struct Attention: Sendable {
   private var isRollout: Bool = false
   /// After a repair, the kube-proxies catch up one by one, and the first stands for all.
   private var isRepair: Bool = false
+  private var lostLeases: [Step.Component: Tick] = [:]
   /// When each pod last had a step.
   private var pods: [ObjectKey: Tick] = [:]
 
@@ -40,11 +41,15 @@ struct Attention: Sendable {
     if case .createsReplicaSet(let set?) = step.kind, set.version != nil { isRollout = true }
     if isRollout, step.role == .kubeProxy { weighed.isFamiliar = true }
     if step.recountsBudget { weighed.isFamiliar = !budgetCounts.insert(step.form).inserted }
-    if !step.isTrouble, step.actor != .user, isAside(step) { weighed.isRepeat = true }
+    let mayBeAside = !step.isTrouble || !step.kind.startedComponents.isEmpty
+    if mayBeAside, step.actor != .user, isAside(step) { weighed.isRepeat = true }
     if isRepair, step.role == .kubeProxy, hasHadTurn { weighed.isRepeat = true }
     if !weighed.isRepeat, !hasHadTurn { introduced[step.actor] = turn }
     if step.kind.isContainerStart, let name = step.workloads.first, firstStarts[name] == nil {
       firstStarts[name] = step.at
+    }
+    if step.kind == .losesLease, let role = step.role {
+      lostLeases[Step.Component(role: role, host: step.host)] = step.at
     }
     if pods.count > Self.mostPods { pods = [:] }
     for pod in step.pods { pods[pod] = step.at }
@@ -73,6 +78,10 @@ struct Attention: Sendable {
       // The report that the pods are ready is the news of a later round.
       let isLaterRound = step.pods.contains { pods[$0].map { $0 > first } == true }
       if isLaterRound { return true }
+    }
+    if let exit = step.kind.startedComponents.only.flatMap({ lostLeases[$0] }) {
+      // Who takes over is the news.
+      if step.at - exit < Self.promptStop { return true }
     }
     let isAftermath = commands.contains { $0.id == step.origin }
     return !isAftermath && subject?.isBeside(step) == true

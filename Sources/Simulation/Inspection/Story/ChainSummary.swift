@@ -23,9 +23,10 @@ struct ChainSummary {
     if placed != created { say(placed, "gets a node", "get nodes") }
     say(deleted, "is deleted", "are deleted")
     let brief = clauses
-    say(pods(where: \.addsToService), "joins a Service", "join a Service")
+    let services = steps.flatMap(\.workloads).unique.count > 1 ? "Services" : "Service"
+    say(pods(where: \.addsToService), "joins its Service", "join their " + services)
     let left = pods { if case .removesEndpoint = $0 { true } else { false } }
-    if deleted.isEmpty { say(left, "leaves a Service", "leave a Service") }
+    if deleted.isEmpty { say(left, "leaves a Service", "leave their " + services) }
     if steps.contains(where: \.kind.isFailedRequest) { clauses.append("a request fails") }
     if clauses.isEmpty, steps.contains(where: { $0.role == .kubeProxy }) {
       clauses = ["kube-proxy follows"]

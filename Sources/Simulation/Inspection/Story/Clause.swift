@@ -140,7 +140,7 @@ extension Basis.Patience {
     case .heartbeats: "no heartbeat came for \(elapsed.wholeSeconds) seconds"
     case .untoleratedTaint: "the node's taint is not tolerated"
     case .taint where elapsed >= limit: "the toleration of \(limit.humanDuration) has run out"
-    case .taint: "the node's taint is tolerated for \(limit.humanDuration)"
+    case .taint: "the node is tainted, which is tolerated for \(limit.humanDuration)"
     case .renewals: "it has seen no renewal for \(elapsed.wholeSeconds) seconds"
     case .answers: "it could not renew its Lease for \(elapsed.wholeSeconds) seconds"
     case .leader: "it hears no leader"

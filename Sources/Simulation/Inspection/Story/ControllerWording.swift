@@ -61,7 +61,10 @@ struct ControllerWording {
     case .resumesEvictions: Words("allow", "evictions again", because: Clause("a node is Ready"))
     case .zoneChanged(let zone, _, let notReady, let size, let interval):
       words(forZone: zone, notReady: notReady, size: size, evicts: interval != nil)
-    case .nodeMissing: Words("find", "pods that are bound to the missing node " + name)
+    case .nodeMissing(let quarantine):
+      Words(
+        "wait", "for the missing node " + name,
+        because: Clause("its pods are deleted only after " + quarantine.brief))
     case .finishesDeletion:
       Words("allow", Slot("the deletion of "), because: Clause("no blocking dependent is left"))
     case .dropsMissingOwners: Words("remove", Slot("the stale owner references from "))
@@ -87,7 +90,7 @@ struct ControllerWording {
       return Words("count", "\(zone) as lost", because: Clause("none of its nodes is Ready"))
     }
     return Words(
-      evicts ? "slow" : "stop", "new evictions in \(zone)",
+      evicts ? "slow" : "stop", "\(evicts ? "down " : "")tainting nodes for eviction in \(zone)",
       because: Clause("\(notReady) of its \(size) nodes are not Ready"))
   }
 
@@ -172,7 +175,8 @@ struct ControllerWording {
     switch decision {
     case .added: Words("find", "the manifest of static pod " + name)
     case .started: Words("start", "static pod " + name, because: Clause("its manifest is back"))
-    case .stopped: Words("stop", "static pod " + name, because: Clause("no valid manifest has it"))
+    case .stopped:
+      Words("stop", "static pod " + name, because: Clause("its manifest is gone or invalid"))
     case .replaced:
       Words("replace", "static pod " + name, because: Clause("its manifest has changed"))
     case .mirrorReplaced: Words("recreate", "mirror pod " + name)

@@ -6,19 +6,19 @@ extension Circumstances.Dependency {
   var ofLeader: String {
     switch self {
     case .apiServer: "its own API server is down"
-    case .etcdMember: "its API server gets no answer from etcd"
-    case .etcdLeader: "its API server has no etcd leader"
+    case .etcdMember: "its API server's etcd member does not answer"
+    case .etcdLeader: "its API server's etcd member has no leader"
     case .loadBalancer: "it cannot reach the load balancer"
     }
   }
 
   /// A sentence about a node that has fallen silent.
   var ofKubelet: String? {
-    let use = "Its kubelet uses only one API server, which "
+    let use = "Its kubelet uses its own master's API server, "
     return switch self {
-    case .apiServer: use + "is down"
-    case .etcdMember: use + "gets no answer from etcd"
-    case .etcdLeader: use + "has no etcd leader"
+    case .apiServer: use + "which is down"
+    case .etcdMember: use + "which gets no answer from etcd"
+    case .etcdLeader: use + "whose etcd member has no leader"
     // The picture shows that.
     case .loadBalancer: nil
     }
@@ -28,7 +28,7 @@ extension Circumstances.Dependency {
   var ofServer: String? {
     switch self {
     case .etcdMember: "gets no answer from etcd"
-    case .etcdLeader: "has no etcd leader"
+    case .etcdLeader: "reaches no etcd leader"
     case .apiServer, .loadBalancer: nil
     }
   }

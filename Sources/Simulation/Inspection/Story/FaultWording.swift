@@ -15,6 +15,8 @@ extension Fault {
     case (.host(let name), .expireCertificates): Phrase("let", "the certificates of \(name) expire")
     case (.process, .stop): Phrase("stop", subject)
     case (.process, .terminate): Phrase("stop", subject, because: "it gets SIGTERM")
+    case (.process, .pause) where target.role?.isControlPlane == true:
+      Phrase("pause", subject, because: "in Orrery, no liveness probe restarts it")
     case (.process, .pause): Phrase("pause", subject)
     case (.process, .removeManifest): Phrase("remove", "the manifest of " + target.noun)
     case (.process, .overload(let cost)):
@@ -98,7 +100,9 @@ extension Fault {
     case (.host(let name), .powerOff), (.host(let name), .shutdown), (.zone(let name), .powerOff):
       Phrase("power", "on \(name)")
     case (.host(let name), .cut), (.zone(let name), .cut): Phrase("reconnect", name)
-    case (.cloud(let name), _): Phrase("bring", "back the cloud's instance \(name)")
+    case (.cloud(let name), _):
+      Phrase(
+        "bring", "back \(name)", because: "a real cloud could only launch a new, empty instance")
     case (.host(let name), .pressure(let resource)): Phrase("free", "\(resource.noun) on \(name)")
     case (.host(let name), .removeNetwork): Phrase("put", "back the CNI configuration of \(name)")
     case (.host(let name), .expireCertificates): Phrase("renew", "the certificates of \(name)")

@@ -136,6 +136,9 @@ struct Repeats: Sendable {
         step.kind.isCreation || pods[$0.key]?.wasRestarted != true
       }
       troubles = troubles.filter { !($0.key.object.map(objects.contains) ?? false) }
+    case .followsLeader where !swings.contains(Trouble(form: step.form, object: nil)):
+      // It seems to have recovered, so its next exit is news.
+      troubles = troubles.filter { !$0.key.form.hasPrefix("\(step.actor.name) \(step.host) ") }
     case .leads, .takesLease:
       canvasses[step.host] = nil
       // A member that is cut off goes on asking for votes, whoever leads.

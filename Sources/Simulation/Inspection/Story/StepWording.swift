@@ -28,7 +28,8 @@ extension Step.Kind {
       let one = process.map { Fault(.process(host: $0.host, name: $0.name)).subject }
       return Phrase("kill", one ?? several)
     case .addsMachine: return Phrase("add", "\(objects) with kubeadm join")
-    case .removesMachine: return Phrase("remove", "\(objects) with kubeadm reset")
+    case .removesMachine:
+      return Phrase("remove", "\(objects) with kubeadm reset, which evicts no pod")
     case .setsLoad(0): return Phrase("turn", "off the load on \(objects)")
     case .setsLoad(let rate): return Phrase("send", "\(rate) requests a second to \(objects)")
     case .takesRole(let role): return Phrase("take", "the place of the \(role.title)")
@@ -85,7 +86,9 @@ extension Step.Kind {
 
     case .picksNode(let nodes): return Phrase("pick", "\(nodes?.listed ?? "nodes") for \(objects)")
     case .findsNoNode(let message):
-      return Phrase("find", "no node for \(objects)", detail: message)
+      return Phrase(
+        "find", "no node for \(objects)", because: Complaint.reason(forNoNode: message),
+        detail: message)
     case .preempts(let node): return Phrase("preempt", "\(objects) on \(node)")
 
     case .startsContainers(let images):

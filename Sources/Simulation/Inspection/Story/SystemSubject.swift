@@ -10,6 +10,10 @@ extension World {
     let earlier = recordedInputs.reversed().lazy.drop { $0.record > record }
     switch earlier.first?.input {
     case .request(let request)?:
+      // A master runs none of the user's pods, so its taint can only be meant for CoreDNS.
+      if request.kind == .node, request.verb != .delete {
+        return host(named: request.name)?.role == .master && key.addOn == "DNS"
+      }
       // A drain that evicts the user's own pods is about those.
       let evicted = earlier.prefix { $0.input.evictedPod != nil }.compactMap(\.input.evictedPod)
       guard evicted.allSatisfy(\.isSystemComponent) else { return false }

@@ -117,7 +117,7 @@ package enum Complaint: Equatable {
       "already been bootstrapped": "it is still a member, but its data is gone",
       "no space left": "its disk is full",
       "WAL": "it cannot use its log", "unknown flag": "it has an unknown flag",
-      "no such file": "a file is missing", "permanently removed": "it is no longer a member",
+      "no such file": "a file is missing",
     ]
     return meanings.first { error.contains($0.key) }?.value
   }
@@ -131,6 +131,14 @@ package enum Complaint: Equatable {
     ]
     return meanings.first { message.contains($0.key) }?.value
   }
+
+  /// Why the scheduler has found no node, if that is a taint on each.
+  static func reason(forNoNode message: String) -> String? {
+    let isOnlyTaints = message.contains("untolerated taint") && !message.contains(", ")
+    return isOnlyTaints ? "every node has a taint that is not tolerated" : nil
+  }
+
+  static func isRemovedMember(_ error: String) -> Bool { error.contains("permanently removed") }
 
   /// What an HTTP status means, as a short clause.
   static func meaning(ofCode code: Int, message: String) -> String? {

@@ -48,6 +48,9 @@ extension RecordReading {
     case .exited(let code, let error):
       // Whoever has asked it to stop has a step.
       guard !Complaint.isLostLease(error), code != 0 else { return .partOfStep }
+      guard !Complaint.isRemovedMember(error) else {
+        return other(Phrase("shut", "down", because: "it is no longer a member"), isTrouble: true)
+      }
       let reason = Complaint.reason(forExit: error)
       return other(
         Phrase("exit", "with code \(code)", because: reason, detail: error), isTrouble: true)
@@ -157,10 +160,11 @@ extension RecordReading {
     case .memberAdded(let peer):
       // A member has no name until it has started.
       let name = world.host(named: peer) == nil ? "a new member" : peer
-      return changeOfMembers(Phrase("see", name + " added"))
+      return changeOfMembers(Phrase("admit", name))
     case .memberPromoted(let peer):
-      return changeOfMembers(Phrase("see", peer + " promoted to a voter"))
-    case .memberRemoved(let peer): return changeOfMembers(Phrase("see", peer + " removed"))
+      return changeOfMembers(Phrase("promote", peer + " from learner to voter"))
+    case .memberRemoved(let peer):
+      return changeOfMembers(Phrase("drop", peer + " from its members"))
     case .alarmRaised(let alarm):
       return .step(Draft(saying: Phrase("raise", "alarm \(alarm)"), isTrouble: true))
     case .restored where note.kind == .input:

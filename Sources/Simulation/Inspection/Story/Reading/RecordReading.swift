@@ -154,7 +154,8 @@ struct RecordReading {
     case .addressAssigned, .podTerminated, .nodeReadiness: .partOfStep
 
     case .leaderElected, .leadershipLost: outcomeOfLeadership
-    case .leaseReleased: other(Phrase("give", "up its Lease", because: "it is shutting down"))
+    case .leaseReleased:
+      other(Phrase("try", "to release its Lease", because: "it is shutting down"))
     case .backendDown(let master, let failures): .step(draft(skipping: master, after: failures))
     case .backendUp(let master):
       .step(

@@ -101,6 +101,11 @@ extension RecordReading {
     var draft = Draft(
       .scalesReplicaSet(Step.Scaling(from: from, to: to, rule: rule, version: version)),
       about: [Step.Target(deployment)], because: Clause(rule))
+    if case .maxSurge(let limit, let current) = rule, current + to - from < limit,
+      motive?.reconciled?.deployment?.spec.replicas.map(Int.init) == to
+    {
+      draft.because = Clause("it wants \(counted(to, "replica"))")
+    }
     draft.comparison = compared
     return draft
   }

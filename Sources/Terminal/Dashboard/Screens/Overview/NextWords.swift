@@ -63,7 +63,10 @@ package struct NextWords: Sendable {
     var announcements = retry.announcements(isRepeat: false)
     // It is the user's command that tries again.
     if retry.actor == .user { announcements = ["kubectl " + retry.futureAction(isRepeat: false)] }
-    let forms = announcements.map { $0 + " again and again." }
+    var forms = announcements.map { $0 + " again and again." }
+    if retry.kind == .asksForPreVotes {
+      forms = ["etcd on \(retry.host) will ask for votes again and again, in vain."]
+    }
     let advised = advice.map { advice in forms.prefix(1).map { "\($0) \(advice)" } } ?? []
     return advised + forms + ["The same steps repeat."]
   }

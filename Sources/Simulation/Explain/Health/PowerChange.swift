@@ -3,14 +3,21 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// A machine that boots is one entry of the list, however many of its components have yet to start.
-struct StartingMachines {
+/// A machine that boots or shuts down is one entry of the list, however many of its components are down.
+struct PowerChange {
+  private let state: Trouble.NodeState
   private let names: [String]
 
   /// A machine that is not up after this time has a problem.
   private static let bootTime: Span = .seconds(40)
 
-  init(in world: World) {
+  init(shuttingDownIn world: World) {
+    state = .shuttingDown
+    names = world.hosts.lazy.filter(\.isShuttingDown).map(\.name)
+  }
+
+  init(startingIn world: World) {
+    state = .starting
     names = world.hosts.lazy.filter { Self.isStarting($0, in: world) }.map(\.name)
   }
 
@@ -32,7 +39,7 @@ struct StartingMachines {
     guard !names.isEmpty else { return list }
     var folded = TroubleList(
       outstanding: list.outstanding.compactMap(rest), lasting: list.lasting.compactMap(rest))
-    folded.add(.nodes(names, .starting), isOutstanding: folded.outstanding != list.outstanding)
+    folded.add(.nodes(names, state), isOutstanding: folded.outstanding != list.outstanding)
     return folded
   }
 
