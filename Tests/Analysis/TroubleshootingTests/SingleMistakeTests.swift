@@ -114,11 +114,8 @@ private struct Cell: CustomStringConvertible {
 }
 
 struct SingleMistakeTests {
-  /// Why names their field, but finds no edit that cures them.
-  private static let knownMisses: Set<String> = []
-
   @Test(.enabled(if: Repository.playsLongTests))
-  func whyNamesTheFieldAndNearlyAlwaysItsEdit() throws {
+  func whyNamesTheFieldAndItsEdit() throws {
     let all = Cell.Mistake.allCases.flatMap { mistake in
       Cell.Kind.allCases.map { Cell(mistake: mistake, server: $0, caller: .deployment) }
         + Cell.Caller.allCases.filter { $0 != .deployment }.map {
@@ -140,7 +137,7 @@ struct SingleMistakeTests {
       #expect(
         edits.allSatisfy { $0.contains(cell.field.name) && $0.contains(cell.field.right) },
         "\(report)")
-      #expect(edits.isEmpty == Self.knownMisses.contains(cell.description), "\(report)")
+      #expect(!edits.isEmpty, "\(report)")
     }
   }
 }

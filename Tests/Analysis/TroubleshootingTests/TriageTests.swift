@@ -52,7 +52,7 @@ struct TriageTests {
       lines: [
         "expose deployment web --name=pay-db --port=80", ":sleep 5",
         pod("pay", container: slowProbe), "expose pod pay --port=80", ":sleep 5",
-      ], says: "pay is not up yet", neverSays: "fail"),
+      ], says: "pay is not available", neverSays: "fail"),
     Case(
       lines: ["expose deployment web --name=two --port=80,81", ":sleep 5"],
       says: "All requests to port 81 of two fail"),
@@ -82,7 +82,7 @@ struct TriageTests {
       lines: [
         "run a --image=nginx:missing", "run b --image=nginx:missing",
         "run c --image=nginx:missing\(String(repeating: "x", count: 110))", ":sleep 9",
-      ], says: "(+2 more)"),
+      ], says: "nginx:missing"),
     Case(
       lines: [
         "expose deployment web --name=front --port=80 --type=NodePort",

@@ -24,7 +24,7 @@ struct ActionLogTests {
     let lastDeletion = rows.lastIndex { $0.hasPrefix("replicaset deletes") } ?? 0
     #expect(firstReady < lastDeletion && !rows.contains { $0.contains("6 pods") }, "\(rows)")
     desk.press("tab tab tab tab z")
-    #expect(desk.text.contains("round 2: scales the new ReplicaSet"), "\(desk.text)")
+    #expect(desk.text.contains("round 2: scales v2 of web"), "\(desk.text)")
     let times = desk.state.snapshot.log.rows.map(\.step.at)
     #expect(
       times == times.sorted(),

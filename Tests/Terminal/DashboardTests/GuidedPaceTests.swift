@@ -31,7 +31,7 @@ struct GuidedPaceTests {
       desk.text.contains("marked Ready") && !desk.text.contains("requests 100%"), "\(desk.text)")
     let captions = desk.step(until: "ready: all containers run")
     let order = [
-      "no heartbeat came", "out of several Services", "is tolerated for 5m",
+      "no heartbeat came", "out of their Services", "is tolerated for 5m",
       "evicts a pod", "creates a pod", "picks worker-",
     ].map { part in captions.firstIndex { $0.contains(part) } ?? -1 }
     #expect(order == order.sorted() && !order.contains(-1), "\(captions)")

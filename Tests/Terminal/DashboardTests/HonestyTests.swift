@@ -66,7 +66,7 @@ import Testing
     #expect(desk.state.observation.faults.isEmpty)
     #expect(desk.text.contains("1 down"), "\(desk.text)")
     desk.press("H")
-    #expect(desk.text.contains("no active faults; etcd on master-1 exits with code 1"))
+    #expect(desk.text.contains("no active faults; etcd's data on master-1 stays damaged"))
     desk.press("A")
     #expect(desk.text.contains("etcd on master-1 exits with code 1"))
     desk.press("enter w")

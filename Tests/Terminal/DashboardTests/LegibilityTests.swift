@@ -75,7 +75,7 @@ struct LegibilityTests {
   func overview() {
     let desk = Desk(width: 120, height: 40)
     for node in desk.state.observation.nodes { #expect(!desk.line(with: node.name).isEmpty) }
-    #expect(desk.text.contains(/endpointslice +adds 6 pods of web/))
+    #expect(desk.text.contains(/endpointslice +adds 8 pods/))
     #expect(!desk.text.contains("kube-proxy"))
   }
 

@@ -27,7 +27,7 @@ import Testing
         shown.append((text, 1))
       }
     }
-    let parts = ["no heartbeat came", "out of several Services", "is tolerated for 5m"]
+    let parts = ["no heartbeat came", "out of their Services", "is tolerated for 5m"]
     for part in parts {
       let frames = shown.first { $0.text.contains(part) }?.frames ?? 0
       // A second and a half, at 30 frames a second.

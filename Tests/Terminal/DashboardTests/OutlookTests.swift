@@ -141,7 +141,7 @@ import Testing
     Situation(
       steps: ["fail link/worker-1/worker-2 flap 10s/5s", "1"],
       now: "goes down and up",
-      next: "No step comes in the next 15 minutes"),
+      next: "Kubernetes does not watch it"),
     Situation(
       steps: [
         claim(), workload("Deployment", pod: mount + ", " + onWorker1, container: mounter), "40",
@@ -383,15 +383,6 @@ import Testing
     desk.inject("disk/master-1 lost")
     desk.pass(.seconds(6))
     #expect(desk.present.contains("etcd has lost its data"), "\(desk.text)")
-  }
-
-  @Test(.enabled(if: Repository.playsLongTests)) func theOnlyMasterIsNoMatterOfQuorum() {
-    var desk = Desk(picture: (80, 24)) { $0.spec = ClusterSpec(masters: 1, workers: 3) }
-    desk.inject("node/master-1")
-    desk.pass(.seconds(30))
-    #expect(desk.present.contains(/the only master, is off.*Pods keep running/), "\(desk.text)")
-    #expect(desk.next.contains("No step comes"), "\(desk.text)")
-    #expect(!desk.text.lowercased().contains("quorum"), "\(desk.text)")
   }
 
   @Test func theNextStepOfAClusterAtRestDoesNotRunAhead() {

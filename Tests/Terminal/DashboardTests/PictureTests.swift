@@ -23,7 +23,7 @@ struct PictureTests {
   @Test(.enabled(if: Repository.playsLongTests)) func aRolloutIsOneColourReplacingAnother() {
     var desk = Desk(picture: (80, 24))
     desk.command("set image deployment/web nginx=nginx:1.28")
-    desk.step(until: "scales the old ReplicaSet")
+    desk.step(until: "scales v1")
     #expect(["web v1", "□ web v2"].allSatisfy(desk.text.contains), "\(desk.text)")
     let theme = desk.loop.theme
     #expect(desk.style(of: "web v1")?.background == theme.workload(0, shade: 0).box.background)

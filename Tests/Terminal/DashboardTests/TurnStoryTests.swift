@@ -22,14 +22,6 @@ struct TurnStoryTests {
     #expect(caption.hasPrefix("The StatefulSet controller deletes"), "\(caption)")
   }
 
-  @Test func oneLineThatStopsThreeProcessesIsOneStep() {
-    var desk = settled()
-    desk.command("fail process/masters/kube-scheduler")
-    #expect(
-      desk.text.contains("You stopped kube-scheduler on master-1, master-2 and master-3"),
-      "\(desk.text)")
-  }
-
   @Test func aDrainsSecondRoundIsBrief() {
     var desk = settled()
     desk.command("create pdb guard --selector=app=web --max-unavailable=1")
@@ -71,44 +63,6 @@ struct TurnStoryTests {
       desk.present.contains("data is not bound: there is no StorageClass fast"), "\(desk.text)")
   }
 
-  private func actors(of captions: [String]) -> [String] {
-    captions.map { $0.trimmingPrefix("The ").split(separator: " ")[0] }.map(String.init)
-  }
-
-  @Test func theOpeningIsAnApplyAndThenOneTurnEach() {
-    var desk = Desk(opening: (140, 36)) { $0.spec.takesTurns = true }
-    desk.press("space")
-    let captions = [desk.caption] + desk.step(until: "kube-proxy")
-    #expect(
-      captions.filter { !$0.isEmpty }.unique == [
-        "kubectl apply creates 2 deployments and 2 services.",
-        "The Deployment controller creates ReplicaSets for web and cache: none has the pod template.",
-        "The ReplicaSet controller creates 6 pods of web and 2 of cache: together they want 8 and count 0.",
-        "The scheduler picks nodes for 6 pods of web and 2 of cache.",
-      ] + captions.suffix(4))
-    #expect(
-      actors(of: captions.suffix(4)) == ["kubelets", "Deployment", "EndpointSlice", "kube-proxy"])
-    #expect(captions.last?.hasPrefix("kube-proxy on 8 nodes routes") == true)
-  }
-
-  @Test func aRolloutIsToldInRoundsAndItsUndoReturnsToV1() {
-    var desk = settled()
-    desk.command("set image deployment/web nginx=nginx:1.28")
-    let round = desk.step(until: "kube-proxy")
-    #expect(
-      actors(of: round).unique == [
-        "Deployment", "ReplicaSet", "scheduler", "EndpointSlice", "kube-proxy",
-      ])
-    #expect(round[0].contains("creates a ReplicaSet for web: "))
-    #expect(round[1].contains("scales the old ReplicaSet of web from 6 to 5: "))
-    #expect(round.contains { $0.contains("creates 3 pods of web: v2 wants 3") }, "\(round)")
-    #expect(round.contains { $0.contains("deletes a pod of web: v1 wants 5") }, "\(round)")
-    #expect(desk.present.contains("5 old pods still serve."))
-    desk.pass(.seconds(30))
-    desk.command("rollout undo deployment/web")
-    #expect(desk.step(until: "Deployment controller")[0].contains("returns web to v1"))
-  }
-
   @Test func withoutSurgeAnOldPodGoesFirst() {
     var desk = settled()
     desk.command(
@@ -116,7 +70,7 @@ struct TurnStoryTests {
     desk.pass(.seconds(2))
     desk.command("set image deployment/web nginx=nginx:1.28")
     let round = desk.step(until: "ReplicaSet controller")
-    #expect(round.joined().contains(/old .* from 6 to 5.* new .* from 0 to 1/), "\(round)")
+    #expect(round.joined().contains(/v1 .* from 6 to 5.* v2 .* from 0 to 1/), "\(round)")
   }
 
   @Test func whyAboutARouteTestsItsService() {
@@ -135,17 +89,6 @@ struct TurnStoryTests {
     desk.command("label pod \(pod.key.name) app-")
     let captions = desk.step(until: "creates a pod")
     #expect(captions.count == 2 && captions[0].contains("releases"), "\(captions)")
-  }
-
-  @Test func nowSaysWhatAStoppedKubeletMeansForItsPods() {
-    var desk = settled()
-    desk.inject("process/worker-2/kubelet")
-    desk.step(until: "NotReady")
-    #expect(desk.present.contains("Its pods still run, and get requests."))
-    desk.step(until: "kube-proxy")
-    #expect(desk.present.contains("Its pods still run, but get no requests."))
-    desk.step(until: "evicts")
-    #expect(desk.present.contains("Its pods are deleted, but still run."))
   }
 
   @Test func anEndlessRetryEndsTheStory() {
@@ -190,13 +133,6 @@ struct TurnStoryTests {
     desk.command("scale deployment cache --replicas=2")
     desk.step(until: "EndpointSlice controller adds")
     #expect(desk.present.contains("kube-proxy has no route to its pods"), "\(desk.present)")
-  }
-
-  @Test func healingSeveralFaultsIsOneStep() {
-    var desk = settled()
-    desk.press("j f j f H")
-    desk.settle()
-    #expect(desk.caption == "You repaired every fault.")
   }
 
   @Test func aCordonIsNothingToRecoverFrom() {

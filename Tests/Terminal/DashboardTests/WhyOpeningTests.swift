@@ -22,7 +22,7 @@ import Testing
     return texts.filter { !$0.isEmpty }.map(String.init)
   }
 
-  @Test(.enabled(if: Repository.playsLongTests)) func theClustersFirstAnswerCountsTheOtherProblems()
+  @Test(.enabled(if: Repository.playsLongTests)) func theClustersFirstAnswerListsTheOtherProblems()
   {
     var desk = Desk(width: 80, height: 24)
     desk.command("set image deployment/web nginx=nginx:nope")
@@ -30,8 +30,8 @@ import Testing
     desk.skip(seconds: 30)
     desk.press("esc C")
     let first = sentences(desk)
-    #expect(first.firstIndex(of: "2 problems:") == 3 && Set(first).count == 6, "\(first)")
-    #expect(desk.text.contains(" problems:"), "\(desk.text)")
+    #expect(first.firstIndex(of: "The whole list:") == 3 && Set(first).count == 6, "\(first)")
+    #expect(desk.text.contains("The whole list:"), "\(desk.text)")
     #expect(!first.joined().contains(/copy|replay/), "\(first)")
     desk.press("w")
     #expect(sentences(desk).contains { $0.hasPrefix("2. ") })

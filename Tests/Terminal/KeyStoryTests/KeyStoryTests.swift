@@ -22,7 +22,7 @@ private func playMain(_ name: String, seed: UInt64) throws -> Performance {
 private func playMenus(seed: UInt64, takingEvery step: Int, where isMeant: (String) -> Bool) throws
 {
   let meant = MenuStories(seed: seed).all.filter {
-    isMeant($0.file) && isChosen("\($0.file) \($0.story.title)")
+    isMeant($0.file) && isChosen("\($0.file) \($0.story.title) seed \(seed)")
   }
   for (file, story) in Repository.sweep(meant, takingEvery: step) {
     let played = try Performance(story, seed: seed, takesOffer: true)

@@ -124,7 +124,7 @@ struct StepPhraseTests {
       "create deployment twin --image=nginx --replicas=2", "9",
       "create deployment twin --image=nginx --replicas=2 -n lab", "9",
       "delete pod -A -l app=twin --wait=false", "3")
-    #expect(story.contains("together they want 4"), "\(story)")
+    #expect(story.contains("each has"), "\(story)")
   }
 
   @Test func decisionsCountForTheirTopmostWorkload() throws {

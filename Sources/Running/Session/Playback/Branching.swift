@@ -9,6 +9,8 @@ extension ClusterSession {
     let before = timeline.branchID
     do throws(FaultProblem) {
       try timeline.apply(input)
+      // A process that is resumed handles its backlog at once, which is no jump of the clock.
+      if timeline.branchID == before { guidedPace?.notice(timeline) }
       emit(.worldChanged)
       let branch = timeline.branch
       say(branch.id == before ? said : "\(said); started \(branch.name) (B)", .changed)

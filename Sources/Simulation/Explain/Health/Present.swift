@@ -113,6 +113,12 @@ struct Present {
     guard !reason.short.hasPrefix(top.clause) else {
       return [Assertion(reason.short.asSentence, claim)]
     }
+    if case .deletion(.unconfirmed) = reason, case .deleting(let count, let example) = top,
+      example.kind == .pod
+    {
+      let pods = count == 1 ? "A pod stays" : "\(count) pods stay"
+      return [Assertion("\(pods) Terminating: \(reason.long).", claim)]
+    }
     // The kubelet has what it lacked, and the pod's status has yet to show that.
     if case .pod(.container(_, .notCreated)) = reason, case .pod(let pod, let status) = top,
       PodHealth(status: status, isReady: false) == .failing

@@ -26,7 +26,7 @@ extension Obstacle.Deletion: ObstacleWords {
     case .finalizers(let names): "it waits for the finalizer \(names.joined(separator: ", "))"
     case .namespaceNotEmpty(let content): "it still contains " + content
     case .nodeGone: "its node no longer exists"
-    case .unconfirmed(_, let node, _, _): "only the kubelet on \(node) can confirm a deletion"
+    case .unconfirmed(let pod, _, let problem, _): "\(pod) is Terminating, but \(problem)"
     case .runtimeDown(let problem): problem
     case .stopping(_, let preemption):
       preemption == nil ? "containers are still stopping" : "a preempted pod is still stopping"

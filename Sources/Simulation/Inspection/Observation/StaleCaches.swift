@@ -63,6 +63,10 @@ package struct StaleCaches {
     guard let acquired = world.object(.lease, key)?.lease?.spec.acquireTime,
       world.wallClock - acquired > world.now - restore.at
     else { return false }
+    let managers = world.masterHosts.compactMap { world.process(.controllerManager, on: $0) }
+    guard managers.contains(where: { $0.isAlive && $0.startedAt <= restore.at }) else {
+      return false
+    }
     return restore.losses.contains { loss in
       loss.kind == .changed && loss.object.kind == .endpointSlice
         && world.object(.endpointSlice, loss.object.key)?.resourceVersion ?? .max

@@ -29,6 +29,7 @@ struct Repeats: Sendable {
   /// How often each form has been told since the user last acted.
   private var told: [String: Int] = [:]
   private var lastCommand: TraceID?
+  private var memberExits: [String: Trouble] = [:]
   private var swings: Set<Trouble> = []
   /// When each member last asked for pre-votes. It goes on with that, whatever the user does.
   private var canvasses: [String: Tick]
@@ -98,6 +99,9 @@ struct Repeats: Sendable {
     if case .failsToReconcile = step.kind, objects[0]?.kind == .node { objects = [nil] }
     let form =
       step.form + step.kind.startedComponents.map { " \($0.role.name) \($0.host)" }.joined()
+    if step.role == .etcd, step.isOther {
+      memberExits[step.host] = Trouble(form: form, object: nil)
+    }
     let seen = objects.map {
       troubles.updateValue(step.at, forKey: Trouble(form: form, object: $0))
     }
@@ -138,7 +142,7 @@ struct Repeats: Sendable {
       troubles = troubles.filter { !($0.key.object.map(objects.contains) ?? false) }
     case .followsLeader where !swings.contains(Trouble(form: step.form, object: nil)):
       // It seems to have recovered, so its next exit is news.
-      troubles = troubles.filter { !$0.key.form.hasPrefix("\(step.actor.name) \(step.host) ") }
+      if let exit = memberExits[step.host] { troubles[exit] = nil }
     case .leads, .takesLease:
       canvasses[step.host] = nil
       // A member that is cut off goes on asking for votes, whoever leads.

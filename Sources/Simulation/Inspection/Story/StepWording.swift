@@ -39,7 +39,9 @@ extension Step.Kind {
       let name = set.version.map { "ReplicaSet v\($0)" } ?? "a ReplicaSet"
       return Phrase(
         "create", "\(name) for \(names.workloads), with \(counted(set.replicas, "replica"))")
-    case .createsReplicaSet: return Phrase("create", "ReplicaSets for " + names.workloads)
+    case .createsReplicaSet:
+      return Phrase(
+        "create", "\(names.isPlural ? "ReplicaSets" : "a ReplicaSet") for \(names.workloads)")
     case .returnsToVersion(let version, let renumbered):
       return Phrase("return", "\(names.workloads) to v\(version), now called v\(renumbered)")
     case .scalesReplicaSet(let scaling):

@@ -3,8 +3,11 @@ see PAUSE
 press j F
 see Faults for worker-2
 see Power off
-see Shut down (stop gracefully)
 see Isolate from the network
 see Drain | evicts
+press m
+see Shut down (stop gracefully)
+press esc
+gone More faults
 press esc
 gone Faults for

@@ -9,4 +9,6 @@ press :
 type get nodes
 press enter
 see kubectl get nodes
+# The answer takes more than two seconds, so the command follows the clock.
+press space
 see worker-1 | Ready

@@ -5,7 +5,7 @@ see PAUSE
 press j f N
 see marks worker-2 NotReady
 press N
-see out of several Services
+see out of their Services
 press N
 see not converged: cache 1/2 ready
 # With room for NOW, that line names the cause.
