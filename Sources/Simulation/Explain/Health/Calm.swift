@@ -19,11 +19,12 @@ struct Calm {
     let unfinished = [runningJob, heldUpdate, pendingResize].compactMap(\.self)
     let verdict =
       unfinished.first ?? Assertion("The cluster has all that was asked for.", .nothingMissing)
-    let remarks = [outsideLeaders, FaultRemark(world: world).newest, closedNodes]
+    let fault = FaultRemark(world: world).newest
+    let remarks = [outsideLeaders, fault, closedNodes]
     var forms = [[verdict] + readyPods, [verdict]]
     if let remark = remarks.compactMap(\.self).first {
       // Beside a fault, that verdict would read as if the fault did no harm.
-      if unfinished.isEmpty, !world.activeFaults.isEmpty { forms = [] }
+      if unfinished.isEmpty, remark == fault { forms = [] }
       forms = (forms + [readyPods, []]).map { [remark] + $0 }
     }
     return forms.compactMap(Assertion.init(joining:))

@@ -1,5 +1,9 @@
-# A probe that is not there can't fail, and the menu says why.
+# A probe that is not there cannot fail, so the menu leaves it out.
 size 120 40
 see PAUSE | no faults
-press 4 F r
-see has no readiness probe
+press 4 F
+see Bad image
+gone probe
+press r
+see press a listed key
+press esc

@@ -20,7 +20,11 @@ press y
 press :
 type create configmap a --server=https://master-2:6443
 press enter
-see rror
+see Let time pass
+press :
+type goto 2m
+press enter
+see 0:02:00
 press :
 type request
 press enter
