@@ -1,5 +1,5 @@
 import Basics
-import Engine
+import KubeAPI
 
 extension Fault {
   /// Why a fault may lead to no step. It states how Kubernetes is built, and nothing about the present.
