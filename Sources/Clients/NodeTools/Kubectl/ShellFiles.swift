@@ -16,7 +16,7 @@ struct ShellFiles: KubectlFiles {
   func exists(_ path: String) -> Bool { files.exists(absolute(path)) }
 
   func bytes(at path: String) throws(ManifestProblem) -> [UInt8] {
-    if path == "-" || path == "/dev/stdin" { return call.input.losslessBytes }
+    if StandardInput.isAt(path) { return call.input.losslessBytes }
     let location = SourceLocation(file: path)
     if let text = files[absolute(path)] {
       guard text.isEmpty, files.isUnknown(absolute(path)) else { return text.losslessBytes }
@@ -31,7 +31,8 @@ struct ShellFiles: KubectlFiles {
   }
 
   func manifests(at path: String, isRecursive: Bool) -> [String] {
-    guard path != "-", let found = files.manifests(at: absolute(path), isRecursive: isRecursive)
+    guard !StandardInput.isAt(path),
+      let found = files.manifests(at: absolute(path), isRecursive: isRecursive)
     else { return [path] }
     let folder = path.hasSuffix("/") ? path : path + "/"
     return found.map {

@@ -94,7 +94,7 @@ extension Shell {
   /// Hands a program to the world; false while its input is still being written.
   mutating func call(_ words: [String]) -> Bool {
     var text = ""
-    if words.contains(where: { ["-", "-f-", "/dev/stdin"].contains($0) || $0.hasSuffix("=-") })
+    if words.contains(where: StandardInput.isNamed)
       || words.contains("txn") || process.streams[0] != .terminal && Self.readsInput(words)
     {
       let (pending, isComplete) = input()

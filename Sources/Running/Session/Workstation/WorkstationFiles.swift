@@ -30,8 +30,8 @@ struct WorkstationFiles: KubectlFiles {
     return user == nil || paths.contains { own.twins[$0]?.kind ?? .absent == .absent }
   }
 
-  /// Errors name a file as it was typed.
-  func resolve(_ name: String) -> String { name }
+  /// Errors name a file as it was typed. Orrery's own standard input is refused under any name.
+  func resolve(_ name: String) -> String { StandardInput.isAt(name) ? "-" : name }
 
   func exists(_ path: String) -> Bool {
     real(path) != nil || isOwn(path) || user?.whyHidden(inside(path)) != nil
