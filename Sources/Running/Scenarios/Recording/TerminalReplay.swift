@@ -13,6 +13,8 @@ struct TerminalReplay: Sendable {
     let name: String
     /// It runs one command, whose exit code says whether it worked.
     let isCommand: Bool
+    /// Its command changes nothing, so its exit code is only an answer.
+    let onlyReads: Bool
     /// When its last input was recorded, and when that was played.
     var last: (recorded: Tick, played: Tick)
     var isLost: Bool = false
@@ -35,6 +37,7 @@ struct TerminalReplay: Sendable {
   ) -> Result? {
     let (id, problem): (UInt64, String?)
     var isCommand = false
+    var onlyReads = false
     switch input {
     case .terminal(let id, let typed): return send(typed, to: id, at: tick, &world, &log)
     case .request(let request):
@@ -42,13 +45,15 @@ struct TerminalReplay: Sendable {
       (id, problem) = (terminal, open(request, retries: used.contains(terminal), &world, &log))
     case .ssh(let login):
       (id, isCommand) = (login.terminal, !login.command.isEmpty)
+      onlyReads = login.isReading || ReadingLine.matches(login.command)
       do { (_, problem) = (try log.apply(input, to: &world), nil) } catch {
         problem = error.message
       }
     default: return nil
     }
     terminals[id] = Terminal(
-      name: name, isCommand: isCommand, last: (tick, world.now), isLost: problem != nil)
+      name: name, isCommand: isCommand, onlyReads: onlyReads, last: (tick, world.now),
+      isLost: problem != nil)
     return Result(
       failure: problem.map { (isCommand ? name : name + ", and what was typed there", $0) })
   }
@@ -96,7 +101,9 @@ struct TerminalReplay: Sendable {
       world.advance(to: max(world.now, terminal.last.played + (tick - terminal.last.recorded)))
       guard input == .close else { break }
       wait(atMost: CommandRerun.grace) { $0.isBusy || terminal.isCommand }
-      if terminal.isCommand { failure = Self.failure(ofCommand: id, in: world) }
+      if terminal.isCommand, !terminal.onlyReads {
+        failure = Self.failure(ofCommand: id, in: world)
+      }
     case .bytes:
       switch world.terminalState(id).end {
       case .dropped(let reason)?: failure = reason
