@@ -51,14 +51,9 @@ static void own_modes(bool on) {
   if (can_own_modes) write_text(on ? "\033[?2004h\033[?1004h" : "\033[?1004l\033[?2004l");
 }
 
-/* The mask has no clicks. mouseinterval(0) only stops ncurses from waiting for a release: it would
- * still merge events that arrive together, even two clicks on different cells. */
+/* ncurses only turns the reports on and off. It reads no input. */
 static void report_mouse(bool on) {
-  const mmask_t buttons = BUTTON1_PRESSED | BUTTON1_RELEASED | BUTTON2_PRESSED | BUTTON2_RELEASED |
-                          BUTTON3_PRESSED | BUTTON3_RELEASED;
-  const mmask_t wheel = BUTTON4_PRESSED | BUTTON5_PRESSED;
-  const mmask_t modifiers = BUTTON_SHIFT | BUTTON_ALT | BUTTON_CTRL;
-  mousemask(on ? buttons | wheel | modifiers | REPORT_MOUSE_POSITION : 0, NULL);
+  mousemask(on ? ALL_MOUSE_EVENTS | REPORT_MOUSE_POSITION : 0, NULL);
   wants_mouse = on;
 }
 
@@ -94,7 +89,7 @@ static orrery_open_status open_screen(const orrery_open_options *options) {
   }
   if (screen == NULL) screen = new_screen(options->type, NULL);
   if (screen == NULL) return ORRERY_OPEN_UNKNOWN;
-  if (tigetstr("cup") == NULL || tigetstr("cup") == (char *)-1) {
+  if (orrery_term_capability("cup")[0] == 0) {
     endwin();
     delscreen(screen);
     screen = NULL;
@@ -110,12 +105,9 @@ static void set_modes(void) {
   intrflush(stdscr, FALSE);
   keypad(stdscr, TRUE);
   meta(stdscr, TRUE);
-  nodelay(stdscr, TRUE);
   leaveok(stdscr, TRUE);
   /* Without it doupdate stops half way when a key is waiting. */
   typeahead(-1);
-  /* The default of 1000 ms makes a lone Esc wait that long. */
-  set_escdelay(25);
   curs_set(0);
 }
 
@@ -147,7 +139,6 @@ orrery_open_status orrery_term_open(const orrery_open_options *options) {
   orrery_pairs_reset(is_direct);
   can_own_modes = options->embedded;
   orrery_input_open(fileno(in_stream), fileno(out_stream), stop_process, return_to_screen);
-  mouseinterval(0);
   report_mouse(options->mouse);
   own_modes(true);
   return ORRERY_OPEN_OK;
@@ -367,6 +358,15 @@ void orrery_term_flush(int cursor_x, int cursor_y, bool may_scroll) {
   wnoutrefresh(stdscr);
   doupdate();
   if (can_own_modes) write_text("\033[?2026l");
+}
+
+void orrery_term_redraw(void) {
+  if (screen != NULL) clearok(curscr, TRUE);
+}
+
+const char *orrery_term_capability(const char *name) {
+  const char *text = screen != NULL ? tigetstr(name) : NULL;
+  return text == NULL || text == (char *)-1 ? "" : text;
 }
 
 void orrery_term_write(const char *bytes, size_t count) {

@@ -5,7 +5,8 @@
  * bce, rep and palette changes, with mouse reports 1006 and 1002. In the direct entry a colour
  * below 2^24 is RGB and 2^24 + n is slot n of the palette. Made with tic and infocmp -xQ2.
  *
- * They also omit csr, so that ncurses scrolls only when idlok allows it. */
+ * They also omit csr, so that ncurses scrolls only when idlok allows it. Their smkx keeps the
+ * keypad numeric, because in application mode PuTTY sends F2 to F4 for three of its signs. */
 #include "internal.h"
 
 const char orrery_terminfo_direct[] =
@@ -27,7 +28,7 @@ const char orrery_terminfo_direct[] =
   "G1tNABsoMAAbWzVtABtbMW0AG1s_MTA0OWgbWzIyOzA7MHQAG1sybQAbWzRoABtbN20AG1s3bQAbWzRtABtbJXAx"
   "JWRYABsoQgAbKEIbW20AG1s_MTA0OWwbWzIzOzA7MHQAG1s0bAAbWzI3bQAbWzI0bQAbW0wAfwAbWzN-ABtPQgAb"
   "T1AAG1syMX4AG09RABtPUgAbT1MAG1sxNX4AG1sxN34AG1sxOH4AG1sxOX4AG1syMH4AG09IABtbMn4AG09EABtb"
-  "Nn4AG1s1fgAbT0MAG1sxOzJCABtbMTsyQQAbT0EAG1s_MWwbPgAbWz8xaBs9ABtFABtbJXAxJWRQABtbJXAxJWRN"
+  "Nn4AG1s1fgAbT0MAG1sxOzJCABtbMTsyQQAbT0EAG1s_MWwbPgAbWz8xaBs-ABtFABtbJXAxJWRQABtbJXAxJWRN"
   "ABtbJXAxJWRCABtbJXAxJWRAABtbJXAxJWRTABtbJXAxJWRMABtbJXAxJWREABtbJXAxJWRDABtbJXAxJWRUABtb"
   "JXAxJWRBABs4ABtbJWklcDElZGQAGzcACgAbTQAlPyVwOSV0GygwJWUbKEIlOxtbMCU_JXA2JXQ7MSU7JT8lcDUl"
   "dDsyJTslPyVwMiV0OzQlOyU_JXAxJXAzJXwldDs3JTslPyVwNCV0OzUlOyU_JXA3JXQ7OCU7bQAbSAAJABtPdwAb"
@@ -83,7 +84,7 @@ const char orrery_terminfo_256[] =
   "MAAbWzVtABtbMW0AG1s_MTA0OWgbWzIyOzA7MHQAG1sybQAbWzRoABtbN20AG1s3bQAbWzRtABtbJXAxJWRYABso"
   "QgAbKEIbW20AG1s_MTA0OWwbWzIzOzA7MHQAG1s0bAAbWzI3bQAbWzI0bQAbW0wAfwAbWzN-ABtPQgAbT1AAG1sy"
   "MX4AG09RABtPUgAbT1MAG1sxNX4AG1sxN34AG1sxOH4AG1sxOX4AG1syMH4AG09IABtbMn4AG09EABtbNn4AG1s1"
-  "fgAbT0MAG1sxOzJCABtbMTsyQQAbT0EAG1s_MWwbPgAbWz8xaBs9ABtFABtbJXAxJWRQABtbJXAxJWRNABtbJXAx"
+  "fgAbT0MAG1sxOzJCABtbMTsyQQAbT0EAG1s_MWwbPgAbWz8xaBs-ABtFABtbJXAxJWRQABtbJXAxJWRNABtbJXAx"
   "JWRCABtbJXAxJWRAABtbJXAxJWRTABtbJXAxJWRMABtbJXAxJWREABtbJXAxJWRDABtbJXAxJWRUABtbJXAxJWRB"
   "ABs4ABtbJWklcDElZGQAGzcACgAbTQAlPyVwOSV0GygwJWUbKEIlOxtbMCU_JXA2JXQ7MSU7JT8lcDUldDsyJTsl"
   "PyVwMiV0OzQlOyU_JXAxJXAzJXwldDs3JTslPyVwNCV0OzUlOyU_JXA3JXQ7OCU7bQAbSAAJABtPdwAbT3kAG091"

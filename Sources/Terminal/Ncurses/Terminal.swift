@@ -19,6 +19,7 @@ public final class Terminal {
     public var output: Int32 = 1
     public var capabilities: Capabilities
     public var mouse = true
+    public var timing: InputTiming = InputTiming()
     /// Restore the terminal on fatal signals, and hold back stderr while the screen is up.
     public var handlesCrashes = true
 
@@ -29,6 +30,7 @@ public final class Terminal {
       self.init(
         capabilities: Capabilities(
           variable: { getenv($0).map { String(cString: $0) } }, depth: depth, ascii: ascii))
+      timing = InputTiming(escapeDelay: getenv("ESCDELAY").map { String(cString: $0) })
     }
   }
 
@@ -40,6 +42,7 @@ public final class Terminal {
   public private(set) var isOpen = false
   private var shown: CellBuffer?
   private var shownCursor: Point?
+  private var reader: InputReader?
 
   public init(_ configuration: Configuration = Configuration()) {
     self.configuration = configuration
@@ -75,6 +78,7 @@ public final class Terminal {
     default: throw .unknownType(type)
     }
     isOpen = true
+    reader = InputReader(timing: configuration.timing)
     shown = nil
     depth = min(depth, Self.depth(colors: Int(orrery_term_colors()), wanted: depth))
   }
@@ -177,11 +181,14 @@ public final class Terminal {
   /// Waits up to `timeoutMilliseconds` for the next key; -1 waits forever.
   ///
   /// Returns nil on timeout or after `wake`. Several keys can arrive at once, so after a key, call
-  /// this with 0 until it returns nil.
+  /// this with 0 until it returns nil. After Ctrl-L, the next frame is sent in full.
   public func nextEvent(timeoutMilliseconds: Int) -> Key? {
-    var event = orrery_event()
-    orrery_term_next_event(Int32(clamping: timeoutMilliseconds), &event)
-    let key = Key(event)
+    guard isOpen else { return .hangup }
+    let key = reader?.next(timeout: timeoutMilliseconds)
+    if key == .redraw {
+      orrery_term_redraw()
+      shown = nil
+    }
     if case .resize = key { shown = nil }
     return key
   }

@@ -49,12 +49,18 @@ public enum Key: Hashable, Sendable {
   case focus(Bool)
   /// The terminal is gone: quit.
   case hangup
+  /// Input that must not act, but that the user should hear about.
+  case unreadable(Problem)
+
+  public enum Problem: Hashable, Sendable { case unknownKey, oversizedPaste }
 
   /// A plain character.
   public static func char(_ scalar: Unicode.Scalar) -> Key { .character(scalar, []) }
   public static func ctrl(_ scalar: Unicode.Scalar) -> Key { .character(scalar, .ctrl) }
   public static func alt(_ scalar: Unicode.Scalar) -> Key { .character(scalar, .alt) }
 
+  /// The terminal repaints itself, whatever else the key does.
+  public static let redraw: Key = .ctrl("l")
   public static let enter = Key.special(.enter, [])
   public static let tab = Key.special(.tab, [])
   public static let backTab = Key.special(.tab, .shift)

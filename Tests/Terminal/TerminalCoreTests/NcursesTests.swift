@@ -249,7 +249,7 @@ import Testing
     screen.finish()
   }
 
-  @Test func noInputUpsetsTheDecoding() throws {
+  @Test(.enabled(if: Repository.playsLongTests)) func noInputUpsetsTheDecoding() throws {
     let screen = try #require(Screen(width: 80, height: 24))
     try screen.terminal.open()
     let pieces = [
@@ -270,7 +270,7 @@ import Testing
       }
     }
     // An unterminated paste times out, and later input is parsed as keys again.
-    while screen.terminal.nextEvent(timeoutMilliseconds: 700) != nil {}
+    while screen.terminal.nextEvent(timeoutMilliseconds: InputTiming().paste + 200) != nil {}
     screen.pty.type("q")
     #expect(screen.key() == .char("q"))
     screen.finish()

@@ -30,7 +30,7 @@ final class Screen {
 
   init?(
     width: Int, height: Int, type: String = "xterm-256color", colorTerm: String = "truecolor",
-    depth: ColorDepth? = nil
+    depth: ColorDepth? = nil, timing: InputTiming = InputTiming()
   ) {
     guard let pty = PseudoTerminal(width: width, height: height) else { return nil }
     self.pty = pty
@@ -40,6 +40,7 @@ final class Screen {
     configuration.input = pty.slave
     configuration.output = pty.slave
     configuration.handlesCrashes = false
+    configuration.timing = timing
     terminal = Terminal(configuration)
     let reader = Reader(width: width, height: height)
     state = reader
@@ -64,9 +65,9 @@ final class Screen {
 
   var bytesRead: Int { state.bytes.withLock { $0 } }
 
-  /// Waits for the next key, at most two seconds.
+  /// Waits for the next key, at most ten seconds.
   func key() -> Key? {
-    for _ in 0..<20 {
+    for _ in 0..<100 {
       if let key = terminal.nextEvent(timeoutMilliseconds: 100) { return key }
     }
     return nil

@@ -28,37 +28,18 @@ enum { /* bits of orrery_cell.attributes */
 };
 
 typedef enum {
-  ORRERY_EVENT_NONE = 0, /* timeout or orrery_term_wake */
-  ORRERY_EVENT_CHARACTER,
-  ORRERY_EVENT_KEY,
-  ORRERY_EVENT_MOUSE,
-  ORRERY_EVENT_PASTE, /* text: orrery_term_paste */
+  ORRERY_EVENT_WAKE = 0, /* orrery_term_wake, or a signal */
+  ORRERY_EVENT_TIMEOUT,
+  ORRERY_EVENT_BYTES,
   ORRERY_EVENT_RESIZE,
-  ORRERY_EVENT_FOCUS,
   ORRERY_EVENT_HANGUP /* the terminal is gone, or a signal asks the process to end */
 } orrery_event_kind;
 
-enum { /* orrery_event.code of a key; function key n is ORRERY_KEY_FUNCTION + n */
-  ORRERY_KEY_UP = 1, ORRERY_KEY_DOWN, ORRERY_KEY_RIGHT, ORRERY_KEY_LEFT,
-  ORRERY_KEY_HOME, ORRERY_KEY_END, ORRERY_KEY_INSERT, ORRERY_KEY_DELETE,
-  ORRERY_KEY_PAGE_UP, ORRERY_KEY_PAGE_DOWN, ORRERY_KEY_ENTER, ORRERY_KEY_TAB,
-  ORRERY_KEY_ESCAPE, ORRERY_KEY_BACKSPACE, ORRERY_KEY_FUNCTION = 32
-};
-
-enum { ORRERY_SHIFT = 1, ORRERY_ALT = 2, ORRERY_CTRL = 4 };
-
-enum { /* orrery_event.code of the mouse */
-  ORRERY_MOUSE_PRESS = 1, ORRERY_MOUSE_RELEASE, ORRERY_MOUSE_DRAG,
-  ORRERY_MOUSE_WHEEL_UP, ORRERY_MOUSE_WHEEL_DOWN
-};
-
 typedef struct {
   orrery_event_kind kind;
-  uint32_t scalar; /* character */
-  int32_t code;    /* key, what the mouse did, or focus gained (1) or lost (0) */
-  int32_t modifiers;
-  int32_t x, y;   /* mouse position, or new size */
-  int32_t button; /* 1 left, 2 middle, 3 right, 0 none */
+  const uint8_t *bytes; /* what the terminal sent; valid until the next event */
+  size_t count;
+  int32_t columns, rows; /* the new size */
 } orrery_event;
 
 typedef enum {
@@ -103,13 +84,17 @@ bool orrery_term_put_row(int y, const orrery_cell *cells, int count);
 /* Sends the buffer to the terminal and places the cursor (x < 0 hides it). If may_scroll is false,
  * an xterm-family terminal is not sent scrolling commands. */
 void orrery_term_flush(int cursor_x, int cursor_y, bool may_scroll);
+/* Makes the next flush clear the terminal and send everything. */
+void orrery_term_redraw(void);
 /* Writes bytes as they are (clipboard, title); only between flushes. */
 void orrery_term_write(const char *bytes, size_t count);
 
 /* Waits up to timeout_ms (-1: for ever) for the next event. */
 void orrery_term_next_event(int timeout_ms, orrery_event *event);
-/* The text of the last paste, UTF-8, until the next event. */
-const char *orrery_term_paste(size_t *count);
+/* A string of the open terminal's terminfo entry; empty if it has none of that name. */
+const char *orrery_term_capability(const char *name);
+/* A monotonic clock. */
+int64_t orrery_milliseconds(void);
 /* Ends a wait from any thread or signal handler. */
 void orrery_term_wake(void);
 
