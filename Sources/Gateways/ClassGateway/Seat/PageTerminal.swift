@@ -76,7 +76,7 @@ final class PageTerminal: DashboardTerminal {
     switch input.type {
     case .key where ignoresKeys || !isVisible: return requests.append(.input(input.asDropped))
     case .key: new = input.keys
-    case .paste: new = [.paste(input.text ?? "")]
+    case .paste: new = [.pasted(Array((input.text ?? "").utf8))]
     case .click: new = [.press, .release].map { .mouse(MouseEvent($0, at: cell)) }
     case .menu: new = [.mouse(MouseEvent(.press, .right, at: cell))]
     case .wheelUp: new = [.mouse(MouseEvent(.wheelUp, .none, at: cell))]

@@ -111,6 +111,7 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
     case .resize, .focus: return key
     case .function(2): mode = mode == .dashboard ? .board : .dashboard
     case _ where mode == .dashboard || key == .ctrl("z"): return key
+    case .redraw: break
     default: take(key)
     }
     // The dashboard ignores this key, but draws at once.
@@ -164,6 +165,8 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
     case .pageDown: board.move(by: 10)
     case .char("n"): board.hidesNames.toggle()
     case .char("?"): mode = .help
+    case _ where drafts[key] == nil:
+      board.notice = (IgnoredInput.notice(for: key, advice: "press ? for the keys"), .warn)
     default: board.prompt = drafts[key].map { TextInput($0) }
     }
   }

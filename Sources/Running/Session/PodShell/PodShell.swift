@@ -28,6 +28,7 @@ package struct PodShell: Sendable {
   /// Standard input ends after what is waiting.
   var endsInput: Bool = false
   package private(set) var scrollback: Scrollback = Scrollback()
+  private var output: LastOutput = LastOutput()
   package private(set) var ending: Ending?
   /// The request's ID, until it is answered.
   package private(set) var opening: UInt64?
@@ -96,6 +97,9 @@ package struct PodShell: Sendable {
 
   package var isOnNode: Bool { container == nil }
   package var isOnWorkstation: Bool { isOnNode && pod == NodeLogin.workstation }
+
+  /// The unwrapped lines of the last command that printed anything.
+  package var lastOutput: [String] { output.lines(in: scrollback) }
 
   /// Whether no command is running in it.
   func isAtPrompt(in timeline: Timeline) -> Bool {
@@ -178,7 +182,10 @@ package struct PodShell: Sendable {
     cursor = update.cursor
     draft = update.end == nil ? update.draft : nil
     rawOutput? += update.chunks
-    for chunk in update.chunks where rawOutput == nil { scrollback.write(chunk.bytes) }
+    for chunk in update.chunks where rawOutput == nil {
+      scrollback.write(chunk.bytes)
+      output.follow(scrollback)
+    }
     if update.isBusy || !update.chunks.isEmpty || !queue.isEmpty {
       quietAt = timeline.now + Self.settleTime
     }

@@ -32,7 +32,13 @@ extension AppState {
   mutating func take(_ key: Key) {
     switch key {
     case .resize, .focus: return
+    // A release means nothing, and must not remove what its press has said.
+    case .mouse(let mouse) where mouse.action == .release: return
     case .hangup: return effects.append(.quit)
+    case .unreadable(let problem):
+      // Only an error shows through the list of completions.
+      return say(IgnoredInput.notice(for: problem), prompt == nil ? .warn : .error)
+    case .redraw where !isInShell && keys.intent(key, in: context) == nil: return
     default: isNew = false
     }
 
@@ -47,7 +53,7 @@ extension AppState {
     if key == .ctrl("c"), let actions = CommandOutput(context: layerContext).interruption {
       return perform(actions)
     }
-    if case .paste = key { return }
+    if case .paste = key { return say(IgnoredInput.paste, .warn) }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
     if overlays.isEmpty, let spare = keys.spareIntent(key),
       spare == .logs && isOnListedPod || !openScreen.uses(intent, ScreenContext(self))
@@ -55,7 +61,7 @@ extension AppState {
       return apply(spare)
     }
     switch intent {
-    case .move, .click, .focusNext, .failOrHeal: modes.lesson.showsSelection = true
+    case .move, .click, .menuAt, .focusNext, .failOrHeal: modes.lesson.showsSelection = true
     default: break
     }
     if case .move = intent, timeline.world.isPlanted(.selectingMovesClock) {
@@ -85,11 +91,12 @@ extension AppState {
     if let title = resting.first { return say("not possible now: " + title, .warn) }
     if context == .popup, let meant = keys.intent(key, in: .main) {
       let title = keys.entries.first { $0.intent == meant }?.title
-      say("press Esc first\(title.map { ", then: \($0)" } ?? "")", .warn)
+      return say("press Esc first\(title.map { ", then: \($0)" } ?? "")", .warn)
     }
     if context == .main, keys.intent(key, in: .popup) == .runWithout {
-      say("Press w, then press r to replay without the cause", .warn)
+      return say("Press w, then press r to replay without the cause", .warn)
     }
+    say(IgnoredInput.notice(for: key, advice: "press ? for the keys"), .warn)
   }
 
   mutating func apply(_ intent: Intent) {
@@ -190,10 +197,7 @@ extension AppState {
     case .suspend: effects.append(.suspend)
     case .quit: effects.append(.quit)
     case .click(let point): click(point)
-    case .menuAt(let point):
-      guard overlays.isEmpty, geometry.row(at: point, of: rows) != nil else { return }
-      click(point)
-      act { FaultMenu(context: $0).open() }
+    case .menuAt(let point): openMenu(at: point)
     case .drag(let point): drag(point)
     case .guidedPace: send(.toggleGuidedPace)
     case .typed(let key): withMode(\.prompt) { $0.type(key, in: $1) }

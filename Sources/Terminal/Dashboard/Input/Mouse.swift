@@ -30,6 +30,16 @@ extension AppState {
     }
   }
 
+  /// Offers the faults of what is at a point, whatever was selected before.
+  mutating func openMenu(at point: Point) {
+    guard overlays.isEmpty else { return say("press Esc first, then right-click again", .warn) }
+    guard geometry.row(at: point, of: rows) != nil else {
+      return say("right-click a node, a pod, a member or a process to see its faults")
+    }
+    pick(point)
+    act { FaultMenu(context: $0).open() }
+  }
+
   /// Selects the tab or row at a point.
   private mutating func pick(_ point: Point) {
     if let tab = geometry.tabs.first(where: { $0.value.contains(point) }) {

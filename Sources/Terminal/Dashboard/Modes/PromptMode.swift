@@ -57,7 +57,8 @@ extension PromptMode {
       input = nil
       let clearing: [LayerAction] = kind == .command ? [] : [.narrow("")]
       return clearing + (context.session.jobs.hasOpenDocument ? [.send(.interrupt)] : [])
-    case .edited, .ignored:
+    case .ignored: return [.say(IgnoredInput.notice(for: key), .error)]
+    case .edited:
       input = line
       return kind == .command ? readFileChoices() : [.narrow(line.text)]
     }

@@ -28,7 +28,7 @@ struct QuestionBox: Overlay {
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
     if let actions = lookUp(key, in: context) { return actions }
     switch key {
-    case .mouse, .paste: return []
+    case .mouse: return []
     default: return [.say("Press y to confirm or Esc to cancel", .warn)]
     }
   }

@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import KubeAPI
 import Session
 import TerminalCore
@@ -15,6 +16,9 @@ struct ShellMode: Mode {
   var typedAhead: String = ""
   /// A Tab that waits for the shell to echo the line before it, and the keys that have followed.
   private(set) var heldKeys: [Key] = []
+  /// Whether the key for copying means the shell's output. It does until the user turns to
+  /// something in the view.
+  private var offersOutput: Bool = false
 
   func isActive(in context: LayerContext) -> Bool {
     context.session.podShell != nil || context.isShellOpening || !typedAhead.isEmpty
@@ -118,8 +122,9 @@ struct ShellMode: Mode {
     if uncovers { return [.closeOverlays] + (context.session.isShellOpen ? type(key) : []) }
     guard context.overlays.isEmpty else { return nil }
     let intent = context.keys.intent(key, in: .main)
-    if case .click(let point) = intent { isFocused = context.geometry.shell.contains(point) }
+    followAttention(intent, in: context)
     guard isFocused else {
+      if intent == .copy, offersOutput { return copyOutput(in: context) }
       guard !context.session.isShellOpen, key.name != nil else { return nil }
       return [.send(.closeShell)] + (key == .escape ? [] : [.passOn])
     }
@@ -131,7 +136,29 @@ struct ShellMode: Mode {
     return lookUp(key, in: context) ?? (context.session.isShellOpen ? type(key) : [])
   }
 
+  private mutating func followAttention(_ intent: Intent?, in context: LayerContext) {
+    switch intent {
+    case .click(let point)?, .menuAt(let point)?:
+      isFocused = context.geometry.shell.contains(point)
+      offersOutput = isFocused
+    case .move?, .scroll?, .view?, .focusNext?, .focusPrevious?: offersOutput = isFocused
+    default: if isFocused { offersOutput = true }
+    }
+  }
+
+  private func copyOutput(in context: LayerContext) -> [LayerAction] {
+    let lines = context.session.podShell?.lastOutput ?? []
+    guard !lines.isEmpty else { return [.passOn] }
+    return [
+      .effect(.copy(lines.joined(separator: "\n"))),
+      .say("copied \(counted(lines.count, "line")) of the shell's last output"),
+    ]
+  }
+
   private mutating func type(_ key: Key) -> [LayerAction] {
+    guard !key.terminalText.isEmpty else {
+      return [.say(IgnoredInput.notice(for: key, advice: "you are typing in a shell"))]
+    }
     scroll = 0
     return [key == .tab ? .completeInShell : .send(.typeInShell(Array(key.terminalText.utf8)))]
   }

@@ -42,7 +42,9 @@ extension Menu {
     case .character(let scalar, []) where search == nil:
       return choose(lettered: scalar, in: context)
     default:
-      guard var input = search, input.handle(key) == .edited else { return [] }
+      guard var input = search, input.handle(key) == .edited else {
+        return [.say(IgnoredInput.notice(for: key), .warn)]
+      }
       search(input)
       return preview
     }
