@@ -67,7 +67,8 @@ struct DashboardCommand: ParsableCommand {
       before.map { self.session(before: $0, start, options.session) }
       ?? start.continuedSession(options.session) ?? ClusterSession(options.session)
     // With --answers, progress comes from that file, because learners may share an account.
-    if answers == nil { session.lessonProgress = .saved }
+    let progress = LessonProgress(in: .state)
+    session.lessonProgress = answers == nil ? progress : progress.forAnotherLearner
     session.answerSheets = answers?.sheets ?? []
     session.keepsAnswers = answers != nil
     session.user?.lessonHomes = LessonHomes(in: .state, answers: answers)
@@ -110,7 +111,7 @@ struct DashboardCommand: ParsableCommand {
     if let cast { loop.cast(to: cast, force: work.force) }
     loop.kubeconfig = served?.kubeconfig
     loop.answers = answers
-    loop.saveProgress = { LessonProgress.save(from: $0, to: $1) }
+    loop.files.progressSaver = ProgressSaver(session.lessonProgress, in: .state)
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
     let problem = [loop.finishCast(), loop.answers?.update([])].compactMap { $0 }.first

@@ -18,7 +18,7 @@ struct LessonsCommand: ParsableCommand {
 
   func run() throws {
     if let html { return try writeCourse(to: html) }
-    let progress: LessonProgress = .saved
+    let progress = LessonProgress(in: .state)
     let lessons = try LessonLibrary.ids.map { try LessonLibrary.load($0) }
     let byLevel = Lesson.Level.allCases.map { level in (level, lessons.filter { $0.level == level })
     }
@@ -161,7 +161,7 @@ struct LessonCommand: ParsableCommand {
     dashboard.gateway = gateway
     let player: LessonPlayer = try LessonPlayer(
       lesson, scene: scene.map { $0 - 1 }, answers: file?.sheet(for: lesson),
-      progress: LessonProgress.saved[lesson])
+      progress: LessonProgress(in: .state)[lesson])
     dashboard.run(lesson: player, answers: file)
   }
 }
@@ -172,15 +172,4 @@ private func writePage(_ path: String, force: Bool, _ text: () throws -> String)
   var outputs = OutputPaths(force: force)
   outputs.claim("--html", path, as: type)?.writeOrExit(try text())
   print("written: \(path)")
-}
-
-extension LessonProgress {
-  static var saved: LessonProgress { LessonProgress(text: PrivateFolder.state.read(file) ?? "") }
-
-  /// A lesson plays on if the state folder cannot be written.
-  static func save(from old: LessonProgress, to new: LessonProgress) {
-    var all: LessonProgress = saved
-    all.update(from: old, to: new)
-    try? PrivateFolder.state.write(all.text, as: file)
-  }
 }

@@ -14,14 +14,30 @@ package struct LessonHomes: Sendable {
     learner = answers.map { Paths.canonical($0.path) } ?? ""
   }
 
-  fileprivate func name(for lesson: Lesson) -> String {
-    let key = LessonProgress.key(lesson) + "\n" + learner
-    return String(FileExchange.digest(Array(key.utf8)), radix: 16) + ".json"
+  fileprivate func name(for lesson: Lesson, in progress: LessonProgress) -> String {
+    Self.name(lineage: progress.lineage(of: lesson), learner: learner)
+  }
+
+  private static func name(lineage: String, learner: String) -> String {
+    String(FileExchange.digest(Array((lineage + "\n" + learner).utf8)), radix: 16) + ".json"
+  }
+
+  /// The name until now, if the answers file has moved along with the lesson.
+  private func formerName(for lesson: Lesson, in progress: LessonProgress) -> String? {
+    let lessonFolder = Paths.folder(of: Paths.canonical(lesson.file))
+    guard learner.isWithin(lessonFolder), let last = progress.lastPath(of: lesson) else {
+      return nil
+    }
+    let former = Paths.folder(of: last) + learner.dropFirst(lessonFolder.count)
+    let name = Self.name(lineage: progress.lineage(of: lesson), learner: former)
+    return FileStatus(former) == nil && folder.has(name) ? name : nil
   }
 
   /// Nil if nothing is saved. A damaged file is set aside.
-  fileprivate func read(_ lesson: Lesson) throws(FileProblem) -> SavedHome? {
-    let name = name(for: lesson)
+  fileprivate func read(_ lesson: Lesson, in progress: LessonProgress) throws(FileProblem)
+    -> SavedHome?
+  {
+    let name = formerName(for: lesson, in: progress) ?? name(for: lesson, in: progress)
     guard folder.has(name) else { return nil }
     let json = Data((folder.read(name) ?? "").utf8)
     if let saved = try? JSONDecoder().decode(SavedHome.self, from: json) { return saved }
@@ -40,7 +56,7 @@ struct LessonHomeSaver {
   /// Changes whenever the files may have.
   private var shape: [Int] = []
   private var saved: (name: String, home: SavedHome)?
-  private var hasFailed: Bool = false
+  private(set) var hasFailed: Bool = false
 
   /// Returns a problem only the first time, and at the end.
   mutating func update(_ session: ClusterSession, isFinal: Bool = false) -> String? {
@@ -49,7 +65,7 @@ struct LessonHomeSaver {
     let new = [player.index, files.version, files.writes.count]
     guard isFinal || new != shape && !session.timeline.isInPast else { return nil }
     shape = new
-    let name = homes.name(for: player.lesson)
+    let name = homes.name(for: player.lesson, in: session.lessonProgress)
     let home = session.lessonHome
     guard saved?.name != name || saved?.home != home else { return nil }
     do throws(FileProblem) { try homes.write(home, as: name) } catch {
@@ -78,7 +94,9 @@ extension ClusterSession {
   /// Adds the files from the last time in this lesson. Those of this session keep their names.
   mutating func resumeHome(of player: LessonPlayer) {
     do throws(FileProblem) {
-      guard var saved = try user?.lessonHomes?.read(player.lesson) else { return }
+      guard var saved = try user?.lessonHomes?.read(player.lesson, in: lessonProgress) else {
+        return
+      }
       for (path, own) in home.files {
         let earlier = saved.files.updateValue(own, forKey: path)
         if let earlier, earlier.text != own.text { saved.files[path + ".kept"] = earlier }

@@ -9,6 +9,7 @@ public struct SessionFiles {
   public var inputPaths: [String] = []
   public var drillResults: DrillResultsFile?
   public var drillSaver: DrillSaver?
+  package var progressSaver: ProgressSaver?
   private var recorder: SessionRecorder?
   private var lessonHome: LessonHomeSaver = LessonHomeSaver()
 
@@ -16,6 +17,10 @@ public struct SessionFiles {
 
   public var recordingPath: String? { recorder?.path }
   public var isSaved: Bool { saver?.isSaved ?? false }
+  /// Whether work that should be in the state folder is not.
+  package var hasFailed: Bool {
+    saver?.hasFailed == true || progressSaver?.hasFailed == true || lessonHome.hasFailed
+  }
 
   public mutating func record(to file: OutputFile) throws(FileProblem) {
     recorder = SessionRecorder(try file.open())
@@ -64,6 +69,7 @@ public struct SessionFiles {
   /// Writes the new inputs. Returns a problem the first time that it occurs.
   public mutating func update(_ session: ClusterSession) -> String? {
     if let problem = lessonHome.update(session) { return problem }
+    if let problem = progressSaver?.update(session.lessonProgress) { return problem }
     let own = session.outsideLesson
     let problem = recorder?.update(own.timeline.branchLog)
     return drillResults?.update(own.drill?.results ?? []) ?? drillSaver?.update(own)
@@ -76,6 +82,9 @@ public struct SessionFiles {
     var notes = session.takeWrites(hasFailed: true).map(\.text)
     session.interruptDownloads()
     if let problem = lessonHome.update(session, isFinal: true) { notes.append(problem) }
+    if let problem = progressSaver?.update(session.lessonProgress, isFinal: true) {
+      notes.append(problem)
+    }
     var own = session.outsideLesson
     own.settleDrill()
     if let drill: DrillPlayer = own.drill {

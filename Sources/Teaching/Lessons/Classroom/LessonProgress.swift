@@ -17,6 +17,9 @@ public struct LessonProgress: Sendable, Equatable {
 
   private var places: [String: Place] = [:]
 
+  /// The keys of the places that somebody else may have reached.
+  private var foreignKeys: Set<String> = []
+
   /// Lines that could not be read, which are written back as they are.
   private var otherLines: String = ""
 
@@ -42,27 +45,69 @@ public struct LessonProgress: Sendable, Equatable {
     }.joined() + otherLines
   }
 
+  /// For a learner who shares the account. It knows which lesson is which, but has no place in any.
+  package var forAnotherLearner: LessonProgress {
+    var progress = self
+    progress.foreignKeys = Set(places.keys)
+    return progress
+  }
+
   public subscript(lesson: Lesson) -> Place? {
+    guard let key = latestKey(of: lesson), !foreignKeys.contains(key), var place = places[key]
+    else { return nil }
+    // Earlier releases listed the scenes of several editions in another order.
+    if let earlier = LessonIdentity(key: key), earlier.trail != nil || lesson.edition == 1 {
+      place = LessonIdentity(lesson).following(place, in: earlier)
+    }
     let order = lesson.scenesByEdition
-    guard let key = ownKey(of: lesson) ?? keyOfOriginal(of: lesson) else { return nil }
-    return places[key]?.renumbered { order.indices.contains($0) ? order[$0] : $0 }
+    return place.renumbered { order.indices.contains($0) ? order[$0] : $0 }
   }
 
-  /// The key under which this very file was last played.
-  private func ownKey(of lesson: Lesson) -> String? {
+  /// A name for the lesson that lasts as long as its place does.
+  package func lineage(of lesson: Lesson) -> String {
     guard !lesson.isBuiltIn else { return lesson.id }
-    let identity = LessonIdentity(lesson)
-    if let key = firstKey(where: identity.isEdit) { return key }
+    let key = latestKey(of: lesson) ?? LessonIdentity(lesson).key
+    guard let known = LessonIdentity(key: key) else { return key }
+    return known.trail?.lineage ?? known.name + lesson.uid
+  }
+
+  /// Where the lesson's file was when it was last played.
+  package func lastPath(of lesson: Lesson) -> String? {
+    latestKey(of: lesson).flatMap(LessonIdentity.init(key:))?.trail?.path
+  }
+
+  /// A copy begins where its original is.
+  private func latestKey(of lesson: Lesson) -> String? {
+    ownKeys(of: lesson).last ?? keys(where: LessonIdentity(lesson).isCopy).last
+  }
+
+  /// The keys under which this very file has been played, the latest last.
+  private func ownKeys(of lesson: Lesson) -> [String] {
+    guard !lesson.isBuiltIn else { return [lesson.id] }
+    let own = keys(where: LessonIdentity(lesson).succeeds)
     // Earlier releases kept only the name. That progress goes to the first file that has it.
-    return places[Self.key(lesson)] == nil ? nil : Self.key(lesson)
+    let name = "file \(lesson.id) \(lesson.title)\(lesson.uid)"
+    return own.isEmpty && places[name] != nil ? [name] : own
   }
 
-  private func keyOfOriginal(of copy: Lesson) -> String? {
-    firstKey(where: LessonIdentity(copy).isCopy)
+  /// The latest comes last, or else the one that has got furthest.
+  private func keys(where matches: (LessonIdentity) -> Bool) -> [String] {
+    let ranked = places.compactMap { key, place -> (visit: Int, scene: Int, key: String)? in
+      guard let identity = LessonIdentity(key: key), matches(identity) else { return nil }
+      return (identity.visit, place.isFinished ? .max : place.scene, key)
+    }
+    return ranked.sorted { $0 < $1 }.map(\.key)
   }
 
-  private func firstKey(where matches: (LessonIdentity) -> Bool) -> String? {
-    places.keys.sorted().first { LessonIdentity(key: $0).map(matches) == true }
+  /// Removes the lines of the lesson's file, and returns the key of the one that replaces them.
+  private mutating func renewKey(of lesson: Lesson) -> String {
+    guard !lesson.isBuiltIn else { return lesson.id }
+    var identity = LessonIdentity(lesson)
+    identity.trail?.lineage = lineage(of: lesson)
+    for key in ownKeys(of: lesson) { places[key] = nil }
+    let lastVisit = places.keys.compactMap { LessonIdentity(key: $0)?.visit }.max() ?? 0
+    identity.trail?.visit = lastVisit + 1
+    return identity.key
   }
 
   public mutating func note(_ player: LessonPlayer) {
@@ -71,8 +116,8 @@ public struct LessonProgress: Sendable, Equatable {
     place.solved.formUnion(player.solved)
     place.isFinished = place.isFinished || player.phase == .summary
     let order = player.lesson.scenesByEdition
-    if let earlier = ownKey(of: player.lesson) { places[earlier] = nil }
-    let key = player.lesson.isBuiltIn ? player.lesson.id : LessonIdentity(player.lesson).key
+    let key = renewKey(of: player.lesson)
+    foreignKeys.remove(key)
     places[key] = place.renumbered { order.firstIndex(of: $0) ?? $0 }
   }
 
@@ -95,11 +140,6 @@ public struct LessonProgress: Sendable, Equatable {
   private static func index(_ number: Substring) -> Int? {
     Int(number).flatMap { $0 > 0 ? $0 - 1 : nil }
   }
-
-  /// What the lesson calls itself. A copy of a built-in lesson differs from that lesson.
-  package static func key(_ lesson: Lesson) -> String {
-    lesson.file == lesson.id ? lesson.id : "file \(lesson.id) \(lesson.title)\(lesson.uid)"
-  }
 }
 
 extension Lesson {
@@ -113,7 +153,7 @@ extension Lesson {
 
   /// The scenes' indexes in the order in which the file numbers them. A scene that is inserted later
   /// thus moves nobody's progress.
-  fileprivate var scenesByEdition: [Int] {
+  var scenesByEdition: [Int] {
     scenes.indices.sorted { (scenes[$0].edition, $0) < (scenes[$1].edition, $1) }
   }
 }

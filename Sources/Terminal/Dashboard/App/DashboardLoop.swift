@@ -59,9 +59,6 @@ public struct DashboardLoop {
   /// Why's tests that run in the background.
   var investigations: [Investigation] = []
   public var answers: AnswersFile?
-  /// Receives the progress in lessons before and after each change.
-  public var saveProgress: (@Sendable (LessonProgress, LessonProgress) -> Void)?
-  var savedProgress: LessonProgress
   /// Receives a message that names the recording files, to be printed if the program crashes.
   public var noteFiles: (@Sendable (String) -> Void)? {
     didSet { updateCrashNote() }
@@ -98,7 +95,6 @@ public struct DashboardLoop {
   ) {
     self.state = state
     savedHistory = state.history
-    savedProgress = state.session.lessonProgress
     self.depth = depth
     self.isAscii = isAscii
     self.themes = themes

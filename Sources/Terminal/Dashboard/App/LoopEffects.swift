@@ -182,14 +182,10 @@ extension DashboardLoop {
     let wasSaved = files.isSaved
     var problem = files.update(state.session)
     if files.isSaved != wasSaved { updateCrashNote() }
-    state.isUnsaved = files.saver?.hasFailed == true
+    state.isUnsaved = files.hasFailed
     if state.history != savedHistory {
       savedHistory = state.history
       saveHistory?(savedHistory)
-    }
-    if state.session.lessonProgress != savedProgress {
-      saveProgress?(savedProgress, state.session.lessonProgress)
-      savedProgress = state.session.lessonProgress
     }
     let sheets = state.session.answers
     if let other: String = answers?.update(sheets) { problem = other }
