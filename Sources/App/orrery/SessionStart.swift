@@ -3,6 +3,7 @@ import Basics
 import Engine
 import FileAccess
 import KubeAPI
+import Lessons
 import Manifests
 import Platform
 import Scenarios

@@ -67,8 +67,7 @@ public struct ClusterSession: Sendable {
   /// The command that applied the first manifests, and the number of inputs that the session
   /// started with. Neither is a change by the user.
   var setupCommand: RecordedCommand?
-  /// The here-documents of etcdctl's commands, which the timeline does not keep.
-  var standardInputs: [(command: RecordedCommand, text: String)] = []
+  var typedLines: [TypedLine] = []
   var localCommands: [LocalCommand] = []
   /// When the setup had applied its manifests.
   var setupAppliedAt: Tick?

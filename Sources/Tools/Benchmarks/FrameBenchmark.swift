@@ -1,8 +1,9 @@
 import Basics
 import Dashboard
 import Engine
-import Platform
 import KubeAPI
+import Lessons
+import Platform
 import Session
 import TerminalCore
 

@@ -3,6 +3,7 @@ import Branching
 import Dashboard
 import Engine
 import KubeAPI
+import Lessons
 import Session
 
 extension Benchmark {

@@ -24,9 +24,6 @@ package struct DraftChecks: Sendable {
       failures += session.missingActions(in: runs.flatMap(\.self).map(\.json))
       var loader = SceneLoader(lesson)
       for (index, scene) in lesson.scenes.enumerated() {
-        if !scene.explanation.contains("Now ") {
-          failures.append("\(scene.title) names no outcome")
-        }
         guard let prediction = scene.prediction else { continue }
         let trial = try QuestionTrial(
           prediction.question, run: runs[index], from: loader.open(index).world)

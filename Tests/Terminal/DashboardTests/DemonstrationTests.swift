@@ -8,7 +8,7 @@ import Testing
 @testable import Dashboard
 @testable import Session
 
-/// A saved demonstration can be shown and handed out as it is.
+/// A saved demonstration tells what was done, and can be handed out.
 @Suite(.enabled(if: Repository.playsLongTests)) struct DemonstrationTests {
   private func lesson(of desk: Desk, asksQuestions: Bool = true) throws -> Lesson {
     let draft = LessonDraft(desk.state.session, name: "demo", asksQuestions: asksQuestions)
@@ -97,14 +97,92 @@ import Testing
     let lines = [
       "kubectl run a --imag=nginx", "etcdctl pt /a", "kubectl run a --image=nginx",
       "kubectl run b --image=nginx --dry-run=client -o yaml", "kubectl scale --replica=2",
+      "kubectl apply -f missing.yaml",
     ]
     var bench = try Workbench()
-    for line in lines + ["kubectl apply -f missing.yaml"] { bench.run(line) }
+    for line in lines { bench.run(line) }
     let draft = LessonDraft(bench.session, name: "demo")
     let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
     let commands = try lesson.handout().split(separator: "\n").filter { $0.hasPrefix("$ ") }
     #expect(commands.map { String($0.dropFirst(2)) } == lines, "\(draft.text)")
-    #expect(draft.omissions.map { $0.hasSuffix("(kubectl apply)") } == [true], "\(draft.omissions)")
+    #expect(draft.omissions == [])
+  }
+
+  /// The teacher's handout, and what each command prints in the lesson.
+  private func saved(_ bench: Workbench) throws -> (handout: String, outputs: [String]) {
+    let draft = LessonDraft(bench.session, name: "demo")
+    #expect(draft.omissions == [], "\(draft.text)")
+    let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
+    var loader = SceneLoader(lesson)
+    let actions = try lesson.scenes.indices.flatMap { try loader.playModel($0).run.actions }
+    return (try lesson.handout(isForTeacher: true), actions.map(\.output))
+  }
+
+  @Test func commandsStayAsTypedAndTheirFilesAsTheyWere() throws {
+    let manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n\ndata: {say: '$(one)'}\n"
+    var bench = try Workbench(["app/a.yaml": manifest, "pin": "917"])
+    let lines = [
+      "kubectl apply -f app", "echo once >> motd", "kubectl create configmap b --from-file=motd",
+      "kubectl create secret generic c --from-file pin",
+      "etcdctl --endpoints=127.0.0.1:2379 snapshot save app/backup.db",
+      "etcdutl snapshot status -w table app/backup.db",
+      #"kubectl get configmap a b -o "jsonpath={.items[*].data.*}""#,
+    ]
+    for line in lines { bench.run(line) }
+    try bench.write(Array("rubbish".utf8), to: "app/a.yaml")
+    let (handout, outputs) = try saved(bench)
+    #expect(handout.split(separator: "\n").filter { $0.hasPrefix("$ ") } == lines.map { "$ \($0)" })
+    #expect(outputs.last == "$(one) once\n")
+    #expect(handout.contains(manifest) && !handout.contains("917"), "\(handout)")
+    #expect(!handout.contains("the application has"))
+  }
+
+  @Test func revisionsAndLeasesAreThoseOfTheLesson() throws {
+    var bench = try Workbench()
+    // The lesson leaves out this wait, with the heartbeats in it.
+    bench.session.pass(.seconds(40))
+    bench.run("etcdctl put /color green")
+    let green = try #require(bench.session.timeline.world.store?.get("/color")?.modRevision)
+    let lease = try #require(
+      bench.run("etcdctl lease grant 600").split(separator: " ").dropFirst().first)
+    let lines = [
+      "etcdctl txn <<EOF\nmod(\"/color\") = \"\(green)\"\n\nput /color red\n\n\nEOF",
+      "etcdctl get /color --rev \(green) | tail -n 1", "etcdctl put /held yes --lease=\(lease)",
+      "etcdctl compact \(green + 1)", "etcdctl get /color --rev=\(green)",
+      "etcdctl get /color --rev=999999",
+    ]
+    for line in lines { bench.run(line) }
+    let (handout, outputs) = try saved(bench)
+    let story = /SUCCESS.*green.*OK.*compacted revision.*has been compacted.*future revision/
+    #expect(outputs.joined().contains(story.dotMatchesNewlines()), "\(outputs)")
+    #expect(!handout.contains("--rev=\(green)"), "the lesson has other numbers")
+  }
+
+  @Test(arguments: [
+    ("nodeSelector: {disk: ssd}", "the labels do not match"),
+    ("resources: {requests: {cpu: 900}}", "there is too little CPU"),
+    ("volumes: [{name: v, persistentVolumeClaim: {claimName: lost}}]", "\"lost\" not found"),
+  ])
+  func aPendingPodKeepsItsReason(demand: String, reason: String) throws {
+    let pod =
+      "{apiVersion: v1, kind: Pod, metadata: {name: fast}, "
+      + "spec: {\(demand), containers: [{name: c, image: nginx}]}}"
+    var bench = try Workbench(["pod.yaml": pod])
+    bench.run("apply -f pod.yaml")
+    bench.session.pass(.seconds(5))
+    let said = try saved(bench).handout.split(separator: "\n").filter { $0.contains("no node") }
+    #expect(said.count == 2 && said.allSatisfy { $0.contains(reason) }, "\(said)")
+  }
+
+  @Test func anExplanationHasTheTimesOfItsTable() throws {
+    var desk = Desk(picture: (80, 24))
+    let active = try #require(desk.state.timeline.world.leaders(of: "kube-scheduler").first)
+    desk.inject("node/" + active)
+    desk.pass(.seconds(30))
+    let handout = try lesson(of: desk).handout(isForTeacher: true)
+    let times = handout.matches(of: /After (\d+) seconds/).map(\.1)
+    #expect(!times.isEmpty && times.allSatisfy { handout.contains("| \($0) s |") }, "\(handout)")
+    #expect(!handout.contains("kind: Deployment"), "nobody has written the default application")
   }
 
   @Test func aTitleStaysAsItIsTyped() throws {

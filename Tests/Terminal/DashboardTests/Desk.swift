@@ -2,6 +2,7 @@ import Engine
 import FileAccess
 import Foundation
 import Inspection
+import Lessons
 import TerminalCore
 import Testing
 import Themes

@@ -125,6 +125,28 @@ import Testing
     }
   }
 
+  @Test func aManifestNeedNotHaveBeenApplied() throws {
+    let head = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n"
+    var bench = try Workbench([
+      "shown.yaml": head + "stringData: {a: Violet-3090}",
+      "tried.yaml": head + "stringData: {a: Copper-6120}",
+    ])
+    bench.run("cat shown.yaml")
+    bench.run("apply -f tried.yaml --dry-run=client -o yaml")
+    let secrets = ScreenSecrets(
+      bench.session.timeline, commands: [], files: bench.session.filesOfCommands)
+    #expect(secrets.mask.hiding(in: "Violet-3090 Copper-6120") == "*********** ***********")
+    for unknown in [
+      "│ data:    │\n│   pin: OTE3 │\n│ kind: Secret", "stringData:\n  pin: |\n    seven",
+      #"{"kind":"Secret","data":{"pin":"OTE3"}}"#,
+    ] {
+      #expect(secrets.warning(about: unknown)?.hasSuffix("pin in a Secret's manifest") == true)
+    }
+    for harmless in [head + "data:\n  pin: ****\ntype: Opaque", "kind: ConfigMap\ndata:\n  a: b"] {
+      #expect(secrets.warning(about: harmless) == nil)
+    }
+  }
+
   @Test func aPictureNamesWhatItCannotHide() {
     var desk = Desk(picture: (80, 24))
     desk.command(

@@ -1,5 +1,6 @@
 import Engine
 import Foundation
+import Lessons
 import TerminalCore
 import TestSupport
 import Testing

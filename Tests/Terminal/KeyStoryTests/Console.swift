@@ -4,6 +4,7 @@ import Engine
 import FileAccess
 import Foundation
 import Inspection
+import Lessons
 import TerminalCore
 import TestSupport
 

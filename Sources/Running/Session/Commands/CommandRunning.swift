@@ -31,15 +31,17 @@ extension ClusterSession {
         return emit(.needsConfirmation(question))
       }
       start(invocation)
-      if let input, let run = jobs.foreground { standardInputs.append((run.recorded, input)) }
+      keep(command, input: input)
     case .kubectl(let words) where runsDirectly(words):
       adoptNamespace()
       var context = kubectlContext.discovering(timeline.world.registry)
       context.hasTerminal = true
-      context.files = WorkstationFiles(
+      let files = WorkstationFiles(
         own: workstationFiles, directory: loginSettings.directory, user: user)
+      context.files = files
       let invocation = KubectlInvocation(words, isInteractive: true, context: context)
       start(invocation, words: invocation.arguments.joined(separator: " "))
+      keep(command, reading: TypedLine.Reading(invocation, from: files))
     case _ where command.line.calls.isEmpty && command.line.isPlain: break
     default: start(onWorkstation: command)
     }

@@ -138,6 +138,36 @@ package enum Complaint: Equatable {
     return isOnlyTaints ? "every node has a taint that is not tolerated" : nil
   }
 
+  /// Why the scheduler has found no node, where `reason(forNoNode:)` does not say.
+  package static func misfits(in message: String) -> String? {
+    guard reason(forNoNode: message) == nil else { return nil }
+    let meanings: KeyValuePairs<String, String> = [
+      "affinity/selector": "the labels do not match", "[NodeAffinity]": "the labels do not match",
+      "untolerated taint": "a taint is not tolerated", "were unschedulable": "there is a cordon",
+      "free ports": "the host port is in use", "topology spread": "the spread rule forbids it",
+      "anti-affinity": "an anti-affinity forbids it", "pod affinity": "its pod affinity is not met",
+      "Too many pods": "there are too many pods", "unbound immediate": "its claim has no volume",
+      "volumes to bind": "no volume fits its claim", "Volume's node": "its volume is out of reach",
+      "volume zone": "its volume is out of reach", "no nodes available": "the cluster has none",
+    ]
+    func meaning(of part: Substring) -> String? {
+      guard case .insufficient(let resource)? = Complaint(String(part)) else {
+        return meanings.first { part.contains($0.key) }?.value
+      }
+      return "there is too little " + (resource == "cpu" ? "CPU" : resource)
+    }
+    let list = message.split(separator: " available: ").last ?? ""
+    let parts = list.dropLast(list.last == "." ? 1 : 0).split(separator: ", ")
+    // The masters' taint is the least telling, and so comes last.
+    let taints = parts.filter { $0.contains("untolerated taint") }
+    let clauses = (parts.filter { !taints.contains($0) } + taints).map { part -> String in
+      guard let meaning = meaning(of: part) else { return String(part) }
+      return meaning
+        + (Int(part.prefix(while: \.isNumber)).map { " on " + counted($0, "node") } ?? "")
+    }
+    return clauses.isEmpty ? nil : clauses.joined(separator: ", and ")
+  }
+
   static func isRemovedMember(_ error: String) -> Bool { error.contains("permanently removed") }
 
   /// What an HTTP status means, as a short clause.

@@ -42,6 +42,7 @@ extension LessonExport {
       // A built-in scene's setup is no part of its story.
       if !lesson.isBuiltIn, scene.showsItsSteps {
         blocks += Self.preparation(scene, figures)
+        if listsActions { blocks += files(of: scene, run).filter { !blocks.contains($0) } }
       }
       blocks += Self.exercise(scene, actions: listsActions ? run.actions : [], figures)
       if scene.showsItsSteps {
@@ -66,11 +67,27 @@ extension LessonExport {
       + commands
   }
 
+  /// The files that the scene's commands read, except those that may be a Secret's bare value.
+  private func files(of scene: Scene, _ run: ScriptRun) -> [String] {
+    let lines = scene.setup.compactMap { $0.shownTree["run"]?.json.stringValue }
+    let mayHaveSecrets = hasStandIns || !warnings.isEmpty
+    let settings = run.actions.map(\.text).filter { $0.contains(/create (configmap|cm)\s/) }
+    return lines.compactMap { GivenFile(line: run.state.figures.fill($0)) }.compactMap { file in
+      let isSetting = settings.contains { $0.contains(file.name) }
+      let isHarmless = isSetting || !mayHaveSecrets && !file.text.contains("Secret")
+      guard file.isManifest || isHarmless else { return nil }
+      let rows = file.text.split(separator: "\n", omittingEmptySubsequences: false)
+      let code = Markdown.code(rows.dropLast(rows.last == "" ? 1 : 0).map(String.init))
+      return Markdown.text("The file `\(file.name)`:") + "\n\n" + code
+    }
+  }
+
   private static func manifests(
     in steps: [LessonStep], _ introduction: String
   ) -> [String] {
-    let objects = steps.compactMap { $0.shownTree["apply"]?.json }.flatMap { $0.arrayValue ?? [$0] }
+    let applied = steps.compactMap { $0.shownTree["apply"]?.json }.flatMap { $0.arrayValue ?? [$0] }
       .filter { $0.objectValue != nil }
+    let objects = DemoApplication.removed(from: applied)
     guard !objects.isEmpty else { return [] }
     let text = objects.map(\.yaml).joined(separator: "---\n")
     return [
@@ -82,14 +99,14 @@ extension LessonExport {
 
   /// The chain of steps with their times. The students' copy has only its rows.
   private static func table(of chain: SceneChain, in scene: Scene, isFilled: Bool) -> [String] {
-    let mostRows = 8
-    let steps = chain.consequences.filter { scene.caption(of: $0) != nil }.condensed(to: mostRows)
+    let steps = chain.rows(in: scene)
     guard !steps.isEmpty else { return [] }
     let rows = steps.map { step -> String in
       guard isFilled else { return "| | | |" }
-      let seconds = (step.at - chain.start + .milliseconds(500)).wholeSeconds
+      let seconds = chain.time(of: step).wholeSeconds
       let time = seconds < 60 ? "\(seconds) s" : "\(seconds / 60) min \(seconds % 60) s"
-      let cells = [time, step.actor.subject, step.summary].map {
+      let summary = step.summary + (step.drawnReason.map { ": " + $0 } ?? "")
+      let cells = [time, step.actor.subject, summary].map {
         Markdown.text($0).replacing("|", with: "\\|")
       }
       return "| \(cells.joined(separator: " | ")) |"

@@ -153,7 +153,7 @@ public struct LessonStep: Sendable {
   /// A restore counts as a fault, because it takes data away from a running cluster.
   public var isFault: Bool {
     verb == "fail" || verb == "kill"
-      || tree["etcdutl"]?.json.stringValue?.hasPrefix("snapshot restore") == true
+      || tree["etcdutl"]?.json.stringValue?.contains("snapshot restore") == true
   }
 
   var checkpoint: String? {

@@ -40,6 +40,17 @@ package struct SceneChain: Sendable {
     }
   }
 
+  /// Those that a handout's table has. A drafted explanation tells no others.
+  package func rows(in scene: Scene) -> [Step] {
+    let mostRows = 8
+    return consequences.filter { scene.caption(of: $0) != nil }.condensed(to: mostRows)
+  }
+
+  /// Since the scene's start, to the nearest second.
+  package func time(of step: Step) -> Span {
+    .seconds((step.at - start + .milliseconds(500)).wholeSeconds)
+  }
+
   /// - Parameter name: a workload or a machine; nil for any step.
   package func firstReaction(about name: String?) -> Step? {
     reactions.first { step in name.map { step.isAbout($0) } ?? true }
@@ -47,6 +58,12 @@ package struct SceneChain: Sendable {
 }
 
 extension Step {
+  /// The reason that its caption leaves to the picture, for a text that is read without one.
+  package var drawnReason: String? {
+    guard case .findsNoNode(let message) = kind else { return nil }
+    return Complaint.misfits(in: message)
+  }
+
   package func isAbout(_ name: String) -> Bool {
     parts.contains { $0.workloads.contains(name) || $0.subjects.contains { $0.key.name == name } }
   }

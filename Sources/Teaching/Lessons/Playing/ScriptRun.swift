@@ -73,6 +73,8 @@ public struct ScriptRun: Sendable {
   public var isFinished: Bool { steps.isEmpty || problem != nil }
   /// Whether the next `step` runs a command, a fault or a move.
   package var isAboutToAct: Bool { wakeAt == nil && steps.first?.acts == true }
+  /// Where the lesson's file has the next step.
+  package var nextLine: Int? { steps.first?.tree.place.line }
   public var passed: Bool { problem == nil && checkpoints.allSatisfy(\.holds) }
 
   public mutating func finish(on timeline: inout some ScriptTarget) {

@@ -1,3 +1,4 @@
+import Etcdctl
 import FileAccess
 import Platform
 
@@ -10,11 +11,9 @@ struct SnapshotStore: Sendable {
   /// Its second argument is that directory's prefix, or nil if nothing was redirected.
   mutating func redirect(_ words: [String], _ run: ([String], String?) throws -> Void) throws {
     // A sealed process keeps all its snapshots in memory.
-    guard !HostFiles.isSealed, let verb: Int = words.firstIndex(of: "snapshot"),
-      verb + 2 < words.count,
-      words[verb + 1] == "save" || files[words[verb + 2]] != nil, !words[verb + 2].hasPrefix("-")
+    guard !HostFiles.isSealed, let (name, isWritten) = SnapshotFiles.file(of: words),
+      let place = words.lastIndex(of: name), isWritten || files[name] != nil
     else { return try run(words, nil) }
-    let name: String = words[verb + 2]
     let folder: URL = FileManager.default.temporaryDirectory
       .appendingPathComponent("orrery-\(UUID().uuidString)")
     try FileManager.default.createDirectory(
@@ -23,7 +22,7 @@ struct SnapshotStore: Sendable {
     let file: URL = folder.appendingPathComponent(URL(fileURLWithPath: name).lastPathComponent)
     try files[name]?.write(to: file)
     var redirected: [String] = words
-    redirected[verb + 2] = file.path
+    redirected[place] = file.path
     try run(redirected, folder.path + "/")
     files[name] = FileManager.default.contents(atPath: file.path)
   }

@@ -67,7 +67,7 @@ struct GivenSecrets {
   }
 
   /// Also looks into lists, and into texts that hold a manifest.
-  private mutating func add(manifestsIn json: JSONValue) {
+  mutating func add(manifestsIn json: JSONValue) {
     switch json {
     case .object where json.string("kind") == ResourceKind.secret.kind: add(secret: json)
     case .object(let object): for field in object.fields { add(manifestsIn: field.value) }

@@ -5,6 +5,7 @@ import KubeAPI
 /// The Secrets of a live cluster, whose screen can be covered, but not played again with stand-ins.
 package struct ScreenSecrets: Sendable {
   private var secrets: SecretValues = SecretValues()
+  private var areMadeUp: Bool = true
 
   /// A shorter piece would be found on any screen.
   private static let shortestPiece: Int = 4
@@ -13,9 +14,12 @@ package struct ScreenSecrets: Sendable {
 
   package init() {}
 
-  /// - Parameter commands: the words of those that have sent no request.
-  package init(_ timeline: Timeline, commands: [[String]]) {
-    secrets = SecretValues(timeline, commands: commands)
+  /// - Parameters:
+  ///   - commands: the words of those that have sent no request.
+  ///   - files: those that kubectl has read without the workstation.
+  package init(_ timeline: Timeline, commands: [[String]], files: [GivenFile]) {
+    secrets = SecretValues(timeline, commands: commands, files: files)
+    areMadeUp = false
   }
 
   package var mask: SecretMask { SecretMask(covering: secrets) }
@@ -24,7 +28,12 @@ package struct ScreenSecrets: Sendable {
   /// there for another reason, and then asterisks would give the value away.
   package func warning(about covered: String) -> String? {
     let text = BareText(covered)
-    let names = secrets.all.filter { shows($0, in: text) }.map(\.name).unique
+    var names = secrets.all.filter { shows($0, in: text) }.map(\.name).unique
+    if names.isEmpty, !areMadeUp {
+      names = ShownManifest(covered).uncoveredKeys.map {
+        "the value of \($0) in a Secret's manifest"
+      }
+    }
     guard !names.isEmpty else { return nil }
     return "the export may show all or part of " + names.joined(separator: ", and ")
   }

@@ -1,5 +1,6 @@
 import Basics
 import Branching
+import ContainerModel
 import Engine
 import Inspection
 import KubeAPI
@@ -25,8 +26,15 @@ struct SecretValues: Sendable {
 
   init() {}
 
-  /// - Parameter commands: the words of those that the timeline lacks.
-  init(_ timeline: Timeline, commands: [[String]]) {
+  /// - Parameters:
+  ///   - commands: the words of those that the timeline lacks.
+  ///   - files: those that kubectl has read without the workstation.
+  init(_ timeline: Timeline, commands: [[String]], files: [GivenFile]) {
+    for file in files + Self.files(in: timeline) {
+      var written = GivenSecrets(origin: "the file " + file.name)
+      written.add(manifestsIn: .string(file.text))
+      add(written.values)
+    }
     var given = GivenSecrets(origin: "a command")
     for words in commands { given.add(command: words) }
     for recorded in timeline.inputs {
@@ -41,6 +49,19 @@ struct SecretValues: Sendable {
     }
     add(given.values)
     collect(from: timeline.world)
+  }
+
+  /// Those that the workstation has been given, and those in its home folder.
+  private static func files(in timeline: Timeline) -> [GivenFile] {
+    let delivered = timeline.inputs.flatMap { recorded -> [GivenFile] in
+      guard case .files(let delivery) = recorded.input else { return [] }
+      return delivery.updates.compactMap(GivenFile.init)
+    }
+    let own = timeline.world[filesOf: timeline.world.workstation]
+    return delivered
+      + own.files(below: GivenFile.home).map {
+        GivenFile(path: $0.path, text: own[$0.path] ?? "")
+      }
   }
 
   mutating func add(_ values: [SecretValue]) {

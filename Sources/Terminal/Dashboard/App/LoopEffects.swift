@@ -29,10 +29,7 @@ extension DashboardLoop {
       case .exportPane(let path, let format, let force):
         export(path, format, force: force, size: terminal.size, isPaneAlone: true)
       case .saveLesson(let path, let force, let asksQuestions):
-        let (text, isProblem) = files.saveLesson(
-          state.session, to: path, force: force, asksQuestions: asksQuestions)
-        state.report(text, isProblem: isProblem)
-        state.openLongNotice()
+        saveLesson(to: path, force: force, asksQuestions: asksQuestions, on: terminal, clock)
       case .cast(let path, let force): startCast(path, force: force, size: terminal.size, clock())
       case .record(let path, let force): startRecording(path, force: force)
       case .save(let name):
@@ -40,6 +37,29 @@ extension DashboardLoop {
         state.report(text, isProblem: isProblem)
       }
     }
+  }
+
+  /// Counts the seconds on the screen meanwhile.
+  private mutating func saveLesson(
+    to path: String, force: Bool, asksQuestions: Bool, on terminal: some DashboardTerminal,
+    _ clock: () -> UInt64
+  ) {
+    let start = clock()
+    var shown: UInt64?
+    func showTime() {
+      let seconds = (clock() - start) / 1_000_000
+      guard seconds != shown else { return }
+      shown = seconds
+      state.report(SessionFiles.savingNotice(path) + " (\(seconds)s)", isProblem: false)
+      let frame = draw(width: terminal.size.width, height: terminal.size.height)
+      terminal.present(frame.buffer, cursor: nil)
+    }
+    showTime()
+    let (files, session) = (files, state.session)
+    let (text, isProblem) = files.saveLesson(
+      session, to: path, force: force, asksQuestions: asksQuestions, pulse: showTime)
+    state.report(text, isProblem: isProblem)
+    state.openLongNotice()
   }
 
   /// Tells the user if it may show a Secret's value.

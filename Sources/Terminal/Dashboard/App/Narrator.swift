@@ -30,6 +30,8 @@ public struct Narrator {
   private var downloadSeconds: Int = 0
   /// What has been printed about the drill.
   private var told: (stage: [Int], lines: [SheetLine]) = ([], [])
+  /// It takes a while, and so waits until its notice has been printed.
+  private var slowEffect: Effect?
 
   public init(_ state: AppState, files: SessionFiles = SessionFiles()) {
     self.state = state
@@ -60,6 +62,7 @@ public struct Narrator {
     // A watch goes on beside the next command.
     let isStreaming = state.command.map { $0.isEndless && printed[$0.number] != nil }
     return isStreaming == false || state.seek != nil || hasTyped || session.isShellWaiting
+      || slowEffect != nil
   }
 
   /// Whether the simulation should run without waiting, as during a boot or a seek.
@@ -68,12 +71,13 @@ public struct Narrator {
   /// Whether the user has quit, or `span` of virtual time has passed since the cluster booted.
   public func isOver(after span: Basics.Span?) -> Bool {
     if isQuit { return true }
-    guard let span, let begun else { return false }
+    guard let span, let begun, slowEffect == nil else { return false }
     return state.timeline.now >= begun + span
   }
 
   /// Advances the world to the real time `now`, in microseconds, and narrates what happened.
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
+    if let effect = slowEffect.take() { perform(effect) }
     let wasBooting = state.isBooting
     state.advance(now: now, hasTime: hasTime)
     hasTyped = false
@@ -115,9 +119,15 @@ public struct Narrator {
       guard let line = state.session.jobs.takeLine(), !line.isBlank else { continue }
       begin(line)
       state.session.jobs.endStart()
-      for effect in state.takeEffects() { perform(effect) }
+      for effect in state.takeEffects() { begin(effect) }
       read()
     }
+  }
+
+  private mutating func begin(_ effect: Effect) {
+    guard case .saveLesson(let path, _, _) = effect else { return perform(effect) }
+    say(Self.sentence(SessionFiles.savingNotice(path)))
+    slowEffect = effect
   }
 
   private mutating func perform(_ effect: Effect) {

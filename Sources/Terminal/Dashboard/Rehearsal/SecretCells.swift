@@ -22,7 +22,8 @@ extension AppState {
   /// A built-in lesson's Secrets are made up.
   var secrets: ScreenSecrets {
     guard lesson?.lesson.isBuiltIn != true else { return ScreenSecrets() }
-    return ScreenSecrets(session.timeline, commands: session.wordsOfLocalCommands)
+    return ScreenSecrets(
+      session.timeline, commands: session.wordsOfLocalCommands, files: session.filesOfCommands)
   }
 
   var secretMask: SecretMask { secrets.mask }

@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import Kubectl
 import Scenarios
 
 /// How a command of the session has ended. A timeline keeps only inputs, so this is found on a copy.
@@ -40,6 +41,23 @@ struct CommandOutcome {
     guard wasInterrupted || duration >= limit else { return }
     exitCode = nil
     duration = max((wasInterrupted ? min(lastSent, end) : end) - start.now, Self.answerTime)
+  }
+
+  /// The same for kubectl with the files that it has read.
+  init(of invocation: KubectlInvocation, inputs: [Int], before next: Tick?, in timeline: Timeline) {
+    var copy = Timeline(timeline.world(beforeInput: inputs[0]))
+    var run = CommandRun(invocation, line: "", at: copy.now)
+    let last = timeline.inputs[inputs[inputs.count - 1]]
+    var end = min(next ?? .distantFuture, last.at + CommandRun.responseTimeout)
+    if case .hangUp = last.input { end = min(end, last.at) }
+    run.pump(&copy)
+    while run.isAwaited, copy.now < end + Self.answerTime {
+      copy.advance(to: copy.now + Self.pollInterval)
+      run.pump(&copy)
+    }
+    exitCode = run.exitCode
+    duration = run.isFinished ? copy.now - run.startedAt : max(end - run.startedAt, Self.answerTime)
+    hasOutput = !run.text.isEmpty
   }
 
   /// Replays a shell's line, which may have needed the user's files on its way.
@@ -84,6 +102,7 @@ struct CommandOutcome {
 
 extension Timeline {
   func world(beforeInput index: Int) -> World {
+    guard index < seen else { return world }
     var past = self
     past.rewind(toBeforeInput: index)
     return past.world

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import Lessons
 
 /// What the user has done in a session, as the steps of a lesson: an act for each thing that was done, or
 /// for each bookmark.
@@ -51,6 +52,11 @@ struct Demonstration {
   init(_ source: LessonDraft.Source) {
     self.source = source
     actions = SessionActions(source).all
+    // What a revision holds depends on when it is read.
+    for (index, action) in actions.enumerated() where action.omission == nil && !action.keepsItsTime
+    {
+      if action.steps.contains(where: RevisionNumbers.areNamed) { actions[index].role = .change }
+    }
   }
 
   /// What the lesson lacks, for its author.
@@ -86,15 +92,16 @@ struct Demonstration {
       act.setup = setup(before: start.cut, until: now)
     }
     let timed = own.prefix(own.lastIndex(where: \.keepsItsTime).map { $0 + 1 } ?? 0)
-    var paths: Set<String> = []
+    var given: [String: GivenFile] = [:]
     for (index, action) in own.enumerated() {
       // A file is put in place out of sight, unless the act needs two versions of it.
       var texts = action.steps
-      for (path, step) in action.files {
-        if paths.insert(path).inserted {
-          act.setup.append(DraftStep(text: step, action: action.start))
-        } else if !act.setup.contains(where: { $0.text == step }) {
-          texts.insert(step, at: 0)
+      for file in action.files {
+        let earlier = given.updateValue(file, forKey: file.path)
+        if earlier == nil {
+          act.setup.append(DraftStep(text: file.step, action: action.start))
+        } else if earlier?.text != file.text {
+          texts.insert(file.step, at: 0)
         }
       }
       let steps = texts.map { DraftStep(text: $0, action: action.start) }
@@ -181,17 +188,17 @@ struct Demonstration {
     } else {
       actions[index].steps = actions[index].requests
       actions[index].requests = []
+      actions[index].files = []
     }
   }
 
   /// Generated names and UIDs may differ in the lesson. Its own take their place from this action on.
   /// Returns whether any has changed.
   private mutating func adoptNames(of lesson: World, from index: Int) -> Bool {
-    let timeline = source.timeline
-    let input = actions[index].start.input
-    let session = input < timeline.seen ? timeline.world(beforeInput: input) : timeline.world
+    let action = actions[index]
     let names = GeneratedNames(
-      text: actions[index].steps.joined(), session: session, lesson: lesson)
+      text: (action.steps + action.files.map(\.text)).joined(),
+      session: source.timeline.world(beforeInput: action.start.input), lesson: lesson)
     let changes = names.pods + names.uids
     for (old, new) in changes {
       for later in index..<actions.count { actions[later].rename(old, to: new) }

@@ -1,6 +1,8 @@
 import Basics
 import Branching
 import Engine
+import KubeAPI
+import Lessons
 import Manifests
 
 /// One thing that the user has done, with the steps that repeat it in a lesson.
@@ -33,8 +35,8 @@ struct DraftAction {
   var steps: [String] = []
   /// The steps that send its requests, in case its command fails in the lesson.
   var requests: [String] = []
-  /// The user's files that it needs, each with the step that puts it on the workstation.
-  var files: [(path: String, step: String)] = []
+  /// The user's files that it needs.
+  var files: [GivenFile] = []
   /// The command in a few words; empty for anything else.
   var name: String = ""
   /// Nil if it is not worth a scene of its own.
@@ -59,6 +61,7 @@ struct DraftAction {
     func renamed(_ text: String) -> String { text.replacing(old, with: new) }
     title = title.map(renamed)
     steps = steps.map(renamed)
+    for index in files.indices { files[index].text.replace(old, with: new) }
     requests = requests.map(renamed)
     intentions = intentions.map { $0.map(renamed) }
   }
@@ -66,9 +69,22 @@ struct DraftAction {
 
 /// A step of a drafted lesson, as YAML.
 struct DraftStep {
-  let text: String
+  var text: String
   /// The `start` of the action that it repeats.
   var action: SessionCut?
+
+  /// The same with its output on the screen; nil unless it is a command.
+  var showingOutput: DraftStep? {
+    let isBraced = text.hasPrefix("{")
+    let fields = isBraced ? text.dropFirst().dropLast() : text[...]
+    guard !fields.hasSuffix("show: true") else { return self }
+    switch fields.prefix(while: \.isLetter) {
+    case "apply": return DraftStep(text: text + "\n    show: true", action: action)
+    case "kubectl", "etcdctl", "ssh":
+      return text.contains("\n") ? nil : DraftStep(text: "{\(fields), show: true}", action: action)
+    default: return nil
+    }
+  }
 
   /// A wait as the lesson has it: in tenths of a second if it is short, and else in seconds.
   static func written(_ span: TimeSpan) -> TimeSpan {
@@ -88,6 +104,16 @@ struct DraftStep {
       times.append(rest < .seconds(2) ? "\(rest.microseconds / 1_000)ms" : "\(rest.wholeSeconds)s")
     }
     return times.map { DraftStep(text: "wait: " + $0) }
+  }
+}
+
+extension GivenFile {
+  /// The step that writes it. A plain text keeps its lines, so that it can be edited.
+  var step: String {
+    let isPlain = line.utf8.allSatisfy { $0 == UInt8(ascii: "\n") || (0x20..<0x7F).contains($0) }
+    guard isPlain else { return "{ssh: workstation, run: \(line.lessonText)}" }
+    let block = ("\n" + line).replacing("$(", with: "$$(").replacing("\n", with: "\n      ")
+    return "ssh: workstation\n    run: |-" + block
   }
 }
 

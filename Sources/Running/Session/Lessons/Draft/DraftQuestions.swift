@@ -306,7 +306,7 @@ extension Step {
 
 extension TimeSpan {
   /// `43 seconds`, `5 minutes and 3 seconds`.
-  fileprivate var inExactWords: String {
+  var inExactWords: String {
     guard wholeSeconds >= 100 else { return counted(wholeSeconds, "second") }
     let seconds = wholeSeconds % 60
     return counted(wholeSeconds / 60, "minute")

@@ -17,14 +17,22 @@ struct DraftScene {
     var actor: String?
   }
 
+  /// What its explanation needs besides its run.
+  struct Subject {
+    let stage: DraftStage
+    /// Whether it begins in the middle of a wait.
+    let isSequel: Bool
+    /// Whether its commands fail without a step that says so.
+    let failsSilently: Bool
+  }
+
   var title: String
+  var subject: Subject?
   var stage: [String] = []
   var setup: [DraftStep]
   var narration: String = "Watch the cluster."
   var question: Question?
   var run: [DraftStep]
-  /// The commands that show what the picture cannot.
-  var listings: [DraftStep] = []
   /// They run last, so that their output agrees with the picture.
   var looks: [DraftStep] = []
   var explanation: String = ""
@@ -49,11 +57,16 @@ struct DraftScene {
       [DraftStage.Part.nodeStatus.rawValue], with: [DraftStage.Part.nodeReadiness.rawValue])
   }
 
-  /// Gives up its question, or else its listings. Returns false if it has neither.
-  mutating func dropAddition() -> Bool {
-    if question.take() != nil { return true }
-    defer { listings = [] }
-    return !listings.isEmpty
+  func renumbered(by numbers: RevisionNumbers) -> DraftScene {
+    var scene = self
+    scene.title = numbers.replaced(in: title)
+    scene.narration = numbers.replaced(in: narration)
+    for steps in [\DraftScene.setup, \.run, \.looks] {
+      scene[keyPath: steps] = self[keyPath: steps].map {
+        DraftStep(text: numbers.replaced(in: $0.text), action: $0.action)
+      }
+    }
+    return scene
   }
 
   var text: String { lines.map { $0.text + "\n" }.joined() }
@@ -67,7 +80,7 @@ struct DraftScene {
     let check = question.map { [DraftStep(text: $0.check)] } ?? []
     var lines = Self.plain(head) + Self.list("setup", setup)
     lines += Self.plain(Self.passage("say", narration) + prediction)
-    lines += Self.list("run", run + check + listings + looks)
+    lines += Self.list("run", run + check + looks)
     return lines + Self.plain(Self.passage("explain", explanation) + [""])
   }
 

@@ -17,8 +17,10 @@ struct DraftStage {
   let service: ObjectKey?
   /// The worker that the user has acted on.
   let node: String?
-  /// What the user has acted on, if the stage cannot draw it. A command shows it.
+  /// What the user has acted on, if the stage cannot draw it.
   private(set) var undrawn: [ObjectReference] = []
+  /// Whether the output of the user's commands is shown, which names those.
+  var showsOutput: Bool = false
   private let machineNames: [String]
 
   private static let mostWorkloads: Int = 3
@@ -108,7 +110,7 @@ struct DraftStage {
     }?.key
   }
 
-  var withoutListings: DraftStage {
+  var withoutUndrawn: DraftStage {
     var stage = self
     stage.undrawn = []
     return stage
@@ -140,7 +142,9 @@ struct DraftStage {
         let isWorker = worlds.first?.host(named: object.name)?.role == .worker
         return masters.contains(object.name) || parts.contains(isWorker ? .workers : .masters)
       }
-      if undrawn.contains(where: { $0.key.name == object.name && $0.kind.kind == object.noun }) {
+      if showsOutput,
+        undrawn.contains(where: { $0.key.name == object.name && $0.kind.kind == object.noun })
+      {
         return true
       }
       let isOrdinal = object.noun == "Pod" && drawn.contains { object.name.dropLast() == $0 + "-" }

@@ -8,7 +8,7 @@ import Lessons
 import Manifests
 import Scenarios
 
-/// A session as a lesson that can be shown as it is, and that a person can edit.
+/// A session as a lesson for its author to read once, and to edit.
 ///
 /// The session gives the commands. The lesson is then played, because its pods and its times differ a
 /// little from the session's, and that run gives the scenes, their texts and their answers.
@@ -19,7 +19,7 @@ package struct LessonDraft {
     /// What came before is the first scene's setup.
     let openedAt: Tick?
     let bookmarks: [Bookmark]
-    var standardInputs: [(command: RecordedCommand, text: String)] = []
+    var typedLines: [TypedLine] = []
     var localCommands: [LocalCommand] = []
     var files: WorkstationFiles?
 
@@ -34,25 +34,30 @@ package struct LessonDraft {
   /// What the lesson lacks or may do differently.
   package private(set) var omissions: [String] = []
   private let head: String
+  private let session: Timeline
 
   private static let opening: String = """
-    # A lesson made by :lesson save. Edit it as you like; `orrery manual writing-lessons` lists the fields.
+    # A draft made by :lesson save. Read it once before you show it; `orrery manual writing-lessons` lists the fields.
     apiVersion: orrery/v1
     kind: Lesson
 
     """
 
-  package init(_ session: ClusterSession, name: String, asksQuestions: Bool = true) {
+  /// - Parameter pulse: called often, because the work takes seconds.
+  package init(
+    _ session: ClusterSession, name: String, asksQuestions: Bool = true, pulse: () -> Void = {}
+  ) {
     var source = Source(
       session.timeline, openedAt: session.openedAt, bookmarks: session.bookmarksHere)
-    source.standardInputs = session.standardInputs
+    source.typedLines = session.typedLines
     source.localCommands = session.localCommandsHere
     source.files = WorkstationFiles(
       own: session.workstationFiles, directory: session.loginSettings.directory, user: session.user)
-    self.init(source, name: name, asksQuestions: asksQuestions)
+    self.init(source, name: name, asksQuestions: asksQuestions, pulse: pulse)
   }
 
-  package init(_ source: Source, name: String, asksQuestions: Bool = true) {
+  package init(_ source: Source, name: String, asksQuestions: Bool = true, pulse: () -> Void = {}) {
+    session = source.timeline
     let preamble = Recording(source.timeline.initialSpec).preamble(name: name).split(
       separator: "\n")
     let words = name.replacing("-", with: " ").replacing("_", with: " ")
@@ -64,10 +69,10 @@ package struct LessonDraft {
       + preamble.drop { !$0.hasPrefix("cluster:") }.joined(separator: "\n") + "\nscenes:\n"
     var demonstration = Demonstration(source)
     let writer = SceneWriter(asksQuestions: asksQuestions, planted: source.timeline.world)
-    var run = write(demonstration.acts, with: writer)
+    var run = write(demonstration.acts, with: writer, pulse)
     while let failure = run.failure, let action = failure.action {
       demonstration.mend(action, in: failure.world)
-      run = write(demonstration.acts, with: writer)
+      run = write(demonstration.acts, with: writer, pulse)
     }
     omissions = demonstration.omissions
     if run.failure != nil {
@@ -86,23 +91,29 @@ package struct LessonDraft {
     return try? loader.playModel(lesson.scenes.count - 1).world.user.unreadRefusals.first
   }
 
-  /// Plays the acts without any text, writes their scenes from that run, and plays those.
-  private mutating func write(_ acts: [Demonstration.Act], with blank: SceneWriter) -> DraftRun {
+  /// Plays the acts without any text, writes their scenes from that run, and plays those. The
+  /// explanations come last, so that they have the times of the finished lesson.
+  private mutating func write(
+    _ acts: [Demonstration.Act], with blank: SceneWriter, _ pulse: () -> Void
+  ) -> DraftRun {
     var scenes = acts.map { DraftScene($0) }
     // A line in a shell may set a variable or write a file that a later act needs.
     for (index, act) in acts.dropLast().enumerated() {
       let lines = act.looks.map(\.step).filter { $0.text.hasPrefix("{ssh:") }
       scenes[index + 1].setup.insert(contentsOf: lines, at: 0)
     }
-    defer { text = head + scenes.map(\.text).joined() }
-    var run = DraftRun(head: head, scenes: scenes)
-    guard run.failure == nil else { return run }
-    var writer = blank
-    scenes = zip(acts, run.played).flatMap { writer.scenes(of: $0, played: $1) }
-    run = DraftRun(head: head, scenes: scenes)
-    while let failure = run.failure, failure.action == nil, scenes[failure.scene].dropAddition() {
-      run = DraftRun(head: head, scenes: scenes)
+    var run = DraftRun(head: head, scenes: scenes, session: session, pulse: pulse)
+    if run.failure == nil {
+      var writer = blank
+      scenes = zip(acts, run.played).flatMap { writer.scenes(of: $0, played: $1) }
+      run = DraftRun(head: head, scenes: scenes, session: session, pulse: pulse)
     }
+    while let failure = run.failure, failure.action == nil,
+      scenes[failure.scene].question.take() != nil
+    {
+      run = DraftRun(head: head, scenes: scenes, session: session, pulse: pulse)
+    }
+    text = head + (run.failure == nil ? SceneText.explained(run) : run.scenes).map(\.text).joined()
     return run
   }
 }
@@ -112,9 +123,14 @@ extension String {
 }
 
 extension SessionFiles {
+  package static func savingNotice(_ path: String) -> String {
+    "saving \(path): playing its scenes"
+  }
+
   /// A lesson is there to be edited, so not even an earlier draft is replaced unasked.
   package func saveLesson(
-    _ session: ClusterSession, to path: String, force: Bool, asksQuestions: Bool = true
+    _ session: ClusterSession, to path: String, force: Bool, asksQuestions: Bool = true,
+    pulse: () -> Void = {}
   ) -> (
     text: String, isProblem: Bool
   ) {
@@ -126,7 +142,7 @@ extension SessionFiles {
       let file = try OutputFile(path, as: type, force: force, inputs: inputPaths)
       let draft = LessonDraft(
         session, name: String(Paths.name(of: path).prefix { $0 != "." }),
-        asksQuestions: asksQuestions)
+        asksQuestions: asksQuestions, pulse: pulse)
       try file.write(draft.text)
       let note = draft.omissions.isEmpty ? "" : ", but " + draft.omissions.joined(separator: "; ")
       return ("written: \(path)\(note)", !draft.omissions.isEmpty)

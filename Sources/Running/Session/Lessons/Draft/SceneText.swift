@@ -21,30 +21,47 @@ struct SceneText {
     return actions.isEmpty ? "Watch the cluster." : actions.unique.joined(separator: " ")
   }
 
-  var openingState: String { "At this point, \(state(in: before))." }
+  var openingState: String? { state(in: before).map { "At this point, \($0)." } }
 
-  /// The chain with its waits, and the outcome.
-  ///
-  /// - Parameter isSequel: whether the scene begins in the middle of a wait.
-  func explanation(of steps: [Step], isSequel: Bool) -> String {
-    let decisions = steps.flatMap(\.toldParts)
+  /// The run's scenes with their explanations.
+  static func explained(_ run: DraftRun) -> [DraftScene] {
+    zip(run.scenes, run.played).map { draft, played in
+      guard let subject = draft.subject else { return draft }
+      let text = SceneText(stage: subject.stage, before: played.start, after: played.end)
+      var sentences = subject.failsSilently ? ["The command does not succeed."] : []
+      sentences += text.events(in: played.scene, isSequel: subject.isSequel)
+      if let state = text.state(in: played.end) { sentences.append("Now \(state).") }
+      var scene = draft
+      scene.explanation = (sentences + text.remarks).joined(separator: " ")
+      return scene
+    }
+  }
+
+  /// The chief rows of the handout's table. One that follows a wait has its time.
+  private func events(in scene: Scene, isSequel: Bool) -> [String] {
+    let chain = SceneChain(in: after, after: before)
+    let isOwn = { (step: Step) in step.actor == .user || stage.isAbout(step) }
+    guard chain.consequences.contains(where: isOwn) else {
+      let staysPut = stage.node != nil && !stage.workloads.isEmpty
+      return staysPut ? ["No pod has been moved or replaced."] : []
+    }
+    let rows = chain.rows(in: scene).filter(isOwn)
     var lastActor: Actor?
-    let chain = decisions.condensed(to: Self.mostSteps).compactMap { step -> String? in
+    var lastTime = TimeSpan.zero
+    return rows.flatMap(\.toldParts).condensed(to: Self.mostSteps).compactMap { step -> String? in
       guard let sentence = sentence(for: step) else { return nil }
       let goesOn = step.actor.isController && step.actor == lastActor
       lastActor = step.actor
-      let previous = decisions.filter { $0.id < step.id }.map(\.at).max()
-      let wait = step.at - (previous ?? before.now)
-      guard wait >= Self.notableWait, step.actor != .user else {
+      let time = chain.time(of: step)
+      let isInTable = rows.contains { chain.time(of: $0) == time }
+      guard isInTable, time - lastTime >= Self.notableWait, step.actor != .user else {
         return goesOn ? "It" + sentence.trimmingPrefix(step.actor.subject) : sentence
       }
-      let lead = isSequel && previous == nil ? "After another" : "After"
+      let lead = isSequel && lastTime == .zero ? "After another" : "After"
+      lastTime = time
       let clause = sentence.hasPrefix("The ") ? "t" + sentence.dropFirst() : sentence
-      return "\(lead) \(wait.inWords), \(clause)"
-    }
-    let staysPut = steps.isEmpty && stage.node != nil && !stage.workloads.isEmpty
-    let events = staysPut ? ["No pod has been moved or replaced."] : chain.withoutEchoes
-    return (events + ["Now \(state(in: after))."] + remarks).joined(separator: " ")
+      return "\(lead) \(time.inExactWords), \(clause)"
+    }.withoutEchoes
   }
 
   private func firstDrawn(of forms: [String]) -> String? {
@@ -55,7 +72,10 @@ struct SceneText {
     // The eviction gives that reason, after the question how long it takes.
     let announcesWait = if case .schedulesEviction = step.kind { true } else { false }
     let captions = step.isRoutine || announcesWait ? step.captionsWithoutReason : step.captions
-    let forms = captions.map(\.text).flatMap { [$0, withoutUndrawnNames($0, of: step)] }
+    let texts = captions.map(\.text)
+    let reasoned =
+      step.drawnReason.map { reason in texts.map { "\($0.dropLast()): \(reason)." } } ?? []
+    let forms = (reasoned + texts).flatMap { [$0, withoutUndrawnNames($0, of: step)] }
     guard let form = firstDrawn(of: forms) else { return nil }
     return step.actor == .user ? "We" + form.trimmingPrefix("You") : form
   }
@@ -83,8 +103,8 @@ struct SceneText {
     return stage.workloads.compactMap { reference in all.first { $0.reference == reference } }
   }
 
-  /// How the subject is, as a clause.
-  private func state(in world: World) -> String {
+  /// How the subject is, as a clause; nil if the stage has none.
+  private func state(in world: World) -> String? {
     let observation = world.observe()
     let hasLostMember = [before.observe(), observation].contains { $0.healthyMembers < $0.voters }
     if stage.isAboutControlPlane, hasLostMember || stage.workloads.isEmpty {
@@ -93,17 +113,14 @@ struct SceneText {
       let requests = stage.servedShare(in: world).map { ", and " + $0.clause } ?? ""
       return "etcd has \(members), which is \(quorum)" + requests
     }
-    let ready = observation.pods.readyCount
-    let application =
-      "the application has " + (ready == 0 ? "no ready pod" : counted(ready, "ready pod"))
     let gone = stage.workloads.filter {
       before.object($0.kind, $0.key) != nil && world.object($0.kind, $0.key) == nil
     }
     var clauses = gone.map { "\($0.key.name) is gone" } + workloads(in: world).map(\.state)
     // That stage draws no workload, so the text names none.
-    if stage.isAboutControlPlane { clauses = [application] }
+    if stage.isAboutControlPlane { clauses = [] }
     if let served = stage.servedShare(in: world) { clauses.append(served.clause) }
-    guard let last = clauses.popLast() else { return application }
+    guard let last = clauses.popLast() else { return nil }
     return clauses.isEmpty ? last : clauses.joined(separator: ", ") + ", and " + last
   }
 

@@ -35,7 +35,7 @@ struct SceneWriter {
     var stage = DraftStage(
       actions: actions, reactions: chain.reactions, start: start, end: played.end, after: lastStage)
     // What changes nothing is seen against what came before it.
-    if act.isAttempt || chain.steps.isEmpty, let lastStage { stage = lastStage.withoutListings }
+    if act.isAttempt || chain.steps.isEmpty, let lastStage { stage = lastStage.withoutUndrawn }
     let consequences = chain.consequences.filter { $0.actor == .user || stage.isAbout($0) }
     let finalWait = DraftStep.written(act.finalWait)
     let waitBegins = played.end.now - finalWait
@@ -48,25 +48,24 @@ struct SceneWriter {
       let own = consequences.filter {
         $0.at >= before.now && ($0.at < after.now || end == finalWait)
       }
-      let text = SceneText(stage: stage, before: before, after: after)
       let isSequel = !scenes.isEmpty
+      stage.showsOutput = !isSequel && act.run.contains { $0.showingOutput != nil }
+      let text = SceneText(stage: stage, before: before, after: after)
       var scene = isSequel ? sequel(until: own.first) : opening(of: act, text)
       scene.run += DraftStep.waits(for: end - passed)
-      scene.listings = stage.listings(in: after).map { DraftStep(text: $0) }
       let situation = DraftQuestions.Situation(
         stage: stage, start: before, end: after, wait: end - passed, isSequel: isSequel,
         actions: actions,
         reactions: own.filter { $0.actor != .user && !$0.actor.isCommand })
       if isSequel || !act.isAttempt { scene.question = questions?.question(about: situation) }
       // In a handout, the state of things would answer the questions above it.
-      if !hasAsked, openingStates.insert(text.openingState).inserted {
-        scene.narration = text.openingState + " " + scene.narration
+      if !hasAsked, let state = text.openingState, openingStates.insert(state).inserted {
+        scene.narration = state + " " + scene.narration
       }
       hasAsked = hasAsked || scene.question != nil
-      scene.explanation = text.explanation(of: own, isSequel: isSequel)
-      if act.isAttempt, actions.isEmpty, !isSequel {
-        scene.explanation = "The command does not succeed. " + scene.explanation
-      }
+      scene.subject = DraftScene.Subject(
+        stage: stage, isSequel: isSequel,
+        failsSilently: act.isAttempt && actions.isEmpty && !isSequel)
       scene.stage = stage.items(for: scene.title + ". " + scene.narration)
       if isSequel, scene.question?.isAboutWait == true { scenes[scenes.count - 1].hideCountdowns() }
       scenes.append(scene)
@@ -91,6 +90,7 @@ struct SceneWriter {
   private func opening(of act: Demonstration.Act, _ text: SceneText) -> DraftScene {
     let setup = DraftStep.waits(for: leftover) + act.setup
     var scene = DraftScene(title: act.title, setup: setup, run: act.run)
+    if !text.stage.undrawn.isEmpty { scene.run = act.run.map { $0.showingOutput ?? $0 } }
     scene.narration = text.introduction(to: act.intentions)
     for omission in act.omissions {
       scene.narration += " \(omission.rawValue.capitalisingFirst) is left out here."
@@ -129,7 +129,7 @@ struct SceneWriter {
 }
 
 extension DraftStage {
-  fileprivate func isAbout(_ step: Step) -> Bool {
+  func isAbout(_ step: Step) -> Bool {
     guard !isAboutControlPlane else { return true }
     let names = (workloads + undrawn).map(\.key.name)
     let isAboutMachine = step.parts.allSatisfy {
@@ -139,17 +139,5 @@ extension DraftStage {
     let cronJobs = undrawn.filter { $0.kind == .cronJob }.map(\.key.name)
     return isAboutMachine || names.contains(where: step.isAbout)
       || step.workloads.contains { name in cronJobs.contains(where: name.hasPrefix) }
-  }
-
-  /// The commands that show what the picture cannot.
-  fileprivate func listings(in world: World) -> [String] {
-    let mostListed = 2
-    return undrawn.prefix(mostListed).map { object in
-      let namespace =
-        ["", "default"].contains(object.key.namespace) ? "" : " -n " + object.key.namespace
-      let line = "get \(object.kind.singular) \(object.key.name)\(namespace) --show-kind"
-      let failure = world.object(object.kind, object.key) == nil ? ", exitCode: 1" : ""
-      return "{kubectl: \(line.lessonText)\(failure), show: true}"
-    }
   }
 }

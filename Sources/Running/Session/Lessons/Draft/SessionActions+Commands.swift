@@ -16,9 +16,10 @@ extension SessionActions {
   /// There are several if it was held up until the user had done something else.
   func actions(of command: RecordedCommand, inputs group: [Int]) -> [DraftAction] {
     if let snapshot = snapshotAction(of: command, inputs: group) { return [snapshot] }
-    let text = source.standardInputs.first { $0.command === command }?.text
+    let line = typedLine(of: command)
+    let text = line?.input
     let changes = group.filter { inputs[$0].input.isChange }
-    if let hindrance = command.hindrance(hasInput: text != nil) {
+    if let hindrance = command.hindrance(typed: line) {
       return [action(inPlaceOf: command, inputs: group, lacking: hindrance)]
     }
     let typed: ScenarioStep.Action =
@@ -26,7 +27,12 @@ extension SessionActions {
       ? .kubectl(command.arguments, exitCode: nil)
       : .etcdctl(command.words, input: text, exitCode: nil)
     let next = nextChange(after: group[0])
-    guard let outcome = CommandOutcome(of: typed, inputs: group, before: next, in: timeline) else {
+    let repeated =
+      line?.reading.map {
+        CommandOutcome(of: $0.invocation, inputs: group, before: next, in: timeline)
+      }
+      ?? CommandOutcome(of: typed, inputs: group, before: next, in: timeline)
+    guard let outcome = repeated else {
       return [action(inPlaceOf: command, inputs: group, lacking: .unrepeatable)]
     }
     var action = DraftAction(.change, startingAt: group[0], in: timeline)
@@ -40,7 +46,8 @@ extension SessionActions {
     if action.title == nil {
       action.role = role(of: command, outcome, hasChanges: !changes.isEmpty)
     }
-    var fields = [command.field(command.arguments)]
+    action.files = line?.reading?.files ?? []
+    var fields = fields(of: command)
     if let text { fields.append("input: " + text.lessonText) }
     let showsOutput = action.title == nil && outcome.hasOutput
     action.steps = [outcome.step(fields, isLook: action.role == .look, showsOutput: showsOutput)]
@@ -54,17 +61,44 @@ extension SessionActions {
   func action(ofLocal local: LocalCommand) -> DraftAction {
     let command = local.command
     let hasFailed = local.exitCode != 0
-    let needsSnapshot = !command.isKubectl && SnapshotFiles.file(of: command.words) != nil
+    let line = typedLine(of: command)
     var action = DraftAction(local.role, start: local.start)
     action.name = DraftAction.name(ofCommand: command.words)
-    if let hindrance = needsSnapshot ? .file : command.hindrance(hasInput: false) {
+    if let hindrance = command.hindrance(typed: line) {
       action.role = .leftOut(hindrance)
       return action
     }
     let failure = hasFailed ? ", exitCode: \(local.exitCode)" : ""
-    action.steps = ["{\(command.field(command.arguments))\(failure), show: true}"]
+    action.files = line?.reading?.files ?? []
+    action.steps = ["{\(fields(of: command).joined(separator: ", "))\(failure), show: true}"]
     action.describeByName()
     return action
+  }
+
+  private func typedLine(of command: RecordedCommand) -> TypedLine? {
+    source.typedLines.first { $0.command === command }
+  }
+
+  /// Those that run the command. Only the workstation's shell can give it a lesson's files.
+  private func fields(of command: RecordedCommand) -> [String] {
+    let line = typedLine(of: command)
+    let snapshot = command.snapshot
+    let arguments = command.words.dropFirst().map { $0 == snapshot ? name(ofSnapshot: $0) : $0 }
+    let spelling = line?.spelling(of: arguments) ?? ShellWords.line(arguments)
+    let text = command.namespaceFlag.map { $0 + " " }.joined() + spelling
+    guard line?.reading != nil else { return ["\(command.words.first ?? ""): " + text.lessonText] }
+    return ["ssh: workstation", "run: " + ("kubectl " + text).lessonText]
+  }
+
+  /// A lesson keeps its snapshots in memory, so each needs one name: the first that was typed.
+  private func name(ofSnapshot path: String) -> String {
+    let name = Paths.name(of: path)
+    let first = source.typedLines.first {
+      $0.command.snapshot.map(Paths.canonical) == Paths.canonical(path)
+    }
+    return ShellWords.split(first?.text ?? "").last {
+      Paths.name(of: $0) == name && $0.first != "-"
+    } ?? name
   }
 
   /// For a command that has stored nothing.
@@ -77,7 +111,8 @@ extension SessionActions {
     let context = KubectlContext().discovering(timeline.world.registry)
     let isReading =
       command.isKubectl
-      ? KubectlInvocation(command.words, context: context).isReading
+      ? (typedLine(of: command)?.reading?.invocation
+        ?? KubectlInvocation(command.words, context: context)).isReading
       : EtcdctlInvocation(command.words).isReading
     return isReading ? .look : .attempt
   }
@@ -117,21 +152,16 @@ extension SessionActions {
     guard outcome.exitCode == nil, isRefused else { return }
     let progress = own.last(where: isStored).map { inputs[$0].at } ?? action.at
     let seconds = min(outcome.duration, progress + Self.longestRefusal - action.at).wholeSeconds
-    let words = command.arguments.filter { !$0.hasPrefix("--timeout=") } + ["--timeout=\(seconds)s"]
     action.duration = .seconds(seconds)
-    action.steps = ["{\(command.field(words)), exitCode: 1}"]
+    action.steps = ["{\(fields(of: command)[0]), timeout: \(max(seconds, 1))s, exitCode: any}"]
   }
 
-  /// A lesson keeps its snapshots in memory, by their names. The user's file is not touched.
   private func snapshotAction(of command: RecordedCommand, inputs group: [Int]) -> DraftAction? {
-    guard !command.isKubectl, let path = SnapshotFiles.file(of: command.words)?.name else {
-      return nil
-    }
+    guard command.snapshot != nil else { return nil }
     let verb = ["snapshot", command.words.contains("restore") ? "restore" : "save"]
-    let flags = command.arguments.filter { $0 != path && !verb.contains($0) }
     var action = DraftAction(.change, startingAt: group[0], in: timeline)
     action.name = (command.words.prefix(1) + verb).joined(separator: " ")
-    action.steps = [command.field(verb + [Paths.name(of: path)] + flags)]
+    action.steps = fields(of: command)
     action.describeByName()
     return action
   }
@@ -142,26 +172,28 @@ extension RecordedCommand {
 
   var verb: String? { isKubectl ? words.first(where: KubectlInvocation.verbs.contains) : nil }
 
-  /// With the namespace, since each of a lesson's commands starts in the default one.
-  fileprivate var arguments: [String] {
-    (namespace.isEmpty ? [] : ["-n", namespace]) + words.dropFirst()
+  /// Each of a lesson's commands starts in the default namespace.
+  fileprivate var namespaceFlag: [String] {
+    ["", "default"].contains(namespace) ? [] : ["-n", namespace]
   }
 
-  fileprivate func field(_ arguments: [String]) -> String {
-    "\(words.first ?? ""): " + ShellWords.line(arguments).lessonText
-  }
+  fileprivate var arguments: [String] { namespaceFlag + words.dropFirst() }
+
+  /// The path of the file that it saves or reads.
+  fileprivate var snapshot: String? { isKubectl ? nil : SnapshotFiles.file(of: words)?.name }
 
   /// Why a lesson cannot run it; nil if it can.
-  fileprivate func hindrance(hasInput: Bool) -> DraftAction.Omission? {
+  fileprivate func hindrance(typed line: TypedLine?) -> DraftAction.Omission? {
     let own = Set(words.prefix { $0 != "--" }.map { String($0.prefix { $0 != "=" }) })
     guard isKubectl else {
       if !own.isDisjoint(with: ["watch", "keep-alive"]) { return .watch }
-      let lacksInput = own.contains("txn") && !hasInput
+      let lacksInput = own.contains("txn") && line?.input == nil
       return lacksInput || !EtcdctlInvocation.programs.contains(words.first ?? "") ? .etcd : nil
     }
     let watches = ["-w", "--watch", "--watch-only", "--follow"] + (verb == "logs" ? ["-f"] : [])
     if !own.isDisjoint(with: watches) { return .watch }
     if verb == "edit" || !own.isDisjoint(with: ["-it", "-ti", "-t", "--tty"]) { return .terminal }
+    guard line?.reading == nil else { return nil }
     let readsFile = !KubectlInvocation.inputPaths(of: words, in: FileScope()).isEmpty
     return readsFile || !own.isDisjoint(with: ["-f", "--filename", "-k", "cp"]) ? .file : nil
   }

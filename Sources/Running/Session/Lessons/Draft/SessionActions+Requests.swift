@@ -7,7 +7,7 @@ import Kubectl
 import Manifests
 import Scenarios
 
-// What has no command, or one that needs the user's files, is repeated as manifests and requests.
+// What has no command, or one whose files are not known, is repeated as manifests and requests.
 extension SessionActions {
   private static let lastApplied: String = "kubectl.kubernetes.io/last-applied-configuration"
   /// A `request` step does not wait for its own answer.

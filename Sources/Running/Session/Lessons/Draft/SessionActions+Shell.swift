@@ -2,9 +2,9 @@ import Basics
 import Branching
 import ContainerModel
 import Engine
-import FileAccess
 import Inspection
 import KubeAPI
+import Lessons
 import Manifests
 
 // A line that needs a shell, as one with a pipe or a here-document does, becomes an `ssh` step.
@@ -85,24 +85,38 @@ extension SessionActions {
   // MARK: The user's files
 
   /// A line gets some files just before it starts, and the others when it asks for them.
-  private func files(ofLine own: Range<Int>) -> [(path: String, step: String)] {
-    var updates: [FileDelivery.Update] = []
+  private func files(ofLine own: Range<Int>) -> [GivenFile] {
+    var files: [GivenFile] = []
     for place in max(own.lowerBound - 1, 0)..<own.upperBound {
       guard case .files(let delivery) = inputs[place].input else { continue }
-      for update in delivery.updates where !updates.contains(where: { $0.path == update.path }) {
-        if case .text = update.contents { updates.append(update) }
+      for file in delivery.updates.compactMap(GivenFile.init)
+      where !files.contains(where: { $0.path == file.path }) {
+        files.append(file)
       }
     }
-    return updates.map {
-      ($0.path, "{ssh: workstation, run: \(Self.line(writing: $0).lessonText)}")
-    }
+    return files
   }
 
-  private static func line(writing update: FileDelivery.Update) -> String {
-    guard case .text(let text) = update.contents else { return "true" }
-    let path = ShellWords.quoted(update.path)
-    let folder = ShellWords.quoted(Paths.folder(of: update.path))
-    return "mkdir -p \(folder) && printf %s \(ShellWords.quoted(text)) >| \(path)"
-      + " && chmod \(String(update.mode, radix: 8)) \(path)"
+  /// The action without the files that earlier lines of the lesson write themselves.
+  func withoutWrittenFiles(_ action: DraftAction, among all: [DraftAction]) -> DraftAction {
+    func isShellLine(_ start: SessionCut) -> Bool {
+      start.localCommand == .max && isLogin(start.input)
+    }
+    guard !action.files.isEmpty, !isShellLine(action.start) else { return action }
+    func has(_ file: GivenFile, before input: Int) -> Bool {
+      let world = timeline.world(beforeInput: input)
+      return world[filesOf: world.workstation][file.path] == file.text
+    }
+    let earlier = all.filter { $0.start < action.start }
+    let lines = earlier.reversed().prefix { $0.omission != .terminal }.filter {
+      isShellLine($0.start)
+    }
+    var trimmed = action
+    trimmed.files.removeAll { file in
+      guard has(file, before: action.start.input) else { return false }
+      let writer = lines.first { !has(file, before: $0.start.input) }
+      return writer != nil && writer?.omission == nil
+    }
+    return trimmed
   }
 }

@@ -43,7 +43,8 @@ struct SessionActions {
       if let command = inputs[group[0]].command { return actions(of: command, inputs: group) }
       return [action(ofInput: group[0])].compactMap(\.self)
     }
-    return (sent + source.localCommands.map(action(ofLocal:))).sorted { $0.start < $1.start }
+    let sorted = (sent + source.localCommands.map(action(ofLocal:))).sorted { $0.start < $1.start }
+    return sorted.map { withoutWrittenFiles($0, among: sorted) }
   }
 
   private func action(ofInput index: Int) -> DraftAction? {

@@ -9,6 +9,16 @@ public enum DemoApplication {
     (try? ManifestReader.read(text: manifest, file: "demo.yaml")) ?? []
   }
 
+  /// The objects without its own, if they have all of those unchanged.
+  static func removed(from objects: [JSONValue]) -> [JSONValue] {
+    func text(_ object: JSONValue) -> String {
+      object.yaml.replacing("  namespace: default\n", with: "")
+    }
+    let own = Set(manifests.map { text($0.json) })
+    return own.isSubset(of: objects.map(text))
+      ? objects.filter { !own.contains(text($0)) } : objects
+  }
+
   static let manifest = """
     apiVersion: apps/v1
     kind: Deployment
