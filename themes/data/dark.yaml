@@ -69,6 +69,6 @@ roles:
   box-off: "#702b3c"
   box-plain: { rgb: subtext, on: surface2 }
   wire: { rgb: "#69729c", ansi: bright-black }
-  workloads: [teal, mauve, "#f08cc3", "#5cc2f5", "#e070e8"]
+  workloads: [teal, mauve, "#5cc2f5", "#e070e8", "#8c96ff"]
   heat: { ramp: [surface2, blue, green, amber, red], steps: 16, ansi: [blue, cyan, yellow, red] }
 glyphs: { set: unicode }

@@ -64,5 +64,5 @@ roles:
   box-waiting: "#eb9100"
   box-unwell: "#503400"
   box-alarm: "#c83c14"
-  workloads: ["#2fbfb5", "#a880ff", "#cc79a7", "#56b4e9", "#e070e8"]
+  workloads: ["#2fbfb5", "#a880ff", "#56b4e9", "#e070e8", "#8ca0d8"]
   heat: { ramp: [line, blue, cyan, amber, red], steps: 16, ansi: [blue, cyan, yellow, red] }

@@ -22,6 +22,9 @@ struct LessonsCommand: ParsableCommand {
     let lessons = try LessonLibrary.ids.map { try LessonLibrary.load($0) }
     let byLevel = Lesson.Level.allCases.map { level in (level, lessons.filter { $0.level == level })
     }
+    print("For one class period")
+    print(line(about: try LessonLibrary.load(LessonLibrary.lecture), progress))
+    print()
     for (level, group) in byLevel {
       print(level.title)
       for lesson in group { print(line(about: lesson, progress)) }

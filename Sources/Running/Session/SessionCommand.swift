@@ -74,6 +74,7 @@ extension ClusterSession {
     // Before the command, so that its own records become steps, and after it for the caption.
     guidedPace?.follow(timeline)
     defer {
+      noticeDetour()
       guidedPace?.follow(timeline)
       followJump()
       dropStaleLookAhead()

@@ -25,6 +25,8 @@ package enum SessionEvent: Sendable {
   /// A lesson opened a scene, or ended.
   case timelineReplaced
   case sceneFinished
+  /// The user has made a change that the scene did not plan.
+  case leftScript
   case commandStarted
   case commandRefused(line: String, reason: String)
   /// A command finished, began to wait or returned from the editor.

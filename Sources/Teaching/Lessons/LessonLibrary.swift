@@ -4,8 +4,11 @@ import Scenarios
 
 /// The lessons that are embedded in the binary.
 public enum LessonLibrary {
-  /// In teaching order.
-  public static let ids: [String] = embedded.filter { !earlierTours.contains($0) }
+  /// The course, in teaching order.
+  public static let ids: [String] = embedded.filter { !earlierTours.contains($0) && $0 != lecture }
+  /// It stands beside the course, and needs no other lesson.
+  public static let lecture: String = "architecture"
+  public static let listed: [String] = [lecture] + ids
 
   private static let embedded: [String] = (0..<orrery_lesson_count()).map {
     String(cString: orrery_lesson_id($0))

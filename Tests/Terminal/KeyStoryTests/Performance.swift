@@ -28,7 +28,7 @@ struct Performance {
   /// After the first press of `N`, and after the last one before the repair.
   private(set) var frames: [String] = []
 
-  private var console: Console
+  private(set) var console: Console
   private var picture: PictureState
   private var lastRecord: TraceID
   private var actions: [Step] = []
@@ -51,7 +51,9 @@ struct Performance {
     lines = ["== " + story.title]
 
     for move in story.moves { play(move) }
-    if presses == 0, console.frame.next?.silence == nil { flaws.append(.unexplained) }
+    if presses == 0, console.frame.next?.silence == nil, console.state.session.ending == nil {
+      flaws.append(.unexplained)
+    }
     while takesOffer, console.frame.next?.offer != nil { play(.keys("x")) }
     pressesBeforeRepair = presses
     frames.append(console.screen(width: 80, height: 24))
@@ -79,6 +81,7 @@ struct Performance {
       if frames.isEmpty { frames.append(console.screen(width: 80, height: 24)) }
     }
     if !console.hasRecovered { lines.append("      NEXT " + console.sentence("NEXT")) }
+    lines += (console.state.session.ending?.lines ?? []).map { "      " + $0 }
     checkEnd()
   }
 

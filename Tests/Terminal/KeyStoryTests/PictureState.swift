@@ -28,7 +28,7 @@ struct PictureState {
     for member in seen.members where member.role == .leader && member.state == .running {
       values[.leadership(.etcd, member.name)] = "leads"
     }
-    for backend in world.loadBalancer.backends where backend.isUp {
+    for backend in world.loadBalancer.backends where backend.isUp && world.hasLoadBalancer {
       values[.backend(world.hosts[world.processes[backend.server].host].name)] = "up"
     }
     for tile in ClusterPicture(world, seen, waits: [], after: nil).workloads.flatMap(\.tiles) {

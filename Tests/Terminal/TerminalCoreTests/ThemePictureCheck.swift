@@ -71,11 +71,14 @@ struct ThemePictureCheck {
       for fill in [card, ground] { expectContrast(textContrast, text.foreground, fill, name) }
       expectDifference(70, box.background, card, "\(name) and a card")
       expectDifference(40, box.background, theme[.box].background, "\(name) and a component")
-      let isFromTealToPink = (165...340).contains(box.background.hue ?? 0)
-      if !isFromTealToPink { problems.append("\(name) has a hue with another meaning") }
+      let isFromTealToMagenta = (165...320).contains(box.background.hue ?? 0)
+      if !isFromTealToMagenta { problems.append("\(name) has a hue with another meaning") }
     }
     let first = shades[0].box.background
     expectDifference(90, first, shades[1].box.background, "the shades of \(name)")
+    if theme.depth == .trueColor {
+      expectContrast(200, first, shades[1].box.background, "the shades of \(name)")
+    }
     for other in 0..<index {
       let tile = theme.workload(other, shade: 0).box.background
       expectDifference(40, first, tile, "\(name) and workload \(other)")

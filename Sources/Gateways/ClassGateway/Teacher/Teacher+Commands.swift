@@ -63,7 +63,7 @@ extension Teacher {
         return "the votes are revealed"
       }
       // The projector must not show the answer.
-      if state.quiz == nil, state.lesson?.phase != .intro { state.run([.lesson(.reset)]) }
+      if state.quiz == nil, state.session.lesson?.phase != .intro { state.run([.lesson(.reset)]) }
       server.inRoom { $0.reopen() }
       return "the question is open"
     case ("quiz", 0):
@@ -76,7 +76,7 @@ extension Teacher {
       return state.quiz?.question?.isRevealed == true
         ? "the answer is shown" : "the class is asked who acts next"
     case ("next", 0):
-      guard let player = state.lesson else { throw ClassProblem("no lesson is open") }
+      guard let player = state.session.lesson else { throw ClassProblem("no lesson is open") }
       let room = roster
       try ask(
         room.isOpen && room.voters > 0 && room.counts.max() == 0 ? "nobody has voted yet" : nil)
@@ -98,11 +98,12 @@ extension Teacher {
   private func bring(
     to index: Int?, in name: String?, _ state: inout AppState, _ ask: (String?) throws -> Void
   ) throws -> String {
-    guard let lesson = try name.map({ try Lesson.inClass($0) }) ?? state.lesson?.lesson else {
+    guard let lesson = try name.map({ try Lesson.inClass($0) }) ?? state.session.lesson?.lesson
+    else {
       throw ClassProblem("no lesson is open; scene L01 1 opens one")
     }
     let scene = Assignment.scene(
-      lesson: lesson.nameInClass, index: index ?? state.lesson?.index ?? 0)
+      lesson: lesson.nameInClass, index: index ?? state.session.lesson?.index ?? 0)
     var problem: (any Error)?
     state.change(&work) { work, session in
       do { try work.take(scene, in: &session) } catch { problem = error }

@@ -93,7 +93,7 @@ public final class Teacher {
     save(&state)
     var (new, asked) = (Stage(state), state.session.question)
     if case .drills(let plan)? = course.assignment { (new, asked) = (Stage(plan), nil) }
-    var isPlayed = state.lesson?.phase != .intro
+    var isPlayed = state.session.lesson?.phase != .intro
     if let quiz = state.quiz?.question {
       let number = firstQuizNumber + quiz.number
       new = Stage(quiz, number: number)
@@ -188,7 +188,7 @@ extension Stage {
 
   fileprivate init(_ state: AppState) {
     self.init()
-    guard let player = state.lesson else { return }
+    guard let player = state.session.lesson else { return }
     let (lesson, figures) = (player.lesson, player.start.state.figures)
     title = state.sceneTitle
     paragraphs = state.paragraphs

@@ -13,6 +13,12 @@ struct SavedScene: Codable, Equatable, Sendable {
     var events: UInt64
   }
 
+  /// The input with which the script was left.
+  struct Detour: Codable, Equatable, Sendable {
+    var branch: Int
+    var input: Int
+  }
+
   var lesson: String
   var index: Int
   var phase: Phase
@@ -23,6 +29,7 @@ struct SavedScene: Codable, Equatable, Sendable {
   var cluster: SavedCluster
   /// The edition of the lesson, whose scenes `index` counts.
   var edition: Int?
+  var detour: Detour?
 
   /// That of the tour, when editions were not yet saved.
   private static let unsavedEdition: Int = 3
@@ -42,15 +49,19 @@ extension ClusterSession {
     let phase: SavedScene.Phase =
       switch player.phase {
       case .intro: .intro
-      case .running: .running
+      case .running: isOnDetour ? .intro : .running
       case .result: .result
       case .summary: .summary
       }
+    var detour: SavedScene.Detour?
+    if case .detour(let branch, let input)? = lessonPlayback?.course {
+      detour = SavedScene.Detour(branch: branch, input: input)
+    }
     return SavedScene(
       lesson: player.lesson.nameInClass, index: player.index, phase: phase, choice: player.choice,
       hints: player.hintsShown, showsSolution: player.showsSolution,
       attempt: phase == .intro ? nil : lessonPlayback?.attempt, cluster: savedCluster(),
-      edition: player.lesson.edition)
+      edition: player.lesson.edition, detour: detour)
   }
 
   /// Repeats what the learner did, with a player that has just opened the scene.
@@ -73,5 +84,7 @@ extension ClusterSession {
     guard lesson?.index == saved.index else { return }
     load(Timeline(player.start.world))
     try reopen(saved.cluster, from: player.start.world)
+    acceptInputs()
+    if let detour = saved.detour { beginDetour(atInput: detour.input, of: detour.branch) }
   }
 }

@@ -23,6 +23,9 @@ struct LessonPlayback: Sendable {
   @Shared var player: LessonPlayer
   var suspended: Suspended?
   var attempt: SavedScene.Attempt?
+  var course: ScriptCourse = .planned(branch: 0, inputs: 0)
+  /// Those of the scene that was played last.
+  var endings: [SceneEnding] = []
   @Shared var pacing: ScenePacing = ScenePacing()
   /// How many of the timeline's inputs have been followed up; nil until a scene's first frame.
   var followedUp: Int?
@@ -38,7 +41,7 @@ struct LessonPlayback: Sendable {
 
 extension ClusterSession {
   public var lesson: LessonPlayer? { lessonPlayback?.player }
-  package var isPlayingScene: Bool { lessonPlayback?.player.phase == .running }
+  package var isPlayingScene: Bool { lessonPlayback?.player.phase == .running && !isOnDetour }
 
   /// The user's own session, which is suspended while a lesson plays.
   var outsideLesson: ClusterSession { lessonPlayback?.suspended?.session ?? self }
@@ -57,6 +60,7 @@ extension ClusterSession {
     resumeHome(of: player)
     // The learner's first key may come before the first turn of the loop.
     lessonPlayback?.followedUp = timeline.seen
+    acceptInputs()
     guideScene()
   }
 
@@ -84,8 +88,11 @@ extension ClusterSession {
   package var answers: [AnswerSheet] { answerSheets + [lesson?.answers].compactMap(\.self) }
 
   mutating func perform(lesson command: LessonAction) {
-    if case .forward = command, delaysHandIn() { return }
-    act(inLesson: command)
+    switch command {
+    case .forward where isOnDetour, .back where isOnDetour: returnToScene()
+    case .forward where delaysHandIn(): break
+    default: act(inLesson: command)
+    }
   }
 
   mutating func act(inLesson command: LessonAction) {
@@ -136,6 +143,7 @@ extension ClusterSession {
       }
       if lesson?.isChecking == true { jobs.hold() }
       lessonPlayback?.isHandingIn = false
+      if !isOnDetour { acceptInputs() }
       pause()
       isRunning = isPlayingScene
       lessonPlayback?.pacing = ScenePacing()
@@ -225,5 +233,6 @@ extension ClusterSession {
     let workstation = (lesson?.start.world).map { $0[filesOf: $0.workstation] }
     user?.apart = Set(workstation?.files(below: UserMachine.home).map(\.path) ?? [])
     moveHome(to: given ?? lesson?.start.world ?? replacement.world)
+    acceptInputs()
   }
 }

@@ -54,7 +54,7 @@ extension ClusterSession {
     }
     fellShort = false
     while isPlayingScene, !fellShort, pacing.skipsAhead {
-      lessonPlayback?.player.step(on: &timeline)
+      stepScript()
       pump()
       fellShort = !hasTime()
     }
@@ -68,7 +68,7 @@ extension ClusterSession {
       pause()
     }
     lessonPlayback?.pacing = pacing
-    guard !isPlayingScene, let player = lesson else { return }
+    guard !isPlayingScene, let player = shownLesson else { return }
     guidedPace = nil
     fellShort = false
     pause()
@@ -80,6 +80,8 @@ extension ClusterSession {
       return
     }
     jobs.release()
+    let endings = SceneEnding.all(of: player, playedOn: timeline)
+    lessonPlayback?.endings = endings
     lessonProgress.note(player)
     emit(.worldChanged)
     emit(.sceneFinished)

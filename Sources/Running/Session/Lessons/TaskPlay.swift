@@ -8,7 +8,7 @@ import Lessons
 extension ClusterSession {
   /// Whether the paused cluster is still showing what the learner's change has led to.
   package var isPlayingTask: Bool {
-    guard !isRunning, let lesson, lesson.isSolving else { return false }
+    guard !isRunning, let lesson = shownLesson, lesson.isSolving else { return false }
     return lesson.isJudging || isShowingEffects || lessonPlayback?.commandEnd != nil || isHandingIn
   }
 
@@ -42,7 +42,9 @@ extension ClusterSession {
 
   /// Call it once a frame.
   mutating func judgeTask(after elapsed: UInt64, _ hasTime: () -> Bool) {
-    guard let before = lesson?.solved.count, lesson?.isSolving == true, !isSearching else { return }
+    guard let before = lesson?.solved.count, shownLesson?.isSolving == true, !isSearching else {
+      return
+    }
     if isHandingIn, isRunning { pause() }
     let isIdle = !isRunning && !jobs.hasImmediate && !isShellWaiting
     if isIdle { playWaitingCommands(after: elapsed, hasTime) }

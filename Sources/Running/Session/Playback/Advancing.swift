@@ -48,10 +48,11 @@ extension ClusterSession {
     advanceShell(hasTime)
     if !isBusy { advanceForClients(hasTime) }
     if timeline.now != before || timeline.world.events != deliveries { pump() }
+    noticeDetour()
     if seek == nil { guidedPace?.follow(timeline) }
     followWorkstation()
     judgeTask(after: elapsed, hasTime)
-    if lesson == nil { awaitWork() }
+    if shownLesson == nil { awaitWork() }
     followDrill(now: now)
     defer { dropStaleLookAhead() }
     return wallClockPace.holdsRequests || receiveRequests()

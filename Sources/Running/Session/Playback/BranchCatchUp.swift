@@ -4,7 +4,8 @@ import Engine
 import Inspection
 
 /// Advances a copy of the shorter of two branches, without new inputs, so that both can be compared
-/// at the same time. Otherwise a new branch would not yet show the effects of its first input.
+/// at the same time. Otherwise a new branch would not yet show the effects of its first input. Then it
+/// measures their endings.
 package struct BranchCatchUp: Sendable {
   let first: BranchID
   let second: BranchID
@@ -15,6 +16,7 @@ package struct BranchCatchUp: Sendable {
   let moment: Tick
   /// A copy of the timeline, so that the displayed one does not move.
   @Shared private var timeline: Timeline
+  private var pair: EndingPair
 
   /// The maximum time by which a branch is advanced.
   private static let limit = TimeSpan.minutes(30)
@@ -32,12 +34,21 @@ package struct BranchCatchUp: Sendable {
     var aside = timeline
     _ = aside.switch(to: branch.id, at: branch.end)
     _timeline = Shared(wrappedValue: aside)
+    pair = EndingPair(of: [first, second], in: timeline, at: moment)
   }
 
-  /// Advances by one slice. Returns false once `moment` is reached.
-  mutating func goOn() -> Bool {
-    timeline.advance(to: min(moment, timeline.now + .milliseconds(100)))
-    return timeline.now < moment
+  /// Whether the shorter branch ends before the comparison.
+  package var isNeeded: Bool { from < moment }
+  /// In the order of the branches; empty unless both have a story.
+  package var endings: [Ending] { pair.endings }
+
+  /// Returns whether all is done.
+  mutating func run(while hasTime: () -> Bool) -> Bool {
+    while timeline.now < moment {
+      timeline.advance(to: min(moment, timeline.now + .milliseconds(100)))
+      guard hasTime() else { return false }
+    }
+    return pair.run(while: hasTime)
   }
 
   var comparison: BranchComparison? { timeline.compare(first, second, at: moment) }
@@ -55,11 +66,9 @@ extension ClusterSession {
     else { return say("nothing to compare", .warn) }
     let moment = timeline.isInPast ? timeline.now : max(first.end, second.end)
     let shorter = first.end < second.end ? first : second
-    guard shorter.end < moment else {
-      return open(timeline.compare(a, b, at: moment), at: moment)
-    }
     let catchUp = BranchCatchUp(timeline, comparing: a, b, runningOn: shorter, to: moment)
     startSeek(.comparison(catchUp))
+    guard catchUp.isNeeded else { return say("measuring both endings") }
     say("advancing \(shorter.name) to \(clockText(catchUp.moment)) for the comparison")
   }
 
@@ -68,19 +77,9 @@ extension ClusterSession {
     guard case .comparison(var catchUp) = seek else { return }
     // Drop the other reference, so that mutation does not copy the timeline.
     seek = nil
-    repeat {
-      guard catchUp.goOn() else {
-        emit(.arrived)
-        return open(catchUp.comparison, at: catchUp.moment, after: catchUp)
-      }
-    } while hasTime()
-    seek = .comparison(catchUp)
-  }
-
-  private mutating func open(
-    _ found: BranchComparison?, at moment: Tick, after catchUp: BranchCatchUp? = nil
-  ) {
-    guard let found else { return say("nothing to compare", .warn) }
-    emit(.compared(found, at: moment, catchUp))
+    guard catchUp.run(while: hasTime) else { return seek = .comparison(catchUp) }
+    emit(.arrived)
+    guard let found = catchUp.comparison else { return say("nothing to compare", .warn) }
+    emit(.compared(found, at: catchUp.moment, catchUp))
   }
 }

@@ -34,7 +34,8 @@ extension ClusterSession {
     say("branch renamed to \(name)")
   }
 
-  /// Replays the inputs on a new branch with the other etcd topology (stacked or external).
+  /// Replays the inputs on a new branch with the other etcd topology (stacked or external), and compares
+  /// the two.
   mutating func changeTopology(_ name: String) {
     guard let topology = ClusterSpec.EtcdTopology(rawValue: name) else {
       return say("topology stacked or topology external", .warn)
@@ -42,16 +43,17 @@ extension ClusterSession {
     if let setup, setup.stage != .done { return sayBooting() }
     if deferUntilArrival(.changeTopology(name)) { return }
     let misses = timeline.inputs.count { Self.namesAPod($0.input) }
+    let original = timeline.branchID
     guard let begun = timeline.begin(on: topology) else {
       return say("etcd is already \(name)", .warn)
     }
     prepareForJump()
-    seek = .time(begun.catchesUp)
+    seek = .time(begun.catchesUp, then: .compareBranches(original, begun.branch))
     emit(.worldChanged)
     let missed =
       misses == 0
       ? "" : "; \(counted(misses, "pod name")) may not match"
-    say("replaying with \(name) etcd\(missed); B compares", .changed)
+    say("replaying with \(name) etcd\(missed)", .changed)
   }
 
   /// Whether an input refers to a pod by name, as an eviction does. Generated names may differ in

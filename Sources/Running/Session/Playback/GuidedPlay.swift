@@ -68,7 +68,7 @@ extension ClusterSession {
   mutating func deliverEvent(through end: Tick) -> Bool {
     defer { pump() }
     guard !isPlayingScene else {
-      return lessonPlayback?.player.step(on: &timeline, through: end) == true && isPlayingScene
+      return stepScript(through: end) && isPlayingScene
     }
     let isDelivery = timeline.step(through: end)
     if !isDelivery { timeline.advance(to: end) }

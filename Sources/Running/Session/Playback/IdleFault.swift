@@ -86,7 +86,7 @@ extension ClusterSession {
 
   /// Works that out once, when it is known that no step follows.
   mutating func explainIdleFault() {
-    guard case .quiet(let span) = outlook, span >= Story.longestBackoff, lesson == nil,
+    guard case .quiet(let span) = outlook, span >= Story.longestBackoff, shownLesson == nil,
       let input = timeline.lastChange,
       passStepping.idleFault?.isAboutLastChange(of: timeline) != true
     else { return }

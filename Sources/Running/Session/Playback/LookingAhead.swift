@@ -53,6 +53,7 @@ extension ClusterSession {
     if isShown {
       answerChange()
       explainIdleFault()
+      measureEnding(while: hasTime)
     }
     if guidedPace != nil {
       let outlook = outlook

@@ -28,6 +28,16 @@ extension ClusterView {
       + (isCutOff(machine.id) ? ", which is cut off" : "")
   }
 
+  /// Whether a node's rules still send the user's requests to a pod that is gone.
+  package func hasStaleRules(on machine: HostID) -> Bool {
+    let mostServices = 8
+    return world.userObjects(.service).prefix(mostServices).compactMap(\.service).contains {
+      world.namesMissingPod(of: $0, on: machine)
+    }
+  }
+
+  package var hasLoadBalancer: Bool { world.hasLoadBalancer }
+
   package func isCutOff(_ machine: HostID) -> Bool { world.isCutOff(machine) }
 
   /// Whether a machine that nobody can reach still runs pods of the user.
@@ -38,6 +48,20 @@ extension ClusterView {
 }
 
 extension World {
+  /// With one master, the load balancer only stands in for that master's address. It counts if the
+  /// user breaks it, or may name it to kubeadm.
+  package var hasLoadBalancer: Bool {
+    guard loadBalancer.backends.count <= 1, !spec.isBare else { return true }
+    let name = hosts.first { $0.role == .loadBalancer }?.name
+    return activeFaults.contains { fault in
+      if case .link(let from, let to, _) = fault.target {
+        [from, to].contains(name)
+      } else {
+        fault.target.place == name
+      }
+    }
+  }
+
   /// Whether a machine is cut off from the main network, alone or with its zone.
   package func isCutOff(_ machine: HostID) -> Bool {
     network.isIsolated(machine) || network.island(of: machine) != 0

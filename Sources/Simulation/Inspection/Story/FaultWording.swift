@@ -40,6 +40,9 @@ extension Fault {
     }
   }
 
+  /// `cut the power of worker-2`
+  package var pastAction: String { "\(phrase.verb.past) \(phrase.object)" }
+
   /// Its description, without naming the target again.
   private var outcome: String {
     let rest = text.trimmingPrefix(target.noun)

@@ -58,12 +58,12 @@ extension World {
   }
 
   /// The worst of the entrances; nil if there is none.
-  package var usersReach: Reach? {
+  package var usersReach: Reach? { entranceReaches.min { $0.percent < $1.percent } }
+
+  package var entranceReaches: [Reach] {
     var check = PolicyCheck(self)
     let nodes = clientNodes
-    return entrances.compactMap { reach(of: $0, from: nodes, &check) }.min {
-      $0.percent < $1.percent
-    }
+    return entrances.compactMap { reach(of: $0, from: nodes, &check) }
   }
 
   /// From outside, if the object is open to it. Nil if it has no address that could be called.
@@ -222,7 +222,7 @@ extension World {
     return reach
   }
 
-  private func namesMissingPod(of service: Service, on node: HostID) -> Bool {
+  func namesMissingPod(of service: Service, on node: HostID) -> Bool {
     let pods = proxyRules(on: node)?.services[service.key]?.pods ?? []
     return pods.prefix(Reach.sampled.endpoints).contains { object(.pod, $0) == nil }
   }

@@ -883,10 +883,8 @@ scenes:
       - kill: process/master-1/kube-scheduler
       - wait: 30s
       - {check: The scheduler stays down, that: {leader: kube-scheduler, exists: false}}
-      - heal: process/master-1/kubelet
-      - {check: The kubelet starts it, that: {leader: kube-scheduler, is: master-1}, within: 1m}
     explain: >
-      The scheduler stayed down until we brought the kubelet back. A kubelet starts the API
+      The scheduler stays down for as long as the kubelet does. A kubelet starts the API
       server too, from a file, as nobody else could. And kube-proxy runs here as on every node, so that
       programs on a master can reach a Service.
     notes: These are static pods. The kubelet, the runtime and kube-proxy are no part of the control plane.

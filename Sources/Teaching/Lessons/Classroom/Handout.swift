@@ -15,6 +15,9 @@ extension LessonExport {
   ///
   /// - Parameter isForTeacher: adds the answers, the solutions and the speaker's notes.
   package func handout(isForTeacher: Bool) throws(ManifestProblem) -> String {
+    if lesson.handoutForm == .questions, !isForTeacher {
+      return mask.hiding(in: try QuestionSheet(lesson: lesson).blocks().joined(separator: "\n\n"))
+    }
     var loader = SceneLoader(lesson)
     let heading = lesson.isBuiltIn ? "\(lesson.name): \(lesson.title)" : lesson.title
     let hasFile = lesson.isBuiltIn || isForTeacher
@@ -188,7 +191,7 @@ extension LessonExport {
   }
 
   /// The machines as rows of boxes, for the learner to mark up.
-  private static func diagram(_ cluster: ClusterSpec) -> String {
+  static func diagram(_ cluster: ClusterSpec) -> String {
     func boxes(_ names: [String], _ parts: [String]) -> [String] {
       let titles: [String] =
         names.count > 5 ? names.prefix(4) + ["\(names.count - 4) more"] : names
@@ -236,7 +239,7 @@ extension Scene {
   /// What a blind scene does is its secret, and what follows a task would give that away.
   fileprivate var showsItsSteps: Bool { !isBlind && task == nil }
 
-  fileprivate var withoutSpoilers: Scene {
+  var withoutSpoilers: Scene {
     var scene = self
     if spoilers.contains(.title) { scene.title = task == nil ? "The next scene" : "Your turn" }
     if spoilers.contains(.say) { scene.narration = "Read this scene's text on the screen." }

@@ -12,6 +12,9 @@ public struct Lesson: Sendable {
     public var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
   }
 
+  /// A worksheet has all the texts and commands. A lecture's students need only the questions.
+  enum HandoutForm: String, Sendable, CaseIterable { case worksheet, questions }
+
   /// What answers, progress and classes store.
   public let id: String
   public internal(set) var title: String
@@ -28,6 +31,7 @@ public struct Lesson: Sendable {
   public var scenes: [Scene]
   /// Tells it from other lessons of the same name; empty if the file has none.
   var uid: String = ""
+  var handoutForm: HandoutForm = .worksheet
 
   public var isBuiltIn: Bool { file == id }
 

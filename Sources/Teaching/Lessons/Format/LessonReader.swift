@@ -37,7 +37,8 @@ public struct LessonReader {
   private mutating func lesson(_ tree: YAMLTree) throws(ManifestProblem) -> Lesson {
     try syntax.check(tree, ["apiVersion", "kind", "metadata", "cluster", "scenes"])
     let metadata: YAMLTree = try syntax.required("metadata", in: tree)
-    try syntax.check(metadata, ["name", "title", "description", "minutes", "level", "uid"])
+    try syntax.check(
+      metadata, ["name", "title", "description", "minutes", "level", "uid", "handout"])
     let id: String = try prose(syntax.required("name", in: metadata))
     let title: String = try prose(syntax.required("title", in: metadata))
     let objective: String = try prose(metadata["description"])
@@ -63,6 +64,7 @@ public struct LessonReader {
       id: id, title: title, objective: objective, minutes: minutes, level: level, file: syntax.file,
       scenes: scenes)
     lesson.uid = try prose(metadata["uid"])
+    if let form = metadata["handout"] { lesson.handoutForm = try syntax.choice(form) }
     lesson.findUnknownTerms()
     return lesson
   }

@@ -40,6 +40,11 @@ extension Scene {
       case nowAndNext = "now-next"
       /// What the last actor has compared.
       case decision
+      /// What the scene has cost, and what it would have cost with the other etcd topology.
+      case ending
+      case otherTopology = "other-topology"
+      /// The cloud as a box, with what it runs for the cluster.
+      case cloudProvider = "cloud-provider"
       // Objects in the application
       case configmaps, secrets, serviceaccounts, claims, budgets, autoscalers, quotas
       case networkpolicies, ingresses

@@ -95,7 +95,7 @@ extension AppState {
     let risk = typingAtRisk
     overlays = []
     notice = nil
-    if lesson != nil {
+    if session.lesson != nil {
       withMode(\.lesson) { $0.handle(isForward ? .pageDown : .pageUp, in: $1) ?? [] }
     } else if let drill = session.drill, isForward {
       let goesOn = isOnCall || drill.hasNext

@@ -95,6 +95,7 @@ extension AppState {
       adoptTimeline()
       announceReservedKeys()
     case .sceneFinished: withMode(\.lesson) { $0.showResult(in: $1) }
+    case .leftScript: showDetour()
     case .opened: startFresh()
     case .reachedSetup: didReachSetup = true
     case .worldChanged:
@@ -135,6 +136,21 @@ extension AppState {
 
   private mutating func dropNoticeThatLastRepeats() {
     if !geometry.story.isEmpty, sceneStage == nil { notice = nil }
+  }
+
+  /// The whole picture takes the place of the scene's view, unless the user has chosen another.
+  private mutating func showDetour() {
+    guard homeScreen == modes.lesson.view else { return }
+    let isAboutKeys = homeScreen == .etcd && timeline.world.activeFaults.isEmpty
+    modes.lesson.focusSearch = nil
+    modes.lesson.ownLayout = modes.lesson.ownLayout ?? self[OverviewScreen.self].layout
+    self[OverviewScreen.self].layout = .picture
+    refresh()
+    show(isAboutKeys ? .etcd : .overview)
+    filter = ""
+    isZoomed = false
+    readRows()
+    settleCursors()
   }
 
   /// Discards everything read from the previous timeline, and opens the scene's view, if there is one.

@@ -33,7 +33,9 @@ extension AppState {
   var offeredTrial: FaultTrial? { session.hasStepsLeft ? nil : session.idleFault?.offer }
 
   package mutating func lookAhead(while hasTime: () -> Bool) {
-    let isShown = showsOutlook || quiz != nil && !isRunning
+    let seeksEnding =
+      session.hasScreen && showsPicture && speed.perMille != nil && session.awaitsEnding
+    let isShown = showsOutlook || seeksEnding || quiz != nil && !isRunning
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
     if snapshot.health.onlyAwaitsReaction, case .quiet = session.outlook {
       snapshot.expectNoReaction(in: timeline.world)

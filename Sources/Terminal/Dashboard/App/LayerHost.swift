@@ -156,7 +156,7 @@ extension AppState {
 
 /// What the rest of the dashboard needs to know about the modes.
 extension AppState {
-  public var lesson: LessonPlayer? { session.lesson }
+  public var lesson: LessonPlayer? { session.shownLesson }
   package var quiz: Quiz? { modes.quiz.quiz }
   var podShell: PodShell? { session.podShell }
   var isOnCall: Bool { session.isOnCall }

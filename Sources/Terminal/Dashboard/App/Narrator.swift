@@ -212,6 +212,7 @@ public struct Narrator {
     relayShell()
     announceDownload()
     if !state.isOnCall { announceCondition() }
+    announceEnding()
     if let new = state.notice, new != notice {
       notice = new
       if new.role == .error || new.role == .warn { say(Self.sentence(new.text)) }
@@ -249,6 +250,15 @@ public struct Narrator {
     guard condition != nil, current != condition, !current.isEmpty else { return }
     flush()
     say(current)
+  }
+
+  private mutating func announceEnding() {
+    guard !isBusy, session.awaitsEnding else { return }
+    state.session.lookAhead(isShown: true) { true }
+    guard let lines = session.ending?.lines else { return }
+    flush()
+    say(lines[0])
+    sentences += lines.dropFirst()
   }
 
   /// A step that only repeats an earlier one is left out.

@@ -213,7 +213,7 @@ extension AppState {
   /// Whether this is a moment to suggest what to try.
   var isSuggesting: Bool {
     let playsRole = !timeline.world.playedRoles.isEmpty && layerContext.playedRole != nil
-    let isLed = lesson != nil || session.drill != nil || isQuizzing || playsRole
+    let isLed = session.lesson != nil || session.drill != nil || isQuizzing || playsRole
     return overlays.isEmpty && !isInShell && !isLed && !isSilent && !isStoryPlaying
   }
 

@@ -87,7 +87,7 @@ final class LayerContext {
   var timeline: WorldTimeline { _read { yield sessionAddress.pointee.timeline } }
   var snapshot: Snapshot { _read { yield rows.snapshot } }
   var observation: Observation { _read { yield rows.snapshot.observation } }
-  var lesson: LessonPlayer? { session.lesson }
+  var lesson: LessonPlayer? { session.shownLesson }
   var isBlind: Bool { session.hidesCluster }
 
   // MARK: The layers

@@ -45,7 +45,7 @@ struct LessonMode: Mode {
     return lesson.scene.stage
   }
 
-  func isActive(in context: LayerContext) -> Bool { context.lesson != nil }
+  func isActive(in context: LayerContext) -> Bool { context.session.lesson != nil }
 
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
     if strayTyping.drops(key) { return [Self.ignoring(in: context)] }
@@ -59,7 +59,7 @@ struct LessonMode: Mode {
   }
 
   func keys(in context: LayerContext) -> [LayerKey<Self>] {
-    guard let lesson = context.lesson else { return [] }
+    guard let lesson = context.lesson else { return detourKeys(in: context) }
     let pages = knownPages ?? LessonBanner(context)?.pages.count
     let hasMore = page + 1 < pages ?? 0
     return [
@@ -127,6 +127,20 @@ struct LessonMode: Mode {
       LayerKey(
         .reserved([.ctrl("r")]), "Start the scene again",
         hint: hasBack && lesson.phase != .summary ? reset : nil, .send(.lesson(.reset))),
+    ]
+  }
+
+  private func detourKeys(in context: LayerContext) -> [LayerKey<Self>] {
+    guard context.session.isOnDetour else { return [] }
+    let hint = ModeHint("Return to the scene", priority: 20)
+    return [
+      LayerKey(
+        .reserved([.pageDown, .pageUp]), "Return to the scene", if: context.overlays.isEmpty,
+        hint: hint
+      ) {
+        mode, _ in mode.proceed(.back)
+      },
+      LayerKey(.reserved([.ctrl("r")]), "Start the scene again", .send(.lesson(.reset))),
     ]
   }
 
@@ -272,7 +286,7 @@ struct LessonMode: Mode {
     if argument.isEmpty { return .openMenu(.lessons) }
     if argument == "off" { return .send(.lesson(.leave)) }
     if context.lesson != nil, argument == "notes" { return NotesSheet.toggle(in: context) }
-    if context.lesson != nil, let number = Int(argument), number > 0 {
+    if context.session.lesson != nil, let number = Int(argument), number > 0 {
       return .send(.lesson(.openScene(number - 1)))
     }
     return .send(.lesson(.start(argument)))
@@ -287,7 +301,7 @@ struct LessonMode: Mode {
       let length = $0.minutes.map { "\($0) min" } ?? ""
       return item("\($0.name) \($0.title)", progress.isEmpty ? length : progress, $0.name)
     }
-    guard let lesson = context.lesson else { return library }
+    guard let lesson = context.session.lesson else { return library }
     let scenes = lesson.lesson.scenes.enumerated().map {
       item("\($0 + 1). \($1.title)", "", String($0 + 1))
     }
@@ -295,7 +309,7 @@ struct LessonMode: Mode {
     return leave + (lesson.phase == .summary ? library : scenes + library)
   }
 
-  fileprivate static let builtInLessons: [Lesson] = LessonLibrary.ids.compactMap {
+  fileprivate static let builtInLessons: [Lesson] = LessonLibrary.listed.compactMap {
     try? LessonLibrary.load($0)
   }
 }

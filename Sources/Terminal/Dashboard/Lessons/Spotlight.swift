@@ -83,9 +83,9 @@ struct Spotlight {
     let view: Rect = geometry.view.lowered(by: top)
     let spots: [Rect] = geometry.spots.map { $0.rect.lowered(by: top) }
     let panes: [Rect] = context.screen.panes.compactMap { geometry.panes[$0]?.lowered(by: top) }
-    var marks: [Rect] = []
+    let boxes = targets.flatMap { tiles(of: $0, in: geometry) }.map { $0.lowered(by: top) }
+    var marks = boxes
     for target in targets {
-      marks += tiles(of: target, in: geometry).map { $0.lowered(by: top) }
       let found: [Rect] = geometry.evidence.flatMap { target.matches(in: frame.buffer, within: $0) }
       // `node/master-1` and `etcd/master-1` have one name, but different panes.
       let pane = Self.homePanes.first { $0.key == target.kind }?.value
@@ -130,6 +130,11 @@ struct Spotlight {
         }
       }
     }
-    for mark in marks { frame.buffer.restyle(mark, Style(attributes: [.bold, .underline])) }
+    let framed = boxes.unique.filter {
+      FocusFrame(box: $0, theme: theme).render(into: &frame.buffer)
+    }
+    for mark in marks where framed.allSatisfy({ $0.intersection(mark).isEmpty }) {
+      frame.buffer.restyle(mark, Style(attributes: [.bold, .underline]))
+    }
   }
 }

@@ -159,7 +159,7 @@ extension LessonCheck {
   public static func onScreen(_ lesson: Lesson, printsScreens: Bool = false)
     throws(ManifestProblem) -> LessonCheck
   {
-    let isStrict = lesson.isBuiltIn && LessonLibrary.ids.contains(lesson.id)
+    let isStrict = lesson.isBuiltIn && LessonLibrary.listed.contains(lesson.id)
     return try LessonCheck(lesson) { player in
       let screens = SceneScreens.all(player)
       var failures = screens[0].keyProblems + screens[0].slowMotionProblems

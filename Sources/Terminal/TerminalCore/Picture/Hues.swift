@@ -7,9 +7,9 @@ struct Hues {
   let red: Color
   let workloads: [Color]
 
-  /// Teal, purple, pink, sky and magenta.
+  /// Teal, purple, sky, magenta and periwinkle. Pink would be too near the red of a failure.
   private static let standardWorkloads: [Color] = [
-    .rgb(0x4FC3C7), .rgb(0xC49AF0), .rgb(0xF08CC3), .rgb(0x5CC2F5), .rgb(0xE070E8),
+    .rgb(0x4FC3C7), .rgb(0xC49AF0), .rgb(0x5CC2F5), .rgb(0xE070E8), .rgb(0x8C96FF),
   ]
   /// Below this a colour is a tinted grey.
   private static let leastSaturation: Int = 25

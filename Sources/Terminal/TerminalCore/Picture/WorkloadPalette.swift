@@ -11,8 +11,8 @@ struct WorkloadPalette {
 
   /// The luminances of a shade's tile and text.
   private typealias Shade = (tile: Int, text: Int)
-  private static let onDark: [Shade] = [(2900, 4200), (6200, 7300)]
-  private static let onLight: [Shade] = [(3300, 1150), (900, 300)]
+  private static let onDark: [Shade] = [(2300, 3200), (7000, 7800)]
+  private static let onLight: [Shade] = [(3300, 1150), (700, 300)]
 
   /// For each hue, its shades.
   mutating func styles(for hues: [Color]) -> [[WorkloadStyle]] {

@@ -28,11 +28,23 @@ struct ComparisonLines {
     when += ", compared at \(clockText(found.at))"
     if found.at < shown { when += ", where the shorter branch ends" }
     var head = [SheetLine(when, .dim)]
-    if let catchUp {
+    if let catchUp, catchUp.isNeeded {
       let end = "\(catchUp.name) ends at \(clockText(catchUp.from))"
       head.append(SheetLine(end + "; simulated from there with no further actions", .dim))
     }
-    return head + [SheetLine("")] + figures + [SheetLine("")] + differences
+    return endings(catchUp?.endings ?? []) + head + [SheetLine("")] + figures + [SheetLine("")]
+      + differences
+  }
+
+  private func endings(_ pair: [Ending]) -> [SheetLine] {
+    guard pair.contains(where: \.isWorthTelling) else { return [] }
+    let topologies = [found.worlds.first, found.worlds.second].map(\.spec.etcd.title)
+    let titles = topologies[0] == topologies[1] ? [names.first, names.second] : topologies
+    let table = EndingTable(endings: pair, titles: titles)
+    let heading = (table.headings.first ?? "How each ends") + ", if you do nothing more"
+    return [.heading(heading)] + table.lines.map { SheetLine([TextRun("  ")] + $0) } + [
+      SheetLine("")
+    ]
   }
 
   // MARK: Figures

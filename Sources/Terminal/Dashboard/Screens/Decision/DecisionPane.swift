@@ -1,9 +1,11 @@
 import Basics
 import Inspection
+import Session
 import TerminalCore
 import Widgets
 
-/// The actions pane: the last decision, opened, and below it the user's command and the earlier steps.
+/// The actions pane: the last decision, opened, or else the story's ending. Below it are the user's
+/// command and the earlier steps.
 struct DecisionPane {
   let actions: [ActionLog.Row]
   let decision: OpenedDecision?
@@ -26,11 +28,24 @@ struct DecisionPane {
     let context = canvas.context
     var rest = rect.cut(top: 1).rest
     let listRows = leastListRows(of: rest.height, canvas)
-    let besideDecision = rest.height - (decision == nil ? 0 : Self.rowsOfUsualDecision)
+    let ending = context.pass == nil && !canvas.isFocused(.actions) ? context.ending : nil
+    let decisionRows = decision == nil ? 0 : Self.rowsOfUsualDecision
+    let besideDecision = rest.height - (ending?.rows.count ?? decisionRows)
     let command = context.commandRows(besideDecision, canvas.glyphs).suffix(
       context.pass == nil ? max(rest.height - listRows, 0) : 0)
-    let opened = renderDecision(
-      &canvas, in: rect, rows: rest.height - listRows - command.count, title: title)
+    let room = rest.height - listRows - command.count
+    // If a change is stuck, its last decision says why.
+    let keepsDecision =
+      ending.map { $0.rows.count > room || $0.isBrief && decision?.step.isTrouble == true } ?? true
+    var opened = 0
+    if keepsDecision {
+      opened = renderDecision(&canvas, in: rect, rows: room, title: title)
+    } else {
+      renderTitle(title, headings: ending?.headings ?? [], &canvas, in: rect)
+    }
+    if let ending {
+      opened += render(ending, &canvas, in: rest.cut(top: room).top.cut(top: opened).rest)
+    }
     rest = rest.cut(top: opened).rest
     let isLong = rest.height - command.count >= Self.rowsOfLongList
     if opened > 0, isLong { rest = rest.cut(top: 1).rest }
@@ -41,9 +56,33 @@ struct DecisionPane {
     guard !context.isPuzzling else {
       return canvas.line(" A hint shows who has decided what.", .dim, in: rest)
     }
-    let isNewestOpen = opened > 0 && decision.map { actions.last?.holds($0.step) } == true
+    let isNewestOpen =
+      keepsDecision && opened > 0 && decision.map { actions.last?.holds($0.step) } == true
     let skipsNewest = isNewestOpen && !isLong && listRows == 0
     ActionRows(rows: actions.dropLast(skipsNewest ? 1 : 0)).render(&canvas, in: rest)
+  }
+
+  /// Returns the rows that it takes.
+  private func render(_ ending: Ending, _ canvas: inout Canvas, in rect: Rect) -> Int {
+    var lines = EndingTable.lines(of: ending.rows)
+    guard lines.count <= rect.height else { return 0 }
+    let place = rect.inset(horizontal: 1)
+    if let division = ending.division, division.count <= place.width, lines.count < place.height {
+      lines.append([TextRun(division)])
+    }
+    canvas.draw(ending: lines, in: place)
+    return lines.count
+  }
+
+  /// Returns the rows below it.
+  @discardableResult
+  private func renderTitle(
+    _ title: String?, headings: [String], _ canvas: inout Canvas, in rect: Rect
+  ) -> Rect {
+    let columns = rect.width - TextWidth.of(title ?? Pane.actions.title) - 5
+    let heading = headings.first { TextWidth.of($0) <= columns }
+    let subtitle = heading.map { [Span($0, canvas.colour(.title).adding(.bold))] } ?? []
+    return canvas.framed(.actions, in: rect, title: title, subtitle: subtitle)
   }
 
   /// Draws the pane's title and the decision, and returns the rows that the decision takes.
@@ -58,10 +97,7 @@ struct DecisionPane {
       _ = canvas.framed(.actions, in: rect, title: title)
       return 0
     }
-    let columns = rect.width - TextWidth.of(title ?? Pane.actions.title) - 5
-    let heading = view.headings.first { TextWidth.of($0) <= columns }
-    let subtitle = heading.map { [Span($0, canvas.colour(.title).adding(.bold))] } ?? []
-    let place = canvas.framed(.actions, in: rect, title: title, subtitle: subtitle).cut(
+    let place = renderTitle(title, headings: view.headings, &canvas, in: rect).cut(
       top: box.neededHeight
     ).top
     canvas.draw(box, picture, in: place.inset(horizontal: 1))

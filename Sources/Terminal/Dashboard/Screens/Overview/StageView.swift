@@ -27,11 +27,13 @@ struct StageView {
     }
     let access = stage.has(.access) ? AccessRows(canvas.context.cluster) : nil
     let accessHeight = access?.height ?? 0
+    let cloudHeight = stage.has(.cloudProvider) ? CloudCard.rows : 0
     let middle = middleHeight(canvas.context, width: width)
-    let leastActions = leastActionsHeight
+    let endings = SceneEndingPane(stage: stage, width: width)
+    let leastActions = max(leastActionsHeight, endings.height)
     if stage.hasMachines {
       let queueRows = 1
-      let room = rest.height - accessHeight - middle - leastActions
+      let room = rest.height - accessHeight - cloudHeight - middle - leastActions
       func largest(rows most: Int) -> MachinePlan {
         MachinePlan.largest(rows.machines, canvas.context, width: width - 2, most: most)
       }
@@ -41,12 +43,17 @@ struct StageView {
       canvas.frame.geometry.panes[.nodes] = place
       MachineDiagram(rows: rows.machines, plan: plan).render(
         &canvas, in: place.inset(horizontal: 1))
-      let hasRoom = rest.height > middle + leastActions
+      let hasRoom = rest.height > cloudHeight + middle + leastActions
       if hasRoom { QueueNotice(rows: rows.machines).render(&canvas, in: take(queueRows)) }
+    }
+    if cloudHeight > 0 {
+      canvas.draw(in: take(cloudHeight).inset(horizontal: 1)) { CloudCard(picture: $0).box }
     }
     access?.render(&canvas, in: take(accessHeight))
     renderMiddle(&canvas, in: take(min(middle, max(rest.height - leastActions, 2))))
-    if leastActions > 0, rest.height > 1 {
+    if !canvas.context.sceneEndings.isEmpty {
+      endings.render(&canvas, in: take(min(rest.height, SceneEndingPane.mostRows)))
+    } else if leastActionsHeight > 0, rest.height > 1 {
       DecisionPane(actions: rows.actions, decision: rows.decision).render(
         &canvas, in: take(min(rest.height, 14)), title: stage.has(.actions) ? nil : "Decision")
     }

@@ -19,10 +19,16 @@ struct CardTitle {
     width - columnsBeforePort(name: name, width: width) - 1
   }
 
+  static func columnsAfterName(_ name: String, width: Int) -> Int {
+    columnsBeforePort(name: name, width: width) - TextWidth.of(name) - 1
+  }
+
   /// The name, the cell in which a wire enters, and whatever `trailing` fits into the rest.
-  func withPort(width: Int, trailing: (_ columns: Int) -> Box?) -> Box {
+  func withPort(width: Int, afterName badge: Box? = nil, trailing: (_ columns: Int) -> Box?) -> Box
+  {
     let columns = Self.columnsBeforePort(name: name, width: width)
-    let title = picture.name(name, columns: columns, isOff: isOff, isLit: isLit)
+    var title = picture.name(name, columns: columns, isOff: isOff, isLit: isLit)
+    if let badge { title = .row([title.width(.fit), badge], gap: 1) }
     let port = Box.blank(columns: 1).tagged(picture.tag(.port(name)))
     let rest = trailing(width - columns - 1).map(Self.atTheEnd) ?? .spacer
     return Box.row([title.width(.exactly(columns)), port, rest]).height(.exactly(1))

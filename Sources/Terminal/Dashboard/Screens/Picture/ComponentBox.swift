@@ -40,10 +40,13 @@ struct ComponentBox {
     case .stopped: describe(.stopped, "is stopped", sign: picture.theme.glyphs.error)
     case .paused: describe(.unwell, "is paused", sign: picture.theme.glyphs.paused)
     case .starting where picture.context.isBooting: describe(.standingBy, "starts")
+    case .starting where process.backoff > .zero:
+      describe(.waiting, "has exited", sign: picture.theme.glyphs.pending)
     case .starting: describe(.waiting, "starts", sign: picture.theme.glyphs.pending)
     case .running where role == .etcd: describeMember(wiring)
     case .running: describeRunning()
     }
+    if role == .kubeProxy { describeRules() }
     guard picture.isActing(process) else { return }
     // The leader stays gold.
     if look != .leading { look = .acting }
@@ -52,18 +55,18 @@ struct ComponentBox {
 
   /// Whether it is worth a place on a card that has none for it otherwise.
   var isNotable: Bool {
-    let isUnwell = [.unwell, .waiting, .stopped].contains(look)
+    let hasOnlyOldRules = process.role == .kubeProxy && process.isRunning
+    let isUnwell = [.unwell, .waiting, .stopped].contains(look) && !hasOnlyOldRules
     let isInHop = look == .acting && picture.context.hop != nil
     return isUnwell || isInHop || picture.selection == row
   }
 
   private var row: RowID { RowID(process.role, on: machine) }
 
-  /// - Parameter isQuiet: whether it takes the darker blue, which sets it off from a box that it touches.
-  func box(rows: Int, isQuiet: Bool = false) -> Box {
+  func box(rows: Int) -> Box {
     let isTall = rows >= 3
     let hasDetail = rows - (isTall ? 2 : 0) > 1
-    let style = style(isQuiet: isQuiet)
+    let style = style
     let ink = look == .standingBy ? style : Style.plain
     let isStrong = [.leading, .leadingAlone, .acting, .waiting, .stopped].contains(look)
     let note = HopNote(for: process, picture)
@@ -95,10 +98,15 @@ struct ComponentBox {
     return HopNote(for: process, picture)?.after(words) ?? words
   }
 
-  func style(isQuiet: Bool) -> Style {
+  /// These always have the darker blue, which sets them off from the boxes that they may touch.
+  private static let darker: [Process.Role] = [
+    .apiServer, .cloudControllerManager, .containerRuntime,
+  ]
+
+  var style: Style {
     let theme = picture.theme
     return switch look {
-    case .working: theme[isQuiet ? .boxQuiet : .box]
+    case .working: theme[Self.darker.contains(process.role) ? .boxQuiet : .box]
     case .standingBy: theme[.dim]
     case .leading: theme[.boxLeader]
     case .leadingAlone: theme[.boxStaleLeader]
@@ -129,6 +137,15 @@ struct ComponentBox {
     guard process.role != .apiServer, picture.has(.leaders) else { return }
     look = control.isLeader ? .working : .standingBy
     detail = [control.isLeader ? "active" : "standby"]
+  }
+
+  private mutating func describeRules() {
+    let context = picture.context
+    guard !context.snapshot.health.isWell, context.cluster.hasStaleRules(on: process.host) else {
+      return
+    }
+    if look == .working { look = .unwell }
+    title = [title[0] + ": old rules", "proxy: old rules", "old rules"] + title
   }
 
   private mutating func describeMember(_ wiring: Wiring) {

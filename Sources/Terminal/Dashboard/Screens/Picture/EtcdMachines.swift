@@ -61,7 +61,7 @@ struct EtcdMachines {
     let trouble = trouble(of: host)
     let states = trouble.isEmpty ? member?.stateWords ?? [] : trouble
     let forms = states.map { "\(host.name) \($0)" } + [host.name]
-    let style = trouble.isEmpty ? member?.style(isQuiet: false) : picture.theme[.boxAlarm]
+    let style = trouble.isEmpty ? member?.style : picture.theme[.boxAlarm]
     let chip =
       picture.badge(forms, style ?? picture.theme[.boxPlain], columns: columns - 2)
       ?? picture.label([host.name], picture.theme[.boxPlain]).width(.exactly(columns))

@@ -109,7 +109,7 @@ struct MachinePlan {
     var chosen =
       usable.lazy.map { plan($0.0, $0.1) }.first { $0.outline.fits(area) }
       ?? plan(.compact, cards.first?.isOneLine == true ? cards[0] : .cells).squeezed(
-        into: most, keepsKubelet: !isOverview)
+        into: most, keepsKubelet: !isOverview || context.isBig)
     chosen.growWorkers(
       pods: isOverview ? podsInOverview : rows.capacity, toward: min(wanted ?? most, most))
     return chosen
@@ -144,7 +144,8 @@ struct MachinePlan {
     hasRaftRow = parts.has(.raft) && context.observation.members.count > 1 && etcdRows != 1
     hasHub = !masters.isEmpty
     let podRowsOfSmallCard = parts.isMap ? 1 : 2
-    let leastPodRows = scale >= .medium ? 3 : podRowsOfSmallCard
+    let givesRowToAgents = parts.isOverview && scale == .medium && !worker.lower.isEmpty
+    let leastPodRows = scale >= .medium && !givesRowToAgents ? 3 : podRowsOfSmallCard
     let leastCellRows = scale >= .medium ? 6 : 3
     workerRows = arrangement.isCards ? worker.fixedRows + leastPodRows : leastCellRows
   }

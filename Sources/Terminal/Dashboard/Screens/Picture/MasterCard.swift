@@ -31,24 +31,40 @@ struct MasterCard {
   }
 
   private func title(width: Int, note: Box?) -> Box {
-    CardTitle(
+    let movedBadge = note == nil ? nil : badgeAfterName(width: width)
+    return CardTitle(
       name: node.name, picture: picture, isOff: !node.isPowered,
       isLit: notes.isLit(besides: plan.master.roles)
     )
-    .withPort(width: width) { columns in
+    .withPort(width: width, afterName: movedBadge) { columns in
       let zone = plan.zoneNote(of: node, picture)
-      guard let badge = notes.badge(columns: columns) else { return note ?? zone }
+      guard movedBadge == nil, let badge = notes.badge(columns: columns) else {
+        return note ?? zone
+      }
       guard let zone, zone.longestWidth + badge.longestWidth < columns else { return badge }
       return .row([zone.width(.fit), badge], gap: 1)
     }
+  }
+
+  /// On a wide card, the badge makes room for a note.
+  private func badgeAfterName(width: Int) -> Box? {
+    let columns = CardTitle.columnsAfterName(node.name, width: width)
+    return columns >= "FAULT".count ? notes.badge(columns: columns) : nil
   }
 
   // MARK: A master that runs
 
   private func poweredContent(width: Int) -> Box {
     let form = plan.master
-    let ownNotes = notes.all(besides: form.roles)
-    var boxes = [title(width: width, note: form.hasStatus ? nil : besideName(ownNotes))]
+    let agents = notes.components(besides: form.roles)
+    let ofMachine = notes.ofMachine
+    let isTitleFree =
+      !ofMachine.isEmpty
+      && (notes.badge(columns: width) == nil || badgeAfterName(width: width) != nil)
+    let inTitle = isTitleFree && cardWidth >= MasterForm.widthForPair ? ofMachine.first : nil
+    var boxes = [
+      title(width: width, note: form.hasStatus ? inTitle : besideName(agents + ofMachine))
+    ]
     var above: [ComponentBox?] = []
     for tier in form.tiers {
       switch tier {
@@ -59,10 +75,17 @@ struct MasterCard {
         boxes.append(row(of: components, roles: roles, height: height, width: width))
         above = height == 1 && roles.count == 2 && roles[1] == .controllerManager ? components : []
       case .status(let height):
-        boxes.append(status(ownNotes, below: above, width: width).height(.exactly(height)))
+        var rest = Array(ofMachine.dropFirst(inTitle == nil ? 0 : 1))
+        // Just below the scheduler and the controllers, a bare note would read as their state.
+        if !above.isEmpty { rest = inTitle == nil ? rest.prefix(1).map(asMachines) : [] }
+        boxes.append(status(agents + rest, below: above, width: width).height(.exactly(height)))
       }
     }
     return .column(boxes)
+  }
+
+  private func asMachines(_ note: Box) -> Box {
+    .row([picture.note(["node:"], .text).width(.fit), note], gap: 1)
   }
 
   /// Without a row for them, the user's pods or else the first note stand beside the name.
@@ -79,20 +102,7 @@ struct MasterCard {
   private func row(of components: [ComponentBox?], roles: [Process.Role], height: Int, width: Int)
     -> Box
   {
-    let touchesOthers = plan.scale < .medium || cardWidth < MasterForm.widthForPair
-    let isBetweenOthers = roles == [.apiServer] || roles == [.controllerManager]
-    // Boxes that touch differ in shade, so that each is seen as one.
-    let isCloudBelow = roles.last == .cloudControllerManager && plan.scale < .tall
-    var boxes = zip(components, roles).map { component, role -> Box in
-      let isQuiet =
-        switch role {
-        case .cloudControllerManager: isCloudBelow
-        case .containerRuntime: true
-        case .kubeProxy: plan.scale == .tall
-        default: isBetweenOthers && touchesOthers
-        }
-      return component?.box(rows: height, isQuiet: isQuiet) ?? .spacer
-    }
+    var boxes = components.map { $0?.box(rows: height) ?? .spacer }
     // The controllers have a shorter name to fall back on, and the scheduler has none.
     if plan.master.isCramped, roles.first == .scheduler {
       boxes[0] = boxes[0].width(.exactly(max(Process.Role.scheduler.shortName.count, width / 2)))

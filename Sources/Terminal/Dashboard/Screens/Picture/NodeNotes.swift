@@ -28,18 +28,21 @@ struct NodeNotes {
     if !node.isPowered { return picture.badge(["OFF"], alarm, columns: columns) }
     if isCutOff { return picture.badge(["CUT OFF", "CUT"], alarm, columns: columns) }
     if unseenFault != nil, !context.isPuzzling {
-      return picture.badge(["FAULT"], alarm, columns: columns)
+      return picture.badge(["FAULT", "!"], alarm, columns: columns)
     }
     guard context.criticalMachines.contains(node.name) else { return nil }
-    return picture.badge(["RISK"], picture.theme[.boxWaiting], columns: columns)
+    return picture.badge(["RISK"], picture.theme[.boxWaiting], columns: max(columns, "RISK".count))
   }
 
   /// The most important first.
   ///
   /// - Parameter drawn: the components that have a place of their own on the card.
   func all(besides drawn: [Process.Role]) -> [Box] {
-    components(besides: drawn)
-      + [wait, belief, ghosts, rules, verdict, fault, restarts, labels, shortage].compactMap(\.self)
+    components(besides: drawn) + ofMachine
+  }
+
+  var ofMachine: [Box] {
+    [wait, belief, ghosts, rules, verdict, fault, restarts, labels, shortage].compactMap(\.self)
   }
 
   /// Those that are worth more than the names of the node's pods.
@@ -49,7 +52,7 @@ struct NodeNotes {
 
   // MARK: The machine
 
-  private func components(besides drawn: [Process.Role]) -> [Box] {
+  func components(besides drawn: [Process.Role]) -> [Box] {
     guard node.isPowered, context.parts.isOverview else { return [] }
     if isBooting {
       return [picture.label(["machine boots", "booting", "boots"], picture.theme[.boxWaiting])]

@@ -35,7 +35,9 @@ final class PictureContext {
 
   var isAscii: Bool { theme.glyphs.alphabet == .ascii }
 
-  func has(_ part: PictureParts.Part) -> Bool { context.parts.has(part) }
+  func has(_ part: PictureParts.Part) -> Bool {
+    context.parts.has(part) && (part != .loadBalancer || context.cluster.hasLoadBalancer)
+  }
 
   func tag(_ part: PicturePart) -> Int {
     parts.append(part)

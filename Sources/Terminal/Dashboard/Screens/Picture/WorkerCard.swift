@@ -34,7 +34,7 @@ struct WorkerCard {
     let title = CardTitle(
       name: node.name, picture: picture, isOff: !node.isPowered,
       isLit: notes.isLit(besides: plan.worker.roles))
-    if let badge = notes.badge(columns: max(room, "OFF".count)) ?? notes.badge(columns: width / 2) {
+    if let badge = notes.badge(columns: max(room, "OFF".count)) {
       return title.followed(by: badge, width: width)
     }
     let heart =
@@ -49,7 +49,7 @@ struct WorkerCard {
   private func row(of roles: [Process.Role], height: Int) -> Box {
     let boxes = roles.map { role in
       ComponentBox(role, on: node.host, rows.wiring, picture)?.box(
-        rows: height, isQuiet: role != .kubelet)
+        rows: height)
         ?? .spacer
     }
     return Box.row(boxes, gap: 1).height(.exactly(height))
@@ -100,7 +100,8 @@ struct WorkerForm {
   init(_ scale: PictureScale, _ parts: PictureParts, cardWidth: Int) {
     upperRows = scale == .tall ? 3 : 1
     if parts.draws(.kubelet) { upper = [[.kubelet]] }
-    guard parts.drawsAgents(onWorker: true, at: scale) else { return }
+    let hasRoomInOverview = scale == .medium && cardWidth >= Self.widthForTwo
+    guard hasRoomInOverview || parts.drawsAgents(onWorker: true, at: scale) else { return }
     let others = [Process.Role.containerRuntime, .kubeProxy].filter(parts.draws)
     guard !others.isEmpty else { return }
     if scale < .medium, cardWidth >= Self.widthForThree {

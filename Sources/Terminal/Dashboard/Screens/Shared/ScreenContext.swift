@@ -53,6 +53,10 @@ final class ScreenContext {
   let tells: (Step) -> Bool
   /// The actor whose decisions a stage keeps open; empty for all.
   let decider: String
+  /// Nil until the story is over.
+  @Shared private(set) var ending: Ending?
+  /// What a lesson's scene has cost, once it has played.
+  let sceneEndings: [SceneEnding]
   let isBooting: Bool
   /// Whether a lesson's text leaves the view only a part of a short screen.
   let isUnderNarration: Bool
@@ -120,6 +124,9 @@ final class ScreenContext {
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts || other != nil ? nil : state.next
     decider = stage == nil ? "" : state.lesson?.scene.decider ?? ""
+    _ending = Shared(
+      wrappedValue: state.hidesForecasts || other != nil ? nil : state.session.ending)
+    sceneEndings = other == nil ? state.session.sceneEndings : []
     isQuizzing = state.isQuizzing
     isPuzzling = state.isPuzzling
     isInLesson = state.lesson != nil

@@ -1,0 +1,145 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import KubeAPI
+
+/// Measures an ending on a copy that replays a branch's history. It chooses the moments at which it
+/// looks by that history alone, so the pace, a rewind and a resume make no difference.
+struct EndingMeter: Sendable {
+  @Shared private var world: World
+  /// Those that the copy has yet to be given.
+  private var inputs: ArraySlice<Timeline.Recorded>
+  private var measured: Ending
+  private var ledger: PodLedger
+  /// The entrances that have served every request at some time. A new one has no users before that.
+  private var opened: Set<ObjectReference>
+  private var lastNewsAt: Tick
+  private var lastLookAt: Tick
+  private var isControlWhole: Bool = true
+  #if PlantedBugs
+    /// A planted bug: self-repair counts as up as soon as kubectl is.
+    var ignoresLeases: Bool = false
+  #else
+    private let ignoresLeases: Bool = false
+  #endif
+
+  /// The copy advances in short slices for a while after any record but a heartbeat.
+  private static let shortSlice: TimeSpan = .milliseconds(20)
+  private static let longSlice: TimeSpan = .milliseconds(200)
+  private static let aftermath: TimeSpan = .seconds(1)
+  /// A server begins to listen without any record, so the meter also looks at these intervals.
+  private static let looksWhileFailing: TimeSpan = .seconds(1)
+  private static let looksWhileWell: TimeSpan = .seconds(10)
+  private static let dnsService: ObjectKey = ObjectKey(namespace: "kube-system", name: "kube-dns")
+
+  /// - Parameter first: the input with which the story begins.
+  init(_ timeline: Timeline, fromInput first: Int) {
+    var past = timeline
+    past.rewind(toBeforeInput: first)
+    _world = Shared(wrappedValue: past.world)
+    inputs = timeline.inputs[first..<timeline.seen]
+    measured = Ending(cause: Ending.Cause(inputs), start: past.now)
+    ledger = PodLedger(before: past.world)
+    opened = Set(past.world.entranceReaches.filter { $0.percent > 0 }.map(\.target))
+    lastNewsAt = past.now
+    lastLookAt = past.now
+  }
+
+  var now: Tick { world.now }
+
+  var ending: Ending {
+    var ending = measured
+    ending.pods = ledger.pods
+    ending.waits = ledger.waits
+    return ending
+  }
+
+  /// Returns whether it has got there. That may lie beyond the timeline's present.
+  @discardableResult
+  mutating func run(to end: Tick, while hasTime: () -> Bool) -> Bool {
+    while world.now < end {
+      advance()
+      if !hasTime() { break }
+    }
+    return world.now >= end
+  }
+
+  private mutating func advance() {
+    let slice = world.now - lastNewsAt < Self.aftermath ? Self.shortSlice : Self.longSlice
+    let end = world.now + slice
+    let lastRecord = TraceID(world.trace.total)
+    var isNews = false
+    while !isNews, let next = inputs.first, next.at <= end {
+      inputs.removeFirst()
+      world.advance(to: next)
+      // The same world has accepted it before.
+      _ = try? world.applyAtomically(next.input)
+      isNews = next.input.isChange
+    }
+    if !isNews {
+      world.advance(to: end)
+      isNews = world.trace.after(lastRecord).contains { !$0.record.note.isRoutine }
+    }
+    if isNews { lastNewsAt = world.now }
+
+    let isFailing = measured.requests?.failures.lasts == true
+    let isDue =
+      isNews || world.now - lastLookAt >= (isFailing ? Self.looksWhileFailing : Self.looksWhileWell)
+    if isDue { lookAtApplication() }
+    if isDue || !isControlWhole { lookAtControlPlane() }
+  }
+
+  private mutating func lookAtControlPlane() {
+    let ability = ControlAbility(of: world)
+    let canRepair = ignoresLeases ? ability.writes != .fail : ability.canRepair
+    let now = world.now
+    measured.kubectl.note(isDown: ability.writes == .fail, at: now)
+    measured.unreliableKubectl.note(isDown: ability.writes != .succeed, at: now)
+    measured.selfRepair.note(isDown: !canRepair, at: now)
+    isControlWhole = ability.isWhole
+  }
+
+  private mutating func lookAtApplication() {
+    let now = world.now
+    lastLookAt = now
+    ledger.read(world)
+    let reaches = world.entranceReaches
+    guard !reaches.isEmpty else { return measured.requests = nil }
+    opened.formUnion(reaches.filter { $0.percent == 100 }.map(\.target))
+    func failedPercent(of reaches: [Reach]) -> Int { 100 - (reaches.map(\.percent).min() ?? 100) }
+    let failed = failedPercent(of: reaches.filter { opened.contains($0.target) })
+    var requests = measured.requests ?? Ending.Requests()
+    requests.failures.note(isDown: failed > 0, at: now)
+    requests.mostFailedPercent = max(requests.mostFailedPercent, failed)
+    requests.failingPercent = failedPercent(of: reaches)
+    measured.requests = requests
+    let lookups = world.object(.service, Self.dnsService).flatMap(world.reach(of:))
+    measured.dns.note(isDown: lookups?.percent == 0, at: now)
+  }
+}
+
+extension Ending {
+  /// What the inputs from one on have cost, up to a time. Nil unless one of them is a change.
+  package init?(of timeline: Timeline, fromInput first: Int = 0, until end: Tick) {
+    let story = timeline.inputs[..<timeline.seen].dropFirst(first)
+    guard let change = story.firstIndex(where: \.input.isChange) else { return nil }
+    var meter = EndingMeter(timeline, fromInput: change)
+    meter.run(to: max(end, meter.now + .microseconds(1))) { true }
+    self = meter.ending
+  }
+}
+
+extension Ending.Cause {
+  fileprivate init(_ story: ArraySlice<Timeline.Recorded>) {
+    let faults = story.compactMap(\.input.fault)
+    switch story.first?.input {
+    case .etcdRestore?: self = .restore
+    case .fail?: self = .faults(faults)
+    case .request?:
+      let words = story.first?.command?.words.prefix(2).prefix { $0.allSatisfy(\.isLetter) }
+      self = .change(command: words?.count == 2 ? words?.joined(separator: " ") : nil)
+    default: self = .change(command: nil)
+    }
+  }
+}
