@@ -225,10 +225,7 @@ public struct APIServer: Sendable {
       feedEnded(kind, error, into: &effects)
     case .kubeletResponse(let id, let node, let response):
       kubeletAnswered(id, node: node, response, time, into: &effects)
-    case .etcdDisconnected: disconnected("error reading from server: EOF", time, into: &effects)
-    case .etcdPingFailed:
-      let reason = "keepalive ping failed to receive ACK within timeout"
-      disconnected("rpc error: code = Unavailable desc = " + reason, time, into: &effects)
+    case .etcdDisconnected(let loss): disconnected(loss, time, into: &effects)
     case .etcdRefused(let id, let request): refused(id, request, time, into: &effects)
     case .timer(let timer): fire(timer, time, into: &effects)
     }

@@ -28,10 +28,8 @@ extension APIServer {
     case etcdWatch(WatchResponse)
     /// etcd ended the watch with this number.
     case etcdWatchCanceled(UInt64, EtcdError)
-    /// The connection to etcd was lost. The outcome of pending requests is unknown.
-    case etcdDisconnected
-    /// The same, because etcd did not answer a keep-alive ping.
-    case etcdPingFailed
+    /// The connection to an etcd member was lost.
+    indirect case etcdDisconnected(EtcdLoss)
     /// etcd refused the connection, so the request with this ID was never sent.
     indirect case etcdRefused(UInt64, EtcdRequest)
     /// A kubelet's answer for the call with this number.

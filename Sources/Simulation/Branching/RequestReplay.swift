@@ -187,9 +187,8 @@ package struct RequestReplay: Sendable {
     where from == server && cause == self.cause && isAwaited(body):
       begin(transaction: number, body, at: target)
     case .peer(let message): observe(message, to: target)
-    case .etcdEvent(.etcdResponse(let number, let response), _)
+    case .etcdEvent(.etcdResponse(let number, let response), _, let member)
     where target.id == server && number == transaction?.number:
-      let member = world.etcdProcess(world.etcd.endpoints[target.index])
       switch response {
       case .txn(let result):
         add(result.succeeded ? .applied(revision: result.revision) : .conflict, member)

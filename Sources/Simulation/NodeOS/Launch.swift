@@ -18,6 +18,8 @@ package struct Launch: Sendable {
   package var endpoint: Int?
   /// An API server's `--etcd-servers`, and the certificates that it has for them.
   package var etcd: (servers: String, authority: NodeCertificate?, own: NodeCertificate?)?
+  /// The processes of the members among those that it can use.
+  package var etcdMembers: [Int]?
   /// False for an API server whose `--client-ca-file` is not the cluster's authority.
   package var trustsClients: Bool = true
   package var encryption: Encryption?

@@ -216,7 +216,7 @@ struct Harness {
       default: return false
       }
     }
-    step(server, .etcdDisconnected)
+    step(server, .etcdDisconnected(EtcdLoss(.closed)))
   }
 
   /// The process `server` dies; nothing reaches it until it is revived.

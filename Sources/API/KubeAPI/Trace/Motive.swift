@@ -88,6 +88,8 @@ public final class Circumstances: Sendable {
     case etcdMember
     /// A leader for that member.
     case etcdLeader
+    /// One of the members that its API server uses in turn, although others work.
+    case oneOfEtcdMembers
     case loadBalancer
   }
 

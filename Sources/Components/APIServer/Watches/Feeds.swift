@@ -171,11 +171,13 @@ extension APIServer {
 
   /// Handles a lost etcd connection. Reads are retried, as the etcd client does. The outcome of
   /// pending writes is unknown.
-  mutating func disconnected(_ reason: String, _ time: HostTime, into effects: inout Effects) {
-    let lost = (asked.sortedKeys + feeds.sortedKeys).sorted().compactMap { id in
+  mutating func disconnected(_ loss: EtcdLoss, _ time: HostTime, into effects: inout Effects) {
+    let requests = loss.requests ?? asked.sortedKeys
+    let watches = loss.endsWatches ? feeds.sortedKeys : []
+    let lost = (requests + watches).sorted().compactMap { id in
       (asked.removeValue(forKey: id) ?? feeds.removeValue(forKey: id)).map { (id, $0) }
     }
-    let gone = EtcdError(.unavailable, reason)
+    let gone = EtcdError(.unavailable, loss.message)
     for (_, purpose) in lost {
       switch purpose {
       case .watch(let kind):

@@ -32,12 +32,8 @@ package struct EtcdCluster: Sendable {
   var raftArrivals: [Tick] = []
   /// When each member's process last probed its peers. Only its log depends on it.
   var peersProbedAt: LookupTable<ProcessID, Tick> = LookupTable()
-  /// The last arrivals between each API server and its member.
-  var serverArrivals: [(toEtcd: Tick, toServer: Tick)] = []
-  /// The member that each API server uses.
-  package var endpoints: [Int] = []
-  /// For each API server, whether its connection has died unnoticed.
-  var isSilent: [Bool] = []
+  /// Each API server's connections to its members.
+  var pools: [EtcdPool] = []
 
   mutating func decodeSnapshot(of restore: EtcdRestore) throws(BackendFile.Problem) -> BackendFile {
     if let last = lastDecoded, last.restore.snapshot == restore.snapshot,

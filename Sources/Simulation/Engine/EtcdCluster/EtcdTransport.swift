@@ -62,8 +62,9 @@ extension World {
       corruptRecord: etcd.disks[index].corruptRecord)
     stepMember(id, .start(contents), cause: cause)
     renumberEtcdDirectory(index)
-    for server in apiServers.indices where etcd.endpoints[server] == index {
-      etcd.serverArrivals[server] = (now, now)
+    for server in etcd.pools.indices {
+      guard let position = etcd.pools[server].position(of: id) else { continue }
+      etcd.pools[server].links[position].arrivals = (now, now)
     }
   }
 
@@ -79,7 +80,7 @@ extension World {
   }
 
   /// The token for a connection to a member. It encodes the API server and its incarnation.
-  private func token(_ server: ProcessID, _ incarnation: UInt32) -> UInt64 {
+  func token(_ server: ProcessID, _ incarnation: UInt32) -> UInt64 {
     UInt64(incarnation) << 32 | UInt64(server)
   }
 
@@ -245,37 +246,6 @@ extension World {
 
   // MARK: Clients
 
-  mutating func sendToEtcd(
-    _ server: ProcessID, _ number: UInt64, _ request: EtcdRequest, cause: TraceID
-  ) {
-    let serverIndex = processes[server].index
-    let incarnation = processes[server].incarnation
-    let member = etcdProcess(etcd.endpoints[serverIndex])
-    let here = processes[server].host
-    let there = processes[member].host
-    guard !etcd.isSilent[serverIndex] else { return }
-    guard hosts[there].isPowered, isOpen(here, there) else {
-      loseEtcd(serverIndex)
-      return
-    }
-    guard processes[member].isAlive else {
-      schedule(
-        .message(Message(.etcdEvent(.etcdRefused(number, request), revision: 0))), to: server,
-        at: now + network.transit(from: here, to: there, at: now) * 2, cause: cause)
-      moveEndpoint(serverIndex)
-      return
-    }
-    let at = max(
-      now + network.transit(from: here, to: there, at: now), etcd.serverArrivals[serverIndex].toEtcd
-    )
-    etcd.serverArrivals[serverIndex].toEtcd = at
-    let request = planted == nil ? request : withPlantedBug(request)
-    schedule(
-      .message(Message(.etcd(from: server, incarnation, number, request), at: now)), to: member,
-      at: at,
-      cause: cause)
-  }
-
   private mutating func answer(
     _ member: ProcessID, _ token: UInt64, _ number: UInt64, _ response: EtcdResponse,
     cause: TraceID
@@ -285,145 +255,5 @@ extension World {
         member, token, .response(request: number, response), cause: cause)
     }
     deliver(member, token, .etcdResponse(number, response), revision: 0, cause: cause)
-  }
-
-  /// Sends a member's response to the API server that `token` identifies, preserving order.
-  private mutating func deliver(
-    _ member: ProcessID, _ token: UInt64, _ event: APIServer.Event, revision: Int64,
-    cause: TraceID
-  ) {
-    let server = ProcessID(token & 0xFFFF_FFFF)
-    guard server < processes.count, processes[server].role == .apiServer,
-      UInt64(processes[server].incarnation) == token >> 32
-    else { return }
-    let index = processes[server].index
-    guard etcdProcess(etcd.endpoints[index]) == member else { return }
-    let here = processes[member].host
-    let there = processes[server].host
-    guard !etcd.isSilent[index] else { return }
-    guard hosts[there].isPowered, isOpen(here, there) else {
-      loseEtcd(index)
-      return
-    }
-    let at = max(
-      now + network.transit(from: here, to: there, at: now), etcd.serverArrivals[index].toServer)
-    etcd.serverArrivals[index].toServer = at
-    schedule(
-      .message(Message(.etcdEvent(event, revision: revision), at: now)), to: server, at: at,
-      cause: cause)
-  }
-
-  /// Breaks the client connections of an etcd process that died on a running host.
-  mutating func etcdProcessDied(_ id: ProcessID) {
-    switch processes[id].role {
-    case .etcd:
-      let index = processes[id].index
-      for server in apiServers.indices
-      where etcd.endpoints[server] == index && !etcd.isSilent[server] {
-        dropEtcd(server, after: loopback(on: processes[id].host))
-      }
-      dropEtcdClients(of: id)
-    case .apiServer:
-      let index = processes[id].index
-      let member = etcdProcess(etcd.endpoints[index])
-      guard processes[member].isAlive else { return }
-      send(
-        .etcdClientGone(token(id, processes[id].incarnation - 1)), to: member,
-        after: loopback(on: processes[id].host), cause: .none)
-    default: break
-    }
-  }
-
-  /// After a power or link change, breaks the connections of API servers that cannot reach their
-  /// member.
-  mutating func etcdServersReview() {
-    if spec.etcd == .external { wakeProbes() }
-    for index in apiServers.indices {
-      let here = processes[processes.apiServers[index]].host
-      let there = processes[etcdProcess(etcd.endpoints[index])].host
-      if !hosts[there].isPowered || !isOpen(here, there) { loseEtcd(index) }
-    }
-  }
-
-  /// Silently breaks an API server's connection to its member, in both directions. The server
-  /// reconnects once its keep-alive fails (10 s interval and 10 s timeout, as in kube-apiserver).
-  /// Messages in flight are dropped, so that no watch event can arrive after a lost one.
-  mutating func loseEtcd(_ index: Int) {
-    let server = processes.apiServers[index]
-    guard !etcd.isSilent[index], processes[server].isAlive else { return }
-    etcd.isSilent[index] = true
-    schedule(.message(Message(.etcdDisconnected)), to: server, at: now + .seconds(20), cause: .none)
-  }
-
-  /// Reconnects an API server that has noticed its broken connection. It switches to another member
-  /// if it knows one and the current one is unreachable.
-  mutating func reconnectEtcd(_ index: Int) {
-    let server = processes.apiServers[index]
-    let member = etcdProcess(etcd.endpoints[index])
-    let here = processes[server].host
-    let there = processes[member].host
-    let isReachable = hosts[there].isPowered && processes[member].isAlive && isOpen(here, there)
-    if !isReachable {
-      moveEndpoint(index)
-    } else if etcd.isSilent[index] {
-      // Close the member's end of the old connection too.
-      let at = max(
-        now + network.transit(from: here, to: there, at: now), etcd.serverArrivals[index].toEtcd)
-      etcd.serverArrivals[index].toEtcd = at
-      schedule(
-        .message(Message(.etcdClientGone(token(server, processes[server].incarnation)))),
-        to: member, at: at, cause: .none)
-    }
-    etcd.isSilent[index] = false
-  }
-
-  /// An API server pings etcd after 30 s of silence, and waits 10 s (storagebackend/factory).
-  private static let etcdPingDeadline: Span = .seconds(40)
-
-  /// The kernel still acknowledges packets for a paused member, so only a ping finds it out.
-  mutating func etcdPaused(_ member: ProcessID, cause: TraceID) {
-    for server in processes.apiServers
-    where etcd.endpoints[processes[server].index] == processes[member].index {
-      schedule(.control(.etcdPingDue), to: server, at: now + Self.etcdPingDeadline, cause: cause)
-    }
-  }
-
-  package func isConnectedToPausedEtcd(_ server: ProcessID) -> Bool {
-    let index = processes[server].index
-    guard processes[server].isRunning, !etcd.isSilent[index] else { return false }
-    return processes[etcdProcess(etcd.endpoints[index])].state == .paused
-  }
-
-  /// Closes the connection, and uses another member if the server knows one.
-  mutating func leavePausedEtcd(_ server: ProcessID, cause: TraceID) {
-    guard isConnectedToPausedEtcd(server) else { return }
-    let index = processes[server].index
-    etcd.isSilent[index] = true
-    reconnectEtcd(index)
-    moveEndpoint(index)
-    stepAPIServer(server, APIServer.Event.etcdPingFailed, cause: cause)
-  }
-
-  private mutating func dropEtcd(_ index: Int, after span: Span) {
-    let server = processes.apiServers[index]
-    guard processes[server].isAlive else { return }
-    moveEndpoint(index)
-    schedule(.message(Message(.etcdDisconnected)), to: server, at: now + span, cause: .none)
-  }
-
-  /// With external etcd, the client fails over to the next member that responds.
-  mutating func moveEndpoint(_ index: Int) {
-    guard spec.etcd == .external else { return }
-    let here = processes[processes.apiServers[index]].host
-    for offset in 1...etcd.members.count {
-      let next = (etcd.endpoints[index] + offset) % etcd.members.count
-      let process = etcdProcess(next)
-      let there = processes[process].host
-      guard hosts[there].isPowered, processes[process].isRunning, isOpen(here, there) else {
-        continue
-      }
-      etcd.endpoints[index] = next
-      return
-    }
   }
 }

@@ -54,7 +54,7 @@ extension World {
         lacksEtcd = store == nil
         guard let response: EtcdResponse = store?.response(to: query) else { continue }
         stepAPIServer(server.id, APIServer.Event.etcdResponse(number, response), cause: .none)
-      case .etcdDisconnected, .etcdEvent(.etcdRefused, _): lacksEtcd = true
+      case .etcdDisconnected, .etcdEvent(.etcdRefused, _, _): lacksEtcd = true
       case .etcd, .apiResponse, .watchEvents, .watchClosed: break
       default: deliver(delivery)
       }
@@ -64,13 +64,14 @@ extension World {
   }
 
   package func linearizableStore(through server: Process) -> MVCC.Store? {
-    let index: Int = etcd.endpoints[server.index]
-    let member: Process = processes[etcdProcess(index)]
-    guard server.isRunning, member.isRunning, !etcd.isSilent[server.index],
-      isOpen(server.host, member.host), etcd.launches[index].clusterID == etcd.clusterID,
-      let leader: HostID = quorumLeader, isOpen(member.host, leader)
-    else { return nil }
-    return store
+    guard server.isRunning, let leader: HostID = quorumLeader else { return nil }
+    let isServed = etcd.pools[server.index].links.contains { link in
+      let member = processes[link.member]
+      guard member.isRunning, link.state != .silent else { return false }
+      return etcd.launches[member.index].clusterID == etcd.clusterID
+        && isOpen(server.host, member.host) && isOpen(member.host, leader)
+    }
+    return isServed ? store : nil
   }
 
   /// The host of the etcd leader, if it reaches a majority of the voters.

@@ -18,14 +18,12 @@ extension World {
   static let etcdCheckTimeout: Span = .seconds(2)
   static let etcdCheckError: String = "error getting data from etcd: context deadline exceeded"
 
-  /// With stacked etcd, only the local member counts. With external etcd, any member will do.
+  /// Any member in its `--etcd-servers` will do.
   package func etcdAccess(of server: ProcessID) -> EtcdAvailability {
     let host = processes[server].host
-    let own = etcd.endpoints[processes[server].index]
-    let known: Range<Int> = spec.etcd == .external ? etcd.members.indices : own..<own + 1
     var access = EtcdAvailability.unreachable
-    for index in known where index < processes.etcd.count {
-      let member = processes.etcd[index]
+    for link in etcd.pools[processes[server].index].links {
+      let member = link.member
       guard processes[member].isRunning, isOpen(host, processes[member].host) else { continue }
       if servesLinearizableReads(member) { return .working }
       access = .leaderless
@@ -65,10 +63,16 @@ extension World {
     return isAPIServerLive(server.id) && apiServers[server.index].isReady
   }
 
-  func apiServerChecks(of server: Process, isReadiness: Bool) -> [HealthCheck] {
+  func apiServerChecks(of server: Process, isReadiness: Bool, askedAt: Tick?) -> [HealthCheck] {
     let hasEtcd = etcdAccess(of: server.id) == .working
+    let takesTurns = askedAt != nil && etcd.pools[server.index].hasChoice
+    let answers = takesTurns ? etcdAnswers(to: server) : []
+    // Each check has a client of its own, which the probes keep turning.
+    var turns = Draws(hardwareSeed, UInt64(server.id), (askedAt ?? now).microseconds)
     func etcdCheck(_ name: String) -> HealthCheck {
-      HealthCheck(name, error: hasEtcd ? nil : Self.etcdCheckError, after: Self.etcdCheckTimeout)
+      let isAnswered = answers.isEmpty || answers[Int(turns.next() % UInt64(answers.count))]
+      let error = hasEtcd && isAnswered ? nil : Self.etcdCheckError
+      return HealthCheck(name, error: error, after: Self.etcdCheckTimeout)
     }
     let isStarting = !apiServers[server.index].hasRunStartupHooks
     let hasNewHooks = version(of: server.id).minor >= Self.newHooksMinor

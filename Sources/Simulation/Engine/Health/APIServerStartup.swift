@@ -17,14 +17,13 @@ extension World {
   /// Runs a new API server if it can connect to etcd. Otherwise it tries again, or exits.
   mutating func startAPIServer(_ id: ProcessID, cause: TraceID) {
     let process = processes[id]
+    etcd.pools[process.index] = makeEtcdPool(for: id)
     guard etcdAccess(of: id) != .unreachable else { return awaitEtcd(process, cause: cause) }
     if !process.isRunning {
       setState(of: id, to: .running)
       processes[id].container?.isStalled = false
       containerChanged(id, cause: cause)
     }
-    etcd.isSilent[process.index] = false
-    if isConnectedToPausedEtcd(id) { moveEndpoint(process.index) }
     apiServers[process.index] = makeAPIServer(host: process.host, incarnation: process.incarnation)
     stepAPIServer(id, .started, cause: cause)
     schedule(.control(.startupHooksDue), to: id, at: now + Self.startupHookTimeout, cause: cause)
@@ -43,7 +42,7 @@ extension World {
   }
 
   private mutating func logFailedEtcdDial(of server: Process) {
-    guard let member = etcdMember(usedBy: server) else { return }
+    guard let member = etcdMembers(of: server).first else { return }
     let address = (member.host == server.host ? "127.0.0.1" : hosts[member.host].ip) + ":2379"
     let isRefused =
       !member.isAlive && hosts[member.host].isPowered && isOpen(server.host, member.host)
@@ -78,23 +77,18 @@ extension World {
 
   // MARK: Causes
 
-  private func etcdMember(usedBy server: Process) -> Process? {
-    let index = etcd.endpoints[server.index]
-    return processes.etcd.indices.contains(index) ? processes[processes.etcd[index]] : nil
-  }
-
   /// The record that best explains a failed check: the end of an API server's etcd member, or else
   /// the component's own start.
   func causeOfIllness(of process: Process) -> TraceID {
     guard process.role == .apiServer, etcdAccess(of: process.id) == .unreachable,
-      let member = etcdMember(usedBy: process), !member.isAlive
+      let member = etcdMembers(of: process).first, !member.isAlive
     else { return process.startedBy }
     return member.endedBy
   }
 
   func missingEtcdAnswer(to server: Process, for silence: Span) -> Basis.Absence {
-    let isOwnMember = spec.etcd == .stacked && etcdAccess(of: server.id) == .unreachable
-    let sender = isOwnMember ? "etcd@" + hosts[server.host].name : "etcd"
+    let lost = etcdAccess(of: server.id) == .unreachable ? onlyEtcdMember(of: server) : nil
+    let sender = lost.map { "etcd@" + hosts[$0.host].name } ?? "etcd"
     return Basis.Absence("an answer to a read", from: sender, silence: silence)
   }
 }

@@ -19,28 +19,32 @@ extension World {
   /// How long a new scheduler waits for its authentication ConfigMap before it serves HTTP.
   private static let authenticationLookupTimeout: Span = .seconds(60)
 
-  func health(of id: ProcessID, at url: RequestURL) -> HealthOutcome {
+  /// - Parameter askedAt: when a user's request arrived, which decides the etcd members that it meets.
+  ///   Nil for a periodic check, which acts only on failures in a row and so outlasts one member.
+  func health(of id: ProcessID, at url: RequestURL, askedAt: Tick? = nil) -> HealthOutcome {
     let process = processes[id]
     if process.container?.isStalled == true { return .silent }
     guard process.isListening else { return .refused }
     guard process.isRunning, !awaitsAuthenticationLookup(process) else { return .silent }
-    return .reply(healthReply(of: process, at: url))
+    return .reply(healthReply(of: process, at: url, askedAt: askedAt))
   }
 
   /// The answer of a process that has received the request.
-  func healthReply(of process: Process, at url: RequestURL) -> HealthReply {
+  func healthReply(of process: Process, at url: RequestURL, askedAt: Tick?) -> HealthReply {
     guard let name = url.segments.first, process.role.healthEndpoints.contains(name) else {
       return .notFound
     }
     if url.segments == ["health"] { return etcdHealthReply(of: process, at: url) }
-    let all = checks(of: process, at: name) + controllerChecks(of: process, at: url)
+    let all =
+      checks(of: process, at: name, askedAt: askedAt) + controllerChecks(of: process, at: url)
     guard let endpoint = HealthEndpoint(url, checks: all) else { return .notFound }
     return process.role == .etcd ? endpoint.etcdReply : endpoint.kubernetesReply
   }
 
-  private func checks(of process: Process, at endpoint: String) -> [HealthCheck] {
+  private func checks(of process: Process, at endpoint: String, askedAt: Tick?) -> [HealthCheck] {
     switch (process.role, endpoint) {
-    case (.apiServer, _): return apiServerChecks(of: process, isReadiness: endpoint == "readyz")
+    case (.apiServer, _):
+      return apiServerChecks(of: process, isReadiness: endpoint == "readyz", askedAt: askedAt)
     case (.etcd, "livez"): return [HealthCheck("serializable_read")]
     case (.etcd, "readyz"): return etcdReadinessChecks(of: process)
     case (.etcd, _): return []

@@ -15,11 +15,13 @@ extension World {
   /// Gives an API server the results of the checks that a request asks for. Returns how long they
   /// take, which is no time at all if the server will refuse the request.
   @discardableResult
-  mutating func runHealthChecks(for request: APIRequest, on id: ProcessID) -> Span {
+  mutating func runHealthChecks(for request: APIRequest, on id: ProcessID, askedAt: Tick? = nil)
+    -> Span
+  {
     let server = processes[id]
     var delay = Span.zero
     if let url = request.healthURL {
-      let reply = healthReply(of: server, at: url)
+      let reply = healthReply(of: server, at: url, askedAt: askedAt ?? now)
       apiServers[server.index].healthReply = APIStatus(
         code: reply.status, reason: .unknown, message: reply.body)
       delay = reply.delay
@@ -73,7 +75,7 @@ extension World {
     guard let path, let url = try? RequestURL(path), url.isHealthCheck || url.segments == ["health"]
     else { return nil }
     var reply = HealthReply(body: "", delay: Self.endlessWait)
-    if case .reply(let given) = health(of: id, at: url) { reply = given }
+    if case .reply(let given) = health(of: id, at: url, askedAt: now) { reply = given }
     var page = Page(status: reply.status, body: reply.body)
     page.type = "text/plain; charset=utf-8"
     page.latency = reply.delay

@@ -246,7 +246,9 @@ extension World {
     case .probe(let kind): runProbe(kind, of: id)
     case .gracePeriodOver: kill(id, cause: cause)
     case .dialEtcd: if processes[id].state == .starting { startAPIServer(id, cause: cause) }
-    case .etcdPingDue: leavePausedEtcd(id, cause: cause)
+    case .etcdPingDue(let member):
+      guard isConnected(id, toPaused: ProcessID(member)) else { return }
+      leaveEtcd(ProcessID(member), of: id, .pingFailed, cause: cause)
     case .startupHooksDue: checkStartupHooks(of: id)
     case .turnCheck: checkTurn()
     }

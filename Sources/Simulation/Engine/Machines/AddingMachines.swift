@@ -70,9 +70,8 @@ extension World {
       monitor.addMember()
     case .apiServer:
       processes.apiServers.append(id)
-      etcd.endpoints.append(processes[id].index % etcd.members.count)
-      etcd.serverArrivals.append((now, now))
-      etcd.isSilent.append(false)
+      let pool = makeEtcdPool(for: id)
+      etcd.pools.append(pool)
       loadBalancer.backends.append(LoadBalancer.Backend(server: id))
     default: break
     }

@@ -87,9 +87,7 @@ extension World {
         loadBalancer.backends[backend].isProbing = false
       }
       apiServers.remove(at: index)
-      etcd.endpoints.remove(at: index)
-      etcd.serverArrivals.remove(at: index)
-      etcd.isSilent.remove(at: index)
+      etcd.pools.remove(at: index)
       processes.apiServers.remove(at: index)
       renumber(processes.apiServers, without: id)
     case .etcd:
@@ -97,7 +95,6 @@ extension World {
       etcd.members.remove(at: index)
       etcd.disks.remove(at: index)
       etcd.launches.remove(at: index)
-      etcd.endpoints = etcd.endpoints.map { $0 > index ? $0 - 1 : $0 }
       monitor.removeMember(index)
       processes.etcd.remove(at: index)
       renumber(processes.etcd, without: id)

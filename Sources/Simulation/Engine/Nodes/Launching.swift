@@ -108,35 +108,32 @@ extension World {
   private func reachEtcd(from host: HostID, _ launch: inout Launch) throws(LaunchFailure) {
     guard let (servers, authority, own) = launch.etcd else { return }
     let urls = servers.split(separator: ",").map { EtcdURL(String($0)) }
-    let member = urls.lazy.compactMap { url in
+    let members = urls.compactMap { url in
       processes.etcd.first {
         let place = hosts[processes[$0].host]
         return url.port == "2379"
           && ([place.name, place.ip].contains(url.host) || url.isLoopback && place.id == host)
       }
-    }.first
-    let (time, handshake) = (wallClock(of: host), "authentication handshake failed: ")
-    var problem: String?
-    if let member {
-      let isOwnKnown = machineChanges.authorities.authority("etcd-ca", hasSigned: own)
-      if !machineChanges.authorities.isAuthority("etcd-ca", authority) {
-        problem =
-          handshake
-          + "tls: failed to verify certificate: x509: certificate signed by unknown authority"
-      } else if let error = certificateError(of: member, seenFrom: host), processes[member].isAlive
-      {
-        problem = handshake + error
-      } else if !isOwnKnown || own?.isValid(at: time) == false {
-        problem =
-          handshake
-          + "remote error: tls: \(isOwnKnown ? "expired" : "bad") certificate"
-      } else if spec.etcd == .stacked, processes[member].host != host {
-        launch.unsimulated.append("--etcd-servers on other machines; the local member is used")
+    }.unique
+    func handshakeError(with member: ProcessID) -> String? {
+      guard machineChanges.authorities.isAuthority("etcd-ca", authority) else {
+        return "tls: failed to verify certificate: x509: certificate signed by unknown authority"
       }
-    } else {
-      problem = "Error while dialing: " + dialError(to: urls.first ?? EtcdURL(""), port: "2379")
+      if let error = certificateError(of: member, seenFrom: host), processes[member].isAlive {
+        return error
+      }
+      let isOwnKnown = machineChanges.authorities.authority("etcd-ca", hasSigned: own)
+      guard !isOwnKnown || own?.isValid(at: wallClock(of: host)) == false else { return nil }
+      return "remote error: tls: \(isOwnKnown ? "expired" : "bad") certificate"
     }
-    guard let problem else { return }
+    let usable = members.filter { handshakeError(with: $0) == nil }
+    guard usable.isEmpty else {
+      launch.etcdMembers = usable
+      return
+    }
+    let problem =
+      members.first.flatMap(handshakeError).map { "authentication handshake failed: " + $0 }
+      ?? "Error while dialing: " + dialError(to: urls.first ?? EtcdURL(""), port: "2379")
     launch.remarks.append(Self.etcdDialWarning(servers, problem))
     throw LaunchFailure(Self.etcdDialFailure, code: 255, .stalls(Self.etcdDialTimeout))
   }

@@ -1,3 +1,4 @@
+import Basics
 import KubeAPI
 
 /// Finds what a component needed and did not have, at the moment that its failure is recorded.
@@ -42,9 +43,12 @@ enum FailedDependency {
     case .unreachable: return .etcdMember
     case .leaderless: return .etcdLeader
     case .working:
-      // With external etcd, it takes a while to give up on a member that has fallen silent.
-      let member = world.processes[world.etcdProcess(world.etcd.endpoints[server.index])]
-      return member.isRunning && world.isOpen(server.host, member.host) ? nil : .etcdMember
+      let pool = world.etcd.pools[server.index]
+      // A deadline can pass shortly after the server has given up on the member.
+      let hasJustStalled =
+        pool.stalledUntil.map { world.now - $0 < World.etcdAcknowledgementTimeout } ?? false
+      guard hasJustStalled || world.etcdAnswers(to: server).contains(false) else { return nil }
+      return pool.hasChoice ? .oneOfEtcdMembers : .etcdMember
     }
   }
 }

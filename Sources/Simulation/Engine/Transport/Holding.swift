@@ -83,11 +83,11 @@ extension World {
       note(.connectionReset, delivery)
       _ = take(from: .client(connection, isToServer: isToServer), where: { $0 >= id })
       reset(connection, reason: "read: connection reset by peer")
-    case .etcd(let server, _):
+    case .etcd(let server, let member, _):
       note(.connectionReset, delivery)
-      _ = take(from: .etcd(server: server, isToServer: true), where: { $0 >= id })
-      _ = take(from: .etcd(server: server, isToServer: false), where: { $0 >= id })
-      loseEtcd(server)
+      _ = take(from: .etcd(server: server, member: member, isToServer: true), where: { $0 >= id })
+      _ = take(from: .etcd(server: server, member: member, isToServer: false), where: { $0 >= id })
+      loseEtcd(member, of: server)
     case nil:
       guard canBeLost(delivery) else {
         throw FaultProblem(message: "a call within a host can't get lost")
@@ -101,8 +101,7 @@ extension World {
 
   private enum Stream: Equatable {
     case client(ConnectionID, isToServer: Bool)
-    /// Between the API server with this index and its etcd member.
-    case etcd(server: Int, isToServer: Bool)
+    case etcd(server: ProcessID, member: ProcessID, isToServer: Bool)
   }
 
   private func stream(of delivery: Delivery) -> Stream? {
@@ -112,9 +111,9 @@ extension World {
     case .apiResponse(let id, _, _), .watchEvents(let id, _, _), .watchClosed(let id, _, _):
       return .client(id, isToServer: false)
     case .etcd(let server, _, _, _):
-      return .etcd(server: processes[server].index, isToServer: false)
-    case .etcdEvent:
-      return .etcd(server: processes[ProcessID(delivery.target)].index, isToServer: true)
+      return .etcd(server: server, member: ProcessID(delivery.target), isToServer: false)
+    case .etcdEvent(_, _, let member):
+      return .etcd(server: ProcessID(delivery.target), member: member, isToServer: true)
     default: return nil
     }
   }

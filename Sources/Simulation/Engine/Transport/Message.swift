@@ -35,8 +35,9 @@ extension World {
       /// A request to etcd from one incarnation of an API server.
       case etcd(from: ProcessID, UInt32, UInt64, EtcdRequest)
       /// A response or watch events from etcd. The revision identifies the write that caused them.
-      case etcdEvent(APIServer.Event, revision: Int64)
-      case etcdDisconnected
+      case etcdEvent(APIServer.Event, revision: Int64, from: ProcessID)
+      /// An API server notices the end of its connection to this member.
+      case etcdDisconnected(ProcessID, EtcdLoss.Reason)
       case etcdClientGone(UInt64)
       /// A request from an external etcd client, identified by its connection token.
       case etcdOutside(UInt64, UInt64, EtcdRequest)

@@ -64,10 +64,9 @@ extension World {
       var view = words(request)
       view.from = from
       return view
-    case .etcdEvent(let event, let revision):
+    case .etcdEvent(let event, let revision, let member):
       var view = words(event, revision)
-      view.from =
-        processes.etcd.isEmpty ? nil : etcdProcess(etcd.endpoints[processes[target].index])
+      view.from = member
       return view
     case .etcdOutside(_, _, let request):
       var view = words(request)

@@ -51,10 +51,8 @@ extension World {
     processes.proxies = processIDs(.kubeProxy)
     loadBalancer = LoadBalancer(servers: processes.apiServers)
     etcd.raftArrivals = Array(repeating: .zero, count: etcd.members.count * etcd.members.count)
-    etcd.serverArrivals = Array(repeating: (.zero, .zero), count: apiServers.count)
     monitor.prepare(members: etcd.members.count)
-    etcd.isSilent = Array(repeating: false, count: apiServers.count)
-    etcd.endpoints = apiServers.indices.map { $0 % max(1, etcd.members.count) }
+    etcd.pools = processes.apiServers.map { makeEtcdPool(for: $0) }
   }
 
   /// `10.<block>.x.y` counted from 1 up.

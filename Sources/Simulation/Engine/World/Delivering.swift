@@ -254,7 +254,7 @@ extension World {
         }
         event = .request(connection, request, body)
       case .checked(let connection, let request, let body, let errors):
-        runHealthChecks(for: body, on: id)
+        runHealthChecks(for: body, on: id, askedAt: message.sentAt)
         // The components were asked when the request arrived.
         apiServers[processes[id].index].componentErrors = errors
         event = .request(connection, request, body)
@@ -264,16 +264,17 @@ extension World {
       case .kubeletReply(let call, let node, let response):
         event = .kubeletResponse(call, node: node, response)
       case .connectionClosed(let connection): event = .connectionClosed(connection)
-      case .etcdEvent(let inner, let revision):
-        event = inner
+      case .etcdEvent(let inner, let revision, let member):
+        let index = processes[id].index
+        guard let seen = etcd.pools[index].receive(inner, from: member) else { return }
+        event = seen
         if revision > 0 {
           cause =
             causeOf(revision: revision)
             ?? TraceID(writeOf: revision, otherwise: settled(cause))
         }
-      case .etcdDisconnected:
-        reconnectEtcd(processes[id].index)
-        event = .etcdDisconnected
+      case .etcdDisconnected(let member, let reason):
+        return leaveEtcd(member, of: id, reason, cause: cause)
       default: return
       }
     case .diskDone, .control: return

@@ -70,8 +70,8 @@ package enum Control: Sendable {
   case dialEtcd
   /// An API server gives up unless it has read from etcd since its start.
   case startupHooksDue
-  /// An API server's ping to its etcd member fails, if that member is paused.
-  case etcdPingDue
+  /// An API server's ping to this etcd member fails, if the member is paused.
+  case etcdPingDue(Int32)
   /// etcd looks into a data directory that has been removed.
   case etcdPurge
   /// The engine looks whether the turn has ended, and who gets the next.

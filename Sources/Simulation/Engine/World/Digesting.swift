@@ -22,7 +22,7 @@ extension World {
       digest.combine(UInt64(process.state.rawValue))
       digest.combine(UInt64(process.incarnation))
     }
-    for isSilent in etcd.isSilent { digest.combine(isSilent) }
+    for pool in etcd.pools { pool.digest(into: &digest) }
     for member in etcd.members { member.digest(into: &digest) }
     for server in apiServers { server.digest(into: &digest) }
     for scheduler in schedulers { scheduler.digest(into: &digest) }

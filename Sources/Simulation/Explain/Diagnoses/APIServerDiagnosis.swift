@@ -7,7 +7,7 @@ struct APIServerDiagnosis {
 
   init(_ world: World) { self.world = world }
 
-  /// `/readyz` fails while etcd does not respond. With stacked etcd, only the local member counts.
+  /// `/readyz` fails while none of the members in `--etcd-servers` responds.
   func whyServerNotReady(_ place: String) -> WhyNot {
     var chain = RequirementChain("why is kube-apiserver on \(place) not ready?")
     guard let host = world.host(named: place), let server = world.process(.apiServer, on: host.id)
@@ -25,15 +25,11 @@ struct APIServerDiagnosis {
       return chain.answer(ProcessDiagnosis(world).recovery(of: server))
     }
 
-    let isStacked = world.spec.etcd == .stacked
-    let members =
-      (isStacked
-      ? [world.processes.etcd[world.etcd.endpoints[server.index]]] : world.processes.etcd)
-      .map { world.processes[$0] }
+    let members = world.etcdMembers(of: server)
     let reached = members.filter {
       $0.isRunning && world.hosts[$0.host].isPowered && world.isOpen(host.id, $0.host)
     }
-    let onlyMember = isStacked ? world.name(of: members[0].id) : nil
+    let onlyMember = world.onlyEtcdMember(of: server).map { world.name(of: $0.id) }
     chain.require(
       !reached.isEmpty, "it reaches etcd", else: .server(.cannotReachEtcd(member: onlyMember)),
       members.map(ProcessDiagnosis(world).state))

@@ -39,13 +39,12 @@ struct FaultSearch {
     suppressors(of: process, from: world.now, to: world.now)
   }
 
-  /// The processes that a master's component depends on exclusively: the local API server and, with
-  /// stacked etcd, the local member. Empty for clients of the load balancer.
+  /// The processes that a master's component depends on exclusively: the local API server, and its
+  /// etcd member if it has only one. Empty for clients of the load balancer.
   func localPath(of process: Process) -> [Process] {
     guard let server = world.localServer(of: process.id) else { return [] }
-    let member = world.processes.etcd[world.etcd.endpoints[world.processes[server].index]]
-    return world.spec.etcd == .stacked
-      ? [world.processes[server], world.processes[member]] : [world.processes[server]]
+    let member = world.onlyEtcdMember(of: world.processes[server])
+    return [world.processes[server], member].compactMap { $0 }
   }
 
   /// The faults that could have kept a process silent since it was last heard. The earliest one

@@ -246,8 +246,8 @@ extension World {
       case .gracePeriodOver:
         return make(.timer, .start, "is killed and started again: it has failed its probe")
       case .dialEtcd: return make(.timer, .retry, "tries again to connect to etcd")
-      case .etcdPingDue:
-        guard isConnectedToPausedEtcd(id) else { return nil }
+      case .etcdPingDue(let member):
+        guard isConnected(id, toPaused: ProcessID(member)) else { return nil }
         return make(.timer, .connection, "closes its unresponsive connection to etcd")
       case .startupHooksDue:
         guard !apiServers[processes[id].index].hasRunStartupHooks else { return nil }

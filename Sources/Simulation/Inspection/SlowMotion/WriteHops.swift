@@ -225,8 +225,12 @@ struct WriteHops {
       return Hop(.balancer, "reaches no API server", [sentence], by: balancer?.id, in: world)
         .failing()
     }
-    let member = world.etcdProcess(world.etcd.endpoints[world.processes[server].index])
-    guard world.processes[member].isRunning else {
+    let members = world.etcdMembers(of: world.processes[server])
+    if members.count > 1, world.etcdAccess(of: server) == .working {
+      let sentence = "It stops at the API server: the etcd member whose turn it is does not answer."
+      return Hop(.forwarding, "does not answer", [sentence], by: server, in: world).failing()
+    }
+    guard let member = members.first(where: \.isRunning)?.id else {
       let sentence = "It stops at the API server: its etcd does not run."
       return Hop(.forwarding, "does not answer", [sentence], by: server, in: world).failing()
     }

@@ -8,6 +8,7 @@ extension Circumstances.Dependency {
     case .apiServer: "its own API server is down"
     case .etcdMember: "its API server's etcd member does not answer"
     case .etcdLeader: "its API server's etcd member has no leader"
+    case .oneOfEtcdMembers: "its API server sent the renewals to a silent etcd member"
     case .loadBalancer: "it cannot reach the load balancer"
     }
   }
@@ -19,6 +20,7 @@ extension Circumstances.Dependency {
     case .apiServer: use + "which is down"
     case .etcdMember: use + "which gets no answer from etcd"
     case .etcdLeader: use + "whose etcd member has no leader"
+    case .oneOfEtcdMembers: use + "which sends some requests to a silent etcd member"
     // The picture shows that.
     case .loadBalancer: nil
     }
@@ -29,7 +31,7 @@ extension Circumstances.Dependency {
     switch self {
     case .etcdMember: "gets no answer from etcd"
     case .etcdLeader: "reaches no etcd leader"
-    case .apiServer, .loadBalancer: nil
+    case .apiServer, .oneOfEtcdMembers, .loadBalancer: nil
     }
   }
 }
