@@ -6,6 +6,11 @@ public protocol EtcdMachine {
   var name: String { get }
   func bytes(of file: String) throws(FaultProblem) -> [UInt8]
   func save(_ snapshot: [UInt8], to file: String) throws(FaultProblem)
+  func address(of host: String) -> String?
+  /// Throws unless the directory is empty or absent, and the snapshot exists.
+  func checkRestore(of file: String, into directory: String) throws(FaultProblem)
+  /// etcdutl copies a snapshot before it checks the hash, and leaves that copy behind.
+  func leaveFailedRestore(in directory: String)
   /// Writes the data directory of one member of a restored cluster.
   func write(
     _ directory: String, for member: UInt64, of cluster: RestoredCluster, from: EtcdRestore)

@@ -9,7 +9,7 @@ struct EtcdctlArguments: Sendable {
   /// The command's standard input, given after `<<<` or by the caller.
   var input: String?
   var files: FileScope = FileScope()
-  private var flags: [(name: String, value: String)] = []
+  private(set) var flags: [(name: String, value: String)] = []
 
   /// The etcdctl and etcdutl flags that take a value, plus `--events` and `--for`, which end a
   /// watch in non-interactive use.
@@ -21,7 +21,7 @@ struct EtcdctlArguments: Sendable {
     "initial-cluster-token", "initial-advertise-peer-urls", "data-dir", "wal-dir",
     "initial-cluster-state", "listen-client-urls", "listen-peer-urls", "listen-metrics-urls",
     "advertise-client-urls", "cert-file", "key-file", "trusted-ca-file", "peer-cert-file",
-    "peer-key-file", "peer-trusted-ca-file",
+    "peer-key-file", "peer-trusted-ca-file", "initial-memory-map-size",
   ]
   private static let switches: [String] = [
     "prefix", "from-key", "keys-only", "count-only", "print-value-only", "prev-kv", "cluster",

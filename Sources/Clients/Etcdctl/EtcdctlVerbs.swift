@@ -44,7 +44,9 @@ enum EtcdctlVerbs {
       let words = [command, sub ?? ""].filter { !$0.isEmpty }
       return HelpVerb(program: program, words: words)
     }
-    return program == "etcdutl" ? etcdutl(command, sub) : etcdctl(command, sub)
+    guard program == "etcdutl" else { return etcdctl(command, sub) }
+    try EtcdutlFlags.check(flags, of: sub.isEmpty ? command : sub)
+    return etcdutl(command, sub)
   }
 
   /// The subcommand; nil if it is missing, and empty if `command` has no subcommands.
@@ -61,7 +63,7 @@ enum EtcdctlVerbs {
     {
       throw EtcdctlProblem(
         "unknown command \"\(word)\" for \"etcdctl snapshot\"; etcd 3.6 moved it to etcdutl:\n"
-          + "  etcdutl snapshot \(flags.words.joined(separator: " "))", code: 1)
+          + "  " + EtcdutlFlags.line(replacing: flags, of: word), code: 1)
     }
     return try take(&flags, names, program + " " + command)
   }

@@ -125,8 +125,12 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
     guard (bump > 0) == arguments.isSet("mark-compacted") else {
       throw EtcdctlProblem("--mark-compacted required if --revision-bump > 0")
     }
+    _ = try arguments.integer("initial-memory-map-size")
+    let given = try Self.checkedCluster(io).members
+    do { try io.shell?.checkRestore(of: arguments.words[0], into: arguments.dataDirectory) } catch {
+      throw EtcdctlProblem(error.message, code: 1)
+    }
     let bytes = try io.bytes(of: arguments.words[0])
-    let given: [(name: String, peerURLs: [String])] = try Self.cluster(arguments, io)
     // Runbooks choose names such as `m1`; the peer URL then says which host is meant.
     func hostName(of name: String) -> String {
       guard io.shell == nil, !io.members.contains(name) else { return name }
@@ -143,6 +147,7 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
         snapshot: bytes, skipHashCheck: arguments.isSet("skip-hash-check"), box: StoredObject.box)
       restored = try RestoredCluster(file, cluster: cluster, token: token, bump: bump)
     } catch {
+      io.shell?.leaveFailedRestore(in: arguments.dataDirectory)
       throw EtcdctlProblem(error.description, code: 1)
     }
     if io.hasKubernetes { try Self.checkObjects(in: restored.state.store, &io) }
@@ -153,14 +158,6 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
     }
     let hosts = arguments["name"].map { [hostName(of: $0)] } ?? cluster.map(\.name)
     for host in hosts {
-      if let url = arguments["initial-advertise-peer-urls"],
-        let own = cluster.first(where: { $0.name == host }),
-        own.peerURLs.joined(separator: ",") != url
-      {
-        throw EtcdctlProblem(
-          "--initial-cluster has \(host)=\(own.peerURLs.joined(separator: ",")) but missing from "
-            + "--initial-advertise-peer-urls=\(url)", code: 1)
-      }
       io.inputs.append(
         .etcdRestore(
           EtcdRestore(
@@ -173,28 +170,14 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
     io.end()
   }
 
-  /// etcdutl's default member.
-  private static let local: (name: String, peerURLs: [String]) = (
-    "default", ["http://localhost:2380"]
-  )
-
   private static func write(
     _ restored: RestoredCluster, from restore: EtcdRestore, on shell: any EtcdMachine,
     _ io: inout EtcdctlIO
   ) throws(EtcdctlProblem) {
-    let name = io.arguments["name"] ?? local.name
-    guard let own = restored.members.first(where: { $0.name == name }) else {
-      throw EtcdctlProblem(
-        "couldn't find local name \"\(name)\" in the initial cluster configuration", code: 1)
+    guard let own = restored.members.first(where: { $0.name == io.arguments.memberName }) else {
+      preconditionFailure("the initial cluster was checked for the member")
     }
-    let urls = own.peerURLs.joined(separator: ",")
-    let advertised = io.arguments["initial-advertise-peer-urls"] ?? local.peerURLs[0]
-    guard urls == advertised else {
-      throw EtcdctlProblem(
-        "--initial-cluster has \(name)=\(urls) but missing from --initial-advertise-peer-urls=\(advertised)",
-        code: 1)
-    }
-    let directory = io.arguments["data-dir"].flatMap { $0.isEmpty ? nil : $0 } ?? name + ".etcd"
+    let directory = io.arguments.dataDirectory
     do { try shell.write(directory, for: own.id, of: restored, from: restore) } catch {
       throw EtcdctlProblem(error.message, code: 1)
     }
@@ -235,25 +218,32 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
 
   private static let namedKeys: Int = 20
 
-  /// Parses `--initial-cluster a=https://a:2380,b=…`. Defaults to all members of the cluster.
-  private static func cluster(
-    _ arguments: EtcdctlArguments, _ io: EtcdctlIO
-  ) throws(EtcdctlProblem) -> [(name: String, peerURLs: [String])] {
-    guard let text = arguments["initial-cluster"] else {
-      return io.shell == nil ? io.initialCluster : [local]
-    }
-    var cluster: [(name: String, peerURLs: [String])] = []
-    for part in text.split(separator: ",") {
-      let pair = part.split(separator: "=", maxSplits: 1).map(String.init)
-      guard pair.count == 2, !pair[1].isEmpty else {
-        throw EtcdctlProblem("empty URL given for \"\(pair.first ?? "")\"", code: 1)
-      }
-      if let known = cluster.firstIndex(where: { $0.name == pair[0] }) {
-        cluster[known].peerURLs.append(pair[1])
-      } else {
-        cluster.append((pair[0], [pair[1]]))
+  /// Outside a machine's shell, the flags default to the running cluster's own values.
+  private static func checkedCluster(_ io: EtcdctlIO) throws(EtcdctlProblem) -> InitialCluster {
+    let arguments = io.arguments
+    let given = arguments["initial-advertise-peer-urls"]
+    let advertised = try InitialCluster.urls(given ?? InitialCluster.defaultURL)
+    let local = (InitialCluster.defaultName, [InitialCluster.defaultURL])
+    var cluster = InitialCluster(io.shell == nil ? io.initialCluster : [local])
+    if let text = arguments["initial-cluster"] { cluster = try InitialCluster(parsing: text) }
+    if let shell = io.shell {
+      try cluster.check(arguments.memberName, advertises: advertised, lookUp: shell.address)
+    } else if given != nil {
+      for name in arguments["name"].map({ [$0] }) ?? cluster.members.map(\.name) {
+        try cluster.check(name, advertises: advertised) { host in
+          io.members.firstIndex(of: host).flatMap { io.addresses[$0] }
+        }
       }
     }
+    try cluster.checkForDuplicates()
     return cluster
+  }
+}
+
+extension EtcdctlArguments {
+  fileprivate var memberName: String { self["name"] ?? InitialCluster.defaultName }
+
+  fileprivate var dataDirectory: String {
+    self["data-dir"].flatMap { $0.isEmpty ? nil : $0 } ?? memberName + ".etcd"
   }
 }

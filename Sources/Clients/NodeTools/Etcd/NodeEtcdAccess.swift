@@ -97,15 +97,40 @@ extension NodeEtcdAccess: EtcdMachine {
     try held.world.saveEtcdSnapshot(snapshot, to: path, on: host)
   }
 
+  func address(of name: String) -> String? {
+    let listed = (held.world[filesOf: host]["/etc/hosts"] ?? "").lines.map {
+      $0.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init)
+    }
+    return machine(at: name)?.ip ?? listed.first { $0.dropFirst().contains(name) }?.first
+  }
+
+  func checkRestore(of file: String, into directory: String) throws(FaultProblem) {
+    let (path, files) = (resolve(directory), held.world[filesOf: host])
+    guard files[path] == nil, !files.hasEntries(below: path) else {
+      throw FaultProblem(message: "data-dir \"\(directory)\" not empty or could not be read")
+    }
+    guard files.exists(resolve(file)) else {
+      throw FaultProblem(message: "open \(file): no such file or directory")
+    }
+    let parents = sequence(first: path) { $0 == "/" ? nil : NodeFiles.resolve("..", in: $0) }
+    if let obstacle = parents.first(where: { files[$0] != nil }) {
+      throw FaultProblem(message: "mkdir \(obstacle): not a directory")
+    }
+  }
+
+  func leaveFailedRestore(in directory: String) {
+    // The workstation's files may be the user's own.
+    guard host != held.world.workstation else { return }
+    let time = held.world.wallClock(of: host)
+    held.world[filesOf: host].write("", to: resolve(directory) + "/member/snap/db", at: time)
+  }
+
   func write(
     _ directory: String, for member: UInt64, of cluster: RestoredCluster, from restore: EtcdRestore
   )
     throws(FaultProblem)
   {
-    let (path, files) = (resolve(directory), held.world[filesOf: host])
-    guard files[path] == nil, files.files(below: path).isEmpty else {
-      throw FaultProblem(message: "data-dir \"\(directory)\" not empty or could not be read")
-    }
+    let path = resolve(directory)
     try held.world.writeEtcdDirectory(path, for: member, of: cluster, from: restore, on: host)
     held.world.record(action: .restoresSnapshot(path: path), on: host)
   }

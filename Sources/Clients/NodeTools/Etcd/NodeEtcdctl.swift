@@ -61,7 +61,8 @@ struct NodeEtcdctl: NodeProgram {
     let isInEnvironment =
       io.call.words[0] == "etcdctl" && io.call.variables["ETCDCTL_ENDPOINTS"]?.isEmpty == false
     let hasEndpoints = isInEnvironment || typed.flag("endpoints") != nil
-    var flags = isOnNode && !hasEndpoints ? ["--endpoints=127.0.0.1:2379"] : []
+    let needsEndpoints = isOnNode && !hasEndpoints && io.call.words[0] != "etcdutl"
+    var flags = needsEndpoints ? ["--endpoints=127.0.0.1:2379"] : []
     for (key, value) in io.call.variables.entries.map({ ($0.key, $0.value) })
     where key.hasPrefix("ETCDCTL_") && io.call.words[0] == "etcdctl" && !value.isEmpty {
       let flag = key.dropFirst("ETCDCTL_".count).lowercased().replacing("_", with: "-")

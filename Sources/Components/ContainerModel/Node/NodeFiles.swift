@@ -64,6 +64,12 @@ public struct NodeFiles: Sendable {
     }
   }
 
+  /// Whether a folder holds anything, even an empty folder.
+  public func hasEntries(below folder: String) -> Bool {
+    tree.shared.need(.names, of: folder)
+    return tree.descendants(of: folder).contains { _, entry in entry != .missing }
+  }
+
   /// The files directly in a folder, in order.
   public func files(in folder: String) -> [String] {
     tree.shared.need(.names, of: folder)
