@@ -25,6 +25,7 @@ struct LogsVerb: KubectlVerb {
           + "POD or TYPE/NAME is a required argument for the logs command")
     }
     finder = try words.isEmpty ? PodFinder(selecting: arguments) : PodFinder(words[0], arguments)
+    finder.preference = .longestLog
     finder.timeout = Self.podRunningTimeout
     options.container = arguments["container"] ?? words.dropFirst().first ?? ""
     options.previous = arguments.isSet("previous")

@@ -7,6 +7,7 @@ struct PodFinder: Sendable {
   let request: APIRequest
   /// How long it waits for a workload's first pod.
   var timeout: Span = podRunningTimeout
+  var preference: PodPreference = .mostActive
   /// The list of the workload's pods, once it is sent.
   private var podList: APIRequest?
 
@@ -25,7 +26,7 @@ struct PodFinder: Sendable {
     request = list
   }
 
-  /// The pods, with a workload's ready ones first. Empty after a failure or while a request or a
+  /// The pods, with a workload's preferred one first. Empty after a failure or while a request or a
   /// watch is pending.
   mutating func pods(in response: APIResponse, _ io: inout KubectlIO) -> [Pod] {
     switch response {
@@ -37,7 +38,7 @@ struct PodFinder: Sendable {
       if items.isEmpty, let podList {
         io.watch(ObjectWatch(after: podList, at: version, timeout: timeout))
       }
-      return items.compactMap(\.pod).sorted { Self.rank($0) < Self.rank($1) }
+      return preference.sorted(items.compactMap(\.pod))
     case .object(let object):
       if let pod: Pod = object.pod { return [pod] }
       let json: JSONValue = object.json()
@@ -64,11 +65,6 @@ struct PodFinder: Sendable {
     guard case .found(let object) = event else { return nil }
     io.stopWatching()
     return object.pod
-  }
-
-  private static func rank(_ pod: Pod) -> Int {
-    if pod.metadata.deletionTimestamp != nil { return 3 }
-    return pod.status.conditions.isTrue("Ready") ? 0 : pod.status.phase == "Pending" ? 2 : 1
   }
 
   static func defaultContainer(of pod: Pod, isQuiet: Bool = false, _ io: inout KubectlIO) -> String
