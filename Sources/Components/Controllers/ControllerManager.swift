@@ -21,6 +21,8 @@ public struct ControllerManager: Sendable, Digestible {
     public var allocateNodeCIDRs = true
     /// `--terminated-pod-gc-threshold`
     public var terminatedPodThreshold = 12_500
+    /// The contents of `--service-account-private-key-file`.
+    public var serviceAccountKey: UInt64 = 0
     /// The contents of `--root-ca-file`.
     public var rootCertificate =
       "-----BEGIN CERTIFICATE-----\norrery simulated cluster root\n-----END CERTIFICATE-----\n"
@@ -90,7 +92,7 @@ public struct ControllerManager: Sendable, Digestible {
       ResourceQuotaController(),
       ClusterRoleAggregationController(),
       ServiceAccountController(),
-      TokensController(certificate: config.rootCertificate),
+      TokensController(certificate: config.rootCertificate, signingKey: config.serviceAccountKey),
       RootCACertPublisher(certificate: config.rootCertificate),
       TTLController(),
       APIServiceController(),

@@ -1,6 +1,6 @@
 import Basics
 
-/// The claims of a token issued by `serviceaccounts/token`.
+/// The claims of a token issued by `serviceaccounts/token`, or by the token controller.
 ///
 /// The format and claims match a real token. The signature is a 64-bit digest keyed with the
 /// cluster's key: it is not secure, but it identifies this cluster's tokens.
@@ -16,6 +16,8 @@ package struct TokenClaims: Sendable, Equatable {
   package var expiresAt: Timestamp
   package var audiences: [String]
   package var id: String
+  /// The Secret that holds a token of the token controller. Such a token has no dates and no ID.
+  package private(set) var secret: ObjectKey?
 
   package init(
     account: ObjectKey, accountUID: UID, pod: ObjectKey?, podUID: UID, issuedAt: Timestamp,
@@ -25,12 +27,19 @@ package struct TokenClaims: Sendable, Equatable {
     (self.issuedAt, self.expiresAt, self.audiences, self.id) = (issuedAt, expiresAt, audiences, id)
   }
 
+  package init(secret name: String, of account: ObjectKey, accountUID: UID) {
+    self.init(
+      account: account, accountUID: accountUID, pod: nil, podUID: .none, issuedAt: .powerOn,
+      expiresAt: .powerOn, audiences: [Self.issuer], id: "")
+    secret = ObjectKey(namespace: account.namespace, name: name)
+  }
+
   /// kubeadm's `--service-account-issuer`.
   package static let issuer = "https://kubernetes.default.svc.cluster.local"
 
   package var user: UserInfo {
     var user: UserInfo = UserInfo(serviceAccount: account, uid: accountUID.text)
-    user.extra["authentication.kubernetes.io/credential-id"] = "JTI=" + id
+    if secret == nil { user.extra["authentication.kubernetes.io/credential-id"] = "JTI=" + id }
     if let pod {
       user.extra["authentication.kubernetes.io/pod-name"] = pod.name
       user.extra["authentication.kubernetes.io/pod-uid"] = podUID.text
@@ -47,8 +56,27 @@ extension TokenClaims {
   private static let header: String = Base64.encodeURL(
     Array(#"{"alg":"RS256","kid":"orrery"}"#.utf8))
 
+  private static let secretIssuer: String = "kubernetes/serviceaccount"
+  private static let secretPrefix: String = "kubernetes.io/serviceaccount/"
+
   /// `header.claims.signature`, each base64url without padding.
   package func token(key: UInt64) -> String {
+    let claims = secret.map(claims(heldIn:)) ?? requestedClaims
+    let signed = Self.header + "." + Base64.encodeURL(claims.encoded())
+    return signed + "." + Self.signature(of: signed, key: key)
+  }
+
+  private func claims(heldIn secret: ObjectKey) -> JSONValue {
+    var claims = JSONObject([("iss", .string(Self.secretIssuer))])
+    claims[Self.secretPrefix + "namespace"] = .string(account.namespace)
+    claims[Self.secretPrefix + "secret.name"] = .string(secret.name)
+    claims[Self.secretPrefix + "service-account.name"] = .string(account.name)
+    claims[Self.secretPrefix + "service-account.uid"] = .string(accountUID.text)
+    claims["sub"] = .string(UserInfo(serviceAccount: account).name)
+    return .object(claims)
+  }
+
+  private var requestedClaims: JSONValue {
     var bound = JSONObject([("namespace", .string(account.namespace))])
     if !node.isEmpty { bound["node"] = .fields(["name": node, "uid": nodeUID.text]) }
     if let pod {
@@ -57,7 +85,7 @@ extension TokenClaims {
     }
     bound["serviceaccount"] = .object(
       JSONObject([("name", .string(account.name)), ("uid", .string(accountUID.text))]))
-    let claims = JSONValue.object(
+    return JSONValue.object(
       JSONObject([
         ("aud", audiences.json),
         ("exp", .integer(expiresAt.microseconds / 1_000_000)),
@@ -66,8 +94,6 @@ extension TokenClaims {
         ("nbf", .integer(issuedAt.microseconds / 1_000_000)),
         ("sub", .string(UserInfo(serviceAccount: account).name)),
       ]))
-    let signed = Self.header + "." + Base64.encodeURL(claims.encoded())
-    return signed + "." + Self.signature(of: signed, key: key)
   }
 
   /// Parses a token; nil unless this cluster signed it.
@@ -76,7 +102,22 @@ extension TokenClaims {
     guard parts.count == 3,
       Self.signature(of: "\(parts[0]).\(parts[1])", key: key) == parts[2],
       let bytes = Base64.decodeURL(String(parts[1])),
-      case .object(let claims)? = try? JSONParser.parse(bytes),
+      let json = try? JSONParser.parse(bytes)
+    else { return nil }
+    guard json.string("iss") == Self.secretIssuer else {
+      self.init(requested: json)
+      return
+    }
+    let prefix = Self.secretPrefix
+    guard let uid = UID(text: json.string(prefix + "service-account.uid")) else { return nil }
+    let account = ObjectKey(
+      namespace: json.string(prefix + "namespace"),
+      name: json.string(prefix + "service-account.name"))
+    self.init(secret: json.string(prefix + "secret.name"), of: account, accountUID: uid)
+  }
+
+  private init?(requested json: JSONValue) {
+    guard case .object(let claims) = json,
       case .object(let bound)? = claims["kubernetes.io"],
       case .string(let namespace)? = bound["namespace"],
       let (name, uid) = Self.reference(bound["serviceaccount"]),

@@ -45,6 +45,7 @@ extension APIServer {
       effects.respond(client, .status(.unauthorized))
       return nil
     }
+    if let token = request.credentials?.bearerToken { noteUse(of: token, time, into: &effects) }
     let impersonated: UserInfo? = request.credentials?.impersonated
     let access: AccessAttributes = AccessAttributes(request)
     let isComponent: Bool = request.credentials == nil && !sender.isSuperuser

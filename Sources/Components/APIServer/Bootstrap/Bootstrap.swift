@@ -9,6 +9,7 @@ enum OwnTask: Sendable, Equatable {
   case kubernetesSlice
   case identityLease
   case expiredLease
+  case tokenUse
   case finalizeDefinition(String)
 }
 
