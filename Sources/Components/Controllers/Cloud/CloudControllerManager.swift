@@ -12,6 +12,8 @@ public struct CloudControllerManager: Sendable, Digestible {
     public var seed: UInt64
     public var qps = 20
     public var burst = 30
+    /// Whether nodes also get the deprecated zone label, from which a changed zone is put back.
+    public var pinsZones: Bool = true
     /// `--leader-elect-lease-duration`, `--leader-elect-renew-deadline` and
     /// `--leader-elect-retry-period`.
     public var election = LeaderElector.Timing()
@@ -40,7 +42,8 @@ public struct CloudControllerManager: Sendable, Digestible {
     hostConfig.election = config.election
     host = ControllerHost(hostConfig) {
       var controllers: [any Controller] = [
-        CloudNodeController(), CloudNodeLifecycleController(), ServiceLBController(),
+        CloudNodeController(pinsZones: config.pinsZones), CloudNodeLifecycleController(),
+        ServiceLBController(),
         DiskProvisioner(), DiskAttacher(),
       ]
       if !config.hasLoadBalancers { controllers.removeAll { $0 is ServiceLBController } }

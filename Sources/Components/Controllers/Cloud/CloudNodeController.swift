@@ -3,13 +3,15 @@ import ControllerRuntime
 import KubeAPI
 
 /// Initializes a new node with its provider ID, addresses, zone, region and instance type, and then
-/// removes the `uninitialized` taint (`controllers/node`).
+/// removes the `uninitialized` taint. Later it keeps each `CloudLabel` equal to its twin
+/// (`controllers/node`).
 public struct CloudNodeController: Controller {
   private enum Step {
     static let initialize = 1
     static let refresh = 2
     static let node = 3
     static let addresses = 4
+    static let labels = 5
   }
 
   public let name = "cloud-node-controller"
@@ -26,7 +28,9 @@ public struct CloudNodeController: Controller {
   /// Newly initialized nodes whose addresses still have to be written.
   private var toRefresh = LookupSet<ObjectReference>()
 
-  public init() {}
+  private let pinsZones: Bool
+
+  public init(pinsZones: Bool) { self.pinsZones = pinsZones }
 
   public mutating func start(_ context: inout ControllerContext) {
     context.arm(0, after: Self.refreshPeriod)
@@ -57,7 +61,8 @@ public struct CloudNodeController: Controller {
 
   public mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
     if case .deleted = delta { return }
-    guard let node = delta.object.node, isUninitialized(node) else { return }
+    guard let node = delta.object.node else { return }
+    guard isUninitialized(node) || !CloudLabel.strayed(on: node).isEmpty else { return }
     context.enqueue(node.reference)
   }
 
@@ -72,11 +77,20 @@ public struct CloudNodeController: Controller {
     let isRefresh = toRefresh.remove(key) || isNext
     guard let node = context.get(key.key, as: Node.self) else { return .done }
     let isNew = isUninitialized(node)
+    if !isNew { restoreLabels(of: node, &context) }
     guard isNew || isRefresh else { return .done }
     context.ask(
       .instance(providerID: node.spec.providerID, nodeName: key.name),
       step: isNew ? Step.initialize : Step.refresh)
     return .done
+  }
+
+  private func restoreLabels(of node: Node, _ context: inout ControllerContext) {
+    let strayed = CloudLabel.strayed(on: node)
+    guard !strayed.isEmpty else { return }
+    var copy = node
+    for label in strayed { copy.metadata.labels[label.rawValue] = node.metadata.labels[label.twin] }
+    context.call(.patch(node: node, to: copy), step: Step.labels)
   }
 
   public mutating func answered(
@@ -105,15 +119,13 @@ public struct CloudNodeController: Controller {
     var copy = node
     if copy.spec.providerID.isEmpty { copy.spec.providerID = instance.providerID }
     copy.spec.taints.removeAll { $0.key == Taint.cloudUninitialized }
-    let labels = [
-      ("node.kubernetes.io/instance-type", instance.instanceType),
-      ("beta.kubernetes.io/instance-type", instance.instanceType),
-      ("topology.kubernetes.io/zone", instance.zone),
-      ("failure-domain.beta.kubernetes.io/zone", instance.zone),
-      ("topology.kubernetes.io/region", instance.region),
-      ("failure-domain.beta.kubernetes.io/region", instance.region),
+    let labels: [(CloudLabel, String)] = [
+      (.instanceType, instance.instanceType), (.zone, instance.zone), (.region, instance.region),
     ]
-    for (label, value) in labels where !value.isEmpty { copy.metadata.labels[label] = value }
+    for (label, value) in labels where !value.isEmpty {
+      copy.metadata.labels[label.rawValue] = value
+      if label != .zone || pinsZones { copy.metadata.labels[label.twin] = value }
+    }
     return copy
   }
 

@@ -11,19 +11,20 @@ public struct ServiceLBController: Controller {
     static let finalizer = 3
     static let status = 4
     static let cleared = 5
+    static let removeOrphan = 6
   }
 
   /// The load balancer configuration last sent to the cloud for a Service.
   private struct Applied: Sendable, Equatable {
-    var uid: UID
-    var ports: [Int32]
+    var settings: BalancerSettings
     var nodes: [String]
+    var providerIDs: [String]
 
     /// Whether only the nodes changed, which calls for `UpdateLoadBalancer` instead of
     /// `EnsureLoadBalancer`.
     func isUpdate(of other: Applied?) -> Bool {
       guard let other else { return false }
-      return uid == other.uid && ports == other.ports && nodes != other.nodes
+      return settings == other.settings && self != other
     }
   }
 
@@ -34,7 +35,9 @@ public struct ServiceLBController: Controller {
   public let watches: [ResourceKind] = [.node, .service]
   public let retryDelays = (base: Span.seconds(5), ceiling: Span.minutes(5))
   static let finalizer = "service.kubernetes.io/load-balancer-cleanup"
-  private static let excludeLabel = "node.kubernetes.io/exclude-from-external-load-balancers"
+  package static let excludeLabel = "node.kubernetes.io/exclude-from-external-load-balancers"
+  /// The values of that label that do not exclude: those that Go reads as false.
+  private static let includingValues: [String] = ["0", "f", "F", "false", "False", "FALSE"]
 
   private var applied = LookupTable<ObjectKey, Applied>()
   /// The ports and nodes of each pending cloud request.
@@ -47,11 +50,11 @@ public struct ServiceLBController: Controller {
   public mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
     switch delta.object.body {
     case .service(let service):
-      if case .deleted = delta { applied.removeValue(forKey: service.key) }
-      if isWanted(service) || hasFinalizer(service) { context.enqueue(service.reference) }
+      // Without its finalizer, a Service goes and leaves its load balancer behind.
+      if isWanted(service) || needsCleanup(service) { context.enqueue(service.reference) }
     case .node(let node):
       if case .updated(let old, _) = delta, let before = old.node,
-        isTarget(before) == isTarget(node)
+        isIncluded(before) == isIncluded(node), before.spec.providerID == node.spec.providerID
       {
         return
       }
@@ -75,9 +78,19 @@ public struct ServiceLBController: Controller {
     service.metadata.finalizers.contains(Self.finalizer)
   }
 
-  /// Whether balancers forward to this node: known to the cloud, and not excluded.
+  private func needsCleanup(_ service: Service) -> Bool {
+    // The finalizer of a Service with a class belongs to another controller, until it is deleted.
+    let isOver = service.spec.type != "LoadBalancer" || service.metadata.deletionTimestamp != nil
+    return isOver && hasFinalizer(service) || !isWanted(service) && applied[service.key] != nil
+  }
+
+  private func isIncluded(_ node: Node) -> Bool {
+    node.metadata.labels[Self.excludeLabel].map(Self.includingValues.contains) ?? true
+  }
+
+  /// Whether balancers forward to this node. Whether it is ready is left to their health checks.
   private func isTarget(_ node: Node) -> Bool {
-    !node.spec.providerID.isEmpty && node.metadata.labels[Self.excludeLabel] == nil
+    isIncluded(node) && node.metadata.deletionTimestamp == nil
       && !node.spec.taints.contains { $0.key == "ToBeDeletedByClusterAutoscaler" }
   }
 
@@ -87,8 +100,13 @@ public struct ServiceLBController: Controller {
     -> ReconcileOutcome
   {
     guard let service = context.get(key.key, as: Service.self) else { return .done }
+    if let former = applied[key.key]?.settings.uid, former != service.metadata.uid {
+      context.decide(key, .deletesLoadBalancer)
+      context.ask(.deleteLoadBalancer(service: key.key, uid: former), step: Step.removeOrphan)
+      return .done
+    }
     guard isWanted(service), service.metadata.deletionTimestamp == nil else {
-      guard hasFinalizer(service) else { return .done }
+      guard needsCleanup(service) else { return .done }
       context.event(
         service.boxed, reason: "DeletingLoadBalancer", message: "Deleting load balancer")
       context.decide(key, .deletesLoadBalancer)
@@ -96,7 +114,8 @@ public struct ServiceLBController: Controller {
         .deleteLoadBalancer(service: key.key, uid: service.metadata.uid), step: Step.remove)
       return .done
     }
-    guard hasFinalizer(service) else {
+    let isEnsured = applied[key.key]?.settings == BalancerSettings(service)
+    guard hasFinalizer(service) || isEnsured else {
       // Add the finalizer first, so that a load balancer is never leaked.
       var copy = service
       copy.metadata.finalizers.append(Self.finalizer)
@@ -109,11 +128,14 @@ public struct ServiceLBController: Controller {
 
   private mutating func ensure(_ service: Service, _ context: inout ControllerContext) {
     var nodes: [String] = []
+    var providerIDs: [String] = []
     for (key, object) in context[.node].objects {
-      if let node = object.node, isTarget(node) { nodes.append(key.name) }
+      guard let node = object.node, isTarget(node) else { continue }
+      nodes.append(key.name)
+      providerIDs.append(node.spec.providerID)
     }
     let wanted = Applied(
-      uid: service.metadata.uid, ports: service.spec.ports.map(\.port), nodes: nodes)
+      settings: BalancerSettings(service), nodes: nodes, providerIDs: providerIDs)
     if applied[service.key] == wanted && !service.status.ingress.isEmpty { return }
     if !wanted.isUpdate(of: applied[service.key]) {
       context.event(
@@ -127,7 +149,8 @@ public struct ServiceLBController: Controller {
     )
     context.ask(
       .ensureLoadBalancer(
-        service: service.key, uid: service.metadata.uid, ports: wanted.ports, nodes: nodes),
+        service: service.key, uid: service.metadata.uid, ports: service.spec.ports.map(\.port),
+        nodes: nodes),
       step: Step.ensure)
   }
 
@@ -151,6 +174,9 @@ public struct ServiceLBController: Controller {
       tellSuccess(service, wanted, &context)
       applied[key.key] = wanted
       writeAddress(service, ip, &context)
+    case .done where call.step == Step.removeOrphan:
+      applied.removeValue(forKey: key.key)
+      context.enqueue(key)
     case .done:
       applied.removeValue(forKey: key.key)
       context.event(service.boxed, reason: "DeletedLoadBalancer", message: "Deleted load balancer")
@@ -200,10 +226,13 @@ public struct ServiceLBController: Controller {
       context.enqueue(service.reference)
       return .ok
     }
-    let action = call.step == Step.remove ? "delete" : "ensure"
+    // A cloud that is down fails the first call of each sync.
+    let action =
+      call.step == Step.ensure
+      ? "ensure load balancer" : "check if load balancer exists before cleanup"
     context.event(
       service.boxed, type: "Warning", reason: "SyncLoadBalancerFailed",
-      message: "Error syncing load balancer: failed to \(action) load balancer: \(message)")
+      message: "Error syncing load balancer: failed to \(action): \(message)")
     return .retry(message)
   }
 
@@ -239,8 +268,8 @@ public struct ServiceLBController: Controller {
   public func digest(into digest: inout Digest) {
     for table in [applied, asked] {
       digest.combine(table: table) {
-        $1.uid.add(to: &$0)
-        for port in $1.ports { $0.combine(Int(port)) }
+        $1.settings.uid.add(to: &$0)
+        for port in $1.settings.ports { $0.combine(Int(port.port)) }
         $0.combine(keys: $1.nodes)
       }
     }

@@ -86,10 +86,18 @@ public struct SimulatedCloud: Sendable, Digestible {
     }
   }
 
-  /// Allocates from the documentation addresses (RFC 5737), then the benchmarking range (RFC 2544).
+  /// Whether the address is, or has been, that of a load balancer.
+  public func hasIssued(_ ip: String) -> Bool {
+    (0..<nextAddress).contains { Self.address(number: $0 + 1) == ip }
+  }
+
   private mutating func allocate() -> String {
     nextAddress += 1
-    let n = nextAddress
+    return Self.address(number: nextAddress)
+  }
+
+  /// The documentation addresses (RFC 5737) come first, then the benchmarking range (RFC 2544).
+  private static func address(number n: UInt32) -> String {
     if n < 255 { return "203.0.113.\(n)" }
     return "198.18.\(n / 254 % 256).\(n % 254 + 1)"
   }

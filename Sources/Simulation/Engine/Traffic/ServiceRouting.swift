@@ -29,6 +29,8 @@ public enum ConnectionFailure: UInt8, Error, CaseIterable {
   case forbidden
   /// The pod answers with a status of 500 or above.
   case serverError
+  /// The cloud's load balancer has no node to send to.
+  case noNodes
 
   public var words: String {
     switch self {
@@ -43,6 +45,7 @@ public enum ConnectionFailure: UInt8, Error, CaseIterable {
     case .noBackend: "no backend"
     case .forbidden: "HTTP 403"
     case .serverError: "HTTP 5xx"
+    case .noNodes: "no nodes"
     }
   }
 
@@ -50,7 +53,7 @@ public enum ConnectionFailure: UInt8, Error, CaseIterable {
   public var isErrorPage: Bool { self == .forbidden || self == .serverError }
 
   /// Whether the client gets no response and waits for its timeout.
-  public var isSilent: Bool { [.noRules, .unreachable, .denied].contains(self) }
+  public var isSilent: Bool { [.noRules, .unreachable, .denied, .noNodes].contains(self) }
 }
 
 /// Where a connection starts: in a pod, or on the host itself.
@@ -71,7 +74,15 @@ extension World {
   {
     let node: Host? = hosts.first { $0.ip == address.ip && !$0.isRemoved }
     if let node, !node.isPowered || !isOpen(source.host, node.id) { return .failure(.unreachable) }
-    let router: HostID = node?.id ?? source.host
+    var router: HostID = node?.id ?? source.host
+    var draw = PRNG(
+      seed: spec.seed &+ UInt64(source.host) &+ attempt << 32, stream: now.microseconds)
+    let isFromOutside = node == nil && process(.kubeProxy, on: source.host) == nil
+    switch isFromOutside ? CloudBalancing.entries(for: address, in: self) : nil {
+    case .failure(let failure)?: return .failure(failure)
+    case .success(let entries)?: router = entries[draw.index(below: entries.count)]
+    case nil: break
+    }
     let client =
       IPv4.parse(
         source.pod.flatMap { object(.pod, $0)?.pod?.status.podIP } ?? hosts[source.host].ip) ?? 0
@@ -89,8 +100,6 @@ extension World {
         node.flatMap { hostPort(address, on: $0.name) }
           ?? Backend(ip: address.ip, port: address.port)
       ]
-    var draw = PRNG(
-      seed: spec.seed &+ UInt64(source.host) &+ attempt << 32, stream: now.microseconds)
     var backend = located(forwarding?.sticky ?? backends[draw.index(below: backends.count)])
     backend.isUDP = address.protocolName == "UDP"
     guard isAllowed(from: source, to: backend, address.protocolName, by: networkPolicies) else {

@@ -285,6 +285,8 @@ extension World {
         || !service.status.ingress.isEmpty && service.spec.externalTrafficPolicy != "Local"
     else { return nil }
     let name = port.protocolName.isEmpty ? "TCP" : port.protocolName
+    let balancing = CloudBalancing(of: service, in: self)
+    if balancing?.healthyNodes(in: self).isEmpty == true { return percent == 0 }
     return clientNodes.allSatisfy { node in
       let result =
         port.nodePort > 0

@@ -89,7 +89,8 @@ package struct RequestPath: Sendable {
       }
       return path
     }
-    return paths.isEmpty ? [RequestPath(entrance, to: service.key, endingIn: .unreachable)] : paths
+    guard paths.isEmpty else { return paths }
+    return [RequestPath(entrance, to: service.key, endingIn: ways.failureWithoutEntries)]
   }
 
   // MARK: Through the cloud's proxy

@@ -212,7 +212,8 @@ extension World {
         ways.failure(from: node, at: $0, &check, &pages, in: self)
       }
     }
-    var reach = Reach(service.reference, path, groups.isEmpty ? [[.unreachable]] : groups)
+    var reach = Reach(
+      service.reference, path, groups.isEmpty ? [[ways.failureWithoutEntries]] : groups)
     if reach?.failure == .noEndpoint { reach?.gap = gap(of: service, at: port) }
     if reach?.failure == .refused || reach?.failure == .unreachable {
       reach?.staleNode = entries.first { namesMissingPod(of: service, on: $0) }.map {
@@ -278,6 +279,7 @@ extension Reach {
     case .noEndpoint: "it has no ready endpoint"
     case .denied: "a NetworkPolicy drops them"
     case .noAddress: "it has no address"
+    case .noNodes: "its load balancer has no nodes"
     case .noBackend: "it has no usable backend"
     case .noRules: "kube-proxy has no rule for it"
     case .forbidden: "they get HTTP 403"

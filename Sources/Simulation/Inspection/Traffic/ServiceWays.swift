@@ -11,6 +11,12 @@ struct ServiceWays {
   let port: ServicePort
   let path: Reach.Path
   private let frontend: Frontend
+  private let balancing: CloudBalancing?
+
+  /// What becomes of the requests if they arrive at no node.
+  var failureWithoutEntries: ConnectionFailure {
+    balancing?.nodes.isEmpty == true ? .noNodes : .unreachable
+  }
 
   /// Whether requests arrive from outside, at the node port.
   var isOuter: Bool { path != .clusterIP && port.nodePort > 0 }
@@ -26,6 +32,7 @@ struct ServiceWays {
     self.service = service
     self.port = port
     path = Reach.Path(to: service, in: world)
+    balancing = path == .loadBalancer ? CloudBalancing(of: service, in: world) : nil
     let isOuter = service.isExposed && port.nodePort > 0
     let protocolName = port.protocolName.isEmpty ? "TCP" : port.protocolName
     frontend =
@@ -36,6 +43,14 @@ struct ServiceWays {
 
   /// Those of the nodes at which requests arrive.
   func entries(among nodes: [HostID], in world: World) -> [HostID] {
+    let usual = passingHealthCheck(nodes, in: world)
+    guard let balancing else { return usual }
+    let tried = usual.spread(Reach.sampled.nodes)
+    let areListed = tried.allSatisfy { balancing.nodes.contains(world.hosts[$0].name) }
+    return areListed ? usual : passingHealthCheck(balancing.healthyNodes(in: world), in: world)
+  }
+
+  private func passingHealthCheck(_ nodes: [HostID], in world: World) -> [HostID] {
     guard avoidsNodesWithoutPods else { return nodes }
     let healthy = nodes.filter { forwarding(on: $0, in: world)?.backends.isEmpty == false }
     return healthy.isEmpty ? nodes : healthy
