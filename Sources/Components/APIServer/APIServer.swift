@@ -15,8 +15,8 @@ public struct APIServer: Sendable {
     public var name: String
     /// `--advertise-address`.
     public var address: String
-    /// Whether anything in the cluster creates volumes.
-    public var hasProvisioner: Bool = true
+    /// Whether the cluster has a cloud, which creates volumes and labels nodes.
+    public var hasCloud: Bool = true
     /// The name of the cluster's own pod network, if the real one enforces no NetworkPolicy.
     public var networkWithoutPolicies: String?
     /// Whether an image has no profile, so that its program is only assumed to work.

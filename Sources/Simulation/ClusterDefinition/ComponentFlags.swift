@@ -125,7 +125,14 @@ extension ClusterSpec.ComponentFlag {
   public var warnings: [String] { (selection?.warnings ?? []).map { "--controllers: " + $0 } }
 
   /// What a valid flag asks for that the simulation does not do.
-  public var unsimulated: [String] { selection?.unsimulated ?? [] }
+  public var unsimulated: [String] {
+    guard component == "etcd", name == "feature-gates" else { return selection?.unsimulated ?? [] }
+    let idle = value.split(separator: ",").filter { !$0.hasPrefix(Self.corruptCheckGate + "=") }
+    return idle.map { "the effect of --feature-gates=\($0)" }
+  }
+
+  /// The only one of etcd's feature gates that acts.
+  package static let corruptCheckGate: String = "InitialCorruptCheck"
 
   private var selection: ControllerSelection? {
     guard component == "kube-controller-manager", name == "controllers" else { return nil }

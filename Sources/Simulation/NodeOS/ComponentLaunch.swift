@@ -33,17 +33,20 @@ extension NodeSystem {
     try checkContainer(of: pod, against: usual)
     launch.version = KubernetesVersion(image: container.image)
     launch.commandLine = container.command + container.args
-    let flags = CommandFlags(launch.commandLine.dropFirst())
+    let flags = LaunchFlags(launch.commandLine.dropFirst(), of: role)
     let usualFlags = CommandFlags(usual.command.dropFirst())
-    try read(flags, of: role.name, usually: usualFlags, into: &launch)
-    for (name, path) in flags.entries where name.namesFile {
+    try read(flags, usually: usualFlags, into: &launch)
+    launch.unsimulated += Self.additions(to: pod, beyond: usual)
+    for (name, path) in flags.given.entries where name.namesFile {
       guard pod.hostPath(of: path).flatMap({ files[$0] }) == nil else {
         continue
       }
       let call = name.hasSuffix("kubeconfig") ? "stat" : "open"
       throw LaunchFailure(role.fatal("\(call) \(path): no such file or directory"))
     }
-    func certificate(_ flag: String) -> NodeCertificate? { self.certificate(flag, in: pod) }
+    func certificate(_ flag: String) -> NodeCertificate? {
+      flags[flag] == nil ? nil : self.certificate(flag, in: pod)
+    }
     switch role {
     case .etcd: try checkEtcd(flags, certificate, &launch)
     case .apiServer:
@@ -54,13 +57,18 @@ extension NodeSystem {
       }
     default:
       do throws(FaultProblem) {
-        guard let path = flags["kubeconfig"].flatMap(pod.hostPath) else {
+        let named = configuredKubeconfig(flags, in: pod) ?? flags["kubeconfig"]
+        guard let path = named.flatMap(pod.hostPath), files[path] != nil else {
           throw FaultProblem(message: "invalid configuration: no configuration has been provided")
         }
         try load(kubeconfig: path, into: &launch)
       } catch {
         throw LaunchFailure(role.fatal(error.message))
       }
+      var own = spec
+      own.flags = launch.flags
+      let elects = flags.given["leader-elect"] != "false"
+      if elects, let failure = LaunchFailure(electionOf: role, in: own) { throw failure }
     }
     for kind in ProbeKind.allCases {
       for action in ["exec", "grpc"] where kind.probe(of: container)?.carried[action] != nil {
@@ -68,6 +76,23 @@ extension NodeSystem {
       }
     }
     try readPort(flags, usually: usual, role, into: &launch)
+  }
+
+  /// The kubeconfig that a scheduler's `--config` names. Nothing else in that file acts.
+  private func configuredKubeconfig(_ flags: LaunchFlags, in pod: Pod) -> String? {
+    guard let path = flags.given["config"].flatMap(pod.hostPath),
+      let configuration = try? format.parse(files[path] ?? "")
+    else { return nil }
+    return configuration["clientConnection"]?["kubeconfig"]?.stringValue
+  }
+
+  /// The variables and containers that a user has added to a component's manifest.
+  private static func additions(to pod: Pod, beyond usual: Container) -> [String] {
+    let usualVariables = usual.json.items("env")
+    let variables = pod.spec.containers[0].json.items("env").filter { !usualVariables.contains($0) }
+    let containers = pod.spec.initContainers + pod.spec.containers.dropFirst()
+    return variables.map { "the effect of the variable \($0.string("name")) on \(usual.name)" }
+      + containers.map { "the container \($0.name) beside \(usual.name)" }
   }
 
   /// What the kubelet and the runtime check before the program runs.
@@ -125,9 +150,10 @@ extension NodeSystem {
 
   /// Checks the flags' names, and takes the values of those that the engine acts on.
   func read(
-    _ flags: CommandFlags, of program: String, usually usual: CommandFlags,
+    _ flags: LaunchFlags, usually usual: CommandFlags,
     into launch: inout Launch
   ) throws(LaunchFailure) {
+    let program = flags.role.name
     let (isEtcd, known) = (program == "etcd", KubeadmManifests.flags(of: program))
     let prefix =
       program == "kubelet" ? "\"command failed\" err=\"failed to parse kubelet flag: " : "Error: "
@@ -136,7 +162,7 @@ extension NodeSystem {
         ? LaunchFailure(text, code: 2)
         : LaunchFailure(prefix + text + (program == "kubelet" ? "\"" : ""))
     }
-    for (name, value) in flags.entries {
+    for (name, value) in flags.given.entries {
       let flag = ClusterSpec.ComponentFlag(component: program, name: name, value: value)
       let isActing = ClusterSpec.ComponentFlag.isKnown(program, name)
       guard isActing || known[name] != nil else {
@@ -152,37 +178,26 @@ extension NodeSystem {
         launch.flags.append(flag)
         launch.remarks += flag.warnings.map { "[orrery] " + $0 }
         launch.unsimulated += flag.unsimulated
-      } else if usual[name] != value,
-        !Self.checkedFlags.contains(name) || program != "kube-apiserver" && name.hasPrefix("tls-")
-      {
+      } else if usual[name] != value, !flags.acts(name) {
         launch.remark(unsimulated: "the effect of --\(name)=\(value)")
       }
     }
-    for (name, _) in usual.entries where flags[name] == nil && program != "kubelet" {
-      guard !Self.checkedFlags.contains(name), !ClusterSpec.ComponentFlag.isKnown(program, name)
+    for (name, _) in usual.entries where flags.given[name] == nil && program != "kubelet" {
+      guard !flags.acts(name), !ClusterSpec.ComponentFlag.isKnown(program, name)
       else { continue }
       launch.remark(unsimulated: "the effect of leaving out --\(name)")
     }
-    if program == ProcessRole.controllerManager.name, flags["controllers"] == nil {
+    if program == ProcessRole.controllerManager.name, flags.given["controllers"] == nil {
       // The program's own default lacks the two controllers that kubeadm adds.
       launch.flags.append(
         ClusterSpec.ComponentFlag(component: program, name: "controllers", value: "*"))
     }
-    guard let word = flags.operands.first else { return }
+    guard let word = flags.given.operands.first else { return }
     throw error(
       isEtcd
         ? "'\(word)' is not a valid flag"
         : "\"\(program)\" does not take any arguments, got [\"\(word)\"]")
   }
-
-  /// Flags whose values are checked or used below.
-  package static let checkedFlags: [String] = [
-    "cert-file", "client-ca-file", "config", "encryption-provider-config", "etcd-cafile",
-    "etcd-certfile", "kubeconfig", "bootstrap-kubeconfig", "tls-cert-file", "fail-swap-on",
-    "etcd-servers", "secure-port", "data-dir", "listen-client-urls", "listen-peer-urls",
-    "container-runtime-endpoint", "pod-manifest-path", "force-new-cluster", "initial-cluster",
-    "initial-cluster-state", "initial-cluster-token", "tls-private-key-file",
-  ]
 
   /// - Parameter type: as the program's help names it.
   private static func isValid(_ value: String, as type: String) -> Bool {
@@ -217,7 +232,7 @@ extension NodeSystem {
   }
 
   private func checkEtcd(
-    _ flags: CommandFlags, _ certificate: (String) -> NodeCertificate?,
+    _ flags: LaunchFlags, _ certificate: (String) -> NodeCertificate?,
     _ launch: inout Launch
   ) throws(LaunchFailure) {
     var own = spec
@@ -247,27 +262,29 @@ extension NodeSystem {
   }
 
   private func checkAPIServer(
-    _ flags: CommandFlags, _ certificate: (String) -> NodeCertificate?,
+    _ flags: LaunchFlags, _ certificate: (String) -> NodeCertificate?,
     _ launch: inout Launch
   ) throws(LaunchFailure) {
     func fatal(_ text: String) -> LaunchFailure {
       LaunchFailure(ProcessRole.apiServer.fatal(text))
     }
-    guard let servers = flags["etcd-servers"], !servers.isEmpty else {
+    let servers = flags.values(of: "etcd-servers").joined(separator: ",")
+    guard !servers.isEmpty else {
       throw fatal("--etcd-servers must be specified")
     }
-    guard flags["service-account-issuer"] != nil, flags["service-account-signing-key-file"] != nil
+    guard flags.given["service-account-issuer"] != nil,
+      flags.given["service-account-signing-key-file"] != nil
     else {
       throw fatal(
         "--service-account-signing-key-file and --service-account-issuer are required flags")
     }
     let modes = ["AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node"]
-    for mode in (flags["authorization-mode"] ?? "").split(separator: ",")
+    for mode in (flags.given["authorization-mode"] ?? "").split(separator: ",")
     where !modes.contains(String(mode)) {
       throw fatal("authorization-mode \"\(mode)\" is not a valid mode")
     }
     // A flag that takes a list may be repeated.
-    for (flag, list) in flags.entries where flag.hasSuffix("able-admission-plugins") {
+    for (flag, list) in flags.given.entries where flag.hasSuffix("able-admission-plugins") {
       for plugin in list.split(separator: ",")
       where !KubeadmManifests.admissionPlugins.contains(String(plugin)) {
         throw fatal("\(flag) plugin \"\(plugin)\" is unknown")
@@ -281,7 +298,7 @@ extension NodeSystem {
 
   /// Nobody finds an API server on another port than 6443.
   private func readPort(
-    _ flags: CommandFlags, usually usual: Container, _ role: ProcessRole, into launch: inout Launch
+    _ flags: LaunchFlags, usually usual: Container, _ role: ProcessRole, into launch: inout Launch
   ) throws(LaunchFailure) {
     let usualPort = String(usual.ports.first?.containerPort ?? 0)
     let port =
@@ -300,7 +317,7 @@ extension NodeSystem {
 
 extension String {
   /// Whether the flag with this name takes the path of a file that must exist.
-  fileprivate var namesFile: Bool {
+  var namesFile: Bool {
     hasSuffix("file") && self != "log-file" || hasSuffix("config") && self != "runtime-config"
       || hasSuffix("client-certificate") || hasSuffix("client-key")
   }

@@ -58,11 +58,11 @@ extension NodeSystem {
         "kubelet.service: Failed at step EXEC spawning \(program): No such file or directory",
         code: 203)
     }
-    let flags = CommandFlags(launch.commandLine.dropFirst())
+    let flags = LaunchFlags(launch.commandLine.dropFirst(), of: .kubelet)
     try read(
-      flags, of: "kubelet", usually: CommandFlags(["--cloud-provider=external"]), into: &launch)
+      flags, usually: CommandFlags(["--cloud-provider=external"]), into: &launch)
     let config = try kubeletConfiguration(at: flags["config"], &launch)
-    if let path = flags["client-ca-file"]
+    if let path = flags.given["client-ca-file"]
       ?? config["authentication"]?["x509"]?["clientCAFile"]?.stringValue,
       files[NodeFiles.resolve(path)] == nil
     {
@@ -160,6 +160,10 @@ extension NodeSystem {
         field.key == "authentication"
         && ["anonymous", "webhook"].allSatisfy { usual[field.key]?[$0] == field.value[$0] }
       if !isChecked { launch.remark(unsimulated: "the effect of \(field.key) in \(path)") }
+    }
+    for field in usual.objectValue?.fields ?? []
+    where !used.contains(field.key) && fields[field.key] == nil {
+      launch.remark(unsimulated: "the effect of leaving \(field.key) out of \(path)")
     }
     return config
   }

@@ -57,6 +57,18 @@ package struct LaunchFailure: Error, Sendable {
   package init(_ message: String, code: Int = 1, _ kind: Kind = .exits) {
     (self.message, self.code, self.kind) = (message, code, kind)
   }
+
+  /// Nil unless the component holds an election, and refuses its timing.
+  package init?(electionOf role: ProcessRole, in spec: ClusterSpec) {
+    guard ElectionTiming.roles.contains(role),
+      let problem = ElectionTiming(of: role, in: spec).problem
+    else { return nil }
+    if role == .scheduler {
+      self.init(role.fatal("couldn't create leader elector: " + problem))
+    } else {
+      self.init("panic: " + problem, code: 2)
+    }
+  }
 }
 
 /// A command line's flags, as pflag reads them.

@@ -1,4 +1,5 @@
 package enum NodePath {
+  package static let etcdEnvironment: String = "/etc/etcd/etcd.env"
   package static let manifests: String = "/etc/kubernetes/manifests"
   package static let pki: String = "/etc/kubernetes/pki"
   package static let network: String = "/etc/cni/net.d"

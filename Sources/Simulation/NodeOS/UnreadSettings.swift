@@ -42,6 +42,9 @@ extension NodeSystem {
       try? readManifest(pod, of: role, into: &launch)
     } else if path.contains("kubelet"), Self.readPaths.contains(where: path.isWithin) {
       try? readKubeletFiles(unit: kubeletUnit(), into: &launch)
+    } else if path == NodePath.etcdEnvironment {
+      guard role == .etcd else { return ["the effect of \(path)"] }
+      return LaunchFlags(etcdEnvironment: files[path] ?? "").unsimulatedVariables
     } else if path == NodePath.runtimeConfig {
       readRuntimeConfig(into: &launch)
     } else if path == "/etc/resolv.conf", role == .master || role == .worker {
@@ -53,8 +56,25 @@ extension NodeSystem {
       return files[path] == "0\n" ? ["the effect of \(path.baseName)=0"] : []
     } else if !Self.readPaths.contains(where: path.isWithin), !path.hasSuffix(".bak") {
       return ["the effect of \(path)"]
+    } else if let flag = idleFlag(naming: path, state) {
+      return ["the effect of \(path), which --\(flag) names"]
     }
     return launch.unsimulated
+  }
+
+  /// A flag without effect, which a user has given to a component to make it read this file.
+  private func idleFlag(naming path: String, _ state: NodeState) -> String? {
+    for manifest in manifests(in: state).found {
+      guard let pod = manifest.pod, let container = pod.spec.containers.first,
+        let role = components.first(where: { $0.name == manifest.component })
+      else { continue }
+      let flags = LaunchFlags((container.command + container.args).dropFirst(), of: role)
+      let usual = CommandFlags(staticPod(of: role)?.spec.containers.first?.command ?? [])
+      for (name, value) in flags.given.entries where name.namesFile && usual[name] == nil {
+        if !flags.acts(name), pod.hostPath(of: value) == path { return name }
+      }
+    }
+    return nil
   }
 
   /// containerd runs with its defaults, and systemd's cgroups, whatever its file says.

@@ -12,7 +12,7 @@ struct ActingSettingsTests {
   private static let values = [
     "heartbeat-interval": "150", "pre-vote": "false", "election-timeout": "2000",
     "snapshot-count": "50", "kube-api-qps": "1", "event-qps": "1",
-    "leader-elect-retry-period": "3s",
+    "leader-elect-retry-period": "3s", "leader-elect-renew-deadline": "4s",
     "snapshot-catchup-entries": "1000", "experimental-initial-corrupt-check": "true",
     "strict-reconfig-check": "false", "controllers": "*,-deployment",
     "feature-gates": "InitialCorruptCheck=true", "quota-backend-bytes": "200000",

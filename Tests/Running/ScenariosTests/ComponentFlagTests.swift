@@ -39,7 +39,7 @@ struct ComponentFlagTests {
       } else if name != "secure-port" {
         let launch = try #require(launches.first, "--\(name) stops \(role.name)")
         #expect(
-          launch.flags.contains { $0.name == name } || NodeSystem.checkedFlags.contains(name)
+          launch.flags.contains { $0.name == name } || LaunchFlags.names(for: role).contains(name)
             || launch.unsimulated.contains { $0.contains("--\(name)=") }, "--\(name) is ignored")
       }
     }

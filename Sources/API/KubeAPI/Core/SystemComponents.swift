@@ -27,7 +27,7 @@ extension Pod {
     metadata.annotations[Self.mirrorAnnotation].flatMap(UID.init(text:))
   }
 
-  private static let controlPlane: [String] = [
+  package static let controlPlane: [String] = [
     "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler",
     "cloud-controller-manager",
   ]

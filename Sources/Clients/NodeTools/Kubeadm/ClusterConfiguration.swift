@@ -5,8 +5,8 @@ import KubeAPI
 
 /// The settings in the ConfigMap `kubeadm-config`, by their paths.
 struct ClusterConfiguration {
-  private static let actingFields: [String] = ["apiVersion", "kind", "kubernetesVersion"]
-  private static let endpointField: String = "controlPlaneEndpoint"
+  private static let actingFields: [String] =
+    ["apiVersion", "kind"] + KubeadmSetting.allCases.map(\.rawValue)
   /// The only one whose absence is not the same as its usual value.
   private static let podSubnetField: String = "networking.podSubnet"
 
@@ -23,13 +23,19 @@ struct ClusterConfiguration {
     let system = world[systemOf: host]
     let template = KubeadmManifests.configuration.first { $0.key.name == "kubeadm-config" }
     let usualText = template.flatMap { system.expanded($0).configMap?.data["ClusterConfiguration"] }
-    guard var usual = ClusterConfiguration(usualText ?? "", world)?.settings,
+    guard let usual = ClusterConfiguration(usualText ?? "", world)?.settings,
       let given = ClusterConfiguration(text, world)?.settings
     else { return ["invalid YAML"] }
-    usual[endpointField] = system.setup.endpoint
     let changed = given.entries.filter { usual[$0.key] != $0.value }.map(\.key)
     let hasLostSubnet = usual[podSubnetField] != nil && given[podSubnetField] == nil
-    return changed.filter { !actingFields.contains($0) } + (hasLostSubnet ? [podSubnetField] : [])
+    var idle = changed.filter { !actingFields.contains($0) }
+    if hasLostSubnet { idle.append(podSubnetField) }
+    if let endpoint = KubeadmSetting.controlPlaneEndpoint.value(in: text),
+      ![endpoint, endpoint + ":6443"].contains(system.setup.endpoint)
+    {
+      idle.append("another address for controlPlaneEndpoint")
+    }
+    return idle
   }
 
   private mutating func add(_ json: JSONValue, at path: String) {

@@ -292,7 +292,7 @@ extension Procedure.Run {
         throw run.failure("the kubeadm-config ConfigMap has no valid kubernetesVersion")
       }
       try run.checkSupport(for: version, world)
-      let text = maps[0].configMap?.data["ClusterConfiguration"] ?? ""
+      let text = KubeadmSetting.text(of: maps[0].configMap)
       for setting in ClusterConfiguration.unsimulated(in: text, on: run.host, world) {
         run.warn("[orrery] not simulated: the effect of \(setting) in kubeadm-config")
       }

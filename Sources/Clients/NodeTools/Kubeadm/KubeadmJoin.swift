@@ -33,7 +33,8 @@ extension Procedure.Run {
     discover(id: id, secret: secret, hashes: hashes, until: world.now + .minutes(5))
     authenticate(id: id)
     readConfiguration(for: "preflight") { run, world, configuration in
-      guard !isMaster || configuration.text.contains("controlPlaneEndpoint") else {
+      let endpoint = KubeadmSetting.controlPlaneEndpoint.value(in: configuration.text)
+      guard !isMaster || endpoint != nil else {
         throw run.failure(
           "\nOne or more conditions for hosting a new control plane instance is not satisfied.\n\n"
             + "unable to add a new control plane instance to a cluster that doesn't have a stable "

@@ -9,6 +9,23 @@ extension APIServer {
     if call.request.user.hasPrefix("system:node:") {
       return ["NodeRestriction is not simulated; a real cluster may refuse this from a kubelet"]
     }
+    if object.key == BootstrapToken.clusterInfo, let before = old?.configMap?.data["kubeconfig"],
+      object.configMap?.data["kubeconfig"] != before
+    {
+      return ["the effect of the kubeconfig in cluster-info is not simulated"]
+    }
+    if let node = object.node, configuration.hasCloud {
+      return CloudLabel.strayed(on: node).map {
+        "the cloud controller manager sets \($0.rawValue) to the value of \($0.twin); "
+          + "to change it, set both labels"
+      }
+    }
+    if object.kind == .daemonSet, object.key == Self.kubeProxy, let old {
+      // Its `--config` has to exist.
+      let usual = Self.flags(of: old)
+      return Self.flags(of: object).filter { !usual.contains($0) && !$0.hasPrefix("--config=") }
+        .map { "the effect of \($0) on kube-proxy is not simulated" }
+    }
     if old == nil, object.secret?.type == "kubernetes.io/service-account-token" {
       return [
         "this Secret's token works inside the simulation only; for a client outside it, use "
@@ -22,7 +39,7 @@ extension APIServer {
     }
     if old == nil, let name = (object.view() as StorageClass?)?.provisioner,
       name != "kubernetes.io/no-provisioner",
-      !configuration.hasProvisioner || !CloudDriver.serves(name)
+      !configuration.hasCloud || !CloudDriver.serves(name)
     {
       return ["the provisioner \(name) is not simulated in this cluster; create volumes by hand"]
     }
@@ -37,6 +54,13 @@ extension APIServer {
     return []
   }
 
+  private static let kubeProxy: ObjectKey = ObjectKey(namespace: "kube-system", name: "kube-proxy")
+
+  private static func flags(of workload: APIObject) -> [String] {
+    guard let container = workload.workload?.template.spec.containers.first else { return [] }
+    return (container.command + container.args).filter { $0.hasPrefix("-") }
+  }
+
   /// Whichever of a policy and flannel comes second gets it.
   private func policyNotice(for object: APIObject, old: APIObject?) -> String? {
     let isNewRule = object.kind == .networkPolicy && object.spec != old?.spec
@@ -49,11 +73,16 @@ extension APIServer {
   }
 
   func imageGaps(in object: APIObject, old: APIObject?) -> [String] {
-    guard !object.key.isSystemComponent else { return [] }
     var seen = Set(old.map(Self.images) ?? [])
-    return Self.images(of: object)
-      .filter { seen.insert($0).inserted && configuration.isImageAssumed($0) }
-      .map { "the image \($0) is not simulated; it is assumed to work" }
+    return Self.images(of: object).filter { seen.insert($0).inserted }.compactMap { image in
+      let repository = String(image.prefix { $0 != ":" && $0 != "@" })
+      if let name = Pod.controlPlane.first(where: { repository == "registry.k8s.io/" + $0 }) {
+        return "\(name) is not simulated outside a master's static pod; this copy is assumed to "
+          + "work, and does nothing"
+      }
+      guard !object.key.isSystemComponent, configuration.isImageAssumed(image) else { return nil }
+      return "the image \(image) is not simulated; it is assumed to work"
+    }
   }
 
   private static func images(of object: APIObject) -> [String] {
@@ -65,8 +94,9 @@ extension APIServer {
     if map.key.name == "kube-proxy", map.data != old.data {
       return ["kube-proxy's settings are stored, but have no effect in this simulation"]
     }
-    if map.key.name == "kubeadm-config", map.kubeadmSettings != old.kubeadmSettings {
-      return ["the effect of settings in kubeadm-config is not simulated, except kubernetesVersion"]
+    if map.key.name == "kubeadm-config" {
+      return KubeadmSetting.notices(
+        from: KubeadmSetting.text(of: old), to: KubeadmSetting.text(of: map))
     }
     guard map.key.name == "coredns" else { return [] }
     let words = (map.data["Corefile"] ?? "").split(separator: "\n").compactMap {
@@ -121,13 +151,5 @@ extension APIServer {
     return gaps + [
       "the operator for \(kind.kind) is not simulated: its pods run, but nothing acts on this object"
     ]
-  }
-}
-
-extension ConfigMap {
-  /// The lines of kubeadm's configuration, without the one that acts.
-  fileprivate var kubeadmSettings: [Substring] {
-    let lines = (data["ClusterConfiguration"] ?? "").split(separator: "\n")
-    return lines.filter { !$0.hasPrefix("kubernetesVersion:") }
   }
 }

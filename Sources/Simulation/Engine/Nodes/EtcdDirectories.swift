@@ -10,25 +10,15 @@ import SimulationKernel
 // Raft, and the invariant monitor, count on a member never going back. So data that does not
 // continue a member's own history starts a cluster with a new ID; clients see the ID that etcd has.
 extension World {
-  static let etcdEnvironment: String = "/etc/etcd/etcd.env"
-
   /// The flags from etcd's manifest or environment file, and its data directory on the node.
-  func etcdSettings(on host: HostID) -> (flags: CommandFlags, path: String?) {
+  func etcdSettings(on host: HostID) -> (flags: LaunchFlags, path: String?) {
     if let process = process(.etcd, on: host), process.isStaticPod {
       let pod = manifest(of: process)?.pod
-      let flags = CommandFlags(
-        pod?.spec.containers.first.map { ($0.command + $0.args).dropFirst() } ?? [])
+      let flags = LaunchFlags(
+        pod?.spec.containers.first.map { ($0.command + $0.args).dropFirst() } ?? [], of: .etcd)
       return (flags, flags["data-dir"].flatMap { pod?.hostPath(of: $0) })
     }
-    let lines = self[filesOf: host][Self.etcdEnvironment]?.lines ?? []
-    let flags = CommandFlags(
-      lines.compactMap { line -> String? in
-        guard line.hasPrefix("ETCD_"), let (name, value) = line.dropFirst(5).cut(at: "=") else {
-          return nil
-        }
-        return
-          "--\(name.lowercased().replacing("_", with: "-"))=\(ShellWords.split(value).first ?? "")"
-      })
+    let flags = LaunchFlags(etcdEnvironment: self[filesOf: host][NodePath.etcdEnvironment] ?? "")
     return (flags, NodeFiles.resolve(flags["data-dir"] ?? (flags["name"] ?? "default") + ".etcd"))
   }
 
@@ -37,12 +27,8 @@ extension World {
     let process = processes[processes.etcd[index]]
     guard nodes.contains(process.host) else { return prepareLaunch(index) }
     let (flags, path) = etcdSettings(on: process.host)
-    let known = ["name", "data-dir", "force-new-cluster", "initial-cluster"]
-    for flag in flags.entries
-    where !process.isStaticPod && !known.contains(where: flag.name.hasPrefix) {
-      log(
-        "[orrery] not simulated: the effect of --\(flag.name) in \(Self.etcdEnvironment)",
-        by: process.id, cause: cause)
+    for subject in process.isStaticPod ? [] : flags.unsimulatedVariables {
+      log("[orrery] not simulated: " + subject, by: process.id, cause: cause)
     }
     let isForced = flags["force-new-cluster"] == "true"
     do throws(FaultProblem) {
@@ -146,7 +132,7 @@ extension World {
   }
 
   /// With an empty directory, the `--initial-` flags say what the member is.
-  private mutating func bootstrap(_ index: Int, _ flags: CommandFlags, cause: TraceID)
+  private mutating func bootstrap(_ index: Int, _ flags: LaunchFlags, cause: TraceID)
     throws(FaultProblem)
   {
     let host = hosts[processes[processes.etcd[index]].host]
@@ -158,8 +144,8 @@ extension World {
     }
     if state == "existing" { etcd.launches[index].joinsExisting = true }
     let usual = etcdStart(on: host.id).members
-    let edited = flags.entries.last { $0.name == "initial-cluster" && $0.value != usual }
-    let given = edited?.value.split(separator: ",").compactMap { $0.cut(at: "=") }
+    let edited = flags.values(of: "initial-cluster").last { $0 != usual }
+    let given = edited?.split(separator: ",").compactMap { $0.cut(at: "=") }
     // A disk that an input has erased starts as it does on a node that nobody has looked into.
     guard state != "existing", former != nil || given?.count == 1 else { return }
     let cluster = given?.map { ($0.0, [$0.1]) } ?? former?.map { ($0.name, $0.peerURLs) } ?? []

@@ -208,12 +208,12 @@ extension World {
     guard let process = process(.etcd, on: host) else { return }
     if !process.isStaticPod {
       let unit =
-        "[Service]\nEnvironmentFile=\(Self.etcdEnvironment)\nExecStart=/usr/bin/etcd\nRestart=always\n"
+        "[Service]\nEnvironmentFile=\(NodePath.etcdEnvironment)\nExecStart=/usr/bin/etcd\nRestart=always\n"
       let time = spec.startTime
       self[filesOf: host].write(
         "[Unit]\nDescription=etcd\n\n" + unit, to: "/usr/lib/systemd/system/etcd.service", at: time)
       let settings = "ETCD_NAME=\(hosts[host].name)\nETCD_DATA_DIR=/var/lib/etcd\n"
-      self[filesOf: host].write(settings, to: Self.etcdEnvironment, at: time)
+      self[filesOf: host].write(settings, to: NodePath.etcdEnvironment, at: time)
     }
     etcd.files.mounts[host] = EtcdFiles.Mount(path: "/var/lib/etcd")
     if process.isAlive || !etcd.disks[process.index].durable.isEmpty {

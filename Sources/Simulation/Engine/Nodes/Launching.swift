@@ -64,7 +64,13 @@ extension World {
       exit(id, code: 1, reason: Process.Role.kubeProxy.fatal(error), cause: cause)
       return false
     }
-    guard let launch = nodes[processes[id].host]?.launches[id] else { return true }
+    guard let launch = nodes[processes[id].host]?.launches[id] else {
+      guard let failure = LaunchFailure(electionOf: processes[id].role, in: spec) else {
+        return true
+      }
+      exit(id, code: failure.code, reason: failure.message, cause: cause)
+      return false
+    }
     for line in launch.remarks + launch.unsimulated.map({ "[orrery] not simulated: " + $0 }) {
       log(line, by: id, cause: cause)
     }

@@ -11,9 +11,8 @@ extension World {
 
   /// The version in kubeadm's ConfigMap.
   package static func version(configuredIn object: APIObject?) -> KubernetesVersion? {
-    object?.configMap?.data["ClusterConfiguration"]?.lines
-      .first { $0.hasPrefix("kubernetesVersion: ") }
-      .flatMap { KubernetesVersion(String($0.split(separator: " ").last ?? "")) }
+    let text = KubeadmSetting.text(of: object?.configMap)
+    return KubeadmSetting.kubernetesVersion.value(in: text).flatMap { KubernetesVersion($0) }
   }
 
   /// The version of a kubelet or a control-plane component, as of its last start.

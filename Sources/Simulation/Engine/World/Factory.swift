@@ -41,9 +41,10 @@ extension World {
     for name in ["corrupt-check-time", "experimental-corrupt-check-time"] {
       if let span = spec.duration("etcd", name), span > .zero { config.corruptCheckTime = span }
     }
+    let gate = ClusterSpec.ComponentFlag.corruptCheckGate + "=true"
     config.initialCorruptCheck =
       spec.flag("etcd", "experimental-initial-corrupt-check") == "true"
-      || spec.flag("etcd", "feature-gates")?.contains("InitialCorruptCheck=true") ?? false
+      || spec.flag("etcd", "feature-gates")?.contains(gate) ?? false
     config.strictReconfigCheck = spec.flag("etcd", "strict-reconfig-check") != "false"
     if let quota = spec.flag("etcd", "quota-backend-bytes").flatMap(Int.init), quota > 0 {
       config.quotaBackendBytes = quota
@@ -58,7 +59,7 @@ extension World {
     var configuration = APIServer.Configuration(name: hosts[host].name, address: hosts[host].ip)
     configuration.serviceAccountKey = spec.seed
     configuration.recordsChanges = spec.recordsCircumstances
-    configuration.hasProvisioner = spec.hasCloud
+    configuration.hasCloud = spec.hasCloud
     configuration.networkWithoutPolicies = spec.networkWithoutPolicies
     configuration.isImageAssumed = { [imageProfiles] in imageProfiles.leavesAssumed($0) }
     configuration.encryption = process(.apiServer, on: host).flatMap {
@@ -90,15 +91,11 @@ extension World {
 
   /// The timing from the component's `--leader-elect-…` flags.
   private func election(of role: Process.Role, on host: HostID) -> LeaderElector.Timing {
-    let (spec, component) = (spec(of: role, on: host), role.name)
+    let given = ElectionTiming(of: role, in: spec(of: role, on: host))
     var timing = LeaderElector.Timing()
-    for (name, key) in [
-      ("leader-elect-lease-duration", \LeaderElector.Timing.leaseDuration),
-      ("leader-elect-renew-deadline", \.renewDeadline),
-      ("leader-elect-retry-period", \.retryPeriod),
-    ] {
-      if let span = spec.duration(component, name) { timing[keyPath: key] = span }
-    }
+    timing.leaseDuration = given.leaseDuration
+    timing.renewDeadline = given.renewDeadline
+    timing.retryPeriod = given.retryPeriod
     return timing
   }
 
@@ -139,6 +136,7 @@ extension World {
     config.clusterCIDR = founding?.podNetwork ?? podNetwork
     config.allocateNodeCIDRs = !spec.isBare || founding?.podNetwork != nil
     config.recordsSightings = spec.recordsCircumstances
+    config.serviceAccountKey = spec.seed
     config.runsProxyControllers = !spec.hasCloud
     let selection = spec.flags.last { $0.component == component && $0.name == "controllers" }
     config.selection = selection.flatMap { ControllerSelection($0.value) } ?? .all
@@ -156,6 +154,8 @@ extension World {
     var config = CloudControllerManager.Config(
       identity: identity(host, process, incarnation), seed: seed(process, incarnation))
     config.recordsSightings = spec.recordsCircumstances
+    // Where the zones mean nothing yet, learners make up their own with `kubectl label`.
+    config.pinsZones = spec.machines.contains { $0.zone != spec.machines[0].zone }
     config.hasLoadBalancers = spec.hasLoadBalancers
     setClientLimits(of: .cloudControllerManager, on: host, qps: &config.qps, burst: &config.burst)
     config.election = election(of: .cloudControllerManager, on: host)
