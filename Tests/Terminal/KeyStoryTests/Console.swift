@@ -83,10 +83,16 @@ struct Console: @unchecked Sendable {
     settle(after: (":" + line).unicodeScalars.map(Key.char) + [.enter])
   }
 
+  /// Lets the running clock go on.
+  mutating func watchUntilEnding() {
+    for _ in 0..<5_000 where state.session.ending == nil { turn([]) }
+  }
+
   private mutating func settle(after keys: [Key]) {
     turn(keys)
     while state.isBusy && !state.isRunning || state.hasLineReady { turn([]) }
     turn([])
+    while state.session.isLookingAhead, !state.isRunning { turn([]) }
     if isRepairing, !hasRecovered, state.session.outlook.entry == nil { turn([], looksFar: true) }
   }
 

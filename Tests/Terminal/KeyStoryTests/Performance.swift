@@ -24,11 +24,13 @@ struct Performance {
 
   private(set) var lines: [String] = []
   private(set) var flaws: [Flaw] = []
+  /// The cluster at each ending.
+  private(set) var endings: [(ending: Ending, timeline: Timeline)] = []
   private(set) var pressesBeforeRepair = 0
   /// After the first press of `N`, and after the last one before the repair.
   private(set) var frames: [String] = []
 
-  private(set) var console: Console
+  private var console: Console
   private var picture: PictureState
   private var lastRecord: TraceID
   private var actions: [Step] = []
@@ -40,7 +42,11 @@ struct Performance {
   var script: String { lines.map { $0.withoutGeneratedNames + "\n" }.joined() }
 
   /// - Parameter takesOffer: whether to press `x` if NEXT offers that.
-  init(_ story: KeyStory, seed: UInt64, bug: PlantedBug? = nil, takesOffer: Bool = false) throws {
+  /// - Parameter looksFar: whether the repair is followed as far as its ending.
+  init(
+    _ story: KeyStory, seed: UInt64, bug: PlantedBug? = nil, takesOffer: Bool = false,
+    looksFar: Bool = false
+  ) throws {
     let start = Console.Start(cluster: story.cluster, seed: seed)
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
@@ -57,7 +63,7 @@ struct Performance {
     while takesOffer, console.frame.next?.offer != nil { play(.keys("x")) }
     pressesBeforeRepair = presses
     frames.append(console.screen(width: 80, height: 24))
-    console.isRepairing = true
+    console.isRepairing = !looksFar
     for move in story.repair { play(move) }
     let isNamed = lines.contains { $0.contains("no active faults; ") }
     if !console.state.health.isWell, !isNamed { flaws.append(.unrepaired) }
@@ -81,7 +87,10 @@ struct Performance {
       if frames.isEmpty { frames.append(console.screen(width: 80, height: 24)) }
     }
     if !console.hasRecovered { lines.append("      NEXT " + console.sentence("NEXT")) }
-    lines += (console.state.session.ending?.lines ?? []).map { "      " + $0 }
+    if let ending = console.state.session.ending {
+      lines += ending.lines.map { "      " + $0 }
+      endings.append((ending, console.state.timeline))
+    }
     checkEnd()
   }
 
