@@ -255,7 +255,10 @@ extension Cause {
 
   /// What the replays have shown.
   var proof: String? {
-    switch kind {
+    guard !leavesAnotherFailure else {
+      return "A replay without \(acts.count == 1 ? "that" : "them") fails for another reason."
+    }
+    return switch kind {
     case .eachNeeded where acts.count == 1: "A replay without that works."
     case .eachNeeded: "Leave out any one of them, and a replay works."
     case .oneOfSeveral: "A replay without that fails for another reason."

@@ -257,7 +257,9 @@ struct Troubleshooter {
     // The cause and the repair are those of what the headline blames.
     var blamed = finding.symptom
     if case .part(let part)? = finding.culprit { blamed = part }
-    let cause = search.cause(of: blamed, isLasting: isLasting, &lab)
+    var cause = search.cause(of: blamed, isLasting: isLasting, &lab)
+    lab.budget = Self.budgets.test * scale
+    search.qualify(&cause, of: blamed, for: finding.symptom, &lab)
     if case .oneOfSeveral = cause.kind, let culprit = finding.culprit {
       blamed = .blaming(culprit, for: finding.symptom)
     }

@@ -1,3 +1,4 @@
+import Explain
 import Scenarios
 import TestSupport
 import Testing
@@ -27,14 +28,29 @@ struct WhyStepTests {
     #expect(runner.outcomes.map(\.holds) == [true, false, true, false, false])
   }
 
-  @Test(.enabled(if: Repository.playsLongTests)) func aPodRangeThatIsUsedUpIsNamed() throws {
+  private var preparation: String {
     let repository = "https://pkgs.k8s.io/core:/stable:/v1.36/deb"
-    let preparation = [
+    return [
       "curl -fsSL \(repository)/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg",
       "echo deb [signed-by=/etc/apt/keyrings/k8s.gpg] \(repository)/ / > /etc/apt/sources.list.d/k8s.list",
       "apt-get update", "apt-get install -y containerd kubelet kubeadm", "swapoff -a",
       "sysctl -w net.ipv4.ip_forward=1",
     ].joined(separator: "; ")
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aFailedJoinIsATrouble() throws {
+    let steps = """
+      - {ssh: master-1, run: "\(preparation); kubeadm init"}
+      - {ssh: worker-1, run: "\(preparation); sysctl -w net.ipv4.ip_forward=0"}
+      - {ssh: master-1, run: ssh worker-1 $(kubeadm token create --print-join-command), exitCode: 1}
+      """
+    var runner = ScenarioRunner(try read(steps, cluster: "masters: 1, workers: 1, bare: true"))
+    try runner.run()
+    let troubles = Triage(runner.world).list.all
+    #expect(troubles.contains(.nodes(["worker-1"], .kubeadmFailed(.join))))
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func aPodRangeThatIsUsedUpIsNamed() throws {
     let steps = """
       - {ssh: master-1, run: "\(preparation)"}
       - {ssh: worker-1, run: "\(preparation)"}

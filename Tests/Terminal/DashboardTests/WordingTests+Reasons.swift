@@ -159,6 +159,7 @@ extension WordingTests {
       .cutOff(clients: "worker-1", from: "worker-2"), .cachesFromBeforeRestore,
       .staleRules(proxy: proxy),
       .staleRulesOnNodes(2), .rulesNotUpdated(proxy: proxy), .onlyLocalNodesAnswer,
+      .balancerHasNoNodes(areExcluded: true),
       .noLocalPod(node: "worker-1"), .stillRouted(pod: "db-0", nil, proxy: proxy),
       .stillRouted(pod: "db-0", .pod(.container("main", .keepsExiting)), proxy: proxy),
       .nothingListens(port: 80, target: "db-0"), .listensOnLoopback(port: 80, target: "db-0"),

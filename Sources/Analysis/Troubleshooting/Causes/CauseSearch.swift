@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Explain
+import Inspection
 import KubeAPI
 import Scenarios
 
@@ -27,6 +28,8 @@ struct Cause: Sendable {
   var hasWorked: Bool = false
   /// The replay that works.
   var spared: World?
+  /// That replay spares the part that is blamed, but what was asked about fails in it too.
+  var leavesAnotherFailure: Bool = false
 }
 
 /// Finds the acts behind a symptom, by replaying the timeline without them.
@@ -154,6 +157,35 @@ struct CauseSearch {
         kind: .eachEnough, acts: needed.map { acts[$0] }, hasWorked: hasWorked, spared: world)
     }
     return Cause(kind: hasWorked ? .unexplained(acts[turn].at) : .none, hasWorked: hasWorked)
+  }
+
+  /// Keeps a cause from claiming more than is true of the symptom under which it is told. It may have
+  /// been sought for a part that the symptom only depends on.
+  mutating func qualify(
+    _ cause: inout Cause, of blamed: Symptom, for told: Symptom, _ lab: inout Lab
+  ) {
+    var turn = cause.acts.first
+    if case .unexplained(let time) = cause.kind { turn = acts.last { $0.at == time } }
+    if cause.hasWorked, let turn {
+      cause.hasWorked = world(before: turn, &lab).map { isSeenWorking(told, in: $0, &lab) } ?? false
+      if case .unexplained = cause.kind, !cause.hasWorked { cause.kind = .none }
+    }
+    guard blamed != told, var replay = cause.spared, lab.test(told, in: replay).isFailure else {
+      return
+    }
+    let recovery = lab.watch([told], in: &replay, for: .minutes(1))[0]
+    cause.leavesAnotherFailure = recovery == nil
+  }
+
+  /// Some tests pass where there is nothing yet that could fail.
+  private func isSeenWorking(_ symptom: Symptom, in world: World, _ lab: inout Lab) -> Bool {
+    if case .deletion = symptom { return false }
+    if case .requests(let target) = symptom,
+      world.object(target.kind, target.key).flatMap(world.reach(of:))?.percent == 0
+    {
+      return false
+    }
+    return lab.test(symptom, in: world) == .works
   }
 
   private func changes(_ object: ObjectReference?, _ act: Act) -> Bool {

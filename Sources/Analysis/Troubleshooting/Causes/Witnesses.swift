@@ -22,8 +22,7 @@ struct Witnesses {
       case .requests, .pages: clients + hosts
       case .workload, .names, .request, .ownCalls, .configuration: hosts
       case .writes, .kubectl, .process, .node, .access, .deletion, .staleCaches, .oneEtcd,
-        .etcdData, .goal,
-        .leader, .manifests, .blaming:
+        .etcdData, .goal, .existence, .leader, .manifests, .blaming:
         []
       }
     self.symptom = symptom

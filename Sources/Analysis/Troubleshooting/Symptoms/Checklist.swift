@@ -120,7 +120,10 @@ package struct Checklist {
   package func symptoms(about reference: ObjectReference) -> [Symptom] {
     guard let found = world.object(reference.kind, reference.key) else {
       // A machine that has no Node may be trying to join.
-      return reference.kind == .node ? [.node(reference.key.name)] : []
+      let name = reference.key.name
+      if reference.kind == .node, world.host(named: name) != nil { return [.node(name)] }
+      let account = AbsenceDiagnosis(world).missingAccount(of: reference)
+      return [account, reference].compactMap { $0.map(Symptom.existence) }
     }
     var own: [Symptom] =
       found.metadata.deletionTimestamp == nil ? [] : [.deletion(reference, found.metadata.uid)]

@@ -30,6 +30,7 @@ struct Mechanism {
       }
     case .workload(let object): return WhyNot(WhyNotGoal(working: object), in: world)
     case .deletion(let object, _): return WhyNot(.gone(object), in: world)
+    case .existence(let object): return WhyNot(.reconciled(object), in: world)
     case .goal(let goal, _): return WhyNot(goal, in: world)
     }
   }

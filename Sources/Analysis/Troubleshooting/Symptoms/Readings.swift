@@ -90,6 +90,11 @@ struct Readings {
       }
       return found.metadata.deletionTimestamp == nil
         ? .absent : .fails("\(reference.phrase) is still terminating", urgency: .stillTerminating)
+    case .existence(let reference):
+      guard world.object(reference.kind, reference.key) == nil else { return .works }
+      return AbsenceDiagnosis(world).maker(of: reference) == nil
+        ? .unobserved("\(reference.phrase), which does not exist")
+        : .fails("\(reference.phrase) does not exist", urgency: .unmetGoal)
     case .staleCaches:
       let stale = triage.staleCaches
       return stale.isEmpty

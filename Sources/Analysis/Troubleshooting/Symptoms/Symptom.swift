@@ -34,6 +34,8 @@ package enum Symptom: Sendable, Equatable {
   case access(user: String, AccessAttributes)
   /// A deleted object goes away.
   case deletion(ObjectReference, UID)
+  /// An object that was asked about, and not found, is there.
+  case existence(ObjectReference)
   case staleCaches
   /// etcd's members form one cluster.
   case oneEtcd
@@ -51,7 +53,7 @@ package enum Symptom: Sendable, Equatable {
     switch self {
     case .requests(let object), .request(let object, _), .ownCalls(let object),
       .workload(let object), .configuration(let object), .deletion(let object, _),
-      .goal(_, let object), .names(let object?), .pages(let object):
+      .goal(_, let object), .names(let object?), .pages(let object), .existence(let object):
       object
     case .node(let name): ObjectReference(.node, ObjectKey(name: name))
     default: nil
@@ -100,7 +102,7 @@ package enum Symptom: Sendable, Equatable {
     case .configuration: "no stale configuration"
     case .access: "access"
     case .deletion: "deletions"
-    case .goal(_, let object): object.kind.plural
+    case .goal(_, let object), .existence(let object): object.kind.plural
     }
   }
 }

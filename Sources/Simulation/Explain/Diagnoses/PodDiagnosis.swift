@@ -14,7 +14,9 @@ struct PodDiagnosis {
     let found: Pod? = world.object(.pod, key)?.pod
     let goal: String = found?.status.phase == "Running" ? "ready" : "running"
     var chain: RequirementChain = RequirementChain("why is pod \(key.text) not \(goal)?")
-    guard let pod: Pod = found else { return chain.notFound("pod") }
+    guard let pod: Pod = found else {
+      return AbsenceDiagnosis(world).whyMissing(ObjectReference(.pod, key), chain)
+    }
     if pod.metadata.deletionTimestamp != nil {
       return chain.waiting(
         .pod(.beingDeleted), for: DeletionDiagnosis(world).whyNotGone(pod.reference).waiter)

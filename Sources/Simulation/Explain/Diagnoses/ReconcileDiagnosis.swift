@@ -12,11 +12,13 @@ struct ReconcileDiagnosis {
 
   func whyNotReconciled(_ object: ObjectReference) -> WhyNot {
     var chain = RequirementChain("why is \(object.text) not in its desired state?")
-    let found = world.object(object.kind, object.key)
-    if let claim: PersistentVolumeClaim = found?.view(), claim.phase != "Bound" {
+    guard let found = world.object(object.kind, object.key) else {
+      return AbsenceDiagnosis(world).whyMissing(object, chain)
+    }
+    if let claim: PersistentVolumeClaim = found.view(), claim.phase != "Bound" {
       return StorageDiagnosis(world).whyNotBound(claim, chain)
     }
-    if let budget: PodDisruptionBudget = found?.view(), budget.objection != nil {
+    if let budget: PodDisruptionBudget = found.view(), budget.objection != nil {
       return BudgetDiagnosis(world).whyNoDisruption(budget, chain)
     }
     guard let wait = failedReconcile(of: object) ?? ControllerWaits(world).on(object).first else {

@@ -95,6 +95,7 @@ struct ServiceDiagnosis {
       chain.fail(problem, behind: election.rootObstacle ?? .network(.noLoadBalancer))
       return chain.answer(election.waiter)
     }
+    if failure == .noNodes { return whyBalancerHasNoNodes(problem, chain) }
     if failure == .denied, let node = world.clientNodes.last {
       return NetworkPolicyDiagnosis(world).blockedByPolicy(
         NetworkPolicyDiagnosis(world).flows(to: service, from: TrafficSource(host: node)), chain,
@@ -105,6 +106,21 @@ struct ServiceDiagnosis {
     return chain.waiting(
       problem, behind: .network(.onlyLocalNodesAnswer),
       advice: "Let every node forward them with \(patch)", for: nil)
+  }
+
+  private func whyBalancerHasNoNodes(_ problem: String, _ chain: RequirementChain) -> WhyNot {
+    let label = CloudBalancing.excludeLabel
+    guard world.objects(.node).allSatisfy({ $0.metadata.labels[label] != nil }) else {
+      let election = CommitDiagnosis(world).whyNoLeader("cloud-controller-manager")
+      let obstacle = election.rootObstacle ?? .network(.balancerHasNoNodes(areExcluded: false))
+      return chain.waiting(problem, behind: obstacle, for: election.waiter)
+    }
+    let hasWorkers = world.clientNodes.contains { world.hosts[$0].role == .worker }
+    let nodes = hasWorkers ? ["-l", "!" + Taint.controlPlane] : ["--all"]
+    let unlabel = Command.kubectl(["label", "nodes"] + nodes + [label + "-"])
+    return chain.blocked(
+      problem, behind: .network(.balancerHasNoNodes(areExcluded: true)),
+      advice: "Remove the label with \(unlabel)")
   }
 
   /// The first endpoint that answers with an error.

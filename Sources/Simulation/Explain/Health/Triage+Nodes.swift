@@ -53,7 +53,9 @@ extension Triage {
           asksAgents: isSuspect)
       else { continue }
       switch state {
-      case .unregistered where !world.hasJoined(node.host): break
+      case .unregistered where !world.hasJoined(node.host):
+        guard let failure = world.machineChanges.kubeadmFailures[node.host] else { break }
+        found.append((node.name, .kubeadmFailed(failure.command)))
       case .joining: break
       case .unheard where isOnlyLate(node): break
       // A node that is off is outstanding only until the controllers have reacted with a taint.
@@ -117,7 +119,7 @@ extension Triage {
 extension Trouble.NodeState {
   fileprivate var isOutstanding: Bool {
     switch self {
-    case .off, .cutOff, .condition, .lacks, .starting, .shuttingDown: false
+    case .off, .cutOff, .condition, .lacks, .starting, .shuttingDown, .kubeadmFailed: false
     case .offButReady, .unheard, .unregistered, .notReady, .uninitialized, .joining, .leaving: true
     }
   }

@@ -20,6 +20,8 @@ package enum Trouble: Sendable, Equatable {
     /// The cloud controller manager has yet to remove its taint.
     case uninitialized
     case joining, leaving
+    /// It is no node, because this command has failed on it.
+    case kubeadmFailed(KubeadmFailure.Command)
     /// It has just been powered on, and its components are coming up.
     case starting
     case shuttingDown

@@ -54,7 +54,7 @@ extension Trouble.NodeState {
     case .starting, .shuttingDown: .powered(name)
     case .unheard: .all([.ready(node), .powered(name), .not(.wellNode(name))])
     case .lacks(let role): .not(.running(role, on: name))
-    case .unregistered: .not(.exists(node))
+    case .unregistered, .kubeadmFailed: .not(.exists(node))
     case .notReady: .not(.ready(node))
     case .condition(let type): .condition(node, type)
     case .uninitialized: .tainted(name, key: Taint.cloudUninitialized)

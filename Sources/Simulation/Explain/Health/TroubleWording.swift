@@ -114,6 +114,7 @@ extension Trouble.NodeState {
     case .starting: "starting"
     case .shuttingDown: "shutting down"
     case .joining: "joining etcd"
+    case .kubeadmFailed: "not joined"
     case .leaving: "being removed"
     }
   }
@@ -127,6 +128,7 @@ extension Trouble.NodeState {
     case .lacks(let role): "\(role == .kubelet ? "the " : "")\(role.name) does not run on \(nodes)"
     case .condition(let type): "\(nodes) \(names.count == 1 ? "has" : "have") \(type)"
     case .uninitialized: "\(nodes) \(verb) waiting for the cloud controller manager"
+    case .kubeadmFailed(let command): "kubeadm \(command.rawValue) has failed on \(nodes)"
     case .off, .cutOff, .unregistered, .notReady, .joining, .leaving, .starting, .shuttingDown:
       "\(nodes) \(verb) \(brief)"
     }

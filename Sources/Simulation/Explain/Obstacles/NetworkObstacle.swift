@@ -1,3 +1,4 @@
+import Engine
 import Inspection
 import KubeAPI
 
@@ -20,6 +21,7 @@ extension Obstacle {
     case staleRulesOnNodes(Int)
     case rulesNotUpdated(proxy: String)
     case onlyLocalNodesAnswer
+    case balancerHasNoNodes(areExcluded: Bool)
     case noLocalPod(node: String)
     /// The pod's obstacle is nil if it has been deleted.
     indirect case stillRouted(pod: String, Obstacle?, proxy: String)
@@ -75,6 +77,9 @@ extension Obstacle.Network: OneClause {
       "the rules of \(proxy.replacing("@", with: " on ")) are out of date"
     case .staleRulesOnNodes(let count): "the rules on \(counted(count, "node")) are out of date"
     case .rulesNotUpdated(let proxy): "\(proxy) has not updated its rules"
+    case .balancerHasNoNodes(let areExcluded):
+      "its load balancer has no nodes"
+        + (areExcluded ? ": each has the label \(CloudBalancing.excludeLabel)" : "")
     case .onlyLocalNodesAnswer:
       "its externalTrafficPolicy is Local, so only the nodes that run its pods answer"
     case .noLocalPod(let node):

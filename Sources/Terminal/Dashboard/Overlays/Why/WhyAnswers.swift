@@ -44,10 +44,15 @@ struct WhyAnswers: ContextReader {
         return [.whyNot(.running(object.key)), .why(.object(object))]
       }
       row = .pod(uid)
-    case .node: row = .node(object.key.name)
+    case .node where timeline.world.host(named: object.key.name) != nil, .node where exists(object):
+      row = .node(object.key.name)
     default: row = .object(object.kind, object.key)
     }
     return questions(about: row)
+  }
+
+  private func exists(_ object: ObjectReference) -> Bool {
+    timeline.world.object(object.kind, object.key) != nil
   }
 
   /// The row that `w` explains. For a heading over grouped pods, this is their node, namespace or
@@ -137,6 +142,7 @@ struct WhyAnswers: ContextReader {
       guard let pod = observation.pods[uid] else { return [] }
       if pod.isTerminating { return [.gone(ObjectReference(.pod, pod.key))] }
       let node = observation.nodes.named(pod.node)
+      if let goal = componentGoal(of: pod.key, isNodeReady: node?.ready == "True") { return [goal] }
       if let node, node.ready != "True" { return [.evicted(pod.key)] }
       // A pod stays marked ready until its node is marked NotReady.
       return (isDownButMarkedReady(pod.node) ? [.markedNotReady(pod.node)] : [])
@@ -177,11 +183,28 @@ struct WhyAnswers: ContextReader {
       return [.served(TrafficProbe(ObjectReference(kind, key)))]
     case .object(.horizontalPodAutoscaler, let key): return [.autoscaled(key)]
     case .object(let kind, let key) where timeline.world.object(kind, key) == nil:
-      return timeline.world.restores.last?.loss(of: ObjectReference(kind, key)) == nil
-        ? [] : [.restored(ObjectReference(kind, key))]
+      let object = ObjectReference(kind, key)
+      if timeline.world.restores.last?.loss(of: object) != nil { return [.restored(object)] }
+      // A deletion says more than that the object is missing, unless it should have come back.
+      let isExpected = AbsenceDiagnosis(timeline.world).maker(of: object) != nil
+      return isExpected || timeline.why(.object(object)).steps.isEmpty ? [.reconciled(object)] : []
     case .object(let kind, let key): return unmet([.reconciled(ObjectReference(kind, key))])
     default: return []
     }
+  }
+
+  /// A component's pod is never evicted, and its status may be stale, so the process comes first.
+  private func componentGoal(of pod: ObjectKey, isNodeReady: Bool) -> WhyNotGoal? {
+    let world = timeline.world
+    guard let process = world.object(.pod, pod)?.pod.flatMap(world.process(runBy:)) else {
+      return nil
+    }
+    guard process.isRunning else { return .running(pod) }
+    guard process.role == .apiServer || !isNodeReady else { return nil }
+    // A master's kubelet reports through the API server on its own machine.
+    let host = world.hosts[process.host]
+    if host.role == .master, !world.isAPIServerReady(on: host.name) { return .serving(host.name) }
+    return isNodeReady ? nil : .running(pod)
   }
 
   /// The active faults that affect a row.
