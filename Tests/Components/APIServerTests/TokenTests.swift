@@ -60,6 +60,8 @@ import Testing
     harness.delete(.pod, "default", "web-1")
     #expect(user(&harness, bound).status?.code == 401)
     harness.advance(.seconds(3608))
+    #expect(user(&harness, free).object != nil)
+    harness.advance(.minutes(1))
     #expect(user(&harness, free).status?.code == 401)
   }
 

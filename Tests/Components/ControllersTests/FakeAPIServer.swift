@@ -56,8 +56,6 @@ struct FakeAPIServer {
     case .watch:
       watchers.append(Watcher(id: id, kind: request.kind, isCloud: isCloud))
       return nil
-    case .create where request.subresource == .token:
-      return .token("token-of-\(request.name)", expiration: now)
     case .create: return create(request, now)
     case .update: return update(request, now)
     case .patch: return patch(request)

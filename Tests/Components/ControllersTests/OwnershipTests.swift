@@ -251,7 +251,7 @@ import Testing
     #expect(map?.data["ca.crt"]?.hasPrefix("-----BEGIN") == true)
   }
 
-  @Test func tokenSecretsAreFilledAndGoWithTheAccount() {
+  @Test func tokenSecretsAreFilledAndGoWithTheAccount() throws {
     var cluster = cluster()
     var secret = Secret(name: "robot", namespace: "default")
     secret.type = TokensController.secretType
@@ -259,8 +259,11 @@ import Testing
     cluster.create(secret)
     cluster.run(.seconds(1))
     let key = ObjectKey(namespace: "default", name: "robot")
-    // Base64 of "token-of-default".
-    #expect(cluster.api.get(key, as: Secret.self)?.data["token"] == "dG9rZW4tb2YtZGVmYXVsdA==")
+    let account = try #require(
+      cluster.api.get(ObjectKey(namespace: "default", name: "default"), as: ServiceAccount.self))
+    let claims = TokenClaims(secret: "robot", of: account.key, accountUID: account.metadata.uid)
+    let token = Base64.encode(claims.token(key: 0).utf8)
+    #expect(cluster.api.get(key, as: Secret.self)?.data["token"] == token)
     cluster.delete(.serviceAccount, "default", "default")
     cluster.run(.seconds(1))
     // The recreated account has the same name but a new UID, so the old token secret is deleted.
