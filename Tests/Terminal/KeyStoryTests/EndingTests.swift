@@ -26,7 +26,7 @@ struct EndingTests {
     stepped.press("N")
     let ending = try #require(stepped.state.session.ending)
     #expect(ending.headings[0] == "Since worker-2 and master-1 lost power")
-    #expect(ending.pods.replaced == 2 && !ending.selfRepair.isEmpty)
+    #expect(ending.pods.replaced == 2 && !ending.selfRepair.down.isEmpty)
 
     var guided = begun
     var fast = begun

@@ -23,9 +23,13 @@ struct EndingTrial {
     if let requests = ending.requests {
       check("requests", requests.failures, works: Self.servesAll)
     }
-    check("kubectl", ending.kubectl) { Self.writes(in: $0).contains(true) }
-    check("unreliable kubectl", ending.unreliableKubectl) { !Self.writes(in: $0).contains(false) }
-    check("self-repair", ending.selfRepair, works: Self.replacesPod)
+    check("kubectl", ending.kubectl.down) { Self.hasWrite(thatSucceeds: true, in: $0) }
+    check("reliable kubectl", ending.kubectl.impaired) {
+      !Self.hasWrite(thatSucceeds: false, in: $0)
+    }
+    check(
+      "self-repair", ending.selfRepair.down, unsureIn: ending.selfRepair.impaired.periods,
+      works: Self.replacesPod)
     checkPods()
   }
 
@@ -37,10 +41,13 @@ struct EndingTrial {
     return copy.world
   }
 
-  private mutating func check(_ row: String, _ outage: Ending.Outage, works: (World) -> Bool) {
+  private mutating func check(
+    _ row: String, _ outage: Ending.Outage, unsureIn unsure: [Range<Tick>] = [],
+    works: (World) -> Bool
+  ) {
     let periods = outage.periods + (outage.since.map { [$0..<end + .hours(1)] } ?? [])
     var times = [ending.start + Self.margin, ending.start + (end - ending.start) / 2, end]
-    for period in periods {
+    for period in periods + unsure {
       times += [period.lowerBound - Self.lead, period.lowerBound + Self.margin]
       times += [period.upperBound - Self.lead, period.upperBound + Self.margin]
     }
@@ -48,6 +55,7 @@ struct EndingTrial {
     for time in Set(times).sorted() where time > ending.start && time <= end {
       let meetsEdge = edges.contains { $0 > time && $0 < time + Self.lead }
       let isDown = periods.contains { $0.contains(time) }
+      guard isDown || !unsure.contains(where: { $0.contains(time) }) else { continue }
       // A new application serves nobody, and has no pod to delete.
       guard !meetsEdge, case let world = world(at: time), isDown || hadApplication || time == end
       else { continue }
@@ -112,9 +120,12 @@ struct EndingTrial {
   }
 
   /// The load balancer gives each command to the next API server.
-  private static func writes(in world: World) -> [Bool] {
-    var world = world
-    return (1...3).map { kubectl("create configmap trial-\($0)", in: &world) }
+  private static func hasWrite(thatSucceeds outcome: Bool, in start: World) -> Bool {
+    var world = start
+    for number in 1...12 where world.now < start.now + .seconds(1) {
+      if kubectl("create configmap trial-\(number)", in: &world) == outcome { return true }
+    }
+    return false
   }
 
   private static func replacesPod(in start: World) -> Bool {

@@ -3,14 +3,14 @@ import Inspection
 
 /// What the control plane can do at one moment, whatever its components believe.
 struct ControlAbility {
-  enum Writes { case succeed, someFail, fail }
+  enum Level: Comparable { case down, unreliable, whole }
 
   /// Those that pass the load balancer, as kubectl's and the workers' do.
-  private(set) var writes: Writes = .fail
+  private(set) var writes: Level = .down
   /// Whether a controller manager and a scheduler can act, and the workers can hear of it.
-  private(set) var canRepair: Bool = false
+  private(set) var repairs: Level = .down
 
-  var isWhole: Bool { writes == .succeed && canRepair }
+  var isWhole: Bool { writes == .whole && repairs == .whole }
 
   private static let repairers: [Process.Role] = [.controllerManager, .scheduler]
 
@@ -20,24 +20,29 @@ struct ControlAbility {
     guard !members.isEmpty, let balancer = world.process(.loadBalancer, on: balancerHost),
       balancer.isRunning
     else { return }
-    let serving = world.processes.apiServers.filter {
-      Self.stores(world.processes[$0], with: members, in: world)
+    func level(of server: ProcessID) -> Level {
+      Self.level(of: world.processes[server], with: members, in: world)
     }
     let inRotation = world.loadBalancer.backends.filter(\.isUp).map(\.server)
     let reached = inRotation.filter {
-      serving.contains($0) && world.isOpen(balancer.host, world.processes[$0].host)
+      level(of: $0) > .down && world.isOpen(balancer.host, world.processes[$0].host)
     }
     guard !reached.isEmpty else { return }
 
     let blind = StaleCaches(in: world).holders
-    canRepair = Self.repairers.allSatisfy {
-      !blind.contains($0) && Self.acts($0, through: serving, in: world)
+    let levels = Self.repairers.map { role -> Level in
+      guard !blind.contains(role) else { return .down }
+      let own = Self.leaders(role, in: world).map {
+        world.localServer(of: $0.id).map(level) ?? .whole
+      }
+      return own.max() ?? (world.outsideLeader(of: role) == nil ? .down : .whole)
     }
+    repairs = levels.min() ?? .down
 
     let laptop = world.processes[world.processes.user].host
     let trusted = reached.filter { world.certificateError(of: $0, seenFrom: laptop) == nil }
-    guard !trusted.isEmpty, world.isOpen(laptop, balancer.host) else { return }
-    writes = trusted.count == inRotation.count ? .succeed : .someFail
+    guard world.isOpen(laptop, balancer.host), let worst = trusted.map(level).min() else { return }
+    writes = trusted.count == inRotation.count ? worst : .unreliable
   }
 
   /// The leader and those that reach it. Empty if etcd takes no write.
@@ -52,24 +57,17 @@ struct ControlAbility {
     return groups.first { $0.count > world.etcdVoters / 2 } ?? []
   }
 
-  private static func stores(_ server: Process, with members: [Process], in world: World) -> Bool {
-    guard world.isAPIServerLive(server.id) else { return false }
-    let hasOwnMember = world.process(.etcd, on: server.host)?.isRunning == true
-    return members.contains {
-      hasOwnMember ? $0.host == server.host : world.isOpen(server.host, $0.host)
+  private static func level(of server: Process, with members: [Process], in world: World) -> Level {
+    let canStore = world.etcdMembers(of: server).contains { own in
+      members.contains { $0.id == own.id } && world.isOpen(server.host, own.host)
     }
+    guard canStore, world.isAPIServerLive(server.id) else { return .down }
+    return world.etcdAnswers(to: server).contains(false) ? .unreliable : .whole
   }
 
-  private static func acts(_ role: Process.Role, through servers: [ProcessID], in world: World)
-    -> Bool
-  {
-    let replicas = world.processes.apiServers.compactMap {
-      world.process(role, on: world.processes[$0].host)
+  private static func leaders(_ role: Process.Role, in world: World) -> [Process] {
+    world.masterHosts.compactMap { world.process(role, on: $0) }.filter {
+      $0.isRunning && world.believesToLead($0)
     }
-    let hasLeader = replicas.contains { replica in
-      replica.isRunning && world.believesToLead(replica)
-        && world.localServer(of: replica.id).map(servers.contains) ?? true
-    }
-    return hasLeader || world.outsideLeader(of: role) != nil
   }
 }

@@ -32,6 +32,18 @@ package struct Ending: Sendable, Equatable {
     }
   }
 
+  /// Something that the control plane does.
+  package struct Ability: Sendable, Equatable {
+    /// When no attempt could succeed, and when not every one could.
+    package private(set) var down: Outage = Outage()
+    package private(set) var impaired: Outage = Outage()
+
+    mutating func note(_ level: ControlAbility.Level, at now: Tick) {
+      down.note(isDown: level == .down, at: now)
+      impaired.note(isDown: level < .whole, at: now)
+    }
+  }
+
   /// At the Service or the Ingress that does worst.
   package struct Requests: Sendable, Equatable {
     package var failures: Outage = Outage()
@@ -71,13 +83,11 @@ package struct Ending: Sendable, Equatable {
   package internal(set) var requests: Requests?
   package internal(set) var dns: Outage = Outage()
   package internal(set) var pods: Pods = Pods()
-  /// When no write of kubectl's could succeed, and when not every one could.
-  package internal(set) var kubectl: Outage = Outage()
-  package internal(set) var unreliableKubectl: Outage = Outage()
-  package internal(set) var selfRepair: Outage = Outage()
+  package internal(set) var kubectl: Ability = Ability()
+  package internal(set) var selfRepair: Ability = Ability()
   package internal(set) var waits: Waits?
 
-  private var sparesControlPlane: Bool { unreliableKubectl.isEmpty && selfRepair.isEmpty }
+  private var sparesControlPlane: Bool { kubectl.impaired.isEmpty && selfRepair.impaired.isEmpty }
 
   /// Whether the rows of the application are enough.
   package var isBrief: Bool {

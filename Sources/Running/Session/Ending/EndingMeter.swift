@@ -92,11 +92,10 @@ struct EndingMeter: Sendable {
 
   private mutating func lookAtControlPlane() {
     let ability = ControlAbility(of: world)
-    let canRepair = ignoresLeases ? ability.writes != .fail : ability.canRepair
+    let repairs = ignoresLeases ? ability.writes : ability.repairs
     let now = world.now
-    measured.kubectl.note(isDown: ability.writes == .fail, at: now)
-    measured.unreliableKubectl.note(isDown: ability.writes != .succeed, at: now)
-    measured.selfRepair.note(isDown: !canRepair, at: now)
+    measured.kubectl.note(ability.writes, at: now)
+    measured.selfRepair.note(repairs, at: now)
     isControlWhole = ability.isWhole
   }
 

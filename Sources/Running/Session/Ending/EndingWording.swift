@@ -21,8 +21,8 @@ extension Ending {
 
   package var allRows: [Row] {
     let cells = [
-      ("app requests", requestsCell), ("app pods", podsCell), ("kubectl", kubectlCell),
-      ("self-repair", Self.cell(of: selfRepair, saying: "down")),
+      ("app requests", requestsCell), ("app pods", podsCell), ("kubectl", Self.cell(of: kubectl)),
+      ("self-repair", Self.cell(of: selfRepair)),
     ]
     return cells.map { Row(label: $0, text: $1.text, mood: $1.mood) }
   }
@@ -92,11 +92,12 @@ extension Ending {
     return ((changes + [time]).joined(separator: ", "), isBrief ? .fine : .wasHarmed)
   }
 
-  private var kubectlCell: Cell {
-    let wasMostlyDown = !unreliableKubectl.lasts && kubectl.length * 2 > unreliableKubectl.length
-    return kubectl.lasts || wasMostlyDown
-      ? Self.cell(of: kubectl, saying: "down")
-      : Self.cell(of: unreliableKubectl, saying: "unreliable")
+  private static func cell(of ability: Ability) -> Cell {
+    let wasMostlyDown = !ability.impaired.lasts && ability.down.length * 2 > ability.impaired.length
+    guard ability.down.lasts || wasMostlyDown else {
+      return cell(of: ability.impaired, saying: "unreliable")
+    }
+    return cell(of: ability.down, saying: "down")
   }
 
   private static func cell(of outage: Outage, saying state: String) -> Cell {

@@ -52,7 +52,7 @@ extension World {
   }
 
   /// For each connection that gets a share of a server's requests, whether it answers them.
-  func etcdAnswers(to server: Process) -> [Bool] {
+  package func etcdAnswers(to server: Process) -> [Bool] {
     let used = etcd.pools[server.index].links.filter { takesRequests($0, of: server.id) }
     return used.map {
       $0.state != .silent && processes[$0.member].isRunning && servesLinearizableReads($0.member)
