@@ -31,6 +31,8 @@ import Testing
     #expect(lesson.scenes.last?.explanation.contains("until its kubelet confirms") == true)
     let told = lesson.scenes.map(\.explanation).joined(separator: " ")
     #expect(told.contains(/NotReady.*evicts.*creates/.dotMatchesNewlines()), "\(told)")
+    let endings = told.matches(of: /Since worker-2 lost power: .*failed.*replaced, after 5m/)
+    #expect(endings.count == 1, "\(told)")
     let questions = lesson.scenes.compactMap(\.prediction?.question)
     #expect(questions.count >= 2 && Set(questions).count == questions.count, "\(questions)")
     #expect(!lesson.scenes[1].explanation.contains("5m"), "it answers the next question")
@@ -183,6 +185,21 @@ import Testing
     let times = handout.matches(of: /After (\d+) seconds/).map(\.1)
     #expect(!times.isEmpty && times.allSatisfy { handout.contains("| \($0) s |") }, "\(handout)")
     #expect(!handout.contains("kind: Deployment"), "nobody has written the default application")
+  }
+
+  @Test func aRestoredPodIsNotCalledReady() throws {
+    var bench = try Workbench()
+    for line in [
+      "create deployment shop --image=nginx", "etcdctl snapshot save a.db",
+      "delete deployment shop",
+    ] {
+      bench.run(line)
+      bench.session.pass(.seconds(20))
+    }
+    bench.session.start("etcdutl snapshot restore a.db", isConfirmed: true)
+    bench.settle()
+    let last = try #require(saved(bench).handout.split(separator: "\n").last)
+    #expect(last.contains(/Since the restore: .*1 of 1 NOT RUNNING/), "\(last)")
   }
 
   @Test func aTitleStaysAsItIsTyped() throws {

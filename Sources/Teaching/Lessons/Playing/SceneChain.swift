@@ -46,9 +46,9 @@ package struct SceneChain: Sendable {
     return consequences.filter { scene.caption(of: $0) != nil }.condensed(to: mostRows)
   }
 
-  /// Since the scene's start, to the nearest second.
+  /// Since the scene's start, in whole seconds as the clock and an ending count them.
   package func time(of step: Step) -> Span {
-    .seconds((step.at - start + .milliseconds(500)).wholeSeconds)
+    .seconds((step.at - start).wholeSeconds)
   }
 
   /// - Parameter name: a workload or a machine; nil for any step.

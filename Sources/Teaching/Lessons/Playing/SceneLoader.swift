@@ -119,6 +119,23 @@ public struct SceneLoader: Sendable {
     return (cluster, target.inputs)
   }
 
+  /// For each scene, the whole history of its cluster up to the scene's end.
+  package mutating func histories(pulse: () -> Void) -> [Timeline] {
+    var all: [Timeline] = []
+    var state = ScriptState()
+    for (index, scene) in lesson.scenes.enumerated() {
+      var timeline = cluster(of: index).map { Timeline(boot($0)) } ?? all[index - 1]
+      for steps in [scene.setup, scene.solution + scene.steps] {
+        var run = ScriptRun(steps, state: state, at: timeline.now)
+        run.finish(on: &timeline)
+        state = run.state
+        pulse()
+      }
+      all.append(timeline)
+    }
+    return all
+  }
+
   private mutating func boot(_ cluster: ClusterSpec) -> World {
     if let booted, booted.cluster == cluster { return booted.world }
     let world = ScenarioRunner(Scenario(name: lesson.id, cluster: cluster)).world

@@ -265,7 +265,7 @@ struct DraftQuestions {
       conditions: Self.waits.map {
         "value: {firstStep: delay\(about)}, atLeast: \($0.range.lowerBound.wholeSeconds)s, below: \($0.range.upperBound.wholeSeconds)s"
       }
-    ) { _ in "In this run, it takes another \(delay.inWords)." }
+    ) { _ in "In this run, it takes another \(delay.inExactWords)." }
     asking.isAboutWait = true
     return asking
   }
@@ -311,12 +311,5 @@ extension TimeSpan {
     let seconds = wholeSeconds % 60
     return counted(wholeSeconds / 60, "minute")
       + (seconds == 0 ? "" : " and " + counted(seconds, "second"))
-  }
-
-  /// Rounded: `20 seconds`, `5 minutes`.
-  var inWords: String {
-    let seconds = (self + .milliseconds(500)).wholeSeconds
-    return seconds < 100
-      ? counted(max(seconds, 1), "second") : counted((seconds + 30) / 60, "minute")
   }
 }

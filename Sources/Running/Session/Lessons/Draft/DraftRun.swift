@@ -18,6 +18,8 @@ struct DraftRun {
   private(set) var scenes: [DraftScene] = []
   private(set) var played: [PlayedAct] = []
   private(set) var failure: Failure?
+  /// Nil if a step has stopped the run.
+  private(set) var loader: SceneLoader?
   private let drafts: [DraftScene]
   private let head: String
   private var numbers: RevisionNumbers
@@ -35,6 +37,7 @@ struct DraftRun {
   private mutating func playAll(_ pulse: () -> Void) {
     isOutdated = false
     played = []
+    loader = nil
     scenes = drafts.map { $0.renumbered(by: numbers) }
     var world: World?
     do throws(ManifestProblem) {
@@ -44,6 +47,7 @@ struct DraftRun {
         world = nil
         try play(index, with: &loader, noting: &world, pulse)
       }
+      self.loader = loader
     } catch {
       failure = Failure(
         scene: played.count, action: action(atLine: error.location.line), world: world)

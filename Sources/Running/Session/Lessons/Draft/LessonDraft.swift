@@ -113,7 +113,10 @@ package struct LessonDraft {
     {
       run = DraftRun(head: head, scenes: scenes, session: session, pulse: pulse)
     }
-    text = head + (run.failure == nil ? SceneText.explained(run) : run.scenes).map(\.text).joined()
+    text =
+      head
+      + (run.failure == nil ? SceneText.explained(run, pulse: pulse) : run.scenes).map(\.text)
+      .joined()
     return run
   }
 }

@@ -23,18 +23,37 @@ struct SceneText {
 
   var openingState: String? { state(in: before).map { "At this point, \($0)." } }
 
-  /// The run's scenes with their explanations.
-  static func explained(_ run: DraftRun) -> [DraftScene] {
-    zip(run.scenes, run.played).map { draft, played in
-      guard let subject = draft.subject else { return draft }
+  /// The run's scenes with their explanations. The last scene of an act concludes with the story's ending.
+  static func explained(_ run: DraftRun, pulse: () -> Void) -> [DraftScene] {
+    var endings = DraftEndings(run, pulse: pulse)
+    var scenes = run.scenes
+    for (index, played) in run.played.enumerated() {
+      guard let subject = scenes[index].subject else { continue }
+      let goesOn = scenes.dropFirst(index + 1).first?.subject?.isSequel == true
+      let ending = goesOn ? nil : endings.ending(ofScene: index, pulse: pulse)
       let text = SceneText(stage: subject.stage, before: played.start, after: played.end)
       var sentences = subject.failsSilently ? ["The command does not succeed."] : []
       sentences += text.events(in: played.scene, isSequel: subject.isSequel)
-      if let state = text.state(in: played.end) { sentences.append("Now \(state).") }
-      var scene = draft
-      scene.explanation = (sentences + text.remarks).joined(separator: " ")
-      return scene
+      if ending == nil, let state = text.newState { sentences.append("Now \(state).") }
+      let paragraphs = [
+        (sentences + text.remarks).joined(separator: " "), ending.map(text.conclusion) ?? "",
+      ]
+      scenes[index].explanation = paragraphs.filter { !$0.isEmpty }.joined(separator: "\n")
     }
+    return scenes
+  }
+
+  /// Its rows run on, to leave room for the picture.
+  private func conclusion(_ ending: Ending) -> String {
+    let heading = (firstDrawn(of: ending.headings) ?? ending.headings[0])
+      .replacing("Since you ", with: "Since we ").replacing("Since your ", with: "Since our ")
+    return heading + ": " + ending.rows.map { "\($0.label): \($0.text)" }.joined(separator: "; ")
+      + "."
+  }
+
+  private var newState: String? {
+    let new = state(in: after)
+    return new == state(in: before) ? nil : new
   }
 
   /// The chief rows of the handout's table. One that follows a wait has its time.
