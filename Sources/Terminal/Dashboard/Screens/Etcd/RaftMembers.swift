@@ -180,7 +180,7 @@ struct RaftMembers {
       }
     let host = canvas.context.cluster.processes[member.process].host
     canvas.draw(in: rect) { picture in
-      let look = ComponentBox(.etcd, on: host, wiring, picture)?.style(isQuiet: false)
+      let look = ComponentBox(.etcd, on: host, wiring, picture)?.style
       let forms = words.map { "\($0), term \(view.term)" } + words
       return picture.label(forms, look ?? picture.theme[.box])
     }
