@@ -16,6 +16,8 @@ struct EndingMeter: Sendable {
   private var opened: Set<ObjectReference>
   private var lastNewsAt: Tick
   private var lastLookAt: Tick
+  /// Whether anything but a heartbeat has been recorded since then.
+  private var isStirred: Bool = false
   private var isControlWhole: Bool = true
   #if PlantedBugs
     /// A planted bug: self-repair counts as up as soon as kubectl is.
@@ -24,13 +26,13 @@ struct EndingMeter: Sendable {
     private let ignoresLeases: Bool = false
   #endif
 
-  /// The copy advances in short slices for a while after any record but a heartbeat.
+  /// The copy advances in short slices for a while after an input, or any write but a heartbeat.
   private static let shortSlice: TimeSpan = .milliseconds(20)
   private static let longSlice: TimeSpan = .milliseconds(200)
-  private static let aftermath: TimeSpan = .seconds(1)
+  private static let aftermath: TimeSpan = .seconds(2)
   /// A server begins to listen without any record, so the meter also looks at these intervals.
-  private static let looksWhileFailing: TimeSpan = .seconds(1)
-  private static let looksWhileWell: TimeSpan = .seconds(10)
+  private static let looksWhileRestless: TimeSpan = .seconds(1)
+  private static let looksAtRest: TimeSpan = .seconds(10)
   private static let dnsService: ObjectKey = ObjectKey(namespace: "kube-system", name: "kube-dns")
 
   /// - Parameter first: the input with which the story begins.
@@ -66,8 +68,8 @@ struct EndingMeter: Sendable {
   }
 
   private mutating func advance() {
-    let slice = world.now - lastNewsAt < Self.aftermath ? Self.shortSlice : Self.longSlice
-    let end = world.now + slice
+    let isInAftermath = world.now - lastNewsAt < Self.aftermath
+    let end = world.now + (isInAftermath ? Self.shortSlice : Self.longSlice)
     let lastRecord = TraceID(world.trace.total)
     var isNews = false
     while !isNews, let next = inputs.first, next.at <= end {
@@ -79,15 +81,17 @@ struct EndingMeter: Sendable {
     }
     if !isNews {
       world.advance(to: end)
-      isNews = world.trace.after(lastRecord).contains { !$0.record.note.isRoutine }
+      let notes = world.trace.after(lastRecord).map(\.record.note).filter { !$0.isRoutine }
+      isNews = notes.contains { $0.kind == .write }
+      if !notes.isEmpty { isStirred = true }
     }
     if isNews { lastNewsAt = world.now }
 
-    let isFailing = measured.requests?.failures.lasts == true
-    let isDue =
-      isNews || world.now - lastLookAt >= (isFailing ? Self.looksWhileFailing : Self.looksWhileWell)
+    let isRestless = isStirred || measured.requests?.failures.lasts == true
+    let interval = isRestless ? Self.looksWhileRestless : Self.looksAtRest
+    let isDue = isNews || isStirred && isInAftermath || world.now - lastLookAt >= interval
+    if isDue || isStirred || !isControlWhole { lookAtControlPlane() }
     if isDue { lookAtApplication() }
-    if isDue || !isControlWhole { lookAtControlPlane() }
   }
 
   private mutating func lookAtControlPlane() {
@@ -102,6 +106,7 @@ struct EndingMeter: Sendable {
   private mutating func lookAtApplication() {
     let now = world.now
     lastLookAt = now
+    isStirred = false
     ledger.read(world)
     let reaches = world.entranceReaches
     guard !reaches.isEmpty else { return measured.requests = nil }

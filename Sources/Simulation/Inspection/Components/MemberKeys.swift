@@ -35,6 +35,20 @@ extension ClusterView {
       .sorted { ($1.revision, $0.name) < ($0.revision, $1.name) }
   }
 
+  /// The same with every revision that the member still has, as `/color=red` if its value is a text.
+  package func history(of member: Process, under prefixes: [String]) -> [MemberKey] {
+    guard let store = world.etcd.members[member.index].store else { return [] }
+    let writes = keys(of: member, under: prefixes).flatMap { store.revisions(of: Key($0.name)) }
+    return writes.filter { !$0.isTombstone }.sorted { $0.modRevision > $1.modRevision }.map {
+      write in
+      var name = write.key.text
+      if case .bytes(let bytes) = write.value, !name.hasPrefix(Self.objectPrefix) {
+        name += "=" + String(decoding: bytes, as: UTF8.self)
+      }
+      return MemberKey(name: name, revision: write.modRevision)
+    }
+  }
+
   /// The API servers agree on compactions through it.
   private static let compactorKey: String = "compact_rev_key"
 }

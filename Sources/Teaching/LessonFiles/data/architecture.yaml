@@ -21,18 +21,18 @@ scenes:
       kubelet, leaders, node-readiness, requests, ending]
     focus: [kubelet]
     setup: &web
-      - kubectl: create deployment web --image=nginx:1.27 --replicas=3
-      - kubectl: expose deployment web --port=80
+      - &deploy {kubectl: create deployment web --image=nginx:1.27 --replicas=3}
+      - &expose {kubectl: expose deployment web --port=80}
       # The cluster's DNS moves to the workers, so that a lost master does not take it along.
       - kubectl: >-
           patch deployment coredns -n kube-system -p '{"spec":{"template":{"spec":{"tolerations":null}}}}'
-      - {until: {endpoints: web, ready: 3}, within: 1m}
+      - &ready {until: {endpoints: web, ready: 3}, within: 1m}
       - wait: 30s
     say: >
       A cluster is a set of machines, called nodes. The masters, on top, run the control plane, which
-      decides. The workers run your application's containers, in pods. Ours has three pods, named web.
+      decides. The workers run your application's containers, in pods. Ours, web, has three.
     predict:
-      question: With kubectl, we ask for a fourth pod. Who has it started?
+      question: With kubectl, we ask for a fourth pod. Who gets it running?
       options: [kubectl, A master, A worker's kubelet]
       answer: c
       feedback:
@@ -155,10 +155,10 @@ scenes:
     setup: *web
     say: >
       Pods come and go, so clients call a Service: one lasting address. On each node, kube-proxy
-      writes the network rules that lead from it to the pods. We stop the one on master-1, and replace
-      web's pods.
+      writes the network rules that lead from it to the pods. We stop the one on master-1, and then
+      remove one of web's pods.
     predict:
-      question: With master-1's proxy stopped, who cannot reach the new pods?
+      question: With master-1's proxy stopped, who still calls the removed pod?
       options: [Every client, The workers, Programs on master-1]
       answer: c
       feedback:
@@ -166,11 +166,12 @@ scenes:
         b: Their own proxies keep their rules up to date.
     run:
       - fail: process/master-1/kube-proxy
-      - kubectl: rollout restart deployment web
-      - wait: 20s
-      - {check: The workers reach them, that: {traffic: web, atLeast: 100}}
+      - wait: 2s
+      - kubectl: scale deployment web --replicas=2
+      - wait: 10s
+      - {check: Requests through the workers succeed, that: {traffic: web, atLeast: 100}}
     explain: >
-      master-1's old rules lead to pods that are gone, so no program there reaches web. The API server
+      master-1's old rules send a third of its own calls to a pod that is gone. The API server
       needs such rules to call add-ons. Our users come in through the workers, and notice nothing.
     notes: kube-proxy carries no packet. The kernel does, so nothing fails until the pods change.
 
@@ -287,11 +288,12 @@ scenes:
       - {check: shop has an account, that: {object: {kind: serviceaccount, namespace: shop, name: default}}, within: 5s}
       - kubectl: run app -n shop --image=bitnami/kubectl --command -- sleep infinity
       - {until: {pods: {name: app, namespace: shop, ready: 1}}, within: 1m}
-      - {kubectl: exec app -n shop -- kubectl auth whoami, output: "system:serviceaccount:shop:default"}
+      - kubectl: exec app -n shop -- kubectl auth whoami -o jsonpath={..username}
+        output: "system:serviceaccount:shop:default"
+        show: true
     explain: >
       A controller saw a namespace without an account, and made one, named default. The API server
-      signed a token for it, which the kubelet put into the pod. So the pod calls as
-      system:serviceaccount:shop:default.
+      signed its token, and the kubelet put that into the pod.
     notes: >
       Older books have the token controller store a token for each account. Since 1.24 it does so only
       on request. What an account may do is lesson L21.
@@ -324,42 +326,47 @@ scenes:
 
   - title: etcd's history
     cluster: new
-    stage: {add: [/color], drop: [cloud-controller-manager, cloud-provider]}
-    focus: [/color]
-    setup: *web
+    stage: {add: [/color, revisions], drop: [cloud-controller-manager, cloud-provider]}
+    focus: [green]
+    setup:
+      - *deploy
+      - *expose
+      - *ready
+      - etcdctl: put /color red
+      - let: {red: {etcd: revision}}
+      - etcdctl: put /color blue
+      - wait: 2s
     say: >
       etcd stores keys and values. It overwrites nothing: each write is appended, with a number, its
-      revision. So a watcher can ask for all that it has missed. We write red to the key /color, then
-      blue, and wait ten minutes.
+      revision. So a watcher can ask for all that it has missed. Our key /color was red, and is blue. We
+      make it green, and let time pass.
     predict:
       question: For how long can an old value still be read?
-      options: [Not at all, For some minutes, For ever]
+      options: [Not at all, For some minutes, Forever]
       answer: b
       feedback:
         a: The new value did not overwrite it.
         c: That would fill the disk.
     run:
-      - etcdctl: put /color red
-      - let: {red: {etcd: revision}}
+      - etcdctl: put /color green
       - wait: 2s
-      - etcdctl: put /color blue
       - {etcdctl: get /color --rev=$(red), output: red}
       - wait: 10m
       - {check: The history is compacted, that: {value: {etcd: compacted}, atLeast: $(red)}, within: 1m}
       - {etcdctl: get /color --rev=$(red), exitCode: 1, output: compacted}
     explain: >
       At first, red could still be read at its revision. But history would fill the disk, so every five
-      minutes the API server has etcd discard old revisions. That is compaction. The newest value, blue, stays.
+      minutes the API server has etcd discard old revisions. That is compaction. The newest value, green, stays.
     notes: Only an administrator's etcdctl goes past the API server. Lesson L18 fills the disk.
 
   - title: A backup
     cluster: new
-    stage: {add: [snapshot], drop: [etcd-keys, kubectl]}
+    stage: {add: [snapshot], drop: [etcd-keys, revisions, kubectl]}
     focus: [snapshot]
     setup: *web
     say: >
-      Three copies do not help against a mistake, for they all copy it. So we save a snapshot, a file
-      with all of etcd. Then we delete web by mistake, create blog, and restore the snapshot.
+      Three copies do not help against a mistake, because they all copy it. So we save a snapshot, a file
+      with all of etcd. Then we delete web by mistake, create blog, stop the control plane, and restore the file.
     predict:
       question: We save, delete web, create blog, and restore. What runs?
       options: [Only web, Only blog, Both]
@@ -372,15 +379,25 @@ scenes:
       - kubectl: delete deployment web
       - kubectl: create deployment blog --image=nginx:1.27
       - wait: 30s
+      - fail: process/master-1/kube-controller-manager
+      - fail: process/master-2/kube-controller-manager
+      - fail: process/master-3/kube-controller-manager
+      - fail: process/master-1/kube-scheduler
+      - fail: process/master-2/kube-scheduler
+      - fail: process/master-3/kube-scheduler
+      - fail: process/master-1/kube-apiserver
+      - fail: process/master-2/kube-apiserver
+      - fail: process/master-3/kube-apiserver
       - etcdutl: snapshot restore backup.db --bump-revision 1000000000 --mark-compacted
       - {check: blog is gone, that: {object: {kind: deployment, name: blog, present: false}}, within: 10s}
+      - heal: all
       - {until: {phantoms: 0}, within: 3m}
       - {check: web serves again, that: {traffic: web, atLeast: 100}, within: 2m}
       - wait: 30s
     explain: >
       A restore replaces all of etcd, and the kubelets then run what it says. It undoes the mistake, and
       every other write since the snapshot. So save often.
-    notes: A snapshot has no volume's data. On a real cluster, stop the API servers first, as lesson L07 does.
+    notes: A snapshot has no volume's data. Lesson L07 shows why the other components must start afresh.
 
   - title: Stacked or external etcd
     cluster: new

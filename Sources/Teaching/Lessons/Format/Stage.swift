@@ -29,6 +29,8 @@ extension Scene {
       case nodeReadiness = "node-readiness"
       /// Each member's newest keys, with their revisions.
       case etcdKeys = "etcd-keys"
+      /// Their old values too, until those are compacted.
+      case revisions
       /// The file that the user has saved of etcd, beside kubectl.
       case snapshot
       // Panes

@@ -67,9 +67,6 @@ struct StoryLines {
     guard height >= leastHeight else { return 0 }
     let isPhone = width < ScreenLayout.minimum.width
     if isPhone, height >= 28 { return 6 }
-    // The projector's board takes the spare row of a small screen, and so leaves the picture whole.
-    let heightForWholePicture = 24
-    if state.framing.isUnderBoard, height < heightForWholePicture { return 3 }
     let spareRows = Self.heightsForSpareRows.count { height >= $0 }
     return 3 + spareRows
   }

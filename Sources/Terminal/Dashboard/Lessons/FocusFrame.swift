@@ -32,7 +32,7 @@ struct FocusFrame {
   }
 
   private func put(_ stroke: Unicode.Scalar, at point: Point, _ buffer: inout CellBuffer) {
-    guard buffer.bounds.contains(point), " ▀▄".contains(buffer[point.x, point.y].character) else {
+    guard buffer.bounds.contains(point), " ▀▄│|".contains(buffer[point.x, point.y].character) else {
       return
     }
     let plain: Unicode.Scalar = stroke == "━" ? "=" : "#"

@@ -72,6 +72,17 @@ struct Spotlight {
     }.map(\.rect).filter { !$0.isEmpty }
   }
 
+  /// A frame would make these look active.
+  private func standbys(in geometry: ScreenGeometry) -> [Rect] {
+    guard context.sceneStage?.has(.leaders) == true else { return [] }
+    let waiting = context.observation.control.filter {
+      $0.role != .apiServer && $0.isReady && !$0.isLeader
+    }
+    let rows = waiting.map { RowID($0.role, on: $0.host) }
+    return geometry.spots.filter { context.rows.row($0.pane, $0.index).map(rows.contains) == true }
+      .map(\.rect)
+  }
+
   private static let homePanes: [String: Pane] = ["node": .nodes, "etcd": .etcd]
 
   /// Highlights the focus, keeps its card or row as it is, and dims all else but faults and boxes. Nothing is
@@ -130,8 +141,9 @@ struct Spotlight {
         }
       }
     }
+    let standbys = standbys(in: geometry).map { $0.lowered(by: top) }
     let framed = boxes.unique.filter {
-      FocusFrame(box: $0, theme: theme).render(into: &frame.buffer)
+      standbys.contains($0) || FocusFrame(box: $0, theme: theme).render(into: &frame.buffer)
     }
     for mark in marks where framed.allSatisfy({ $0.intersection(mark).isEmpty }) {
       frame.buffer.restyle(mark, Style(attributes: [.bold, .underline]))

@@ -11,7 +11,7 @@ struct WorkloadPalette {
 
   /// The luminances of a shade's tile and text.
   private typealias Shade = (tile: Int, text: Int)
-  private static let onDark: [Shade] = [(2300, 3200), (7000, 7800)]
+  private static let onDark: [Shade] = [(2500, 3400), (7000, 7800)]
   private static let onLight: [Shade] = [(3300, 1150), (700, 300)]
 
   /// For each hue, its shades.

@@ -28,7 +28,9 @@ struct PictureLayout {
   init(_ rows: PictureRows, _ context: ScreenContext, in view: Rect, hasTimeline: Bool) {
     machines = rows.machines
     self.context = context
-    var below = Self.rowsBelow.first { view.height >= $0.view }?.panes ?? 0
+    // The row of the projector's board comes out of the panes, and leaves the machines whole.
+    let ownHeight = view.height - (context.isBig ? 1 : 0)
+    var below = Self.rowsBelow.first { ownHeight >= $0.view }?.panes ?? 0
     if context.cluster.isPlanted(.layoutFollowsStory), context.step != nil { below += 1 }
     let side = Self.sizeForSidePanes
     if context.isZoomed {

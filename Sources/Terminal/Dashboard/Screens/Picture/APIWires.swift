@@ -105,7 +105,11 @@ struct APIWires {
     guard server != nil || !master.isPowered else { return }
     var broken: [Point?] = []
     if !wiring.servers.contains(name) {
-      broken.append(circuit.toHub[name]?.last { $0.y < hub.y && placed.layout.isFree($0) })
+      // Between the scheduler and the controllers, a cross would seem to be theirs.
+      let wire = circuit.toHub[name] ?? []
+      let last = wire.last { $0.y < hub.y && placed.layout.isFree($0) }
+      let isInAisle = last.map { placed[.aisle(name)]?.contains($0) == true } ?? false
+      broken.append(isInAisle ? wire.last : last)
     }
     if !wiring.storers.contains(name) {
       if circuit.storeTaps[name] != nil {

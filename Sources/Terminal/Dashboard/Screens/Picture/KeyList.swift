@@ -14,7 +14,11 @@ struct KeyList {
     guard let member = context.cluster.process(.etcd, on: host), member.isRunning else {
       return .blank(rows: Self.rows)
     }
-    let keys = context.cluster.keys(of: member, under: context.parts.stage?.keyPrefixes ?? [])
+    let prefixes = context.parts.stage?.keyPrefixes ?? []
+    let keys =
+      picture.has(.revisions)
+      ? context.cluster.history(of: member, under: prefixes)
+      : context.cluster.keys(of: member, under: prefixes)
     let shown = keys.prefix(keys.count > Self.rows ? Self.rows - 1 : Self.rows)
     var lines = shown.map(line)
     if keys.isEmpty { lines = [.text(["no such key"], .plain, .center)] }

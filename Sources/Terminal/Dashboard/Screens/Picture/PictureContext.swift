@@ -45,7 +45,10 @@ final class PictureContext {
   }
 
   func isActing(_ process: Process) -> Bool {
-    context.isActing(process.role, on: context.cluster.hosts[process.host].name)
+    let startsContainers =
+      process.role == .containerRuntime && context.step?.kind.isContainerStart == true
+    return context.isActing(
+      startsContainers ? .kubelet : process.role, on: context.cluster.hosts[process.host].name)
   }
 
   /// The look of whoever acts, and of what it changes. In slow motion, a hop may fail there.
