@@ -2,7 +2,7 @@ apiVersion: orrery/v1
 kind: Lesson
 metadata:
   name: architecture
-  title: The architecture of Kubernetes, in one lecture
+  title: How Kubernetes is built
   description: Say what each component does, and what stops without it.
   minutes: 35
   handout: questions
@@ -109,7 +109,7 @@ scenes:
       A master is a node too, with a kubelet, a runtime and a proxy. The control plane's own programs
       are containers, which files on its disk describe. We stop master-1's kubelet, and then its scheduler crashes.
     predict:
-      question: With the kubelet stopped, who restarts that scheduler?
+      question: A master's kubelet is stopped. Who restarts its crashed scheduler?
       options: [Nobody, The controllers, Another master]
       answer: a
       feedback:
@@ -134,7 +134,7 @@ scenes:
       The runtime, such as containerd, pulls images and runs containers. This time the kubelet is well.
       We stop master-1's runtime, and its scheduler crashes again.
     predict:
-      question: With the runtime stopped, what becomes of that scheduler?
+      question: A master's runtime is stopped. What becomes of its crashed scheduler?
       options: [The kubelet runs it, It stays down]
       answer: b
       feedback:

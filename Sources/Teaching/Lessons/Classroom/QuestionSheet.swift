@@ -9,14 +9,13 @@ struct QuestionSheet {
     var blocks = [Markdown.heading(lesson.title, level: 1)]
     if let cluster = lesson.scenes[0].cluster { blocks.append(LessonExport.diagram(cluster)) }
     blocks.append(
-      "Circle your prediction before each scene plays. Then note what stopped, and why.")
+      "Circle your prediction. After the scene, note the reason.")
     for (index, scene) in lesson.scenes.map(\.withoutSpoilers).enumerated() {
       let figures = try loader.open(index).state.figures
       let options = scene.prediction.map { $0.order.map($0.label) } ?? []
-      let parts =
-        ["**\(index + 1). \(scene.title).**", scene.prediction?.question ?? scene.task ?? ""]
-        + options
-      let blank = String(repeating: "_", count: 60)
+      let question = scene.prediction?.question ?? scene.task ?? scene.title
+      let parts = ["**\(index + 1).** " + question] + options
+      let blank = String(repeating: "_", count: 36)
       blocks.append(Markdown.text(figures.fill(parts.joined(separator: " "))) + " " + blank)
     }
     return blocks
