@@ -31,7 +31,7 @@ struct InputMeaningTests {
   @Test func aRightClickOnTheSelectionOpensOnlyItsFaults() throws {
     var desk = Desk()
     desk.press("3")
-    let row = try #require(desk.lines.firstIndex { $0.contains("worker-2") })
+    let row = try #require(desk.lines.firstIndex { $0.contains("● worker-2") })
     for _ in 0..<2 {
       desk.frame(keys: [.mouse(MouseEvent(.press, .right, at: Point(x: 8, y: row)))])
       #expect(desk.line(with: "Faults for").contains("worker-2") && desk.state.overlays.count == 1)
