@@ -31,7 +31,7 @@ import Testing
     #expect(lesson.scenes.last?.explanation.contains("until its kubelet confirms") == true)
     let told = lesson.scenes.map(\.explanation).joined(separator: " ")
     #expect(told.contains(/NotReady.*evicts.*creates/.dotMatchesNewlines()), "\(told)")
-    let endings = told.matches(of: /Since worker-2 lost power: .*failed.*replaced, after 5m/)
+    let endings = told.matches(of: /Since worker-2 lost power:\n.*failed.*replaced, after 5m/)
     #expect(endings.count == 1, "\(told)")
     let questions = lesson.scenes.compactMap(\.prediction?.question)
     #expect(questions.count >= 2 && Set(questions).count == questions.count, "\(questions)")
@@ -198,8 +198,8 @@ import Testing
     }
     bench.session.start("etcdutl snapshot restore a.db", isConfirmed: true)
     bench.settle()
-    let last = try #require(saved(bench).handout.split(separator: "\n").last)
-    #expect(last.contains(/Since the restore: .*1 of 1 NOT RUNNING/), "\(last)")
+    let handout = try saved(bench).handout
+    #expect(handout.contains(/Since the restore:.*\n.*1 of 1 NOT RUNNING/), "\(handout)")
   }
 
   @Test func aTitleStaysAsItIsTyped() throws {

@@ -6,31 +6,45 @@ import Lessons
 /// Finds the ending of the story that a drafted scene belongs to, which may have begun in an earlier one.
 struct DraftEndings {
   private let histories: [Timeline]
-  /// The inputs of the scenes' runs. A setup begins no story.
-  private let shownInputs: [Int]
+  /// For each scene, the changes among the inputs of its run. A setup begins no story.
+  private let changes: [[Int]]
   private var lastTold: Ending?
 
   init(_ run: DraftRun, pulse: () -> Void) {
     var loader = run.loader
     histories = loader?.histories(pulse: pulse) ?? []
-    shownInputs = zip(histories, run.played).flatMap { ($0.seen - $1.timeline.seen)..<$0.seen }
+    changes = zip(histories, run.played).map { history, played in
+      (0..<history.seen).suffix(played.timeline.seen).filter { history.inputs[$0].input.isChange }
+    }
   }
 
   /// Nil if there is nothing new to tell.
   mutating func ending(ofScene index: Int, pulse: () -> Void) -> Ending? {
     let timeline = histories[index]
-    guard let start = StoryStart.input(in: timeline),
-      let first = shownInputs.first(where: {
-        (start..<timeline.seen).contains($0) && timeline.inputs[$0].input.isChange
-      })
-    else { return nil }
+    guard let first = firstInput(ofScene: index) else { return nil }
     var meter = EndingMeter(timeline, fromInput: first)
     meter.run(to: timeline.now + .microseconds(1)) {
       pulse()
       return true
     }
-    guard meter.ending.isWorthTelling, meter.ending.lines != lastTold?.lines else { return nil }
-    lastTold = meter.ending
-    return lastTold
+    let ending = meter.ending
+    let addsNothing =
+      ending.start == lastTold?.start || ending.isBrief && ending.pods.settledAt == nil
+    guard ending.isWorthTelling, !addsNothing || ending.rows != lastTold?.rows else { return nil }
+    lastTold = ending
+    return ending
+  }
+
+  /// Only the story of a fault or a restore spans acts. Any other is timed as its own table is.
+  private func firstInput(ofScene index: Int) -> Int? {
+    let timeline = histories[index]
+    guard let start = StoryStart.input(in: timeline) else { return nil }
+    let harm = changes[...index].joined().filter { $0 >= start }.first { change in
+      switch timeline.inputs[change].input {
+      case .fail, .etcdRestore: true
+      default: false
+      }
+    }
+    return harm ?? changes[...index].compactMap(\.first).last
   }
 }

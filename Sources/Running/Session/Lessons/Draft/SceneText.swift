@@ -13,6 +13,8 @@ struct SceneText {
   /// A shorter wait goes unmentioned.
   private static let notableWait: TimeSpan = .seconds(5)
   private static let mostSteps: Int = 5
+  /// With more, the explanation would not fit one page of a small screen.
+  private static let mostStepsBeforeEnding: Int = 3
   private static let mostActions: Int = 3
 
   /// - Parameter intentions: for each of the user's steps, its forms.
@@ -33,7 +35,8 @@ struct SceneText {
       let ending = goesOn ? nil : endings.ending(ofScene: index, pulse: pulse)
       let text = SceneText(stage: subject.stage, before: played.start, after: played.end)
       var sentences = subject.failsSilently ? ["The command does not succeed."] : []
-      sentences += text.events(in: played.scene, isSequel: subject.isSequel)
+      let most = ending?.isBrief == false ? mostStepsBeforeEnding : mostSteps
+      sentences += text.events(in: played.scene, atMost: most, isSequel: subject.isSequel)
       if ending == nil, let state = text.newState { sentences.append("Now \(state).") }
       let paragraphs = [
         (sentences + text.remarks).joined(separator: " "), ending.map(text.conclusion) ?? "",
@@ -47,7 +50,7 @@ struct SceneText {
   private func conclusion(_ ending: Ending) -> String {
     let heading = (firstDrawn(of: ending.headings) ?? ending.headings[0])
       .replacing("Since you ", with: "Since we ").replacing("Since your ", with: "Since our ")
-    return heading + ": " + ending.rows.map { "\($0.label): \($0.text)" }.joined(separator: "; ")
+    return heading + ":\n" + ending.rows.map { "\($0.label): \($0.text)" }.joined(separator: "; ")
       + "."
   }
 
@@ -57,7 +60,7 @@ struct SceneText {
   }
 
   /// The chief rows of the handout's table. One that follows a wait has its time.
-  private func events(in scene: Scene, isSequel: Bool) -> [String] {
+  private func events(in scene: Scene, atMost count: Int, isSequel: Bool) -> [String] {
     let chain = SceneChain(in: after, after: before)
     let isOwn = { (step: Step) in step.actor == .user || stage.isAbout(step) }
     guard chain.consequences.contains(where: isOwn) else {
@@ -67,7 +70,7 @@ struct SceneText {
     let rows = chain.rows(in: scene).filter(isOwn)
     var lastActor: Actor?
     var lastTime = TimeSpan.zero
-    return rows.flatMap(\.toldParts).condensed(to: Self.mostSteps).compactMap { step -> String? in
+    return rows.flatMap(\.toldParts).condensed(to: count).compactMap { step -> String? in
       guard let sentence = sentence(for: step) else { return nil }
       let goesOn = step.actor.isController && step.actor == lastActor
       lastActor = step.actor
