@@ -111,9 +111,11 @@ import Testing
   }
 
   /// The teacher's handout, and what each command prints in the lesson.
-  private func saved(_ bench: Workbench) throws -> (handout: String, outputs: [String]) {
+  private func saved(_ bench: Workbench, omissions: Int = 0) throws -> (
+    handout: String, outputs: [String]
+  ) {
     let draft = LessonDraft(bench.session, name: "demo")
-    #expect(draft.omissions == [], "\(draft.text)")
+    #expect(draft.omissions.count == omissions, "\(draft.text)")
     let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
     var loader = SceneLoader(lesson)
     let actions = try lesson.scenes.indices.flatMap { try loader.playModel($0).run.actions }
@@ -141,8 +143,8 @@ import Testing
 
   @Test func revisionsAndLeasesAreThoseOfTheLesson() throws {
     var bench = try Workbench()
-    // The lesson leaves out this wait, with the heartbeats in it.
-    bench.session.pass(.seconds(40))
+    // The lesson leaves this out, and so has fewer revisions.
+    bench.type("for name in a b c d e; do kubectl create configmap $name; done")
     bench.run("etcdctl put /color green")
     let green = try #require(bench.session.timeline.world.store?.get("/color")?.modRevision)
     let lease = try #require(
@@ -154,7 +156,7 @@ import Testing
       "etcdctl get /color --rev=999999",
     ]
     for line in lines { bench.run(line) }
-    let (handout, outputs) = try saved(bench)
+    let (handout, outputs) = try saved(bench, omissions: 1)
     let story = /SUCCESS.*green.*OK.*compacted revision.*has been compacted.*future revision/
     #expect(outputs.joined().contains(story.dotMatchesNewlines()), "\(outputs)")
     #expect(!handout.contains("--rev=\(green)"), "the lesson has other numbers")

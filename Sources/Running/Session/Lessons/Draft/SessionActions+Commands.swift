@@ -49,7 +49,8 @@ extension SessionActions {
     action.files = line?.reading?.files ?? []
     var fields = fields(of: command)
     if let text { fields.append("input: " + text.lessonText) }
-    let showsOutput = action.title == nil && outcome.hasOutput
+    // No stage draws what etcdctl has done.
+    let showsOutput = (action.title == nil || !command.isKubectl) && outcome.hasOutput
     action.steps = [outcome.step(fields, isLook: action.role == .look, showsOutput: showsOutput)]
     if outcome.exitCode == 0 { action.requests = requestSteps(of: changes) }
     action.describeByName()
