@@ -16,11 +16,11 @@ struct RunbookTests {
     #expect(shell.ok("\(etcdctl) endpoint health").hasPrefix("\(endpoint) is healthy"))
   }
 
-  @Test(arguments: ["restore", "status"])
-  func movedCommandsPointToEtcdutl(verb: String) throws {
+  @Test(arguments: [("restore", " --data-dir=/var/lib/etcd"), ("status", "")])
+  func movedCommandsPointToEtcdutl(verb: String, flags: String) throws {
     var shell = try Shell.three()
     let (text, code) = shell.run("etcdctl snapshot \(verb) b.db --data-dir /var/lib/etcd")
-    #expect(code == 1 && text.hasSuffix("etcdutl snapshot \(verb) b.db\n"))
+    #expect(code == 1 && text.hasSuffix("etcdutl snapshot \(verb) b.db\(flags)\n"))
   }
 
   @Test(

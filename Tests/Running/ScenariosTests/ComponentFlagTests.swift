@@ -28,7 +28,7 @@ struct ComponentFlagTests {
     let names = KubeadmManifests.flags(of: role.name).entries.map(\.key).filter { given[$0] == nil }
     #expect(names.count > 40)
     for name in names {
-      let launches = ["1", "1s", "true", "200", "2000", "AlwaysPullImages"].compactMap {
+      let launches = ["1", "1s", "12s", "true", "200", "2000", "AlwaysPullImages"].compactMap {
         value -> Launch? in
         var (pod, launch) = (usual, Launch())
         pod.spec.containers[0].command.append("--\(name)=\(value)")
