@@ -10,7 +10,7 @@ import Testing
     "two branchs are compared at the moment shown, with what people look for first",
     .enabled(if: Repository.playsLongTests))
   func compared() throws {
-    var desk = Desk(width: 120, height: 40)
+    var desk = Desk(width: 120, height: 50)
     for line in ["goto 1m", "fail node/worker-5", "goto 12m", "goto 59s"] { desk.command(line) }
     desk.command("drain worker-5 --ignore-daemonsets --delete-emptydir-data")
     desk.press("esc")
@@ -18,6 +18,7 @@ import Testing
     #expect(BranchMenu.what(began: desk.state.timeline.branch) == "drain worker-5")
 
     desk.press("B down enter")
+    desk.settle()
     #expect(desk.text.contains("branched at 0:00:59.0, compared at 0:12:00.0"))
     #expect(desk.text.contains("Differences, with first time seen: branch 1 | main"))
     let lines = desk.lines
@@ -29,10 +30,12 @@ import Testing
 
     desk.command("goto 3m")
     desk.press("B down enter")
+    desk.settle()
     #expect(desk.text.contains("compared at 0:03:00.0"))
     desk.press("esc")
     desk.command("goto 50s")
     desk.press("B down enter")
+    desk.settle()
     #expect(desk.text.contains("branches at 0:00:59.0, compared at 0:00:50.0"))
     #expect(desk.text.contains("none: the branches have not diverged yet"))
   }

@@ -38,7 +38,7 @@ struct LectureTests {
       play(&desk)
       #expect(desk.state.lesson?.run?.passed == true, "\(desk.text)")
       #expect(
-        desk.text.contains(/self-repair  \w/) && desk.text.contains("worker-3"), "\(desk.text)")
+        desk.text.contains(/self-repair +\w/) && desk.text.contains("worker-3"), "\(desk.text)")
       let words = (scene.openingText + " " + scene.explanation).split(separator: " ").count
       seconds += Int(desk.state.realNow - start) / 1_000_000 + words * 60 / 130 + 30
       desk.sleep(microseconds: 2_000_000)

@@ -74,6 +74,7 @@ import Testing
   func otherTopology() {
     var desk = Desk(width: 120, height: 40)
     desk.command("topology external")
+    desk.press("esc")
     let band = desk.lines.last { $0.hasPrefix(" etcd  ") } ?? ""
     #expect(band.contains("etcd-") && !band.contains("m"), "\(band)")
   }

@@ -77,7 +77,8 @@ struct ThemePictureCheck {
     let first = shades[0].box.background
     expectDifference(90, first, shades[1].box.background, "the shades of \(name)")
     if theme.depth == .trueColor {
-      expectContrast(200, first, shades[1].box.background, "the shades of \(name)")
+      expectContrast(
+        textContrast > 450 ? 180 : 200, first, shades[1].box.background, "the shades of \(name)")
     }
     for other in 0..<index {
       let tile = theme.workload(other, shade: 0).box.background

@@ -12,7 +12,7 @@ struct EndingMeter: Sendable {
   private var inputs: ArraySlice<Timeline.Recorded>
   private var measured: Ending
   private var ledger: PodLedger
-  /// The entrances that have served every request at some time. A new one has no users before that.
+  /// The entrances that have users. A new one gets them once it serves every request.
   private var opened: Set<ObjectReference>
   private var lastNewsAt: Tick
   private var lastLookAt: Tick
@@ -43,7 +43,7 @@ struct EndingMeter: Sendable {
     inputs = timeline.inputs[first..<timeline.seen]
     measured = Ending(cause: Ending.Cause(inputs), start: past.now)
     ledger = PodLedger(before: past.world)
-    opened = Set(past.world.entranceReaches.filter { $0.percent > 0 }.map(\.target))
+    opened = Set(past.world.entranceReaches.map(\.target))
     lastNewsAt = past.now
     lastLookAt = past.now
   }

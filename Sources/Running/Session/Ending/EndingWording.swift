@@ -59,6 +59,9 @@ extension Ending {
       return (named + numbered).map { $0 + " lost power" } + ["the power cut"]
     case .faults(let faults) where faults.count == 1:
       return ["you " + faults[0].pastAction, "the fault"]
+    case .faults(let faults) where faults.allSatisfy({ $0.stopsSameComponent(as: faults[0]) }):
+      let component = faults[0].target.role?.longName ?? ""
+      return ["you stopped \(faults.count) \(component) processes", "the first fault"]
     case .faults(let faults): return ["the first of \(faults.count) faults", "the first fault"]
     }
   }
@@ -115,5 +118,13 @@ extension Ending {
 }
 
 extension Fault {
+  fileprivate func stopsSameComponent(as other: Fault) -> Bool {
+    effect == .stop && target.role != nil && target.role == other.target.role
+  }
+
   fileprivate var isPowerCut: Bool { target.kind == .host && effect == .powerOff }
+}
+
+extension ClusterSpec.EtcdTopology {
+  package var title: String { rawValue + " etcd" }
 }

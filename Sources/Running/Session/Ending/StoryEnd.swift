@@ -11,9 +11,13 @@ struct StoryEnd: Sendable {
   /// Nil once nothing more can change the ending, and if there is none.
   private var meter: EndingMeter?
   private(set) var ending: Ending?
+  /// When the API servers give up on a silent etcd member, which is no step.
+  private var reliableAt: Tick = .zero
 
   /// The last step may take this long to have its whole effect.
   private static let afterLastStep: TimeSpan = .seconds(2)
+
+  private static let longestStall: TimeSpan = .seconds(45)
 
   fileprivate init(of timeline: Timeline, lastChange: Int) {
     self.lastChange = lastChange
@@ -28,16 +32,35 @@ struct StoryEnd: Sendable {
 
   fileprivate var isMeasured: Bool { ending != nil || meter == nil }
 
+  fileprivate var isFinal: Bool { isMeasured && asOf >= reliableAt }
+
+  /// Nil unless the story has yet to end without a further step.
+  func recoveryTime(in timeline: Timeline) -> Tick? {
+    reliableAt > timeline.now && holds(in: timeline) ? reliableAt : nil
+  }
+
   /// Returns whether it is up to date.
   fileprivate mutating func follow(_ timeline: Timeline, while hasTime: () -> Bool) -> Bool {
     let goal = timeline.now + Self.afterLastStep
-    guard let reached = meter?.now, reached < goal else { return true }
     asOf = timeline.now
+    guard let reached = meter?.now, reached < goal else { return true }
     guard meter?.run(to: goal, while: hasTime) == true else { return false }
+    if ending == nil { foreseeRecovery() }
     ending = meter?.ending
     let isOver = ending?.allRows.allSatisfy { $0.mood != .isHarmed } == true
     if isOver, timeline.world.activeFaults.isEmpty { meter = nil }
     return true
+  }
+
+  private mutating func foreseeRecovery() {
+    guard var ahead = meter, case let kubectl = ahead.ending.kubectl, kubectl.impaired.lasts,
+      !kubectl.down.lasts
+    else { return }
+    ahead.run(to: ahead.now + Self.longestStall) { true }
+    let later = ahead.ending.kubectl.impaired
+    guard !later.lasts, let end = later.periods.last?.upperBound else { return }
+    meter = ahead
+    reliableAt = end
   }
 }
 
@@ -49,7 +72,7 @@ extension ClusterSession {
   package var ending: Ending? {
     guard let end = storyEnd, let ending = end.ending, ending.isWorthTelling,
       end.holds(in: timeline),
-      !outlook.hasNews, idleFault?.offer == nil
+      end.recoveryTime(in: timeline) == nil, !outlook.hasNews, idleFault?.offer == nil
     else { return nil }
     return ending
   }
@@ -57,7 +80,7 @@ extension ClusterSession {
   /// Whether it is worth looking ahead only to learn if the story is over.
   package var awaitsEnding: Bool {
     guard let change = endableChange,
-      storyEnd.map({ $0.isMeasured && $0.holds(in: timeline) }) != true
+      storyEnd.map({ $0.isFinal && $0.holds(in: timeline) }) != true
     else { return false }
     return timeline.now - max(timeline.inputs[change].at, timeline.world.lastWorkAt)
       >= Self.quietBeforeLook

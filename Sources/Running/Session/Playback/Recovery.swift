@@ -79,6 +79,7 @@ extension ClusterSession {
   /// When the troubles end that do so without any step.
   package var recoveryTime: Tick? {
     foresight.lookAhead?.recoveryTime.flatMap { $0 > timeline.now ? $0 : nil }
+      ?? storyEnd?.recoveryTime(in: timeline)
   }
 }
 

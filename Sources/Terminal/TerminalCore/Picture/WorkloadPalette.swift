@@ -12,13 +12,16 @@ struct WorkloadPalette {
   /// The luminances of a shade's tile and text.
   private typealias Shade = (tile: Int, text: Int)
   private static let onDark: [Shade] = [(2500, 3400), (7000, 7800)]
+  /// Among 256 colours, a darker tile would come too near the components' blue.
+  private static let onDarkIndexed: [Shade] = [(2900, 3400), (7000, 7800)]
   private static let onLight: [Shade] = [(3300, 1150), (700, 300)]
 
   /// For each hue, its shades.
   mutating func styles(for hues: [Color]) -> [[WorkloadStyle]] {
     var styles: [[WorkloadStyle]] = hues.map { _ in [] }
+    let onDark = backdrop.depth == .trueColor ? Self.onDark : Self.onDarkIndexed
     // Every first shade is chosen before any second one, because it is seen the most.
-    for shade in backdrop.isDark ? Self.onDark : Self.onLight {
+    for shade in backdrop.isDark ? onDark : Self.onLight {
       for (index, hue) in hues.enumerated() {
         let tile = tile(hue, shade, after: styles[index])
         let textNeeds =

@@ -7,9 +7,7 @@ press y > > >
 press :
 type topology external
 press enter
-see replaying with external etcd
-see PAUSE
-press B j enter
-see etcd quorum | yes, 3 of 3 | LOST, 1 of 3
-see API | up, 1 of 3 | DOWN
-see scheduler | leader master-3 | no leader
+see self-repair | STILL DOWN | was down for
+see etcd quorum | LOST, 1 of 3 | yes, 3 of 3
+see API | DOWN | up, 1 of 3
+see scheduler | no leader | leader master-3

@@ -34,9 +34,8 @@ struct DecisionPane {
     let command = context.commandRows(besideDecision, canvas.glyphs).suffix(
       context.pass == nil ? max(rest.height - listRows, 0) : 0)
     let room = rest.height - listRows - command.count
-    // If a change is stuck, its last decision says why.
     let keepsDecision =
-      ending.map { $0.rows.count > room || $0.isBrief && decision?.step.isTrouble == true } ?? true
+      ending.map { keeps(decisionBeside: $0, rows: room, in: rect, canvas) } ?? true
     var opened = 0
     if keepsDecision {
       opened = renderDecision(&canvas, in: rect, rows: room, title: title)
@@ -44,7 +43,9 @@ struct DecisionPane {
       renderTitle(title, headings: ending?.headings ?? [], &canvas, in: rect)
     }
     if let ending {
-      opened += render(ending, &canvas, in: rest.cut(top: room).top.cut(top: opened).rest)
+      opened += render(
+        ending, needsHeading: keepsDecision, &canvas,
+        in: rest.cut(top: room).top.cut(top: opened).rest)
     }
     rest = rest.cut(top: opened).rest
     let isLong = rest.height - command.count >= Self.rowsOfLongList
@@ -62,13 +63,31 @@ struct DecisionPane {
     ActionRows(rows: actions.dropLast(skipsNewest ? 1 : 0)).render(&canvas, in: rest)
   }
 
+  /// The two rows after a change stand below its last decision if they fit. If the change is stuck,
+  /// that decision says why, and so stays in any case.
+  private func keeps(
+    decisionBeside ending: Ending, rows: Int, in rect: Rect, _ canvas: borrowing Canvas
+  ) -> Bool {
+    let own = ending.rows
+    guard own.count <= rows else { return true }
+    guard ending.isBrief, let decision else { return false }
+    let view = DecisionView(decision: decision, picture: PictureContext(canvas))
+    guard let box = view.box(width: rect.width - 2, height: rows) else { return false }
+    return box.neededHeight + own.count <= rows || own.contains { $0.mood == .isHarmed }
+  }
+
   /// Returns the rows that it takes.
-  private func render(_ ending: Ending, _ canvas: inout Canvas, in rect: Rect) -> Int {
+  private func render(_ ending: Ending, needsHeading: Bool, _ canvas: inout Canvas, in rect: Rect)
+    -> Int
+  {
     var lines = EndingTable.lines(of: ending.rows)
     guard lines.count <= rect.height else { return 0 }
     let place = rect.inset(horizontal: 1)
     if let division = ending.division, division.count <= place.width, lines.count < place.height {
       lines.append([TextRun(division)])
+    }
+    if needsHeading, lines.count < place.height {
+      lines.insert([TextRun(ending.headings.fitting(place.width), .title)], at: 0)
     }
     canvas.draw(ending: lines, in: place)
     return lines.count

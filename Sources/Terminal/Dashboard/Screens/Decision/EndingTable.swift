@@ -1,4 +1,4 @@
-import ClusterDefinition
+import Basics
 import Inspection
 import Session
 import TerminalCore
@@ -54,10 +54,6 @@ extension Ending.Row {
     case .isHarmed: TextRun(text, .error)
     }
   }
-}
-
-extension ClusterSpec.EtcdTopology {
-  var title: String { rawValue + " etcd" }
 }
 
 extension Canvas {
