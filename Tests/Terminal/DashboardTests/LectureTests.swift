@@ -49,6 +49,16 @@ struct LectureTests {
     #expect(seconds <= 60 * (lecture.minutes ?? 0))
   }
 
+  @Test func theLoopSleepsOnlyOnceAnAnswerIsNoLongerFresh() throws {
+    var desk = try desk(LessonLibrary.lecture, scene: 0)
+    desk.frame(keys: [.pageDown])
+    play(&desk)
+    #expect(desk.loop.keyTimeout(at: desk.state.realNow, isStale: false) >= 0)
+    desk.sleep(microseconds: 1_000_000)
+    desk.frame()
+    #expect(desk.loop.keyTimeout(at: desk.state.realNow, isStale: false) < 0)
+  }
+
   @Test func itPassesItsCheck() throws {
     #expect(try LessonCheck.onScreen(LessonLibrary.load(LessonLibrary.lecture)).passed)
   }

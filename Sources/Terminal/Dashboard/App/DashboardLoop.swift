@@ -320,12 +320,12 @@ public struct DashboardLoop {
   }
 
   /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
-  private func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
+  func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
     if state.needsFullSpeed || state.session.isLookingAhead { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
     let isAsking = !state.investigations.isEmpty || state.isAnimatingSlowMotion
-    guard state.isBusy || isStale || isAsking else {
+    guard state.isBusy || isStale || isAsking || state.modes.lesson.hasFreshAnswer else {
       return analysis != nil ? 100 : state.isOnCall ? 500 : -1
     }
     let wait = min((lastDraw + frameTime).saturatingDifference(now), Self.longestWait)

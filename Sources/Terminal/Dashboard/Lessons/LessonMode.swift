@@ -30,6 +30,9 @@ struct LessonMode: Mode {
   /// A PgDn within this time was meant to skip the run, which has ended meanwhile.
   private static let reactionTime: UInt64 = 700_000
 
+  /// The loop must keep turning meanwhile, or the answer would still be fresh at the next key.
+  var hasFreshAnswer: Bool { answer?.isFresh == true }
+
   mutating func follow(_ lesson: LessonPlayer?, at now: UInt64) {
     strayTyping.follow(at: now)
     guard lesson?.phase == .result, lesson?.scene.prediction?.answer != nil else {
