@@ -34,7 +34,7 @@ struct InputMeaningTests {
     let row = try #require(desk.lines.firstIndex { $0.contains("● worker-2") })
     for _ in 0..<2 {
       desk.frame(keys: [.mouse(MouseEvent(.press, .right, at: Point(x: 8, y: row)))])
-      #expect(desk.line(with: "Faults for").contains("worker-2") && desk.state.overlays.count == 1)
+      #expect(desk.text.contains("Faults for worker-2") && desk.state.overlays.count == 1)
       desk.press("esc")
     }
   }

@@ -32,6 +32,9 @@ import Testing
     patient.settle()
     hasty.press("B down enter")
     patient.press("B down enter")
+    // Measuring the endings takes more slices than a slow desk has frames.
+    hasty.reading = 0
+    patient.reading = 0
     hasty.settle()
     patient.settle()
     let moment = patient.lines.first { $0.contains("compared at") }

@@ -32,7 +32,7 @@ scenes:
       A cluster is a set of machines, called nodes. The masters, on top, run the control plane, which
       decides. The workers run your application's containers, in pods. Ours, web, has three.
     predict:
-      question: With kubectl, we ask for a fourth pod. Who gets it running?
+      question: With kubectl, we ask for a fourth pod. Who has its container started?
       options: [kubectl, A master, A worker's kubelet]
       answer: c
       feedback:
@@ -43,7 +43,7 @@ scenes:
       - {check: Four pods are ready, that: {pods: {selector: app=web, ready: 4}}, within: 1m}
       - wait: 2s
     explain: >
-      The masters stored our wish and chose a worker. Its agent, the kubelet, did the rest. The rows
+      The masters stored our wish and chose a worker. Its agent, the kubelet, saw that and acted. The rows
       below end each scene. "Self-repair" means that the cluster could replace a lost pod.
     notes: >
       Point at each box once, and promise to come back to it. Kubernetes' own pages call a master a
@@ -70,7 +70,7 @@ scenes:
       - {check: Every request succeeds, that: {value: worst, is: 100}}
       - {kubectl: get pods, exitCode: 1}
     explain: >
-      What runs keeps running, because requests never pass a master. But you can change nothing, and
+      What runs keeps running, because users' requests never pass a master. But you can change nothing, and
       if a worker died now, nobody would replace its pods.
     notes: Here the cluster's DNS runs on workers. If its pods were all on this master, lookups would fail.
 
@@ -79,8 +79,8 @@ scenes:
     focus: [controller manager]
     setup: *web
     say: >
-      All three API servers work at once, behind a load balancer. But only one scheduler and one
-      controller manager act: the filled boxes. Each holds a Lease, a lock that expires unless it is
+      All three API servers work at once, behind a load balancer. But two schedulers or controller
+      managers would clash, so only the filled ones act. Each holds a Lease, a lock that expires unless it is
       renewed. The others stand by.
     predict:
       question: The active controllers' master is lost. When does another act?
@@ -97,7 +97,7 @@ scenes:
       - wait: 8s
     explain: >
       The Lease ran out, and a standby took it. It needed nothing from the dead master, because each
-      etcd has a copy of all the data. That is high availability: an outage of seconds, which ends by itself.
+      one's database, etcd, has all the data. That is high availability: an outage of seconds, which ends by itself.
     notes: Compare the last two rows with the scene before. Two active copies would both replace one lost pod.
 
   - title: A master's kubelet
@@ -172,7 +172,7 @@ scenes:
       - {check: Requests through the workers succeed, that: {traffic: web, atLeast: 100}}
     explain: >
       master-1's old rules send a third of its own calls to a pod that is gone. The API server
-      needs such rules to call add-ons. Our users come in through the workers, and notice nothing.
+      calls Services by them, as for metrics. Our users come in through the workers, and notice nothing.
     notes: kube-proxy carries no packet. The kernel does, so nothing fails until the pods change.
 
   - title: The API server
@@ -182,7 +182,7 @@ scenes:
     setup: *web
     say: >
       The API server is the cluster's one door. kubectl, kubelets, the scheduler and the controllers
-      all call it. It alone talks to etcd, the database. We ask it for a pod named My_Pod, which is no valid name.
+      all call it. No other component talks to etcd, the database. We ask it for a pod named My_Pod, which is no valid name.
     predict:
       question: How far does a request with an invalid name get?
       options: [To a kubelet, To the API server, Into etcd]
@@ -196,7 +196,7 @@ scenes:
       - wait: 1s
     explain: >
       The API server checks every request: who asks, whether they may, and whether it is valid. Only
-      then does it write to etcd. Nobody else does, so no component can get around the checks.
+      then does it write to etcd. So no component can get around the checks.
     notes: Press V to follow the request through its checks, and Esc to come back.
 
   - title: The scheduler
@@ -241,8 +241,8 @@ scenes:
       - {check: That takes six minutes, that: {value: {since: fault}, atLeast: 330s}}
       - wait: 2s
     explain: >
-      The node controller marked the silent node NotReady. It might have come back, so its pod was
-      deleted only five minutes later. Then the ReplicaSet controller counted two of three, and made a new one.
+      The node controller marked the silent node NotReady. In case it came back, its pod was
+      kept for five more minutes. Then the ReplicaSet controller counted two of three, and made a new one.
     notes: Ask why requests failed for under a minute, when the repair took six. The next scene answers that.
 
   - title: "Controllers: endpoints"
@@ -278,7 +278,7 @@ scenes:
       run a pod in it.
     predict:
       question: We create no account. As whom does the pod call?
-      options: [As us, As nobody, As an account made for us]
+      options: [As us, As nobody, As a ready-made account]
       answer: c
       feedback:
         a: Our credentials stay on our own machine.
@@ -321,7 +321,7 @@ scenes:
       - wait: 15s
     explain: >
       The cloud controller ordered it, and wrote its address into the Service. It also sets up routes,
-      and removes a node whose machine was deleted. So only this one program differs from cloud to cloud.
+      and removes a node whose machine was deleted. So the other controllers need no cloud's code.
     notes: A cluster on your own machines has none, and such a Service stays pending there.
 
   - title: etcd's history
@@ -388,6 +388,7 @@ scenes:
       - fail: process/master-1/kube-apiserver
       - fail: process/master-2/kube-apiserver
       - fail: process/master-3/kube-apiserver
+      - wait: 20s
       - etcdutl: snapshot restore backup.db --bump-revision 1000000000 --mark-compacted
       - {check: blog is gone, that: {object: {kind: deployment, name: blog, present: false}}, within: 10s}
       - heal: all
@@ -420,7 +421,7 @@ scenes:
       - wait: 40s
       - {check: Stacked etcd has no quorum, that: {etcd: {quorum: false}}}
     explain: >
-      Stacked, two members died with their masters, and one is no quorum. External etcd lost none, and
+      Stacked etcd lost two members with their masters, and one is no quorum. External etcd lost none, and
       one master is enough. Its price is three more machines.
     notes: The picture is the stacked cluster. Orrery has played the other one out of sight.
 
@@ -446,5 +447,5 @@ scenes:
       - wait: 25s
     explain: >
       A follower missed the leader's heartbeats, asked for votes, and won two of three. No write that
-      counted was lost: two members had it, and one that lacks it cannot win. Five members would survive two losses.
+      counted was lost: two had it, and neither votes for one that lacks it. Any two quorums overlap.
     notes: Close with the four rows. A lost master costs changes and repairs, and a lost worker costs requests.

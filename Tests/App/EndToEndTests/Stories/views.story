@@ -2,7 +2,7 @@
 size 120 40
 see PAUSE
 press 2
-see load balancer
+see API server
 press 3
 see Nodes
 press 4

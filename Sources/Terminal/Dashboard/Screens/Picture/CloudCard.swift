@@ -12,13 +12,13 @@ struct CloudCard {
   var box: Box {
     let context = picture.context
     let cluster = context.cluster
-    let style = picture.theme[.boxPlain]
+    let style = picture.theme[.card]
     let isAsked = context.step?.role == .cloudControllerManager
     let addresses = cluster.cloudBalancers.map { "\($0.address)" }
     let count = counted(addresses.count, "load balancer")
     let balancers =
       addresses.isEmpty
-      ? picture.note(["no load balancer for a Service", "no load balancer"], .dim)
+      ? Box.text(["no load balancer for a Service", "no load balancer"], .plain, .center)
       : picture.label(
         ["\(count): \(addresses.joined(separator: ", "))", count],
         isAsked ? picture.theme.lit(style) : style)
@@ -28,8 +28,10 @@ struct CloudCard {
     let content = Box.row(
       [picture.label([counted(machines, "machine")], style), balancers], gap: 1)
     let titles = ["cloud provider: outside Kubernetes, with an API of its own", "cloud provider"]
-    let title = Box.text(titles, picture.colour(.title).adding(.bold))
-    let body = cluster.hasCloud ? content : picture.note(["none"], .dim)
-    return picture.card(.column([title, body]), isOff: cluster.isCloudDown)
+    let title = Box.text(titles, Style(attributes: .bold))
+    let body = cluster.hasCloud ? content : Box.text(["none"], .plain, .center)
+    // A card's own ground would join it to the workers above.
+    let ground = picture.theme[cluster.isCloudDown ? .boxAlarm : .boxPlain]
+    return Box.column([title, body]).padded(horizontal: 1).on(.filled(ground))
   }
 }
