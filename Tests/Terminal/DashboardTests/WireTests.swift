@@ -44,7 +44,7 @@ struct WireTests {
     #expect(desk.lines[hub + 1].filter { "♥✗".contains($0) } == "♥✗♥♥♥", "\(desk.text)")
     // The master's own wires are crossed, and the shared ones are whole.
     #expect(desk.lines[hub - 1].filter { "│✗".contains($0) } == "││✗", "\(desk.text)")
-    #expect(desk.card(of: "master-3").contains(/master-3 +✗/), "\(desk.text)")
+    #expect(desk.card(of: "master-3").contains(/master-3 CUT OFF +✗/), "\(desk.text)")
     #expect(desk.text.contains(/╔═+ Raft ═+╦═+╗/), "\(desk.text)")
   }
 
