@@ -25,4 +25,6 @@ see node/worker-1 drained
 press esc B
 see Compare with the current branch
 press end up enter
+see pods Pending
+press page-down
 see Differences

@@ -28,5 +28,6 @@ press esc
 press B
 see Compare with the current branch
 press end up enter
-see Differences
 see pods Pending
+press page-down
+see Differences
