@@ -7,6 +7,8 @@ press B
 see To start a branch
 see With external etcd
 press enter
+see stacked etcd | external etcd
+press esc
 see etcd external
 press 5
 see etcd-1

@@ -10,4 +10,4 @@ press enter
 see step 1 of
 see validation | the Pod is invalid
 press j
-see passes it to the API server
+see checks who asks
