@@ -15,7 +15,7 @@ struct QuestionSheet {
       let options = scene.prediction.map { $0.order.map($0.label) } ?? []
       let question = scene.prediction?.question ?? scene.task ?? scene.title
       let parts = ["**\(index + 1).** " + question] + options
-      let blank = String(repeating: "_", count: 36)
+      let blank = String(repeating: "_", count: 24)
       blocks.append(Markdown.text(figures.fill(parts.joined(separator: " "))) + " " + blank)
     }
     return blocks
