@@ -18,7 +18,9 @@ enum PodPreference: Sendable {
   private func rank(of pod: Pod) -> [Int64] {
     let ready = pod.status.conditions.first { $0.type == "Ready" && $0.status == "True" }
     var rank: [Int64] = [
-      pod.spec.nodeName.isEmpty ? 1 : 0, self.rank(ofPhase: pod.status.phase), ready == nil ? 1 : 0,
+      pod.spec.nodeName.isEmpty ? 1 : 0,
+      self.rank(ofPhase: pod.status.phase),
+      ready == nil ? 1 : 0,
     ]
     if self == .mostActive { rank.append(-Self.order(of: pod.metadata.deletionTimestamp)) }
     rank.append(Self.order(of: ready?.lastTransitionTime))

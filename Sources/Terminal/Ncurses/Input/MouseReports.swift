@@ -36,6 +36,7 @@ struct MouseReports {
     guard Self.buttons.indices.contains(code) else { return nil }
     let button = Self.buttons[code]
     held = isRelease ? nil : button
-    return key(isRelease ? .release : isMotion ? .drag : .press, button)
+    if isRelease { return key(.release, button) }
+    return key(isMotion ? .drag : .press, button)
   }
 }
