@@ -45,10 +45,10 @@ public struct ImportReport {
       )
     }
     kept = [
-      Self.counted(nodes.count, "node") + (zones == 0 ? "" : " in " + Self.counted(zones, "zone")),
-      Self.counted(places.count - waiting, "pod") + " on the recorded nodes"
+      counted(nodes.count, "node") + (zones == 0 ? "" : " in " + counted(zones, "zone")),
+      counted(places.count - waiting, "pod") + " on the recorded nodes"
         + (waiting == 0 ? "" : ", and \(waiting) not yet scheduled"),
-      kinds.filter { $0.1 > 0 }.map { Self.counted($0.1, $0.0) }.joined(separator: ", "),
+      kinds.filter { $0.1 > 0 }.map { counted($0.1, $0.0) }.joined(separator: ", "),
     ].filter { !$0.isEmpty }
     if !copy.objects.keys.contains(where: { $0.kind == .podDisruptionBudget }) {
       assume("No budget holds up a drain, because the dump has no PodDisruptionBudget")
@@ -59,13 +59,13 @@ public struct ImportReport {
   public var text: String {
     let kinds = skippedKinds.sorted { $0.key < $1.key }
     let plain = kinds.filter { Self.consequences[$0.key] == nil }.map {
-      Self.counted($0.value, $0.key)
+      counted($0.value, $0.key)
     }
     let left =
       ["Environment variables, commands, arguments, annotations and configuration volumes"]
       + (plain.isEmpty ? [] : [plain.joined(separator: ", ")])
       + kinds.compactMap { kind, count in
-        Self.consequences[kind].map { "\(Self.counted(count, kind)): \($0)" }
+        Self.consequences[kind].map { "\(counted(count, kind)): \($0)" }
       }
     let sections = [
       ("Kept", kept), ("Assumed", assumed.map(Self.line)),
@@ -90,9 +90,4 @@ public struct ImportReport {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private static func counted(_ count: Int, _ noun: String) -> String {
-    if count == 1 || noun == "Endpoints" { return "\(count) \(noun)" }
-    if noun.hasSuffix("cy") { return "\(count) \(noun.dropLast())ies" }
-    return "\(count) \(noun)" + (noun.hasSuffix("s") ? "es" : "s")
-  }
 }

@@ -10,7 +10,7 @@ struct ControllerLane: Sendable {
     var pass: Pass
     var outstanding = 0
     /// The last decision of the pass.
-    var decided: Motive?
+    var decided: Circumstances?
     var outcome: ReconcileOutcome = .done
     var failure: String?
     /// What the API server compared when it refused one of the calls.
@@ -85,7 +85,7 @@ public struct ControllerContext: Sendable {
   /// The change that the running controller is being shown, if those are recorded.
   var observed: Sighting?
   /// The running controller's last decision about the current key.
-  var decided: Motive?
+  var decided: Circumstances?
   /// The pass that a controller's timer is making.
   @Shared var periodicPass: Pass? = nil
   private var nextCloudID: UInt64 = 1
@@ -181,7 +181,7 @@ public struct ControllerContext: Sendable {
   /// Makes a call when all made so far for this key have succeeded.
   public mutating func then(_ request: APIRequest, step: Int = 0) {
     guard let key else { return send(request, for: nil, step: step) }
-    let request = motivated(request)
+    let request = explained(request)
     lanes[lane].running[key]?.next.append((request, step))
   }
 
@@ -211,7 +211,7 @@ public struct ControllerContext: Sendable {
       key: key, step: step, verb: request.verb,
       target: ObjectReference(request.kind, request.key))
     if let action = Pass.Action(request) { updatePass { $0.actions.append(action) } }
-    lanes[lane].client.call(motivated(request), tag: call, now: now, into: &effects)
+    lanes[lane].client.call(explained(request), tag: call, now: now, into: &effects)
   }
 
   mutating func takeCloudCall(_ id: UInt64) -> (lane: Int, call: ControllerCall)? {
@@ -257,34 +257,27 @@ public struct ControllerContext: Sendable {
 
   /// Adds a decision to the trace; the newest is shown in the controller's view.
   public mutating func decide(
-    _ subject: ObjectReference?, _ action: Note.ControllerAction, _ basis: Basis? = nil
+    _ subject: ObjectReference?, _ decision: ControllerDecision, _ basis: Basis? = nil
   ) {
     lanes[lane].lastDecisionAt = now
     var basis = basis
     if !coalesced.isEmpty { basis = (basis ?? Basis(lanes[lane].name)).also(coalesced) }
-    var note: Note = Note(.decision, subject, .controller(lanes[lane].name, action), basis: basis)
-    if action.telling != .afterWrite {
-      let motive = motive(for: action, basis)
-      note.circumstances = Circumstances(motive: motive)
-      decided = motive
-      if let key { lanes[lane].running[key]?.decided = motive }
+    var note: Note = Note(.decision, subject, .controller(lanes[lane].name, decision), basis: basis)
+    if decision.telling != .afterWrite {
+      decided = circumstances(of: decision, basis)
+      note.circumstances = decided
+      if let key { lanes[lane].running[key]?.decided = decided }
     }
     lanes[lane].lastDecision = note
     effects.note(note)
   }
 
-  public mutating func decide(
-    _ subject: ObjectReference?, _ decision: some ControllerDecision, _ basis: Basis? = nil
-  ) {
-    decide(subject, Note.ControllerAction.other(AnyControllerDecision(decision)), basis)
-  }
-
   /// Adds an observation to the trace.
   public mutating func notice(
-    _ subject: ObjectReference, _ action: Note.ControllerAction, _ basis: Basis? = nil
+    _ subject: ObjectReference, _ decision: ControllerDecision, _ basis: Basis? = nil
   ) {
-    var note = Note(.observation, subject, .controller(lanes[lane].name, action), basis: basis)
-    if recordsSightings { note.circumstances = Circumstances(motive: motive(for: action, basis)) }
+    var note = Note(.observation, subject, .controller(lanes[lane].name, decision), basis: basis)
+    if recordsSightings { note.circumstances = circumstances(of: decision, basis) }
     effects.note(note)
   }
 }

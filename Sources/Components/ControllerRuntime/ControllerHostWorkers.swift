@@ -78,10 +78,8 @@ extension ControllerHost {
         context.lanes[lane].queue.forget(key)
         outcome = .waiting(.gaveUp(retries: limit, error: failure))
       } else {
-        context.effects.note(
-          Note(
-            .failure, key, .controller(context.lanes[lane].name, .retries(error: failure)),
-            basis: running.refusal.map { Basis("admission", comparing: $0) }))
+        let retry = ControllerDecision.retries(error: failure, refusal: running.refusal)
+        context.effects.note(.failure, key, .controller(context.lanes[lane].name, retry))
         context.enqueueRateLimited(key)
       }
     } else {

@@ -1,6 +1,13 @@
 import Basics
 import KubeAPI
 
+/// How a reconcile ends.
+public enum ReconcileOutcome: Sendable, Equatable {
+  /// Nothing is left to do, once the calls that it has made have succeeded.
+  case done
+  case waiting(WaitReason)
+}
+
 /// An object whose last reconcile has ended in a wait.
 public struct ControllerWait: Sendable, Equatable {
   public let controller: String
@@ -34,9 +41,9 @@ extension ControllerContext {
     let stillStands = earlier == reason || earlier != nil && reason == .staleCache
     guard !stillStands else { return }
     lanes[lane].waits[key] = reason
-    guard let wait = NewWait(reason) else { return }
+    guard reason.isNews else { return }
     let cause = effects.cause
-    notice(key, .other(AnyControllerDecision(wait)))
+    notice(key, .waits(reason))
     effects.because(cause)
   }
 

@@ -64,26 +64,23 @@ extension ObjectChange {
 
 extension ControllerContext {
   /// What the controller has in hand now. Give it to a request whose decision is noted only later.
-  public func motive(for decision: Note.ControllerAction?, _ basis: Basis? = nil) -> Motive {
-    guard recordsSightings else {
-      return Motive(lanes[lane].name, decision: decision, basis: basis)
-    }
-    let running = key.flatMap { lanes[lane].running[$0] }
-    let seen = observed.map { [$0] } ?? running?.pass.sightings
-    return Motive(
-      lanes[lane].name, reconciling: running?.pass.reconciled, saw: seen ?? [], decision: decision,
-      basis: basis)
+  public func circumstances(of decision: ControllerDecision?, _ basis: Basis? = nil)
+    -> Circumstances
+  {
+    var circumstances = Circumstances(of: lanes[lane].name, basis: basis)
+    circumstances.decision = decision
+    guard recordsSightings else { return circumstances }
+    let pass = key.flatMap { lanes[lane].running[$0] }?.pass
+    circumstances.reconciled = pass?.reconciled
+    circumstances.sightings = observed.map { [$0] } ?? pass?.sightings ?? []
+    return circumstances
   }
 
-  public func motive(for decision: some ControllerDecision, _ basis: Basis? = nil) -> Motive {
-    motive(for: Note.ControllerAction.other(AnyControllerDecision(decision)), basis)
-  }
-
-  /// The request, with the motive of the last decision of this pass, unless it has its own.
-  func motivated(_ request: APIRequest) -> APIRequest {
-    guard request.motive == nil, request.isMutating else { return request }
+  /// The request, with the circumstances of the last decision of this pass, unless it has its own.
+  func explained(_ request: APIRequest) -> APIRequest {
+    guard request.isMutating, request.circumstances == nil else { return request }
     var request = request
-    request.motive = decided ?? (recordsSightings ? motive(for: nil) : nil)
+    request.circumstances = decided ?? (recordsSightings ? circumstances(of: nil) : nil)
     return request
   }
 
@@ -93,9 +90,9 @@ extension ControllerContext {
 }
 
 extension APIRequest {
-  public func sent(for motive: Motive) -> APIRequest {
+  public func sent(in circumstances: Circumstances) -> APIRequest {
     var request = self
-    request.motive = motive
+    request.circumstances = circumstances
     return request
   }
 }

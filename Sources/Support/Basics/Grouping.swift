@@ -6,6 +6,9 @@ extension Array where Element: Equatable {
 }
 
 extension Array {
+  /// Nil unless there is exactly one element.
+  public var only: Element? { count == 1 ? first : nil }
+
   /// The elements that share a key, in the order in which the keys first appear.
   public func grouped<Key: Hashable & Sendable>(by key: (Element) -> Key) -> [(
     key: Key, members: [Element]

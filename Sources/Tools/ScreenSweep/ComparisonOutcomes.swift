@@ -2,29 +2,23 @@ import Basics
 import Inspection
 import KubeAPI
 
-/// What a step has done, without its grounds.
-struct Deed {
-  let kind: Step.Kind
-  var pods: [ObjectKey] = []
-  /// The pods that an autoscaler has settled on, or the evictions that a budget allows.
-  var number: Int?
-}
-
 // What somebody who reads only a comparison's figures would expect. No component's code is asked.
 extension Basis.Comparison {
   func gives(_ step: Step) -> Bool {
-    gives(Deed(kind: step.kind, pods: step.pods, number: step.grounds?.decidedNumber))
+    gives(step.kind, pods: step.pods, number: step.grounds?.decidedNumber)
   }
 
-  func gives(_ deed: Deed) -> Bool {
+  /// - Parameter number: the pods that an autoscaler has settled on, or the evictions that a budget
+  ///   allows.
+  func gives(_ kind: Step.Kind, pods: [ObjectKey] = [], number: Int? = nil) -> Bool {
     switch self {
-    case .count(let count): count.gives(deed)
-    case .time(let wait): wait.gives(deed.kind)
-    case .labels(let selection): selection.gives(deed.kind)
-    case .room(let room): RoomFigures(room).gives(deed.kind)
-    case .ranking(let ranking): ranking.gives(victims: deed.pods)
-    case .scaling(let scaling): scaling.gives(pods: deed.number)
-    case .template(let templates): deed.kind.isNewReplicaSet && templates.differ
+    case .count(let count): count.gives(kind, number: number)
+    case .time(let wait): wait.gives(kind)
+    case .labels(let selection): selection.gives(kind)
+    case .room(let room): RoomFigures(room).gives(kind)
+    case .ranking(let ranking): ranking.gives(victims: pods)
+    case .scaling(let scaling): scaling.gives(pods: number)
+    case .template(let templates): kind.isNewReplicaSet && templates.differ
     }
   }
 }
@@ -39,8 +33,8 @@ extension Basis.Templates {
 }
 
 extension Basis.Count {
-  fileprivate func gives(_ deed: Deed) -> Bool {
-    switch deed.kind {
+  fileprivate func gives(_ kind: Step.Kind, number: Int?) -> Bool {
+    switch kind {
     case .createsPod: counted < wanted
     case .deletesPod: counted > wanted
     case .scalesReplicaSet(let scaling):
@@ -53,8 +47,8 @@ extension Basis.Count {
     case .evictionRefused: unit == .healthyPods ? counted - 1 < wanted : counted < wanted
     case .reportsRolledOut, .leads, .stopsContainer, .countsAsUnready, .seesStartupProbePass:
       counted >= wanted
-    case .other where unit == .healthyPods: deed.number == max(counted - wanted, 0)
-    case .other where unit == .expectedPods: deed.number == 0 && counted < wanted
+    case .other where unit == .healthyPods: number == max(counted - wanted, 0)
+    case .other where unit == .expectedPods: number == 0 && counted < wanted
     case .other where unit == .completions: counted >= wanted
     default: false
     }

@@ -93,7 +93,7 @@ package struct RecordChecks: Sendable {
     let world = end.world
     let watched = world.masterHosts.flatMap { world.hosts[$0].processes }
     let kinds = watched.flatMap {
-      world.controllerHost(of: $0)?.kinds(watchedBy: grounds.motive?.controller ?? "") ?? []
+      world.controllerHost(of: $0)?.kinds(watchedBy: grounds.circumstances?.controller ?? "") ?? []
     }
     for sight in grounds.sights {
       let history = world.revisions(of: sight.object)

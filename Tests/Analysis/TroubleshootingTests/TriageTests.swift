@@ -148,7 +148,7 @@ struct TriageTests {
     return timeline
   }
 
-  private func now(in world: World) -> [Assertion] {
+  private func now(in world: World) -> [Statement] {
     var health = ClusterHealth()
     health.update(world, world.observe())
     return health.present
@@ -162,12 +162,12 @@ struct TriageTests {
     #expect(longest.text.contains(example.says))
     if let words = example.neverSays { #expect(!longest.text.contains(words)) }
     #expect(try #require(forms.last).text.count <= 2 * 73)
-    #expect(longest.statement.claims.filter { !world.bearsOut($0) } == [])
+    #expect(longest.claims.filter { !world.bearsOut($0) } == [])
     // Claims that hold anywhere would check nothing.
     let starting = ["run ledger --image=redis"]
     let well = starting + ["expose deployment web --name=two --port=80", ":sleep 20"]
     let other = try play(Triage(world).list.isEmpty ? starting : well).world
-    #expect(longest.statement.claims.contains { !other.bearsOut($0) })
+    #expect(longest.claims.contains { !other.bearsOut($0) })
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aLostPodStaysUntilTheUserActs() throws {
@@ -198,7 +198,7 @@ struct TriageTests {
   }
 
   @Test func wordsWithoutAClaimAreFalse() {
-    let claims = Assertion("Nothing is repaired.", .all([])).statement.claims
+    let claims = Statement("Nothing is repaired.", .all([])).claims
     #expect(claims.contains { !Clusters.booted()[0].world.bearsOut($0) })
   }
 }

@@ -32,11 +32,12 @@ struct InputCodingTests {
     var fields = Fields()
     _ = fields.describe(try Self.inputs())
     let constant = fields.values.filter { $0.value.count < 2 }.keys.sorted()
-    // Only the API server sets `clientKind`, only a component has a `motive`, and no added machine is
+    // Only the API server sets `clientKind`, only a component has `circumstances`, and no added machine is
     // cordoned or managed.
     #expect(
       constant == [
-        "APIRequest.motive", "Machine.isCordoned", "Machine.isManaged", "Options.clientKind",
+        "APIRequest.boxedCircumstances", "Machine.isCordoned", "Machine.isManaged",
+        "Options.clientKind",
       ],
       "set these fields in a sample, and encode them")
     #expect(fields.values["APIRequest.dialsAnew"] == ["true", "false"])

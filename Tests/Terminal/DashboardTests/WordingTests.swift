@@ -56,7 +56,7 @@ struct WordingTests {
   }
 
   private static var controllersSteps: [Step] {
-    let rules: [(Int, Int, Note.ScalingRule)] = [
+    let rules: [(Int, Int, ControllerDecision.ScalingRule)] = [
       (3, 5, .replicas(5)), (0, 1, .maxSurge(limit: 4, current: 3)),
       (3, 2, .minAvailable(3, current: 4)),
       (3, 0, .unavailable(3)), (3, 0, .recreate), (1, 0, .rolloutComplete),

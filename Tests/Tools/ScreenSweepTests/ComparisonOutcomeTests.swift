@@ -11,26 +11,29 @@ import Testing
   private let first: ObjectKey = ObjectKey(name: "first")
 
   private func expect(
-    _ deed: Deed, at good: Int, notAt bad: Int, sourceLocation: SourceLocation = #_sourceLocation,
+    _ kind: Step.Kind, pods: [ObjectKey] = [], number: Int? = nil, at good: Int, notAt bad: Int,
+    sourceLocation: SourceLocation = #_sourceLocation,
     _ comparison: (Int) -> Basis.Comparison
   ) {
-    #expect(comparison(good).gives(deed), sourceLocation: sourceLocation)
-    #expect(!comparison(bad).gives(deed), sourceLocation: sourceLocation)
+    #expect(
+      comparison(good).gives(kind, pods: pods, number: number), sourceLocation: sourceLocation)
+    #expect(
+      !comparison(bad).gives(kind, pods: pods, number: number), sourceLocation: sourceLocation)
   }
 
   @Test func count() {
-    expect(Deed(kind: .createsPod), at: 7, notAt: 8) { .count(.init($0, .pods, wanted: 8)) }
-    expect(Deed(kind: .deletesPod), at: 9, notAt: 8) { .count(.init($0, .pods, wanted: 8)) }
-    expect(Deed(kind: .stopsContainer("c")), at: 3, notAt: 2) {
+    expect(.createsPod, at: 7, notAt: 8) { .count(.init($0, .pods, wanted: 8)) }
+    expect(.deletesPod, at: 9, notAt: 8) { .count(.init($0, .pods, wanted: 8)) }
+    expect(.stopsContainer("c"), at: 3, notAt: 2) {
       .count(.init($0, .failures, wanted: 3))
     }
-    expect(Deed(kind: .evictionRefused), at: 5, notAt: 6) {
+    expect(.evictionRefused, at: 5, notAt: 6) {
       .count(.init($0, .healthyPods, wanted: 5))
     }
-    expect(Deed(kind: .evictionRefused), at: 0, notAt: 1) {
+    expect(.evictionRefused, at: 0, notAt: 1) {
       .count(.init($0, .expectedPods, wanted: 1))
     }
-    expect(Deed(kind: own, number: 1), at: 6, notAt: 5) {
+    expect(own, number: 1, at: 6, notAt: 5) {
       .count(.init($0, .healthyPods, wanted: 5))
     }
   }
@@ -39,17 +42,17 @@ import Testing
     func wait(_ seconds: Int) -> Basis.Comparison {
       .time(.init(.taint(key: "a"), limit: .seconds(60), elapsed: .seconds(seconds)))
     }
-    expect(Deed(kind: .evicts(node: "a")), at: 60, notAt: 59, wait)
-    expect(Deed(kind: .schedulesEviction(node: "a")), at: 59, notAt: 60, wait)
+    expect(.evicts(node: "a"), at: 60, notAt: 59, wait)
+    expect(.schedulesEviction(node: "a"), at: 59, notAt: 60, wait)
   }
 
   @Test func labels() {
     func selection(ready: Int) -> Basis.Comparison {
       .labels(.init(StringMap(), matching: ready, ready: ready, listed: 2, kept: min(ready, 2)))
     }
-    expect(Deed(kind: .addsEndpoint(service: "a")), at: 3, notAt: 2, selection)
-    expect(Deed(kind: .removesEndpoint(service: "a")), at: 1, notAt: 2, selection)
-    expect(Deed(kind: .findsNoPod(service: "a")), at: 0, notAt: 1, selection)
+    expect(.addsEndpoint(service: "a"), at: 3, notAt: 2, selection)
+    expect(.removesEndpoint(service: "a"), at: 1, notAt: 2, selection)
+    expect(.findsNoPod(service: "a"), at: 0, notAt: 1, selection)
   }
 
   @Test func room() {
@@ -62,7 +65,7 @@ import Testing
     func room(_ places: Basis.Room.Place...) -> Basis.Comparison {
       .room(.init("cpu", needed: .count(2), in: places))
     }
-    let picks = Deed(kind: .picksNode(nodes: ["a"]))
+    let picks = Step.Kind.picksNode(nodes: ["a"])
     let short = Basis.Room.Verdict.refused(.tooLittle(resource: "cpu"))
     expect(picks, at: 2, notAt: 3) { room(place("a", used: $0, .chosen(score: nil))) }
     expect(picks, at: 3, notAt: 2) {
@@ -71,7 +74,7 @@ import Testing
     expect(picks, at: 50, notAt: 51) {
       room(place("a", .chosen(score: 50)), place("b", .fits(score: Int64($0))))
     }
-    expect(Deed(kind: .findsNoNode(message: "")), at: 3, notAt: 2) {
+    expect(.findsNoNode(message: ""), at: 3, notAt: 2) {
       room(place("a", held: $0, short))
     }
   }
@@ -84,12 +87,12 @@ import Testing
         .init(
           "cpu", for: .init(priority: 10, needed: .count(3), free: .count(1)), entries: [victim]))
     }
-    let preempts = Deed(kind: .preempts(node: "a"), pods: [first])
-    expect(preempts, at: 9, notAt: 10) { preemption(priority: $0) }
-    expect(preempts, at: 2, notAt: 1) { preemption(frees: $0) }
+    let preempts = Step.Kind.preempts(node: "a")
+    expect(preempts, pods: [first], at: 9, notAt: 10) { preemption(priority: $0) }
+    expect(preempts, pods: [first], at: 2, notAt: 1) { preemption(frees: $0) }
     let rival = Basis.Ranking.Entry(
       ObjectKey(name: "b"), priority: 5, request: .count(1), usage: .count(9), isChosen: false)
-    expect(Deed(kind: own, pods: [first]), at: 3, notAt: 2) {
+    expect(own, pods: [first], at: 3, notAt: 2) {
       let victim = Basis.Ranking.Entry(
         first, priority: 0, request: .count(2), usage: .count($0), isChosen: true)
       return .ranking(.init("memory", entries: [victim, rival]))
@@ -108,15 +111,15 @@ import Testing
       scaling.rateLimit = rate
       return .scaling(scaling)
     }
-    expect(Deed(kind: own, number: 5), at: 56, notAt: 55) { sums(usage: $0) }
-    expect(Deed(kind: own, number: 5), at: 62, notAt: 63) { sums(usage: $0) }
-    expect(Deed(kind: own, number: 8), at: 8, notAt: 7) { sums(earlier: $0) }
-    expect(Deed(kind: own, number: 8), at: 8, notAt: 9) { sums(earlier: 18, maximum: $0) }
-    expect(Deed(kind: own, number: 6), at: 6, notAt: 7) { sums(earlier: 18, rate: $0) }
+    expect(own, number: 5, at: 56, notAt: 55) { sums(usage: $0) }
+    expect(own, number: 5, at: 62, notAt: 63) { sums(usage: $0) }
+    expect(own, number: 8, at: 8, notAt: 7) { sums(earlier: $0) }
+    expect(own, number: 8, at: 8, notAt: 9) { sums(earlier: 18, maximum: $0) }
+    expect(own, number: 6, at: 6, notAt: 7) { sums(earlier: 18, rate: $0) }
   }
 
   @Test func template() {
-    expect(Deed(kind: .createsReplicaSet(nil)), at: 2, notAt: 1) { version in
+    expect(.createsReplicaSet(nil), at: 2, notAt: 1) { version in
       var wanted = PodTemplateSpec()
       wanted.metadata.labels["version"] = String(version)
       var newest = wanted

@@ -53,3 +53,8 @@ public struct StringMap: Sendable, Hashable, ExpressibleByDictionaryLiteral {
     for entry in other.entries { self[entry.key] = entry.value }
   }
 }
+
+extension StringMap {
+  /// As `kubectl` writes labels: `app=web,tier=front`.
+  package var text: String { entries.map { "\($0.key)=\($0.value)" }.joined(separator: ",") }
+}

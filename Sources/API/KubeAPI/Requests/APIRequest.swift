@@ -25,8 +25,12 @@ public struct APIRequest: Sendable {
   public var credentials: Credentials?
   /// The body of a create, update, or a binding's target.
   public var body: Body?
-  /// Why a controller sends it. Only the trace reads this.
-  public var motive: Motive?
+  /// What its sender had in hand. Only the trace reads this.
+  public var circumstances: Circumstances? {
+    get { boxedCircumstances?.wrappedValue }
+    set { boxedCircumstances = newValue.map(Shared.init) }
+  }
+  private var boxedCircumstances: Shared<Circumstances>?
   @Shared public var options: Options
 
   public enum Body: Sendable {

@@ -6,7 +6,7 @@ import Basics
 /// revision is boxed, so that repeated heartbeats share their storage.
 public struct Note: Sendable {
   public enum Kind: UInt8, Sendable {
-    /// A decision with its inputs: "want 3, have 2".
+    /// A decision with its inputs: "it wants 3 and counts 2".
     case decision
     /// Something the component noticed: a condition, a missed heartbeat.
     case observation
@@ -28,7 +28,7 @@ public struct Note: Sendable {
     @usableFromInline var isHeartbeat = false
     @usableFromInline var subject: ObjectReference?
     @usableFromInline var basis: Basis?
-    @usableFromInline var circumstances: Circumstances?
+    @usableFromInline var circumstances: Shared<Circumstances>?
     @usableFromInline var reason: Reason
   }
 
@@ -79,8 +79,8 @@ public struct Note: Sendable {
   }
 
   public var circumstances: Circumstances? {
-    get { content.circumstances }
-    set { content.circumstances = newValue }
+    get { content.circumstances?.wrappedValue }
+    set { content.circumstances = newValue.map(Shared.init) }
   }
 
   /// Whether both share storage, which proves that they differ at most in revision.

@@ -35,7 +35,7 @@ extension Note.PodEvent {
     case .restarted(let name, let end): "restarts container \(name) of pod \(pod): \(end.text)"
     case .probeDecided(let name, let probe, let passes, let results, _):
       "the \(probe) probe of container \(name) of pod \(pod) has "
-        + "\(passes ? "passed" : "failed") \(Wording.count(results, "time")) in a row"
+        + "\(passes ? "passed" : "failed") \(counted(results, "time")) in a row"
     case .backsOff(let name, let delay, _, _):
       "backs off for \(delay.brief) before it restarts container \(name) of pod \(pod)"
     case .updatedVolume(let source): "updates the files of \(source.text) in pod \(pod)"

@@ -5,7 +5,7 @@ extension Note {
   public enum Reason: Sendable, Equatable {
     /// Stored inline, because most records are writes.
     case write(Write, user: String)
-    indirect case controller(String, ControllerAction)
+    indirect case controller(String, ControllerDecision)
     indirect case member(String, MemberEvent)
     indirect case process(String, host: String, ProcessEvent)
     indirect case poweredOn(host: String)
@@ -157,6 +157,10 @@ extension Note {
   /// The controller that made this record.
   public var controller: String? {
     if case .controller(let name, _) = reason { name } else { nil }
+  }
+
+  public var decision: ControllerDecision? {
+    if case .controller(_, let decision) = reason { decision } else { nil }
   }
 
   /// The user that a write was made for.

@@ -205,7 +205,7 @@ extension APIServer {
     var request = APIRequest(
       .delete, call.request.kind, namespace: key.namespace, name: key.name)
     request.user = call.request.user
-    request.motive = call.request.motive
+    request.circumstances = call.request.circumstances
     request.options = call.request.options
     request.options.resourceVersion = nil
     request.options.labelSelector = nil

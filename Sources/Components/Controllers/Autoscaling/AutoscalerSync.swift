@@ -46,7 +46,7 @@ struct AutoscalerSync: Sendable {
     set(type, false, reason, prefix + cause)
     outcome = .waiting(.cannotScale(reason: reason, message: prefix + cause))
     guard autoscaler.conditions[type]?.message != prefix + cause else { return }
-    context.decide(autoscaler.reference, AutoscalerDecision.fails(cause))
+    context.decide(autoscaler.reference, .failsToScale(autoscaler.targetName, error: cause))
   }
 
   func writeStatus(_ context: inout ControllerContext) {
@@ -138,13 +138,7 @@ struct AutoscalerSync: Sendable {
     }
   }
 
-  /// `cpu 351%, target 50%`.
-  var evidence: String {
-    proposal.map { "\($0.metric.name) \($0.metric.currentText), target \($0.metric.targetText)" }
-      ?? "its range is \(autoscaler.minReplicas) to \(autoscaler.maxReplicas)"
-  }
-
-  var comparison: Basis.Comparison {
+  var figures: Basis.Scaling {
     var scaling = Basis.Scaling(
       current: current, minimum: Int(autoscaler.minReplicas), maximum: Int(autoscaler.maxReplicas))
     scaling.reading = proposal.map {
@@ -155,7 +149,7 @@ struct AutoscalerSync: Sendable {
     }
     scaling.window = window
     scaling.rateLimit = rateLimit
-    return .scaling(scaling)
+    return scaling
   }
 
   var basis: Basis {
@@ -166,12 +160,11 @@ struct AutoscalerSync: Sendable {
       if replicas != desired {
         let limiter: String = conditions.isTrue("ScalingLimited") ? "ScalingLimited" : "AbleToScale"
         rejected.append(
-          Basis.Alternative(Wording.count(replicas, "replica"), conditions[limiter]?.message ?? ""))
+          Basis.Alternative(counted(replicas, "replica"), conditions[limiter]?.message ?? ""))
       }
     }
     return Basis(
-      "replicas * usage / target, rounded up", comparing: comparison,
-      inputs: inputs,
+      "replicas * usage / target, rounded up", inputs: inputs,
       parameters: [
         Basis.Parameter("minReplicas", .count(Int(autoscaler.minReplicas)), isDefault: false),
         Basis.Parameter("maxReplicas", .count(Int(autoscaler.maxReplicas)), isDefault: false),
@@ -190,38 +183,5 @@ extension AutoscalingMetric {
     }
     let amount = values["averageValue"] ?? values["value"]
     return amount.map { .quantity(Quantity(json: $0)) } ?? unknown
-  }
-}
-
-package enum AutoscalerDecision: ControllerDecision {
-  case scales(String, from: Int, to: Int, evidence: String)
-  case holds(String, at: Int, wanted: Int, for: Span, evidence: String)
-  case fails(String)
-
-  package var telling: Telling {
-    switch self {
-    case .scales: .atWrite
-    case .fails: .atStatusWrite
-    case .holds: .atOnce
-    }
-  }
-
-  package func text(about subject: ObjectReference?) -> String {
-    switch self {
-    case .scales(let target, let from, let to, let evidence):
-      "scales \(target) from \(from) to \(to): \(evidence)"
-    case .holds(let target, let current, let wanted, let span, let evidence):
-      "waits \(span.brief) before scaling \(target) \(wanted > current ? "up" : "down"): \(evidence)"
-    case .fails(let cause): "cannot scale \(subject?.key.name ?? ""): \(cause)"
-    }
-  }
-
-  package var comparison: (desired: String, current: String)? {
-    switch self {
-    case .scales(_, let current, let desired, _),
-      .holds(_, let current, let desired, _, _):
-      (Wording.count(desired, "pod"), String(current))
-    case .fails: nil
-    }
   }
 }

@@ -162,11 +162,10 @@ struct HorizontalPodAutoscalerController: Controller {
     let wasHeld: Bool = history.held != nil
     sync.normalize(wanted, &history, now: context.now)
     histories[key] = history
-    context.compare(sync.comparison)
+    context.compare(.scaling(sync.figures))
     if !wasHeld, let (replicas, until) = history.held {
-      let decision: AutoscalerDecision = .holds(
-        sync.autoscaler.targetName, at: sync.current, wanted: replicas, for: until - context.now,
-        evidence: sync.evidence)
+      let decision = ControllerDecision.putsOffScaling(
+        sync.autoscaler.targetName, to: replicas, for: until - context.now, sync.figures)
       context.decide(sync.autoscaler.reference, decision, sync.basis)
     }
     rescale(&sync, &context)
@@ -177,8 +176,7 @@ struct HorizontalPodAutoscalerController: Controller {
     guard sync.desired != sync.current, let target: ObjectReference = sync.target else {
       return sync.writeStatus(&context)
     }
-    let decision: AutoscalerDecision = .scales(
-      target.name, from: sync.current, to: sync.desired, evidence: sync.evidence)
+    let decision = ControllerDecision.scales(target.name, to: sync.desired, sync.figures)
     context.decide(sync.autoscaler.reference, decision, sync.basis)
     var request: APIRequest = APIRequest(
       .update, target.kind, namespace: target.key.namespace, name: target.name)

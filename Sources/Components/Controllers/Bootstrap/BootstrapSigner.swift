@@ -39,7 +39,7 @@ struct BootstrapSigner: Controller {
         of: content, id: token.id, secret: token.secret)
     }
     guard signed.data != map.data else { return .done }
-    context.decide(key, BootstrapDecision.signs(tokens: tokens.count))
+    context.decide(key, .signs(tokens: tokens.count))
     context.call(.update(signed))
     return .done
   }

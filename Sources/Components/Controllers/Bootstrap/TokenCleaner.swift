@@ -23,7 +23,7 @@ struct TokenCleaner: Controller {
       let token = BootstrapToken(secret)
     else { return .done }
     if token.hasExpired(at: context.time.wall) {
-      context.decide(key, BootstrapDecision.deletesExpiredToken)
+      context.decide(key, .deletesExpiredToken)
       context.call(.delete(.secret, key.key, uid: secret.metadata.uid))
     } else if let expiration = token.expiration {
       wakeups.plan(

@@ -54,11 +54,11 @@ struct DiskAttacher: Controller {
       return .retry(error)
     }
     if call.step == Step.attach {
-      context.decide(key, StorageDecision.attached(volume: volume, node: attachment.node))
+      context.decide(key, .attached(volume: volume, node: attachment.node))
       context.call(
         .update(object: object.withFields { $0["status"] = .fields(["attached": true]) }, .status))
     } else {
-      context.decide(key, StorageDecision.detached(volume: volume, node: attachment.node))
+      context.decide(key, .detached(volume: volume, node: attachment.node))
       context.call(.update(object: object.removingFinalizer(Self.finalizer)))
     }
     return .ok

@@ -15,7 +15,8 @@ struct DiskProvisioner: Controller {
   private static let zoneLabel: String = "topology.kubernetes.io/zone"
   private static let finalizer: String = "external-provisioner.volume.kubernetes.io/finalizer"
   /// The writes that wait for the cloud's answer.
-  private var plans: LookupTable<ObjectReference, (StorageDecision, [APIRequest])> = LookupTable()
+  private var plans: LookupTable<ObjectReference, (ControllerDecision, [APIRequest])> =
+    LookupTable()
 
   mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
     context.enqueue(delta.object.reference)

@@ -14,6 +14,8 @@ struct DaemonNode {
   /// One bit for each `Mark`.
   private(set) var marks: UInt8 = 0
   private(set) var needsPod: Bool = false
+  /// Whether the node should have a pod, and has one of the newest template that runs or starts.
+  private(set) var hasNewPod: Bool = false
   private(set) var deletions: [PodDeletion] = []
   /// An available pod that a rolling update replaces when it is this node's turn.
   private(set) var outdated: Pod?
@@ -54,6 +56,7 @@ struct DaemonNode {
     }.min()
 
     let (new, old): (Pod?, Pod?) = choose(from: live, on: name, template)
+    hasNewPod = fit.wantsPod && new != nil
     needsPod = fit.wantsPod && (template.surges ? live.isEmpty : pods.isEmpty)
     if fit.wantsPod, !needsPod, new == nil, old == nil {
       holdUp =

@@ -9,6 +9,7 @@ struct DaemonRoster: Sendable {
   private struct Entry: Sendable {
     var pods: [String] = []
     var marks: UInt8 = 0
+    var hasNewPod: Bool = false
   }
 
   private typealias NodeSet = PersistentMap<String, Bool>
@@ -20,6 +21,7 @@ struct DaemonRoster: Sendable {
   private let set: DaemonSet
   private var entries: PersistentMap<String, Entry> = PersistentMap()
   private var totals: [Int32] = DaemonNode.Mark.allCases.map { _ in 0 }
+  private var newPods: Int = 0
   private var changed: NodeSet = NodeSet()
   private var needingAction: NodeSet = NodeSet()
   private var awaitingUpdate: NodeSet = NodeSet()
@@ -42,6 +44,13 @@ struct DaemonRoster: Sendable {
   }
 
   subscript(mark: DaemonNode.Mark) -> Int32 { totals[mark.rawValue] }
+
+  /// With a surge, a node's old pod does not keep it from getting a new one, and so does not count.
+  var count: Basis.Count {
+    let wanted = Int(self[.desired])
+    guard template.surges else { return Basis.Count(Int(self[.scheduled]), .pods, wanted: wanted) }
+    return Basis.Count(newPods, .updatedPods, wanted: wanted)
+  }
 
   var nextRecheck: (at: Tick, node: String)? { timed.first.map { ($0.key, $0.value[0]) } }
 
@@ -73,6 +82,8 @@ struct DaemonRoster: Sendable {
       for bit in totals.indices {
         totals[bit] += Int32(node.marks >> bit & 1) - Int32(entry.marks >> bit & 1)
       }
+      if node.hasNewPod != entry.hasNewPod { newPods += node.hasNewPod ? 1 : -1 }
+      entry.hasNewPod = node.hasNewPod
       entry.marks = node.marks
       entries[name] = entry.marks == 0 && entry.pods.isEmpty ? nil : entry
       needingAction[name] = node.needsPod || !node.deletions.isEmpty ? true : nil

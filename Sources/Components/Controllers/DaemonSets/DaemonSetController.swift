@@ -67,7 +67,7 @@ struct DaemonSetController: Controller {
       rosters.removeValue(forKey: key.key) ?? DaemonRoster(set, hash: hash, context)
     defer { rosters[key.key] = roster }
     roster.refresh(context)
-    context.compare(.count(count(roster)))
+    context.compare(.count(roster.count))
     let mayAct = pods.expectations.isSatisfied(key.key, now: context.now)
     if mayAct { act(set, &roster, &context) }
     if let (due, node) = roster.nextRecheck {
@@ -95,19 +95,12 @@ struct DaemonSetController: Controller {
     }
     pods.start(
       for: set.object, creating: plan.create, deleting: plan.delete,
-      basis: basis(roster), &context)
-  }
-
-  private func count(_ roster: DaemonRoster) -> Basis.Count {
-    Basis.Count(Int(roster[.scheduled]), .pods, wanted: Int(roster[.desired]))
+      counting: roster.count, basis: basis(roster), &context)
   }
 
   private func basis(_ roster: DaemonRoster) -> Basis {
-    // During a surge, every node has a pod already.
-    let count = count(roster)
-    return Basis(
+    Basis(
       "one pod on each eligible node",
-      comparing: count.counted < count.wanted ? .count(count) : nil,
       inputs: [
         Basis.Input("eligible nodes", .count(Int(roster[.desired]))),
         Basis.Input("with an up-to-date pod", .count(Int(roster[.updated]))),
@@ -138,11 +131,8 @@ struct DaemonSetController: Controller {
     case WorkloadStep.revision: return RevisionHistory.answered(call, response, &context)
     case WorkloadStep.pod:
       let roster: DaemonRoster? = call.key.flatMap { rosters[$0.key] }
-      if call.verb == .create, let pod: Pod = response.object?.pod,
-        let node: String = DaemonTemplate.node(of: pod)
-      {
-        context.decide(
-          pod.reference, WorkloadDecision.createdDaemonPod(node: node), roster.map(basis))
+      if call.verb == .create, let pod = response.object, let roster {
+        context.decide(pod.reference, .createsReplica(roster.count), basis(roster))
       }
       guard let result: PodControl.Result = pods.answered(call, response, &context) else {
         return .ok

@@ -28,7 +28,8 @@ struct APIServiceController: Controller {
     let old = conditions["Available"]
     if old?.status == wanted.status, old?.message == wanted.message { return .done }
     conditions.set(wanted, now: context.time.wall.truncatedToSeconds)
-    context.decide(key, Availability(condition: wanted))
+    context.decide(
+      key, .marksAPIService(isAvailable: wanted.status == "True", message: wanted.message))
     context.call(
       .update(object: api.withFields { $0[path: "status.conditions"] = conditions.json }, .status))
     return .done
@@ -79,17 +80,4 @@ extension APIObject {
   fileprivate var apiServiceConditions: [Condition] {
     (fields["status"] ?? .null).field("conditions")
   }
-}
-
-package struct Availability: ControllerDecision {
-  package let condition: Condition
-
-  package var telling: Telling { .atStatusWrite }
-
-  package func text(about subject: ObjectReference?) -> String {
-    "marks apiservice \(subject?.name ?? "") as "
-      + "\(condition.status == "True" ? "available" : "unavailable"): \(condition.message)"
-  }
-
-  package var comparison: (desired: String, current: String)? { nil }
 }

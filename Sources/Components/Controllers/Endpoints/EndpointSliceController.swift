@@ -170,16 +170,11 @@ public struct EndpointSliceController: Controller {
     let isWorthCounting = matching <= mostCountedPods
     let selection =
       isWorthCounting ? selection(of: service, groups, matching: matching, existing) : nil
-    context.compare(selection)
+    context.compare(selection.map { .labels($0) })
     guard !writes.isEmpty else { return }
-    let before: Int = existing.reduce(0) { sum, slice in
-      sum + slice.endpoints.count { $0.ready ?? true }
-    }
     context.decide(
-      service.reference,
-      .writesEndpoints(
-        desired: writes.figures.ready, current: before, changes: writes.figures.text),
-      Basis("syncService", comparing: selection))
+      service.reference, .writesEndpoints(changes: writes.figures.text, selection),
+      Basis("syncService"))
     for slice in writes.created { context.call(.create(slice)) }
     for slice in writes.updated { context.call(.update(slice)) }
     for slice in writes.deleted {
@@ -192,7 +187,7 @@ public struct EndpointSliceController: Controller {
   private func selection(
     of service: Service, _ groups: [EndpointGroup], matching: Int,
     _ existing: [EndpointSlice]
-  ) -> Basis.Comparison {
+  ) -> Basis.Selection {
     func readyPods(_ endpoints: [Endpoint]) -> [String] {
       endpoints.filter { $0.ready ?? true }.map { $0.targetRef?.name ?? "" }
     }
@@ -201,12 +196,11 @@ public struct EndpointSliceController: Controller {
       let listed = Set(readyPods(existing.filter(group.hasPorts).flatMap(\.endpoints)))
       kept += readyPods(group.endpoints).count(where: listed.contains)
     }
-    return .labels(
-      Basis.Selection(
-        service.spec.selector, matching: matching,
-        ready: readyPods(groups.flatMap(\.endpoints)).count,
-        listed: readyPods(existing.flatMap(\.endpoints)).count, kept: kept,
-        ignoresReadiness: service.spec.publishNotReadyAddresses))
+    return Basis.Selection(
+      service.spec.selector, matching: matching,
+      ready: readyPods(groups.flatMap(\.endpoints)).count,
+      listed: readyPods(existing.flatMap(\.endpoints)).count, kept: kept,
+      ignoresReadiness: service.spec.publishNotReadyAddresses)
   }
 
   public mutating func answered(

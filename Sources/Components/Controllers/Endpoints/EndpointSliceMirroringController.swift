@@ -66,10 +66,7 @@ struct EndpointSliceMirroringController: Controller {
     }
     requests += spare.map { APIRequest.delete(.endpointSlice, $0.key) }
     guard !requests.isEmpty else { return .done }
-    context.decide(
-      key,
-      EndpointsDecision.mirrors(
-        addresses: wanted.flatMap(\.endpoints).count, before: existing.flatMap(\.endpoints).count))
+    context.decide(key, .mirrorsEndpoints(addresses: wanted.flatMap(\.endpoints).count))
     for request in requests { context.call(request) }
     return .done
   }

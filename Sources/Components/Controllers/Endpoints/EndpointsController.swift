@@ -54,7 +54,7 @@ struct EndpointsController: Controller {
     guard let service: Service = context.get(key.key) else {
       triggers.forget(key.key)
       guard old != nil else { return .done }
-      context.decide(key, EndpointsDecision.deletes)
+      context.decide(key, .deletesLegacyEndpoints)
       context.call(.delete(.endpoints, key.key))
       return .done
     }
@@ -69,8 +69,7 @@ struct EndpointsController: Controller {
     let before: Int = old?.readyCount ?? 0
     // Other updates would only repeat what the EndpointSlice controller reports.
     if old == nil || (before == 0) != (new.readyCount == 0) {
-      context.decide(
-        key, EndpointsDecision.writes(ready: new.readyCount, of: new.count, before: before))
+      context.decide(key, .writesLegacyEndpoints(ready: new.readyCount, of: new.count))
     }
     context.call(old == nil ? .create(new) : .update(new))
     return .done
@@ -137,32 +136,5 @@ struct EndpointsController: Controller {
   func digest(into digest: inout Digest) {
     triggers.digest(into: &digest)
     digest.combine(table: written) { $0.combine(Int($1.resourceVersion)) }
-  }
-}
-
-enum EndpointsDecision: ControllerDecision {
-  case writes(ready: Int, of: Int, before: Int)
-  case deletes
-  case mirrors(addresses: Int, before: Int)
-
-  var telling: Telling { .housekeeping }
-
-  func text(about subject: ObjectReference?) -> String {
-    let name: String = subject?.key.name ?? ""
-    return switch self {
-    case .writes(let ready, let total, _):
-      "writes legacy Endpoints \(name): " + (total == 0 ? "none" : "\(ready) of \(total) ready")
-    case .deletes: "deletes legacy Endpoints \(name): its Service is gone"
-    case .mirrors(0, _): "deletes the mirrored EndpointSlices of \(name)"
-    case .mirrors: "mirrors Endpoints \(name) to EndpointSlices for kube-proxy"
-    }
-  }
-
-  var comparison: (desired: String, current: String)? {
-    switch self {
-    case .writes(let ready, _, let before): (Wording.count(ready, "ready endpoint"), String(before))
-    case .deletes: ("deleted", "exists")
-    case .mirrors(let count, let before): (Wording.count(count, "endpoint"), String(before))
-    }
   }
 }

@@ -28,7 +28,7 @@ public struct PodGCController: Controller {
   /// The missing nodes, and when each may be looked up on the API server.
   private(set) var missing: [(node: String, askAt: Tick)] = []
   private(set) var nextPass: Tick = .zero
-  private var reasons = LookupTable<ObjectReference, Note.DeletionCause>()
+  private var reasons = LookupTable<ObjectReference, ControllerDecision.DeletionCause>()
 
   public init(terminatedThreshold: Int = 12_500) {
     self.terminatedThreshold = terminatedThreshold
@@ -118,7 +118,8 @@ public struct PodGCController: Controller {
   }
 
   private mutating func collect(
-    _ pod: ObjectReference, _ why: Note.DeletionCause, _ context: inout ControllerContext
+    _ pod: ObjectReference, _ why: ControllerDecision.DeletionCause,
+    _ context: inout ControllerContext
   ) {
     reasons[pod] = why
     context.enqueue(pod)

@@ -229,7 +229,7 @@ struct CronJobController: Controller {
     let name = jobName(of: cron, for: time)
     if item.active.contains(where: { $0.name == name }) { return .nextRun(schedule: cron.schedule) }
     if let running = item.forbiddingJob {
-      context.decide(cron.reference, WorkloadDecision.postponesRun(activeJob: running.name))
+      context.decide(cron.reference, .postponesRun(activeJob: running.name))
       context.event(
         cron.object, reason: "JobAlreadyActive",
         message: "Not starting job because prior execution is running and concurrency policy is "
@@ -257,8 +257,8 @@ struct CronJobController: Controller {
       $0.annotations["batch.kubernetes.io/cronjob-scheduled-timestamp"] = zone.text(of: time)
       $0.ownerReferences = [.controller(of: cron.object)]
     }
-    let motive = context.motive(for: WorkloadDecision.createdJob(schedule: cron.schedule))
-    context.call(.create(object: job).sent(for: motive), step: Step.start)
+    let circumstances = context.circumstances(of: .createsJob(schedule: cron.schedule))
+    context.call(.create(object: job).sent(in: circumstances), step: Step.start)
   }
 
   private func prune(_ jobs: [Job], of cron: CronJob, _ context: inout ControllerContext) {
@@ -334,7 +334,7 @@ struct CronJobController: Controller {
       item.stage = .writeStatus
       return .retry(refusal.message)
     }
-    context.decide(job, WorkloadDecision.deletes(.replacedByNextRun))
+    context.decide(job, .deletes(.replacedByNextRun))
     delete(job.key, &context)
     return .ok
   }
@@ -377,7 +377,7 @@ struct CronJobController: Controller {
     }
     guard job.metadata.isControlled(by: cron.metadata.uid) else { return .ok }
     if call.verb == .create {
-      context.decide(job.reference, WorkloadDecision.createdJob(schedule: cron.schedule))
+      context.decide(job.reference, .createsJob(schedule: cron.schedule))
       context.event(cron.object, reason: "SuccessfulCreate", message: "Created job \(job.key.name)")
     }
     item.active.append(TargetReference(job))

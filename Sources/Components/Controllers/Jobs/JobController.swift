@@ -97,7 +97,7 @@ struct JobController: Controller {
       backoff: backoffs[key.key] ?? JobBackoff(),
       mayAct: pods.expectations.isSatisfied(key.key, now: context.now), now: context.time.wall)
     // A Job that ends, or whose last changes are not in the cache yet, has not worked out a number.
-    if sync.wanted > 0, let pods = sync.activePods { context.compare(pods) }
+    if sync.wanted > 0 { context.compare(.count(sync.activePods)) }
     planWakeups(sync, &context)
     work[key] = Work(sync: sync)
     advance(key, &context)
@@ -117,15 +117,12 @@ struct JobController: Controller {
       let wait = Basis.Patience(
         .backoff(failures: backoff.failures), limit: backoff.length, elapsed: backoff.length - delay
       )
-      context.decide(
-        key,
-        WorkloadDecision.backsOff(failures: backoff.failures, delay: delay, of: backoff.length),
-        basis(sync, comparing: .time(wait)))
+      context.decide(key, .backsOff(wait), basis(sync))
     }
     wakeups.plan(
       key, after: delay, .retry,
       "\(name) creates a pod for job \(key.name) (back-off after "
-        + "\(Wording.count(backoff.failures, "failure")))", &context)
+        + "\(counted(backoff.failures, "failure")))", &context)
   }
 
   /// Runs stages until one of them makes a call.
@@ -149,8 +146,8 @@ struct JobController: Controller {
     case .managePods:
       pods.start(
         for: job.object, creating: sync.toCreate, deleting: sync.toDelete,
-        basis: basis(sync, comparing: sync.activePods),
-        &context)
+        counting: sync.activePods,
+        basis: basis(sync), &context)
     case .recordFinished:
       if let change: Condition = sync.suspension {
         context.event(
@@ -164,15 +161,7 @@ struct JobController: Controller {
       let uids: Set<UID> = Set(sync.ledger.recorded.map(\.metadata.uid))
       sync.ledger.count { uids.contains($0) }
       if let outcome: Condition = sync.finish() {
-        let decision: WorkloadDecision =
-          outcome.type == "Failed"
-          ? .failsJob(reason: outcome.reason)
-          : .completesJob(succeeded: sync.ledger.succeeded, wanted: Int(job.completions ?? 1))
-        let completions = Basis.Count(
-          sync.ledger.succeeded, .completions, wanted: Int(job.completions ?? 1), .atLeast)
-        let isByCount = outcome.type == "Complete" && outcome.reason != "SuccessPolicy"
-        context.decide(
-          job.reference, decision, basis(sync, comparing: isByCount ? .count(completions) : nil))
+        context.decide(job.reference, sync.decision(endingAs: outcome), basis(sync))
       }
       updateStatus(sync, &context)
     }
@@ -191,10 +180,10 @@ struct JobController: Controller {
     context.call(.patch(.pod, pod.key, [("metadata", metadata)]), step: WorkloadStep.finalizer)
   }
 
-  private func basis(_ sync: JobSync, comparing comparison: Basis.Comparison?) -> Basis {
+  private func basis(_ sync: JobSync) -> Basis {
     let job: Job = sync.job
     return Basis(
-      "syncJob", comparing: comparison,
+      "syncJob",
       inputs: [
         Basis.Input(
           "spec.completions", job.completions.map { Basis.Value.count(Int($0)) } ?? .text("unset"),
@@ -219,9 +208,7 @@ struct JobController: Controller {
       if call.verb == .create, let pod: APIObject = response.object,
         let sync: JobSync = work[key]?.sync
       {
-        context.decide(
-          pod.reference, .createdReplica(desired: sync.wanted, current: sync.active.count),
-          basis(sync, comparing: sync.activePods))
+        context.decide(pod.reference, .createsReplica(sync.activePods), basis(sync))
         work[key]?.sync.created += 1
       }
       if call.verb == .delete, outcome != .ok { work[key] = nil }
@@ -270,9 +257,16 @@ struct JobController: Controller {
 }
 
 extension JobSync {
-  /// Nil if something else limits the new pods, such as an index that has failed for good.
-  fileprivate var activePods: Basis.Comparison? {
-    let isLimited = !toCreate.isEmpty && active.count + toCreate.count < wanted
-    return isLimited ? nil : .count(Basis.Count(active.count, .pods, wanted: wanted))
+  /// An index that has failed for good wants no pod.
+  fileprivate var activePods: Basis.Count {
+    let open = job.completions.map { Int($0) - ledger.totalSucceeded - ledger.failedIndexes.count }
+    return Basis.Count(active.count, .pods, wanted: min(wanted, open ?? wanted))
+  }
+
+  fileprivate func decision(endingAs outcome: Condition) -> ControllerDecision {
+    if outcome.type == "Failed" { return .failsJob(reason: outcome.reason) }
+    if outcome.reason == "SuccessPolicy" { return .meetsSuccessPolicy(succeeded: ledger.succeeded) }
+    return .completesJob(
+      Basis.Count(ledger.succeeded, .completions, wanted: Int(job.completions ?? 1), .atLeast))
   }
 }

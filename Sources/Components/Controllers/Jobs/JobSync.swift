@@ -175,7 +175,7 @@ struct JobSync: Sendable {
     guard toDelete.isEmpty, active.count > wanted else { return }
     toDelete = PodDeletionOrder(now: now)
       .choose(min(Self.burst, active.count - wanted), of: active, related: [])
-      .map { PodDeletion($0, .deletesReplica(desired: wanted, current: active.count)) }
+      .map { PodDeletion($0, .deletesReplica(Basis.Count(active.count, .pods, wanted: wanted))) }
   }
 
   private mutating func chooseCreations() {

@@ -34,9 +34,7 @@ struct TTLAfterFinishedController: Controller {
     var request: APIRequest = .delete(.job, key.key, uid: job.metadata.uid)
     request.options.propagationPolicy = "Foreground"
     let wait = Basis.Patience(.timeToLive, limit: ttl, elapsed: context.time.wall - finished)
-    context.decide(
-      key, WorkloadDecision.deletes(.expired(ttl: ttl)), Basis("processTTL", comparing: .time(wait))
-    )
+    context.decide(key, .deletes(.expired(wait)), Basis("processTTL"))
     context.call(request)
     return .done
   }

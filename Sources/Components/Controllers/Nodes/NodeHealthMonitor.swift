@@ -98,8 +98,9 @@ extension NodeLifecycleController {
       current = copy.status.conditions["Ready"]
       if current != observed {
         let lag = renewalLag(of: name, context)
+        let wait = Basis.Patience(.heartbeats, limit: grace, elapsed: silence)
         context.decide(
-          node.reference, .marksUnknown(silence: silence, grace: grace, clockLag: lag),
+          node.reference, .marksUnknown(wait, clockLag: lag),
           unknownBasis(name, silence, grace, isFirst: observed == nil, context)
         )
         // The pods are marked not ready only after this update succeeds.
@@ -138,7 +139,6 @@ extension NodeLifecycleController {
     let usual = NodeLifecycleConfig()
     return Basis(
       "monitorNodeHealth",
-      comparing: .time(Basis.Patience(.heartbeats, limit: grace, elapsed: silence)),
       inputs: [
         Basis.Input(
           "spec.renewTime", lease?.lease?.spec.renewTime.map(Basis.Value.time) ?? .text("never"),

@@ -125,21 +125,19 @@ public struct TaintEvictionController: Controller {
     plans[pod.key] = plan
     context.conclude(plan.outcome, for: pod.reference)
     if tolerated > .zero {
-      let basis = basis(plan, elapsed: .zero)
-      context.notice(
-        pod.reference, .schedulesEviction(node: pod.spec.nodeName, delay: tolerated), basis)
-      context.endPass(on: pod.reference, plan.outcome, comparing: basis.comparison)
+      let wait = Basis.Patience(taint, limit: tolerated, elapsed: .zero)
+      context.notice(pod.reference, .schedulesEviction(node: plan.node, wait), basis(plan))
+      context.endPass(on: pod.reference, plan.outcome, comparing: .time(wait))
     }
     context.enqueue(pod.reference, after: tolerated)
   }
 
-  private func basis(_ plan: Plan, elapsed: Span) -> Basis {
+  private func basis(_ plan: Plan) -> Basis {
     let node = plan.node
     let tolerated = plan.tolerated
     let taints = (tainted[node] ?? []).map { "\($0.key):\($0.effect)" }
     return Basis(
       "processPodOnNode",
-      comparing: .time(Basis.Patience(plan.taint, limit: tolerated, elapsed: elapsed)),
       inputs: [
         Basis.Input(
           "spec.taints", taints.isEmpty ? "none" : taints.joined(separator: ", "),
@@ -154,7 +152,8 @@ public struct TaintEvictionController: Controller {
   }
 
   private mutating func cancel(
-    _ key: ObjectKey, _ why: Note.CancellationCause, _ context: inout ControllerContext
+    _ key: ObjectKey, _ why: ControllerDecision.CancellationCause,
+    _ context: inout ControllerContext
   ) {
     guard let plan = plans[key], plan.tries == 0 else { return }
     plans.removeValue(forKey: key)
@@ -195,9 +194,9 @@ public struct TaintEvictionController: Controller {
   private func tell(
     _ key: ObjectReference, _ plan: Plan, _ context: inout ControllerContext
   ) {
-    context.decide(
-      key, .evicts(node: plan.node, tolerated: plan.tolerated),
-      basis(plan, elapsed: context.now - plan.createdAt))
+    let elapsed = context.now - plan.createdAt
+    let wait = Basis.Patience(plan.taint, limit: plan.tolerated, elapsed: elapsed)
+    context.decide(key, .evicts(node: plan.node, wait), basis(plan))
     context.event(
       target(key.key), reason: "TaintManagerEviction",
       message: "Marking for deletion Pod \(key.key.text)")

@@ -34,30 +34,12 @@ struct ClusterRoleAggregationController: Controller {
         "rules", .count($0.rules.count), of: $0.object.reference,
         revision: $0.object.resourceVersion)
     }
-    context.decide(
-      key, RoleAggregation(sources: sources.count, desired: rules.count, current: role.rules.count),
-      Basis("aggregationRule", inputs: inputs))
+    context.decide(key, .aggregatesRoles(sources.count), Basis("aggregationRule", inputs: inputs))
     context.call(.update(object: role.object.withFields { $0["rules"] = rules.map(\.json).json }))
     return .done
   }
 
   func digest(into digest: inout Digest) {
     digest.combine(keys: aggregated)
-  }
-}
-
-package struct RoleAggregation: ControllerDecision {
-  package let sources: Int
-  package let desired: Int
-  package let current: Int
-
-  package var telling: Telling { .atWrite }
-
-  package func text(about subject: ObjectReference?) -> String {
-    "gives clusterrole \(subject?.key.name ?? "") the rules of \(Wording.count(sources, "selected role"))"
-  }
-
-  package var comparison: (desired: String, current: String)? {
-    (Wording.count(desired, "rule"), String(current))
   }
 }

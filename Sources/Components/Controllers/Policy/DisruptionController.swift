@@ -94,9 +94,7 @@ struct DisruptionController: Controller {
     context.compare(.count(count))
     if updated !== budget.object {
       if healthy != budget.currentHealthy || desired != budget.desiredHealthy {
-        context.decide(
-          budget.reference, Allowance(allowed: allowed, healthy: healthy, desired: desired),
-          Basis("trySync", comparing: .count(count)))
+        context.decide(budget.reference, .allowsEvictions(allowed, count), Basis("trySync"))
       }
       context.call(.update(object: updated, .status))
     }
@@ -188,22 +186,5 @@ struct DisruptionController: Controller {
 
   func digest(into digest: inout Digest) {
     recent.digest(into: &digest)
-  }
-}
-
-package struct Allowance: ControllerDecision {
-  package let allowed: Int
-  package let healthy: Int
-  package let desired: Int
-
-  package var telling: Telling { .atStatusWrite }
-
-  package func text(about subject: ObjectReference?) -> String {
-    "allows \(Wording.count(allowed, "eviction")) under budget \(subject?.name ?? ""): "
-      + "\(healthy) healthy, \(desired) must stay"
-  }
-
-  package var comparison: (desired: String, current: String)? {
-    ("\(desired) healthy", String(healthy))
   }
 }

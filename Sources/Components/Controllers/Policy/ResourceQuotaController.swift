@@ -63,18 +63,16 @@ struct ResourceQuotaController: Controller {
       }
     }
     let updated: APIObject = quota.with(used: used, enforced: quota.hard)
-    context.compare(
-      QuotaCount(used: used, hard: quota.hard.amounts(of: used.names)).room.map { .room($0) })
+    context.compare(room(used, in: quota).map { .room($0) })
     guard updated !== quota.object else { return .done }
     let changed: [String] = used.names.filter {
       used[$0]?.text != quota.used[$0]?.text || quota.hard[$0] != quota.enforced[$0]
     }
     let shown: [String] = changed.isEmpty ? used.names : changed
-    let count = QuotaCount(used: used.amounts(of: shown), hard: quota.hard.amounts(of: shown))
     context.decide(
-      key, count,
+      key, .countsQuota(room(used.amounts(of: shown), in: quota)),
       Basis(
-        "syncResourceQuota", comparing: count.room.map { .room($0) },
+        "syncResourceQuota",
         inputs: [
           Basis.Input(
             "status.used", quota.used.pairs, of: key, revision: quota.object.resourceVersion)
@@ -93,29 +91,14 @@ struct ResourceQuotaController: Controller {
       .sync, "\(name) recounts all quotas (every \(Self.resyncPeriod.brief))", isRoutine: true)
   }
 
-  func digest(into digest: inout Digest) {
-    digest.combine(isResyncArmed)
-  }
-}
-
-package struct QuotaCount: ControllerDecision {
-  package let used: ResourceList
-  package let hard: ResourceList
-
-  var room: Basis.Room? {
-    let places = zip(used.entries, hard.entries).map {
+  private func room(_ used: ResourceList, in quota: ResourceQuota) -> Basis.Room? {
+    let places = zip(used.entries, quota.hard.amounts(of: used.names).entries).map {
       Basis.Room.Place($0.name, capacity: .quantity($1.quantity), used: .quantity($0.quantity))
     }
     return places.first.map { Basis.Room($0.name, needed: nil, in: places) }
   }
 
-  package var telling: Telling { .atStatusWrite }
-
-  package func text(about subject: ObjectReference?) -> String {
-    let counts: [String] = zip(used.entries, hard.entries).map {
-      "\($0.name) \($0.quantity.text) of \($1.quantity.text)"
-    }
-    return "counts the usage of quota \(subject?.key.text ?? ""): "
-      + (counts.isEmpty ? "nothing is limited" : counts.joined(separator: ", "))
+  func digest(into digest: inout Digest) {
+    digest.combine(isResyncArmed)
   }
 }

@@ -13,6 +13,10 @@ struct StatefulSetController: Controller {
     /// The pods whose ordinals are out of range. They take no missing pod's place.
     let condemnedCount: Int
     let statusUpdate: APIRequest?
+
+    func count(without uncounted: Int = 0) -> Basis.Count {
+      Basis.Count(podCount - uncounted, .pods, wanted: Int(set.replicas))
+    }
   }
 
   let name: String = "statefulset-controller"
@@ -22,7 +26,7 @@ struct StatefulSetController: Controller {
 
   private var work: LookupTable<ObjectKey, Work> = LookupTable()
   /// The last wait traced for each set, so that it is traced only once.
-  private var announced: LookupTable<ObjectKey, WorkloadDecision> = LookupTable()
+  private var announced: LookupTable<ObjectKey, ControllerDecision> = LookupTable()
   private var ownership: PodOwnership = PodOwnership(.statefulSet)
   private var writes: StatusWrites = StatusWrites()
   private var wakeups: Wakeups = Wakeups()
@@ -68,7 +72,7 @@ struct StatefulSetController: Controller {
       condemnedCount: sync.pods.count { !set.ordinals.contains($0.key) },
       statusUpdate: sync.statusUpdate)
     work[key.key] = item
-    context.compare(basis(item).comparison)
+    context.compare(.count(item.count()))
     history.prune(&context) { revision in
       revision.key == current.key
         || sync.pods.values.contains { $0.revisionLabel == revision.key.name }
@@ -98,25 +102,24 @@ struct StatefulSetController: Controller {
     case .create(let object):
       let isPod = object.kind == .pod
       let claims = existingClaims(of: object, in: item.set, context)
-      let motive =
+      let count = item.count(without: item.condemnedCount)
+      let circumstances =
         isPod
-        ? context.motive(for: nil, basis(item, without: item.condemnedCount, claims: claims))
-        : context.motive(for: WorkloadDecision.createdClaim)
+        ? context.circumstances(of: .createsReplica(count), basis(item, claims: claims))
+        : context.circumstances(of: .createsOrdinalsClaim)
       context.then(
-        .create(object: object).sent(for: motive),
+        .create(object: object).sent(in: circumstances),
         step: isPod ? WorkloadStep.pod : WorkloadStep.claim)
     case .delete(let deletion):
       let pod: Pod = deletion.pod
-      // With a gap in the ordinals, a pod goes although there are not too many.
-      let isSurplus = item.podCount > Int(item.set.replicas)
-      context.decide(pod.reference, deletion.action, basis(item, isByCount: isSurplus))
+      context.decide(pod.reference, deletion.decision, basis(item))
       context.then(.delete(.pod, pod.key, uid: pod.metadata.uid), step: WorkloadStep.pod)
     case .setOwner(let claim):
       context.decide(
-        claim.reference, WorkloadDecision.setsClaimOwner(claim.metadata.controller?.name))
+        claim.reference, .setsClaimOwner(claim.metadata.controller?.name))
       context.then(.update(object: claim), step: WorkloadStep.ownership)
     case .relabel(let pod):
-      context.decide(pod.reference, WorkloadDecision.restoresIdentity)
+      context.decide(pod.reference, .restoresIdentity)
       context.then(.update(object: pod.boxed), step: WorkloadStep.ownership)
     case .fail(let pod, let error):
       record("Create", "Pod \(pod)", item.set, error: error, &context)
@@ -124,9 +127,10 @@ struct StatefulSetController: Controller {
   }
 
   private mutating func announce(_ pod: Pod?, _ item: Work, _ context: inout ControllerContext) {
-    let wait: WorkloadDecision? = pod.map {
+    let wait: ControllerDecision? = pod.map {
       $0.metadata.deletionTimestamp == nil
-        ? .awaitsReady(pod: $0.metadata.name) : .awaitsTermination(pod: $0.metadata.name)
+        ? .awaitsPod($0.metadata.name, hasMinReadySeconds: item.set.minReadySeconds > 0)
+        : .awaitsTermination(pod: $0.metadata.name)
     }
     guard wait != announced[item.set.key] else { return }
     announced[item.set.key] = wait
@@ -145,12 +149,9 @@ struct StatefulSetController: Controller {
     }
   }
 
-  private func basis(
-    _ item: Work, without uncounted: Int = 0, claims: [Basis.Input] = [], isByCount: Bool = true
-  ) -> Basis {
-    let count = Basis.Count(item.podCount - uncounted, .pods, wanted: Int(item.set.replicas))
-    return Basis(
-      "one pod for each ordinal", comparing: isByCount ? .count(count) : nil,
+  private func basis(_ item: Work, claims: [Basis.Input] = []) -> Basis {
+    Basis(
+      "one pod for each ordinal",
       inputs: [
         Basis.Input("spec.replicas", .count(Int(item.set.replicas)), of: item.set.reference),
         Basis.Input("pods", .count(item.podCount)),
@@ -175,15 +176,14 @@ struct StatefulSetController: Controller {
     let target: String = call.target.name
     if call.step == WorkloadStep.claim {
       if exists { return .ok }
-      if error == nil { context.decide(call.target, WorkloadDecision.createdClaim) }
+      if error == nil { context.decide(call.target, .createsOrdinalsClaim) }
       let pod: String = pod(ofClaim: target, in: item.set) ?? ""
       let subject: String = "Claim \(target) \(error == nil ? "" : "for ")Pod \(pod)"
       record("Create", subject, item.set, error: error, success: "success", &context)
     } else if call.step == WorkloadStep.pod, !exists {
       if call.verb == .create, error == nil {
-        context.decide(
-          call.target, .createdReplica(desired: Int(item.set.replicas), current: item.podCount),
-          basis(item))
+        let count = item.count(without: item.condemnedCount)
+        context.decide(call.target, .createsReplica(count), basis(item))
         work[item.set.key]?.podCount += 1
       }
       let verb: String = call.verb == .create ? "Create" : "Delete"

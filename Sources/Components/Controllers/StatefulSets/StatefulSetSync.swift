@@ -86,6 +86,9 @@ struct StatefulSetSync {
     let ordinals: Range<Int> = set.ordinals
     let condemned: [Pod] = pods.filter { !ordinals.contains($0.key) }.map(\.value)
     let firstUnhealthy: Pod? = condemned.first { !isHealthy($0) }
+    let hasGap = pods.count - condemned.count < ordinals.count
+    let surplus = ControllerDecision.deletesReplica(
+      Basis.Count(pods.count, .pods, wanted: ordinals.count))
     for pod in condemned { applyRetention(to: pod, isCondemned: true) }
     for pod in condemned.reversed() where steps.count < Self.burst {
       if pod.metadata.deletionTimestamp != nil {
@@ -95,8 +98,7 @@ struct StatefulSetSync {
         blocker = firstUnhealthy
         holdUp = firstUnhealthy.map { .predecessor($0.key) }
       } else {
-        steps.append(
-          .delete(PodDeletion(pod, .deletesReplica(desired: ordinals.count, current: pods.count))))
+        steps.append(.delete(PodDeletion(pod, hasGap ? .deletes(.ordinalOutOfRange) : surplus)))
       }
       if set.isOrdered { return false }
     }

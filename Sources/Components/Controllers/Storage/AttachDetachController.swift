@@ -209,7 +209,7 @@ struct AttachDetachController: Controller {
       "attacher": csi.driver, "nodeName": node,
       "source": JSONValue.fields(["persistentVolumeName": volume.name]),
     ])
-    context.decide(volume, StorageDecision.attaches(node: node, pod: pod.metadata.name))
+    context.decide(volume, .attaches(node: node, pod: pod.metadata.name))
     context.call(
       .create(
         object: .make(
@@ -257,7 +257,7 @@ struct AttachDetachController: Controller {
     _ context: inout ControllerContext
   ) -> Wait {
     if let wait: Wait = wait(for: .detachElsewhere, of: volume.key, on: node) { return wait }
-    context.decide(volume, StorageDecision.awaitsDetach(from: holder, wanted: node))
+    context.decide(volume, .awaitsDetach(from: holder, wanted: node))
     let users: [String] = pods.filter { $0.spec.nodeName == holder }.map(\.metadata.name)
     let state: String =
       users.isEmpty
@@ -280,7 +280,7 @@ struct AttachDetachController: Controller {
       wait(for: .unmount, of: attachment.volumeKey, on: attachment.node)?.since ?? context.now
     var wait: Wait = Wait(event: .unmount, node: attachment.node, since: since)
     let node: Node? = node(attachment.node, context)
-    var cause: StorageDecision.DetachCause = .unmounted
+    var cause: ControllerDecision.DetachCause = .unmounted
     if let node, node.status.volumesInUse.contains(uniqueName) {
       if node.spec.taints.contains(where: { $0.key == Taint.outOfService }) {
         cause = .outOfService
@@ -295,7 +295,7 @@ struct AttachDetachController: Controller {
     }
     context.decide(
       ObjectReference(.persistentVolume, attachment.volumeKey),
-      StorageDecision.detaches(node: attachment.node, cause))
+      .detaches(node: attachment.node, cause))
     // This conflicts, and so stops the detach, if the kubelet has just started using the volume again.
     if let node {
       report(node.status.volumesAttached.filter { $0 != uniqueName }, on: node, &context)

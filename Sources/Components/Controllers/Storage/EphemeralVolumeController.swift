@@ -41,7 +41,7 @@ struct EphemeralVolumeController: Controller {
       metadata.labels = template.field("metadata", "labels")
       metadata.annotations = template.field("metadata", "annotations")
       metadata.ownerReferences = [.controller(of: pod)]
-      context.decide(use.reference, StorageDecision.createsClaim(pod: key.name))
+      context.decide(use.reference, .createsEphemeralClaim(pod: key.name))
       context.call(
         .create(
           object: .make(

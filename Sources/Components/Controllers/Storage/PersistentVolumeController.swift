@@ -82,7 +82,7 @@ struct PersistentVolumeController: Controller {
       bind(volume, to: claim, &context)
     } else if !claim.namesClass, let fallback: StorageClass = .defaultClass(among: context.views())
     {
-      context.decide(claim.reference, StorageDecision.assignsDefaultClass(fallback.key.name))
+      context.decide(claim.reference, .assignsDefaultClass(fallback.key.name))
       context.call(
         .update(
           object: claim.object.withFields {
@@ -137,7 +137,7 @@ struct PersistentVolumeController: Controller {
           + "'\(provisioner)' or manually by the system administrator. If volume creation is "
           + "delayed, please verify that the provisioner is running and correctly registered.")
     }
-    context.decide(claim.reference, StorageDecision.requestsVolume(provisioner: provisioner))
+    context.decide(claim.reference, .requestsVolume(provisioner: provisioner))
     let annotated: APIObject = claim.object.withMetadata {
       $0.annotations[StorageAnnotation.provisioner] = provisioner
       $0.annotations[StorageAnnotation.betaProvisioner] = provisioner
@@ -178,8 +178,8 @@ struct PersistentVolumeController: Controller {
     guard claim.phase != "Lost" else { return lost }
     context.decide(
       claim.reference,
-      StorageDecision.changesPhase(
-        from: claim.phase, to: "Lost",
+      .changesPhase(
+        to: "Lost",
         because: volume == nil ? "its volume is gone" : "its volume belongs to another claim"))
     context.call(
       .update(
@@ -201,9 +201,9 @@ struct PersistentVolumeController: Controller {
     if volume.phase != "Bound" { return setPhase("Bound", of: volume, &context) }
     if !claim.isBound {
       context.decide(
-        claim.reference, StorageDecision.binds(volume: volume.key.name),
+        claim.reference, .binds(volume: volume.key.name, room(for: claim, in: volume)),
         Basis(
-          "findBestMatchForClaim", comparing: .room(room(for: claim, in: volume)),
+          "findBestMatchForClaim",
           inputs: [
             Basis.Input(
               "requested", .quantity(claim.request), of: claim.reference,

@@ -97,7 +97,7 @@ extension StorageView {
 
   fileprivate func liftProtection(_ context: inout ControllerContext) {
     guard isHeld else { return }
-    context.decide(reference, StorageDecision.liftsProtection)
+    context.decide(reference, .liftsProtection)
     context.call(.update(object: object.removingFinalizer(Self.protection)))
   }
 }

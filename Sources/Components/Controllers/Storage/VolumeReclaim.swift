@@ -22,7 +22,7 @@ extension PersistentVolumeController {
     if volume.provisioner != nil, volume.reclaimPolicy == "Delete" {
       return release(volume, &context)
     }
-    context.decide(volume.reference, StorageDecision.unbinds)
+    context.decide(volume.reference, .unbinds)
     unbind(volume, &context)
   }
 
@@ -46,9 +46,7 @@ extension PersistentVolumeController {
   ) {
     guard volume.phase != phase else { return }
     if let reason {
-      context.decide(
-        volume.reference,
-        StorageDecision.changesPhase(from: volume.phase, to: phase, because: reason))
+      context.decide(volume.reference, .changesPhase(to: phase, because: reason))
     }
     let message: String? = phase == "Failed" ? reason : nil
     let status: JSONValue = .fields([
@@ -74,7 +72,7 @@ extension PersistentVolumeController {
       return fail(
         volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!", &context)
     }
-    context.decide(volume.reference, StorageDecision.reclaims(policy: "Recycle"))
+    context.decide(volume.reference, .reclaims(policy: "Recycle"))
     context.event(volume.object, reason: "VolumeRecycled", message: "Volume recycled")
     unbind(volume, &context)
   }
@@ -88,7 +86,7 @@ extension PersistentVolumeController {
         + "volume plugin matched"
       return fail(volume, "VolumeFailedDelete", error, &context)
     }
-    context.decide(volume.reference, StorageDecision.reclaims(policy: "Delete"))
+    context.decide(volume.reference, .reclaims(policy: "Delete"))
     context.call(.delete(.persistentVolume, volume.key, uid: volume.metadata.uid))
   }
 

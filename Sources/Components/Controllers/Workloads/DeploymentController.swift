@@ -247,8 +247,8 @@ public struct DeploymentController: Controller {
       wanted: rollout.deployment.spec.template,
       newest: rollout.sets.max { $0.revision < $1.revision }?.spec.template)
     context.decide(
-      reference, .createsReplicaSet(set.metadata.name, replicas: Int(set.wanted)),
-      Basis("getNewReplicaSet", comparing: .template(templates)))
+      reference, .createsReplicaSet(set.metadata.name, replicas: Int(set.wanted), templates),
+      Basis("getNewReplicaSet"))
     context.call(.create(set), step: Step.create)
     return .waiting(.ownChanges)
   }
@@ -264,8 +264,9 @@ public struct DeploymentController: Controller {
     }
     for set in rollout.changed.map({ rollout.sets[$0] }) {
       let scaling = rollout.scalings.last { $0.name == set.metadata.name }
-      let motive = context.motive(for: scaling?.decision, scaling?.basis(in: rollout.deployment))
-      context.then(.update(set).sent(for: motive), step: Step.update)
+      let basis = scaling?.basis(in: rollout.deployment)
+      let circumstances = context.circumstances(of: scaling?.decision, basis)
+      context.then(.update(set).sent(in: circumstances), step: Step.update)
     }
     var copy = rollout.deployment
     copy.status = status
@@ -277,7 +278,7 @@ public struct DeploymentController: Controller {
         Basis("syncRolloutStatus", comparing: $0)
       }
       var request = APIRequest.update(copy, .status)
-      if let basis { request.motive = context.motive(for: nil, basis) }
+      if let basis { request.circumstances = context.circumstances(of: nil, basis) }
       context.then(request, step: Step.status)
     } else if let wait = rollout.nextProgressCheck(status) {
       context.enqueue(reference, after: wait)
@@ -418,17 +419,13 @@ extension Rollout {
 }
 
 extension Rollout.Scaling {
-  fileprivate var decision: Note.ControllerAction {
-    .scaled(name, from: Int(from), to: Int(to), why)
+  fileprivate var decision: ControllerDecision {
+    .scalesReplicaSet(name, from: Int(from), to: Int(to), why)
   }
 
   fileprivate func basis(in deployment: Deployment) -> Basis {
-    let replicas = Int(deployment.spec.replicas ?? 1)
+    let replicas = Basis.Value.count(Int(deployment.spec.replicas ?? 1))
     return Basis(
-      "rollout", comparing: why.count(from: Int(from)).map { .count($0) },
-      inputs: [
-        Basis.Input("spec.replicas", .count(replicas), of: deployment.reference),
-        Basis.Input("rule", why.text, .memory),
-      ])
+      "rollout", inputs: [Basis.Input("spec.replicas", replicas, of: deployment.reference)])
   }
 }

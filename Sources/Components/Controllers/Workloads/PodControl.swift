@@ -15,15 +15,15 @@ enum WorkloadStep {
 /// A pod to delete, and why.
 struct PodDeletion: Sendable {
   let pod: Pod
-  let action: Note.ControllerAction
+  let decision: ControllerDecision
 
-  init(_ pod: Pod, _ action: Note.ControllerAction) {
+  init(_ pod: Pod, _ decision: ControllerDecision) {
     self.pod = pod
-    self.action = action
+    self.decision = decision
   }
 
-  init(_ pod: Pod, because cause: WorkloadDecision.DeletionCause) {
-    self.init(pod, .other(AnyControllerDecision(WorkloadDecision.deletes(cause))))
+  init(_ pod: Pod, because cause: ControllerDecision.DeletionCause) {
+    self.init(pod, .deletes(cause))
   }
 }
 
@@ -40,7 +40,7 @@ struct PodControl: Sendable {
   private struct Run: Sendable {
     let owner: APIObject
     var toCreate: ArraySlice<Pod>
-    let motive: Motive?
+    let circumstances: Circumstances?
     var outstanding: Int
     var batch: Int = 1
     var result: Result = Result()
@@ -53,19 +53,19 @@ struct PodControl: Sendable {
 
   mutating func start(
     for owner: APIObject, creating pods: [Pod] = [], deleting deletions: [PodDeletion] = [],
-    basis: Basis? = nil, _ context: inout ControllerContext
+    counting count: Basis.Count, basis: Basis, _ context: inout ControllerContext
   ) {
     guard !pods.isEmpty || !deletions.isEmpty else { return }
     expectations.expect(
       owner.key, creations: pods.count, deletions: deletions.map(\.pod.key), now: context.now)
     var run: Run = Run(
       owner: owner, toCreate: pods[...],
-      motive: pods.isEmpty ? nil : context.motive(for: nil, basis),
+      circumstances: pods.isEmpty ? nil : context.circumstances(of: .createsReplica(count), basis),
       outstanding: deletions.count)
     createBatch(&run, &context)
     for deletion in deletions {
       let pod: Pod = deletion.pod
-      context.decide(pod.reference, deletion.action, basis)
+      context.decide(pod.reference, deletion.decision, basis)
       context.call(.delete(.pod, pod.key, uid: pod.metadata.uid), step: WorkloadStep.pod)
     }
     runs[owner.key] = run
@@ -105,7 +105,7 @@ struct PodControl: Sendable {
     let batch: ArraySlice<Pod> = run.toCreate.prefix(run.batch)
     for pod in batch {
       var request = APIRequest.create(pod)
-      request.motive = run.motive
+      request.circumstances = run.circumstances
       context.call(request, step: WorkloadStep.pod)
     }
     run.toCreate = run.toCreate.dropFirst(batch.count)

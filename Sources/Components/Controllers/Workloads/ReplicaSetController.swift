@@ -14,6 +14,10 @@ public struct ReplicaSetController: Controller {
     var status: ReplicaSetStatus
     var have: Int
     var failure: String?
+
+    var count: Basis.Count {
+      Basis.Count(have, .pods, wanted: Int(set.wanted), selector: set.spec.selector)
+    }
   }
 
   /// `BurstReplicas`: the most pods created or deleted in one go.
@@ -124,7 +128,7 @@ public struct ReplicaSetController: Controller {
     let status = count(set, active, terminating, context.time.wall)
     let want = Int(set.spec.replicas ?? 1)
     let item = Work(object: object, set: set, status: status, have: active.count)
-    context.compare(basis(item).comparison)
+    context.compare(.count(item.count))
     let isDeleted = set.metadata.deletionTimestamp != nil
     guard needsSync, !isDeleted, active.count != want else {
       updateStatus(item, &context)
@@ -138,7 +142,8 @@ public struct ReplicaSetController: Controller {
       let pod: Pod = Pod(from: set.spec.template, controller: object)
       let count: Int = min(want - active.count, Self.burstReplicas)
       pods.start(
-        for: object, creating: Array(repeating: pod, count: count), basis: basis(item), &context)
+        for: object, creating: Array(repeating: pod, count: count), counting: item.count,
+        basis: basis(item), &context)
     } else {
       delete(min(active.count - want, Self.burstReplicas), of: active, item, &context)
     }
@@ -214,11 +219,8 @@ public struct ReplicaSetController: Controller {
   }
 
   private func basis(_ item: Work) -> Basis {
-    let wanted = Int(item.set.wanted)
-    return Basis(
+    Basis(
       "manageReplicas",
-      comparing: .count(
-        Basis.Count(item.have, .pods, wanted: wanted, selector: item.set.spec.selector)),
       inputs: [
         Basis.Input(
           "spec.replicas", .count(Int(item.set.spec.replicas ?? 1)), of: item.object.reference),
@@ -235,11 +237,9 @@ public struct ReplicaSetController: Controller {
     let set = item.set
     let doomed = PodDeletionOrder(now: context.time.wall).choose(
       count, of: active, related: related(to: set, context))
-    let action: Note.ControllerAction = .deletesReplica(
-      desired: Int(set.wanted), current: item.have)
+    let deletions = doomed.map { PodDeletion($0, .deletesReplica(item.count)) }
     pods.start(
-      for: item.object, deleting: doomed.map { PodDeletion($0, action) }, basis: basis(item),
-      &context)
+      for: item.object, deleting: deletions, counting: item.count, basis: basis(item), &context)
   }
 
   /// The pods of all ReplicaSets with the same controller (`getIndirectlyRelatedPods`). Empty if
@@ -266,9 +266,7 @@ public struct ReplicaSetController: Controller {
       return call.step == WorkloadStep.ownership ? .unlessGone(response) : .usual(response)
     }
     if call.verb == .create, let pod: APIObject = response.object {
-      context.decide(
-        pod.reference, .createdReplica(desired: Int(item.set.wanted), current: item.have),
-        basis(item))
+      context.decide(pod.reference, .createsReplica(item.count), basis(item))
     }
     guard let result: PodControl.Result = pods.answered(call, response, &context) else {
       return .ok

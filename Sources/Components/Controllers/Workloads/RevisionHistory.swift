@@ -24,7 +24,7 @@ struct RevisionHistory {
     let highest: Int64 = revisions.last?.number ?? 0
     if match?.number == highest || owner.metadata.deletionTimestamp != nil { return match }
     if let match {
-      context.decide(match.reference, WorkloadDecision.restoresRevision(highest &+ 1))
+      context.decide(match.reference, .restoresRevision(highest &+ 1))
       let renumbered: APIObject = match.object.withFields { $0["revision"] = (highest &+ 1).json }
       context.call(.update(object: renumbered), step: WorkloadStep.revision)
     } else if !adoptOrphans(&context) {
@@ -50,7 +50,7 @@ struct RevisionHistory {
       return .unlessGone(response)
     }
     if let revision: ControllerRevision = response.object?.view() {
-      context.decide(revision.reference, WorkloadDecision.createdRevision(revision.number))
+      context.decide(revision.reference, .savesRevision(revision.number))
     }
     guard response.refusal?.isAlreadyExists == true else { return .usual(response) }
     // The cache is behind.

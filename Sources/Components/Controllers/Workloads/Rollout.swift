@@ -10,7 +10,7 @@ struct Rollout {
     var name: String
     var from: Int32
     var to: Int32
-    var why: Note.ScalingRule
+    var why: ControllerDecision.ScalingRule
   }
 
   /// The Deployment as stored. `deployment` is the modified copy.
@@ -84,8 +84,9 @@ struct Rollout {
   /// Resizes a set (`scaleReplicaSet`). With `force`, updates its annotations even if the size is
   /// unchanged. Returns true if the size changed.
   @discardableResult
-  mutating func scale(_ at: Int, to size: Int32, force: Bool = false, why: Note.ScalingRule) -> Bool
-  {
+  mutating func scale(
+    _ at: Int, to size: Int32, force: Bool = false, why: ControllerDecision.ScalingRule
+  ) -> Bool {
     let from = sets[at].wanted
     if !force && from == size { return false }
     let annotated = sets[at].setReplicasAnnotations(deployment)

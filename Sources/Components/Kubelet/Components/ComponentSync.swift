@@ -11,7 +11,9 @@ extension KubeletWork {
     let isOutdated: Bool =
       worker.pod.isMirror && worker.pod.staticUID != staticPod(of: status)?.metadata.uid
     if isOutdated || worker.pod.isMirror && worker.state == .terminating {
-      if status.manifest != nil { note(isOutdated ? .replaced : .mirrorReplaced, status, &step) }
+      if status.manifest != nil {
+        note(isOutdated ? .replacesStaticPod : .recreatesMirror, status, &step)
+      }
       worker.state = .terminated
       worker.isFinished = true
       return sendStatus(&worker, &step)

@@ -56,7 +56,7 @@ extension KubeletWork {
       }
       let hasManifest: Bool = status.manifest != nil
       if hasManifest != status.isWanted {
-        note(hasManifest ? .started : .stopped, status, &step)
+        note(hasManifest ? .startsStaticPod : .stopsStaticPod, status, &step)
         setWanted(hasManifest, component: index)
       }
       if !own.isEmpty {
@@ -120,20 +120,19 @@ extension KubeletWork {
     ObjectKey(namespace: "kube-system", name: "\(status.name)-\(config.nodeName)")
   }
 
-  func note(_ decision: StaticPodDecision, _ status: ComponentStatus, _ step: inout Step) {
+  func note(_ decision: ControllerDecision, _ status: ComponentStatus, _ step: inout Step) {
     let file: Basis.Input = Basis.Input(
       "\(status.name).yaml", status.manifest == nil ? "absent" : "present", .memory)
     step.decide(
       ObjectReference(.pod, mirrorKey(of: status)), decision,
-      Basis("static pods", inputs: [file], parameters: [StaticPodDecision.path]))
+      Basis("static pods", inputs: [file], parameters: [.staticPodPath]))
   }
 }
 
 extension Step {
   mutating func decide(
-    _ subject: ObjectReference, _ decision: some ControllerDecision, _ basis: Basis
+    _ subject: ObjectReference, _ decision: ControllerDecision, _ basis: Basis
   ) {
-    let action: Note.ControllerAction = .other(AnyControllerDecision(decision))
-    effects.note(Note(.decision, subject, .controller("kubelet", action), basis: basis))
+    effects.note(Note(.decision, subject, .controller("kubelet", decision), basis: basis))
   }
 }

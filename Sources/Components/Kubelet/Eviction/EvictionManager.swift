@@ -84,10 +84,10 @@ extension KubeletWork {
       let period: Basis.Parameter = Basis.Parameter(
         "evictionPressureTransitionPeriod", .span(NodePressure.transitionPeriod))
       step.decide(
-        me, EvictionDecision.relief(old.resource), Basis("eviction manager", parameters: [period]))
+        me, .clearsPressure(old.resource), Basis("eviction manager", parameters: [period]))
     }
     for shortage in found where !before.isShort(of: shortage.resource) {
-      let decision: EvictionDecision = .pressure(
+      let decision = ControllerDecision.detectsPressure(
         shortage.resource, available: size(shortage.available), threshold: size(shortage.threshold))
       step.decide(me, decision, basis(shortage))
     }
@@ -105,7 +105,7 @@ extension KubeletWork {
       guard let (limit, message) = worker.exceededDiskLimit else { continue }
       step.decide(
         ObjectReference(.pod, worker.key),
-        EvictionDecision.overLimit(usage: size(worker.usage.diskBytes), limit: limit),
+        .evictsOverLimit(usage: size(worker.usage.diskBytes), limit: limit),
         Basis("eviction manager", inputs: [Basis.Input("limits.ephemeral-storage", limit)]))
       return (worker.number, message, false)
     }
@@ -115,9 +115,8 @@ extension KubeletWork {
       "EvictionThresholdMet", "Attempting to reclaim \(resource.rawValue)", &step, type: "Warning")
     let ranked: [PodWorker] = evictable.sorted { $0.rank(resource) < $1.rank(resource) }
     guard let victim: PodWorker = ranked.first else { return nil }
-    let decision: EvictionDecision = .evict(
-      resource, node: config.nodeName, usage: size(resource.amount(in: victim.usage)),
-      request: size(victim.request(resource)))
+    let decision = ControllerDecision.evictsForPressure(
+      resource, node: config.nodeName, ranking(ranked, by: resource))
     step.decide(ObjectReference(.pod, victim.key), decision, basis(shortage, ranked: ranked))
     return (victim.number, message(evicting: victim, shortage), true)
   }
@@ -147,8 +146,7 @@ extension KubeletWork {
       .grace, me, "clears \(oldest.resource.condition) (evictionPressureTransitionPeriod 5m)")
   }
 
-  private func basis(_ shortage: Shortage, ranked: [PodWorker] = []) -> Basis {
-    let resource: NodeResource = shortage.resource
+  private func ranking(_ ranked: [PodWorker], by resource: NodeResource) -> Basis.Ranking {
     let entries = ranked.prefix(8).map { worker in
       Basis.Ranking.Entry(
         worker.key, priority: Int(worker.pod.spec.priority ?? 0),
@@ -156,10 +154,13 @@ extension KubeletWork {
         usage: amount(resource.amount(in: worker.usage)),
         isChosen: worker.number == ranked[0].number)
     }
+    return Basis.Ranking(resource.rawValue, entries: entries)
+  }
+
+  private func basis(_ shortage: Shortage, ranked: [PodWorker] = []) -> Basis {
+    let resource = shortage.resource
     return Basis(
       "eviction manager",
-      comparing: entries.isEmpty
-        ? nil : .ranking(Basis.Ranking(resource.rawValue, entries: entries)),
       inputs: [Basis.Input(resource.signal, amount(shortage.available), .memory)],
       parameters: [
         Basis.Parameter("evictionHard", "\(resource.signal)<\(size(shortage.threshold))")

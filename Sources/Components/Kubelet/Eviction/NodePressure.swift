@@ -60,36 +60,3 @@ extension Pod {
   /// The kubelet never evicts static pods, or pods of the two system priority classes.
   var isCritical: Bool { isMirror || spec.priority ?? 0 >= 2_000_000_000 }
 }
-
-package enum EvictionDecision: ControllerDecision {
-  case pressure(NodeResource, available: String, threshold: String)
-  case relief(NodeResource)
-  case evict(NodeResource, node: String, usage: String, request: String)
-  case overLimit(usage: String, limit: String)
-
-  package var telling: Telling { .atOnce }
-
-  package func text(about subject: ObjectReference?) -> String {
-    let name: String = subject?.key.text ?? ""
-    return switch self {
-    case .pressure(let resource, let available, let threshold):
-      "detects \(resource.condition) on \(name): \(available) free, below \(threshold)"
-    case .relief(let resource):
-      "clears \(resource.condition) on \(name) after 5m without a shortage"
-    case .evict(let resource, let node, let usage, let request):
-      "evicts pod \(name): \(node) is low on \(resource.noun), "
-        + "and the pod uses \(usage) with a request of \(request)"
-    case .overLimit(let usage, let limit):
-      "evicts pod \(name): it uses \(usage) of disk space, over its limit of \(limit)"
-    }
-  }
-
-  package var comparison: (desired: String, current: String)? {
-    switch self {
-    case .pressure(_, let available, let threshold): ("\(threshold) free", "\(available) free")
-    case .relief: nil
-    case .evict(_, _, let usage, let request): ("request \(request)", "uses \(usage)")
-    case .overLimit(let usage, let limit): ("limit \(limit)", "uses \(usage)")
-    }
-  }
-}

@@ -39,7 +39,7 @@ extension KubeletWork {
     }
     for mirror in mirrors where hold(mirror.key) {
       let isWanted = all.contains { $0.uid == mirror.pod?.staticUID }
-      note(isWanted ? .mirrorReplaced : .mirrorOutdated, about: mirror.key, &step)
+      note(isWanted ? .recreatesMirror : .deletesMirror, about: mirror.key, &step)
       var request = APIRequest(
         .delete, .pod, namespace: mirror.key.namespace, name: mirror.key.name)
       request.options.gracePeriodSeconds = 0
@@ -108,7 +108,7 @@ extension KubeletWork {
     if let status = isFailure(response), (400..<500).contains(status.code),
       pods.store.objects[key].map(isPlainMirror) != true
     {
-      note(.mirrorRefused(status.message), about: key, &step)
+      note(.failsToMirror(error: status.message), about: key, &step)
       wait = .minutes(1)
     }
     staticPods.holds[at].until = step.now + wait

@@ -49,7 +49,7 @@ extension KubeletWork {
     for worker in staticWorkers
     where !worker.isGone && !staticPods.wanted.contains(where: { $0.metadata.uid == worker.uid }) {
       let isReplaced = staticPods.wanted.contains { $0.key == worker.key }
-      note(isReplaced ? .replaced : .stopped, about: worker.key, &step)
+      note(isReplaced ? .replacesStaticPod : .stopsStaticPod, about: worker.key, &step)
       removed(worker.uid, &step)
       step.effects.because(cause)
     }
@@ -59,7 +59,7 @@ extension KubeletWork {
       running.append(pod.key)
       pod.metadata.annotations["kubernetes.io/config.seen"] = step.wall.rfc3339Micro
       staticPods.holds.removeAll { $0.key == pod.key }
-      note(.added, about: pod.key, &step)
+      note(.findsStaticPod, about: pod.key, &step)
       added(pod.boxed, isStatic: true, found: runtime.found, &step)
       runtime.found?.sandboxes.removeAll { $0.uid == pod.metadata.uid }
       step.effects.because(cause)
@@ -67,10 +67,10 @@ extension KubeletWork {
     if pods.hasSynced { reconcileMirrorPods(&step) }
   }
 
-  func note(_ decision: StaticPodDecision, about pod: ObjectKey, _ step: inout Step) {
+  func note(_ decision: ControllerDecision, about pod: ObjectKey, _ step: inout Step) {
     step.decide(
       ObjectReference(.pod, pod), decision,
-      Basis("static pods", parameters: [StaticPodDecision.path]))
+      Basis("static pods", parameters: [.staticPodPath]))
   }
 }
 
@@ -106,33 +106,6 @@ extension Pod {
   }
 }
 
-package enum StaticPodDecision: ControllerDecision {
-  case added, started, stopped, replaced, mirrorReplaced, mirrorOutdated
-  case mirrorRefused(String)
-
-  static let path: Basis.Parameter = Basis.Parameter("staticPodPath", "/etc/kubernetes/manifests")
-
-  package var telling: Telling { .atOnce }
-
-  package func text(about subject: ObjectReference?) -> String {
-    let name: String = subject?.key.name ?? ""
-    return switch self {
-    case .added: "runs static pod \(name) from its manifest"
-    case .started: "starts static pod \(name): its manifest is back"
-    case .stopped: "stops static pod \(name): its manifest is gone"
-    case .replaced: "replaces static pod \(name): its manifest has changed"
-    case .mirrorReplaced: "recreates mirror pod \(name), and leaves its container running"
-    case .mirrorOutdated: "deletes mirror pod \(name): it matches no manifest"
-    case .mirrorRefused(let problem): "fails to create mirror pod \(name): \(problem)"
-    }
-  }
-
-  package var comparison: (desired: String, current: String)? {
-    switch self {
-    case .added, .started: ("running", "stopped")
-    case .stopped: ("stopped", "running")
-    case .mirrorReplaced: ("a mirror pod", "deleted")
-    case .replaced, .mirrorOutdated, .mirrorRefused: nil
-    }
-  }
+extension Basis.Parameter {
+  static let staticPodPath: Self = Basis.Parameter("staticPodPath", "/etc/kubernetes/manifests")
 }

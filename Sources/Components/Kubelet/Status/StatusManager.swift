@@ -74,7 +74,7 @@ extension KubeletWork {
     request.subresource = .status
     request.body = .object(pod.boxed)
     request.options.preconditionUID = uid
-    request.motive = worker.motiveOfReport
+    request.circumstances = worker.circumstancesOfReport
     worker.isSending = true
     worker.sentVersion = worker.version
     client.call(

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Explain
 import Inspection
+import KubeAPI
 
 /// The end of the troubles that no component takes a step for, as when DNS answers again.
 struct Recovery {

@@ -1,3 +1,4 @@
+import Basics
 import ContainerModel
 import Inspection
 import KubeAPI

@@ -1,3 +1,4 @@
+import Basics
 import Branching
 import ContainerModel
 import Engine

@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 
 extension Fault {
-  /// Everything about an effect except its mechanics. `FaultEffects.swift` has one for each.
+  /// Everything about an effect except its words and its mechanics. `FaultEffects.swift` has one for each.
   package struct Definition {
     /// The word that names the effect on the command line and in a scenario.
     package let name: String
@@ -61,13 +61,11 @@ extension Fault {
     package let section: MenuSection
     /// Whether the effect suits this particular target.
     let suits: (Target) -> Bool
-    let sentence: (Target) -> String
 
     init(
       _ kind: Target.Kind, _ impact: Impact, menu key: Unicode.Scalar, _ title: String,
       detail: String? = nil, in section: MenuSection = .general,
-      if suits: @escaping (Target) -> Bool = { _ in true },
-      sentence: @escaping (Target) -> String
+      if suits: @escaping (Target) -> Bool = { _ in true }
     ) {
       self.kind = kind
       self.impact = impact
@@ -76,15 +74,12 @@ extension Fault {
       self.detail = detail
       self.section = section
       self.suits = suits
-      self.sentence = sentence
+
     }
   }
 
   /// Nil if this kind of target does not support the effect.
   package var use: Use? { effect.definition.uses.first { $0.kind == target.kind } }
-
-  /// A description for display: "worker-2 loses power".
-  public var text: String { use?.sentence(target) ?? "\(target.text) fails" }
 
   /// Whether the fault happens once and leaves nothing to heal.
   public var isMomentary: Bool { effect.definition.isMomentary }

@@ -20,22 +20,24 @@ struct Bystanders {
   {
     if case .member = note.reason {
       let uptime = process.map { world.now - world.processes[$0].startedAt } ?? .zero
-      let state = Circumstances.EtcdState(
+      var circumstances = Circumstances()
+      circumstances.objects = []
+      circumstances.etcd = Circumstances.EtcdState(
         leaders: world.leaders(of: "etcd"), voters: world.etcdVoters, uptime: uptime,
         entriesBehind: process.map { entriesBehind($0, in: world) } ?? 0)
-      return Circumstances(objects: [], etcd: state)
+      return circumstances
     }
-    let own = note.circumstances
     guard world.spec.recordsCircumstances, note.subject?.key.isSystemComponent != true,
-      note.kind != .write || own?.change != nil
+      note.kind != .write || note.circumstances?.change != nil
     else { return nil }
     var bystanders = Bystanders()
     bystanders.gather(for: note, in: world)
-    return Circumstances(
-      motive: own?.motive, change: own?.change, objects: bystanders.found,
-      turn: world.spec.takesTurns ? world.turns.current?.began ?? world.now : nil,
-      isCommandUnderWay: !world.user.waiting.isEmpty,
-      lacked: FailedDependency.behind(note, by: process, in: world))
+    var circumstances = note.circumstances ?? Circumstances()
+    circumstances.objects = bystanders.found
+    if world.spec.takesTurns { circumstances.turn = world.turns.current?.began ?? world.now }
+    circumstances.isCommandUnderWay = !world.user.waiting.isEmpty
+    circumstances.lacked = FailedDependency.behind(note, by: process, in: world)
+    return circumstances
   }
 
   private static func entriesBehind(_ id: ProcessID, in world: World) -> Int {

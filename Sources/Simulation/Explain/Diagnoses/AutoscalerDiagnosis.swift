@@ -1,3 +1,4 @@
+import Basics
 import ControllerRuntime
 import Engine
 import Inspection
@@ -24,7 +25,7 @@ struct AutoscalerDiagnosis {
       }
     }
     let size: String =
-      "\(autoscaler.targetName) stays at \(Wording.count(Int(autoscaler.desiredReplicas), "pod")) "
+      "\(autoscaler.targetName) stays at \(counted(Int(autoscaler.desiredReplicas), "pod")) "
       + "(\(autoscaler.metricsSummary))"
     let wait = ControllerWaits(world).on(autoscaler.reference).first
     chain.follow(wait)

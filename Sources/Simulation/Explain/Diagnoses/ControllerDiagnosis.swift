@@ -86,7 +86,7 @@ package struct ControllerDiagnosis {
     }
     chain.require(
       lane.heldBack == 0, "it is not rate limited",
-      orObserve: "its rate limit is delaying \(Wording.count(lane.heldBack, "request"))")
+      orObserve: "its rate limit is delaying \(counted(lane.heldBack, "request"))")
     let own = world.next { $0.process == process.id && $0.controller == controller }
     guard lane.heldBack == 0 else {
       let token = world.next { $0.process == process.id && $0.topic == .rateLimit }
@@ -104,7 +104,7 @@ package struct ControllerDiagnosis {
     } else if let first: String = unfinished.first {
       chain.observe("it has not finished with " + first, details)
     } else if lane.delayed > 0 {
-      chain.observe("it has \(Wording.count(lane.delayed, "item")) scheduled for later", details)
+      chain.observe("it has \(counted(lane.delayed, "item")) scheduled for later", details)
     } else {
       chain.excuse("it has nothing to do: its work queue is empty", details)
     }

@@ -29,7 +29,7 @@ struct EndpointsDiagnosis {
       }
     if hasOnlyFinished { return chain.observed("the pods that the service selects have finished") }
     chain.require(
-      !chosen.isEmpty, "\(spec.selector.text) selects \(Wording.count(chosen.count, "pod"))",
+      !chosen.isEmpty, "\(spec.selector.text) selects \(counted(chosen.count, "pod"))",
       else: .network(.selectsNoPod(namespace: key.namespace, selector: spec.selector.text)),
       chosen.isEmpty
         ? Self.namespaces(of: everywhere, with: spec.selector)
@@ -68,7 +68,7 @@ struct EndpointsDiagnosis {
     chain.pass("\(ready.count) of \(chosen.count) are ready")
     let listed = endpointSlices(of: key).flatMap(\.endpoints).filter { $0.ready ?? true }
     guard listed.isEmpty else {
-      return chain.reached("the service has \(Wording.count(listed.count, "ready endpoint"))")
+      return chain.reached("the service has \(counted(listed.count, "ready endpoint"))")
     }
     let election: WhyNot = CommitDiagnosis(world).whyNoLeader("kube-controller-manager")
     chain.fail(.network(.sliceLacksPods), because: election)

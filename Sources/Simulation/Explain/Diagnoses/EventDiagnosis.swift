@@ -18,7 +18,7 @@ struct EventDiagnosis {
     var chain = RequirementChain("why is there no Event about \(object.text)?")
     let events = world.allEvents(about: object.kind, object.key)
     guard events.isEmpty else {
-      return chain.reached("it has \(Wording.count(events.count, "Event"))")
+      return chain.reached("it has \(counted(events.count, "Event"))")
     }
     // Search the trace for earlier Events, observations and decisions about the object.
     let prefix = object.key.name + "."

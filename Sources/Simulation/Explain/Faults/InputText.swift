@@ -35,23 +35,3 @@ extension Input {
     }
   }
 }
-
-extension Fault {
-  fileprivate var pastAction: String {
-    switch (target, effect) {
-    case (.host(let name), .powerOff): "powered off \(name)"
-    case (.host(let name), .shutdown): "shut down \(name)"
-    case (.host(let name), .cut): "disconnected \(name)"
-    case (.cloud(let name), _): "terminated instance \(name)"
-    case (.process(let host, let name), .stop), (.process(let host, let name), .terminate):
-      "stopped \(name) on \(host)"
-    case (.process(let host, let name), .removeManifest):
-      "removed the manifest of \(name) from \(host)"
-    case (.host(let name), .pressure(let resource)): "used up the \(resource.noun) of \(name)"
-    case (.host(let name), .removeNetwork): "removed the CNI configuration of \(name)"
-    case (.host(let name), .expireCertificates): "let the certificates of \(name) expire"
-    case (.process(let host, let name), .pause): "paused \(name) on \(host)"
-    default: "injected a fault (\(text))"
-    }
-  }
-}

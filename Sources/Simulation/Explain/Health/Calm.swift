@@ -11,14 +11,14 @@ struct Calm {
   private static let mostSearchedNodes: Int = 200
 
   /// From the longest form to the shortest.
-  var forms: [Assertion] {
+  var forms: [Statement] {
     guard !observation.isEtcdOnly else {
       let text = "etcd runs here without Kubernetes, and has a leader."
-      return [Assertion(text, .leads(.etcd, on: nil))]
+      return [Statement(text, .leads(.etcd, on: nil))]
     }
     let unfinished = [runningJob, heldUpdate, pendingResize].compactMap(\.self)
     let verdict =
-      unfinished.first ?? Assertion("The cluster has all that was asked for.", .nothingMissing)
+      unfinished.first ?? Statement("The cluster has all that was asked for.", .nothingMissing)
     let fault = FaultRemark(world: world).newest
     let remarks = [outsideLeaders, fault, closedNodes]
     var forms = [[verdict] + readyPods, [verdict]]
@@ -27,66 +27,66 @@ struct Calm {
       if unfinished.isEmpty, remark == fault { forms = [] }
       forms = (forms + [readyPods, []]).map { [remark] + $0 }
     }
-    return forms.compactMap(Assertion.init(joining:))
+    return forms.compactMap(Statement.init(joining:))
   }
 
-  private var runningJob: Assertion? {
+  private var runningJob: Statement? {
     let jobs = world.userObjects(.job).lazy.map(Job.init)
     guard let job = jobs.first(where: { $0.outcome == nil }) else { return nil }
     let done = world.completions(of: job)
     let desired = job.completions.map(Int.init)
-    return Assertion(
+    return Statement(
       "The Job \(job.key.name) is running: \(Trouble.Shortfall.progress(done, of: desired)).",
       .completions(job.reference, done, of: desired))
   }
 
   /// A StatefulSet is complete even while its strategy keeps pods on an old template.
-  private var heldUpdate: Assertion? {
+  private var heldUpdate: Statement? {
     let wait = ControllerWaits(world).of("statefulset-controller").first(where: \.isIntended)
-    return wait.map { Assertion($0.short.asSentence, .all($0.claims)) }
+    return wait.map { Statement($0.short.asSentence, .all($0.claims)) }
   }
 
-  private var pendingResize: Assertion? {
+  private var pendingResize: Statement? {
     let condition = "PodResizePending"
     guard world.spec.isSmall,
       let pod = world.userObjects(.pod).first(where: {
         $0.pod?.status.conditions.isTrue(condition) == true
       })
     else { return nil }
-    return Assertion(
+    return Statement(
       "The resize of \(pod.key.name) is pending.", .condition(pod.reference, condition))
   }
 
-  private var readyPods: [Assertion] {
+  private var readyPods: [Statement] {
     let ready = observation.pods.readyCount
     guard ready > 0 else { return [] }
     let text = "\(counted(ready, "pod")) \(ready == 1 ? "is" : "are") ready."
-    return [Assertion(text, .usersReadyPods(ready))]
+    return [Statement(text, .usersReadyPods(ready))]
   }
 
-  private var outsideLeaders: Assertion? {
+  private var outsideLeaders: Statement? {
     let roles = [Process.Role.scheduler, .controllerManager].filter {
       world.outsideLeader(of: $0) != nil
     }
     let names = roles.compactMap(world.outsideLeader).unique
     guard !names.isEmpty else { return nil }
     let list = names.map { Actor(outside: $0).name }.joined(separator: " and ")
-    return Assertion(
+    return Statement(
       "\(list) \(names.count == 1 ? "leads" : "lead") from outside.",
       .all(roles.map { .not(.leads($0, on: nil)) }))
   }
 
   /// The nodes that the user has closed to new pods.
-  private var closedNodes: Assertion? {
+  private var closedNodes: Statement? {
     let cordoned = observation.nodes.filter(\.isCordoned).map(\.name)
     if let first = cordoned.first {
       let subject = cordoned.count == 1 ? "\(first) is" : "\(cordoned.count) nodes are"
       let claims = cordoned.prefix(Trouble.mostClaimed).map(Claim.cordoned)
-      return Assertion(subject + " cordoned.", .all(claims))
+      return Statement(subject + " cordoned.", .all(claims))
     }
     for node in observation.nodes.prefix(Self.mostSearchedNodes) {
       guard let taint = node.ownTaint else { continue }
-      return Assertion(
+      return Statement(
         "\(node.name) has the taint \(taint.text).", .tainted(node.name, key: taint.key))
     }
     return nil

@@ -19,7 +19,7 @@ package struct ClusterHealth: Sendable {
   /// Soonest first.
   package private(set) var waits: [Wait] = []
   /// The words of NOW, from the longest form to the shortest.
-  package private(set) var present: [Assertion] = []
+  package private(set) var present: [Statement] = []
 
   private var memory: Triage.Memory = Triage.Memory()
   private var obstacleCheckedAt: (goal: WhyNotGoal, records: UInt64, time: Tick)?

@@ -14,9 +14,9 @@ struct FaultRemark {
     }
   }
 
-  var newest: Assertion? { faults.last.map(words) }
+  var newest: Statement? { faults.last.map(words) }
 
-  func behind(_ trouble: Trouble) -> Assertion? {
+  func behind(_ trouble: Trouble) -> Statement? {
     if case .component(_, let host, .down) = trouble { return idleMaster(host) }
     let causes = faults.filter { $0.canCause(trouble) }
     let stops = causes.filter { $0.use?.impact == .stops }
@@ -26,7 +26,7 @@ struct FaultRemark {
   }
 
   /// For a process that the user has stopped or paused, the fault says more than "does not run".
-  func inPlace(of trouble: Trouble) -> Assertion? {
+  func inPlace(of trouble: Trouble) -> Statement? {
     let target: Fault.Target
     switch trouble {
     case .component(let role, let host, .down) where idleMaster(host) == nil:
@@ -38,23 +38,23 @@ struct FaultRemark {
     return faults.last { $0.target == target && $0.use?.impact == .stops }.map(words)
   }
 
-  private func words(_ fault: Fault) -> Assertion {
+  private func words(_ fault: Fault) -> Statement {
     guard let role = fault.target.role, fault.use?.impact == .stops, fault.effect != .removeManifest
-    else { return Assertion(fault.state.asSentence, .fault(fault.target)) }
+    else { return Statement(fault.wording.state.asSentence, .fault(fault.target)) }
     let like = faults.filter { $0.target.role == role && $0.effect == fault.effect }.map(\.target)
     var state = fault.effect == .pause ? "paused" : "stopped"
     if world.bearsOut(.running(role, on: fault.target.place)) { state = "shutting down" }
-    return Assertion(
+    return Statement(
       "\(role == .kubelet ? "The " : "")\(role.name) is \(state) on \(like.map(\.place).namedMachines).",
       .all(like.prefix(Trouble.mostClaimed).map(Claim.fault)))
   }
 
   /// A master that has lost all of its static pods, as after `kubeadm reset`.
-  private func idleMaster(_ name: String) -> Assertion? {
+  private func idleMaster(_ name: String) -> Statement? {
     guard let host = world.host(named: name) else { return nil }
     let components = host.processes.map { world.processes[$0] }.filter(\.isStaticPod)
     guard components.count > 1, !components.contains(where: \.isRunning) else { return nil }
-    return Assertion(
+    return Statement(
       "\(name) runs none of its control-plane components.",
       .all(components.map { .not(.running($0.role, on: name)) }))
   }

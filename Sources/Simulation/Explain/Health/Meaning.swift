@@ -10,9 +10,9 @@ struct Meaning {
   let world: World
   let observation: Observation
 
-  var assertion: Assertion? {
+  var statement: Statement? {
     if let rivals { return rivals }
-    if let survivors = health.survivors { return Assertion("Pods keep running.", survivors) }
+    if let survivors = health.survivors { return Statement("Pods keep running.", survivors) }
     guard !observation.isLarge else { return nil }
     switch health.main {
     case .nodes(let names, .notReady)?: return pods(onLost: names) ?? overdueStatus(of: names)
@@ -28,40 +28,40 @@ struct Meaning {
   }
 
   /// No pod is marked ready any more, and no kube-proxy has heard of that.
-  private var oldRules: Assertion? {
+  private var oldRules: Statement? {
     guard observation.pods.readyCount == 0, let reach = health.reach, reach.failure == nil else {
       return nil
     }
-    return Assertion("kube-proxy's old rules still work.", .requests(reach.target, percent: 100))
+    return Statement("kube-proxy's old rules still work.", .requests(reach.target, percent: 100))
   }
 
   /// A renewed Lease does not make a node Ready.
-  private func overdueStatus(of nodes: [String]) -> Assertion? {
+  private func overdueStatus(of nodes: [String]) -> Statement? {
     guard nodes.count == 1, let node = observation.nodes.first(where: { $0.name == nodes[0] }),
       node.ready == "Unknown", health.troubles.count == 1, world.activeFaults.isEmpty,
       !world.isSilenced(node.host), world.process(.kubelet, on: node.host)?.isRunning == true
     else { return nil }
-    return Assertion("Its kubelet has yet to post a new status.", .running(.kubelet, on: node.name))
+    return Statement("Its kubelet has yet to post a new status.", .running(.kubelet, on: node.name))
   }
 
-  private func straySelector(of service: ObjectReference) -> Assertion? {
+  private func straySelector(of service: ObjectReference) -> Statement? {
     guard let selector = world.object(service.kind, service.key)?.service?.spec.selector,
       !selector.isEmpty,
       !world.objects(.pod).contains(where: { selector.isSubset(of: $0.metadata.labels) })
     else { return nil }
-    return Assertion("No pod has \(selector.text).", .not(.selectsPod(service)))
+    return Statement("No pod has \(selector.text).", .not(.selectsPod(service)))
   }
 
-  private var rivals: Assertion? {
+  private var rivals: Statement? {
     let leaders = observation.members.filter { $0.state == .running && $0.role == .leader }
     guard leaders.count > 1 else { return nil }
-    return Assertion(
+    return Statement(
       "\(leaders.count == 2 ? "Two" : String(leaders.count)) members think that they lead.",
       .all(leaders.map { .member($0.name, .leader, term: $0.term) }))
   }
 
   /// A node that is not heard of may go on running its pods.
-  private func pods(onLost nodes: [String]) -> Assertion? {
+  private func pods(onLost nodes: [String]) -> Statement? {
     let running = nodes.compactMap(world.host(named:)).flatMap { host in
       world.runningPods(on: host).filter { !$0.key.isSystemComponent }.map {
         (pod: $0.key, node: host.name)
@@ -80,14 +80,14 @@ struct Meaning {
     if stored.allSatisfy({ $0?.isLive != true }) {
       let deleted = claimed.map { ObjectReference(.pod, $0.pod) }
         .map { Claim.any([.terminating($0), .not(.exists($0))]) }
-      return Assertion(
+      return Statement(
         "\(subject) \(isOne ? "is" : "are") deleted, but \(runs).", .all(alive + deleted))
     }
     // The rules name pods, and a StatefulSet's next pod has the same name.
     let hasSuccessor = zip(running, stored).contains { own, pod in
       pod != nil && pod?.spec.nodeName != own.node
     }
-    guard !hasSuccessor else { return Assertion("\(subject) \(runs).", .all(alive)) }
+    guard !hasSuccessor else { return Statement("\(subject) \(runs).", .all(alive)) }
     let routed = running.count { isRouted($0.pod, on: $0.node) }
     let isInService = stored.contains { $0.map(isSelected) == true }
     if isInService, routed == 0 || world.isPlanted(.nowIgnoresRoutes) {
@@ -96,18 +96,18 @@ struct Meaning {
         return !world.isCutOff(host.id) && running.contains { routed.contains($0.pod) }
       }
       let source = keepsOwnRules ? " from other nodes" : ""
-      return Assertion(
+      return Statement(
         "\(subject) \(runs), but \(gets) no requests\(source).", .all(alive + routes.map(Claim.not))
       )
     }
     let isReached = nodes.compactMap(world.host(named:)).allSatisfy { !world.isCutOff($0.id) }
     guard routed == running.count, isReached else {
-      return Assertion("\(subject) \(runs).", .all(alive))
+      return Statement("\(subject) \(runs).", .all(alive))
     }
-    return Assertion("\(subject) \(runs), and \(gets) requests.", .all(alive + routes))
+    return Statement("\(subject) \(runs), and \(gets) requests.", .all(alive + routes))
   }
 
-  private func oldPods(of workload: ObjectReference) -> Assertion? {
+  private func oldPods(of workload: ObjectReference) -> Statement? {
     guard workload.kind == .deployment, let deployment = world.object(.deployment, workload.key)
     else { return nil }
     let old = world.outdatedPods(of: deployment).filter {
@@ -127,7 +127,7 @@ struct Meaning {
     guard areAlive else { return nil }
     let text =
       old.count == 1 ? "One old pod still \(verb)s." : "\(old.count) old pods still \(verb)."
-    return Assertion(text, .all(claims))
+    return Statement(text, .all(claims))
   }
 
   /// A headless Service's requests do not pass through kube-proxy's rules.

@@ -13,14 +13,14 @@ struct Present {
   private static let mostColumns: Int = 130
 
   /// From the longest form to the shortest. Each names the obstacle, if there is one.
-  var forms: [Assertion] {
+  var forms: [Statement] {
     guard let top = health.main else { return Calm(world: world, observation: observation).forms }
     let down = Triage(world).downMachines(besides: [])
     let starting = health.troubles.all.filter(\.isChangingPower)
     let machines = down.filter { !isTold($0, by: top) }.map(words(ofDown:))
     let others = health.troubles.problems.filter { $0 != top }
-    func form(_ parts: [Assertion], _ remarks: [Assertion] = []) -> Assertion? {
-      Assertion(joining: machines + starting.map(\.assertion) + parts + remarks)
+    func form(_ parts: [Statement], _ remarks: [Statement] = []) -> Statement? {
+      Statement(joining: machines + starting.map(\.statement) + parts + remarks)
     }
     guard !top.isDownMachine else { return [form([])].compactMap(\.self) }
     // A bare name before "worker-2 is off" would say nothing about its object.
@@ -54,15 +54,15 @@ struct Present {
     }
   }
 
-  private func words(ofDown down: Trouble) -> Assertion {
+  private func words(ofDown down: Trouble) -> Statement {
     guard case .nodes(let names, let state) = down, names.count > 2,
       let zone = world.host(named: names[0])?.zone,
       observation.faults.contains(where: { $0.target == .zone(zone) }),
       world.hosts.lazy.filter({ $0.zone == zone && $0.isInCluster }).map(\.name).elementsEqual(
         names)
-    else { return down.assertion }
+    else { return down.statement }
     let predicate = state == .off ? "off" : "cut off"
-    return Assertion("All \(names.count) machines in \(zone) are \(predicate).", down.claim)
+    return Statement("All \(names.count) machines in \(zone) are \(predicate).", down.claim)
   }
 
   // MARK: The top entry
@@ -83,21 +83,21 @@ struct Present {
   }
 
   /// A master without its etcd member has no API server, and so its kubelet falls silent.
-  private func failedEtcd(behind top: Trouble) -> Assertion? {
+  private func failedEtcd(behind top: Trouble) -> Statement? {
     guard case .nodes(let names, let state) = top, state == .unheard || state == .notReady else {
       return nil
     }
     let members = names.map { Trouble.component(.etcd, host: $0, .down) }
-    return members.first(where: health.troubles.all.contains)?.assertion
+    return members.first(where: health.troubles.all.contains)?.statement
   }
 
-  private func wordings(of top: Trouble, mayOmitState: Bool) -> [Assertion] {
+  private func wordings(of top: Trouble, mayOmitState: Bool) -> [Statement] {
     if case .nodes(let names, let state) = top, state != .offButReady,
       let cut = Triage(world).downMachines(besides: []).first(where: { isTold($0, by: top) })
     {
       let belief = state == .unheard ? ", but still marked Ready" : " and NotReady"
       assert(cut == .nodes(names, .cutOff))
-      return [Assertion((cut.clause + belief).asSentence, .all([cut.claim, top.claim]))]
+      return [Statement((cut.clause + belief).asSentence, .all([cut.claim, top.claim]))]
     }
     if let own = FaultRemark(world: world).inPlace(of: top) { return [own] }
     let onTime = health.troubles.onTime
@@ -107,27 +107,27 @@ struct Present {
       return [words]
     }
     guard let reason else {
-      return [top.assertion, Assertion(top.clause.asSentence, top.claim)].unique
+      return [top.statement, Statement(top.clause.asSentence, top.claim)].unique
     }
     let claim = Claim.all([top.claim] + reason.claims)
     guard !reason.short.hasPrefix(top.clause) else {
-      return [Assertion(reason.short.asSentence, claim)]
+      return [Statement(reason.short.asSentence, claim)]
     }
     if case .deletion(.unconfirmed) = reason, case .deleting(let count, let example) = top,
       example.kind == .pod
     {
       let pods = count == 1 ? "A pod stays" : "\(count) pods stay"
-      return [Assertion("\(pods) Terminating: \(reason.long).", claim)]
+      return [Statement("\(pods) Terminating: \(reason.long).", claim)]
     }
     // The kubelet has what it lacked, and the pod's status has yet to show that.
     if case .pod(.container(_, .notCreated)) = reason, case .pod(let pod, let status) = top,
       PodHealth(status: status, isReady: false) == .failing
     {
-      return [Assertion("\(pod.name): \(reason.short)".asSentence, claim)]
+      return [Statement("\(pod.name): \(reason.short)".asSentence, claim)]
     }
-    let whole = Assertion("\(top.clause): \(reason.short)".asSentence, claim)
+    let whole = Statement("\(top.clause): \(reason.short)".asSentence, claim)
     guard mayOmitState, let subject = top.subject else { return [whole] }
-    return [whole, Assertion("\(shortName(of: subject)): \(reason.short)".asSentence, claim)]
+    return [whole, Statement("\(shortName(of: subject)): \(reason.short)".asSentence, claim)]
   }
 
   /// A generated name would leave no room for the obstacle.
@@ -141,15 +141,15 @@ struct Present {
   // MARK: The rest
 
   /// What may follow the top entry, from most to nothing. Failing requests matter most.
-  private func remarks(among others: [Trouble]) -> [[Assertion]] {
-    let meaning = Meaning(health: health, world: world, observation: observation).assertion
+  private func remarks(among others: [Trouble]) -> [[Statement]] {
+    let meaning = Meaning(health: health, world: world, observation: observation).statement
     let meant = meaning.map { [$0] } ?? []
     guard let traffic = others.first(where: \.isTraffic) else {
       return meant.isEmpty ? [[]] : [meant, []]
     }
-    var told = [traffic.assertion]
+    var told = [traffic.statement]
     if case .requests(let reach) = traffic {
-      told.append(Assertion(reach.clause.asSentence, traffic.claim))
+      told.append(Statement(reach.clause.asSentence, traffic.claim))
     }
     return (meant.isEmpty ? [] : [meant + told.prefix(1)]) + told.map { [$0] } + [[]]
   }

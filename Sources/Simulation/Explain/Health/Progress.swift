@@ -64,7 +64,7 @@ struct Progress {
   // MARK: Words
 
   /// Nil if the entry's own words and its obstacle say more.
-  func words(for top: Trouble, heldBy obstacle: Obstacle?, among onTime: [Trouble]) -> Assertion? {
+  func words(for top: Trouble, heldBy obstacle: Obstacle?, among onTime: [Trouble]) -> Statement? {
     switch top {
     case .workload(let workload, .rollingOut) where obstacle?.isRoutine != false:
       return rollout(of: workload, claim: top.claim)
@@ -74,37 +74,37 @@ struct Progress {
       }
       return starting(workloads)
     case .workload(_, .pods) where obstacle == .scheduling(.queued): return unscheduledPods
-    case .workload where obstacle?.isUnseenChange == true: return top.assertion
+    case .workload where obstacle?.isUnseenChange == true: return top.statement
     case .pod(let pod, _) where obstacle?.isPodStarting == true:
-      return Assertion("The pod \(pod.name) is starting.", top.claim)
+      return Statement("The pod \(pod.name) is starting.", top.claim)
     case .workload(let workload, .uncounted) where obstacle == nil:
       let ready = world.pods(of: workload).count(where: \.isUp)
       let text = "\(workload.key.name) has \(counted(ready, "ready pod")), as it wants."
-      return Assertion(text, .readyPods(workload, ready))
+      return Statement(text, .readyPods(workload, ready))
     case .deleting(let count, _) where obstacle?.isRoutine != false:
-      return Assertion(count == 1 ? "A pod is stopping." : "\(count) pods are stopping.", top.claim)
+      return Statement(count == 1 ? "A pod is stopping." : "\(count) pods are stopping.", top.claim)
     default: return nil
     }
   }
 
-  var unscheduledPods: Assertion? {
+  var unscheduledPods: Statement? {
     let pods = world.userObjects(.pod).compactMap(\.pod)
     let count = pods.count { $0.isLive && $0.spec.nodeName.isEmpty }
     guard count > 0 else { return nil }
     let subject = count == 1 ? "A pod waits" : "\(count) pods wait"
-    return Assertion(subject + " for the scheduler.", .unscheduled(atLeast: count))
+    return Statement(subject + " for the scheduler.", .unscheduled(atLeast: count))
   }
 
-  private func starting(_ workloads: [ObjectReference]) -> Assertion? {
+  private func starting(_ workloads: [ObjectReference]) -> Statement? {
     let pods = workloads.flatMap(unreadyPods).filter { !$0.spec.nodeName.isEmpty }
     guard !pods.isEmpty else { return nil }
     let owner = workloads.count == 1 ? " of " + workloads[0].key.name : ""
     let subject = pods.count == 1 ? "A pod\(owner) is" : "\(pods.count) pods\(owner) are"
     let claims = pods.prefix(Trouble.mostClaimed).map { Claim.not(.ready($0.reference)) }
-    return Assertion(subject + " starting.", .all(claims))
+    return Statement(subject + " starting.", .all(claims))
   }
 
-  private func rollout(of workload: ObjectReference, claim: Claim) -> Assertion? {
+  private func rollout(of workload: ObjectReference, claim: Claim) -> Statement? {
     guard let object = world.object(workload.kind, workload.key),
       let deployment = object.deployment,
       deployment.status.observedGeneration >= deployment.metadata.generation
@@ -113,7 +113,7 @@ struct Progress {
     let ready = world.pods(of: workload).count(where: \.isUp)
     let updated = min(ready - world.outdatedPods(of: object).count(where: \.isUp), desired)
     let share = "\(updated) of \(counted(desired, "new pod")) \(desired == 1 ? "is" : "are")"
-    return Assertion("\(workload.key.name): \(share) ready.", claim)
+    return Statement("\(workload.key.name): \(share) ready.", claim)
   }
 }
 

@@ -42,9 +42,6 @@ extension Triage {
 
 extension Note {
   fileprivate var mirrorRefusal: String? {
-    guard case .controller(_, .other(let decision)) = reason,
-      case .mirrorRefused(let error)? = decision.base as? StaticPodDecision
-    else { return nil }
-    return error
+    if case .failsToMirror(let error)? = decision { error } else { nil }
   }
 }

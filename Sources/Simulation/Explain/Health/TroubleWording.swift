@@ -1,3 +1,4 @@
+import Basics
 import Engine
 import Inspection
 import KubeAPI
@@ -38,11 +39,11 @@ extension Trouble {
   }
 
   /// A whole sentence, without its obstacle.
-  package var assertion: Assertion {
+  package var statement: Statement {
     guard case .controlPlane(let obstacle) = self, let consequence = obstacle.consequence else {
-      return Assertion(clause.asSentence, claim)
+      return Statement(clause.asSentence, claim)
     }
-    return Assertion("\(clause), so \(consequence)".asSentence, claim)
+    return Statement("\(clause), so \(consequence)".asSentence, claim)
   }
 
   package var clause: String {

@@ -6,9 +6,9 @@ extension Inquiry {
   /// An autoscaler polls, so its decision has no recorded cause. It is attributed to the user's
   /// last change to the load on its pods, to its target or to the autoscaler itself.
   func loadChange(seenIn entry: Trace.Entry) -> Trace.Entry? {
-    let decision: Note = entry.record.note
-    guard let subject: ObjectReference = decision.subject,
-      subject.kind == .horizontalPodAutoscaler, decision.comparison != nil,
+    let record: Note = entry.record.note
+    guard let subject: ObjectReference = record.subject,
+      case .scaling? = record.decision?.comparison,
       let autoscaler: HorizontalPodAutoscaler = world.object(subject.kind, subject.key)?.view(),
       let target: ObjectReference = autoscaler.target(in: world.registry),
       let selector: LabelSelector = world.object(target.kind, target.key).map(ScaleTarget.init)?

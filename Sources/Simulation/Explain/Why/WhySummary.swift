@@ -88,7 +88,7 @@ extension Inquiry {
       return "the load balancer \(isBackendUp(host) ? "sends to" : "skips") \(host)"
     case .copies: return "the pod has a replacement"
     case .restore:
-      return "etcd rolled back \(Wording.count(world.restores.last?.losses.count ?? 0, "object"))"
+      return "etcd rolled back \(counted(world.restores.last?.losses.count ?? 0, "object"))"
     case .record, .request: return nil
     }
   }

@@ -44,8 +44,6 @@ package indirect enum Claim: Sendable, Hashable {
   case wellDeployment(ObjectReference)
 
   // What is really so.
-  /// The moment has come, but for the second that a write may take to be recorded.
-  case past(Tick)
   case powered(String)
   case cutOff(String)
   /// The machine's files have been opened, so they may differ from what kubeadm wrote.
@@ -101,28 +99,5 @@ package indirect enum Claim: Sendable, Hashable {
 
   package static func node(_ name: String) -> ObjectReference {
     ObjectReference(.node, ObjectKey(name: name))
-  }
-}
-
-/// Words on the screen, with all that they assert.
-package struct Statement: Sendable, Hashable {
-
-  package var text: String
-  package var claims: [Claim]
-  /// For a statement about the past: the revision of etcd at which its claims held.
-  package var revision: Int64?
-
-  package init(_ text: String, _ claims: [Claim] = []) {
-    self.text = text
-    self.claims = claims
-  }
-
-  /// Both in one line.
-  package func followed(by other: Statement?) -> Statement {
-    guard let other else { return self }
-    var joined = self
-    joined.text += " " + other.text
-    joined.claims += other.claims
-    return joined
   }
 }

@@ -37,7 +37,6 @@ extension World {
     case .any(let others): return others.contains { bearsOut($0, at: revision) }
     case .all(let others):
       return !others.isEmpty && others.allSatisfy { bearsOut($0, at: revision) }
-    case .past(let time): return time - now < .seconds(1)
     case .condition(let object, let type):
       return test(object) { found in
         let conditions = field("status.conditions", of: found)?.arrayValue ?? []

@@ -4,7 +4,6 @@ import KubeAPI
 
 /// Lays out the grounds of a step. No rule of a component is repeated here.
 struct DecisionReading {
-  typealias Fact = OpenedDecision.Fact
 
   private let objects: RecordedObjects
   var decision: OpenedDecision
@@ -12,6 +11,9 @@ struct DecisionReading {
   /// The part of the decision's step that its grounds are about.
   let step: Step
   var note: Note? { step.grounds?.note }
+  var ownWords: DecisionWords? {
+    note?.decision.map(DecisionWording(about: note?.subject).words(for:))
+  }
 
   init(_ whole: Step, in world: World) {
     let share = FirstShare(of: whole)
@@ -34,18 +36,13 @@ struct DecisionReading {
   /// Those about the step's own objects, or about what the actor was reconciling, if there are any.
   private var sights: [Sight] {
     let all = step.grounds?.sights ?? []
-    let own = step.subjects + [step.grounds?.motive?.reconciled?.reference].compactMap(\.self)
+    let own =
+      step.subjects + [step.grounds?.circumstances?.reconciled?.reference].compactMap(\.self)
     let near = all.filter { own.contains($0.object) && $0.rank <= (all.mostTelling?.rank ?? 0) }
     return near.isEmpty ? all : near
   }
 
   private mutating func read() {
-    if case .controller(_, .nodeMissing(let quarantine))? = note?.reason {
-      decision.facts = [
-        Fact("sees", "no Node of that name"), Fact("waits", "\(quarantine.brief) for it to return"),
-      ]
-      return
-    }
     switch step.kind {
     case .evictionRefused, .requestRefused: readRefusal()
     case .createsReplicaSet: readTemplates()
@@ -152,8 +149,8 @@ struct DecisionReading {
   }
 
   private mutating func readBinding() {
-    guard step.count == 1, let claim = step.grounds?.written?.after else { return }
-    decision.outcome = "binds the claim \(claim.key.name) to a volume"
+    guard step.count == 1, let phrase = ownWords?.phrase else { return }
+    decision.outcome = "\(phrase.verb.thirdPerson) \(phrase.object)"
   }
 
   // MARK: Services
@@ -316,9 +313,6 @@ struct DecisionReading {
 
   private var listedInputs: [Fact] {
     var facts = statedReason
-    if facts.isEmpty, let (desired, current) = note?.comparison {
-      facts = [Fact("wants", desired), Fact("sees", current)]
-    }
     if let basis = note?.basis, facts.isEmpty || decision.saw.isEmpty {
       facts += basis.absence.map { [Fact("misses", "\($0.what) for \($0.silence.brief)")] } ?? []
       facts += basis.inputs.map { Fact("reads", "\($0.what): \($0.value.text)") }

@@ -36,7 +36,7 @@ extension Step {
       .reportsReady, .reportsCompleted, .startsInitContainer, .seesInitContainerEnd,
       .seesStartupProbePass, .restarts, .bindsVolume, .startsContainers:
       true
-    case .other: !pods.isEmpty && grounds?.motive?.reconciled?.workload != nil
+    case .other: !pods.isEmpty && grounds?.circumstances?.reconciled?.workload != nil
     default: false
     }
   }

@@ -4,16 +4,6 @@ import KubeAPI
 
 /// One step, opened: what its actor wants, what it sees, and what it does about that.
 package struct OpenedDecision: Sendable, Equatable {
-  /// An input that no comparison has, such as `sees  exit code 1`.
-  package struct Fact: Sendable, Equatable {
-    package let verb: String
-    package let text: String
-
-    init(_ verb: String, _ text: String) {
-      self.verb = verb
-      self.text = text
-    }
-  }
 
   /// Labels that some pods have in place of those that a selector asks for.
   package struct NearMiss: Sendable, Equatable {

@@ -120,12 +120,13 @@ package struct PassReading {
     if case .updatesRules(let changes) = step.kind {
       return step.host == host && changes.contains { $0.service == pass.subject?.key }
     }
-    guard let subject = pass.subject else { return step.grounds?.motive?.reconciled == nil }
+    guard let subject = pass.subject else { return step.grounds?.circumstances?.reconciled == nil }
     // What else a kubelet notes in that instant has only led to the sync.
     if role == .kubelet, step.kind != .delaysRestart {
       guard case .stopsContainer = step.kind else { return false }
     }
-    return (step.grounds?.motive?.reconciled?.reference ?? step.grounds?.note.subject) == subject
+    return (step.grounds?.circumstances?.reconciled?.reference ?? step.grounds?.note.subject)
+      == subject
   }
 
   /// For a pass of which the trace tells nothing.

@@ -4,7 +4,6 @@ import KubeAPI
 
 /// The words for a pass that is no step of the story: it does nothing, waits, or does something routine.
 struct PassWords {
-  typealias Fact = OpenedDecision.Fact
 
   let pass: Pass
   /// What its subject is called; empty if it has none.

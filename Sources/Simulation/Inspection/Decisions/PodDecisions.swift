@@ -1,3 +1,4 @@
+import Basics
 import ContainerModel
 import KubeAPI
 
@@ -113,7 +114,7 @@ extension DecisionReading {
     guard step.kind == .reportsReady else {
       return unready.map { Fact("sees", "that the container \($0.name) is not ready") } + gates
     }
-    let origin = (step.grounds?.motive?.namesRead(of: .node) ?? []).map {
+    let origin = (step.grounds?.circumstances?.namesRead(of: .node) ?? []).map {
       Fact("got", "the pod with nodeName: \($0), from no scheduler")
     }
     let isProbed = containers.contains { $0.readinessProbe != nil }

@@ -1,5 +1,4 @@
 import Basics
-import Controllers
 import Engine
 import KubeAPI
 
@@ -7,7 +6,7 @@ import KubeAPI
 
 extension DecisionReading {
   /// The workload that the controller was reconciling.
-  var workload: APIObject? { step.grounds?.motive?.reconciled }
+  var workload: APIObject? { step.grounds?.circumstances?.reconciled }
 
   private var job: Job? { workload?.view() }
   private var statefulSet: StatefulSet? { workload?.view() }
@@ -28,7 +27,7 @@ extension DecisionReading {
 
   private var claimsByNumber: [Fact] {
     guard let pod = step.grounds?.written?.after?.pod else { return [] }
-    let kept = step.grounds?.motive?.namesRead(of: .persistentVolumeClaim) ?? []
+    let kept = step.grounds?.circumstances?.namesRead(of: .persistentVolumeClaim) ?? []
     guard kept.isEmpty else { return kept.map { Fact("finds", "the claim \($0), and reuses it") } }
     let own = Array(pod.claims.map(\.key.name).filter { $0.hasSuffix(pod.key.name) })
     return own.isEmpty
@@ -59,33 +58,18 @@ extension DecisionReading {
     }
   }
 
+  /// The workload's spec adds to the decision's own words.
   mutating func readOwnDecision() {
-    guard case .controller(_, .other(let own))? = note?.reason else { return }
-    if daemonSet != nil, !step.isWrite { decision.facts = [daemonsPlaces] + statedReason }
-    if let decision = own.base as? WorkloadDecision { read(decision) }
-  }
-
-  private mutating func read(_ own: WorkloadDecision) {
-    switch own {
-    case .deletes(let cause): decision.facts = facts(ofDeletion: cause)
-    case .failsJob(let reason): decision.facts = facts(ofJobsEnd: reason)
-    case .createdJob(let schedule):
-      decision.facts = [
-        Fact("wants", "a Job at each time of \"\(schedule)\""),
-        Fact("finds", "that one is due"),
-      ]
-    case .postponesRun(let active):
-      decision.facts = [
-        Fact("allows", "one Job at a time (concurrencyPolicy: Forbid)"),
-        Fact("sees", "that \(active) has not finished"),
-      ]
-    case .completesJob, .backsOff, .createdRevision, .restoresRevision, .createdDaemonPod,
-      .createdClaim, .setsClaimOwner, .restoresIdentity, .awaitsReady, .awaitsTermination:
-      break
+    switch note?.decision {
+    case nil: break
+    case .deletes(let cause)?: decision.facts = facts(ofDeletion: cause)
+    case .failsJob(let reason)?: decision.facts = facts(ofJobsEnd: reason)
+    case _ where daemonSet != nil && !step.isWrite: decision.facts = [daemonsPlaces] + statedReason
+    default: decision.facts = ownWords?.facts ?? []
     }
   }
 
-  private func facts(ofDeletion cause: WorkloadDecision.DeletionCause) -> [Fact] {
+  private func facts(ofDeletion cause: ControllerDecision.DeletionCause) -> [Fact] {
     switch cause {
     case .outdated:
       let facts = [
@@ -99,8 +83,7 @@ extension DecisionReading {
     case .nodeIneligible(let node):
       return [daemonsPlaces, Fact("finds", "a pod on \(node), which is no longer such a node")]
     case .jobEnding(let reason): return facts(ofJobsEnd: reason)
-    case .finished, .duplicate, .jobSuspended, .surplusIndex, .replacedByNextRun, .expired:
-      return []
+    default: return []
     }
   }
 

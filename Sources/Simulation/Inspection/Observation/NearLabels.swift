@@ -2,8 +2,6 @@ import Basics
 import KubeAPI
 
 extension StringMap {
-  /// As `kubectl` writes labels: `app=web,tier=front`.
-  package var text: String { entries.map { "\($0.key)=\($0.value)" }.joined(separator: ",") }
 
   /// For a selector that matches nothing: each distinct set of the pods' labels, closest first, as in
   /// `app=hello: hello-7d9f-x2x4b and 2 more`. Labels that are added automatically are left out.

@@ -148,14 +148,6 @@ package struct Step: Sendable, Equatable {
     }
   }
 
-  /// The same for the columns of a table.
-  package var desiredAndCurrent: (desired: String, current: String)? {
-    guard let grounds, workloads.count <= 1 else { return nil }
-    guard case .count(let count)? = grounds.comparison else { return grounds.note.comparison }
-    let sign = count.bound == .exactly ? "" : count.bound == .atLeast ? "at least " : "at most "
-    return count.unit == .failures ? nil : (sign + String(count.wanted), String(count.counted))
-  }
-
   /// Whether one step can stand for both.
   func isLike(_ other: Step) -> Bool {
     form == other.form && (!kind.isScaling || workloads == other.workloads)
@@ -246,9 +238,4 @@ package struct Step: Sendable, Equatable {
     attempt.form = "attempt " + form + (targets.first?.reference.key.name ?? "")
     return attempt
   }
-}
-
-extension Array {
-  /// Nil unless there is exactly one element.
-  var only: Element? { count == 1 ? first : nil }
 }

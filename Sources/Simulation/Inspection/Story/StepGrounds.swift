@@ -1,5 +1,4 @@
 import Basics
-import Controllers
 import Engine
 import KubeAPI
 
@@ -10,7 +9,7 @@ package final class StepGrounds: Sendable, Equatable {
   package let comparison: Basis.Comparison?
   /// What the step's write did to its object.
   let written: ObjectChange?
-  private let circumstances: Circumstances?
+  package let circumstances: Circumstances?
 
   init(
     _ note: Note, comparing comparison: Basis.Comparison?, _ circumstances: Circumstances?,
@@ -27,15 +26,14 @@ package final class StepGrounds: Sendable, Equatable {
     StepGrounds(note, comparing: comparison, circumstances, written: write.circumstances?.change)
   }
 
-  package var motive: Motive? { circumstances?.motive }
   /// The changes that have woken the actor, oldest first.
-  package var sights: [Sight] { motive?.sightings.compactMap(Sight.init) ?? [] }
+  package var sights: [Sight] { circumstances?.sightings.compactMap(Sight.init) ?? [] }
   /// The pods that an autoscaler has settled on, or the evictions that a budget now allows.
   package var decidedNumber: Int? {
-    guard case .other(let decision)? = motive?.decision else { return nil }
-    switch decision.base as? AutoscalerDecision {
-    case .scales(_, _, let pods, _)?, .holds(_, let pods, _, _, _)?: return pods
-    case .fails?, nil: return (decision.base as? Allowance)?.allowed
+    switch note.decision {
+    case .scales(_, let number, _)?, .allowsEvictions(let number, _)?: number
+    case .putsOffScaling(_, _, _, let scaling)?: scaling.current
+    default: nil
     }
   }
   /// The container that has exited, been restarted or been probed.
@@ -64,7 +62,7 @@ struct RecordedObjects {
   private let world: World
 
   init(_ circumstances: Circumstances?, in world: World) {
-    let reconciled = [circumstances?.motive?.reconciled].compactMap(\.self)
+    let reconciled = [circumstances?.reconciled].compactMap(\.self)
     recorded =
       world.isPlanted(.stepsReadThePresent) ? nil : circumstances?.objects.map { $0 + reconciled }
     self.world = world
@@ -115,7 +113,7 @@ struct RecordedObjects {
   }
 }
 
-extension Motive {
+extension Circumstances {
   /// The objects of a kind among the inputs of the decision.
   func namesRead(of kind: ResourceKind) -> [String] {
     (basis?.inputs ?? []).compactMap(\.object).filter { $0.kind == kind }.map(\.key.name)

@@ -129,7 +129,7 @@ extension Step {
   package struct Scaling: Sendable, Equatable {
     package var from: Int
     package var to: Int
-    package var rule: Note.ScalingRule
+    package var rule: ControllerDecision.ScalingRule
     /// Which of its Deployment's templates the ReplicaSet has, if that is recorded.
     var version: Int?
   }

@@ -1,4 +1,5 @@
 import Engine
+import KubeAPI
 
 // A step's one phrase, in the tense of an action row, of a caption and of NEXT.
 extension Step {

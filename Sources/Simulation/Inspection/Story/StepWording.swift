@@ -21,11 +21,11 @@ extension Step.Kind {
         detail: message)
     case .requestUnanswered(let error):
       return Phrase("get", "no answer from the API server", detail: error)
-    case .injectsFault(let fault): return fault.phrase
-    case .repairs(let fault): return fault?.repair ?? Phrase("repair", "every fault")
+    case .injectsFault(let fault): return fault.wording.action
+    case .repairs(let fault): return fault?.wording.repair ?? Phrase("repair", "every fault")
     case .killsProcess(let process):
       let several = (names.steps > 1 ? String(names.steps) : "several") + " processes"
-      let one = process.map { Fault(.process(host: $0.host, name: $0.name)).subject }
+      let one = process.map { Fault.Target.process(host: $0.host, name: $0.name).subject }
       return Phrase("kill", one ?? several)
     case .addsMachine: return Phrase("add", "\(objects) with kubeadm join")
     case .removesMachine:
@@ -37,28 +37,26 @@ extension Step.Kind {
 
     case .createsReplicaSet(let set?) where !names.isPlural:
       let name = set.version.map { "ReplicaSet v\($0)" } ?? "a ReplicaSet"
-      return Phrase(
-        "create", "\(name) for \(names.workloads), with \(counted(set.replicas, "replica"))")
+      return .creation(ofReplicaSet: name, for: names.workloads, replicas: set.replicas)
     case .createsReplicaSet:
       return Phrase(
         "create", "\(names.isPlural ? "ReplicaSets" : "a ReplicaSet") for \(names.workloads)")
     case .returnsToVersion(let version, let renumbered):
       return Phrase("return", "\(names.workloads) to v\(version), now called v\(renumbered)")
     case .scalesReplicaSet(let scaling):
-      let start = names.areMore ? "further," : "from \(scaling.from)"
-      return Phrase(
-        "scale",
-        "\(scaling.versionName ?? scaling.setName) of \(names.workloads) \(start) to \(scaling.to)")
-    case .createsPod: return Phrase("create", objects)
-    case .deletesPod: return Phrase("delete", objects)
-    case .releasesPod: return Phrase("release", objects)
-    case .adoptsPod: return Phrase("adopt", objects)
+      let set = "\(scaling.versionName ?? scaling.setName) of \(names.workloads)"
+      return .scaling(set, from: names.areMore ? nil : scaling.from, to: scaling.to)
+    case .createsPod: return .creation.about(objects)
+    case .deletesPod: return .deletion.about(objects)
+    case .releasesPod: return .release.about(objects)
+    case .adoptsPod: return .adoption.about(objects)
     case .reportsRolledOut: return Phrase("report", "\(names.workloads) rolled out")
     case .reportsStalled: return Phrase("report", "\(names.workloads) as stalled")
     case .failsToReconcile(let error):
-      return Phrase(
-        "fail", "to reconcile \(names.workloads)", because: Complaint.refusal(in: error),
-        detail: Complaint.withoutPreamble(error))
+      var phrase = Phrase.failedReconcile.about(names.workloads)
+      phrase.reason = Complaint.refusal(in: error)
+      phrase.detail = Complaint.withoutPreamble(error)
+      return phrase
     case .addsEndpoint(let service?): return Phrase("add", "\(objects) to the Service \(service)")
     case .addsEndpoint: return Phrase("add", "\(names.summed) to \(names.possessive) Services")
     case .swapsEndpoints(let service, let removed):
@@ -81,10 +79,10 @@ extension Step.Kind {
     case .warns(let reason, let message):
       return WarningWording(reason: reason, message: message).phrase(about: objects)
 
-    case .marksNotReady: return Phrase("mark", "\(objects) NotReady")
-    case .schedulesEviction: return Phrase("schedule", "the eviction of \(objects)")
-    case .evicts(let node): return Phrase("evict", "\(objects) from \(node)")
-    case .cancelsEviction: return Phrase("cancel", "the eviction of \(objects)")
+    case .marksNotReady: return .notReadyMark.about(objects)
+    case .schedulesEviction: return .plannedEviction.about(objects)
+    case .evicts(let node): return .eviction(from: node).about(objects)
+    case .cancelsEviction: return .canceledEviction.about(objects)
 
     case .picksNode(let nodes): return Phrase("pick", "\(nodes?.listed ?? "nodes") for \(objects)")
     case .findsNoNode(let message):
@@ -148,7 +146,8 @@ extension Step.Kind {
     case .dropsUncommittedEntries: return Phrase("drop", "its uncommitted entries")
     case .followsLeader: return Phrase("follow", "the leader")
 
-    case .other(let phrase, _, _): return phrase.filled(with: names)
+    case .other(let phrase, _, _):
+      return phrase.about(phrase.slot?.noun.map(names.called) ?? names.kindsAndNames)
     }
   }
 

@@ -1,3 +1,5 @@
+import KubeAPI
+
 /// The words for a Warning Event. Its own message is only a detail.
 struct WarningWording {
   /// The Event's reason, such as `FailedMount`.

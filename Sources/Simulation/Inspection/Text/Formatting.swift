@@ -14,11 +14,6 @@ package func preciseClockText(_ tick: Tick) -> String {
 
 private func twoDigits(_ value: UInt64) -> String { value < 10 ? "0\(value)" : String(value) }
 
-/// `1 pod`, `3 pods`.
-package func counted(_ count: some BinaryInteger, _ noun: String) -> String {
-  count == 1 ? "1 \(noun)" : "\(count) \(noun)s"
-}
-
 /// A lease ID as etcdctl prints it.
 package func leaseText(_ id: Int64) -> String {
   let digits: String = String(UInt64(bitPattern: id), radix: 16)

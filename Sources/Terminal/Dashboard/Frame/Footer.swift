@@ -136,13 +136,13 @@ struct Footer {
     let health = state.snapshot.health
     guard !state.isSilent, !state.isBooting, !health.isWell, !state.isQuizzing, !state.isPuzzling
     else { return [] }
-    let present = health.present.map(\.statement)
+    let present = health.present
     let next = state.next
     guard state.showsOutlook, let countdown = next.countdown(at: state.timeline.now),
       let words = next.sentences.last
     else { return present }
     let coming = Statement(
-      "\(words) in \(countdown.remaining(at: state.timeline.now).humanDuration).")
+      unchecked: "\(words) in \(countdown.remaining(at: state.timeline.now).humanDuration).")
     return present.map { $0.followed(by: coming) } + present
   }
 

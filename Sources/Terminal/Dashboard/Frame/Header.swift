@@ -114,12 +114,12 @@ struct Header {
     // A lost quorum and an alarm have their own segments, which say more than this would.
     guard !hasLostQuorum, state.observation.alarms.isEmpty else { return ([], []) }
     let health = state.snapshot.health
-    var verdict = Statement("settling")
+    var verdict = Statement(unchecked: "settling")
     // At a pause, the copy that runs ahead knows that the quiet lasts.
     let isAtRest = !state.isRunning && state.session.isAtRest
     if isAtRest { verdict = Statement("converged", [.nothingMissing]) }
     if health.isConverged { verdict = Statement("converged", [.converged]) }
-    if !health.troubles.outstanding.isEmpty { verdict = Statement("not converged") }
+    if !health.troubles.outstanding.isEmpty { verdict = Statement(unchecked: "not converged") }
     var role: Role = health.isConverged || isAtRest ? .ok : .pending
     if !health.troubles.problems.isEmpty { role = .warn }
     // The sign says that something is wrong which no controller has to do anything about.
@@ -146,7 +146,7 @@ struct Header {
     let span = Span(form.text, Style(foreground: theme[role].foreground))
     return (
       [StatusLine.Segment([span], priority: Self.convergencePriority)],
-      [verdict] + form.troubles.map(\.assertion.statement)
+      [verdict] + form.troubles.map(\.statement)
     )
   }
 

@@ -16,7 +16,7 @@ struct StoryLines {
   /// What a line may say, from the longest form to the shortest.
   private enum Words {
     /// The sweep tests their claims against the world.
-    case facts([Assertion])
+    case facts([Statement])
     /// The sweep tests its outlook against a copy that runs ahead.
     case forecast(NextWords)
     /// About Orrery itself, in place of words about the cluster.
@@ -24,9 +24,9 @@ struct StoryLines {
 
     var forms: [Statement] {
       switch self {
-      case .facts(let assertions): assertions.map(\.statement)
-      case .forecast(let next): next.sentences.map { Statement($0) }
-      case .notice(let texts): texts.map { Statement($0) }
+      case .facts(let statements): statements
+      case .forecast(let next): next.sentences.map { Statement(unchecked: $0) }
+      case .notice(let texts): texts.map { Statement(unchecked: $0) }
       }
     }
   }
@@ -153,13 +153,13 @@ struct StoryLines {
       return Line("LAST", .dim, .notice(["Something went wrong."]), style: canvas.theme[.dim])
     }
     if let step = state.session.shownPass?.step ?? state.session.reachedStep {
-      let facts = captions(of: step).map { Assertion(Statement($0.text), of: step) }
+      let facts = captions(of: step).map { Statement(unchecked: $0.text) }
       return Line("LAST", .title, .facts(facts), style: canvas.colour(.title).adding(.bold))
     }
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
       let others = pace.stillTrueAlongside(in: state.timeline.world)
-      let facts = captions(of: step, with: others).map { Assertion($0, of: step) }
+      let facts = captions(of: step, with: others)
       return Line("LAST", .title, .facts(facts), style: strong)
     }
     let row = state.lastRow
@@ -168,7 +168,7 @@ struct StoryLines {
       return own.map { caption in
         var past = row.action
         past.text = caption.text
-        return Assertion(past, of: row.step)
+        return past
       }
     }
     let words = forms.map(Words.facts) ?? .notice(["Nothing has happened yet."])
@@ -189,10 +189,7 @@ struct StoryLines {
       return forms(step).first(where: plain.contains) ?? step.caption
     }
     let withLastReason = bare.dropLast() + others.suffix(1).flatMap { forms($0).prefix(1) }
-    let joined = [Array(withLastReason), bare].map { parts in
-      parts.dropFirst().reduce(parts[0]) { $0.followed(by: $1) }
-    }
-    return joined + own
+    return [Array(withLastReason), bare].compactMap(Statement.init(joining:)) + own
   }
 
   private func present(_ canvas: inout Canvas) -> Line {

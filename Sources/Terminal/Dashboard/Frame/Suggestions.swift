@@ -11,21 +11,23 @@ import Session
 extension AppState {
   var hint: Statement? {
     if isBooting || setup != nil { return nil }
-    if let step = guide?.text { return Statement(step) }
-    if let advice = snapshot.health.staleCacheAdvice { return Statement(advice) }
+    if let step = guide?.text { return Statement(unchecked: step) }
+    if let advice = snapshot.health.staleCacheAdvice { return Statement(unchecked: advice) }
     let health = snapshot.health
     if health.troubles.outstanding.first == .controlPlane(.noCluster),
       let master = observation.nodes.first
     {
-      return Statement(":ssh \(master.name) to install the packages, or :lesson L23 to see how")
+      return Statement(
+        unchecked: ":ssh \(master.name) to install the packages, or :lesson L23 to see how")
     }
     if health.troubles.outstanding.contains(.controlPlane(.noPodNetwork)),
       !timeline.world.objects(.daemonSet).contains(where: { $0.key.name != "kube-proxy" })
     {
-      return Statement("apply the network add-on that kubeadm init named")
+      return Statement(unchecked: "apply the network add-on that kubeadm init named")
     }
     guard !hasActed else { return nil }
-    return Statement(health.isWell ? idea : "press C to see what is wrong, and what repairs it")
+    return Statement(
+      unchecked: health.isWell ? idea : "press C to see what is wrong, and what repairs it")
   }
 
   private var hasActed: Bool {

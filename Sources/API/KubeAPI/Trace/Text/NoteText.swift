@@ -29,16 +29,6 @@ extension Note {
     }
   }
 
-  /// The desired and current state that a decision compared.
-  public var comparison: (desired: String, current: String)? {
-    switch reason {
-    case .controller(_, let action): action.comparison
-    case .nodeChosen, .unschedulable, .preempting: ("scheduled", "no node")
-    case .orphanedPodKilled: ("deleted", "running")
-    default: nil
-    }
-  }
-
   /// A write's summary and user.
   public var write: (action: String, user: String)? { writer.map { (summary, $0) } }
 
@@ -48,7 +38,8 @@ extension Note {
   private var text: String {
     switch reason {
     case .write(let action, _): action.text(object: objectText, subresource: subresource)
-    case .controller(_, let action): action.text(about: subject)
+    case .controller(_, let decision):
+      DecisionWording(about: subject).words(for: decision).logLine(about: subject)
     case .member(_, let event): event.text
     case .process(_, _, let event): event.text
     case .machineAdded(let host, let isMaster):

@@ -11,9 +11,4 @@ package enum Wording {
     #endif
     return text
   }
-
-  /// `1 pod`, `3 pods`.
-  package static func count(_ number: Int, _ noun: String) -> String {
-    number == 1 ? "1 \(noun)" : "\(number) \(noun)s"
-  }
 }

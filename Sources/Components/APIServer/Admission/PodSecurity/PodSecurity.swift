@@ -1,3 +1,4 @@
+import Basics
 import KubeAPI
 
 /// A level of the Pod Security Standards, as of one Kubernetes version.
@@ -107,7 +108,7 @@ struct PodSecurity: ValidatingPlugin {
     )
     for (reasons, pod, others) in groups {
       warnings.append(
-        pod + (others == 0 ? "" : " (and \(Wording.count(others, "other pod")))") + ": " + reasons)
+        pod + (others == 0 ? "" : " (and \(counted(others, "other pod")))") + ": " + reasons)
     }
     return nil
   }

@@ -88,11 +88,7 @@ extension RecordReading {
 
   /// A component's start has a record of its own, and its end has only the kubelet's.
   var stopsStaticPod: Bool {
-    guard case .controller(_, .other(let decision)) = note.reason else { return false }
-    return switch decision.base as? StaticPodDecision {
-    case .stopped?, .replaced?: true
-    default: false
-    }
+    note.decision == .stopsStaticPod || note.decision == .replacesStaticPod
   }
 
   func draft(skipping master: String, after failures: Int) -> Draft {

@@ -48,7 +48,7 @@ enum Housekeeping {
     guard let change = note.circumstances?.change else { return .unrecorded }
     let author = ActionText.author(of: note)
     if author == .apiServer || subject.key.namespace.hasPrefix("kube-") { return .system }
-    switch note.circumstances?.motive?.decision?.telling {
+    switch note.circumstances?.decision?.telling {
     case .housekeeping?: return .bookkeeping
     case .atOnce?: return .sequel
     case .atWrite?, .atStatusWrite?, .afterWrite?, nil: break

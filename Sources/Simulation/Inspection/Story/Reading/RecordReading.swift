@@ -76,11 +76,14 @@ struct RecordReading {
   let election: Election?
 
   var note: Note { entry.record.note }
-  var motive: Motive? { note.circumstances?.motive }
+  var circumstances: Circumstances? { note.circumstances }
   var objects: RecordedObjects { RecordedObjects(note.circumstances, in: world) }
   /// What the record's component has compared.
-  var compared: Basis.Comparison? { (note.basis ?? motive?.basis)?.comparison }
-  var lacked: Circumstances.Dependency? { note.circumstances?.lacked }
+  var compared: Basis.Comparison? {
+    if let decision = note.decision ?? circumstances?.decision { return decision.comparison }
+    return (note.basis ?? circumstances?.basis)?.comparison
+  }
+  var lacked: Circumstances.Dependency? { circumstances?.lacked }
   var process: Process? { entry.record.process.map { world.processes[$0] } }
   var host: String { process.map { world.hosts[$0.host].name } ?? "" }
 
@@ -174,7 +177,8 @@ struct RecordReading {
   private func step(from draft: Draft) -> Step {
     let isWrite = note.kind == .write
     var role = client == nil ? ActionText.author(of: note) ?? process?.role : nil
-    let controller = note.controller ?? (isWrite ? motive?.controller : nil) ?? draft.controller
+    let controller =
+      note.controller ?? (isWrite ? circumstances?.controller : nil) ?? draft.controller
     var actor =
       client?.actor ?? controller.map(Actor.init(controller:)) ?? role.map(Actor.init) ?? .machine
     if note.isSupervisors {
@@ -192,7 +196,7 @@ struct RecordReading {
     step.claims = draft.claims
     step.revision = entry.revisionWritten
     step.isWrite = isWrite || draft.awaits != nil
-    step.turn = note.circumstances?.turn
+    step.turn = circumstances?.turn
     step.grounds = grounds(of: draft)
     step.because = draft.because
     step.request = client?.request?.id
@@ -209,13 +213,13 @@ struct RecordReading {
     if world.isPlanted(.comparisonReversed), case .count(let count)? = comparison {
       comparison = .count(Basis.Count(count.wanted, count.unit, wanted: count.counted, count.bound))
     }
-    var circumstances = note.circumstances
-    if world.isPlanted(.stepSeesItsOwnWrite), let motive, let change = circumstances?.change {
-      circumstances = Circumstances(motive: Motive(motive.controller, saw: [Sighting(change)]))
+    var circumstances = circumstances
+    let written = circumstances?.change
+    if world.isPlanted(.stepSeesItsOwnWrite), circumstances?.controller != nil, let written {
+      circumstances?.sightings = [Sighting(written)]
     }
     return StepGrounds(
-      draft.decision ?? note, comparing: comparison, circumstances,
-      written: note.circumstances?.change)
+      draft.decision ?? note, comparing: comparison, circumstances, written: written)
   }
 
   /// A step that is like no other but its own repeats.

@@ -205,15 +205,15 @@ struct StepReader: Sendable {
     return step
   }
 
-  /// A write carries its decision's motive. A controller that decides about several objects before it
-  /// writes any sends the last motive with all, so the subject comes first.
+  /// A write carries its decision. A controller that decides about several objects before it writes
+  /// any sends the last decision with all, so the subject comes first.
   private func decision(carriedOutBy write: Note) -> Int? {
     let kind = awaitedKind(of: write)
     let author = ActionText.author(of: write)
-    let motive = write.circumstances?.motive
+    let carried = write.circumstances
     let candidates = uncommitted.indices.filter {
       uncommitted[$0].write == kind && uncommitted[$0].step.role == author
-        && uncommitted[$0].step.grounds?.motive?.controller == motive?.controller
+        && uncommitted[$0].step.grounds?.circumstances?.controller == carried?.controller
     }
     if let own = candidates.first(where: {
       uncommitted[$0].step.grounds?.note.subject == write.subject
@@ -221,9 +221,11 @@ struct StepReader: Sendable {
       return own
     }
     // A volume is written before its claim, and only the claim's write binds it.
+    guard let decision = carried?.decision else { return nil }
     return candidates.first {
       let step = uncommitted[$0].step
-      return motive != nil && step.grounds?.motive === motive && step.kind != .bindsVolume
+      return step.grounds?.note.decision == decision && step.kind != .bindsVolume
+        && step.grounds?.circumstances?.reconciled === carried?.reconciled
     }
   }
 

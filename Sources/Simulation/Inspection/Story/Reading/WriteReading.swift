@@ -11,17 +11,17 @@ extension RecordReading {
     let own = client == nil || client?.actor.isOutside == true ? drafts(ofComponents: write) : []
     guard own.isEmpty else { return .steps(own) }
     guard Housekeeping.of(write: note, by: client) == nil else { return .housekeeping }
-    if let decision = motive?.decision, decision.telling == .afterWrite {
+    if let decision = circumstances?.decision, decision.telling == .afterWrite {
       return .step(draft(carryingOut: decision))
     }
     return .step(draft(byDiffOf: write))
   }
 
-  var sights: [Sight] { motive?.sightings.compactMap(Sight.init) ?? [] }
+  var sights: [Sight] { circumstances?.sightings.compactMap(Sight.init) ?? [] }
 
   /// What the write did. Where that is not recorded, etcd has it until the next compaction.
   var change: ObjectChange? {
-    if let recorded = note.circumstances?.change, !world.isPlanted(.stepsReadThePresent) {
+    if let recorded = circumstances?.change, !world.isPlanted(.stepsReadThePresent) {
       return recorded
     }
     guard let subject = note.subject else { return nil }
@@ -69,12 +69,13 @@ extension RecordReading {
   // MARK: Workloads
 
   private func draftOfOrphaning() -> Draft? {
-    guard motive?.controller == "garbage-collector-controller", let change, let after = change.after
+    guard circumstances?.controller == "garbage-collector-controller", let change,
+      let after = change.after
     else { return nil }
     let kept = after.metadata.ownerReferences.map(\.uid)
     let former = change.before?.metadata.ownerReferences.first { !kept.contains($0.uid) }
     // Otherwise it drops a reference to an owner that is gone.
-    guard let former, motive?.decision != .dropsMissingOwners else { return nil }
+    guard let former, circumstances?.decision != .dropsMissingOwners else { return nil }
     let reason = "\(former.kind) \(former.name) is being deleted (Orphan)"
     return Draft(saying: Phrase("orphan", slot: Phrase.Slot()), because: Clause(reason))
   }
@@ -92,17 +93,18 @@ extension RecordReading {
   }
 
   private func draftOfScaling() -> Draft? {
-    guard case .scaled(_, let from, let to, let rule)? = motive?.decision, let set = note.subject
+    guard let decision = circumstances?.decision, let set = note.subject,
+      case .scalesReplicaSet(_, let from, let to, let rule) = decision
     else { return nil }
     let name = objects.target(set).workload ?? set.key.name
     let deployment = ObjectReference(
       .deployment, ObjectKey(namespace: set.key.namespace, name: name))
-    let version = (note.circumstances?.change?.after?.rolloutRevision).flatMap { $0 > 0 ? $0 : nil }
+    let version = (circumstances?.change?.after?.rolloutRevision).flatMap { $0 > 0 ? $0 : nil }
     var draft = Draft(
       .scalesReplicaSet(Step.Scaling(from: from, to: to, rule: rule, version: version)),
-      about: [Step.Target(deployment)], because: Clause(rule))
+      about: [Step.Target(deployment)], because: words(for: decision).because)
     if case .maxSurge(let limit, let current) = rule, current + to - from < limit,
-      motive?.reconciled?.deployment?.spec.replicas.map(Int.init) == to
+      circumstances?.reconciled?.deployment?.spec.replicas.map(Int.init) == to
     {
       draft.because = Clause("it wants \(counted(to, "replica"))")
     }
@@ -111,14 +113,15 @@ extension RecordReading {
   }
 
   private func draft(created pod: ObjectReference) -> Draft {
-    var because = compared.flatMap { Clause($0, version: objects.version(ofPod: pod)) }
-    if let set: DaemonSet = motive?.reconciled?.view(), !set.template.spec.nodeSelector.isEmpty,
+    var because = circumstances?.decision.flatMap { words(for: $0).because }
+    if let set: DaemonSet = circumstances?.reconciled?.view(),
+      !set.template.spec.nodeSelector.isEmpty,
       set.template.spec.affinity?.nodeAffinity == nil
     {
       let labels = set.template.spec.nodeSelector.text
       because = Clause("it wants one on each node with \(labels) that accepts it")
     }
-    because = because?.keeping(motive?.namesRead(of: .persistentVolumeClaim) ?? [])
+    because = because?.keeping(circumstances?.namesRead(of: .persistentVolumeClaim) ?? [])
     return Draft(.createsPod, comparing: compared, because: because, claims: [.exists(pod)])
   }
 

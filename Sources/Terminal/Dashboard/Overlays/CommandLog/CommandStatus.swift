@@ -45,7 +45,7 @@ struct CommandStatus {
       default: false
       }
     }
-    return trouble?.assertion.text
+    return trouble?.statement.text
   }
 
   /// A row for each waiting command, and one for the queued lines. The newest come last.

@@ -18,8 +18,8 @@ struct FirstAnswer {
     let troubles = diagnosis.troubles
     guard troubles.count > 1 || troubles.first?.isWorkInProgress == true else { return [] }
     let rows = troubles.map { trouble in
-      var row = line("- " + trouble.assertion.text, .text)
-      row.claims = trouble.assertion.statement.claims
+      var row = line("- " + trouble.statement.text, .text)
+      row.claims = trouble.statement.claims
       return row
     }
     return [SheetLine(""), line("The whole list:", .dim)] + rows

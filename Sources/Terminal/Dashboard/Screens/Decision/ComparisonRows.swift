@@ -254,6 +254,7 @@ extension Basis.Count.Unit {
     let noun =
       switch self {
       case .pods, .expectedPods, .routedPods: "pod"
+      case .updatedPods: "up-to-date pod"
       case .availablePods: "available pod"
       case .healthyPods: "healthy pod"
       case .completions: "completion"

@@ -49,7 +49,7 @@ struct DecisionView {
     let outcome = outcome.wrapped(columns: columns, mostRows: isRoomy ? 2 : 1, picture)
     let reservesQueue = isRoomy && decision.queued?.isEmpty == false
     var spare = rows - outcome.count - (reservesQueue ? 1 : 0)
-    func take(_ facts: [OpenedDecision.Fact], keeping reserved: Int = 0) -> [Box] {
+    func take(_ facts: [Fact], keeping reserved: Int = 0) -> [Box] {
       var taken: [Box] = []
       let shown = facts.prefix(max(min(spare - reserved, Self.mostFacts), 0))
       for (index, fact) in shown.enumerated() {
@@ -112,7 +112,7 @@ struct DecisionLine {
     self.init(verb, words.map { [Span($0, style)] })
   }
 
-  init(_ fact: OpenedDecision.Fact, _ picture: PictureContext) {
+  init(_ fact: Fact, _ picture: PictureContext) {
     self.init(fact.verb, words: [picture.plain(fact.text)], picture.colour(.text))
   }
 

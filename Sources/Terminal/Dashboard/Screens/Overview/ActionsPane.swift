@@ -13,7 +13,7 @@ struct ActionsPane {
   init(rows: [ActionLog.Row], width: Int, visible: Range<Int>) {
     self.rows = rows
     self.width = width
-    let pairs = rows[visible.clamped(to: rows.indices)].compactMap(\.step.desiredAndCurrent)
+    let pairs = rows[visible.clamped(to: rows.indices)].compactMap(\.step.cells)
     let desired = pairs.reduce(7) { max($0, $1.desired.count) }
     let current = pairs.reduce(7) { max($0, $1.current.count) }
     comparison = pairs.isEmpty ? nil : (min(desired, 20), min(current, 13))
@@ -43,7 +43,7 @@ struct ActionsPane {
     if column == 0 { return .text(time(row), theme[.dim]) }
     if hasColumns, column < (comparison == nil ? 2 : 4) {
       if column == 1 { return .text(step.actor.name, theme[.accent2]) }
-      let pair = step.desiredAndCurrent
+      let pair = step.cells
       return .text((column == 2 ? pair?.desired : pair?.current) ?? "")
     }
     let actor = hasColumns ? "" : step.actor.name + ": "
@@ -68,5 +68,33 @@ struct ActionsPane {
   /// Removes the default namespace and the prefix of built-in taints.
   static func shortened(_ text: String) -> String {
     text.replacing(" default/", with: " ").replacing(" node.kubernetes.io/", with: " ")
+  }
+}
+
+extension Step {
+  /// Its comparison as the cells DESIRED and CURRENT; nil unless that has just two sides.
+  fileprivate var cells: (desired: String, current: String)? {
+    guard workloads.count <= 1 else { return nil }
+    switch (grounds?.comparison, kind) {
+    case (.count(let count)?, _) where count.unit != .failures:
+      return (count.bound.sign + String(count.wanted), String(count.counted))
+    case (.scaling(let scaling)?, _):
+      return scaling.reading.map { (String($0.neededPods), String(scaling.current)) }
+    case (.time(let wait)?, .marksNotReady):
+      return ("heartbeat within \(wait.limit.brief)", "none for \(wait.elapsed.wholeSeconds)s")
+    case (.template?, _): return ("1 replica set", "0")
+    case (_, .picksNode), (_, .findsNoNode), (_, .preempts): return ("scheduled", "no node")
+    default: return nil
+    }
+  }
+}
+
+extension Basis.Count.Bound {
+  fileprivate var sign: String {
+    switch self {
+    case .exactly: ""
+    case .atLeast: "at least "
+    case .atMost: "at most "
+    }
   }
 }

@@ -83,7 +83,7 @@ struct NodeNotes {
     guard node.isPowered, !isCutOff, !context.isPuzzling, let fault = unseenFault else {
       return nil
     }
-    let effect = fault.label
+    let effect = fault.wording.label
     guard case .process(_, let name) = fault.target else { return picture.note([effect], .error) }
     return picture.note(["\(name): \(effect)", effect], .error)
   }

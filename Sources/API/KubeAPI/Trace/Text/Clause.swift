@@ -1,16 +1,15 @@
 import Basics
-import KubeAPI
 
 /// Why an actor acts, in words that could follow "because". It is made from recorded values.
 package struct Clause: Sendable, Equatable {
   /// How many pods a controller wants and has.
-  struct Tally: Sendable, Equatable {
+  package struct Tally: Sendable, Equatable {
     let desired: Int
     let current: Int
     /// Which template of its Deployment a ReplicaSet has, if there have been several.
-    let version: Int?
+    package let version: Int?
     /// Whether it stands for several workloads, of which it has the first one's figures.
-    var isSum: Bool = false
+    package var isSum: Bool = false
     /// Whether they all differ from their wish by as much.
     var isEven: Bool = true
 
@@ -29,39 +28,32 @@ package struct Clause: Sendable, Equatable {
   private let one: String?
   /// Nil if it cannot be said of several objects.
   private let several: String?
-  private(set) var tally: Tally?
+  package private(set) var tally: Tally?
 
   package init(_ text: String) { self.init(one: text, several: text) }
 
-  init(one: String?, several: String?) {
+  package init(one: String?, several: String?) {
     self.one = one
     self.several = several
   }
 
   /// `it is ready`, `they are ready`.
-  init(state: String) { self.init(one: "it is " + state, several: "they are " + state) }
+  package init(state: String) { self.init(one: "it is " + state, several: "they are " + state) }
 
   init(_ tally: Tally) {
     self.init(tally.text)
     self.tally = tally
   }
 
-  /// The same, for a StatefulSet's pod whose claims exist already.
-  func keeping(_ claims: [String]) -> Clause {
-    guard !claims.isEmpty else { return self }
-    let noun = claims.count == 1 ? "claim" : "claims"
-    return adding("The pod gets the existing \(noun) \(claims.listed)")
-  }
-
   /// The same, with a sentence about a single object after it.
-  func adding(_ sentence: String) -> Clause {
+  package func adding(_ sentence: String) -> Clause {
     Clause(one: one.map { "\($0). \(sentence)" }, several: several)
   }
 
-  func text(isPlural: Bool) -> String? { isPlural ? several : one }
+  package func text(isPlural: Bool) -> String? { isPlural ? several : one }
 
   /// What is true of two like steps.
-  func merged(with other: Clause, addsWorkload: Bool) -> Clause? {
+  package func merged(with other: Clause, addsWorkload: Bool) -> Clause? {
     guard let tally, let later = other.tally else {
       if self == other { return self }
       return several != nil && several == other.several ? Clause(one: nil, several: several) : nil
@@ -79,7 +71,7 @@ package struct Clause: Sendable, Equatable {
 // What a comparison says.
 extension Clause {
   /// Nil for a comparison that takes a table.
-  init?(_ comparison: Basis.Comparison, version: Int? = nil) {
+  package init?(_ comparison: Basis.Comparison, version: Int? = nil) {
     switch comparison {
     case .count(let count): self.init(count, version: version)
     case .time(let patience): self.init(patience.clause)
@@ -95,6 +87,7 @@ extension Clause {
     switch count.unit {
     case .pods where count.bound == .exactly:
       self.init(Tally(desired: count.wanted, current: found, version: version))
+    case .updatedPods: self.init("it wants \(count.wanted) up to date, and counts \(found)")
     case .pods, .availablePods, .completions, .replicas, .runningContainers, .routedPods: return nil
     case .expectedPods: self.init("a disruption budget expects no pods, so none may go")
     case .healthyPods where found > count.wanted: return nil
@@ -125,10 +118,15 @@ extension Basis.Selection {
 extension Basis.Scaling {
   /// The figure that has set the direction.
   fileprivate var clause: String {
-    guard let reading else { return "its range is \(minimum) to \(maximum)" }
-    if let window, window.pods >= current, reading.neededPods <= current {
+    if let reading, let window, window.pods >= current, reading.neededPods <= current {
       return "an earlier recommendation was higher"
     }
+    return evidence
+  }
+
+  /// `cpu 351%, target 50%`
+  var evidence: String {
+    guard let reading else { return "its range is \(minimum) to \(maximum)" }
     return "\(reading.resource) \(reading.usage.text), target \(reading.target.text)"
   }
 }
@@ -148,49 +146,6 @@ extension Basis.Patience {
     case .restartBackoff: "it backs off for \(limit.brief) (CrashLoopBackOff)"
     case .progress: "it has made no progress for \(limit.humanDuration). Nothing is rolled back"
     case .timeToLive: "it finished \(elapsed.humanDuration) ago (ttlSecondsAfterFinished)"
-    }
-  }
-}
-
-// What a record's own values say.
-extension Clause {
-  init?(_ rule: Note.ScalingRule) {
-    switch rule {
-    case .maxSurge(let limit, _): self.init("maxSurge allows \(counted(limit, "replica")) in all")
-    case .minAvailable(let minimum, let available):
-      self.init("of \(counted(available, "available pod")), \(minimum) must stay")
-    case .unavailable: self.init("some of its replicas are not available")
-    case .recreate: self.init("the strategy is Recreate")
-    case .rolloutComplete: self.init("the new one is complete")
-    case .replicas, .proportional: return nil
-    }
-  }
-
-  init(_ choice: Note.NodeChoice) {
-    guard !choice.wasNominated else {
-      self.init(one: "the pod was nominated for that node", several: nil)
-      return
-    }
-    let fit = choice.feasible == 1 ? "fits" : "fit"
-    let nodes = counted(choice.total, "node")
-    let share =
-      choice.evaluated < choice.total && choice.feasible > 1
-      ? "at least \(choice.feasible)" : "\(choice.feasible)"
-    self.init(one: "\(share) of \(nodes) \(fit)", several: nil)
-  }
-
-  /// Nil for several Services, and for one that has no rules any more.
-  init?(_ changes: [Note.RouteChange]) {
-    guard let change = changes.only, let pods = change.pods else { return nil }
-    func some(_ pods: [ObjectKey]) -> String { pods.count == 1 ? "one has" : "\(pods.count) have" }
-    let joined = "\(some(change.added)) joined the Service"
-    switch (change.added.count, change.removed.count) {
-    case _ where pods == 0: self.init("the Service has no endpoint to use")
-    // A kube-proxy that starts finds all of them new.
-    case (pods, 0): self.init("the Service has \(counted(pods, "endpoint")) to use")
-    case (_, 0): self.init(joined)
-    case (0, _): self.init("\(some(change.removed)) left the Service")
-    default: self.init("\(joined), and \(some(change.removed)) left")
     }
   }
 }

@@ -1,12 +1,4 @@
 import Basics
-import KubeAPI
-
-/// How a reconcile ends.
-public enum ReconcileOutcome: Sendable, Equatable {
-  /// Nothing is left to do, once the calls that it has made have succeeded.
-  case done
-  case waiting(WaitReason)
-}
 
 /// Why a controller has stopped short of what an object's spec asks for.
 public indirect enum WaitReason: Sendable, Equatable {

@@ -90,6 +90,8 @@ extension Basis {
       case failures, successes, votes, allowedEvictions
       /// The pods that a budget's workloads should have.
       case expectedPods
+      /// The pods with the newest template.
+      case updatedPods
       /// The pods that a ReplicaSet asks for.
       case replicas
       /// The pods that a node's rules send a Service's requests to.

@@ -41,45 +41,40 @@ public struct Sighting: Sendable {
   }
 }
 
-/// What a component had in hand when it acted. It goes into the record of the decision, and travels
-/// with the request into the record of the write. No behaviour depends on it.
-public final class Motive: Sendable {
-  public let controller: String
+/// All that it takes to tell a record later, whatever has become of its objects by then. No behaviour
+/// depends on it.
+///
+/// A component notes what it had in hand, and sends that with its request. The API server adds what
+/// the write did, and the engine the rest.
+public struct Circumstances: Sendable {
+  /// Nil unless a controller or a kubelet has acted.
+  public var controller: String?
   /// The object that was being reconciled, as the cache had it. Only a small cluster keeps it.
-  public let reconciled: APIObject?
+  public var reconciled: APIObject?
   /// The changes that queued the work, oldest first, without the controller's own writes.
-  public let sightings: [Sighting]
+  public var sightings: [Sighting] = []
   /// Nil for a write that no decision accounts for, such as a status.
-  public let decision: Note.ControllerAction?
-  public let basis: Basis?
+  public var decision: ControllerDecision?
+  public var basis: Basis?
 
-  public init(
-    _ controller: String, reconciling reconciled: APIObject? = nil, saw sightings: [Sighting] = [],
-    decision: Note.ControllerAction? = nil, basis: Basis? = nil
-  ) {
+  /// What a write did. A large cluster leaves it to etcd's history.
+  public var change: ObjectChange?
+  /// The objects that the record mentions, and their owners, as etcd held them. Nil in a large cluster.
+  public var objects: [APIObject]?
+  /// When the turn began in which the record was made; nil without turns.
+  public var turn: Tick?
+  /// Whether a command of the user's was still waiting for an answer.
+  public var isCommandUnderWay: Bool = false
+  /// Only for the record of an etcd member.
+  public var etcd: EtcdState?
+  /// For the failure of a component that was running: what it needs, and did not have.
+  public var lacked: Dependency?
+
+  public init(of controller: String? = nil, saw sightings: [Sighting] = [], basis: Basis? = nil) {
     self.controller = controller
-    self.reconciled = reconciled
     self.sightings = sightings
-    self.decision = decision
     self.basis = basis
   }
-}
-
-/// All that it takes to tell a record later, whatever has become of its objects by then.
-public final class Circumstances: Sendable {
-  public let motive: Motive?
-  /// What a write did. A large cluster leaves it to etcd's history.
-  public let change: ObjectChange?
-  /// The objects that the record mentions, and their owners, as etcd held them. Nil in a large cluster.
-  public let objects: [APIObject]?
-  /// When the turn began in which the record was made; nil without turns.
-  public let turn: Tick?
-  /// Whether a command of the user's was still waiting for an answer.
-  public let isCommandUnderWay: Bool
-  /// Only for the record of an etcd member.
-  public let etcd: EtcdState?
-  /// For the failure of a component that was running: what it needs, and did not have.
-  public let lacked: Dependency?
 
   public enum Dependency: Sendable {
     /// The one API server that its kubeconfig names.
@@ -108,19 +103,5 @@ public final class Circumstances: Sendable {
       self.uptime = uptime
       self.entriesBehind = entriesBehind
     }
-  }
-
-  public init(
-    motive: Motive? = nil, change: ObjectChange? = nil, objects: [APIObject]? = nil,
-    turn: Tick? = nil, isCommandUnderWay: Bool = false, etcd: EtcdState? = nil,
-    lacked: Dependency? = nil
-  ) {
-    self.motive = motive
-    self.change = change
-    self.objects = objects
-    self.turn = turn
-    self.isCommandUnderWay = isCommandUnderWay
-    self.etcd = etcd
-    self.lacked = lacked
   }
 }

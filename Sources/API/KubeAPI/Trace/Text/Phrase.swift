@@ -13,14 +13,14 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
 
   package init(stringLiteral base: String) { self.base = base }
 
-  var thirdPerson: String {
+  package var thirdPerson: String {
     if base == "be" { return "is" }
     if base == "have" { return "has" }
     if endsInConsonantAndY { return base.dropLast() + "ies" }
     return base + (Self.takesEs(base[...]) ? "es" : "s")
   }
 
-  var past: String {
+  package var past: String {
     if let irregular = Self.irregularPasts.first(where: { $0.key == base }) {
       return irregular.value
     }
@@ -40,13 +40,13 @@ package struct Verb: Sendable, Equatable, ExpressibleByStringLiteral {
 /// What somebody does and why, without its subject and its tense.
 package struct Phrase: Sendable, Equatable {
   /// The place of a step's objects, which are known only once like steps have been merged.
-  struct Slot: Sendable, Equatable {
+  package struct Slot: Sendable, Equatable {
     let before: String
     /// Nil for the name of their kind.
-    let noun: String?
+    package let noun: String?
     let after: String
 
-    init(_ before: String = "", noun: String? = nil, after: String = "") {
+    package init(_ before: String = "", noun: String? = nil, after: String = "") {
       self.before = before
       self.noun = noun
       self.after = after
@@ -60,7 +60,7 @@ package struct Phrase: Sendable, Equatable {
   package var reason: String?
   /// The component's own message, which the list of actions has, and the three lines do not.
   package var detail: String?
-  private(set) var slot: Slot?
+  package private(set) var slot: Slot?
 
   package init(
     _ verb: Verb, _ object: String, because reason: String? = nil, detail: String? = nil
@@ -71,14 +71,14 @@ package struct Phrase: Sendable, Equatable {
     self.detail = detail
   }
 
-  init(_ verb: Verb, slot: Slot) {
+  package init(_ verb: Verb, slot: Slot) {
     self.init(verb, slot.before + (slot.noun ?? "objects") + slot.after)
     self.slot = slot
   }
 
-  func filled(with names: TargetNames) -> Phrase {
+  /// The same, with these objects in its slot.
+  package func about(_ objects: String) -> Phrase {
     guard let slot else { return self }
-    let objects = slot.noun.map(names.called) ?? names.kindsAndNames
     return Phrase(verb, slot.before + objects + slot.after, because: reason, detail: detail)
   }
 }
