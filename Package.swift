@@ -274,6 +274,7 @@ let package: Package = Package(
         "KubeProxy", "KubeRegistry", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections",
         "Raft", "SimulationKernel",
       ]),
+    module("Simulation/Story", ["Basics", "Branching", "Engine", "Inspection", "KubeAPI"]),
     module(
       "Simulation/Explain",
       [
@@ -305,7 +306,7 @@ let package: Package = Package(
       "Teaching/Lessons",
       [
         "Basics", "Branching", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "MVCC",
-        "Manifests", "Platform", "Scenarios",
+        "Manifests", "Platform", "Scenarios", "Story",
       ]),
     module(
       "Analysis/Troubleshooting",
@@ -338,10 +339,14 @@ let package: Package = Package(
       name: "Themes", dependencies: ["Manifests", "TerminalCore"], path: "themes",
       resources: [.embedInCode("data")], swiftSettings: settings(of: "Themes")),
     module(
+      "Terminal/Screens",
+      ["Basics", "Explain", "Inspection", "KubeAPI", "Lessons", "Story", "TerminalCore", "Widgets"]),
+    module(
       "Terminal/Dashboard",
       [
         "Basics", "Branching", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI",
-        "Lessons", "Manifests", "PersistentCollections", "Session", "TerminalCore", "Themes",
+        "Lessons", "Manifests", "PersistentCollections", "Screens", "Session", "TerminalCore",
+        "Themes",
         "Troubleshooting", "WhatIf", "Widgets",
       ]),
 

@@ -2,14 +2,13 @@ import Basics
 import Branching
 import Engine
 import FileAccess
+import Inspection
 import KubeAPI
 import Kubectl
 import Lessons
 import Manifests
 import Scenarios
-
-/// A length of virtual time. The alias avoids a clash with the standard library's `Span`.
-typealias TimeSpan = Basics.Span
+import Story
 
 /// One interactive run of a cluster: its timeline, how time passes, and the running commands.
 ///

@@ -69,3 +69,6 @@ public struct Span: Hashable, Comparable, Sendable {
   /// Seconds, for display.
   public var seconds: Double { Double(microseconds) / 1e6 }
 }
+
+/// For code in which `Span` is a piece of styled text.
+package typealias TimeSpan = Span

@@ -103,7 +103,7 @@ struct ViewFigures {
     return bytes
   }
 
-  private static func draw(_ loop: inout DashboardLoop) -> MainScreen.Frame {
+  private static func draw(_ loop: inout DashboardLoop) -> ScreenFrame {
     loop.draw(width: size.width, height: size.height)
   }
 
@@ -166,7 +166,7 @@ private final class TerminalMeter {
   }
 
   /// Writes a frame, and returns the bytes sent and the time taken.
-  func present(_ frame: MainScreen.Frame) -> (bytes: Int, microseconds: Double) {
+  func present(_ frame: ScreenFrame) -> (bytes: Int, microseconds: Double) {
     let stopwatch = Stopwatch()
     terminal.present(frame.buffer, cursor: frame.cursor)
     let took = stopwatch.wallSeconds * 1e6

@@ -1,6 +1,7 @@
 import Basics
 import Inspection
 import KubeAPI
+import Story
 
 // What somebody who reads only a comparison's figures would expect. No component's code is asked.
 extension Basis.Comparison {

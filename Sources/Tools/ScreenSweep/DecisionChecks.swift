@@ -3,6 +3,8 @@ import Dashboard
 import Engine
 import Inspection
 import KubeAPI
+import Screens
+import Story
 
 /// Checks an opened decision: that its figures are drawn, and that they are those of the store.
 ///
@@ -11,7 +13,7 @@ import KubeAPI
 struct DecisionChecks {
   let world: World
 
-  func problems(of step: Step, in frame: MainScreen.Frame) -> [(Sweep.Falsehood.Kind, String)] {
+  func problems(of step: Step, in frame: ScreenFrame) -> [(Sweep.Falsehood.Kind, String)] {
     let closed = step.parts.filter { world.decision(of: $0)?.isEmpty == true }
     var found = closed.map { (Sweep.Falsehood.Kind.emptyDecision, "\"\($0.caption.text)\"") }
     guard let (decision, place) = frame.decision else { return found }

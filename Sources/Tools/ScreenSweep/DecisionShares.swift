@@ -1,6 +1,7 @@
 import Engine
 import Inspection
 import KubeAPI
+import Story
 
 /// How many of the stories' decisions were about each kind of workload.
 package struct DecisionShares: Sendable {

@@ -3,7 +3,9 @@ import Dashboard
 import Engine
 import Inspection
 import KubeAPI
+import Screens
 import Session
+import Story
 import TerminalCore
 
 /// Steps through a story on the dashboard, and checks that the frame stands still and shows what the user changed.
@@ -75,7 +77,7 @@ package struct FrameChecks {
 
   /// The selector, label, request or image that the user's step has changed must be in the picture.
   private static func omissions(
-    of step: Step, in frame: MainScreen.Frame, _ outline: FrameOutline, _ world: World
+    of step: Step, in frame: ScreenFrame, _ outline: FrameOutline, _ world: World
   ) -> [String] {
     // Another action of the same instant may have made a new subject already.
     let isLatest = world.recordedInputs.last.map { $0.record <= step.id } ?? true

@@ -4,6 +4,7 @@ import Inspection
 import KubeAPI
 import Manifests
 import Scenarios
+import Story
 
 /// Answers a drafted question from its words, as a student with a stopwatch would. It uses neither the
 /// draft's code nor the lesson's measures.
@@ -90,7 +91,7 @@ struct QuestionTrial {
   }
 
   private var reactions: [Step] {
-    var story = Story(after: TraceID(start.trace.total))
+    var story = Storyteller(after: TraceID(start.trace.total))
     return (story.read(end, inputs: []) + story.finish()).map(\.step)
       .filter { $0.actor != .user && !$0.actor.isCommand }
   }

@@ -4,6 +4,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Story
 
 /// Plays a story, and checks its steps against the trace, the store and the inputs.
 package struct RecordChecks: Sendable {
@@ -17,7 +18,7 @@ package struct RecordChecks: Sendable {
   }
 
   package private(set) var failures: [(check: Check, text: String)] = []
-  package private(set) var entries: [Story.Entry] = []
+  package private(set) var entries: [Storyteller.Entry] = []
   /// What each step says, opened too, as it was read live.
   package private(set) var words: [String] = []
   package private(set) var shares: DecisionShares = DecisionShares()
@@ -36,7 +37,7 @@ package struct RecordChecks: Sendable {
     start = generated.replay
     end = start
     let deadline = generated.timeline.now + Self.length
-    var story = Story(after: TraceID(start.world.trace.total))
+    var story = Storyteller(after: TraceID(start.world.trace.total))
     var isOver = false
     while !isOver {
       isOver = !end.skipToRecord(through: deadline, atMost: 1_000)
@@ -56,7 +57,7 @@ package struct RecordChecks: Sendable {
 
   private mutating func fail(_ check: Check, _ text: String) { failures.append((check, text)) }
 
-  private static func words(of entry: Story.Entry, in world: World) -> String {
+  private static func words(of entry: Storyteller.Entry, in world: World) -> String {
     var lines = [entry.step.caption.text]
     if let decision = world.decision(of: entry.step) {
       lines += decision.saw.first.map { ["saw " + $0] } ?? []
@@ -149,7 +150,7 @@ package struct RecordChecks: Sendable {
   private mutating func checkLateReading() {
     let awaited = entries.flatMap(\.members).filter { $0.isWrite && $0.record < $0.id }
     for step in awaited.suffix(Self.mostLateReaders) {
-      var story = Story(after: step.record)
+      var story = Storyteller(after: step.record)
       let late = (story.read(end) + story.finish()).flatMap(\.members).first { $0.id == step.id }
       guard late?.kind != step.kind || late?.grounds != step.grounds else { continue }
       fail(.madeOnce, "\(step.caption.text), and read late: \(late?.caption.text ?? "nothing")")
@@ -166,7 +167,7 @@ package struct RecordChecks: Sendable {
     let last = end.now - .seconds(20)
     let live = zip(entries, words).filter { $0.0.step.at < last }.map(\.1)
     for (name, timeline) in [("after a resume", resumed), ("after a compaction", compacted)] {
-      var story = Story(after: TraceID(start.world.trace.total))
+      var story = Storyteller(after: TraceID(start.world.trace.total))
       let later = (story.read(timeline) + story.finish()).filter { $0.step.at < last }
         .map { Self.words(of: $0, in: timeline.world) }
       guard later != live else { continue }

@@ -3,6 +3,7 @@ import Dashboard
 import Engine
 import Inspection
 import KubeAPI
+import Story
 
 // Checks that each frame shows one moment, and that the story keeps to its pods.
 extension Sweep {

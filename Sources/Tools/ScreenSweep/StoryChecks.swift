@@ -2,14 +2,16 @@ import Basics
 import Dashboard
 import Explain
 import Inspection
+import Screens
 import Session
+import Story
 import Troubleshooting
 
 // Checks that NEXT, the actions, NOW and Why tell one story.
 extension Sweep {
   // MARK: NEXT
 
-  mutating func checkNext(_ frame: MainScreen.Frame) {
+  mutating func checkNext(_ frame: ScreenFrame) {
     guard let outlook = frame.next?.outlook, let line = frame.line(labelled: "NEXT") else { return }
     switch outlook {
     case .step(let entry, _):
@@ -31,7 +33,7 @@ extension Sweep {
 
   /// Presses `N` on a copy of the dashboard, and compares what it shows with the line.
   private func problem(withAnnouncement line: String) -> String? {
-    let tolerance = Span.milliseconds(1_100)
+    let tolerance = TimeSpan.milliseconds(1_100)
     var other = loop
     other.press("N")
     while other.state.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
@@ -52,7 +54,7 @@ extension Sweep {
   }
 
   /// Reads `The scheduler will pick a node in 4:10 ━━━`.
-  private static func split(announcement line: String) -> (words: String, time: Span) {
+  private static func split(announcement line: String) -> (words: String, time: TimeSpan) {
     let ending = line.firstMatch(of: /\ in\ (?:(\d+):(\d\d)|([\d.]+)s)(?:\ +[━╸─]*)?$/)
     let words = line[..<(ending?.range.lowerBound ?? line.endIndex)].prefix { $0 != "…" }
     guard let ending else { return (String(words.dropLast()), .zero) }
@@ -61,7 +63,7 @@ extension Sweep {
     return (String(words), .milliseconds(Int((minutes * 60 + seconds) * 1000)))
   }
 
-  private static func quietSpan(in line: String) -> Span {
+  private static func quietSpan(in line: String) -> TimeSpan {
     guard let match = line.firstMatch(of: /(\d+) (minute|second)/), let count = Int(match.1) else {
       return .zero
     }
@@ -69,9 +71,9 @@ extension Sweep {
   }
 
   /// Lets a copy run, and reads it with a reader of its own.
-  private func firstStep(within span: Span) -> Step? {
+  private func firstStep(within span: TimeSpan) -> Step? {
     var copy = timeline
-    var story = Story(before: copy)
+    var story = Storyteller(before: copy)
     story.read(copy)
     _ = story.finish()
     let end = copy.now + span
@@ -85,7 +87,7 @@ extension Sweep {
 
   // MARK: The actions
 
-  mutating func checkActions(_ frame: MainScreen.Frame) {
+  mutating func checkActions(_ frame: ScreenFrame) {
     for (index, row) in frame.actions.enumerated() {
       if row.step.kind.needsReason, !row.step.isAttempt, row.reason.isEmpty {
         report(.noReason, "\"\(row.action.text)\"", frame)
@@ -101,7 +103,7 @@ extension Sweep {
   // MARK: NOW and Why
 
   /// - Parameter frame: the overview at the moment when Why was asked.
-  mutating func checkObstacle(_ frame: MainScreen.Frame, against diagnosis: Diagnosis) {
+  mutating func checkObstacle(_ frame: ScreenFrame, against diagnosis: Diagnosis) {
     // In the middle of the turns, NOW leaves out what is only about to be done.
     guard diagnosis.delay == nil, !world.turns.isUnderWay, let now = frame.now else { return }
     let health = loop.state.health
@@ -130,7 +132,7 @@ extension Step.Kind {
   }
 }
 
-extension MainScreen.Frame {
+extension ScreenFrame {
   /// The drawn text after a label in the left margin.
   fileprivate func line(labelled label: String) -> String? {
     let rows = buffer.plainText().split(separator: "\n", omittingEmptySubsequences: false)

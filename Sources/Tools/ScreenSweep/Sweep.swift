@@ -3,6 +3,7 @@ import Branching
 import Dashboard
 import Engine
 import Inspection
+import Screens
 import Session
 import TerminalCore
 
@@ -120,7 +121,7 @@ package struct Sweep {
   var world: World { timeline.world }
 
   mutating func report(
-    _ kind: Falsehood.Kind, _ text: String, _ frame: MainScreen.Frame, of view: View = .overview
+    _ kind: Falsehood.Kind, _ text: String, _ frame: ScreenFrame, of view: View = .overview
   ) {
     guard !falsehoods.contains(where: { $0.text.hasSuffix(text) }) else { return }
     falsehoods.append(
@@ -130,7 +131,7 @@ package struct Sweep {
         screen: frame.buffer.plainText()))
   }
 
-  private mutating func check(_ frame: MainScreen.Frame, of view: View) {
+  private mutating func check(_ frame: ScreenFrame, of view: View) {
     let world = world
     // Every view has the overview's header and footer.
     let known = view == .overview ? [] : overview
@@ -152,7 +153,7 @@ package struct Sweep {
     }
   }
 
-  private mutating func checkThatTroubleIsTold(_ frame: MainScreen.Frame) {
+  private mutating func checkThatTroubleIsTold(_ frame: ScreenFrame) {
     // etcd alone needs no API server.
     if world.spec.masters.isEmpty, world.etcdHealth.hasQuorum { return }
     let isTold = frame.now != nil && !loop.state.health.isWell

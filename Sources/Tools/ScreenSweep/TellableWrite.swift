@@ -1,5 +1,6 @@
 import Inspection
 import KubeAPI
+import Story
 
 /// A write that a story must not leave out, judged by the object before and after it.
 /// It shares no rule with the narrator.

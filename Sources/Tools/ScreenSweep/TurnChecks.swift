@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Story
 
 /// Checks the steps of a cluster that takes turns against the trace and the store, in the order in which
 /// they are told.
@@ -15,8 +16,9 @@ struct TurnChecks {
   private static let longestChain: Int = 64
 
   /// - Parameter entries: what one frame tells.
-  mutating func check(_ entries: [Story.Entry], in world: World) -> [(Sweep.Falsehood.Kind, String)]
-  {
+  mutating func check(_ entries: [Storyteller.Entry], in world: World) -> [(
+    Sweep.Falsehood.Kind, String
+  )] {
     guard world.spec.takesTurns, let caption = entries.first?.step.caption.text else { return [] }
     var found: [(Sweep.Falsehood.Kind, String)] = []
     let members = entries.flatMap(\.members)

@@ -122,7 +122,7 @@ struct RealClientTests {
       try await cluster.inTerminal("kopf run --standalone -n default greeter.py") {
         try await greet("world")
         let actors = try await cluster.timeline { timeline in
-          Story.recentNews(in: timeline).map(\.step.actor).filter(\.isOutside).map(\.name)
+          Storyteller.recentNews(in: timeline).map(\.step.actor).filter(\.isOutside).map(\.name)
         }
         #expect(actors.contains("kopf"), "\(actors)")
         // Power off each master in turn, since one of them serves the operator's watch.

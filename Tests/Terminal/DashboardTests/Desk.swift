@@ -21,7 +21,7 @@ struct Desk {
   var reading: UInt64 = 500
   /// The real time between two frames. With more, a paced scene takes fewer frames.
   var frameMicroseconds: UInt64 = 33_000
-  private(set) var last = MainScreen.Frame(buffer: CellBuffer(width: 0, height: 0))
+  private(set) var last = ScreenFrame(buffer: CellBuffer(width: 0, height: 0))
 
   /// A booted cluster with the demo application, paused unless told otherwise.
   init(

@@ -188,7 +188,7 @@ import Testing
     desk.command(#"patch service web -p '{"spec":{"selector":{"app":"none"}}}'"#)
     var timeline = desk.state.timeline
     timeline.advance(to: timeline.now + .seconds(5))
-    let told = Story.recentNews(in: timeline).map(\.step.caption.text)
+    let told = Storyteller.recentNews(in: timeline).map(\.step.caption.text)
     #expect(told.contains { $0.contains("takes 6 pods of web out of the Service web") }, "\(told)")
   }
 

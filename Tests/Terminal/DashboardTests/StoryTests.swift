@@ -179,7 +179,7 @@ import Testing
   @Test("the demo application is read, and every key is bound once")
   func tables() {
     #expect(DemoApplication.manifests.count == 4)
-    for context in [KeyMap.Context.main, .popup, .question] {
+    for context in [KeyMapEntry.Context.main, .popup, .question] {
       var seen: Set<Key> = []
       // These have their keys only where the first action is of no use.
       let spare = ["logs", "describe"]

@@ -331,7 +331,7 @@ struct WordingTests {
       }
       .map { folder + $0 }
       + [
-        "Simulation/Inspection/Story/StepKind", "Simulation/Engine/KubeSystem/StartWait",
+        "Simulation/Story/Steps/StepKind", "Simulation/Engine/KubeSystem/StartWait",
         "Components/ControllerRuntime/WaitReason", "Components/KubeScheduler/Cycle/Objection",
       ].map { Repository.path("Sources/\($0).swift") }
     for file in files {

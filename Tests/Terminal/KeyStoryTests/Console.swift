@@ -24,7 +24,7 @@ struct Console: @unchecked Sendable {
   /// Looking ahead takes most of the time. Once a repair has made all well, a minute of that is enough.
   var isRepairing = false
   private var realTime: UInt64 = 1_000_000
-  private(set) var frame = MainScreen.Frame(buffer: CellBuffer(width: 0, height: 0))
+  private(set) var frame = ScreenFrame(buffer: CellBuffer(width: 0, height: 0))
 
   private static let settled = Memo<Start, Console>()
 

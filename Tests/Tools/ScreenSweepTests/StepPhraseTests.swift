@@ -18,7 +18,7 @@ struct StepPhraseTests {
   }
 
   private func captions(in timeline: Timeline, since start: World) -> String {
-    var story = Story(after: TraceID(start.trace.total))
+    var story = Storyteller(after: TraceID(start.trace.total))
     let steps = (story.read(timeline) + story.finish()).map(\.step)
     #expect(steps.allSatisfy { $0.parts.count == 1 || $0.actor == .user })
     return steps.map(\.caption.text).joined(separator: "\n")

@@ -5,8 +5,10 @@ public enum LineEffect: Sendable, Equatable {
   case changedProcesses
   /// It waits or runs on, so that it may still act later.
   case keptRunning
-  /// A tool changed a service, the machine or the cluster, or connected to another shell.
+  /// A tool changed a service, the machine or the cluster.
   case changedCluster
+  /// A tool opened another shell, whose own lines have their effects.
+  case connected
 }
 
 extension Shell {

@@ -40,15 +40,24 @@ extension ClusterSession {
     guard case .planned(let branch, let planned)? = lessonPlayback?.course else { return }
     // A new branch ends with the input that has started it.
     let known = branch == timeline.branchID ? planned : max(timeline.inputs.count - 1, 0)
-    guard known < timeline.inputs.count else { return }
-    guard lesson?.expectsChanges == false,
-      let change = timeline.inputs[known...].firstIndex(where: \.input.completesChange)
-    else { return acceptInputs() }
+    let new = timeline.inputs.indices.dropFirst(known).filter {
+      timeline.inputs[$0].input.completesChange
+    }
+    guard lesson?.expectsChanges == false else { return acceptInputs() }
+    if branch != timeline.branchID { lessonPlayback?.shellLines = ShellLines() }
+    for index in new where timeline.inputs[index].input.isShellLine {
+      lessonPlayback?.shellLines.add(index)
+    }
+    let change =
+      new.first { !timeline.inputs[$0].input.isShellLine }
+      ?? lessonPlayback?.shellLines.firstToChangeCluster(in: timeline)
+    guard let change else { return acceptInputs() }
     beginDetour(atInput: change, of: timeline.branchID)
   }
 
   mutating func beginDetour(atInput input: Int, of branch: BranchID) {
     lessonPlayback?.course = .detour(branch: branch, input: input)
+    lessonPlayback?.shellLines = ShellLines()
     guidedPace = GuidedPace(timeline)
     emit(.leftScript)
   }

@@ -24,6 +24,7 @@ struct LessonPlayback: Sendable {
   var suspended: Suspended?
   var attempt: SavedScene.Attempt?
   var course: ScriptCourse = .planned(branch: 0, inputs: 0)
+  var shellLines: ShellLines = ShellLines()
   /// Those of the scene that was played last.
   var endings: [SceneEnding] = []
   @Shared var pacing: ScenePacing = ScenePacing()
@@ -222,6 +223,7 @@ extension ClusterSession {
     fresh.timeline = replacement
     fresh.isLessonCluster = true
     fresh.lessonPlayback = lessonPlayback
+    fresh.lessonPlayback?.shellLines = ShellLines()
     fresh.lessonPlayback?.followedUp = nil
     fresh.lessonPlayback?.foreseenCommands = nil
     fresh.lessonPlayback?.commandEnd = nil

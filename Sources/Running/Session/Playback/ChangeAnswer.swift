@@ -4,13 +4,7 @@ import ControllerRuntime
 import Engine
 import Inspection
 import KubeAPI
-
-/// What NEXT adds after a change that leads to no step.
-package enum IdleChange: Sendable {
-  case wokeNobody
-  /// Some of the passes that it wakes have not been shown.
-  case wakesPasses
-}
+import Story
 
 /// The passes that the user's last change wakes, as a copy of the cluster has run them.
 struct ChangeAnswer: Sendable {
@@ -31,7 +25,8 @@ struct ChangeAnswer: Sendable {
     branch = timeline.branchID
     at = timeline.inputs[input].at
     guard timeline.world.spec.isSmall, timeline.now - at < Self.oldestChange,
-      let step = Story.recentNews(in: timeline).last?.step, step.actor == .user, step.at >= at,
+      let step = Storyteller.recentNews(in: timeline).last?.step, step.actor == .user,
+      step.at >= at,
       step.revision != nil
     else { return }
     passes = []

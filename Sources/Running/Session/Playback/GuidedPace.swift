@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import Story
 
 /// Plays the cluster one step at a time. Each step is held long enough to read, and waits run
 /// quickly. It only chooses how far virtual time advances in a frame, so it never changes the run.
@@ -10,14 +11,14 @@ package struct GuidedPace: Sendable {
   package private(set) var step: Step?
   /// Other news that the same moment shows already, and that is told with it.
   package var alongside: [Step] { companions.map(\.step) }
-  private var companions: [Story.Entry] = []
+  private var companions: [Storyteller.Entry] = []
   /// The step that is lit: the told one, or a later repeat of an earlier one.
   package private(set) var lit: Step?
   /// Steps that have ended, and wait for their turn.
-  private(set) var queue: [Story.Entry] = []
+  private(set) var queue: [Storyteller.Entry] = []
   /// The latest steps that have been told, oldest first.
-  private(set) var told: [Story.Entry] = []
-  @Shared private(set) var story: Story
+  private(set) var told: [Storyteller.Entry] = []
+  @Shared private(set) var story: Storyteller
   /// Counts how often something else has moved the clock.
   private(set) var telling: Int = 0
   /// The end of the last step that was queued. Both readers find each step, and it is told once.
@@ -45,8 +46,6 @@ package struct GuidedPace: Sendable {
   private static let normalLevel: Int = 2
   private static let realTime: UInt64 = 1_000
   private static let glance: UInt64 = 250_000
-  /// Real microseconds for each word of a caption: 250 words a minute.
-  private static let wordTime: UInt64 = 240_000
   /// How long a caption stays after it has been read, unless another comes.
   private static let linger: UInt64 = 2_000_000
   /// How long a wait takes on screen, in real microseconds.
@@ -66,7 +65,7 @@ package struct GuidedPace: Sendable {
     _ timeline: Timeline, isSetup: Bool = false, telling isTold: (@Sendable (Step) -> Bool)? = nil
   ) {
     passed = (TraceID(timeline.world.trace.total), timeline.now)
-    story = Story(after: passed.id, setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
+    story = Storyteller(after: passed.id, setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
     reached = (timeline.world.events, timeline.branchID)
     story.isTold = isTold
     // A lesson chooses its steps itself.
@@ -74,14 +73,9 @@ package struct GuidedPace: Sendable {
     story.read(timeline)
   }
 
-  /// In real microseconds.
-  package static func readingTime(of text: String) -> UInt64 {
-    UInt64(min(max(text.split(separator: " ").count, 4), 30)) * wordTime
-  }
-
   package var isHolding: Bool { hold > 0 || !queue.isEmpty || isUndecided }
   /// The latest step that has been told, and those that are told with it.
-  package var entriesShown: [Story.Entry] { told.suffix(1) + companions }
+  package var entriesShown: [Storyteller.Entry] { told.suffix(1) + companions }
 
   /// Whether the lit step is new, and not a repeat.
   var showsNews: Bool { lit != nil && lit == step }
@@ -119,7 +113,7 @@ package struct GuidedPace: Sendable {
   }
 
   /// Takes steps that have ended, as either reader has found them.
-  mutating func enqueue(_ ended: [Story.Entry]) {
+  mutating func enqueue(_ ended: [Storyteller.Entry]) {
     let fresh = ended.filter { $0.step.id > passed.id || $0.step.at > passed.at }
     guard let last = fresh.last?.step else { return }
     for entry in fresh { story.forget(entry) }
@@ -148,14 +142,16 @@ package struct GuidedPace: Sendable {
     let isLater = reached.branch == timeline.branchID && reached.events < timeline.world.events
     let canReadOn = isLater && story.canCatchUp(with: timeline)
     let known = canReadOn ? queue.last { !$0.isRepeat }?.step ?? step : nil
-    let missed = restart(with: canReadOn ? story : Story(before: timeline), in: timeline)
+    let missed = restart(with: canReadOn ? story : Storyteller(before: timeline), in: timeline)
     let last = missed.last?.step ?? known
     step = last.flatMap { timeline.now - $0.at < .seconds(10) ? $0 : nil }
     captionTime = Self.linger
   }
 
   /// Returns the news that the story had yet to read.
-  private mutating func restart(with earlier: Story, in timeline: Timeline) -> [Story.Entry] {
+  private mutating func restart(with earlier: Storyteller, in timeline: Timeline) -> [Storyteller
+    .Entry]
+  {
     let isTold = story.isTold
     story = earlier
     story.isTold = isTold
@@ -243,7 +239,7 @@ package struct GuidedPace: Sendable {
   }
 
   /// Passes over the repeats before a queued step, and tells that step even if it is one too.
-  mutating func skip(to goal: Story.Entry) {
+  mutating func skip(to goal: Storyteller.Entry) {
     // One record may release a repeat and complete the goal.
     func isBefore(_ step: Step) -> Bool {
       goal.isRepeat ? step.id < goal.step.id : step.id <= goal.step.id
@@ -285,13 +281,13 @@ package struct GuidedPace: Sendable {
   }
 
   /// Tells a step of the past, to whose end the timeline has just gone back.
-  mutating func show(_ shown: Story.Entry, in timeline: Timeline) {
-    _ = restart(with: Story(before: timeline), in: timeline)
+  mutating func show(_ shown: Storyteller.Entry, in timeline: Timeline) {
+    _ = restart(with: Storyteller(before: timeline), in: timeline)
     story.forget(shown)
     tell(shown)
   }
 
-  private mutating func tell(_ news: Story.Entry) {
+  private mutating func tell(_ news: Storyteller.Entry) {
     told = told.filter { $0.step.id < news.step.id }.suffix(Self.mostTold) + [news]
     step = news.step
     lit = news.step
@@ -304,9 +300,9 @@ package struct GuidedPace: Sendable {
   }
 
   /// A sentence that has just been read, as in the second round of a rollout, takes less time.
-  private static func holdTime(of news: Story.Entry) -> UInt64 {
+  private static func holdTime(of news: Storyteller.Entry) -> UInt64 {
     guard news.predecessors <= mostGlances else { return glance / 4 }
     let familiarity = UInt64(news.predecessors + 1)
-    return max(readingTime(of: news.step.caption.text) / familiarity, glance)
+    return max(ReadingTime.of(news.step.caption.text) / familiarity, glance)
   }
 }

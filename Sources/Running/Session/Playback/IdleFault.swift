@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import Story
 
 /// Why the user's last fault leads to no step, and what would show its harm.
 package struct IdleFault: Sendable {
@@ -86,13 +87,13 @@ extension ClusterSession {
 
   /// Works that out once, when it is known that no step follows.
   mutating func explainIdleFault() {
-    guard case .quiet(let span) = outlook, span >= Story.longestBackoff, shownLesson == nil,
+    guard case .quiet(let span) = outlook, span >= Storyteller.longestBackoff, shownLesson == nil,
       let input = timeline.lastChange,
       passStepping.idleFault?.isAboutLastChange(of: timeline) != true
     else { return }
     let present = timeline
     passStepping.idleFault = IdleFault(input: input, in: present, namespace: defaultNamespace) {
-      Story.recentNews(in: present).last?.step
+      Storyteller.recentNews(in: present).last?.step
     }
   }
 }

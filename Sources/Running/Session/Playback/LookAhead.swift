@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Lessons
+import Story
 
 /// A copy of the cluster that runs ahead until it finds a step that is new.
 ///
@@ -21,16 +22,16 @@ struct LookAhead: Sendable {
 
   let basis: Basis
   private(set) var copy: Timeline
-  private var story: Story
+  private var story: Storyteller
   // Whatever goes on sending inputs without the user.
   private var commands: [CommandRun]
   private var setup: Setup?
   private var scene: LessonPlayer?
 
   /// The copy's steps that the real cluster has yet to complete.
-  private(set) var upcoming: [Story.Entry] = []
+  private(set) var upcoming: [Storyteller.Entry] = []
   /// Those that it has completed since they were last taken.
-  private var ended: [Story.Entry] = []
+  private var ended: [Storyteller.Entry] = []
   /// When the first of the upcoming steps that is news ends.
   private var newsAt: Tick?
   /// The time of the step after which a recovery has been looked for.
@@ -53,7 +54,7 @@ struct LookAhead: Sendable {
   private var lastNewsAt: Tick
 
   /// How far beyond a moment the copy must be to know each step that ends at it.
-  static let decisionTime: TimeSpan = Story.lag + .seconds(1)
+  static let decisionTime: TimeSpan = Storyteller.lag + .seconds(1)
   /// A copy that is less far ahead has nothing to say yet.
   private static let leastLead: TimeSpan = .minutes(1)
   private static let mostUpcoming: Int = 200
@@ -66,7 +67,8 @@ struct LookAhead: Sendable {
   ///   - story: has read the real timeline up to its present.
   ///   - lastStepAt: when the wait for the next step began.
   init(
-    _ timeline: Timeline, basis: Basis, story: Story, lastStepAt: Tick, commands: [CommandRun],
+    _ timeline: Timeline, basis: Basis, story: Storyteller, lastStepAt: Tick,
+    commands: [CommandRun],
     setup: Setup?,
     scene: LessonPlayer?
   ) {
@@ -104,7 +106,7 @@ struct LookAhead: Sendable {
     return true
   }
 
-  mutating func takeEnded() -> [Story.Entry] {
+  mutating func takeEnded() -> [Storyteller.Entry] {
     defer { ended = [] }
     return ended
   }
@@ -156,10 +158,10 @@ struct LookAhead: Sendable {
     guard let recovery = Recovery(from: real, to: copy) else { return }
     let moment = recovery.moment(before: reached)
     recoveryTime = moment.now
-    if let step = recovery.step(in: moment) { note([Story.Entry(step)]) }
+    if let step = recovery.step(in: moment) { note([Storyteller.Entry(step)]) }
   }
 
-  private mutating func note(_ found: [Story.Entry]) {
+  private mutating func note(_ found: [Storyteller.Entry]) {
     guard !found.isEmpty else { return }
     upcoming += found
     if upcoming.count > Self.mostUpcoming { upcoming.remove(at: Self.mostUpcoming / 2) }
@@ -191,7 +193,7 @@ struct LookAhead: Sendable {
   /// - Parameters:
   ///   - queued: repeats that have ended, and have not been shown.
   ///   - need: how far the copy must have looked to say that no news is coming.
-  func outlook(at now: Tick, after queued: [Story.Entry], need: Need) -> Outlook {
+  func outlook(at now: Tick, after queued: [Storyteller.Entry], need: Need) -> Outlook {
     if let news = upcoming.first(where: { !$0.isRepeat }) {
       return .step(news, Countdown(to: news.step.at, since: lastNewsAt))
     }
@@ -210,10 +212,10 @@ struct LookAhead: Sendable {
 
   /// A retry that goes on for as far as the copy has looked. Its intervals may still be doubling.
   private func endlessRetry(at now: Tick) -> Step? {
-    guard let last = upcoming.last?.step, reached - now > Story.longestBackoff,
-      reached - last.at < max(Story.longestBackoff, (last.at - now) * 2)
+    guard let last = upcoming.last?.step, reached - now > Storyteller.longestBackoff,
+      reached - last.at < max(Storyteller.longestBackoff, (last.at - now) * 2)
     else { return nil }
-    let steps = upcoming.filter { last.at - $0.step.at < Story.longestBackoff }.map(\.step)
+    let steps = upcoming.filter { last.at - $0.step.at < Storyteller.longestBackoff }.map(\.step)
     // In a crash loop, the restart is what the user waits for.
     let restart = steps.first { $0.kind == .restarts }
     return restart ?? steps.first { $0.isTrouble || $0.kind == .skipsServer }

@@ -2,12 +2,13 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import Story
 
 /// What a session keeps in order to know its next step.
 struct Foresight: Sendable {
   var lookAhead: LookAhead?
   /// The steps so far, while there is no guided pace to read them.
-  var story: (read: Story, branch: BranchID, events: UInt64)?
+  var story: (read: Storyteller, branch: BranchID, events: UInt64)?
   /// What the last copy found. It stands in while real clients keep reading, because each read is an
   /// input, but hardly changes the future.
   var earlier: (outlook: Outlook, inputs: Int, at: Tick)?
@@ -159,8 +160,8 @@ extension ClusterSession {
       setup: setup?.hasApplied == false ? setup : nil, scene: isPlayingScene ? lesson : nil)
   }
 
-  private mutating func storySoFar() -> Story {
-    var story = Story(before: timeline)
+  private mutating func storySoFar() -> Storyteller {
+    var story = Storyteller(before: timeline)
     if let last = foresight.story, last.branch == timeline.branchID,
       last.events <= timeline.world.events, last.read.canCatchUp(with: timeline)
     {

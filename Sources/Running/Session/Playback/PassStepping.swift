@@ -5,6 +5,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Story
 
 /// What a session keeps in order to go through the passes of the control loops one by one.
 struct PassStepping: Sendable {
@@ -94,9 +95,4 @@ extension ClusterSession {
     emit(.foundRecord)
     endStep(search, with: pass.step.caption.text.escapingControls)
   }
-}
-
-extension Timeline {
-  /// The index of the last input so far that is more than a read.
-  var lastChange: Int? { inputs[..<seen].lastIndex(where: \.input.isChange) }
 }

@@ -4,6 +4,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Story
 
 /// The end of the troubles that no component takes a step for, as when DNS answers again.
 struct Recovery {

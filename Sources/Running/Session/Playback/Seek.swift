@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import Story
 
 extension ClusterSession {
   /// A search or a forward jump, which runs in slices between frames.
@@ -10,7 +11,7 @@ extension ClusterSession {
     case write(Search)
     /// Waits for the copy that runs ahead to find the next step.
     case outlook
-    case step(Story.Entry, since: Tick)
+    case step(Storyteller.Entry, since: Tick)
     /// Looks for a pass after the one with this number.
     case reconcile(Search, after: UInt64)
     /// Waits until one of the waiting commands prints something or ends.

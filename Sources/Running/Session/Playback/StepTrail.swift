@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Inspection
+import Story
 
 /// Where the user stood before each press of `N` or `R`, so that `[` can undo it.
 struct StepTrail: Sendable {
@@ -8,7 +9,7 @@ struct StepTrail: Sendable {
     let at: Tick
     let position: PassStepping.Position
     let pass: OpenedPass?
-    let entry: Story.Entry?
+    let entry: Storyteller.Entry?
     /// The step that was shown without the guided pace.
     let reached: Step?
 

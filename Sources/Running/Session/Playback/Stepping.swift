@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import Story
 
 /// Goes to the step that NEXT names, and back to the one before.
 extension ClusterSession {
@@ -52,7 +53,7 @@ extension ClusterSession {
     }
   }
 
-  mutating func goOn(to goal: Story.Entry, since start: Tick, _ hasTime: () -> Bool) {
+  mutating func goOn(to goal: Storyteller.Entry, since start: Tick, _ hasTime: () -> Bool) {
     let overshoot: TimeSpan = timeline.world.isPlanted(.stepOvershot) ? .seconds(5) : .zero
     let isToldEarly = timeline.world.isPlanted(.stepToldEarly) && goal.step.kind.isCreation
     let lead: TimeSpan = isToldEarly ? .milliseconds(30) : .zero
@@ -76,13 +77,13 @@ extension ClusterSession {
     emit(.arrived)
   }
 
-  private func hasReached(_ goal: Story.Entry, early lead: TimeSpan) -> Bool {
+  private func hasReached(_ goal: Storyteller.Entry, early lead: TimeSpan) -> Bool {
     let isRecorded = timeline.world.trace.total >= goal.step.id.rawValue || lead > .zero
     return isRecorded && timeline.now + lead >= goal.step.at
   }
 
   /// The notice is for a screen that has no room for LAST.
-  private mutating func announce(_ goal: Story.Entry, after start: Tick) {
+  private mutating func announce(_ goal: Storyteller.Entry, after start: Tick) {
     while !goal.step.isElection, goal.quietUntil > timeline.now,
       deliverEvent(through: goal.quietUntil)
     {}
@@ -98,7 +99,7 @@ extension ClusterSession {
   mutating func stepBack() -> Bool {
     guidedPace?.follow(timeline)
     guard guidedPace != nil || reachedStep != nil else { return false }
-    let reread = Story.recentNews(in: timeline)
+    let reread = Storyteller.recentNews(in: timeline)
     // What has been told knew its future. Some of it cannot be read afterwards either, such as the
     // eviction of a pod that is gone.
     let told = (guidedPace?.told ?? []).filter {

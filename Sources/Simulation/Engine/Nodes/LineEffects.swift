@@ -27,7 +27,9 @@ extension World {
       trace.total, terminals.count, nodes.count, fileVersions()
     )
     step(&self)
-    if trace.total != records || terminals.count > connections {
+    if terminals.count > connections {
+      report(.connected, on: host)
+    } else if trace.total != records {
       report(.changedCluster, on: host)
     } else if nodes.count != opened || fileVersions() != files {
       report(.changedFiles, on: host)

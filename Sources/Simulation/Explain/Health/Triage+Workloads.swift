@@ -193,11 +193,6 @@ extension Triage {
   }
 }
 
-extension Pod {
-  /// Whether it is ready, and not being deleted.
-  package var isUp: Bool { isLive && status.conditions.isTrue("Ready") }
-}
-
 extension Deployment {
   /// Much cheaper than `Workload.progress`, for a cluster that has thousands.
   fileprivate var isRolledOut: Bool {

@@ -2,10 +2,10 @@ import Basics
 import KubeAPI
 
 /// One field that a write changes, in few words.
-struct ChangedField: Sendable, Equatable {
-  let path: String
+package struct ChangedField: Sendable, Equatable {
+  package let path: String
   /// From the longest form to the shortest: `track: blue → green`, `track: green`, `track`.
-  let forms: [String]
+  package let forms: [String]
 
   /// Fields that only accompany a change.
   private static let incidental: [String] = [
@@ -27,14 +27,14 @@ struct ChangedField: Sendable, Equatable {
   private static let longestValue: Int = 24
 
   /// The most telling comes first.
-  static func between(_ before: APIObject, _ after: APIObject) -> [ChangedField] {
+  package static func between(_ before: APIObject, _ after: APIObject) -> [ChangedField] {
     ranked(FieldDiff.between(before, after)).map {
       ChangedField(path: $0.path, forms: forms(of: $0, in: before, after))
     }
   }
 
   /// The longest form, with what the field belongs to: `selector track: blue → green`.
-  var text: String {
+  package var text: String {
     if !path.hasPrefix("data."), let map = Self.maps.first(where: { path.contains($0.key) }) {
       return "\(map.value) \(forms[0])"
     }
@@ -45,8 +45,8 @@ struct ChangedField: Sendable, Equatable {
     return forms[0].replacing("value", with: item, maxReplacements: 1)
   }
 
-  var isIncidental: Bool { Self.incidental.contains(where: path.hasSuffix) }
-  var isStatus: Bool { path.hasPrefix("status.") }
+  package var isIncidental: Bool { Self.incidental.contains(where: path.hasSuffix) }
+  package var isStatus: Bool { path.hasPrefix("status.") }
 
   private static func ranked(_ changes: [FieldChange]) -> [FieldChange] {
     func rank(_ change: FieldChange) -> Int {

@@ -1,3 +1,5 @@
+import KubeAPI
+
 /// What a pod's STATUS column means.
 package enum PodHealth: Sendable {
   case ready, notReady, completed, starting, terminating, failing
@@ -12,4 +14,9 @@ package enum PodHealth: Sendable {
     default: self = status.hasPrefix("Init:") && status.contains("/") ? .starting : .failing
     }
   }
+}
+
+extension Pod {
+  /// Whether it is ready, and not being deleted.
+  package var isUp: Bool { isLive && status.conditions.isTrue("Ready") }
 }

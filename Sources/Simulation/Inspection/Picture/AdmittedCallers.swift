@@ -3,11 +3,13 @@ import Engine
 import KubeAPI
 
 /// Puts into words who the NetworkPolicies let call a pod.
-struct AdmittedCallers {
-  let world: World
+package struct AdmittedCallers {
+  private let world: World
+
+  package init(world: World) { self.world = world }
 
   /// `role=teller`. Nil if the policies admit everybody.
-  func of(_ pod: Pod) -> [String]? {
+  package func of(_ pod: Pod) -> [String]? {
     let isolating = world.networkPolicies.filter { $0.isolates(pod, .ingress) }
     guard !isolating.isEmpty else { return nil }
     let rules = isolating.flatMap { $0.rules(.ingress) }.map { $0["from"]?.arrayValue ?? [] }

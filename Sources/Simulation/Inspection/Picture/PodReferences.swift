@@ -1,16 +1,16 @@
 import KubeAPI
 
 /// A field of a pod that names a ConfigMap or a Secret.
-struct PodReference: Sendable, Equatable {
-  enum Use: Sendable {
+package struct PodReference: Sendable, Equatable {
+  package enum Use: Sendable {
     /// Read once, when a container starts.
     case environment
     case files
     case imagePulls
   }
 
-  let object: ObjectReference
-  let use: Use
+  package let object: ObjectReference
+  package let use: Use
   let isOptional: Bool
 
   /// The path to what holds the name, and the name's field there. A list stands for each of its elements.
@@ -35,7 +35,7 @@ struct PodReference: Sendable, Equatable {
   /// Admission gives it to every pod.
   static let rootCertificates: String = "kube-root-ca.crt"
 
-  static func all(in spec: PodSpec, namespace: String) -> [PodReference] {
+  package static func all(in spec: PodSpec, namespace: String) -> [PodReference] {
     let json = spec.json
     return fields.flatMap { field in
       values(at: field.path[...], in: json).compactMap { holder -> PodReference? in

@@ -67,14 +67,14 @@ extension Pod {
 
 extension APIObject {
   /// Which of its Deployment's templates a ReplicaSet has, counted from 1.
-  var rolloutRevision: Int {
+  package var rolloutRevision: Int {
     metadata.annotations["deployment.kubernetes.io/revision"].flatMap { Int($0) } ?? 1
   }
 }
 
 extension APIObject {
   /// The workload at the top of its owners, or else the object itself.
-  func workload(finding find: (ObjectReference) -> APIObject?) -> ObjectReference {
+  package func workload(finding find: (ObjectReference) -> APIObject?) -> ObjectReference {
     let kinds: [ResourceKind] = [
       .replicaSet, .deployment, .statefulSet, .daemonSet, .replicationController, .job,
     ]

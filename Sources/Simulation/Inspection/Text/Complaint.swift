@@ -50,7 +50,7 @@ package enum Complaint: Equatable {
   static func isOutdatedCache(_ error: String) -> Bool { error.hasSuffix("cache is out of date") }
 
   /// The message of a waiting container, up to where the kubelet names the container and its pod.
-  static func withoutContainerID(_ message: String) -> String {
+  package static func withoutContainerID(_ message: String) -> String {
     message.firstRange(of: " container=").map { message[..<$0.lowerBound] + " container" }
       ?? message
   }
@@ -85,7 +85,7 @@ package enum Complaint: Equatable {
   }
 
   /// Why a kubelet has turned a pod away, as a short clause.
-  static func reason(forRejection message: String) -> String? {
+  package static func reason(forRejection message: String) -> String? {
     let meanings: KeyValuePairs<String, String> = [
       "NodeAffinity": "the node's labels are not those that it asks for",
       "enough resource": "the node has too little room for it",
@@ -95,22 +95,26 @@ package enum Complaint: Equatable {
   }
 
   /// An error without the part that names the refused object.
-  static func withoutPreamble(_ error: String) -> String {
+  package static func withoutPreamble(_ error: String) -> String {
     error.split(separator: " is forbidden: ").last.map(String.init) ?? error
   }
 
   /// An overloaded server answers with the same code.
-  static func isBudgetsRefusal(_ message: String) -> Bool { message.hasPrefix("Cannot evict pod") }
+  package static func isBudgetsRefusal(_ message: String) -> Bool {
+    message.hasPrefix("Cannot evict pod")
+  }
 
   /// Whether the scheduler had picked a node before it failed.
-  static func isBindingFailure(_ message: String) -> Bool { message.contains("Bind plugin") }
+  package static func isBindingFailure(_ message: String) -> Bool {
+    message.contains("Bind plugin")
+  }
 
-  static func isMultiAttach(_ message: String) -> Bool { message.hasPrefix("Multi-Attach") }
+  package static func isMultiAttach(_ message: String) -> Bool { message.hasPrefix("Multi-Attach") }
 
-  static func isLostLease(_ error: String) -> Bool { error.contains("leaderelection lost") }
+  package static func isLostLease(_ error: String) -> Bool { error.contains("leaderelection lost") }
 
   /// Why a process has ended, as a short clause; nil if only its own message can say.
-  static func reason(forExit error: String) -> String? {
+  package static func reason(forExit error: String) -> String? {
     let meanings: KeyValuePairs<String, String> = [
       "PostStartHook": "its first reads from etcd fail",
       "creating storage factory": "it gets no answer from etcd",
@@ -123,7 +127,7 @@ package enum Complaint: Equatable {
   }
 
   /// Why a kubelet reports its node NotReady, as a short clause.
-  static func reason(forUnreadyNode message: String) -> String? {
+  package static func reason(forUnreadyNode message: String) -> String? {
     let meanings: KeyValuePairs<String, String> = [
       "runtime is down": "its container runtime does not answer",
       "PLEG is not healthy": "its container runtime does not answer",
@@ -133,7 +137,7 @@ package enum Complaint: Equatable {
   }
 
   /// Why the scheduler has found no node, if that is a taint on each.
-  static func reason(forNoNode message: String) -> String? {
+  package static func reason(forNoNode message: String) -> String? {
     let isOnlyTaints = message.contains("untolerated taint") && !message.contains(", ")
     return isOnlyTaints ? "every node has a taint that is not tolerated" : nil
   }
@@ -168,10 +172,12 @@ package enum Complaint: Equatable {
     return clauses.isEmpty ? nil : clauses.joined(separator: ", and ")
   }
 
-  static func isRemovedMember(_ error: String) -> Bool { error.contains("permanently removed") }
+  package static func isRemovedMember(_ error: String) -> Bool {
+    error.contains("permanently removed")
+  }
 
   /// What an HTTP status means, as a short clause.
-  static func meaning(ofCode code: Int, message: String) -> String? {
+  package static func meaning(ofCode code: Int, message: String) -> String? {
     if case .quota(let name, _)? = Complaint(message) { return "the quota \(name) forbids it" }
     let meanings = [
       401: "it does not know you", 403: "that is not allowed",
@@ -182,7 +188,7 @@ package enum Complaint: Equatable {
   }
 
   /// The parts of an Event's message such as `Liveness probe failed: connection refused`.
-  static func probeFailure(in message: String) -> (probe: String, output: String) {
+  package static func probeFailure(in message: String) -> (probe: String, output: String) {
     let output = message.split(separator: ": ", maxSplits: 1).dropFirst().joined()
     return (message.prefix { $0 != " " }.lowercased(), output)
   }

@@ -27,7 +27,7 @@ package struct Reach: Sendable, Hashable {
   fileprivate var isPartial: Bool = false
 
   /// In a larger cluster, this many nodes and endpoints are tried, evenly spread, and so many ports.
-  static let sampled: (nodes: Int, endpoints: Int, ports: Int) = (12, 64, 16)
+  package static let sampled: (nodes: Int, endpoints: Int, ports: Int) = (12, 64, 16)
   /// How many Services and Ingresses the users' figure covers.
   package static let entranceLimit: Int = 64
 
@@ -172,7 +172,9 @@ extension World {
   }
 
   /// Nil if a request that the cloud's proxy passes to the backend succeeds.
-  func failure(ofProxyAt backend: Backend, _ policies: [NetworkPolicy], readsPages: Bool = true)
+  package func failure(
+    ofProxyAt backend: Backend, _ policies: [NetworkPolicy], readsPages: Bool = true
+  )
     -> ConnectionFailure?
   {
     guard isAllowed(from: ingressProxy, to: backend, "TCP", by: policies) else { return .denied }
@@ -250,7 +252,7 @@ extension Service {
 }
 
 extension Array {
-  func spread(_ limit: Int) -> [Element] {
+  package func spread(_ limit: Int) -> [Element] {
     count <= limit ? self : (0..<limit).map { self[$0 * count / limit] }
   }
 }

@@ -6,27 +6,27 @@ import SimulationKernel
 
 /// The ways that users' requests take to one port of a Service. The header's share of them and slow
 /// motion both come from here.
-struct ServiceWays {
-  let service: Service
-  let port: ServicePort
-  let path: Reach.Path
+package struct ServiceWays {
+  package let service: Service
+  package let port: ServicePort
+  package let path: Reach.Path
   private let frontend: Frontend
   private let balancing: CloudBalancing?
 
   /// What becomes of the requests if they arrive at no node.
-  var failureWithoutEntries: ConnectionFailure {
+  package var failureWithoutEntries: ConnectionFailure {
     balancing?.nodes.isEmpty == true ? .noNodes : .unreachable
   }
 
   /// Whether requests arrive from outside, at the node port.
-  var isOuter: Bool { path != .clusterIP && port.nodePort > 0 }
+  package var isOuter: Bool { path != .clusterIP && port.nodePort > 0 }
   /// Whether the load balancer's health check passes only on the nodes that have an endpoint.
-  var avoidsNodesWithoutPods: Bool {
+  package var avoidsNodesWithoutPods: Bool {
     path == .loadBalancer && service.spec.externalTrafficPolicy == "Local"
   }
 
   /// Nil if the Service has no address of its own.
-  init?(to service: Service, at port: ServicePort, in world: World) {
+  package init?(to service: Service, at port: ServicePort, in world: World) {
     let spec = service.spec
     guard !["", "None"].contains(spec.clusterIP) else { return nil }
     self.service = service
@@ -42,7 +42,7 @@ struct ServiceWays {
   }
 
   /// Those of the nodes at which requests arrive.
-  func entries(among nodes: [HostID], in world: World) -> [HostID] {
+  package func entries(among nodes: [HostID], in world: World) -> [HostID] {
     let usual = passingHealthCheck(nodes, in: world)
     guard let balancing else { return usual }
     let tried = usual.spread(Reach.sampled.nodes)
@@ -59,13 +59,14 @@ struct ServiceWays {
   /// Nil if the node has no rule for the Service.
   ///
   /// - Parameter client: its address, which matters only with session affinity.
-  func forwarding(on node: HostID, from client: UInt32 = 0, in world: World) -> Forwarding? {
+  package func forwarding(on node: HostID, from client: UInt32 = 0, in world: World) -> Forwarding?
+  {
     world.proxyRules(on: node)?.forwarding(
       of: frontend, from: client, isNodeAddress: isOuter, isInternal: false)
   }
 
   /// Nil if a request that a node passes to the backend succeeds.
-  func failure(
+  package func failure(
     from node: HostID, at endpoint: Backend, _ check: inout PolicyCheck, _ pages: inout ErrorPages,
     in world: World
   ) -> ConnectionFailure? {

@@ -32,3 +32,12 @@ package struct ControllerWaits {
     hosts.flatMap { $0.reasons(of: controller) }
   }
 }
+
+extension World {
+  package var controllersYetToReact: [String] {
+    let managers = masterHosts.compactMap { process(.controllerManager, on: $0) }
+    return managers.filter(\.isRunning).flatMap {
+      controllerHost(of: $0.id)?.controllersYetToReact ?? []
+    }
+  }
+}

@@ -2,6 +2,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import Story
 
 // Which of the engine's words a scene may use.
 extension Scene {

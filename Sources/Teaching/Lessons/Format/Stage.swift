@@ -3,6 +3,7 @@ import Inspection
 import KubeAPI
 import Manifests
 import Scenarios
+import Story
 
 extension Scene {
   /// What a scene draws. Everything else is absent.

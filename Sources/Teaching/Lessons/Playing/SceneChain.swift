@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Story
 
 /// The steps of a scene's run that are news. A drafted text, a handout's table and the measure
 /// `firstStep` all read these.
@@ -20,7 +21,7 @@ package struct SceneChain: Sendable {
 
   package init(in world: World, since start: Tick, after earlier: TraceID = .none) {
     let last = world.trace.newest(1, scanning: .max) { $0.at < start }.first?.id.rawValue ?? 0
-    var story = Story(after: TraceID(last - min(last, Self.memory)))
+    var story = Storyteller(after: TraceID(last - min(last, Self.memory)))
     let entries = story.read(world, inputs: []) + story.finish()
     steps = entries.filter { !$0.isRepeat && $0.step.at >= start && $0.step.id > earlier }.map(
       \.step)

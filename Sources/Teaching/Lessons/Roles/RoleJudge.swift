@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import Story
 
 /// Judges a move by handing the role back on a copy, and watching the real component.
 package struct RoleJudge {
@@ -117,7 +118,7 @@ package struct RoleJudge {
     -> (world: World, step: Step?)
   {
     var copy = Timeline(world)
-    var story = Story(after: TraceID(world.trace.total))
+    var story = Storyteller(after: TraceID(world.trace.total))
     _ = try? copy.apply(.role(role, isTaken: false))
     var found: Step?
     while copy.now < world.now + span, found == nil || !isDoneAtMatch {

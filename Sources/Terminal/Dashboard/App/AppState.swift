@@ -4,6 +4,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import Session
 import TerminalCore
 import Widgets
@@ -43,8 +44,8 @@ public struct AppState: Sendable {
   var isNew = true
 
   /// The view that is open.
-  public internal(set) var screen: ScreenID = .overview
-  public internal(set) var focus = Pane.nodes
+  package internal(set) var screen: ScreenID = .overview
+  package internal(set) var focus = Pane.nodes
   var screens: [ScreenID: any Screen] = AppState.freshScreens
   /// The pane that had the focus when each screen closed.
   var lastFocus: [ScreenID: Pane] = [:]
@@ -101,7 +102,7 @@ public struct AppState: Sendable {
     public var themeNames: [String] = []
     public var keys = KeyTable()
     public var isBig = false
-    public var overview: OverviewLayout = .picture
+    package var overview: OverviewLayout = .picture
     /// The initial command history.
     public var history: [String] = []
     public init() {}

@@ -1,4 +1,5 @@
 import Lessons
+import Screens
 import Session
 import TerminalCore
 

@@ -1,5 +1,6 @@
 import KubeAPI
 import Manifests
+import Screens
 import Session
 import TerminalCore
 
@@ -28,7 +29,7 @@ public struct Configuration: Sendable {
   public var big: Bool?
   /// The maximum number of frames per second.
   public var fps: Int?
-  public var overview: OverviewLayout?
+  package var overview: OverviewLayout?
   public var keys = KeyTable()
 
   public init() {}

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import Screens
 import Session
 import TerminalCore
 import Themes
@@ -44,7 +45,7 @@ public struct DashboardLoop {
   public internal(set) var state: AppState
   /// The last frame without its command line. Typing draws only that line again, so that no key
   /// waits for the simulation, even with a hundred learners on one machine.
-  private var underPrompt: MainScreen.Frame?
+  private var underPrompt: ScreenFrame?
   var theme: Theme
   let depth: ColorDepth
   private let isAscii: Bool
@@ -165,9 +166,9 @@ public struct DashboardLoop {
   /// Runs one iteration: handles the keys, advances the world and returns the frame.
   ///
   /// - Parameter clock: returns real microseconds; it is polled while the world runs.
-  public mutating func frame(
+  package mutating func frame(
     keys: [Key], width: Int, height: Int, clock: () -> UInt64
-  ) -> MainScreen.Frame {
+  ) -> ScreenFrame {
     _ = handle(keys)
     state.finishWhy()
     let start = clock()
@@ -177,7 +178,7 @@ public struct DashboardLoop {
   }
 
   /// Draws the current state.
-  public mutating func draw(width: Int, height: Int) -> MainScreen.Frame {
+  package mutating func draw(width: Int, height: Int) -> ScreenFrame {
     if theme.name != state.themeName {
       theme = Self.theme(state.themeName, themes, depth, isAscii)
     }
@@ -377,8 +378,8 @@ public struct DashboardLoop {
   }
 
   @discardableResult
-  private func presentPrompt(over below: MainScreen.Frame, on terminal: some DashboardTerminal)
-    -> MainScreen.Frame
+  private func presentPrompt(over below: ScreenFrame, on terminal: some DashboardTerminal)
+    -> ScreenFrame
   {
     var frame = below
     let layout = ScreenLayout(width: below.buffer.width, height: below.buffer.height)

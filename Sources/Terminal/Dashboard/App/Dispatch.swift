@@ -1,5 +1,6 @@
 import Basics
 import Inspection
+import Screens
 import Session
 import TerminalCore
 
@@ -7,7 +8,7 @@ import TerminalCore
 extension AppState {
   public mutating func handle(_ key: Key) { run(reduce(key)) }
 
-  public mutating func handle(_ intent: Intent) {
+  package mutating func handle(_ intent: Intent) {
     apply(intent)
     run(takeCommands())
   }

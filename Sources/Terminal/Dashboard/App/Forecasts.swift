@@ -1,6 +1,7 @@
 import Basics
 import Inspection
 import Lessons
+import Screens
 import Session
 
 extension AppState {
@@ -19,14 +20,15 @@ extension AppState {
 
   var next: NextWords {
     let outlook = session.outlook.planting(timeline.world)
-    let recovers = session.recoveryTime != nil
-    return NextWords(
-      outlook: outlook, step: outlook.entry?.remainder(in: timeline.world),
-      advice: recovers ? nil : snapshot.health.advice,
-      hasClients: !session.clients.isEmpty,
-      isRunning: isRunning,
-      idleChange: session.idleChange, silence: session.idleFault?.reason,
-      offer: offeredTrial.map { keys.naming("Press x to \($0.title).") }, settles: recovers)
+    var next = NextWords(outlook, step: outlook.entry?.remainder(in: timeline.world))
+    next.settles = session.recoveryTime != nil
+    next.advice = next.settles ? nil : snapshot.health.advice
+    next.hasClients = !session.clients.isEmpty
+    next.isRunning = isRunning
+    next.idleChange = session.idleChange
+    next.silence = session.idleFault?.reason
+    next.offer = offeredTrial.map { keys.naming("Press x to \($0.title).") }
+    return next
   }
 
   /// A scenario's steps have the same key.

@@ -2,6 +2,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Lessons
+import Screens
 import Session
 import TerminalCore
 

@@ -3,13 +3,15 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import Session
+import Story
 
 /// The dashboard's plain-text mode: it prints events as sentences, for a pipe or a screen reader.
 public struct Narrator {
   package private(set) var state: AppState
   public var files: SessionFiles
-  private var story: Story = Story(after: .none)
+  private var story: Storyteller = Storyteller(after: .none)
   private var sentences: [String] = []
   private var begun: Tick?
   private var notice: AppState.Notice?
@@ -262,7 +264,7 @@ public struct Narrator {
   }
 
   /// A step that only repeats an earlier one is left out.
-  private mutating func tell(_ entries: [Story.Entry]) {
+  private mutating func tell(_ entries: [Storyteller.Entry]) {
     for entry in entries where !entry.isRepeat {
       sentences.append("\(clockText(entry.step.at))  \(entry.step.wholeSentence.escapingControls)")
     }
@@ -271,7 +273,7 @@ public struct Narrator {
   private mutating func flush() { tell(story.finish()) }
 
   private mutating func skipPast() {
-    story = Story(after: TraceID(state.timeline.world.trace.total))
+    story = Storyteller(after: TraceID(state.timeline.world.trace.total))
   }
 
   /// Prints a finished command's output unchanged, apart from indentation and empty lines.

@@ -1,5 +1,7 @@
 import Engine
 import Inspection
+import Screens
+import Story
 
 /// Opens overlays from the view, closes them, and keeps them up to date.
 extension AppState {

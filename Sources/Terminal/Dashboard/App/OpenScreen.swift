@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Screens
 import Session
 
 /// Opens screens, gives them their context, and carries out their actions.
@@ -81,7 +82,9 @@ extension AppState {
     for action in actions {
       switch action {
       case .say(let text, let role): say(text, role)
-      case .send(let command): send(command)
+      case .step(let span): send(.step(span))
+      case .jump(let tick): send(.jump(tick))
+      case .apply(let input, let notice): send(.apply(input, notice: notice))
       case .focus(let pane): focus = pane
       case .select(let pane, let index): select(pane, index: index)
       case .setCursor(let pane, let cursor): cursors[pane] = cursor

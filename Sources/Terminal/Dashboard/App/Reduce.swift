@@ -1,11 +1,12 @@
 import Basics
 import Engine
+import Screens
 import Session
 import TerminalCore
 
 extension AppState {
   /// The current key context, which depends on the topmost overlay.
-  var context: KeyMap.Context { overlays.keyContext }
+  var context: KeyMapEntry.Context { overlays.keyContext }
 
   /// Updates the view for a key and returns what the session has to do. Never changes the world.
   mutating func reduce(_ key: Key) -> [SessionCommand] {

@@ -1,4 +1,5 @@
 import Engine
+import Screens
 import Widgets
 
 /// The rows of each pane, and which one is selected.

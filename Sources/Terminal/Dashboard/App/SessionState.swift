@@ -1,3 +1,4 @@
+import Inspection
 import Session
 
 /// The session as the reducer and the screens see it: read-only.

@@ -3,7 +3,9 @@ import Engine
 import Inspection
 import KubeAPI
 import Lessons
+import Screens
 import Session
+import Story
 import TerminalCore
 
 /// The ways into slow motion, and out of it.

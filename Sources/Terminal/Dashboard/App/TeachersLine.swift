@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Screens
 import Session
 
 /// A command that the teacher runs in every learner's cluster. It asks nothing, and works in a drill.

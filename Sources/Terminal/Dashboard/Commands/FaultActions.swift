@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Explain
 import Inspection
+import Screens
 import Session
 
 /// Injecting, confirming and healing faults: the keys `f` and `H`, and the commands that do the same.

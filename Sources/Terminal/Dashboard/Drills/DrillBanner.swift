@@ -1,5 +1,6 @@
 import Basics
 import Lessons
+import Screens
 import TerminalCore
 import Widgets
 
@@ -71,7 +72,7 @@ struct DrillBanner {
     return lines
   }
 
-  func render(into frame: inout MainScreen.Frame, theme: Theme) {
+  func render(into frame: inout ScreenFrame, theme: Theme) {
     let bar: Rect = frame.buffer.bounds.row(0)
     frame.buffer.fill(bar, theme[.tabActive])
     let (right, left) = (status, bar.inset(horizontal: 1))

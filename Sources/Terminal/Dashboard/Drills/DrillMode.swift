@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Lessons
+import Screens
 import Session
 import TerminalCore
 
@@ -90,7 +91,9 @@ struct DrillMode: Mode {
     let onCall = OnCall(context: context)
     let isOn = context.session.isOnCall
     let isBare = isOn && context.overlays.isEmpty
-    func letters(besides kept: [Intent], in keyContext: KeyMap.Context) -> LayerKey<Self>.Trigger {
+    func letters(besides kept: [Intent], in keyContext: KeyMapEntry.Context)
+      -> LayerKey<Self>.Trigger
+    {
       .reserved(
         Key.lowercaseLetters.filter { key in
           let isKept = context.keys.intent(key, in: keyContext).map(kept.contains) == true

@@ -1,6 +1,7 @@
 import Basics
 import Inspection
 import Lessons
+import Screens
 import TerminalCore
 
 /// What a drill says, for the banner, the sheets and plain mode.

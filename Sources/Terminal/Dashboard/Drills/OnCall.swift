@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Lessons
+import Screens
 import Session
 import TerminalCore
 

@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 
 /// The whole screen in a lesson or a drill: its banner, and the dashboard in the rows below it.
@@ -7,7 +8,7 @@ struct BannerScreen {
   let height: Int
 
   /// Nil if there is no banner.
-  func render(theme: Theme) -> MainScreen.Frame? {
+  func render(theme: Theme) -> ScreenFrame? {
     guard state.lesson != nil || state.session.drill != nil else { return nil }
     let context = state.layerContext
     if let banner = LessonBanner(context, width: width, height: height) {
@@ -18,9 +19,9 @@ struct BannerScreen {
     }
   }
 
-  private func render(below banner: LessonBanner, theme: Theme) -> MainScreen.Frame {
+  private func render(below banner: LessonBanner, theme: Theme) -> ScreenFrame {
     let rows = banner.rows
-    var frame: MainScreen.Frame = MainScreen.Frame(
+    var frame: ScreenFrame = ScreenFrame(
       buffer: CellBuffer(width: width, height: height, style: theme.base))
     var below: AppState = state
     below.modes.lesson.isHidden = true
@@ -36,7 +37,7 @@ struct BannerScreen {
         && RoleBar(context: state.layerContext).height == 0
         && state.notice == nil && !state.commandLog.isVisible
         && state.observation.violations.isEmpty
-      let body: MainScreen.Frame = MainScreen.render(
+      let body: ScreenFrame = MainScreen.render(
         below, width: width, height: height - rows, theme: theme)
       frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
       frame.geometry = body.geometry
@@ -71,7 +72,7 @@ struct BannerScreen {
     return frame
   }
 
-  private func render(below banner: DrillBanner, theme: Theme) -> MainScreen.Frame {
+  private func render(below banner: DrillBanner, theme: Theme) -> ScreenFrame {
     let rows = banner.rows
     var below: AppState = state
     let hasKeys = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
@@ -79,9 +80,9 @@ struct BannerScreen {
     below.framing.hidesKeys = hasKeys
     below.framing.hidesTabs = state.isOnCall || !banner.isTall && !state.isBig
     let body = MainScreen.render(below, width: width, height: height - rows, theme: theme)
-    var frame = MainScreen.Frame(
-      buffer: CellBuffer(width: width, height: height, style: theme.base),
-      cursor: body.cursor.map { Point(x: $0.x, y: $0.y + rows) }, geometry: body.geometry)
+    var frame = ScreenFrame(buffer: CellBuffer(width: width, height: height, style: theme.base))
+    frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + rows) }
+    frame.geometry = body.geometry
     frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
     banner.render(into: &frame, theme: theme)
     if hasKeys {

@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 
 /// Projector mode: the whole view in bold and full contrast, under a status board.
@@ -23,14 +24,14 @@ enum BigScreen {
     buffer.embolden(buffer.bounds.cut(top: top).rest, replacing: faint, with: text)
   }
 
-  static func render(_ state: AppState, width: Int, height: Int, theme: Theme) -> MainScreen.Frame {
+  static func render(_ state: AppState, width: Int, height: Int, theme: Theme) -> ScreenFrame {
     let top: Int = boardRows(height: height)
     var plain: AppState = state
     plain.isBig = false
     plain.framing.isUnderBoard = true
-    let body: MainScreen.Frame = MainScreen.render(
+    let body: ScreenFrame = MainScreen.render(
       plain, width: width, height: height - top, theme: theme)
-    var frame: MainScreen.Frame = body
+    var frame: ScreenFrame = body
     frame.buffer = CellBuffer(width: width, height: height, style: theme.base)
     frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + top) }
     frame.buffer.copy(rows: 0..<body.buffer.height, of: body.buffer, x: 0, y: top)

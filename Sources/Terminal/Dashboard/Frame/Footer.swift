@@ -3,7 +3,9 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import Session
+import Story
 import TerminalCore
 import Widgets
 
@@ -61,7 +63,7 @@ struct Footer {
 
   /// - Parameter spareRow: the row below NEXT, if that is free.
   func render(
-    into frame: inout MainScreen.Frame, layout: ScreenLayout, spareRow: Rect, view: ScreenContext,
+    into frame: inout ScreenFrame, layout: ScreenLayout, spareRow: Rect, view: ScreenContext,
     theme: Theme
   ) {
     let log: CommandLogView = CommandLogView(context: layers)
@@ -101,7 +103,7 @@ struct Footer {
   }
 
   private func renderKeys(
-    into frame: inout MainScreen.Frame, in row: Rect, view: ScreenContext, _ theme: Theme
+    into frame: inout ScreenFrame, in row: Rect, view: ScreenContext, _ theme: Theme
   ) {
     guard !state.framing.hidesKeys else { return }
     KeyRow(state: state, context: layers).render(into: &frame, in: row, theme: theme, view: view)
@@ -114,7 +116,7 @@ struct Footer {
   }
 
   private func render(
-    _ caption: Statement, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme
+    _ caption: Statement, into frame: inout ScreenFrame, in rect: Rect, _ theme: Theme
   ) {
     frame.statements.append(caption)
     let style = Style(foreground: theme[.text].foreground, attributes: .bold)
@@ -122,7 +124,7 @@ struct Footer {
   }
 
   private func render(
-    _ text: String, _ style: Style, into frame: inout MainScreen.Frame, in rect: Rect,
+    _ text: String, _ style: Style, into frame: inout ScreenFrame, in rect: Rect,
     _ theme: Theme
   ) {
     for (row, line) in Self.lines(of: text, in: rect).enumerated() {
@@ -148,7 +150,7 @@ struct Footer {
 
   /// Describes what is wrong, and suggests what to try. In a single row the suggestion comes first,
   /// because the header names the trouble too.
-  private func renderPresent(into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme) {
+  private func renderPresent(into frame: inout ScreenFrame, in rect: Rect, _ theme: Theme) {
     guard !rect.isEmpty else { return }
     let (words, hint) = proposal(theme)
     frame.statements += hint.map { [$0] } ?? []

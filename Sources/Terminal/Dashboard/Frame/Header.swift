@@ -3,6 +3,7 @@ import Engine
 import Explain
 import Inspection
 import Lessons
+import Screens
 import TerminalCore
 import Widgets
 
@@ -30,7 +31,7 @@ struct Header {
     stage = layers.sceneStage
   }
 
-  func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
+  func render(into frame: inout ScreenFrame, in rect: Rect, theme: Theme) {
     guard !isBlind, !state.framing.hidesTabs else {
       return renderStatus(into: &frame, in: rect, screenWidth: rect.width, theme)
     }
@@ -41,7 +42,7 @@ struct Header {
   }
 
   private func renderStatus(
-    into frame: inout MainScreen.Frame, in rect: Rect, screenWidth: Int, _ theme: Theme
+    into frame: inout ScreenFrame, in rect: Rect, screenWidth: Int, _ theme: Theme
   ) {
     let left = left(theme)
     let alarms = alarms(theme)

@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 import Widgets
 
@@ -8,7 +9,7 @@ struct KeyRow {
 
   /// - Parameter view: what the open view was drawn with; nil below a banner.
   func render(
-    into frame: inout MainScreen.Frame, in row: Rect, theme: Theme, view: ScreenContext? = nil
+    into frame: inout ScreenFrame, in row: Rect, theme: Theme, view: ScreenContext? = nil
   ) {
     let stack = state.modes.stack(in: context).filter { !($0 is TypingGuard) }
     // A shell takes every key, and a popup has keys of its own.

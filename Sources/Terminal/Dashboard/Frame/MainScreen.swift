@@ -2,61 +2,27 @@ import Basics
 import Engine
 import Session
 import Inspection
+import Screens
 import TerminalCore
 import Widgets
 
 /// Renders the whole screen as a pure function of the state.
 public enum MainScreen {
-  /// A rendered screen, with the text cursor's position and the geometry.
-  ///
-  /// Its large members are boxed. At each use of a `Canvas`, the compiler visits every field inside.
-  public struct Frame: Sendable {
-    public var buffer: CellBuffer
-    public var cursor: Point?
-    @Shared var geometry: ScreenGeometry = ScreenGeometry()
-    /// What the captions, hints, rows and verdicts on it assert.
-    package var statements: [Statement] = []
-    /// Whether NOW and NEXT stand at the top, and what NOW says.
-    package var hasOutlook: Bool = false
-    @Shared package var now: Statement? = nil
-    /// Whether NOW has the colour that means that all is well.
-    package var isGreen: Bool = false
-    @Shared package var next: NextWords? = nil
-    /// The words of its pictures, where their layouts have put them.
-    package var words: [Layout.Words] = []
-    /// The rows of the actions, oldest first.
-    package var actions: [ActionLog.Row] = []
-    var marksSelection: Bool = false
-    /// A pod or another object that has two boxes.
-    package var objectDrawnTwice: String? {
-      // A wide screen has each pod on its machine, and again in the application.
-      let cards = geometry.panes[.nodes] ?? .zero
-      let parts = geometry.spots.filter { $0.pane == .pods }.map {
-        (index: $0.index, isOnCard: cards.contains($0.rect.middle))
-      }
-      return parts.first { part in parts.count { $0 == part } > 1 }.map {
-        "part \($0.index) of the Pods pane"
-      }
-    }
-
-    /// The decision that is open, and where.
-    @Shared package var decision: (opened: OpenedDecision, place: Rect)? = nil
-  }
 
   /// Renders the screen, or a one-line message if the size is too small.
   ///
   /// - Parameter spare: an old buffer whose memory can be reused.
-  public static func render(
+  package static func render(
     _ state: AppState, width: Int, height: Int, theme: Theme,
     reusing spare: consuming CellBuffer? = nil
-  ) -> Frame {
+  ) -> ScreenFrame {
     if let frame = BannerScreen(state: state, width: width, height: height).render(theme: theme) {
       return frame
     }
     if state.isBig, !state.isBlind, BigScreen.fits(width: width, height: height) {
       return BigScreen.render(state, width: width, height: height, theme: theme)
     }
-    var frame = Frame(buffer: spare.take() ?? CellBuffer(width: 0, height: 0))
+    var frame = ScreenFrame(buffer: spare.take() ?? CellBuffer(width: 0, height: 0))
     frame.buffer.reset(width: width, height: height, style: theme.base)
     let minimum = ScreenLayout.minimum
     guard width >= state.leastWidth, height >= minimum.height || state.framing.isAbove else {

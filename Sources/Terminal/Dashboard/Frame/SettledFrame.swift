@@ -1,10 +1,11 @@
+import Screens
 import TerminalCore
 import Themes
 
 extension AppState {
   /// Draws a frame, and again for as long as its geometry moves a cursor.
   mutating func settledFrame(theme: Theme, reusing spare: consuming CellBuffer? = nil)
-    -> MainScreen.Frame
+    -> ScreenFrame
   {
     let mostRedraws = 8
     let (width, height) = screenSize
@@ -17,11 +18,37 @@ extension AppState {
   }
 
   /// The frame for a page or a check, which have no terminal. It is 80x24 unless one has been drawn.
-  mutating func renderOffScreen() -> MainScreen.Frame {
+  mutating func renderOffScreen() -> ScreenFrame {
     if screenSize.width == 0 { screenSize = (80, 24) }
     lookAhead { false }
     return settledFrame(theme: Self.pageTheme)
   }
 
   static let pageTheme: Theme = Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false)
+}
+
+extension AppState {
+  /// Stores a frame's geometry. Returns true if that changed the cursors or hints, so that the
+  /// frame must be drawn again.
+  mutating func adopt(_ new: ScreenGeometry) -> Bool {
+    guard new != geometry || modes.lesson.focusSearch != nil else { return false }
+    let before = (cursors, openScreen.hints(ScreenContext(self)))
+    let isResized = new.view.width != geometry.view.width || new.view.height != geometry.view.height
+    // That pane shows the user's command.
+    let movesActions = new.panes[.actions] != geometry.panes[.actions]
+    geometry = new
+    // A wide overview has more rows.
+    if isResized, screen == .overview { readRows() }
+    settleCursors()
+    // A new size may change the rows, so the search waits for the next frame.
+    return isResized || followFocusSearch() || movesActions
+      || before != (cursors, openScreen.hints(ScreenContext(self)))
+  }
+
+  /// Returns whether the search for a scene's focus needs another frame.
+  private mutating func followFocusSearch() -> Bool {
+    guard modes.lesson.focusSearch != nil else { return false }
+    withMode(\.lesson) { $0.followFocusSearch(in: $1) }
+    return modes.lesson.focusSearch != nil
+  }
 }

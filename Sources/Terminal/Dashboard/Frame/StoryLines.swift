@@ -2,7 +2,9 @@ import Basics
 import Explain
 import Inspection
 import Lessons
+import Screens
 import Session
+import Story
 import TerminalCore
 import Widgets
 
@@ -10,7 +12,6 @@ import Widgets
 struct StoryLines {
   let state: AppState
 
-  static let labelWidth: Int = 7
   private static let heightsForSpareRows: [Int] = [22, 34]
 
   /// What a line may say, from the longest form to the shortest.
@@ -74,7 +75,7 @@ struct StoryLines {
   /// Returns the row below the lines, if they have left it free.
   func render(_ canvas: inout Canvas, in rect: Rect) -> Rect {
     guard !rect.isEmpty else { return .zero }
-    let columns = rect.width - Self.labelWidth - 1
+    let columns = rect.width - ScreenLayout.labelWidth - 1
     var lines = [present(&canvas), future(&canvas)]
     if state.sceneStage == nil { lines.insert(past(canvas), at: 0) }
     var spare = rect.height - lines.count
@@ -109,7 +110,7 @@ struct StoryLines {
   }
 
   private func render(_ line: Line, _ canvas: inout Canvas, in rect: Rect) {
-    let (label, area) = rect.cut(right: 1).rest.cut(left: Self.labelWidth)
+    let (label, area) = rect.cut(right: 1).rest.cut(left: ScreenLayout.labelWidth)
     let labelStyle =
       line.labelRole == .dim ? canvas.theme[.dim] : canvas.colour(line.labelRole).adding(.bold)
     canvas.line([Span(" " + line.label, labelStyle)], in: label)

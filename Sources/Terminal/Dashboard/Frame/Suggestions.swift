@@ -3,6 +3,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import Session
 
 /// What to try next. Once the user has acted, only a step that nothing else tells is suggested.

@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 
 /// The views' tabs, at the end of the header. They depend only on its width and on the open view, which
@@ -41,7 +42,7 @@ struct TabRow {
     return (spacedKey, " \(title) ")
   }
 
-  func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
+  func render(into frame: inout ScreenFrame, in rect: Rect, theme: Theme) {
     var rest = rect
     func draw(_ key: String, _ title: String, isActive: Bool) -> Rect {
       let style = theme[isActive ? .tabActive : .tab]

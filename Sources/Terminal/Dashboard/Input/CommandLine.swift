@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import KubeAPI
+import Screens
 import Session
 import TerminalCore
 import Widgets

@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 import Widgets
 
@@ -52,7 +53,7 @@ public struct KeyTable: Sendable {
   func keys(for intent: Intent) -> [Key] { entries.first { $0.intent == intent }?.keys ?? [] }
 
   /// The intent that a key is bound to in a context, or nil if it is unbound.
-  func intent(_ key: Key, in context: KeyMap.Context) -> Intent? {
+  func intent(_ key: Key, in context: KeyMapEntry.Context) -> Intent? {
     if key == .ctrl("c") { return .quit }
     if case .mouse(let mouse) = key {
       switch mouse.action {
@@ -76,11 +77,11 @@ public struct KeyTable: Sendable {
 
   /// The entries of the help: this context's bindings, the other bindings, and then the symbol
   /// legend.
-  func bindings(_ glyphs: Glyphs, context: KeyMap.Context) -> [KeyBinding] {
+  func bindings(_ glyphs: Glyphs, context: KeyMapEntry.Context) -> [KeyBinding] {
     let shown = entries.filter { $0.id != "yes" && !$0.keys.isEmpty }
-    func binding(_ entry: KeyMap.Entry) -> KeyBinding {
+    func binding(_ entry: KeyMapEntry) -> KeyBinding {
       KeyBinding(
-        entry.title, group: entry.group, keys: entry.keys,
+        entry.title, group: entry.group.rawValue, keys: entry.keys,
         disabledReason: entry.contexts.contains(context) ? nil : "not in a popup")
     }
     let here = shown.filter { $0.contexts.contains(context) }.map(binding)

@@ -1,4 +1,5 @@
 import Inspection
+import Screens
 import TerminalCore
 import Widgets
 

@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 
 /// Navigation keys, which move between panes and rows.
@@ -31,8 +32,10 @@ extension AppState {
     else { return false }
     if direction == .up, timeline.world.isPlanted(.arrowsNeverGoUp) { return true }
     let arrows = PictureArrows(geometry.spots)
-    let selected = ScreenGeometry.Spot.Item(pane: focus, index: cursor(focus).index)
-    guard let here = arrows.spots.first(where: { $0.item == selected }) else { return false }
+    let selected = cursor(focus).index
+    guard let here = arrows.spots.first(where: { $0.pane == focus && $0.index == selected }) else {
+      return false
+    }
     let move = arrows.move(from: here, direction, after: cursors.lastArrow)
     cursors.lastArrow = move
     if let move {

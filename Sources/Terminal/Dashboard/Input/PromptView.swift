@@ -1,11 +1,12 @@
 import Basics
 import Inspection
+import Screens
 import TerminalCore
 import Widgets
 
 extension Footer {
   /// Draws the prompt in place of the hint line, with completions above it.
-  func renderPrompt(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
+  func renderPrompt(into frame: inout ScreenFrame, layout: ScreenLayout, theme: Theme) {
     guard let input = state.prompt else { return }
     frame.buffer.fill(layout.hints, theme.base)
     let (word, choices) = state.modes.prompt.completions(input, in: state.layerContext)
@@ -39,7 +40,7 @@ extension Footer {
   }
 
   private func renderPastedLines(
-    into frame: inout MainScreen.Frame, above line: Rect, _ theme: Theme
+    into frame: inout ScreenFrame, above line: Rect, _ theme: Theme
   ) {
     let shown: ArraySlice<String> = state.modes.prompt.pastedLines.suffix(max(line.y - 4, 1))
     let count: Int = state.modes.prompt.pastedLines.count + (state.prompt?.isEmpty == false ? 1 : 0)

@@ -1,5 +1,6 @@
 import Engine
 import KubeAPI
+import Screens
 import Session
 
 extension AppState {

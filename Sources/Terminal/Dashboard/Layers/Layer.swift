@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 
 /// A mode or an overlay. Like a screen, it is a value that holds its own state and lists its own keys.

@@ -1,5 +1,7 @@
 import Inspection
+import Screens
 import Session
+import Story
 import TerminalCore
 
 /// What a mode, an overlay or a command asks of the dashboard.

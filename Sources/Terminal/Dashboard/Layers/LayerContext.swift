@@ -3,6 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Lessons
+import Screens
 import Session
 import TerminalCore
 
@@ -93,7 +94,7 @@ final class LayerContext {
   // MARK: The layers
 
   var modes: Modes { unsafeAddress { boxedModes.address } }
-  var keyContext: KeyMap.Context { overlays.keyContext }
+  var keyContext: KeyMapEntry.Context { overlays.keyContext }
   var playedRole: PlayedRole? { RoleMode.playedRole(in: self) }
 
   /// Why the intent is off: it would show what a drill, a blind scene or a question hides.

@@ -1,4 +1,5 @@
 import Lessons
+import Screens
 import TerminalCore
 
 /// Replaces every view while a lesson hides its fault. It shows only the learner's commands.

@@ -1,5 +1,6 @@
 import Basics
 import Lessons
+import Screens
 import Session
 import TerminalCore
 import Widgets
@@ -82,7 +83,7 @@ struct LessonBanner {
   }
 
   /// Draws its own rows, and reports which of the scene's focus is not in sight.
-  func render(into frame: inout MainScreen.Frame, theme: Theme) {
+  func render(into frame: inout ScreenFrame, theme: Theme) {
     renderTitle(into: &frame, theme: theme)
     renderText(into: &frame, theme: theme)
     if context.modes.lesson.focusSearch != nil, context.overlays.isEmpty {
@@ -96,7 +97,7 @@ struct LessonBanner {
     }
   }
 
-  private func renderTitle(into frame: inout MainScreen.Frame, theme: Theme) {
+  private func renderTitle(into frame: inout ScreenFrame, theme: Theme) {
     let lesson: Lesson = player.lesson
     let place: String = "\(player.index + 1)/\(lesson.scenes.count)  \(player.scene.title)"
     let title: String = "\(lesson.name) \(player.phase == .summary ? lesson.title : place)"
@@ -148,7 +149,7 @@ struct LessonBanner {
     return isTall || context.isBlind ? "" : "\(tab.key) \(tab.title)"
   }
 
-  private func renderText(into frame: inout MainScreen.Frame, theme: Theme) {
+  private func renderText(into frame: inout ScreenFrame, theme: Theme) {
     for (row, line) in pages[page].enumerated() {
       var x: Int =
         1 + (context.sceneStage == nil ? 0 : max(frame.buffer.width - StageView.widest, 0) / 2)

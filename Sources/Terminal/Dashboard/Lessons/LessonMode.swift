@@ -1,6 +1,7 @@
 import Engine
 import Inspection
 import Lessons
+import Screens
 import Session
 import TerminalCore
 

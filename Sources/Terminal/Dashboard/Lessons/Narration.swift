@@ -1,6 +1,7 @@
 import Basics
 import Lessons
 import Manifests
+import Screens
 import TerminalCore
 
 /// The lesson's current text, wrapped to a width.

@@ -2,6 +2,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Lessons
+import Screens
 import TerminalCore
 
 /// Finds a scene's focus on the screen, and lights it.
@@ -23,7 +24,7 @@ struct Spotlight {
       .map { SceneFocus(figures.fill($0)) }
   }
 
-  func isShown(_ target: SceneFocus, in frame: MainScreen.Frame) -> Bool {
+  func isShown(_ target: SceneFocus, in frame: ScreenFrame) -> Bool {
     !tiles(of: target, in: frame.geometry).isEmpty
       || frame.geometry.evidence.contains { !target.matches(in: frame.buffer, within: $0).isEmpty }
   }
@@ -89,7 +90,7 @@ struct Spotlight {
   /// dimmed while the cluster runs or the learner works, because then anything may matter.
   ///
   /// - Parameter top: the screen row at which the geometry's coordinates start.
-  func light(in frame: inout MainScreen.Frame, top: Int, theme: Theme) {
+  func light(in frame: inout ScreenFrame, top: Int, theme: Theme) {
     let geometry: ScreenGeometry = frame.geometry
     let view: Rect = geometry.view.lowered(by: top)
     let spots: [Rect] = geometry.spots.map { $0.rect.lowered(by: top) }

@@ -1,5 +1,6 @@
 import Inspection
 import Lessons
+import Screens
 import TerminalCore
 
 /// Sets the dashboard up for a scene: its view, its keys, its slow motion and its focus.

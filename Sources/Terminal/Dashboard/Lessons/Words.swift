@@ -1,4 +1,5 @@
 import Lessons
+import Screens
 import TerminalCore
 
 /// Explains the glossary's terms: those on the screen with a key, and one with a click.

@@ -1,3 +1,5 @@
+import Screens
+
 /// A layer for something that the user is in the middle of, such as a lesson or a shell.
 protocol Mode: Layer {
   /// As a sentence has it: "reserved in a lesson".

@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 import Widgets
 
@@ -65,7 +66,7 @@ package struct TypingGuard: Mode {
   }
 
   /// Draws over the bottom row, whose hints do not apply while it holds the keyboard.
-  func render(into frame: inout MainScreen.Frame, _ context: LayerContext, theme: Theme) {
+  func render(into frame: inout ScreenFrame, _ context: LayerContext, theme: Theme) {
     guard let cause, isActive(in: context), frame.buffer.height > 0 else { return }
     let row = frame.buffer.bounds.row(frame.buffer.height - 1)
     let text = " " + cause.rawValue + (hasDroppedText ? " Text ignored. " : " ")

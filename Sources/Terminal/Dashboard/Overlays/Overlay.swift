@@ -1,9 +1,10 @@
+import Screens
 import TerminalCore
 
 /// A layer that is drawn over the view: a sheet, a menu or a question. Only the topmost one gets keys.
 protocol Overlay: Layer {
   /// Which of the dashboard's own keys stay in force.
-  var keyContext: KeyMap.Context { get }
+  var keyContext: KeyMapEntry.Context { get }
   /// What plain mode prints in its place.
   var narration: [String] { get }
 
@@ -14,7 +15,7 @@ protocol Overlay: Layer {
   /// Called while it is open, whenever the cluster or a command has moved on.
   mutating func refresh(in context: LayerContext)
   func render(
-    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme)
+    into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme)
 }
 
 extension Overlay {
@@ -35,7 +36,7 @@ extension Overlay {
 
 /// The open overlays, from the bottom.
 extension [any Overlay] {
-  var keyContext: KeyMap.Context { last?.keyContext ?? .main }
+  var keyContext: KeyMapEntry.Context { last?.keyContext ?? .main }
 
   /// The topmost sheet, even if a menu covers it.
   var lastSheet: (any SheetOverlay)? { compactMap { $0 as? any SheetOverlay }.last }

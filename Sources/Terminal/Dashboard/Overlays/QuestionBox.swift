@@ -1,3 +1,4 @@
+import Screens
 import Session
 import TerminalCore
 import Widgets
@@ -6,7 +7,7 @@ import Widgets
 struct QuestionBox: Overlay {
   let question: Question
   let level: LayerLevel = .dialog
-  let keyContext: KeyMap.Context = .question
+  let keyContext: KeyMapEntry.Context = .question
 
   init(_ question: Question) { self.question = question }
 
@@ -38,7 +39,7 @@ struct QuestionBox: Overlay {
   }
 
   func render(
-    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
+    into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
     let width = min(64, area.width - 4)
     let lines = TextWidth.wrapped(question.text, columns: width - 4)

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Screens
 import Session
 import TerminalCore
 

@@ -2,6 +2,7 @@ import Inspection
 import KubeAPI
 import Lessons
 import Manifests
+import Screens
 import Session
 import TerminalCore
 
@@ -84,7 +85,7 @@ package struct LessonPage {
     }
   }
 
-  private func frame(of state: inout AppState) -> MainScreen.Frame {
+  private func frame(of state: inout AppState) -> ScreenFrame {
     var frame = state.renderOffScreen()
     frame.buffer.hideSecrets(mask)
     return frame

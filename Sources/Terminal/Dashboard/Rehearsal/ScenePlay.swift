@@ -1,5 +1,6 @@
 import Inspection
 import Lessons
+import Screens
 import Session
 
 /// A scene on a dashboard without a terminal, played one step at a time with its model solution.

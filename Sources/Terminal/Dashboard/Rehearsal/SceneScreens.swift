@@ -1,5 +1,6 @@
 import Lessons
 import Manifests
+import Screens
 import Session
 import TerminalCore
 
@@ -11,11 +12,11 @@ struct SceneScreens {
   static let sizes: [Size] = [(80, 24), (100, 30), (200, 60)]
 
   private let state: AppState
-  private let opening: MainScreen.Frame
+  private let opening: ScreenFrame
   /// One frame for each page of the result's text.
-  private let results: [MainScreen.Frame]
+  private let results: [ScreenFrame]
   /// What stays on the screen once a slow motion has played.
-  private var lastHop: MainScreen.Frame?
+  private var lastHop: ScreenFrame?
   private let player: LessonPlayer
   private let size: Size
 
@@ -145,7 +146,7 @@ struct SceneScreens {
     return lines
   }
 
-  private func transcript(of frame: MainScreen.Frame, when moment: String) -> [String] {
+  private func transcript(of frame: ScreenFrame, when moment: String) -> [String] {
     let rows = frame.buffer.plainText().split(separator: "\n", omittingEmptySubsequences: false)
     return ["", "=== Scene \(player.index + 1) \(moment) ==="] + rows.map(String.init)
   }

@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 
 /// A frame's words in an order that can be read aloud: each machine's box whole, and then the rest.
@@ -11,7 +12,7 @@ struct SpokenPicture {
     })
 
   /// - Parameter rows: those below the lesson's text, where the frame's geometry begins.
-  init(_ frame: MainScreen.Frame, rows: Range<Int>) {
+  init(_ frame: ScreenFrame, rows: Range<Int>) {
     let top = rows.lowerBound
     let boxes = frame.geometry.spots.filter(\.isMachine).map(\.rect)
     var ofBoxes = [[String]](repeating: [], count: boxes.count)

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Session
+import Story
 import TerminalCore
 
 /// "Who acts next?" NEXT is hidden, the user chooses a component, and Enter shows the answer.

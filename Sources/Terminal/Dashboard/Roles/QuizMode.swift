@@ -2,7 +2,9 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import Screens
 import Session
+import Story
 import TerminalCore
 
 /// Asks who acts next, and shows the answer by letting that step happen.
@@ -134,7 +136,7 @@ struct QuizMode: Mode {
   private mutating func ask(about step: Step?, in context: LayerContext) -> [LayerAction] {
     let last = context.session.guidedPace?.step?.id ?? TraceID(.max)
     // The next step may have begun already.
-    let shown = Story.recentNews(in: context.timeline).map(\.step).filter {
+    let shown = Storyteller.recentNews(in: context.timeline).map(\.step).filter {
       $0.id <= last && !(step?.continues($0) ?? false)
     }
     let chain = shown.lastIndex { $0.actor == .user }.map {

@@ -1,13 +1,14 @@
 import Inspection
 import KubeAPI
 import Lessons
+import Screens
 import TerminalCore
 
 /// The rows above the footer in which the user plays a role, or answers "Who acts next?".
 struct RoleBar {
   let context: LayerContext
 
-  private static let labelWidth: Int = StoryLines.labelWidth
+  private static let labelWidth: Int = ScreenLayout.labelWidth
   private static let gap: String = "  "
 
   var height: Int {
@@ -19,7 +20,7 @@ struct RoleBar {
     return context.modes.role.lastMove(in: context) != nil || context.sceneStage != nil ? 4 : 2
   }
 
-  func render(into frame: inout MainScreen.Frame, in rect: Rect, theme: Theme) {
+  func render(into frame: inout ScreenFrame, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
     frame.buffer.fill(rect, theme.base)
     if let quiz = context.modes.quiz.quiz { return render(quiz, into: &frame, in: rect, theme) }
@@ -46,7 +47,7 @@ struct RoleBar {
   }
 
   private func render(
-    _ quiz: Quiz, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme
+    _ quiz: Quiz, into frame: inout ScreenFrame, in rect: Rect, _ theme: Theme
   ) {
     let lines = label(" QUIZ ", into: &frame, in: rect, theme)
     guard let question = quiz.question else {
@@ -79,7 +80,7 @@ struct RoleBar {
 
   /// Returns what it leaves of the row.
   private func render(
-    _ score: Score, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme
+    _ score: Score, into frame: inout ScreenFrame, in row: Rect, _ theme: Theme
   ) -> Rect {
     guard let text = score.text else { return row }
     let (rest, end) = row.cut(right: text.count + 2)
@@ -97,7 +98,7 @@ struct RoleBar {
 
   /// Returns the area beside the label.
   private func label(
-    _ text: String, into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme
+    _ text: String, into frame: inout ScreenFrame, in rect: Rect, _ theme: Theme
   ) -> Rect {
     let (label, rest) = rect.cut(left: Self.labelWidth)
     let style = Style(foreground: theme[.changed].foreground, attributes: [.bold, .reverse])
@@ -107,7 +108,7 @@ struct RoleBar {
 
   /// Choices that do not fit scroll, so that the chosen one stays in view.
   private func renderChoices(
-    _ labels: [String], chosen: Int?, into frame: inout MainScreen.Frame, in row: Rect,
+    _ labels: [String], chosen: Int?, into frame: inout ScreenFrame, in row: Rect,
     _ theme: Theme
   ) {
     let texts = labels.map { " " + $0.escapingControls + " " }
@@ -136,7 +137,7 @@ struct RoleBar {
   }
 
   private func renderVerdict(
-    _ isRight: Bool?, _ reason: String, into frame: inout MainScreen.Frame, in row: Rect,
+    _ isRight: Bool?, _ reason: String, into frame: inout ScreenFrame, in row: Rect,
     _ theme: Theme
   ) {
     let word = isRight.map { $0 ? "Right. " : "Wrong. " } ?? ""
@@ -149,7 +150,7 @@ struct RoleBar {
   }
 
   private func put(
-    _ text: String, _ style: Style, into frame: inout MainScreen.Frame, in row: Rect, _ theme: Theme
+    _ text: String, _ style: Style, into frame: inout ScreenFrame, in row: Rect, _ theme: Theme
   ) {
     frame.buffer.line(text.escapingControls, in: row, style: style, ellipsis: theme.glyphs.ellipsis)
   }

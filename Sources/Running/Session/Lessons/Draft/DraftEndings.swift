@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import Story
 
 /// Finds the ending of the story that a drafted scene belongs to, which may have begun in an earlier one.
 struct DraftEndings {

@@ -4,6 +4,7 @@ import Inspection
 import KubeAPI
 import KubeRegistry
 import Lessons
+import Story
 
 /// The stage of a drafted act: its subject, and those who act on it.
 struct DraftStage {

@@ -3,6 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Lessons
+import Story
 
 /// The sentences of a drafted scene. They name only what its stage draws.
 struct SceneText {

@@ -4,6 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Lessons
+import Story
 
 /// Writes the scenes of an act from its run. A long wait ends a scene.
 struct SceneWriter {

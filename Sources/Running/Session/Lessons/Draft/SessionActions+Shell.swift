@@ -6,6 +6,7 @@ import Inspection
 import KubeAPI
 import Lessons
 import Manifests
+import Story
 
 // A line that needs a shell, as one with a pipe or a here-document does, becomes an `ssh` step.
 extension SessionActions {

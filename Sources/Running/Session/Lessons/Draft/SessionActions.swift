@@ -4,6 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Scenarios
+import Story
 
 /// Reads a session's inputs as the things that its user has done.
 struct SessionActions {
@@ -20,7 +21,7 @@ struct SessionActions {
 
   init(_ source: LessonDraft.Source) {
     self.source = source
-    var reader = Story(after: .none)
+    var reader = Storyteller(after: .none)
     let entries = (reader.read(source.timeline) + reader.finish())
       .filter { $0.step.actor == .user || $0.step.actor.isCommand }
     story = entries.map(\.step)

@@ -1,4 +1,5 @@
 import Basics
+import Screens
 import Session
 
 /// The commands that were run, with their output. Its end is docked above the footer, so that a

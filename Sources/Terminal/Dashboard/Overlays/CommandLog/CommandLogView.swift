@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 
 /// The end of the command log: in the picture's actions pane, or else docked above the footer.

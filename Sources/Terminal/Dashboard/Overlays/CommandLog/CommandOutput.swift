@@ -1,4 +1,5 @@
 import Basics
+import Screens
 import Session
 import TerminalCore
 

@@ -1,5 +1,6 @@
 import Basics
 import Inspection
+import Screens
 import Session
 import TerminalCore
 

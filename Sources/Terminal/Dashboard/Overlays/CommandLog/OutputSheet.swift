@@ -1,3 +1,4 @@
+import Screens
 import Session
 import TerminalCore
 
@@ -62,7 +63,7 @@ struct OutputSheet: SheetOverlay {
   }
 
   func render(
-    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
+    into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
     SheetView(
       sheet: sheet, isStreaming: isStreaming(in: context), wrapsTables: context.session.isOnCall
@@ -93,7 +94,7 @@ struct LogSheet: SheetOverlay {
   }
 
   func render(
-    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
+    into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
     SheetView(sheet: sheet, isStreaming: true, wrapsTables: context.session.isOnCall)
       .render(into: &frame, in: area, theme: theme)

@@ -4,6 +4,7 @@ import Explain
 import Inspection
 import KubeAPI
 import Manifests
+import Screens
 import TerminalCore
 
 /// The details of a row: fields, processes, events and YAML.

@@ -1,4 +1,5 @@
 import KubeAPI
+import Screens
 
 /// What Enter opens for a row. It follows the cluster while it is open.
 struct DetailsSheet: SheetOverlay {

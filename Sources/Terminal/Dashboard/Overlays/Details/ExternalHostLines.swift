@@ -4,6 +4,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import Session
 import TerminalCore
 

@@ -3,6 +3,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import TerminalCore
 
 /// The owner and revision history sections of an object's details.

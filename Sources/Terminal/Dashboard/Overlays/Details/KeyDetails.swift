@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Screens
 import TerminalCore
 
 extension DetailLines {
@@ -28,32 +29,5 @@ extension DetailLines {
       World.object(storedAs: kv.value, revision: kv.modRevision)?.json().yaml
       ?? String(decoding: kv.value.encoded().prefix(4000), as: UTF8.self)
     return fields + revisions + [SheetLine(""), .heading("Value")] + SheetLine.block(text)
-  }
-}
-
-extension KeyHistory {
-  /// At most `limit` lines: the newest revisions, and then the compaction line.
-  func lines(limit: Int) -> [SheetLine] {
-    let shown: Int = revisions.count < limit ? revisions.count : max(limit - 2, 0)
-    let digits: Int = "\(revisions.first?.modRevision ?? 0)".count
-    var lines: [SheetLine] = (0..<shown).map { index in
-      let isTombstone: Bool = revisions[index].isTombstone
-      return SheetLine([
-        TextRun("  rev " + padded("\(revisions[index].modRevision)", digits + 2), .title),
-        TextRun(
-          padded(isTombstone ? "tombstone" : "version \(revisions[index].version) ", 12),
-          isTombstone ? .error : .ok),
-        TextRun(summary(at: index)),
-      ])
-    }
-    if shown < revisions.count {
-      lines.append(SheetLine("  and " + counted(revisions.count - shown, "older revision"), .dim))
-    }
-    let line: SheetLine =
-      compactRevision > 0
-      ? SheetLine(
-        "  ---- compacted at revision \(compactRevision): older versions are gone ----", .warn)
-      : SheetLine("  ---- not compacted yet: every revision is kept ----", .dim)
-    return lines + [line]
   }
 }

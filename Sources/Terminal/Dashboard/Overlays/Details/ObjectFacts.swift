@@ -2,6 +2,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import TerminalCore
 
 /// The summary fields that `kubectl describe` starts with, for kinds other than nodes and pods.

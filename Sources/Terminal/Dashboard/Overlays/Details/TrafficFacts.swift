@@ -1,6 +1,7 @@
 import Engine
 import Explain
 import KubeAPI
+import Screens
 import TerminalCore
 
 /// The details of Ingresses, NetworkPolicies and autoscalers.
@@ -27,15 +28,5 @@ extension DetailLines {
       .field("Metric", "\($0.name) \($0.currentText), target \($0.targetText)")
     }
     return fields + metrics + autoscaler.conditions.map { .field("Status", $0.message) }
-  }
-}
-
-extension Ingress {
-  var lines: [SheetLine] {
-    [.field("Address", addresses.first ?? "none yet")]
-      + routes.map { route in
-        guard let type: String = route.pathType else { return .field("Default", route.backendText) }
-        return .field("Rule", "\(route.host)\(route.path) (\(type)) to \(route.backendText)")
-      }
   }
 }

@@ -1,4 +1,5 @@
 import KubeAPI
+import Screens
 import TerminalCore
 
 extension DetailLines {

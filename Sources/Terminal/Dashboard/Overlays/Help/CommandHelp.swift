@@ -1,3 +1,4 @@
+import Screens
 import Session
 
 /// The commands that can be typed at the moment.

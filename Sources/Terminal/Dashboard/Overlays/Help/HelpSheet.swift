@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 import Widgets
 
@@ -6,7 +7,7 @@ struct HelpSheet: SheetOverlay {
   var sheet: Sheet = Sheet("Help: keys", [])
   var filter: String = ""
   /// The keys that were in force when it opened.
-  let covered: KeyMap.Context
+  let covered: KeyMapEntry.Context
   let narration: [String] = ["Plain mode has no keys. Type help to list the commands."]
 
   /// It takes the place of the first keys, if those are open.
@@ -25,7 +26,7 @@ struct HelpSheet: SheetOverlay {
   }
 
   func render(
-    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
+    into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
     let inner = SheetView(sheet: sheet).renderFrame(
       rows: area.height, into: &frame, in: area, theme: theme)
@@ -36,7 +37,7 @@ struct HelpSheet: SheetOverlay {
   ///
   /// - Returns: the total number of lines.
   private func renderHelp(
-    into frame: inout MainScreen.Frame, in rect: Rect, _ context: LayerContext, _ theme: Theme
+    into frame: inout ScreenFrame, in rect: Rect, _ context: LayerContext, _ theme: Theme
   ) -> Int {
     let hasStrip = !frame.geometry.timeline.isEmpty
     let texts = filter.isEmpty ? Self.about + (hasStrip ? [Self.strip] : []) + [""] : []

@@ -1,5 +1,6 @@
 import Engine
 import KubeAPI
+import Screens
 import TerminalCore
 import Widgets
 
@@ -25,7 +26,7 @@ struct Menu: Overlay {
   }
 
   let level: LayerLevel = .dialog
-  let keyContext: KeyMap.Context = .menu
+  let keyContext: KeyMapEntry.Context = .menu
   let topic: Topic
   let title: String
   private(set) var items: [MenuItem]
@@ -192,7 +193,7 @@ extension Menu {
   }
 
   func render(
-    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
+    into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
     MenuView(menu: self).render(into: &frame, in: area, theme: theme)
   }

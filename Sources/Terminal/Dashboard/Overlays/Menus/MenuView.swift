@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 import Widgets
 
@@ -5,7 +6,7 @@ import Widgets
 struct MenuView {
   let menu: Menu
 
-  func render(into frame: inout MainScreen.Frame, in area: Rect, theme: Theme) {
+  func render(into frame: inout ScreenFrame, in area: Rect, theme: Theme) {
     // A title without a detail may extend into the detail column.
     let titles =
       menu.items.filter { !$0.detail.isEmpty }.map { TextWidth.of($0.title) }.max() ?? 0
@@ -41,7 +42,7 @@ struct MenuView {
   }
 
   private func renderList(
-    into frame: inout MainScreen.Frame, in list: Rect, titles: Int, _ theme: Theme
+    into frame: inout ScreenFrame, in list: Rect, titles: Int, _ theme: Theme
   ) {
     let cursor = menu.cursor.fitted(count: menu.shown.count, visible: list.height)
     frame.geometry.menu = list

@@ -1,5 +1,6 @@
 import Engine
 import Inspection
+import Screens
 import Session
 import TerminalCore
 import Widgets
@@ -17,7 +18,8 @@ struct Palette: ContextReader {
       let label = entry.keys.first.map { $0.label(glyphs) } ?? ""
       items.append(
         MenuItem(
-          nil, entry.title, label.isEmpty ? entry.group : "\(entry.group), key \(label)",
+          nil, entry.title,
+          label.isEmpty ? entry.group.rawValue : "\(entry.group.rawValue), key \(label)",
           .intent(entry.intent)))
     }
     if let subject = faults.subject, !session.isBooting {
@@ -109,7 +111,7 @@ struct Palette: ContextReader {
 
 }
 
-extension KeyMap.Entry {
+extension KeyMapEntry {
   /// Whether the palette lists this entry. Navigation keys are left out.
   fileprivate var isAction: Bool {
     switch intent {

@@ -3,7 +3,9 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import Screens
 import Session
+import Story
 import TerminalCore
 
 /// Formats a comparison of two branches for a popup: pods and nodes first, then other objects, and

@@ -1,55 +1,9 @@
 import Engine
 import Inspection
 import KubeAPI
+import Screens
 import Session
 import TerminalCore
-
-/// A piece of text with a role, which the theme maps to colours when it is drawn.
-struct TextRun: Sendable, Hashable {
-  var text: String
-  var role: Role
-
-  init(_ text: String, _ role: Role = .text) {
-    self.text = text
-    self.role = role
-  }
-}
-
-/// A line of a popup, optionally with a fault target for `f` and a link for Enter.
-struct SheetLine: Sendable, Hashable {
-  var runs: [TextRun]
-  var target: Fault.Target?
-  /// What Enter opens.
-  var opens: SheetLink?
-  /// Whether plain mode prints it on the same line as the one before.
-  var continuesParagraph: Bool = false
-  /// What it asserts about the moment at which its sheet was opened.
-  var claims: [Claim] = []
-
-  init(_ runs: [TextRun], target: Fault.Target? = nil, opens: SheetLink? = nil) {
-    self.runs = runs
-    self.target = target
-    self.opens = opens
-  }
-
-  /// Whether the cursor can stop on this line.
-  var isSelectable: Bool { target != nil || opens != nil }
-
-  init(_ text: String, _ role: Role = .text) { self.init([TextRun(text, role)]) }
-
-  static func heading(_ text: String) -> SheetLine { SheetLine(text, .title) }
-
-  /// A `Label   value` line. Labels are padded so that the values align.
-  static func field(_ label: String, _ value: String, _ role: Role = .text) -> SheetLine {
-    SheetLine([TextRun("  " + padded(label + " ", 14), .dim), TextRun(value, role)])
-  }
-
-  /// Splits multi-line text into indented, dimmed lines.
-  static func block(_ text: String) -> [SheetLine] {
-    text.split(separator: "\n", omittingEmptySubsequences: false)
-      .map { SheetLine("  " + $0, .dim) }
-  }
-}
 
 /// The text of a read-only popup, with its scroll position and its selected line.
 struct Sheet: Sendable {

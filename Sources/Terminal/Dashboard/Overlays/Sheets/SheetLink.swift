@@ -2,18 +2,9 @@ import Basics
 import Engine
 import Explain
 import KubeAPI
+import Screens
 
-/// The destination that Enter opens from a line of a sheet.
-enum SheetLink: Sendable, Hashable {
-  /// The diff between two revisions of an object. Revision 0 means before it was created.
-  case diff(ObjectReference, from: Int64, to: Int64)
-  case row(RowID)
-  /// A step in a chain of causes. `butFor` replays the simulation without that step.
-  case step(WhySubject, TraceID)
-  case butFor(WhySubject, TraceID)
-  /// Lines for the command line.
-  case commands([String])
-
+extension SheetLink {
   var title: String { if case .commands = self { "Type the repair" } else { "Open" } }
 
   func follow(in context: LayerContext) -> [LayerAction] {

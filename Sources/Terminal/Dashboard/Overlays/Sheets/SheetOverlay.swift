@@ -1,5 +1,6 @@
 import Basics
 import Inspection
+import Screens
 import Session
 import TerminalCore
 import Widgets
@@ -16,7 +17,7 @@ protocol SheetOverlay: Overlay {
 
 extension SheetOverlay {
   var level: LayerLevel { .sheet }
-  var keyContext: KeyMap.Context { .popup }
+  var keyContext: KeyMapEntry.Context { .popup }
   var subject: RowID? { nil }
   var narration: [String] { sheet.narration }
 
@@ -65,7 +66,7 @@ extension SheetOverlay {
   func close(in context: LayerContext) -> [LayerAction] { [.closeTopOverlay] }
 
   func render(
-    into frame: inout MainScreen.Frame, in area: Rect, _ context: LayerContext, theme: Theme
+    into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
     let hints = ownKeys(in: context).compactMap { row -> HintLine.Hint? in
       guard row.isOn, let hint = row.hint, let key = row.keys(in: context.keys).first else {

@@ -1,4 +1,5 @@
 import Inspection
+import Screens
 import TerminalCore
 import Widgets
 
@@ -16,7 +17,7 @@ struct SheetView {
   ///
   /// - Parameter hidden: how many columns do not fit.
   func renderFrame(
-    rows: Int, hidden: Int = 0, into frame: inout MainScreen.Frame, in area: Rect, theme: Theme
+    rows: Int, hidden: Int = 0, into frame: inout ScreenFrame, in area: Rect, theme: Theme
   ) -> Rect {
     let width = Self.width(in: area)
     let height = min(max(rows + 2, 5), area.height - (area.height > 30 ? 4 : 0))
@@ -34,7 +35,7 @@ struct SheetView {
     min(area.width - (area.width > 90 ? 8 : 0), 140)
   }
 
-  func render(into frame: inout MainScreen.Frame, in area: Rect, theme: Theme) {
+  func render(into frame: inout ScreenFrame, in area: Rect, theme: Theme) {
     let columns = Self.width(in: area) - 4
     let lines = wrapped(columns: columns, theme)
     let hidden = sheet.isOutput ? max((lines.map(\.width).max() ?? 0) - columns, 0) : 0

@@ -1,5 +1,6 @@
 import Branching
 import Engine
+import Screens
 import Session
 import TerminalCore
 import WhatIf

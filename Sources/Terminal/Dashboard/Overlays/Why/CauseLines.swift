@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Screens
 
 /// Formats the chain of trace records that caused a record.
 extension WhyAnswers {

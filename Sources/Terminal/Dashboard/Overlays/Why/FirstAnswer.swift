@@ -1,5 +1,6 @@
 import Explain
 import Inspection
+import Screens
 import TerminalCore
 import Troubleshooting
 

@@ -3,6 +3,8 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
+import Story
 import TerminalCore
 import Troubleshooting
 

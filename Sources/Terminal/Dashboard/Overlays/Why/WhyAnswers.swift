@@ -3,6 +3,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import Troubleshooting
 
 /// What Why can tell at once: what is blocked, the chain of causes, and a replay without the root cause.

@@ -2,6 +2,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 
 /// A question about why something happened, or why it has not.
 enum WhyQuestion: Sendable {

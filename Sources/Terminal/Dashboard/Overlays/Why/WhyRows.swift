@@ -3,6 +3,7 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import Screens
 import Troubleshooting
 
 /// Additions to the engine's "why" answers: when a process restarts, which of a Service's endpoints

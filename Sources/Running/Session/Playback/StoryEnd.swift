@@ -1,0 +1,112 @@
+import Basics
+import Branching
+import Engine
+import Story
+
+/// The ending of the latest story, from the moment at which no step comes any more.
+struct StoryEnd: Sendable {
+  private let branch: BranchID
+  private let lastChange: Int
+  /// The cluster's time when the ending was last brought up to date.
+  private var asOf: Tick
+  /// Nil once nothing more can change the ending, and if there is none.
+  private var meter: EndingMeter?
+  private(set) var ending: Ending?
+  /// When the API servers give up on a silent etcd member, which is no step.
+  private var reliableAt: Tick = .zero
+
+  /// The last step may take this long to have its whole effect.
+  private static let afterLastStep: TimeSpan = .seconds(2)
+
+  private static let longestStall: TimeSpan = .seconds(45)
+
+  fileprivate init(of timeline: Timeline, lastChange: Int) {
+    self.lastChange = lastChange
+    branch = timeline.branchID
+    asOf = timeline.now
+    meter = StoryStart.input(in: timeline).map { EndingMeter(timeline, fromInput: $0) }
+  }
+
+  fileprivate func holds(in timeline: Timeline) -> Bool {
+    branch == timeline.branchID && asOf <= timeline.now && lastChange == timeline.lastChange
+  }
+
+  fileprivate var isMeasured: Bool { ending != nil || meter == nil }
+
+  fileprivate var isFinal: Bool { isMeasured && asOf >= reliableAt }
+
+  /// Nil unless the story has yet to end without a further step.
+  func recoveryTime(in timeline: Timeline) -> Tick? {
+    reliableAt > timeline.now && holds(in: timeline) ? reliableAt : nil
+  }
+
+  /// Returns whether it is up to date.
+  fileprivate mutating func follow(_ timeline: Timeline, while hasTime: () -> Bool) -> Bool {
+    let goal = timeline.now + Self.afterLastStep
+    asOf = timeline.now
+    guard let reached = meter?.now, reached < goal else { return true }
+    guard meter?.run(to: goal, while: hasTime) == true else { return false }
+    if ending == nil { foreseeRecovery() }
+    ending = meter?.ending
+    let isOver = ending?.allRows.allSatisfy { $0.mood != .isHarmed } == true
+    if isOver, timeline.world.activeFaults.isEmpty { meter = nil }
+    return true
+  }
+
+  private mutating func foreseeRecovery() {
+    guard var ahead = meter, case let kubectl = ahead.ending.kubectl, kubectl.impaired.lasts,
+      !kubectl.down.lasts
+    else { return }
+    ahead.run(to: ahead.now + Self.longestStall) { true }
+    let later = ahead.ending.kubectl.impaired
+    guard !later.lasts, let end = later.periods.last?.upperBound else { return }
+    meter = ahead
+    reliableAt = end
+  }
+}
+
+extension ClusterSession {
+  /// Without a line for NEXT, nobody looks for the story's end until the cluster has been quiet for this long.
+  private static let quietBeforeLook: TimeSpan = .seconds(30)
+
+  /// Nil while the story goes on, and after a fault whose harm has yet to show.
+  package var ending: Ending? {
+    guard let end = storyEnd, let ending = end.ending, ending.isWorthTelling,
+      end.holds(in: timeline),
+      end.recoveryTime(in: timeline) == nil, !outlook.hasNews, idleFault?.offer == nil
+    else { return nil }
+    return ending
+  }
+
+  /// Whether it is worth looking ahead only to learn if the story is over.
+  package var awaitsEnding: Bool {
+    guard let change = endableChange,
+      storyEnd.map({ $0.isFinal && $0.holds(in: timeline) }) != true
+    else { return false }
+    return timeline.now - max(timeline.inputs[change].at, timeline.world.lastWorkAt)
+      >= Self.quietBeforeLook
+  }
+
+  /// The last change, unless a lesson or a drill has words of its own, or the user has not seen it made.
+  private var endableChange: Int? {
+    guard shownLesson == nil, drill == nil, timeline.world.spec.isSmall,
+      let change = timeline.lastChange
+    else { return nil }
+    let isOfSetup = setupEnd.map { timeline.inputs[change].at < $0 } ?? false
+    return isOfSetup && appliedAt == nil ? nil : change
+  }
+
+  private var hasNoStepLeft: Bool {
+    guard !jobs.all.contains(where: \.isAwaited) else { return false }
+    if case .repeats = outlook { return true }
+    return isAtRest
+  }
+
+  mutating func measureEnding(while hasTime: () -> Bool) {
+    if storyEnd?.holds(in: timeline) == false { storyEnd = nil }
+    guard storyEnd?.isMeasured == false || hasNoStepLeft, let change = endableChange else { return }
+    var end = storyEnd.take() ?? StoryEnd(of: timeline, lastChange: change)
+    if !end.follow(timeline, while: hasTime) { foresight.isWorking = true }
+    storyEnd = end
+  }
+}

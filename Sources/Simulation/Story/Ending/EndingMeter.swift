@@ -1,0 +1,149 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import KubeAPI
+
+/// Measures an ending on a copy that replays a branch's history. It chooses the moments at which it
+/// looks by that history alone, so the pace, a rewind and a resume make no difference.
+package struct EndingMeter: Sendable {
+  @Shared private var world: World
+  /// Those that the copy has yet to be given.
+  private var inputs: ArraySlice<Timeline.Recorded>
+  private var measured: Ending
+  private var ledger: PodLedger
+  /// The entrances that have users. A new one gets them once it serves every request.
+  private var opened: Set<ObjectReference>
+  private var lastNewsAt: Tick
+  private var lastLookAt: Tick
+  /// Whether anything but a heartbeat has been recorded since then.
+  private var isStirred: Bool = false
+  private var isControlWhole: Bool = true
+  #if PlantedBugs
+    /// A planted bug: self-repair counts as up as soon as kubectl is.
+    var ignoresLeases: Bool = false
+  #else
+    private let ignoresLeases: Bool = false
+  #endif
+
+  /// The copy advances in short slices for a while after an input, or any write but a heartbeat.
+  private static let shortSlice: TimeSpan = .milliseconds(20)
+  private static let longSlice: TimeSpan = .milliseconds(200)
+  private static let aftermath: TimeSpan = .seconds(2)
+  /// A server begins to listen without any record, so the meter also looks at these intervals.
+  private static let looksWhileRestless: TimeSpan = .seconds(1)
+  private static let looksAtRest: TimeSpan = .seconds(10)
+  private static let dnsService: ObjectKey = ObjectKey(namespace: "kube-system", name: "kube-dns")
+
+  /// - Parameter first: the input with which the story begins.
+  package init(_ timeline: Timeline, fromInput first: Int) {
+    var past = timeline
+    past.rewind(toBeforeInput: first)
+    _world = Shared(wrappedValue: past.world)
+    inputs = timeline.inputs[first..<timeline.seen]
+    measured = Ending(cause: Ending.Cause(inputs), start: past.now)
+    ledger = PodLedger(before: past.world)
+    opened = Set(past.world.entranceReaches.map(\.target))
+    lastNewsAt = past.now
+    lastLookAt = past.now
+  }
+
+  package var now: Tick { world.now }
+
+  package var ending: Ending {
+    var ending = measured
+    ending.pods = ledger.pods
+    ending.waits = ledger.waits
+    return ending
+  }
+
+  /// Returns whether it has got there. That may lie beyond the timeline's present.
+  @discardableResult
+  package mutating func run(to end: Tick, while hasTime: () -> Bool) -> Bool {
+    while world.now < end {
+      advance()
+      if !hasTime() { break }
+    }
+    return world.now >= end
+  }
+
+  private mutating func advance() {
+    let isInAftermath = world.now - lastNewsAt < Self.aftermath
+    let end = world.now + (isInAftermath ? Self.shortSlice : Self.longSlice)
+    let lastRecord = TraceID(world.trace.total)
+    var isNews = false
+    while !isNews, let next = inputs.first, next.at <= end {
+      inputs.removeFirst()
+      world.advance(to: next)
+      // The same world has accepted it before.
+      _ = try? world.applyAtomically(next.input)
+      isNews = next.input.isChange
+    }
+    if !isNews {
+      world.advance(to: end)
+      let notes = world.trace.after(lastRecord).map(\.record.note).filter { !$0.isRoutine }
+      isNews = notes.contains { $0.kind == .write }
+      if !notes.isEmpty { isStirred = true }
+    }
+    if isNews { lastNewsAt = world.now }
+
+    let isRestless = isStirred || measured.requests?.failures.lasts == true
+    let interval = isRestless ? Self.looksWhileRestless : Self.looksAtRest
+    let isDue = isNews || isStirred && isInAftermath || world.now - lastLookAt >= interval
+    if isDue || isStirred || !isControlWhole { lookAtControlPlane() }
+    if isDue { lookAtApplication() }
+  }
+
+  private mutating func lookAtControlPlane() {
+    let ability = ControlAbility(of: world)
+    let repairs = ignoresLeases ? ability.writes : ability.repairs
+    let now = world.now
+    measured.kubectl.note(ability.writes, at: now)
+    measured.selfRepair.note(repairs, at: now)
+    isControlWhole = ability.isWhole
+  }
+
+  private mutating func lookAtApplication() {
+    let now = world.now
+    lastLookAt = now
+    isStirred = false
+    ledger.read(world)
+    let reaches = world.entranceReaches
+    guard !reaches.isEmpty else { return measured.requests = nil }
+    opened.formUnion(reaches.filter { $0.percent == 100 }.map(\.target))
+    func failedPercent(of reaches: [Reach]) -> Int { 100 - (reaches.map(\.percent).min() ?? 100) }
+    let failed = failedPercent(of: reaches.filter { opened.contains($0.target) })
+    var requests = measured.requests ?? Ending.Requests()
+    requests.failures.note(isDown: failed > 0, at: now)
+    requests.mostFailedPercent = max(requests.mostFailedPercent, failed)
+    requests.failingPercent = failedPercent(of: reaches)
+    measured.requests = requests
+    let lookups = world.object(.service, Self.dnsService).flatMap(world.reach(of:))
+    measured.dns.note(isDown: lookups?.percent == 0, at: now)
+  }
+}
+
+extension Ending {
+  /// What the inputs from one on have cost, up to a time. Nil unless one of them is a change.
+  package init?(of timeline: Timeline, fromInput first: Int = 0, until end: Tick) {
+    let story = timeline.inputs[..<timeline.seen].dropFirst(first)
+    guard let change = story.firstIndex(where: \.input.isChange) else { return nil }
+    var meter = EndingMeter(timeline, fromInput: change)
+    meter.run(to: max(end, meter.now + .microseconds(1))) { true }
+    self = meter.ending
+  }
+}
+
+extension Ending.Cause {
+  fileprivate init(_ story: ArraySlice<Timeline.Recorded>) {
+    let faults = story.compactMap(\.input.fault)
+    switch story.first?.input {
+    case .etcdRestore?: self = .restore
+    case .fail?: self = .faults(faults)
+    case .request?:
+      let words = story.first?.command?.words.prefix(2).prefix { $0.allSatisfy(\.isLetter) }
+      self = .change(command: words?.count == 2 ? words?.joined(separator: " ") : nil)
+    default: self = .change(command: nil)
+    }
+  }
+}

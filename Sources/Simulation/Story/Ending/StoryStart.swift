@@ -1,0 +1,58 @@
+import Basics
+import Branching
+import Engine
+
+/// Finds the input with which the latest story begins.
+///
+/// A change continues the story before it if a fault was active, or the cluster still lacked something.
+/// A story with a fault begins at its first one.
+package enum StoryStart {
+  /// Each one costs a rewind.
+  private static let mostLooksBack: Int = 16
+  private static let mostHours: Int = 2
+  /// The cluster has had no time to react to changes that are this close.
+  private static let together: TimeSpan = .milliseconds(100)
+
+  /// Nil if there is no story, or if it or the cluster is too large to be replayed.
+  package static func input(in timeline: Timeline) -> Int? {
+    let inputs = timeline.inputs[..<timeline.seen]
+    var changes = inputs.indices.filter { inputs[$0].input.isChange }
+    guard timeline.world.spec.isSmall, !timeline.world.masterHosts.isEmpty,
+      var first = changes.popLast()
+    else { return nil }
+    var looks = 0
+    while let earlier = changes.popLast() {
+      if !plainlyContinues(inputs[first], inputs[earlier]) {
+        looks += 1
+        guard looks <= mostLooksBack else { return nil }
+        guard wasUnfinished(timeline, beforeInput: first) else { break }
+      }
+      first = earlier
+    }
+    first = inputs[first...].firstIndex { $0.input.fault != nil } ?? first
+    return timeline.now - inputs[first].at < .hours(mostHours) ? first : nil
+  }
+
+  private static func plainlyContinues(_ later: Timeline.Recorded, _ earlier: Timeline.Recorded)
+    -> Bool
+  {
+    later.at - earlier.at < together || later.command != nil && later.command === earlier.command
+  }
+
+  private static func wasUnfinished(_ timeline: Timeline, beforeInput input: Int) -> Bool {
+    var past = timeline
+    past.rewind(toBeforeInput: input)
+    let world = past.world
+    return !world.activeFaults.isEmpty || !world.convergence().missing.isEmpty
+      || !ControlAbility(of: world).isWhole
+  }
+}
+
+extension Input {
+  var fault: Fault? { if case .fail(let fault) = self { fault } else { nil } }
+}
+
+extension Timeline {
+  /// The index of the last input so far that is more than a read.
+  package var lastChange: Int? { inputs[..<seen].lastIndex(where: \.input.isChange) }
+}

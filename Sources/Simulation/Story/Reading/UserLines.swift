@@ -1,0 +1,72 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import KubeAPI
+
+/// Finds the line or the key of the user's that has made a record.
+struct UserLines: Sendable {
+  struct Line: Sendable {
+    /// Its first record, by which it is known.
+    let id: TraceID
+    /// When that was made.
+    let at: Tick
+    /// Nil for a key, a line in a shell, and a program outside.
+    var words: [String]?
+
+    /// Who is said to make its later requests.
+    var program: Actor {
+      let verb = words?.dropFirst().first.flatMap { $0.hasPrefix("-") ? nil : $0 }
+      return Actor(
+        command: [words?.first ?? "kubectl", verb].compactMap(\.self).joined(separator: " "))
+    }
+  }
+
+  /// A line in a shell is only bytes to the cluster, so it is known by the first record that follows.
+  private var inShell: (input: Int, line: Line)?
+
+  /// A command's requests after this time are no longer the user's own step.
+  static let firstStepTime: Span = .seconds(1)
+
+  /// The input that has made a record; nil if something in the cluster has.
+  static func input(behind entry: Trace.Entry, among inputs: ArraySlice<Timeline.Recorded>)
+    -> Timeline.Recorded?
+  {
+    past(inputs, upTo: entry.at).reversed().lazy.prefix { $0.at == entry.at }
+      .first { $0.record != TraceID.none && $0.record <= entry.id }
+  }
+
+  mutating func line(behind entry: Trace.Entry, among inputs: ArraySlice<Timeline.Recorded>) -> Line
+  {
+    let past = Self.past(inputs, upTo: entry.at)
+    if let own = Self.input(behind: entry, among: inputs) {
+      let first = past.first { other in
+        guard other.record != TraceID.none else { return false }
+        return own.command == nil ? other.events == own.events : other.command === own.command
+      }
+      return Line(id: (first ?? own).record, at: (first ?? own).at, words: own.command?.words)
+    }
+    let own = Line(id: entry.id, at: entry.at)
+    guard let typed = past.lastIndex(where: \.input.endsShellLine) else { return own }
+    if let inShell, inShell.input == typed { return inShell.line }
+    inShell = (typed, own)
+    return own
+  }
+
+  private static func past(_ inputs: ArraySlice<Timeline.Recorded>, upTo time: Tick)
+    -> ArraySlice<Timeline.Recorded>
+  {
+    inputs[..<inputs.partitioningIndex { $0.at > time }]
+  }
+}
+
+extension Input {
+  fileprivate var endsShellLine: Bool {
+    switch self {
+    case .ssh, .terminal(_, .edited): true
+    case .terminal(_, .bytes(let bytes)):
+      bytes.contains(UInt8(ascii: "\r")) || bytes.contains(UInt8(ascii: "\n"))
+    default: false
+    }
+  }
+}

@@ -1,0 +1,78 @@
+import Basics
+import Inspection
+import Lessons
+import Screens
+import Session
+
+extension ScreenContext {
+  /// - Parameter shared: the layers' context, if the frame has one already.
+  convenience init(
+    _ state: AppState, showing other: SlowMotionScreen.Still? = nil,
+    beside shared: LayerContext? = nil
+  ) {
+    let rows = PaneRows(
+      source: state.openScreen.rows, snapshot: other?.snapshot ?? state.snapshot,
+      cursors: state.cursors)
+    self.init(
+      other?.cluster ?? ClusterView(state.timeline), rows: rows, screen: state.screen,
+      focus: state.focus, showing: { ScreenContext(state, showing: $0) })
+    let layers = shared ?? state.layerContext
+    hop = other?.hop
+    calledService = other == nil ? nil : state[SlowMotionScreen.self].service
+    filter = state.filter
+    isZoomed = state.isZoomed && other == nil
+    isBig = state.isBig || state.framing.isUnderBoard
+    isSlow = state.isSlow
+    // A command that is given during a pause ends a moment after the last step that it causes.
+    let recent = state.guidedPace?.step.flatMap {
+      !state.isRunning && state.timeline.now - $0.at < .milliseconds(50) ? $0 : nil
+    }
+    let opened = other == nil ? state.session.shownPass : nil
+    pass = opened
+    let told = state.guidedPace.map { $0.lit ?? recent } ?? state.session.reachedStep
+    step = other == nil ? opened?.step ?? told : nil
+    firstUnshownStep = state.guidedPace?.firstUnshown
+    let paced = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
+    stepProgress =
+      other == nil ? paced : state[SlowMotionScreen.self].travel.progress(at: state.realNow)
+    let stage = layers.sceneStage
+    let isMap = state.homeScreen == .topology
+    let ownParts = stage.map(PictureParts.stage) ?? .overview
+    parts = isMap ? .map : ownParts
+    followsSubject = other == nil && state.lesson == nil && !state.isOnCall && !state.isQuizzing
+    let stageHidesSelection = stage?.has(.selection) == false && !state.modes.lesson.showsSelection
+    showsSelection = other == nil && !state.framing.isForSlide && (isMap || !stageHidesSelection)
+    unknownTerms = stage == nil ? [] : state.lesson?.scene.unintroducedTerms ?? []
+    earlierSnapshot = stage == nil ? nil : state.lesson?.start.state.snapshotSavedAt
+    tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
+    next = state.hidesForecasts || other != nil ? nil : state.next
+    decider = stage == nil ? "" : state.lesson?.scene.decider ?? ""
+    ending = state.hidesForecasts || other != nil ? nil : state.session.ending
+    sceneEndings = other == nil ? state.session.sceneEndings : []
+    isQuizzing = state.isQuizzing
+    isPuzzling = state.isPuzzling
+    isInLesson = state.lesson != nil
+    runningCommand = state.session.jobs.all.last { $0.isForeseeable && !$0.isRewound }?.title
+    isBooting = state.isBooting
+    isUnderNarration = state.framing.hidesTabs
+    prefersPictures = state[OverviewScreen.self].layout != .tables
+    dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
+    commandRows = { CommandLogView(context: layers).rowsInPane(about: $0, $1) }
+    hasOverlay = !state.overlays.isEmpty || state.isInShell
+    hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
+    track = state.track
+    clientLabels = state.clientLabels
+    geometry = state.geometry
+    hasClients = state.session.clients.contains { !$0.connections.isEmpty }
+    criticalMachines = state.criticalMachines
+    soughtFocus = state.modes.lesson.focusSearch == nil ? [] : Spotlight(state.layerContext).targets
+    openedAt = state.session.openedAt
+    selectedObject = { state.reference(of: state.selectedRow) }
+    podDetails = { uid in
+      let details = DetailLines(context: state.layerContext)
+      return (
+        details.title(of: .pod(uid)), details.podLines(uid) + details.eventLines(of: .pod(uid))
+      )
+    }
+  }
+}

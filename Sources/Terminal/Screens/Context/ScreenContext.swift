@@ -1,0 +1,122 @@
+import Basics
+import Explain
+import Inspection
+import KubeAPI
+import Lessons
+import Story
+import TerminalCore
+
+/// What a screen may read. The dashboard fills it in, and like `ClusterView` it lasts for one frame or
+/// key.
+package final class ScreenContext {
+  package let cluster: ClusterView
+  package let rows: PaneRows
+  package let screen: ScreenID
+  package let focus: Pane
+  package var filter: String = ""
+  package var isZoomed: Bool = false
+  package var isBig: Bool = false
+  package var hasOverlay: Bool = false
+  /// The rows that the command log takes from the view.
+  package var dockRows: Int = 0
+  /// The user's command, if the actions pane shows it. One that waits keeps to about so many rows.
+  package var commandRows: (_ rows: Int, Glyphs) -> [TextRun] = { _, _ in [] }
+  /// Whether the overview is a picture. Other screens with two layouts open in the same one.
+  package var prefersPictures: Bool = false
+  /// Whether time is stopped or slow enough to follow single messages.
+  package var isSlow: Bool = false
+  /// Whether Esc has something to close or stop before it leaves a screen.
+  package var hasSomethingToClose: Bool = false
+  /// The step of the guided pace that is lit, and the first one that has not been shown yet.
+  package var step: Step?
+  package var firstUnshownStep: TraceID?
+  /// The pass that the user has just run.
+  @Shared package var pass: OpenedPass? = nil
+  /// How far the lit step's message has travelled, in thousandths.
+  package var stepProgress: Int = 0
+  /// Nil while it would give away the answer to a question.
+  package var next: NextWords?
+  package var isQuizzing: Bool = false
+  package var isPuzzling: Bool = false
+  package var isInLesson: Bool = false
+  /// The user's command, while it goes on changing the cluster.
+  package var runningCommand: String?
+  package var parts: PictureParts = .overview
+  /// Whether the picture shows what the user has last changed.
+  package var followsSubject: Bool = false
+  /// Whether a picture marks what is selected.
+  package var showsSelection: Bool = false
+  /// The terms that a stage must do without, since its lesson has yet to introduce them.
+  package var unknownTerms: [Glossary.Term] = []
+  /// When the lesson last saved a snapshot before the scene's timeline began.
+  package var earlierSnapshot: Tick?
+  /// Whether a step belongs on the screen, which on a stage not every one does.
+  package var tells: (Step) -> Bool = { _ in true }
+  /// The actor whose decisions a stage keeps open; empty for all.
+  package var decider: String = ""
+  /// Nil until the story is over.
+  @Shared package var ending: Ending? = nil
+  /// What a lesson's scene has cost, once it has played.
+  package var sceneEndings: [SceneEnding] = []
+  package var isBooting: Bool = false
+  /// Whether a lesson's text leaves the view only a part of a short screen.
+  package var isUnderNarration: Bool = false
+  package var track: TimeTrack = TimeTrack()
+  /// The machines whose loss takes something down, according to what-if.
+  package var criticalMachines: Set<String> = []
+  /// When the setup ended.
+  package var openedAt: Tick?
+  /// The connected external clients, from the longest form to the shortest.
+  package var clientLabels: [String] = []
+  package var hasClients: Bool = false
+  /// The parts of a scene's focus, while they are being brought into sight.
+  package var soughtFocus: [SceneFocus] = []
+  /// Where the last frame drew things.
+  package var geometry: ScreenGeometry = ScreenGeometry()
+  /// The object that the selected row is about.
+  package var selectedObject: () -> ObjectReference? = { nil }
+  /// The title and lines of a pod's details.
+  package var podDetails: (UID) -> (title: String, lines: [SheetLine]) = { _ in ("", []) }
+
+  /// The hop that slow motion shows, and the Service that its request goes to.
+  package var hop: SlowMotion.Hop?
+  package var calledService: ObjectReference?
+  /// The same screen, about the cluster at the time of a hop.
+  package let showing: (SlowMotionScreen.Still) -> ScreenContext
+
+  package init(
+    _ cluster: ClusterView, rows: PaneRows, screen: ScreenID, focus: Pane,
+    showing: @escaping (SlowMotionScreen.Still) -> ScreenContext
+  ) {
+    self.cluster = cluster
+    self.rows = rows
+    self.screen = screen
+    self.focus = focus
+    self.showing = showing
+  }
+
+  package var snapshot: Snapshot { _read { yield rows.snapshot } }
+  func isUnderstood(_ text: String) -> Bool {
+    Glossary.terms(in: text, among: unknownTerms).isEmpty
+  }
+
+  package var observation: Observation { _read { yield rows.snapshot.observation } }
+  var masters: [String] { rows.snapshot.masters }
+  var selectedRow: RowID? { rows.selected(in: focus) }
+  /// The machine that is selected, or that runs the selected component.
+  var selectedMachine: String? {
+    switch selectedRow {
+    case .node(let name)?, .control(_, let name)?: name
+    default: nil
+    }
+  }
+
+  func selectedRow(in pane: Pane) -> RowID? { rows.selected(in: pane) }
+  func picture(after last: ClusterPicture?) -> ClusterPicture {
+    cluster.picture(
+      observation, waits: next != nil && parts.has(.nodeStatus) ? snapshot.health.waits : [],
+      after: last)
+  }
+
+  func cursor(_ pane: Pane) -> PaneCursor { rows.cursors[pane] }
+}

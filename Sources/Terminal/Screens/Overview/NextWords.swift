@@ -1,0 +1,96 @@
+import Basics
+import Inspection
+import Story
+
+/// What NEXT says.
+package struct NextWords: Sendable {
+  package let outlook: Outlook
+  /// The part of the next step that the picture does not show yet.
+  package let step: Step?
+  /// What Why suggests for the obstacle that NOW names.
+  package var advice: String?
+  package var hasClients: Bool = false
+  package var isRunning: Bool = false
+  package var idleChange: IdleChange?
+  /// Why the user's fault leads to no step.
+  package var silence: String?
+  /// The sentence that offers to show its harm.
+  package var offer: String?
+  /// Whether what NOW tells ends by itself.
+  package var settles: Bool = false
+
+  package init(_ outlook: Outlook, step: Step?) {
+    self.outlook = outlook
+    self.step = step
+  }
+
+  /// Nil unless the step is far enough away for its time to matter.
+  package func countdown(at now: Tick) -> Countdown? {
+    guard case .step(_, let countdown) = outlook, countdown.remaining(at: now) >= .seconds(1) else {
+      return nil
+    }
+    return countdown
+  }
+
+  /// From the longest form to the shortest. A step's forms lack their time and their full stop.
+  package var sentences: [String] {
+    switch outlook {
+    // A command that only reads takes a few milliseconds too, in which the cluster goes on.
+    case .step(let entry, _) where step == nil && entry.step.revision != nil && !isRunning:
+      entry.step.presentForms.map { "Done meanwhile: " + $0 }
+    case .step(let entry, _): (step ?? entry.step).announcements(isRepeat: entry.isRepeat)
+    case .quiet where silence != nil: formsOfIdleFault
+    case .quiet where settles && idleChange == nil:
+      ["No step comes, and the rest settles by itself.", "The rest settles by itself."]
+    case .quiet(let span): withAnswer(forms(ofQuiet: span))
+    case .repeats(let retry): forms(ofRepeating: retry)
+    case .sceneEnds: ["The scene is about to end."]
+    case .upTo(let program):
+      ["Orrery cannot foresee what \(program.name) will do.", "That is up to \(program.name)."]
+    case .looking: ["Looking ahead…"]
+    case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
+    }
+  }
+
+  private var formsOfIdleFault: [String] {
+    [["No step comes: \(silence ?? "").", offer].compactMap(\.self).joined(separator: " ")]
+  }
+
+  private func withAnswer(_ forms: [String]) -> [String] {
+    guard let idleChange, advice == nil else { return forms }
+    let answer =
+      idleChange == .wokeNobody
+      ? "Your change woke no controller." : "N shows whom your change wakes."
+    return forms.map { "\($0) \(answer)" } + forms
+  }
+
+  private func forms(ofRepeating retry: Step) -> [String] {
+    var announcements = retry.announcements(isRepeat: false)
+    // It is the user's command that tries again.
+    if retry.actor == .user { announcements = ["kubectl " + retry.futureAction(isRepeat: false)] }
+    var forms = announcements.map { $0 + " again and again." }
+    if retry.kind == .asksForPreVotes {
+      forms = ["etcd on \(retry.host) will ask for votes again and again, in vain."]
+    }
+    let advised = advice.map { advice in forms.prefix(1).map { "\($0) \(advice)" } } ?? []
+    return advised + forms + ["The same steps repeat."]
+  }
+
+  private func forms(ofQuiet span: TimeSpan) -> [String] {
+    let time = Self.words(for: span)
+    let condition = hasClients ? ", unless a client acts" : ""
+    let verdict =
+      "No step comes in the next \(time)\(condition)."
+    guard span >= Outlook.horizon else {
+      return [verdict + " Orrery has looked no further.", verdict]
+    }
+    guard let advice else { return [verdict] }
+    return ["\(verdict) \(advice)", "No step for \(time). \(advice)", verdict]
+  }
+
+  /// Rounded down, so that it stays true.
+  private static func words(for span: TimeSpan) -> String {
+    let seconds = span.wholeSeconds
+    return seconds >= 120 ? "\(seconds / 60) minutes" : counted(seconds, "second")
+  }
+}

@@ -1,0 +1,101 @@
+import Basics
+import Inspection
+import TerminalCore
+
+/// The whole cluster on one screen: its machines or its application as a picture, or tables.
+package struct OverviewScreen: Screen {
+  package static let id: ScreenID = .overview
+  package static let bindings: [KeyMapEntry] = [
+    KeyMapEntry(screenKey: "application", "Application or machines", .view, .char("p"))
+  ]
+  package static var toggle: Intent { bindings[0].intent }
+
+  /// Nil for the tables, whose rows are all in the observation.
+  @Shared package var rows: PictureRows? = nil
+  package var layout: OverviewLayout = .picture
+  /// The user's step whose subject Esc has given up.
+  private var dismissed: TraceID?
+
+  package init() {}
+
+  package mutating func read(_ context: ScreenContext) {
+    rows =
+      layout == .tables
+      ? nil : PictureRows(context, layout: layout, dismissed: dismissed, after: rows)
+  }
+
+  /// Makes the whole cluster the subject again.
+  package mutating func dismissSubject() { dismissed = rows?.machines.subject?.id ?? dismissed }
+
+  package func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
+    guard context.parts.stage == nil else {
+      let advice = "The lesson chooses what is drawn here. Ctrl-T shows the whole dashboard."
+      return [.arrange, .zoom, Self.toggle].map { ScreenKey($0) { _ in [.say(advice)] } }
+    }
+    let isApplication = layout == .application
+    let layouts = [
+      ScreenKey<Self>(.arrange, hint: layout == .tables ? "Picture" : "Tables", priority: 4) {
+        $0.layout = layout == .tables ? .picture : .tables
+        return []
+      },
+      ScreenKey<Self>(
+        Self.toggle, hint: isApplication ? "Machines" : "App",
+        priority: layout == .tables ? 3 : isApplication ? 9 : 7
+      ) {
+        $0.layout = isApplication ? .picture : .application
+        return [.focus(isApplication ? .nodes : .pods)]
+      },
+    ]
+    if isApplication {
+      return layouts
+        + [.focusNext, .focusPrevious].map {
+          ScreenKey($0) { _ in [.focus(context.focus == .pods ? .actions : .pods)] }
+        }
+    }
+    guard layout == .picture, context.focus == .nodes else { return layouts + masterKeys(context) }
+    // Cards stand side by side.
+    return layouts
+      + ScreenKey.sideways { step in
+        { _ in [.select(.nodes, index: context.cursor(.nodes).index + step)] }
+      }
+  }
+
+  private func masterKeys(_ context: ScreenContext) -> [ScreenKey<Self>] {
+    guard context.focus == .control, case .control(let role, let host) = context.selectedRow,
+      let index = context.masters.firstIndex(of: host)
+    else { return [] }
+    return ScreenKey.sideways { step in
+      guard context.masters.indices.contains(index + step) else { return nil }
+      var cursor = context.cursor(.control)
+      cursor.id = .control(role, host: context.masters[index + step])
+      return { _ in [.setCursor(.control, cursor)] }
+    }
+  }
+
+  package func render(_ canvas: inout Canvas, in rect: Rect) {
+    if let rows, let stage = canvas.context.parts.stage {
+      return StageView(rows: rows, stage: stage).render(&canvas, in: rect)
+    }
+    if let rows { return PictureView(rows: rows).render(&canvas, in: rect) }
+    OverviewView(layout: TableLayout(canvas, in: rect)).render(&canvas)
+  }
+}
+
+package enum OverviewLayout: String, Sendable { case picture, tables, application }
+
+extension Pane {
+  /// The screen that shows one of the overview's panes in full.
+  package var fullView: ScreenID {
+    [.nodes: .nodes, .pods: .pods, .etcd: .etcd, .control: .control][self] ?? .trace
+  }
+}
+
+extension ScreenID {
+  package static let overview: ScreenID = ScreenID(
+    "overview", "Overview", key: "1", panes: [.nodes, .pods, .etcd, .control, .actions])
+}
+
+extension Pane {
+  package static let control: Pane = Pane(title: "Control plane")
+  package static let actions: Pane = Pane(title: "Controller actions", followsNewest: true)
+}

@@ -1,0 +1,76 @@
+import Inspection
+
+/// The rows that a screen has read, which the selection moves over.
+package protocol RowSource: Sendable {
+  /// The number of rows, or nil if this source does not supply the pane.
+  func count(_ pane: Pane) -> Int?
+  func row(_ pane: Pane, _ index: Int) -> RowID?
+  func index(of id: RowID, in pane: Pane) -> Int?
+}
+
+/// The rows of every pane: the open screen's own, or else those of the observation.
+///
+/// It is a class, so that asking it does not copy the snapshot.
+package final class PaneRows {
+  let source: (any RowSource)?
+  package let snapshot: Snapshot
+  package let cursors: PaneCursors
+
+  package init(source: (any RowSource)?, snapshot: Snapshot, cursors: PaneCursors) {
+    self.source = source
+    self.snapshot = snapshot
+    self.cursors = cursors
+  }
+
+  package static let controlRoles: [Process.Role] = [
+    .apiServer, .controllerManager, .scheduler, .cloudControllerManager,
+  ]
+
+  private var observation: Observation { _read { yield snapshot.observation } }
+
+  package func count(_ pane: Pane) -> Int {
+    if let count = source?.count(pane) { return count }
+    return switch pane {
+    case .nodes: observation.nodes.count
+    case .pods: observation.pods.count
+    case .etcd: observation.members.count
+    case .control: Self.controlRoles.count
+    case .actions: snapshot.log.rows.count
+    default: 0
+    }
+  }
+
+  package func row(_ pane: Pane, _ index: Int) -> RowID? {
+    guard index >= 0, index < count(pane) else { return nil }
+    if let source, source.count(pane) != nil { return source.row(pane, index) }
+    return switch pane {
+    case .nodes: .node(observation.nodes[index].name)
+    case .pods: .pod(observation.pods[index].uid)
+    case .etcd: .member(observation.members[index].name)
+    case .control: selectedMaster.map { .control(Self.controlRoles[index], host: $0) }
+    case .actions: .action(snapshot.log.rows[index].step.record)
+    default: nil
+    }
+  }
+
+  package func index(of id: RowID, in pane: Pane) -> Int? {
+    if let source, source.count(pane) != nil { return source.index(of: id, in: pane) }
+    return switch id {
+    case .node(let name): observation.nodes.place(of: name)
+    case .pod(let uid): observation.pods.index(of: uid)
+    case .member(let name): observation.members.firstIndex { $0.name == name }
+    case .control(let role, _): Self.controlRoles.firstIndex(of: role)
+    case .action(let id): snapshot.log.rows.firstIndex { $0.step.record == id }
+    case .group, .key, .object, .controller, .host, .pending: nil
+    }
+  }
+
+  package func selected(in pane: Pane) -> RowID? {
+    cursors[pane].id ?? row(pane, cursors[pane].index)
+  }
+
+  /// The selected column of the control plane's table.
+  package var selectedMaster: String? {
+    if case .control(_, let host) = cursors[.control].id { host } else { snapshot.masters.first }
+  }
+}
