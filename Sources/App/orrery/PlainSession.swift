@@ -26,7 +26,7 @@ struct PlainSession {
     while !narrator.isOver(after: span), isOutputOpen, !Terminal.isAskedToEnd {
       let now = DispatchTime.now().uptimeNanoseconds / 1000
       narrator.advance(now: now) {
-        DispatchTime.now().uptimeNanoseconds / 1000 < now + 30_000
+        DispatchTime.now().uptimeNanoseconds / 1000 < now + Narrator.slice
       }
       for sentence in narrator.takeSentences() { say(sentence) }
       // Poll standard input between simulation slices.

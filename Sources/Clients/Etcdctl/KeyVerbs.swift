@@ -6,7 +6,6 @@ import MVCC
 /// `get`: a key or a range of keys.
 struct GetVerb: EtcdctlVerb {
   var isReading: Bool { true }
-  private var isValueOnly = false
 
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
     io.call(.range(try Self.request(io.arguments)))

@@ -82,13 +82,6 @@ extension NodeLifecycleController {
     }
   }
 
-  /// When a node's last heartbeat was seen, on this process's clock, and its grace period; nil for
-  /// an unknown node.
-  public func lastProbe(of node: String) -> (at: Tick, grace: Span)? {
-    health[node].map {
-      ($0.probedAt, $0.ready == nil ? config.startupGracePeriod : config.gracePeriod)
-    }
-  }
 }
 
 extension ControllerManager {

@@ -26,17 +26,6 @@ public struct KubeProxy: Sendable {
       self.seed = seed
     }
 
-    /// Sets a flag by its upstream name. Returns false if the flag is unknown or the value is
-    /// invalid.
-    public mutating func set(flag name: String, to value: String) -> Bool {
-      guard let number = Int(value), number > 0 else { return false }
-      switch name {
-      case "kube-api-qps": clientQPS = number
-      case "kube-api-burst": clientBurst = number
-      default: return false
-      }
-      return true
-    }
   }
 
   struct Bookmarks: Sendable {

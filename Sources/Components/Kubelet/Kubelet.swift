@@ -58,8 +58,6 @@ public struct Kubelet: Sendable {
   public var config: KubeletConfig { work.config }
   /// Whether it has created its Node, or found it.
   public var isRegistered: Bool { work.node.isRegistered }
-  /// When the lease was last renewed, on the host's monotonic clock.
-  public var leaseRenewedAt: Tick? { heartbeat.leaseRenewedAt }
   /// The timer for the next service account token refresh; nil if no refresh is scheduled.
   public var tokens: TimerID? { heartbeat.workBox.withPointer { $0.pointee.tokens } }
 

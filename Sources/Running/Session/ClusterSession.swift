@@ -107,6 +107,8 @@ public struct ClusterSession: Sendable {
   var relayedShells: [Int: PodShell] = [:]
   /// False in plain mode, which has no editor.
   package var hasScreen: Bool = true
+  /// Whether it is one of a class's many seats, in which no key may wait for a look ahead.
+  package var sharesItsCore: Bool = false
   var kubectlContext: KubectlContext = KubectlContext()
   /// Nil in a class, where a learner reaches nothing outside the simulation.
   package var user: UserMachine? = HostFiles.isSealed ? nil : UserMachine()

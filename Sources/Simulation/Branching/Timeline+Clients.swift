@@ -13,7 +13,6 @@ extension Timeline {
   public var nextTick: Tick? { world.nextTick }
 
   public func hasEtcdEvents(_ client: UInt64) -> Bool { world.hasEtcdEvents(client) }
-  public func etcdEventCount(_ client: UInt64) -> Int { world.etcdEventCount(client) }
   public func etcdHeader(_ client: UInt64) -> EtcdHeader? { world.etcdHeader(client) }
   public func etcdKnowsLeader(_ member: String) -> Bool { world.etcdKnowsLeader(member) }
 

@@ -36,7 +36,6 @@ package final class ClusterView: Sendable {
   package func isPlanted(_ bug: PlantedBug) -> Bool { world.isPlanted(bug) }
   package func host(named name: String) -> Host? { world.host(named: name) }
   package func name(of process: ProcessID?) -> String { world.name(of: process) }
-  package func believesToLead(_ process: Process) -> Bool { world.believesToLead(process) }
 
   package func process(_ role: Process.Role, on host: HostID) -> Process? {
     world.process(role, on: host)
@@ -102,11 +101,6 @@ package final class ClusterView: Sendable {
     }
     let restored = recent.last { if case .etcdRestore = $0.input { true } else { false } }
     return (saved?.at, restored?.at)
-  }
-
-  /// The cluster as it was earlier in this branch.
-  package func earlier(at time: Tick) -> ClusterView? {
-    timeline.world(of: timeline.branchID, at: time).map { ClusterView(Timeline($0)) }
   }
 
   // MARK: The trace, and what is pending

@@ -8,10 +8,6 @@ public struct BoxedVector<Element: Sendable>: Sendable {
 
   @inlinable public init() {}
 
-  @inlinable public init<S: Sequence>(_ elements: S) where S.Element == Element {
-    for element in elements { append(element) }
-  }
-
   @inlinable public mutating func append(_ element: Element) {
     boxes.append(Shared(wrappedValue: element))
   }

@@ -17,11 +17,6 @@ public struct PagedVector<Element: Sendable>: Sendable {
     for element in elements { append(element) }
   }
 
-  @inlinable public init(repeating element: Element, count: Int) {
-    precondition(count >= 0, "a vector of \(count) elements")
-    for _ in 0..<count { append(element) }
-  }
-
   @inlinable public mutating func append(_ element: Element) {
     if length & 1023 == 0 { pages.append([]) }
     if length & 15 == 0 {
@@ -51,13 +46,6 @@ public struct PagedVector<Element: Sendable>: Sendable {
   @inlinable public mutating func removeAll() {
     pages = []
     length = 0
-  }
-}
-
-extension PagedVector {
-  /// Changes an element in place. Unlike `vector[i]?.field = …` it allocates nothing.
-  @inlinable public mutating func modify(_ i: Int, _ body: (inout Element) -> Void) {
-    body(&pages[i >> 10][(i >> 4) & 63][i & 15])
   }
 }
 

@@ -21,7 +21,7 @@ package struct Benchmark: Sendable {
   private static let simulation: [Benchmark] =
     [kernel] + raftFamily + mvccFamily + [etcdElection]
     + [cluster, firstFrame, pausedDashboard, frame8, frame1000, views10, viewsLate, views1000]
-    + [converge100, convergeServices, converge1000]
+    + [applications100, converge100, convergeServices, converge1000]
     + [whatIf10, why, why1000]
     + [timelineSmall, timeline, sceneOpening]
   /// Run only when named.

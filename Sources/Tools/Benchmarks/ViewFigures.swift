@@ -2,6 +2,7 @@ import Dashboard
 import Platform
 import KubeAPI
 import Ncurses
+import Screens
 import Synchronization
 import TerminalCore
 

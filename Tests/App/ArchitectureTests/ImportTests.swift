@@ -56,10 +56,17 @@ struct ImportTests {
     }
   }
 
-  @Test func theEngineImportsNothingFromOutsideTheProject() {
-    let engine = everythingImported(by: "Explain")
+  @Test(arguments: ["Explain", "Story"])
+  func theEngineImportsNothingFromOutsideTheProject(target: String) {
+    let engine = everythingImported(by: target)
     #expect(engine.isSuperset(of: ["Engine", "Inspection", "Raft"]))
     #expect(engine.subtracting(imports.keys) == [])
+  }
+
+  @Test(arguments: ["Explain", "Troubleshooting", "Scenarios"])
+  func explainingAndRunningTellNoStory(target: String) {
+    let known = everythingImported(by: target)
+    #expect(known.contains("Inspection") && !known.contains("Story"))
   }
 
   @Test func nothingImportsAllOfFoundation() {
@@ -90,13 +97,13 @@ struct ImportTests {
   }
 
   @Test func screensReadValuesAndNeverTheWorld() throws {
-    let screens = Self.root.appending(path: "Sources/Terminal/Dashboard/Screens")
-    let imported = try Self.imports(in: screens)
-    #expect(imported.contains("Inspection") && !imported.contains("Engine"))
+    let screens = Self.root.appending(path: "Sources/Terminal/Screens")
+    #expect(everythingImported(by: "Screens").isDisjoint(with: ["Session", "Dashboard"]))
+    let readers = ["Context/Snapshot.swift", "Context/Names.swift"]
     for path in try FileManager.default.subpathsOfDirectory(atPath: screens.path)
-    where path.hasSuffix(".swift") && !path.hasSuffix("/ScreenContext.swift") {
+    where path.hasSuffix(".swift") && !readers.contains(path) {
       let text = try String(contentsOf: screens.appending(path: path), encoding: .utf8)
-      #expect(!text.contains(/AppState|\.world\b/), "\(path)")
+      #expect(!text.contains(/import (Engine|Branching)|\.world\b/), "\(path)")
     }
   }
 
@@ -114,7 +121,8 @@ struct ImportTests {
     let allowed = [
       "Basics", "Branching", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons",
       "Manifests",
-      "PersistentCollections", "Session", "TerminalCore", "Themes", "Troubleshooting", "WhatIf",
+      "PersistentCollections", "Screens", "Session", "Story", "TerminalCore", "Themes",
+      "Troubleshooting", "WhatIf",
       "Widgets",
     ]
     #expect(try #require(imports["Dashboard"]).subtracting(allowed) == [])

@@ -5,7 +5,7 @@ import Testing
 /// Whoever knows a fact passes it on as a value, and nobody reads it back out of a sentence.
 struct SentenceTests {
   static let targets: Set<String> = [
-    "Explain", "Inspection", "Troubleshooting", "WhatIf", "Dashboard",
+    "Explain", "Inspection", "Story", "Troubleshooting", "WhatIf", "Screens", "Dashboard",
   ]
 
   /// The one file that matches logs, Events and API errors.

@@ -66,7 +66,7 @@ import Testing
       })
     // The old pods stay Terminating until the node comes back.
     #expect(cluster.pods().filter { $0.spec.nodeName == "worker-2" }.count == 2)
-    #expect(cluster.said("from worker-2: toleration of 300s ran out"))
+    #expect(cluster.said("from worker-2: the toleration of 5m has run out"))
     let condition = try #require(
       cluster.pods().first { $0.spec.nodeName == "worker-2" }?.status
         .conditions["DisruptionTarget"])
@@ -111,8 +111,9 @@ import Testing
     var cluster = cluster(nodes: 2, replicas: 2)
     cluster.clockOffsets["worker-1"] = .seconds(-600)
     cluster.run(.seconds(70))
-    #expect(cluster.said("marks worker-1 Ready=Unknown: no newer heartbeat for 50s, grace 50s"))
-    #expect(cluster.said("; its Lease has a renewTime 9m"))
+    #expect(
+      cluster.said("worker-1 NotReady: its Lease has shown no newer heartbeat for 50 seconds"))
+    #expect(cluster.said("(its renewTime is 9m"))
   }
 
   @Test func fourOfEightAreTaintedOneByOne() {
@@ -156,7 +157,7 @@ import Testing
     cluster.run(.seconds(30))
     // The others get a fresh grace period before they count as lost.
     #expect(noExecute(cluster).isEmpty)
-    #expect(cluster.said("leaves master disruption mode"))
+    #expect(cluster.said("allows evictions again"))
   }
 
   /// When one zone recovers, the eviction rates of all zones are recomputed, including the zone

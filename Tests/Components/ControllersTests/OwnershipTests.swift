@@ -129,7 +129,7 @@ import Testing
         cluster.pods().count == 3 && cluster.pods().allSatisfy { $0.spec.nodeName == "worker-1" }
       })
     #expect(cluster.now.seconds > 45)
-    #expect(cluster.said("its node no longer exists"))
+    #expect(cluster.said("its node does not exist"))
   }
 
   @Test func outOfServiceFreesTerminatingPods() {
@@ -280,7 +280,7 @@ import Testing
       cluster.api.all(Node.self).compactMap { $0.metadata.annotations[TTLController.annotation] }
         == ["0", "0", "0", "0", "0"])
     // Patches do not collide with the writes of other controllers.
-    #expect(!cluster.said("node-ipam-controller will retry"))
+    #expect(!cluster.said("node-ipam-controller fails to reconcile"))
     cluster.alive.remove("worker-3")
     cluster.delete(.node, "", "worker-3")
     cluster.addNode("worker-6")

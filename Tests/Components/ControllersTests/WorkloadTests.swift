@@ -32,7 +32,7 @@ import Testing
       ])
     #expect(cluster.events("SuccessfulCreate").count == 3)
     #expect(cluster.pods().allSatisfy { $0.metadata.name.hasPrefix(sets[0].metadata.name + "-") })
-    #expect(cluster.said("replicaset-controller created pod web-"))
+    #expect(cluster.said("replicaset-controller creates pod web-"))
   }
 
   @Test func podsShareTheTemplate() {

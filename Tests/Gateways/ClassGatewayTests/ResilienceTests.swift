@@ -9,8 +9,8 @@ struct ResilienceTests {
     let served = try ServedClass("L01", in: folder)
     let ada = try Learner("Ada", at: served)
     try ada.see("What exists")
-    try ada.type("create configmap kept")
     try ada.press("b")
+    try ada.type("create configmap kept")
     try eventually("not saved") {
       folder.read("class/seat-1/work.json").contains(/(?=.*kept).*"choice":1/)
     }
@@ -27,6 +27,8 @@ struct ResilienceTests {
     try ada.hear("Your cluster stopped")
     try ada.type("get configmaps -o name")
     try ada.see("configmap/kept")
+    // Her write has left the script, and the way back has survived too.
+    try ada.press("esc", "page-down")
     try ada.see("Predicted: b")
 
     try bo.send(["type": "paste", "text": String(repeating: "x", count: 300 << 10)])

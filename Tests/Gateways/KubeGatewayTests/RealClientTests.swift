@@ -2,6 +2,7 @@ import Engine
 import Foundation
 import Inspection
 import KubeAPI
+import Story
 import TestSupport
 import Testing
 

@@ -153,7 +153,7 @@ struct ScenarioRunnerTests {
     #expect(!early.contains { $0.contains("late") }, "\(early)")
     #expect(runner.outcomes[1].causes.isEmpty)
     let late = runner.outcomes[3].causes
-    #expect(late.first?.contains("marks worker-1 Ready=Unknown") == true, "\(late)")
+    #expect(late.first?.contains("marks node worker-1 NotReady") == true, "\(late)")
     #expect(late.last?.contains("FAULT worker-1 loses power") == true, "\(late)")
   }
 

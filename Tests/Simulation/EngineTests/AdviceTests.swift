@@ -79,8 +79,7 @@ struct AdviceTests {
     let decision = try #require(
       world.actions(1) { $0.controller == "replicaset-controller" && $0.kind == .decision }.first
     ).note
-    #expect(decision.comparison?.desired == "2 pods")
-    #expect(decision.summary.hasPrefix("created pod web-"))
+    #expect(decision.summary.wholeMatch(of: /creates pod web-\S+: it wants 2 and counts 0/) != nil)
     let set = try #require(world.objects(.replicaSet).first)
     let wait = "\(set.reference.text): it waits for 2 pods to become ready"
     #expect(

@@ -9,7 +9,9 @@ import TerminalCore
 import TestSupport
 
 @testable import Dashboard
+@testable import Screens
 @testable import Session
+@testable import Story
 
 /// A plain `orrery` without a terminal, paused at the guided pace. A copy shares nothing.
 struct Console: @unchecked Sendable {

@@ -4,6 +4,7 @@ import Testing
 
 @testable import Dashboard
 @testable import Session
+@testable import Story
 
 @Suite(.enabled(if: Repository.playsLongTests))
 struct EndingTests {

@@ -7,6 +7,8 @@ import Kubectl
 import Scenarios
 import Session
 
+@testable import Story
+
 /// Tries each row of an ending on copies of the cluster, just before and after each time that it names.
 struct EndingTrial {
   private(set) var falseRows: [String] = []

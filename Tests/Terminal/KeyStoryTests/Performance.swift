@@ -9,6 +9,7 @@ import TestSupport
 
 @testable import Dashboard
 @testable import Session
+@testable import Story
 
 /// Plays a story, writes its script, and notes where it breaks a rule.
 struct Performance {

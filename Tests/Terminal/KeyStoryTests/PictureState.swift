@@ -2,6 +2,8 @@ import Engine
 import Inspection
 import KubeAPI
 
+@testable import Story
+
 /// What the picture draws of a world, and which steps account for a change of it.
 struct PictureState {
   private enum Part: Hashable {

@@ -4,6 +4,7 @@ import Testing
 
 @testable import Inspection
 @testable import ScreenSweep
+@testable import Story
 
 /// Each test moves one figure across its threshold, and leaves the outcome and every verdict as they are.
 @Suite struct ComparisonOutcomeTests {

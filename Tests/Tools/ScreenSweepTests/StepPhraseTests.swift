@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import ScreenSweep
+@testable import Story
 
 /// States in which a step's usual words would be false.
 @Suite(.enabled(if: Repository.playsLongTests))

@@ -94,8 +94,6 @@ extension Quantity: Comparable {
   public static func + (a: Quantity, b: Quantity) -> Quantity { a.adding(b, sign: 1) }
   /// The difference, in the format of the left side unless that is zero (`Quantity.Sub`).
   public static func - (a: Quantity, b: Quantity) -> Quantity { a.adding(b, sign: -1) }
-  public static func += (a: inout Quantity, b: Quantity) { a = a + b }
-  public static func -= (a: inout Quantity, b: Quantity) { a = a - b }
 
   private func adding(_ other: Quantity, sign: Int64) -> Quantity {
     let format = isZero ? other.format : self.format

@@ -103,8 +103,6 @@ extension ResourceKind: CustomStringConvertible {
   /// `v1`, `apps/v1`.
   public var apiVersion: String { definition.apiVersion }
   public var isNamespaced: Bool { traits.contains(.namespaced) }
-  /// Whether it is in kubectl's category `all`.
-  public var isInAll: Bool { definition.categories.contains("all") }
   /// `pods`, `deployments.apps`: the resource as error messages name it.
   public var groupResource: String { definition.groupResource }
   /// The key prefix in etcd, with the trailing slash.

@@ -49,10 +49,6 @@ public struct Note: Sendable {
     self.init(kind, subject, reason, subresource: nil, basis: basis)
   }
 
-  public init(_ kind: Kind, _ subject: ObjectReference?, _ remark: String, basis: Basis? = nil) {
-    self.init(kind, subject, .remark(remark), basis: basis)
-  }
-
   /// A write that an API server carried out for `user`.
   public init(
     wrote subject: ObjectReference, change: Write, revision: Int64,

@@ -58,8 +58,6 @@ extension Note {
     indirect case faultHealed(target: String)
     indirect case valueCorrupted(path: String, host: String)
     indirect case messageIntercepted(Interception, recipient: String, message: String)
-    /// Free text that no code may interpret.
-    indirect case remark(String)
   }
 
   /// What an API server did to an object.

@@ -26,5 +26,4 @@ extension String {
     Pattern(regex: regex, isExtended: true).map { $0.firstMatch(in: Array(self)) != nil }
   }
 
-  package func matches(glob: String) -> Bool { Pattern(glob: glob)?.matches(self) == true }
 }

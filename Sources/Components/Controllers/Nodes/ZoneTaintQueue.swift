@@ -21,11 +21,6 @@ struct ZoneTaintQueue: Sendable {
     if known.insert(node) { waiting.append(node) }
   }
 
-  /// Requeues a node whose taint could not be written.
-  mutating func putBack(_ node: String) {
-    if known.contains(node) && !waiting.contains(node) { waiting.insert(node, at: 0) }
-  }
-
   mutating func remove(_ node: String) {
     guard known.remove(node) else { return }
     waiting.removeAll { $0 == node }

@@ -31,12 +31,6 @@ struct PodClass: Sendable {
     }
   }
 
-  /// The number of non-terminating pods on one node.
-  func live(on slot: Int32) -> Int32 {
-    let at = lowerBound(slot)
-    return at < placements.count && placements[at].slot == slot ? placements[at].live : 0
-  }
-
   private func lowerBound(_ slot: Int32) -> Int {
     var low = 0
     var high = placements.count

@@ -41,19 +41,6 @@ enum ClusterEvent: Sendable {
     PluginSet(.nodeVolumeLimits),
   ]
 
-  /// The event's name in the scheduler's metrics and logs (`ClusterEvent.Label`).
-  var label: String {
-    switch self {
-    case .nodeAdded: "NodeAdd"
-    case .nodeUpdated: "NodeUpdate"
-    case .nodeDeleted: "NodeDelete"
-    case .podAdded: "AssignedPodAdd"
-    case .podUpdated: "AssignedPodUpdate"
-    case .podDeleted: "AssignedPodDelete"
-    case .storageChanged(let object): object.kind.kind + "Update"
-    case .wildcard: "UnschedulableTimeout"
-    }
-  }
 }
 
 /// The changes to a node that affect scheduling (`NodeSchedulingPropertiesChange`).

@@ -88,16 +88,6 @@ struct VolumeNeeds: Sendable {
   }
 }
 
-extension Pod {
-  /// The ConfigMaps and Secrets without which it cannot start.
-  package var requiredObjects: [ObjectReference] {
-    let variables = (spec.initContainers + spec.containers).flatMap(VolumeNeeds.references)
-    return (VolumeNeeds(self).mounts.filter { spec.mounts($0.volume) } + variables)
-      .filter { !$0.isOptional }
-      .map { ObjectReference($0.kind, ObjectKey(namespace: key.namespace, name: $0.name)) }
-  }
-}
-
 /// ConfigMaps and Secrets that pods of this node refer to.
 struct ObjectCache: Sendable {
   struct Entry: Sendable {

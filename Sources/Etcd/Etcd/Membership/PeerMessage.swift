@@ -33,9 +33,4 @@ public final class PeerMessage: Sendable {
     self.content = content
   }
 
-  /// The approximate size on the wire in bytes, for the bandwidth model.
-  public var byteCount: Int {
-    if case .raft(let message) = content { return Int(message.byteCount) }
-    return 64
-  }
 }

@@ -24,17 +24,6 @@ public enum WALRecord: Sendable {
     }
   }
 
-  /// The approximate size on disk.
-  public var byteCount: Int {
-    switch self {
-    case .metadata: 24
-    case .entry(let entry): 16 + Int(entry.encodedSize)
-    case .committing(let entry, _): 40 + Int(entry.encodedSize)
-    case .hardState: 24
-    case .snapshot(let snapshot, _): 64 + snapshot.data.count
-    }
-  }
-
   /// The parts of this record that reach the disk in sequence. A power failure may keep only the
   /// first.
   public var parts: [WALRecord] {

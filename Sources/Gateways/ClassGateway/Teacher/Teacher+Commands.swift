@@ -3,6 +3,7 @@ import Dashboard
 import FileAccess
 import Inspection
 import Lessons
+import Screens
 import Session
 
 /// The teacher's commands that need no screen.

@@ -190,6 +190,7 @@ extension ClusterSession {
     var next: ClusterSession = other
     next.user = user
     next.hasScreen = hasScreen
+    next.sharesItsCore = sharesItsCore
     next.shownHorizon = shownHorizon
     next.home = home
     _ = next.home.move(to: nil)

@@ -11,7 +11,7 @@ import Story
 /// holds until an input comes that the copy has not foreseen.
 struct LookAhead: Sendable {
   /// All that the future depends on, besides the world and its inputs.
-  struct Basis: Sendable, Equatable {
+  struct Premises: Sendable, Equatable {
     let branch: BranchID
     /// The numbers of the commands that are still sending requests.
     let commands: [Int]
@@ -20,7 +20,7 @@ struct LookAhead: Sendable {
     let telling: Int?
   }
 
-  let basis: Basis
+  let premises: Premises
   private(set) var copy: Timeline
   private var story: Storyteller
   // Whatever goes on sending inputs without the user.
@@ -44,6 +44,8 @@ struct LookAhead: Sendable {
   private var delivered: UInt64
   private let budget: UInt64
   private let isLarge: Bool
+  /// Whether it looks at the time before its very first delivery.
+  var yieldsAtOnce: Bool = false
   private var hasSceneEnded: Bool = false
   /// Whether it has once looked as far as it should. It may have fallen behind since.
   private var hasAnswered: Bool = false
@@ -67,12 +69,12 @@ struct LookAhead: Sendable {
   ///   - story: has read the real timeline up to its present.
   ///   - lastStepAt: when the wait for the next step began.
   init(
-    _ timeline: Timeline, basis: Basis, story: Storyteller, lastStepAt: Tick,
+    _ timeline: Timeline, premises: Premises, story: Storyteller, lastStepAt: Tick,
     commands: [CommandRun],
     setup: Setup?,
     scene: LessonPlayer?
   ) {
-    self.basis = basis
+    self.premises = premises
     self.story = story
     self.commands = commands
     self.setup = setup
@@ -132,11 +134,12 @@ struct LookAhead: Sendable {
   private var isBudgetSpent: Bool { delivered - followed.events >= budget }
 
   /// Runs on while there is time. Most steps follow the last one at once, so the first deliveries
-  /// are made in any case.
+  /// are usually made in any case.
   ///
   /// - Parameter stopsAtNews: whether it may stop before the horizon.
   mutating func run(to horizon: Tick, stopsAtNews: Bool, while hasTime: () -> Bool) {
-    let certainDeliveries: UInt64 = isLarge ? 400 : 4_000
+    let usualDeliveries: UInt64 = isLarge ? 400 : 4_000
+    let certainDeliveries = yieldsAtOnce ? 0 : usualDeliveries
     while !(stopsAtNews ? isFinished(at: horizon) : hasLooked(to: horizon)) {
       guard delivered < followed.events + certainDeliveries || hasTime() else { return }
       deliver(through: min(horizon, reached + Self.decisionTime))
@@ -172,7 +175,7 @@ struct LookAhead: Sendable {
     let deliveriesAtOnce = 200
     var isAtHorizon = false
     if scene != nil {
-      scene?.step(on: &copy, through: horizon)
+      playScene(through: horizon, atMost: commands.isEmpty ? deliveriesAtOnce : 1)
       hasSceneEnded = scene?.phase != .running
     } else if setup != nil {
       isAtHorizon = !copy.step(through: horizon)
@@ -186,6 +189,15 @@ struct LookAhead: Sendable {
     setup?.poll(&copy)
     if setup?.hasApplied == true { setup = nil }
     delivered = copy.world.events
+  }
+
+  /// Stops at the next record, since only that gives the story something to read.
+  private mutating func playScene(through horizon: Tick, atMost limit: Int) {
+    let records = copy.world.trace.total
+    for _ in 0..<limit {
+      guard scene?.step(on: &copy, through: horizon) == true, copy.world.trace.total == records
+      else { return }
+    }
   }
 
   // MARK: What it has found

@@ -128,9 +128,10 @@ extension ClusterSession {
   /// Keeps the copy only while it is the real cluster's future, and takes the steps that have ended.
   mutating func dropStaleLookAhead() {
     guard foresight.lookAhead != nil else { return }
-    let basis = lookAheadBasis
+    let premises = lookAheadPremises
     let real = timeline
-    guard foresight.lookAhead?.basis == basis, foresight.lookAhead?.follow(real) == true else {
+    guard foresight.lookAhead?.premises == premises, foresight.lookAhead?.follow(real) == true
+    else {
       return foresight.lookAhead = nil
     }
     let ended = foresight.lookAhead?.takeEnded() ?? []
@@ -146,18 +147,21 @@ extension ClusterSession {
 
   private var foreseeableCommands: [CommandRun] { jobs.all.filter(\.canRunAhead) }
 
-  private var lookAheadBasis: LookAhead.Basis {
-    LookAhead.Basis(
+  private var lookAheadPremises: LookAhead.Premises {
+    LookAhead.Premises(
       branch: timeline.branchID, commands: foreseeableCommands.map(\.number),
       isPlayingScene: isPlayingScene, telling: guidedPace?.telling)
   }
 
   private mutating func startLookAhead() -> LookAhead {
     let story = guidedPace?.story ?? storySoFar()
-    return LookAhead(
-      timeline, basis: lookAheadBasis, story: story, lastStepAt: story.lastStepAt ?? timeline.now,
+    var lookAhead = LookAhead(
+      timeline, premises: lookAheadPremises, story: story,
+      lastStepAt: story.lastStepAt ?? timeline.now,
       commands: foreseeableCommands,
       setup: setup?.hasApplied == false ? setup : nil, scene: isPlayingScene ? lesson : nil)
+    lookAhead.yieldsAtOnce = sharesItsCore
+    return lookAhead
   }
 
   private mutating func storySoFar() -> Storyteller {

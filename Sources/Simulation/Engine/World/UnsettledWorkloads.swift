@@ -55,11 +55,4 @@ extension World {
     }
   }
 
-  /// The statuses of the failed pods that Jobs keep as a record. These need no action.
-  package var failedJobPodStatuses: [String] {
-    guard activatedKinds.contains(.job) else { return [] }
-    return objects(.pod).compactMap(\.pod)
-      .filter { $0.status.phase == "Failed" && $0.metadata.controller?.kind == "Job" }
-      .map { PodSummary($0).status }
-  }
 }

@@ -100,11 +100,11 @@ package struct Triage {
       memory.exits = nil
       memory.innerTraffic = nil
     }
-    // A large cluster is sampled once a second.
+    // A crowded cluster is sampled once a second, and after each change unless it is large.
     let isFresh = memory.sampled.map {
       world.now - $0.time < .seconds(1) && $0.faults == observation.faults
     }
-    let isDue = !observation.isLarge || isFresh != true
+    let isDue = !observation.isCrowded || isFresh != true || hasChanged && !observation.isLarge
     if isDue || hasChanged, memory.outage == nil {
       memory.nodes = nodeTroubles(observation, waits: waits)
     }
@@ -116,9 +116,9 @@ package struct Triage {
   }
 
   private func stamp(_ observation: Observation) -> Stamp {
-    // In a large cluster, heartbeats raise the revision in every frame. The last other write is
-    // recorded just after etcd applies it.
-    let version = observation.isLarge ? 0 : Int(observation.revision)
+    // Heartbeats raise the revision all the time. The last other write is recorded just after etcd
+    // applies it, which is soon enough in a crowded cluster.
+    let version = observation.isCrowded ? 0 : Int(observation.revision)
     let counts = [
       version, Int(world.lastWorkAt.microseconds), observation.nodes.count,
       observation.nodes.readyCount, observation.pods.readyCount,

@@ -28,6 +28,8 @@ package struct TroubleList: Sendable {
 extension Observation {
   /// Whether a scan of all objects is too slow for every frame.
   package var isLarge: Bool { pods.count + nodes.count > 600 }
+  /// Whether such a scan is too slow for every heartbeat.
+  package var isCrowded: Bool { isLarge || pods.userCount > 100 }
 
   var isEtcdOnly: Bool { control.isEmpty && nodes.isEmpty }
 }

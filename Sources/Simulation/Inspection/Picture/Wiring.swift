@@ -19,10 +19,10 @@ package struct Wiring: Sendable {
 
   /// A link between two machines that is cut, slow or lossy, in one direction or both.
   package struct FaultyLink: Sendable {
-    package enum Trouble: Sendable, Comparable { case slow, lossy, cut }
+    package enum Impairment: Sendable, Comparable { case slow, lossy, cut }
 
     package let ends: (first: String, second: String)
-    package fileprivate(set) var trouble: Trouble
+    package fileprivate(set) var trouble: Impairment
   }
 
   /// The etcd member that leads the others.
@@ -88,7 +88,7 @@ package struct Wiring: Sendable {
         continue
       }
       let ends = (world.hosts[min(from, to)].name, world.hosts[max(from, to)].name)
-      let weakness: FaultyLink.Trouble = fault.lossPercent > 0 ? .lossy : .slow
+      let weakness: FaultyLink.Impairment = fault.lossPercent > 0 ? .lossy : .slow
       let trouble = fault.isCut ? .cut : weakness
       if let known = links.firstIndex(where: { $0.ends == ends }) {
         links[known].trouble = max(links[known].trouble, trouble)

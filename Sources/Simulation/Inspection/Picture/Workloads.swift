@@ -37,14 +37,6 @@ extension World {
     }
   }
 
-  /// Which of its Deployment's templates a pod has; nil unless there have been several.
-  func version(ofPod reference: ObjectReference) -> Int? {
-    guard let pod = lastKnown(reference) else { return nil }
-    let owner = workload(of: pod)
-    let revision = templateRevision(of: pod)
-    let newest = max(object(owner.kind, owner.key)?.rolloutRevision ?? 1, revision)
-    return owner.kind == .deployment && newest > 1 ? revision : nil
-  }
 }
 
 extension Pod {

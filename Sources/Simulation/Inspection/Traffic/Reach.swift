@@ -207,7 +207,8 @@ extension World {
     }
     let entries = ways.entries(among: nodes, in: self).spread(Reach.sampled.nodes)
     var pages = ErrorPages()
-    let groups = entries.map { node -> [ConnectionFailure?] in
+    let areAlike = check.policies.isEmpty && ways.areAlike(entries, in: self)
+    let groups = entries.prefix(areAlike ? 1 : entries.count).map { node -> [ConnectionFailure?] in
       guard let forwarding = ways.forwarding(on: node, in: self) else { return [.noRules] }
       if let failure = forwarding.failure { return [failure] }
       return forwarding.backends.spread(Reach.sampled.endpoints).map {

@@ -56,6 +56,24 @@ package struct ServiceWays {
     return healthy.isEmpty ? nodes : healthy
   }
 
+  /// Whether a request fares the same through each of these nodes, so that trying one is enough.
+  func areAlike(_ nodes: [HostID], in world: World) -> Bool {
+    let spec = service.spec
+    guard world.activeFaults.isEmpty, spec.internalTrafficPolicy != "Local",
+      spec.externalTrafficPolicy != "Local",
+      let first = nodes.first.flatMap({ rules(on: $0, in: world) }),
+      !first.hasNodeAddress(in: world)
+    else { return false }
+    return nodes.dropFirst().allSatisfy { node in
+      guard let other = rules(on: node, in: world) else { return false }
+      return other.service === first.service && other.slices.elementsEqual(first.slices, by: ===)
+    }
+  }
+
+  private func rules(on node: HostID, in world: World) -> ServiceRules? {
+    world.proxyRules(on: node)?.services[service.key]
+  }
+
   /// Nil if the node has no rule for the Service.
   ///
   /// - Parameter client: its address, which matters only with session affinity.
@@ -79,5 +97,15 @@ package struct ServiceWays {
       : check.allows(source, to: backend, frontend.protocolName, in: world)
     guard passes else { return .denied }
     return world.outcome(from: node, to: backend) ?? pages.failure(at: backend, in: world)
+  }
+}
+
+extension ServiceRules {
+  /// A pod on its node's own network may accept only the connections of that node.
+  fileprivate func hasNodeAddress(in world: World) -> Bool {
+    slices.compactMap(\.endpointSlice).flatMap(\.endpoints).contains { endpoint in
+      guard let node = endpoint.nodeName.flatMap(world.host(named:)) else { return true }
+      return endpoint.addresses.contains(node.ip)
+    }
   }
 }

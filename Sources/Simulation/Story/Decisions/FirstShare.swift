@@ -23,6 +23,7 @@ struct FirstShare {
     guard !others.isEmpty else { return }
     step.targets = whole.targets.filter(first.isOfSameWorkload)
     step.count = step.targets.count
+    assert(step.targets.first == first && step.count < whole.targets.count)
   }
 
   /// What the decision's subject ends with.

@@ -42,6 +42,7 @@ extension World {
   package func decision(of step: Step) -> OpenedDecision? {
     guard let part = step.parts.first(where: \.isDecision) else { return nil }
     var decision = DecisionReading(part, in: self).decision
+    assert(!decision.outcome.isEmpty, "a decision has an outcome")
     if isPlanted(.decisionMiscounts), case .count(let count)? = decision.comparison {
       decision.comparison = .count(
         Basis.Count(count.counted + 1, count.unit, wanted: count.wanted, count.bound))

@@ -24,6 +24,7 @@ package struct Ending: Sendable, Equatable {
     }
 
     mutating func note(isDown: Bool, at now: Tick) {
+      assert(now >= since ?? periods.last?.upperBound ?? now, "outages are noted in order")
       if isDown {
         since = since ?? now
       } else if let start = since.take() {
@@ -41,6 +42,7 @@ package struct Ending: Sendable, Equatable {
     mutating func note(_ level: ControlAbility.Level, at now: Tick) {
       down.note(isDown: level == .down, at: now)
       impaired.note(isDown: level < .whole, at: now)
+      assert(impaired.length >= down.length || impaired.lasts, "what is down is impaired too")
     }
   }
 

@@ -114,6 +114,7 @@ package struct EndingMeter: Sendable {
     func failedPercent(of reaches: [Reach]) -> Int { 100 - (reaches.map(\.percent).min() ?? 100) }
     let failed = failedPercent(of: reaches.filter { opened.contains($0.target) })
     var requests = measured.requests ?? Ending.Requests()
+    assert((0...100).contains(failed))
     requests.failures.note(isDown: failed > 0, at: now)
     requests.mostFailedPercent = max(requests.mostFailedPercent, failed)
     requests.failingPercent = failedPercent(of: reaches)

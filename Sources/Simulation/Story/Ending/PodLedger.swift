@@ -87,6 +87,7 @@ struct PodLedger: Sendable {
     pods.removed = lost.count - pods.replaced
     pods.recovered = originals.count { $0.value.wasDown && up[$0.key] != nil }
     pods.settledAt = lastRise ?? lastFall
+    assert(originals.count + pods.added - pods.removed == up.count, "each pod is accounted for")
     return pods
   }
 

@@ -170,7 +170,7 @@ struct RecordReading {
         ))
 
     case .poweredOn, .compactionRequested, .leaderObserved, .preemptionFailed,
-      .authorization, .requestSlow, .remark:
+      .authorization, .requestSlow:
       .housekeeping
     }
   }

@@ -67,6 +67,8 @@ struct StepReader: Sendable {
     for entry in world.trace.after(seen) {
       found += read(entry, in: world, inputs)
     }
+    assert(found.areInOrder, "steps are read in the order of the trace")
+    assert(found.allSatisfy { $0.id > seen && $0.record <= $0.id }, "a step is read once")
     return found
   }
 
@@ -133,6 +135,7 @@ struct StepReader: Sendable {
 
   private mutating func hold(_ step: Step, until write: RecordReading.AwaitedWrite, in world: World)
   {
+    assert(step.isWrite && step.revision == nil, "only a decision waits for a write")
     // A controller that tries again has given up its earlier write.
     uncommitted.removeAll {
       step.at - $0.step.at > .minutes(2)
@@ -192,6 +195,7 @@ struct StepReader: Sendable {
     guard !uncommitted.isEmpty, note.kind == .write, !note.isRoutine else { return nil }
     guard let index = decision(carriedOutBy: note) else { return nil }
     var step = uncommitted.remove(at: index).step
+    assert(step.record < entry.id, "a write follows its decision")
     step.revision = note.revision
     step.grounds = step.grounds?.carriedOut(by: note)
     if case .createsReplicaSet(var set?) = step.kind,

@@ -105,6 +105,8 @@ package struct Step: Sendable, Equatable {
 
   /// One step for several like ones, or for one line of the user's. It has the end of the last.
   init(merging steps: [Step]) {
+    assert(!steps.isEmpty, "a step stands for at least one")
+    assert(steps.areInOrder, "a merged step ends with its last member")
     let news = steps.filter { !$0.isRepeat }
     var parts: [Step] = []
     for step in news.isEmpty ? steps : news {
@@ -189,7 +191,10 @@ package struct Step: Sendable, Equatable {
   /// Makes it stand for a like step too. It keeps only what is true of both.
   package mutating func merge(_ other: Step) {
     assert(other.form == form, "only like steps are merged")
-    let addsWorkload = !other.targets.allSatisfy { targets.contains(where: $0.isOfSameWorkload) }
+    // Only a count of pods depends on it, and a step may have a hundred targets to compare.
+    let addsWorkload =
+      (because?.tally ?? other.because?.tally) != nil
+      && !other.targets.allSatisfy { targets.contains(where: $0.isOfSameWorkload) }
     kind = kind.merged(with: other.kind)
     let isOtherVersion = because?.tally?.version != other.because?.tally?.version
     if case .updatesRules(let changes) = kind {
@@ -209,6 +214,7 @@ package struct Step: Sendable, Equatable {
   var targetCount: Int { targets.count < Self.mostTargets ? targets.count : count }
 
   func asRemainder() -> Step {
+    assert(sequels.isEmpty, "the rest of a chain is one of its links")
     var rest = self
     rest.isRemainder = true
     if !requests.isEmpty { rest.requests[0].isRemainder = true }
@@ -239,4 +245,9 @@ package struct Step: Sendable, Equatable {
     attempt.form = "attempt " + form + (targets.first?.reference.key.name ?? "")
     return attempt
   }
+}
+
+extension [Step] {
+  /// Whether none is told at an earlier record than the one before it.
+  var areInOrder: Bool { zip(self, dropFirst()).allSatisfy { $0.id <= $1.id } }
 }

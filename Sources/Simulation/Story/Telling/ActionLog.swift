@@ -63,6 +63,8 @@ package struct ActionLog: Sendable {
       shown.rows.swapAt(rows.count - 1, rows.count - 2)
     }
     newestCaptions = rows.last?.step.captions ?? []
+    assert(rows.count <= Self.mostRows * 2)
+    assert(rows.isEmpty || !newestCaptions.isEmpty, "every step has words")
   }
 
   package func captions(of row: Row) -> [Statement] {

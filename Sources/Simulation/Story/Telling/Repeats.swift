@@ -8,7 +8,7 @@ import KubeAPI
 /// Good news is one only if nothing else has happened to its object in between, or if its pod is in a
 /// loop: a container has been restarted, and the same trouble has come again.
 struct Repeats: Sendable {
-  private struct Trouble: Hashable, Sendable {
+  private struct Setback: Hashable, Sendable {
     let form: String
     /// Nil for a component's own trouble.
     let object: ObjectReference?
@@ -23,14 +23,14 @@ struct Repeats: Sendable {
 
   private var pods: [ObjectKey: PodHistory] = [:]
   /// When each lasting trouble was last seen.
-  private var troubles: [Trouble: Tick] = [:]
+  private var troubles: [Setback: Tick] = [:]
   /// The last step about each object.
   private var latest: [ObjectReference: Step] = [:]
   /// How often each form has been told since the user last acted.
   private var told: [String: Int] = [:]
   private var lastCommand: TraceID?
-  private var memberExits: [String: Trouble] = [:]
-  private var swings: Set<Trouble> = []
+  private var memberExits: [String: Setback] = [:]
+  private var swings: Set<Setback> = []
   /// When each member last asked for pre-votes. It goes on with that, whatever the user does.
   private var canvasses: [String: Tick]
 
@@ -92,7 +92,7 @@ struct Repeats: Sendable {
     if step.kind == .asksForPreVotes,
       let last = canvasses.updateValue(step.at, forKey: step.host), step.at - last < Self.canvassGap
     {
-      troubles[Trouble(form: step.form, object: nil)] = last
+      troubles[Setback(form: step.form, object: nil)] = last
     }
     var objects: [ObjectReference?] = step.targets.isEmpty ? [nil] : step.targets.map(\.reference)
     // A controller that cannot reach the cloud fails for one node after another.
@@ -100,10 +100,10 @@ struct Repeats: Sendable {
     let form =
       step.form + step.kind.startedComponents.map { " \($0.role.name) \($0.host)" }.joined()
     if step.role == .etcd, step.isOther {
-      memberExits[step.host] = Trouble(form: form, object: nil)
+      memberExits[step.host] = Setback(form: form, object: nil)
     }
     let seen = objects.map {
-      troubles.updateValue(step.at, forKey: Trouble(form: form, object: $0))
+      troubles.updateValue(step.at, forKey: Setback(form: form, object: $0))
     }
     var lifetime = Self.longestBackoff
     if case .failsToReconcile = step.kind { lifetime = Self.longestWorkQueueBackoff }
@@ -115,7 +115,7 @@ struct Repeats: Sendable {
   /// Over a bad link, a member or an API server is lost and found for ever.
   private mutating func swingsAgain(_ step: Step) -> Bool {
     guard [.followsLeader, .skipsServer, .usesServer].contains(step.kind) else { return false }
-    return !swings.insert(Trouble(form: step.form, object: step.targets.first?.reference)).inserted
+    return !swings.insert(Setback(form: step.form, object: step.targets.first?.reference)).inserted
   }
 
   private func isUnchanged(_ step: Step) -> Bool {
@@ -140,7 +140,7 @@ struct Repeats: Sendable {
         step.kind.isCreation || pods[$0.key]?.wasRestarted != true
       }
       troubles = troubles.filter { !($0.key.object.map(objects.contains) ?? false) }
-    case .followsLeader where !swings.contains(Trouble(form: step.form, object: nil)):
+    case .followsLeader where !swings.contains(Setback(form: step.form, object: nil)):
       // It seems to have recovered, so its next exit is news.
       if let exit = memberExits[step.host] { troubles[exit] = nil }
     case .leads, .takesLease:

@@ -67,6 +67,7 @@ struct StepMerger: StepGrouper {
     group.members.append(
       Member(step: step, order: count, upstream: upstream, quietUntil: step.at + Self.settleTime))
     open.append(group)
+    assert(isInOrder)
     remember(Link(group: group.number, form: step.form, upstream: upstream, at: step.at), of: step)
   }
 
@@ -96,6 +97,10 @@ struct StepMerger: StepGrouper {
     open[index].members.removeAll { $0.step.id <= merged.id }
     if open[index].members.isEmpty { open.remove(at: index) }
     return true
+  }
+
+  private var isInOrder: Bool {
+    zip(open, open.dropFirst()).allSatisfy { $0.last.order < $1.last.order }
   }
 
   // MARK: Causes
@@ -155,6 +160,7 @@ struct StepMerger: StepGrouper {
     var head = open[index]
     head.members.removeAll { $0.order > end }
     open[index].members.removeAll { $0.order < end }
+    assert(!head.members.isEmpty && !open[index].members.isEmpty, "a split leaves two groups")
     open.insert(head, at: 0)
     open.sort { $0.last.order < $1.last.order }
     return true

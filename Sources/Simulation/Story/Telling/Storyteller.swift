@@ -30,10 +30,12 @@ package struct Storyteller: Sendable {
       self.members = members
       isRepeat = members.allSatisfy(\.isRepeat)
       self.quietUntil = quietUntil
+      assert(quietUntil >= step.at, "a frame shows the end of its step")
     }
 
     /// One step for an entry and the familiar ones that follow it.
     init(chain: [Entry]) {
+      assert(chain.count > 1 && chain.allSatisfy(\.links.isEmpty), "chains do not nest")
       step = chain[0].step.followed(by: chain.dropFirst().map(\.step))
       members = chain.flatMap(\.members)
       isRepeat = chain[0].isRepeat

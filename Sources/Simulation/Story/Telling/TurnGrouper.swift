@@ -115,6 +115,7 @@ struct TurnGrouper: StepGrouper {
         let isCause = head.contains { effect.members.contains(where: $0.precedes) }
         guard isCause, head.count < open[index].members.count, head.allSatisfy({ $0.order < limit })
         else { continue }
+        assert(head.last?.order == open[index].members[head.count - 1].order, "a head is a prefix")
         open[index].members.removeFirst(head.count)
         open.insert(Group(members: head), at: 0)
         return true

@@ -94,11 +94,6 @@ extension Step {
     futureAction(isRepeat: isRepeat, naming: .byWorkload)
   }
 
-  /// The same for a list that has the actor in a column, but not its host.
-  package func futureRow(isRepeat: Bool) -> String {
-    (namesItsHost ? host + " " : "") + futureAction(isRepeat: isRepeat)
-  }
-
   private func futureAction(isRepeat: Bool, naming: TargetNames.Naming) -> String {
     let again = isRepeat && isTrouble ? " again" : ""
     return "will \(isAttempt ? "try to " : "")\(phrase(naming).predicate(\.base))\(again)"

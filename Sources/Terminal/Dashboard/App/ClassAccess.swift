@@ -22,7 +22,9 @@ extension AppState {
 
   /// Call this once the session is the one that the class has saved.
   package mutating func enterClass(inBrowser: Bool = false) {
-    (classCommands, isInBrowser) = ([], inBrowser)
+    classCommands = []
+    isInBrowser = inBrowser
+    session.sharesItsCore = inBrowser
     updateSession { _ = $0.takeEvents() }
     guard session.isLessonCluster || session.setup == nil else { return }
     adoptTimeline()

@@ -73,6 +73,8 @@ public struct DashboardLoop {
   private var lastDraw: UInt64 = 0
   /// Whether the state has changed since the last frame was drawn.
   private var isStale: Bool = false
+  /// Whether keys have been answered, and the simulation has not had its turn since.
+  private var owesSimulation: Bool = false
   /// The previous frame's buffer, reused for the next frame. Freed memory is taken by the growing
   /// world, and faulting in new pages for each frame would take as long as drawing it.
   private var spare: CellBuffer?
@@ -144,7 +146,7 @@ public struct DashboardLoop {
   /// If the loop would only wait for a key, does a slice of the work of opening the next scene.
   /// Returns whether to call it again.
   package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
-    guard keyTimeout(at: lastDraw, isStale: isStale) < 0 else { return false }
+    guard !owesSimulation, keyTimeout(at: lastDraw, isStale: isStale) < 0 else { return false }
     return state.session.prepareNextScene(while: hasTime)
   }
 
@@ -212,7 +214,7 @@ public struct DashboardLoop {
   ) -> Bool {
     let opensEditor = hostEffects == nil && state.draft != nil
     // A queued line may have left an effect.
-    let hasWork = opensEditor || !state.effects.isEmpty
+    let hasWork = opensEditor || !state.effects.isEmpty || owesSimulation
     let keys = Self.keys(
       from: terminal, within: hasWork ? 0 : keyTimeout(at: clock(), isStale: isStale))
     if let below = underPrompt, onlyTypes(keys, at: clock()), terminal.size == state.screenSize {
@@ -231,6 +233,12 @@ public struct DashboardLoop {
     perform(on: terminal, clock)
     pollWhatIf()
     pollWhy()
+    owesSimulation = state.session.sharesItsCore && !keys.isEmpty && terminal.nextFrame == .wanted
+    if owesSimulation {
+      present(on: terminal, clock)
+      isStale = true
+      return true
+    }
     let wasBooting: Bool = state.isBooting
     let wasOnlyLookingAhead = isOnlyLookingAhead
     let hasClientWaiting: Bool = advance(clock, until: isKeyWaiting)
@@ -265,7 +273,8 @@ public struct DashboardLoop {
 
   /// Whether the keys change only the command line, and the rest of the frame can wait.
   private func onlyTypes(_ keys: [Key], at now: UInt64) -> Bool {
-    let isFrameOverdue = state.isBusy && now > lastDraw + 2 * frameTime
+    let isFrameOverdue =
+      state.isBusy && now > lastDraw + 2 * frameTime && !state.session.sharesItsCore
     guard state.prompt != nil, state.drawsPromptAlone, !keys.isEmpty, !isFrameOverdue, cast == nil
     else { return false }
     return keys.allSatisfy { key in

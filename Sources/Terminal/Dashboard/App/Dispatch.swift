@@ -181,17 +181,21 @@ extension AppState {
     withMode(\.lesson) { $0.openScene(in: $1) }
   }
 
-  /// Refreshes the views from the world. While a large cluster runs, this is limited to four times
-  /// a second. While a small one only exchanges heartbeats, it is limited to ten.
+  /// Refreshes the views from the world. While a cluster boots, or a crowded one runs, this is limited
+  /// to four times a second. While a small one only exchanges heartbeats, it is limited to ten.
   private mutating func refreshIfDue() {
-    let isBig = observation.pods.count > 600
-    let mayWait = isBig ? realNow < lastRefresh + 250_000 : isNearlyFresh
+    let isRecent = realNow < lastRefresh + Self.slowRefreshInterval
+    // Plain mode says nothing about a boot.
+    if isBooting, isRecent || !session.hasScreen { return }
+    let mayWait = observation.isCrowded ? isRecent : isNearlyFresh
     // Views read etcd's members live, so refresh at once when the healthy count changes to keep the
     // quorum line consistent with them.
     let isDue =
       !isRunning || !mayWait || timeline.world.etcdHealth.healthy != observation.healthyMembers
     if isDue { refresh() }
   }
+
+  private static let slowRefreshInterval: UInt64 = 250_000
 
   /// Whether the snapshot is a moment old, and nothing that a viewer could follow has happened since.
   private var isNearlyFresh: Bool {

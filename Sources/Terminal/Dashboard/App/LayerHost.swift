@@ -187,10 +187,5 @@ extension AppState {
     return modes.drill.typesWithoutColon && isOnCall ? .drillEnded : nil
   }
 
-  /// Whether the intent would show what a drill or a blind scene hides.
-  func isHidden(_ intent: Intent) -> Bool {
-    layerContext.isHidden(intent)
-  }
-
   /// What `f` would act on.
 }

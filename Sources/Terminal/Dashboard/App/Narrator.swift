@@ -35,6 +35,9 @@ public struct Narrator {
   /// It takes a while, and so waits until its notice has been printed.
   private var slowEffect: Effect?
 
+  /// The real microseconds for which the world runs between two looks at standard input.
+  package static let slice: UInt64 = 30_000
+
   public init(_ state: AppState, files: SessionFiles = SessionFiles()) {
     self.state = state
     self.files = files

@@ -7,7 +7,7 @@ extension AppState {
   public var isRunning: Bool { session.isRunning }
   public var isBusy: Bool { session.isBusy || hasLineReady || !modes.shell.heldKeys.isEmpty }
   public var needsFullSpeed: Bool { session.needsFullSpeed }
-  var isBooting: Bool { session.isBooting }
+  package var isBooting: Bool { session.isBooting }
   var isSlow: Bool { session.isSlow }
   var hasBranches: Bool { session.hasBranches }
   var speed: Speed { session.speed }

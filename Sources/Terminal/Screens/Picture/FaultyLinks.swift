@@ -30,7 +30,7 @@ struct FaultyLinks {
     }
   }
 
-  private func sign(of trouble: Wiring.FaultyLink.Trouble, _ canvas: borrowing Canvas) -> Span {
+  private func sign(of trouble: Wiring.FaultyLink.Impairment, _ canvas: borrowing Canvas) -> Span {
     switch trouble {
     case .cut: canvas.mark(.cut)
     case .lossy: Span("%", canvas.colour(.warn))

@@ -26,15 +26,6 @@ extension Role {
 extension Observation.Pod {
   package var role: Role { PodState(self).role }
 
-  /// Whether the pod has failed, is still Pending, or has been starting for longer than most image
-  /// pulls take.
-  var isStuck: Bool {
-    switch role {
-    case .error: true
-    case .pending: summary.status == "Pending" || age > .seconds(30)
-    default: false
-    }
-  }
 }
 
 extension Condition {

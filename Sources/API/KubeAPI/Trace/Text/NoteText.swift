@@ -29,9 +29,6 @@ extension Note {
     }
   }
 
-  /// A write's summary and user.
-  public var write: (action: String, user: String)? { writer.map { (summary, $0) } }
-
   private var key: String { subject?.key.text ?? "" }
   private var objectText: String { subject.map { "\($0.kind.singular) \(key)" } ?? "an object" }
 
@@ -89,7 +86,6 @@ extension Note {
     case .valueCorrupted(let path, let host): "the value of \(path) is corrupt on \(host) only"
     case .messageIntercepted(let action, let recipient, let message):
       "message to \(recipient) \(action.text): \(message)"
-    case .remark(let text): text
     }
   }
 }
