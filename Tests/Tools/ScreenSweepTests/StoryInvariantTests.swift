@@ -8,7 +8,7 @@ import Testing
 /// Each test plants a broken value, which an assertion must stop.
 @Suite struct StoryInvariantTests {
   static func step(_ kind: Step.Kind = .createsPod, at record: UInt64) -> Step {
-    Step(kind, by: .user, record: TraceID(record), at: .zero + .seconds(Int64(record)))
+    Step(kind, by: .user, record: TraceID(record), at: .zero + .seconds(Int(record)))
   }
 
   @Test func onlyLikeStepsMerge() async {

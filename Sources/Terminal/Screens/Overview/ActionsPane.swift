@@ -8,16 +8,19 @@ import Widgets
 struct ActionsPane {
   let rows: [ActionLog.Row]
   let width: Int
-  /// The widths of DESIRED and CURRENT; nil if no visible row has either.
-  private let comparison: (desired: Int, current: Int)?
+  /// DESIRED and CURRENT; empty if no visible row has either.
+  private let comparisonColumns: [Column]
 
   init(rows: [ActionLog.Row], width: Int, visible: Range<Int>) {
     self.rows = rows
     self.width = width
-    let pairs = rows[visible.clamped(to: rows.indices)].compactMap(\.step.cells)
-    let desired = pairs.reduce(7) { max($0, $1.desired.count) }
-    let current = pairs.reduce(7) { max($0, $1.current.count) }
-    comparison = pairs.isEmpty ? nil : (min(desired, 20), min(current, 13))
+    let cells = rows[visible.clamped(to: rows.indices)].map(\.step.cells).filter { !$0.isEmpty }
+    func column(_ title: String, at index: Int, most: Int) -> Column {
+      let widest = cells.reduce(title.count) { max($0, $1[index].count) }
+      return Column(title, width: min(widest, most))
+    }
+    comparisonColumns =
+      cells.isEmpty ? [] : [column("DESIRED", at: 0, most: 20), column("CURRENT", at: 1, most: 13)]
   }
 
   /// Below this width, a decision is one sentence instead of four columns.
@@ -29,11 +32,7 @@ struct ActionsPane {
     let time: Column = Column("TIME", width: clock, alignment: .right)
     guard hasColumns else { return [time] }
     let actor: Column = Column("CONTROLLER", width: hasDetail ? 28 : 17)
-    guard let comparison else { return [time, actor] }
-    return [
-      time, actor, Column("DESIRED", width: comparison.desired),
-      Column("CURRENT", width: comparison.current),
-    ]
+    return [time, actor] + comparisonColumns
   }
 
   var columns: [Column] { leadingColumns + [Column("ACTION", width: 20, weight: 1)] }
@@ -42,10 +41,9 @@ struct ActionsPane {
     let row = rows[index]
     let step = row.step
     if column == 0 { return .text(time(row), theme[.dim]) }
-    if hasColumns, column < (comparison == nil ? 2 : 4) {
+    if hasColumns, column < 2 + comparisonColumns.count {
       if column == 1 { return .text(step.actor.name, theme[.accent2]) }
-      let pair = step.cells
-      return .text((column == 2 ? pair?.desired : pair?.current) ?? "")
+      return .text(step.cells.dropFirst(column - 2).first ?? "")
     }
     let actor = hasColumns ? "" : step.actor.name + ": "
     // The cursor and the scroll bar take a column each.
@@ -73,19 +71,19 @@ struct ActionsPane {
 }
 
 extension Step {
-  /// Its comparison as the cells DESIRED and CURRENT; nil unless that has just two sides.
-  fileprivate var cells: (desired: String, current: String)? {
-    guard workloads.count <= 1 else { return nil }
-    switch (grounds?.comparison, kind) {
+  /// Its comparison under DESIRED and CURRENT; empty unless that has just two sides.
+  fileprivate var cells: [String] {
+    guard workloads.count <= 1 else { return [] }
+    return switch (grounds?.comparison, kind) {
     case (.count(let count)?, _) where count.unit != .failures:
-      return (count.bound.sign + String(count.wanted), String(count.counted))
+      [count.bound.sign + String(count.wanted), String(count.counted)]
     case (.scaling(let scaling)?, _):
-      return scaling.reading.map { (String($0.neededPods), String(scaling.current)) }
+      scaling.reading.map { [String($0.neededPods), String(scaling.current)] } ?? []
     case (.time(let wait)?, .marksNotReady):
-      return ("heartbeat within \(wait.limit.brief)", "none for \(wait.elapsed.wholeSeconds)s")
-    case (.template?, _): return ("1 replica set", "0")
-    case (_, .picksNode), (_, .findsNoNode), (_, .preempts): return ("scheduled", "no node")
-    default: return nil
+      ["heartbeat within \(wait.limit.brief)", "none for \(wait.elapsed.wholeSeconds)s"]
+    case (.template?, _): ["1 replica set", "0"]
+    case (_, .picksNode), (_, .findsNoNode), (_, .preempts): ["scheduled", "no node"]
+    default: []
     }
   }
 }
