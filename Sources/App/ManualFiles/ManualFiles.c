@@ -4,6 +4,7 @@
 // #embed below.
 #define PAGES(X) \
   X(install_page, "install") \
+  X(upgrading_page, "upgrading") \
   X(how_it_works_page, "how-it-works") \
   X(keys_page, "keys") \
   X(overview_page, "overview") \
@@ -41,6 +42,9 @@
 
 static const unsigned char install_page[] = {
 #embed "../../Manual/install.md" suffix(, 0)
+};
+static const unsigned char upgrading_page[] = {
+#embed "../../Manual/upgrading.md" suffix(, 0)
 };
 static const unsigned char how_it_works_page[] = {
 #embed "../../Manual/how-it-works.md" suffix(, 0)
