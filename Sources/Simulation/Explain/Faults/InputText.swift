@@ -3,7 +3,7 @@ import Engine
 import KubeAPI
 
 extension RecordedInput {
-  /// What the user did, as a clause: `you powered off worker-2`.
+  /// What the user did, as a clause: `you cut the power of worker-2`.
   func clause(in world: World) -> String {
     if let machine = world.machinePoweredOn(by: self) { return "you powered on \(machine)" }
     return input.clause(by: "you") ?? "you made a change (\(text(in: world)))"

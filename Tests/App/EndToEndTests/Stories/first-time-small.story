@@ -8,7 +8,7 @@ see worker-2 | NotReady | OFF
 press esc
 press w
 see Why? worker-2
-see you powered off worker-2
+see you cut the power of worker-2
 press w
 see heartbeat
 press esc :

@@ -12,7 +12,7 @@ import Testing
   /// What each step promises: texts that must all be seen while it plays.
   private static let promises: [[String]] = [
     ["marked Ready", "requests to", "NotReady", "evicts", "8 pods are ready"],
-    ["PAST", "Why? worker-2", "you powered off worker-2"],
+    ["PAST", "Why? worker-2", "you cut the power of worker-2"],
     ["takes the leader's Lease", "you powered on master-1"], ["reports web rolled out"],
     ["Service web", "ReplicaSet v2", "ReplicaSet v3", "reports web rolled out"],
     ["STOPPED", "asks for votes", "2 votes, a majority", "3 healthy"],

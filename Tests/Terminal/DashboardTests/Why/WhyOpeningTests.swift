@@ -60,7 +60,7 @@ import Testing
     desk.press("w")
     #expect(
       sentences(desk) == [
-        "worker-2 is off.", "It worked until \(cut.clock), when you powered off worker-2.",
+        "worker-2 is off.", "It worked until \(cut.clock), when you cut the power of worker-2.",
         "To repair it, run `:heal node/worker-2`.",
       ])
     #expect(desk.text.contains("w Show the evidence"))
@@ -68,7 +68,7 @@ import Testing
     repairing.press("enter")
     #expect(repairing.state.prompt?.text == "heal node/worker-2")
     desk.press("w")
-    #expect(prose(desk).contains("when you powered off worker-2. A replay without that works."))
+    #expect(prose(desk).contains("when you cut the power of worker-2. A replay without that works."))
     #expect(desk.text.contains("last heartbeat"))
     desk.press("esc")
     desk.command("delete pod \(pod.key.name) --wait=false")
