@@ -236,7 +236,7 @@ terms:
     lesson: L24
     means: Rules that route web requests from outside to Services, by host and path.
   - term: converged
-    means: Said of a cluster whose controllers have nothing left to do.
+    means: Said of a cluster that has all that you asked for, and in which nothing changes any more.
   - term: seed
     means: The number from which Orrery draws all chance. The same seed gives the same run.
   - term: Pending
