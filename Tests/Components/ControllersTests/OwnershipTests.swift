@@ -27,7 +27,7 @@ import Testing
         $0.pods().isEmpty && $0.api.all(ReplicaSet.self).isEmpty
       })
     #expect(cluster.said("deletes replicaset web-"))
-    #expect(cluster.said("Deployment web is gone (Background)"))
+    #expect(cluster.said("Deployment web is gone"))
   }
 
   @Test func foregroundDeletionGoesBottomUp() {

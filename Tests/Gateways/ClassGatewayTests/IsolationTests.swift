@@ -148,6 +148,9 @@ struct IsolationTests {
     let served = try ServedClass(in: folder)
     let learner = try Learner("Eve", at: served)
     try learner.see("web")
+    // exec, cp and port-forward need running pods.
+    try learner.type("goto 1m")
+    try learner.see("want 6, ready 6")
     try learner.catchUp()
     for line in Self.commands.split(separator: "\n").map(String.init) + Self.tableCommands {
       try learner.type(fill(line))

@@ -181,18 +181,18 @@ extension AppState {
     withMode(\.lesson) { $0.openScene(in: $1) }
   }
 
-  /// Refreshes the views from the world. While a cluster boots, or a crowded one runs, this is limited
-  /// to four times a second. While a small one only exchanges heartbeats, it is limited to ten.
+  /// Refreshes the views from the world. While a crowded cluster runs, this is limited to four times
+  /// a second. While a small one only exchanges heartbeats, it is limited to ten.
   private mutating func refreshIfDue() {
-    let isRecent = realNow < lastRefresh + Self.slowRefreshInterval
     // Plain mode says nothing about a boot.
-    if isBooting, isRecent || !session.hasScreen { return }
+    guard session.hasScreen || !isBooting else { return }
+    let isRecent = realNow < lastRefresh + Self.slowRefreshInterval
     let mayWait = observation.isCrowded ? isRecent : isNearlyFresh
     // Views read etcd's members live, so refresh at once when the healthy count changes to keep the
     // quorum line consistent with them.
-    let isDue =
-      !isRunning || !mayWait || timeline.world.etcdHealth.healthy != observation.healthyMembers
-    if isDue { refresh() }
+    let hasQuorumNews = timeline.world.etcdHealth.healthy != observation.healthyMembers
+    let isAtRest = !isRunning && !isBooting
+    if isAtRest || !mayWait || hasQuorumNews { refresh() }
   }
 
   private static let slowRefreshInterval: UInt64 = 250_000

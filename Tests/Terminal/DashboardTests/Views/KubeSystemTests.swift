@@ -26,7 +26,7 @@ import Testing
     #expect(desk.text.contains("Evicted"))
     desk.command("why node/worker-1")
     desk.press("w")
-    #expect(desk.text.contains("you used up the memory of worker-1"))
+    #expect(desk.text.contains("you made worker-1 run out of memory"))
   }
 
   @Test func aBlindSceneHidesItsFault() {

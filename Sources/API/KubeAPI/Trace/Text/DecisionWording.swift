@@ -154,7 +154,9 @@ package struct DecisionWording {
     case .writesEndpoints(let changes, _):
       Words("write", "the endpoints of " + name, because: Clause(changes))
     case .writesLegacyEndpoints(let ready, let all):
-      Words("write", "legacy Endpoints " + name).logging("\(ready) of \(all) ready")
+      Words(
+        "write", "legacy Endpoints " + name,
+        because: Clause(all == 0 ? "none" : "\(ready) of \(all) ready"))
     case .deletesLegacyEndpoints:
       Words("delete", "legacy Endpoints " + name, because: Clause("its Service is gone"))
     case .mirrorsEndpoints(0): Words("delete", "the mirrored EndpointSlices of " + name)
