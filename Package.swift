@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// MARK: Build variants (see "Builds" in Sources/README.md)
+// MARK: Build variants (see "Builds" in Tests/README.md)
 
 let environment: [String: String] = Context.environment
 

@@ -1,5 +1,4 @@
 import Basics
-import Dashboard
 import Engine
 import Inspection
 import KubeAPI

@@ -1,6 +1,5 @@
 import Basics
 import Branching
-import Inspection
 import Story
 
 /// Where the user stood before each press of `N` or `R`, so that `[` can undo it.

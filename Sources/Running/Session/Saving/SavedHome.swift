@@ -2,7 +2,6 @@ import Basics
 import Branching
 import ContainerModel
 import FileAccess
-import Inspection
 import KubeAPI
 import Platform
 

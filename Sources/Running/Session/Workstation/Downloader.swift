@@ -1,6 +1,5 @@
 import Basics
 import ContainerModel
-import Inspection
 import KubeAPI
 
 /// Downloads with the system's `curl`, and only from hosts that the user has typed. So a recording

@@ -3,7 +3,6 @@ import Branching
 import ContainerModel
 import Engine
 import FileAccess
-import Inspection
 import KubeAPI
 import Platform
 

@@ -1,6 +1,5 @@
 import Basics
 import Engine
-import Inspection
 import KubeAPI
 import Kubelet
 

@@ -1,5 +1,4 @@
 import Basics
-import Branching
 import Engine
 import Inspection
 import KubeAPI

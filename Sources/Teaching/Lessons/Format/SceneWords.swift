@@ -1,4 +1,3 @@
-import Branching
 import Engine
 import Inspection
 import KubeAPI

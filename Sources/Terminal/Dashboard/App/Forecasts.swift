@@ -1,5 +1,4 @@
 import Basics
-import Inspection
 import Lessons
 import Screens
 import Session

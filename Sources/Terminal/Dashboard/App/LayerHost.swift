@@ -1,5 +1,4 @@
 import Engine
-import Inspection
 import KubeAPI
 import Lessons
 import Screens

@@ -1,7 +1,5 @@
 import Basics
 import Engine
-import Session
-import Inspection
 import Screens
 import TerminalCore
 import Widgets

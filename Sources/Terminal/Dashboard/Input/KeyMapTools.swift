@@ -1,6 +1,4 @@
-import Inspection
 import Screens
-import Session
 import TerminalCore
 
 extension KeyMap {

@@ -1,4 +1,3 @@
-import Inspection
 import Screens
 import TerminalCore
 import Widgets

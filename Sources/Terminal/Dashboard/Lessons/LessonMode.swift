@@ -1,5 +1,4 @@
 import Engine
-import Inspection
 import Lessons
 import Screens
 import Session

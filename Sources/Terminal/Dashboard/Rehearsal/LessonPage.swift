@@ -1,9 +1,7 @@
-import Inspection
 import KubeAPI
 import Lessons
 import Manifests
 import Screens
-import Session
 import TerminalCore
 
 /// A lesson as one web page: the frames that the dashboard draws, and the scenes' texts.

@@ -2,7 +2,6 @@ import Basics
 import Branching
 import Engine
 import Inspection
-import Session
 import Story
 import TerminalCore
 

@@ -1,4 +1,3 @@
-import Inspection
 import KubeAPI
 import Story
 import TerminalCore

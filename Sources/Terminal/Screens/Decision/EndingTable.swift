@@ -1,5 +1,4 @@
 import Basics
-import Inspection
 import Story
 import TerminalCore
 import Widgets

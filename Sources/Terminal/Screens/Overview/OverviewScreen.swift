@@ -1,5 +1,4 @@
 import Basics
-import Inspection
 import TerminalCore
 
 /// The whole cluster on one screen: its machines or its application as a picture, or tables.

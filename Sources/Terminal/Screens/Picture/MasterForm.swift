@@ -1,5 +1,3 @@
-import Inspection
-
 /// The rows of a master's card below its name. All masters have one form, so that their boxes line up.
 ///
 ///     master-1     ║

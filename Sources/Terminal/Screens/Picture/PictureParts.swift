@@ -1,4 +1,3 @@
-import Inspection
 import Lessons
 
 /// Which parts the one drawing of the cluster has, on the Overview, on the Map or on a stage.

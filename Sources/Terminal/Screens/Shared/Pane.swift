@@ -1,5 +1,4 @@
 import Basics
-import Inspection
 import KubeAPI
 
 /// A list that can have the focus. Each screen declares its own.

@@ -1,5 +1,4 @@
 import Basics
-import Inspection
 import KubeAPI
 import Story
 import TerminalCore

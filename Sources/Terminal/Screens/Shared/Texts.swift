@@ -1,5 +1,4 @@
 import Basics
-import Inspection
 import KubeAPI
 
 /// Pads `text` with trailing spaces to a width.

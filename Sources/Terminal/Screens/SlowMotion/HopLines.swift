@@ -1,4 +1,3 @@
-import Inspection
 import Lessons
 import TerminalCore
 

@@ -1,4 +1,3 @@
-import Inspection
 import TerminalCore
 
 /// The cluster as an architecture diagram.

@@ -2,7 +2,6 @@ import Basics
 import Branching
 import ContainerModel
 import Engine
-import Inspection
 import KubeAPI
 import Lessons
 import Manifests

@@ -1,6 +1,5 @@
 import Basics
 import Engine
-import Explain
 import Inspection
 import KubeAPI
 import Screens

@@ -1,5 +1,4 @@
 import Engine
-import Explain
 import KubeAPI
 import Screens
 import TerminalCore

@@ -1,5 +1,4 @@
 import Screens
-import Session
 import TerminalCore
 
 /// The keys that a beginner needs.

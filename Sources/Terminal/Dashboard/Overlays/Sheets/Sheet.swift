@@ -1,8 +1,6 @@
 import Engine
-import Inspection
 import KubeAPI
 import Screens
-import Session
 import TerminalCore
 
 /// The text of a read-only popup, with its scroll position and its selected line.

@@ -1,6 +1,5 @@
 import Basics
 import Engine
-import Explain
 import KubeAPI
 import Screens
 

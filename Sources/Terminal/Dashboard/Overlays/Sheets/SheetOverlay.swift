@@ -1,7 +1,5 @@
 import Basics
-import Inspection
 import Screens
-import Session
 import TerminalCore
 import Widgets
 
