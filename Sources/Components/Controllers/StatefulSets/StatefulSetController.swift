@@ -19,6 +19,12 @@ struct StatefulSetController: Controller {
     }
   }
 
+  /// The pod that holds up the next ordinal.
+  private struct Wait: Equatable {
+    let pod: String
+    let isTerminating: Bool
+  }
+
   let name: String = "statefulset-controller"
   let workers: Int = 5
   let watches: [ResourceKind] = [.pod, .persistentVolumeClaim, .controllerRevision, .statefulSet]
@@ -26,7 +32,7 @@ struct StatefulSetController: Controller {
 
   private var work: LookupTable<ObjectKey, Work> = LookupTable()
   /// The last wait traced for each set, so that it is traced only once.
-  private var announced: LookupTable<ObjectKey, ControllerDecision> = LookupTable()
+  private var announced: LookupTable<ObjectKey, Wait> = LookupTable()
   private var ownership: PodOwnership = PodOwnership(.statefulSet)
   private var writes: StatusWrites = StatusWrites()
   private var wakeups: Wakeups = Wakeups()
@@ -127,14 +133,17 @@ struct StatefulSetController: Controller {
   }
 
   private mutating func announce(_ pod: Pod?, _ item: Work, _ context: inout ControllerContext) {
-    let wait: ControllerDecision? = pod.map {
-      $0.metadata.deletionTimestamp == nil
-        ? .awaitsPod($0.metadata.name, hasMinReadySeconds: item.set.minReadySeconds > 0)
-        : .awaitsTermination(pod: $0.metadata.name)
+    let wait = pod.map {
+      Wait(pod: $0.metadata.name, isTerminating: $0.metadata.deletionTimestamp != nil)
     }
     guard wait != announced[item.set.key] else { return }
     announced[item.set.key] = wait
-    if let wait { context.decide(item.set.reference, wait, basis(item)) }
+    guard let wait else { return }
+    let decision: ControllerDecision =
+      wait.isTerminating
+      ? .awaitsTermination(pod: wait.pod)
+      : .awaitsPod(wait.pod, hasMinReadySeconds: item.set.minReadySeconds > 0)
+    context.decide(item.set.reference, decision, basis(item))
   }
 
   /// The claims from the set's templates that a new pod finds already there.
