@@ -15,7 +15,7 @@ struct ManualTests {
     /// The dashboard commands, without the leading `:`. Commands that need a file are left out.
     var commands: [String] {
       lines.filter {
-        $0.hasPrefix(":") || $0.hasPrefix("kubectl ") && !$0.contains(/^[^#]*( -f |\|)/)
+        $0.hasPrefix(":") || $0.contains(/^kubectl \S/) && !$0.contains(/^[^#]*( -f |\|)/)
       }
       .map { String($0.trimmingPrefix(":")) }
     }

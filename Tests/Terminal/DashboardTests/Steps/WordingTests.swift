@@ -333,7 +333,7 @@ struct WordingTests {
       .map { folder + $0 }
       + [
         "Simulation/Story/Steps/StepKind", "Simulation/Engine/KubeSystem/StartWait",
-        "Components/ControllerRuntime/WaitReason", "Components/KubeScheduler/Cycle/Objection",
+        "API/KubeAPI/Trace/Decisions/WaitReason", "Components/KubeScheduler/Cycle/Objection",
       ].map { Repository.path("Sources/\($0).swift") }
     for file in files {
       let declared = try String(contentsOfFile: file, encoding: .utf8).matches(

@@ -114,7 +114,7 @@ import Testing
     let controller = text(
       desk.state.details.lines(
         of: .controller(process: "kube-controller-manager", name: "replicaset-controller")))
-    #expect(controller.contains("Last decision") && controller.contains("created pod"))
+    #expect(controller.contains("Last decision") && controller.contains("creates pod"))
     #expect(controller.contains("replicasets"))
 
     // An API server is stopped: it is skipped, and w on the balancer asks why.
