@@ -4,6 +4,9 @@ import Inspection
 import KubeAPI
 
 extension ClusterSession {
+  /// Trying more Services than this in each second would slow a boot down.
+  private static let manyServices: Int = 20
+
   /// Samples the current second if it is new. Code that advances time must call this at least once
   /// per virtual second.
   mutating func noteSecond() {
@@ -14,8 +17,9 @@ extension ClusterSession {
       track.states.read(timeline.world)
     }
     guard !track.reaches(timeline.now) else { return }
+    let isLargeBoot = isBooting && timeline.world.objects(.service).count > Self.manyServices
     track.extend(
-      to: timeline.world,
+      to: timeline.world, isCoarse: isLargeBoot,
       trying: { [world = timeline.world, watchedServices] in
         Self.sampledServices(in: world, and: watchedServices)
       })

@@ -32,18 +32,23 @@ package struct TimeTrack: Sendable {
   }
 
   /// Appends a sample for a new second.
-  package mutating func extend(to world: World, trying services: () -> [ObjectReference]) {
+  ///
+  /// - Parameter isCoarse: requests are tried only every ten seconds, as in a quiet cluster.
+  package mutating func extend(
+    to world: World, isCoarse: Bool, trying services: () -> [ObjectReference]
+  ) {
     let (second, last) = (world.now.second, moments.last)
     // In a healthy cluster in which nothing is written, requests fare as they did a second ago.
     let isQuiet =
       world.activeFaults.isEmpty && world.now - world.lastWorkAt > Convergence.quietSpan
-      && last?.requests ?? 100 == 100 && last?.second == second - 1 && second % 10 != 0
-    if isQuiet {
+      && last?.requests ?? 100 == 100
+    let repeatsLast = (isQuiet || isCoarse) && last?.second == second - 1 && second % 10 != 0
+    if repeatsLast {
       traffic.repeatLast(at: second)
     } else {
       traffic.sample(world, services: services())
     }
-    let requests = isQuiet ? last?.requests : world.usersReach?.percent
+    let requests = repeatsLast ? last?.requests : world.usersReach?.percent
     moments.append(Moment(second: second, signs: world.vitalSigns, requests: requests))
     if moments.count > Self.limit { thin() }
   }

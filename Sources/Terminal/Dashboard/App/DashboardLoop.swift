@@ -245,7 +245,8 @@ public struct DashboardLoop {
     // A frame would show nothing new, and take the copy's time.
     if keys.isEmpty, wasOnlyLookingAhead, isOnlyLookingAhead, !hasClientWaiting { return true }
     let mayWait = state.isBusy || hasClientWaiting || isStale
-    let interval: UInt64 = state.isBooting ? max(frameTime, Self.bootFrameTime) : frameTime
+    let bootInterval = state.observation.isCrowded ? state.crowdedInterval : Self.bootFrameTime
+    let interval: UInt64 = state.isBooting ? max(frameTime, bootInterval) : frameTime
     isStale =
       keys.isEmpty && mayWait && wasBooting == state.isBooting && clock() < lastDraw + interval
     switch terminal.nextFrame {

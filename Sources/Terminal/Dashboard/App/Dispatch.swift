@@ -181,12 +181,12 @@ extension AppState {
     withMode(\.lesson) { $0.openScene(in: $1) }
   }
 
-  /// Refreshes the views from the world. While a crowded cluster runs, this is limited to four times
-  /// a second. While a small one only exchanges heartbeats, it is limited to ten.
+  /// Refreshes the views from the world. A crowded cluster waits for `crowdedInterval`. A small one
+  /// that only exchanges heartbeats is refreshed ten times a second.
   private mutating func refreshIfDue() {
     // Plain mode says nothing about a boot.
     guard session.hasScreen || !isBooting else { return }
-    let isRecent = realNow < lastRefresh + Self.slowRefreshInterval
+    let isRecent = realNow < lastRefresh + crowdedInterval
     let mayWait = observation.isCrowded ? isRecent : isNearlyFresh
     // Views read etcd's members live, so refresh at once when the healthy count changes to keep the
     // quorum line consistent with them.
@@ -195,7 +195,8 @@ extension AppState {
     if isAtRest || !mayWait || hasQuorumNews { refresh() }
   }
 
-  private static let slowRefreshInterval: UInt64 = 250_000
+  /// The real microseconds between two refreshes of a crowded cluster.
+  var crowdedInterval: UInt64 { isBooting ? 1_000_000 : 250_000 }
 
   /// Whether the snapshot is a moment old, and nothing that a viewer could follow has happened since.
   private var isNearlyFresh: Bool {
