@@ -125,26 +125,21 @@
     }
 
     private mutating func type(_ line: String) throws {
-      var column: Int?
-      for key in line {
+      for (column, key) in zip(1..., line) {
         let start = DispatchTime.now().uptimeNanoseconds
         send(String(key))
-        let frame = try expect("\"cursor\":[" + (column.map { "\($0 + 1)," } ?? ""))
+        try expect("\"cursor\":[\(column),")
         figures.delays.append(Double(DispatchTime.now().uptimeNanoseconds - start) / 1e6)
-        column = frame.split(separator: "[").dropFirst().first.flatMap {
-          Int($0.prefix { $0 != "," })
-        }
         try rest(100 + Int(prng.below(200)))
       }
     }
 
-    /// Returns the start of the first message that has the text there.
-    @discardableResult
-    private mutating func expect(_ text: String) throws -> String {
+    /// Waits for a message that has the text near its start.
+    private mutating func expect(_ text: String) throws {
       let deadline = DispatchTime.now() + 120
       while let message = try receive(until: deadline) {
         let head = String(decoding: message.prefix(80), as: UTF8.self)
-        if head.contains(text) { return head }
+        if head.contains(text) { return }
       }
       throw LoopbackSocket.Failure("no frame has \(text)")
     }
