@@ -20,7 +20,8 @@ import Testing
 
   static let mistakes = [
     Mistake(
-      command: "fail node/worker-1", headline: "worker-1 is off", cause: "cut the power of worker-1",
+      command: "fail node/worker-1", headline: "worker-1 is off",
+      cause: "cut the power of worker-1",
       repair: "heal node/worker-1", question: "node/worker-1"),
     Mistake(
       command: "set image deployment/web nginx=nginx:nope", headline: "nginx:nope",

@@ -68,7 +68,8 @@ import Testing
     repairing.press("enter")
     #expect(repairing.state.prompt?.text == "heal node/worker-2")
     desk.press("w")
-    #expect(prose(desk).contains("when you cut the power of worker-2. A replay without that works."))
+    #expect(
+      prose(desk).contains("when you cut the power of worker-2. A replay without that works."))
     #expect(desk.text.contains("last heartbeat"))
     desk.press("esc")
     desk.command("delete pod \(pod.key.name) --wait=false")
