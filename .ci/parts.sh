@@ -12,12 +12,14 @@ require_part() {
 }
 
 # select_part NAME: sets `selection` to the arguments of swift test that choose its suites.
+# It starts no process. The tests could inherit it as a zombie, which makes an exit test hang.
 select_part() {
   local name minutes patterns earlier=
   while read -r name minutes patterns; do
+    [[ $name = [a-z]* ]] || continue
     [ "$name" != "$1" ] || break
     earlier+=${earlier:+|}$patterns
-  done < <(grep '^[a-z]' .ci/parts.txt)
+  done <.ci/parts.txt
   selection=(--filter "^($patterns)")
   [ -z "$earlier" ] || selection+=(--skip "^($earlier)")
 }
