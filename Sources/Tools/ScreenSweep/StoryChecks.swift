@@ -42,7 +42,7 @@ extension Sweep {
     }
     let (words, time) = Self.split(announcement: line)
     let rest = loop.state.session.outlook.entry.flatMap {
-      $0.step == shown ? $0.remainder(in: world) : nil
+      $0.step == shown ? $0.unfinished(in: world) : nil
     }
     let forms = [false, true].flatMap((rest ?? shown).announcements)
     let wait = max(shown.at - world.now, .zero)

@@ -90,6 +90,15 @@ struct Console: @unchecked Sendable {
     for _ in 0..<5_000 where state.session.ending == nil { turn([]) }
   }
 
+  /// Runs the real main loop on a machine with a clock of its own, for as long as `goesOn`.
+  mutating func run(on machine: Machine, while goesOn: (AppState) -> Bool) {
+    machine.now = realTime
+    while goesOn(state) { _ = loop.turn(on: machine, clock: machine.read) }
+    realTime = machine.now
+  }
+
+  mutating func edit(_ change: (inout AppState) -> Void) { loop.edit(change) }
+
   private mutating func settle(after keys: [Key]) {
     turn(keys)
     while state.isBusy && !state.isRunning || state.hasLineReady { turn([]) }

@@ -20,3 +20,32 @@ struct KeyStory {
   let moves: [Move]
   var repair: [Move] = [.keys("H")]
 }
+
+extension Console {
+  /// Returns what the user has done, as a script has it.
+  @discardableResult
+  mutating func make(_ move: KeyStory.Move) -> [String] {
+    var done: [String] = []
+    switch move {
+    case .watch: break
+    case .together(let moves): done = moves.flatMap { make($0) }
+    case .keys(let keys):
+      done = ["> " + keys]
+      press(keys)
+    case .keysOn(let machine, let keys):
+      done = ["> on \(machine): \(keys)"]
+      select(machine: machine)
+      press(keys)
+    case .menu(let subject, let keys):
+      done = ["> on \(subject.title(in: state.layerContext)): F \(keys)"]
+      open(.faults(subject))
+      press(keys)
+    case .line(let line):
+      done = ["> :" + line]
+      enter(line)
+    }
+    if state.overlays.last is QuestionBox { done += make(.keys("y")) }
+    if !state.overlays.isEmpty { press("esc") }
+    return done
+  }
+}

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// `STORY` is a regular expression for the stories to play.
-private func isChosen(_ name: String) -> Bool {
+func isChosen(_ name: String) -> Bool {
   let pattern = ProcessInfo.processInfo.environment["STORY"].flatMap { try? Regex($0) }
   return pattern.map(name.contains) ?? true
 }

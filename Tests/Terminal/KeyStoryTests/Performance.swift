@@ -103,7 +103,6 @@ struct Performance {
 
   private mutating func make(_ move: KeyStory.Move) {
     switch move {
-    case .watch: break
     case .together(let moves):
       for one in moves.dropLast() {
         let change = console.state.timeline.lastChange
@@ -111,23 +110,8 @@ struct Performance {
         if change != console.state.timeline.lastChange { look() }
       }
       moves.last.map { make($0) }
-    case .keys(let keys):
-      lines.append("> " + keys)
-      console.press(keys)
-    case .keysOn(let machine, let keys):
-      lines.append("> on \(machine): \(keys)")
-      console.select(machine: machine)
-      console.press(keys)
-    case .menu(let subject, let keys):
-      lines.append("> on \(subject.title(in: console.state.layerContext)): F \(keys)")
-      console.open(.faults(subject))
-      console.press(keys)
-    case .line(let line):
-      lines.append("> :" + line)
-      console.enter(line)
+    default: lines += console.make(move)
     }
-    if console.state.overlays.last is QuestionBox { make(.keys("y")) }
-    if !console.state.overlays.isEmpty { console.press("esc") }
   }
 
   /// Adds the frame to the script. The header's state and NOW are left out while they stay the same.

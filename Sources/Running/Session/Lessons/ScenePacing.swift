@@ -10,8 +10,10 @@ struct ScenePacing: Sendable {
   var seeksStep: Bool = false
   /// Real microseconds that end any hold.
   static let endOfHold: UInt64 = 60_000_000
-  /// The real microseconds for which the scene has played at the normal pace.
-  private var played: UInt64 = 0
+  /// Captions keep their reading time, so a scene skips to its end once they have taken this long.
+  private static let longestTelling: UInt64 = 60_000_000
+  /// The script's own waits may last for hours. Beyond this, one runs as fast as it can.
+  private static let longestWatchedWait: TimeSpan = .minutes(30)
   /// The virtual time since the last step.
   private var quiet: TimeSpan = .zero
 
@@ -21,15 +23,14 @@ struct ScenePacing: Sendable {
   mutating func allowance(after elapsed: UInt64, guided: TimeSpan, _ pace: GuidedPace?) -> TimeSpan
   {
     if seeksStep { return pace?.isHolding == true ? .zero : .hours(1) }
-    // Captions keep their reading time, so a scene that takes over a minute skips to its end.
-    if pace?.paceText == nil {
-      played += elapsed
-      if played > 60_000_000 { skipsAhead = true }
-    }
     if let pace, pace.isHolding || pace.perMille < 1_000 {
       quiet = .zero
       return guided
     }
+    if let pace, pace.paceText == nil, pace.nominalTime > Self.longestTelling {
+      skipsAhead = true
+    }
+    guard quiet < Self.longestWatchedWait else { return .hours(1) }
     // A script also waits where the cluster waits for nothing, so a quiet stretch speeds up.
     let rate: Int = 1 + min(quiet.wholeSeconds, 200) * 2 / 3
     let span: TimeSpan = max(guided, .microseconds(Int(elapsed) * rate))

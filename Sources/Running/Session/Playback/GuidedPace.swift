@@ -8,7 +8,11 @@ import Story
 /// quickly. It only chooses how far virtual time advances in a frame, so it never changes the run.
 package struct GuidedPace: Sendable {
   /// The latest step that has been told.
-  package private(set) var step: Step?
+  package private(set) var step: Step? {
+    didSet { wording = step?.caption }
+  }
+  /// Its caption, which every frame needs.
+  private var wording: Statement?
   /// Other news that the same moment shows already, and that is told with it.
   package var alongside: [Step] { companions.map(\.step) }
   private var companions: [Storyteller.Entry] = []
@@ -30,6 +34,9 @@ package struct GuidedPace: Sendable {
   /// Real microseconds for which the lit step is still held.
   private var hold: UInt64 = 0
   private var wholeHold: UInt64 = 0
+  /// The real microseconds that the steps so far take at the normal pace, on a machine that keeps up.
+  private(set) var nominalTime: UInt64 = 0
+  private var lastShownAt: Tick
   /// Real microseconds for which `step` keeps its caption.
   private var captionTime: UInt64 = 0
   /// Virtual microseconds per 1,000 real ones between steps.
@@ -50,6 +57,7 @@ package struct GuidedPace: Sendable {
   private static let linger: UInt64 = 2_000_000
   /// How long a wait takes on screen, in real microseconds.
   private static let waitTime: UInt64 = 5_000_000
+  private static let abridgedWaitTime: UInt64 = 1_000_000
   /// A vote takes less than a millisecond, and is seen in flight while its step is held.
   private static let perMillionDuringHold: UInt64 = 125
   private static let perMillionForAnswers: UInt64 = 20_000
@@ -67,6 +75,7 @@ package struct GuidedPace: Sendable {
     passed = (TraceID(timeline.world.trace.total), timeline.now)
     story = Storyteller(after: passed.id, setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
     reached = (timeline.world.events, timeline.branchID)
+    lastShownAt = timeline.now
     story.isTold = isTold
     // A lesson chooses its steps itself.
     story.followsSubject = isTold == nil
@@ -79,18 +88,20 @@ package struct GuidedPace: Sendable {
 
   /// Whether the lit step is new, and not a repeat.
   var showsNews: Bool { lit != nil && lit == step }
-  /// How much of the lit step's hold has passed, in thousandths.
-  package var progress: Int { Int(1000 - hold * 1000 / max(wholeHold, 1)) }
+  /// How much of the lit step's hold has passed, in thousandths. It goes up in tenths.
+  package var progress: Int { Int(10 - hold * 10 / max(wholeHold, 1)) * 100 }
   /// `pace 2`; nil at the normal pace.
   package var paceText: String? {
     level == Self.normalLevel ? nil : "pace " + Self.paces[level].text
   }
+  package func isAbridged(at time: Tick) -> Bool { story.isAbridged(at: time) }
+
   /// The first record that the viewer has not been shown yet.
   package var firstUnshown: TraceID? { queue.first?.step.id }
 
   /// The caption of the latest step, for as long as it is fresh and true.
   package func caption(in world: World) -> Statement? {
-    guard let caption = step?.caption, captionTime > 0 else { return nil }
+    guard let caption = wording, captionTime > 0 else { return nil }
     return world.isPlanted(.captionNeverRetired)
       || caption.claims.allSatisfy({ world.bearsOut($0) }) ? caption : nil
   }
@@ -118,7 +129,7 @@ package struct GuidedPace: Sendable {
     guard let last = fresh.last?.step else { return }
     for entry in fresh { story.forget(entry) }
     passed = (max(passed.id, last.id), last.at)
-    queue += fresh
+    queue += fresh.filter { !$0.isPassedOver }
     if queue.count > Self.mostQueued {
       queue = queue.filter { !$0.isRepeat }.suffix(Self.mostQueued)
     }
@@ -206,13 +217,18 @@ package struct GuidedPace: Sendable {
   }
 
   /// Chooses the speed at which the wait for the next step takes `waitTime`.
-  mutating func aim(at outlook: Outlook, _ timeline: Timeline) {
+  ///
+  /// - Parameter looksFurther: whether a quiet time is only the part of a wait that is known.
+  mutating func aim(at outlook: Outlook, _ timeline: Timeline, looksFurther: Bool) {
     switch outlook {
     case .step(let entry, _) where entry.isRepeat && entry.predecessors > Self.mostRacedRetries:
       perMille = Self.realTime
     case .step(let entry, let countdown):
       let slowest = entry.step.isElection ? Self.realTime / 10 : Self.realTime
-      perMille = max(UInt64(countdown.length.microseconds) * 1000 / Self.waitTime, slowest)
+      let time = story.isAbridged(at: entry.step.at) ? Self.abridgedWaitTime : Self.waitTime
+      perMille = max(UInt64(countdown.length.microseconds) * 1000 / time, slowest)
+    case .quiet(let span) where looksFurther:
+      perMille = max(UInt64(span.microseconds) * 1000 / Self.waitTime, Self.realTime)
     case .quiet:
       // Nothing happens between a story's last step and "converged".
       let isSettling = timeline.now - timeline.world.lastWorkAt < Convergence.quietSpan
@@ -236,6 +252,13 @@ package struct GuidedPace: Sendable {
     quietUntil = next.quietUntil
     hold = next.predecessors > Self.mostGlances ? 0 : Self.glance
     wholeHold = hold
+    count(hold, for: next.step)
+  }
+
+  private mutating func count(_ time: UInt64, for step: Step) {
+    let wait = UInt64(max(step.at - lastShownAt, .zero).microseconds)
+    nominalTime += min(wait, Self.waitTime) + time
+    lastShownAt = step.at
   }
 
   /// Passes over the repeats before a queued step, and tells that step even if it is one too.
@@ -245,6 +268,7 @@ package struct GuidedPace: Sendable {
       goal.isRepeat ? step.id < goal.step.id : step.id <= goal.step.id
     }
     queue = Array(queue.drop { $0.isRepeat && isBefore($0.step) })
+    if goal.isPassedOver { return tell(goal) }
     if !queue.isEmpty { tell(queue.removeFirst()) }
   }
 
@@ -267,6 +291,7 @@ package struct GuidedPace: Sendable {
     }
     companions.append(next)
     hold += Self.holdTime(of: next)
+    count(Self.holdTime(of: next), for: next.step)
     wholeHold = hold
     captionTime = hold + Self.linger
     return true
@@ -294,6 +319,7 @@ package struct GuidedPace: Sendable {
     companions = []
     quietUntil = news.quietUntil
     hold = Self.holdTime(of: news)
+    count(hold, for: news.step)
     wholeHold = hold
     captionTime = hold + Self.linger
     perMille = Self.realTime

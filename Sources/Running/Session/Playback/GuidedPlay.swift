@@ -40,6 +40,7 @@ extension ClusterSession {
       completeFrame()
     }
     let isAwaited = isClientWaiting || isShellWaiting
+    guard isAwaited || !awaitsCopy else { return .zero }
     return guidedPace?.allowance(after: elapsed, at: timeline.now, isAwaited: isAwaited) ?? .zero
   }
 

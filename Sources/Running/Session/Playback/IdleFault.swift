@@ -85,10 +85,16 @@ extension ClusterSession {
     return known
   }
 
+  /// Whether the last change is a fault whose harm has yet to show.
+  var offersTrial: Bool {
+    passStepping.idleFault.map { $0.offer != nil && $0.isAboutLastChange(of: timeline) } ?? false
+  }
+
   /// Works that out once, when it is known that no step follows.
   mutating func explainIdleFault() {
-    guard case .quiet(let span) = outlook, span >= Storyteller.longestBackoff, shownLesson == nil,
-      let input = timeline.lastChange,
+    var isQuiet = isStoryOver && !outlook.hasNews
+    if case .quiet(let span) = outlook, span >= Storyteller.longestBackoff { isQuiet = true }
+    guard isQuiet, shownLesson == nil, let input = timeline.lastChange,
       passStepping.idleFault?.isAboutLastChange(of: timeline) != true
     else { return }
     let present = timeline

@@ -34,7 +34,11 @@ struct LookAhead: Sendable {
   private var ended: [Storyteller.Entry] = []
   /// When the first of the upcoming steps that is news ends.
   private var newsAt: Tick?
-  /// The time of the step after which a recovery has been looked for.
+  /// Nil for a scene and in a large cluster, which have no ending.
+  private(set) var watch: StoryWatch?
+  /// Whether a cluster that is too large to look far ahead in still has a fault, or lacks something.
+  private var isUnsettled: Bool?
+  /// The time of the step after which a recovery has been looked for over the whole horizon.
   private var soughtRecoveryAfter: Tick?
   /// When the trouble that was then found ends.
   private(set) var recoveryTime: Tick?
@@ -47,10 +51,11 @@ struct LookAhead: Sendable {
   /// Whether it looks at the time before its very first delivery.
   var yieldsAtOnce: Bool = false
   private var hasSceneEnded: Bool = false
-  /// Whether it has once looked as far as it should. It may have fallen behind since.
+  /// Whether it has looked as far as it should since the last news. It may have fallen behind since.
   private var hasAnswered: Bool = false
   /// Where the real cluster was at the last `follow`.
   private var followed: (events: UInt64, inputs: Int)
+  private var followedAt: Tick
   /// When the real cluster made its last step, and its last new one.
   private var lastStepAt: Tick
   private var lastNewsAt: Tick
@@ -85,8 +90,12 @@ struct LookAhead: Sendable {
     isLarge = timeline.world.hosts.count > Self.mostHostsOfSmallCluster
     budget = isLarge ? Self.deliveriesInLargeCluster : Self.deliveriesInSmallCluster
     followed = (timeline.world.events, timeline.seen)
+    followedAt = timeline.now
     self.lastStepAt = lastStepAt
     lastNewsAt = lastStepAt
+    if scene == nil, timeline.world.spec.isSmall {
+      watch = StoryWatch(quietSince: timeline.now, .unknown)
+    }
   }
 
   // MARK: Keeping up with the real cluster
@@ -98,14 +107,23 @@ struct LookAhead: Sendable {
       (followed.inputs...copy.seen).contains(real.seen), hasSameInputs(as: real)
     else { return false }
     followed = (events, real.seen)
+    followedAt = real.now
     let soon = real.now + .seconds(1)
-    while let first = upcoming.first, first.step.at < soon, first.remainder(in: real.world) == nil {
+    while let first = upcoming.first, first.step.at < soon, first.unfinished(in: real.world) == nil
+    {
       lastStepAt = first.step.at
-      if !first.isRepeat { lastNewsAt = first.step.at }
+      if !first.isRepeat { startWait(at: first.step.at) }
       ended.append(upcoming.removeFirst())
       newsAt = upcoming.first { !$0.isRepeat }?.step.at
     }
     return true
+  }
+
+  private mutating func startWait(at time: Tick) {
+    lastNewsAt = time
+    hasAnswered = false
+    isUnsettled = nil
+    if watch != nil { watch = StoryWatch(quietSince: time, .goesOn) }
   }
 
   mutating func takeEnded() -> [Storyteller.Entry] {
@@ -133,24 +151,52 @@ struct LookAhead: Sendable {
 
   private var isBudgetSpent: Bool { delivered - followed.events >= budget }
 
-  /// Runs on while there is time. Most steps follow the last one at once, so the first deliveries
-  /// are usually made in any case.
-  ///
+  /// Looks for the next news while there is time, and on its way for the end of the story.
+  mutating func search(to horizon: Tick, aheadOf real: Timeline, while hasTime: () -> Bool) {
+    // The first steps that a new copy finds may have ended already.
+    repeat {
+      let stop = newsAt == nil ? watch?.nextLook : nil
+      run(to: min(horizon, stop ?? horizon), stopsAtNews: true, while: hasTime)
+      _ = follow(real)
+      judgeStory(of: real)
+    } while !isFinished(at: horizon) && (hasTime() || owesDeliveries)
+    seekRecovery(of: real)
+    guard newsAt == nil, isFinished(at: horizon) else { return }
+    hasAnswered = true
+    guard isLarge, isUnsettled == nil else { return }
+    isUnsettled = !copy.world.activeFaults.isEmpty || !copy.world.convergence().missing.isEmpty
+  }
+
   /// - Parameter stopsAtNews: whether it may stop before the horizon.
   mutating func run(to horizon: Tick, stopsAtNews: Bool, while hasTime: () -> Bool) {
-    let usualDeliveries: UInt64 = isLarge ? 400 : 4_000
-    let certainDeliveries = yieldsAtOnce ? 0 : usualDeliveries
     while !(stopsAtNews ? isFinished(at: horizon) : hasLooked(to: horizon)) {
-      guard delivered < followed.events + certainDeliveries || hasTime() else { return }
+      guard owesDeliveries || hasTime() else { return }
       deliver(through: min(horizon, reached + Self.decisionTime))
       note(story.read(copy))
     }
-    if reached - horizon >= .zero, stopsAtNews { hasAnswered = true }
-    if hasSceneEnded || isBudgetSpent { note(story.finish()) }
+    // A step at the edge of a long view is complete before the real cluster gets there.
+    let isShortSighted = isBudgetSpent && reached - followedAt < Self.leastLead
+    if hasSceneEnded || isShortSighted { note(story.finish()) }
+  }
+
+  /// Most steps follow the last one at once, so the first deliveries are made even without time.
+  private var owesDeliveries: Bool {
+    let usualDeliveries: UInt64 = isLarge ? 400 : 4_000
+    return !yieldsAtOnce && delivered < followed.events + usualDeliveries
+  }
+
+  private mutating func judgeStory(of real: Timeline) {
+    guard let time = watch?.nextLook else { return }
+    if newsAt != nil {
+      watch?.goOn()
+    } else if reached >= time, watch?.look(at: copy.world) == true {
+      findRecovery(of: real)
+      if newsAt == nil { watch?.end(at: recoveryTime ?? real.now) }
+    }
   }
 
   /// If no step is coming, looks whether a trouble of the real cluster ends by itself.
-  mutating func seekRecovery(of real: Timeline) {
+  private mutating func seekRecovery(of real: Timeline) {
     if let time = recoveryTime, time <= real.now {
       recoveryTime = nil
       soughtRecoveryAfter = nil
@@ -158,7 +204,11 @@ struct LookAhead: Sendable {
     let isQuiet = upcoming.isEmpty && reached - real.now >= Outlook.horizon
     guard isQuiet, !isLarge, scene == nil, soughtRecoveryAfter != lastStepAt else { return }
     soughtRecoveryAfter = lastStepAt
-    guard let recovery = Recovery(from: real, to: copy) else { return }
+    findRecovery(of: real)
+  }
+
+  private mutating func findRecovery(of real: Timeline) {
+    guard upcoming.isEmpty, let recovery = Recovery(from: real, to: copy) else { return }
     let moment = recovery.moment(before: reached)
     recoveryTime = moment.now
     if let step = recovery.step(in: moment) { note([Storyteller.Entry(step)]) }
@@ -167,7 +217,10 @@ struct LookAhead: Sendable {
   private mutating func note(_ found: [Storyteller.Entry]) {
     guard !found.isEmpty else { return }
     upcoming += found
-    if upcoming.count > Self.mostUpcoming { upcoming.remove(at: Self.mostUpcoming / 2) }
+    if upcoming.count > Self.mostUpcoming {
+      let middle = Self.mostUpcoming / 2
+      upcoming.remove(at: upcoming[middle...].firstIndex(where: \.isRepeat) ?? middle)
+    }
     newsAt = upcoming.first { !$0.isRepeat }?.step.at
   }
 
@@ -215,9 +268,15 @@ struct LookAhead: Sendable {
     guard isFarEnough || isFinished(at: now + Outlook.horizon) else { return .looking }
     if let retry = endlessRetry(at: now) { return .repeats(retry) }
     guard let entry = (queued + upcoming).first else {
-      return .quiet(for: min(reached - now, Outlook.horizon))
+      let openStep = story.lastStepAt.flatMap { $0 > now ? $0 : nil }
+      return .quiet(for: min(min(reached, openStep ?? reached) - now, Outlook.horizon))
     }
     return .step(entry, Countdown(to: entry.step.at, since: lastStepAt))
+  }
+
+  /// Whether news may yet come that lies beyond what the copy can see from here.
+  var mayHaveMissedNews: Bool {
+    isUnsettled == true && newsAt == nil && reached < lastNewsAt + Outlook.horizon
   }
 
   enum Need: Sendable { case wholeHorizon, anAnswerOnce, whatIsKnown }

@@ -14,6 +14,10 @@ struct Foresight: Sendable {
   var earlier: (outlook: Outlook, inputs: Int, at: Tick)?
   /// Whether the copy needs more real time.
   var isWorking: Bool = false
+  #if PlantedBugs
+    /// A planted bug: the guided pace goes on at real speed while the copy is looking.
+    var neverHoldsClock: Bool = false
+  #endif
 }
 
 /// Starts, feeds and drops the copy that runs ahead.
@@ -35,7 +39,40 @@ extension ClusterSession {
   /// While the cluster runs, the copy may never be a whole horizon ahead for long.
   private var need: LookAhead.Need {
     guard seek == nil else { return .wholeHorizon }
-    return isRunning ? .whatIsKnown : .anAnswerOnce
+    let isFast = guidedPace == nil && speed.step > Speed.real.step
+    return isRunning && isFast ? .whatIsKnown : .anAnswerOnce
+  }
+
+  /// Whether the story can go on only once a copy has found its next step, or measured its ending.
+  /// The guided pace then holds the clock, so that a slow machine tells the same as a fast one.
+  var awaitsCopy: Bool {
+    guard !isPlayingScene, !isReplayingDrill, !hasUnforeseenInputs else { return false }
+    #if PlantedBugs
+      if foresight.neverHoldsClock { return false }
+    #endif
+    if storyEnd?.isOverdue == true { return true }
+    switch outlook {
+    case .unknown, .looking: return !isStoryOver
+    default: return false
+    }
+  }
+
+  /// Each of them would start the copy afresh.
+  private var hasUnforeseenInputs: Bool {
+    gateway != nil || podShell?.ending == nil && podShell != nil
+      || jobs.all.contains { $0.isAwaited && !$0.canRunAhead }
+  }
+
+  var storyVerdict: StoryWatch.Verdict {
+    let hasQueuedNews = guidedPace?.queue.contains { !$0.isRepeat } == true
+    return hasQueuedNews ? .goesOn : foresight.lookAhead?.watch?.verdict ?? .unknown
+  }
+
+  var isStoryOver: Bool { if case .isOver = storyVerdict { true } else { false } }
+
+  /// Whether the guided pace races through the time that is known to be quiet, to see beyond it.
+  package var racesToLookFurther: Bool {
+    isRunning && guidedPace != nil && foresight.lookAhead?.mayHaveMissedNews == true
   }
 
   /// Lets the copy run for as long as there is time, if anything needs it.
@@ -56,10 +93,15 @@ extension ClusterSession {
       explainIdleFault()
       measureEnding(while: hasTime)
     }
-    if guidedPace != nil {
-      let outlook = outlook
-      guidedPace?.aim(at: outlook, timeline)
-    }
+    aimGuidedPace()
+  }
+
+  private mutating func aimGuidedPace() {
+    guard guidedPace != nil else { return }
+    var known = outlook
+    if case .looking = known, isStoryOver { known = .quiet(for: Convergence.quietSpan) }
+    let looksFurther = racesToLookFurther
+    guidedPace?.aim(at: known, timeline, looksFurther: looksFurther)
   }
 
   /// The user's own fault or repair shows in the picture at once, and so does not wait its turn.
@@ -110,12 +152,7 @@ extension ClusterSession {
     // The margin lasts until the next frame, even if the clock races.
     let horizon = timeline.now + distance + distance / 30 + LookAhead.decisionTime
     var lookAhead = foresight.lookAhead.take() ?? startLookAhead()
-    // The first steps that a new copy finds may have ended already.
-    repeat {
-      lookAhead.run(to: horizon, stopsAtNews: true, while: hasTime)
-      _ = lookAhead.follow(timeline)
-    } while !lookAhead.isFinished(at: horizon) && hasTime()
-    lookAhead.seekRecovery(of: timeline)
+    lookAhead.search(to: horizon, aheadOf: timeline, while: hasTime)
     foresight.isWorking = !lookAhead.isFinished(at: horizon)
     let ended = lookAhead.takeEnded()
     guidedPace?.enqueue(ended)

@@ -3,7 +3,7 @@ import Branching
 import Engine
 import Story
 
-/// The ending of the latest story, from the moment at which no step comes any more.
+/// The ending of the latest story. Its meter runs along, so that the ending comes with the last step.
 struct StoryEnd: Sendable {
   private let branch: BranchID
   private let lastChange: Int
@@ -11,13 +11,14 @@ struct StoryEnd: Sendable {
   private var asOf: Tick
   /// Nil once nothing more can change the ending, and if there is none.
   private var meter: EndingMeter?
+  /// Nil while the story goes on.
   private(set) var ending: Ending?
+  private var isOver: Bool = false
   /// When the API servers give up on a silent etcd member, which is no step.
   private var reliableAt: Tick = .zero
 
   /// The last step may take this long to have its whole effect.
   private static let afterLastStep: TimeSpan = .seconds(2)
-
   private static let longestStall: TimeSpan = .seconds(45)
 
   fileprivate init(of timeline: Timeline, lastChange: Int) {
@@ -31,25 +32,35 @@ struct StoryEnd: Sendable {
     branch == timeline.branchID && asOf <= timeline.now && lastChange == timeline.lastChange
   }
 
-  fileprivate var isMeasured: Bool { ending != nil || meter == nil }
+  /// Whether the story is over, and its ending has yet to be measured.
+  var isOverdue: Bool { isOver && ending == nil && meter != nil }
 
-  fileprivate var isFinal: Bool { isMeasured && asOf >= reliableAt }
+  fileprivate var isFinal: Bool { isOver && !isOverdue && asOf >= reliableAt }
 
   /// Nil unless the story has yet to end without a further step.
   func recoveryTime(in timeline: Timeline) -> Tick? {
     reliableAt > timeline.now && holds(in: timeline) ? reliableAt : nil
   }
 
-  /// Returns whether it is up to date.
+  /// A later step takes the ending's place. An ending that nothing can change any more stays.
+  fileprivate mutating func note(isOver: Bool) {
+    guard meter != nil || isOver else { return }
+    self.isOver = isOver
+    if !isOver { ending = nil }
+  }
+
+  /// Returns false if it needs more time for the ending.
   fileprivate mutating func follow(_ timeline: Timeline, while hasTime: () -> Bool) -> Bool {
-    let goal = timeline.now + Self.afterLastStep
     asOf = timeline.now
-    guard let reached = meter?.now, reached < goal else { return true }
+    meter?.keepUp(with: timeline, while: hasTime)
+    guard isOver, let reached = meter?.now else { return true }
+    let goal = timeline.now + Self.afterLastStep
+    guard reached < goal || ending == nil else { return true }
     guard meter?.run(to: goal, while: hasTime) == true else { return false }
     if ending == nil { foreseeRecovery() }
     ending = meter?.ending
-    let isOver = ending?.allRows.allSatisfy { $0.mood != .isHarmed } == true
-    if isOver, timeline.world.activeFaults.isEmpty { meter = nil }
+    let hasRecovered = ending?.allRows.allSatisfy { $0.mood != .isHarmed } == true
+    if hasRecovered, timeline.world.activeFaults.isEmpty { meter = nil }
     return true
   }
 
@@ -73,7 +84,7 @@ extension ClusterSession {
   package var ending: Ending? {
     guard let end = storyEnd, let ending = end.ending, ending.isWorthTelling,
       end.holds(in: timeline),
-      end.recoveryTime(in: timeline) == nil, !outlook.hasNews, idleFault?.offer == nil
+      end.recoveryTime(in: timeline) == nil, storyVerdict != .goesOn, !offersTrial
     else { return nil }
     return ending
   }
@@ -96,16 +107,30 @@ extension ClusterSession {
     return isOfSetup && appliedAt == nil ? nil : change
   }
 
-  private var hasNoStepLeft: Bool {
-    guard !jobs.all.contains(where: \.isAwaited) else { return false }
-    if case .repeats = outlook { return true }
-    return isAtRest
+  /// Nil while the copy that runs ahead has yet to tell.
+  private var hasStoryEnded: Bool? {
+    guard !jobs.all.contains(where: \.isAwaited) || !isStoryOver else {
+      return storyEnd?.ending == nil ? false : nil
+    }
+    return switch storyVerdict {
+    case .unknown: nil
+    case .goesOn: false
+    // Plain text cannot take an ending back.
+    case .isOver(let time): time <= timeline.now && (hasScreen || !outlook.hasNews)
+    }
   }
 
   mutating func measureEnding(while hasTime: () -> Bool) {
     if storyEnd?.holds(in: timeline) == false { storyEnd = nil }
-    guard storyEnd?.isMeasured == false || hasNoStepLeft, let change = endableChange else { return }
+    let hasEnded = hasStoryEnded
+    // Each further request of a command would start the meter afresh.
+    let isSending = jobs.all.contains(where: \.isAwaited) || setup?.hasApplied == false
+    let runsAlong = isRunning && guidedPace != nil && !isSending
+    guard storyEnd != nil || hasEnded == true || runsAlong, let change = endableChange else {
+      return
+    }
     var end = storyEnd.take() ?? StoryEnd(of: timeline, lastChange: change)
+    if let hasEnded { end.note(isOver: hasEnded) }
     if !end.follow(timeline, while: hasTime) { foresight.isWorking = true }
     storyEnd = end
   }

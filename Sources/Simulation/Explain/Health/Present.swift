@@ -100,9 +100,8 @@ struct Present {
       return [Statement((cut.clause + belief).asSentence, .all([cut.claim, top.claim]))]
     }
     if let own = FaultRemark(world: world).inPlace(of: top) { return [own] }
-    let onTime = health.troubles.onTime
-    if onTime.contains(top),
-      let words = Progress(world: world).words(for: top, heldBy: reason, among: onTime)
+    if health.troubles.onTime.contains(top),
+      let words = Progress(world: world).words(for: top, heldBy: reason)
     {
       return [words]
     }

@@ -42,11 +42,19 @@ struct Progress {
     world.pods(of: workload).filter { $0.isLive && !$0.isUp }
   }
 
+  private func isYoung(_ pod: Pod) -> Bool {
+    pod.metadata.creationTimestamp.map { world.wallClock - $0 < Self.startTime } ?? false
+  }
+
+  private func awaitsFirstProbe(_ pod: Pod) -> Bool {
+    isYoung(pod) && PodSummary(pod).status == "Running" && hasWorkingNode(pod)
+      && pod.status.containerStatuses.allSatisfy { $0.restartCount == 0 }
+  }
+
   private func startsOnTime(_ pod: Pod) -> Bool {
-    let isYoung = pod.metadata.creationTimestamp.map { world.wallClock - $0 < Self.startTime }
     let isRefused = pod.status.conditions["PodScheduled"]?.status == "False"
     let isStarting = PodHealth(status: PodSummary(pod).status, isReady: false) == .starting
-    return isYoung == true && isStarting && !isRefused && hasWorkingNode(pod)
+    return isYoung(pod) && isStarting && !isRefused && hasWorkingNode(pod)
   }
 
   private func stopsOnTime(_ pod: Pod) -> Bool {
@@ -64,15 +72,12 @@ struct Progress {
   // MARK: Words
 
   /// Nil if the entry's own words and its obstacle say more.
-  func words(for top: Trouble, heldBy obstacle: Obstacle?, among onTime: [Trouble]) -> Statement? {
+  func words(for top: Trouble, heldBy obstacle: Obstacle?) -> Statement? {
     switch top {
     case .workload(let workload, .rollingOut) where obstacle?.isRoutine != false:
       return rollout(of: workload, claim: top.claim)
     case .workload(_, .pods) where obstacle?.isPodStarting == true:
-      let workloads = onTime.compactMap { trouble in
-        if case .workload(let workload, _) = trouble { workload } else { nil }
-      }
-      return starting(workloads)
+      return startingPods
     case .workload(_, .pods) where obstacle == .scheduling(.queued): return unscheduledPods
     case .workload where obstacle?.isUnseenChange == true: return top.statement
     case .pod(let pod, _) where obstacle?.isPodStarting == true:
@@ -95,9 +100,15 @@ struct Progress {
     return Statement(subject + " for the scheduler.", .unscheduled(atLeast: count))
   }
 
-  private func starting(_ workloads: [ObjectReference]) -> Statement? {
-    let pods = workloads.flatMap(unreadyPods).filter { !$0.spec.nodeName.isEmpty }
+  /// It counts the pods themselves. A workload's trouble comes and goes with its controller's status.
+  private var startingPods: Statement? {
+    let starting = world.userObjects(.pod).filter { object in
+      guard let pod = object.pod, pod.isLive, !pod.isUp else { return false }
+      return !pod.spec.nodeName.isEmpty && (startsOnTime(pod) || awaitsFirstProbe(pod))
+    }
+    let pods = starting.compactMap(\.pod)
     guard !pods.isEmpty else { return nil }
+    let workloads = starting.map(world.workload(of:)).unique
     let owner = workloads.count == 1 ? " of " + workloads[0].key.name : ""
     let subject = pods.count == 1 ? "A pod\(owner) is" : "\(pods.count) pods\(owner) are"
     let claims = pods.prefix(Trouble.mostClaimed).map { Claim.not(.ready($0.reference)) }

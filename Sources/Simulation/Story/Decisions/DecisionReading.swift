@@ -128,7 +128,7 @@ struct DecisionReading {
   /// The API server may have refused the others, or they may be still to come.
   private mutating func readShortfall() {
     guard case .count(let count)? = decision.comparison, step.workloads.count == 1,
-      workload?.kind != .statefulSet, !step.isAttempt, !step.isRemainder
+      workload?.kind != .statefulSet, !step.isAttempt
     else { return }
     let missing = count.wanted - count.counted
     guard step.targetCount < missing else { return }

@@ -10,6 +10,8 @@ package struct EndingMeter: Sendable {
   @Shared private var world: World
   /// Those that the copy has yet to be given.
   private var inputs: ArraySlice<Timeline.Recorded>
+  /// Whether it may have run beyond the present. It can then be given no further inputs.
+  private var hasLeftHistory: Bool = false
   private var measured: Ending
   private var ledger: PodLedger
   /// The entrances that have users. A new one gets them once it serves every request.
@@ -60,11 +62,18 @@ package struct EndingMeter: Sendable {
   /// Returns whether it has got there. That may lie beyond the timeline's present.
   @discardableResult
   package mutating func run(to end: Tick, while hasTime: () -> Bool) -> Bool {
+    hasLeftHistory = true
     while world.now < end {
       advance()
       if !hasTime() { break }
     }
     return world.now >= end
+  }
+
+  /// Goes as far toward the timeline's present as no later input can change.
+  package mutating func keepUp(with timeline: Timeline, while hasTime: () -> Bool) {
+    if !hasLeftHistory { inputs = timeline.inputs[inputs.startIndex..<timeline.seen] }
+    while world.now + Self.longSlice < timeline.now, hasTime() { advance() }
   }
 
   private mutating func advance() {
@@ -73,7 +82,7 @@ package struct EndingMeter: Sendable {
     let lastRecord = TraceID(world.trace.total)
     var isNews = false
     while !isNews, let next = inputs.first, next.at <= end {
-      inputs.removeFirst()
+      inputs = inputs.dropFirst()
       world.advance(to: next)
       // The same world has accepted it before.
       _ = try? world.applyAtomically(next.input)

@@ -82,8 +82,6 @@ package struct Step: Sendable, Equatable {
   package private(set) var sequels: [Step] = []
   /// The unlike requests of one line of the user's, of which it has the kind of the first.
   private var requests: [Step] = []
-  /// Whether it is the rest of a step that has begun.
-  private(set) var isRemainder: Bool = false
   /// Equal for steps that differ only in their particulars.
   package private(set) var form: String = ""
 
@@ -212,14 +210,6 @@ package struct Step: Sendable, Equatable {
 
   /// The number of objects. Beyond the limit of the list, each step is taken to have its own.
   var targetCount: Int { targets.count < Self.mostTargets ? targets.count : count }
-
-  func asRemainder() -> Step {
-    assert(sequels.isEmpty, "the rest of a chain is one of its links")
-    var rest = self
-    rest.isRemainder = true
-    if !requests.isEmpty { rest.requests[0].isRemainder = true }
-    return rest
-  }
 
   /// The same request, as what a command does by itself after the user's step.
   func asProgramsOwn() -> Step {

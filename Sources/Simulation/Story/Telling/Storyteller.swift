@@ -12,7 +12,9 @@ package struct Storyteller: Sendable {
     /// It stands for all its members, and has the `id` and the time of the last.
     package let step: Step
     /// Whether it only says again what is known, as a retry does.
-    package let isRepeat: Bool
+    package private(set) var isRepeat: Bool
+    /// Whether an abridged story leaves it to the list of actions. It counts as a repeat.
+    package private(set) var isPassedOver: Bool = false
     /// How many like steps have been told since the user last acted.
     package internal(set) var predecessors: Int = 0
     /// Until this time, the world shows nothing of any later step.
@@ -43,16 +45,22 @@ package struct Storyteller: Sendable {
       links = chain
     }
 
-    /// The part of the step that the world does not show yet; nil if it shows all.
-    package func remainder(in world: World) -> Step? {
+    /// The step, or the first link of its chain, that the world does not show in full yet.
+    package func unfinished(in world: World) -> Step? {
       guard links.isEmpty else {
-        let rest = links.lazy.compactMap { $0.remainder(in: world) }.first
+        let rest = links.lazy.compactMap { $0.unfinished(in: world) }.first
         return rest == links[0].step ? step : rest
       }
       let revision = world.store?.revision ?? 0
-      let rest = members.filter { !$0.isShown(in: world, revision: revision) }
-      guard !rest.isEmpty else { return nil }
-      return rest.count == members.count ? step : Step(merging: rest).asRemainder()
+      return members.allSatisfy { $0.isShown(in: world, revision: revision) } ? nil : step
+    }
+
+    /// The same entry, which gets no time at all.
+    var passedOver: Entry {
+      var entry = self
+      entry.isRepeat = true
+      entry.isPassedOver = true
+      return entry
     }
   }
 
@@ -62,9 +70,12 @@ package struct Storyteller: Sendable {
   /// A list that has room for every step leaves it off.
   package var followsSubject: Bool = false
   private var attention: Attention = Attention()
+  private var abridgement: Abridgement = Abridgement()
   private var reader: StepReader
   /// Nil until there is a step, whose world tells which one is needed.
   private var grouper: (any StepGrouper)?
+  /// The steps that are passed over are kept apart, so that they split no others.
+  private var sideline: StepMerger = StepMerger()
   private var origins: Origins = Origins()
   private var repeats: Repeats = Repeats()
   /// How many steps have been read, before any were merged.
@@ -113,6 +124,9 @@ package struct Storyteller: Sendable {
     reader.setupEnd = reader.setupEnd.map { min($0, time) }
   }
 
+  /// Whether the story is that of a whole application, and tells like steps only once.
+  package func isAbridged(at time: Tick) -> Bool { abridgement.applies(at: time) }
+
   /// The last record that has been read.
   package var position: TraceID { reader.seen }
 
@@ -142,16 +156,21 @@ package struct Storyteller: Sendable {
           traced.program = nil
           traced.request = nil
         }
-        grouper?.add(traced, in: world)
+        if followsSubject { abridgement.note(traced) }
+        if abridgement.isSecondary(traced) {
+          sideline.add(traced, in: world)
+        } else {
+          grouper?.add(traced, in: world)
+        }
         stepsRead += 1
         lastStepAt = step.at
       }
     }
-    return told(complete + takeComplete(at: world.now))
+    return complete + takeComplete(at: world.now)
   }
 
   /// Returns the steps that are still open, as they stand.
-  package mutating func finish() -> [Entry] { told(takeComplete(at: .distantFuture)) }
+  package mutating func finish() -> [Entry] { takeComplete(at: .distantFuture) }
 
   /// The same, but more may still join them.
   package var openEntries: [Entry] {
@@ -161,16 +180,22 @@ package struct Storyteller: Sendable {
 
   /// Keeps a step that has been told ahead of this reader from being given out again, or growing.
   package mutating func forget(_ entry: Entry) {
-    if grouper?.remove(entry) == true { _ = told([entry]) }
+    if grouper?.remove(entry) == true || sideline.remove(entry) { _ = told([entry]) }
   }
 
   private mutating func takeComplete(at time: Tick) -> [Entry] {
-    grouper?.takeComplete(at: time) ?? []
+    let main = grouper?.takeComplete(at: time) ?? []
+    let secondary = sideline.takeComplete(at: time).map {
+      // The sideline does not know when the next step begins.
+      Entry(members: $0.members, quietUntil: $0.step.at)
+    }
+    guard !secondary.isEmpty else { return told(main) }
+    return told((main + secondary).sorted { $0.step.id < $1.step.id })
   }
 
   private mutating func told(_ entries: [Entry]) -> [Entry] {
     entries.filter { isTold?($0.step) ?? true }.flatMap { attributed($0) }.map { entry in
-      var counted = entry
+      var counted = abridgement.passesOver(entry) ? entry.passedOver : entry
       counted.predecessors = repeats.count(entry.step)
       return counted
     }

@@ -5,7 +5,7 @@ import KubeAPI
 extension Step {
   func phrase(_ naming: TargetNames.Naming) -> Phrase {
     guard parts.count == 1 else { return phraseOfLine(naming) }
-    var names = TargetNames(targets, count: targetCount, naming: naming, areMore: isRemainder)
+    var names = TargetNames(targets, count: targetCount, naming: naming)
     names.steps = count
     if naming == .exact, count == 1 { names.container = grounds?.container }
     var phrase = kind.phrase(about: names)

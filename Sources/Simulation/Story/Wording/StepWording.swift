@@ -46,7 +46,7 @@ extension Step.Kind {
       return Phrase("return", "\(names.workloads) to v\(version), now called v\(renumbered)")
     case .scalesReplicaSet(let scaling):
       let set = "\(scaling.versionName ?? scaling.setName) of \(names.workloads)"
-      return .scaling(set, from: names.areMore ? nil : scaling.from, to: scaling.to)
+      return .scaling(set, from: scaling.from, to: scaling.to)
     case .createsPod: return .creation.about(objects)
     case .deletesPod: return .deletion.about(objects)
     case .releasesPod: return .release.about(objects)

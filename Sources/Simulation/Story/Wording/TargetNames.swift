@@ -29,9 +29,6 @@ struct TargetNames {
   var steps: Int = 0
   /// The one container that is meant, if it is to be named.
   var container: String?
-  /// Whether others have come before them.
-  let areMore: Bool
-
   static let anonymous: TargetNames = TargetNames([], count: 0, naming: .exact)
 
   /// `db-0's container redis`, `containers in 2 pods of web`.
@@ -52,11 +49,10 @@ struct TargetNames {
     areNames ? "\(noun)\(isPlural ? "s" : "") \(objects)" : counted(count, noun)
   }
 
-  init(_ targets: [Step.Target], count: Int, naming: Naming, areMore: Bool = false) {
+  init(_ targets: [Step.Target], count: Int, naming: Naming) {
     isPlural = count > 1
     self.count = count
     isBrief = naming == .byKind
-    self.areMore = areMore
     let owners = targets.map(\.owner).unique
     workloads = owners.count > 2 ? "\(owners.count) workloads" : owners.joined(separator: " and ")
     guard let first = targets.first else {
@@ -77,8 +73,7 @@ struct TargetNames {
     }
     func amount(_ count: Int) -> String {
       let noun = isOneKind ? kind.plural : "objects"
-      guard count == 1 else { return "\(count) \(areMore ? "more " : "")\(noun)" }
-      return (areMore ? "another " : "a ") + kind.singular
+      return count == 1 ? "a " + kind.singular : "\(count) \(noun)"
     }
     let byKind = targets.map(\.reference.kind).unique.map { kind in
       let share = targets.count { $0.reference.kind == kind }

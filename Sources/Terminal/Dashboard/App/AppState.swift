@@ -91,6 +91,8 @@ public struct AppState: Sendable {
   /// Real microseconds at the last `advance`.
   var realNow: UInt64 = 0
   var lastRefresh: UInt64 = 0
+  /// Counts the readings of the world and the session's events, each of which outdates a frame.
+  var edition: UInt64 = 0
   var lastSheetUpdate: UInt64 = 0
 
   /// The dashboard's startup options.

@@ -46,6 +46,7 @@ public struct DashboardLoop {
   /// The last frame without its command line. Typing draws only that line again, so that no key
   /// waits for the simulation, even with a hundred learners on one machine.
   private var underPrompt: ScreenFrame?
+  var kept: KeptFrame?
   var theme: Theme
   let depth: ColorDepth
   private let isAscii: Bool
@@ -85,6 +86,9 @@ public struct DashboardLoop {
 
   /// The real microseconds per frame that the simulation may use.
   static let worldBudget: UInt64 = 12_000
+  /// While nothing moves, turns are this far apart, and the simulation may use most of that.
+  private static let calmFrameTime: UInt64 = 100_000
+  private static let calmWorldBudget: UInt64 = 70_000
   /// The longest wait between two simulation turns, in real microseconds, even at a low frame rate.
   /// The other half of `longestGap` is left for the turn itself.
   private static let longestWait = ClusterSession.longestGap / 2
@@ -125,10 +129,14 @@ public struct DashboardLoop {
   /// Refreshes the views from the world, as a frame does after the world has changed.
   public mutating func look() { state.refresh() }
 
-  public mutating func take(_ key: Key) { state.handle(key) }
+  public mutating func take(_ key: Key) {
+    kept = nil
+    state.handle(key)
+  }
 
   /// Handles the keys, and waits for the answer if one of them asks why.
   package mutating func press(_ keys: String) {
+    kept = nil
     for scalar in keys.unicodeScalars { state.handle(.char(scalar)) }
     state.finishWhy()
   }
@@ -136,6 +144,7 @@ public struct DashboardLoop {
   /// Modifies the state, then runs any commands that the change queued.
   package mutating func edit(_ change: (inout AppState) -> Void) {
     underPrompt = nil
+    kept = nil
     change(&state)
     state.run(state.takeCommands())
   }
@@ -195,6 +204,21 @@ public struct DashboardLoop {
     return frame
   }
 
+  private mutating func keepOrDraw(width: Int, height: Int) -> ScreenFrame {
+    let inputs = KeptFrame.Inputs(of: state, width: width, height: height)
+    if var last = kept.take(), last.inputs == inputs {
+      spare = nil
+      last.update(to: state, theme: theme)
+      kept = last
+      return last.frame
+    }
+    let edition = state.edition
+    let frame = draw(width: width, height: height)
+    // A frame of a new size has the rows read again.
+    if let inputs, edition == state.edition { kept = KeptFrame(inputs: inputs, frame: frame) }
+    return frame
+  }
+
   /// Runs until the user quits.
   public mutating func run(on terminal: some DashboardTerminal, clock: () -> UInt64) {
     defer {
@@ -222,6 +246,7 @@ public struct DashboardLoop {
       presentPrompt(over: below, on: terminal)
       return true
     }
+    if hasWork || analysis != nil { kept = nil }
     guard handle(keys), hostEffects != nil || !state.effects.contains(.quit) else {
       finishCommands(clock)
       state.run([.closeShell])
@@ -246,7 +271,7 @@ public struct DashboardLoop {
     if keys.isEmpty, wasOnlyLookingAhead, isOnlyLookingAhead, !hasClientWaiting { return true }
     let mayWait = state.isBusy || hasClientWaiting || isStale
     let bootInterval = state.observation.isCrowded ? state.crowdedInterval : Self.bootFrameTime
-    let interval: UInt64 = state.isBooting ? max(frameTime, bootInterval) : frameTime
+    let interval: UInt64 = state.isBooting ? max(frameTime, bootInterval) : frameInterval
     isStale =
       keys.isEmpty && mayWait && wasBooting == state.isBooting && clock() < lastDraw + interval
     switch terminal.nextFrame {
@@ -268,6 +293,18 @@ public struct DashboardLoop {
     }
   }
 
+  /// Whether nothing on the screen moves faster than ten frames a second can show.
+  private var isCalm: Bool {
+    let session = state.session
+    let hasOthers = session.gateway != nil || session.sharesItsCore || session.podShell != nil
+    guard state.isRunning, !state.needsFullSpeed, !hasOthers, state.prompt == nil,
+      state.screen != .slowMotion, !session.jobs.hasImmediate
+    else { return false }
+    return state.guidedPace != nil || state.speed == .real
+  }
+
+  private var frameInterval: UInt64 { isCalm ? max(frameTime, Self.calmFrameTime) : frameTime }
+
   private var isOnlyLookingAhead: Bool {
     state.session.isLookingAhead && !state.isBusy && !isStale && state.investigations.isEmpty
   }
@@ -288,8 +325,9 @@ public struct DashboardLoop {
     -> Bool
   {
     let start: UInt64 = clock()
+    let budget = isCalm && state.guidedPace != nil ? Self.calmWorldBudget : Self.worldBudget
     let isActive: Bool = state.advance(now: start) {
-      clock() < start + Self.worldBudget && !isKeyWaiting()
+      clock() < start + budget && !isKeyWaiting()
     }
     updateOutputFiles(nil, now: start)
     return isActive
@@ -339,7 +377,7 @@ public struct DashboardLoop {
     guard state.isBusy || isStale || isAsking || state.modes.lesson.hasFreshAnswer else {
       return analysis != nil ? 100 : state.isOnCall ? 500 : -1
     }
-    let wait = min((lastDraw + frameTime).saturatingDifference(now), Self.longestWait)
+    let wait = min((lastDraw + frameInterval).saturatingDifference(now), Self.longestWait)
     return Int((wait + 999) / 1000)
   }
 
@@ -358,6 +396,7 @@ public struct DashboardLoop {
 
   /// Handles the keys. Returns false if one of them quits the program.
   private mutating func handle(_ keys: [Key]) -> Bool {
+    if !keys.isEmpty { kept = nil }
     for index in keys.indices {
       state.handle(
         state.modes.prompt.isPastedLineBreak(keys[index...]) ? Key.paste("\n") : keys[index])
@@ -372,7 +411,7 @@ public struct DashboardLoop {
       size.width >= ScreenLayout.minimum.width && size.height >= ScreenLayout.minimum.height
     let keepsPromptApart = fits && state.prompt != nil && state.drawsPromptAlone
     state.framing.hidesPrompt = keepsPromptApart
-    var frame = draw(width: size.width, height: size.height)
+    var frame = keepOrDraw(width: size.width, height: size.height)
     state.framing.hidesPrompt = false
     underPrompt = keepsPromptApart ? frame : nil
     if keepsPromptApart {

@@ -37,7 +37,10 @@ extension AppState {
     lookAhead(while: hasTime)
     playSlowMotion()
     showDownload()
-    if session.clients != clients { refreshOverlays() }
+    if session.clients != clients {
+      edition += 1
+      refreshOverlays()
+    }
     commandLog.expire(now: realNow, isBusy: isBusy)
     modes.lesson.follow(lesson, at: realNow)
     return isActive
@@ -76,6 +79,7 @@ extension AppState {
   }
 
   private mutating func receive(_ event: SessionEvent) {
+    edition += 1
     switch event {
     case .notice(let text, let level): say(text, Role(level))
     case .refused(let text):
@@ -181,13 +185,12 @@ extension AppState {
     withMode(\.lesson) { $0.openScene(in: $1) }
   }
 
-  /// Refreshes the views from the world. A crowded cluster waits for `crowdedInterval`. A small one
-  /// that only exchanges heartbeats is refreshed ten times a second.
+  /// Refreshes the views from the world, unless that can wait.
   private mutating func refreshIfDue() {
     // Plain mode says nothing about a boot.
     guard session.hasScreen || !isBooting else { return }
     let isRecent = realNow < lastRefresh + crowdedInterval
-    let mayWait = observation.isCrowded ? isRecent : isNearlyFresh
+    let mayWait = observation.isCrowded && isRecent || isNearlyFresh
     // Views read etcd's members live, so refresh at once when the healthy count changes to keep the
     // quorum line consistent with them.
     let hasQuorumNews = timeline.world.etcdHealth.healthy != observation.healthyMembers
@@ -200,6 +203,12 @@ extension AppState {
 
   /// Whether the snapshot is a moment old, and nothing that a viewer could follow has happened since.
   private var isNearlyFresh: Bool {
+    guard !drawsOnlySnapshot else {
+      // A step that is held may be that of an election, whose votes are seen in flight.
+      let followsMessages = guidedPace?.isHolding ?? isSlow
+      return snapshot.lacksOnlyHousekeeping(of: timeline)
+        && !(followsMessages && snapshot.isStale(timeline.world))
+    }
     guard !isSlow, guidedPace == nil, snapshot.hasEveryRecord(of: timeline) else { return false }
     let age = timeline.now - observation.now
     return age > .zero && age < .milliseconds(100)

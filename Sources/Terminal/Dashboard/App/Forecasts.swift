@@ -19,11 +19,12 @@ extension AppState {
 
   var next: NextWords {
     let outlook = session.outlook.planting(timeline.world)
-    var next = NextWords(outlook, step: outlook.entry?.remainder(in: timeline.world))
+    var next = NextWords(outlook, step: outlook.entry?.unfinished(in: timeline.world))
     next.settles = session.recoveryTime != nil
     next.advice = next.settles ? nil : snapshot.health.advice
     next.hasClients = !session.clients.isEmpty
     next.isRunning = isRunning
+    next.looksFurther = session.racesToLookFurther
     next.idleChange = session.idleChange
     next.silence = session.idleFault?.reason
     next.offer = offeredTrial.map { keys.naming("Press x to \($0.title).") }
@@ -40,6 +41,7 @@ extension AppState {
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
     if snapshot.health.onlyAwaitsReaction, case .quiet = session.outlook {
       snapshot.expectNoReaction(in: timeline.world)
+      edition += 1
     }
     guard isQuizzing else { return }
     withMode(\.quiz) { $0.follow($1) }

@@ -140,11 +140,11 @@ struct Footer {
     else { return [] }
     let present = health.present
     let next = state.next
-    guard state.showsOutlook, let countdown = next.countdown(at: state.timeline.now),
+    guard state.showsOutlook, let countdown = next.countdown(at: state.observation.now),
       let words = next.sentences.last
     else { return present }
     let coming = Statement(
-      unchecked: "\(words) in \(countdown.remaining(at: state.timeline.now).humanDuration).")
+      unchecked: "\(words) in \(countdown.remaining(at: state.observation.now).humanDuration).")
     return present.map { $0.followed(by: coming) } + present
   }
 
@@ -235,6 +235,11 @@ extension AppState {
 
   /// The newest of the actions that the viewer has been shown.
   var lastRow: ActionLog.Row? {
+    if let pace = guidedPace, pace.isAbridged(at: timeline.now), let told = pace.step,
+      let row = snapshot.log.rows.last(where: { $0.holds(told) })
+    {
+      return row
+    }
     let unshown = guidedPace?.firstUnshown ?? TraceID(.max)
     return snapshot.log.rows.last { $0.step.id < unshown }
   }

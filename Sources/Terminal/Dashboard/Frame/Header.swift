@@ -115,17 +115,8 @@ struct Header {
     // A lost quorum and an alarm have their own segments, which say more than this would.
     guard !hasLostQuorum, state.observation.alarms.isEmpty else { return ([], []) }
     let health = state.snapshot.health
-    var verdict = Statement(unchecked: "settling")
-    // At a pause, the copy that runs ahead knows that the quiet lasts.
-    let isAtRest = !state.isRunning && state.session.isAtRest
-    if isAtRest { verdict = Statement("converged", [.nothingMissing]) }
-    if health.isConverged { verdict = Statement("converged", [.converged]) }
-    if !health.troubles.outstanding.isEmpty { verdict = Statement(unchecked: "not converged") }
-    var role: Role = health.isConverged || isAtRest ? .ok : .pending
-    if !health.troubles.problems.isEmpty { role = .warn }
-    // The sign says that something is wrong which no controller has to do anything about.
-    let isMarked = health.troubles.outstanding.isEmpty && role == .warn
-    let word = (isMarked ? theme.glyphs.warn + " " : "") + verdict.text
+    let (verdict, role) = verdict(on: health)
+    let word = verdict.text
     let troubles = health.troubles.all
     let mostTroubles = isBrief || state.isPuzzling ? 0 : min(troubles.count, 3)
     var forms: [(text: String, troubles: ArraySlice<Trouble>)] = []
@@ -138,10 +129,6 @@ struct Header {
       if count == 1 || count == troubles.count { forms.append(("\(word): \(list)", shown)) }
       if count == 1 { forms.append((list, shown)) }
     }
-    let problems = health.troubles.problems
-    if !problems.isEmpty, !state.isPuzzling {
-      forms.append(("\(word)  \(counted(problems.count, "problem"))", []))
-    }
     let form = forms.first { TextWidth.of($0.text) <= forTroubles } ?? (word, [])
     guard TextWidth.of(form.text) <= columns else { return ([], []) }
     let span = Span(form.text, Style(foreground: theme[role].foreground))
@@ -149,6 +136,21 @@ struct Header {
       [StatusLine.Segment([span], priority: Self.convergencePriority)],
       [verdict] + form.troubles.map(\.statement)
     )
+  }
+
+  private func verdict(on health: ClusterHealth) -> (Statement, Role) {
+    let hasProblems = !health.troubles.problems.isEmpty
+    guard health.troubles.outstanding.isEmpty else {
+      return (Statement(unchecked: "not converged"), hasProblems ? .warn : .pending)
+    }
+    // Something is wrong that no controller has to do anything about.
+    if hasProblems { return (Statement(unchecked: "degraded"), .warn) }
+    if health.isConverged { return (Statement("converged", [.converged]), .ok) }
+    // At a pause, the copy that runs ahead knows that the quiet lasts.
+    if !state.isRunning, state.session.isAtRest {
+      return (Statement("converged", [.nothingMissing]), .ok)
+    }
+    return (Statement(unchecked: "settling"), .pending)
   }
 
   private var hasLostQuorum: Bool {

@@ -96,6 +96,7 @@ extension AppState {
       case .nextReconcile where layers.showsPicture && lesson == nil:
         title = "Reconcile"
         priority = screenSize.width < 80 ? 7 : 9
+      case .faster where guidedPace != nil && !layers.showsPicture: priority = 8
       case .nextMoment where isNarrow: title = "Next"
       case .guidedPace where guidedPace != nil: title = "Steady"
       case .guidedPace where lesson != nil || (isNew && isNarrow): continue
@@ -145,6 +146,7 @@ extension AppState {
     let kept = shared + ranked.filter(isOwn).prefix(mostInAll - shared.count)
     return all.filter { kept.contains($0.number) }.map { hint in
       var hint = hint
+      if let faster = fasterHint(replacing: hint, glyphs) { return faster }
       // A title that alternates keeps the room of its longest form, so that no other key moves.
       switch keys.entries[hint.number].intent {
       case .toggleRun: hint.title = padded(hint.title, "Pause".count)
@@ -157,6 +159,15 @@ extension AppState {
       }
       return hint
     }
+  }
+
+  /// While the guided pace runs, a key for the pauses gives its place to the one that speeds it up.
+  private func fasterHint(replacing hint: HintLine.Hint, _ glyphs: Glyphs) -> HintLine.Hint? {
+    guard isRunning, guidedPace != nil, keys.entries[hint.number].intent == .nextReconcile,
+      let number = Self.keysOfIntent[.faster]?.first, let key = keys.entries[number].keys.first
+    else { return nil }
+    let title = padded(keys.entries[number].title, hint.title.count)
+    return HintLine.Hint(key.label(glyphs), title, priority: hint.priority, number: number)
   }
 
   /// Until the first key of a user who has neither opened a lesson nor changed a key's binding.

@@ -232,7 +232,7 @@ struct StoryLines {
     canvas.frame.next = next
     var announced = Line("NEXT", .dim, .forecast(next), style: canvas.colour(.text))
     if next.outlook.entry != nil { announced.tail = Span(".", announced.style) }
-    guard let countdown = next.countdown(at: context.cluster.now) else { return announced }
+    guard let countdown = next.countdown(at: context.now) else { return announced }
     announced.countdown = countdown
     let time = padded(context.timeLeft(of: countdown), countdown.timeWidth)
     announced.tail = Span(" in " + time, canvas.colour(.warn).adding(.bold))

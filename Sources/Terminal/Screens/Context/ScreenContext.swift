@@ -101,6 +101,8 @@ package final class ScreenContext {
   }
 
   package var observation: Observation { _read { yield rows.snapshot.observation } }
+  /// When the snapshot was read. Countdowns go by it, so that a frame stays the same until the next.
+  package var now: Tick { observation.now }
   var masters: [String] { rows.snapshot.masters }
   var selectedRow: RowID? { rows.selected(in: focus) }
   /// The machine that is selected, or that runs the selected component.

@@ -21,6 +21,7 @@ package struct Snapshot: Sendable {
   package private(set) var log: ActionLog = ActionLog()
   package var setupEnd: Tick?
   private var lastTrace = TraceID.none
+  private var processStates: [Process.State] = []
   /// The newest record that is not routine.
   private(set) var lastAction: TraceID?
   /// The branch that this snapshot was read from.
@@ -38,6 +39,7 @@ package struct Snapshot: Sendable {
     masters = Self.masters(of: world)
     readActions(world, inputs)
     health.update(world, observation)
+    processStates = Self.processStates(in: world, observation)
   }
 
   init(_ cluster: ClusterView) { self.init(cluster.world, inputs: []) }
@@ -49,6 +51,23 @@ package struct Snapshot: Sendable {
 
   package func hasEveryRecord(of timeline: Timeline) -> Bool {
     branch == timeline.branchID && lastTrace.rawValue == timeline.world.trace.total
+  }
+
+  /// Whether it is of the clock's second, and has missed nothing but heartbeats, Leases and Events.
+  package func lacksOnlyHousekeeping(of timeline: Timeline) -> Bool {
+    let world = timeline.world
+    guard branch == timeline.branchID, observation.now <= world.now,
+      observation.now.second == world.now.second, lastTrace.rawValue <= world.trace.total
+    else { return false }
+    guard isStale(world) else { return true }
+    return world.trace.after(lastTrace).allSatisfy(\.record.note.isRoutine)
+      && processStates == Self.processStates(in: world, observation)
+  }
+
+  /// A process begins to listen without any record. A large cluster has too many to compare.
+  private static func processStates(in world: World, _ observation: Observation) -> [Process.State]
+  {
+    observation.isLarge ? [] : world.processes.indices.map { world.processes[$0].state }
   }
 
   mutating func refresh(_ cluster: ClusterView) { refresh(Timeline(cluster.world)) }
@@ -74,6 +93,7 @@ package struct Snapshot: Sendable {
     }
     readActions(world, timeline.inputs[..<timeline.seen])
     health.update(world, observation)
+    processStates = Self.processStates(in: world, observation)
   }
 
   private static func masters(of world: World) -> [String] {

@@ -5,12 +5,14 @@ import Story
 /// What NEXT says.
 package struct NextWords: Sendable {
   package let outlook: Outlook
-  /// The part of the next step that the picture does not show yet.
+  /// Nil if the picture shows the whole of the next step already.
   package let step: Step?
   /// What Why suggests for the obstacle that NOW names.
   package var advice: String?
   package var hasClients: Bool = false
   package var isRunning: Bool = false
+  /// Whether the clock races through a quiet time, so that the copy can see beyond it.
+  package var looksFurther: Bool = false
   package var idleChange: IdleChange?
   /// Why the user's fault leads to no step.
   package var silence: String?
@@ -82,7 +84,8 @@ package struct NextWords: Sendable {
     let verdict =
       "No step comes in the next \(time)\(condition)."
     guard span >= Outlook.horizon else {
-      return [verdict + " Orrery has looked no further.", verdict]
+      if looksFurther { return [verdict + " Orrery speeds up to look further.", verdict] }
+      return isRunning ? [verdict] : [verdict + " Orrery has looked no further.", verdict]
     }
     guard let advice else { return [verdict] }
     return ["\(verdict) \(advice)", "No step for \(time). \(advice)", verdict]

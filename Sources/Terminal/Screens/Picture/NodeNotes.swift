@@ -126,7 +126,7 @@ struct NodeNotes {
   }
 
   private func isCrawling(_ wait: Wait) -> Bool {
-    wait.countdown.length - wait.countdown.remaining(at: context.cluster.now) >= .seconds(2)
+    wait.countdown.length - wait.countdown.remaining(at: context.now) >= .seconds(2)
   }
 
   var belief: Box? {

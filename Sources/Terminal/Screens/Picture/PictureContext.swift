@@ -113,7 +113,7 @@ package final class PictureContext {
   }
 
   package func bar(of countdown: Countdown) -> Box {
-    let left = Int(countdown.remaining(at: context.cluster.now).microseconds / 1000)
+    let left = Int(countdown.remaining(at: context.now).microseconds / 1000)
     let length = max(Int(countdown.length.microseconds / 1000), 1)
     return .drawing { [self] buffer, frame in
       buffer.bar(

@@ -116,7 +116,7 @@ extension ScreenContext {
 
   /// Rounded up: `1.2s`, `28s`, `4:10`.
   package func timeLeft(of countdown: Countdown) -> String {
-    let left = countdown.remaining(at: cluster.now)
+    let left = countdown.remaining(at: now)
     if left < .seconds(2), countdown.length < .seconds(5) { return left.brief }
     // A step is told a few milliseconds after its timer, and both must show the same time.
     let roundsUpFrom = TimeSpan.milliseconds(50)

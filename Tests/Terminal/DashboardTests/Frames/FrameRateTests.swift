@@ -14,19 +14,20 @@ import Testing
     desk.loop.frameTime = 1_000_000 / UInt64(fps)
     desk.loop.run(on: terminal) { terminal.now }
     #expect((19_800_000...20_200_000).contains(desk.microseconds - before))
-    #expect((fps * 18...fps * 20 + 1).contains(terminal.pictures))
+    // The clock shows tenths of a second.
+    let needed = min(fps, 10)
+    #expect((needed * 18...needed * 20 + 1).contains(terminal.pictures))
   }
 
-  @Test func aRunningClusterIsReadAfterEveryRecordAndTenTimesASecond() {
+  @Test func aCalmClusterIsReadOnceASecond() {
     var desk = Desk(isPaused: false)
-    var skipped = 0
+    var readings: Set<UInt64> = []
     for _ in 0..<90 {
       desk.frame()
-      let age = desk.microseconds - desk.state.observation.now.microseconds
-      #expect(age < 100_000 && desk.state.snapshot.hasEveryRecord(of: desk.state.timeline))
-      if age > 0 { skipped += 1 }
+      #expect(desk.state.observation.now.microseconds / 1_000_000 == desk.microseconds / 1_000_000)
+      readings.insert(desk.state.observation.now.microseconds)
     }
-    #expect(skipped > 20)
+    #expect((3...4).contains(readings.count))
     desk.press("space")
     #expect(desk.state.observation.now == desk.state.timeline.now)
   }

@@ -1,0 +1,85 @@
+import Basics
+import Engine
+import Foundation
+import Inspection
+import TestSupport
+import Testing
+
+@testable import Dashboard
+@testable import Session
+@testable import Story
+
+/// What a viewer is told who makes each move of a story, and then lets the guided pace run.
+private struct Viewing {
+  private(set) var lines: [String] = []
+  private var console: Console
+  private var toldSteps: Set<TraceID> = []
+  private var isEndingShown = false
+
+  init(_ story: KeyStory, slowness: UInt64, holdsClock: Bool = true) throws {
+    let start = Console.Start(cluster: story.cluster)
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    console = story.isOpening ? Console(opening: start) : Console.atRest(start)
+    console.keepFiles(in: folder.url)
+    for (number, move) in story.moves.enumerated() {
+      // The same key must come at the same time.
+      if number > 0 { console.enter("goto \(20 * number)m") }
+      console.make(move)
+      // A copy that has looked ahead during the pause would hide a slow machine.
+      console.edit {
+        $0.session.foresight = Foresight()
+        $0.session.foresight.neverHoldsClock = !holdsClock
+        $0.session.storyEnd = nil
+        $0.run([.toggleRun])
+      }
+      watch(on: Machine(slowness: slowness))
+      console.edit { $0.run([.pause]) }
+    }
+  }
+
+  private mutating func watch(on machine: Machine) {
+    var running = console
+    running.run(on: machine) { state in
+      note(state)
+      let session = state.session
+      if case .unknown = session.outlook { return true }
+      return session.isLookingAhead || session.outlook.hasNews || session.recoveryTime != nil
+        || session.guidedPace?.showsNews == true || !session.isStoryOver
+    }
+    console = running
+  }
+
+  private mutating func note(_ state: AppState) {
+    for entry in state.guidedPace?.entriesShown ?? [] where toldSteps.insert(entry.step.id).inserted
+    {
+      lines.append("\(entry.step.at.clock) \(entry.step.caption.text)")
+    }
+    if case .quiet(let span) = state.session.outlook, span < Outlook.horizon {
+      lines.append("NEXT has given up")
+    }
+    let ending = state.session.ending
+    defer { isEndingShown = ending != nil }
+    guard let ending, !isEndingShown else { return }
+    let delay = state.timeline.now - (state.guidedPace?.step?.at ?? .zero)
+    lines += [delay < .seconds(1) ? "with the last step:" : "later:"] + ending.lines
+  }
+}
+
+@Suite(.enabled(if: Repository.playsLongTests))
+struct SlowMachineTests {
+  @Test(arguments: Repository.sweep(MainStories.names.filter(isChosen), takingEvery: 4))
+  func aTenthOfTheBudgetTellsTheSame(name: String) throws {
+    let story = try #require(MainStories.story(name, seed: 1))
+    let fast = try Viewing(story, slowness: 1).lines
+    #expect(try Viewing(story, slowness: 10).lines == fast)
+    #expect(fast.contains { $0.hasPrefix("Since ") }, "\(fast)")
+    #expect(!fast.contains("NEXT has given up"))
+  }
+
+  @Test func aClockThatRunsOnWhileTheCopyLooksIsFound() throws {
+    let story = try #require(MainStories.story("only-master", seed: 1))
+    let fast = try Viewing(story, slowness: 1).lines
+    #expect(try Viewing(story, slowness: 10, holdsClock: false).lines != fast)
+  }
+}
