@@ -9,6 +9,7 @@ struct StoredReleaseTests {
     ("139a6a24", ["run", "bare", "what_if", "results", "marks"]),
     ("015fe926", ["run", "exam", "mock", "marks", "download"]),
     ("836e1efd", []), ("6a7e67fe", []), ("bf56a23a", []), ("c350204c", []), ("2331b3f3", []),
+    ("6c324001", []),
   ]
 
   /// Without names, it checks all samples.
