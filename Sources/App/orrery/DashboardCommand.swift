@@ -200,6 +200,7 @@ struct DashboardCommand: ParsableCommand {
       && !cold
     options.overview = user.configuration.overview ?? .picture
     options.isBig = big || user.configuration.big ?? false
+    options.hasMotion = !display.noMotion && user.configuration.motion ?? true
     options.keys = user.configuration.keys
     options.history = UserFiles.history
     options.plantedBug = Self.trap

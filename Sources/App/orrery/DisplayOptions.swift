@@ -3,6 +3,8 @@ import ArgumentParser
 /// The flags of every command that opens the dashboard.
 struct DisplayOptions: ParsableArguments {
   @Flag(help: "Draw with ASCII characters only.") var ascii: Bool = false
+  @Flag(help: "Light each step's way at once, without a mark that travels along it.")
+  var noMotion: Bool = false
   @Option(help: "The color theme.") var theme: String?
   @Option(help: "The color depth: 24bit, 256, 16, 8 or none. Default: the terminal's.")
   var color: String?

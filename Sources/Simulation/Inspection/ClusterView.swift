@@ -13,8 +13,8 @@ import SimulationKernel
 /// Make one for a single frame or key and then drop it: while it exists, every change to the
 /// timeline has to copy the storage that they share.
 package final class ClusterView: Sendable {
-  private let timeline: Timeline
-  /// For the queries of `Inspection` and `Explain`. Screens use those instead.
+  /// These two are for the queries of `Inspection`, `Story` and `Explain`. Screens use those instead.
+  package let timeline: Timeline
   package let world: World
 
   package init(_ timeline: Timeline) {

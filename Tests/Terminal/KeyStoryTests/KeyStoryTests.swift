@@ -15,7 +15,7 @@ private let otherSeeds: [UInt64] = [2, 3]
 @discardableResult
 private func playMain(_ name: String, seed: UInt64) throws -> Performance {
   let played = try Performance(
-    #require(MainStories.story(name, seed: seed)), seed: seed, looksFar: true)
+    #require(MainStories.story(name, seed: seed)), seed: seed, looksFar: true, triesPicture: true)
   #expect(played.flaws == [], "seed \(seed)\n\(played.script)")
   #expect(!played.endings.isEmpty, "seed \(seed)\n\(played.script)")
   for (ending, timeline) in played.endings {

@@ -21,6 +21,7 @@ struct Performance {
     case endless
     /// `H` has neither undone the fault nor named what it leaves.
     case unrepaired
+    case falsePicture(String)
   }
 
   private(set) var lines: [String] = []
@@ -37,6 +38,8 @@ struct Performance {
   private var actions: [Step] = []
   private var shown = (status: "", now: "")
   private var presses = 0
+  private let triesPicture: Bool
+  private(set) var comparedWrites = 0
 
   private static let mostPresses = 45
 
@@ -46,8 +49,9 @@ struct Performance {
   /// - Parameter looksFar: whether the repair is followed as far as its ending.
   init(
     _ story: KeyStory, seed: UInt64, bug: PlantedBug? = nil, takesOffer: Bool = false,
-    looksFar: Bool = false
+    looksFar: Bool = false, triesPicture: Bool = false
   ) throws {
+    self.triesPicture = triesPicture
     let start = Console.Start(cluster: story.cluster, seed: seed)
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
@@ -123,6 +127,11 @@ struct Performance {
     if present.now != shown.now { lines.append("      NOW " + present.now) }
     if present.status != shown.status { lines[lines.count - 1] += "  [\(present.status)]" }
     shown = present
+    if triesPicture {
+      let trial = PictureTrial(console)
+      flaws += trial.falsehoods.map(Flaw.falsePicture)
+      comparedWrites += trial.comparedWrites
+    }
 
     let rows = console.state.snapshot.log.rows.filter { $0.latest.id > lastRecord }
     let steps = rows.flatMap { $0.members + [$0.latest] }.filter { $0.id > lastRecord }

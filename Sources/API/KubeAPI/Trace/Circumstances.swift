@@ -65,6 +65,10 @@ public struct Circumstances: Sendable {
   public var turn: Tick?
   /// Whether a command of the user's was still waiting for an answer.
   public var isCommandUnderWay: Bool = false
+  /// The API server that the record's process was connected to, by its number among the processes.
+  public var server: Int?
+  /// Only for a write.
+  public var storage: Storage?
   /// Only for the record of an etcd member.
   public var etcd: EtcdState?
   /// For the failure of a component that was running: what it needs, and did not have.
@@ -86,6 +90,23 @@ public struct Circumstances: Sendable {
     /// One of the members that its API server uses in turn, although others work.
     case oneOfEtcdMembers
     case loadBalancer
+  }
+
+  /// Where etcd has put a write. Members go by their numbers among the processes.
+  public struct Storage: Sendable {
+    /// The one that the API server called.
+    public let member: Int
+    public let leader: Int
+    /// Of its entry in Raft's log.
+    public let index: UInt64
+    public let term: UInt64
+
+    public init(member: Int, leader: Int, index: UInt64, term: UInt64) {
+      self.member = member
+      self.leader = leader
+      self.index = index
+      self.term = term
+    }
   }
 
   public struct EtcdState: Sendable {

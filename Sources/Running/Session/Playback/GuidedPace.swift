@@ -33,7 +33,6 @@ package struct GuidedPace: Sendable {
   private(set) var quietUntil: Tick = .zero
   /// Real microseconds for which the lit step is still held.
   private var hold: UInt64 = 0
-  private var wholeHold: UInt64 = 0
   /// The real microseconds that the steps so far take at the normal pace, on a machine that keeps up.
   private(set) var nominalTime: UInt64 = 0
   private var lastShownAt: Tick
@@ -87,9 +86,9 @@ package struct GuidedPace: Sendable {
   package var entriesShown: [Storyteller.Entry] { told.suffix(1) + companions }
 
   /// Whether the lit step is new, and not a repeat.
-  var showsNews: Bool { lit != nil && lit == step }
-  /// How much of the lit step's hold has passed, in thousandths. It goes up in tenths.
-  package var progress: Int { Int(10 - hold * 10 / max(wholeHold, 1)) * 100 }
+  package var showsNews: Bool { lit != nil && lit == step }
+  /// The real microseconds for which the lit step is still held.
+  package var readingTime: UInt64 { hold * 100 / Self.paces[level].percent }
   /// `pace 2`; nil at the normal pace.
   package var paceText: String? {
     level == Self.normalLevel ? nil : "pace " + Self.paces[level].text
@@ -251,7 +250,6 @@ package struct GuidedPace: Sendable {
     lit = next.step
     quietUntil = next.quietUntil
     hold = next.predecessors > Self.mostGlances ? 0 : Self.glance
-    wholeHold = hold
     count(hold, for: next.step)
   }
 
@@ -292,7 +290,6 @@ package struct GuidedPace: Sendable {
     companions.append(next)
     hold += Self.holdTime(of: next)
     count(Self.holdTime(of: next), for: next.step)
-    wholeHold = hold
     captionTime = hold + Self.linger
     return true
   }
@@ -320,7 +317,6 @@ package struct GuidedPace: Sendable {
     quietUntil = news.quietUntil
     hold = Self.holdTime(of: news)
     count(hold, for: news.step)
-    wholeHold = hold
     captionTime = hold + Self.linger
     perMille = Self.realTime
   }

@@ -35,6 +35,7 @@ struct Bystanders {
     var circumstances = note.circumstances ?? Circumstances()
     circumstances.objects = bystanders.found
     if world.spec.takesTurns { circumstances.turn = world.turns.current?.began ?? world.now }
+    circumstances.server = process.flatMap(world.apiServer(calledBy:))
     circumstances.isCommandUnderWay = !world.user.waiting.isEmpty
     circumstances.lacked = FailedDependency.behind(note, by: process, in: world)
     return circumstances

@@ -237,6 +237,7 @@ extension World {
 
   mutating func stepAPIServer(_ id: ProcessID, _ payload: Payload, cause: TraceID) {
     let event: APIServer.Event
+    var sender: ProcessID?
     var cause = cause
     switch payload {
     case .timer(let raw): event = .timer(APIServer.TimerID(rawValue: raw))
@@ -268,6 +269,7 @@ extension World {
         let index = processes[id].index
         guard let seen = etcd.pools[index].receive(inner, from: member) else { return }
         event = seen
+        sender = member
         if revision > 0 {
           cause =
             causeOf(revision: revision)
@@ -279,10 +281,13 @@ extension World {
       }
     case .diskDone, .control: return
     }
-    stepAPIServer(id, event, cause: cause)
+    stepAPIServer(id, event, from: sender, cause: cause)
   }
 
-  mutating func stepAPIServer(_ id: ProcessID, _ event: APIServer.Event, cause: TraceID) {
+  /// - Parameter member: the etcd member that has sent the event, if one has.
+  mutating func stepAPIServer(
+    _ id: ProcessID, _ event: APIServer.Event, from member: ProcessID? = nil, cause: TraceID
+  ) {
     if case .etcdResponse(_, .failure(let error)) = event {
       let text = "apiserver received an error that is not an metav1.Status: " + error.message
       logRoutine("\"Unhandled Error\" err=\(text.goQuoted)", by: id)
@@ -316,7 +321,7 @@ extension World {
         sendToKubelet(KubeletCall(server: id, id: call, request: request), node: node, cause: cause)
       case .etcd(let request, let body): sendToEtcd(id, request, body, cause: cause)
       case .arm(let timer, let span): arm(id, timer.rawValue, after: span, cause: cause)
-      case .note(let note): cause = record(note, by: id, cause: cause)
+      case .note(let note): cause = record(locating(note, answeredBy: member), by: id, cause: cause)
       case .because(let other): cause = other
       case .exit(code: 0, reason: _): return finishTermination(of: id, cause: cause)
       case .exit(let code, let reason): exit(id, code: code, reason: reason, cause: cause)

@@ -126,7 +126,9 @@ package struct ClusterPicture: Sendable {
         "\(current)/\(target)",
       ]
     }
+    let removed = world.hosts.lazy.filter { $0.isRemoved && world.host(named: $0.name) == nil }
     let darkNodes = Set(observation.nodes.lazy.filter { !$0.isPowered }.map(\.name))
+      .union(removed.map(\.name))
     guard hasTiles else {
       for pod in darkNodes.sorted().flatMap({ observation.pods.pods(on: $0) }) where pod.isReady {
         guard let object = world.object(.pod, pod.key),

@@ -103,11 +103,4 @@ package struct Wiring: Sendable {
 extension ClusterView {
   package func wiring(_ observation: Observation) -> Wiring { Wiring(world, observation) }
 
-  /// The master whose API server a process is connected to.
-  package func server(of process: Process) -> String? {
-    let id: ConnectionID = process.role == .user ? world.latestUserConnection : process.connection
-    guard id != 0, let connection = world.api.connections[Int(id)]
-    else { return nil }
-    return hosts[processes[connection.server].host].name
-  }
 }

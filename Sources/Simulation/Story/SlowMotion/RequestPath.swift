@@ -48,11 +48,14 @@ package struct RequestPath: Sendable {
   ///
   /// - Parameter target: a Service, an Ingress or an HTTPRoute.
   init?(to target: ObjectReference, in world: World) {
-    guard let object = world.object(target.kind, target.key) else { return nil }
-    let paths =
-      object.service.map { Self.paths(to: $0, in: world) } ?? Self.paths(through: object, in: world)
+    let paths = Self.all(to: target, in: world)
     guard let path = paths.first(where: \.fails) ?? paths.first else { return nil }
     self = path
+  }
+
+  static func all(to target: ObjectReference, in world: World) -> [RequestPath] {
+    guard let object = world.object(target.kind, target.key) else { return [] }
+    return object.service.map { paths(to: $0, in: world) } ?? paths(through: object, in: world)
   }
 
   private init(_ entrance: Entrance, to service: ObjectKey?, endingIn obstacle: ConnectionFailure?)

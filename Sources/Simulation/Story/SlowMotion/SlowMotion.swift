@@ -107,10 +107,14 @@ extension SlowMotion {
   /// A step that sends nothing opens the write that it answers, or else what the users now meet.
   private static func open(_ whole: Step, in timeline: Timeline) -> SlowMotion? {
     let step = whole.parts[0]
+    let own = step.isElection ? election(of: step, in: timeline) : ownWrite(of: step, in: timeline)
+    guard own == nil, step.request == nil else { return own }
+    return writeBehind(step, in: timeline) ?? SlowMotion(.traffic(nil), in: timeline)
+  }
+
+  static func ownWrite(of step: Step, in timeline: Timeline) -> SlowMotion? {
     if let request = step.request { return SlowMotion(.request(request), in: timeline) }
-    if let direct = etcdctlWrite(step.record, in: timeline) { return direct }
-    let own = step.isElection ? election(of: step, in: timeline) : write(of: step, in: timeline)
-    return (own ?? writeBehind(step, in: timeline)) ?? SlowMotion(.traffic(nil), in: timeline)
+    return etcdctlWrite(step.record, in: timeline) ?? write(of: step, in: timeline)
   }
 
   private static func election(of step: Step, in timeline: Timeline) -> SlowMotion? {
@@ -121,14 +125,7 @@ extension SlowMotion {
 
   private static func write(of step: Step, in timeline: Timeline) -> SlowMotion? {
     guard let role = step.role, role != .etcd, role != .loadBalancer else { return nil }
-    // A merged step ends with its last member, but is named for its first.
-    let end = step.firstEnd ?? Step.End(id: step.id, revision: step.revision)
-    if let record = timeline.world.trace[end.id], record.revisionWritten != nil {
-      return write(recordedAs: record, in: timeline)
-    }
-    if let cause = end.revision.flatMap(timeline.world.causeOf(revision:)),
-      let record = timeline.world.trace[cause]
-    {
+    if let record = step.storedWrite(in: timeline.world) {
       return write(recordedAs: record, in: timeline)
     }
     // Its write follows it, or has not been stored.
@@ -167,6 +164,15 @@ extension SlowMotion {
     guard let found = cause.flatMap({ write(recordedAs: $0, in: timeline) }) else { return nil }
     return SlowMotion(
       "Its cause, the " + found.title.prefix(1).lowercased() + found.title.dropFirst(), found.hops)
+  }
+}
+
+extension Step {
+  /// The record of its write. A merged step ends with its last member, but is named for its first.
+  func storedWrite(in world: World) -> Trace.Entry? {
+    let end = firstEnd ?? End(id: id, revision: revision)
+    if let record = world.trace[end.id], record.revisionWritten != nil { return record }
+    return end.revision.flatMap(world.causeOf(revision:)).flatMap { world.trace[$0] }
   }
 }
 

@@ -11,6 +11,8 @@ extension Scene {
     public enum Part: String, Sendable, CaseIterable {
       // Machines
       case masters, workers, kubectl, etcdctl, cloud
+      /// The bar on which requests reach the workers.
+      case users
       case loadBalancer = "load-balancer"
       // Components
       case etcd, scheduler, kubelet, runtime

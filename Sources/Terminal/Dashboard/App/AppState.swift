@@ -79,6 +79,7 @@ public struct AppState: Sendable {
   /// The last attempt to save the run failed.
   var isUnsaved: Bool = false
   var framing: Framing = Framing()
+  var travel: StepTravel = StepTravel()
   public internal(set) var themeName: String
   let themeNames: [String]
   /// The positions from the last frame, used for paging and mouse clicks.
@@ -103,6 +104,8 @@ public struct AppState: Sendable {
     public var themeNames: [String] = []
     public var keys = KeyTable()
     public var isBig = false
+    /// Whether a mark travels along the way of each step.
+    public var hasMotion: Bool = false
     package var overview: OverviewLayout = .picture
     /// The initial command history.
     public var history: [String] = []
@@ -125,6 +128,7 @@ public struct AppState: Sendable {
     themeNames = options.themeNames
     keys = options.keys
     isBig = options.isBig
+    travel.isOn = options.hasMotion
     history = options.history
     self[OverviewScreen.self].layout = options.overview
     if options.overview == .application { focus = .pods }

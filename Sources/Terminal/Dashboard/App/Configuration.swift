@@ -14,6 +14,7 @@ import TerminalCore
 /// paused: true
 /// mouse: true
 /// big: false
+/// motion: true
 /// fps: 30             # 4 suits a slow link
 /// keys:
 ///   fault-menu: [F, f2]
@@ -27,6 +28,7 @@ public struct Configuration: Sendable {
   public var paused: Bool?
   public var mouse: Bool?
   public var big: Bool?
+  public var motion: Bool?
   /// The maximum number of frames per second.
   public var fps: Int?
   package var overview: OverviewLayout?
@@ -63,7 +65,8 @@ private struct ConfigurationParser {
   let themes: [String]
 
   private static let options = [
-    "theme", "color", "ascii", "speed", "paused", "mouse", "big", "fps", "overview", "keys",
+    "theme", "color", "ascii", "speed", "paused", "mouse", "big", "motion", "fps", "overview",
+    "keys",
   ].joined(separator: ", ")
 
   func configuration(_ tree: YAMLTree) throws(ManifestProblem) -> Configuration {
@@ -97,6 +100,7 @@ private struct ConfigurationParser {
     case "paused": result.paused = try flag(tree)
     case "mouse": result.mouse = try flag(tree)
     case "big": result.big = try flag(tree)
+    case "motion": result.motion = try flag(tree)
     case "fps":
       guard case .integer(let number) = tree.json, (1...60).contains(number) else {
         throw problem(tree.place, "expected a number from 1 to 60")

@@ -206,7 +206,7 @@ public struct DashboardLoop {
 
   private mutating func keepOrDraw(width: Int, height: Int) -> ScreenFrame {
     let inputs = KeptFrame.Inputs(of: state, width: width, height: height)
-    if var last = kept.take(), last.inputs == inputs {
+    if var last = kept.take(), last.inputs == inputs, last.canShow(progress: state.stepProgress) {
       spare = nil
       last.update(to: state, theme: theme)
       kept = last
@@ -215,7 +215,9 @@ public struct DashboardLoop {
     let edition = state.edition
     let frame = draw(width: width, height: height)
     // A frame of a new size has the rows read again.
-    if let inputs, edition == state.edition { kept = KeptFrame(inputs: inputs, frame: frame) }
+    if let inputs, edition == state.edition {
+      kept = KeptFrame(inputs: inputs, frame: frame, hasArrived: !state.isMarkTravelling)
+    }
     return frame
   }
 
@@ -269,7 +271,7 @@ public struct DashboardLoop {
     let hasClientWaiting: Bool = advance(clock, until: isKeyWaiting)
     // A frame would show nothing new, and take the copy's time.
     if keys.isEmpty, wasOnlyLookingAhead, isOnlyLookingAhead, !hasClientWaiting { return true }
-    let mayWait = state.isBusy || hasClientWaiting || isStale
+    let mayWait = state.isBusy || hasClientWaiting || isStale || state.isMarkTravelling
     let bootInterval = state.observation.isCrowded ? state.crowdedInterval : Self.bootFrameTime
     let interval: UInt64 = state.isBooting ? max(frameTime, bootInterval) : frameInterval
     isStale =
@@ -298,7 +300,7 @@ public struct DashboardLoop {
     let session = state.session
     let hasOthers = session.gateway != nil || session.sharesItsCore || session.podShell != nil
     guard state.isRunning, !state.needsFullSpeed, !hasOthers, state.prompt == nil,
-      state.screen != .slowMotion, !session.jobs.hasImmediate
+      state.screen != .slowMotion, !session.jobs.hasImmediate, !state.isMarkTravelling
     else { return false }
     return state.guidedPace != nil || state.speed == .real
   }
@@ -307,6 +309,7 @@ public struct DashboardLoop {
 
   private var isOnlyLookingAhead: Bool {
     state.session.isLookingAhead && !state.isBusy && !isStale && state.investigations.isEmpty
+      && !state.isMarkTravelling
   }
 
   /// Whether the keys change only the command line, and the rest of the frame can wait.
@@ -373,8 +376,10 @@ public struct DashboardLoop {
     if state.needsFullSpeed || state.session.isLookingAhead { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
-    let isAsking = !state.investigations.isEmpty || state.isAnimatingSlowMotion
-    guard state.isBusy || isStale || isAsking || state.modes.lesson.hasFreshAnswer else {
+    let isAsking = !state.investigations.isEmpty
+    let isMoving = state.isAnimatingSlowMotion || state.isMarkTravelling
+    guard state.isBusy || isStale || isAsking || isMoving || state.modes.lesson.hasFreshAnswer
+    else {
       return analysis != nil ? 100 : state.isOnCall ? 500 : -1
     }
     let wait = min((lastDraw + frameInterval).saturatingDifference(now), Self.longestWait)

@@ -36,6 +36,7 @@ extension AppState {
     updateSession { isActive = $0.advance(now: now, hasTime: hasTime) }
     lookAhead(while: hasTime)
     playSlowMotion()
+    followTravel()
     showDownload()
     if session.clients != clients {
       edition += 1

@@ -23,18 +23,13 @@ extension ScreenContext {
     isZoomed = state.isZoomed && other == nil
     isBig = state.isBig || state.framing.isUnderBoard
     isSlow = state.isSlow
-    // A command that is given during a pause ends a moment after the last step that it causes.
-    let recent = state.guidedPace?.step.flatMap {
-      !state.isRunning && state.timeline.now - $0.at < .milliseconds(50) ? $0 : nil
-    }
-    let opened = other == nil ? state.session.shownPass : nil
-    pass = opened
-    let told = state.guidedPace.map { $0.lit ?? recent } ?? state.session.reachedStep
-    step = other == nil ? opened?.step ?? told : nil
+    pass = other == nil ? state.session.shownPass : nil
+    step = other == nil ? state.litStep : nil
     firstUnshownStep = state.guidedPace?.firstUnshown
-    let paced = state.isRunning ? state.guidedPace?.progress ?? 500 : 500
     stepProgress =
-      other == nil ? paced : state[SlowMotionScreen.self].travel.progress(at: state.realNow)
+      other == nil
+      ? state.stepProgress : state[SlowMotionScreen.self].travel.progress(at: state.realNow)
+    hasRoomForUsers = state.hasRoomForUsers
     let stage = layers.sceneStage
     let isMap = state.homeScreen == .topology
     let ownParts = stage.map(PictureParts.stage) ?? .overview

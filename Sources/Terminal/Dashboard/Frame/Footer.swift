@@ -21,7 +21,7 @@ struct Footer {
   private let width: Int
   private let height: Int
 
-  private static let heightForOwnRow: Int = 34
+  static let heightForOwnRow: Int = 34
 
   init(state: AppState, width: Int, height: Int) {
     self.state = state
@@ -241,7 +241,12 @@ extension AppState {
       return row
     }
     let unshown = guidedPace?.firstUnshown ?? TraceID(.max)
-    return snapshot.log.rows.last { $0.step.id < unshown }
+    // What has begun of the step that NEXT promises would have another number.
+    let promised =
+      guidedPace == nil ? nil : session.outlook.entry.flatMap { $0.isRepeat ? nil : $0 }
+    return snapshot.log.rows.last {
+      $0.step.id < unshown && promised?.step.continues($0.step) != true
+    }
   }
 
   /// The guided pace's words for its step, while they are fresh and true.

@@ -21,7 +21,6 @@ struct KeptFrame {
     private let caption: Statement?
     private let alongside: Int
     private let lastStep: TraceID?
-    private let progress: Int?
     private let next: [String]
     private let countdown: Countdown?
     private let ending: Ending?
@@ -41,7 +40,6 @@ struct KeptFrame {
       caption = state.caption
       alongside = pace?.stillTrueAlongside(in: timeline.world).count ?? 0
       lastStep = state.lastRow?.step.id
-      progress = pace?.lit?.isWrite == true ? pace?.progress : nil
       next = words.sentences
       countdown = words.countdown(at: state.observation.now)
       ending = state.session.ending
@@ -51,9 +49,19 @@ struct KeptFrame {
 
   let inputs: Inputs
   private(set) var frame: ScreenFrame
+  /// Whether it has the whole way of its step.
+  let hasArrived: Bool
 
-  /// Draws the header again, which has the clock.
+  /// Whether the step's mark is still on the leg that it was drawn on.
+  func canShow(progress: Int) -> Bool {
+    frame.movingMarks?.period.contains(progress) ?? (hasArrived == (progress == 1000))
+  }
+
+  /// Moves the step's mark, and draws the header again, which has the clock.
   mutating func update(to state: AppState, theme: Theme) {
+    if let marks = frame.movingMarks {
+      marks.draw(at: state.stepProgress, in: &frame.buffer, theme: theme)
+    }
     let row = frame.buffer.bounds.row(0)
     let statements = frame.statements
     frame.buffer.fill(row, theme.base)
@@ -76,6 +84,6 @@ extension AppState {
     let hasCommand = commandLog.isVisible || !session.jobs.all.allSatisfy(\.isFinished)
     let isSmall = screenSize.width < leastWidth || screenSize.height < ScreenLayout.minimum.height
     return hasMode || hasCommand || !overlays.isEmpty || isBig || isSmall || isWhatIfRunning
-      || seek != nil
+      || seek != nil || isZoomed && isMarkTravelling
   }
 }

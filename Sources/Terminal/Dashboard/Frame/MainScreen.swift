@@ -99,4 +99,11 @@ extension AppState {
   var showsPicture: Bool {
     homeScreen == .overview && self[OverviewScreen.self].layout != .tables && !isBlind
   }
+
+  /// A lesson's text and the projector's board leave the picture no row to spare.
+  var hasRoomForUsers: Bool {
+    let least = ScreenLayout.sizeForUsers
+    let isFramed = isBig || framing.isUnderBoard || framing.hidesTabs
+    return screenSize.width >= least.width && screenSize.height >= least.height && !isFramed
+  }
 }

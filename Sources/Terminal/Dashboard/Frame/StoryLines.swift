@@ -12,7 +12,8 @@ import Widgets
 struct StoryLines {
   let state: AppState
 
-  private static let heightsForSpareRows: [Int] = [22, 34]
+  /// From these heights on, the lines have a spare row. The users' bar comes before the second.
+  private var heightsForSpareRows: [Int] { [22, state.hasRoomForUsers ? 37 : 34] }
 
   /// What a line may say, from the longest form to the shortest.
   private enum Words {
@@ -58,7 +59,7 @@ struct StoryLines {
   func rows(width: Int, height: Int) -> Int {
     guard !state.isBlind, !state.isOnCall else { return 0 }
     if state.screen == .slowMotion {
-      let spareRows = state.sceneStage == nil ? Self.heightsForSpareRows.count { height >= $0 } : 0
+      let spareRows = state.sceneStage == nil ? heightsForSpareRows.count { height >= $0 } : 0
       return HopLines.rows + spareRows
     }
     if let stage = state.sceneStage { return stage.has(.nowAndNext) ? 2 : 0 }
@@ -68,7 +69,7 @@ struct StoryLines {
     guard height >= leastHeight else { return 0 }
     let isPhone = width < ScreenLayout.minimum.width
     if isPhone, height >= 28 { return 6 }
-    let spareRows = Self.heightsForSpareRows.count { height >= $0 }
+    let spareRows = heightsForSpareRows.count { height >= $0 }
     return 3 + spareRows
   }
 
@@ -80,8 +81,9 @@ struct StoryLines {
     if state.sceneStage == nil { lines.insert(past(canvas), at: 0) }
     var spare = rect.height - lines.count
     // The picture has the reason in its decision, so LAST leaves the only spare row free.
-    let hasSuggestion = spare == 1 && state.isSuggesting && state.hint != nil
-    let keepsRow = hasSuggestion || spare == 1 && state.showsPicture
+    let isOnlyFreeRow = spare == 1 && canvas.frame.buffer.height < Footer.heightForOwnRow
+    let hasSuggestion = isOnlyFreeRow && state.isSuggesting && state.hint != nil
+    let keepsRow = hasSuggestion || isOnlyFreeRow && state.showsPicture
     if hasSuggestion { spare = 0 }
     // A line that would be cut gets a second row first. Then LAST gets one for its reason.
     for index in lines.indices.reversed()

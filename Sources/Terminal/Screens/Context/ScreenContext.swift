@@ -32,8 +32,10 @@ package final class ScreenContext {
   package var firstUnshownStep: TraceID?
   /// The pass that the user has just run.
   @Shared package var pass: OpenedPass? = nil
-  /// How far the lit step's message has travelled, in thousandths.
-  package var stepProgress: Int = 0
+  /// How far the lit step's message, or the hop's, has travelled, in thousandths.
+  package var stepProgress: Int = 1000
+  /// Whether the overview's picture has the users' bar.
+  package var hasRoomForUsers: Bool = false
   /// Nil while it would give away the answer to a question.
   package var next: NextWords?
   package var isQuizzing: Bool = false

@@ -53,7 +53,8 @@ struct RaftMembers {
     let inner = canvas.card(
       "snapshot file", in: place,
       isLit: canvas.context.cluster.now - last < .seconds(3))
-    let arrow = canvas.arrow(from: Point(x: 0, y: 0), to: Point(x: isRestored ? -1 : 1, y: 0))
+    let arrow = canvas.glyphs.arrow(
+      from: Point(x: 0, y: 0), to: Point(x: isRestored ? -1 : 1, y: 0))
     let time = clockText(last).prefix { $0 != "." }
     canvas.line("\(arrow) \(isRestored ? "restored" : "saved") \(time)", .info, in: inner)
   }
@@ -92,7 +93,7 @@ struct RaftMembers {
     let way = wire.count > 1 ? wire : wire + [layout.cards[message.to].middle]
     let last = way[min(position, way.count - 2)]
     let next = way[min(position + 1, way.count - 1)]
-    let arrow = canvas.arrow(from: last, to: next)
+    let arrow = canvas.glyphs.arrow(from: last, to: next)
     let labels = message.forms.map {
       next.y == last.y && next.x < last.x ? "\(arrow) \($0) " : " \($0) \(arrow)"
     }

@@ -24,6 +24,8 @@ package struct ScreenFrame: Sendable {
   /// The rows of the actions, oldest first.
   package var actions: [ActionLog.Row] = []
   var marksSelection: Bool = false
+  /// Nil unless a step's message is on its way.
+  package internal(set) var movingMarks: MovingMarks?
 
   package init(buffer: CellBuffer) { self.buffer = buffer }
 

@@ -18,6 +18,8 @@ package struct ScreenLayout: Sendable, Hashable {
   /// The picture has a narrow form, for a phone.
   static let leastPictureWidth: Int = 40
 
+  /// From this size on, the overview's picture has the users' bar.
+  package static let sizeForUsers: (width: Int, height: Int) = (100, 30)
   static let heightForStripBelowPicture: Int = 56
 
   package static func leastWidth(ofPicture isPicture: Bool) -> Int {

@@ -1,10 +1,13 @@
 import Inspection
+import Story
 import TerminalCore
 
 /// The etcd pane of the picture: each member with the end of its log. Where there are fewer rows
 /// than members, the leader keeps its row and the others share the rest.
 struct MemberRows {
   let picture: ClusterPicture
+  /// That of the lit step.
+  let way: Way?
 
   /// The columns beside a name in which the term leaves room for two entries.
   private static let widthForTerm: Int = 23
@@ -113,9 +116,29 @@ struct MemberRows {
     {
       return canvas.waitBar(wait, in: rest)
     }
+    if let name = stepsEntry(on: member, columns: rest.width, canvas) {
+      return canvas.line([name], in: rest)
+    }
     guard isBehind else { return renderLog(of: member, &canvas, in: rest) }
     let forms = ["\(lag) entries behind", "\(lag) behind", "-\(lag)"]
     canvas.line([Span(forms.fitting(rest.width), canvas.colour(.warn))], in: rest)
+  }
+
+  /// `720 Pod web-…vcxcq`, once the lit step's write has reached the member.
+  private func stepsEntry(on member: Observation.Member, columns: Int, _ canvas: borrowing Canvas)
+    -> Span?
+  {
+    let context = canvas.context
+    guard let entry = way?.entry, let subject = way?.subject,
+      LitWay(way, context)?.isStored(on: member.process, in: context.cluster) == true
+    else { return nil }
+    let name = subject.key.name.escapingControls
+    let owners = picture.workloads.map(\.reference.key.name).filter { name.hasPrefix($0 + "-") }
+    let short = owners.map { PodTiles.shortened(name, of: $0, canvas.glyphs) }
+    let kind = subject.kind.kind
+    let names = ((subject.kind == .pod ? short : []) + [name]).map { "\(kind) \($0)" } + [kind]
+    let forms = (names.map { "\(entry.index) \($0)" } + [kind]).filter(context.isUnderstood)
+    return forms.first { TextWidth.of($0) <= columns }.map { canvas.span($0) }
   }
 
   /// The indices of the newest entries. They are dim, but for one that is missing or not committed.

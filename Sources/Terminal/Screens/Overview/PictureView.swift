@@ -33,7 +33,9 @@ struct PictureView {
       WorkloadsPane(picture: picture, sketch: rows.sketch)
         .render(&canvas, in: place, takesFocus: places[.application] == nil)
     }
-    if let place = places[.etcd] { MemberRows(picture: picture).render(&canvas, in: place) }
+    if let place = places[.etcd] {
+      MemberRows(picture: picture, way: rows.machines.way).render(&canvas, in: place)
+    }
     if let place = places[.timeline], hops == nil {
       canvas.frame.geometry.timelinePane = canvas.framed("Timeline", in: place)
     }

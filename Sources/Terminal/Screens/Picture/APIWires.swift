@@ -11,7 +11,7 @@ struct APIWires {
   let circuit: Circuit
 
   /// - Parameter isBar: whether the load balancer is a filled bar, which needs no taps.
-  func render(_ traffic: StepTraffic, isBar: Bool, _ canvas: inout Canvas, in rect: Rect) {
+  func render(isBar: Bool, _ canvas: inout Canvas, in rect: Rect) {
     guard let hub = placed[.hub] else { return }
     let context = canvas.context
     let masters = plan.masters.map { context.observation.nodes[$0] }
@@ -30,7 +30,6 @@ struct APIWires {
     }
     if !isBar { tap(hub, masters, &canvas) }
     for master in masters where !context.isBooting { markBreaks(of: master, hub: hub, &canvas) }
-    renderTraffic(traffic, &canvas)
   }
 
   private func addInnerWires(of master: String, to strokes: inout StrokeGrid) {
@@ -121,22 +120,5 @@ struct APIWires {
     for case let point? in broken where placed.layout.isFree(point) {
       canvas.put(canvas.mark(.cut), at: point, clip: canvas.frame.buffer.bounds)
     }
-  }
-
-  // MARK: The current step's message
-
-  private func renderTraffic(_ traffic: StepTraffic, _ canvas: inout Canvas) {
-    if let step = canvas.context.step, let role = step.role,
-      [.scheduler, .controllerManager].contains(role), let box = placed[role, on: step.host]
-    {
-      let stub = Point(x: box.middle.x, y: box.y - 1)
-      let arrow = canvas.arrow(from: box.middle, to: stub)
-      if placed.layout.isFree(stub) {
-        canvas.put(Span(arrow, canvas.litWire), at: stub, clip: canvas.frame.buffer.bounds)
-      }
-    }
-    guard let (from, to) = traffic.ends else { return }
-    let route = circuit.route(from: from, to: to, isRaft: false)
-    canvas.light(route, of: circuit, at: traffic.progress, trail: 4)
   }
 }

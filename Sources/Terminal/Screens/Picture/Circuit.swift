@@ -65,6 +65,7 @@ struct Circuit {
     guard from != to else { return [] }
     let taps = isRaft ? raftTaps : storeTaps
     if let start = taps[from], let end = taps[to] { return Point.path([start, end]) }
+    guard !isRaft else { return [] }
     let down = toHub[from] ?? []
     let up = Array((toHub[to] ?? []).reversed())
     guard let start = down.last, let end = up.first else { return down + up }
@@ -83,36 +84,5 @@ struct Circuit {
   func cell(of route: [Point], at progress: Int) -> Point? {
     let passed = min(progress, 1000) * max(route.count - 1, 0) / 1000
     return (route[passed...] + route[..<passed].reversed()).first(where: isFree)
-  }
-}
-
-extension Canvas {
-  /// The colour of a wire on which the current step's message travels.
-  var litWire: Style { colour(.title).adding(.bold) }
-
-  /// Lights a route, and puts an arrow at so many thousandths of it.
-  ///
-  /// - Parameter trail: how many cells behind the arrow are lit in the load balancer's row.
-  mutating func light(
-    _ route: [Point], of circuit: Circuit, at progress: Int, trail: Int
-  ) {
-    let cross = glyphs.cross.unicodeScalars.first?.value
-    let free = route.filter { point in
-      let cell = circuit.isFree(point) ? frame.buffer[point.x, point.y] : nil
-      return cell.map { $0.scalar != cross && !$0.character.contains(where: \.isLetter) } ?? false
-    }
-    guard free.count > 1 else { return }
-    let head = min(progress * (free.count - 1) / 1000, free.count - 2)
-    let hubRow = circuit.hubRow
-    for (index, point) in free.enumerated() {
-      let isBehindArrow = (0...trail).contains(head - index)
-      guard point.y != hubRow || isBehindArrow else { continue }
-      if frame.buffer[point.x, point.y].scalar == 0x20, point.y == hubRow {
-        frame.buffer.put(glyphs.box.horizontal, x: point.x, y: point.y)
-      }
-      frame.buffer.restyle(Rect(x: point.x, y: point.y, width: 1, height: 1), litWire)
-    }
-    let sign = arrow(from: free[head], to: free[head + 1])
-    frame.buffer.text(sign, x: free[head].x, y: free[head].y, style: litWire)
   }
 }

@@ -6,6 +6,8 @@ import Widgets
 /// A component's box: its name, its state in words, and the look that means that state.
 struct ComponentBox {
   enum Look {
+    /// It is on the way of the lit step.
+    case carrying
     case working, standingBy, leading, leadingAlone, acting, waiting, unwell, stopped
     /// Its state is for the learner to find out.
     case undisclosed
@@ -37,20 +39,30 @@ struct ComponentBox {
       return
     }
     switch process.state {
+    case .stopped where isYetToStart:
+      describe(picture.context.isBooting ? .standingBy : .waiting, "has not started")
     case .stopped: describe(.stopped, "is stopped", sign: picture.theme.glyphs.error)
     case .paused: describe(.unwell, "is paused", sign: picture.theme.glyphs.paused)
     case .starting where picture.context.isBooting: describe(.standingBy, "starts")
-    case .starting where process.backoff > .zero:
+    case .starting where process.backoff > .zero && !process.exists:
       describe(.waiting, "has exited", sign: picture.theme.glyphs.pending)
     case .starting: describe(.waiting, "starts", sign: picture.theme.glyphs.pending)
     case .running where role == .etcd: describeMember(wiring)
     case .running: describeRunning()
     }
     if role == .kubeProxy { describeRules() }
+    if let way = picture.way { describe(way) }
     guard picture.isActing(process) else { return }
     // The leader stays gold.
     if look != .leading { look = .acting }
     if picture.context.hop?.isFailure == true { look = .stopped }
+  }
+
+  /// kube-proxy runs in a pod, which its node gets only once it has registered.
+  private var isYetToStart: Bool {
+    let host = picture.context.cluster.hosts[process.host]
+    let mayBeLate = process.role == .kubeProxy || picture.context.isBooting
+    return mayBeLate && !process.isHeldDown && process.startedAt <= host.poweredAt
   }
 
   /// Whether it is worth a place on a card that has none for it otherwise.
@@ -68,7 +80,7 @@ struct ComponentBox {
     let hasDetail = rows - (isTall ? 2 : 0) > 1
     let style = style
     let ink = look == .standingBy ? style : Style.plain
-    let isStrong = [.leading, .leadingAlone, .acting, .waiting, .stopped].contains(look)
+    let isStrong = [.carrying, .leading, .leadingAlone, .acting, .waiting, .stopped].contains(look)
     let note = HopNote(for: process, picture)
     let name = hasDetail ? roomyTitle : note?.after(title) ?? roomyTitle
     var lines = Box.text(name + [""], ink.adding(isStrong ? .bold : []), .center)
@@ -98,15 +110,16 @@ struct ComponentBox {
     return HopNote(for: process, picture)?.after(words) ?? words
   }
 
-  /// These always have the darker blue, which sets them off from the boxes that they may touch.
-  private static let darker: [Process.Role] = [
+  /// Their fill sets these off from the boxes that they may touch.
+  private static let tinted: [Process.Role] = [
     .apiServer, .cloudControllerManager, .containerRuntime,
   ]
 
   var style: Style {
     let theme = picture.theme
     return switch look {
-    case .working: theme[Self.darker.contains(process.role) ? .boxQuiet : .box]
+    case .working: theme.resting(isTinted: Self.tinted.contains(process.role))
+    case .carrying: theme[.box]
     case .standingBy: theme[.dim]
     case .leading: theme[.boxLeader]
     case .leadingAlone: theme[.boxStaleLeader]
@@ -126,6 +139,24 @@ struct ComponentBox {
     // "controllers" is plural, and the states are not.
     let subjects = process.role == .controllerManager ? [title[0], "manager"] : title.prefix(2)
     title = subjects.map { "\($0) \(state)" } + marked + title
+  }
+
+  private mutating func describe(_ way: LitWay) {
+    let glyphs = picture.theme.glyphs
+    if let failure = way.failure(at: process.id) {
+      look = .stopped
+      let marks = [failure].filter(picture.context.isUnderstood).map { "\(glyphs.cross) \($0)" }
+      title = (marks + [glyphs.cross]).flatMap { mark in title.prefix(2).map { "\($0) \(mark)" } }
+      title.append(glyphs.cross)
+      return
+    }
+    guard [.apiServer, .etcd].contains(process.role) else { return }
+    if look == .working, way.passes(process.id) { look = .carrying }
+    guard process.role == .etcd, way.isStored(on: process.id, in: picture.context.cluster) else {
+      return
+    }
+    // The blanks keep the name in its place.
+    title = title.flatMap { ["  \($0) \(glyphs.check)", "\($0) \(glyphs.check)"] } + title
   }
 
   private mutating func describeRunning() {
@@ -151,8 +182,12 @@ struct ComponentBox {
   private mutating func describeMember(_ wiring: Wiring) {
     let members = picture.context.observation.members
     let showsRoles = picture.has(.raft) || picture.has(.members)
-    guard showsRoles, let index = members.firstIndex(where: { $0.process == process.id })
-    else { return }
+    guard let index = members.firstIndex(where: { $0.process == process.id }) else { return }
+    let lacksQuorum = !picture.context.observation.hasQuorum && !picture.context.isBooting
+    guard showsRoles else {
+      if lacksQuorum { say(.unwell, "cannot store", "stuck") }
+      return
+    }
     let member = members[index]
     let isAboutToHear = wiring.leader != nil && wiring.linkedMembers.contains(member.name)
     switch member.role {
@@ -164,6 +199,9 @@ struct ComponentBox {
       detail = [member.role == .candidate ? "for term \(member.term)" : "in a trial round"]
     case .follower where wiring.ballots.contains { $0.from == index && $0.isVote }:
       say(.acting, "votes", "votes")
+    case .follower where lacksQuorum && !member.leader.isEmpty:
+      let hasWord = picture.context.isUnderstood("quorum")
+      say(.unwell, hasWord ? "has no quorum" : "cannot store", hasWord ? "no quorum" : "stuck")
     case .follower where member.leader.isEmpty && isAboutToHear:
       say(.working, "follower", "etcd")
       detail = ["awaits the result"]

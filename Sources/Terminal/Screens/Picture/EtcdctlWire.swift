@@ -26,8 +26,8 @@ struct EtcdctlWire {
     let dash = canvas.glyphs.alphabet == .ascii ? "-" : "─"
     let wire =
       String(repeating: dash, count: store.x - start - 1)
-      + canvas.arrow(from: origin, to: store.middle)
+      + canvas.glyphs.arrow(from: origin, to: store.middle)
     canvas.put(
-      Span(wire, isSending ? canvas.litWire : canvas.colour(.wire)), at: origin, clip: rect)
+      Span(wire, isSending ? canvas.theme.litWire : canvas.colour(.wire)), at: origin, clip: rect)
   }
 }

@@ -9,7 +9,6 @@ struct HubRow {
   let plan: MachinePlan
   let wiring: Wiring
   let picture: PictureContext
-  let isUserSending: Bool
   let width: Int
   /// The columns in which the masters' wires arrive, and the workers'.
   let tapsAbove: [Int]
@@ -22,6 +21,9 @@ struct HubRow {
   }
 
   private var context: ScreenContext { picture.context }
+  private var isUserSending: Bool {
+    picture.way?.isSent(by: context.cluster.processes.user) == true
+  }
   private var isBar: Bool { Self.isBar(plan, picture) }
 
   /// Whether the load balancer is a filled bar, and not a line.
@@ -64,7 +66,8 @@ struct HubRow {
   /// The smallest overview has room for kubectl only if a real client is connected.
   private var hasClient: Bool {
     let isCrowded = context.parts.isOverview && !plan.hasUplinks
-    return picture.has(.kubectl) && (!isCrowded || context.hasClients || isActing(.laptop))
+    return picture.has(.kubectl)
+      && (!isCrowded || context.hasClients || isActing(.laptop) || isUserSending)
   }
 
   /// On a bar, it is a part of that bar, and so hides nothing.

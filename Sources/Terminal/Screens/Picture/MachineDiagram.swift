@@ -13,28 +13,45 @@ struct MachineDiagram {
   @discardableResult
   func render(_ canvas: inout Canvas, in rect: Rect) -> Circuit {
     let picture = PictureContext(canvas)
-    let traffic = StepTraffic(rows: rows, context: canvas.context)
+    picture.way = LitWay(rows.way, canvas.context)
     var circuit = Circuit()
-    let root = tree(picture, width: rect.width, isUserSending: traffic.isUsers)
-    canvas.draw(root, picture, in: rect) { placed, canvas in
+    var labels = WireLabels(circuit)
+    let placed = canvas.draw(tree(picture, width: rect.width), picture, in: rect) {
+      placed, canvas in
       circuit = Circuit(placed, plan: plan, context: canvas.context)
+      labels = WireLabels(circuit)
       let raft = RaftWire(
         placed: placed, wiring: rows.wiring, circuit: circuit, context: canvas.context)
       raft?.render(&canvas)
       APIWires(placed: placed, plan: plan, wiring: rows.wiring, circuit: circuit)
-        .render(traffic, isBar: HubRow.isBar(plan, picture), &canvas, in: rect)
+        .render(isBar: HubRow.isBar(plan, picture), &canvas, in: rect)
       EtcdctlWire(placed: placed).render(&canvas, in: rect)
-      var labels = WireLabels(circuit)
       FaultyLinks(wiring: rows.wiring, circuit: circuit).render(&labels, &canvas)
       if let hop = canvas.context.hop {
-        HopWires(hop: hop, circuit: circuit, hasUplinks: plan.hasUplinks).render(&labels, &canvas)
+        MessageWires(messages: hop.messages, circuit: circuit, hasUplinks: plan.hasUplinks)
+          .render(at: canvas.context.stepProgress, isFailure: hop.isFailure, &labels, &canvas)
       }
-      raft?.label(&labels, &canvas)
+      picture.way?.render(circuit, hasUplinks: plan.hasUplinks, &labels, &canvas)
+      raft?.label(isTravelled: picture.way != nil, &labels, &canvas)
     }
+    if let row = placed[.usersRow] {
+      UsersBar(traffic: rows.traffic, taps: taps(above: row, placed)).render(&canvas, in: row)
+    }
+    picture.way?.renderMovingMarks(circuit, labels, &canvas)
     return circuit
   }
 
-  private func tree(_ picture: PictureContext, width: Int, isUserSending: Bool) -> Box {
+  /// The cards that stand on a row, from the left.
+  private func taps(above row: Rect, _ placed: PlacedPicture) -> [(node: String, x: Int)] {
+    placed.parts.compactMap { part, frame in
+      guard case .item(.node(let name)) = part, frame.bottom == row.y, frame.height > 1 else {
+        return nil
+      }
+      return (name, placed[.uplink(name)]?.x ?? frame.middle.x)
+    }
+  }
+
+  private func tree(_ picture: PictureContext, width: Int) -> Box {
     let workers: (lines: [Box], row: CardRow) =
       switch plan.arrangement {
       case .cards(let columns, _): workerCards(picture, columns: columns, width: width)
@@ -46,12 +63,12 @@ struct MachineDiagram {
       case .raftWire: return Box.spacer.tagged(picture.tag(.raftRow))
       case .etcd: return EtcdMachines(plan: plan, rows: rows, picture: picture).box(width: width)
       case .storeWire: return Box.spacer.tagged(picture.tag(.storeRow))
+      case .users: return Box.spacer.tagged(picture.tag(.usersRow))
       case .masters: return masters(picture, in: masterRow)
       case .hub:
         let hasWiresBelow = plan.hasUplinks && !plan.workers.isEmpty
         let hub = HubRow(
-          plan: plan, wiring: rows.wiring, picture: picture, isUserSending: isUserSending,
-          width: width,
+          plan: plan, wiring: rows.wiring, picture: picture, width: width,
           tapsAbove: masterRow.middles,
           tapsBelow: hasWiresBelow ? workers.row.middles : [])
         return .column(hub.boxes)

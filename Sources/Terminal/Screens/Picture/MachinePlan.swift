@@ -22,7 +22,7 @@ struct MachinePlan {
   }
 
   enum Tier {
-    case raftWire, etcd, storeWire, masters, hub
+    case raftWire, etcd, storeWire, masters, hub, users
     case workers(line: Int)
   }
 
@@ -38,6 +38,7 @@ struct MachinePlan {
   /// The rows of an external etcd machine; 0 if there is none. With one row, it sits on Raft's wire.
   let etcdRows: Int
   let hasHub: Bool
+  let hasUsers: Bool
   /// The rows of a worker's card, or of a zone's.
   private(set) var workerRows: Int
   /// Whether it has had to give up rows that its smallest form has.
@@ -73,7 +74,9 @@ struct MachinePlan {
       tier(.workers(line: $0), rows: workerRows + (hasUplinks ? 1 : 0))
     }
     // Without uplinks, a blank row parts one row of cards from the next.
-    return .column(tiers + [.column(cards, gap: hasUplinks ? 0 : 1)])
+    tiers.append(.column(cards, gap: hasUplinks ? 0 : 1))
+    if hasUsers { tiers.append(tier(.users, rows: 1)) }
+    return .column(tiers)
   }
 
   /// The tree with nothing in its tiers, for the layout to measure.
@@ -143,6 +146,7 @@ struct MachinePlan {
     etcdRows = isExternal ? withKeys : 0
     hasRaftRow = parts.has(.raft) && context.observation.members.count > 1 && etcdRows != 1
     hasHub = !masters.isEmpty
+    hasUsers = parts.stage?.has(.users) ?? (parts.isOverview && context.hasRoomForUsers)
     let podRowsOfSmallCard = parts.isMap ? 1 : 2
     let givesRowToAgents = parts.isOverview && scale == .medium && !worker.lower.isEmpty
     let leastPodRows = scale >= .medium && !givesRowToAgents ? 3 : podRowsOfSmallCard

@@ -9,6 +9,10 @@ struct MachineRows: Sendable {
   let wiring: Wiring
   /// Nil while the subject is the whole cluster.
   let subject: StorySubject?
+  /// That of the lit step. It is read once.
+  private let lit: (step: TraceID, way: Way?)?
+  /// Nil if the picture has no users, or they have no Service.
+  let traffic: UsersTraffic?
   /// The most tiles in one card.
   let capacity: Int
   /// The scheduler's verdicts for the lit step, or else for the first pod that waits for a node.
@@ -31,6 +35,13 @@ struct MachineRows: Sendable {
     }
     self.picture = picture
     wiring = context.cluster.wiring(context.observation)
+    lit = context.step.map { step in
+      last?.lit.flatMap { $0.step == step.id ? $0 : nil } ?? (
+        step.id, context.cluster.way(of: step)
+      )
+    }
+    let mayHaveUsers = context.parts.stage?.has(.users) ?? context.parts.isOverview
+    traffic = mayHaveUsers ? context.snapshot.health.reach.map(context.cluster.usersTraffic) : nil
     let nodes = context.observation.nodes.prefix(200)
     capacity = Self.steady(
       nodes.map { picture.tiles(on: $0.name).count }.max() ?? 0, last?.capacity)
@@ -47,6 +58,8 @@ struct MachineRows: Sendable {
       choice = (nil, found)
     }
   }
+
+  var way: Way? { lit?.way }
 
   /// It is found once, unless the user's command goes on to more objects.
   private static func subject(of step: Step, _ context: ScreenContext, _ known: StorySubject?)

@@ -42,7 +42,7 @@ struct NodeNotes {
   }
 
   var ofMachine: [Box] {
-    [wait, belief, ghosts, rules, verdict, fault, restarts, labels, shortage].compactMap(\.self)
+    [wait, belief, ghosts, rules, verdict, fault, labels, shortage].compactMap(\.self)
   }
 
   /// Those that are worth more than the names of the node's pods.
@@ -160,14 +160,6 @@ struct NodeNotes {
     guard count > 0 else { return nil }
     let whole = count == 1 ? "a deleted pod still runs" : "\(count) deleted pods still run"
     return picture.note([whole, "deleted, but runs", "deleted"], .warn)
-  }
-
-  /// How often the node's most troubled pod has been restarted.
-  private var restarts: Box? {
-    let restarted = rows.picture.tiles(on: node.name).compactMap { $0?.restarts == 0 ? nil : $0 }
-    guard let pod = restarted.max(by: { $0.restarts < $1.restarts }) else { return nil }
-    let count = counted(pod.restarts, "restart")
-    return picture.note(["\(pod.key.name): \(count)", count], .warn)
   }
 
   /// The node's values of the labels that pods ask for, or on a stage all that the user has set.

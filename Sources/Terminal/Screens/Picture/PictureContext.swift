@@ -14,7 +14,7 @@ enum PicturePart: Hashable {
   case aisle(String)
   /// Where the wire of a worker, or of a zone, leaves its card.
   case uplink(String)
-  case raftRow, storeRow, hub
+  case raftRow, storeRow, hub, usersRow
   /// Where a wire of the application starts, turns or ends.
   case anchor(Int)
 }
@@ -24,6 +24,7 @@ package final class PictureContext {
   let context: ScreenContext
   let theme: Theme
   let selection: RowID?
+  var way: LitWay?
   /// By their tags.
   private(set) var parts: [PicturePart] = []
 

@@ -96,14 +96,6 @@ extension Canvas {
     // The first and the last row of a tall box are only half filled.
     markSelection(inColumn: x, of: isCard || place.height < 3 ? place : place.inset(vertical: 1))
   }
-
-  /// Whether a cell shows anything but a blank or a wire.
-  func hasWord(at point: Point) -> Bool {
-    let boxDrawing: ClosedRange<UInt32> = 0x2500...0x257F
-    let scalar = frame.buffer[point.x, point.y].scalar
-    let isWire = boxDrawing.contains(scalar) || "|+=".unicodeScalars.contains { $0.value == scalar }
-    return !isWire && scalar != 0x20
-  }
 }
 
 extension RowID {

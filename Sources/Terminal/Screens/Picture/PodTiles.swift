@@ -1,3 +1,4 @@
+import Basics
 import Inspection
 import KubeAPI
 import TerminalCore
@@ -222,6 +223,8 @@ struct PodTiles {
 
   private func states(of tile: Tile) -> [String] {
     switch tile.state {
+    case .ready where tile.restarts > 0:
+      [counted(tile.restarts, "restart"), "\(picture.isAscii ? "r" : "↻")\(tile.restarts)"]
     case .ready, .ghost: []
     case .dead: tile.isTerminating ? [tile.status] : []
     case .notReady: ["not ready"]

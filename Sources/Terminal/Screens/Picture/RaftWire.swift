@@ -2,8 +2,8 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// The wire between the etcd members that run, with the votes that travel on it. A member that is
-/// stopped or cut off as a whole has a cross on its own tap, and never on the wire that they share.
+/// The wire between the etcd members that run, with the votes that travel on it. A machine that is
+/// off or cut off as a whole has a cross on its own tap, and never on the wire that they share.
 struct RaftWire {
   private let placed: PlacedPicture
   private let wiring: Wiring
@@ -37,7 +37,7 @@ struct RaftWire {
     let context = canvas.context
     let isAscii = canvas.glyphs.alphabet == .ascii
     let isLit = context.step?.isElection == true || !ballots.isEmpty
-    let style = isLit ? canvas.litWire : canvas.colour(.wire)
+    let style = isLit ? canvas.theme.litWire : canvas.colour(.wire)
     if let first = running.first, let last = running.last, first < last {
       for x in first...last where placed.layout.isFree(Point(x: x, y: row.y)) {
         var stroke: Unicode.Scalar = running.contains(x) ? "╦" : "═"
@@ -51,9 +51,20 @@ struct RaftWire {
       guard let port = placed[.port(member.name)] else { continue }
       let isLinked = wiring.linkedMembers.contains(member.name) || hasCutLink(member)
       guard isLinked || !context.isBooting else { continue }
-      let sign = isLinked ? Span(isAscii ? "|" : "║", style) : canvas.mark(.cut)
-      canvas.put(sign, at: Point(x: port.x, y: port.y), clip: port)
+      guard isLinked else {
+        renderCut(of: member, at: port, &canvas)
+        continue
+      }
+      canvas.put(Span(isAscii ? "|" : "║", style), at: Point(x: port.x, y: port.y), clip: port)
     }
+  }
+
+  /// Beside the name of a machine that runs, a cross would seem to be that machine's own.
+  private func renderCut(of member: Observation.Member, at port: Rect, _ canvas: inout Canvas) {
+    let cluster = canvas.context.cluster
+    let host = cluster.processes[member.process].host
+    guard !cluster.hosts[host].isPowered || cluster.isCutOff(host) else { return }
+    canvas.put(canvas.mark(.cut), at: Point(x: port.x, y: port.y), clip: port)
   }
 
   /// Whether its own wire is sound, and the cross belongs between it and another member.
@@ -66,7 +77,9 @@ struct RaftWire {
   }
 
   /// Adds the votes, and the wire's name where they leave room for it.
-  func label(_ labels: inout WireLabels, _ canvas: inout Canvas) {
+  ///
+  /// - Parameter isTravelled: whether a step's way is drawn.
+  func label(isTravelled: Bool, _ labels: inout WireLabels, _ canvas: inout Canvas) {
     for ballot in ballots { label(ballot, with: &labels, &canvas) }
     let between = running.count > 1 ? running : taps
     guard between.count > 1 else { return }
@@ -77,8 +90,8 @@ struct RaftWire {
       put([" no quorum ", "no quorum"], canvas.colour(.error), near: middle, &labels, &canvas)
     } else if running.count > 1 {
       // The name does not dodge a label that moves.
-      let isTravelled = context.hop?.stage.isInsideEtcd == true
-      let reach = isTravelled && !taps.contains(middle) ? 0 : Self.mostShift
+      let hasLabels = isTravelled || context.hop?.stage.isInsideEtcd == true
+      let reach = hasLabels && !taps.contains(middle) ? 0 : Self.mostShift
       put([" Raft "], canvas.colour(.text), near: middle, reach: reach, &labels, &canvas)
     }
   }
@@ -91,7 +104,7 @@ struct RaftWire {
       let to = circuit.raftTaps[members[ballot.to].name],
       wiring.linkedMembers.contains(members[ballot.to].name)
     else { return }
-    let arrow = canvas.arrow(from: from, to: to)
+    let arrow = canvas.glyphs.arrow(from: from, to: to)
     let isLeftward = to.x < from.x
     let forms = ballot.forms.suffix(2).map { isLeftward ? " \(arrow) \($0) " : " \($0) \(arrow) " }
     let offset = (forms.first?.count ?? 0) / 2 + 3

@@ -41,9 +41,17 @@ struct WorkerCard {
       plan.hasUplinks ? nil : Heartbeats(picture: picture).sign(rows.wiring.heartbeats[index])
     let besideHeart = room - 1 - (heart == nil ? 0 : 2)
     let zone = plan.zoneForms(of: node).first { TextWidth.of($0) <= besideHeart }
-    let spans = [zone.map { Span($0, picture.theme[.dim]) }, heart].compactMap(\.self)
+    let remark = zone.map { Span($0, picture.theme[.dim]) }
+    let spans = [remark ?? selectionWord(columns: besideHeart), heart].compactMap(\.self)
     let trailing = Box.text([Array(spans.map { [$0] }.joined(separator: [Span(" ")]))])
     return title.followed(by: trailing, width: width)
+  }
+
+  /// Without it, readers take the stripe for the place to which a waiting pod will go.
+  private func selectionWord(columns: Int) -> Span? {
+    let word = "selected"
+    guard picture.selection == .node(node.name), word.count <= columns else { return nil }
+    return Span(word, picture.colour(.borderFocused))
   }
 
   private func row(of roles: [Process.Role], height: Int) -> Box {

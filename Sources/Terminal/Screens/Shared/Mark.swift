@@ -71,7 +71,8 @@ package enum Mark: CaseIterable {
   /// The help's entries for the picture.
   package static func bindings(_ glyphs: Glyphs) -> [KeyBinding] {
     let others = [
-      ("blue", "a component that works"), ("gold", "the etcd leader"),
+      ("grey", "a component that runs"), ("blue", "it is on the step's way"),
+      ("gold", "the etcd leader"),
       ("white", "who acts, and what it changes"), ("amber", "waiting, or unwell"),
       ("red", "off, or failing"), ("others", "one colour for each workload"),
       ("v2", "version of the pod template"), ("requests", "% of user requests that work"),

@@ -19,10 +19,10 @@ extension Rect {
   package var middle: Point { Point(x: x + width / 2, y: y + height / 2) }
 }
 
-extension Canvas {
+extension Glyphs {
   /// The arrowhead of a message that moves from one cell toward another.
   func arrow(from: Point, to: Point) -> String {
     let direction = to.y < from.y ? 0 : to.y > from.y ? 1 : to.x < from.x ? 2 : 3
-    return (glyphs.alphabet == .ascii ? ["^", "v", "<", ">"] : ["▲", "▼", "◀", "▶"])[direction]
+    return (alphabet == .ascii ? ["^", "v", "<", ">"] : ["▲", "▼", "◀", "▶"])[direction]
   }
 }

@@ -38,7 +38,7 @@ private struct MapMessages {
     if from.host != to.host {
       point = circuit.cell(of: circuit.route(from: from, to: to, in: cluster), at: flight.progress)
     }
-    guard let point, !canvas.hasWord(at: point) else { return }
+    guard let point, !canvas.frame.buffer.hasWord(at: point) else { return }
     canvas.put(flight.kind.badge(canvas.theme), at: point, clip: area)
   }
 }

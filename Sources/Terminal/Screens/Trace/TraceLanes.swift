@@ -1,5 +1,6 @@
 import Inspection
 import KubeAPI
+import Story
 import TerminalCore
 
 /// The lanes of the trace, and which of them a record's arrows connect.
@@ -18,7 +19,7 @@ struct TraceLanes {
 
   init(_ context: ScreenContext, _ columns: Int) {
     let cluster = context.cluster
-    // A write does not record which external member took it, so those share a lane.
+    // A heartbeat does not record which external member took it, so those share a lane.
     let members: [String] = cluster.spec.etcd == .external ? [] : cluster.etcdMemberNames
     namesClients = columns >= Self.widthForAllClients
     let roles: [Process.Role?] = namesClients ? TraceLane.roles : [nil, .apiServer, .etcd]
@@ -93,18 +94,31 @@ struct TraceLanes {
     }
     guard let cause: Trace.Entry = cluster.trace[entry.cause] else { return nil }
     let origin: Int = lane(of: cause, cluster)
+    let isNews = cause.record.note.kind == .write && entry.record.note.kind != .write
+    if isNews, entry.record.process.map({ cluster.processes[$0].role.watches }) == true {
+      return laneOfServer(watchedBy: entry, cluster)
+    }
     // An arrow only joins components that talk to each other.
     switch (lanes[origin].role, lanes[lane(of: entry, cluster)].role) {
     case (let from, let to) where from == to: return origin
     case (_, .containerRuntime): return index(.kubelet)
     case (nil, _), (.apiServer, _), (_, .apiServer), (.containerRuntime, .kubelet): return origin
-    default: return index(.apiServer, on: host(of: entry, cluster))
+    default: return laneOfServer(watchedBy: entry, cluster)
+    }
+  }
+
+  /// News comes from the watcher's own API server, whichever has taken the write.
+  private func laneOfServer(watchedBy entry: Trace.Entry, _ cluster: ClusterView) -> Int? {
+    guard lanes.count(where: { $0.role == .apiServer }) > 1 else { return index(.apiServer) }
+    return entry.serverOfActor.map {
+      index(.apiServer, on: cluster.hosts[cluster.processes[$0].host].name)
     }
   }
 
   /// The lane of the etcd member that received a write.
   private func store(of entry: Trace.Entry, _ cluster: ClusterView) -> Int? {
-    let host: String = host(of: entry, cluster)
+    let member = entry.record.note.circumstances?.storage.map { cluster.processes[$0.member] }
+    let host = member.map { cluster.hosts[$0.host].name } ?? host(of: entry, cluster)
     return lanes.firstIndex { $0.role == .etcd && ($0.host.isEmpty || $0.host == host) }
   }
 
@@ -123,5 +137,11 @@ struct TraceLanes {
     case .cloud: return index(.cloudControllerManager)
     default: return index(nil)
     }
+  }
+}
+
+extension Process.Role {
+  fileprivate var watches: Bool {
+    [.scheduler, .controllerManager, .cloudControllerManager, .kubelet, .kubeProxy].contains(self)
   }
 }

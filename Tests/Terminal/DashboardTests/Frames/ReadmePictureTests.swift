@@ -26,16 +26,23 @@ import Testing
   @Test(.enabled(if: Repository.playsLongTests))
   func theMovingPictureOfALostMaster() throws {
     var desk = Desk(picture: Self.size)
+    desk.loop.edit { $0.travel.isOn = true }
     desk.press("up right space")
     perform("cast \(folder.url.path)/lost.svg", &desk)
-    for frame in 0..<3_000 where frame < 90 || !desk.caption.contains("marks master-2 NotReady") {
-      desk.frame(keys: frame == 45 ? [.char("f")] : [])
-      desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
+    func play(_ key: Unicode.Scalar, until caption: String) {
+      var framesSince = 0
+      for frame in 0..<3_000 where framesSince < 75 {
+        desk.frame(keys: frame == 20 ? [.char(key)] : [])
+        desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
+        if framesSince > 0 || desk.caption.contains(caption) { framesSince += 1 }
+      }
     }
+    play(")", until: "kube-proxy")
+    play("f", until: "stops sending to master-2")
     perform("cast off", &desk)
     let svg = folder.read("lost.svg")
     #expect(
-      ["<animate", "was the etcd leader", "asks for votes", "NEW LEADER"].allSatisfy(svg.contains))
+      ["<animate", "new Pod", "was the etcd leader", "asks for votes", "NEW LEADER"].allSatisfy(svg.contains))
     expectGolden(svg, path: "../../../Sources/Manual/lost-master.svg")
   }
 

@@ -17,8 +17,10 @@ struct DiagramTests {
 
   @Test func eachLookHasOneMeaning() {
     let desk = Self.resting
+    let resting = desk.loop.theme.resting(isTinted: false).background
     #expect(desk.style(of: "etcd LEADER")?.background == ground(.boxLeader, desk))
-    #expect(desk.style(of: "etcd follower")?.background == ground(.box, desk))
+    #expect(desk.style(of: "etcd follower")?.background == resting)
+    #expect(resting != ground(.box, desk) && resting != ground(.card, desk))
     #expect(desk.style(of: "standby")?.background == ground(.card, desk))
     #expect(
       (1...5).allSatisfy { desk.card(of: "worker-\($0)").contains("kubelet") }, "\(desk.text)")

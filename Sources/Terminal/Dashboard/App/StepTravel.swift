@@ -1,0 +1,62 @@
+import Basics
+import Engine
+import KubeAPI
+import Screens
+import Session
+import Story
+
+/// Moves the mark along the way of a step that is told, in the first second of its reading time.
+struct StepTravel: Sendable {
+  /// Without movement, the whole way is lit at once.
+  var isOn: Bool = false
+  private var step: TraceID?
+  /// In real microseconds.
+  private var period: Range<UInt64> = 0..<0
+
+  private static let duration: UInt64 = 1_000_000
+
+  /// - Parameter readingTime: how long the step is held, in real microseconds.
+  mutating func follow(_ told: Step?, readingTime: UInt64?, at now: UInt64) {
+    guard told?.id != step else { return }
+    step = told?.id
+    period = now..<now + (told == nil ? 0 : min(readingTime ?? Self.duration, Self.duration))
+  }
+
+  /// In thousandths.
+  func progress(of told: Step?, at now: UInt64) -> Int {
+    guard isOn, let told else { return 1000 }
+    guard told.id == step else { return 0 }
+    guard period.contains(now) else { return 1000 }
+    return Int((now - period.lowerBound) * 1000 / UInt64(period.count))
+  }
+}
+
+extension AppState {
+  /// The step whose actor and way the picture lights.
+  var litStep: Step? { session.shownPass?.step ?? toldStep }
+
+  private var toldStep: Step? {
+    guard let pace = guidedPace else { return session.reachedStep }
+    // A command that is given during a pause ends a moment after the last step that it causes.
+    let recent = pace.step.flatMap {
+      !isRunning && timeline.now - $0.at < .milliseconds(50) ? $0 : nil
+    }
+    return pace.lit ?? recent
+  }
+
+  /// A repeat gets only a glance, and nothing travels in it.
+  private var travellingStep: Step? {
+    let isGlance = isRunning && guidedPace?.showsNews == false
+    let drawsMachines = showsPicture && screen != .slowMotion || screen == .topology
+    return drawsMachines && !isGlance ? litStep : nil
+  }
+
+  var stepProgress: Int { travel.progress(of: travellingStep, at: realNow) }
+  var isMarkTravelling: Bool { stepProgress < 1000 }
+
+  mutating func followTravel() {
+    guard travel.isOn else { return }
+    let step = travellingStep
+    travel.follow(step, readingTime: isRunning ? guidedPace?.readingTime : nil, at: realNow)
+  }
+}

@@ -1,0 +1,82 @@
+import Basics
+import Inspection
+import Story
+import TerminalCore
+
+/// The way of the lit step, as far as its mark has travelled. The legs take equal times.
+struct LitWay {
+  private let way: Way
+  /// In thousandths.
+  private let progress: Int
+
+  private static let insetOfNews: Int = 2
+
+  /// Nil if the picture shows none of it.
+  init?(_ way: Way?, _ context: ScreenContext) {
+    guard let way, context.hop == nil, context.parts.has(.apiServer) || context.parts.has(.etcd)
+    else { return nil }
+    self.way = way
+    progress = context.stepProgress
+  }
+
+  private var travelledLegs: ArraySlice<Way.Leg> {
+    way.legs.prefix(progress * way.legs.count / 1000)
+  }
+  private var hasArrived: Bool { progress >= 1000 }
+
+  func isSent(by process: ProcessID) -> Bool {
+    way.messages(of: .request).contains { $0.from == process }
+  }
+
+  /// Whether the way has passed through a process so far.
+  func passes(_ process: ProcessID) -> Bool {
+    let isSource = way.legs.first?.messages.first?.from == process
+    return isSource || travelledLegs.contains { $0.arrives(at: process) }
+  }
+
+  /// Whether a member has the write, and may count on it.
+  func isStored(on member: ProcessID, in cluster: ClusterView) -> Bool {
+    guard let entry = way.entry, way.stop == nil, hasArrived else { return false }
+    return cluster.hasStored(entry, on: member)
+  }
+
+  /// Why the write has stopped at a process; nil unless it has.
+  func failure(at process: ProcessID) -> String? {
+    hasArrived && way.stop?.process == process ? way.stop?.reason : nil
+  }
+
+  func render(
+    _ circuit: Circuit, hasUplinks: Bool, _ labels: inout WireLabels, _ canvas: inout Canvas
+  ) {
+    for leg in travelledLegs {
+      wires(of: leg, circuit, hasUplinks).render(
+        at: 1000, isFailure: false, arrows: canvas.theme.litWire, &labels, &canvas)
+    }
+  }
+
+  /// Draws the leg that is being travelled, over all else.
+  func renderMovingMarks(_ circuit: Circuit, _ labels: WireLabels, _ canvas: inout Canvas) {
+    let number = travelledLegs.count
+    guard number < way.legs.count else { return }
+    func start(of leg: Int) -> Int { (leg * 1000).dividedRoundingUp(by: way.legs.count) }
+    let journeys = wires(of: way.legs[number], circuit, false)
+      .journeys(avoiding: labels, in: canvas.context.cluster)
+    let marks = MovingMarks(
+      journeys, during: start(of: number)..<start(of: number + 1), over: canvas.frame.buffer)
+    marks.draw(at: progress, in: &canvas.frame.buffer, theme: canvas.theme)
+    canvas.frame.movingMarks = marks
+  }
+
+  private func wires(of leg: Way.Leg, _ circuit: Circuit, _ hasUplinks: Bool) -> MessageWires {
+    let sharesWire = leg.kind == .news && !way.messages(of: .request).isEmpty
+    return MessageWires(
+      messages: leg.messages, circuit: circuit, hasUplinks: hasUplinks,
+      inset: sharesWire ? Self.insetOfNews : 0)
+  }
+}
+
+extension Way.Leg {
+  fileprivate func arrives(at process: ProcessID) -> Bool {
+    messages.contains { $0.to == process && $0.fate == .arrives }
+  }
+}
