@@ -146,7 +146,7 @@ struct ClassCommand: ParsableCommand {
     private func open() throws -> Teacher {
       var given = folder.map(ClassFolder.init) ?? (resume ? .latest : nil)
       if resume, given?.exists == true { try given?.useCopiesOfFiles() }
-      let lesson = try lesson()
+      var lesson = try lesson()
       if lesson == nil { _ = Self.start(from: files, asksFirst: !plain) }
       // A seat is given files, and has no folders to look in.
       let paths = (lesson == nil ? files : []).flatMap {
@@ -162,6 +162,11 @@ struct ClassCommand: ParsableCommand {
       guard resume || earlier == nil else {
         throw ClassProblem("--folder \(folder ?? ""): it holds a class; --resume continues it")
       }
+      // A class goes on with the edition that it has begun.
+      let begun = try earlier?.register().lesson
+      if let begun, LessonLibrary.editions(endingIn: lesson ?? "").contains(begun) {
+        lesson = begun
+      }
       var course = try earlier?.course() ?? Course()
       guard earlier == nil || paths.isEmpty || paths == course.paths else {
         throw ClassProblem(
@@ -173,7 +178,7 @@ struct ClassCommand: ParsableCommand {
         course.files = try Course.files(at: used)
         handOut(used, isLesson: false, in: &course)
       }
-      if let lesson, try lesson != earlier?.register().lesson {
+      if let lesson, lesson != begun {
         handOut(try Course.paths(readBy: lesson), isLesson: true, in: &course)
       }
       let address = try ClassAddress(

@@ -95,9 +95,10 @@ struct GradeCommand: ParsableCommand {
         }
         let sheets: [AnswerSheet] = try AnswerSheet.all(bytes: bytes, file: file)
         for sheet in sheets {
-          // The file itself says which edition of the tour it is about.
-          let isTour = lesson == LessonLibrary.name(ofID: LessonLibrary.tour)
-          var name: String = (isTour ? nil : lesson) ?? sheet.lessonFile
+          // The file itself says which edition of a rewritten lesson it is about.
+          let id = LessonLibrary.storedName(ofTyped: lesson ?? "")
+          let isRewritten = !LessonLibrary.editions(endingIn: id).isEmpty
+          var name: String = (isRewritten ? nil : lesson) ?? sheet.lessonFile
           // --lesson stands for one of a file's lessons; the others are found by name.
           if sheets.count > 1, lesson != nil {
             let own: Int = try place(name)

@@ -30,10 +30,10 @@ struct LessonsCommand: ParsableCommand {
       for lesson in group { print(line(about: lesson, progress)) }
       print()
     }
-    let begun = try LessonLibrary.earlierTours.map { try LessonLibrary.load($0) }
+    let begun = try LessonLibrary.earlierEditions.map { try LessonLibrary.load($0) }
       .filter { progress[$0] != nil }
     if !begun.isEmpty {
-      print("Earlier editions of the tour")
+      print("Earlier editions of the tour and the lecture")
       for lesson in begun { print(line(about: lesson, progress)) }
       print()
     }
@@ -114,9 +114,7 @@ struct LessonCommand: ParsableCommand {
 
   func run() throws {
     var lesson = LessonLibrary.storedName(ofTyped: lesson)
-    if lesson == LessonLibrary.tour, let edition = answers.flatMap(AnswersFile.editionOfTour) {
-      lesson = edition
-    }
+    if let answers, let edition = AnswersFile.edition(of: lesson, in: answers) { lesson = edition }
     do {
       if source {
         let text: String = String(decoding: try LessonLibrary.source(lesson), as: UTF8.self)
@@ -127,7 +125,8 @@ struct LessonCommand: ParsableCommand {
       }
       loaded.seed = seed
       if handout {
-        return print(try export(loaded).handout(isForTeacher: teacher).escapingControls)
+        let text = try export(loaded).handout(isForTeacher: teacher, picture: PrintedStage.rows)
+        return print(text.escapingControls)
       }
       if let html {
         return try writePage(html, force: force) { try LessonPage(export(loaded)).html() }

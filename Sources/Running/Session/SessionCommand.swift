@@ -85,6 +85,7 @@ extension ClusterSession {
     case .nextWrite where isSearching, .nextReconcile where isSearching,
       .nextStep where isSearching:
       break
+    case .toggleRun where hasBeatsAhead: togglePlayingBeats()
     case .toggleRun: toggleRun()
     case .pause: pause()
     case .setSpeed(let speed): setSpeed(speed)
@@ -95,11 +96,13 @@ extension ClusterSession {
     case .nextReconcile: startSeek(.reconcile(Search(from: self), after: lastPassSeen))
     case .changePace(let change): changePace(by: change)
     case .finishSetup: finishSetup()
+    case .nextStep where isAtBeat: perform(lesson: .forward)
     case .nextStep where isPlayingScene && guidedPace != nil: seekSceneStep()
     case .nextStep: startSeek(.outlook)
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))
     case .jump(let tick): jump(to: tick)
+    case .previousChange where isAtBeat: perform(lesson: .back)
     case .previousChange(let entersSetup):
       guard !undoStep() else { return }
       passStepping.close()

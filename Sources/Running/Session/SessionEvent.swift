@@ -25,6 +25,7 @@ package enum SessionEvent: Sendable {
   /// A lesson opened a scene, or ended.
   case timelineReplaced
   case sceneFinished
+  case reachedBeat
   /// The user has made a change that the scene did not plan.
   case leftScript
   case commandStarted

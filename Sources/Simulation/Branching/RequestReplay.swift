@@ -7,7 +7,7 @@ import MVCC
 import Raft
 import SimulationKernel
 
-/// Follows one write, by anyone, from its client to its watchers.
+/// Follows one write, by anyone, from its client to its watchers, or a read of the user's to its answer.
 package struct RequestReplay: Sendable {
   package enum Event: Sendable {
     case sent
@@ -22,6 +22,8 @@ package struct RequestReplay: Sendable {
     /// The key did not have the revision that the transaction expected.
     case conflict
     case storageFailed(String)
+    /// etcd has answered a read, with the revision of the key's last change if it has the key.
+    case read(revision: Int64?)
     case answered(APIResponse)
     case watched(WatchEvent)
   }
@@ -52,6 +54,8 @@ package struct RequestReplay: Sendable {
   private var connection: ConnectionID?
   private var isAccepted: Bool = false
   private var transaction: (number: UInt64, body: TxnRequest)?
+  /// The number of the API server's request to etcd, for a read.
+  private var reading: UInt64?
   private var watch: EntryWatch = EntryWatch()
 
   /// No client waits longer for its answer.
@@ -63,11 +67,18 @@ package struct RequestReplay: Sendable {
 
   /// Nil unless `record` is a request that the user sent on this branch, after the timeline began.
   package init?(of record: TraceID, in timeline: Timeline) {
-    guard let index = timeline.inputs[..<timeline.seen].lastIndex(where: { $0.record == record }),
-      case .request(let request) = timeline.inputs[index].input,
+    let index = timeline.inputs[..<timeline.seen].lastIndex { $0.record == record }
+    guard let index else { return nil }
+    self.init(ofInput: index, in: timeline)
+  }
+
+  /// The same for an input by its number, since a read leaves no record.
+  package init?(ofInput index: Int, in timeline: Timeline) {
+    let given = timeline.inputs[index]
+    guard case .request(let request) = given.input,
       let (rerun, id) = Rerun.giving(input: index, of: timeline)
     else { return nil }
-    self.init(request, id: id, from: rerun.world.processes.user, cause: record, rerun)
+    self.init(request, id: id, from: rerun.world.processes.user, cause: given.record, rerun)
     finish()
   }
 
@@ -173,7 +184,9 @@ package struct RequestReplay: Sendable {
     _ message: World.Message.Content, to target: Process, cause: TraceID
   ) {
     switch message {
-    case .apiRequest(let connection, id, let request) where cause == self.cause && server == nil:
+    case .apiRequest(let connection, id, let request)
+    where cause == self.cause && server == nil
+      && world.api.connections[Int(connection)]?.client ?? client == client:
       let time = world.time(of: target.id)
       server = target.id
       self.connection = connection
@@ -186,6 +199,12 @@ package struct RequestReplay: Sendable {
     case .etcd(let from, _, let number, .txn(let body))
     where from == server && cause == self.cause && isAwaited(body):
       begin(transaction: number, body, at: target)
+    case .etcd(let from, _, let number, .range(let body))
+    where from == server && request.verb == .get && isOwn(key: body.key.text):
+      reading = number
+    case .etcdEvent(.etcdResponse(let number, .range(let found)), _, let member)
+    where target.id == server && number == reading:
+      add(.read(revision: found.kvs.first?.modRevision), member)
     case .peer(let message): observe(message, to: target)
     case .etcdEvent(.etcdResponse(let number, let response), _, let member)
     where target.id == server && number == transaction?.number:
@@ -207,7 +226,10 @@ package struct RequestReplay: Sendable {
   /// Other requests of one batch have the same cause.
   private func isAwaited(_ body: TxnRequest) -> Bool {
     guard isAccepted, transaction == nil else { return false }
-    let key = body.compare.first?.key.text ?? ""
+    return isOwn(key: body.compare.first?.key.text ?? "")
+  }
+
+  private func isOwn(key: String) -> Bool {
     let isOfKind = key.hasPrefix(request.kind.registryPrefix) || request.kind == .binding
     return isOfKind && key.hasSuffix(request.name)
   }

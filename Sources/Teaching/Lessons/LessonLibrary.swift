@@ -5,23 +5,35 @@ import Scenarios
 /// The lessons that are embedded in the binary.
 public enum LessonLibrary {
   /// The course, in teaching order.
-  public static let ids: [String] = embedded.filter { !earlierTours.contains($0) && $0 != lecture }
+  public static let ids: [String] = embedded.filter {
+    !earlierEditions.contains($0) && $0 != lecture
+  }
   /// It stands beside the course, and needs no other lesson.
-  public static let lecture: String = "architecture"
+  public static let lecture: String = "architecture2"
   public static let listed: [String] = [lecture] + ids
 
   private static let embedded: [String] = (0..<orrery_lesson_count()).map {
     String(cString: orrery_lesson_id($0))
   }
 
-  /// Saved work calls the first edition of the tour `tour`. To users, that name means the present
-  /// edition, and the first one is `tour1`.
-  public static let earlierTours: [String] = ["tour", "tour2"]
   public static let tour: String = "tour3"
-  private static let names: [String: String] = ["tour": "tour1", tour: "tour"]
+  package static let firstLecture: String = "architecture"
+
+  /// The IDs of the lessons that have been rewritten, oldest first. Saved work has the first edition
+  /// under the plain name. To users, that name means the present edition, and the first one ends in 1.
+  private static let editions: [[String]] = [["tour", "tour2", tour], [firstLecture, lecture]]
+  public static let earlierEditions: [String] = editions.flatMap { $0.dropLast() }
+
+  /// All editions of a lesson, oldest first, if this is the present one of several.
+  public static func editions(endingIn id: String) -> [String] {
+    editions.first { $0.last == id } ?? []
+  }
 
   /// What users type and see.
-  public static func name(ofID id: String) -> String { names[id] ?? id }
+  public static func name(ofID id: String) -> String {
+    if editions.contains(where: { $0.first == id }) { return id + "1" }
+    return editions(endingIn: id).first ?? id
+  }
 
   /// The ID or the path that a user means. The other functions take that.
   public static func storedName(ofTyped name: String) -> String {

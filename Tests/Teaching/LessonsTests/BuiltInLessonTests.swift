@@ -12,7 +12,9 @@ import Testing
     let files = try FileManager.default.contentsOfDirectory(atPath: folder)
     #expect(
       files.sorted()
-        == (LessonLibrary.listed + ["glossary"] + LessonLibrary.earlierTours).map { $0 + ".yaml" }
+        == (LessonLibrary.listed + ["glossary"] + LessonLibrary.earlierEditions).map {
+          $0 + ".yaml"
+        }
         .sorted()
     )
     for id in LessonLibrary.ids { #expect(try LessonLibrary.load(id.uppercased()).id == id) }

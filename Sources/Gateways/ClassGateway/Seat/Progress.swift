@@ -18,7 +18,7 @@ extension ClusterSession {
       [$0.index, $0.phase.hashValue, $0.choice ?? -1, $0.hintsShown, $0.solved.count]
     }
     let drill = drill.map { [$0.index, $0.results.count, $0.hintsShown] }
-    return (scene ?? drill ?? []) + [timeline.branchCount, setup == nil ? 0 : 1]
+    return (scene ?? drill ?? []) + [beat?.number ?? 0, timeline.branchCount, setup == nil ? 0 : 1]
   }
 }
 

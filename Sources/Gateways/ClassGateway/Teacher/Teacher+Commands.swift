@@ -99,8 +99,8 @@ extension Teacher {
   private func bring(
     to index: Int?, in name: String?, _ state: inout AppState, _ ask: (String?) throws -> Void
   ) throws -> String {
-    guard let lesson = try name.map({ try Lesson.inClass($0) }) ?? state.session.lesson?.lesson
-    else {
+    let named = try name.map { try Lesson.inClass(LessonLibrary.storedName(ofTyped: $0)) }
+    guard let lesson = named ?? state.session.lesson?.lesson else {
       throw ClassProblem("no lesson is open; scene L01 1 opens one")
     }
     let scene = Assignment.scene(

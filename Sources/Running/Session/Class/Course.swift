@@ -133,6 +133,7 @@ extension Course {
     case .drills(let plan): paths = plan.file.map { [$0] } ?? []
     case .cluster(let branch):
       if case .scene(let name, _) = branch.origin { lesson = name }
+      if case .otherTopology(let name, _) = branch.origin { lesson = name }
       if case .drill(let plan, _) = branch.origin { paths = plan.file.map { [$0] } ?? [] }
     }
     if let lesson, LessonLibrary.id(matching: lesson) == nil {

@@ -9,12 +9,14 @@ import Scenarios
 /// Where a branch starts, if not at power-on.
 package enum Origin: Codable, Equatable, Sendable {
   case scene(lesson: String, index: Int)
+  /// The same scene with the other kind of etcd.
+  case otherTopology(lesson: String, index: Int)
   case drill(DrillPlan, index: Int)
 
   func world() throws -> World {
     switch self {
-    case .scene(let name, let index):
-      var loader = SceneLoader(try Lesson.inClass(name, having: index))
+    case .scene(let name, let index), .otherTopology(let name, let index):
+      var loader = try loader(of: name, having: index)
       return try loader.open(index).world
     case .drill(let plan, let index): return try plan.incident(at: index).timeline.startWorld
     }
@@ -23,13 +25,19 @@ package enum Origin: Codable, Equatable, Sendable {
   /// The cluster at power-on, and the inputs that lead from there to `world()`.
   func prologue() throws -> (spec: ClusterSpec, inputs: [Timeline.Recorded]) {
     switch self {
-    case .scene(let name, let index):
-      var loader = SceneLoader(try Lesson.inClass(name, having: index))
+    case .scene(let name, let index), .otherTopology(let name, let index):
+      var loader = try loader(of: name, having: index)
       return loader.prologue(of: index)
     case .drill(let plan, let index):
       let incident = try plan.incident(at: index)
       return incident.prologue
     }
+  }
+
+  private func loader(of name: String, having index: Int) throws -> SceneLoader {
+    let lesson = try Lesson.inClass(name, having: index)
+    guard case .otherTopology = self else { return SceneLoader(lesson) }
+    return SceneLoader(lesson.onOtherTopology(than: index))
   }
 }
 

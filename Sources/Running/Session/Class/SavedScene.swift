@@ -30,6 +30,8 @@ struct SavedScene: Codable, Equatable, Sendable {
   /// The edition of the lesson, whose scenes `index` counts.
   var edition: Int?
   var detour: Detour?
+  /// The index of the beat that is shown, or from which the detour has started.
+  var beat: Int?
 
   /// That of the tour, when editions were not yet saved.
   private static let unsavedEdition: Int = 3
@@ -49,7 +51,7 @@ extension ClusterSession {
     let phase: SavedScene.Phase =
       switch player.phase {
       case .intro: .intro
-      case .running: isOnDetour ? .intro : .running
+      case .running: isOnDetour && lessonPlayback?.beats.shown == nil ? .intro : .running
       case .result: .result
       case .summary: .summary
       }
@@ -61,7 +63,7 @@ extension ClusterSession {
       lesson: player.lesson.nameInClass, index: player.index, phase: phase, choice: player.choice,
       hints: player.hintsShown, showsSolution: player.showsSolution,
       attempt: phase == .intro ? nil : lessonPlayback?.attempt, cluster: savedCluster(),
-      edition: player.lesson.edition, detour: detour)
+      edition: player.lesson.edition, detour: detour, beat: lessonPlayback?.beats.shown)
   }
 
   /// Repeats what the learner did, with a player that has just opened the scene.
@@ -69,7 +71,13 @@ extension ClusterSession {
     play(player)
     if let choice = saved.choice { perform(lesson: .choose(choice)) }
     for _ in 0..<min(max(saved.hints, 0), 100) { perform(lesson: .showHint) }
-    if saved.phase != .intro {
+    var start = player.start.world
+    if saved.phase != .intro, player.scene.hasBeats {
+      show(beat: saved.phase == .running ? max(saved.beat ?? 0, 0) : .max)
+      if saved.phase == .summary { perform(lesson: .forward) }
+      guard saved.detour != nil else { return }
+      start = timeline.startWorld
+    } else if saved.phase != .intro {
       let current = saved.cluster.branches.first { $0.id == saved.cluster.current }
       if var work = current, let attempt = saved.attempt, !saved.showsSolution {
         (work.id, work.parent, work.end, work.events) = (0, nil, attempt.at, attempt.events)
@@ -82,8 +90,8 @@ extension ClusterSession {
       if saved.phase == .summary, lesson?.phase == .result { perform(lesson: .forward) }
     }
     guard lesson?.index == saved.index else { return }
-    load(Timeline(player.start.world))
-    try reopen(saved.cluster, from: player.start.world)
+    load(Timeline(start))
+    try reopen(saved.cluster, from: start)
     acceptInputs()
     if let detour = saved.detour { beginDetour(atInput: detour.input, of: detour.branch) }
   }

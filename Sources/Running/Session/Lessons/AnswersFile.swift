@@ -28,11 +28,11 @@ public struct AnswersFile: Sendable {
     try file.write(text)
   }
 
-  /// The latest edition of the tour that a file has answers to; nil if it has none.
-  public static func editionOfTour(in path: String) -> String? {
+  /// The latest edition of a rewritten lesson that a file has answers to; nil if it has none.
+  public static func edition(of id: String, in path: String) -> String? {
     let sheets = try? AnswerSheet.all(bytes: InputFile.read(path), file: path)
     let ids = (sheets ?? []).map(\.lessonID)
-    return (LessonLibrary.earlierTours + [LessonLibrary.tour]).last(where: ids.contains)
+    return LessonLibrary.editions(endingIn: id).last(where: ids.contains)
   }
 
   public func sheet(for lesson: Lesson) -> AnswerSheet? {

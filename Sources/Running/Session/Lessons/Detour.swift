@@ -62,18 +62,22 @@ extension ClusterSession {
     emit(.leftScript)
   }
 
-  /// A result comes back as it was. A scene that had not ended opens again, with the same choice.
+  /// Opens the scene again, with the same choice.
+  mutating func reopenScene() {
+    let choice = lesson?.choice
+    act(inLesson: .reset)
+    if let choice { act(inLesson: .choose(choice)) }
+  }
+
+  /// A beat or a result comes back as it was. Any other scene that had not ended opens again.
   mutating func returnToScene() {
     guard case .detour(let branch, let input)? = lessonPlayback?.course, let player = lesson else {
       return
     }
+    if let shown = lessonPlayback?.beats.shown { return show(beat: shown) }
     var past = timeline
     guard player.phase == .result, past.switch(to: branch), past.inputs.indices.contains(input)
-    else {
-      act(inLesson: .reset)
-      if let choice = player.choice { act(inLesson: .choose(choice)) }
-      return
-    }
+    else { return reopenScene() }
     past.rewind(toBeforeInput: input)
     let earlier = earlierInputs
     load(

@@ -28,6 +28,7 @@ struct LessonPlayback: Sendable {
   /// Those of the scene that was played last.
   var endings: [SceneEnding] = []
   @Shared var pacing: ScenePacing = ScenePacing()
+  @Shared var beats: BeatPlay = BeatPlay()
   /// How many of the timeline's inputs have been followed up; nil until a scene's first frame.
   var followedUp: Int?
   /// Whether steps that the learner's change has led to are yet to be told.
@@ -42,7 +43,10 @@ struct LessonPlayback: Sendable {
 
 extension ClusterSession {
   public var lesson: LessonPlayer? { lessonPlayback?.player }
-  package var isPlayingScene: Bool { lessonPlayback?.player.phase == .running && !isOnDetour }
+  /// Whether a scene's script moves the clock. That of a scene with beats has been played already.
+  package var isPlayingScene: Bool {
+    lessonPlayback?.player.phase == .running && lessonPlayback?.beats.shown == nil && !isOnDetour
+  }
 
   /// The user's own session, which is suspended while a lesson plays.
   var outsideLesson: ClusterSession { lessonPlayback?.suspended?.session ?? self }
@@ -82,7 +86,7 @@ extension ClusterSession {
 
   /// Returns whether more is left to do.
   package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
-    lessonPlayback?.player.prepareNextScene(while: hasTime) ?? false
+    prepareBeats(while: hasTime) || lessonPlayback?.player.prepareNextScene(while: hasTime) ?? false
   }
 
   /// The answers that may not have been saved yet, the latest last.
@@ -92,7 +96,7 @@ extension ClusterSession {
     switch command {
     case .forward where isOnDetour, .back where isOnDetour: returnToScene()
     case .forward where delaysHandIn(): break
-    default: act(inLesson: command)
+    default: if !turnBeat(command) { act(inLesson: command) }
     }
   }
 
@@ -136,6 +140,7 @@ extension ClusterSession {
         }
         replacement = try lessonPlayback?.player.open(index)
       }
+      lessonPlayback?.beats.shown = nil
       let returnsToWork = isRetry && lesson?.isSolving == true && lesson?.failedRun != nil
       let held = returnsToWork ? jobs.setAside(through: jobs.heldThrough) : Jobs()
       if let replacement { load(replacement, resuming: held) }

@@ -6,9 +6,15 @@ import Story
 extension SceneEnding {
   /// Those that the scene's stage asks for, its own first.
   static func all(of player: LessonPlayer, playedOn timeline: Timeline) -> [SceneEnding] {
-    guard let stage = player.scene.stage, stage.has(.ending) else { return [] }
-    let other = stage.has(.otherTopology) ? playOnOtherTopology(player) : nil
-    return [timeline, other].compactMap(\.self).compactMap { played in
+    let needsOther =
+      player.scene.stage?.has(.ending) == true && player.scene.stage?.has(.otherTopology) == true
+    let other = needsOther ? playOnOtherTopology(player) : nil
+    return all(of: player.scene, playedOn: [timeline, other].compactMap(\.self))
+  }
+
+  static func all(of scene: Scene, playedOn timelines: [Timeline]) -> [SceneEnding] {
+    guard let stage = scene.stage, stage.has(.ending) else { return [] }
+    return timelines.prefix(stage.has(.otherTopology) ? 2 : 1).compactMap { played in
       Ending(of: played, until: played.now).map {
         SceneEnding(topology: played.world.spec.etcd, ending: $0)
       }
@@ -17,12 +23,7 @@ extension SceneEnding {
 
   /// Nil if the lesson's steps do not run there.
   private static func playOnOtherTopology(_ player: LessonPlayer) -> Timeline? {
-    let topology: ClusterSpec.EtcdTopology =
-      player.start.world.spec.etcd == .stacked ? .external : .stacked
-    var lesson = player.lesson
-    for index in lesson.scenes.indices {
-      lesson.scenes[index].cluster = lesson.scenes[index].cluster?.with(etcd: topology)
-    }
+    let lesson = player.lesson.onOtherTopology(than: player.index)
     var loader = SceneLoader(lesson)
     guard let start = try? loader.open(player.index) else { return nil }
     var timeline = Timeline(start.world)

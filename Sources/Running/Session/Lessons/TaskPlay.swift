@@ -117,9 +117,9 @@ extension ClusterSession {
 
   /// Starts the guided pace for a scene that plays, or for the learner's work on a task.
   mutating func guideScene() {
-    guard let lesson, isPlayingScene || lesson.isSolving && !lesson.hidesCluster && hasScreen else {
-      return
-    }
+    guard let lesson else { return }
+    let showsWork = lesson.isSolving && !lesson.hidesCluster && hasScreen
+    guard isPlayingScene || isAtBeat || showsWork else { return }
     let scene = lesson.scene
     guidedPace = GuidedPace(timeline) { scene.stage == nil || scene.caption(of: $0) != nil }
   }

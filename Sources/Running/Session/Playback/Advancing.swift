@@ -36,6 +36,8 @@ extension ClusterSession {
       answer(hasTime)
     } else if seek != nil {
       continueSeek(hasTime)
+    } else if isRunning, isAtBeat {
+      playBeats(elapsed)
     } else if isRunning, isPlayingScene {
       playScene(elapsed, hasTime)
     } else if isRunning, isReplayingDrill, guidedPace != nil {
@@ -52,6 +54,7 @@ extension ClusterSession {
     if seek == nil { guidedPace?.follow(timeline) }
     followWorkstation()
     judgeTask(after: elapsed, hasTime)
+    if isPreparingBeats { prepareBeats(while: hasTime) }
     if shownLesson == nil { awaitWork() }
     followDrill(now: now)
     defer { dropStaleLookAhead() }

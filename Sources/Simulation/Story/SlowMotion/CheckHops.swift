@@ -36,7 +36,9 @@ struct CheckHops {
     _world = Shared(wrappedValue: arrival.world)
     addAuthentication()
     if !hasFailed { addAuthorization() }
-    guard !hasFailed, replay.hasGoneToEtcd || replay.answer != nil else { return }
+    guard !hasFailed, request.isMutating, replay.hasGoneToEtcd || replay.answer != nil else {
+      return
+    }
     let refusal = replay.hasGoneToEtcd ? nil : replay.answer?.refusal
     let isRefusedByPlugin = admissions.last?.refusal != nil
     addRead(refusal: isRefusedByPlugin ? nil : refusal)

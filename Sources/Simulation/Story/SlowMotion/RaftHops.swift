@@ -54,7 +54,7 @@ struct RaftHops {
     case .acknowledged: lateAnswers.append(moment)
     case .committed: commit = moment
     case .applied, .conflict, .storageFailed: result = moment
-    case .sent, .received, .accepted, .answered, .watched: break
+    case .sent, .received, .accepted, .read, .answered, .watched: break
     }
   }
 

@@ -32,6 +32,17 @@ package struct SlowMotion: Sendable {
     if !kept.isEmpty { motion.hops = kept }
     return motion
   }
+
+  package func reduced(to hop: Hop) -> SlowMotion {
+    var motion = self
+    motion.hops = [hop.standing(for: [])]
+    return motion
+  }
+
+  /// A whole hop is preferred to a detail of the same stage.
+  package func reduced(toFirst stage: Stage) -> SlowMotion? {
+    (hops + hops.flatMap(\.details)).first { $0.stage == stage }.map(reduced)
+  }
 }
 
 extension SlowMotion {
@@ -42,6 +53,8 @@ extension SlowMotion {
     case request(TraceID)
     /// A write by anyone, by its record.
     case write(TraceID)
+    /// The last write among these inputs of the timeline, or else the last read of one object.
+    case inputs(Range<Int>)
     case lastWrite
     case lastElection
     /// A user's request to this Service, or else to the one at which requests fare worst.
@@ -59,6 +72,7 @@ extension SlowMotion {
         RequestReplay(of: record, in: timeline).flatMap { Self($0, in: timeline) }
       case .write(let record):
         timeline.world.trace[record].flatMap { Self.write(recordedAs: $0, in: timeline) }
+      case .inputs(let range): Self.lastRequest(among: range, in: timeline)
       case .lastWrite: Self.lastWrite(in: timeline)
       case .lastElection: ElectionHops(before: timeline.now, in: timeline)?.motion
       case .traffic(let service): Self.traffic(to: service, in: timeline.world)
@@ -97,6 +111,18 @@ extension SlowMotion {
     }
     guard let record = direct.map({ inputs[$0].record }) else { return nil }
     return etcdctlWrite(record, in: timeline) ?? SlowMotion(.request(record), in: timeline)
+  }
+
+  private static func lastRequest(among range: Range<Int>, in timeline: Timeline) -> SlowMotion? {
+    let inputs = timeline.inputs[range]
+    if let write = inputs.last(where: { $0.input.isWrite || $0.input.writesToEtcd }) {
+      return etcdctlWrite(write.record, in: timeline)
+        ?? SlowMotion(.request(write.record), in: timeline)
+    }
+    let read = inputs.lastIndex(where: \.input.readsOneObject)
+    return read.flatMap { RequestReplay(ofInput: $0, in: timeline) }.flatMap {
+      ReadHops(replay: $0).motion
+    }
   }
 
   private static func etcdctlWrite(_ record: TraceID, in timeline: Timeline) -> SlowMotion? {
@@ -193,6 +219,11 @@ extension Input {
     } else {
       false
     }
+  }
+
+  fileprivate var readsOneObject: Bool {
+    guard case .request(let request) = self else { return false }
+    return request.verb == .get && request.subresource == nil
   }
 
   /// The pod in which it runs a command.

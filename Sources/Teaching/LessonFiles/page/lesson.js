@@ -8,11 +8,12 @@ import { find, make, part } from "../../../Gateways/CClass/page/parts.js";
  * @typedef {{text: string, meaning?: string, isCode?: boolean}} Phrase
  * @typedef {{phrases: Phrase[], isCode: boolean}} Paragraph
  * @typedef {{label: string, isRight?: boolean, feedback: string}} Option
- * @typedef {{caption: string, rows: number[], phoneRows?: number[], travel?: number[][],
+ * @typedef {{caption: string, command: string, rows: number[], phoneRows?: number[], travel?: number[][],
  *   phoneTravel?: number[][], text: string[]}} Picture
  * @typedef {{file: string, title: string}} Link
  * @typedef {{title: string, notice: string, narration: Paragraph[], question: string, options: Option[],
- *   task: Paragraph[], solution: string, result: Paragraph[], pictures: Picture[]}} Scene
+ *   task: Paragraph[], solution: string, result: Paragraph[], summary: string[][],
+ *   pictures: Picture[]}} Scene
  * @typedef {{title: string, command: string, width: number, phoneWidth: number, background: number,
  *   rows: Run[][], scenes: Scene[], objective: string, hasIndex: boolean, previous?: Link,
  *   next?: Link}} Lesson
@@ -74,6 +75,18 @@ function showOptions() {
     button.onclick = () => choose(index);
     return button;
   }));
+}
+
+/** The last column is kept back until the scene's result. */
+function showSummary() {
+  const row = (/** @type {string[]} */ cells, /** @type {"th" | "td"} */ tag) => {
+    const line = make("tr");
+    line.append(...cells.map((text) => make(tag, text)));
+    return line;
+  };
+  const rows = scene().summary.map(([name, job, without]) => row([name, job, isAtResult() ? without : "?"], "td"));
+  part("summary").hidden = rows.length === 0;
+  part("summary").replaceChildren(row(["Part", "Its job", "Without it"], "th"), ...rows);
 }
 
 function verdict() {
@@ -146,7 +159,8 @@ function showEnd() {
 }
 
 function show() {
-  for (const id of ["text", "picture"]) part(id).hidden = isAtEnd;
+  const keepsSummary = scene().summary.length > 0;
+  for (const id of ["text", "picture"]) part(id).hidden = isAtEnd && !keepsSummary;
   part("end").hidden = !isAtEnd;
   find("back", HTMLButtonElement).disabled = sceneIndex === 0 && pictureIndex === 0 && !isAtEnd;
   for (const id of ["play", "next"]) find(id, HTMLButtonElement).disabled = isAtEnd;
@@ -168,7 +182,10 @@ function showScene() {
   solution.hidden = !scene().solution;
   solution.open = pictureIndex > 0 || task.length === 0;
   part("offer").textContent = task.length > 0 ? "Show the solution" : "Next does this for you";
+  part("typed").textContent = pictures[pictureIndex].command;
+  part("typed").hidden = !pictures[pictureIndex].command;
   part("caption").textContent = pictures[pictureIndex].caption;
+  showSummary();
   part("verdict").textContent = verdict();
   showText("result", isAtResult() ? result : []);
   part("meaning").textContent = "";
@@ -224,8 +241,9 @@ function takeKey(event) {
   const isInPicture = event.target === part("pane") && pictureScrolls();
   if (isInPicture && event.key.startsWith("Arrow")) return;
   const option = ["a", "b", "c", "d"].indexOf(event.key);
-  if (event.key === "ArrowRight") step(1);
-  else if (event.key === "ArrowLeft") step(-1);
+  if (event.key === "ArrowRight" || event.key === "PageDown") step(1);
+  else if (event.key === "ArrowLeft" || event.key === "PageUp") step(-1);
+  else if (event.key === " " && event.target === document.body && !isAtEnd) part("play").click();
   else if (option >= 0) choose(option);
   else return;
   event.preventDefault();

@@ -72,6 +72,8 @@ public struct AnswerSheet: Sendable {
     seed = lesson.seed
   }
 
+  public var hasPredictions: Bool { scenes.values.contains { $0.prediction != nil } }
+
   public func rightPredictions(in lesson: Lesson) -> Int {
     lesson.scenes.enumerated().count { index, scene in
       scene.prediction?.isRight(scenes[index]?.prediction) == true

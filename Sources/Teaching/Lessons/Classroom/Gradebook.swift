@@ -156,9 +156,10 @@ extension Prediction {
 
 extension Lesson {
   /// `Predictions right: 3 of 4. Tasks solved: 1 of 1.`
-  public func score(predictions: Int, tasks: Int) -> String {
+  public func score(predictions: Int?, tasks: Int) -> String {
+    let questions = scenes.count { $0.prediction?.answer != nil }
     let parts: [(name: String, count: Int, total: Int)] = [
-      ("Predictions right", predictions, scenes.count { $0.prediction?.answer != nil }),
+      ("Predictions right", predictions ?? 0, predictions == nil ? 0 : questions),
       ("Tasks solved", tasks, scenes.count { $0.task != nil }),
     ]
     return parts.filter { $0.total > 0 }.map { "\($0.name): \($0.count) of \($0.total)." }

@@ -13,10 +13,19 @@ extension Lesson {
 extension LessonExport {
   /// A worksheet in Markdown. Plays the lesson to fill in its commands and measured values.
   ///
-  /// - Parameter isForTeacher: adds the answers, the solutions and the speaker's notes.
-  package func handout(isForTeacher: Bool) throws(ManifestProblem) -> String {
-    if lesson.handoutForm == .questions, !isForTeacher {
-      return mask.hiding(in: try QuestionSheet(lesson: lesson).blocks().joined(separator: "\n\n"))
+  /// - Parameters:
+  ///   - isForTeacher: adds the answers, the solutions and the speaker's notes.
+  ///   - picture: the rows in which the screen draws a scene's stage, for a lecture's handout.
+  package func handout(
+    isForTeacher: Bool, picture: (LessonPlayer) -> [String]? = { _ in nil }
+  ) throws(ManifestProblem) -> String {
+    let isLecture = lesson.scenes.contains(where: \.hasBeats)
+    if lesson.handoutForm == .questions, isLecture || !isForTeacher {
+      let blocks =
+        isForTeacher
+        ? try SpeakersNotes(lesson: lesson).blocks()
+        : try QuestionSheet(lesson: lesson).blocks(picture: picture)
+      return mask.hiding(in: blocks.filter { !$0.isEmpty }.joined(separator: "\n\n"))
     }
     var loader = SceneLoader(lesson)
     let heading = lesson.isBuiltIn ? "\(lesson.name): \(lesson.title)" : lesson.title
@@ -36,7 +45,7 @@ extension LessonExport {
       let (run, end) = try loader.playModel(index)
       blocks.append(Markdown.heading("\(index + 1). \(scene.title)", level: 2))
       if let cluster: ClusterSpec = scene.cluster {
-        blocks.append(Markdown.text(Self.describe(cluster)))
+        blocks.append("*\(Markdown.text(Self.describe(cluster)))*")
         let diagram: String = Self.diagram(cluster)
         if !blocks.contains(diagram) {
           blocks += ["As you go, write in where the pods run, and cross out what fails.", diagram]
@@ -52,6 +61,7 @@ extension LessonExport {
         blocks += Self.table(
           of: SceneChain(in: end, after: start.world), in: scene, isFilled: isForTeacher)
       }
+      blocks.append(scene.summaryTable(isFilled: isForTeacher))
       blocks += isForTeacher ? Self.key(scene, run) : Self.blank(scene, run)
     }
     return mask.hiding(in: blocks.filter { !$0.isEmpty }.joined(separator: "\n\n"))
@@ -109,10 +119,7 @@ extension LessonExport {
       let seconds = chain.time(of: step).wholeSeconds
       let time = seconds < 60 ? "\(seconds) s" : "\(seconds / 60) min \(seconds % 60) s"
       let summary = step.summary + (step.drawnReason.map { ": " + $0 } ?? "")
-      let cells = [time, step.actor.subject, summary].map {
-        Markdown.text($0).replacing("|", with: "\\|")
-      }
-      return "| \(cells.joined(separator: " | ")) |"
+      return Markdown.row([time, step.actor.subject, summary])
     }
     let head = ["| Time | Who acts | What it does, and why |", "|---|---|---|"]
     return [
@@ -126,19 +133,18 @@ extension LessonExport {
     _ scene: Scene, actions: [ScriptRun.Action], _ figures: Figures
   ) -> [String] {
     func text(_ lines: [String]) -> String { passage(lines, figures) }
-    var blocks = [
-      text([scene.narration]), text(scene.openingTerms.map { "- *\($0.name):* \($0.meaning)" }),
-    ]
+    let terms = scene.openingTerms.map { "- *\($0.name):* " + Markdown.text($0.meaning) }
+    var blocks = [text([scene.narration]), terms.joined(separator: "\n")]
     if !actions.isEmpty {
       blocks += ["The scene does this:", code(actions)]
       blocks += manifests(in: scene.steps, "It applies this:")
     }
     if let prediction = scene.prediction {
-      let label = prediction.answer == nil ? "**Vote:** " : "**Predict:** "
-      blocks.append(text([label + prediction.question]))
+      let label = prediction.answer == nil ? "Vote" : "Predict"
+      blocks.append(Markdown.text(figures.fill(prediction.question), labelled: label))
       blocks.append(text(prediction.order.map { "- [ ] " + prediction.label($0) }))
     }
-    if let task = scene.task { blocks.append(text(["**Task:** " + task])) }
+    if let task = scene.task { blocks.append(Markdown.text(figures.fill(task), labelled: "Task")) }
     return blocks
   }
 
@@ -152,7 +158,8 @@ extension LessonExport {
     func text(_ lines: [String]) -> String { passage(lines, run.state.figures) }
     var blocks: [String] = []
     if let prediction = scene.prediction, let answer = prediction.answer {
-      blocks.append(text(["**Answer:** " + prediction.label(answer)]))
+      let right = run.state.figures.fill(prediction.label(answer))
+      blocks.append(Markdown.text(right, labelled: "Answer"))
       let reasons = prediction.order.compactMap { prediction.feedback[$0] }.unique
       let feedback = reasons.map { reason in
         let letters = prediction.order.filter { prediction.feedback[$0] == reason }.map(
@@ -166,7 +173,9 @@ extension LessonExport {
     }
     blocks += failures(in: scene, run)
     blocks.append(text([scene.explanation]))
-    if !scene.notes.isEmpty { blocks.append(text(["**Notes:** " + scene.notes])) }
+    if !scene.notes.isEmpty {
+      blocks.append(Markdown.text(run.state.figures.fill(scene.notes), labelled: "Notes"))
+    }
     return blocks
   }
 
@@ -231,7 +240,7 @@ extension LessonExport {
     let machines: [String] = counts.filter { $0.count > 0 }
       .map { "\($0.count) \($0.noun)\($0.count == 1 ? "" : "s")" }
     let flags: [String] = cluster.flags.map { "`\($0.component) --\($0.name)=\($0.value)`" }
-    return "*New cluster: \((machines + flags).joined(separator: ", ")).*"
+    return "New cluster: \((machines + flags).joined(separator: ", "))."
   }
 }
 

@@ -52,7 +52,20 @@ public struct LessonProgress: Sendable, Equatable {
     return progress
   }
 
+  /// The scenes of the lecture that those of its first edition have become.
+  private static let lectureSuccessors: [Int] = [
+    0, 2, 3, 9, 9, 10, 1, 4, 5, 6, 7, 8, 11, 12, 14, 13,
+  ]
+
+  /// A place in the lecture's first edition holds until the present one has been opened.
+  private var placeFromFirstLecture: Place? {
+    let key = LessonLibrary.firstLecture
+    guard !foreignKeys.contains(key) else { return nil }
+    return places[key]?.renumbered { Self.lectureSuccessors.dropFirst($0).first ?? 0 }
+  }
+
   public subscript(lesson: Lesson) -> Place? {
+    if lesson.isLecture, places[lesson.id] == nil { return placeFromFirstLecture }
     guard let key = latestKey(of: lesson), !foreignKeys.contains(key), var place = places[key]
     else { return nil }
     // Earlier releases listed the scenes of several editions in another order.
@@ -65,6 +78,7 @@ public struct LessonProgress: Sendable, Equatable {
 
   /// A name for the lesson that lasts as long as its place does.
   package func lineage(of lesson: Lesson) -> String {
+    if lesson.isLecture { return LessonLibrary.firstLecture }
     guard !lesson.isBuiltIn else { return lesson.id }
     let key = latestKey(of: lesson) ?? LessonIdentity(lesson).key
     guard let known = LessonIdentity(key: key) else { return key }
@@ -112,9 +126,12 @@ public struct LessonProgress: Sendable, Equatable {
 
   public mutating func note(_ player: LessonPlayer) {
     var place: Place = self[player.lesson] ?? Place()
-    place.scene = player.phase == .summary ? 0 : player.index
+    // A lecturer leaves the summary on the screen, and does not turn the last page.
+    let isLast = player.index == player.lesson.scenes.count - 1
+    let isOver = player.phase == .summary || isLast && !player.scene.summary.isEmpty
+    place.scene = isOver ? 0 : player.index
     place.solved.formUnion(player.solved)
-    place.isFinished = place.isFinished || player.phase == .summary
+    place.isFinished = place.isFinished || isOver
     let order = player.lesson.scenesByEdition
     let key = renewKey(of: player.lesson)
     foreignKeys.remove(key)
@@ -143,6 +160,8 @@ public struct LessonProgress: Sendable, Equatable {
 }
 
 extension Lesson {
+  fileprivate var isLecture: Bool { isBuiltIn && id == LessonLibrary.lecture }
+
   package var edition: Int { scenes.map(\.edition).max() ?? 1 }
 
   /// The present index of a scene of an earlier edition.

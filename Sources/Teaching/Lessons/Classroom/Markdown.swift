@@ -1,4 +1,4 @@
-/// Writes a lesson's texts as CommonMark, so that no part of them is taken for HTML.
+/// Writes a lesson's texts as CommonMark, so that no part of them is taken for HTML, emphasis or a link.
 ///
 /// It works on scalars, as a Markdown reader does. A combining mark would hide `<` inside a Character.
 enum Markdown {
@@ -15,13 +15,23 @@ enum Markdown {
       guard let language = language(ofFence: line),
         let end = rest.firstIndex(where: { Self.language(ofFence: $0) == "" })
       else {
-        lines.append(escaped(Array(line.unicodeScalars)[...]))
+        lines.append(escaped(line: Array(line.unicodeScalars)[...]))
         continue
       }
       lines.append(code(Array(rest[..<end]), language: language))
       rest = rest[(end + 1)...]
     }
     return lines.joined(separator: "\n")
+  }
+
+  /// `**Answer:** text`
+  static func text(_ text: String, labelled label: String) -> String {
+    "**\(label):** " + Self.text(text)
+  }
+
+  /// One line of a table.
+  static func row(_ cells: [String]) -> String {
+    "| " + cells.map { text($0).replacing("|", with: "\\|") }.joined(separator: " | ") + " |"
   }
 
   /// A heading that reads as it was typed, without emphasis or links.
@@ -46,6 +56,17 @@ enum Markdown {
     return isFence ? String(language) : nil
   }
 
+  /// The screen shows a list as a list, so its bullet stays. A heading or a quotation is only text there.
+  private static func escaped(line: Scalars) -> String {
+    let indent = line.prefix { $0 == " " }
+    let rest = line.dropFirst(indent.count)
+    if rest.starts(with: "* ".unicodeScalars) {
+      return String(String.UnicodeScalarView(indent)) + "*" + escaped(rest.dropFirst())
+    }
+    guard rest.first == "#" || rest.first == ">" else { return escaped(line) }
+    return "\\" + escaped(rest)
+  }
+
   private static func escaped(_ line: Scalars, also signs: String = "") -> String {
     var result = String.UnicodeScalarView()
     var rest = line
@@ -58,7 +79,10 @@ enum Markdown {
       // Backticks without a partner are escaped together, so that no shorter span begins among them.
       let count = scalar == "`" ? rest.prefix { $0 == "`" }.count : 1
       rest = rest.dropFirst(count)
-      let needsEscape = signs.unicodeScalars.contains(scalar) || isMarkup(scalar, before: rest)
+      let isInWord = result.last?.isAlphanumeric == true && rest.first?.isAlphanumeric == true
+      let needsEscape =
+        signs.unicodeScalars.contains(scalar) || isMarkup(scalar, before: rest)
+        || scalar == "_" && !isInWord
       let written: [Unicode.Scalar] = needsEscape ? ["\\", scalar] : [scalar]
       for _ in 0..<count { result += written }
     }
@@ -75,14 +99,19 @@ enum Markdown {
 
   private static func isMarkup(_ scalar: Unicode.Scalar, before rest: Scalars) -> Bool {
     switch scalar {
-    case "`": true
+    case "`", "*": true
+    case "[":
+      zip(rest, rest.dropFirst()).contains { $0 == "]" && "([{".unicodeScalars.contains($1) }
+    // pandoc reads a formula or a superscript between two of these, and two hyphens as a dash.
+    case "$", "^": rest.contains(scalar)
+    case "-": rest.first == "-"
     case "<": rest.first != " "
     // An entity, such as `&lt;` or `&#60;`.
     case "&": rest.drop { $0.isAlphanumeric || $0 == "#" }.first == ";"
     // It would escape what follows, or undo an escape.
     case "\\": rest.first.map { $0.isASCII && $0 != " " && !$0.isAlphanumeric } == true
-    // The other kind of fence, which would not know the escapes inside it.
-    case "~": rest.starts(with: "~~".unicodeScalars)
+    // A subscript, or the other kind of fence, which would not know the escapes inside it.
+    case "~": rest.contains("~")
     default: false
     }
   }

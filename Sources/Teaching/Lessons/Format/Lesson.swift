@@ -42,6 +42,21 @@ public struct Lesson: Sendable {
     for index in scenes.indices { lesson.scenes[index].cluster?.takesTurns = false }
     return lesson
   }
+  /// The same lesson on clusters whose etcd has this topology.
+  func with(etcd topology: ClusterSpec.EtcdTopology) -> Lesson {
+    var lesson = self
+    for index in scenes.indices {
+      lesson.scenes[index].cluster = scenes[index].cluster?.with(etcd: topology)
+    }
+    return lesson
+  }
+
+  /// The same lesson with the kind of etcd that one of its scenes does not have.
+  package func onOtherTopology(than scene: Int) -> Lesson {
+    let own = scenes[...scene].compactMap(\.cluster).last?.etcd
+    return with(etcd: own == .external ? .stacked : .external)
+  }
+
   /// What users type and see.
   public var name: String { isBuiltIn ? LessonLibrary.name(ofID: id) : id }
 
@@ -109,6 +124,8 @@ public struct Scene: Sendable {
   /// The model solution, which runs if the learner asks for it.
   public var solution: [LessonStep] = []
   public var steps: [LessonStep] = []
+  public var pace: Pace = .film
+  public var summary: [SummaryRow] = []
   /// Plays once the steps have run.
   public var slowMotion: Slow?
   /// Shown only if every checkpoint holds.

@@ -38,7 +38,7 @@ public struct LessonReader {
     try syntax.check(tree, ["apiVersion", "kind", "metadata", "cluster", "scenes"])
     let metadata: YAMLTree = try syntax.required("metadata", in: tree)
     try syntax.check(
-      metadata, ["name", "title", "description", "minutes", "level", "uid", "handout"])
+      metadata, ["name", "title", "description", "minutes", "level", "uid", "handout", "beats"])
     let id: String = try prose(syntax.required("name", in: metadata))
     let title: String = try prose(syntax.required("title", in: metadata))
     let objective: String = try prose(metadata["description"])
@@ -48,10 +48,13 @@ public struct LessonReader {
     if let field = metadata["level"] { level = try syntax.choice(field) as Lesson.Level }
     var cluster: ClusterSpec = ClusterSpec()
     if let field: YAMLTree = tree["cluster"] { cluster = try syntax.cluster(field) }
+    var isStepped = false
+    if let field = metadata["beats"] { isStepped = try syntax.bool(field) }
     var scenes: [Scene] = []
     var stage: Scene.Stage?
     for item in try syntax.list(syntax.required("scenes", in: tree), of: "scenes", 1...100) {
       var scene = try scene(item, after: scenes.last, cluster: cluster)
+      scene.pace = try pace(of: scene, item["beats"], isStepped: isStepped)
       if let field = item["stage"] {
         let current = (scenes + [scene]).compactMap(\.cluster).last ?? cluster
         stage = try Scene.Stage.read(field, after: stage, cluster: current, syntax)
@@ -77,7 +80,7 @@ public struct LessonReader {
       [
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
         "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
-        "slow", "puzzle", "edition", "decider", "spoilers",
+        "slow", "puzzle", "edition", "decider", "spoilers", "beats", "summary",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     let digests = SceneDigests(tree: tree)
@@ -151,6 +154,7 @@ public struct LessonReader {
     scene.focus = try texts(tree["focus"], of: "names or texts")
     (scene.explanation, scene.resultTerms) = Self.unmarking(try passage(tree["explain"]))
     scene.notes = try passage(tree["notes"])
+    scene.summary = try summary(tree["summary"])
     if let stray: LessonStep = (scene.setup + scene.solution).first(where: { $0.verb == "check" }) {
       throw syntax.problem(stray.tree, "expected until or expect; a check belongs under run")
     }

@@ -341,6 +341,18 @@ public struct LessonPlayer: Sendable {
     }
   }
 
+  /// Takes a run that has been played out of sight for the scene's own.
+  package mutating func adopt(_ storyboard: Storyboard, isAtResult: Bool) {
+    assert(storyboard.index == index && storyboard.isComplete, "it has played this scene")
+    if phase == .intro { begin(on: Timeline(start.world), withSolution: false) }
+    run = storyboard.run
+    phase = isAtResult ? .result : .running
+    loader.keepModel(storyboard.run, world: storyboard.end.world, of: index)
+  }
+
+  /// Chooses again what the learner has predicted on their first visit.
+  package mutating func recallChoice() { choice = answers.scenes[index]?.prediction }
+
   public mutating func back() throws(ManifestProblem) -> Timeline? {
     guard canRetry else { return try open(phase == .intro ? max(index - 1, 0) : index) }
     (phase, failedRun, run) = (.intro, run, nil)

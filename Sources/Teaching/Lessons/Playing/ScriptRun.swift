@@ -55,7 +55,8 @@ public struct ScriptRun: Sendable {
   private var steps: ArraySlice<LessonStep>
   private var current: (instruction: Instruction, since: Tick)?
   private var trackers: [Tracker] = []
-  private var checked: Int = 0
+  /// How many checkpoints have been decided.
+  private(set) var checked: Int = 0
   private let solutionLength: Int
 
   init(

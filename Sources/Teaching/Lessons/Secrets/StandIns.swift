@@ -33,6 +33,10 @@ extension Scene {
     scene.task = task.map(change)
     scene.hints = hints.map(change)
     scene.focus = focus.map(change)
+    scene.summary = summary.map {
+      SummaryRow(part: change($0.part), job: change($0.job), without: change($0.without))
+    }
+    if case .beats(let beats) = pace { scene.pace = .beats(beats.map { $0.mappingTexts(change) }) }
     guard let prediction else { return scene }
     scene.prediction?.question = change(prediction.question)
     scene.prediction?.feedback = prediction.feedback.mapValues(change)
@@ -40,6 +44,16 @@ extension Scene {
       scene.prediction?.wordings[option] = change(prediction.wording(of: option))
     }
     return scene
+  }
+}
+
+extension Scene.Beat {
+  fileprivate func mappingTexts(_ change: (String) -> String) -> Self {
+    var beat = self
+    beat.caption = change(caption)
+    beat.focus = focus.map(change)
+    if case .command(let words) = anchor { beat.anchor = .command(words: change(words)) }
+    return beat
   }
 }
 

@@ -28,6 +28,7 @@ extension AppState {
     updateSession { _ = $0.takeEvents() }
     guard session.isLessonCluster || session.setup == nil else { return }
     adoptTimeline()
+    showBeat()
     if lesson?.phase == .result { withMode(\.lesson) { $0.showResult(in: $1) } }
   }
 
@@ -132,7 +133,9 @@ extension AppState {
       return [lesson.scene.narration, lesson.scene.task.map { "Task: " + $0 } ?? ""]
         .filter { !$0.isEmpty }.map(lesson.start.state.figures.fill)
     }
-    return Narration(lesson, choice: nil, on: timeline, columns: 10_000, rows: 8).blocks.joined()
+    return Narration(
+      lesson, choice: nil, on: timeline, columns: 10_000, rows: 8, beat: session.beat?.panel
+    ).blocks.joined()
       .flatMap { $0.map(\.text) }.filter { !$0.allSatisfy(\.isWhitespace) }
   }
 }

@@ -373,7 +373,8 @@ public struct DashboardLoop {
 
   /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
   func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
-    if state.needsFullSpeed || state.session.isLookingAhead { return 0 }
+    let session = state.session
+    if state.needsFullSpeed || session.isLookingAhead || session.isPreparingBeats { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
     let isAsking = !state.investigations.isEmpty

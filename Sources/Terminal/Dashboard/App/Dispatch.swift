@@ -101,6 +101,7 @@ extension AppState {
       adoptTimeline()
       announceReservedKeys()
     case .sceneFinished: withMode(\.lesson) { $0.showResult(in: $1) }
+    case .reachedBeat: showBeat()
     case .leftScript: showDetour()
     case .opened: startFresh()
     case .reachedSetup: didReachSetup = true

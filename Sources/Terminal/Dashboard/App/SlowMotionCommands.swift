@@ -12,8 +12,11 @@ extension AppState {
   /// The open view, or the one that slow motion was opened from.
   var homeScreen: ScreenID { screen == .slowMotion ? self[SlowMotionScreen.self].origin : screen }
 
+  /// Whether slow motion is open with its own words and keys, and not as a lesson's beat.
+  var isInSlowMotion: Bool { screen == .slowMotion && !self[SlowMotionScreen.self].isBeat }
+
   var hopLines: HopLines? {
-    guard screen == .slowMotion else { return nil }
+    guard isInSlowMotion else { return nil }
     let scene = sceneStage == nil ? nil : lesson?.scene
     return HopLines(screen: self[SlowMotionScreen.self], index: cursor(.hops).index, scene: scene)
   }
@@ -86,6 +89,15 @@ extension AppState {
     settleCursors()
   }
 
+  /// Draws the hop that a lesson's beat has, in the place of the scene's view.
+  mutating func showBeat() {
+    defer { readRows() }
+    guard let motion = session.beat?.panel.motion else { return }
+    self[SlowMotionScreen.self] = SlowMotionScreen(beat: motion, from: homeScreen, at: moment)
+    cursors[.hops] = PaneCursor()
+    show(.slowMotion)
+  }
+
   /// Call it once a frame.
   mutating func playSlowMotion() {
     guard screen == .slowMotion else { return }
@@ -110,7 +122,7 @@ extension SlowMotion.Subject {
   fileprivate var refusal: String {
     switch self {
     case .step: "No message travels in this step. Press N for the next one"
-    case .request, .write: "That request was sent before this timeline began"
+    case .request, .write, .inputs: "That request was sent before this timeline began"
     case .lastWrite: "No write to step through yet. Try :run test --image=nginx"
     case .lastElection: "No election has been held in this timeline. Cut the etcd leader's power"
     case .traffic: "There is no Service with an address that a user could call"

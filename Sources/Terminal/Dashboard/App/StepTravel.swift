@@ -9,6 +9,8 @@ import Story
 struct StepTravel: Sendable {
   /// Without movement, the whole way is lit at once.
   var isOn: Bool = false
+  /// For an export, which chooses the mark's place itself. In thousandths.
+  var restingAt: Int?
   private var step: TraceID?
   /// In real microseconds.
   private var period: Range<UInt64> = 0..<0
@@ -24,6 +26,7 @@ struct StepTravel: Sendable {
 
   /// In thousandths.
   func progress(of told: Step?, at now: UInt64) -> Int {
+    if let restingAt { return restingAt }
     guard isOn, let told else { return 1000 }
     guard told.id == step else { return 0 }
     guard period.contains(now) else { return 1000 }

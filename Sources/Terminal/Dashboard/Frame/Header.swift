@@ -103,7 +103,7 @@ struct Header {
   }
 
   /// The picture is then of another moment than the header's figures would be.
-  private var isSlowMotion: Bool { state.screen == .slowMotion }
+  private var isSlowMotion: Bool { state.isInSlowMotion }
 
   private func has(_ part: Scene.Stage.Part) -> Bool { stage?.has(part) ?? true }
 

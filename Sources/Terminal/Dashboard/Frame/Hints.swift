@@ -45,7 +45,7 @@ extension AppState {
     let isNarrow = screenSize.width < 100
     let hidesKeys = isBlind || isOnCall
     let showsOwnKeys = screen != .overview && screen != .topology
-    let isInSlowMotion = screen == .slowMotion && context == .main
+    let isInSlowMotion = isInSlowMotion && context == .main
     let added = own.map(\.number).filter { !Self.hintedKeys.contains($0) }
     var hints: [HintLine.Hint] = []
     for index in added.isEmpty ? Self.hintedKeys : (Self.hintedKeys + added).sorted() {
@@ -132,7 +132,7 @@ extension AppState {
   func footerHints(_ glyphs: Glyphs, view: ScreenContext, layers: LayerContext) -> [HintLine.Hint] {
     let own = ownHints(view)
     let all = hints(glyphs, own: own, layers)
-    guard context == .main, screen != .slowMotion else { return all }
+    guard context == .main, !isInSlowMotion else { return all }
     let mostShared = layers.showsPicture ? 10 : 9
     let mostInAll = mostShared + 2
     // Keys below this, such as the one that heals everything, apply only now and then.

@@ -84,7 +84,7 @@ struct StatusBoard {
       let place: Rect = Rect(
         x: widths[..<index].reduce(rect.x, +), y: rect.y, width: widths[index] - 1,
         height: rect.height)
-      let style: Style = theme[tile.role].adding(.bold)
+      let style: Style = theme[tile.role].over(theme.base).adding(.bold)
       guard isLarge else {
         let short: String = "\(tile.name) \(tile.figure)"
         buffer.fill(place, style.adding(.reverse))

@@ -58,7 +58,7 @@ struct StoryLines {
   /// The rows that they take of a screen, with those into which they wrap; 0 if there is no room.
   func rows(width: Int, height: Int) -> Int {
     guard !state.isBlind, !state.isOnCall else { return 0 }
-    if state.screen == .slowMotion {
+    if state.isInSlowMotion {
       let spareRows = state.sceneStage == nil ? heightsForSpareRows.count { height >= $0 } : 0
       return HopLines.rows + spareRows
     }

@@ -20,6 +20,8 @@ struct LessonBanner {
 
   /// The rows of text above a stage, which are kept so that it does not move.
   private static let stageRows: Int = 6
+  /// A line of text, and a table of eight parts with its headings.
+  private static let summaryRows: Int = 10
   /// From this height on, the view can spare the rows that feedback and explanation need together.
   private static let roomyHeight: Int = 28
 
@@ -42,8 +44,12 @@ struct LessonBanner {
     let isStaged = context.sceneStage != nil
     // A phone has rows to spare, and needs them.
     let isPhone = isStaged && width < 70 || width < ScreenLayout.minimum.width
-    let isBrief = !isTall && !isStaged && player.phase == .running
+    let beat = context.session.beat?.panel
+    let isBrief = !isTall && !isStaged && player.phase == .running && beat == nil
+    let hasTable = !player.scene.summary.isEmpty
     var most = min(spare, isPhone ? 12 : 8)
+    // A stage needs fewer rows than the whole dashboard.
+    if hasTable, isStaged, !isPhone { most = min(spare + 2, Self.summaryRows) }
     if isBrief { most = 2 }
     if fills { most = height - 2 }
     let caption = isStaged ? Self.caption(in: context) : nil
@@ -51,7 +57,7 @@ struct LessonBanner {
       Narration(
         player, choice: choice, on: context.timeline, columns: min(width, StageView.widest) - 2,
         rows: isStaged && player.phase == .running ? min(most, Self.stageRows) : most,
-        caption: caption)
+        caption: caption, beat: beat)
     }
     let own: Narration = narration(player.choice)
     var needed: Int = own.leastRows
@@ -141,6 +147,7 @@ struct LessonBanner {
 
   private var status: String {
     if player.isSolving, let verdict { return verdict }
+    if let (_, number, count) = context.session.beat { return "\(number) of \(count)" }
     if player.phase == .intro, let change = player.continuity.notice { return change }
     if context.sceneStage != nil || !player.scene.part.isEmpty {
       return context.screenSize.width < 70 ? "" : player.scene.part

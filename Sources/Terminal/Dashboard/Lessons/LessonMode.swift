@@ -35,16 +35,18 @@ struct LessonMode: Mode {
 
   mutating func follow(_ lesson: LessonPlayer?, at now: UInt64) {
     strayTyping.follow(at: now)
-    guard lesson?.phase == .result, lesson?.scene.prediction?.answer != nil else {
-      return answer = nil
-    }
+    // A scene with beats never ends by itself under a clicker.
+    guard let lesson, lesson.phase == .result, lesson.scene.prediction?.answer != nil,
+      !lesson.scene.hasBeats
+    else { return answer = nil }
     let known = answer ?? (now, true)
     answer = (known.since, known.isFresh && now < known.since + Self.reactionTime)
   }
 
   /// The scene's stage, unless the user has asked for the whole dashboard or for another view.
   func stage(of lesson: LessonPlayer, on screen: ScreenID, isUnderBanner: Bool) -> Scene.Stage? {
-    guard lesson.phase != .summary, screen == view, !isHidden || isUnderBanner else { return nil }
+    let isOver = lesson.phase == .summary && lesson.scene.summary.isEmpty
+    guard !isOver, screen == view, !isHidden || isUnderBanner else { return nil }
     return lesson.scene.stage
   }
 
@@ -83,7 +85,7 @@ struct LessonMode: Mode {
       switch lesson.phase {
       case _ where hasMore: "More"
       case .summary: lesson.lesson.next.map { _ in "Next lesson" }
-      case .running: "Skip ahead"
+      case .running: lesson.scene.hasBeats ? "Next" : "Skip ahead"
       case .intro where isStuck: nil
       case .intro where lesson.isSolving && !isUntouched:
         lesson.solved.contains(lesson.index) ? "Go on" : "Check my work"
@@ -114,7 +116,7 @@ struct LessonMode: Mode {
   }
 
   private func backward(_ lesson: LessonPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
-    let hasBack = !isHidden && lesson.phase != .running
+    let hasBack = !isHidden && (lesson.phase != .running || lesson.scene.hasBeats)
     let back = ModeHint("Back", priority: lesson.isSolving ? 7 : 11)
     let reset = ModeHint(
       "Reset", priority: lesson.isSolving ? 11 : 7, label: context.label(ofReserved: "R"))
@@ -224,8 +226,9 @@ struct LessonMode: Mode {
     guard let lesson = context.lesson, lesson.phase == .running else {
       return .say("That line was ignored. Press Enter, and type it again.", .warn)
     }
+    let onward = lesson.scene.hasBeats ? "Space pauses it." : "PgDn skips ahead."
     let state = lesson.isChecking ? "your work is checked" : "the scene plays"
-    return .say("Letters do nothing while \(state). PgDn skips ahead.", .warn)
+    return .say("Letters do nothing while \(state). \(onward)", .warn)
   }
 
   private func takesTyping(in context: LayerContext) -> Bool {
@@ -259,13 +262,14 @@ struct LessonMode: Mode {
   }
 
   func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
-    guard let lesson = context.lesson, !isHidden, context.screen != .slowMotion else {
-      return .keep
-    }
+    let isInSlowMotion = context.screen == .slowMotion && context.session.beat?.panel.motion == nil
+    guard let lesson = context.lesson, !isHidden, !isInSlowMotion else { return .keep }
     let isStaged = context.sceneStage != nil
     let isPlaying = lesson.phase == .running
     return switch intent {
     case .toggleRun where context.session.isRunning: .show("Pause", priority: 12)
+    case .toggleRun where context.session.hasBeatsAhead: .show("Play through", priority: 3)
+    case .nextMoment where context.session.isAtBeat: .drop
     case .toggleRun where isPlaying: .show("Resume", priority: 12)
     case .failOrHeal where context.sceneStage?.has(.selection) == true: .raise(to: 14)
     case .toggleRun where isStaged && !lesson.isSolving: .drop
@@ -322,6 +326,13 @@ extension LessonPlayer {
 }
 
 extension Lesson {
+  /// A room that has not voted gets no mark for its predictions.
+  func score(of player: LessonPlayer) -> String {
+    score(
+      predictions: player.answers.hasPredictions ? player.answers.rightPredictions(in: self) : nil,
+      tasks: player.solved.count)
+  }
+
   /// The one that follows it in the course; nil for the last, and for a teacher's own.
   var next: Lesson? {
     let course = LessonMode.builtInLessons

@@ -30,20 +30,24 @@ struct Narration {
   /// - Parameter caption: the step that is playing, if it is told here and not under the picture.
   init(
     _ player: LessonPlayer, choice: Int?, on timeline: WorldTimeline, columns: Int, rows: Int,
-    caption: String? = nil
+    caption: String? = nil, beat: Storyboard.Panel? = nil
   ) {
     self.columns = columns
     switch (player.phase, player.run) {
     case (.summary, _):
-      let score: String = player.lesson.score(
-        predictions: player.answers.rightPredictions(in: player.lesson), tasks: player.solved.count)
+      let heading = wrap("End of the lesson. \(player.lesson.score(of: player))", .title)
+      guard player.scene.summary.isEmpty else {
+        blocks = [heading + table(player.scene.summary, isFilled: true)]
+        break
+      }
       blocks = [
-        wrap("End of the lesson. \(score)", .title),
+        heading,
         wrap(player.lesson.objective.isEmpty ? "" : "Test yourself: " + player.lesson.objective),
         wrap(
           player.lesson.next.map { "PgDn opens the next lesson, \($0.name): \($0.title)." } ?? "",
           .info),
       ]
+    case (.running, _) where beat != nil: blocks = beat.map { told($0, player, rows: rows) } ?? []
     case (.running, let run?):
       let told = Array(wrap(caption ?? "", .changed).prefix(max(rows - 1, 0)))
       blocks = [progress(player, run, rows: rows - told.count) + told]
@@ -52,6 +56,9 @@ struct Narration {
       let told = Array(wrap(caption ?? "", .changed).prefix(2))
       blocks = task(player, timeline, rows: rows - told.count) + [told]
     default: blocks = intro(player)
+    }
+    if player.phase != .summary, !player.scene.summary.isEmpty, beat == nil {
+      blocks = [blocks.joined() + table(player.scene.summary, isFilled: player.phase == .result)]
     }
     blocks.removeAll(where: \.isEmpty)
     leastRows = blocks.joined().count
@@ -228,6 +235,31 @@ struct Narration {
       lines = wrapped + lines
     }
     return heading + lines
+  }
+
+  /// The question, if there is room for it, the beat's command with its answer, and its caption.
+  private func told(_ beat: Storyboard.Panel, _ player: LessonPlayer, rows: Int) -> [[Line]] {
+    let caption = wrap(beat.caption, .changed)
+    var command = beat.command.map { wrap($0.text, .info) } ?? []
+    if let action = beat.command, let answer = beat.answer {
+      let shown = NarrowTable(answer, of: action.text, width: columns)?.text ?? answer
+      command += wrap(shown, .text, isOutput: true)
+    }
+    let room = max(rows - caption.count, 2)
+    if command.count > room {
+      let omitted = "(and \(command.count - room + 1) more lines)"
+      command = command.prefix(room - 1) + wrap(omitted, .dim)
+    }
+    let question = player.scene.prediction.map { player.start.state.figures.fill($0.question) }
+    let heading = wrap(question ?? "", .dim)
+    let hasRoom = heading.count + command.count + caption.count <= rows
+    return [(hasRoom ? heading : []) + command, caption]
+  }
+
+  private func table(_ rows: [Scene.SummaryRow], isFilled: Bool) -> [Line] {
+    let table = SummaryTable(rows: rows, isFilled: isFilled)
+    return table.lines(columns: columns)
+      ?? table.sentences.flatMap { wrap($0) }
   }
 
   private func result(_ player: LessonPlayer, _ run: ScriptRun, _ choice: Int?) -> [[Line]] {

@@ -20,8 +20,11 @@ struct Spotlight {
       return
     }
     let figures = lesson.figures
-    targets = lesson.scene.focus.filter { figures.cited(in: $0).allSatisfy { $0.value != nil } }
-      .map { SceneFocus(figures.fill($0)) }
+    let ofBeat = context.session.beat?.panel.focus ?? []
+    targets = (ofBeat.isEmpty ? lesson.scene.focus : ofBeat).filter {
+      figures.cited(in: $0).allSatisfy { $0.value != nil }
+    }
+    .map { SceneFocus(figures.fill($0)) }
   }
 
   func isShown(_ target: SceneFocus, in frame: ScreenFrame) -> Bool {

@@ -52,10 +52,10 @@ extension LessonMode {
     guard let lesson = context.lesson, context.homeScreen == view else { return [] }
     let scene = lesson.scene
     var actions: [LayerAction] = []
-    if scene.view == .request {
+    if scene.view == .request, !scene.hasBeats {
       // Such scenes choose a step by its number, and count no load balancer.
       actions.append(.slowMotion(.lastWrite, keeping: { $0.stage != .balancer }))
-    } else if let slow = scene.slowMotion, lesson.run?.passed == true {
+    } else if let slow = scene.slowMotion, lesson.run?.passed == true, !scene.hasBeats {
       let opening = lesson.start.world.now
       let steps = context.snapshot.log.rows.flatMap(\.members).filter { $0.at >= opening }
       if let subject = slow.subject(among: steps) { actions.append(.slowMotion(subject)) }

@@ -110,27 +110,32 @@ package struct LessonPage {
     }
     let isHop = state.screen == .slowMotion
     if isHop { state[SlowMotionScreen.self].travel = .arrived }
+    let beat = state.session.beat?.panel
+    let moves = isHop || beat?.entry != nil
     let wide = rowNumbers(of: &state, dropsBlankRows: false)
     var phone = state
     phone.screenSize = Self.phoneSize
     let narrow = phone.showsPicture ? rowNumbers(of: &phone, dropsBlankRows: true) : .null
-    let travel = isHop ? self.travel(of: state, dropsBlankRows: false) : .null
+    let travel = moves ? self.travel(of: state, dropsBlankRows: false) : .null
     let phoneTravel =
-      isHop && phone.showsPicture ? self.travel(of: phone, dropsBlankRows: true) : .null
+      moves && phone.showsPicture ? self.travel(of: phone, dropsBlankRows: true) : .null
     let frame = self.frame(of: &state)
     let text = SpokenPicture(frame, rows: Self.pictureRows(of: frame.buffer, in: state)).lines
     return .fields([
       "caption": JSONValue.string(caption), "rows": wide, "phoneRows": narrow,
+      "command": JSONValue.string(
+        [beat?.command?.text, beat?.answer].compactMap(\.self).joined(separator: "\n")),
       "travel": travel, "phoneTravel": phoneTravel,
       "text": JSONValue.array(text.map(JSONValue.string)),
     ])
   }
 
-  /// The frames in which a hop's messages are still on their way.
+  /// The frames in which a hop's messages, or a beat's mark, are still on their way.
   private mutating func travel(of shown: AppState, dropsBlankRows: Bool) -> JSONValue {
     var state = shown
     let frames = HopTravel.exportedPositions.dropLast().map { position in
       state[SlowMotionScreen.self].travel = .resting(at: position)
+      state.travel.restingAt = position
       return rowNumbers(of: &state, dropsBlankRows: dropsBlankRows)
     }
     return .array(frames)
@@ -182,6 +187,8 @@ package struct LessonPage {
       "task": paragraphs(scene.goal.map { "Think first: " + fill($0) } ?? ""),
       "solution": JSONValue.string(
         (after?.run?.solutionActions ?? []).map(\.text).joined(separator: "\n")),
+      "summary": JSONValue.array(
+        scene.summary.map { .array([$0.part, $0.job, $0.without].map(JSONValue.string)) }),
       "result": paragraphs(explanation, after: shown), "pictures": JSONValue.array(pictures),
     ])
   }

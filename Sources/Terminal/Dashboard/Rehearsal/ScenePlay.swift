@@ -29,6 +29,10 @@ struct ScenePlay {
   mutating func play(visit: (inout AppState, _ caption: String) -> Void) {
     guard !scene.steps.isEmpty else { return }
     state.run([.lesson(state.lesson?.isSolving == true ? .showSolution : .forward)])
+    while let beat = state.session.beat {
+      visit(&state, beat.panel.caption)
+      state.run([.lesson(.forward)])
+    }
     for _ in 0..<Self.mostSteps where state.session.isPlayingScene {
       state.run([.nextStep])
       runToPause()

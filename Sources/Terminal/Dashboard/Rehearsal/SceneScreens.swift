@@ -17,6 +17,7 @@ struct SceneScreens {
   private let results: [ScreenFrame]
   /// What stays on the screen once a slow motion has played.
   private var lastHop: ScreenFrame?
+  private var beats: [AppState] = []
   private let player: LessonPlayer
   private let size: Size
 
@@ -24,11 +25,19 @@ struct SceneScreens {
   static func all(_ player: LessonPlayer) -> [SceneScreens] {
     let before = ScenePlay(player, size: sizes[0]).state
     var after = before
+    var beats: [AppState] = []
     if !player.scene.steps.isEmpty {
-      after.run([.lesson(player.isSolving ? .showSolution : .forward), .lesson(.forward)])
+      after.run([.lesson(player.isSolving ? .showSolution : .forward)])
+      while after.session.isAtBeat {
+        beats.append(after)
+        after.run([.lesson(.forward)])
+      }
+      if !player.scene.hasBeats { after.run([.lesson(.forward)]) }
       after.advance(now: 1) { true }
     }
-    return sizes.map { SceneScreens(player, before: before, after: after, size: $0) }
+    var screens = sizes.map { SceneScreens(player, before: before, after: after, size: $0) }
+    screens[0].beats = beats
+    return screens
   }
 
   private init(_ player: LessonPlayer, before: AppState, after: AppState, size: Size) {
@@ -60,8 +69,30 @@ struct SceneScreens {
   }
 
   var slowMotionProblems: [String] {
-    guard player.scene.slowMotion != nil, state.screen != .slowMotion else { return [] }
+    guard player.scene.slowMotion != nil, !player.scene.hasBeats, state.screen != .slowMotion
+    else { return [] }
     return ["slow: the scene's run leaves nothing of that kind to play"]
+  }
+
+  var beatProblems: [String] {
+    state.session.missingBeats.map { "beats: the scene's run has nothing for beat \($0)" }
+  }
+
+  private func frame(of beat: AppState) -> ScreenFrame {
+    var beat = beat
+    beat[SlowMotionScreen.self].travel = .arrived
+    return beat.renderOffScreen()
+  }
+
+  /// The same as `focusProblems`, for each beat's own focus.
+  var beatFocusProblems: [String] {
+    beats.enumerated().flatMap { index, beat -> [String] in
+      guard beat.session.beat?.panel.focus.isEmpty == false else { return [] }
+      let (spotlight, frame) = (Spotlight(beat.layerContext), frame(of: beat))
+      return spotlight.targets.filter { !spotlight.isShown($0, in: frame) }.map {
+        "the focus \"\($0.text)\" of beat \(index + 1) is not on \(place)"
+      }
+    }
   }
 
   var keyProblems: [String] {
@@ -139,6 +170,9 @@ struct SceneScreens {
   var lines: [String] {
     var lines = transcript(of: opening, when: "as it opens")
     guard !player.scene.steps.isEmpty else { return lines }
+    for (index, beat) in beats.enumerated() {
+      lines += transcript(of: frame(of: beat), when: "at beat \(index + 1)")
+    }
     for (index, frame) in results.enumerated() {
       let page = results.count > 1 ? ", page \(index + 1)" : ""
       lines += transcript(of: frame, when: "at its result" + page)
@@ -163,22 +197,22 @@ extension LessonCheck {
     let isStrict = lesson.isBuiltIn && LessonLibrary.listed.contains(lesson.id)
     return try LessonCheck(lesson) { player in
       let screens = SceneScreens.all(player)
-      var failures = screens[0].keyProblems + screens[0].slowMotionProblems
+      var failures =
+        screens[0].keyProblems + screens[0].slowMotionProblems + screens[0].beatProblems
       var warnings: [String] = []
       if lesson.isBuiltIn {
         failures += screens[0].focusProblems
       } else {
         warnings += screens[0].focusProblems
       }
-      var further = screens[0].subjectProblems
+      var further = screens[0].subjectProblems + screens[0].beatFocusProblems
       for problem in screens.dropFirst().flatMap(\.focusProblems) + screens.flatMap(\.termProblems)
       where !further.contains(problem) {
         further.append(problem)
       }
       let review = SceneReview(player)
       further += review.termProblems
-      let isEarlierTour = LessonLibrary.earlierTours.contains(lesson.id)
-      if lesson.isBuiltIn, !isEarlierTour {
+      if lesson.isBuiltIn, !LessonLibrary.earlierEditions.contains(lesson.id) {
         failures += review.objectProblems
       } else {
         warnings += review.objectProblems

@@ -9,6 +9,7 @@ package typealias Span = TerminalCore.Span
 // world or a timeline.
 package typealias BranchID = Branching.BranchID
 package typealias ClusterSpec = Engine.ClusterSpec
+package typealias ConnectionFailure = Engine.ConnectionFailure
 package typealias Fault = Engine.Fault
 package typealias Host = Engine.Host
 package typealias Input = Engine.Input

@@ -20,11 +20,12 @@ struct RulesNote {
     let hosts = rules.pods(calledFrom: node.name).map {
       cluster.object(.pod, $0)?.pod?.spec.nodeName
     }
-    let route = "\(service.name) \(picture.isAscii ? "->" : "→") \(counted(hosts.count, "pod"))"
+    let pods = counted(hosts.count, "pod")
+    let route = "\(service.name) \(picture.isAscii ? "->" : "→") \(pods)"
     let gone = hosts.count { $0 == nil }
     let off = picture.context.observation.nodes.filter { !$0.isPowered }.map(\.name)
     let dead = hosts.count { $0.map(off.contains) == true }
-    guard gone + dead > 0 else { return picture.note(["rules: " + route, route], .info) }
+    guard gone + dead > 0 else { return picture.note(["rules: " + route, route, pods], .info) }
     let flaw = gone > 0 ? "\(gone) stale" : "\(dead) dead"
     return picture.note(["rules: \(route), \(flaw)", "\(route), \(flaw)", flaw], .error)
   }

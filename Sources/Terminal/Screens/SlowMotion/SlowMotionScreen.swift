@@ -63,6 +63,8 @@ package struct SlowMotionScreen: Screen {
   package var travel: HopTravel = .leaving
   /// An export has the picture without the panes around it.
   package var isPictureAlone: Bool = false
+  /// A lesson's beat has one hop, and the lesson's own words and keys.
+  package private(set) var isBeat: Bool = false
   private(set) var isTable: Bool = false
   /// Whether the hops inside etcd are drawn on the members and their logs.
   private var showsRaft: Bool = false
@@ -81,6 +83,14 @@ package struct SlowMotionScreen: Screen {
     playback = isTable ? .stopped : .starting
     wholes = Self.stills(of: motion.hops)
     arrange()
+  }
+
+  package init(beat motion: SlowMotion, from origin: ScreenID, at moment: Moment) {
+    self.init(motion, from: origin, at: moment, isTable: false)
+    isBeat = true
+    playback = .stopped
+    // The votes are drawn on the stage, like every other beat.
+    staysInsideEtcd = false
   }
 
   private static func stills(of hops: [SlowMotion.Hop]) -> [(still: Still, details: [Still])] {
@@ -159,6 +169,7 @@ package struct SlowMotionScreen: Screen {
   package mutating func read(_ context: ScreenContext) { rows = Rows(hops: stills.count) }
 
   package func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
+    guard !isBeat else { return Self.keysOfBeat }
     let index = context.cursor(.hops).index
     func go(to place: Int) -> (inout Self) -> [ScreenAction] {
       { screen in
@@ -216,6 +227,15 @@ package struct SlowMotionScreen: Screen {
       + [.nextMoment, .changeBefore, .quiz, .role].map {
         ScreenKey($0) { [.show($0.origin), .passOn] }
       }
+  }
+
+  /// What needs a selection goes back to the cluster of the same moment.
+  private static var keysOfBeat: [ScreenKey<Self>] {
+    let intents: [Intent] = [
+      .move(.left), .move(.right), .move(.up), .move(.down), .open, .failOrHeal, .faultMenu, .why,
+      .edit, .podShell, .filter, .zoom, .focusNext, .focusPrevious,
+    ]
+    return intents.map { ScreenKey($0) { [.show($0.origin), .passOn] } }
   }
 
   private var raftHint: String { showsRaft ? "Whole cluster" : "Inside etcd" }

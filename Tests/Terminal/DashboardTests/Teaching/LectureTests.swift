@@ -27,30 +27,62 @@ struct LectureTests {
     }
   }
 
-  @Test func aClickerPlaysItWithinItsMinutes() throws {
+  private func words(_ texts: String?...) -> Int {
+    texts.compactMap(\.self).joined(separator: " ").split(separator: " ").count
+  }
+
+  @Test func aClickerPlaysItWithinItsMinutesAndRetracesIt() throws {
     let lecture = try LessonLibrary.load(LessonLibrary.lecture)
     var desk = try desk(lecture.id, scene: 0)
-    var seconds = 0
-    for (index, scene) in lecture.scenes.enumerated() {
-      #expect(desk.state.lesson?.index == index && !scene.notes.isEmpty)
-      let start = desk.state.realNow
-      desk.frame(keys: [.pageDown])
-      play(&desk)
-      #expect(desk.state.lesson?.run?.passed == true, "\(desk.text)")
-      #expect(
-        desk.text.contains(/self-repair +\w/) && desk.text.contains("worker-3"), "\(desk.text)")
-      let words = (scene.openingText + " " + scene.explanation).split(separator: " ").count
-      seconds += Int(desk.state.realNow - start) / 1_000_000 + words * 60 / 130 + 30
-      desk.sleep(microseconds: 2_000_000)
+    var screens: [String] = []
+    var (wordCount, beats) = (0, 0)
+    while desk.state.lesson?.phase != .summary, screens.count <= 120 {
       desk.frame()
+      screens.append(desk.text)
+      #expect(desk.text.contains("worker-3") && !desk.state.isRunning, "\(desk.text)")
+      #expect(desk.state.session.missingBeats.isEmpty)
+      wordCount += words(desk.state.session.beat?.panel.caption)
+      beats += 1
       desk.frame(keys: [.pageDown])
     }
-    #expect(desk.state.lesson?.phase == .summary && lecture.scenes.count <= 16)
+    #expect(screens.count <= 120 && lecture.scenes.count <= 16)
+    #expect(desk.text.contains("Without it") && !desk.text.contains("0 of"), "\(desk.text)")
+    for scene in lecture.scenes {
+      #expect(!scene.notes.isEmpty)
+      wordCount += words(scene.openingText, scene.explanation)
+      wordCount += scene.summary.map { words($0.part, $0.job, $0.without) }.reduce(0, +)
+    }
+    let questions = lecture.scenes.count { $0.prediction != nil }
+    let seconds = wordCount * 60 / 130 + 5 * beats + 30 * questions
+    print("lecture: \(screens.count) presses, \(wordCount) words, \(seconds) s")
     #expect(seconds <= 60 * (lecture.minutes ?? 0))
+
+    for screen in screens.reversed() {
+      desk.frame(keys: [.pageUp])
+      desk.frame()
+      #expect(desk.text == screen, "\(desk.text)\n\(screen)")
+    }
+  }
+
+  @Test func noQuestionIsGivenAwayByItsOptionsOrItsFocus() throws {
+    let scenes = try LessonLibrary.load(LessonLibrary.lecture).scenes
+    var (longest, shortest, questions) = (0, 0, 0)
+    var letters = [0, 0, 0]
+    for scene in scenes {
+      guard let prediction = scene.prediction, let answer = prediction.answer else { continue }
+      let right = prediction.options[answer]
+      let others = prediction.options.filter { $0 != right }
+      questions += 1
+      letters[answer] += 1
+      if others.allSatisfy({ $0.count < right.count }) { longest += 1 }
+      if others.allSatisfy({ $0.count > right.count }) { shortest += 1 }
+      #expect(!scene.focus.contains { right.contains($0) }, "\(scene.title)")
+    }
+    #expect(([longest, shortest] + letters).allSatisfy { $0 * 2 < questions })
   }
 
   @Test func theLoopSleepsOnlyOnceAnAnswerIsNoLongerFresh() throws {
-    var desk = try desk(LessonLibrary.lecture, scene: 0)
+    var desk = try desk(LessonLibrary.firstLecture, scene: 0)
     desk.frame(keys: [.pageDown])
     play(&desk)
     #expect(desk.loop.keyTimeout(at: desk.state.realNow, isStale: false) >= 0)
@@ -59,16 +91,42 @@ struct LectureTests {
     #expect(desk.loop.keyTimeout(at: desk.state.realNow, isStale: false) < 0)
   }
 
+  @Test func eachPlaceInTheFirstEditionOpensTheSceneOnTheSameSubject() throws {
+    let first = try LessonLibrary.load(LessonLibrary.firstLecture)
+    let lecture = try LessonLibrary.load(LessonLibrary.lecture)
+    for (index, scene) in first.scenes.enumerated() {
+      let progress = LessonProgress(text: "\(index + 1) started - architecture\n")
+      let title = lecture.scenes[try #require(progress[lecture]).scene].title
+      let wasMerged = ["A master's kubelet", "A master's runtime"].contains(scene.title)
+      #expect(title == (wasMerged ? "A master is a node too" : scene.title))
+      #expect(progress[first]?.scene == index)
+    }
+  }
+
+  @Test func onceItsSummaryIsReachedItOpensAtItsBeginning() throws {
+    let desk = try desk(LessonLibrary.lecture, scene: 15)
+    var progress = LessonProgress()
+    progress.note(try #require(desk.state.lesson))
+    let place = progress[try LessonLibrary.load(LessonLibrary.lecture)]
+    #expect(place?.scene == 0 && place?.isFinished == true)
+  }
+
   @Test func itPassesItsCheck() throws {
     #expect(try LessonCheck.onScreen(LessonLibrary.load(LessonLibrary.lecture)).passed)
   }
 
   @Test func theStudentsHandoutHasOnlyTheQuestions() throws {
     let lecture = try LessonLibrary.load(LessonLibrary.lecture)
-    let handout = try lecture.handout()
-    #expect(handout.ranges(of: " a) ").count == lecture.scenes.count)
+    let export = LessonExport(lecture)
+    let handout = try export.handout(isForTeacher: false, picture: PrintedStage.rows)
+    #expect(handout.ranges(of: "\na) ").count == lecture.scenes.count { $0.prediction != nil })
+    #expect(handout.contains("API load balancer") && handout.contains("| kubelet | ___"))
     #expect(!lecture.scenes.contains { handout.contains($0.explanation.prefix(30)) })
-    #expect(try lecture.handout(isForTeacher: true).contains("**Notes:**"))
+    let notes = try export.handout(isForTeacher: true)
+    #expect(notes.ranges(of: "**Notes:**").count == lecture.scenes.count)
+    let (linesOnAPage, wordsOnAPage) = (44, 400)
+    #expect(handout.split(separator: "\n").count <= 2 * linesOnAPage)
+    #expect(words(notes) <= 4 * wordsOnAPage)
   }
 
   @Test(arguments: [LessonLibrary.lecture, LessonLibrary.tour])
@@ -83,6 +141,10 @@ struct LectureTests {
       let frames = pick([0, 1, 3, 8, 20, 2_000, 2_000])
       if frames > 0 || scenes[index].task != nil { desk.loop.edit { $0.run([.lesson(start)]) } }
       play(&desk, frames: frames)
+      for _ in 0..<pick(Array(0...6)) where desk.state.session.isAtBeat {
+        desk.frame(keys: [.pageDown])
+      }
+      let beat = desk.state.session.beat?.number
       let before = try #require(desk.state.lesson)
       let machine = pick(desk.state.observation.nodes.filter(\.isPowered).map(\.name))
       let fault = Fault(.host(machine), pick([.powerOff, .cut]))
@@ -101,10 +163,13 @@ struct LectureTests {
       desk.frame(keys: [.pageDown])
       let after = try #require(desk.state.lesson, comment)
       #expect(after.index == index && after.solved == before.solved, comment)
+      #expect(desk.state.session.beat?.number == beat, comment)
       #expect(after.answers.text == before.answers.text, comment)
       #expect(!desk.state.timeline.world.activeFaults.contains(fault), comment)
       if after.phase == .intro { desk.loop.edit { $0.run([.lesson(start), .lesson(.forward)]) } }
       play(&desk)
+      while desk.state.session.isAtBeat { desk.frame(keys: [.pageDown]) }
+      #expect(desk.state.lesson?.phase == .result, comment)
       #expect(desk.state.lesson?.run?.passed == true, comment)
     }
   }
@@ -133,14 +198,14 @@ struct LectureTests {
   }
 
   @Test func aDetourIsResumed() throws {
-    var desk = try desk(LessonLibrary.lecture, scene: 0)
+    var desk = try desk(LessonLibrary.firstLecture, scene: 0)
     desk.frame(keys: [.pageDown])
     play(&desk)
     desk.command("fail node/worker-1")
     var session = desk.state.session
     let saved = session.savedScene()
     try session.resume(
-      #require(saved), with: LessonPlayer(builtIn: LessonLibrary.lecture, scene: 0))
+      #require(saved), with: LessonPlayer(builtIn: LessonLibrary.firstLecture, scene: 0))
     #expect(session.isOnDetour && session.timeline.world.activeFaults.count == 1)
     session.perform(.lesson(.forward))
     #expect(session.shownLesson?.phase == .result && session.timeline.world.activeFaults.isEmpty)

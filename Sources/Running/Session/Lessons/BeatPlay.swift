@@ -1,0 +1,139 @@
+import Basics
+import Branching
+import Lessons
+import Manifests
+import Story
+
+/// Where a scene with beats stands, and the storyboards that the next key may need.
+struct BeatPlay: Sendable {
+  /// The index of the beat that is shown; nil at a scene's opening and at its result.
+  var shown: Int?
+  /// The real microseconds for which it has been shown while the scene plays through.
+  var elapsed: UInt64 = 0
+  /// Those of the open scene and its neighbours, by scene.
+  var storyboards: [Int: Storyboard] = [:]
+  var endings: [Int: [SceneEnding]] = [:]
+
+  /// A mark travels, and the eye finds it, before anybody reads.
+  static let timeToLook: UInt64 = 1_500_000
+}
+
+// Shows a scene one beat at a time. Each beat replaces the timeline with the one that it has kept.
+extension ClusterSession {
+  /// The beat on the screen, with its place among the scene's.
+  package var beat: (panel: Storyboard.Panel, number: Int, count: Int)? {
+    guard !isOnDetour, let shown = lessonPlayback?.beats.shown, let panels = storyboard?.panels
+    else { return nil }
+    return (panels[shown], shown + 1, panels.count)
+  }
+
+  package var isAtBeat: Bool { lessonPlayback?.beats.shown != nil && !isOnDetour }
+
+  /// Whether the scene has beats that are yet to come.
+  package var hasBeatsAhead: Bool {
+    guard let lesson = shownLesson, lesson.scene.hasBeats else { return false }
+    return lesson.phase == .intro || lesson.phase == .running
+  }
+
+  /// The numbers of the beats that the scene's run has nothing for.
+  package var missingBeats: [Int] { storyboard?.missing ?? [] }
+
+  private var storyboard: Storyboard? {
+    lesson.flatMap { lessonPlayback?.beats.storyboards[$0.index] }
+  }
+
+  // MARK: Preparing
+
+  /// Whether the scene should be played out of sight now, while its opening is read.
+  package var isPreparingBeats: Bool { hasScreen && !sharesItsCore && lacksStoryboard }
+
+  private var lacksStoryboard: Bool {
+    guard hasBeatsAhead, let index = lesson?.index else { return false }
+    return lessonPlayback?.beats.endings[index] == nil
+  }
+
+  /// Returns whether more is left to do.
+  @discardableResult
+  mutating func prepareBeats(while hasTime: () -> Bool) -> Bool {
+    guard lacksStoryboard, let player = lesson else { return false }
+    var board =
+      lessonPlayback?.beats.storyboards.removeValue(forKey: player.index) ?? Storyboard(player)
+    board.proceed(while: hasTime)
+    lessonPlayback?.beats.storyboards[player.index] = board
+    guard board.isComplete, hasTime() else { return true }
+    lessonPlayback?.beats.endings[player.index] = SceneEnding.all(
+      of: player.scene, playedOn: [board.end, board.endOnOtherTopology].compactMap(\.self))
+    for far in lessonPlayback?.beats.storyboards.keys.filter({ abs($0 - player.index) > 1 }) ?? [] {
+      lessonPlayback?.beats.storyboards[far] = nil
+      lessonPlayback?.beats.endings[far] = nil
+    }
+    return false
+  }
+
+  // MARK: Moving
+
+  /// Returns false if the command is not about beats.
+  mutating func turnBeat(_ command: LessonAction) -> Bool {
+    guard let player = lesson else { return false }
+    let shown = lessonPlayback?.beats.shown
+    switch (command, player.phase) {
+    case (.forward, _) where hasBeatsAhead: show(beat: shown.map { $0 + 1 } ?? 0)
+    case (.back, .running) where player.scene.hasBeats: show(beat: (shown ?? 0) - 1)
+    case (.back, .result) where player.scene.hasBeats:
+      show(beat: (storyboard?.panels.count ?? 0) - 1)
+    case (.back, .summary) where player.scene.hasBeats: showResult(of: player.index)
+    case (.back, .intro) where player.index > 0 && player.lesson.scenes[player.index - 1].hasBeats:
+      showResult(of: player.index - 1)
+    default: return false
+    }
+    return true
+  }
+
+  private mutating func showResult(of scene: Int) {
+    act(inLesson: .openScene(scene))
+    guard lesson?.index == scene else { return }
+    lessonPlayback?.player.recallChoice()
+    show(beat: .max)
+  }
+
+  /// An index before the first beat means the scene's opening, and one after the last its result.
+  mutating func show(beat index: Int) {
+    guard index >= 0 else { return reopenScene() }
+    prepareBeats { true }
+    guard let board = storyboard else { return }
+    let panel = board.panels.indices.contains(index) ? board.panels[index] : nil
+    lessonPlayback?.player.adopt(board, isAtResult: panel == nil)
+    lessonPlayback?.beats.shown = panel == nil ? nil : index
+    lessonPlayback?.beats.elapsed = 0
+    load(panel?.timeline ?? board.end)
+    if let player = lesson { lessonProgress.note(player) }
+    guard let panel else {
+      let endings = lessonPlayback?.beats.endings[board.index] ?? []
+      lessonPlayback?.endings = endings
+      return emit(.sceneFinished)
+    }
+    if panel.isOnOtherTopology, let name = lesson?.lesson.nameInClass {
+      origins[0] = .otherTopology(lesson: name, index: board.index)
+    }
+    guideScene()
+    if let entry = panel.entry { guidedPace?.show(entry, in: timeline) }
+    emit(.reachedBeat)
+  }
+
+  /// Plays on to the scene's result, or stops doing so.
+  mutating func togglePlayingBeats() {
+    guard !isRunning else { return pause() }
+    if !isAtBeat { show(beat: 0) }
+    isRunning = isAtBeat
+  }
+
+  mutating func playBeats(_ elapsed: UInt64) {
+    guard let (panel, number, _) = beat else { return }
+    lessonPlayback?.beats.elapsed += elapsed
+    let words = [panel.command?.text, panel.answer, panel.caption].compactMap(\.self)
+    let time = ReadingTime.of(words.joined(separator: " ")) + BeatPlay.timeToLook
+    guard lessonPlayback?.beats.elapsed ?? 0 >= time else { return }
+    show(beat: number)
+    isRunning = isAtBeat
+  }
+}

@@ -1,0 +1,100 @@
+import Engine
+import Manifests
+import Scenarios
+import Story
+
+extension Scene {
+  /// One caption with its picture, at which a scene waits for the next key.
+  public struct Beat: Sendable {
+    /// The moment of the run that it shows. Each is the first that fits after the beat before.
+    enum Anchor: Sendable {
+      /// A step by the actor of this name, whose caption has these words.
+      case step(actor: String, words: String)
+      /// The end of the command whose line has these words.
+      case command(words: String)
+      /// A write of this object, given as `serviceaccount/default`.
+      case write(object: String)
+      case check(name: String)
+    }
+
+    var anchor: Anchor
+    /// The hop of the anchor's slow motion that it shows; nil for the cluster after it.
+    var hop: SlowMotion.Stage?
+    /// Empty for the step's or the hop's own caption.
+    var caption: String = ""
+    /// It takes the place of the scene's.
+    public internal(set) var focus: [String] = []
+    /// Whether it is taken from the same scene, played with the other kind of etcd.
+    public internal(set) var isOnOtherTopology: Bool = false
+
+    static let most: Int = 6
+  }
+
+  /// How a scene moves from its opening to its result.
+  public enum Pace: Sendable {
+    case film
+    /// Orrery chooses the beats.
+    case mainSteps
+    case beats([Beat])
+  }
+
+  public var hasBeats: Bool { if case .film = pace { false } else { true } }
+}
+
+// Reads a scene's `beats`.
+extension LessonReader {
+  private static let anchors: [String] = ["step", "command", "write", "check"]
+
+  /// - Parameter isStepped: whether the lesson asks for beats in every scene.
+  func pace(of scene: Scene, _ tree: YAMLTree?, isStepped: Bool) throws(ManifestProblem)
+    -> Scene.Pace
+  {
+    let canHaveBeats = scene.task == nil && !scene.isBlind && !scene.steps.isEmpty
+    guard let tree else { return isStepped && canHaveBeats ? .mainSteps : .film }
+    guard canHaveBeats else {
+      throw syntax.problem(tree, "expected beats only in a scene with a run, and no task or blind")
+    }
+    var beats: [Scene.Beat] = []
+    for item in try syntax.list(tree, of: "beats", 0...Scene.Beat.most) {
+      beats.append(try beat(item, in: scene))
+    }
+    return .beats(beats)
+  }
+
+  private func beat(_ tree: YAMLTree, in scene: Scene) throws(ManifestProblem) -> Scene.Beat {
+    try syntax.check(tree, Self.anchors + ["with", "hop", "say", "focus", "otherTopology"])
+    var beat = Scene.Beat(anchor: try anchor(tree, in: scene))
+    if let hop = tree["hop"] { beat.hop = try syntax.choice(hop) as SlowMotion.Stage }
+    beat.caption = try prose(tree["say"])
+    beat.focus = try texts(tree["focus"], of: "names or texts")
+    if let other = tree["otherTopology"] { beat.isOnOtherTopology = try syntax.bool(other) }
+    let hasOwnWords = beat.hop != nil || tree["step"] != nil || tree["command"] != nil
+    guard hasOwnWords || !beat.caption.isEmpty else {
+      throw syntax.problem(tree, "expected a field \"say\" with this beat's caption")
+    }
+    return beat
+  }
+
+  private func anchor(_ tree: YAMLTree, in scene: Scene) throws(ManifestProblem)
+    -> Scene.Beat.Anchor
+  {
+    let fields = tree.fields.filter { Self.anchors.contains($0.key) }
+    guard let field = fields.first, fields.count == 1 else {
+      throw syntax.problem(tree, "expected one of \(Self.anchors.joined(separator: ", "))")
+    }
+    if let words = tree["with"], field.key != "step" {
+      throw syntax.problem(words, "expected with only beside step")
+    }
+    let text = try prose(field.tree)
+    switch field.key {
+    case "step": return .step(actor: text, words: try prose(tree["with"]))
+    case "command": return .command(words: text)
+    case "write": return .write(object: text)
+    default:
+      guard scene.checkpoints.contains(text) else {
+        throw syntax.problem(field.tree, "expected the name of a check under run")
+      }
+      return .check(name: text)
+    }
+  }
+}

@@ -1,0 +1,30 @@
+import Manifests
+import Scenarios
+
+extension Scene {
+  /// A row of the table with which a lesson sums up.
+  public struct SummaryRow: Sendable {
+    public internal(set) var part: String
+    public internal(set) var job: String
+    /// What stops if the part is missing. It is kept back until the scene's result.
+    public internal(set) var without: String
+
+    public static let headings: [String] = ["Part", "Its job", "Without it"]
+  }
+}
+
+extension LessonReader {
+  func summary(_ tree: YAMLTree?) throws(ManifestProblem) -> [Scene.SummaryRow] {
+    guard let tree else { return [] }
+    var rows: [Scene.SummaryRow] = []
+    for item in try syntax.list(tree, of: "rows", 1...8) {
+      try syntax.check(item, ["part", "job", "without"])
+      rows.append(
+        Scene.SummaryRow(
+          part: try prose(syntax.required("part", in: item)),
+          job: try prose(syntax.required("job", in: item)),
+          without: try prose(syntax.required("without", in: item))))
+    }
+    return rows
+  }
+}

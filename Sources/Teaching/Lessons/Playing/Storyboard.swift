@@ -1,0 +1,172 @@
+import Basics
+import Branching
+import Engine
+import Story
+
+/// A scene's beats, each with the cluster as it was. The scene is played to its end first, so any
+/// beat can be shown in any order, and each is the same on every machine.
+package struct Storyboard: Sendable {
+  package struct Panel: Sendable {
+    package let caption: String
+    package let focus: [String]
+    package let isOnOtherTopology: Bool
+    @Shared package private(set) var timeline: Timeline
+    /// The step whose way the picture lights.
+    package let entry: Storyteller.Entry?
+    /// The one hop that the picture shows.
+    package let motion: SlowMotion?
+    /// The command that it belongs to.
+    package let command: ScriptRun.Action?
+
+    /// A command's answer is shown once its last hop is over.
+    package var answer: String? { motion == nil ? command?.output : nil }
+  }
+
+  /// How far the search for beats has come in one take.
+  private struct Place: Sendable {
+    var moment: Int = -1
+    var time: Tick = .zero
+    /// Whether that beat has shown only a hop, so that the next may show more of the same moment.
+    var isInHop: Bool = false
+  }
+
+  package let index: Int
+  package private(set) var panels: [Panel] = []
+  /// The numbers of the beats that the run has nothing for.
+  package private(set) var missing: [Int] = []
+  private let scene: Scene
+  /// The scene's own, and then that on the other topology if a beat or the ending needs it.
+  private var takes: [Take]
+  private var places: [Place] = [Place(), Place()]
+  /// Nil until the takes are finished.
+  private var sought: ArraySlice<Scene.Beat>?
+
+  private static let leastToldWait: Span = .seconds(2)
+
+  package init(_ player: LessonPlayer) {
+    index = player.index
+    scene = player.scene
+    takes = [Self.take(of: index, from: player.start, player.loader)]
+    guard scene.needsOtherTopology else { return }
+    var loader = SceneLoader(player.lesson.onOtherTopology(than: index))
+    guard let start = try? loader.open(index) else { return }
+    takes.append(Self.take(of: index, from: start, loader))
+  }
+
+  private static func take(of index: Int, from start: SceneLoader.Position, _ loader: SceneLoader)
+    -> Take
+  {
+    let run = loader.script(index, from: start, on: start.world, withSolution: false)
+    return Take(of: loader.lesson.scenes[index], run: run, from: start.world)
+  }
+
+  package var isComplete: Bool { sought?.isEmpty == true }
+  package var run: ScriptRun { takes[0].run }
+  package var end: Timeline { takes[0].timeline }
+
+  /// Nil if the scene does not ask for it, or its steps do not run there.
+  package var endOnOtherTopology: Timeline? {
+    takes.dropFirst().first { $0.run.problem == nil }?.timeline
+  }
+
+  /// Does a slice of the work.
+  package mutating func proceed(while hasTime: () -> Bool) {
+    repeat {
+      if let open = takes.firstIndex(where: { !$0.isFinished }) {
+        takes[open].proceed(while: hasTime)
+      } else if sought == nil {
+        chooseBeats()
+      } else if let beat = sought?.popFirst() {
+        add(beat)
+      }
+    } while !isComplete && hasTime()
+  }
+
+  // MARK: Finding the beats
+
+  private mutating func chooseBeats() {
+    sought = []
+    switch scene.pace {
+    case .beats(let beats): sought = beats[...]
+    case .mainSteps: addMainSteps()
+    case .film: break
+    }
+  }
+
+  /// The hops of the scene's slow motion, or else the steps that tell its story.
+  private mutating func addMainSteps() {
+    let take = takes[0]
+    let news = take.moments.filter { $0.entry?.isRepeat == false }
+    let steps = news.compactMap(\.entry?.step)
+    let beat = Scene.Beat(anchor: .check(name: ""))
+    if let subject = scene.slowMotion?.subject(among: steps),
+      let motion = SlowMotion(subject, in: take.timeline)?.keeping(scene.shows)
+    {
+      for hop in motion.hops.prefix(Scene.Beat.most) {
+        addPanel(for: beat, at: nil, showing: motion.reduced(to: hop), in: 0)
+      }
+      return
+    }
+    let kept = steps.condensed(to: Scene.Beat.most)
+    for moment in news where moment.entry.map({ kept.contains($0.step) }) == true {
+      addPanel(for: beat, at: moment, showing: nil, in: 0)
+    }
+  }
+
+  private mutating func add(_ beat: Scene.Beat) {
+    let number = beat.isOnOtherTopology ? 1 : 0
+    guard takes.indices.contains(number), let found = find(beat, in: number) else {
+      return noteMissing()
+    }
+    let moment = takes[number].moments[found]
+    var motion: SlowMotion?
+    if let stage = beat.hop {
+      let whole = SlowMotion(moment.subject, in: moment.end ?? takes[number].timeline)
+      motion = whole?.reduced(toFirst: stage)
+      guard motion != nil else { return noteMissing() }
+    }
+    places[number].moment = found
+    places[number].isInHop = motion != nil
+    addPanel(for: beat, at: moment, showing: motion, in: number)
+  }
+
+  private mutating func noteMissing() { missing.append(panels.count + missing.count + 1) }
+
+  private func find(_ beat: Scene.Beat, in number: Int) -> Int? {
+    let (moments, place) = (takes[number].moments, places[number])
+    let mayStay = place.moment >= 0 && (place.isInHop || beat.hop != nil)
+    return moments.indices.dropFirst(place.moment + (mayStay ? 0 : 1)).first {
+      moments[$0].fits(beat.anchor, run.state.figures)
+    }
+  }
+
+  private mutating func addPanel(
+    for beat: Scene.Beat, at moment: Take.Moment?, showing motion: SlowMotion?, in number: Int
+  ) {
+    let take = takes[number]
+    let hop = motion?.hops[0]
+    let kept = hop == nil ? moment?.end : nil
+    let timeline = kept ?? take.timeline(at: hop?.at ?? moment?.shownAt ?? take.timeline.now)
+    let ownWords =
+      hop.flatMap { scene.sentences(of: $0).first }
+      ?? moment?.entry.flatMap { scene.caption(of: $0.step)?.text }
+    let words = beat.caption.isEmpty ? ownWords ?? "" : take.run.state.figures.fill(beat.caption)
+    let exactWait = timeline.now - max(places[number].time, timeline.start)
+    let waited = Span.seconds((exactWait + .milliseconds(500)).wholeSeconds)
+    let lead = waited >= Self.leastToldWait ? "\(waited.humanDuration) later: " : ""
+    places[number].time = timeline.now
+    panels.append(
+      Panel(
+        caption: words.isEmpty ? "" : lead + words, focus: beat.focus,
+        isOnOtherTopology: beat.isOnOtherTopology, timeline: timeline,
+        entry: hop == nil ? moment?.entry : nil, motion: motion, command: moment?.action))
+  }
+}
+
+extension Scene {
+  fileprivate var needsOtherTopology: Bool {
+    if stage?.has(.otherTopology) == true { return true }
+    guard case .beats(let beats) = pace else { return false }
+    return beats.contains(where: \.isOnOtherTopology)
+  }
+}
