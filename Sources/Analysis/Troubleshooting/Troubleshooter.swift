@@ -121,6 +121,12 @@ struct Troubleshooter {
         diagnosis.findings.append(finding)
       }
     }
+    // What the restore was to bring back is missing, and no test misses it.
+    if diagnosis.question?.subject.map({ world.object($0.kind, $0.key) == nil }) ?? true {
+      diagnosis.remarks += world.unusedRestores.map {
+        "a snapshot was restored into \($0.folder) on \($0.host), which etcd does not use as its --data-dir"
+      }
+    }
     if hasErrorPage { diagnosis.passed.removeAll(where: \.isRequest) }
     diagnosis.findings.sort { $0.urgency > $1.urgency }
     for index in diagnosis.findings.indices.prefix(Diagnosis.listLimit * 2) {

@@ -316,7 +316,8 @@ struct Trial {
   }
 
   var isControlPlaneDown: Bool {
-    !world.etcdHealth.hasQuorum || !world.loadBalancer.backends.contains(where: \.isUp)
+    let ability = ClusterAbility(of: world)
+    return ability.outage(for: .balancersClient) != nil && !ability.isElecting
   }
 
   /// Whether a pod is still to be scheduled, started, stopped or evicted before the end.

@@ -16,6 +16,14 @@ enum EtcdctlVerbs {
     ("etcdutl", ["hashkv", "snapshot", "version", "help"]),
   ]
 
+  /// Commands that the real programs have too.
+  private static let unsimulated: [String: [String]] = [
+    "etcdctl": [
+      "auth", "check", "completion", "downgrade", "elect", "lock", "make-mirror", "role", "user",
+    ],
+    "etcdutl": ["completion", "defrag", "migrate"],
+  ]
+
   static let subcommands: [(command: String, names: [String])] = [
     ("endpoint", ["status", "health", "hashkv"]),
     ("member", ["list", "add", "remove", "update", "promote"]),
@@ -106,6 +114,9 @@ enum EtcdctlVerbs {
     _ flags: inout EtcdctlArguments, _ names: [String], _ path: String
   ) throws(EtcdctlProblem) -> String? {
     guard let word = flags.words.first else { return nil }
+    guard unsimulated[path]?.contains(word) != true else {
+      throw EtcdctlProblem("[orrery] not simulated: \(path) \(word)", code: 1)
+    }
     let found = names.contains(word) ? [word] : names.filter { $0.hasPrefix(word) }
     guard found.count == 1 else {
       throw EtcdctlProblem(

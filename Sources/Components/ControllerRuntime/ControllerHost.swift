@@ -18,6 +18,8 @@ public struct ControllerHost: Sendable {
     public var qps = 20
     public var burst = 30
     public var election = LeaderElector.Timing()
+    /// Without an election, it acts from its start, whatever its other copies do.
+    public var leaderElect: Bool = true
     /// The indices of each kind's cache. A discovered kind has `ownerUID` unless it is listed.
     public var indices: [(ResourceKind, [Store.Index])] = []
     /// Whether decisions record the changes that have led to them.
@@ -103,7 +105,7 @@ public struct ControllerHost: Sendable {
       timerTag: baseClientTag, firstID: 1 << rangeBits | 1)
   }
 
-  public var isLeader: Bool { elector.isLeader }
+  public var isLeader: Bool { config.leaderElect ? elector.isLeader : hasStartedInformers }
 
   /// Saves memory by sharing a kind's cached objects with an API server.
   public mutating func share<Key: Comparable & Sendable>(
@@ -139,7 +141,7 @@ public struct ControllerHost: Sendable {
     case .disconnected(let reason): disconnected(reason)
     }
     if !heldTimers.isEmpty { retryHeldTimers() }
-    if elector.isLeader { runAll() }
+    if isLeader { runAll() }
   }
 
   /// Handles a response from the cloud.
@@ -171,7 +173,7 @@ public struct ControllerHost: Sendable {
     base = Self.baseClient(config)
     events = EventBroadcaster(component: config.process)
     reset()
-    driveElection()
+    if config.leaderElect { driveElection() } else { startInformers() }
   }
 
   private mutating func reset() {

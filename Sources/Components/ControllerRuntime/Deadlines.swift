@@ -56,7 +56,7 @@ extension ControllerHost {
   /// The deadlines of the leader lease, the delayed keys and each controller.
   public func deadlines(folding: Bool, silentNodes: Set<String> = []) -> [Deadline] {
     var list = DeadlineList(folding: folding, silentNodes: silentNodes)
-    if let lease = elector.deadline { list.add(lease) }
+    if config.leaderElect, let lease = elector.deadline { list.add(lease) }
     guard isLeader else { return list.items }
     for (at, lane) in context.lanes.enumerated() where lane.isStarted {
       let first: Int = list.items.count

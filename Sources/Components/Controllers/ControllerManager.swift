@@ -32,6 +32,8 @@ public struct ControllerManager: Sendable, Digestible {
     /// `--leader-elect-lease-duration`, `--leader-elect-renew-deadline` and
     /// `--leader-elect-retry-period`.
     public var election = LeaderElector.Timing()
+    /// `--leader-elect`
+    public var leaderElect: Bool = true
     /// `--controllers`
     public var selection: ControllerSelection = .all
     /// Whether decisions record the changes that have led to them.
@@ -53,6 +55,7 @@ public struct ControllerManager: Sendable, Digestible {
     hostConfig.qps = config.qps
     hostConfig.burst = config.burst
     hostConfig.election = config.election
+    hostConfig.leaderElect = config.leaderElect
     hostConfig.indices = ResourceKind.essential.map { kind in
       switch kind {
       case .pod: (kind, [.nodeName, .ownerUID])

@@ -55,7 +55,7 @@ public enum EtcdEffect: Sendable {
   /// Send `tick` after this span.
   case arm(after: Span)
   /// The process exits with a fatal error.
-  case exit(String)
+  case exit(String, code: Int = 1)
   /// The process has shut down gracefully.
   case stopped
   case note(EtcdNote)

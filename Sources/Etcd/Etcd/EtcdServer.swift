@@ -189,17 +189,18 @@ struct EtcdServer: Sendable {
     if waiting.isEmpty { waiting = [] }
   }
 
-  mutating func fail(_ reason: String, _ effects: inout [EtcdEffect]) {
+  mutating func fail(_ reason: String, code: Int = 1, _ effects: inout [EtcdEffect]) {
     hasEnded = true
-    effects.append(.exit(reason))
+    effects.append(.exit(reason, code: code))
   }
 
   /// Exits because the log or a peer reports that this member was removed. This repeats at every
-  /// start until the data directory is deleted (server/etcdserver/server.go, run).
+  /// start until the data directory is deleted (server/etcdserver/server.go, run). It only stops the
+  /// server, so the program ends with code 0 (server/etcdmain/etcd.go).
   mutating func failAsRemoved(_ effects: inout [EtcdEffect]) {
     fail(
       "the member has been permanently removed from the cluster; data-dir used by this member must "
-        + "be removed", &effects)
+        + "be removed", code: 0, &effects)
   }
 
   private mutating func tick(_ now: Tick, _ effects: inout [EtcdEffect]) {

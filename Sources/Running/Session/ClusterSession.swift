@@ -127,6 +127,8 @@ public struct ClusterSession: Sendable {
   /// timeline's own start.
   var origins: [BranchID: Origin] = [:]
   var earlierInputs: [Timeline.Recorded] = []
+  /// What a branch with another topology could not repeat of its original.
+  var branchCaveats: [BranchID: [String]] = [:]
   var branchTexts: [BranchID: BranchText] = [:]
   private var events: [SessionEvent] = []
 

@@ -104,7 +104,7 @@ public struct Timeline: Sendable {
   }
 
   /// Adds and switches to a branch that starts from `start` and will replay `inputs`.
-  mutating func add(
+  package mutating func add(
     _ start: World, _ inputs: [Recorded], name: String, until end: Tick
   ) -> BranchID {
     var branch = BranchLog(

@@ -23,49 +23,15 @@ extension ClusterSpec {
 }
 
 extension Timeline {
-  /// Starts a branch that boots the cluster with the given etcd topology and repeats the inputs
-  /// applied so far, at the same times. The branch is shown from its start, and `advance(to:)`
-  /// replays the inputs. Returns nil if the cluster already has that topology.
+  /// The inputs so far, as they apply to the same cluster with another etcd topology.
   ///
-  /// An input that names a member applies to the member with the same number. Held and dropped
-  /// messages have no counterpart and are omitted, as are inputs that the new cluster rejects. If
-  /// the new cluster boots more slowly, all inputs are delayed accordingly.
-  ///
-  /// - Returns: the branch, and the time at which it catches up with the present.
-  public mutating func begin(
-    on topology: ClusterSpec.EtcdTopology
-  ) -> (branch: BranchID, catchesUp: Tick)? {
-    let spec = world.spec
-    guard spec.etcd != topology else { return nil }
-    let other = spec.with(etcd: topology)
-    let members = Counterparts(from: spec, to: other)
-    let done = inputs.prefix(seen).compactMap { recorded in
-      members.counterpart(of: recorded.input).map { (recorded.at, $0) }
-    }
-    var start = World(other)
-    start.software = world.software
-    start.powerOn()
-    let delay = Self.bootDelay(of: start, before: done.first?.0)
-    let catchesUp = now + delay
-    let inputs = done.map { at, input in
-      // Apply the input after all deliveries at that tick.
-      Recorded(at: at + delay, events: .max, input: input)
-    }
-    return (add(start, inputs, name: "etcd \(topology.rawValue)", until: catchesUp), catchesUp)
+  /// One that names a member applies to the member with the same number. Held and dropped messages
+  /// have no counterpart, and are nil.
+  package func inputs(for other: ClusterSpec) -> [Input?] {
+    let members = Counterparts(from: world.spec, to: other)
+    return inputs.prefix(seen).map { members.counterpart(of: $0.input) }
   }
 
-  /// How long after `first` the world finishes booting; zero if it has booted by then.
-  private static func bootDelay(of world: World, before first: Tick?) -> Span {
-    guard let first else { return .zero }
-    var world = world
-    // Advance to exactly `first` before polling, so that a world that has booted by then gets no
-    // delay.
-    world.advance(to: first)
-    world.advance(to: first + .minutes(10), every: .milliseconds(500)) {
-      $0.convergence().missing.isEmpty
-    }
-    return world.now - first
-  }
 }
 
 /// Maps the machines of one topology to those of the other.

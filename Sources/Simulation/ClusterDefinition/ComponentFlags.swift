@@ -72,12 +72,12 @@ extension ClusterSpec.ComponentFlag {
         ("default-unreachable-toleration-seconds", .seconds),
       ]
     ),
-    ("kube-scheduler", client + election),
+    ("kube-scheduler", client + [("leader-elect", .truth)] + election),
     (
       "kube-controller-manager",
       [
         ("node-monitor-grace-period", .duration), ("node-monitor-period", .duration),
-        ("controllers", .controllers),
+        ("controllers", .controllers), ("leader-elect", .truth),
       ] + client + election
     ),
     ("cloud-controller-manager", client + election),
@@ -98,6 +98,20 @@ extension ClusterSpec.ComponentFlag {
     component == "kubelet"
       ? kubeletFields.contains { $0.value == name }
       : known.contains { $0.component == component && $0.flags.contains { $0.0 == name } }
+  }
+
+  var type: RealType {
+    guard component != "kubelet" else {
+      return name.hasSuffix("-frequency") || name.hasSuffix("-period") ? .duration : .integer
+    }
+    let flags = Self.known.first { $0.component == component }?.flags
+    return switch flags?.first(where: { $0.0 == name })?.1 {
+    case .duration?: .duration
+    case .rate? where name == "kube-api-qps": .fraction
+    case .milliseconds?, .count?, .rate?, .seconds?: .integer
+    case .truth?: .truth
+    case .text?, .controllers?, nil: .text
+    }
   }
 
   /// A one-line reason why the flag is invalid or unsupported; nil if it is valid.

@@ -6,11 +6,14 @@ package struct ElectionTiming: Sendable {
     .scheduler, .controllerManager, .cloudControllerManager,
   ]
 
+  /// Without an election, every copy of the component acts.
+  package let isElecting: Bool
   package let leaseDuration: Span
   package let renewDeadline: Span
   package let retryPeriod: Span
 
   package init(of role: ProcessRole, in spec: ClusterSpec) {
+    isElecting = role == .cloudControllerManager || spec.flag(role.name, "leader-elect") != "false"
     leaseDuration = spec.duration(role.name, "leader-elect-lease-duration") ?? .seconds(15)
     renewDeadline = spec.duration(role.name, "leader-elect-renew-deadline") ?? .seconds(10)
     retryPeriod = spec.duration(role.name, "leader-elect-retry-period") ?? .seconds(2)
@@ -18,6 +21,7 @@ package struct ElectionTiming: Sendable {
 
   /// Why client-go's `NewLeaderElector` refuses them.
   package var problem: String? {
+    guard isElecting else { return nil }
     guard leaseDuration > renewDeadline else {
       return "leaseDuration must be greater than renewDeadline"
     }

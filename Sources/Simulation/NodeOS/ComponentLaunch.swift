@@ -67,7 +67,7 @@ extension NodeSystem {
       }
       var own = spec
       own.flags = launch.flags
-      let elects = flags.given["leader-elect"] != "false"
+      let elects = flags.given["leader-elect"].flatMap(RealFlagValue.truth) != false
       if elects, let failure = LaunchFailure(electionOf: role, in: own) { throw failure }
     }
     for kind in ProbeKind.allCases {
@@ -162,23 +162,23 @@ extension NodeSystem {
         ? LaunchFailure(text, code: 2)
         : LaunchFailure(prefix + text + (program == "kubelet" ? "\"" : ""))
     }
+    let isElecting = flags.given["leader-elect"].flatMap(RealFlagValue.truth) != false
     for (name, value) in flags.given.entries {
       let flag = ClusterSpec.ComponentFlag(component: program, name: name, value: value)
       let isActing = ClusterSpec.ComponentFlag.isKnown(program, name)
       guard isActing || known[name] != nil else {
         throw error(isEtcd ? "flag provided but not defined: -\(name)" : "unknown flag: --\(name)")
       }
-      guard isActing ? flag.problem == nil : Self.isValid(value, as: known[name] ?? "") else {
+      let isAccepted =
+        isActing
+        ? launch.take(flag, isElecting: isElecting) : Self.isValid(value, as: known[name] ?? "")
+      guard isAccepted else {
         throw error(
           isEtcd
             ? "invalid value \"\(value)\" for flag -\(name): parse error"
             : "invalid argument \"\(value)\" for \"--\(name)\" flag")
       }
-      if isActing {
-        launch.flags.append(flag)
-        launch.remarks += flag.warnings.map { "[orrery] " + $0 }
-        launch.unsimulated += flag.unsimulated
-      } else if usual[name] != value, !flags.acts(name) {
+      if !isActing, usual[name] != value, !flags.acts(name) {
         launch.remark(unsimulated: "the effect of --\(name)=\(value)")
       }
     }
@@ -203,7 +203,7 @@ extension NodeSystem {
   private static func isValid(_ value: String, as type: String) -> Bool {
     switch type {
     case "bool": ["1", "0", "t", "f", "true", "false"].contains(value.lowercased())
-    case "int": Int64(value) != nil
+    case "int": Int64(value) != nil || UInt64(value) != nil
     case "float": Double(value) != nil
     case "duration": value == "0" || Span(goDuration: value) != nil
     default: true
@@ -224,6 +224,7 @@ extension NodeSystem {
     let config = try kubeconfig(at: path)
     launch.certificate = config.certificate
     launch.trust = config.trust
+    launch.isAnonymous = config.certificate == nil && config.token.isEmpty
     // A client that rejects the server never gets to show its own certificate.
     let isAccepted =
       setup.authorities.authority(Authorities.cluster, hasSigned: config.certificate)

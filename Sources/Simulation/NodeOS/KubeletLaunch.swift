@@ -140,17 +140,17 @@ extension NodeSystem {
         "failed to decode: no kind \"\(config.string("kind"))\" is registered for version "
           + "\"\(config.string("apiVersion"))\"")
     }
-    var fromFile: [ClusterSpec.ComponentFlag] = []
+    var fromFile = Launch()
     for (field, name) in ClusterSpec.ComponentFlag.kubeletFields {
       guard let value = fields[path: field] else { continue }
       let flag = ClusterSpec.ComponentFlag(
         component: "kubelet", name: name, value: value.stringValue ?? value.text())
-      guard flag.problem == nil else {
+      guard fromFile.take(flag, isInFile: true) else {
         throw fatal("failed to decode: invalid value \(value.text()) for \(field)")
       }
-      fromFile.append(flag)
     }
-    launch.flags = fromFile + launch.flags
+    launch.flags = fromFile.flags + launch.flags
+    launch.unsimulated += fromFile.unsimulated
     let used =
       ["containerRuntimeEndpoint", "failSwapOn", "staticPodPath"]
       + ClusterSpec.ComponentFlag.kubeletFields.map { String($0.key.prefix { $0 != "." }) }

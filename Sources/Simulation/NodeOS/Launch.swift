@@ -10,6 +10,8 @@ package struct Launch: Sendable {
   package var flags: [ClusterSpec.ComponentFlag] = []
   /// The server that its kubeconfig names, and whether that will accept its certificate.
   package var client: (server: String, isTrusted: Bool)?
+  /// Its kubeconfig has neither a certificate nor a token.
+  package var isAnonymous: Bool = false
   /// Which servers its kubeconfig has it believe.
   package var trust: Trust = .cluster
   /// Why it cannot reach that server.
@@ -39,6 +41,29 @@ package struct Launch: Sendable {
   package init(flags: [ClusterSpec.ComponentFlag] = []) { self.flags = flags }
 
   mutating func remark(unsimulated subject: String) { unsimulated.append(subject) }
+
+  /// Takes a flag that the engine acts on. Returns false if the real program refuses its value.
+  mutating func take(
+    _ flag: ClusterSpec.ComponentFlag, isInFile: Bool = false, isElecting: Bool = true
+  ) -> Bool {
+    guard flag.problem != nil else {
+      flags.append(flag)
+      remarks += flag.warnings.map { "[orrery] " + $0 }
+      unsimulated += flag.unsimulated
+      return true
+    }
+    // The last one given counts.
+    flags.removeAll { $0.name == flag.name }
+    switch RealFlagValue(flag, isInFile: isInFile, isElecting: isElecting) {
+    case .refused: return false
+    case .usual: break
+    case .same(let value):
+      flags.append(
+        ClusterSpec.ComponentFlag(component: flag.component, name: flag.name, value: value))
+    case .unsimulated: remark(unsimulated: "the effect of --\(flag.name)=\(flag.value)")
+    }
+    return true
+  }
 }
 
 package struct LaunchFailure: Error, Sendable {

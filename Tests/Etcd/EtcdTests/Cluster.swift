@@ -202,7 +202,7 @@ final class Cluster {
       disks[id]?.durable.removeFirst(before - first)
       disks[id]?.firstRecord = before
     case .arm(let span): schedule(span, .tick(id, boot: boots[id] ?? 0))
-    case .exit(let reason): exits.append((id, reason))
+    case .exit(let reason, _): exits.append((id, reason))
     case .stopped: stopped.append(id)
     case .note(let note): notes.append((id, note))
     }

@@ -14,7 +14,7 @@ struct HandoutTextTests {
     ("~~~\n<\u{338}b>", "\\~\\~~\n\\<\u{338}b>"),
     ("*.example.com or shop.*", #"\*.example.com or shop.\*"#),
     ("_a_ My_Pod [b](c) $1 $2 --all", #"\_a\_ My_Pod \[b](c) \$1 $2 \--all"#),
-    ("# one\n* two *", #"\# one"# + "\n" + #"* two \*"#),
+    ("# one\n* two *", ##"\# one"## + "\n" + #"* two \*"#),
   ])
   func aPassageIsEscapedOutsideItsCode(written: String, expected: String) throws {
     let block = "say: |\n  " + written.replacing("\n", with: "\n  ")

@@ -117,10 +117,13 @@ struct Mechanism {
   /// If the API server refuses a workload's calls: as whom they are made.
   func accountProblem(of client: ObjectReference) -> String? {
     guard let calls = Readings(world).failingCall(of: client),
-      calls.error?.hasPrefix("403") == true,
       Readings(world).isAPIServer(calls.destination),
       let own = Readings(world).runningPod(of: client)?.spec.serviceAccountName
     else { return nil }
+    if calls.error?.hasPrefix("401") == true {
+      return "the API server does not accept its pods' token for ServiceAccount \(own)"
+    }
+    guard calls.error?.hasPrefix("403") == true else { return nil }
     return "its pods run as ServiceAccount \(own), which may not make them"
   }
 

@@ -172,7 +172,9 @@ struct Readings {
     }
     var pod = Pod()
     pod.metadata.namespace = "default"
-    return world.clientNodes.prefix(3).lazy.compactMap {
+    let nodes = world.clientNodes
+    let unlucky = nodes.spread(Reach.sampled.nodes).filter(world.losesLookups)
+    return (unlucky.prefix(1) + nodes.prefix(3)).lazy.compactMap {
       DNSDiagnosis(world).whyNoDNS(
         in: pod, from: TrafficSource(host: $0), for: ObjectKey.apiService)
     }.first
@@ -186,8 +188,11 @@ struct Readings {
       return .unobserved("DNS, since no node can make a lookup")
     }
     guard failedLookup(by: client) != nil else { return .works }
+    let isPartial = world.clientNodes.contains {
+      world.losesLookups(from: $0) && world.resolvesNames(from: $0)
+    }
     return .fails(
-      "\(client?.phrase ?? "pods") cannot look up Services in DNS",
+      "\(client?.phrase ?? "pods") cannot\(isPartial ? " always" : "") look up Services in DNS",
       urgency: client == nil ? .clusterDNS : .workloadDNS)
   }
 

@@ -102,6 +102,8 @@ struct KubectlRoute: Sendable {
 struct NodeTransport: KubectlTransport {
   var world: World
   let route: KubectlRoute
+  /// The last one that it has handed over.
+  var lastAnswer: APIResponse?
 
   var now: Tick { world.now }
   var wallClock: Timestamp { world.wallClock }
@@ -122,8 +124,14 @@ struct NodeTransport: KubectlTransport {
   }
 
   mutating func takeAnswer(_ id: UInt64) -> APIResponse? {
-    guard let refusal = route.refusal else { return world.takeAnswer(id) }
-    return now < refusal.at ? nil : .status(.transport(refusal.message))
+    let answer: APIResponse?
+    if let refusal = route.refusal {
+      answer = now < refusal.at ? nil : .status(.transport(refusal.message))
+    } else {
+      answer = world.takeAnswer(id)
+    }
+    lastAnswer = answer ?? lastAnswer
+    return answer
   }
 
   mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { world.takeWatchEvents(id) }

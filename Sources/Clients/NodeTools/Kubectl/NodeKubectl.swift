@@ -19,6 +19,7 @@ struct NodeKubectl: NodeProgram {
   private var opening: (answer: UInt64, terminal: UInt64, hasInput: Bool)?
   private var relay: TerminalRelay?
   private var host: HostID = 0
+  private var lastAnswer: APIResponse?
 
   mutating func step(_ io: inout ProgramIO, in world: inout World) {
     if driver == nil, let verb = io.arguments.first, !KubectlInvocation.verbs.contains(verb),
@@ -50,6 +51,7 @@ struct NodeKubectl: NodeProgram {
     var transport = NodeTransport(world: consume world, route: route)
     driver.pump(&transport)
     stream(&driver, io, &transport)
+    lastAnswer = transport.lastAnswer ?? lastAnswer
     world = transport.world
     for piece in driver.invocation.pieces[printedPieces...] {
       io.write(piece.text, isError: piece.isError)
@@ -64,8 +66,21 @@ struct NodeKubectl: NodeProgram {
     if code != 0, let edited {
       world[systemOf: io.host].write(edited.text, to: edited.path, mode: 0o600)
     }
+    noteCall(io, in: &world)
     interrupt(in: &world)
     io.exit(code)
+  }
+
+  /// RBAC's refusals have records of their own, and any other error is an answer.
+  private func noteCall(_ io: ProgramIO, in world: inout World) {
+    guard let pod = io.call.pod, let lastAnswer else { return }
+    var error: String?
+    if let status = lastAnswer.refusal {
+      if status.isTransport { error = status.message }
+      if status.reason == .unauthorized { error = "401 Unauthorized" }
+    }
+    let isTyped = io.call.terminal != nil || io.call.client != nil
+    world.noteAPICall(from: pod.key, error: error, isTyped: isTyped)
   }
 
   mutating func interrupt(in world: inout World) {

@@ -45,17 +45,28 @@ struct Replay: Sendable {
   /// The paths of the workstation that the recording says anything about.
   private var deliveredPaths: Set<String> = []
   private var acts: [Act] = []
+  private var pods: PodCounterparts = PodCounterparts()
 
   /// Nil if the scenario is not a recording.
   init?(_ scenario: Scenario) {
     guard scenario.isRecording else { return nil }
     isExact = scenario.engineRevision == Recording.engineRevision
-    if isExact { return }
-    terminals = TerminalReplay(scenario.steps)
-    for case .files(let delivery)? in scenario.steps.lazy.map(\.recordedInput) {
+    if !isExact { prepare(for: scenario.steps) }
+  }
+
+  /// For steps that were recorded on another cluster.
+  init(repeating steps: [ScenarioStep], renaming pods: PodCounterparts) {
+    isExact = false
+    self.pods = pods
+    prepare(for: steps)
+  }
+
+  private mutating func prepare(for steps: [ScenarioStep]) {
+    terminals = TerminalReplay(steps)
+    for case .files(let delivery)? in steps.lazy.map(\.recordedInput) {
       deliveredPaths.formUnion(delivery.updates.map(\.path))
     }
-    for step in scenario.steps {
+    for step in steps {
       guard case .request(let request) = step.action, let command: RecordedCommand = step.command
       else { continue }
       let id: ObjectIdentifier = ObjectIdentifier(command)
@@ -94,7 +105,8 @@ struct Replay: Sendable {
       let isFirst: Bool = started.insert(ObjectIdentifier(command)).inserted
       if let end: Tick = rerunEnds[ObjectIdentifier(command)] {
         if isFirst {
-          reruns.append(CommandRerun(command, source: step.source, in: world, recordedEnd: end))
+          let renamed = pods.rename(command, in: world)
+          reruns.append(CommandRerun(renamed, source: step.source, in: world, recordedEnd: end))
           poll(&world, &log)
         }
         return acts
@@ -108,7 +120,7 @@ struct Replay: Sendable {
   private mutating func apply(
     _ recorded: Input, of step: ScenarioStep, _ world: inout World, _ log: inout InputLog
   ) {
-    var input: Input = recorded
+    var input: Input = pods.rename(recorded, in: world)
     if !isExact, case .request(let request) = input {
       input = .request(request.unconditional.withUIDs(of: world))
     }
@@ -145,6 +157,13 @@ struct Replay: Sendable {
   }
 
   // MARK: Another engine revision
+
+  /// Lets the commands that run again go on, and returns what to report.
+  mutating func wait(until tick: Tick, on world: inout World, log: inout InputLog) -> [Act] {
+    defer { acts = [] }
+    advance(to: tick, &world, &log)
+    return acts
+  }
 
   /// Advances to `tick`, and further while earlier work that `input` may depend on is unfinished.
   private mutating func advance(

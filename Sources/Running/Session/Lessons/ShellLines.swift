@@ -2,6 +2,7 @@ import Branching
 import ContainerModel
 import Engine
 import KubeAPI
+import Story
 
 /// The lines that the user has given to shells during a scene. Most only look, so a line leaves the
 /// script only once the world has noted what it did.
@@ -19,33 +20,11 @@ struct ShellLines: Sendable {
     effectsRead = effects.count
     for reported in unread.map({ effects[$0] }) where reported.changesCluster {
       // An effect belongs to the last line that had been given, which may be the scene's own.
-      let given = timeline.seen - (timeline.world.inputCount - reported.inputCount)
-      let line = timeline.inputs.prefix(max(given, 0)).lastIndex {
+      let line = timeline.inputsGiven(before: reported).lastIndex {
         $0.input.completesChange && $0.input.isShellLine
       }
       if let line, inputs.contains(line) { return line }
     }
     return nil
-  }
-}
-
-extension Input {
-  /// Whether a shell gets it, on a machine or in a pod.
-  var isShellLine: Bool {
-    switch self {
-    case .ssh, .terminal: true
-    case .request(let request): request.isConnection
-    default: false
-    }
-  }
-}
-
-extension ReportedEffect {
-  fileprivate var changesCluster: Bool {
-    switch effect {
-    case .changedCluster: true
-    case .changedFiles, .changedProcesses: host != NodeLogin.workstation
-    case .keptRunning, .connected: false
-    }
   }
 }

@@ -18,6 +18,8 @@ package struct BranchCatchUp: Sendable {
   /// A copy of the timeline, so that the displayed one does not move.
   @Shared private var timeline: Timeline
   private var pair: EndingPair
+  /// What a reader must know before comparing the two.
+  package fileprivate(set) var caveats: [String] = []
 
   /// The maximum time by which a branch is advanced.
   private static let limit = TimeSpan.minutes(30)
@@ -67,7 +69,8 @@ extension ClusterSession {
     else { return say("nothing to compare", .warn) }
     let moment = timeline.isInPast ? timeline.now : max(first.end, second.end)
     let shorter = first.end < second.end ? first : second
-    let catchUp = BranchCatchUp(timeline, comparing: a, b, runningOn: shorter, to: moment)
+    var catchUp = BranchCatchUp(timeline, comparing: a, b, runningOn: shorter, to: moment)
+    catchUp.caveats = [a, b].flatMap { branchCaveats[$0] ?? [] }
     startSeek(.comparison(catchUp))
     guard catchUp.isNeeded else { return say("measuring both endings") }
     say("advancing \(shorter.name) to \(clockText(catchUp.moment)) for the comparison")

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import Scenarios
 
 /// Inputs, and the branches that they start.
 extension ClusterSession {
@@ -43,27 +44,31 @@ extension ClusterSession {
     }
     if let setup, setup.stage != .done { return sayBooting() }
     if deferUntilArrival(.changeTopology(name)) { return }
-    let misses = timeline.inputs.count { Self.namesAPod($0.input) }
-    let original = timeline.branchID
-    guard let begun = timeline.begin(on: topology) else {
+    guard let replay = TopologyReplay(of: timeline, on: topology) else {
       return say("etcd is already \(name)", .warn)
     }
     prepareForJump()
-    seek = .time(begun.catchesUp, then: .compareBranches(original, begun.branch))
-    emit(.worldChanged)
-    let missed =
-      misses == 0
-      ? "" : "; \(counted(misses, "pod name")) may not match"
-    say("replaying with \(name) etcd\(missed)", .changed)
+    seek = .topology(replay)
+    say("doing the same with \(name) etcd", .changed)
   }
 
-  /// Whether an input refers to a pod by name, as an eviction does. Generated names may differ in
-  /// another branch.
-  private static func namesAPod(_ input: Input) -> Bool {
-    switch input {
-    case .request(let request):
-      request.kind == .pod && request.isMutating && !request.name.isEmpty
-    case .fail(let fault): if case .container = fault.target { true } else { false }
+  mutating func continueTopologyReplay(_ hasTime: () -> Bool) {
+    guard case .topology(var replay) = seek else { return }
+    // Drop the other reference, so that mutation does not copy its world.
+    seek = nil
+    guard replay.run(while: hasTime) else { return seek = .topology(replay) }
+    let original = timeline.branchID
+    prepareForJump()
+    let (branch, end) = replay.add(to: &timeline)
+    branchCaveats[branch] = replay.caveats
+    seek = .time(end, then: .compareBranches(original, branch))
+    emit(.worldChanged)
+  }
+
+  /// Whether the clock is on its way to a comparison, or that is being made.
+  package var isComparing: Bool {
+    switch seek {
+    case .topology?, .comparison?, .time(_, then: .compareBranches?)?: true
     default: false
     }
   }

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
+import Scenarios
 import Story
 
 extension ClusterSession {
@@ -19,6 +20,7 @@ extension ClusterSession {
     /// Advances to a time. `then` is a command that was deferred until arrival.
     case time(Tick, then: SessionCommand? = nil)
     case comparison(BranchCatchUp)
+    case topology(TopologyReplay)
   }
 }
 
@@ -71,7 +73,7 @@ extension ClusterSession {
   var isSearching: Bool {
     switch seek {
     case .write?, .outlook?, .step?, .reconcile?: true
-    case .output?, .time?, .comparison?, nil: false
+    case .output?, .time?, .comparison?, .topology?, nil: false
     }
   }
 
@@ -98,6 +100,7 @@ extension ClusterSession {
     case .reconcile(let search, let number): seekPass(search, after: number, hasTime)
     case .output(let start): seekOutput(since: start, hasTime)
     case .comparison: continueCatchUp(hasTime)
+    case .topology: continueTopologyReplay(hasTime)
     case nil: break
     }
   }

@@ -29,7 +29,8 @@ struct StoryEnd: Sendable {
   }
 
   fileprivate func holds(in timeline: Timeline) -> Bool {
-    branch == timeline.branchID && asOf <= timeline.now && lastChange == timeline.lastChange
+    branch == timeline.branchID && asOf <= timeline.now
+      && lastChange == timeline.lastEffectiveChange
   }
 
   /// Whether the story is over, and its ending has yet to be measured.
@@ -101,7 +102,7 @@ extension ClusterSession {
   /// The last change, unless a lesson or a drill has words of its own, or the user has not seen it made.
   private var endableChange: Int? {
     guard shownLesson == nil, drill == nil, timeline.world.spec.isSmall,
-      let change = timeline.lastChange
+      let change = timeline.lastEffectiveChange
     else { return nil }
     let isOfSetup = setupEnd.map { timeline.inputs[change].at < $0 } ?? false
     return isOfSetup && appliedAt == nil ? nil : change

@@ -46,7 +46,8 @@ extension Fault {
     case .powerOff, .shutdown, .full, .lost: setting == .etcdMachine ? Self.majority : nil
     case _ where target.kind == .clock && setting == .loadBalancer:
       Silence("the load balancer only passes connections on, and needs no exact time")
-    case .offset, .jump: Silence("timeouts go by elapsed time, and not by the time of day")
+    case .offset, .jump:
+      Silence("a Lease expires by elapsed time, though certificates and heartbeats go by the clock")
     case .rate: Silence("heartbeats and Leases are renewed long before they expire")
     case .slow: Silence("a slow disk only delays writes, until a timeout runs out")
     case .overload: Silence("requests queue, and fail only if they wait too long")
@@ -66,7 +67,8 @@ extension Fault {
   private func silenceOfNetwork(in setting: Setting) -> Silence? {
     switch (effect, setting) {
     case (_, .workerAndMaster):
-      Silence("a worker reaches the API servers through the load balancer, and not over this link")
+      Silence(
+        "kubelets call the load balancer, and only logs, exec and pods' traffic use this link")
     case (_, .twoWorkers):
       Silence("only pods' traffic uses this link, and Kubernetes does not watch it")
     case (.delay, _): Silence("a delay does no harm until it exceeds a timeout")

@@ -118,8 +118,8 @@ extension World {
       case .releaseWAL(let record): etcd.disks[index].dropPrefix(before: record)
       case .arm(let span): arm(id, 0, after: span, cause: .none)
       case .stopped: kill(id, cause: cause)
-      case .exit(let reason):
-        exit(id, code: 1, reason: reason, cause: diskFaultRecord(index) ?? cause)
+      case .exit(let reason, let code):
+        exit(id, code: code, reason: reason, cause: diskFaultRecord(index) ?? cause)
       case .note(let note):
         wakeProbes(after: note, ofMember: index)
         recordReturn(after: note, of: id, cause: cause)

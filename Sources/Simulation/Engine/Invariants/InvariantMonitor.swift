@@ -58,6 +58,8 @@ public struct InvariantMonitor: Sendable {
   }
 
   public private(set) var violations: [Violation] = []
+  /// A component has run without leader election, so its copies may have clashed.
+  var hasRivalCopies: Bool = false
   /// How many times each rule was checked. A rule that was never checked proves nothing.
   public private(set) var checks = [Int](repeating: 0, count: Rule.allCases.count)
 
@@ -301,7 +303,9 @@ public struct InvariantMonitor: Sendable {
     node.memory += sign * memory
     node.pods += Int(sign)
     nodes[name] = node
-    guard sign > 0, !node.hasShrunk, let allocatable = node.allocatable else { return }
+    guard sign > 0, !node.hasShrunk, !hasRivalCopies, let allocatable = node.allocatable else {
+      return
+    }
     count(.nodesNotOvercommitted)
     let podLimit = allocatable["pods"]?.value ?? .max
     if node.cpuMilli > allocatable.cpuMilli || node.memory > allocatable.memoryBytes

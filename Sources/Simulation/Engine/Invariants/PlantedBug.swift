@@ -104,6 +104,12 @@ public enum PlantedBug: Sendable, Equatable {
   case podStatusIsPhase
   /// Every etcd member is shown as a follower.
   case leaderSeemsFollower
+  /// A step's way has the member that got the write copy it, whoever leads.
+  case wayIgnoresLeader
+  /// The users' bar takes a pod that is marked ready to answer.
+  case usersTrustStatus
+  /// An ending times every pod from the story's first action.
+  case endingTimesFromStart
   /// Why tests the cluster of a minute ago.
   case whyTestsThePast
   /// The StatefulSet controller keeps its reasons to itself.

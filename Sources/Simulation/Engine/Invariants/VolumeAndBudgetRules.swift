@@ -12,7 +12,7 @@ extension InvariantMonitor {
       let attachment: VolumeAttachment = VolumeAttachment(object)
       guard let nodes: [String] = attachments.apply(attachment, exists: new != nil) else { return }
       count(.volumesOnOneNode)
-      guard nodes.count > 1, interventions.isEmpty else { return }
+      guard nodes.count > 1, interventions.isEmpty, !hasRivalCopies else { return }
       breach(
         .volumesOnOneNode, at: now,
         "volume \(attachment.volumeKey.name) is attached to " + nodes.joined(separator: " and "))

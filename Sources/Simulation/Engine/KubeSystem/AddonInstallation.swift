@@ -91,8 +91,16 @@ extension World {
   /// Whether a pod on `host` reaches a DNS server through the kube-dns Service.
   public func resolvesNames(from host: HostID) -> Bool {
     guard spec.hasKubeSystem else { return true }
-    let dns: Frontend = Frontend(ip: "10.96.0.10", port: 53, protocolName: "UDP")
-    let servers: [Backend] = proxyRules(on: host)?.backends(of: dns) ?? []
-    return servers.contains { outcome(from: host, to: $0) == nil }
+    return dnsServers(seenFrom: host).contains { outcome(from: host, to: $0) == nil }
+  }
+
+  /// Whether some of a node's lookups go to a DNS server that does not answer it.
+  package func losesLookups(from host: HostID) -> Bool {
+    dnsServers(seenFrom: host).contains { outcome(from: host, to: $0) != nil }
+  }
+
+  private func dnsServers(seenFrom host: HostID) -> [Backend] {
+    let dns = Frontend(ip: "10.96.0.10", port: 53, protocolName: "UDP")
+    return proxyRules(on: host)?.backends(of: dns) ?? []
   }
 }

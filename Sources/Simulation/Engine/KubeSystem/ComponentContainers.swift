@@ -46,15 +46,18 @@ extension World {
     guard let container: ComponentContainer = process.container else { return nil }
     if isManifestRemoved(process) && !container.isWanted { return .manifest }
     if let waiting = container.waiting { return .correction(error: waiting.message) }
-    // A process that the user starts by hand needs no kubelet.
-    let needsKubelet: Bool =
-      !container.isWanted || process.backoff > .zero
-      || process.startedAt <= hosts[process.host].poweredAt
-    for role in [Process.Role.kubelet, .containerRuntime]
-    where needsKubelet && self.process(role, on: process.host)?.isRunning != true {
+    if let role = missingStarter(of: process) {
       return lacksManifestFile(process) ? .manifest : .process(role)
     }
     return container.isWanted ? nil : .pod
+  }
+
+  /// Only a living kubelet starts a container, and only through a living runtime.
+  func missingStarter(of process: Process) -> Process.Role? {
+    guard process.container != nil else { return nil }
+    return [.kubelet, .containerRuntime].first {
+      self.process($0, on: process.host)?.isRunning != true
+    }
   }
 
   /// Unlike `isManifestRemoved`, this does not depend on what a kubelet has read.

@@ -40,10 +40,11 @@ extension World {
   mutating func postponeStart(of id: ProcessID, cause: TraceID) -> Bool {
     switch (processes[id].role, machineChanges.phases[processes[id].host]) {
     case (.etcd, .addingLearner), (.apiServer, .addingLearner), (.apiServer, .promotingLearner):
-      schedule(.control(.start), to: id, at: now + Self.retryInterval, cause: cause)
-      return true
-    default: return false
+      break
+    default: guard missingStarter(of: processes[id]) != nil else { return false }
     }
+    schedule(.control(.start), to: id, at: now + Self.retryInterval, cause: cause)
+    return true
   }
 
   package func etcdMember(on host: HostID, in state: AppliedState) -> ClusterMember? {

@@ -133,6 +133,18 @@ extension World {
     }
   }
 
+  /// The folders that `etcdutl snapshot restore` has written, and from which no member has started.
+  package var unusedRestores: [(host: String, folder: String)] {
+    nodes.sortedKeys.flatMap { host in
+      databases(on: host).compactMap { path, number in
+        guard case .restored? = etcd.files.contents[number], path.hasSuffix(EtcdFiles.database)
+        else { return nil }
+        let folder = String(path.dropLast(EtcdFiles.database.count))
+        return folder == etcdSettings(on: host).path ? nil : (hosts[host].name, folder)
+      }
+    }
+  }
+
   private var databasesInFiles: [UInt64] {
     nodes.sortedKeys.flatMap { databases(on: $0).map(\.number) }
   }

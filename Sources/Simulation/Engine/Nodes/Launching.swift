@@ -40,8 +40,8 @@ extension World {
     }
     if let (server, isTrusted) = launch.client {
       launch.endpoint = endpoint(at: server, from: host)
-      launch.dialError =
-        dialError(toAPIServer: server, from: host) ?? (isTrusted ? nil : "Unauthorized")
+      let refusal = launch.isAnonymous ? Self.refusalOfAnonymous(process.role) : "Unauthorized"
+      launch.dialError = dialError(toAPIServer: server, from: host) ?? (isTrusted ? nil : refusal)
     }
     if launch.encryption != nil { mayHaveEncrypted = true }
     nodes.modify(host) { $0.launches[id] = launch }
@@ -57,12 +57,27 @@ extension World {
     return false
   }
 
+  /// kubeadm leaves anonymous requests on, so a component's first one is only forbidden.
+  private static func refusalOfAnonymous(_ role: Process.Role) -> String {
+    let user = "User \"system:anonymous\""
+    guard role != .kubelet else {
+      return "nodes is forbidden: \(user) cannot create resource \"nodes\" in API group \"\" "
+        + "at the cluster scope"
+    }
+    return "leases.coordination.k8s.io \"\(role.name)\" is forbidden: \(user) cannot get resource "
+      + "\"leases\" in API group \"coordination.k8s.io\" in the namespace \"kube-system\""
+  }
+
   /// Carries out what `prepareStart` has found. False if the process does no work.
   mutating func beginLaunch(of id: ProcessID, cause: TraceID) -> Bool {
     if processes[id].role == .kubeProxy, let path = missingProxyConfiguration {
       let error = "failed complete: open \(path): no such file or directory"
       exit(id, code: 1, reason: Process.Role.kubeProxy.fatal(error), cause: cause)
       return false
+    }
+    let (role, host) = (processes[id].role, processes[id].host)
+    if ElectionTiming.roles.contains(role), !holdsElection(role, on: host) {
+      monitor.hasRivalCopies = true
     }
     guard let launch = nodes[processes[id].host]?.launches[id] else {
       guard let failure = LaunchFailure(electionOf: processes[id].role, in: spec) else {

@@ -37,17 +37,13 @@ extension World {
   /// Why nothing can be written. The objects then show only their last known state, and the absence
   /// of writes means nothing.
   private var outages: [String] {
-    guard !awaitsInit else { return ["kubeadm init has not run"] }
-    guard etcdHealth.hasQuorum else { return ["etcd has no quorum"] }
-    if let alarm: Alarm = newestEtcdState?.alarms.first {
-      return ["etcd has raised alarm \(alarm.kind.name)"]
+    switch ClusterAbility(of: self).outage(for: .balancersClient) {
+    case nil: []
+    case .noCluster?: ["kubeadm init has not run"]
+    case .noQuorum?: ["etcd has no quorum"]
+    case .alarm(let alarm)?: ["etcd has raised alarm \(alarm.kind.name)"]
+    case .balancerDown?, .noAPIServer?, .noBackend?, .noWay?: ["no API server is available"]
     }
-    let isServing: Bool = loadBalancer.backends.contains {
-      $0.isUp && isAPIServerReady(on: hosts[processes[$0.server].host].name)
-        && certificateError(of: $0.server, seenFrom: 0) == nil
-    }
-    return isServing && processes[processes.balancer].isRunning
-      ? [] : ["no API server is available"]
   }
 
   /// The parts of the desired state that the objects in etcd have not reached.
@@ -77,11 +73,9 @@ extension World {
         miss("node \(machine.name) waits for the cloud controller manager")
       }
     }
-    for role in [Process.Role.controllerManager, .scheduler]
-    where !masterHosts.contains(where: { host in
-      process(role, on: host).map { $0.isRunning && believesToLead($0) } == true
-    }) {
-      if outsideLeader(of: role) == nil { miss("\(role.name) has no leader") }
+    let ability = ClusterAbility(of: self)
+    for role in [Process.Role.controllerManager, .scheduler] where !ability.isAtWork(role) {
+      miss("\(role.name) has no leader")
     }
     if addons.isExpectedSoon { miss("kubeadm has not installed CoreDNS and kube-proxy") }
     for deployment in userObjects(.deployment).compactMap(\.deployment) {

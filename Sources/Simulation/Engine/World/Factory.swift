@@ -99,6 +99,11 @@ extension World {
     return timing
   }
 
+  /// False for a copy that was started with `--leader-elect=false`.
+  package func holdsElection(_ role: Process.Role, on host: HostID) -> Bool {
+    ElectionTiming(of: role, in: spec(of: role, on: host)).isElecting
+  }
+
   /// Applies `--kube-api-qps` and `--kube-api-burst`, if they are set for the component.
   private func setClientLimits(
     of role: Process.Role, on host: HostID, qps: inout Int, burst: inout Int
@@ -115,6 +120,7 @@ extension World {
     var config = SchedulerProcess.Config(identity: identity(host, process, incarnation))
     setClientLimits(of: .scheduler, on: host, qps: &config.qps, burst: &config.burst)
     config.election = election(of: .scheduler, on: host)
+    config.leaderElect = holdsElection(.scheduler, on: host)
     return SchedulerProcess(config, seed: seed(process, incarnation))
   }
 
@@ -145,6 +151,7 @@ extension World {
     }
     setClientLimits(of: .controllerManager, on: host, qps: &config.qps, burst: &config.burst)
     config.election = election(of: .controllerManager, on: host)
+    config.leaderElect = holdsElection(.controllerManager, on: host)
     return ControllerManager(config)
   }
 

@@ -5,7 +5,7 @@ import Inspection
 import KubeAPI
 import SimulationKernel
 
-/// Finds the control plane's obstacles, from the state of its members and processes.
+/// Words the control plane's outages, and finds its other obstacles.
 package struct ControlPlaneDiagnosis {
   private let world: World
 
@@ -13,10 +13,10 @@ package struct ControlPlaneDiagnosis {
 
   /// Nil while a majority of etcd's members can reach each other.
   var lostQuorum: Obstacle.ControlPlane? {
+    guard !ClusterAbility(of: world).hasQuorum else { return nil }
     let healthy = world.healthyMembers()
     let voters = world.etcdVoters
     let needed = voters / 2 + 1
-    guard healthy < needed else { return nil }
     let masters = world.masterHosts.map { world.hosts[$0] }
     // A member whose disk is full counts as down, but each of its restarts lets a write through.
     let fullDisks = world.activeFaults.filter { $0.effect == .full }.map(\.target.place)
@@ -47,20 +47,13 @@ package struct ControlPlaneDiagnosis {
 
   /// Nil while a client reaches a ready API server through the load balancer.
   var lostEntrance: Obstacle.ControlPlane? {
-    let balancerHost: HostID = 0
-    guard world.process(.loadBalancer, on: balancerHost)?.isRunning == true else {
-      return .balancerDown
+    switch ClusterAbility(of: world).entranceOutage(for: .user) {
+    case nil: nil
+    case .balancerDown?: .balancerDown
+    case .noBackend?, .noWay?: .notThroughBalancer
+    default: .noAPIServer
     }
-    let laptop = world.processes[world.processes.user].host
-    let hasBackend = world.loadBalancer.backends.contains {
-      $0.isUp && serves($0.server) && world.isOpen(balancerHost, world.processes[$0.server].host)
-    }
-    if hasBackend, world.isOpen(laptop, balancerHost) { return nil }
-    return hasServingAPIServer ? .notThroughBalancer : .noAPIServer
   }
-
-  /// Whether the masters' own components can write, whatever becomes of the load balancer.
-  var hasServingAPIServer: Bool { world.processes.apiServers.contains(where: serves) }
 
   /// Nil unless running members belong to different clusters, as after a restore of only one.
   package var split: Obstacle.ControlPlane? {
@@ -83,8 +76,4 @@ package struct ControlPlaneDiagnosis {
     return founded.isEmpty ? nil : .joinBlocked(machine: name, by: founded.map(\.name))
   }
 
-  private func serves(_ server: ProcessID) -> Bool {
-    world.isAPIServerReady(on: world.hosts[world.processes[server].host].name)
-      && world.certificateError(of: server, seenFrom: 0) == nil
-  }
 }

@@ -16,10 +16,15 @@ package struct DNSDiagnosis {
   package func whyNoDNS(in pod: Pod, from source: TrafficSource, for service: ObjectKey) -> WhyNot?
   {
     let name = "\(service.name).\(service.namespace)"
-    guard let error = world.lookupFailure(of: name, by: pod, from: source) else { return nil }
+    // Which server a lookup goes to is a matter of chance, and the diagnosis must not be.
+    let usesClusterDNS = pod.spec.dnsPolicy.hasPrefix("ClusterFirst")
+    let isUnlucky = usesClusterDNS && world.losesLookups(from: source.host)
+    let failure = world.lookupFailure(of: name, by: pod, from: source)
+    guard let error = failure ?? (isUnlucky ? "no DNS server answers" : nil) else { return nil }
     let chain = RequirementChain("why do DNS lookups fail?")
     let client = pod.key.name.isEmpty ? "pods" : "pod \(pod.key.name)"
-    let problem = "\(client) cannot look up \(name) in DNS (\(error))"
+    let always = isUnlucky && world.resolvesNames(from: source.host) ? " always" : ""
+    let problem = "\(client) cannot\(always) look up \(name) in DNS (\(error))"
     let policy = pod.spec.dnsPolicy
     if policy != "ClusterFirstWithHostNet", policy != "ClusterFirst" || pod.spec.hostNetwork {
       return chain.blocked(
@@ -28,7 +33,7 @@ package struct DNSDiagnosis {
     if let answer = dnsBlocked(from: source, chain, problem: problem) { return answer }
     let servers = ServiceDiagnosis(world).whyNotReachable(
       ObjectKey(namespace: "kube-system", name: "kube-dns"))
-    guard world.resolvesNames(from: source.host) else {
+    guard world.resolvesNames(from: source.host), !isUnlucky else {
       return chain.blocked(problem, because: servers)
     }
     // A headless Service has no record while it has no ready pod.

@@ -50,8 +50,8 @@ package struct RoutingDiagnosis {
       clients.prefix(3).map(\.name).joined(separator: ", ") + (clients.count > 3 ? ", …" : "")
     let cut = FaultSearch(world).cut(between: first, host)
     details.append("\(names) can't reach \(node)" + (cut.map { ": \($0.text(in: world))" } ?? ""))
-    return chain.blocked(
-      .network(.cutOff(clients: names, from: node)), details)
+    let workload = world.workload(of: pod.boxed).key.name
+    return chain.blocked(.network(.cutOff(clients: names, pod: workload, node: node)), details)
   }
 
   /// Why the EndpointSlice change has not reached every node's rules.

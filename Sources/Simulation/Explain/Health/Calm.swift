@@ -20,7 +20,7 @@ struct Calm {
     let verdict =
       unfinished.first ?? Statement("The cluster has all that was asked for.", .nothingMissing)
     let fault = FaultRemark(world: world).newest
-    let remarks = [outsideLeaders, fault, closedNodes]
+    let remarks = [outsideLeaders, fault, rivalCopies, closedNodes]
     var forms = [[verdict] + readyPods, [verdict]]
     if let remark = remarks.compactMap(\.self).first {
       // Beside a fault, that verdict would read as if the fault did no harm.
@@ -74,6 +74,18 @@ struct Calm {
     return Statement(
       "\(list) \(names.count == 1 ? "leads" : "lead") from outside.",
       .all(roles.map { .not(.leads($0, on: nil)) }))
+  }
+
+  private var rivalCopies: Statement? {
+    for role in [Process.Role.controllerManager, .scheduler] {
+      let copies = ClusterAbility(of: world).activeCopies(of: role)
+      guard copies.count > 1, copies.contains(where: { !world.holdsElection(role, on: $0.host) })
+      else { continue }
+      return Statement(
+        "\(copies.count) \(role.longName)s act at once, without an election.",
+        .all(copies.map { .leads(role, on: world.hosts[$0.host].name) }))
+    }
+    return nil
   }
 
   /// The nodes that the user has closed to new pods.

@@ -65,7 +65,7 @@ package struct ClusterHealth: Sendable {
       observation.nodes.contains(where: { $0.age != nil })
     else { return false }
     // Behind a dead load balancer, the masters' own components go on writing.
-    return !observation.hasQuorum || !ControlPlaneDiagnosis(world).hasServingAPIServer
+    return !observation.hasQuorum || ClusterAbility(of: world).entranceOutage(for: .master) != nil
   }
 
   /// The runtimes are asked, because no pod's status changes during an outage.

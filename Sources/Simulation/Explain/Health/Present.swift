@@ -105,7 +105,7 @@ struct Present {
     {
       return [words]
     }
-    guard let reason else {
+    guard let reason, !reason.isOnlyLag else {
       return [top.statement, Statement(top.clause.asSentence, top.claim)].unique
     }
     let claim = Claim.all([top.claim] + reason.claims)
@@ -176,4 +176,9 @@ extension Trouble {
     default: false
     }
   }
+}
+
+extension Obstacle {
+  /// It is what is left when no reason is known.
+  fileprivate var isOnlyLag: Bool { if case .pod(.statusLags) = self { true } else { false } }
 }

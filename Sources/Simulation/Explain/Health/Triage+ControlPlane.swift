@@ -43,8 +43,7 @@ extension Triage {
       staleCaches.isEmpty ? nil : .staleCaches(staleCaches),
     ]
     for role in [Process.Role.controllerManager, .scheduler] where !observation.isEtcdOnly {
-      let leads = observation.control.contains { $0.role == role && $0.isLeader }
-      if !leads, world.outsideLeader(of: role) == nil { found.append(.noLeader(role)) }
+      if !ClusterAbility(of: world).isAtWork(role) { found.append(.noLeader(role)) }
     }
     found += world.machineChanges.phases.sortedKeys.map(ControlPlaneDiagnosis(world).blockedJoin)
     let lacksNetwork =

@@ -14,7 +14,8 @@ extension Obstacle {
     case sliceStillLists(address: String)
     /// With what has made its node fall silent, if anything has.
     case stillAnEndpoint(Component?)
-    case cutOff(clients: String, from: String)
+    /// The pod is named by its workload.
+    case cutOff(clients: String, pod: String, node: String)
 
     // The nodes' rules, and the pods behind them.
     case cachesFromBeforeRestore
@@ -70,8 +71,8 @@ extension Obstacle.Network: OneClause {
     case .sliceStillLists(let address): "the EndpointSlice still lists \(address) as ready"
     case .stillAnEndpoint(let silent?): "\(silent.long), but its pod is still a ready endpoint"
     case .stillAnEndpoint(nil): "a pod that does not answer is still a ready endpoint"
-    case .cutOff(let clients, let node):
-      "\(clients) cannot reach the pod on \(node), which stays ready because its probes run there"
+    case .cutOff(let clients, let pod, let node):
+      "\(clients) cannot reach the \(pod) pod on \(node), which stays ready because its probes run there"
 
     case .cachesFromBeforeRestore: "caches still hold the state from before the etcd restore"
     case .staleRules(let proxy):

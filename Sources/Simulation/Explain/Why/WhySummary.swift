@@ -116,7 +116,9 @@ extension Inquiry {
     case ("status.conditions[MemoryPressure].status", "True"): return (name, "low on memory")
     case ("status.conditions[DiskPressure].status", "True"): return (name, "low on disk space")
     case ("metadata.deletionTimestamp", _?): return (name, "Terminating")
-    case (_, let value): return ("\(path) of \(name)", value.map { "set to " + $0 } ?? "not set")
+    case (_, let value):
+      let text = value ?? FieldDiff.values(below: path, of: current)
+      return ("\(path) of \(name)", text.map { "set to " + $0 } ?? "not set")
     }
   }
 }

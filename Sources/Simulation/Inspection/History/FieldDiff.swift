@@ -47,6 +47,19 @@ public enum FieldDiff {
     return found
   }
 
+  /// The fields of a list or a mapping, as `[team].value: blue`; nil if it has none.
+  package static func values(below path: String, of object: APIObject) -> String? {
+    let mostListed = 6
+    var found: [String] = []
+    walk("", object.json()) { here, value in
+      guard here.hasPrefix(path + ".") || here.hasPrefix(path + "[") else { return }
+      found.append("\(here.dropFirst(path.count).trimmingPrefix(".")): \(text(value))")
+    }
+    guard !found.isEmpty else { return nil }
+    let rest = found.count > mostListed ? ["and \(found.count - mostListed) more"] : []
+    return (found.prefix(mostListed) + rest).joined(separator: ", ")
+  }
+
   private static func compare(
     _ path: String, _ old: JSONValue?, _ new: JSONValue?, into changes: inout [FieldChange]
   ) {

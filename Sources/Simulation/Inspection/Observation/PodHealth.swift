@@ -1,3 +1,4 @@
+import Engine
 import KubeAPI
 
 /// What a pod's STATUS column means.
@@ -19,4 +20,14 @@ package enum PodHealth: Sendable {
 extension Pod {
   /// Whether it is ready, and not being deleted.
   package var isUp: Bool { isLive && status.conditions.isTrue("Ready") }
+}
+
+extension World {
+  /// A drain leaves the pods of DaemonSets and the static ones, but not the system's others.
+  package func podsThatADrainEvicts(from node: String) -> Int {
+    objects(.pod).count { object in
+      guard let pod = object.pod, pod.spec.nodeName == node, pod.isLive else { return false }
+      return !["DaemonSet", "Node"].contains(pod.metadata.controller?.kind)
+    }
+  }
 }

@@ -3,13 +3,6 @@ import Engine
 
 /// What a fault or a change has cost: what stopped, what went on, and for how long.
 package struct Ending: Sendable, Equatable {
-  package enum Cause: Sendable, Equatable {
-    case faults([Fault])
-    case restore
-    /// With the program and its verb, if a command made it.
-    case change(command: String?)
-  }
-
   /// The times at which something did not work.
   package struct Outage: Sendable, Equatable {
     package private(set) var periods: [Range<Tick>] = []
@@ -39,21 +32,32 @@ package struct Ending: Sendable, Equatable {
     package private(set) var down: Outage = Outage()
     package private(set) var impaired: Outage = Outage()
 
-    mutating func note(_ level: ControlAbility.Level, at now: Tick) {
+    mutating func note(_ level: ClusterAbility.Level, at now: Tick) {
       down.note(isDown: level == .down, at: now)
       impaired.note(isDown: level < .whole, at: now)
       assert(impaired.length >= down.length || impaired.lasts, "what is down is impaired too")
     }
   }
 
-  /// At the Service or the Ingress that does worst.
-  package struct Requests: Sendable, Equatable {
-    package var failures: Outage = Outage()
-    package var mostFailedPercent: Int = 0
-    package var failingPercent: Int = 0
+  /// The part of the requests that fails.
+  package struct Share: Sendable, Equatable {
+    package var percent: Int = 0
+    /// Nil for an entrance, whose figure is the header's.
+    package var service: String?
   }
 
-  /// The user's pods, compared with those that were up before. A Job's pods do not count.
+  /// At the Service or the Ingress that does worst.
+  package struct Requests: Sendable, Equatable {
+    /// False if no Service is of a kind that can be called.
+    package var isMeasured: Bool = true
+    package var failures: Outage = Outage()
+    package var mostFailed: Share = Share()
+    package var failing: Share = Share()
+    /// One that has not worked since before the story.
+    package var failingAsBefore: String?
+  }
+
+  /// The user's pods. What they were going through before the story is left out.
   package struct Pods: Sendable, Equatable {
     package var wanted: Int = 0
     package var notRunning: Int = 0
@@ -63,11 +67,20 @@ package struct Ending: Sendable, Equatable {
     package var removed: Int = 0
     /// Those that were down or not ready for a while.
     package var recovered: Int = 0
-    /// When the last one came up, or else when the last one went.
-    package var settledAt: Tick?
+    /// Those that were in trouble before the story, and still are. No other count has them.
+    package var ailing: Int = 0
+    /// Nor has any other count the pods of Jobs.
+    package var failedInJobs: Int = 0
+    package var waitingInJobs: Int = 0
+    /// For the pod that took longest: from the deed that lost or asked for it, until it was up.
+    package var longestWait: ClosedRange<Tick>?
+    /// Whether the pods are timed from different deeds.
+    package var hasSeveralCauses: Bool = false
 
     package var isShort: Bool { notRunning + notReady > 0 }
-    package var isUntouched: Bool { !isShort && replaced + added + removed + recovered == 0 }
+    package var isUntouched: Bool {
+      !isShort && replaced + added + removed + recovered + failedInJobs + waitingInJobs == 0
+    }
   }
 
   /// How the time until the pods were replaced divides.
@@ -76,11 +89,16 @@ package struct Ending: Sendable, Equatable {
 
     package let noticedAt: Tick
     package let deletedAt: Tick
+    /// When the last new pod had its node and its volumes.
+    package let startableAt: Tick
     package let remover: Remover
   }
 
-  package let cause: Cause
+  /// What the user has done, in order. Never empty.
+  package let deeds: [Deed]
   package let start: Tick
+  /// Whether pods were starting or rolling out when it began.
+  package let interruptsWork: Bool
   /// Nil if the application has no Service.
   package internal(set) var requests: Requests?
   package internal(set) var dns: Outage = Outage()
@@ -93,16 +111,17 @@ package struct Ending: Sendable, Equatable {
 
   /// Whether the rows of the application are enough.
   package var isBrief: Bool {
-    if case .change = cause { sparesControlPlane } else { false }
+    sparesControlPlane && !deeds.contains { $0.fault != nil || $0.kind == .restore }
   }
 
   /// Four times "ok" would teach that the broken part is not needed. That is so only of a spare machine.
   package var isWorthTelling: Bool {
-    let sparesRequests = requests.map { $0.failures.isEmpty && $0.failingPercent == 0 } ?? true
+    let sparesRequests = requests.map { $0.failures.isEmpty && $0.failing.percent == 0 } ?? true
     guard sparesControlPlane, sparesRequests, dns.isEmpty, pods.isUntouched else { return true }
-    guard case .faults(let faults) = cause else { return false }
-    return faults.allSatisfy {
-      $0.target.kind == .host && [.powerOff, .shutdown, .cut].contains($0.effect)
-    }
+    let faults = deeds.compactMap(\.fault)
+    return !faults.isEmpty
+      && faults.allSatisfy {
+        $0.target.kind == .host && [.powerOff, .shutdown, .cut].contains($0.effect)
+      }
   }
 }

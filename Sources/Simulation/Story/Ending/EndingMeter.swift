@@ -14,8 +14,8 @@ package struct EndingMeter: Sendable {
   private var hasLeftHistory: Bool = false
   private var measured: Ending
   private var ledger: PodLedger
-  /// The entrances that have users. A new one gets them once it serves every request.
-  private var opened: Set<ObjectReference>
+  private var requests: RequestLedger
+  private var poweredHosts: Int
   private var lastNewsAt: Tick
   private var lastLookAt: Tick
   /// Whether anything but a heartbeat has been recorded since then.
@@ -43,9 +43,12 @@ package struct EndingMeter: Sendable {
     past.rewind(toBeforeInput: first)
     _world = Shared(wrappedValue: past.world)
     inputs = timeline.inputs[first..<timeline.seen]
-    measured = Ending(cause: Ending.Cause(inputs), start: past.now)
-    ledger = PodLedger(before: past.world)
-    opened = Set(past.world.entranceReaches.map(\.target))
+    let later = (first..<timeline.seen).dropFirst().filter(timeline.hasChangedSomething)
+    let changes = ([first] + later).map { timeline.inputs[$0] }
+    ledger = PodLedger(before: past.world, blame: Blame(changes, in: past.world))
+    requests = RequestLedger(before: past.world)
+    measured = Ending(deeds: Deed.all(of: changes), start: past.now, interruptsWork: ledger.wasBusy)
+    poweredHosts = past.world.hosts.count(where: \.isPowered)
     lastNewsAt = past.now
     lastLookAt = past.now
   }
@@ -54,6 +57,7 @@ package struct EndingMeter: Sendable {
 
   package var ending: Ending {
     var ending = measured
+    ending.requests = requests.requests
     ending.pods = ledger.pods
     ending.waits = ledger.waits
     return ending
@@ -94,9 +98,15 @@ package struct EndingMeter: Sendable {
       isNews = notes.contains { $0.kind == .write }
       if !notes.isEmpty { isStirred = true }
     }
+    // A machine that shuts down goes off without a write.
+    let powered = world.hosts.count(where: \.isPowered)
+    if powered != poweredHosts { isNews = true }
+    poweredHosts = powered
     if isNews { lastNewsAt = world.now }
-
-    let isRestless = isStirred || measured.requests?.failures.lasts == true
+    let isFlapping = world.activeFaults.contains {
+      if case .flap = $0.effect { true } else { false }
+    }
+    let isRestless = isStirred || isFlapping || requests.requests?.failures.lasts == true
     let interval = isRestless ? Self.looksWhileRestless : Self.looksAtRest
     let isDue = isNews || isStirred && isInAftermath || world.now - lastLookAt >= interval
     if isDue || isStirred || !isControlWhole { lookAtControlPlane() }
@@ -104,12 +114,12 @@ package struct EndingMeter: Sendable {
   }
 
   private mutating func lookAtControlPlane() {
-    let ability = ControlAbility(of: world)
+    let ability = ControlLevels(of: world)
     let repairs = ignoresLeases ? ability.writes : ability.repairs
     let now = world.now
     measured.kubectl.note(ability.writes, at: now)
     measured.selfRepair.note(repairs, at: now)
-    isControlWhole = ability.isWhole
+    isControlWhole = ability.areWhole
   }
 
   private mutating func lookAtApplication() {
@@ -117,17 +127,8 @@ package struct EndingMeter: Sendable {
     lastLookAt = now
     isStirred = false
     ledger.read(world)
-    let reaches = world.entranceReaches
-    guard !reaches.isEmpty else { return measured.requests = nil }
-    opened.formUnion(reaches.filter { $0.percent == 100 }.map(\.target))
-    func failedPercent(of reaches: [Reach]) -> Int { 100 - (reaches.map(\.percent).min() ?? 100) }
-    let failed = failedPercent(of: reaches.filter { opened.contains($0.target) })
-    var requests = measured.requests ?? Ending.Requests()
-    assert((0...100).contains(failed))
-    requests.failures.note(isDown: failed > 0, at: now)
-    requests.mostFailedPercent = max(requests.mostFailedPercent, failed)
-    requests.failingPercent = failedPercent(of: reaches)
-    measured.requests = requests
+    requests.read(world)
+    guard requests.requests != nil else { return }
     let lookups = world.object(.service, Self.dnsService).flatMap(world.reach(of:))
     measured.dns.note(isDown: lookups?.percent == 0, at: now)
   }
@@ -141,19 +142,5 @@ extension Ending {
     var meter = EndingMeter(timeline, fromInput: change)
     meter.run(to: max(end, meter.now + .microseconds(1))) { true }
     self = meter.ending
-  }
-}
-
-extension Ending.Cause {
-  fileprivate init(_ story: ArraySlice<Timeline.Recorded>) {
-    let faults = story.compactMap(\.input.fault)
-    switch story.first?.input {
-    case .etcdRestore?: self = .restore
-    case .fail?: self = .faults(faults)
-    case .request?:
-      let words = story.first?.command?.words.prefix(2).prefix { $0.allSatisfy(\.isLetter) }
-      self = .change(command: words?.count == 2 ? words?.joined(separator: " ") : nil)
-    default: self = .change(command: nil)
-    }
   }
 }

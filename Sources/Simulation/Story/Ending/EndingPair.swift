@@ -12,7 +12,7 @@ package struct EndingPair: Sendable {
     for branch in branches {
       var own = timeline
       guard own.switch(to: branch, at: moment), let first = StoryStart.input(in: own),
-        let last = own.lastChange
+        let last = own.lastEffectiveChange
       else {
         meters = []
         return

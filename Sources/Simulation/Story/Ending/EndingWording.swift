@@ -17,7 +17,12 @@ extension Ending {
   private typealias Cell = (text: String, mood: Row.Mood)
 
   /// From the longest form to the shortest.
-  package var headings: [String] { occasions.map { "Since " + $0.escapingControls } }
+  package var headings: [String] {
+    let occasions = Occasion(deeds).forms
+    let isFault = deeds[0].fault != nil
+    let during = interruptsWork && isFault ? occasions.map { $0 + ", amid a rollout" } : []
+    return (during + occasions).map { "Since " + $0.escapingControls }
+  }
 
   package var allRows: [Row] {
     let cells = [
@@ -31,16 +36,30 @@ extension Ending {
 
   /// `46s to notice + 5m tolerated + 2s to start`, which adds up to the time in the pods' row.
   package var division: String? {
-    guard let waits, let end = pods.settledAt, !pods.isShort else { return nil }
-    let seconds = [start, waits.noticedAt, waits.deletedAt, end].map { ($0 - start).wholeSeconds }
+    // Whoever could not act has not been patient.
+    guard let waits, let whole = pods.longestWait, !pods.isShort,
+      selfRepair.down.length < Self.longestHandover
+    else { return nil }
+    let hasWaited = waits.startableAt - waits.deletedAt > Self.longestPreparation
+    let moments = [
+      whole.lowerBound, waits.noticedAt, waits.deletedAt,
+      hasWaited ? waits.startableAt : waits.deletedAt, whole.upperBound,
+    ]
+    let seconds = moments.map { ($0 - whole.lowerBound).wholeSeconds }
     guard seconds == seconds.sorted() else { return nil }
     let lengths = zip(seconds, seconds.dropFirst()).map { TimeSpan.seconds($1 - $0) }
     let names = [
-      "to notice", waits.remover == .taintEviction ? "tolerated" : "to delete", "to start",
+      "to notice", waits.remover == .taintEviction ? "tolerated" : "to delete", "held up",
+      "to start",
     ]
     return zip(lengths, names).filter { $0.0 > .zero }.map { "\(Self.text(of: $0)) \($1)" }
       .joined(separator: " + ")
   }
+
+  /// A standby has taken over within this time.
+  private static let longestHandover: TimeSpan = .seconds(30)
+  /// A pod that nothing holds up has its node, its volumes and its image within this time.
+  private static let longestPreparation: TimeSpan = .seconds(10)
 
   /// The heading, the rows and the division, for plain text.
   package var lines: [String] {
@@ -48,30 +67,18 @@ extension Ending {
     return [headings[0] + ":"] + body.map { "  " + $0 }
   }
 
-  private var occasions: [String] {
-    switch cause {
-    case .restore: return ["the restore"]
-    case .change(let command): return [command, "your change"].compactMap(\.self)
-    case .faults(let faults) where faults.allSatisfy(\.isPowerCut):
-      let machines = faults.map(\.target.place).unique
-      let named = machines.count <= 2 ? [machines.joined(separator: " and ")] : []
-      let numbered = machines.count > 1 ? ["\(machines.count) machines"] : []
-      return (named + numbered).map { $0 + " lost power" } + ["the power cut"]
-    case .faults(let faults) where faults.count == 1:
-      return ["you " + faults[0].pastAction, "the fault"]
-    case .faults(let faults) where faults.allSatisfy({ $0.stopsSameComponent(as: faults[0]) }):
-      let component = faults[0].target.role?.longName ?? ""
-      return ["you stopped \(faults.count) \(component) processes", "the first fault"]
-    case .faults(let faults): return ["the first of \(faults.count) faults", "the first fault"]
-    }
-  }
-
   private var requestsCell: Cell {
     guard let requests else { return ("no Service", .fine) }
-    if requests.failingPercent > 0 { return ("\(requests.failingPercent)% STILL FAIL", .isHarmed) }
+    guard requests.isMeasured else { return ("not measured", .fine) }
+    func place(_ share: Share) -> String { share.service.map { $0.escapingControls + ": " } ?? "" }
+    let (failing, most) = (requests.failing, requests.mostFailed)
+    if failing.percent > 0 { return ("\(place(failing))\(failing.percent)% STILL FAIL", .isHarmed) }
     guard requests.failures.isEmpty else {
       let length = Self.text(of: requests.failures.length)
-      return ("up to \(requests.mostFailedPercent)% failed, for \(length)", .wasHarmed)
+      return ("\(place(most))up to \(most.percent)% failed, for \(length)", .wasHarmed)
+    }
+    if let name = requests.failingAsBefore {
+      return ("\(name.escapingControls) fails, as before", .wasHarmed)
     }
     if dns.lasts { return ("ok by IP, but DNS is DOWN", .wasHarmed) }
     return dns.isEmpty
@@ -83,16 +90,28 @@ extension Ending {
       let state = pods.notReady == 0 ? "NOT RUNNING" : "NOT READY"
       return ("\(pods.notRunning + pods.notReady) of \(pods.wanted) \(state)", .isHarmed)
     }
-    guard !pods.isUntouched, let end = pods.settledAt else {
-      return (pods.wanted == 0 ? "none" : "all kept running", .fine)
+    if pods.waitingInJobs > 0 {
+      return (counted(pods.waitingInJobs, "Job pod") + " NOT RUNNING", .isHarmed)
     }
+    let jobs = pods.failedInJobs == 0 ? [] : [counted(pods.failedInJobs, "Job pod") + " failed"]
+    let parts = [changeOfPods].compactMap(\.self) + jobs
+    guard parts.isEmpty else {
+      return (parts.joined(separator: "; "), isBrief && jobs.isEmpty ? .fine : .wasHarmed)
+    }
+    guard pods.ailing == 0 else { return ("\(pods.ailing) not ready, as before", .wasHarmed) }
+    return (pods.wanted > 0 ? "all kept running" : "none harmed", .fine)
+  }
+
+  private var changeOfPods: String? {
+    guard let wait = pods.longestWait.map({ $0.upperBound - $0.lowerBound }) else { return nil }
     let counts = [
       (pods.replaced, "replaced"), (pods.recovered, "back"), (pods.added, "started"),
       (pods.removed, "removed"),
     ]
     let changes = counts.filter { $0.0 > 0 }.map { "\($0) \($1)" }
-    let time = end - start < .seconds(1) ? "at once" : "after " + Self.text(of: end - start)
-    return ((changes + [time]).joined(separator: ", "), isBrief ? .fine : .wasHarmed)
+    let after = pods.hasSeveralCauses ? "after up to " : "after "
+    return (changes + [wait < .seconds(1) ? "at once" : after + Self.text(of: wait)])
+      .joined(separator: ", ")
   }
 
   private static func cell(of ability: Ability) -> Cell {
@@ -115,14 +134,6 @@ extension Ending {
     let (minutes, seconds) = span.wholeSeconds.quotientAndRemainder(dividingBy: 60)
     return [(minutes, "m"), (seconds, "s")].filter { $0.0 > 0 }.map { "\($0)\($1)" }.joined()
   }
-}
-
-extension Fault {
-  fileprivate func stopsSameComponent(as other: Fault) -> Bool {
-    effect == .stop && target.role != nil && target.role == other.target.role
-  }
-
-  fileprivate var isPowerCut: Bool { target.kind == .host && effect == .powerOff }
 }
 
 extension ClusterSpec.EtcdTopology {

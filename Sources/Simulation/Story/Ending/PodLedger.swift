@@ -3,114 +3,188 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// Follows the user's pods through a story. A pod is up if it is marked ready, and really runs.
+/// Follows the user's pods through a story, and charges each coming and going to its own cause.
 struct PodLedger: Sendable {
-  /// A pod that was up before the story.
-  private struct Original: Sendable {
-    let workload: ObjectReference
-    var wasDown: Bool = false
-    var unreadyAt: Tick?
-    var deletedAt: Tick?
-    var remover: Ending.Waits.Remover?
-  }
-
-  private var originals: [UID: Original] = [:]
-  /// With their workloads.
-  private var up: [UID: ObjectReference] = [:]
-  private var lastRise: Tick?
-  private var lastFall: Tick?
+  /// In the order in which they were first seen.
+  private var lives: [PodLife] = []
+  private var places: [UID: Int] = [:]
+  private var wishes: [ObjectReference: Wish] = [:]
+  /// The pods that were in trouble before the story, which is therefore not to blame.
+  private var ailing: Set<UID> = []
+  private var jobs: JobLosses = JobLosses()
   private var present: Ending.Pods = Ending.Pods()
+  private let blame: Blame
+  /// Whether pods were starting or rolling out when the story began.
+  private(set) var wasBusy: Bool = false
 
-  /// Pods share their waits if those end within this time of each other.
-  private static let together: TimeSpan = .seconds(1)
+  /// A pod that has taken this long is no longer just starting.
+  private static let longestStart: TimeSpan = .minutes(1)
 
-  init(before world: World) {
+  init(before world: World, blame: Blame) {
+    self.blame = blame
+    for object in Self.workloads(in: world) {
+      wishes[object.reference] = object.workload.map { Wish(before: $0, of: object, in: world) }
+    }
+    let running = ClusterAbility(of: world).runningPods
+    for object in world.userObjects(.pod) {
+      guard let pod = object.pod, pod.isLive else { continue }
+      let workload = world.workload(of: object)
+      guard !workload.isJob else { continue }
+      guard !Self.isAiling(pod, in: world) else {
+        ailing.insert(pod.metadata.uid)
+        continue
+      }
+      var life = PodLife(key: pod.key, workload: workload, arrival: .original, seenAt: world.now)
+      if pod.isUp, running.contains(pod.metadata.uid) { life.rise(at: world.now) }
+      add(life, for: pod)
+    }
+    wasBusy = wishes.values.contains(where: \.isBusy) || lives.contains { !$0.isUp }
     read(world)
-    originals = up.mapValues { Original(workload: $0) }
-    lastRise = nil
   }
+
+  private static func workloads(in world: World) -> [APIObject] {
+    Wish.kinds.flatMap(world.userObjects).filter { world.workload(of: $0) == $0.reference }
+  }
+
+  private static func isAiling(_ pod: Pod, in world: World) -> Bool {
+    guard !pod.isUp else { return false }
+    let isOld = pod.metadata.creationTimestamp.map { world.wallClock - $0 > longestStart } ?? false
+    return isOld || pod.status.conditions["PodScheduled"]?.status == "False"
+      || PodHealth(status: PodSummary(pod).status, isReady: false) == .failing
+  }
+
+  private mutating func add(_ life: PodLife, for pod: Pod) {
+    places[pod.metadata.uid] = lives.count
+    lives.append(life)
+  }
+
+  // MARK: Reading the cluster
 
   mutating func read(_ world: World) {
-    let running = Set(world.hosts.flatMap(world.runningPods).map(\.uid))
-    let before = up
+    followWishes(in: world)
+    let running = ClusterAbility(of: world).runningPods
     var live: [ObjectReference: Int] = [:]
-    up = [:]
+    var seen: Set<Int> = []
+    var jobPods: [Pod] = []
     present = Ending.Pods()
     for object in world.userObjects(.pod) {
       guard let pod = object.pod else { continue }
       let uid = pod.metadata.uid
-      noteWaits(of: pod, at: world.now)
-      let workload = before[uid] ?? world.workload(of: object)
-      guard pod.isLive, workload.kind != .job else { continue }
-      live[workload, default: 0] += 1
-      if !running.contains(uid) {
-        present.notRunning += 1
-      } else if pod.isUp {
-        up[uid] = workload
-      } else {
-        present.notReady += 1
+      let workload = places[uid].map { lives[$0].workload } ?? world.workload(of: object)
+      guard !workload.isJob else {
+        jobPods.append(pod)
+        continue
+      }
+      if pod.isLive { live[workload, default: 0] += 1 }
+      guard !ailing.contains(uid) else {
+        if pod.isLive, !pod.isUp { present.ailing += 1 }
+        continue
+      }
+      if places[uid] == nil, pod.isLive { welcome(pod, of: workload, at: world.now) }
+      guard let place = places[uid] else { continue }
+      seen.insert(place)
+      follow(pod, at: place, isRunning: running.contains(uid), in: world)
+    }
+    for place in lives.indices where !seen.contains(place) { depart(nil, at: place, in: world) }
+    for (workload, wish) in wishes {
+      present.notRunning += max(wish.wanted - live[workload, default: 0], 0)
+    }
+    jobs.read(jobPods, running: running, in: world)
+  }
+
+  private mutating func followWishes(in world: World) {
+    let blame = blame
+    for object in Self.workloads(in: world) where wishes[object.reference] == nil {
+      wishes[object.reference] = object.workload.map {
+        Wish(new: $0, of: object, at: blame.latestWish(at: world.now))
       }
     }
-    for object in world.userObjects(.deployment) + world.userObjects(.statefulSet) {
-      let wanted = Int(object.workload?.progress?.desired ?? 0)
-      present.notRunning += max(wanted - live[object.reference, default: 0], 0)
-    }
-    if up.keys.contains(where: { before[$0] == nil }) { lastRise = world.now }
-    for uid in before.keys where up[uid] == nil {
-      originals[uid]?.wasDown = true
-      lastFall = world.now
+    for workload in wishes.keys {
+      let object = world.object(workload.kind, workload.key)
+      wishes[workload]?.follow(object, changedAt: blame.latestWish(at: world.now))
     }
   }
 
-  private mutating func noteWaits(of pod: Pod, at now: Tick) {
-    guard !pod.isUp, var original = originals[pod.metadata.uid] else { return }
-    if pod.isLive {
-      original.unreadyAt = original.unreadyAt ?? now
-    } else if original.deletedAt == nil {
-      original.deletedAt = now
-      original.remover = pod.remover
-    }
-    originals[pod.metadata.uid] = original
+  private mutating func welcome(_ pod: Pod, of workload: ObjectReference, at now: Tick) {
+    let since = wishes[workload]?.changedAt ?? blame.latestWish(at: now)
+    let arrival = wishes[workload]?.welcome() ?? .unasked(since: since)
+    add(PodLife(key: pod.key, workload: workload, arrival: arrival, seenAt: now), for: pod)
   }
 
-  private var lost: [Original] { originals.filter { up[$0.key] == nil }.map(\.value) }
+  private mutating func follow(_ pod: Pod, at place: Int, isRunning: Bool, in world: World) {
+    guard pod.isLive else { return depart(pod, at: place, in: world) }
+    let now = world.now
+    if isRunning || pod.status.conditions.isTrue("PodReadyToStartContainers") {
+      lives[place].startableAt = lives[place].startableAt ?? now
+    }
+    guard !isRunning || !pod.isUp else {
+      present.wanted += 1
+      return lives[place].rise(at: now)
+    }
+    if isRunning { present.notReady += 1 } else { present.notRunning += 1 }
+    let host = world.host(named: pod.spec.nodeName)
+    if lives[place].isUp || host?.isPowered == false, lives[place].downSince == nil {
+      lives[place].downSince = blame.harm(toPodOn: host, at: now)
+    }
+    lives[place].isUp = false
+    if !pod.isUp { lives[place].unreadyAt = lives[place].unreadyAt ?? now }
+  }
+
+  /// - Parameter pod: nil if it is gone already.
+  private mutating func depart(_ pod: Pod?, at place: Int, in world: World) {
+    guard lives[place].departure == nil else { return }
+    let life = lives[place]
+    var kind = departure(of: life, pod, in: world)
+    if life.firstUpAt == nil, life.arrival != .original {
+      if case .lost = kind { wishes[life.workload]?.takeBack(life.arrival) }
+      kind = .retired
+    }
+    lives[place].isUp = false
+    lives[place].departure = (kind, world.now)
+    lives[place].remover = pod?.remover
+  }
+
+  private mutating func departure(of life: PodLife, _ pod: Pod?, in world: World)
+    -> PodLife.Departure
+  {
+    if pod?.status.phase == "Succeeded", pod?.metadata.deletionTimestamp == nil { return .retired }
+    if let time = blame.removal(of: life.key) { return .lost(since: life.downSince ?? time) }
+    let isDisrupted = pod.map { $0.isDisrupted || $0.metadata.deletionTimestamp == nil } ?? false
+    guard !isDisrupted else {
+      let host = pod.flatMap { world.host(named: $0.spec.nodeName) }
+      return .lost(since: life.downSince ?? blame.harm(toPodOn: host, at: world.now))
+    }
+    let changedAt = wishes[life.workload]?.changedAt ?? blame.latestWish(at: world.now)
+    if wishes[life.workload]?.dismiss() == true { return .scaledAway(since: changedAt) }
+    if let since = life.downSince { return .lost(since: since) }
+    return wishes[life.workload]?.wasUnderWay == true ? .retired : .lost(since: changedAt)
+  }
+
+  // MARK: The account
+
+  private var account: PodAccount {
+    PodAccount(lives) { wishes[$0]?.wasUnderWay == true }
+  }
 
   var pods: Ending.Pods {
-    let lost = lost.map(\.workload)
-    let new = up.filter { originals[$0.key] == nil }.map(\.value)
     var pods = present
-    pods.wanted = up.count + present.notRunning + present.notReady
-    for workload in Set(lost) {
-      pods.replaced += min(lost.count { $0 == workload }, new.count { $0 == workload })
-    }
-    pods.added = new.count - pods.replaced
-    pods.removed = lost.count - pods.replaced
-    pods.recovered = originals.count { $0.value.wasDown && up[$0.key] != nil }
-    pods.settledAt = lastRise ?? lastFall
-    assert(originals.count + pods.added - pods.removed == up.count, "each pod is accounted for")
+    pods.wanted += present.notRunning + present.notReady
+    pods.failedInJobs = jobs.failed
+    pods.waitingInJobs = jobs.waiting
+    account.fill(&pods)
     return pods
   }
 
-  /// Nil unless all lost pods have gone the same way, and were replaced.
-  var waits: Ending.Waits? {
-    let lost = lost
-    func common(_ times: [Tick]) -> Tick? {
-      guard times.count == lost.count, let first = times.min(), let last = times.max() else {
-        return nil
-      }
-      return last - first < Self.together ? last : nil
-    }
-    let pods = pods
-    guard pods.added + pods.removed + pods.recovered == 0,
-      let remover = lost.first?.remover, lost.allSatisfy({ $0.remover == remover }),
-      let noticed = common(lost.compactMap(\.unreadyAt)),
-      let deleted = common(lost.compactMap(\.deletedAt))
-    else { return nil }
-    return Ending.Waits(noticedAt: noticed, deletedAt: deleted, remover: remover)
-  }
+  var waits: Ending.Waits? { account.waits }
+}
+
+extension ObjectReference {
+  fileprivate var isJob: Bool { kind == .job || kind == .cronJob }
 }
 
 extension Pod {
+  fileprivate var isDisrupted: Bool { status.conditions.isTrue("DisruptionTarget") }
+
   fileprivate var remover: Ending.Waits.Remover? {
     switch status.conditions.first(where: { $0.type == "DisruptionTarget" })?.reason {
     case "DeletionByTaintManager"?: .taintEviction

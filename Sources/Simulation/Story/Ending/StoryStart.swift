@@ -10,13 +10,10 @@ package enum StoryStart {
   /// Each one costs a rewind.
   private static let mostLooksBack: Int = 16
   private static let mostHours: Int = 2
-  /// The cluster has had no time to react to changes that are this close.
-  private static let together: TimeSpan = .milliseconds(100)
-
   /// Nil if there is no story, or if it or the cluster is too large to be replayed.
   package static func input(in timeline: Timeline) -> Int? {
     let inputs = timeline.inputs[..<timeline.seen]
-    var changes = inputs.indices.filter { inputs[$0].input.isChange }
+    var changes = inputs.indices.filter(timeline.hasChangedSomething)
     guard timeline.world.spec.isSmall, !timeline.world.masterHosts.isEmpty,
       var first = changes.popLast()
     else { return nil }
@@ -36,7 +33,8 @@ package enum StoryStart {
   private static func plainlyContinues(_ later: Timeline.Recorded, _ earlier: Timeline.Recorded)
     -> Bool
   {
-    later.at - earlier.at < together || later.command != nil && later.command === earlier.command
+    later.at - earlier.at < Deed.together
+      || later.command != nil && later.command === earlier.command
   }
 
   private static func wasUnfinished(_ timeline: Timeline, beforeInput input: Int) -> Bool {
@@ -44,15 +42,6 @@ package enum StoryStart {
     past.rewind(toBeforeInput: input)
     let world = past.world
     return !world.activeFaults.isEmpty || !world.convergence().missing.isEmpty
-      || !ControlAbility(of: world).isWhole
+      || !ControlLevels(of: world).areWhole
   }
-}
-
-extension Input {
-  var fault: Fault? { if case .fail(let fault) = self { fault } else { nil } }
-}
-
-extension Timeline {
-  /// The index of the last input so far that is more than a read.
-  package var lastChange: Int? { inputs[..<seen].lastIndex(where: \.input.isChange) }
 }

@@ -47,11 +47,11 @@ extension RecordReading {
     case .killed: return other(Phrase("be", "killed"))
     case .syncedRules(_, _, let changes): return outcome(of: changes)
     case .exited(let code, let error):
-      // Whoever has asked it to stop has a step.
-      guard !Complaint.isLostLease(error), code != 0 else { return .partOfStep }
       guard !Complaint.isRemovedMember(error) else {
         return other(Phrase("shut", "down", because: "it is no longer a member"), isTrouble: true)
       }
+      // Whoever has asked it to stop has a step.
+      guard !Complaint.isLostLease(error), code != 0 else { return .partOfStep }
       let reason = Complaint.reason(forExit: error)
       return other(
         Phrase("exit", "with code \(code)", because: reason, detail: error), isTrouble: true)

@@ -10,8 +10,14 @@ extension RecordReading {
     let service = ObjectKey(namespace: new.metadata.namespace, name: name)
     let before = old?.readyPods ?? []
     let after = new.readyPods
+    // kube-proxy uses all slices of a Service.
+    let siblings = objects.all(.endpointSlice, in: service.namespace).compactMap(\.endpointSlice)
+      .filter {
+        $0.key != new.key && $0.metadata.labels["kubernetes.io/service-name"] == name
+      }
+    let elsewhere = Set(siblings.flatMap(\.readyPods))
     let added = after.filter { !before.contains($0) }
-    let removed = before.filter { !after.contains($0) }
+    let removed = before.filter { !after.contains($0) && !elsewhere.contains($0) }
     guard let pod = added.first ?? removed.first else {
       return old == nil ? draft(ofNew: service) : nil
     }

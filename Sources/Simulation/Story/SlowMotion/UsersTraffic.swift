@@ -28,7 +28,8 @@ package struct UsersTraffic: Sendable {
     for endpoint in RequestPath.all(to: target, in: world).flatMap(\.endpoints) {
       let node = endpoint.backend.nodeName
       guard !node.isEmpty else { continue }
-      nodes[node] = endpoint.failure.map(Outcome.fails) ?? nodes[node] ?? .served
+      let failure = world.isPlanted(.usersTrustStatus) ? nil : endpoint.failure
+      nodes[node] = failure.map(Outcome.fails) ?? nodes[node] ?? .served
     }
   }
 

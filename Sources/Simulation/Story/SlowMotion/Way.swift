@@ -94,7 +94,7 @@ package struct Way: Sendable {
     subject = note.subject
     let label = WriteLabel(note).forms
     add(.handover, [Message(from: server, to: storage.member)])
-    if storage.member != storage.leader {
+    if storage.member != storage.leader, !world.isPlanted(.wayIgnoresLeader) {
       add(.forwarding, [Message(from: storage.member, to: storage.leader, label: label)])
     }
     let copies = world.peers(of: storage.leader).map { peer in

@@ -234,9 +234,19 @@ extension [Note.RouteChange] {
       return self + [later]
     }
     var changes = self
+    // A kube-proxy that starts finds all pods new, which says nothing of the Service.
+    let own = self[index]
+    if own.pods == later.pods, own.isAfresh != later.isAfresh {
+      changes[index] = own.isAfresh ? later : own
+      return changes
+    }
     changes[index].added = (self[index].added + later.added).unique
     changes[index].removed = (self[index].removed + later.removed).unique
     changes[index].pods = later.pods
     return changes
   }
+}
+
+extension Note.RouteChange {
+  fileprivate var isAfresh: Bool { removed.isEmpty && added.count == pods }
 }

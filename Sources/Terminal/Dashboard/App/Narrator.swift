@@ -84,6 +84,7 @@ public struct Narrator {
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
     if let effect = slowEffect.take() { perform(effect) }
     let wasBooting = state.isBooting
+    let wasComparing = session.isComparing
     state.advance(now: now, hasTime: hasTime)
     hasTyped = false
     defer { if let problem = files.update(state.session) { say(Self.sentence(problem)) } }
@@ -100,7 +101,10 @@ public struct Narrator {
             + "\(pods) of \(state.observation.pods.userCount) pods ready.")
       }
     }
+    // The other topology has a past of its own, which is not told again.
+    if wasComparing { skipPast() }
     read()
+    if wasComparing, !session.isComparing { narrateOverlays() }
     beginLines()
   }
 
@@ -216,7 +220,7 @@ public struct Narrator {
     answer()
     relayShell()
     announceDownload()
-    if !state.isOnCall { announceCondition() }
+    if !state.isOnCall, !session.isComparing { announceCondition() }
     announceEnding()
     if let new = state.notice, new != notice {
       notice = new
@@ -249,7 +253,9 @@ public struct Narrator {
     let health: ClusterHealth = state.snapshot.health
     let current: String =
       health.frozenBy.map { "The cluster is frozen: \($0)." }
-      ?? health.staleCacheAdvice.map { "The command \($0.dropFirst())." }
+      ?? health.staleCacheRemedy.map {
+        "Caches are stale since the etcd restore. Type restart \($0)."
+      }
       ?? (health.isConverged ? "The cluster has converged." : "")
     defer { condition = current }
     guard condition != nil, current != condition, !current.isEmpty else { return }

@@ -195,8 +195,12 @@ extension Observation {
 extension ClusterHealth {
   /// What to do about stale caches; nil if there are none.
   var staleCacheAdvice: String? {
+    staleCacheRemedy.map { ":restart \($0) clears the stale caches left by the etcd restore" }
+  }
+
+  /// What has to be restarted.
+  var staleCacheRemedy: String? {
     guard !staleCaches.isEmpty else { return nil }
-    let scope = staleCaches == [.controllerManager] ? "control-plane" : "all"
-    return ":restart \(scope) clears the stale caches left by the etcd restore"
+    return staleCaches == [.controllerManager] ? "control-plane" : "all"
   }
 }

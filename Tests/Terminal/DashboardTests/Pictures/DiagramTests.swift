@@ -17,7 +17,7 @@ struct DiagramTests {
 
   @Test func eachLookHasOneMeaning() {
     let desk = Self.resting
-    let resting = desk.loop.theme.resting(isTinted: false).background
+    let resting = desk.loop.theme.resting(isTinted: true).background
     #expect(desk.style(of: "etcd LEADER")?.background == ground(.boxLeader, desk))
     #expect(desk.style(of: "etcd follower")?.background == resting)
     #expect(resting != ground(.box, desk) && resting != ground(.card, desk))

@@ -181,7 +181,8 @@ extension ControllerDecision {
     case .adopts, .releases, .deletesReplica, .deletes, .createsReplicaSet, .restoresRevision,
       .setsClaimOwner, .restoresIdentity, .scales, .aggregatesRoles, .evicts, .finishesDeletion,
       .dropsMissingOwners, .finalizesNamespace, .signs, .deletesExpiredToken, .binds, .unbinds,
-      .assignsDefaultClass, .provisioned, .expanded, .attaches, .detaches, .createsEphemeralClaim:
+      .assignsDefaultClass, .provisioned, .expanded, .attaches, .detaches, .createsEphemeralClaim,
+      .addsShutdownTaint, .removesShutdownTaint:
       .atWrite
     case .completesJob, .meetsSuccessPolicy, .failsJob, .failsToScale, .allowsEvictions,
       .countsQuota, .marksUnknown, .marksAPIService, .publishesAddress, .changesPhase:
@@ -192,8 +193,8 @@ extension ControllerDecision {
     case .writesEndpoints: .housekeeping
     case .createsMissing, .repairs, .addsTaint, .removesTaint, .assignsPodCIDR, .awaitsDependents,
       .awaitsEmptyNamespace, .issuesToken, .writesLegacyEndpoints, .deletesLegacyEndpoints,
-      .mirrorsEndpoints, .ensuresLoadBalancer, .createsRoute, .initializesNode, .addsShutdownTaint,
-      .removesShutdownTaint, .instanceLookupFailed, .requestsVolume, .attached, .detached,
+      .mirrorsEndpoints, .ensuresLoadBalancer, .createsRoute, .initializesNode,
+      .instanceLookupFailed, .requestsVolume, .attached, .detached,
       .liftsProtection:
       .housekeeping
     }

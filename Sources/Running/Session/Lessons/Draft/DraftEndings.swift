@@ -30,7 +30,7 @@ struct DraftEndings {
     }
     let ending = meter.ending
     let addsNothing =
-      ending.start == lastTold?.start || ending.isBrief && ending.pods.settledAt == nil
+      ending.start == lastTold?.start || ending.isBrief && ending.pods.longestWait == nil
     guard ending.isWorthTelling, !addsNothing || ending.rows != lastTold?.rows else { return nil }
     lastTold = ending
     return ending

@@ -50,7 +50,7 @@ struct SceneText {
   /// Its rows run on, to leave room for the picture.
   private func conclusion(_ ending: Ending) -> String {
     let heading = (firstDrawn(of: ending.headings) ?? ending.headings[0])
-      .replacing("Since you ", with: "Since we ").replacing("Since your ", with: "Since our ")
+      .replacing(" you ", with: " we ").replacing(" your ", with: " our ")
     return heading + ":\n" + ending.rows.map { "\($0.label): \($0.text)" }.joined(separator: "; ")
       + "."
   }

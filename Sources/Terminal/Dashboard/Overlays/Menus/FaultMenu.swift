@@ -153,7 +153,7 @@ struct FaultMenu: ContextReader {
 
   private func nodeItems(_ name: String, _ host: Host) -> [MenuItem] {
     let isCordoned = observation.nodes.named(name)?.isCordoned ?? false
-    let pods = observation.pods.states(on: name).count { !$0.isTerminating }
+    let pods = context.timeline.world.podsThatADrainEvicts(from: name)
     var items: [MenuItem] = [
       .heading("kubectl"),
       MenuItem(

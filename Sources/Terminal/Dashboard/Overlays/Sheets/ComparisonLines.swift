@@ -34,7 +34,10 @@ struct ComparisonLines {
       let end = "\(catchUp.name) ends at \(clockText(catchUp.from))"
       head.append(SheetLine(end + "; simulated from there with no further actions", .dim))
     }
-    return endings(catchUp?.endings ?? []) + head + [SheetLine("")] + figures + [SheetLine("")]
+    let caveats = (catchUp?.caveats ?? []).map { SheetLine($0, .warn) }
+    return caveats + endings(catchUp?.endings ?? []) + head + [SheetLine("")] + figures + [
+      SheetLine("")
+    ]
       + differences
   }
 

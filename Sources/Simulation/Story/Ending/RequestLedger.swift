@@ -1,0 +1,99 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// Follows the requests to each of the user's Services and Ingresses through a story.
+struct RequestLedger: Sendable {
+  /// How one of them fares.
+  private struct Reading {
+    let target: ObjectReference
+    let failedPercent: Int
+    /// Whether the header's figure covers it. Any other is named.
+    let isEntrance: Bool
+
+    var name: String? { isEntrance ? nil : target.key.name }
+  }
+
+  /// Nil while the application has no Service.
+  private(set) var requests: Ending.Requests?
+  /// Those that have users. A new one gets them once it serves every request.
+  private var opened: Set<ObjectReference> = []
+  /// Those that failed before the story, and have not worked since.
+  private var failedBefore: Set<ObjectReference> = []
+
+  init(before world: World) {
+    let readings = Self.readings(in: world)
+    opened = Set(readings.filter { $0.failedPercent == 0 }.map(\.target))
+    failedBefore = Set(readings.map(\.target)).subtracting(opened)
+  }
+
+  mutating func read(_ world: World) {
+    let readings = Self.readings(in: world)
+    guard !readings.isEmpty else {
+      requests = Self.services(in: world).isEmpty ? nil : Ending.Requests(isMeasured: false)
+      return
+    }
+    opened.formUnion(readings.filter { $0.failedPercent == 0 }.map(\.target))
+    failedBefore.subtract(opened)
+    let failing = readings.filter { $0.failedPercent > 0 }
+    func worst(where isCounted: (ObjectReference) -> Bool) -> Reading? {
+      failing.filter { isCounted($0.target) }.max { $0.failedPercent < $1.failedPercent }
+    }
+    var own = requests ?? Ending.Requests()
+    own.isMeasured = true
+    let harmed = worst(where: opened.contains)
+    own.failures.note(isDown: harmed != nil, at: world.now)
+    if let harmed, harmed.failedPercent > own.mostFailed.percent {
+      own.mostFailed = Ending.Share(percent: harmed.failedPercent, service: harmed.name)
+    }
+    let present = worst { !failedBefore.contains($0) }
+    own.failing = Ending.Share(percent: present?.failedPercent ?? 0, service: present?.name)
+    own.failingAsBefore = worst(where: failedBefore.contains)?.target.key.name
+    requests = own
+  }
+
+  private static func services(in world: World) -> [APIObject] {
+    world.userObjects(.service).filter {
+      $0.key != ObjectKey(namespace: "default", name: "kubernetes")
+    }
+  }
+
+  /// The entrances come first, so that one of them stands for others that fail alike.
+  private static func readings(in world: World) -> [Reading] {
+    let entrances = world.entranceReaches.map {
+      Reading(target: $0.target, failedPercent: 100 - $0.percent, isEntrance: true)
+    }
+    let inner = services(in: world).prefix(Reach.entranceLimit).filter { service in
+      !entrances.contains { $0.target == service.reference }
+    }
+    return entrances
+      + inner.compactMap { service in
+        let percent = world.reach(of: service)?.percent ?? headlessPercent(of: service, in: world)
+        return percent.map {
+          Reading(target: service.reference, failedPercent: 100 - $0, isEntrance: false)
+        }
+      }
+  }
+
+  /// A client of a headless Service calls one of the ready pods that DNS names. Nil for any other.
+  private static func headlessPercent(of object: APIObject, in world: World) -> Int? {
+    guard let spec = object.service?.spec, spec.isHeadless, !spec.selector.isEmpty else {
+      return nil
+    }
+    let slices = world.objects(.endpointSlice, in: object.key.namespace).filter {
+      $0.metadata.labels["kubernetes.io/service-name"] == object.key.name
+    }
+    let names = slices.compactMap(\.endpointSlice).flatMap(\.endpoints).filter { $0.ready != false }
+      .compactMap(\.targetRef?.name)
+    let running = ClusterAbility(of: world).runningPods
+    let answering = names.count { name in
+      guard
+        let pod = world.object(.pod, ObjectKey(namespace: object.key.namespace, name: name))?.pod,
+        let host = world.host(named: pod.spec.nodeName)
+      else { return false }
+      return running.contains(pod.metadata.uid) && !world.isCutOff(host.id)
+    }
+    return names.isEmpty ? 0 : answering * 100 / names.count
+  }
+}
