@@ -271,8 +271,8 @@ let package: Package = Package(
         "APIServer", "Basics", "Branching", "ContainerModel", "ControllerRuntime", "Controllers",
         "Engine", "Etcd",
         "KubeAPI",
-        "KubeProxy", "KubeRegistry", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections",
-        "Raft", "SimulationKernel",
+        "KubeProxy", "KubeRegistry", "KubeScheduler", "Kubelet", "MVCC", "Patterns",
+        "PersistentCollections", "Raft", "SimulationKernel",
       ]),
     module("Simulation/Story", ["Basics", "Branching", "Engine", "Inspection", "KubeAPI"]),
     module(

@@ -106,7 +106,7 @@ struct DashboardCommand: ParsableCommand {
     loop.frameTime = frameTime
     loop.files = sessionFiles
     loop.saveHistory = { UserFiles.keep(history: $0) }
-    loop.saveClipboard = { UserFiles.keep(clip: $0) }
+    loop.clipboard = Clipboard(environment: ProcessInfo.processInfo.environment, folder: .state)
     loop.noteFiles = { Terminal.noteForCrash($0) }
     if let cast { loop.cast(to: cast, force: work.force) }
     loop.kubeconfig = served?.kubeconfig

@@ -5,7 +5,7 @@ import Manifests
 import TerminalCore
 import Themes
 
-/// The user's files: configuration, themes, command history and the last copied text.
+/// The user's files: configuration, themes and command history.
 struct UserFiles {
   let configuration: Configuration
   let themes: [ThemeDefinition]
@@ -66,9 +66,6 @@ struct UserFiles {
     guard !history.isEmpty else { return }
     write(history.suffix(500).joined(separator: "\n") + "\n", as: "history")
   }
-
-  /// Saves the last copied text to a file, for terminals without clipboard support.
-  static func keep(clip: String) { write(clip, as: "clip") }
 
   private static func write(_ text: String, as name: String) {
     try? PrivateFolder.state.write(text, as: name)

@@ -3,32 +3,19 @@ import TerminalCore
 /// All commands with their keys, by group, made from the key table.
 public struct HelpScreen: Sendable {
   public var bindings: [KeyBinding]
-  /// Shows only the bindings whose title, key or group contains this text.
-  public var filter: String
-  public var offset: Int
 
-  public init(_ bindings: [KeyBinding], filter: String = "", offset: Int = 0) {
-    self.bindings = bindings
-    self.filter = filter
-    self.offset = offset
-  }
+  public init(_ bindings: [KeyBinding]) { self.bindings = bindings }
 
   /// The help as lines, in as many columns as fit.
-  func lines(width: Int, theme: Theme) -> [[Span]] {
-    let needle = filter.lowercased()
-    let shown = bindings.filter { binding in
-      needle.isEmpty || binding.title.lowercased().contains(needle)
-        || binding.group.lowercased().contains(needle)
-        || binding.keyLabel(theme.glyphs).lowercased().contains(needle)
-    }
+  public func lines(width: Int, theme: Theme) -> [[Span]] {
     var groups: [String] = []
-    for binding in shown where !groups.contains(binding.group) { groups.append(binding.group) }
-    let keyWidth = min(shown.map { TextWidth.of($0.keyLabel(theme.glyphs)) }.max() ?? 0, 16)
+    for binding in bindings where !groups.contains(binding.group) { groups.append(binding.group) }
+    let keyWidth = min(bindings.map { TextWidth.of($0.keyLabel(theme.glyphs)) }.max() ?? 0, 16)
     let blocks = groups.map { group in
-      block(group, shown.filter { $0.group == group }, keyWidth, theme)
+      block(group, bindings.filter { $0.group == group }, keyWidth, theme)
     }
     // Size columns for the keys, the gaps and the longest title, ignoring `disabledReason`.
-    let columnWidth = keyWidth + 5 + min(shown.map { TextWidth.of($0.title) }.max() ?? 0, 30)
+    let columnWidth = keyWidth + 5 + min(bindings.map { TextWidth.of($0.title) }.max() ?? 0, 30)
     let columns = min(max(width / max(columnWidth, 1), 1), max(blocks.count, 1))
     return Self.sideBySide(blocks, columns: columns, width: width / columns)
   }
@@ -81,13 +68,5 @@ public struct HelpScreen: Sendable {
       left -= piece.width
       return Span(String(piece.text), span.style)
     }
-  }
-
-  /// Draws the help; returns how many lines it has.
-  @discardableResult
-  public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Int {
-    let lines = lines(width: rect.width - 1, theme: theme)
-    return TextPane(lines: lines, offset: offset)
-      .render(into: &buffer, in: rect, theme: theme)
   }
 }

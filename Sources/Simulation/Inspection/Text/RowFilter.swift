@@ -1,22 +1,80 @@
-/// A case-insensitive filter. A row must contain every word, except that words prefixed with `!`
-/// must be absent.
-package struct RowFilter: Sendable {
-  private let wanted: [Substring]
-  private let unwanted: [Substring]
+import KubeAPI
 
-  package init(_ text: String) {
-    let words = text.lowercased().split(separator: " ").map { $0 }
-    wanted = words.filter { !$0.hasPrefix("!") }
-    unwanted = words.filter { $0.hasPrefix("!") && $0.count > 1 }.map { $0.dropFirst() }
+/// What `/` keeps of a list.
+///
+/// A row must match every word, except that a word after `!` must be absent. `-l` takes a label
+/// selector, and `-f` letters that a name has in that order.
+package struct RowFilter {
+  private enum Rule {
+    case words(wanted: [TextPattern], unwanted: [TextPattern])
+    case labels(LabelSelector)
+    case fuzzy(String)
+    case unreadable(problem: String)
   }
 
-  package var isEmpty: Bool { wanted.isEmpty && unwanted.isEmpty }
+  private let rule: Rule
 
-  /// Whether a row with these texts matches.
-  package func admits(_ texts: String...) -> Bool {
-    if isEmpty { return true }
-    let lower = texts.map { $0.lowercased() }
-    func holds(_ word: Substring) -> Bool { lower.contains { $0.contains(word) } }
-    return wanted.allSatisfy(holds) && !unwanted.contains(where: holds)
+  package init(_ text: String) {
+    let text = text.drop { $0 == " " }
+    if text.hasPrefix("-f ") {
+      rule = .fuzzy(text.dropFirst(2).lowercased().filter { $0 != " " })
+    } else if Self.asksForLabels(text) {
+      do throws(SelectorProblem) {
+        rule = .labels(try LabelSelector(text: String(text.dropFirst(2))))
+      } catch {
+        rule = .unreadable(problem: error.message)
+      }
+    } else {
+      let words = text.replacing(/! +/, with: "!").split(separator: " ")
+      let negated = words.filter { $0.hasPrefix("!") && $0.count > 1 }
+      rule = .words(
+        wanted: words.filter { !$0.hasPrefix("!") }.map { TextPattern(String($0)) },
+        unwanted: negated.map { TextPattern(String($0.dropFirst())) })
+    }
+  }
+
+  /// `-lb` may be the end of a name.
+  private static func asksForLabels(_ text: Substring) -> Bool {
+    text == "-l" || text.hasPrefix("-l ") || text.hasPrefix("-l") && text.contains("=")
+  }
+
+  package var isEmpty: Bool {
+    guard case .words(let wanted, let unwanted) = rule else { return false }
+    return wanted.isEmpty && unwanted.isEmpty
+  }
+
+  package var needsLabels: Bool {
+    switch rule {
+    case .labels, .unreadable: true
+    case .words, .fuzzy: false
+    }
+  }
+
+  /// Why the selector cannot be read, in kubectl's words.
+  package var problem: String? {
+    if case .unreadable(let problem) = rule { problem } else { nil }
+  }
+
+  package func admits(_ texts: String...) -> Bool { admits(texts, labels: StringMap()) }
+
+  /// - Parameter texts: the row's name comes first.
+  package func admits(
+    _ texts: @autoclosure () -> [String], labels: @autoclosure () -> StringMap
+  ) -> Bool {
+    switch rule {
+    case .words where isEmpty: return true
+    case .words(let wanted, let unwanted):
+      let texts = texts()
+      func occurs(_ word: TextPattern) -> Bool { texts.contains(where: word.occurs) }
+      return wanted.allSatisfy(occurs) && !unwanted.contains(where: occurs)
+    case .labels(let selector): return selector.matches(labels())
+    case .fuzzy(let letters):
+      var missing = letters[...]
+      for letter in texts().first?.lowercased() ?? "" where letter == missing.first {
+        missing.removeFirst()
+      }
+      return missing.isEmpty
+    case .unreadable: return false
+    }
   }
 }

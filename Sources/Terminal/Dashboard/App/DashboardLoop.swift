@@ -65,8 +65,7 @@ public struct DashboardLoop {
   public var noteFiles: (@Sendable (String) -> Void)? {
     didSet { updateCrashNote() }
   }
-  /// Saves copied text, as a fallback for terminals without clipboard support.
-  public var saveClipboard: (@Sendable (String) -> Void)?
+  public var clipboard: Clipboard?
   /// What the user saved in the editor, until the command is done with it.
   var editedText: String?
   /// In a seat of a class, the effects that need a host wait here. Nil anywhere else.

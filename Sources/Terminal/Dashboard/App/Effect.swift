@@ -1,3 +1,4 @@
+import Screens
 import FileAccess
 import Engine
 import Inspection
@@ -104,7 +105,9 @@ extension AppState {
     guard let row = selectedRow else { return say("nothing is selected") }
     let text = DetailLines(context: layerContext).title(of: row)
     effects.append(.copy(text))
-    say("copied: \(text)")
+    // In k9s, this key shows the YAML.
+    let hasYAML = openScreen.uses(ListIntent.yaml, ScreenContext(self)) && reference(of: row) != nil
+    say("copied: \(text)" + (hasYAML ? "; press E for its YAML" : ""))
   }
 
   mutating func toggleBig() {

@@ -79,6 +79,7 @@ extension AppState {
       case .open(let overlay): overlays.append(overlay)
       case .openMenu(let topic): act { Menu.open(topic, in: $0) }
       case .openDetails(let row): openDetails(of: row)
+      case .openList(let settings): openList(settings, isDeeper: true)
       case .closeMenus: while overlays.last is Menu { overlays.removeLast() }
       case .closeTopOverlay: _ = overlays.popLast()
       case .closeOverlays: overlays = []

@@ -23,7 +23,10 @@ extension DashboardLoop {
       case .suspend: terminal.suspend()
       case .copy(let text):
         terminal.copy(text)
-        saveClipboard?(text)
+        if case .unconfirmed(let file)? = clipboard?.take(text) {
+          let fallback = file.map { "; it is also in " + $0 } ?? ""
+          state.say("Offered to the terminal, which may not take it" + fallback, .warn)
+        }
       case .export(let path, let format, let force):
         export(path, format, force: force, size: terminal.size)
       case .exportPane(let path, let format, let force):

@@ -33,6 +33,21 @@ extension AppState {
     settleCursors()
   }
 
+  /// Opens a view that the user has asked for.
+  mutating func visit(_ new: ScreenID) {
+    let (isOpen, selected) = (new == screen, selectedRow)
+    show(new)
+    let isCarried = cursors.isChosen && selectedRow == selected
+    if !isOpen, !isCarried { selectOpeningRow() }
+  }
+
+  /// A lesson selects what it is about.
+  mutating func selectOpeningRow() {
+    guard lesson == nil, screen != .overview, let index = rows.opening(focus) else { return }
+    cursors[focus] = PaneCursor(id: row(focus, index), index: index)
+    settleCursors()
+  }
+
   /// Carries the selection between a list and the map, so that keys act on the same item.
   private mutating func carry(_ selected: RowID?) {
     guard var row = selected else { return }
@@ -90,7 +105,9 @@ extension AppState {
       case .select(let pane, let index): select(pane, index: index)
       case .setCursor(let pane, let cursor): cursors[pane] = cursor
       case .show(let screen): show(screen)
-      case .clearFilter: filter = ""
+      case .setFilter(let text): filter = text
+      case .openList(let settings): openList(settings, isDeeper: true)
+      case .showYAML: act { ObjectCommands(context: $0).yaml() }
       case .why(let row, let tick) where tick == timeline.now: why(about: row)
       case .why(let row, let tick):
         pendingWhy = (row, tick)

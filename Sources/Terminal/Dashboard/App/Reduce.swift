@@ -44,11 +44,30 @@ extension AppState {
     }
 
     if !isTyping, let plain = key.withoutAlt, keys.intent(key, in: context) == nil {
-      // Over a slow link, Esc and the next key can arrive together and look like Alt plus that key.
-      // Handle them as two keys.
-      take(.escape)
-      return take(plain)
+      return takeAlt(key, as: plain)
     }
+    let isText = isTyping || (overlays.last as? Menu)?.search != nil
+    dispatch(key)
+    // The user goes on to type the line, whether it has opened or not.
+    if !isText, !isTyping, let cause = TypingGuard.Cause(refusing: keys.intent(key, in: .main)) {
+      guardTyping(because: cause)
+    }
+  }
+
+  /// Over a slow link, Esc and the next key can arrive together, and look like Alt with that key. But
+  /// a Mac's terminal also sends Option-Right as Alt-f, so only a harmless key is taken that way.
+  private mutating func takeAlt(_ key: Key, as plain: Key) {
+    let isHarmless =
+      switch keys.intent(plain, in: .main) {
+      case .view?, .prompt?, .filter?, .help?: true
+      default: false
+      }
+    guard isHarmless else { return say(IgnoredInput.notice(for: key), .warn) }
+    take(.escape)
+    take(plain)
+  }
+
+  private mutating func dispatch(_ key: Key) {
     notice = nil
     if offerToLayers(key) { return settleCursors() }
     if key == .ctrl("c"), let actions = CommandOutput(context: layerContext).interruption {
@@ -57,7 +76,7 @@ extension AppState {
     if case .paste = key { return say(IgnoredInput.paste, .warn) }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
     if overlays.isEmpty, let spare = keys.spareIntent(key),
-      spare == .logs && isOnListedPod || !openScreen.uses(intent, ScreenContext(self))
+      spare == .logs && meansLogs || !openScreen.uses(intent, ScreenContext(self))
     {
       return apply(spare)
     }
@@ -68,14 +87,15 @@ extension AppState {
     if case .move = intent, timeline.world.isPlanted(.selectingMovesClock) {
       send(.step(.milliseconds(1)))
     }
-    // The letters go through a picture's items in order, and the arrows go where they point.
-    if case .special = key, case .move(let direction) = intent, moveInPicture(direction) { return }
+    if case .move(let direction) = intent, moveInPicture(direction) { return }
     apply(intent)
   }
 
-  /// In the two views that are left out, a row has a cursor that moves sideways.
-  private var isOnListedPod: Bool {
+  /// Whether `l` shows a log, and does not move right. In History and Beliefs, a row has a cursor
+  /// that moves sideways.
+  var meansLogs: Bool {
     guard ![.history, .beliefs].contains(screen), focus != .actions else { return false }
+    if openScreen is any ListScreen { return ObjectCommands(context: layerContext).hasLogs }
     return reference(of: selectedRow)?.kind == .pod
   }
 
@@ -123,7 +143,8 @@ extension AppState {
     case .rewind: send(.rewind(.seconds(10)))
     case .forward: send(.forward(.seconds(10)))
     case .focus(let pane): focus = pane
-    case .view(let screen): show(screen)
+    case .view(let screen): visit(screen)
+    case .views: perform([.openMenu(.views)])
     case .screenKey where intent == HistoryScreen.toggle: show(.history)
     case .screenKey where intent == OverviewScreen.toggle:
       show(.overview)
@@ -133,7 +154,7 @@ extension AppState {
       if let entry = owner?.bindings.first(where: { $0.intent == intent }), let view = owner?.id {
         say("\(entry.title): open the \(view.title) view first (\(view.key))")
       }
-    case .columns: say("columns can be changed in the Pods view (4)")
+    case .columns: say("columns can be changed in a table of objects, such as the Pods view (4)")
     case .arrange: say("this view has only one layout")
     case .fold: say("nothing can be folded here")
     case .changeBefore: send(.previousChange(entersSetup: entersSetup))
@@ -155,7 +176,8 @@ extension AppState {
     case .whatIf: act(WhatIfSheet.open)
     case .runWithout: say("Press w, then press r to replay without the cause")
     case .doStep: perform(offeredTrial.map(FaultActions.run) ?? [.send(.doScenarioStep)])
-    case .help where overlays.isEmpty: act { [.open(FirstKeysSheet(in: $0))] }
+    case .help where overlays.isEmpty:
+      perform([.open(FirstKeysSheet(KeysHere(self), in: layerContext))])
     case .help: act(HelpSheet.open)
     case .words: perform([Words(on: self).sheet])
     case .quiz: withMode(\.quiz) { $0.toggle(in: $1) }
@@ -176,7 +198,7 @@ extension AppState {
     case .palette: perform([.openMenu(.palette)])
     case .themes: perform([.openMenu(.themes)])
     case .big: toggleBig()
-    case .filter: ask(.filter, text: filter)
+    case .filter: askForFilter()
     case .copy: copy()
     case .edit: act { ObjectCommands(context: $0).edit() }
     case .logs: act { ObjectCommands(context: $0).logs() }

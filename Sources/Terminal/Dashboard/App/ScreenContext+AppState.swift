@@ -11,7 +11,7 @@ extension ScreenContext {
     beside shared: LayerContext? = nil
   ) {
     let rows = PaneRows(
-      source: state.openScreen.rows, snapshot: other?.snapshot ?? state.snapshot,
+      source: state.openScreen.source, snapshot: other?.snapshot ?? state.snapshot,
       cursors: state.cursors)
     self.init(
       other?.cluster ?? ClusterView(state.timeline), rows: rows, screen: state.screen,

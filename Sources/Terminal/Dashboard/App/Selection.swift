@@ -7,7 +7,7 @@ extension AppState {
   /// The masters' names in order: the columns of the control plane.
   var masters: [String] { snapshot.masters }
 
-  var rows: PaneRows { PaneRows(source: openScreen.rows, snapshot: snapshot, cursors: cursors) }
+  var rows: PaneRows { PaneRows(source: openScreen.source, snapshot: snapshot, cursors: cursors) }
   func rowCount(_ pane: Pane) -> Int { rows.count(pane) }
   func row(_ pane: Pane, _ index: Int) -> RowID? { rows.row(pane, index) }
 
@@ -68,6 +68,7 @@ extension AppState {
     // Selecting the last action resumes following the newest one.
     let follows = pane.followsNewest && index == count - 1
     cursors[pane].id = follows ? nil : row(pane, index)
+    cursors[pane].isChosen = true
     if pane != .hops { cursors.isChosen = true }
     settleCursors()
   }

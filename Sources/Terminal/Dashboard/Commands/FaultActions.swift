@@ -44,6 +44,10 @@ struct FaultActions: ContextReader {
     if case .pod? = context.subject {
       return "this pod runs no container to crash; press F for its other faults"
     }
+    if case .object(let kind, _)? = context.subject {
+      return
+        "f works on a machine, a component or a pod; press F for this \(kind.singular)'s actions"
+    }
     if context.overlays.isEmpty, context.selectedRow == nil, context.isFiltered {
       return "nothing is selected: Esc clears the filter"
     }

@@ -1,8 +1,9 @@
+import Screens
 import Engine
 import KubeAPI
 import Session
 
-/// The keys that type a command about what is selected: `e`, `d` and `l`.
+/// The keys that type a command about what is selected: `e`, `E`, `d` and `l`.
 struct ObjectCommands: ContextReader {
   let context: LayerContext
 
@@ -20,11 +21,31 @@ struct ObjectCommands: ContextReader {
     return run("kubectl describe \(object.kind.singular) \(Self.name(of: object))")
   }
 
-  var hasLogs: Bool { object?.kind == .pod || object?.kind == .node }
+  func yaml() -> [LayerAction] {
+    guard let object else { return refuse("select a pod, a node or another API object") }
+    return run("kubectl get \(object.kind.singular) \(Self.name(of: object)) -o yaml")
+  }
+
+  /// For a workload or a Service, kubectl takes one of its pods.
+  var hasLogs: Bool {
+    guard let kind = object?.kind else { return false }
+    return [.pod, .node, .service].contains(kind)
+      || Workload.kinds.contains(kind) && kind != .cronJob
+  }
+
+  /// The list of what runs for the object.
+  var inner: ListSettings? {
+    object.flatMap { timeline.world.object($0.kind, $0.key) }.flatMap(ListSettings.init(under:))
+  }
 
   func logs() -> [LayerAction] {
-    guard let object, hasLogs else { return refuse("select a pod or a node to see its logs") }
-    guard object.kind == .node else { return run("kubectl logs \(Self.name(of: object))") }
+    guard let object, hasLogs else {
+      return refuse("select a pod, a node or a workload to see its logs")
+    }
+    guard object.kind == .node else {
+      let prefix = object.kind == .pod ? "" : object.kind.singular + "/"
+      return run("kubectl logs " + prefix + Self.name(of: object))
+    }
     // kubectl has no logs of a node. What ssh prints is docked, where a sheet would cover it.
     return [.closeOverlays] + run("ssh \(object.key.name) journalctl -u kubelet -n 100")
   }

@@ -1,3 +1,4 @@
+import Screens
 import Basics
 import Engine
 import Inspection
@@ -21,11 +22,11 @@ struct ScaleKeys: ContextReader {
   }
 
   /// The workload of what is selected. Without one, it is that of the user's last step, or the oldest.
-  private var target: APIObject? {
+  var target: APIObject? {
     let world = timeline.world
     func scalable(_ reference: ObjectReference) -> APIObject? {
       let workload = world.object(reference.kind, reference.key).map(world.workload(of:))
-      let kinds: [ResourceKind] = [.deployment, .statefulSet, .replicaSet, .replicationController]
+      let kinds = ListIntent.scalableKinds
       return workload.flatMap { kinds.contains($0.kind) ? world.object($0.kind, $0.key) : nil }
     }
     if let selected = context.reference(of: context.selectedRow), selected.kind != .node {

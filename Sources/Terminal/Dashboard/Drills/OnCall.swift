@@ -39,7 +39,9 @@ struct OnCall {
       false
     case .podShell: !context.session.isShellOpen && !showsList
     case .move, .scroll, .filter, .copy: context.overlays.isEmpty && !showsList
-    case .open, .edit, .describe, .logs, .arrange, .columns: !context.overlays.isEmpty || !showsList
+    case .open, .edit, .describe, .logs, .arrange, .columns, .fold, ListIntent.sort,
+      ListIntent.reverse, ListIntent.yaml:
+      !context.overlays.isEmpty || !showsList
     default: true
     }
   }

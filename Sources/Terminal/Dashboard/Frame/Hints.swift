@@ -17,7 +17,8 @@ extension AppState {
   private static let hintedKeys: [Int] = {
     let occasional: Set<String> = [
       "open-step", "role", "quiz", "load-up", "load-down", "pod-shell", "tour", "lessons",
-      "slow-motion", "next-reconcile", "change-before", "back", "help", "why", "prompt", "quit",
+      "slow-motion", "scale-up", "describe", "logs", "edit", "next-reconcile", "change-before",
+      "back", "help", "why", "prompt", "quit",
     ]
     return KeyMap.entries.indices.filter {
       KeyMap.entries[$0].priority > 0 || occasional.contains(KeyMap.entries[$0].id)
@@ -47,6 +48,8 @@ extension AppState {
     let showsOwnKeys = screen != .overview && screen != .topology
     let isInSlowMotion = isInSlowMotion && context == .main
     let added = own.map(\.number).filter { !Self.hintedKeys.contains($0) }
+    let isInList = context == .main && layers.listSettings != nil
+    let commands = ObjectCommands(context: layers)
     var hints: [HintLine.Hint] = []
     for index in added.isEmpty ? Self.hintedKeys : (Self.hintedKeys + added).sorted() {
       let entry = keys.entries[index]
@@ -73,6 +76,14 @@ extension AppState {
         priority = ownHint?.priority ?? priority
       // These keys mean something only where a screen says so.
       case .arrange, .fold, .columns, .screenKey: continue
+      case .describe where isInList && commands.object != nil: priority = 8
+      case .logs where isInList && commands.hasLogs: (title, priority) = ("Logs", 7)
+      case .edit where isInList && commands.object != nil: (title, priority) = ("Edit", 7)
+      case .filter where isInList: (title, priority) = ("Filter", 7)
+      case .filter: title = context == .main ? "Filter" : "Search"
+      case .scale
+      where isInList && ListIntent.scalableKinds.contains { $0 == commands.object?.kind }:
+        (title, priority) = ("Scale up", 8)
       case .toggleRun where seek != nil: title = "Stop"
       case .toggleRun: title = isRunning ? "Pause" : "Run"
       case .failOrHeal:
@@ -91,6 +102,7 @@ extension AppState {
       case .podShell:
         guard let shellTarget = ShellTarget(layers) else { continue }
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
+        if isInList { priority = 8 }
       case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
       case .lesson("") where isNew && !offersTour: priority = 9
       case .nextReconcile where layers.showsPicture && lesson == nil:
@@ -108,6 +120,8 @@ extension AppState {
       case .broken where observation.faults.isEmpty && exits.isEmpty: continue
       case .branches where !hasBranches: continue
       case .faultMenu where FaultMenu(context: layers).subject == nil: continue
+      case .faultMenu where layers.subject?.isOtherObject == true:
+        (title, priority) = ("Actions", isInList ? 9 : priority)
       case .faultMenu where isNarrow: title = "Faults"
       case .doStep where guide?.current == nil: continue
       case .open where context == .main && selectedRow == nil: continue
@@ -133,7 +147,8 @@ extension AppState {
     let own = ownHints(view)
     let all = hints(glyphs, own: own, layers)
     guard context == .main, !isInSlowMotion else { return all }
-    let mostShared = layers.showsPicture ? 10 : 9
+    // A table of objects names as many of its keys as fit.
+    let mostShared = layers.listSettings != nil ? all.count : layers.showsPicture ? 10 : 9
     let mostInAll = mostShared + 2
     // Keys below this, such as the one that heals everything, apply only now and then.
     let leastPriority = 7
@@ -188,7 +203,7 @@ extension AppState {
     overlays.last is DetailsSheet
   }
 
-  private func failTitle(_ target: Fault.Target) -> String {
+  func failTitle(_ target: Fault.Target) -> String {
     switch target {
     case .host(let name)
     where observation.isBroken(target) && timeline.world.host(named: name)?.isPowered == true:
@@ -199,4 +214,9 @@ extension AppState {
     default: observation.isBroken(target) ? "Heal" : "Fail"
     }
   }
+}
+
+extension RowID {
+  /// An API object that is neither a node nor a pod.
+  fileprivate var isOtherObject: Bool { if case .object = self { true } else { false } }
 }

@@ -12,6 +12,9 @@ struct TabRow {
   /// What the clock, the health, the requests and the faults usually take of the header.
   private static let statusColumns: Int = 68
 
+  /// A narrower header has only the open view's tab, which then opens the menu.
+  private static let widthForMore: Int = 80
+
   init(active: ScreenID, headerWidth: Int) {
     self.active = active
     let room = headerWidth - Self.statusColumns
@@ -26,7 +29,7 @@ struct TabRow {
       return
     }
     tabs = [active]
-    hasMore = false
+    hasMore = headerWidth >= Self.widthForMore
   }
 
   var width: Int { Self.width(of: tabs, hasMore: hasMore) }
@@ -71,6 +74,11 @@ struct TabRow {
 extension MenuItem {
   /// The menu behind "More".
   static var views: [MenuItem] {
-    ScreenID.allCases.map { MenuItem($0.key.unicodeScalars.first, $0.title, .intent(.view($0))) }
+    let history = MenuItem(
+      "Y", ScreenID.history.title, ScreenID.history.purpose, .intent(HistoryScreen.toggle))
+    let anyKind = MenuItem(":", "Any kind", "A live list, such as :deploy or :svc", .prompt(""))
+    return ScreenID.allCases.map {
+      MenuItem($0.key.unicodeScalars.first, $0.title, $0.purpose, .intent(.view($0)))
+    } + [history, anyKind]
   }
 }

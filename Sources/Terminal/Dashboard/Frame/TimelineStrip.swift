@@ -7,37 +7,32 @@ import Session
 import TerminalCore
 import Widgets
 
-/// The timeline at the bottom of the screen: leaders, faults, write outages, write volume,
+/// The timeline at the bottom of the screen: leaders, faults, write outages, failed requests, write volume,
 /// bookmarks and the current time.
 struct TimelineStrip {
   let state: AppState
 
-  private static let labelWidth = 12
+  private static let labelWidth: Int = 12
+  private static let fixedRows: Int = 4
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    guard rect.height >= 2, rect.width > 40 else { return }
+    guard rect.height > Self.fixedRows, rect.width > 40 else { return }
     let track = state.track
     guard !track.moments.isEmpty else { return }
     let area = rect.cut(left: 1 + Self.labelWidth).rest.cut(right: 1).rest
     let end = max(max(state.timeline.end, state.timeline.now).second, 1)
     let columns = Self.columns(track, end: end, width: area.width)
     let hosts = state.timeline.world.etcdMemberNames + state.masters
-    var row = 0
-    let leaders = max(min(rect.height - 2, VitalSigns.components.count), 1)
-    for index in 0..<leaders {
-      label(
-        [Process.Role.etcd, .controllerManager, .scheduler][index].shortName, .dim, &canvas,
-        rect.row(row))
-      renderLeaders(index, among: hosts, columns, &canvas, area.row(row))
-      row += 1
-    }
-    if rect.height > leaders + 1 {
-      label("faults", .dim, &canvas, rect.row(row))
-      renderFaults(columns, &canvas, area.row(row))
-      row += 1
-    }
-    label("etcd writes", .dim, &canvas, rect.row(row))
-    renderTime(columns, end: end, &canvas, area.row(row))
+    // The faults, the requests, the writes and the axis come after the leaders.
+    let leaders = min(rect.height - Self.fixedRows, VitalSigns.components.count)
+    let roles: [Process.Role] = [.etcd, .controllerManager, .scheduler]
+    let labels = roles.prefix(leaders).map(\.shortName) + ["faults", "requests", "etcd writes"]
+    for (row, text) in labels.enumerated() { label(text, .dim, &canvas, rect.row(row)) }
+    for row in 0..<leaders { renderLeaders(row, among: hosts, columns, &canvas, area.row(row)) }
+    renderFaults(columns, &canvas, area.row(leaders))
+    renderRequests(columns, &canvas, area.row(leaders + 1))
+    renderTime(columns, end: end, &canvas, area.row(leaders + 2))
+    TimeRuler(end: end).render(&canvas, in: area.row(leaders + 3))
     canvas.frame.geometry.timeline = area
     canvas.frame.geometry.timelineEnd = end
   }
@@ -54,6 +49,8 @@ struct TimelineStrip {
     var faults = 0
     var canWrite = true
     var writes: Int64 = 0
+    /// The percentage of requests that failed at the worst moment; nil without a Service.
+    var failed: Int?
     /// Whether etcd could not accept writes during this column's period.
     var isBlocked: Bool { leaders != nil && !canWrite }
   }
@@ -68,6 +65,8 @@ struct TimelineStrip {
     }
     // Don't count the time before the first quorum as an outage.
     var hasServed = false
+    // Nor a Service that has yet to start.
+    var hasAnswered = false
     var first = 0
     while first < moments.count {
       let at = column(first)
@@ -79,6 +78,10 @@ struct TimelineStrip {
         hasServed = hasServed || canWrite
         part.faults = max(part.faults, moments[index].signs.faults)
         part.canWrite = part.canWrite && (canWrite || !hasServed)
+        if let percent = moments[index].requests, hasAnswered || percent > 0 {
+          hasAnswered = true
+          part.failed = max(part.failed ?? 0, 100 - percent)
+        }
         let before = moments[max(index - 1, 0)].signs.revision
         part.writes += max(moments[index].signs.revision - before, 0)
       }
@@ -150,6 +153,27 @@ struct TimelineStrip {
       canvas.frame.buffer.text(
         text, x: rect.x + start, y: rect.y, style: red.adding(.reverse), clip: rect)
     }
+  }
+
+  /// A bar is as high as the share of requests that failed.
+  private func renderRequests(_ columns: [Part], _ canvas: inout Canvas, _ rect: Rect) {
+    let (glyphs, theme) = (canvas.glyphs, canvas.theme)
+    let red = Style(foreground: theme[.error].foreground, background: theme[.error].background)
+    let steps = glyphs.sparks.count - 1
+    canvas.frame.buffer.rule(rect, glyphs.barEmpty, style: theme[.barTrack])
+    for (x, part) in columns.enumerated() {
+      guard let failed = part.failed, failed > 0 else { continue }
+      canvas.frame.buffer.put(
+        glyphs.sparks[max(failed * steps / 100, 1)], x: rect.x + x, y: rect.y, style: red)
+    }
+    guard let worst = columns.compactMap(\.failed).max() else { return }
+    let text = worst == 0 ? " none failed " : " up to \(worst)% failed "
+    let first = columns.firstIndex { $0.failed ?? 0 > 0 } ?? text.count + 1
+    let after = (columns.lastIndex { $0.failed ?? 0 > 0 } ?? 0) + 1
+    let start = first >= text.count ? first - text.count : after
+    guard start + text.count <= rect.width else { return }
+    canvas.frame.buffer.text(
+      text, x: rect.x + start, y: rect.y, style: worst == 0 ? theme[.dim] : red, clip: rect)
   }
 
   /// The longest range of columns in which etcd could not accept writes.

@@ -8,7 +8,11 @@ import Widgets
 
 /// The purpose of the prompt on the bottom line.
 enum PromptKind: Sendable, Hashable {
-  case command, filter, helpFilter
+  case command
+  /// Of the open list.
+  case filter
+  /// In the open sheet.
+  case search
 
   var sign: String { self == .command ? ":" : "/" }
 }
@@ -25,13 +29,23 @@ extension AppState {
     perform(modes.prompt.readFileChoices())
   }
 
-  /// Applies the filter to the list or the help as the user types.
-  mutating func narrow(to text: String) {
-    if modes.prompt.kind == .helpFilter {
-      overlays.update(HelpSheet.self) { $0.filter = text }
-    } else {
-      filter = text
+  /// Handles `/` where no window covers the view.
+  mutating func askForFilter() {
+    let isReadingOutput = commandLog.isVisible && command?.isReading == true && !screen.isFilterable
+    if isReadingOutput {
+      apply(.commandLog)
+      ask(.search)
+    } else if screen.isFilterable || screen == .overview, overlays.isEmpty {
+      ask(.filter, text: filter)
     }
+  }
+
+  /// Filters the list, or searches the sheet, as the user types.
+  mutating func narrow(to text: String) {
+    guard modes.prompt.kind == .search else { return filter = text }
+    guard var overlay = overlays.last as? any SheetOverlay else { return }
+    overlay.sheet.search(for: text)
+    overlays[overlays.count - 1] = overlay
   }
 
   mutating func submit(_ line: String) {
@@ -50,7 +64,7 @@ extension AppState {
     guard !isForShell else { return send(.run(line)) }
     if let actions = DrillMode.submit(words, in: layerContext) {
       perform(actions)
-    } else if !submitOwn(words), !openList(words) {
+    } else if !submitOwn(words), !submitList(words), !submitK9s(words) {
       guard session.hasScreen, !session.jobs.hasQueuedLines, prompt == nil,
         let meant = session.correction(of: line, among: CommandWord.names)
       else { return send(.run(line)) }
@@ -60,17 +74,5 @@ extension AppState {
         "\(words[0]): no such command. Did you mean this? Enter runs it, and Esc cancels", .error)
     }
     openLongNotice()
-  }
-
-  /// Opens a live list, if the words name a kind. It reads etcd directly, so during a drill it must go
-  /// dark when kubectl does.
-  private mutating func openList(_ words: [String]) -> Bool {
-    guard isOnCall || !isBlind, openResourceList(words) else { return false }
-    guard isOnCall, !OnCall(context: layerContext).isAPIAnswering, screen == .resources else {
-      return true
-    }
-    show(.overview)
-    send(.run(self[ResourcesScreen.self].settings.command))
-    return true
   }
 }

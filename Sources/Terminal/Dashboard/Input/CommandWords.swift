@@ -44,6 +44,7 @@ struct CommandWord: Sendable {
     CommandWord("save", "keep this run for good: save monday"),
     CommandWord("cast", "record an asciicast: cast session.cast, cast off"),
     CommandWord("filter", "filter the list: filter web"),
+    CommandWord("views", "list the views, and what each one answers", needsMore: false),
     CommandWord("mark", "add a bookmark: mark before the crash"),
     CommandWord("branch", "rename this branch: branch drained"),
     CommandWord("branches", "switch or compare branches", needsMore: false),
@@ -93,6 +94,7 @@ extension AppState {
       }
       send(.setSpeed(new))
     case "big": toggleBig()
+    case "views": apply(.views)
     case "filter": filter = rest.joined(separator: " ")
     case "goto": act { [GoToCommand(context: $0).run(rest.first ?? "")] }
     case "export" where !rest.contains(where: { $0.contains("=") }):

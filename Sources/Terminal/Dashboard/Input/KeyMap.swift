@@ -52,9 +52,9 @@ enum KeyMap {
       KeyMapEntry("up", "Up", .view, [.up, .char("k")], [.main, .popup], .move(.up)),
       KeyMapEntry("down", "Down", .view, [.down, .char("j")], [.main, .popup], .move(.down)),
       KeyMapEntry(
-        "left", "Pane to the left", .view, [.left, .char("h")], [.main, .popup], .move(.left)),
+        "left", "Left", .view, [.left, .char("h")], [.main, .popup], .move(.left)),
       KeyMapEntry(
-        "right", "Pane to the right", .view, [.right, .char("l")], [.main, .popup], .move(.right)),
+        "right", "Right", .view, [.right, .char("l")], [.main, .popup], .move(.right)),
       KeyMapEntry("next-pane", "Next pane", .view, [.tab], [.main], priority: 5, .focusNext),
       KeyMapEntry("previous-pane", "Previous pane", .view, [.backTab], [.main], .focusPrevious),
       KeyMapEntry("columns", "Columns", .view, [.char("c")], [.main], priority: 3, .columns),
@@ -81,7 +81,8 @@ enum KeyMap {
     }
     + [
       // These two come after the actions whose keys they share: see `KeyTable.spareIntent`.
-      KeyMapEntry("logs", "Logs of a pod or node", .cluster, [.char("l")], [.main, .popup], .logs),
+      KeyMapEntry(
+        "logs", "Logs, in a table or on a pod", .cluster, [.char("l")], [.main, .popup], .logs),
       KeyMapEntry("describe", "Describe", .cluster, [.char("d")], [.main, .popup], .describe),
       KeyMapEntry("yes", "Confirm", .program, [.char("y")], [.question], priority: 9, .confirm),
       KeyMapEntry("back", "Back", .program, [.escape], [.main, .popup, .question], .back),

@@ -30,7 +30,8 @@ extension KeyMap {
     KeyMapEntry("themes", "Choose a theme", .view, [.char("T")], [.main], .themes),
     KeyMapEntry("big", "Big mode", .view, [.char("Z")], [.main], .big),
     KeyMapEntry(
-      "filter", "Filter the list", .view, [.char("/")], [.main, .popup], priority: 3, .filter),
+      "filter", "Filter a list, search a text", .view, [.char("/")], [.main, .popup], priority: 3,
+      .filter),
     KeyMapEntry(
       "palette", "Search actions", .program, [.ctrl("k")], [.main, .popup], priority: 6,
       .palette),

@@ -19,9 +19,9 @@ extension AppState {
     guard overlays.isEmpty else { return }
     if let tick = moment(at: point) { return send(.jump(tick)) }
     if let tab = geometry.screens.first(where: { $0.value.contains(point) }) {
-      return show(tab.key)
+      return visit(tab.key)
     }
-    if geometry.moreViews.contains(point) { return perform([.openMenu(.views)]) }
+    if geometry.moreViews.contains(point) { return apply(.views) }
     let before = selectedRow
     pick(point)
     // Clicking the selected row opens it.

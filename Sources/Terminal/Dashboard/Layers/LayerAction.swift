@@ -21,13 +21,14 @@ enum LayerAction {
   case prompt(PromptKind, String)
   /// Runs the lines that the user has entered, in order.
   case enter([String])
-  /// Filters the list or the help, whichever the bottom line is open for.
+  /// Filters the list or searches the sheet, whichever the bottom line is open for.
   case narrow(String)
   case completeInShell
 
   case open(any Overlay)
   case openMenu(Menu.Topic)
   case openDetails(RowID)
+  case openList(ListSettings)
   case closeTopOverlay
   case closeMenus
   case closeOverlays

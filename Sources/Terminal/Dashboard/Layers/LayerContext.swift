@@ -141,6 +141,9 @@ final class LayerContext {
 
   var overviewLayout: OverviewLayout { settings(of: OverviewScreen.self).layout }
 
+  /// Nil unless the open view is a table of objects.
+  var listSettings: ListSettings? { (screens[screen] as? any ListScreen)?.settings }
+
   func settings<Kind: Screen>(of kind: Kind.Type) -> Kind { screens[Kind.id] as? Kind ?? Kind() }
 }
 

@@ -2,7 +2,7 @@ import Screens
 import TerminalCore
 import Widgets
 
-/// Holds the keyboard when the place in which the user was typing has closed without their doing.
+/// Holds the keyboard when the place in which the user was typing has closed without their doing, or has not opened.
 /// Otherwise each letter that they go on typing would be one of the dashboard's keys.
 package struct TypingGuard: Mode {
   package enum Cause: String, Sendable {
@@ -11,6 +11,20 @@ package struct TypingGuard: Mode {
     case drillEnded = "The drill has ended."
     case restarted = "Your cluster has restarted."
     case keysDropped = "Some keys did not arrive."
+    case noSearch = "Nothing can be searched here."
+    case noCommandLine = "No command can be typed here."
+
+    /// For a key that should have opened a line.
+    init?(refusing intent: Intent?) {
+      switch intent {
+      case .filter?: self = .noSearch
+      case .prompt?: self = .noCommandLine
+      default: return nil
+      }
+    }
+
+    /// Whether it holds the keyboard for one line only.
+    fileprivate var isRefusal: Bool { self == .noSearch || self == .noCommandLine }
   }
 
   static let name: String = "pause in typing"
@@ -27,7 +41,10 @@ package struct TypingGuard: Mode {
     .pageUp, .pageDown, .ctrl("g"), .ctrl("n"), .ctrl("t"), .ctrl("z"),
   ]
 
-  init(cause: Cause? = nil) { self.cause = cause }
+  init(cause: Cause? = nil) {
+    self.cause = cause
+    isWithinLine = cause?.isRefusal == true
+  }
 
   static func opensLine(_ keys: [Key], _ table: KeyTable) -> Bool {
     let openers: [Intent] = [.prompt, .workstation, .shell, .podShell, .filter, .palette]
@@ -45,9 +62,13 @@ package struct TypingGuard: Mode {
         return actions
       }
     }
+    let isRefusal = cause?.isRefusal == true
     let passOn = release(then: [.passOn])
     return [
-      LayerKey(.reserved([.escape]), "", hint: ModeHint("Dashboard"), perform: release(then: [])),
+      LayerKey(
+        .reserved([.escape]), "", hint: ModeHint(isRefusal ? "Back" : "Dashboard"),
+        perform: release(then: [])),
+      LayerKey(.reserved([.enter, .ctrl("c")]), "", if: isRefusal, perform: release(then: [])),
       LayerKey(.intent(.leaveShell), "", perform: release(then: [])),
       LayerKey(
         .intent(.workstation), "", if: !isWithinLine, hint: ModeHint("Terminal"), perform: passOn),

@@ -12,15 +12,27 @@ struct BeliefsScreen: Screen {
   var rows: BeliefsModel?
   private var subject: ObjectReference?
 
-  /// Starts with the object that was selected on the previous screen.
+  /// Starts with the object that the user has selected on the previous screen.
   mutating func willOpen(_ context: ScreenContext) -> [ScreenAction] {
     // The next timer is usually a Lease's renewal, which the user did not choose to look at.
-    let selected = context.selectedObject()
+    let selected =
+      context.rows.cursors.isChosen || context.isInLesson
+      ? context.selectedObject() : Self.usualSubject(context) ?? context.selectedObject()
     if context.screen != .next || selected?.kind != .lease { subject = selected ?? subject }
     if subject == nil, case .node(let name)? = context.selectedRow(in: .nodes) {
       subject = ObjectReference(.node, ObjectKey(name: name))
     }
     return []
+  }
+
+  /// What is failing, or else the user's application.
+  private static func usualSubject(_ context: ScreenContext) -> ObjectReference? {
+    if let node = context.observation.nodes.first(where: { $0.health == .error }) {
+      return ObjectReference(.node, ObjectKey(name: node.name))
+    }
+    let pods = context.observation.pods.userPods.prefix(1_000)
+    let pod = pods.first { $0.role == .error || $0.role == .warn } ?? pods.first
+    return pod.map { ObjectReference(.pod, $0.key) }
   }
 
   mutating func read(_ context: ScreenContext) { rows = BeliefsModel(context.cluster, subject) }

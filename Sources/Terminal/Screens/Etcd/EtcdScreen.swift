@@ -57,7 +57,7 @@ struct EtcdScreen: Screen {
     if context.prefersPictures, !isTree {
       return ScreenKey(.arrange, hint: "Picture") {
         ($0.arrangement, $0.showsTables) = (.tree, false)
-        return [.clearFilter, .setCursor(.keys, PaneCursor()), .focus(.etcd)]
+        return [.setFilter(""), .setCursor(.keys, PaneCursor()), .focus(.etcd)]
       }
     }
     return ScreenKey(.arrange, hint: isTree ? "Newest writes" : "Tree") {

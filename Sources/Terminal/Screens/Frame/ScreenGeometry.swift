@@ -45,6 +45,8 @@ package struct ScreenGeometry: Sendable, Hashable {
   package var story: Rect = .zero
   /// Whether the caches are drawn beside the controllers.
   var hasCaches = false
+  /// Whether the table of objects has columns that do not fit.
+  var hasHiddenColumns: Bool = false
   /// The track of the timeline strip.
   package var timeline = Rect.zero
   /// The virtual time at the end of the track, in seconds.

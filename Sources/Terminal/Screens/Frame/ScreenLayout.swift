@@ -41,7 +41,7 @@ package struct ScreenLayout: Sendable, Hashable {
     let (content, messageRow) = upper.cut(bottom: messageRows)
     let fitsStrip =
       hasTimeline && height >= (isPicture ? Self.heightForStripBelowPicture : 34) && width >= 76
-    let stripRows = height >= 50 ? 5 : 3
+    let stripRows = height >= 50 ? 7 : 5
     let (main, past) = content.cut(bottom: fitsStrip ? stripRows : 0)
     self.main = main
     strip = past

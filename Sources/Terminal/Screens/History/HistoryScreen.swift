@@ -20,7 +20,9 @@ package struct HistoryScreen: Screen {
   package init() {}
 
   package mutating func willOpen(_ context: ScreenContext) -> [ScreenAction] {
-    (origin, point) = (context.screen == .nodes ? .nodes : .pods, nil)
+    let isFromNodes =
+      context.screen == .nodes || context.screen == .resources && context.selectedMachine != nil
+    (origin, point) = (isFromNodes ? .nodes : .pods, nil)
     return [.setCursor(.history, PaneCursor())]
   }
 
@@ -77,7 +79,8 @@ package struct HistoryScreen: Screen {
 }
 
 extension ScreenID {
-  package static let history: ScreenID = ScreenID("history", "History", key: "", panes: [.history])
+  package static let history: ScreenID = ScreenID(
+    "history", "History", key: "", panes: [.history], purpose: "What changed, and when?")
 }
 
 extension Pane {

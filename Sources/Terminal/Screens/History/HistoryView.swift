@@ -115,7 +115,7 @@ struct HistoryView {
       let length = looks[cells.count...].prefix { $0 == look }.count
       let isHealthy = look.role == .ok || look.role == .leader
       let (solid, broken) = glyphs.alphabet == .ascii ? ("=", ".") : ("━", "╌")
-      var run = [look.role == .leader ? glyphs.leader : PodsPane.glyph(look.role, glyphs)]
+      var run = [look.role == .leader ? glyphs.leader : glyphs.sign(of: look.role)]
       if look.role != .ok, length >= look.text.count + 3 {
         run += " \(look.text) ".map(String.init)
       }
@@ -164,7 +164,7 @@ struct HistoryView {
       (.error, "down"),
     ]
     let entries =
-      states.map { (PodsPane.glyph($0, theme.glyphs), $0, $1) }
+      states.map { (theme.glyphs.sign(of: $0), $0, $1) }
       + [(theme.glyphs.cross, .error, "fault"), (theme.glyphs.info, .changed, "command")]
     return entries.flatMap { [Span(" " + $0, theme[$1]), Span(" \($2) ", theme[.dim])] }
   }

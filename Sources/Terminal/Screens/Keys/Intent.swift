@@ -16,6 +16,8 @@ package enum Intent: Sendable, Hashable {
   case focus(Pane)
   /// Opens a view.
   case view(ScreenID)
+  /// Opens the menu of all views.
+  case views
   /// Switches to another set of columns.
   case columns
   /// A key that one screen declares, by the ID of its binding.

@@ -25,6 +25,14 @@ extension NetworkStatus: RowSource {
     }
   }
 
+  package func concern(of index: Int, in pane: Pane) -> RowConcern {
+    guard pane == .services, services.indices.contains(index) else { return .other }
+    let service = services[index]
+    let hasNoPods =
+      service.ready == 0 && service.reference.kind == .service && service.type != "ExternalName"
+    return RowConcern(service.key, isFailing: hasNoPods || service.ready < service.endpoints)
+  }
+
   package func index(of id: RowID, in pane: Pane) -> Int? {
     switch id {
     case .object(let kind, let key):

@@ -9,8 +9,9 @@ package struct OverviewScreen: Screen {
   ]
   package static var toggle: Intent { bindings[0].intent }
 
-  /// Nil for the tables, whose rows are all in the observation.
+  /// Nil for the tables.
   @Shared package var rows: PictureRows? = nil
+  private var tables: OverviewTables = OverviewTables()
   package var layout: OverviewLayout = .picture
   /// The user's step whose subject Esc has given up.
   private var dismissed: TraceID?
@@ -21,6 +22,16 @@ package struct OverviewScreen: Screen {
     rows =
       layout == .tables
       ? nil : PictureRows(context, layout: layout, dismissed: dismissed, after: rows)
+    if layout == .tables { tables.read(context) } else { tables.dropRows() }
+  }
+
+  package var source: (any RowSource)? { layout == .tables ? tables : rows }
+
+  package mutating func willRefresh() { tables.nodes = nil }
+
+  package mutating func dropRows() {
+    rows = nil
+    tables.dropRows()
   }
 
   /// Makes the whole cluster the subject again.
@@ -33,13 +44,17 @@ package struct OverviewScreen: Screen {
     }
     let isApplication = layout == .application
     let layouts = [
-      ScreenKey<Self>(.arrange, hint: layout == .tables ? "Picture" : "Tables", priority: 4) {
+      ScreenKey<Self>(
+        .arrange, hint: layout == .tables ? "Picture" : "Tables", priority: 4,
+        help: "Show tables, or the picture"
+      ) {
         $0.layout = layout == .tables ? .picture : .tables
         return []
       },
       ScreenKey<Self>(
         Self.toggle, hint: isApplication ? "Machines" : "App",
-        priority: layout == .tables ? 3 : isApplication ? 9 : 7
+        priority: layout == .tables ? 3 : isApplication ? 9 : 7,
+        help: isApplication ? "Show the machines" : "Show the application"
       ) {
         $0.layout = isApplication ? .picture : .application
         return [.focus(isApplication ? .nodes : .pods)]
@@ -50,6 +65,11 @@ package struct OverviewScreen: Screen {
         + [.focusNext, .focusPrevious].map {
           ScreenKey($0) { _ in [.focus(context.focus == .pods ? .actions : .pods)] }
         }
+    }
+    if let table = tables[context.focus] {
+      let path: WritableKeyPath<Self, ListSettings> =
+        context.focus == .nodes ? \.tables.nodeSettings : \.tables.podSettings
+      return layouts + ListKeys(table: table, context: context, path: path).shared
     }
     guard layout == .picture, context.focus == .nodes else { return layouts + masterKeys(context) }
     // Cards stand side by side.
@@ -76,7 +96,7 @@ package struct OverviewScreen: Screen {
       return StageView(rows: rows, stage: stage).render(&canvas, in: rect)
     }
     if let rows { return PictureView(rows: rows).render(&canvas, in: rect) }
-    OverviewView(layout: TableLayout(canvas, in: rect)).render(&canvas)
+    OverviewView(layout: TableLayout(canvas, in: rect), tables: tables).render(&canvas)
   }
 }
 
@@ -91,7 +111,8 @@ extension Pane {
 
 extension ScreenID {
   package static let overview: ScreenID = ScreenID(
-    "overview", "Overview", key: "1", panes: [.nodes, .pods, .etcd, .control, .actions])
+    "overview", "Overview", key: "1", panes: [.nodes, .pods, .etcd, .control, .actions],
+    purpose: "How is the whole cluster?")
 }
 
 extension Pane {

@@ -1,9 +1,11 @@
+import Inspection
 import TerminalCore
 import Widgets
 
 /// The Overview: nodes, pods, etcd, the control plane and controller actions on one screen.
 struct OverviewView {
   let layout: TableLayout
+  let tables: OverviewTables
 
   func render(_ canvas: inout Canvas) {
     if !layout.tabs.isEmpty { renderTabs(&canvas, layout.tabs) }
@@ -38,31 +40,46 @@ struct OverviewView {
   }
 
   private func renderNodes(_ canvas: inout Canvas, _ rect: Rect) {
-    let theme = canvas.theme
-    let view = NodesPane(
-      nodes: canvas.context.observation.nodes,
-      isFrozen: canvas.context.snapshot.health.frozenBy != nil,
-      critical: canvas.context.criticalMachines)
-    var inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: view.counts))
-    if view.nodes.count >= inner.height, let summary = view.unhealthy(theme) {
+    let nodes = canvas.context.observation.nodes
+    let counts = "\(nodes.readyCount) of \(nodes.count) Ready"
+    var inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: counts))
+    if nodes.count >= inner.height, let summary = Self.unhealthy(nodes, canvas.theme) {
       let parts = inner.cut(bottom: 1)
       inner = parts.rest
       canvas.line(summary, in: parts.bottom)
     }
-    canvas.table(.nodes, view.columns(width: inner.width), in: inner) { view.cell($0, $1, theme) }
+    tables.nodes?.render(&canvas, in: inner)
+  }
+
+  /// A line that names the nodes that are off or not Ready, for a table too long to show them all.
+  private static func unhealthy(_ nodes: [Observation.Node], _ theme: Theme) -> [Span]? {
+    let found = nodes.indices.filter { nodes[$0].health == .error }
+    guard !found.isEmpty else { return nil }
+    let names = found.prefix(8).map {
+      nodes[$0].name + (nodes[$0].isPowered ? " NotReady" : " OFF")
+    }
+    let count = found.count > 1 ? "\(found.count) down: " : ""
+    return [Span(" \(theme.glyphs.error) " + count + names.joined(separator: ", "), theme[.error])]
   }
 
   private func renderPods(_ canvas: inout Canvas, _ rect: Rect) {
-    let theme = canvas.theme
-    let view = PodsPane(pods: canvas.context.observation.pods)
     // The pane beside it says why.
     let isExplained = canvas.context.snapshot.health.frozenBy != nil && layout.panes[.nodes] != nil
-    let subtitle =
-      isExplained ? [canvas.span("frozen", .error)] : canvas.subtitle(counts: view.counts)
+    let counts = Self.counts(of: canvas.context.observation.pods)
+    let subtitle = isExplained ? [canvas.span("frozen", .error)] : canvas.subtitle(counts: counts)
     let inner = canvas.framed(.pods, in: rect, subtitle: subtitle)
-    canvas.table(.pods, view.columns(width: inner.width), in: inner, placeholder: "no pods") {
-      view.cell($0, $1, theme)
+    tables.pods?.render(&canvas, in: inner)
+  }
+
+  private static func counts(of pods: PodTable) -> String {
+    let system = pods.count - pods.userCount
+    guard pods.userCount > 0 else { return system == 0 ? "" : "\(system) system" }
+    let done = pods.userTally.entries.filter { $0.status == "Completed" }.reduce(0) {
+      $0 + $1.count
     }
+    let ready = "\(pods.readyCount) of \(pods.userCount - done) ready"
+    return (done == pods.userCount ? "\(done) completed" : ready)
+      + (system == 0 ? "" : " +\(system) system")
   }
 
   /// The members, with the quorum in the title.

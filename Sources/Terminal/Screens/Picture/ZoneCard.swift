@@ -223,7 +223,7 @@ struct ZoneCard {
           members.first { health[$0] == .error } ?? members.first { health[$0] != .ok } ?? first
         let isSelected = selected.map(members.contains) ?? false
         let role = health[worst]
-        let sign = isSelected ? glyphs.selected : PodsPane.glyph(role, glyphs)
+        let sign = isSelected ? glyphs.selected : glyphs.sign(of: role)
         let usual: Role = role == .ok ? .dim : role
         let style = picture.colour(isSelected ? .borderFocused : usual)
         let text = (spans.isEmpty ? "" : gap) + sign

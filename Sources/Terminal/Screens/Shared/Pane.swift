@@ -41,6 +41,8 @@ package struct PaneCursor: Sendable, Hashable {
   package var offset = 0
   /// The row that was selected only because the user had no pods yet.
   package var standIn: RowID?
+  /// Whether the user has selected the row on purpose.
+  package var isChosen: Bool = false
 
   package init(id: RowID? = nil, index: Int = 0, offset: Int = 0) {
     self.id = id

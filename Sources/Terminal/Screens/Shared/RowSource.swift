@@ -1,3 +1,4 @@
+import KubeAPI
 import Inspection
 
 /// The rows that a screen has read, which the selection moves over.
@@ -6,6 +7,22 @@ package protocol RowSource: Sendable {
   func count(_ pane: Pane) -> Int?
   func row(_ pane: Pane, _ index: Int) -> RowID?
   func index(of id: RowID, in pane: Pane) -> Int?
+  func concern(of index: Int, in pane: Pane) -> RowConcern
+}
+
+extension RowSource {
+  package func concern(of index: Int, in pane: Pane) -> RowConcern { .other }
+}
+
+/// How much a row matters to somebody who opens its view.
+package enum RowConcern: Comparable {
+  case other, application, failing
+
+  init(_ key: ObjectKey, isFailing: Bool) {
+    let isSystems =
+      key.namespace.isEmpty || key.namespace.hasPrefix("kube-") || key.name == "kubernetes"
+    self = isFailing ? .failing : isSystems ? .other : .application
+  }
 }
 
 /// The rows of every pane: the open screen's own, or else those of the observation.
@@ -63,6 +80,19 @@ package final class PaneRows {
     case .action(let id): snapshot.log.rows.firstIndex { $0.step.record == id }
     case .group, .key, .object, .controller, .host, .pending: nil
     }
+  }
+
+  /// The row that a view opens on: what is failing, or else the user's application. Nil leaves the
+  /// selection where it is, as it does if the user has chosen it.
+  package func opening(_ pane: Pane) -> Int? {
+    let (cursor, mostRows) = (cursors[pane], 5_000)
+    guard let source, source.count(pane) != nil, !cursor.isChosen else { return nil }
+    var best: (index: Int?, concern: RowConcern) = (nil, source.concern(of: cursor.index, in: pane))
+    for index in 0..<min(count(pane), mostRows) where best.concern < .failing {
+      let concern = source.concern(of: index, in: pane)
+      if concern > best.concern { best = (index, concern) }
+    }
+    return best.index
   }
 
   package func selected(in pane: Pane) -> RowID? {

@@ -16,10 +16,13 @@ package protocol Screen: Sendable {
 
   /// Nil while the screen is closed.
   var rows: Rows? { get set }
+  /// What the selection moves over.
+  var source: (any RowSource)? { get }
   /// Called before the screen opens, with the context of the screen that closes.
   mutating func willOpen(_ context: ScreenContext) -> [ScreenAction]
   /// Called before the observation changes. Rows that share its storage would make it copy that.
   mutating func willRefresh()
+  mutating func dropRows()
   mutating func read(_ context: ScreenContext)
   /// What keys do here at the moment. Any other key has its usual meaning.
   func keys(_ context: ScreenContext) -> [ScreenKey<Self>]
@@ -42,6 +45,7 @@ extension Screen {
   package var watchedServices: [ObjectReference] { [] }
   package var showsEvents: Bool { false }
 
+  package var source: (any RowSource)? { rows }
   package mutating func dropRows() { rows = nil }
 
   /// Nil if the screen leaves the intent to the shared reducer.
@@ -54,6 +58,11 @@ extension Screen {
     let movesBetweenPanes = intent == .move(.right) && Self.id.panes.count > 1
     return movesBetweenPanes || Self.bindings.contains { $0.intent == intent }
       || keys(context).contains { $0.intent == intent }
+  }
+
+  /// The keys that the help lists for this view.
+  package func help(_ context: ScreenContext) -> [(intent: Intent, text: String)] {
+    keys(context).compactMap { key in (key.help ?? key.hint?.title).map { (key.intent, $0) } }
   }
 
   package func hints(_ context: ScreenContext) -> [Intent: ScreenHint?] {
@@ -72,14 +81,22 @@ package struct ScreenID: Sendable, Hashable, CustomStringConvertible {
   package let panes: [Pane]
   /// What it answers, from the longest form to the shortest. It follows the first pane's title.
   let question: [String]
+  /// The same for the menu of views.
+  package let purpose: String
 
-  init(_ name: String, _ title: String, key: String, panes: [Pane], question: [String] = []) {
+  init(
+    _ name: String, _ title: String, key: String, panes: [Pane], question: [String] = [],
+    purpose: String? = nil
+  ) {
     description = name
     self.title = title
     self.key = key
     self.panes = panes
     self.question = question
+    self.purpose = purpose ?? question.first ?? ""
   }
+
+  package var isFilterable: Bool { panes.contains(where: \.isFilterable) }
 
   package var keyStroke: Key { .char(key.unicodeScalars.first ?? " ") }
 }
@@ -89,14 +106,17 @@ package struct ScreenKey<Owner: Screen> {
   let intent: Intent
   /// Nil keeps the key out of the footer.
   let hint: ScreenHint?
+  /// What the help says, if that is more than the hint.
+  let help: String?
   let perform: (inout Owner) -> [ScreenAction]
 
   init(
-    _ intent: Intent, hint: String? = nil, priority: Int? = nil,
+    _ intent: Intent, hint: String? = nil, priority: Int? = nil, help: String? = nil,
     perform: @escaping (inout Owner) -> [ScreenAction]
   ) {
     self.intent = intent
     self.hint = hint.map { ScreenHint(title: $0, priority: priority) }
+    self.help = help
     self.perform = perform
   }
 
@@ -122,7 +142,10 @@ package enum ScreenAction {
   case select(Pane, index: Int)
   case setCursor(Pane, PaneCursor)
   case show(ScreenID)
-  case clearFilter
+  case setFilter(String)
+  /// Lists what is inside the selected row. Esc comes back.
+  case openList(ListSettings)
+  case showYAML
   /// Goes to a time, and asks why about a row there.
   case why(RowID, at: Tick)
   case slowMotion(SlowMotion.Subject)

@@ -49,3 +49,17 @@ extension Note {
     }
   }
 }
+
+extension Glyphs {
+  /// The mark before the name of a pod or a node.
+  func sign(of role: Role) -> String {
+    switch role {
+    case .ok: ok
+    case .terminating: terminating
+    case .pending: pending
+    case .dim: check
+    case .error: error
+    default: warn
+    }
+  }
+}

@@ -28,6 +28,13 @@ struct DetailsSheet: SheetOverlay {
         .reserved(context.keys.keys(for: .describe)), "Describe",
         hint: commands.object == nil ? nil : ModeHint("Describe"), .apply(.describe)),
     ]
+    if let inner = commands.inner {
+      let title = inner.kind == .pod ? "Pods" : "Jobs"
+      keys.append(
+        LayerKey(
+          .reserved(context.keys.keys(for: .fold)), title, hint: ModeHint(title), .closeOverlays,
+          .openList(inner)))
+    }
     if case .diff(let reference, _, let revision)? = sheet.selectedLink {
       let base = DiffBase(reference: reference, revision: revision)
       keys.append(

@@ -1,54 +1,59 @@
 import Screens
 import TerminalCore
 
-/// The keys that a beginner needs.
+/// The first page of the help: the keys that work here. It fits a screen of 80 by 24.
 struct FirstKeysSheet: SheetOverlay {
   var sheet: Sheet
 
-  init(in context: LayerContext) {
-    func name(_ id: String) -> String {
-      context.keys.entries.first { $0.id == id }?.keys.first?.label(.ascii) ?? "unbound"
+  private static let keyWidth: Int = 7
+  private static let columnWidth: Int = 38
+
+  init(_ keys: KeysHere, in context: LayerContext) {
+    let hasTwoColumns = context.screenSize.width >= 2 * Self.columnWidth + 4
+    func beside(_ left: [[TextRun]], _ right: [[TextRun]]) -> [SheetLine] {
+      guard hasTwoColumns else { return (left + right).map { SheetLine($0) } }
+      return (0..<max(left.count, right.count)).map { row in
+        let first = left.dropFirst(row).first ?? []
+        let used = first.reduce(0) { $0 + TextWidth.of($1.text) }
+        let gap = TextRun(String(repeating: " ", count: max(Self.columnWidth - used, 1)))
+        return SheetLine(first + [gap] + (right.dropFirst(row).first ?? []))
+      }
     }
-    let first = [
-      (name("run"), "Let time run, or pause it"), (name("next-moment"), "Go one step forward"),
-      (name("change-before"), "Go one step back"),
-      (name("next-reconcile"), "Go to the next reconcile of any controller"),
-      ("arrows", "Select a machine, a component or a pod"),
-      (name("fail"), "Break what is selected, or repair it"),
-      (name("fault-menu"), "Choose from all faults, such as a network partition"),
-      (name("scale-down") + " " + name("scale-up"), "Scale the selected workload down or up"),
-      (name("why"), "Ask why it is in this state"),
-      (name("application"), "Show the application, or the machines"),
-      (name("arrange"), "Show tables, or the picture"),
-      (name("prompt"), "Type a kubectl command, such as: get pods"),
-      (name("back"), "Close a window, or go back to the Overview"), (name("quit"), "Quit"),
-    ]
-    let lines = first.map {
-      SheetLine([TextRun("  " + padded($0 + " ", 9), .hintKey), TextRun($1)])
-    }
+    let general = Self.rows(of: keys.everywhere)
+    let half = (general.count - 1).quotientAndRemainder(dividingBy: 2)
+    let firstHalf = 1 + half.quotient + half.remainder
     let observation = context.observation
     let turns =
       context.timeline.world.spec.takesTurns
       ? "Its components take turns. In a real cluster, they act at once."
       : "Its components act at once, as in a real cluster."
-    let more = "Press \(name("help")) again for all keys and the legend."
+    let helpKey = context.keys.keys(for: .help).first?.label(.ascii) ?? "?"
     sheet = Sheet(
-      "Help: the keys to begin with",
-      [
-        SheetLine("This is a simulated Kubernetes cluster. You cannot break anything real."),
-        SheetLine(
-          "Its seed is \(observation.seed), and etcd is at revision \(observation.revision).", .dim),
-        SheetLine(turns, .dim),
-        SheetLine(""),
-      ]
-        + lines + [SheetLine(""), SheetLine(more, .info)])
+      "Help: the keys that work here",
+      beside(Self.rows(of: keys.view), Self.rows(of: keys.selection)) + [SheetLine("")]
+        + beside(Array(general[..<firstHalf]), (hasTwoColumns ? [[]] : []) + general[firstHalf...])
+        + [
+          SheetLine(""),
+          SheetLine("This is a simulated Kubernetes cluster. You cannot break anything real."),
+          SheetLine(
+            "Its seed is \(observation.seed), and etcd is at revision \(observation.revision).",
+            .dim),
+          SheetLine(turns, .dim),
+          SheetLine("Press \(helpKey) again for all keys and the legend.", .info),
+        ])
+  }
+
+  private static func rows(of section: KeysHere.Section) -> [[TextRun]] {
+    let title = TextWidth.truncated(section.title, columns: columnWidth - 1, ellipsis: "...")
+    return [[TextRun(title, .title)]]
+      + section.rows.map { [TextRun(padded($0.key + " ", keyWidth), .hintKey), TextRun($0.text)] }
   }
 
   func ownKeys(in context: LayerContext) -> [LayerKey<Self>] {
     let allKeys = HelpSheet.open(in: context)
     return [
       LayerKey(.intent(.help), "All keys") { _, _ in allKeys },
-      LayerKey(.intent(.filter), "Search the keys") { _, _ in allKeys + [.prompt(.helpFilter, "")]
+      LayerKey(.intent(.filter), "Search the keys") { _, _ in allKeys + [.prompt(.search, "")]
       },
     ]
   }

@@ -1,3 +1,4 @@
+import Inspection
 import Screens
 import TerminalCore
 import Widgets
@@ -5,7 +6,6 @@ import Widgets
 /// All keys, and the legend.
 struct HelpSheet: SheetOverlay {
   var sheet: Sheet = Sheet("Help: keys", [])
-  var filter: String = ""
   /// The keys that were in force when it opened.
   let covered: KeyMapEntry.Context
   let narration: [String] = ["Plain mode has no keys. Type help to list the commands."]
@@ -20,7 +20,6 @@ struct HelpSheet: SheetOverlay {
   func ownKeys(in context: LayerContext) -> [LayerKey<Self>] {
     [
       LayerKey(.intent(.help), "Close", .closeTopOverlay),
-      LayerKey(.intent(.filter), "Search the keys", .prompt(.helpFilter, filter)),
       LayerKey(.intent(.copy), "", .say("nothing to copy here")),
     ]
   }
@@ -28,30 +27,22 @@ struct HelpSheet: SheetOverlay {
   func render(
     into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
-    let inner = SheetView(sheet: sheet).renderFrame(
-      rows: area.height, into: &frame, in: area, theme: theme)
-    frame.geometry.sheetLines = renderHelp(into: &frame, in: inner, context, theme)
-  }
-
-  /// Draws the introduction and the key bindings. The introduction is hidden while a filter is set.
-  ///
-  /// - Returns: the total number of lines.
-  private func renderHelp(
-    into frame: inout ScreenFrame, in rect: Rect, _ context: LayerContext, _ theme: Theme
-  ) -> Int {
-    let hasStrip = !frame.geometry.timeline.isEmpty
-    let texts = filter.isEmpty ? Self.about + (hasStrip ? [Self.strip] : []) + [""] : []
-    let lines = texts.flatMap { TextWidth.wrapped($0, columns: max(rect.width, 1)) }
-    let hidden = min(max(sheet.offset, 0), lines.count)
-    for (row, line) in lines[hidden...].enumerated() where row < rect.height {
-      frame.buffer.line(line, in: rect, row: row, style: theme[.text])
+    let columns = max(SheetView.columns(in: area), 1)
+    // A search keeps only the lines that it finds.
+    let pattern = sheet.search.map { TextPattern($0.text) }
+    func isWanted(_ texts: String...) -> Bool {
+      pattern.map { texts.contains(where: $0.occurs) } ?? true
     }
-    let keys = HelpScreen(
+    let hasStrip = !frame.geometry.timeline.isEmpty
+    let texts = (Self.about + (hasStrip ? [Self.strip] : [])).filter { isWanted($0) }
+    let introduction = texts.flatMap { TextWidth.wrapped($0, columns: columns) }.map { [Span($0)] }
+    let bindings =
       context.modes.stack(in: context).flatMap { $0.bindings(in: context) }
-        + context.keys.bindings(theme.glyphs, context: covered), filter: filter,
-      offset: sheet.offset - hidden)
-    let below = rect.cut(top: lines.count - hidden).rest
-    return lines.count + keys.render(into: &frame.buffer, in: below, theme: theme)
+      + context.keys.bindings(theme.glyphs, context: covered)
+    let keys = HelpScreen(
+      bindings.filter { isWanted($0.title, $0.group, $0.keyLabel(theme.glyphs)) })
+    let rows = introduction + (texts.isEmpty ? [] : [[]]) + keys.lines(width: columns, theme: theme)
+    SheetView(sheet: sheet).render(rows: rows, into: &frame, in: area, theme: theme)
   }
 
   private static let about = [

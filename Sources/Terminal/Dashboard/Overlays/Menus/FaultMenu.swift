@@ -8,6 +8,8 @@ enum FaultSubject: Sendable, Hashable {
   case host(String)
   case process(host: String, name: String)
   case pod(UID)
+  /// Any other API object.
+  case object(ObjectReference)
   case link(String, String)
 
   func title(in context: LayerContext) -> String {
@@ -15,6 +17,7 @@ enum FaultSubject: Sendable, Hashable {
     case .host(let name): name
     case .process(let host, let name): "\(name) on \(host)"
     case .pod(let uid): context.observation.pods[uid]?.key.text ?? "a pod"
+    case .object(let object): "\(object.kind.singular) \(object.key.name)"
     case .link(let a, let b): "the link \(a) - \(b)"
     }
   }
@@ -29,6 +32,9 @@ struct FaultMenu: ContextReader {
       return subject
     }
     if case .pod(let uid)? = context.subject { return .pod(uid) }
+    if case .object(let kind, let key)? = context.subject {
+      return .object(ObjectReference(kind, key))
+    }
     return context.subject?.faultTarget.flatMap(Self.subject)
   }
 
@@ -53,6 +59,7 @@ struct FaultMenu: ContextReader {
     case .host(let name): hostItems(name) + processList(ofHost: name)
     case .process(let host, let name): processItems(host, name)
     case .pod(let uid): podItems(uid)
+    case .object(let object): ObjectMenu(context: context).items(for: object)
     case .link(let a, let b): linkItems(a, b)
     }
   }

@@ -30,6 +30,10 @@ extension Menu {
         folded: faults.moreItems(ofHost: name))
     case .moreFaults(let name):
       Menu(topic, title: "More faults for " + name, items: faults.moreItems(ofHost: name))
+    case .faults(.object(let object)):
+      Menu(
+        topic, title: "Actions for \(object.kind.singular) \(object.key.name)",
+        items: faults.items(.object(object)))
     case .faults(let subject):
       Menu(topic, title: "Faults for \(subject.title(in: context))", items: faults.items(subject))
     case .linkTo(let host):

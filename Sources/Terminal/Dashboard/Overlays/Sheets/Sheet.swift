@@ -18,6 +18,7 @@ struct Sheet: Sendable {
   private(set) var followsSelection = false
   /// The index of the selected line.
   var selected: Int?
+  private(set) var search: SheetSearch?
 
   init(_ title: String, _ lines: [SheetLine], isOutput: Bool = false) {
     self.title = title
@@ -40,6 +41,23 @@ struct Sheet: Sendable {
     self.offset = offset
     followsSelection = false
     followsEnd = false
+    search?.isFollowed = false
+  }
+
+  /// An empty text ends the search.
+  mutating func search(for text: String) {
+    search = text.isEmpty ? nil : SheetSearch(text: text, origin: search?.origin ?? offset)
+  }
+
+  mutating func goToMatch(by step: Int) {
+    search?.steps += step
+    search?.isFollowed = true
+  }
+
+  /// The text stays where the search has taken it.
+  mutating func endSearch(in geometry: ScreenGeometry) {
+    scroll(to: geometry.sheetOffset)
+    search = nil
   }
 
   /// Replaces the lines, and keeps the selection on the same target or link.
@@ -89,6 +107,8 @@ extension Sheet {
   /// scroll sideways.
   mutating func move(_ direction: Intent.Direction, in geometry: ScreenGeometry) {
     let sidewaysStep = 16
+    search?.isFollowed = false
+    if search != nil { offset = geometry.sheetOffset }
     switch direction {
     case .up, .down:
       let down = direction == .down

@@ -3,7 +3,7 @@ import Screens
 import TerminalCore
 import Widgets
 
-/// An overlay that shows a `Sheet`. All of them scroll, follow links, copy and close with the same keys.
+/// An overlay that shows a `Sheet`. All of them scroll, search, follow links, copy and close with the same keys.
 protocol SheetOverlay: Overlay {
   var sheet: Sheet { get set }
   /// The row that the dashboard's keys act on while it is open.
@@ -14,7 +14,8 @@ protocol SheetOverlay: Overlay {
 }
 
 extension SheetOverlay {
-  var level: LayerLevel { .sheet }
+  /// While it is searched, its `n` and `N` come before a lesson's.
+  var level: LayerLevel { sheet.search == nil ? .sheet : .dialog }
   var keyContext: KeyMapEntry.Context { .popup }
   var subject: RowID? { nil }
   var narration: [String] { sheet.narration }
@@ -31,7 +32,7 @@ extension SheetOverlay {
         return context.geometry.sheetHidden > 0 ? [] : [.say("every line fits this window")]
       }
     }
-    return ownKeys(in: context) + moves + [
+    return searchKeys(in: context) + ownKeys(in: context) + moves + [
       LayerKey(.intent(.back), "Close") { overlay, _ in overlay.close(in: context) },
       LayerKey(.intent(.open), "Open the selected line") { overlay, _ in
         overlay.sheet.selectedLink?.follow(in: context) ?? [
@@ -39,13 +40,32 @@ extension SheetOverlay {
         ]
       },
       LayerKey(.intent(.copy), "Copy the text") { overlay, _ in overlay.sheet.copy() },
-      LayerKey(.intent(.filter), "", .say("/ filters lists and the key help")),
+      LayerKey(.intent(.filter), "Search", .prompt(.search, sheet.search?.text ?? "")),
       LayerKey(
         .intent(.arrange), "", .say("v marks a line of an object's history to compare from")),
     ]
   }
 
+  private func searchKeys(in context: LayerContext) -> [LayerKey<Self>] {
+    guard sheet.search != nil else { return [] }
+    let steps = [(Key.char("n"), 1, "Next match"), (.char("N"), -1, "Previous match")].map {
+      key, step, title in
+      LayerKey<Self>(.reserved([key]), title) { overlay, _ in
+        overlay.sheet.goToMatch(by: step)
+        return []
+      }
+    }
+    let end = LayerKey<Self>(.reserved([.escape]), "End the search") { overlay, _ in
+      overlay.sheet.endSearch(in: context.geometry)
+      return []
+    }
+    return steps + [end]
+  }
+
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+    if let row = searchKeys(in: context).first(where: { $0.takes(key, in: context) }) {
+      return row.perform(&self, key)
+    }
     guard let intent = context.keys.intent(key, in: keyContext), context.refusal(of: intent) == nil
     else { return nil }
     return lookUp(key, in: context) ?? handle(intent, in: context)

@@ -60,7 +60,7 @@ struct WhyAnswers: ContextReader {
   /// owner, or nil if they have none.
   func subject(of row: RowID) -> RowID? {
     guard case .group(let name) = row else { return row }
-    switch context.settings(of: PodsScreen.self).arrangement.group {
+    switch context.listSettings?.group {
     case .node: return observation.nodes.named(name).map { RowID.node($0.name) }
     case .namespace: return .object(.namespace, ObjectKey(name: name))
     case .owner:
@@ -71,7 +71,7 @@ struct WhyAnswers: ContextReader {
       else { return nil }
       if kind == .node { return .node(words[1]) }
       return .object(kind, ObjectKey(namespace: pod.key.namespace, name: words[1]))
-    case .none: return nil
+    case .zone, nil: return nil
     }
   }
 
