@@ -92,7 +92,7 @@ extension Predicate {
       let pod = pods.first(where: { pod in
         isStuck
           ? pod.metadata.deletionTimestamp != nil
-          : pod.metadata.deletionTimestamp == nil && !pod.status.conditions.isTrue("Ready")
+          : pod.metadata.deletionTimestamp == nil && !pod.isReady
       })
     else { return [] }
     if isStuck { return [.whyNot(.gone(pod.reference))] }

@@ -41,10 +41,10 @@ struct Replica: Sendable {
 
   /// Nil if the pod has finished.
   init?(_ pod: Pod, in world: World) {
-    guard pod.status.phase != "Succeeded", pod.status.phase != "Failed" else { return nil }
+    guard !pod.isFinished else { return nil }
     self.pod = pod
     host = world.hostNumbers[pod.spec.nodeName]
-    isReady = pod.status.conditions.isTrue("Ready")
+    isReady = pod.isReady
   }
 
   /// A pod stays Ready for a while after its machine has died, but serves nothing.
@@ -195,7 +195,7 @@ package struct Baseline: Sendable {
   }
 
   private mutating func findPreemptors() {
-    let pods = world.userObjects(.pod).compactMap(\.pod).filter(\.isLive)
+    let pods = world.userObjects(.pod).compactMap(\.pod).filter(\.isActive)
     let lowest = pods.map { $0.spec.priority ?? 0 }.min() ?? 0
     preemptors = pods.filter {
       $0.metadata.controller?.kind == "Job" && $0.spec.priority ?? 0 > lowest

@@ -69,7 +69,7 @@ extension KubeletWork {
   mutating func holdReport(of worker: PodWorker, cause: TraceID) -> Bool {
     guard turn.permit != .everything, !worker.key.isSystemComponent else { return false }
     let isNewlyReady =
-      worker.status.conditions.isTrue("Ready") && !worker.pod.status.conditions.isTrue("Ready")
+      worker.status.isReady && !worker.pod.isReady
     turn.reports.removeAll { $0.worker == worker.number }
     guard turn.permit == .nothing || isNewlyReady else { return false }
     turn.reports.append(
@@ -86,6 +86,6 @@ extension PodWorker {
   fileprivate func isStarting(at now: Tick) -> Bool {
     guard state == .syncing, error == nil, !key.isSystemComponent else { return false }
     let hasExited = containers[regular].contains { $0.state == .exited || $0.attempt > 0 }
-    return now - addedAt < Self.longestStart && !hasExited && !status.conditions.isTrue("Ready")
+    return now - addedAt < Self.longestStart && !hasExited && !status.isReady
   }
 }

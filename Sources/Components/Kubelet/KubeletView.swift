@@ -38,7 +38,7 @@ public struct KubeletView: Sendable {
     public var state: String
     /// What its worker is waiting for.
     public var operation: Operation?
-    public var phase: String
+    public var phase: PodPhase
     public var ip: String
     public var containers: [Container]
     /// Why its last sync has stopped short.

@@ -4,9 +4,9 @@ extension Store {
     precondition(openChanges == 0, "a transaction was left open")
     precondition(compactRevision <= revision, "compacted \(compactRevision) of \(revision)")
     var size = Store.emptySize
-    for (isLive, map) in [(true, live), (false, tombstones)] {
+    for (isActive, map) in [(true, live), (false, tombstones)] {
       for (key, newest) in map {
-        precondition(newest.isTombstone != isLive, "\(key) lies in the wrong map")
+        precondition(newest.isTombstone != isActive, "\(key) lies in the wrong map")
         let all = revisions(of: key)
         var last: Int64 = 0
         for kv in all {
@@ -16,8 +16,8 @@ extension Store {
           size += kv.storedSize
         }
         precondition(last <= revision, "\(key) was written in the future")
-        precondition(isLive || newest.modRevision > compactRevision, "\(key): a grave too old")
-        if isLive, newest.lease != 0 {
+        precondition(isActive || newest.modRevision > compactRevision, "\(key): a grave too old")
+        if isActive, newest.lease != 0 {
           precondition(
             leases[newest.lease]?.keys.contains(key) == true, "\(key): not at its lease")
         }

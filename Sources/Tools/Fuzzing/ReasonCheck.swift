@@ -58,7 +58,7 @@ struct ReasonCheck {
 
   private func isLate(_ pod: Pod) -> Bool {
     let age = world.wallClock - (pod.metadata.creationTimestamp ?? world.wallClock)
-    return pod.isLive && !pod.status.conditions.isTrue("Ready") && age > Self.startingTime
+    return pod.isActive && !pod.isReady && age > Self.startingTime
   }
 
   private func hasMissedRun(_ cron: CronJob) -> Bool {

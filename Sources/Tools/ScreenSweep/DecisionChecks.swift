@@ -51,7 +51,7 @@ struct DecisionChecks {
     case (.count(let count)?, .createsPod), (.count(let count)?, .deletesPod):
       guard let owner = world.lastKnown(subject)?.metadata.controller, owner.kind == "ReplicaSet"
       else { return [] }
-      let own = pods.count { $0.isLive && $0.metadata.controller?.uid == owner.uid }
+      let own = pods.count { $0.isActive && $0.metadata.controller?.uid == owner.uid }
       return own == count.counted ? [] : ["it counts \(count.counted), and there were \(own)"]
     case (.count(let count)?, .evictionRefused) where count.unit == .healthyPods:
       let budgets = world.objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
@@ -81,7 +81,7 @@ struct DecisionChecks {
         resource]
     else { return nil }
     let requested = pods.filter {
-      $0.spec.nodeName == place.name && !["Succeeded", "Failed"].contains($0.status.phase)
+      $0.spec.nodeName == place.name && !$0.isFinished
     }
     .reduce(0) { $0 + (PodResources.requests(of: $1)[resource]?.milliValue ?? 0) }
     let isRight = capacity.milliValue == offered.milliValue && used.milliValue == requested

@@ -45,7 +45,7 @@ struct QuestionTrial {
     if question.hasSuffix("how many requests succeed?") { return option == servedShare }
     if let match = question.firstMatch(of: /pods of (\S+) are ready\?/) {
       let ready = pods(of: match.1).count {
-        $0.status.conditions.isTrue("Ready") && $0.metadata.deletionTimestamp == nil
+        $0.isReady && $0.metadata.deletionTimestamp == nil
       }
       return ready == Int(option.prefix(while: \.isNumber)) ?? 0
     }

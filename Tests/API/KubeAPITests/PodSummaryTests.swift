@@ -29,7 +29,7 @@ struct PodSummaryTests {
     container.name = main.name
     container.restartPolicy = nil
     pod.spec.containers = [container]
-    pod.status.phase = "Running"
+    pod.status.phase = .running
     pod.status.initContainerStatuses = [sidecar]
     pod.status.containerStatuses = [main]
     return pod
@@ -54,7 +54,7 @@ struct PodSummaryTests {
   @Test func oneErrorAmongCompletedContainersIsTold() {
     var pod = Pod(name: "job", namespace: "default")
     pod.spec.containers = [Container(), Container()]
-    pod.status.phase = "Failed"
+    pod.status.phase = .failed
     pod.status.containerStatuses = [
       container("a", ended(0, "Completed"), ready: false),
       container("b", ended(2, "Error"), ready: false),

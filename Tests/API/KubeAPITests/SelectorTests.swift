@@ -55,7 +55,7 @@ import Testing
   @Test func fieldSelectors() throws {
     var pod = Pod(name: "web-1", namespace: "default")
     pod.spec.nodeName = "worker-1"
-    pod.status.phase = "Running"
+    pod.status.phase = .running
     for (text, expected) in [
       ("spec.nodeName=worker-1", true), ("spec.nodeName!=worker-1", false),
       ("metadata.name==web-1,status.phase=Running", true), ("status.phase!=Running", false),

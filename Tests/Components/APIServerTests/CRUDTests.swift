@@ -19,7 +19,7 @@ import Testing
   @Test func aCreatedPodIsCompletedAndNoted() throws {
     var harness = Harness.ready()
     let created = try #require(harness.create(pod("web-1"), user: "alice").object?.pod)
-    #expect(created.status.phase == "Pending")
+    #expect(created.status.phase == .pending)
     #expect(created.status.qosClass == "BestEffort")
     #expect(created.metadata.generation == 1)
     #expect(!created.metadata.uid.isNone)

@@ -172,10 +172,10 @@ import Testing
   @Test func statusAndSpecOfAPodAreApart() throws {
     var harness = Harness.ready()
     var current = try #require(harness.create(pod("web-1")).object?.pod)
-    current.status.phase = "Running"
+    current.status.phase = .running
     current.spec.nodeName = "elsewhere"
     let updated = try #require(harness.update(current, .status).object?.pod)
-    #expect(updated.status.phase == "Running")
+    #expect(updated.status.phase == .running)
     #expect(updated.spec.nodeName == "")
     #expect(updated.status.qosClass == "BestEffort")
     let created = try #require(harness.servers[0].cached(.pod, current.key)?.pod)

@@ -116,7 +116,7 @@ struct FakeAPIServer {
       toleration.tolerationSeconds = 300
       pod.spec.tolerations.append(toleration)
     }
-    if pod.status.phase.isEmpty { pod.status.phase = "Pending" }
+    if pod.status.phase.isEmpty { pod.status.phase = .pending }
     return pod.boxed
   }
 
@@ -222,7 +222,7 @@ struct FakeAPIServer {
     }
     let grace = options.gracePeriodSeconds ?? 30
     let isGraceful =
-      object.pod.map { !$0.spec.nodeName.isEmpty && $0.status.phase == "Running" && grace > 0 }
+      object.pod.map { !$0.spec.nodeName.isEmpty && $0.status.phase == .running && grace > 0 }
       ?? false
     if finalizers.isEmpty && !isGraceful && kind != .namespace {
       remove(object)

@@ -10,7 +10,7 @@ import Testing
     func pod(_ name: String, node: String, ready: String) -> Pod {
       var pod = Pod(name: name)
       pod.spec.nodeName = node
-      pod.status.phase = "Running"
+      pod.status.phase = .running
       pod.status.conditions = [Condition(type: "Ready", status: ready)]
       pod.metadata.uid = UID(high: 0, low: UInt64(name.utf8.last ?? 0))
       return pod

@@ -273,7 +273,7 @@ struct TestCluster {
   private mutating func look(_ pod: Pod) {
     if pod.metadata.deletionTimestamp != nil {
       if alive.contains(pod.spec.nodeName) { schedule(stopDelay, .stop(pod.key)) }
-    } else if pod.spec.nodeName.isEmpty || pod.status.phase == "Pending" {
+    } else if pod.spec.nodeName.isEmpty || pod.status.phase == .pending {
       schedule(pod.spec.nodeName.isEmpty ? .milliseconds(5) : startDelay, .start(pod.key))
     }
   }
@@ -292,13 +292,13 @@ struct TestCluster {
       api.change(key) { (pod: inout Pod) in pod.spec.nodeName = name }
       return
     }
-    guard pod.status.phase == "Pending", alive.contains(pod.spec.nodeName) else { return }
+    guard pod.status.phase == .pending, alive.contains(pod.spec.nodeName) else { return }
     let time = wall.truncatedToSeconds
     let isBroken = pod.spec.containers.contains { brokenImages.contains($0.image) }
     nextIP += 1
     let ip = "10.244.\(nextIP / 250).\(nextIP % 250)"
     api.change(key) { (pod: inout Pod) in
-      pod.status.phase = "Running"
+      pod.status.phase = .running
       pod.status.podIP = ip
       pod.status.conditions.set(
         Condition(type: "Ready", status: isBroken ? "False" : "True"), now: time)

@@ -203,7 +203,7 @@ func makePod(_ name: String, milliCPU: Int64 = 100, priority: Int32 = 0) -> Pod 
   container.resources.requests["cpu"] = Quantity(milliValue: milliCPU)
   container.resources.requests["memory"] = Quantity(64 << 20)
   pod.spec.containers = [container]
-  pod.status.phase = "Pending"
+  pod.status.phase = .pending
   return pod
 }
 

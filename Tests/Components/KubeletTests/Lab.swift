@@ -310,7 +310,7 @@ final class Lab {
     pod.spec.nodeName = "worker-1"
     pod.spec.restartPolicy = "Always"
     pod.spec.terminationGracePeriodSeconds = 30
-    pod.status.phase = "Pending"
+    pod.status.phase = .pending
     var container = Container()
     container.name = "web"
     container.image = "nginx:1.27"

@@ -14,7 +14,7 @@ import Testing
     let wait = try #require(lab.run { lab.isReady("web") })
     #expect(wait > .milliseconds(500) && wait < .seconds(7))
     let status = try #require(lab.pod("web")?.status)
-    #expect(status.phase == "Running")
+    #expect(status.phase == .running)
     #expect(status.podIP == "10.244.1.2")
     #expect(status.hostIP == "192.168.0.11")
     #expect(
@@ -73,7 +73,7 @@ import Testing
     lab.api.deletePod("web", grace: nil, at: lab.time.wall)
     lab.run(.milliseconds(50))
     // The pod's phase stays Running while it terminates.
-    #expect(lab.pod("web")?.status.phase == "Running")
+    #expect(lab.pod("web")?.status.phase == .running)
     #expect(lab.events("web").last == "Killing: Stopping container web")
     let wait = try #require(lab.run { lab.pod("web") == nil })
     #expect(wait < .milliseconds(1300))
@@ -144,7 +144,7 @@ import Testing
     }
     lab.run(.seconds(2))
     let early = try #require(lab.pod("app")?.status)
-    #expect(early.phase == "Pending")
+    #expect(early.phase == .pending)
     #expect(
       early.conditions["Initialized"]?.message
         == "containers with incomplete status: [init-2 init-3]")
@@ -270,7 +270,7 @@ import Testing
       $0.spec.containers[0].image = "busybox"
       $0.spec.containers[0].command = ["sh", "-c", "echo hello; sleep 5"]
     }
-    _ = try #require(lab.run { lab.pod("job")?.status.phase == "Succeeded" })
+    _ = try #require(lab.run { lab.pod("job")?.status.phase == .succeeded })
     let status = try #require(lab.pod("job")?.status)
     #expect(status.conditions["Ready"]?.reason == "PodCompleted")
     #expect(status.podIP == "10.244.1.2")

@@ -34,7 +34,7 @@ import Testing
     #expect(events.contains("Failed: Failed to pull image \"shop/does-not-exist:v1\": \(text)"))
     #expect(events.contains("Failed: Error: ErrImagePull"))
     #expect(events.contains("Failed: Error: ImagePullBackOff"))
-    #expect(lab.pod("bad")?.status.phase == "Pending")
+    #expect(lab.pod("bad")?.status.phase == .pending)
     #expect(lab.pod("bad")?.status.conditions.isTrue("PodReadyToStartContainers") == true)
     // The pod can still be deleted.
     lab.api.deletePod("bad", grace: nil, at: lab.time.wall)
@@ -435,7 +435,7 @@ import Testing
     lab.add("second") { $0.spec.containers[0].resources.requests["cpu"] = Quantity(2) }
     lab.run(.seconds(3))
     let status = lab.pod("second")?.status
-    #expect(status?.phase == "Failed" && status?.reason == "OutOfcpu")
+    #expect(status?.phase == .failed && status?.reason == "OutOfcpu")
     #expect(
       status?.message
         == "Pod was rejected: Node didn't have enough resource: cpu, requested: 2000, used: 3000, "
@@ -465,7 +465,7 @@ import Testing
     add("other", 8081)
     lab.run(.seconds(3))
     let status = lab.pod("second")?.status
-    #expect(status?.phase == "Failed" && status?.reason == "NodePorts")
+    #expect(status?.phase == .failed && status?.reason == "NodePorts")
     #expect(
       status?.message
         == "Pod was rejected: Predicate NodePorts failed: node(s) didn't have free ports for the "
@@ -497,7 +497,7 @@ import Testing
       messages?.message
         == "Pod was rejected: forbidden sysctl: \"kernel.msgmax\" not allowlisted")
     let windows = lab.pod("windows")?.status
-    #expect(windows?.phase == "Failed" && windows?.reason == "PodOSNotSupported")
+    #expect(windows?.phase == .failed && windows?.reason == "PodOSNotSupported")
   }
 
   @Test func aPodWaitsForTheNetwork() {
@@ -506,7 +506,7 @@ import Testing
     lab.add("web")
     lab.add("host") { $0.spec.hostNetwork = true }
     lab.run(.seconds(10))
-    #expect(lab.pod("web")?.status.phase == "Pending")
+    #expect(lab.pod("web")?.status.phase == .pending)
     #expect(lab.pod("host")?.status.podIP == "192.168.0.11")
     #expect(
       lab.events("web").first
@@ -681,7 +681,7 @@ import Testing
     lab.run(.seconds(3))
     lab.add("slow") { $0.spec.activeDeadlineSeconds = 20 }
     lab.run(.seconds(30))
-    #expect(lab.pod("slow")?.status.phase == "Failed")
+    #expect(lab.pod("slow")?.status.phase == .failed)
     #expect(lab.pod("slow")?.status.reason == "DeadlineExceeded")
     #expect(lab.runtime.snapshot.containers.allSatisfy { $0.state == .exited })
   }
@@ -693,7 +693,7 @@ import Testing
     lab.run { lab.isReady("slow") }
     lab.restartKubelet()
     lab.run(.seconds(45))
-    #expect(lab.pod("slow")?.status.phase == "Running")
+    #expect(lab.pod("slow")?.status.phase == .running)
     lab.run(.seconds(20))
     #expect(lab.pod("slow")?.status.reason == "DeadlineExceeded")
   }
@@ -711,7 +711,7 @@ import Testing
     }
     lab.run(.seconds(30))
     let status = lab.pod("slow")?.status
-    #expect(status?.phase == "Failed")
+    #expect(status?.phase == .failed)
     guard case .terminated(let end)? = status?.initContainerStatuses.first?.state else {
       Issue.record("the init container should have failed")
       return

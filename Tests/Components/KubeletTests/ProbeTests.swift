@@ -25,7 +25,7 @@ import Testing
     let lab = Lab()
     lab.run(.seconds(3))
     lab.add("web") { $0.spec.containers[0].readinessProbe = self.probe(delay: 15) }
-    lab.run { lab.pod("web")?.status.phase == "Running" }
+    lab.run { lab.pod("web")?.status.phase == .running }
     #expect(!lab.isReady("web"))
     #expect(lab.pod("web")?.status.containerStatuses.first?.started == true)
     let wait = try #require(lab.run { lab.isReady("web") })
@@ -198,7 +198,7 @@ import Testing
       $0.spec.restartPolicy = "Never"
       $0.spec.containers[0].livenessProbe = self.probe("tcpSocket", port: .integer(81))
     }
-    #expect(lab.run { lab.pod("web")?.status.phase == "Succeeded" } != nil)
+    #expect(lab.run { lab.pod("web")?.status.phase == .succeeded } != nil)
     #expect(lab.events("web").contains("Killing: Stopping container web"))
   }
 
@@ -209,7 +209,7 @@ import Testing
       $0.spec.containers[0].startupProbe = self.probe(delay: 20, failures: 30)
       $0.spec.containers[0].readinessProbe = self.probe()
     }
-    lab.run { lab.pod("web")?.status.phase == "Running" }
+    lab.run { lab.pod("web")?.status.phase == .running }
     #expect(lab.pod("web")?.status.containerStatuses.first?.started == false)
     let wait = try #require(lab.run { lab.isReady("web") })
     #expect(wait > .seconds(17) && wait < .seconds(31))

@@ -34,7 +34,7 @@ import Testing
       return
     }
     #expect(end.exitCode == 3 && end.reason == "Error")
-    #expect(status.phase == "Running")
+    #expect(status.phase == .running)
     #expect(status.conditions["Ready"]?.message == "containers with unready status: [web]")
     #expect(
       lab.events("crash").contains(
@@ -81,7 +81,7 @@ import Testing
     #expect(restarts("ends") == 0 && restarts("no-rule") == 0)
     #expect(restarts("goes-on") > 0 && restarts("by-rule") > 0)
     for name in ["ends", "goes-on", "by-rule", "no-rule"] {
-      #expect(lab.pod(name)?.status.phase == "Running")
+      #expect(lab.pod(name)?.status.phase == .running)
     }
   }
 
@@ -94,7 +94,7 @@ import Testing
       $0.spec.containers[0].command = ["sh", "-c", "sleep 1; exit 3"]
       $0.spec.containers[0].restartPolicy = "Never"
     }
-    #expect(lab.run { lab.pod("once")?.status.phase == "Failed" } != nil)
+    #expect(lab.run { lab.pod("once")?.status.phase == .failed } != nil)
   }
 
   @Test func aCrashedContainerStartsAgainAtOnce() throws {
@@ -148,9 +148,9 @@ import Testing
       }
     }
     lab.run(.seconds(20))
-    #expect(lab.pod("never")?.status.phase == "Failed")
+    #expect(lab.pod("never")?.status.phase == .failed)
     #expect(lab.pod("never")?.status.conditions["Ready"]?.reason == "PodFailed")
-    #expect(lab.pod("onfailure")?.status.phase == "Running")
+    #expect(lab.pod("onfailure")?.status.phase == .running)
     #expect((lab.pod("onfailure")?.status.containerStatuses.first?.restartCount ?? 0) >= 1)
   }
 
@@ -238,11 +238,11 @@ import Testing
     lab.api.deletePod("web", grace: nil, at: lab.time.wall)
     lab.run(.seconds(60))
     #expect(lab.pod("web") != nil)
-    #expect(lab.pod("batch")?.status.phase == "Running")
+    #expect(lab.pod("batch")?.status.phase == .running)
     lab.startRuntime()
     lab.run(.seconds(10))
     #expect(lab.pod("web") == nil)
-    #expect(lab.pod("batch")?.status.phase == "Succeeded")
+    #expect(lab.pod("batch")?.status.phase == .succeeded)
   }
 
   /// The kubelet tries each pod once, and stops syncing pods once it considers the runtime down.

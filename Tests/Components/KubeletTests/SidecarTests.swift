@@ -26,7 +26,7 @@ import Testing
       $0.spec.containers[0].image = "busybox"
       $0.spec.containers[0].command = ["sleep", "5"]
     }
-    #expect(lab.run { lab.pod("job")?.status.phase == "Succeeded" } != nil)
+    #expect(lab.run { lab.pod("job")?.status.phase == .succeeded } != nil)
     #expect(lab.events("job").contains("Killing: Stopping container proxy"))
     #expect(lab.pod("job")?.status.initContainerStatuses.first?.restartCount == 0)
     #expect(lab.runtime.snapshot.containers.allSatisfy { $0.state == .exited })

@@ -107,7 +107,7 @@ struct StaticPodTests {
     #expect(lab.api.log.count { $0.hasPrefix("create") && $0.contains("/shop/pods") } == 4)
     lab.api.missingNamespaces = []
     lab.run(.minutes(1))
-    #expect(lab.api.get(Pod.self, name, "shop")?.status.phase == "Running")
+    #expect(lab.api.get(Pod.self, name, "shop")?.status.phase == .running)
   }
 
   @Test func mayNotReferToTheAPI() {

@@ -99,7 +99,7 @@ struct LoseAWorkerTests {
       world.pods(app: "shop").filter { $0.metadata.deletionTimestamp == nil }
     }
     outcome.running = try world.wait(atMost: .seconds(20), for: "six Running") {
-      staying($0).count { $0.status.phase == "Running" } == 6
+      staying($0).count { $0.status.phase == .running } == 6
     }
     outcome.ready =
       outcome.running

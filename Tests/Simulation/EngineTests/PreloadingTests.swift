@@ -20,7 +20,7 @@ import Testing
     container.name = "web"
     container.image = "nginx:1.27"
     pod.spec.containers = [container]
-    pod.status.phase = "Running"
+    pod.status.phase = .running
     return [node.boxed, pod.boxed]
   }
 

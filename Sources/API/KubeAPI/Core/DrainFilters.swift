@@ -157,9 +157,6 @@ extension [DrainPlan.Remark] {
 }
 
 extension Pod {
-  /// Whether the phase is Succeeded or Failed. Such a pod can be drained without any flag.
-  fileprivate var isFinished: Bool { status.phase == "Succeeded" || status.phase == "Failed" }
-
   fileprivate var hasLocalStorage: Bool {
     boxed.json()["spec"]?["volumes"]?.arrayValue?.contains { $0["emptyDir"] != nil } ?? false
   }

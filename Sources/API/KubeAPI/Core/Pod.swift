@@ -180,8 +180,7 @@ public struct TopologySpreadConstraint: Sendable, Equatable {
 }
 
 public struct PodStatus: Sendable, Equatable {
-  /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`.
-  public var phase = ""
+  public var phase: PodPhase = .unset
   public var conditions: [Condition] = []
   public var message = ""
   public var reason = ""

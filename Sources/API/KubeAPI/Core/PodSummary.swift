@@ -14,7 +14,7 @@ public struct PodSummary: Sendable, Equatable {
   public init(_ pod: Pod) {
     let spec = pod.spec
     let state = pod.status
-    status = state.reason.isEmpty ? state.phase : state.reason
+    status = state.reason.isEmpty ? state.phase.text : state.reason
     let sidecars = spec.initContainers.filter(\.isSidecar).map(\.name)
     totalContainers = spec.containers.count + sidecars.count
     for (index, gate) in spec.schedulingGates.enumerated() where index == 0 && !gate.isEmpty {
@@ -71,7 +71,7 @@ public struct PodSummary: Sendable, Equatable {
         }
       }
       if status == "Completed" {
-        if hasRunning && state.conditions.isTrue("Ready") {
+        if hasRunning && state.isReady {
           status = "Running"
         } else if let error {
           status = error
@@ -84,7 +84,7 @@ public struct PodSummary: Sendable, Equatable {
     if pod.metadata.deletionTimestamp != nil {
       if state.reason == "NodeLost" {
         status = "Unknown"
-      } else if state.phase != "Succeeded" && state.phase != "Failed" {
+      } else if !state.phase.isFinished {
         status = "Terminating"
       }
     }

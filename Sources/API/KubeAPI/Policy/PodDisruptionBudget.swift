@@ -29,7 +29,7 @@ package struct PodDisruptionBudget: ObjectView {
 
   /// Whether the pod is unready and may be evicted without using up the budget.
   package func exempts(_ pod: Pod) -> Bool {
-    guard !pod.status.conditions.isTrue("Ready") else { return false }
+    guard !pod.isReady else { return false }
     return spec.string("unhealthyPodEvictionPolicy") == "AlwaysAllow"
       || currentHealthy >= desiredHealthy && desiredHealthy > 0
   }
@@ -72,7 +72,7 @@ package struct PodDisruptionBudget: ObjectView {
 extension Pod {
   /// Evicting a pod that is pending, finished or terminating disrupts nothing.
   package var isSubjectToBudgets: Bool {
-    metadata.deletionTimestamp == nil && !["Pending", "Succeeded", "Failed"].contains(status.phase)
+    isActive && status.phase != .pending
   }
 
   package var isMarkedForEviction: Bool {

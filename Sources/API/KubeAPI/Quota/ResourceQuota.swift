@@ -95,7 +95,7 @@ package struct ResourceQuota: ObjectView {
 
   /// A pod stops counting when it ends, or when it is stuck terminating on a lost node.
   package static func usesResources(_ pod: Pod, at now: Timestamp) -> Bool {
-    if pod.status.phase == "Succeeded" || pod.status.phase == "Failed" { return false }
+    if pod.isFinished { return false }
     guard let deadline: Timestamp = pod.metadata.deletionTimestamp, now > deadline else {
       return true
     }

@@ -91,7 +91,7 @@ extension FieldSelector {
       }
       // A fast path for the scheduler's selector.
       if case .pod(let pod) = object.body, requirement.field == "status.phase" {
-        if (pod.status.phase == requirement.value) != requirement.isEqual { return false }
+        if (pod.status.phase.text == requirement.value) != requirement.isEqual { return false }
         continue
       }
       // kubectl asks for a static pod's Events by its hash, which is its UID without the hyphens.
@@ -158,7 +158,7 @@ extension Pod {
     case "spec.schedulerName": spec.schedulerName
     case "spec.serviceAccountName": spec.serviceAccountName
     case "spec.hostNetwork": String(spec.hostNetwork)
-    case "status.phase": status.phase
+    case "status.phase": status.phase.text
     case "status.podIP", "status.podIPs": status.podIP
     case "status.nominatedNodeName": status.nominatedNodeName
     default: nil

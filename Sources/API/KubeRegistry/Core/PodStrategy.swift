@@ -12,7 +12,7 @@ struct PodStrategy: TypedStrategy {
 
   private static func newStatus(_ qosClass: String) -> Shared<PodStatus> {
     var status: PodStatus = PodStatus()
-    status.phase = "Pending"
+    status.phase = .pending
     status.qosClass = qosClass
     return Shared(wrappedValue: status)
   }

@@ -58,7 +58,7 @@ struct DumpPod {
     owner = full.controller
     let isMirror =
       full[at: "metadata.annotations"]?[Pod.mirrorAnnotation] != nil || owner?.builtInKind == .node
-    let isFinished = ["Succeeded", "Failed"].contains(full.text(at: "status.phase"))
+    let isFinished = PodPhase(text: full.text(at: "status.phase")).isFinished
     state = isFinished ? .finished : full.isDeleted ? .terminating : isMirror ? .mirror : .live
     let ready = full.condition("ContainersReady") ?? full.condition("Ready")
     isReady = ready?.string("status") == "True"

@@ -12,7 +12,7 @@ extension Lab {
     if let pod, let line = logLine(of: pod, isCalling: isCalling, in: world) { return line }
     // The scheduler's message is about all nodes, and a daemon pod is meant for one.
     if pod?.metadata.controller?.kind == "DaemonSet", pod?.spec.nodeName == "" { return nil }
-    let isUnready = pod.map { !$0.status.conditions.isTrue("Ready") || PodSummary($0).restarts > 1 }
+    let isUnready = pod.map { !$0.isReady || PodSummary($0).restarts > 1 }
     let sets = world.objects(.replicaSet, in: subject.key.namespace, prefix: subject.key.name + "-")
       .filter { world.workload(of: $0) == subject && $0.workload?.progress?.isComplete == false }
     let claims = (pod?.claims ?? []).map { ObjectReference(.persistentVolumeClaim, $0.key) }.filter

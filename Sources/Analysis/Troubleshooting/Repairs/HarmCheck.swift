@@ -42,7 +42,7 @@ package struct HarmCheck {
         old.kind == .persistentVolume || old.view(as: PersistentVolumeClaim.self)?.phase == "Bound"
       let isWorking =
         old.view(as: Job.self).map { $0.outcome == nil } == true
-        && before.pods(of: old.reference).contains { $0.status.conditions.isTrue("Ready") }
+        && before.pods(of: old.reference).contains { $0.isReady }
       if new == nil, holdsData || isWorking {
         return "removes \(isWorking ? "the running " : "")\(old.reference.phrase)"
       }

@@ -140,7 +140,7 @@ package struct Checklist {
       if let process = found.pod.flatMap(world.process(runBy:)) { return symptoms(about: process) }
       // Its replacement may be well, but this pod stays as it is. A Job's own test counts its failures.
       let isReplaced = found.metadata.controller.map { $0.kind != "Job" } == true
-      if isReplaced, found.pod?.status.phase == "Failed" { own.append(.workload(reference)) }
+      if isReplaced, found.pod?.status.phase == .failed { own.append(.workload(reference)) }
       own += symptoms(ofWorkload: world.workload(of: found))
       pods = found.pod.map { [$0] } ?? pods
     case _ where found.workload != nil: own += symptoms(ofWorkload: reference)

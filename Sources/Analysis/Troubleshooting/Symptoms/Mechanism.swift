@@ -165,10 +165,10 @@ struct Mechanism {
         of: (object.kind == .cronJob ? Triage(world).latestJob(of: object) : nil)?.reference
           ?? reference
       )
-      .filter { $0.metadata.deletionTimestamp == nil && $0.status.phase != "Succeeded" }
+      .filter { $0.metadata.deletionTimestamp == nil && $0.status.phase != .succeeded }
     }
     let isWell = { (pod: Pod) in
-      pod.status.conditions.isTrue("Ready") && PodSummary(pod).restarts < 2
+      pod.isReady && PodSummary(pod).restarts < 2
     }
     return found.filter { !isWell($0) } + found.filter(isWell)
   }

@@ -160,7 +160,7 @@ struct Readings {
   }
 
   func runningPod(of workload: ObjectReference) -> Pod? {
-    world.pods(of: workload).last { $0.isLive && $0.status.phase == "Running" }
+    world.pods(of: workload).last { $0.isActive && $0.status.phase == .running }
   }
 
   /// Nil if the lookup succeeds.
@@ -199,7 +199,7 @@ struct Readings {
   /// The latest call of a workload's pods to each destination.
   func calls(of workload: ObjectReference) -> [PodCall] {
     guard !world.calls.isEmpty else { return [] }
-    let own = Mechanism(world).pods(behind: workload).filter(\.isLive).map(\.key)
+    let own = Mechanism(world).pods(behind: workload).filter(\.isActive).map(\.key)
     return world.calls.filter { own.contains($0.pod) }
   }
 
@@ -223,7 +223,7 @@ struct Readings {
       return .fails("the latest job of \(name) has not completed", urgency: .unfinishedJob)
     case .workload(_, .completions):
       return .fails("\(name) has not completed", urgency: .unfinishedJob)
-    case .pod where object.pod?.isLive == true:
+    case .pod where object.pod?.isActive == true:
       return .fails("\(name) is not ready", urgency: .noPodReady)
     case .pod, .workload(_, .jobFailed):
       return .fails("\(name) has failed", urgency: .unfinishedJob)

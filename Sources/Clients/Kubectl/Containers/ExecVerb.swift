@@ -57,7 +57,7 @@ struct ExecVerb: KubectlVerb {
   }
 
   private mutating func execute(in pod: Pod, _ io: inout KubectlIO) {
-    guard !["Succeeded", "Failed"].contains(pod.status.phase) else {
+    guard !pod.isFinished else {
       return io.fail(
         "error: cannot exec into a container in a completed pod; current phase is \(pod.status.phase)"
       )

@@ -30,11 +30,11 @@ enum PodPreference: Sendable {
   }
 
   /// A finished pod has a log, but nothing to attach to.
-  private func rank(ofPhase phase: String) -> Int64 {
+  private func rank(ofPhase phase: PodPhase) -> Int64 {
     switch phase {
-    case "Running": 0
-    case "Unknown": 1
-    case "Pending": 2
+    case .running: 0
+    case .unknown: 1
+    case .pending: 2
     default: self == .longestLog ? 0 : 2
     }
   }

@@ -38,7 +38,7 @@ struct PortForwardVerb: KubectlVerb {
   }
 
   private mutating func forward(to pod: Pod, _ io: inout KubectlIO) {
-    guard pod.status.phase == "Running" else {
+    guard pod.status.phase == .running else {
       return io.fail(
         "error: unable to forward port because pod is not running. Current status=\(pod.status.phase)"
       )

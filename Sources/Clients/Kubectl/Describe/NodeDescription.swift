@@ -34,7 +34,7 @@ extension DescriptionText {
     if !spec.podCIDRs.isEmpty { field("PodCIDRs", spec.podCIDRs.joined(separator: ",")) }
     if !spec.providerID.isEmpty { field("ProviderID", spec.providerID) }
     guard let pods else { return field("Pods", "not authorized") }
-    let own = pods.filter { $0.status.phase != "Succeeded" && $0.status.phase != "Failed" }
+    let own = pods.filter { !$0.isFinished }
     load(own, status.allocatable.isEmpty ? status.capacity : status.allocatable, now)
   }
 

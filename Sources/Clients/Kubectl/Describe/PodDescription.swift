@@ -15,12 +15,12 @@ extension DescriptionText {
     if status.startTime != nil { field("Start Time", status.startTime.rfc1123Z) }
     pairs("Labels", pod.metadata.labels)
     annotations("Annotations", pod.metadata.annotations)
-    let hasEnded = status.phase == "Failed" || status.phase == "Succeeded"
+    let hasEnded = status.isFinished
     if let deleted = pod.metadata.deletionTimestamp, !hasEnded {
       field("Status", "Terminating (lasts \((now - deleted).humanDuration))")
       field("Termination Grace Period", "\(pod.metadata.deletionGracePeriodSeconds ?? 0)s")
     } else {
-      field("Status", status.phase)
+      field("Status", status.phase.text)
     }
     fieldIfAny("Reason", status.reason)
     fieldIfAny("Message", status.message)

@@ -64,11 +64,11 @@ extension DescriptionText {
   }
 
   mutating func podsStatus(_ pods: [Pod]) {
-    func count(_ phase: String) -> Int { pods.count { $0.status.phase == phase } }
+    func count(_ phase: PodPhase) -> Int { pods.count { $0.status.phase == phase } }
     field(
       "Pods Status",
-      "\(count("Running")) Running / \(count("Pending")) Waiting / \(count("Succeeded")) Succeeded "
-        + "/ \(count("Failed")) Failed")
+      "\(count(.running)) Running / \(count(.pending)) Waiting / \(count(.succeeded)) Succeeded "
+        + "/ \(count(.failed)) Failed")
   }
 
   private mutating func conditions(_ conditions: [Condition]) {

@@ -184,7 +184,7 @@ extension Procedure.Run {
       let mirror = world.object(.pod, ObjectKey(namespace: "kube-system", name: "\(name)-\(node)"))?
         .pod
       guard current.isRunning, world.isAPIServerReady(on: node),
-        mirror?.status.conditions.isTrue("Ready") == true
+        mirror?.isReady == true
       else { return false }
       return process.role == .etcd
         ? current.startedAt > since

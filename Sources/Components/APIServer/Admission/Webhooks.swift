@@ -130,7 +130,7 @@ private struct Webhook {
 extension Pod {
   /// Whether it has a node, and nothing has happened to its containers yet.
   fileprivate var isBeingCreated: Bool {
-    guard !spec.nodeName.isEmpty, status.phase == "Pending", metadata.deletionTimestamp == nil
+    guard !spec.nodeName.isEmpty, status.phase == .pending, metadata.deletionTimestamp == nil
     else { return false }
     return (status.initContainerStatuses + status.containerStatuses).allSatisfy {
       guard case .waiting(let reason, _) = $0.state else { return false }

@@ -127,7 +127,7 @@ extension APIServer {
       return .graceful
     }
     var period = asked ?? pod.spec.terminationGracePeriodSeconds ?? 0
-    if pod.spec.nodeName.isEmpty || pod.status.phase == "Failed" || pod.status.phase == "Succeeded"
+    if pod.spec.nodeName.isEmpty || pod.isFinished
     {
       period = 0
     }

@@ -98,10 +98,10 @@ struct ReplicaCalculator {
   ) {
     let usage: LookupTable<String, Double> = try usage(of: metric)
     var (ready, unready, missing): ([Sample], [Sample], [Sample]) = ([], [], [])
-    for pod in pods where pod.metadata.deletionTimestamp == nil && pod.status.phase != "Failed" {
+    for pod in pods where pod.metadata.deletionTimestamp == nil && pod.status.phase != .failed {
       let request: Double = metric.utilization == nil ? 0 : try request(of: pod, metric)
       let used: Double? = usage[pod.metadata.name]
-      if pod.status.phase == "Pending" || used != nil && metric.name == "cpu" && isStarting(pod) {
+      if pod.status.phase == .pending || used != nil && metric.name == "cpu" && isStarting(pod) {
         unready.append((0, request))
       } else if let used {
         ready.append((used, request))

@@ -100,7 +100,7 @@ struct DaemonRoster: Sendable {
     var delete: [PodDeletion] = []
     for name in needingAction.keys where create.count + delete.count < Self.burst {
       let node: DaemonNode = evaluate(name, context)
-      let hasFailed: Bool = node.deletions.contains { $0.pod.status.phase == "Failed" }
+      let hasFailed: Bool = node.deletions.contains { $0.pod.status.phase == .failed }
       if hasFailed, backsOff(name, now: context.now) { continue }
       if node.needsPod { create.append(template.pod(for: name)) }
       delete += node.deletions

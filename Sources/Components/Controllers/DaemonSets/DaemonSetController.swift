@@ -87,11 +87,11 @@ struct DaemonSetController: Controller {
   ) {
     let plan: (create: [Pod], delete: [PodDeletion]) = roster.plan(context)
     for pod in plan.delete.map(\.pod) where pod.isFinished {
-      let phase: String = pod.status.phase
+      let phase = pod.status.phase
       context.event(
-        set.object, type: phase == "Failed" ? "Warning" : "Normal", reason: phase + "DaemonPod",
-        message: "Found \(phase.lowercased()) daemon pod \(pod.key.text) on node "
-          + "\(pod.spec.nodeName), will try to \(phase == "Failed" ? "kill" : "delete") it")
+        set.object, type: phase == .failed ? "Warning" : "Normal", reason: phase.text + "DaemonPod",
+        message: "Found \(phase.text.lowercased()) daemon pod \(pod.key.text) on node "
+          + "\(pod.spec.nodeName), will try to \(phase == .failed ? "kill" : "delete") it")
     }
     pods.start(
       for: set.object, creating: plan.create, deleting: plan.delete,

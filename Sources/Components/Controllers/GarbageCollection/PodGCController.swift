@@ -134,7 +134,7 @@ public struct PodGCController: Controller {
     context.decide(key, .deletes(why))
     if !pod.isFinished {
       var copy = pod
-      copy.status.phase = "Failed"
+      copy.status.phase = .failed
       if why == .nodeGone {
         copy.status.conditions.set(
           Condition(

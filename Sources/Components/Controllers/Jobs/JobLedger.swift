@@ -97,7 +97,7 @@ struct JobLedger: Sendable {
     if uncountedSucceeded.contains(uid) || uncountedFailed.contains(uid) { return }
     let index: Int? = job.isIndexed ? job.index(of: pod) : nil
     if job.isIndexed, index == nil { return }
-    if pod.status.phase == "Succeeded" {
+    if pod.status.phase == .succeeded {
       backoff = JobBackoff()
       if let index { completedIndexes.insert(index) } else { uncountedSucceeded.append(uid) }
     } else if countsFailure {

@@ -25,7 +25,7 @@ extension Job {
   var awaitsTermination: Bool { spec.string("podReplacementPolicy") == "Failed" }
 
   func hasFailed(_ pod: Pod) -> Bool {
-    pod.status.phase == "Failed" || !pod.isFinished && !pod.isActive && !awaitsTermination
+    pod.status.phase == .failed || !pod.isFinished && !pod.isActive && !awaitsTermination
   }
 
   /// Nil if the pod has no completion index that is valid for this Job.

@@ -85,7 +85,7 @@ struct JobSync: Sendable {
     func target(_ reason: String, _ message: String) -> Condition {
       Condition(type: "FailureTarget", status: "True", reason: reason, message: message)
     }
-    for pod in pods where pod.status.phase == "Failed" {
+    for pod in pods where pod.status.phase == .failed {
       if case ("FailJob", let message)? = job.failureRule(for: pod) {
         return target("PodFailurePolicy", message)
       }

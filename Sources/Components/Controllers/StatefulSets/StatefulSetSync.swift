@@ -64,7 +64,7 @@ struct StatefulSetSync {
       } else if pod.isFinished {
         steps.append(.delete(PodDeletion(pod, because: .finished(phase: pod.status.phase))))
       } else {
-        if pod.status.phase == "Pending" { _ = createClaims(for: pod.metadata.name, existing: pod) }
+        if pod.status.phase == .pending { _ = createClaims(for: pod.metadata.name, existing: pod) }
         applyRetention(to: pod, isCondemned: false)
         if pod.metadata.labels[Self.nameLabel] != pod.metadata.name {
           var repaired = pod

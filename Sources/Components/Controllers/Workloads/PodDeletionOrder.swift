@@ -65,10 +65,10 @@ struct PodDeletionOrder {
     return 63 - (age.microseconds &* 1000).leadingZeroBitCount
   }
 
-  private static func ordinal(_ phase: String) -> Int {
+  private static func ordinal(_ phase: PodPhase) -> Int {
     switch phase {
-    case "", "Pending": 0
-    case "Unknown": 1
+    case .unset, .pending: 0
+    case .unknown: 1
     default: 2
     }
   }

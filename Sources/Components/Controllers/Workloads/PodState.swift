@@ -3,14 +3,6 @@ import KubeAPI
 
 /// Pod predicates that controllers use (`pkg/api/v1/pod`, `controller_utils.go`).
 extension Pod {
-  var isReady: Bool { status.conditions.isTrue("Ready") }
-
-  /// Succeeded or Failed: it will not run again.
-  var isFinished: Bool { status.phase == "Succeeded" || status.phase == "Failed" }
-
-  /// Whether the pod counts as a replica: it is neither finished nor being deleted.
-  var isActive: Bool { !isFinished && metadata.deletionTimestamp == nil }
-
   var readySince: Timestamp? {
     guard let ready = status.conditions["Ready"], ready.status == "True" else { return nil }
     return ready.lastTransitionTime

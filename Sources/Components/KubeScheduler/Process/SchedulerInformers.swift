@@ -17,8 +17,8 @@ extension SchedulerProcess {
   static func makeInformers() -> [Informer] {
     // Terminal pods use no resources, so the scheduler does not watch them.
     let live = FieldSelector([
-      FieldSelector.Requirement("status.phase", isEqual: false, "Succeeded"),
-      FieldSelector.Requirement("status.phase", isEqual: false, "Failed"),
+      FieldSelector.Requirement("status.phase", isEqual: false, PodPhase.succeeded.text),
+      FieldSelector.Requirement("status.phase", isEqual: false, PodPhase.failed.text),
     ])
     return [
       Informer(.pod, fieldSelector: live), Informer(.node), Informer(.namespace),
@@ -119,15 +119,11 @@ extension SchedulerProcess {
 
   private static func isOurs(_ pod: Pod) -> Bool { pod.spec.schedulerName == schedulerName }
 
-  /// A terminal pod uses no resources. The informer's field selector normally filters it out.
-  private static func hasEnded(_ pod: Pod) -> Bool {
-    pod.status.phase == "Succeeded" || pod.status.phase == "Failed"
-  }
-
   private mutating func applyPod(_ delta: Delta, now: Tick, cause: TraceID) {
     switch delta {
     case .added(let object), .updated(_, let object):
-      if let pod = object.pod, Self.hasEnded(pod) {
+      // A finished pod uses no resources. The informer's field selector normally filters it out.
+      if let pod = object.pod, pod.isFinished {
         remove(pod, now: now, cause: cause)
         return
       }

@@ -203,7 +203,7 @@ extension PodWorker {
 
   /// Adds the condition that tells a Job the failure was not the pod's own.
   func addDisruptionTarget(to pod: inout Pod, at now: Timestamp) {
-    guard pod.status.phase == "Failed", pod.status.conditions["DisruptionTarget"] == nil
+    guard pod.status.phase == .failed, pod.status.conditions["DisruptionTarget"] == nil
     else { return }
     var condition: Condition = Condition(
       type: "DisruptionTarget", status: "True", reason: "TerminationByKubelet",

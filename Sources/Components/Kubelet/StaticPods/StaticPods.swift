@@ -37,7 +37,7 @@ extension KubeletWork {
     pod.spec = manifest.spec
     pod.makeStatic(
       on: config.nodeName, hash: Hexadecimal.hash(config.nodeName + manifest.boxed.json().text()))
-    pod.status.phase = "Pending"
+    pod.status.phase = .pending
     return pod
   }
 

@@ -14,7 +14,7 @@ extension KubeletWork {
     status.observedGeneration = pod.metadata.generation
     status.nominatedNodeName = pod.status.nominatedNodeName
     if worker.isRejected, let failure = worker.failure {
-      status.phase = "Failed"
+      status.phase = .failed
       status.reason = failure.reason
       status.message = failure.message
       return status
@@ -30,13 +30,13 @@ extension KubeletWork {
     status.containerStatuses = Array(statuses[worker.regular])
     status.phase = phase(worker, status, isTerminal)
     let shown = pod.status.phase
-    if !worker.isStatic, shown == "Succeeded" || shown == "Failed" { status.phase = shown }
+    if !worker.isStatic, shown.isFinished { status.phase = shown }
     if status.phase == worker.status.phase {
       status.reason = worker.status.reason
       status.message = worker.status.message
     }
     if let failure = worker.failure {
-      status.phase = "Failed"
+      status.phase = .failed
       status.reason = failure.reason
       status.message = failure.message
     }
@@ -117,7 +117,7 @@ extension KubeletWork {
   // MARK: Phase
 
   /// `getPhase`. A waiting container is classified by how its last instance terminated.
-  private func phase(_ worker: PodWorker, _ status: PodStatus, _ isTerminal: Bool) -> String {
+  private func phase(_ worker: PodWorker, _ status: PodStatus, _ isTerminal: Bool) -> PodPhase {
     func canRestart(_ at: Int, _ end: ContainerTermination) -> Bool {
       worker.spec(at).isToRestart(after: end.exitCode, in: worker.pod.spec)
     }
@@ -141,7 +141,7 @@ extension KubeletWork {
         continue
       }
       if container.state.isRunning || end == nil { pendingInit += 1 }
-      if let end, end.exitCode != 0, !canRestart(at, end) { return "Failed" }
+      if let end, end.exitCode != 0, !canRestart(at, end) { return .failed }
     }
     for (index, container) in status.containerStatuses.enumerated() {
       if container.state.isRunning {
@@ -155,13 +155,13 @@ extension KubeletWork {
       }
     }
     if pendingInit > 0 || pendingSidecars > 0 && !worker.isInitialized || waiting > 0 {
-      return "Pending"
+      return .pending
     }
-    if running > 0 { return "Running" }
-    guard stopped > 0 else { return "Pending" }
-    if isTerminal { return stopped == succeeded ? "Succeeded" : "Failed" }
-    if stopped != finished { return "Running" }
-    return stopped == succeeded ? "Succeeded" : "Failed"
+    if running > 0 { return .running }
+    guard stopped > 0 else { return .pending }
+    if isTerminal { return stopped == succeeded ? .succeeded : .failed }
+    if stopped != finished { return .running }
+    return stopped == succeeded ? .succeeded : .failed
   }
 
   /// The container's current termination state, or else its last one.
@@ -216,9 +216,9 @@ extension KubeletWork {
 
   private func initializedProblem(_ worker: PodWorker, _ status: PodStatus) -> Verdict {
     if worker.initCount == 0 {
-      return (true, status.phase == "Succeeded" ? "PodCompleted" : "", "")
+      return (true, status.phase == .succeeded ? "PodCompleted" : "", "")
     }
-    if status.phase == "Succeeded" { return (true, "PodCompleted", "") }
+    if status.phase == .succeeded { return (true, "PodCompleted", "") }
     if worker.isInitialized { return (true, "", "") }
     var missing: [String] = []
     for (at, container) in status.initContainerStatuses.enumerated() {
@@ -232,8 +232,8 @@ extension KubeletWork {
   }
 
   private func readyProblem(_ worker: PodWorker, _ status: PodStatus) -> Verdict {
-    if status.phase == "Succeeded" { return (false, "PodCompleted", "") }
-    if status.phase == "Failed" { return (false, "PodFailed", "") }
+    if status.phase == .succeeded { return (false, "PodCompleted", "") }
+    if status.phase == .failed { return (false, "PodFailed", "") }
     var unready: [String] = []
     for (at, container) in status.initContainerStatuses.enumerated()
     where worker.containers[at].isSidecar && !container.ready {

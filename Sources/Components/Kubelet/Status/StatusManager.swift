@@ -165,7 +165,7 @@ extension KubeletWork {
     guard worker.isFinished,
       worker.pod.isMirror
         || worker.pod.metadata.deletionTimestamp != nil
-          && (phase == "Succeeded" || phase == "Failed")
+          && phase.isFinished
     else { return }
     guard !holdReport(of: worker, cause: step.effects.cause) else { return }
     worker.deletion = .requested
@@ -217,8 +217,8 @@ extension KubeletWork {
 extension PodWorker {
   /// A final phase tells the controllers that the pod has stopped, so it waits until that is true.
   fileprivate var mustWithholdPhase: Bool {
-    let isFinal = status.phase == "Succeeded" || status.phase == "Failed"
-    let wasFinal = pod.status.phase == "Succeeded" || pod.status.phase == "Failed"
+    let isFinal = status.isFinished
+    let wasFinal = pod.isFinished
     return isFinal && !wasFinal && hasRunning && state != .terminated
   }
 }

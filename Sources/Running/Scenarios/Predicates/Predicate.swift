@@ -236,10 +236,10 @@ extension PodsPredicate {
     let going = pods.count { $0.metadata.deletionTimestamp != nil }
     let staying = pods.filter {
       $0.metadata.deletionTimestamp == nil
-        && (count != 0 || phase == nil || $0.status.phase == phase)
+        && (count != 0 || phase == nil || $0.status.phase.text == phase)
     }
-    let readyCount = staying.count { $0.status.conditions.isTrue("Ready") }
-    let areInPhase = staying.allSatisfy { phase == nil || $0.status.phase == phase }
+    let readyCount = staying.count { $0.isReady }
+    let areInPhase = staying.allSatisfy { phase == nil || $0.status.phase.text == phase }
     let asksNothing = count == nil && ready == nil && terminating == nil && phase == nil
     let holds =
       (count ?? staying.count) == staying.count && (ready ?? readyCount) == readyCount

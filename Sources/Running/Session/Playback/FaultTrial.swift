@@ -38,7 +38,7 @@ package struct FaultTrial: Sendable {
     let largest = deployments.max { $0.status.readyReplicas < $1.status.readyReplicas }
     switch (kind, input) {
     case (.deletePod, _):
-      guard let largest, let pod = world.pods(of: largest.reference).first(where: \.isLive) else {
+      guard let largest, let pod = world.pods(of: largest.reference).first(where: \.isActive) else {
         return nil
       }
       title = "delete a pod"

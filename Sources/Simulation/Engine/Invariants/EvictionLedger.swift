@@ -33,7 +33,7 @@ struct EvictionLedger: Sendable {
       return nil
     }
     guard new.isMarkedForEviction, !old.isMarkedForEviction, old.isSubjectToBudgets,
-      old.status.conditions.isTrue("Ready"),
+      old.isReady,
       let budget: ObjectKey = budgets.first(where: {
         $0.value.budget.covers(old) && now - $0.value.since > Self.requestTimeout
       })?.key

@@ -197,7 +197,7 @@ public struct InvariantMonitor: Sendable {
           nodes[node.metadata.name] = NodeCharge(allocatable: node.status.allocatable)
         } else if let pod = object.pod, Self.isCharged(pod) {
           // A snapshot does not say who bound a pod, so only running pods are sure to fit.
-          if pod.status.phase != "Running" { pinned[pod.key] = true }
+          if pod.status.phase != .running { pinned[pod.key] = true }
           charge(pod, sign: 1, at: now)
         }
       }
@@ -285,8 +285,7 @@ public struct InvariantMonitor: Sendable {
   }
 
   private static func isCharged(_ pod: Pod) -> Bool {
-    !pod.spec.nodeName.isEmpty && !pod.key.isSystemComponent && pod.status.phase != "Succeeded"
-      && pod.status.phase != "Failed"
+    !pod.spec.nodeName.isEmpty && !pod.key.isSystemComponent && !pod.isFinished
   }
 
   private mutating func charge(_ pod: Pod, sign: Int64, at now: Tick) {

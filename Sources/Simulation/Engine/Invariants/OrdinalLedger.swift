@@ -47,7 +47,7 @@ extension World {
       return true
     }
     let isDeclaredOver: Bool =
-      ["Failed", "Succeeded"].contains(pod.status.phase)
+      pod.isFinished
       && pod.status.containerStatuses.contains { $0.state.isRunning }
     return isDeclaredOver || pod.spec.terminationGracePeriodSeconds == 0
       || node.spec.taints.contains { $0.key == Taint.outOfService }

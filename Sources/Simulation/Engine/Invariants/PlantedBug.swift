@@ -274,9 +274,9 @@ struct PlantedBugState: Sendable {
       var request = original
       if planted?.bug == .kubeletKeepsPods, request.verb == .delete { request.verb = .get }
       if planted?.bug == .finalPhaseLost, case .object(let object)? = request.body,
-        var pod = object.pod, pod.status.phase == "Failed"
+        var pod = object.pod, pod.status.phase == .failed
       {
-        pod.status.phase = "Running"
+        pod.status.phase = .running
         request.body = .object(pod.boxed)
       }
       return request

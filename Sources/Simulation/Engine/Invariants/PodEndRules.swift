@@ -83,8 +83,8 @@ extension Pod {
 extension PodStatus {
   /// What the controllers and `kubectl get pods` go by.
   fileprivate var gist: String {
-    let state = reason.isEmpty ? phase : "\(phase) (\(reason))"
-    let readiness = conditions.isTrue("Ready") ? "ready" : "not ready"
+    let state = reason.isEmpty ? phase.text : "\(phase) (\(reason))"
+    let readiness = isReady ? "ready" : "not ready"
     let restarts = containerStatuses.reduce(0) { $0 + Int($1.restartCount) }
     return "\(state), \(readiness), with \(restarts) restarts"
   }

@@ -69,7 +69,7 @@ extension World {
       return endpoints.contains { $0.target == key } ? endpoints.count : nil
     }
     let scale: ScaleTarget = ScaleTarget(owner)
-    guard let pod: Pod = object(.pod, key)?.pod, pod.status.conditions.isTrue("Ready"),
+    guard let pod: Pod = object(.pod, key)?.pod, pod.isReady,
       pod.metadata.deletionTimestamp == nil, scale.selector?.matches(pod.metadata.labels) == true
     else { return nil }
     return Int(scale.readyReplicas)

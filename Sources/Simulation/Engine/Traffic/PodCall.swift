@@ -54,7 +54,7 @@ extension World {
   /// that by itself. For any other, a copy of the world makes the call again.
   package func isFailing(_ call: PodCall) -> Bool {
     guard call.error != nil, let pod = object(.pod, call.pod)?.pod,
-      pod.metadata.deletionTimestamp == nil, ["Pending", "Running"].contains(pod.status.phase),
+      pod.metadata.deletionTimestamp == nil, [.pending, .running].contains(pod.status.phase),
       let host = host(named: pod.spec.nodeName), host.isPowered
     else { return false }
     if let interval = call.interval { return now - call.at < interval * 3 + .seconds(10) }

@@ -154,7 +154,7 @@ extension World {
   /// The container that a `hostPort` leads to.
   func hostPort(_ address: Frontend, on node: String) -> Backend? {
     for case let pod? in objects(.pod).lazy.map(\.pod)
-    where pod.spec.nodeName == node && !pod.spec.hostNetwork && pod.status.phase == "Running" {
+    where pod.spec.nodeName == node && !pod.spec.hostNetwork && pod.status.phase == .running {
       let port = pod.spec.containers.flatMap(\.ports).first {
         $0.hostPort == address.port && $0.protocolName == address.protocolName
           && ["", "0.0.0.0", address.ip].contains($0.hostIP)
@@ -173,7 +173,7 @@ extension World {
       return backend
     }
     let pod: Pod? = objects(.pod).compactMap(\.pod).first {
-      $0.status.podIP == backend.ip && !["Succeeded", "Failed"].contains($0.status.phase)
+      $0.status.podIP == backend.ip && !$0.isFinished
     }
     // A static pod may have no mirror pod, or one with an old address.
     for host in pod == nil ? nodes.sortedKeys : [] {

@@ -108,21 +108,17 @@ extension World {
       }
     }
     let removed: [String] = hosts.filter(\.isRemoved).map(\.name)
-    for pod in userObjects(.pod).compactMap(\.pod) {
-      switch pod.status.phase {
-      case "Succeeded", "Failed": break
-      default:
-        // A deleted pod on a powered-off machine stays Terminating until the machine returns. A
-        // DaemonSet pod is not deleted at all.
-        let isStranded =
-          (pod.metadata.deletionTimestamp != nil || pod.metadata.controller?.kind == "DaemonSet")
-          && host(named: pod.spec.nodeName)?.isPowered == false
-        if removed.contains(pod.spec.nodeName), host(named: pod.spec.nodeName) == nil {
-          miss("pod \(pod.key.text) is on the removed node \(pod.spec.nodeName)")
-        } else if !isStranded, !pod.status.conditions.isTrue("Ready") {
-          let status: String = PodSummary(pod).status
-          miss("pod \(pod.key.text) is \(status == "Running" ? "not ready" : status)")
-        }
+    for pod in userObjects(.pod).compactMap(\.pod) where !pod.isFinished {
+      // A deleted pod on a powered-off machine stays Terminating until the machine returns. A
+      // DaemonSet pod is not deleted at all.
+      let isStranded =
+        (pod.metadata.deletionTimestamp != nil || pod.metadata.controller?.kind == "DaemonSet")
+        && host(named: pod.spec.nodeName)?.isPowered == false
+      if removed.contains(pod.spec.nodeName), host(named: pod.spec.nodeName) == nil {
+        miss("pod \(pod.key.text) is on the removed node \(pod.spec.nodeName)")
+      } else if !isStranded, !pod.isReady {
+        let status: String = PodSummary(pod).status
+        miss("pod \(pod.key.text) is \(status == "Running" ? "not ready" : status)")
       }
     }
     for namespace in objects(.namespace).compactMap(\.namespace)

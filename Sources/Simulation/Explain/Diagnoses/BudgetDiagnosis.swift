@@ -29,7 +29,7 @@ struct BudgetDiagnosis {
     default: return chain.blocked(problem.long, behind: .waiting(wait))
     }
     guard
-      let unready = pods.first(where: { budget.covers($0) && !$0.status.conditions.isTrue("Ready") }
+      let unready = pods.first(where: { budget.covers($0) && !$0.isReady }
       )
     else {
       // Any other budget's demand grows with the replicas.

@@ -84,7 +84,7 @@ struct DeletionDiagnosis {
       }
       let delete: Advice = "Delete that pod with \(pod.reference.kubectl("delete"))"
       let advice = pod.metadata.controller == nil ? delete : "Delete that pod or its owner"
-      let hasFinished = pod.pod?.isLive == false
+      let hasFinished = pod.pod?.isActive == false
       let remark = hasFinished ? ["\(key.name) has finished, but counts until it is deleted"] : []
       return chain.blocked(.waiting(wait), remark, advice: advice)
     case .dependent(let dependent):

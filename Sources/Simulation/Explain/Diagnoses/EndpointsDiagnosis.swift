@@ -18,7 +18,7 @@ struct EndpointsDiagnosis {
       return chain.blocked(.network(.noSelector))
     }
     let everywhere = world.objects(.pod).compactMap(\.pod).filter {
-      !["Succeeded", "Failed"].contains($0.status.phase)
+      !$0.isFinished
     }
     let pods = everywhere.filter { $0.metadata.namespace == key.namespace }
     let chosen = pods.filter { spec.selector.isSubset(of: $0.metadata.labels) }
@@ -53,7 +53,7 @@ struct EndpointsDiagnosis {
       chain.pass("the pods have a port named \(name)")
     }
     let ready = chosen.filter {
-      $0.metadata.deletionTimestamp == nil && $0.status.conditions.isTrue("Ready")
+      $0.metadata.deletionTimestamp == nil && $0.isReady
         && !$0.status.podIP.isEmpty
     }
     let waiting = chosen.filter { pod in !ready.contains { $0.key == pod.key } }

@@ -43,7 +43,7 @@ struct JobDiagnosis {
   {
     var chain = start
     let progress = "it has \(job.succeeded) of \(job.completions ?? 1) completions"
-    let live = pods.count(where: \.isLive)
+    let live = pods.count(where: \.isActive)
     if job.failed > 0 {
       let failures = Obstacle.Controller.failedPods(Int(job.failed), backoffLimit: job.backoffLimit)
       chain.fail(.controller(failures), Self.failures(among: pods))
@@ -53,7 +53,7 @@ struct JobDiagnosis {
       || job.conditions.isTrue("SuccessCriteriaMet")
     {
       chain.excuse("its controller has yet to mark it complete")
-    } else if pods.contains(where: { $0.status.phase == "Failed" }) {
+    } else if pods.contains(where: { $0.status.phase == .failed }) {
       chain.excuse("its controller has yet to count a failed pod")
     } else if let wait, wait.isTelling {
       chain.fail(.waiting(wait), [progress])
@@ -65,7 +65,7 @@ struct JobDiagnosis {
   }
 
   private static func failures(among pods: [Pod]) -> [String] {
-    pods.filter { $0.status.phase == "Failed" }.prefix(4)
+    pods.filter { $0.status.phase == .failed }.prefix(4)
       .map { "\($0.key.name): \(PodSummary($0).status)" }
   }
 

@@ -12,7 +12,7 @@ struct PodDiagnosis {
 
   func whyNotRunning(_ key: ObjectKey) -> WhyNot {
     let found: Pod? = world.object(.pod, key)?.pod
-    let goal: String = found?.status.phase == "Running" ? "ready" : "running"
+    let goal: String = found?.status.phase == .running ? "ready" : "running"
     var chain: RequirementChain = RequirementChain("why is pod \(key.text) not \(goal)?")
     guard let pod: Pod = found else {
       return AbsenceDiagnosis(world).whyMissing(ObjectReference(.pod, key), chain)
@@ -32,7 +32,7 @@ struct PodDiagnosis {
     chain.pass("its kubelet is running")
     // Containers outlive their runtime, so a ready pod stays ready for a while.
     if let runtime: Process = world.process(.containerRuntime, on: host.id), !runtime.isRunning,
-      !pod.status.conditions.isTrue("Ready")
+      !pod.isReady
     {
       return stalled(pod, without: runtime, chain)
     }
@@ -82,7 +82,7 @@ struct PodDiagnosis {
         [ProcessDiagnosis(world).state(of: component)])
       return chain.answer(ProcessDiagnosis(world).recovery(of: component))
     }
-    if pod.status.phase == "Succeeded" || pod.status.phase == "Failed" {
+    if pod.isFinished {
       return chain.blocked(.pod(.finished(status: PodSummary(pod).status)))
     }
     let view: KubeletView = world.kubelets[kubelet.index].view(
@@ -135,7 +135,7 @@ struct PodDiagnosis {
         return chain.blocked(.pod(.outlived(running: running.name, finished: done.name)))
       }
       chain.fail(.pod(.statusLags(hasFinished: true)))
-    } else if pod.status.conditions.isTrue("Ready") {
+    } else if pod.isReady {
       return chain.reached("the pod is running and ready")
     } else if let ready = pod.status.conditions["Ready"], ready.reason == "ReadinessGatesNotReady" {
       return chain.blocked(.pod(.readinessGate(message: ready.message)))

@@ -35,7 +35,7 @@ struct PreemptionHistory {
     }
     guard let entry = lastPreemption(of: isAlike), let preemptor = entry.record.note.subject,
       let created = pod.metadata.creationTimestamp,
-      world.object(.pod, preemptor.key)?.pod?.isLive == true
+      world.object(.pod, preemptor.key)?.pod?.isActive == true
     else { return nil }
     // An older pod does not replace the victim. A timestamp has only whole seconds.
     let isNewer = world.wallClock - created < world.now - entry.at + .seconds(1)

@@ -84,7 +84,7 @@ struct StorageDiagnosis {
     if let pod = pods(using: claim.key).first(where: \.spec.nodeName.isEmpty) {
       return PlacementDiagnosis(world).whyNotScheduled(pod, chain)
     }
-    if let pod = pods(using: claim.key).first(where: \.isLive) {
+    if let pod = pods(using: claim.key).first(where: \.isActive) {
       return chain.blocked(.claim(claim.key, .consumerNotScheduled(pod: pod.key.name)))
     }
     let free = world.objects(.persistentVolume).map(PersistentVolume.init).filter {
@@ -211,7 +211,7 @@ struct StorageDiagnosis {
     let problem = Obstacle.claim(
       claim.key, .attachedElsewhere(node: holder, isNodeReady: isHolderReady))
     let user: Pod? = pods(using: claim.key).first {
-      $0.spec.nodeName == holder && !["Succeeded", "Failed"].contains($0.status.phase)
+      $0.spec.nodeName == holder && !$0.isFinished
     }
     let details: [String] = user.map { ["pod \($0.metadata.name) on \(holder) uses it"] } ?? []
     guard isHolderReady else {

@@ -26,13 +26,13 @@ struct WorkloadPods {
     own = all.filter { $0.metadata.controller?.uid == creator }
     old = all.filter { pod in
       // No rollout waits for a pod that has ended, unless that is being deleted.
-      (pod.isLive || pod.metadata.deletionTimestamp != nil)
+      (pod.isActive || pod.metadata.deletionTimestamp != nil)
         && sets.contains { $0.uid != creator && pod.metadata.controller?.uid == $0.uid }
     }
-    live = own.filter(\.isLive)
+    live = own.filter(\.isActive)
   }
 
-  var unready: [Pod] { live.filter { !$0.status.conditions.isTrue("Ready") } }
+  var unready: [Pod] { live.filter { !$0.isReady } }
 
   /// How many its controller has yet to replace.
   var outdated: Int {

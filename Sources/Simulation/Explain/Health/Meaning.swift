@@ -77,7 +77,7 @@ struct Meaning {
     let alive = claimed.map { Claim.containerRuns($0.pod, on: $0.node) }
     let routes = claimed.map { Claim.routed($0.pod, on: $0.node) }
     let stored = running.map { world.object(.pod, $0.pod)?.pod }
-    if stored.allSatisfy({ $0?.isLive != true }) {
+    if stored.allSatisfy({ $0?.isActive != true }) {
       let deleted = claimed.map { ObjectReference(.pod, $0.pod) }
         .map { Claim.any([.terminating($0), .not(.exists($0))]) }
       return Statement(
@@ -111,7 +111,7 @@ struct Meaning {
     guard workload.kind == .deployment, let deployment = world.object(.deployment, workload.key)
     else { return nil }
     let old = world.outdatedPods(of: deployment).filter {
-      $0.isLive && $0.status.conditions.isTrue("Ready")
+      $0.isActive && $0.isReady
     }
     guard !old.isEmpty else { return nil }
     let areRouted = old.allSatisfy { isRouted($0.key, on: $0.spec.nodeName) }

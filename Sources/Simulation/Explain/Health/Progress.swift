@@ -39,7 +39,7 @@ struct Progress {
   }
 
   private func unreadyPods(of workload: ObjectReference) -> [Pod] {
-    world.pods(of: workload).filter { $0.isLive && !$0.isUp }
+    world.pods(of: workload).filter { $0.isActive && !$0.isUp }
   }
 
   private func isYoung(_ pod: Pod) -> Bool {
@@ -94,7 +94,7 @@ struct Progress {
 
   var unscheduledPods: Statement? {
     let pods = world.userObjects(.pod).compactMap(\.pod)
-    let count = pods.count { $0.isLive && $0.spec.nodeName.isEmpty }
+    let count = pods.count { $0.isActive && $0.spec.nodeName.isEmpty }
     guard count > 0 else { return nil }
     let subject = count == 1 ? "A pod waits" : "\(count) pods wait"
     return Statement(subject + " for the scheduler.", .unscheduled(atLeast: count))
@@ -103,7 +103,7 @@ struct Progress {
   /// It counts the pods themselves. A workload's trouble comes and goes with its controller's status.
   private var startingPods: Statement? {
     let starting = world.userObjects(.pod).filter { object in
-      guard let pod = object.pod, pod.isLive, !pod.isUp else { return false }
+      guard let pod = object.pod, pod.isActive, !pod.isUp else { return false }
       return !pod.spec.nodeName.isEmpty && (startsOnTime(pod) || awaitsFirstProbe(pod))
     }
     let pods = starting.compactMap(\.pod)

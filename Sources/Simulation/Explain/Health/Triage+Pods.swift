@@ -12,7 +12,7 @@ extension Triage {
   ]
 
   func trouble(of pod: Pod) -> Trouble? {
-    guard pod.status.phase == "Failed" || pod.isLive && !pod.isUp else { return nil }
+    guard pod.status.phase == .failed || pod.isActive && !pod.isUp else { return nil }
     let isEvicted = pod.status.reason == "Evicted"
     return .pod(pod.key, status: isEvicted ? pod.status.reason : PodSummary(pod).status)
   }
@@ -41,7 +41,7 @@ extension Triage {
 
   /// Whether the cluster cannot converge while the pod stays as it is.
   func isAwaited(_ pod: Observation.Pod) -> Bool {
-    guard pod.phase != "Succeeded", pod.phase != "Failed" else { return false }
+    guard !pod.phase.isFinished else { return false }
     guard let host = world.host(named: pod.node) else {
       return !pod.isReady || world.hosts.contains { $0.name == pod.node }
     }
@@ -94,7 +94,7 @@ extension Triage {
     if let evicted = evictedPod(among: pods) {
       return .unstable(workload, pod: evicted.key, .evicted(message: evicted.status.message))
     }
-    let nodes = pods.filter(\.isLive).map(\.spec.nodeName).unique.compactMap(world.host(named:))
+    let nodes = pods.filter(\.isActive).map(\.spec.nodeName).unique.compactMap(world.host(named:))
     return nodes.lazy.flatMap(ailments).first { found in pods.contains { $0.key == found.pod } }
       .map { .unstable(workload, pod: $0.pod, .ailing($0.ailment)) }
   }
@@ -120,7 +120,7 @@ extension Triage {
   private func evictedPod(among pods: [Pod]) -> Pod? {
     pods.last { old in
       old.wasEvictedForItsLimit
-        && pods.contains { $0.isLive && $0.metadata.labels == old.metadata.labels }
+        && pods.contains { $0.isActive && $0.metadata.labels == old.metadata.labels }
         && old.metadata.creationTimestamp.map { world.wallClock - $0 < Self.evictionMemory } == true
     }
   }

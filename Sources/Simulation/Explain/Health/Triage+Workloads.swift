@@ -18,7 +18,7 @@ extension Triage {
   /// With those that it has adopted, whose names are unlike its own.
   package func pods(of object: APIObject) -> [Pod] {
     let named = world.pods(of: object.reference)
-    guard let counted = object.workload?.progress?.current, named.count(where: \.isLive) < counted
+    guard let counted = object.workload?.progress?.current, named.count(where: \.isActive) < counted
     else { return named }
     return world.objects(.pod, in: object.key.namespace)
       .filter { world.workload(of: $0) == object.reference }.compactMap(\.pod)
@@ -121,9 +121,9 @@ extension Triage {
       return false
     case .workload(_, .completions):
       let job = Job(object)
-      let live = pods?.filter(\.isLive) ?? []
+      let live = pods?.filter(\.isActive) ?? []
       return job.isInProgress && job.active == 0 || !live.allSatisfy(\.isUp)
-    case .pod: return object.pod?.isLive == true
+    case .pod: return object.pod?.isActive == true
     // The cluster's own workloads count once the user has changed them.
     default: return !object.key.isSystemComponent || object.metadata.generation > 1
     }
@@ -156,7 +156,7 @@ extension Triage {
   private func shortfall(ofJob job: Job, pods: [Pod]?) -> Trouble.Shortfall? {
     if let outcome = job.outcome { return outcome.type == "Failed" ? .jobFailed : nil }
     let arePodsWell = pods.map { pods in
-      let live = pods.filter(\.isLive)
+      let live = pods.filter(\.isActive)
       return !live.isEmpty && live.allSatisfy { $0.isUp && PodSummary($0).restarts == 0 }
     }
     let isRunningWell = job.active > 0 && job.failed == 0 && arePodsWell != false

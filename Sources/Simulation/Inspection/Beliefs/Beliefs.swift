@@ -144,7 +144,7 @@ private struct Surveyor {
   /// A summary of an object's most important fields.
   static func words(_ object: APIObject) -> String {
     if let pod = object.pod {
-      let ready = pod.status.conditions.isTrue("Ready") ? "ready" : "not ready"
+      let ready = pod.isReady ? "ready" : "not ready"
       let ending = pod.metadata.deletionTimestamp == nil ? "" : ", terminating"
       let place = pod.spec.nodeName.isEmpty ? "no node" : pod.spec.nodeName
       return "\(pod.status.phase), \(ready), \(place)\(ending)"

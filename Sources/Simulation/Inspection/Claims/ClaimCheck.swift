@@ -51,11 +51,11 @@ extension World {
     case .undecodable(let key): return stored(key)?.isEmpty
     case .usersReadyPods(let count):
       return allPods().map { pods in
-        pods.count { !$0.key.isSystemComponent && $0.status.conditions.isTrue("Ready") } == count
+        pods.count { !$0.key.isSystemComponent && $0.isReady } == count
       }
     case .unreadyContainer(let name):
       return allPods()?.contains { pod in
-        !pod.status.conditions.isTrue("Ready")
+        !pod.isReady
           && (pod.spec.containers + pod.spec.initContainers).contains { $0.name == name }
       }
     case .selectsPod(let service):
@@ -67,7 +67,7 @@ extension World {
       return test(job) { found in
         let own = allPods()?.filter { $0.metadata.controller?.uid == found.metadata.uid } ?? []
         let counted = number(found, "status", "succeeded")
-        let most = max(counted, own.count { $0.status.phase == "Succeeded" })
+        let most = max(counted, own.count { $0.status.phase == .succeeded })
         return (counted...most).contains(done)
           && number(found, "spec", "completions") == desired ?? 0
       }
@@ -107,7 +107,7 @@ extension World {
       let path = ResourceKind.pod.registryPrefix + workload.key.namespace + "/"
       return stored(path, isPrefix: true).map { pods in
         let ready = pods.filter {
-          $0.pod?.isLive == true && $0.pod?.status.conditions.isTrue("Ready") == true
+          $0.pod?.isActive == true && $0.pod?.isReady == true
         }
         return ready.count { self.workload(of: $0) == workload } == count
       }
@@ -132,7 +132,7 @@ extension World {
       return object.kind == .deployment && bearsOut(.rolledOut(object), at: revision)
         && !pods.isEmpty
         && pods.allSatisfy {
-          $0.conditions.isTrue("Ready") && $0.containerStatuses.allSatisfy { $0.restartCount == 0 }
+          $0.isReady && $0.containerStatuses.allSatisfy { $0.restartCount == 0 }
         }
     default: return revision == nil ? checkReality(claim) : nil
     }

@@ -38,7 +38,7 @@ public struct Observation: Sendable {
     public let uid: UID
     public let key: ObjectKey
     public let summary: PodSummary
-    public let phase: String
+    public let phase: PodPhase
     public let isReady: Bool
     public let isTerminating: Bool
     public let node: String
@@ -147,7 +147,7 @@ public struct Observation: Sendable {
     subscript(node: String) -> Entry { entries[node] ?? Entry() }
 
     mutating func take(_ pod: Pod, sign: Int) {
-      guard !pod.node.isEmpty, pod.phase != "Succeeded", pod.phase != "Failed" else { return }
+      guard !pod.node.isEmpty, !pod.phase.isFinished else { return }
       var entry = self[pod.node]
       entry.pods += sign * Int(pod.key.podSlots)
       entry.cpu += Int64(sign) * pod.cpuRequested
@@ -205,10 +205,10 @@ extension World {
     var summary: PodSummary = PodSummary(pod)
     // kubectl shows how an evicted pod's container ended, which may well be "Completed".
     if pod.status.reason == "Evicted" { summary.status = pod.status.reason }
-    if isPlanted(.podStatusIsPhase) { summary.status = pod.status.phase }
+    if isPlanted(.podStatusIsPhase) { summary.status = pod.status.phase.text }
     return Observation.Pod(
       uid: pod.metadata.uid, key: pod.key, summary: summary, phase: pod.status.phase,
-      isReady: pod.status.conditions.isTrue("Ready"),
+      isReady: pod.isReady,
       isTerminating: pod.metadata.deletionTimestamp != nil, node: pod.spec.nodeName,
       ip: pod.status.podIP, created: pod.metadata.creationTimestamp, age: .zero,
       cpuRequested: cpu, memoryRequested: memory,

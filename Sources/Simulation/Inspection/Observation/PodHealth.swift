@@ -19,14 +19,14 @@ package enum PodHealth: Sendable {
 
 extension Pod {
   /// Whether it is ready, and not being deleted.
-  package var isUp: Bool { isLive && status.conditions.isTrue("Ready") }
+  package var isUp: Bool { isActive && isReady }
 }
 
 extension World {
   /// A drain leaves the pods of DaemonSets and the static ones, but not the system's others.
   package func podsThatADrainEvicts(from node: String) -> Int {
     objects(.pod).count { object in
-      guard let pod = object.pod, pod.spec.nodeName == node, pod.isLive else { return false }
+      guard let pod = object.pod, pod.spec.nodeName == node, pod.isActive else { return false }
       return !["DaemonSet", "Node"].contains(pod.metadata.controller?.kind)
     }
   }

@@ -27,7 +27,7 @@ struct AttachmentFinder {
   {
     let template = world.object(workload.kind, workload.key)?.workload?.template.spec
     let namespace = workload.key.namespace
-    let live = pods.filter(\.isLive)
+    let live = pods.filter(\.isActive)
     var found: [Attachment] = []
     // A pod of each template stands for the others.
     let samples = live.grouped { $0.metadata.controller?.name }.map(\.members[0].spec)

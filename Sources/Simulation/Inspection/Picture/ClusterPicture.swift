@@ -163,7 +163,7 @@ package struct ClusterPicture: Sendable {
       if indices[owner] == nil {
         // A pod without a workload, or one whose workload is gone, stands for itself.
         indices[owner] = workloads.count
-        let isWanted = owner.kind == .pod && !pod.isTerminating && pod.phase != "Succeeded"
+        let isWanted = owner.kind == .pod && !pod.isTerminating && pod.phase != .succeeded
         workloads.append(Workload(reference: owner, desired: isWanted ? 1 : 0, ready: 0))
       }
       guard let index = indices[owner] else { continue }
@@ -229,7 +229,7 @@ extension ClusterPicture.Tile {
     let state: State =
       switch PodHealth(status: pod.summary.status, isReady: pod.isReady) {
       // kubectl also prints Completed for a container that exits with 0 again and again.
-      case .completed where pod.phase == "Succeeded" || pod.summary.restarts == 0: .completed
+      case .completed where pod.phase == .succeeded || pod.summary.restarts == 0: .completed
       case _ where isDark: .dead
       case _ where pod.isTerminating: isUnaware ? .ghost : .terminating
       case _ where pod.node.isEmpty: .unscheduled

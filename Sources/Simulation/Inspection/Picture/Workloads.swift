@@ -16,13 +16,13 @@ extension World {
 
   /// A Job's controller counts a completion up to a second after its pod has succeeded.
   package func completions(of job: Job) -> Int {
-    let succeeded = pods(of: job.reference).count { $0.status.phase == "Succeeded" }
+    let succeeded = pods(of: job.reference).count { $0.status.phase == .succeeded }
     return max(Int(job.succeeded), min(succeeded, Int(job.completions ?? 1)))
   }
 
   /// The pods that have neither finished nor been deleted.
   package func livePods(in namespace: String) -> [Pod] {
-    objects(.pod, in: namespace).compactMap(\.pod).filter(\.isLive)
+    objects(.pod, in: namespace).compactMap(\.pod).filter(\.isActive)
   }
 
   /// The object, or its last state if it has been deleted since the last compaction.
@@ -40,9 +40,6 @@ extension World {
 }
 
 extension Pod {
-  package var isLive: Bool {
-    metadata.deletionTimestamp == nil && status.phase != "Succeeded" && status.phase != "Failed"
-  }
 
   /// What its node selector and its first required term ask of a node's labels.
   package var wantedLabels: [(key: String, text: String)] {

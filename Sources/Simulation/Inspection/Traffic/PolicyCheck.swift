@@ -31,7 +31,7 @@ package struct PolicyCheck {
   package static func clients(in world: World) -> [NetworkPeer] {
     var clients: [NetworkPeer] = []
     for object in world.objects(.pod) where clients.count < clientLimit {
-      guard let pod: Pod = object.pod, pod.status.phase == "Running", !pod.spec.hostNetwork else {
+      guard let pod: Pod = object.pod, pod.status.phase == .running, !pod.spec.hostNetwork else {
         continue
       }
       // Pods are sorted by name, so replicas follow each other.

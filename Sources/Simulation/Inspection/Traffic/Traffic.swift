@@ -70,7 +70,7 @@ extension World {
 
   /// Nil unless the pod is running.
   package func source(in key: ObjectKey) -> TrafficSource? {
-    guard let pod: Pod = object(.pod, key)?.pod, pod.status.phase == "Running" else { return nil }
+    guard let pod: Pod = object(.pod, key)?.pod, pod.status.phase == .running else { return nil }
     return host(named: pod.spec.nodeName).map { TrafficSource(host: $0.id, pod: key) }
   }
 

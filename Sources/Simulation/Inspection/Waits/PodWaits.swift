@@ -11,7 +11,7 @@ extension World {
     else { return [] }
     var timers: [PendingItem]?
     return observation.pods.userPods.compactMap { pod in
-      guard pod.isTerminating || !pod.isReady && pod.phase != "Succeeded" && pod.phase != "Failed",
+      guard pod.isTerminating || !pod.isReady && !pod.phase.isFinished,
         let node = observation.nodes.place(of: pod.node).map({ observation.nodes[$0] }),
         // A kubelet that is cut off has not heard of a deletion, and tells nobody of a restart.
         node.isPowered, node.ready == "True", !isSilenced(node.host),

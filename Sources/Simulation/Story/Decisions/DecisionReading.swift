@@ -166,7 +166,7 @@ struct DecisionReading {
     guard case .labels(let selection)? = decision.comparison, selection.matching == 0 else {
       return
     }
-    let pods = objects.all(.pod, in: slice.key.namespace).compactMap(\.pod).filter(\.isLive)
+    let pods = objects.all(.pod, in: slice.key.namespace).compactMap(\.pod).filter(\.isActive)
     decision.nearMiss = selection.selector.labelGroups(of: pods).first {
       !selection.selector.isSubset(of: $0.labels)
     }.map { OpenedDecision.NearMiss(labels: $0.labels, pods: $0.pods.count) }

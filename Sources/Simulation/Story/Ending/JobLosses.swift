@@ -19,11 +19,11 @@ struct JobLosses: Sendable {
       let uid = pod.metadata.uid
       let wasAtWork = vanished.remove(uid) != nil
       let isOnDeadMachine = world.host(named: pod.spec.nodeName)?.isPowered == false
-      let hasCompleted = pod.status.phase == "Succeeded" && pod.metadata.deletionTimestamp == nil
-      if wasAtWork, !hasCompleted, !pod.isLive || isOnDeadMachine { lost.insert(uid) }
-      if pod.isLive, isOnDeadMachine || pod.spec.nodeName.isEmpty { waiting += 1 }
-      if pod.isLive, running.contains(uid) { atWork.insert(uid) }
-      if !pod.isLive { atWork.remove(uid) }
+      let hasCompleted = pod.status.phase == .succeeded && pod.metadata.deletionTimestamp == nil
+      if wasAtWork, !hasCompleted, !pod.isActive || isOnDeadMachine { lost.insert(uid) }
+      if pod.isActive, isOnDeadMachine || pod.spec.nodeName.isEmpty { waiting += 1 }
+      if pod.isActive, running.contains(uid) { atWork.insert(uid) }
+      if !pod.isActive { atWork.remove(uid) }
     }
     lost.formUnion(vanished)
     atWork.subtract(vanished)

@@ -27,7 +27,7 @@ struct PodLedger: Sendable {
     }
     let running = ClusterAbility(of: world).runningPods
     for object in world.userObjects(.pod) {
-      guard let pod = object.pod, pod.isLive else { continue }
+      guard let pod = object.pod, pod.isActive else { continue }
       let workload = world.workload(of: object)
       guard !workload.isJob else { continue }
       guard !Self.isAiling(pod, in: world) else {
@@ -75,12 +75,12 @@ struct PodLedger: Sendable {
         jobPods.append(pod)
         continue
       }
-      if pod.isLive { live[workload, default: 0] += 1 }
+      if pod.isActive { live[workload, default: 0] += 1 }
       guard !ailing.contains(uid) else {
-        if pod.isLive, !pod.isUp { present.ailing += 1 }
+        if pod.isActive, !pod.isUp { present.ailing += 1 }
         continue
       }
-      if places[uid] == nil, pod.isLive { welcome(pod, of: workload, at: world.now) }
+      if places[uid] == nil, pod.isActive { welcome(pod, of: workload, at: world.now) }
       guard let place = places[uid] else { continue }
       seen.insert(place)
       follow(pod, at: place, isRunning: running.contains(uid), in: world)
@@ -112,7 +112,7 @@ struct PodLedger: Sendable {
   }
 
   private mutating func follow(_ pod: Pod, at place: Int, isRunning: Bool, in world: World) {
-    guard pod.isLive else { return depart(pod, at: place, in: world) }
+    guard pod.isActive else { return depart(pod, at: place, in: world) }
     let now = world.now
     if isRunning || pod.status.conditions.isTrue("PodReadyToStartContainers") {
       lives[place].startableAt = lives[place].startableAt ?? now
@@ -147,7 +147,7 @@ struct PodLedger: Sendable {
   private mutating func departure(of life: PodLife, _ pod: Pod?, in world: World)
     -> PodLife.Departure
   {
-    if pod?.status.phase == "Succeeded", pod?.metadata.deletionTimestamp == nil { return .retired }
+    if pod?.status.phase == .succeeded, pod?.metadata.deletionTimestamp == nil { return .retired }
     if let time = blame.removal(of: life.key) { return .lost(since: life.downSince ?? time) }
     let isDisrupted = pod.map { $0.isDisrupted || $0.metadata.deletionTimestamp == nil } ?? false
     guard !isDisrupted else {

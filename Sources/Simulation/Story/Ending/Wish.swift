@@ -28,12 +28,12 @@ struct Wish: Sendable {
     template = workload.template
     generation = object.metadata.generation
     wanted = Self.replicas(of: object)
-    let live = world.pods(of: object.reference).count(where: \.isLive)
+    let live = world.pods(of: object.reference).count(where: \.isActive)
     expected = max(wanted - live, 0)
     let progress = workload.progress
     let isOutdated = progress.map { $0.outdated > 0 || !$0.isObserved } ?? false
     let hasOldPods =
-      object.kind == .deployment && world.outdatedPods(of: object).contains(where: \.isLive)
+      object.kind == .deployment && world.outdatedPods(of: object).contains(where: \.isActive)
     wasUnderWay = isOutdated || hasOldPods || object.kind != .daemonSet && live > wanted
   }
 

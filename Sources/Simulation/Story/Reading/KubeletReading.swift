@@ -81,7 +81,7 @@ extension RecordReading {
     let statusClaims = [Claim.podStatus(new.key, after.status)]
     // A restart has been told when the container started.
     guard after.restarts <= before.restarts else { return nil }
-    if new.isReportedReady, !old.isReportedReady {
+    if new.isReady, !old.isReady {
       // Without a probe, a container that is about to crash again counts as ready for a moment.
       guard after.restarts == 0 || isProbed || !hasNewStatus else { return nil }
       // The node controller had marked it unready, and nothing about its containers has changed.
@@ -93,7 +93,7 @@ extension RecordReading {
         because: new.reasonForReadiness(after: old) ?? (wasOnlyUnheard ? nil : running),
         claims: [.ready(new.reference), .containerRuns(new.key, on: new.spec.nodeName)])
     }
-    if hasNewStatus, after.status == "Completed", new.status.phase == "Succeeded" {
+    if hasNewStatus, after.status == "Completed", new.status.phase == .succeeded {
       // A sidecar is stopped at the end, and its exit code does not count.
       let hasSidecar = new.spec.initContainers.contains(where: \.isSidecar)
       let containers = hasSidecar ? "app containers" : "containers"
@@ -101,10 +101,10 @@ extension RecordReading {
         .reportsCompleted, because: Clause("all \(containers) have succeeded"), claims: statusClaims
       )
     }
-    if hasNewStatus, PodHealth(status: after.status, isReady: new.isReportedReady) == .failing {
+    if hasNewStatus, PodHealth(status: after.status, isReady: new.isReady) == .failing {
       return kind(ofFailing: new, status: after.status).map { Draft($0, claims: statusClaims) }
     }
-    guard old.isReportedReady, !new.isReportedReady, after.status == "Running" else { return nil }
+    guard old.isReady, !new.isReady, after.status == "Running" else { return nil }
     return Draft(
       .reportsNotReady, because: new.otherReasonForUnreadiness ?? new.unreadyContainers,
       claims: [.not(.ready(new.reference))])

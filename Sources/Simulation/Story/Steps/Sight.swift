@@ -42,11 +42,11 @@ package struct Sight: Sendable, Equatable {
     if before.metadata.deletionTimestamp == nil, after.metadata.deletionTimestamp != nil {
       return .terminates
     }
-    if let old = before.pod, let new = after.pod, old.isLive, !new.isLive {
-      return .finishes(hasSucceeded: new.status.phase == "Succeeded")
+    if let old = before.pod, let new = after.pod, old.isActive, !new.isActive {
+      return .finishes(hasSucceeded: new.status.phase == .succeeded)
     }
-    if let old = before.pod, let new = after.pod, old.isReportedReady != new.isReportedReady {
-      return .readiness(new.isReportedReady)
+    if let old = before.pod, let new = after.pod, old.isReady != new.isReady {
+      return .readiness(new.isReady)
     }
     let fields = ChangedField.between(before, after).filter {
       !$0.isIncidental && $0.path != "status.fullyLabeledReplicas"
@@ -133,8 +133,4 @@ extension [Sight] {
     let like = filter { $0.event == lead.event && $0.object.kind == lead.object.kind }
     return lead.forms(count: like.map(\.object).unique.count)
   }
-}
-
-extension Pod {
-  var isReportedReady: Bool { status.conditions.isTrue("Ready") }
 }

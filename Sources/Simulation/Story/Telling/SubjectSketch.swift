@@ -84,7 +84,7 @@ package enum SubjectSketch: Sendable {
     guard [.configMap, .secret].contains(object.kind), let first = workloads.first else {
       return nil
     }
-    let pods = workloads.flatMap(world.pods).filter(\.isLive)
+    let pods = workloads.flatMap(world.pods).filter(\.isActive)
     let mounting = pods.filter { pod in
       PodReference.all(in: pod.spec, namespace: pod.key.namespace).contains {
         $0.object == object.reference && $0.use == .files

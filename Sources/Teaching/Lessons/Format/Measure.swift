@@ -144,7 +144,7 @@ extension Measure {
       }
     }
     switch kind {
-    case .readyPods: return count { chosen($0).count { $0.status.conditions.isTrue("Ready") } }
+    case .readyPods: return count { chosen($0).count { $0.isReady } }
     case .restarts:
       return count {
         chosen($0).flatMap(\.status.containerStatuses).reduce(0) { $0 + Int($1.restartCount) }

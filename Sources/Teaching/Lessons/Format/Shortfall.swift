@@ -66,7 +66,7 @@ extension PodsPredicate {
       "there \(found == 1 ? "is" : "are") \(counted(found, noun))\(place), and should be \(wanted)"
     }
     if let count, phase == nil, count != staying.count { return tally(staying.count, "pod", count) }
-    let readyCount = staying.count { $0.status.conditions.isTrue("Ready") }
+    let readyCount = staying.count { $0.isReady }
     if let ready, ready != readyCount { return tally(readyCount, "ready pod", ready) }
     return nil
   }
@@ -79,7 +79,7 @@ extension PodsPredicate {
     let own = pod.spec.nodeName
     if own.isEmpty { return "\(name) has no node yet" }
     if let node, node != own { return "\(name) is on \(own), and not on \(node)" }
-    return pod.status.conditions.isTrue("Ready") ? nil : "\(name) has a node, but is not ready"
+    return pod.isReady ? nil : "\(name) has a node, but is not ready"
   }
 }
 

@@ -68,11 +68,11 @@ extension Duty {
     guard replicaSet.metadata.deletionTimestamp == nil, let progress = replicaSet.workload?.progress
     else { return nil }
     let pods = world.activePods(of: replicaSet)
-    let ready = pods.count(where: \.isMarkedReady)
+    let ready = pods.count(where: \.isReady)
     let (name, desired) = (replicaSet.key.name, Int(progress.desired))
     guard pods.count == desired else {
       // The controller gives up a pod that is not ready before one that is.
-      let spare = pods.first { !$0.isMarkedReady } ?? pods.last
+      let spare = pods.first { !$0.isReady } ?? pods.last
       let moves = [creatingPod(of: replicaSet), spare.map { deleting($0, of: replicaSet) }]
       return Duty(
         situation:
@@ -162,7 +162,7 @@ extension Duty {
       return .fields(["conditions": JSONValue.array([condition])])
     }
     let pods = world.objects(.pod).filter {
-      $0.pod?.spec.nodeName == node.key.name && $0.pod?.isMarkedReady == true
+      $0.pod?.spec.nodeName == node.key.name && $0.pod?.isReady == true
     }
     return Move(
       .markNotReady(node: node.key.name, silence: silence),
@@ -188,20 +188,14 @@ extension World {
   /// The pods that a ReplicaSet counts.
   func activePods(of replicaSet: APIObject) -> [Pod] {
     objects(.pod).compactMap(\.pod).filter {
-      $0.metadata.controller?.uid == replicaSet.metadata.uid && $0.isCounted
+      $0.metadata.controller?.uid == replicaSet.metadata.uid && $0.isActive
     }
   }
 }
 
 extension Pod {
-  fileprivate var isMarkedReady: Bool { status.conditions.isTrue("Ready") }
-
-  fileprivate var isCounted: Bool {
-    metadata.deletionTimestamp == nil && !["Succeeded", "Failed"].contains(status.phase)
-  }
-
   fileprivate var waitsForScheduler: Bool {
-    guard spec.nodeName.isEmpty, isCounted, let spec = boxed.json()["spec"] else { return false }
+    guard spec.nodeName.isEmpty, isActive, let spec = boxed.json()["spec"] else { return false }
     return spec.string("schedulerName") == "default-scheduler"
       && spec.items("schedulingGates").isEmpty
   }

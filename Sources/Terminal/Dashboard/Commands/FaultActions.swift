@@ -26,7 +26,7 @@ struct FaultActions: ContextReader {
   /// A pod fails with its first container.
   private func target(of row: RowID) -> Fault.Target? {
     guard case .pod(let uid) = row else { return row.faultTarget }
-    guard let pod = observation.pods[uid], pod.phase == "Running",
+    guard let pod = observation.pods[uid], pod.phase == .running,
       let container = timeline.world.object(.pod, pod.key)?.pod?.spec.containers.first
     else { return nil }
     return .container(pod: pod.key, name: container.name)

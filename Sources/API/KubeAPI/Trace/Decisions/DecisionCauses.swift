@@ -12,7 +12,7 @@ extension ControllerDecision {
     case accountGone(String)
     case ownerDeleted(String, isGone: Bool, policy: String)
     case outdated
-    case finished(phase: String)
+    case finished(phase: PodPhase)
     case duplicate(node: String)
     case nodeIneligible(String)
     /// A StatefulSet's pod goes for its number, while another number has no pod.

@@ -196,7 +196,7 @@ struct DraftQuestions {
     func ready(_ world: World) -> Int {
       undeletedPods(in: workload.key.namespace, of: world).count {
         selector.isSubset(of: $0.metadata.labels)
-          && $0.status.conditions.isTrue("Ready")
+          && $0.isReady
       }
     }
     let before = ready(situation.start)

@@ -80,7 +80,7 @@ struct ComparisonLines {
       row("scheduler") { Self.leader(.scheduler, in: $0) },
       row("nodes Ready") { "\($0.nodes.readyCount) of \($0.nodes.count)\(Self.staleness($0))" },
       row("pods ready") { "\($0.pods.readyCount) of \($0.pods.userCount)\(Self.staleness($0))" },
-      row("pods Pending") { "\($0.pods.userPods.count { $0.phase == "Pending" })" },
+      row("pods Pending") { "\($0.pods.userPods.count { $0.phase == .pending })" },
       row("faults") { "\($0.faults.count)" },
       row("revision") { "\($0.revision)" },
     ]
