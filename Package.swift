@@ -116,6 +116,14 @@ func tests(_ path: String, _ dependencies: [Target.Dependency], exclude: [String
     exclude: exclude, swiftSettings: settings(of: name) + index)
 }
 
+/// What several test targets share, in `Tests/Support/NAMESupport`.
+func support(_ subject: String, _ dependencies: [Target.Dependency] = []) -> Target {
+  let name = subject + "Support"
+  return .target(
+    name: name, dependencies: dependencies, path: "Tests/Support/" + name,
+    swiftSettings: settings(of: name))
+}
+
 func products(_ names: String..., of package: String) -> [Target.Dependency] {
   names.map { .product(name: $0, package: package) }
 }
@@ -394,9 +402,9 @@ let package: Package = Package(
       cSettings: [.unsafeFlags(["-O2"])],
       linkerSettings: [.unsafeFlags(referenceCountWrappers, .when(platforms: [.linux]))]),
 
-    .target(
-      name: "TestSupport", path: "Tests/Support/TestSupport",
-      swiftSettings: settings(of: "TestSupport")),
+    support("Test"),
+    support("World", ["Explain", "Manifests", "TestSupport"]),
+    support("Session", ["Session", "TestSupport"]),
     tests("Support/Basics", ["Basics", "PersistentCollections"]),
     tests("Support/FileAccess", ["FileAccess"]),
     tests("Etcd/Raft", ["Basics", "Raft"], exclude: ["Scripts"]),
@@ -417,8 +425,12 @@ let package: Package = Package(
       "Simulation/Engine",
       [
         "Basics", "Branching", "Engine", "Etcd", "Explain", "Inspection", "KubeAPI", "KubeRegistry",
-        "MVCC", "Manifests", "SimulationKernel",
+        "MVCC", "Manifests", "SimulationKernel", "WorldSupport",
       ]),
+    tests("Simulation/Story", ["Explain", "Story"], exclude: ["Golden"]),
+    tests("Simulation/Explain", ["Explain", "WorldSupport"]),
+    tests("Running/Session", ["Session", "SessionSupport"]),
+    tests("Terminal/Screens", ["Screens", "WorldSupport"]),
     tests("Clients/Kubectl", ["Basics", "Engine", "KubeAPI", "Kubectl", "Scenarios"]),
     tests("Clients/Etcdctl", ["Basics", "Engine", "Etcdctl", "Inspection"]),
     tests(
@@ -426,7 +438,7 @@ let package: Package = Package(
       [
         "Basics", "Branching", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Etcdctl",
         "Explain", "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "Linearizability", "MVCC",
-        "Manifests", "Scenarios", "SimulationKernel", "Troubleshooting",
+        "Manifests", "Scenarios", "SimulationKernel", "Troubleshooting", "WorldSupport",
       ], exclude: ["Data"]),
     tests(
       "Analysis/Troubleshooting",
@@ -453,10 +465,9 @@ let package: Package = Package(
         "Basics", "Branching", "ControllerRuntime", "Dashboard", "Engine", "Explain", "FileAccess",
         "Inspection",
         "KubeAPI", "KubeScheduler", "Kubectl", "Lessons", "Manifests", "Scenarios", "Session",
-        "TerminalCore",
-        "Themes",
+        "SessionSupport", "TerminalCore", "Themes",
       ], exclude: ["Golden"]),
-    tests("Terminal/KeyStory", ["Dashboard"], exclude: ["Scripts"]),
+    tests("Terminal/KeyStory", ["Dashboard", "SessionSupport"], exclude: ["Scripts"]),
     tests(
       "Tools/Fuzzing", ["Basics", "Engine", "Etcd", "Fuzzing", "Linearizability", "Scenarios"]),
     tests(

@@ -274,6 +274,12 @@ def test_the_quick_build_gains_gateways_and_keeps_them(checkout: Checkout) -> No
     assert checkout.builds() == ["0", "class", "1", "1"], checkout.builds()
 
 
+def test_a_class_is_refused_on_a_mac_before_anything_is_built(checkout: Checkout) -> None:
+    checkout.fake("uname", "echo Darwin")
+    assert "needs Linux" in checkout.run("Sources/run class L01", status=2)
+    assert checkout.builds() == []
+
+
 def test_running_and_testing_share_one_build(checkout: Checkout) -> None:
     for command in ["Sources/run", "Tests/run", "Sources/run class", "Tests/run"]:
         checkout.run(command)

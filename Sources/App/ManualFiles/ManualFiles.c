@@ -4,7 +4,6 @@
 // #embed below.
 #define PAGES(X) \
   X(install_page, "install") \
-  X(upgrading_page, "upgrading") \
   X(how_it_works_page, "how-it-works") \
   X(keys_page, "keys") \
   X(overview_page, "overview") \
@@ -34,6 +33,7 @@
   X(network_page, "network") \
   X(files_page, "files") \
   X(configuration_page, "configuration") \
+  X(upgrading_page, "upgrading") \
   X(accuracy_page, "accuracy") \
   X(performance_page, "performance")
 

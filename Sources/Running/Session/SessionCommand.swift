@@ -70,6 +70,8 @@ package enum SessionCommand: Sendable {
 
 extension ClusterSession {
   package mutating func perform(_ request: SessionCommand) {
+    let before = timeline.now
+    defer { request.clockRight.assertCovers(from: before, to: timeline.now, by: "\(request)") }
     endOpening(for: request)
     // Before the command, so that its own records become steps, and after it for the caption.
     guidedPace?.follow(timeline)

@@ -82,7 +82,7 @@ private struct RealEtcd {
           .server(.etcdWatchCanceled(UInt64(watch.id), error)), after: .microseconds(50))
       case .write(let id, _): post(.member(.diskDone(writeID: id)), after: .microseconds(250))
       case .arm(let span): post(.member(.tick), after: span)
-      case .exit(let why): Issue.record("etcd ended: \(why)")
+      case .exit(let why, _): Issue.record("etcd ended: \(why)")
       default: break
       }
     }

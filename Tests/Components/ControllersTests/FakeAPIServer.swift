@@ -116,7 +116,7 @@ struct FakeAPIServer {
       toleration.tolerationSeconds = 300
       pod.spec.tolerations.append(toleration)
     }
-    if pod.status.phase.isEmpty { pod.status.phase = .pending }
+    if pod.status.phase == .unset { pod.status.phase = .pending }
     return pod.boxed
   }
 

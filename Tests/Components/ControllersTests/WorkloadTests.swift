@@ -189,7 +189,7 @@ import Testing
     func pod(_ name: String, node: String, phase: String, ready: Bool, cost: String? = nil) -> Pod {
       var pod = Pod(name: name)
       pod.spec.nodeName = node
-      pod.status.phase = phase
+      pod.status.phase = PodPhase(text: phase)
       pod.status.conditions = [Condition(type: "Ready", status: ready ? "True" : "False")]
       pod.metadata.annotations["controller.kubernetes.io/pod-deletion-cost"] = cost
       pod.metadata.uid = UID(high: 0, low: UInt64(name.utf8.last ?? 0))

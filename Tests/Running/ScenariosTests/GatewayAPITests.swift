@@ -4,6 +4,7 @@ import Inspection
 import KubeAPI
 import Scenarios
 import Testing
+import WorldSupport
 
 /// The cases follow the Gateway API's guides on routing, traffic splitting and shared Gateways.
 struct GatewayAPITests {

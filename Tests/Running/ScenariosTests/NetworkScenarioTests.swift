@@ -5,6 +5,7 @@ import KubeAPI
 import Scenarios
 import TestSupport
 import Testing
+import WorldSupport
 
 struct NetworkScenarioTests {
   @discardableResult

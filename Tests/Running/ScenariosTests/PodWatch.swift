@@ -83,7 +83,7 @@ struct PodWatch {
       get[name] = .string(
         isGone ? "gone, last \(status)" : "\(ready) \(status) \(row?.restarts ?? 0)")
       get[name + " phase"] = .string(
-        [pod.status.phase, pod.status.reason].filter { !$0.isEmpty }.joined(separator: " | "))
+        [pod.status.phase.text, pod.status.reason].filter { !$0.isEmpty }.joined(separator: " | "))
       get[name + " stops in"] = Self.timeToStop(history).map(JSONValue.string)
       for container in (pod.spec.initContainers + pod.spec.containers).map(\.name) {
         let exits = Set(

@@ -5,6 +5,7 @@ import KubeAPI
 import Scenarios
 import SimulationKernel
 import Testing
+import WorldSupport
 
 struct StorageTests {
   private func play(_ name: String) throws -> World {

@@ -7,6 +7,7 @@ import KubeAPI
 import Scenarios
 import TestSupport
 import Testing
+import WorldSupport
 
 struct WorkloadScenarioTests {
   private func play(_ name: String) throws -> World {

@@ -4,6 +4,7 @@ import Explain
 import KubeAPI
 import KubeRegistry
 import Testing
+import WorldSupport
 
 struct AccessTests {
   private func listPods(

@@ -5,6 +5,7 @@ import Inspection
 import KubeAPI
 import TestSupport
 import Testing
+import WorldSupport
 
 /// An action in the past starts a new branch and keeps the old one. The two can be compared.
 struct BranchTests {

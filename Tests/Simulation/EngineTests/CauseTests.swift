@@ -3,6 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Testing
+import WorldSupport
 
 /// Each trace record names its cause, even though etcd's watch event for a write can arrive before
 /// the writing API server gets its response.
@@ -10,7 +11,7 @@ struct CauseTests {
   /// Pods of a deployment with a service, all up.
   private static func served() throws -> World {
     var world = try World.booted(workers: 3, seed: 1)
-    try world.create(yaml: WhyTests.service)
+    try world.create(yaml: World.webService)
     try world.create(yaml: World.web(replicas: 12))
     world.advance(to: world.now + .seconds(20))
     return world

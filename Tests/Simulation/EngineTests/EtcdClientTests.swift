@@ -7,6 +7,7 @@ import KubeAPI
 import MVCC
 import SimulationKernel
 import Testing
+import WorldSupport
 
 /// etcd clients outside the cluster, such as etcdctl.
 struct EtcdClientTests {

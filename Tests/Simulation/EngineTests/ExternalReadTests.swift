@@ -5,6 +5,7 @@ import Inspection
 import KubeAPI
 import TestSupport
 import Testing
+import WorldSupport
 
 /// A real client's read is served from a copy of the world without running Raft. It must succeed
 /// exactly when the built-in kubectl's read does, which takes every hop as a message.

@@ -2,6 +2,7 @@ import Engine
 import Foundation
 import TestSupport
 import Testing
+import WorldSupport
 
 /// The faults' definitions agree with the manual and with each other.
 @Suite struct FaultDefinitionTests {

@@ -3,6 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Testing
+import WorldSupport
 
 /// The effect of each fault, and healing it.
 @Suite struct FaultTests {

@@ -4,6 +4,7 @@ import Explain
 import Inspection
 import KubeAPI
 import Testing
+import WorldSupport
 
 /// Events recorded while no API server is reachable are sent later, with their original timestamps.
 @Suite struct HeldEventsTests {

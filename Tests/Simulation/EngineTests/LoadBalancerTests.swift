@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Testing
+import WorldSupport
 
 /// What clients of the load balancer see when API servers are down.
 @Suite struct LoadBalancerTests {

@@ -1,6 +1,7 @@
 import Basics
 import KubeAPI
 import Testing
+import WorldSupport
 
 @testable import Engine
 

@@ -5,6 +5,7 @@ import Inspection
 import KubeAPI
 import TestSupport
 import Testing
+import WorldSupport
 
 /// The list of pending events: each has an owner and a due time, and happens at that time.
 struct PendingTests {

@@ -3,6 +3,7 @@ import Engine
 import KubeAPI
 import TestSupport
 import Testing
+import WorldSupport
 
 /// Each rule of the invariant monitor catches a matching planted bug within a few seeds. Without
 /// the bug, the same runs pass.

@@ -2,6 +2,7 @@ import Basics
 import Inspection
 import KubeAPI
 import Testing
+import WorldSupport
 
 @testable import Engine
 

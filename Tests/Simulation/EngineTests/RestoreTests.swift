@@ -7,6 +7,7 @@ import KubeAPI
 import MVCC
 import TestSupport
 import Testing
+import WorldSupport
 
 /// Restoring a snapshot rolls back etcd and nothing else.
 struct RestoreTests {

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Testing
+import WorldSupport
 
 /// Every namespace has a default service account, and its tokens authenticate.
 struct ServiceAccountTests {

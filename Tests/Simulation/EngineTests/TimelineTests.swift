@@ -4,6 +4,7 @@ import Engine
 import KubeAPI
 import TestSupport
 import Testing
+import WorldSupport
 
 /// Rewinding, replaying and branching always reproduce past states exactly.
 struct TimelineTests {

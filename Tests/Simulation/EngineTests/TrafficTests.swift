@@ -3,11 +3,12 @@ import Engine
 import Inspection
 import KubeAPI
 import Testing
+import WorldSupport
 
 struct TrafficTests {
   /// `hostNetwork` pods use the node's address and listen on its ports.
   @Test func aServiceReachesPodsOfTheHostsNetwork() throws {
-    var world = Booted.plain
+    var world = try World.booted(seed: 31)
     try world.create(
       yaml: """
         apiVersion: v1

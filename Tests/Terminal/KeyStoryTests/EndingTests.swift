@@ -68,6 +68,16 @@ struct EndingTests {
       })
   }
 
+  @Test(arguments: [
+    "scale deployment web --replicas=6", "uncordon worker-1", "get pods", "heal all",
+  ])
+  func aLineThatChangesNothingKeepsTheEnding(line: String) throws {
+    var console = console("scale deployment cache --replicas=3", "goto 2m")
+    let ending = try #require(console.state.session.ending)
+    console.enter(line)
+    #expect(console.state.session.ending?.lines == ending.lines)
+  }
+
   @Test func aLatentFaultHasNoneUntilItsHarmShows() {
     var console = console("fail process/worker-1/kube-proxy", "goto 2m")
     #expect(console.state.session.isAtRest && console.state.session.ending == nil)

@@ -32,7 +32,7 @@ struct EndingTrial {
     check(
       "self-repair", ending.selfRepair.down, unsureIn: ending.selfRepair.impaired.periods,
       works: Self.replacesPod)
-    checkPods()
+    falseRows += PodHistory(of: timeline, from: ending.start, to: end).objections(to: ending)
   }
 
   private var end: Tick { timeline.now + .seconds(2) }
@@ -68,51 +68,39 @@ struct EndingTrial {
   }
 
   private var before: World { world(at: ending.start - .microseconds(1)) }
-  private var hadApplication: Bool { !Self.readyPods(in: before).isEmpty }
-
-  private mutating func checkPods() {
-    let (old, new) = (Self.readyPods(in: before), Self.readyPods(in: world(at: end)))
-    let pods = ending.pods
-    let (oldNames, newNames) = (Set(old.map(\.name)), Set(new.map(\.name)))
-    let counted = [
-      newNames.subtracting(oldNames).count, oldNames.subtracting(newNames).count, new.count,
-    ]
-    let said = [
-      pods.replaced + pods.added, pods.replaced + pods.removed,
-      pods.wanted - pods.notRunning - pods.notReady,
-    ]
-    if counted != said { falseRows.append("pods: \(counted), and not \(said)") }
-    guard let time = pods.settledAt, !new.isSubset(of: old) else { return }
-    let wereUp = [time - Self.margin, time + Self.margin].map {
-      new.isSubset(of: Self.readyPods(in: world(at: $0)))
-    }
-    if wereUp != [false, true] { falseRows.append("pods are up around \(time.clock): \(wereUp)") }
+  private var hadApplication: Bool {
+    Self.servesAll(in: before) && !Self.readyPods(in: before).isEmpty
   }
 
   // MARK: What a user could try
-
-  private struct Life: Hashable {
-    let name: String
-    let restarts: [Int32]
-  }
 
   private static func pods(in world: World) -> [Pod] {
     world.objects(.pod, in: "default").compactMap(\.pod)
   }
 
-  private static func readyPods(in world: World) -> Set<Life> {
-    let ready = pods(in: world).filter {
-      $0.metadata.deletionTimestamp == nil && $0.status.conditions.isTrue("Ready")
+  private static func readyPods(in world: World) -> [String] {
+    pods(in: world).filter {
+      $0.isActive && $0.isReady && $0.metadata.controller?.kind == "ReplicaSet"
     }
-    return Set(
-      ready.map {
-        Life(name: $0.key.name, restarts: $0.status.containerStatuses.map(\.restartCount))
-      })
+    .map(\.key.name)
   }
 
+  /// A client of a headless Service connects to a ready pod by itself.
   private static func servesAll(in world: World) -> Bool {
-    let services = ["web", "cache"].map { ObjectKey(namespace: "default", name: $0) }
-    return world.traffic(to: services, requests: 300).allSatisfy { $0.succeeded == 300 }
+    let services = world.objects(.service, in: "default").compactMap(\.service).filter {
+      !$0.spec.selector.isEmpty
+    }
+    let routed = services.filter { $0.spec.clusterIP != "None" }.map(\.key)
+    let isAnswered = services.filter { $0.spec.clusterIP == "None" }.allSatisfy { service in
+      let addresses = world.objects(.endpointSlice, in: "default", prefix: service.key.name)
+        .compactMap(\.endpointSlice).flatMap(\.endpoints).filter { $0.ready != false }
+      return !addresses.isEmpty
+        && addresses.allSatisfy { address in
+          let running = address.nodeName.flatMap(world.host(named:)).map(world.runningPods)
+          return running?.contains { $0.key.name == address.targetRef?.name } == true
+        }
+    }
+    return isAnswered && world.traffic(to: routed, requests: 300).allSatisfy { $0.succeeded == 300 }
   }
 
   private static func kubectl(_ line: String, in world: inout World) -> Bool {
@@ -122,7 +110,7 @@ struct EndingTrial {
   }
 
   /// The load balancer gives each command to the next API server.
-  private static func hasWrite(thatSucceeds outcome: Bool, in start: World) -> Bool {
+  static func hasWrite(thatSucceeds outcome: Bool, in start: World) -> Bool {
     var world = start
     for number in 1...12 where world.now < start.now + .seconds(1) {
       if kubectl("create configmap trial-\(number)", in: &world) == outcome { return true }
@@ -133,7 +121,7 @@ struct EndingTrial {
   private static func replacesPod(in start: World) -> Bool {
     var world = start
     let known = pods(in: world).map(\.key)
-    guard let victim = readyPods(in: world).map(\.name).max() else { return false }
+    guard let victim = readyPods(in: world).max() else { return false }
     _ = (1...3).contains { _ in kubectl("delete pod \(victim) --wait=false", in: &world) }
     world.advance(to: start.now + lead - margin)
     return pods(in: world).contains { !known.contains($0.key) && !$0.spec.nodeName.isEmpty }

@@ -55,6 +55,17 @@ struct MainStoryTests {
     #expect(flaws.contains { "\($0)".contains("existence") }, "\(flaws)")
   }
 
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [nil, PlantedBug.wayIgnoresLeader, .usersTrustStatus])
+  func aFalseWayOrUsersBarIsFound(bug: PlantedBug?) throws {
+    let story = KeyStory(title: "a worker", moves: [.line("fail node/worker-2")], repair: [])
+    let played = try Performance(story, seed: scriptedSeed, bug: bug, triesPicture: true)
+    let isFound = played.flaws.contains { if case .falsePicture = $0 { true } else { false } }
+    #expect(played.comparedWrites > 0)
+    #expect(isFound == (bug != nil), "\(played.flaws)")
+  }
+
   @Test(.enabled(if: Repository.playsLongTests))
   func aStoryWithoutAStepOrAReasonIsFound() throws {
     let story = KeyStory(title: "idle", moves: [.line("create configmap idle")], repair: [])

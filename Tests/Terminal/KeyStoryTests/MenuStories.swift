@@ -54,6 +54,7 @@ struct MenuStories {
     func kind(_ name: String) -> String { String(name.prefix { $0 != "-" }) }
     switch subject {
     case .pod: return "pod"
+    case .object: return nil
     case .host(let name): return Self.machines.contains(name) ? name : nil
     case .link(let from, let to):
       return [from, to].map { kind($0) == "worker" ? "worker" : $0 }.sorted().joined(separator: " ")

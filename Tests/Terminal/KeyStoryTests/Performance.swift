@@ -22,6 +22,7 @@ struct Performance {
     /// `H` has neither undone the fault nor named what it leaves.
     case unrepaired
     case falsePicture(String)
+    case falseAboutWrites(String)
   }
 
   private(set) var lines: [String] = []
@@ -66,6 +67,7 @@ struct Performance {
       flaws.append(.unexplained)
     }
     while takesOffer, console.frame.next?.offer != nil { play(.keys("x")) }
+    flaws += WriteTrial(console).disagreements.map(Flaw.falseAboutWrites)
     pressesBeforeRepair = presses
     frames.append(console.screen(width: 80, height: 24))
     console.isRepairing = !looksFar

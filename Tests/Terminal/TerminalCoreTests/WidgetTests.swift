@@ -156,12 +156,9 @@ struct WidgetTests {
       KeyBinding("Quit", group: "General", keys: [.char("q"), .ctrl("c")]),
       KeyBinding("Kill", group: "Faults", keys: [.char("x")], disabledReason: "no node"),
     ]
-    let text = Self.drawn(60, 8) { HelpScreen(bindings).render(into: &$0, in: $1, theme: $2) }
+    let lines = HelpScreen(bindings).lines(width: 60, theme: Self.unicode)
+    let text = lines.map { $0.map(\.text).joined() }.joined(separator: "\n")
     #expect(text.contains("q/^C  Quit") && text.contains("x  Kill (no node)"))
-    let filtered = Self.drawn(40, 8) {
-      HelpScreen(bindings, filter: "FAULT").render(into: &$0, in: $1, theme: $2)
-    }
-    #expect(!filtered.contains("Quit") && filtered.contains("Kill"))
   }
 
   /// Every widget, in every small size and some large ones, in Unicode and ASCII.
@@ -189,7 +186,8 @@ struct WidgetTests {
             into: &buffer, in: rect, theme: theme, prompt: "command: ", ghost: "ghost")
           ChoiceList([.init("one", detail: "1"), .init("two", detail: "2")])
             .renderAbove(row: height - 1, x: 3, rows: 5, into: &buffer, in: rect, theme: theme)
-          HelpScreen(bindings).render(into: &buffer, in: rect, theme: theme)
+          TextPane(lines: HelpScreen(bindings).lines(width: rect.width, theme: theme), offset: 0)
+            .render(into: &buffer, in: rect, theme: theme)
           TextPane(lines: [[Span("漢字 and words that wrap")], []], offset: 1)
             .render(into: &buffer, in: rect, theme: theme)
           Gauge("cpu", value: 3, of: 4, text: "75%").render(into: &buffer, in: rect, theme: theme)

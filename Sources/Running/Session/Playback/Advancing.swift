@@ -28,21 +28,18 @@ extension ClusterSession {
     let deliveries: UInt64 = timeline.world.events
     followDownloads(after: elapsed)
     followWallClock(at: now)
-    if isBooting {
-      boot(hasTime)
-    } else if isDownloading, !isSearching {
-      advanceForClients(hasTime)
-    } else if isAnswering, hasScreen || seek == nil {
-      answer(hasTime)
-    } else if seek != nil {
-      continueSeek(hasTime)
-    } else if isRunning, isAtBeat {
-      playBeats(elapsed)
-    } else if isRunning, isPlayingScene {
-      playScene(elapsed, hasTime)
-    } else if isRunning, isReplayingDrill, guidedPace != nil {
-      replayDrill(elapsed, hasTime)
-    } else if isRunning {
+    let right = clockRightOfTurn
+    defer { right.assertCovers(from: before, to: timeline.now, by: "a turn") }
+    switch clockHolder {
+    case nil: break
+    case .boot: boot(hasTime)
+    case .download: advanceForClients(hasTime)
+    case .command: answer(hasTime)
+    case .seek: continueSeek(hasTime)
+    case .beats: playBeats(elapsed)
+    case .scene: playScene(elapsed, hasTime)
+    case .drillReplay: replayDrill(elapsed, hasTime)
+    case .pace:
       run(elapsed, hasTime)
       wallClockPace.catchUp(by: timeline.now - before)
       meter.add(real: elapsed, virtual: UInt64(max((timeline.now - before).microseconds, 0)))
@@ -69,7 +66,7 @@ extension ClusterSession {
   }
 
   /// Updates the statistics, the running commands and the setup after time has advanced.
-  mutating func pump() {
+  package mutating func pump() {
     noteSecond()
     judgeDrill()
     pumpCommands()

@@ -41,7 +41,7 @@ package struct PodShell: Sendable {
   private var continuity: Continuity = Continuity()
   private var cursor: Int = 0
   /// Whether its last line follows the clock if it does not end soon.
-  private(set) var mayWaitForCluster: Bool = false
+  package private(set) var mayWaitForCluster: Bool = false
   private var queue: ArraySlice<UInt8> = []
   private var sentAt: Tick
   /// When the echo or output that is on its way should have arrived.
@@ -102,7 +102,7 @@ package struct PodShell: Sendable {
   package var lastOutput: [String] { output.lines(in: scrollback) }
 
   /// Whether no command is running in it.
-  func isAtPrompt(in timeline: Timeline) -> Bool {
+  package func isAtPrompt(in timeline: Timeline) -> Bool {
     ending != nil || timeline.world.isAtPrompt(id)
   }
 

@@ -88,9 +88,10 @@ extension Fault {
     case .kubeProxy?:
       Silence("kube-proxy only updates its node's rules, which work without it", try: .deletePod)
     case .scheduler?: Silence("the scheduler only places new pods", try: .scaleUp)
-    case .controllerManager?: Silence("controllers only react to changes", try: .deletePod)
+    case .controllerManager?:
+      Silence("controllers act only when something changes or falls due", try: .deletePod)
     case .cloudControllerManager?:
-      Silence("the cloud controller manager only acts when nodes or load balancers change")
+      Silence("the cloud's controllers act only when nodes, load balancers or disks change")
     case .etcd?: Self.majority
     default: nil
     }

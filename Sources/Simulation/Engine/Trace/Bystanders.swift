@@ -90,6 +90,14 @@ struct Bystanders {
     let namespace = slice.metadata.namespace
     let names = (slice.endpoints + (old?.endpoints ?? [])).compactMap(\.targetRef?.name).unique
     add(pods: names.map { ObjectKey(namespace: namespace, name: $0) }, in: world)
+    // kube-proxy uses all slices of a Service, so a pod that leaves one may still get requests.
+    let label = "kubernetes.io/service-name"
+    if let service = slice.metadata.labels[label] {
+      for other in world.objects(.endpointSlice, in: namespace, prefix: service)
+      where other.metadata.labels[label] == service {
+        add(other, in: world)
+      }
+    }
     guard slice.endpoints.isEmpty else { return }
     // What a Service that finds nothing could have been meant for.
     for kind in [.pod] + Self.workloadKinds {

@@ -45,11 +45,13 @@ struct SchedulingDiagnosis {
     let objection =
       objectors.contains(closest.plugin)
       ? world.schedulers[scheduler.index].objection(to: pod.key, on: closest.name) : nil
+    let masters = ranked.filter { $0.1 == .controlPlane && $0.0.name != closest.name }
     return .closest(
       Obstacle.ClosestNode(
         name: closest.name,
         problem: surgingDaemonSet(objection) ?? problem(with: closest, objection),
-        reasons: closest.reasons.joined(separator: ", "), limit: limit, objection: objection))
+        reasons: closest.reasons.joined(separator: ", "), limit: limit, objection: objection,
+        barredMasters: selector.isEmpty ? [] : masters.map(\.0.name)))
   }
 
   /// The taint that the pod does not tolerate. The scheduler's own message does not name it.

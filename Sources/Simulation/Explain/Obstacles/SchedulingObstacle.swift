@@ -56,6 +56,8 @@ extension Obstacle {
     package let reasons: String
     package let limit: Limit?
     package var objection: Objection? = nil
+    /// The masters that have the labels too, and the control plane's taint.
+    package var barredMasters: [String] = []
   }
 }
 
@@ -162,9 +164,12 @@ extension Obstacle.ClosestNode {
   private var verdict: String {
     let state =
       if case .cordon = problem { "is cordoned" } else { "does not fit the pod: \(grounds)" }
+    let verb = barredMasters.count == 1 ? "has" : "have"
+    let masters =
+      barredMasters.isEmpty ? "" : ", and \(barredMasters.listed) \(verb) the control plane's taint"
     return switch limit {
     case nil: "no node fits the pod: \(grounds)"
-    case .selector(let labels)?: "no node with \(labels) fits the pod: \(grounds)"
+    case .selector(let labels)?: "no node with \(labels) fits the pod: \(grounds)" + masters
     case .affinity?: "the pod can run only on \(name), and \(name) \(state)"
     case .volume(let claim, let place)?:
       "the volume of claim \(claim) is \(place), and \(name) \(state)"

@@ -10,6 +10,9 @@ extension Step {
     if naming == .exact, count == 1 { names.container = grounds?.container }
     var phrase = kind.phrase(about: names)
     phrase.reason = phrase.reason ?? because?.text(isPlural: names.isPlural)
+    if isByRivalCopies, let reason = phrase.reason, reason.hasPrefix("it ") {
+      phrase.reason = "each" + reason.dropFirst("it".count)
+    }
     return phrase
   }
 

@@ -108,7 +108,10 @@ extension Step {
 
   private func predicate(_ naming: TargetNames.Naming, _ grammar: Actor.Grammar) -> String {
     let phrase = phrase(naming)
-    guard !isAttempt else { return "tries to \(phrase.predicate(\.base)), but that is not stored" }
+    let tries = grammar == .plural ? "try" : "tries"
+    guard !isAttempt else {
+      return "\(tries) to \(phrase.predicate(\.base)), but that is not stored"
+    }
     return switch grammar {
     case .past: phrase.predicate(\.past)
     case .plural: phrase.predicate(\.base)
@@ -122,12 +125,19 @@ extension Step {
   private var isBySeveralKubelets: Bool {
     role == .kubelet && !otherHosts.isEmpty
   }
-  private var grammar: Actor.Grammar { isBySeveralKubelets ? .plural : actor.grammar }
+  /// Without leader election, every master's copy acts.
+  var isByRivalCopies: Bool {
+    (role == .controllerManager || role == .scheduler) && !otherHosts.isEmpty && !namesItsHost
+  }
+  private var grammar: Actor.Grammar {
+    isBySeveralKubelets || isByRivalCopies ? .plural : actor.grammar
+  }
 
   /// From the longest form to the shortest.
   private var subjectForms: [String] {
     let placed = "\(actor.subject) on \(host)"
     if namesItsHost { return [placed] }
+    if isByRivalCopies { return ["\(otherHosts.count + 1) copies of \(actor.inSentence)"] }
     if isBySeveralKubelets { return [actor.subject + "s"] }
     if role == .kubeProxy {
       guard !otherHosts.isEmpty else { return [placed] }

@@ -87,8 +87,18 @@ extension AppState {
     if case .move = intent, timeline.world.isPlanted(.selectingMovesClock) {
       send(.step(.milliseconds(1)))
     }
-    if case .move(let direction) = intent, moveInPicture(direction) { return }
+    if case .move(let direction) = intent, !goesThroughMachines(key, direction),
+      moveInPicture(direction)
+    {
+      return
+    }
     apply(intent)
+  }
+
+  /// On a machine, `j` and `k` go to the next one, whereas Down enters its card.
+  private func goesThroughMachines(_ key: Key, _ direction: Intent.Direction) -> Bool {
+    guard case .character = key, direction == .up || direction == .down else { return false }
+    return screen == .overview && focus == .nodes
   }
 
   /// Whether `l` shows a log, and does not move right. In History and Beliefs, a row has a cursor

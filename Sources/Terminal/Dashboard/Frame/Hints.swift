@@ -76,10 +76,10 @@ extension AppState {
         priority = ownHint?.priority ?? priority
       // These keys mean something only where a screen says so.
       case .arrange, .fold, .columns, .screenKey: continue
-      case .describe where isInList && commands.object != nil: priority = 8
+      case .describe where isInList && commands.object != nil: priority = 7
       case .logs where isInList && commands.hasLogs: (title, priority) = ("Logs", 7)
       case .edit where isInList && commands.object != nil: (title, priority) = ("Edit", 7)
-      case .filter where isInList: (title, priority) = ("Filter", 7)
+      case .filter where isInList: (title, priority) = ("Filter", 8)
       case .filter: title = context == .main ? "Filter" : "Search"
       case .scale
       where isInList && ListIntent.scalableKinds.contains { $0 == commands.object?.kind }:
@@ -102,13 +102,15 @@ extension AppState {
       case .podShell:
         guard let shellTarget = ShellTarget(layers) else { continue }
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
-        if isInList { priority = 8 }
+        if isInList { priority = commands.object?.kind == .pod ? 9 : 7 }
       case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
       case .lesson("") where isNew && !offersTour: priority = 9
       case .nextReconcile where layers.showsPicture && lesson == nil:
         title = "Reconcile"
         priority = screenSize.width < 80 ? 7 : 9
       case .faster where guidedPace != nil && !layers.showsPicture: priority = 8
+      case .nextMoment where layers.overlays.lastSheet?.sheet.search != nil: continue
+      case .nextMoment where isInList: (title, priority) = (isNarrow ? "Next" : title, 8)
       case .nextMoment where isNarrow: title = "Next"
       case .guidedPace where guidedPace != nil: title = "Steady"
       case .guidedPace where lesson != nil || (isNew && isNarrow): continue

@@ -45,7 +45,10 @@ public enum MainScreen {
     // Keep overlays above the notice line.
     let area = Rect(x: 0, y: 1, width: width, height: layout.message.y - 1)
     for overlay in state.overlays.suffix(2) {
-      overlay.render(into: &frame, in: area, footer.layers, theme: theme)
+      // A sheet leaves LAST, NOW and NEXT in sight where there is room.
+      let leavesStory = overlay is any SheetOverlay && height >= Footer.heightForOwnRow
+      let place = leavesStory ? area.cut(top: layout.story.height).rest : area
+      overlay.render(into: &frame, in: place, footer.layers, theme: theme)
     }
     if !state.framing.hidesPrompt {
       footer.renderPrompt(into: &frame, layout: layout, theme: theme)

@@ -13,7 +13,7 @@ struct StoryLines {
   let state: AppState
 
   /// From these heights on, the lines have a spare row. The users' bar comes before the second.
-  private var heightsForSpareRows: [Int] { [22, state.hasRoomForUsers ? 37 : 34] }
+  private var heightsForSpareRows: [Int] { [22, state.hasRoomForUsers ? 36 : 34] }
 
   /// What a line may say, from the longest form to the shortest.
   private enum Words {

@@ -19,7 +19,7 @@ extension ListScreen {
 
   fileprivate func tableKeys(_ context: ScreenContext) -> [ScreenKey<Self>] {
     guard let rows else { return [] }
-    var keys = ListKeys<Self>(table: rows, context: context, path: \.settings).all
+    var keys = TableKeys<Self>(table: rows, context: context, path: \.settings).all
     if case .group? = context.selectedRow, let fold = keys.first(where: { $0.intent == .fold }) {
       keys.append(ScreenKey(.open, perform: fold.perform))
     }

@@ -108,7 +108,8 @@ struct PodKind: ListedKind {
       },
       ListColumn(
         Column(
-          "NAME", width: sizes.name, weight: 1 + sizes.lack(of: sizes.name, for: \.key.name),
+          "NAME", width: sizes.name, widest: max(sizes.widestName, sizes.name),
+          weight: 1 + sizes.lack(of: sizes.name, for: \.key.name),
           priority: 9, cutsMiddle: true)
       ) { name(of: $0, theme) },
       ListColumn(Column("STATUS", width: sizes.status, priority: 8)) {
@@ -150,6 +151,7 @@ struct PodKind: ListedKind {
     let node: Int
     let status: Int
     let name: Int
+    let widestName: Int
 
     /// A narrower table gives up no columns for the long names of the system's pods.
     private static let widthForSystemNames: Int = 135
@@ -168,6 +170,7 @@ struct PodKind: ListedKind {
       let headings = room.settings.group == .owner ? pods.map(\.owner.count) : []
       let forVersion = isOverview ? 0 : " v2".count
       let longestName = (pods.map { $0.key.name.count + forVersion } + headings).max() ?? 0
+      widestName = max(longestName, sample.map(\.key.name.count).max() ?? 0) + 1
       name = max(min(longestName, shared - status), leastName)
     }
 

@@ -69,7 +69,7 @@ package struct OverviewScreen: Screen {
     if let table = tables[context.focus] {
       let path: WritableKeyPath<Self, ListSettings> =
         context.focus == .nodes ? \.tables.nodeSettings : \.tables.podSettings
-      return layouts + ListKeys(table: table, context: context, path: path).shared
+      return layouts + TableKeys(table: table, context: context, path: path).shared
     }
     guard layout == .picture, context.focus == .nodes else { return layouts + masterKeys(context) }
     // Cards stand side by side.

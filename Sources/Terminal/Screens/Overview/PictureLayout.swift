@@ -19,6 +19,7 @@ struct PictureLayout {
   private static let rowsBelow: [(view: Int, panes: Int)] = [
     (46, 16), (40, 11), (28, 9), (17, 7), (16, 6), (0, 4),
   ]
+  private static let heightForGap: Int = 29
   private static let leastPane: Int = 2
   private static let applicationRows: Int = 9
   private static let timelineRows: Int = 6
@@ -57,9 +58,11 @@ struct PictureLayout {
   /// - Parameter wished: the rows that they leave unless that takes a smaller form.
   private mutating func placeMachines(in rect: Rect, leaving rows: Int, wished: Int = 0) -> Rect {
     let inner = rect.cut(top: 1).rest.inset(horizontal: 1)
+    // In a low view, the users' bar takes the place of the blank row above the panes.
+    let gap = context.hasRoomForUsers && rect.height < Self.heightForGap ? 0 : 1
     let plan = MachinePlan.largest(
       machines, context, width: inner.width, most: inner.height - rows,
-      wanted: inner.height - max(wished, rows + 1))
+      wanted: inner.height - max(wished, rows + gap))
     self.plan = plan
     let (place, rest) = rect.cut(top: 1 + plan.outline.neededHeight)
     frames[.nodes] = place

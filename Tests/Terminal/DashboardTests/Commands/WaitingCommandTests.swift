@@ -11,14 +11,6 @@ import Testing
 @testable import Screens
 @testable import Session
 
-extension ClusterSession {
-  /// Steps the clock until the foreground command has ended, for two minutes at most.
-  mutating func passTimeForCommand() {
-    let end = timeline.now + .minutes(2)
-    while command?.isWaiting == true, timeline.now < end { perform(.step(.milliseconds(100))) }
-  }
-}
-
 /// Commands that wait for the cluster follow the clock, beside the next ones.
 @Suite(.enabled(if: Repository.playsLongTests))
 struct WaitingCommandTests {

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Lessons
+import SessionSupport
 import TestSupport
 import Testing
 

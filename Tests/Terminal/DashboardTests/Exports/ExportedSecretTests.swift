@@ -2,6 +2,7 @@ import Basics
 import KubeAPI
 import Lessons
 import Manifests
+import SessionSupport
 import TestSupport
 import Testing
 

@@ -60,7 +60,7 @@ struct SavedLessonTests {
     desk.press("enter")
     desk.pass(.seconds(10))
     let pods = try end(of: desk).userObjects(.pod).filter { $0.key.name.hasPrefix("shop-") }
-    #expect(pods.map(\.pod?.status.phase) == ["Running"])
+    #expect(pods.map(\.pod?.status.phase) == [.running])
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func textsKeepTheirCharacters() throws {

@@ -389,11 +389,19 @@ import Testing
   @Test("the trace is found by the words that it shows")
   func tracedWords() {
     var desk = Desk(width: 120, height: 40)
-    desk.press("8 /")
-    desk.type("kubelet on worker-1 updated")
-    desk.press("enter")
-    #expect(!desk.text.contains(" 0 shown"))
-    #expect(desk.text.contains("kubelet on worker-1 updated"))
+    desk.press("8")
+    let isOfKubelet = { (line: String) in line.contains(/^.? *\d:\d\d:\d\d.*kubelet/) }
+    let isOfOther = { (line: String) in
+      line.contains(/^.? *\d:\d\d:\d\d/) && !line.contains("kubelet")
+    }
+    #expect(desk.lines.contains(where: isOfOther), "\(desk.text)")
+    desk.command("filter kubelet worker-1 updated")
+    #expect(
+      desk.lines.contains(where: isOfKubelet) && !desk.lines.contains(where: isOfOther),
+      "\(desk.text)")
+    #expect(!desk.text.contains("No records match"))
+    desk.command("filter kubelet worker-1 unheard-of")
+    #expect(desk.text.contains("No records match"), "\(desk.text)")
   }
 
   @Test("the palette knows what is in the menus' menus")

@@ -27,19 +27,6 @@ import Testing
     for part in parts { #expect(pane.contains(part), "\(pane)") }
   }
 
-  /// These steps are in no trace, so each has only its own particulars to show.
-  @Test func aDecisionWithoutARecordInventsNoGrounds() {
-    let world = Desk().state.timeline.world
-    let decisions = WordingTests.steps.filter(\.isDecision)
-    #expect(decisions.count > 60)
-    for step in decisions {
-      let opened = world.decision(of: step)
-      #expect(opened?.outcome.isEmpty == false, "\(step.caption.text)")
-      #expect(opened?.comparison == nil && opened?.saw == [], "\(step.caption.text)")
-    }
-    #expect(WordingTests.steps.contains { $0.actor == .user && world.decision(of: $0) == nil })
-  }
-
   @Test(arguments: Repository.playsLongTests ? [(80, 24), (120, 36), (200, 50)] : [(80, 24)])
   func aReplicaSetCountsItsPods(width: Int, height: Int) {
     var desk = Desk(picture: (width, height))

@@ -3,6 +3,7 @@ import FileAccess
 import Foundation
 import Inspection
 import Lessons
+import SessionSupport
 import TerminalCore
 import TestSupport
 import Testing
@@ -172,26 +173,7 @@ func expectGolden(_ text: String, _ name: String, _ location: SourceLocation = #
 
 func expectGolden(_ text: String, path name: String, _ location: SourceLocation = #_sourceLocation)
 {
-  let folder = Repository.root.appending(path: "Tests/Terminal/DashboardTests")
-  let file = folder.appendingPathComponent(name).standardized
-  if ProcessInfo.processInfo.environment["RECORD"] == "1" {
-    do { try text.write(to: file, atomically: true, encoding: .utf8) } catch {
-      Issue.record("cannot write \(file.path): \(error)", sourceLocation: location)
-    }
-    return
-  }
-  let wanted = (try? String(contentsOf: file, encoding: .utf8)) ?? ""
-  guard text != wanted else { return }
-  let pairs = zip(
-    text.split(separator: "\n", omittingEmptySubsequences: false),
-    wanted.split(separator: "\n", omittingEmptySubsequences: false))
-  let difference = pairs.first { $0 != $1 }
-  Issue.record(
-    """
-    \(name) differs (RECORD=1 rewrites it); first line that does:
-    is:     \(difference?.0 ?? "another number of lines")
-    wanted: \(difference?.1 ?? "")
-    """, sourceLocation: location)
+  Golden.expect(text, in: "Tests/Terminal/DashboardTests/" + name, location)
 }
 
 extension AppState {

@@ -1,6 +1,7 @@
 import Engine
 import Lessons
 import Manifests
+import TerminalCore
 import Testing
 
 @testable import Dashboard
@@ -62,7 +63,8 @@ struct BeatTests {
     var desk = try desk()
     var screens = [turn(&desk, .char("b"))]
     let expected = [
-      "makes a REST call: POST", "The scheduler picks worker-1", "The API server asks etcd on master-1",
+      "makes a REST call: POST", "The scheduler picks worker-1",
+      "The API server asks etcd on master-1",
       "READY   STATUS", "etcd-1", "You were right.", "That is all.",
     ]
     for text in expected {
@@ -91,7 +93,8 @@ struct BeatTests {
     var session = desk.state.session
     let saved = session.savedScene()
     try session.resume(#require(saved), with: Self.player.get())
-    #expect(session.isOnDetour && session.timeline.world.digest == desk.state.timeline.world.digest)
+    #expect(
+      session.isOnDetour && session.timeline.world.digest() == desk.state.timeline.world.digest())
     session.perform(.lesson(.forward))
     #expect(session.beat?.number == number)
   }

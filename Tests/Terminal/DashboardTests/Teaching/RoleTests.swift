@@ -47,7 +47,7 @@ struct RoleTests {
       "Wrong. The scheduler would have refused worker-1", "0 of 1 right")
     expectGolden(desk.text, "role-scheduler-80x24")
     desk.pass(.seconds(2))
-    #expect(pods(desk, named: "db").map(\.phase) == ["Failed"])
+    #expect(pods(desk, named: "db").map(\.phase) == [.failed])
     desk.press("backspace")
     desk.settle()
     #expect(!desk.text.contains("Wrong."))

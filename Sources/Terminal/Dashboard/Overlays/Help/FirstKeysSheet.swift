@@ -28,9 +28,12 @@ struct FirstKeysSheet: SheetOverlay {
       ? "Its components take turns. In a real cluster, they act at once."
       : "Its components act at once, as in a real cluster."
     let helpKey = context.keys.keys(for: .help).first?.label(.ascii) ?? "?"
+    let mostRowsAboveGap = 8
+    let isTall = max(keys.view.rows.count, keys.selection.rows.count) > mostRowsAboveGap
+    let gap = isTall && context.screenSize.height <= 24 ? [] : [SheetLine("")]
     sheet = Sheet(
       "Help: the keys that work here",
-      beside(Self.rows(of: keys.view), Self.rows(of: keys.selection)) + [SheetLine("")]
+      beside(Self.rows(of: keys.view), Self.rows(of: keys.selection)) + gap
         + beside(Array(general[..<firstHalf]), (hasTwoColumns ? [[]] : []) + general[firstHalf...])
         + [
           SheetLine(""),

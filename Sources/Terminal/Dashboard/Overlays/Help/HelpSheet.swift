@@ -49,6 +49,7 @@ struct HelpSheet: SheetOverlay {
     "A simulated Kubernetes cluster in virtual time. Type :help for commands.",
     "You can pause, skip and rewind time. A change in the past starts a branch.",
     "Click to select, again to open. f fails or heals; right-click for more.",
+    "h, j, k and l act as the arrows, but on a machine in the overview, j and k go to the next one.",
     "Type /legend here to see what the marks and colours of the overview mean.",
   ]
 
