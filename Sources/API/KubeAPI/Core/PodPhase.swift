@@ -8,7 +8,9 @@ public enum PodPhase: Sendable, Hashable, CustomStringConvertible {
   /// The API server stores whatever a client writes into the status.
   case other(String)
 
-  private static let known: [PodPhase] = [.unset, .pending, .running, .succeeded, .failed, .unknown]
+  private static let known: [PodPhase] = [
+    .unset, .pending, .running, .succeeded, .failed, .unknown,
+  ]
 
   public init(text: String) { self = Self.known.first { $0.text == text } ?? .other(text) }
 

@@ -103,7 +103,8 @@ struct AttachVerb: KubectlVerb {
 
   private func problem(attachingTo pod: Pod) -> String? {
     guard !pod.isFinished else {
-      return "cannot attach a container in a completed pod; current phase is " + pod.status.phase.text
+      return "cannot attach a container in a completed pod; current phase is "
+        + pod.status.phase.text
     }
     let names = pod.spec.containerNames
     guard !container.isEmpty, !names.contains(where: { $0.prefix { $0 != " " } == container })

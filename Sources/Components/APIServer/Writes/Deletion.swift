@@ -127,8 +127,7 @@ extension APIServer {
       return .graceful
     }
     var period = asked ?? pod.spec.terminationGracePeriodSeconds ?? 0
-    if pod.spec.nodeName.isEmpty || pod.isFinished
-    {
+    if pod.spec.nodeName.isEmpty || pod.isFinished {
       period = 0
     }
     if period < 0 { period = 1 }

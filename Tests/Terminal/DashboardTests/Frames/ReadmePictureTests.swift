@@ -42,7 +42,8 @@ import Testing
     perform("cast off", &desk)
     let svg = folder.read("lost.svg")
     #expect(
-      ["<animate", "new Pod", "was the etcd leader", "asks for votes", "NEW LEADER"].allSatisfy(svg.contains))
+      ["<animate", "new Pod", "was the etcd leader", "asks for votes", "NEW LEADER"].allSatisfy(
+        svg.contains))
     expectGolden(svg, path: "../../../Sources/Manual/lost-master.svg")
   }
 

@@ -19,7 +19,8 @@ extension Clause {
         Clause("\(owner) is being deleted (\(policy))")
       case .outdated: Clause(one: "its template is outdated", several: "their template is outdated")
       case .finished(let phase):
-        Clause(one: "it has " + phase.text.lowercased(), several: "they have " + phase.text.lowercased())
+        Clause(
+          one: "it has " + phase.text.lowercased(), several: "they have " + phase.text.lowercased())
       case .duplicate(let node):
         Clause(one: "\(node) has another one", several: "each shares its node with another")
       case .nodeIneligible(let node):
