@@ -118,8 +118,11 @@ struct ClusterCopyTests {
 
   @Test(.enabled(if: FileManager.default.fileExists(atPath: shared), "needs ../shared"))
   func `A real control plane's dump keeps its placement`() throws {
-    let imported = try Imported(try String(contentsOfFile: Self.shared, encoding: .utf8))
-    #expect(!imported.text.contains("canary") && !imported.text.contains("c2VjcmV0"))
+    let dump = try String(contentsOfFile: Self.shared, encoding: .utf8)
+    let imported = try Imported(dump)
+    for secret in ["canary", "c2VjcmV0"] {
+      #expect(dump.contains(secret) && !imported.text.contains(secret))
+    }
     let pods = try ManifestReader.read(path: Self.shared).compactMap(\.object.pod)
     let world = ScenarioRunner(try imported.scenario()).world
     #expect(world.convergence().isConverged && world.userObjects(.pod).count == 9)

@@ -15,7 +15,7 @@ struct SentenceTests {
   static let exceptions: Set<String> = [
     "ActionsPane.swift", "CommandOutput.swift", "Completion.swift",
     "ControlView.swift",
-    "NodesView.swift", "PrintedLines.swift", "ReportFormats.swift",
+    "NodeDetails.swift", "PrintedLines.swift", "ReportFormats.swift",
   ]
 
   @Test func onlyTheListedFilesSearchTextForWords() throws {

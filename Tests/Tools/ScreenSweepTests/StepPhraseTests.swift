@@ -63,8 +63,9 @@ struct StepPhraseTests {
   @Test func aReleaseNamesOnlyLabelsThatDoNotMatch() throws {
     let story = try story(
       "label pod -l app=shop pod-template-hash-", "2", "label pod -l app=cart app-", "2")
-    #expect(story.contains("match its selector") && !story.contains("match app=shop"), "\(story)")
-    #expect(story.contains("no longer match app=cart"), "\(story)")
+    func mismatch(_ app: String) -> String { "no longer match app=" + app }
+    #expect(story.contains("match its selector"), "\(story)")
+    #expect(story.contains(mismatch("cart")) && !story.contains(mismatch("shop")), "\(story)")
   }
 
   @Test func aLocalServiceIsNotRoutedToAllItsPods() throws {

@@ -16,7 +16,8 @@ package struct RowFilter {
 
   package init(_ text: String) {
     let text = text.drop { $0 == " " }
-    if text.hasPrefix("-f ") {
+    let flag = text.firstIndex(of: " ").map { text[..<$0] }
+    if flag == "-f" {
       rule = .fuzzy(text.dropFirst(2).lowercased().filter { $0 != " " })
     } else if Self.asksForLabels(text) {
       do throws(SelectorProblem) {
@@ -35,7 +36,7 @@ package struct RowFilter {
 
   /// `-lb` may be the end of a name.
   private static func asksForLabels(_ text: Substring) -> Bool {
-    text == "-l" || text.hasPrefix("-l ") || text.hasPrefix("-l") && text.contains("=")
+    text.prefix { $0 != " " } == "-l" || text.hasPrefix("-l") && text.contains("=")
   }
 
   package var isEmpty: Bool {

@@ -10,9 +10,7 @@ extension Step {
     if naming == .exact, count == 1 { names.container = grounds?.container }
     var phrase = kind.phrase(about: names)
     phrase.reason = phrase.reason ?? because?.text(isPlural: names.isPlural)
-    if isByRivalCopies, let reason = phrase.reason, reason.hasPrefix("it ") {
-      phrase.reason = "each" + reason.dropFirst("it".count)
-    }
+    if isByRivalCopies, let reason = because?.tally?.textOfEachCopy { phrase.reason = reason }
     return phrase
   }
 

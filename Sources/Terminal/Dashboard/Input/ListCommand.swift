@@ -7,7 +7,10 @@ import Session
 /// `:po /web` or `:po app=web`.
 struct ListCommand {
   private(set) var settings: ListSettings
-  private(set) var filter: String = ""
+  private(set) var selector: String?
+  private var words: String = ""
+
+  var filter: String { selector.map { "-l " + $0 } ?? words }
 
   /// k9s's names for kinds, where kubectl has none as short.
   private static let kindAliases: [String: String] = [
@@ -36,13 +39,14 @@ struct ListCommand {
       case "-n" where !rest.isEmpty, "--namespace" where !rest.isEmpty: continue
       case "-A", "--all-namespaces", "all": settings.showsOthers = true
       case "-l", "--selector":
-        guard let selector = rest.popFirst() else { return nil }
-        filter = "-l " + selector
+        guard let labels = rest.popFirst() else { return nil }
+        selector = labels
       case _ where word.hasPrefix("/"):
-        filter = ([String(word.dropFirst())] + rest).joined(separator: " ")
+        selector = nil
+        words = ([String(word.dropFirst())] + rest).joined(separator: " ")
         rest = []
       case _ where word.hasPrefix("-"): return nil
-      case _ where word.contains("="): filter = "-l " + word
+      case _ where word.contains("="): selector = word
       case _ where kind.isNamespaced && !hasNamespace:
         settings.namespace = word
         hasNamespace = true
@@ -65,7 +69,7 @@ extension AppState {
     if !kind.definition.verbs.contains("watch") {
       send(.run("get " + kind.plural))
     } else if let command, isDark {
-      let selector = command.filter.hasPrefix("-l ") ? " -l '\(command.filter.dropFirst(3))'" : ""
+      let selector = command.selector.map { " -l '\($0)'" } ?? ""
       show(.overview)
       send(.run(command.settings.command + selector))
     } else if let command {

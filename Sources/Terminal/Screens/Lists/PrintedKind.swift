@@ -15,6 +15,7 @@ struct PrintedKind: ListedKind {
 
   /// An index into `columnSets`.
   private static let wideSet: Int = 1
+  private static let lastSeenColumn: String = "LAST SEEN"
 
   init(_ kind: ResourceKind, in cluster: ClusterView) {
     self.kind = kind
@@ -71,7 +72,7 @@ struct PrintedKind: ListedKind {
     if name == "AGE", let created = object.metadata.creationTimestamp {
       return SortValue(number: (now - created).microseconds)
     }
-    if name == "LAST SEEN", let span = TimeSpan(goDuration: cell) {
+    if name == Self.lastSeenColumn, let span = TimeSpan(goDuration: cell) {
       return SortValue(number: span.microseconds)
     }
     return SortValue(number: Int64(cell.prefix(while: \.isNumber)) ?? 0, text: cell)

@@ -114,7 +114,7 @@ import Testing
     let line = desk.line(with: "named")
     #expect(line.contains(" 0/6 ") && line.contains("no endpoint"), "\(desk.text)")
     #expect(desk.text.contains("0 endpoints, up to date"), "\(desk.text)")
-    #expect(!desk.text.contains("6 endpoints, up to date"))
+    #expect(desk.text.matches(of: /\d+ endpoints, up to date/).allSatisfy { $0.0.first == "0" })
   }
 
   @Test("a scenario that is through says so", .enabled(if: Repository.playsLongTests))

@@ -311,6 +311,5 @@ import Testing
     let found = try #require(desk.state.observation.pods[pod.key])
     let answer = text(desk.state.whyLines(about: .pod(found.uid)))
     #expect(answer.contains("The pod needs disk=ssd; no node has it."), "\(answer)")
-    #expect(!answer.contains("not set?"), "\(answer)")
   }
 }

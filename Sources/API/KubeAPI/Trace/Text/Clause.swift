@@ -15,6 +15,11 @@ package struct Clause: Sendable, Equatable {
 
     var missing: Int { desired - current }
 
+    /// Said of several copies of a controller, each of which counts for itself.
+    package var textOfEachCopy: String? {
+      isSum ? nil : "each wants \(desired) and counts \(current)"
+    }
+
     fileprivate var text: String {
       guard isSum else {
         return "\(version.map { "v\($0)" } ?? "it") wants \(desired) and counts \(current)"
