@@ -63,6 +63,8 @@ import Testing
       switch words[0] {
       case "fail":
         session.play(.apply(.fail(try Fault(words: Array(words.dropFirst()))), notice: ""))
+      case "heal" where words.count > 1:
+        session.play(.apply(.heal(try Fault(words: [words[1]]).target), notice: ""))
       case "heal": session.play(.apply(.healAll, notice: ""))
       default: session.play(.run(line))
       }
@@ -117,6 +119,43 @@ import Testing
     }
     let falseRows = try play.falseRows()
     #expect(falseRows == [], "seed \(seed):\n\(play.told.joined(separator: "\n"))")
+  }
+
+  /// Plays each line, and waits for as many seconds after it.
+  private func ending(of lines: [(String, Int)]) throws -> String {
+    var play = try Self.opening.get()
+    play.wait(.seconds(30))
+    for (line, seconds) in lines {
+      try play.act(line)
+      play.wait(.seconds(seconds))
+    }
+    let timeline = play.session.timeline
+    let first = try #require(StoryStart.input(in: timeline))
+    let ending = try #require(Ending(of: timeline, fromInput: first, until: timeline.now))
+    return ending.lines.joined(separator: "\n")
+  }
+
+  @Test func aStoryGoesOnWhileItsRequestsFail() throws {
+    let text = try ending(of: [
+      ("scale deployment web --replicas=0", 60), ("scale deployment web --replicas=3", 30),
+    ])
+    #expect(text.contains("up to 100% failed, for 1m") && text.contains("4 removed; 3 started"))
+  }
+
+  @Test func aPodThatStaysOnADeadNodeIsNotRemoved() throws {
+    let text = try ending(of: [
+      ("delete statefulset,daemonset,job --all", 1), ("delete pod alone", 60),
+      ("scale deployment web --replicas=3", 60), ("fail node/worker-2", 70),
+      ("delete deployment web", 60),
+    ])
+    #expect(text.contains("2 removed, 1 Terminating"), "\(text)")
+  }
+
+  @Test func aRepairThatLeavesAFaultSaysSo() throws {
+    let text = try ending(of: [
+      ("fail node/master-1", 5), ("fail node/master-2", 30), ("heal node/master-1", 60),
+    ])
+    #expect(text.hasPrefix("Since master-1 and master-2 lost power and you repaired some"))
   }
 
   @Test(arguments: [nil, PlantedBug.endingTimesFromStart])

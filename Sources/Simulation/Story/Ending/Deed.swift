@@ -16,6 +16,8 @@ package struct Deed: Sendable, Equatable {
 
   package let kind: Kind
   package let at: Tick
+  /// Of a repair: whether a fault was left.
+  var isPartial: Bool = false
 
   /// The cluster has had no time to react to changes that are this close.
   static let together: TimeSpan = .milliseconds(100)

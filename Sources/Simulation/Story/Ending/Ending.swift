@@ -65,6 +65,8 @@ package struct Ending: Sendable, Equatable {
     package var replaced: Int = 0
     package var added: Int = 0
     package var removed: Int = 0
+    /// Those of the removed ones that are still listed.
+    package var terminating: Int = 0
     /// Those that were down or not ready for a while.
     package var recovered: Int = 0
     /// Those that were in trouble before the story, and still are. No other count has them.
@@ -95,7 +97,7 @@ package struct Ending: Sendable, Equatable {
   }
 
   /// What the user has done, in order. Never empty.
-  package let deeds: [Deed]
+  package private(set) var deeds: [Deed]
   package let start: Tick
   /// Whether pods were starting or rolling out when it began.
   package let interruptsWork: Bool
@@ -106,6 +108,13 @@ package struct Ending: Sendable, Equatable {
   package internal(set) var kubectl: Ability = Ability()
   package internal(set) var selfRepair: Ability = Ability()
   package internal(set) var waits: Waits?
+
+  mutating func noteRepair(at time: Tick, leavesFault: Bool) {
+    guard let place = deeds.lastIndex(where: { $0.kind == .repair && $0.at <= time }) else {
+      return
+    }
+    deeds[place].isPartial = leavesFault
+  }
 
   private var sparesControlPlane: Bool { kubectl.impaired.isEmpty && selfRepair.impaired.isEmpty }
 

@@ -91,6 +91,11 @@ package struct EndingMeter: Sendable {
       // The same world has accepted it before.
       _ = try? world.applyAtomically(next.input)
       isNews = next.input.isChange
+      switch next.input {
+      case .heal, .healAll:
+        measured.noteRepair(at: next.at, leavesFault: !world.activeFaults.isEmpty)
+      default: break
+      }
     }
     if !isNews {
       world.advance(to: end)

@@ -104,14 +104,19 @@ extension Ending {
 
   private var changeOfPods: String? {
     guard let wait = pods.longestWait.map({ $0.upperBound - $0.lowerBound }) else { return nil }
-    let counts = [
-      (pods.replaced, "replaced"), (pods.recovered, "back"), (pods.added, "started"),
-      (pods.removed, "removed"),
-    ]
-    let changes = counts.filter { $0.0 > 0 }.map { "\($0) \($1)" }
+    func listed(_ counts: (Int, String)...) -> [String] {
+      counts.filter { $0.0 > 0 }.map { "\($0) \($1)" }
+    }
+    let come = listed(
+      (pods.replaced, "replaced"), (pods.recovered, "back"), (pods.added, "started"))
+    let gone = listed(
+      (pods.removed - pods.terminating, "removed"), (pods.terminating, "Terminating"))
     let after = pods.hasSeveralCauses ? "after up to " : "after "
-    return (changes + [wait < .seconds(1) ? "at once" : after + Self.text(of: wait)])
-      .joined(separator: ", ")
+    let time = wait < .seconds(1) ? "at once" : after + Self.text(of: wait)
+    // The time is that of the pods that have come, if there are any.
+    let isRemovalTimed = come.isEmpty && pods.terminating == 0
+    let groups = isRemovalTimed ? [gone + [time]] : [gone, come.isEmpty ? [] : come + [time]]
+    return groups.filter { !$0.isEmpty }.map { $0.joined(separator: ", ") }.joined(separator: "; ")
   }
 
   private static func cell(of ability: Ability) -> Cell {

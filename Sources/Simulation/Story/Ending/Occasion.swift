@@ -53,6 +53,8 @@ struct Occasion {
   private static func part(_ run: [Deed]) -> Part {
     switch run[0].kind {
     case .fault: part(of: run.compactMap(\.fault))
+    case .repair where run.last?.isPartial == true:
+      Part(clauses: ["you repaired some"], noun: "a partial repair")
     case .repair: Part(clauses: ["you repaired it"], noun: "the repair")
     case .restore: Part(clauses: ["you restored etcd"], noun: "the restore")
     case .kill: Part(clauses: ["you killed a process"], noun: "your change")

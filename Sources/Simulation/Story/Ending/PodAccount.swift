@@ -8,6 +8,7 @@ struct PodAccount {
   private var replacements: [(old: PodLife, new: PodLife, period: Period)] = []
   private var additions: [Period] = []
   private var removals: [Period] = []
+  private var terminating: Int = 0
   private var recoveries: [Period] = []
 
   /// Pods share their waits if those end within this time of each other.
@@ -34,7 +35,7 @@ struct PodAccount {
       }
       switch life.departure {
       case (.lost(let since), let time)?: lost.append((life, (since, time)))
-      case (.scaledAway(let since), let time)?: removals.append((since, time))
+      case (.scaledAway(let since), let time)?: remove(life, during: (since, time))
       default: break
       }
     }
@@ -49,13 +50,22 @@ struct PodAccount {
     }
     var rest = (unasked + early)[...]
     for loss in unpaired {
-      if let new = rest.popFirst() { pair(loss, with: new) } else { removals.append(loss.period) }
+      if let new = rest.popFirst() {
+        pair(loss, with: new)
+      } else {
+        remove(loss.life, during: loss.period)
+      }
     }
     for life in rest where !isRollingOut {
       if case .unasked(let since) = life.arrival, let time = life.firstUpAt {
         additions.append((since, time))
       }
     }
+  }
+
+  private mutating func remove(_ life: PodLife, during period: Period) {
+    removals.append(period)
+    if life.isTerminating { terminating += 1 }
   }
 
   private mutating func pair(_ loss: (life: PodLife, period: Period), with new: PodLife) {
@@ -67,6 +77,7 @@ struct PodAccount {
     pods.replaced = replacements.count
     pods.added = additions.count
     pods.removed = removals.count
+    pods.terminating = terminating
     pods.recovered = recoveries.count
     // A pod that goes is timed only if none has come.
     let arrivals = replacements.map(\.period) + additions + recoveries

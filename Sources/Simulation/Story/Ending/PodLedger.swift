@@ -132,6 +132,7 @@ struct PodLedger: Sendable {
 
   /// - Parameter pod: nil if it is gone already.
   private mutating func depart(_ pod: Pod?, at place: Int, in world: World) {
+    lives[place].isTerminating = pod?.metadata.deletionTimestamp != nil
     guard lives[place].departure == nil else { return }
     let life = lives[place]
     var kind = departure(of: life, pod, in: world)

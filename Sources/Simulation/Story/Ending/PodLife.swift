@@ -35,6 +35,7 @@ struct PodLife: Sendable {
   var recovery: ClosedRange<Tick>?
   var unreadyAt: Tick?
   var departure: (kind: Departure, at: Tick)?
+  var isTerminating: Bool = false
   var remover: Ending.Waits.Remover?
 
   var isFromBefore: Bool { arrival == .original || arrival == .expected }

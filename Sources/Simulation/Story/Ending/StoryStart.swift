@@ -4,7 +4,8 @@ import Engine
 
 /// Finds the input with which the latest story begins.
 ///
-/// A change continues the story before it if a fault was active, or the cluster still lacked something.
+/// A change continues the story before it if a fault was active, if the cluster still lacked something,
+/// or if requests still failed after the change before.
 /// A story with a fault begins at its first one.
 package enum StoryStart {
   /// Each one costs a rewind.
@@ -22,7 +23,7 @@ package enum StoryStart {
       if !plainlyContinues(inputs[first], inputs[earlier]) {
         looks += 1
         guard looks <= mostLooksBack else { return nil }
-        guard wasUnfinished(timeline, beforeInput: first) else { break }
+        guard wasUnfinished(timeline, beforeInput: first, after: earlier) else { break }
       }
       first = earlier
     }
@@ -37,11 +38,21 @@ package enum StoryStart {
       || later.command != nil && later.command === earlier.command
   }
 
-  private static func wasUnfinished(_ timeline: Timeline, beforeInput input: Int) -> Bool {
+  private static func wasUnfinished(
+    _ timeline: Timeline, beforeInput input: Int, after earlier: Int
+  )
+    -> Bool
+  {
     var past = timeline
     past.rewind(toBeforeInput: input)
     let world = past.world
-    return !world.activeFaults.isEmpty || !world.convergence().missing.isEmpty
-      || !ControlLevels(of: world).areWhole
+    guard world.activeFaults.isEmpty, world.convergence().missing.isEmpty,
+      ControlLevels(of: world).areWhole
+    else { return true }
+    // A workload without replicas lacks nothing, but its users do.
+    let failing = world.entranceReaches.filter { $0.percent < 100 }.map(\.target)
+    guard !failing.isEmpty else { return false }
+    past.rewind(toBeforeInput: earlier)
+    return past.world.entranceReaches.contains { $0.percent == 100 && failing.contains($0.target) }
   }
 }

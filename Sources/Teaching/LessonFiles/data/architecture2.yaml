@@ -47,7 +47,7 @@ scenes:
       - step: you
         say: kubectl sends our wish to an API server. That stores it in etcd, the cluster's database.
       - step: replicaset
-        say: A controller sees that we want four pods and have three. It writes down a new one.
+        say: Our wish is called a Deployment. A controller sees that it wants four pods and has three, and writes down a new one.
       - step: scheduler
         say: The scheduler chooses a worker for the new pod, and writes that down too.
       - step: kubelet
@@ -84,7 +84,7 @@ scenes:
       - {command: run My_Pod, hop: client}
       - command: run My_Pod
         hop: checks
-        say: The API server checks who asks, and whether they may. But the name is invalid, so it refuses.
+        say: The API server checks who asks, whether they may, and whether policy allows it. The last check finds the name invalid.
       - command: run hello
         hop: checks
         say: We try again with the name hello. This call passes every check.
@@ -251,19 +251,21 @@ scenes:
         a: A pod knows nothing of its Service.
         c: The scheduler only places new pods.
     run:
+      - kubectl: get endpointslice -l kubernetes.io/service-name=web
       - kubectl: scale deployment web --replicas=2
       - {check: Two endpoints are left, that: {endpoints: web, ready: 2}, within: 30s}
       - wait: 5s
       - kubectl: get endpointslices -l kubernetes.io/service-name=web
     beats:
+      - {command: get endpointslice -l, say: "This is web's list, an EndpointSlice. It has three addresses."}
       - {step: replicaset, say: "We want only two pods now, so a controller deletes one."}
       - step: endpointslice
-        say: Another controller keeps the list, called an EndpointSlice. It marks that pod as not ready.
+        say: Another controller keeps the list. It writes down that this pod is no longer ready.
       - {step: kube-proxy, say: "Each proxy watches the list, and now leads only to the other two."}
       - {command: get endpointslices, say: "The pod is gone, and so is its address."}
     explain: >
-      A dead node's pod stays in the EndpointSlice, but marked not ready. The proxies skip it. That is why
-      requests recovered minutes before the pod was replaced.
+      The proxies follow the list. In the last scene, the dead node's pod stayed in it, marked not ready,
+      so they skipped it. That is why requests recovered minutes before the pod was replaced.
     notes: No component gives orders. Each one watches the API server, and writes to it.
 
   - title: "Controllers: accounts"

@@ -93,6 +93,9 @@ extension AppState {
       return
     }
     apply(intent)
+    if let habit = habit(of: key) {
+      say([notice?.text, habit.advice].compactMap(\.self).joined(separator: "; "))
+    }
   }
 
   /// On a machine, `j` and `k` go to the next one, whereas Down enters its card.
@@ -123,6 +126,9 @@ extension AppState {
     if context == .popup, let meant = keys.intent(key, in: .main) {
       let title = keys.entries.first { $0.intent == meant }?.title
       return say("press Esc first\(title.map { ", then: \($0)" } ?? "")", .warn)
+    }
+    if let habit = habit(of: key) {
+      return say(IgnoredInput.notice(for: key, advice: habit.advice), .warn)
     }
     if context == .main, keys.intent(key, in: .popup) == .runWithout {
       return say("Press w, then press r to replay without the cause", .warn)
@@ -176,7 +182,10 @@ extension AppState {
     case .focusPrevious: moveFocus(-1)
     case .move(let direction): move(direction)
     case .scroll(let scroll): self.scroll(scroll)
-    case .zoom: isZoomed.toggle()
+    case .zoom:
+      isZoomed.toggle()
+      // Most tables fill the view already.
+      if isZoomed, openScreen is any ListScreen { say("zoomed: only the table is shown") }
     case .open: open()
     case .back: back()
     case .failOrHeal: act { FaultActions(context: $0).failOrHeal() }

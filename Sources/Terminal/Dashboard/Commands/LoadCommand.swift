@@ -37,8 +37,14 @@ struct LoadCommand: ContextReader {
     guard !session.isBooting else { return .sayBooting }
     guard let target else { return .say("create a Service or a Deployment to load first", .warn) }
     let amount: String = rate == 0 ? "off" : "\(rate) requests/s, which need \(rate)m of CPU"
-    return .send(
-      .apply(.load(Load(target, rate: rate)), notice: "load on \(target.key.name): \(amount)"))
+    var notice = "load on \(target.key.name): \(amount)"
+    // In k9s, the key for more load uncordons a node.
+    if case .node(let name)? = context.selectedRow,
+      timeline.world.object(.node, ObjectKey(name: name))?.node?.spec.unschedulable == true
+    {
+      notice += "; press F to uncordon"
+    }
+    return .send(.apply(.load(Load(target, rate: rate)), notice: notice))
   }
 
   /// The selected Service or workload, or else the one loaded last, or else any suitable one.

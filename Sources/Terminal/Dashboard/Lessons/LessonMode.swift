@@ -336,7 +336,10 @@ extension Lesson {
   /// The one that follows it in the course; nil for the last, and for a teacher's own.
   var next: Lesson? {
     let course = LessonMode.builtInLessons
-    guard isBuiltIn, let place = course.firstIndex(where: { $0.name == name }) else { return nil }
+    // One click too many must not take a lecture's summary off the screen.
+    let endsOnSummary = scenes.last?.summary.isEmpty == false
+    guard isBuiltIn, !endsOnSummary, let place = course.firstIndex(where: { $0.name == name })
+    else { return nil }
     return course.dropFirst(place + 1).first
   }
 }

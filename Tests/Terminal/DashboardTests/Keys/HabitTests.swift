@@ -31,6 +31,16 @@ struct HabitTests {
     }
   }
 
+  @Test(arguments: [
+    ("no", "r", "drain"), ("no", "c", "cordon"), ("dp", "r", "restart"), ("po", "ctrl-d", "delete"),
+  ])
+  func aKeyThatMeansSomethingElseHereNamesTheWay(list: String, key: String, goal: String) {
+    var desk = Desk()
+    desk.command(list)
+    desk.press(key)
+    #expect(desk.state.notice?.text.hasSuffix("press F to " + goal) == true)
+  }
+
   @Test func aDeploymentLeadsToItsPodsAndEscBack() {
     var desk = Desk()
     desk.command("dp /we")
