@@ -47,10 +47,14 @@ extension Sweep {
       }
       restarted.formUnion(idle.map(\.key))
       if let next = frame.next?.step ?? frame.next?.outlook.entry?.step,
-        restarted.isDisjoint(with: next.pods),
-        next.isShown(ofPods: pods).contains(true)
+        restarted.isDisjoint(with: next.pods)
       {
-        report(.nextShown, "\"\(next.caption.text)\"", frame)
+        // Without turns, steps overlap. NEXT then has the count of a step that has just begun.
+        let shown = next.isShown(ofPods: pods)
+        let mayHaveBegun = !world.spec.takesTurns && shown.contains(false)
+        if shown.contains(true), !mayHaveBegun {
+          report(.nextShown, "\"\(next.caption.text)\"", frame)
+        }
       }
       for told in parts {
         guard case .reportsReady = told.kind else {

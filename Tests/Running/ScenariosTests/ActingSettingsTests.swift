@@ -16,7 +16,7 @@ struct ActingSettingsTests {
     "snapshot-catchup-entries": "1000", "experimental-initial-corrupt-check": "true",
     "strict-reconfig-check": "false", "controllers": "*,-deployment",
     "feature-gates": "InitialCorruptCheck=true", "quota-backend-bytes": "200000",
-    "leader-elect-lease-duration": "40s",
+    "leader-elect-lease-duration": "40s", "leader-elect": "false",
     "node-monitor-grace-period": "20s", "request-timeout": "1s",
     "node-lease-duration-seconds": "20",
   ]

@@ -201,7 +201,7 @@ struct WhyNotTests {
       answer.unmet?.details.last
         == "worker-1 can't reach worker-2: FAULT link worker-1 -> worker-2 is cut")
     #expect(answer.waiter?.who == nil && answer.waiter?.earliest == nil)
-    #expect(answer.summary.contains("the pod on worker-2, which stays ready"))
+    #expect(answer.summary.contains("the web pod on worker-2, which stays ready"))
     #expect(answer.lines().count <= 6)
   }
 

@@ -42,7 +42,7 @@ struct WriteTrial {
     if let ending = state.session.ending {
       check("the ending says \(ending.lines)", saysDown: ending.kubectl.down.lasts)
     }
-    let why = WhyNot(.answered, in: world)
+    let why = WhyNot(.committed, in: world)
     if !canWrite || !isUnsteady, canWrite != (why.unmet == nil),
       !canWrite || Self.writesAlways(in: world)
     {

@@ -85,6 +85,8 @@ extension ClusterSession {
 
   /// Defers a command until the current forward jump ends. Returns false if there is no such jump.
   mutating func deferUntilArrival(_ request: SessionCommand) -> Bool {
+    // The request may be about the branch that is being made.
+    continueTopologyReplay { true }
     guard case .time(let tick, _)? = seek else { return false }
     seek = .time(tick, then: request)
     say("advancing to \(clockText(tick)) first")

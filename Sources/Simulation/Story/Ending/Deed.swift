@@ -18,6 +18,8 @@ package struct Deed: Sendable, Equatable {
   package let at: Tick
   /// Of a repair: whether a fault was left.
   var isPartial: Bool = false
+  /// Whether it stands for several inputs.
+  private(set) var isRepeated: Bool = false
 
   /// The cluster has had no time to react to changes that are this close.
   static let together: TimeSpan = .milliseconds(100)
@@ -31,6 +33,7 @@ package struct Deed: Sendable, Equatable {
         $0.command != nil && $0.command === change.command
       }
       let isEcho = deeds.last.map { $0.kind == deed.kind && deed.at - $0.at < together } ?? false
+      if isEcho { deeds[deeds.count - 1].isRepeated = true }
       if !isSameCommand, !isEcho { deeds.append(deed) }
     }
     return deeds

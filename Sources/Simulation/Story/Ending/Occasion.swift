@@ -24,7 +24,9 @@ struct Occasion {
     guard parts.count > 1 else { return forms(ofOnly: parts[0]) }
     let summary = "your \(deeds.count) actions"
     guard parts.count <= Self.mostNamedParts else { return [summary] }
-    return [parts.map { $0.clauses[0] }.listed, parts.map(\.noun).listed, summary]
+    let nouns = [parts.map(\.noun).listed, summary]
+    let areCommands = deeds.allSatisfy { if case .change(_?) = $0.kind { true } else { false } }
+    return areCommands ? nouns : [parts.map { $0.clauses[0] }.listed] + nouns
   }
 
   /// A command by itself needs no verb.
@@ -57,7 +59,9 @@ struct Occasion {
       Part(clauses: ["you repaired some"], noun: "a partial repair")
     case .repair: Part(clauses: ["you repaired it"], noun: "the repair")
     case .restore: Part(clauses: ["you restored etcd"], noun: "the restore")
-    case .kill: Part(clauses: ["you killed a process"], noun: "your change")
+    case .kill where run.count == 1 && !run[0].isRepeated:
+      Part(clauses: ["you killed a process"], noun: "your change")
+    case .kill: Part(clauses: ["you killed processes"], noun: "your change")
     case .change(let command?): Part(clauses: ["you ran " + command], noun: command)
     case .change(nil): Part(clauses: ["you made a change"], noun: "your change")
     }

@@ -80,7 +80,9 @@ struct PodLedger: Sendable {
         if pod.isActive, !pod.isUp { present.ailing += 1 }
         continue
       }
-      if places[uid] == nil, pod.isActive { welcome(pod, of: workload, at: world.now) }
+      // A restore brings back pods that have gone.
+      let isNew = places[uid].map { lives[$0].departure != nil } ?? true
+      if isNew, pod.isActive { welcome(pod, of: workload, at: world.now) }
       guard let place = places[uid] else { continue }
       seen.insert(place)
       follow(pod, at: place, isRunning: running.contains(uid), in: world)

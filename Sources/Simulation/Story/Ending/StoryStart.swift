@@ -6,7 +6,7 @@ import Engine
 ///
 /// A change continues the story before it if a fault was active, if the cluster still lacked something,
 /// or if requests still failed after the change before.
-/// A story with a fault begins at its first one.
+/// A story with a fault or a restore begins at the first of those.
 package enum StoryStart {
   /// Each one costs a rewind.
   private static let mostLooksBack: Int = 16
@@ -27,8 +27,12 @@ package enum StoryStart {
       }
       first = earlier
     }
-    first = inputs[first...].firstIndex { $0.input.fault != nil } ?? first
+    first = inputs[first...].firstIndex(where: isUpheaval) ?? first
     return timeline.now - inputs[first].at < .hours(mostHours) ? first : nil
+  }
+
+  private static func isUpheaval(_ recorded: Timeline.Recorded) -> Bool {
+    if case .etcdRestore = recorded.input { true } else { recorded.input.fault != nil }
   }
 
   private static func plainlyContinues(_ later: Timeline.Recorded, _ earlier: Timeline.Recorded)

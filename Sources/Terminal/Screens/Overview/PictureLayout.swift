@@ -17,7 +17,7 @@ struct PictureLayout {
   static let heightForApplication: Int = 32
   /// The rows of the panes below the machines, by the view's least height. All count their titles.
   private static let rowsBelow: [(view: Int, panes: Int)] = [
-    (46, 16), (40, 11), (28, 9), (17, 7), (16, 6), (0, 4),
+    (44, 16), (40, 11), (28, 9), (17, 7), (16, 6), (0, 4),
   ]
   private static let heightForGap: Int = 29
   private static let leastPane: Int = 2

@@ -10,7 +10,7 @@ see e Lost | etcd keeps 2 of 3
 press e
 see master-2 | ✖
 see 3 members, 2 healthy | can lose 0 more
-press j F
+press l F
 see e Lost | no etcd quorum
 press e
 see Quorum will be lost

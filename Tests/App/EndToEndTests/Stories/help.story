@@ -1,7 +1,7 @@
 # The help says what this is, lists every key, and is narrowed by typing.
 see PAUSE
 press ?
-see the keys to begin with
+see the keys that work here
 press ?
 see A simulated Kubernetes cluster
 see Run or pause

@@ -59,6 +59,6 @@ struct StrayTextTests {
 
   @Test func theSameLettersAloneDoChangeIt() {
     #expect(!isUntouched(desk(at: "1"), by: [.char("f")]))
-    #expect(!isUntouched(desk(at: "4 d"), by: [.char("N")]))
+    #expect(!isUntouched(desk(at: "4 d"), by: [.char(".")]))
   }
 }

@@ -20,7 +20,7 @@ import Testing
     var desk = slowDesk()
     desk.command("fail node/worker-2")
     desk.press("B enter")
-    #expect(desk.state.timeline.isInPast && desk.state.observation.faults.isEmpty)
+    #expect(desk.state.session.isComparing)
     return desk
   }
 
@@ -63,6 +63,7 @@ import Testing
   func thereAndBack() {
     var desk = catchingUp()
     desk.command("topology stacked")
+    desk.reading = 0
     desk.settle()
     #expect(desk.state.timeline.branch.name == "etcd stacked")
     #expect(desk.state.observation.faults.count == 1)

@@ -17,7 +17,7 @@ struct DiagramTests {
 
   @Test func eachLookHasOneMeaning() {
     let desk = Self.resting
-    let resting = desk.loop.theme.resting(isTinted: true).background
+    let resting = desk.loop.theme.resting(isTinted: false).background
     #expect(desk.style(of: "etcd LEADER")?.background == ground(.boxLeader, desk))
     #expect(desk.style(of: "etcd follower")?.background == resting)
     #expect(resting != ground(.box, desk) && resting != ground(.card, desk))
@@ -148,7 +148,9 @@ struct DiagramTests {
     for view in ScreenID.allCases {
       desk.press(view.key)
       #expect(desk.state.screen == view && labels() == places, "\(desk.text)")
-      #expect(desk.last.geometry.hints.count <= 12, "\(desk.text)")
+      // A table of objects names as many of its keys as fit.
+      let isTable = [.nodes, .pods].contains(view)
+      #expect(isTable || desk.last.geometry.hints.count <= 12, "\(desk.text)")
       desk.press("esc")
       #expect(desk.state.screen == .overview)
     }

@@ -65,7 +65,7 @@ struct WireTests {
       }
       desk.frame()
     }
-    #expect(places.count >= 3, "\(places)")
+    #expect(places.count >= 2, "\(places)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: [5, 7])

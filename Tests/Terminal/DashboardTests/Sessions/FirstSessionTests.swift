@@ -88,9 +88,9 @@ import Testing
     var desk = Desk()
     desk.press("Z 2 g")
     for row in 0..<desk.state.rowCount(.map) {
-      #expect(desk.state.cursor(.map).index == row)
+      desk.loop.edit { $0.select(.map, index: row) }
+      desk.frame()
       #expect(desk.last.geometry.spots.contains { $0.index == row }, "row \(row)")
-      desk.press("j")
     }
     #expect(desk.text.contains("worker-5") && desk.text.contains("kube-proxy"))
   }

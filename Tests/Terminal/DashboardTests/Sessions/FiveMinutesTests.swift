@@ -82,7 +82,7 @@ import Testing
   @Test func theHelpOpensOnTheFirstKeys() {
     var desk = Desk()
     desk.press("?")
-    #expect(desk.text.contains("the keys to begin with") && !desk.text.contains("heartbeat write"))
+    #expect(desk.text.contains("the keys that work here") && !desk.text.contains("heartbeat write"))
     desk.press("?")
     #expect(desk.text.contains("Next non-heartbeat write"))
   }

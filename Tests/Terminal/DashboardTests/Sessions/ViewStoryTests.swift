@@ -269,7 +269,7 @@ import Testing
     #expect(desk.text.contains("Causes and effects"))
     desk.press("v")
     #expect(desk.text.contains(" Events ─"))
-    #expect(desk.text.contains("Scheduled"))
+    #expect(desk.text.contains("Container started"))
     desk.press("v o")
     #expect(desk.text.contains("heartbeats are shown"))
   }

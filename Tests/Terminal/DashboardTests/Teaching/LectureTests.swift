@@ -54,7 +54,6 @@ struct LectureTests {
     }
     let questions = lecture.scenes.count { $0.prediction != nil }
     let seconds = wordCount * 60 / 130 + 5 * beats + 30 * questions
-    print("lecture: \(screens.count) presses, \(wordCount) words, \(seconds) s")
     #expect(seconds <= 60 * (lecture.minutes ?? 0))
 
     for screen in screens.reversed() {

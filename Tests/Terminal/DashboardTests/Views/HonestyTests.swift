@@ -110,7 +110,7 @@ import Testing
     desk.command("expose deployment web --name=named --port=80 --target-port=web")
     desk.press("esc")
     desk.command("goto 45s")
-    desk.press("esc 7 j j")
+    desk.press("esc 7")
     let line = desk.line(with: "named")
     #expect(line.contains(" 0/6 ") && line.contains("no endpoint"), "\(desk.text)")
     #expect(desk.text.contains("0 endpoints, up to date"), "\(desk.text)")

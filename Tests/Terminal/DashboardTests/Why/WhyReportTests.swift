@@ -72,7 +72,7 @@ import Testing
   @Test func failingCallsTakeThePercentageOutOfTheHeader() {
     let calls = "while true; do wget -T 2 web:81; sleep 3; done"
     let header = desk(after: "run front --image=busybox -- sh -c '\(calls)'").lines[0]
-    #expect(header.contains(/calls fail|1 problem/) && !header.contains("100%"), "\(header)")
+    #expect(header.contains("degraded") && !header.contains("100%"), "\(header)")
   }
 
   @Test func aDisabledKubeletIsEnabledAgain() {

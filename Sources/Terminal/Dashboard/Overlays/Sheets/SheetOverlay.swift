@@ -66,8 +66,10 @@ extension SheetOverlay {
     if let row = searchKeys(in: context).first(where: { $0.takes(key, in: context) }) {
       return row.perform(&self, key)
     }
-    guard let intent = context.keys.intent(key, in: keyContext), context.refusal(of: intent) == nil
-    else { return nil }
+    guard let intent = context.keys.intent(key, in: keyContext) else {
+      return lookUp(key, in: context)
+    }
+    guard context.refusal(of: intent) == nil else { return nil }
     return lookUp(key, in: context) ?? handle(intent, in: context)
   }
 
