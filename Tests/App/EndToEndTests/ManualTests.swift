@@ -85,6 +85,22 @@ struct ManualTests {
 
         """
       _ = try run("orrery run a.yaml", files: ["a.yaml": opening + text])
+    } else if text.hasPrefix("beats:") {
+      let opening = """
+        apiVersion: orrery/v1
+        kind: Lesson
+        metadata: {name: beats, title: Beats}
+        scenes:
+          - title: A pod
+            say: We run a pod.
+            run:
+              - kubectl: run web --image=nginx
+              - {check: It runs, that: {pods: {ready: 1}}, within: 1m}
+            explain: It runs.
+
+        """
+      let beats = text.split(separator: "\n").map { "    \($0)\n" }.joined()
+      _ = try run("orrery lesson a.yaml --check", files: ["a.yaml": opening + beats])
     } else if text.hasPrefix("- names:") {
       _ = try run("orrery run shop.yaml --images a.yaml --until converged", files: ["a.yaml": text])
     } else if let theme = text.prefixMatch(of: /name: (\w+)/)?.1 {

@@ -3,7 +3,8 @@ size 120 40
 see PAUSE
 click ● worker-2
 press y
-see copied: worker-2
+see Offered to the terminal
+holds state/orrery/clip worker-2
 click ● worker-2
 see powered on
 press esc

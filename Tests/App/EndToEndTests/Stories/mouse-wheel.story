@@ -3,7 +3,8 @@ size 120 40
 see PAUSE
 mouse wheel-down 10 9
 press y
-see copied: worker-2
+see Offered to the terminal
+holds state/orrery/clip worker-2
 press enter
 see powered on
 mouse wheel-down 60 20

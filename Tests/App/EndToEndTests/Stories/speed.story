@@ -1,5 +1,5 @@
 # Faster and slower, and as a word.
-see 1x
+see PAUSE
 press +
 see 2x
 press - -

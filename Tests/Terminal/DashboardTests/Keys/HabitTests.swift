@@ -99,7 +99,9 @@ struct HabitTests {
     #expect(desk.lines[0].hasSuffix("More"))
     desk.frame(keys: [.mouse(MouseEvent(.press, at: more.middle))])
     for view in ScreenID.allCases + [.history] {
-      #expect(!view.purpose.isEmpty && desk.lines.contains { $0.contains(view.purpose) && $0.contains(view.title) })
+      #expect(
+        !view.purpose.isEmpty
+          && desk.lines.contains { $0.contains(view.purpose) && $0.contains(view.title) })
     }
     desk.press("Y")
     #expect(desk.state.screen == .history)

@@ -17,7 +17,8 @@ struct KeyTableTests {
     change(&after)
     let hasActed =
       after.notice != nil || !after.effects.isEmpty || after.prompt != nil || after.isBusy
-      || after.modes.typingGuard.cause != nil || after.overlays.count != before.overlays.count || after.screen != before.screen
+      || after.modes.typingGuard.cause != nil || after.overlays.count != before.overlays.count
+      || after.screen != before.screen
     func picture(_ state: AppState) -> CellBuffer {
       MainScreen.render(state, width: desk.width, height: desk.height, theme: desk.loop.theme)
         .buffer

@@ -22,7 +22,7 @@ import Testing
     #expect(desk.text.contains("branched at 0:00:59.0, compared at 0:12:00.0"))
     #expect(desk.text.contains("Differences, with first time seen: branch 1 | main"))
     let lines = desk.lines
-    let pods = try #require(lines.firstIndex { $0.contains(/│ +Pods /) })
+    let pods = try #require(lines.firstIndex { $0.contains(/│ +Pods\s/) })
     #expect(lines[pods + 1].contains("absent | worker-5 Terminating"))
     let node = lines.first { $0.contains("Ready,SchedulingDisabled | NotReady, no power") }
     #expect(node?.contains("0:00:59.") == true, "\(node ?? "no such line")")
