@@ -87,6 +87,11 @@ public struct ThemeFile {
         return report("contrast is normal or high, not \"\(text)\"")
       }
       theme.contrast = contrast
+    case "resting":
+      guard let resting = ThemeDefinition.Resting(rawValue: text) else {
+        return report("resting is grey or box, not \"\(text)\"")
+      }
+      theme.resting = resting
     default: report("unknown key \"\(entry.key)\"")
     }
   }

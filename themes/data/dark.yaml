@@ -1,6 +1,7 @@
 # Clear colours on a deep blue-grey ground.
 name: dark
 appearance: dark
+resting: grey
 palette:
   base: "#16161e"
   mantle: "#101017"

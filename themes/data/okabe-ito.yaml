@@ -1,6 +1,7 @@
 # Colours that stay apart for every kind of colour vision.
 name: okabe-ito
 appearance: dark
+resting: grey
 palette:
   base: "#14161a"
   mantle: "#0e1013"

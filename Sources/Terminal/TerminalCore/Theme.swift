@@ -10,6 +10,7 @@ public struct Theme: Sendable {
   public let base: Style
   /// Whether cards have a background. That takes 256 colours and a known background.
   public let fillsCards: Bool
+  public let restingFill: ThemeDefinition.Resting
   private let styles: [Style]
   /// For each workload's hue, its shades.
   private let workloads: [[WorkloadStyle]]
@@ -18,6 +19,7 @@ public struct Theme: Sendable {
   public init(_ definition: ThemeDefinition, depth: ColorDepth, ascii: Bool = false) {
     name = definition.name
     self.depth = depth
+    restingFill = definition.resting ?? (definition.roles[.box] == nil ? .grey : .box)
     var glyphs = Glyphs.named(ascii ? .ascii : definition.alphabet)
     if !ascii {
       for entry in definition.glyphs { _ = glyphs.set(entry.name, to: entry.text) }

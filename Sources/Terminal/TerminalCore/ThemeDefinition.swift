@@ -59,9 +59,14 @@ public struct ThemeDefinition: Sendable {
     var ofText: Int { self == .high ? 700 : 450 }
   }
 
+  /// The fill of a component that runs, and has no part in the step.
+  public enum Resting: String, Sendable { case grey, box }
+
   public var name: String
   public var appearance: Appearance
   public var contrast: Contrast
+  /// Without it, a theme that gives `box` a style has that at rest too.
+  public var resting: Resting?
   public var roles: [Role: RoleDefinition]
   public var heat: RampDefinition
   /// The hues of the first workloads. The others have standard hues.

@@ -49,7 +49,7 @@ struct LessonPageTests {
       #expect(!isPhone || narrowScenes > 20)
       try window.call("Page.navigate", ["url": page.absoluteString + "#scene-2"])
       try window.see("What does the kubelet do?")
-      try window.see("web: 1 restart")
+      try window.see("web 1 restart")
       let spoken = try window.evaluate("document.getElementById('spoken').textContent") as? String
       #expect(spoken?.contains(/worker-1.*kubelet.*web/) == true, "\(spoken ?? "")")
       try window.click("kubelet")
@@ -57,7 +57,7 @@ struct LessonPageTests {
       try window.press("a")
       try window.click("Play")
       try window.see("A pod never moves")
-      try window.see("web: 2 restarts")
+      try window.see("web 2 restarts")
       try window.picture(isPhone ? "page-phone" : "page")
       try window.press("ArrowRight")
       try window.evaluate("document.querySelector('#solution summary').click()")

@@ -4,7 +4,7 @@ import Testing
 /// A handout shows a lesson's text as text.
 struct HandoutTextTests {
   @Test(arguments: [
-    ("Name the <pod>, not <!-- this -->", #"Name the \<pod>, not \<!-- this -->"#),
+    ("Name the <pod>, not <!-- this -->", #"Name the \<pod>, not \<!\-- this \-->"#),
     ("Type `logs <pod>` or ``a ` <b>``", "Type `logs <pod>` or ``a ` <b>``"),
     ("1 < 2 && a &lt; b &#60;", #"1 < 2 && a \&lt; b \&#60;"#),
     (#"\<b> io\.x \n"#, #"\\\<b> io\\.x \n"#),

@@ -57,6 +57,10 @@ struct PodHistory {
     else { return }
     let uid = pod.metadata.uid
     if change.before == nil { lives[uid] = Life(last: pod, createdAt: entry.at) }
+    // A restore brings a pod back without a write.
+    if lives[uid] == nil, let restored = change.before?.pod, restored.isActive {
+      lives[uid] = Life(last: restored, createdAt: entry.at)
+    }
     guard var life = lives[uid], life.leftAt == nil else { return }
     if change.after == nil || !pod.isActive {
       life.leftAt = entry.at

@@ -46,6 +46,11 @@ package struct Ending: Sendable, Equatable {
     package var service: String?
   }
 
+  package struct Recovery: Sendable, Equatable {
+    package let service: String
+    package let at: Tick
+  }
+
   /// At the Service or the Ingress that does worst.
   package struct Requests: Sendable, Equatable {
     /// False if no Service is of a kind that can be called.
@@ -55,6 +60,8 @@ package struct Ending: Sendable, Equatable {
     package var failing: Share = Share()
     /// One that has not worked since before the story.
     package var failingAsBefore: String?
+    /// The last one that did not work before the story, and has come up in it.
+    package var recovery: Recovery?
   }
 
   /// The user's pods. What they were going through before the story is left out.

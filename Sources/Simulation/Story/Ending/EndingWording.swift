@@ -81,6 +81,10 @@ extension Ending {
       return ("\(name.escapingControls) fails, as before", .wasHarmed)
     }
     if dns.lasts { return ("ok by IP, but DNS is DOWN", .wasHarmed) }
+    if let recovery = requests.recovery, dns.isEmpty {
+      let wait = Self.text(of: recovery.at - start)
+      return ("ok; \(recovery.service.escapingControls) up after \(wait)", .fine)
+    }
     return dns.isEmpty
       ? ("ok", .fine) : ("ok by IP; no DNS for " + Self.text(of: dns.length), .wasHarmed)
   }

@@ -35,6 +35,7 @@ struct RequestLedger: Sendable {
       return
     }
     opened.formUnion(readings.filter { $0.failedPercent == 0 }.map(\.target))
+    let recovered = readings.first { $0.failedPercent == 0 && failedBefore.contains($0.target) }
     failedBefore.subtract(opened)
     let failing = readings.filter { $0.failedPercent > 0 }
     func worst(where isCounted: (ObjectReference) -> Bool) -> Reading? {
@@ -42,6 +43,9 @@ struct RequestLedger: Sendable {
     }
     var own = requests ?? Ending.Requests()
     own.isMeasured = true
+    if let recovered {
+      own.recovery = Ending.Recovery(service: recovered.target.key.name, at: world.now)
+    }
     let harmed = worst(where: opened.contains)
     own.failures.note(isDown: harmed != nil, at: world.now)
     if let harmed, harmed.failedPercent > own.mostFailed.percent {

@@ -2,7 +2,7 @@ import Screens
 import TerminalCore
 
 /// The views' tabs, at the end of the header. They depend only on its width and on the open view, which
-/// they always name. The views that have no room are behind "More", or behind the only tab.
+/// they always name. History and the views that have no room are behind "More", or the only tab.
 struct TabRow {
   private let active: ScreenID
   private let tabs: [ScreenID]
@@ -19,13 +19,12 @@ struct TabRow {
     self.active = active
     let room = headerWidth - Self.statusColumns
     let all = ScreenID.allCases
-    for count in (1...all.count).reversed() where count != all.count - 1 {
+    for count in (1...all.count).reversed() {
       let own = Array(all.prefix(count))
       let shown = own.contains(active) ? own : own + [active]
-      let leavesSomeOut = count < all.count
-      guard Self.width(of: shown, hasMore: leavesSomeOut) <= room else { continue }
+      guard Self.width(of: shown, hasMore: true) <= room else { continue }
       tabs = shown
-      hasMore = leavesSomeOut
+      hasMore = true
       return
     }
     tabs = [active]

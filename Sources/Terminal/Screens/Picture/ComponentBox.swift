@@ -69,8 +69,9 @@ struct ComponentBox {
   var isNotable: Bool {
     let hasOnlyOldRules = process.role == .kubeProxy && process.isRunning
     let isUnwell = [.unwell, .waiting, .stopped].contains(look) && !hasOnlyOldRules
-    let isInHop = look == .acting && picture.context.hop != nil
-    return isUnwell || isInHop || picture.selection == row
+    // A master's kubelet and proxy act along with those of other nodes, which have boxes.
+    let actsAlone = process.role == .cloudControllerManager || picture.context.hop != nil
+    return isUnwell || look == .acting && actsAlone || picture.selection == row
   }
 
   private var row: RowID { RowID(process.role, on: machine) }

@@ -19,7 +19,8 @@ struct NodeNotes {
     guard node.isPowered, !isCutOff else { return false }
     if context.isActedOn(.node, ObjectKey(name: node.name)) { return true }
     guard context.parts.isOverview, let role = context.step?.role else { return false }
-    return !drawn.contains(role) && context.isActing(role, on: node.name)
+    let hasBox = drawn.contains(role) || role == .cloudControllerManager
+    return !hasBox && context.isActing(role, on: node.name)
   }
 
   /// What is really wrong with the machine, in a word or two.

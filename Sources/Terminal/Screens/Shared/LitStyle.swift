@@ -13,6 +13,7 @@ extension Theme {
   /// A component that runs, and has no part in the step. Where the terminal has the colours for it,
   /// its grey has some of the blue of a component at work.
   func resting(isTinted: Bool) -> Style {
+    guard restingFill == .grey else { return self[isTinted ? .boxQuiet : .box] }
     var style = self[.boxPlain]
     guard fillsCards, depth == .trueColor, let grey = style.background.asRGB,
       let blue = self[.boxQuiet].background.asRGB

@@ -93,8 +93,8 @@ struct HabitTests {
     #expect(desk.state.overlays.isEmpty)
   }
 
-  @Test func moreListsEveryViewWithItsQuestion() throws {
-    var desk = Desk()
+  @Test(arguments: [80, 200]) func moreListsEveryViewWithItsQuestion(width: Int) throws {
+    var desk = Desk(width: width, height: 24)
     let more = desk.last.geometry.moreViews
     #expect(desk.lines[0].hasSuffix("More"))
     desk.frame(keys: [.mouse(MouseEvent(.press, at: more.middle))])

@@ -26,6 +26,17 @@ struct DiagramTests {
       (1...5).allSatisfy { desk.card(of: "worker-\($0)").contains("kubelet") }, "\(desk.text)")
   }
 
+  @Test func aThemeWithItsOwnBoxKeepsItAtRest() {
+    var definition = ThemeDefinition.terminalColors
+    definition.roles[.box] = RoleDefinition(ansiBackground: .slot(5))
+    let own = Theme(definition, depth: .ansi16)
+    #expect(own.resting(isTinted: false) == own[.box])
+    definition.resting = .grey
+    let quiet = Theme(definition, depth: .ansi16)
+    #expect(quiet.resting(isTinted: false) == quiet[.boxPlain])
+    #expect(quiet[.box] != quiet[.boxPlain])
+  }
+
   @Test func aDeadMasterSaysWhatItWasAndTheOthersVote() {
     var desk = Self.resting
     desk.press("up right f")
