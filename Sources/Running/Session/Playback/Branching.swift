@@ -43,13 +43,25 @@ extension ClusterSession {
       return say("topology stacked or topology external", .warn)
     }
     if let setup, setup.stage != .done { return sayBooting() }
+    let notice = "doing the same with \(name) etcd"
+    guard !isOnItsWay(to: topology) else { return say(notice, .changed) }
     if deferUntilArrival(.changeTopology(name)) { return }
     guard let replay = TopologyReplay(of: timeline, on: topology) else {
       return say("etcd is already \(name)", .warn)
     }
     prepareForJump()
     seek = .topology(replay)
-    say("doing the same with \(name) etcd", .changed)
+    say(notice, .changed)
+  }
+
+  /// Whether such a branch is being made, or is catching up for its comparison.
+  private func isOnItsWay(to topology: ClusterSpec.EtcdTopology) -> Bool {
+    let isCurrent = topology == timeline.world.spec.etcd
+    return switch seek {
+    case .topology?: !isCurrent
+    case .time(_, then: .compareBranches?)?: isCurrent
+    default: false
+    }
   }
 
   mutating func continueTopologyReplay(_ hasTime: () -> Bool) {

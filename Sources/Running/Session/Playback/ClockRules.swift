@@ -34,11 +34,12 @@ extension SessionCommand {
     case .nextWrite, .nextReconcile, .forward: .standStill
     // An action lets the opening's manifests be applied first, and a command gets its first answer.
     case .step, .finishSetup, .apply, .makeMove, .run, .restore, .doScenarioStep, .finishEdit,
-      .finishNodeEdit, .changeTopology:
+      .finishNodeEdit:
       .goForward
-    // A search that finds nothing is undone, and a lesson's beats lie on either side.
+    // A search that finds nothing is undone, a lesson's beats lie on either side, and a branch that
+    // is being made is finished and entered first.
     case .toggleRun, .nextStep, .nextEvent, .rewind, .jump, .previousChange, .nextChange, .takeBack,
-      .jumpInBranch, .switchBranch, .compareBranches, .lesson, .drill:
+      .jumpInBranch, .switchBranch, .compareBranches, .changeTopology, .lesson, .drill:
       .travel
     }
   }

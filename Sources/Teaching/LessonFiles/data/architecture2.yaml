@@ -84,10 +84,10 @@ scenes:
       - {command: run My_Pod, hop: client}
       - command: run My_Pod
         hop: checks
-        say: The API server checks who asks, whether they may, and whether policy allows it. The last check finds the name invalid.
+        say: The API server checks who asks, whether they may, and whether the object is valid. This name is not.
       - command: run hello
         hop: checks
-        say: We try again with the name hello. This call passes every check.
+        say: We try again with the name hello. This call passes, and policy allows it too.
       - command: run hello
         hop: response
         say: The API server has written the pod to etcd. There it lies under a key, like every object.
@@ -125,7 +125,7 @@ scenes:
       - {check: Every request succeeds, say: "The pods still run, and users still reach them."}
       - {command: get pods, say: But we cannot even ask what runs.}
     explain: >
-      What runs keeps running, but nobody can change or repair it. The rows below count the cost.
+      What runs keeps running, but nobody can change it or replace a pod. The rows below count the cost.
       "Self-repair" says whether the cluster could replace a lost pod.
     notes: Here the cluster's DNS runs on workers. If its pods were all on this master, lookups would fail.
 
@@ -553,7 +553,7 @@ scenes:
         say: First the stacked cluster. Two masters lose power, and each takes its member of etcd with it.
       - check: One master is left
         otherTopology: true
-        say: One member of three is no quorum. The last API server runs, but can store nothing.
+        say: One member of three is no quorum. The last API server can store nothing, so it is not ready.
       - {step: you, with: master-2, say: "Now external etcd. The same two masters lose power, and no member does."}
       - {check: One master is left, say: "etcd has its quorum, so the last master does all the work."}
     explain: >

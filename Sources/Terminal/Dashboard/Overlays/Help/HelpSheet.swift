@@ -49,7 +49,7 @@ struct HelpSheet: SheetOverlay {
     "A simulated Kubernetes cluster in virtual time. Type :help for commands.",
     "You can pause, skip and rewind time. A change in the past starts a branch.",
     "Click to select, again to open. f fails or heals; right-click for more.",
-    "h, j, k and l act as the arrows, but on a machine in the overview, j and k go to the next one.",
+    "h, j, k and l act as the arrows, except that l shows a selected pod's or a row's log, and j and k go from machine to machine.",
     "Type /legend here to see what the marks and colours of the overview mean.",
   ]
 
