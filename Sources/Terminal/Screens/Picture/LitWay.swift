@@ -8,6 +8,8 @@ struct LitWay {
   private let way: Way
   /// In thousandths.
   private let progress: Int
+  /// The masters' proxies, on a stage that does not draw them.
+  private let undrawnListeners: [ProcessID]
 
   private static let insetOfNews: Int = 2
 
@@ -17,6 +19,13 @@ struct LitWay {
     else { return nil }
     self.way = way
     progress = context.stepProgress
+    let cluster = context.cluster
+    let listeners = way.messages(of: .news).compactMap { $0.to }
+    undrawnListeners = listeners.filter { id in
+      let process = cluster.processes[id]
+      let isMastersProxy = process.role == .kubeProxy && cluster.hosts[process.host].role == .master
+      return isMastersProxy && !context.parts.has(.masterAgents)
+    }
   }
 
   private var travelledLegs: ArraySlice<Way.Leg> {
@@ -69,8 +78,9 @@ struct LitWay {
 
   private func wires(of leg: Way.Leg, _ circuit: Circuit, _ hasUplinks: Bool) -> MessageWires {
     let sharesWire = leg.kind == .news && !way.messages(of: .request).isEmpty
+    let drawn = leg.messages.filter { message in !undrawnListeners.contains { $0 == message.to } }
     return MessageWires(
-      messages: leg.messages, circuit: circuit, hasUplinks: hasUplinks,
+      messages: drawn, circuit: circuit, hasUplinks: hasUplinks,
       inset: sharesWire ? Self.insetOfNews : 0)
   }
 }
