@@ -264,8 +264,8 @@ scenes:
       - {step: kube-proxy, say: "Each proxy watches the list, and now leads only to the other two."}
       - {command: get endpointslices, say: "The pod is gone, and so is its address."}
     explain: >
-      The proxies follow the list. In the last scene, the dead node's pod stayed in it, marked not ready,
-      so they skipped it. That is why requests recovered minutes before the pod was replaced.
+      The proxies follow the list. In the last scene, the dead node's pod stayed in its EndpointSlice, marked
+      not ready, so they skipped it. That is why requests recovered minutes before the pod was replaced.
     notes: No component gives orders. Each one watches the API server, and writes to it.
 
   - title: "Controllers: accounts"

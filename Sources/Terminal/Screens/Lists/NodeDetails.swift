@@ -8,6 +8,11 @@ import Widgets
 struct NodeDetails {
   private let node: Observation.Node?
 
+  /// The namespace comes early, because it says which pods are the user's.
+  private static let podColumns: [String] = [
+    " ", "NAME", "STATUS", "NAMESPACE", "READY", "RESTARTS", "AGE", "IP",
+  ]
+
   init(of row: RowID?, among nodes: [Observation.Node]) {
     node = if case .node(let name)? = row { nodes.named(name) } else { nil }
   }
@@ -47,7 +52,8 @@ struct NodeDetails {
       width: rect.width, settings: ListSettings(.pod),
       tally: pods.reduce(into: ListTally()) { $0.add(1, of: kind.status(of: $1)) },
       context: canvas.context, theme: canvas.theme)
-    let columns = kind.columns(in: room, for: pods).filter { !["NODE", "OWNER"].contains($0.name) }
+    let all = kind.columns(in: room, for: pods)
+    let columns = Self.podColumns.compactMap { name in all.first { $0.name == name } }
     canvas.table(columns.map(\.layout), rows: pods.count, in: rect, placeholder: "no pods") {
       columns[$1].cell(pods[$0])
     }
