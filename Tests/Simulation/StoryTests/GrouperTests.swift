@@ -72,6 +72,14 @@ struct StepMergerTests {
     #expect(reading.told(by: StepMerger()) == ["create a", "delete a", "create b"])
   }
 
+  @Test func aStepWhoseCauseCameLaterStaysApart() {
+    var reading = Reading()
+    reading.add(pick, "a")
+    reading.add(.createsPod, "b")
+    reading.add(pick, "b")
+    #expect(reading.told(by: StepMerger()) == ["pick a", "create b", "pick b"])
+  }
+
   @Test func noStepEndsAfterOneThatItHasLedTo() {
     var reading = Reading()
     reading.add(.createsPod, "a")
