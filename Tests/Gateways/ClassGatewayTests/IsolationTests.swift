@@ -151,7 +151,6 @@ struct IsolationTests {
     // exec, cp and port-forward need running pods.
     try learner.type("goto 1m")
     try learner.see("want 6, ready 6")
-    try learner.press("space")
     try learner.catchUp()
     for line in Self.commands.split(separator: "\n").map(String.init) + Self.tableCommands {
       try learner.type(fill(line))

@@ -73,6 +73,22 @@ struct ClockTests {
     #expect(session.timeline.now - before < .seconds(3))
   }
 
+  @Test(arguments: [
+    ("get nodes --watch | cat", "worker-1"), ("get nodes --watch-only | cat", ""),
+    ("port-forward -n kube-system deployment/coredns 8053:53", "Forwarding from"),
+  ])
+  func anEndlessLineGetsTheTimeOfItsFirstOutput(line: String, first: String) throws {
+    var bench = try Workbench()
+    let before = bench.session.timeline.now
+    bench.session.perform(.run("kubectl " + line))
+    #expect(bench.session.clockHolder == .command)
+    bench.settle()
+    let run = try #require(bench.session.command)
+    #expect(run.isEndless && (first.isEmpty ? run.text.isEmpty : run.text.contains(first)))
+    #expect(bench.session.clockHolder == nil)
+    #expect(bench.session.timeline.now - before < .milliseconds(150))
+  }
+
   @Test func aReadInThePastStartsNoBranchAndAWriteDoes() {
     var session = Self.paused
     session.play(.step(.seconds(5)))

@@ -43,6 +43,8 @@ package struct CommandRun: Sendable {
   package internal(set) var timing: CommandTiming = CommandTiming()
   /// The branch on which it goes on, while that is rewound to before the command's present.
   private var rewoundBranch: BranchID?
+  /// Whether it is an endless shell line that has only just begun, and has printed nothing yet.
+  private var awaitsFirstOutput: Bool = false
 
   /// How much virtual time to wait for a response. Matches how long kubectl waits for a dead API
   /// server.
@@ -55,6 +57,8 @@ package struct CommandRun: Sendable {
   private static let shellTime: TimeSpan = .seconds(5)
   /// A shell line that may wait for the cluster does so if it takes this long.
   static let timeBeforeShellWaits: TimeSpan = .seconds(1)
+  /// An endless shell line gets this long at once, whatever the pace. Some print nothing at first.
+  private static let timeForFirstOutput: TimeSpan = .milliseconds(100)
 
   package init(_ invocation: KubectlInvocation, line: String, at now: Tick) {
     program = .kubectl(KubectlDriver(invocation))
@@ -182,7 +186,10 @@ package struct CommandRun: Sendable {
   /// Whether a copy of the cluster that runs ahead needs a copy of it, to foresee its requests.
   var canRunAhead: Bool { isForeseeable || !isOnNode && isAwaited && waitsForCluster }
 
-  var needsTime: Bool { isAwaited && timing.phase == .immediate && !isRewound }
+  var needsTime: Bool {
+    let canFinish = isAwaited && timing.phase == .immediate
+    return (canFinish || isEndless && awaitsFirstOutput) && !isRewound
+  }
   package var isWaiting: Bool { isAwaited && !needsTime }
   package var waitsForCluster: Bool { timing.phase == .waitsForCluster }
   package var isRewound: Bool { rewoundBranch != nil }
@@ -360,6 +367,8 @@ package struct CommandRun: Sendable {
     case .ssh(var run):
       run.pump(&timeline)
       lastResponseAt = timeline.now
+      let isNew = (startedAt..<startedAt + Self.timeForFirstOutput).contains(timeline.now)
+      awaitsFirstOutput = run.isEndless && run.pieces.isEmpty && isNew
       if let code = run.exitCode, code != 0 || !isOnWorkstation { ending = "exit code \(code)" }
       program = .ssh(run)
     }
