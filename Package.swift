@@ -430,7 +430,8 @@ let package: Package = Package(
     tests("Simulation/Story", ["Explain", "Story"], exclude: ["Golden"]),
     tests("Simulation/Explain", ["Explain", "WorldSupport"]),
     tests("Running/Session", ["Session", "SessionSupport"]),
-    tests("Terminal/Screens", ["Screens", "WorldSupport"]),
+    tests(
+      "Terminal/Screens", ["Lessons", "Scenarios", "Screens", "WorldSupport"], exclude: ["Data"]),
     tests("Clients/Kubectl", ["Basics", "Engine", "KubeAPI", "Kubectl", "Scenarios"]),
     tests("Clients/Etcdctl", ["Basics", "Engine", "Etcdctl", "Inspection"]),
     tests(

@@ -13,7 +13,7 @@ extension ClusterView {
 }
 
 extension Host.Role {
-  fileprivate var purpose: String {
+  var purpose: String {
     switch self {
     case .master:
       "A master (control plane node) runs the components that manage the cluster. "
@@ -32,7 +32,7 @@ extension Host.Role {
 }
 
 extension Process.Role {
-  fileprivate var purpose: String {
+  var purpose: String {
     switch self {
     case .etcd:
       "etcd is the key-value store that holds the whole state of the cluster. "
@@ -42,9 +42,10 @@ extension Process.Role {
         + "changed. It is the only component that talks to etcd."
     case .controllerManager:
       "The controller manager runs the loops that move the current state toward the desired state, "
-        + "such as replacing lost pods. One instance leads while the others stand by."
+        + "such as replacing lost pods. With leader election, one instance leads while the others "
+        + "stand by."
     case .scheduler:
-      "The scheduler picks a node for each new pod by filtering and scoring the nodes. "
+      "The scheduler picks a node for each pod that has none, by filtering and scoring the nodes. "
         + "It only records its choice through the API server; the kubelet starts the pod."
     case .cloudControllerManager:
       "The cloud controller manager connects the cluster to the cloud provider's API. "
@@ -57,10 +58,10 @@ extension Process.Role {
         + "The kubelet controls it through the Container Runtime Interface (CRI)."
     case .kubeProxy:
       "kube-proxy turns Services and their endpoints into network rules on its node. "
-        + "The rules send each connection for a Service to one of its ready pods."
+        + "The rules send each connection for a Service to one of those endpoints."
     case .loadBalancer:
       "The load balancer gives kubectl and the workers one address for all API servers. "
-        + "It checks their health and skips those that fail."
+        + "It checks each of them, and skips those that fail the check."
     case .cloud:
       "The cloud provider supplies instances, routes and load balancers. "
         + "Only the leading cloud controller manager calls its API."
@@ -69,5 +70,4 @@ extension Process.Role {
         + "After a write, :request steps through what happened to it."
     }
   }
-
 }
