@@ -148,7 +148,8 @@ TIME_HEADINGS = ["Command", "Minutes", "CPU minutes"]
 
 def measure_builds(place: Workplace) -> None:
     place.update_clone()
-    shutil.rmtree(place.clone / ".build/quick", ignore_errors=True)
+    # The package's build goes too, or Sources/run would run that and build nothing.
+    shutil.rmtree(place.clone / ".build", ignore_errors=True)
     commands = [
         ("The first `Sources/run`", "Sources/run", "--version"),
         ("`Tests/run` after that", "Tests/run"),
