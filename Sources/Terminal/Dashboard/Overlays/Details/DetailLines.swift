@@ -276,8 +276,10 @@ struct DetailLines: ContextReader {
     let events = snapshot.events.about(kind, key, in: timeline.world)
       .sorted { place($0) < place($1) }
     if events.isEmpty { lines.append(SheetLine("  none", .dim)) }
+    let now = timeline.world.wallClock
     for event in events.suffix(12) {
-      let age = event.lastSeen.map { (timeline.world.wallClock - $0).humanDuration } ?? "?"
+      // All ages turn with the clock's second, which is as long as a frame is kept.
+      let age = event.lastSeen.map { (now - $0.truncatedToSeconds).humanDuration } ?? "?"
       lines.append(
         SheetLine([
           TextRun("  \(age) ago  ", .dim),
