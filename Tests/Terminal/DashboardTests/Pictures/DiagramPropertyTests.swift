@@ -233,7 +233,8 @@ extension Desk {
     }.map { "\(frames[$0]) is written twice" }
   }
 
-  /// Where the load balancer is a line, each upright wire above or below it must end in a junction.
+  /// Where the load balancer is a line, each upright wire above or below it must end in a junction,
+  /// or in the cross of a broken wire.
   fileprivate var coveredWireEnds: [String] {
     let buffer = last.buffer
     let row = lines.firstIndex { $0.contains(/[┷┿]/) }
@@ -246,7 +247,7 @@ extension Desk {
       let isAtCloud = cloud == x || cloud == x - 1
       let rows: [Int] = isAtCloud ? [y + 1] : [y - 1, y + 1]
       let hasWire = rows.contains { buffer[x, $0].character == "│" }
-      return hasWire && !"┷┯┿◀▶▲▼".contains(buffer[x, y].character)
+      return hasWire && !"┷┯┿◀▶▲▼✗".contains(buffer[x, y].character)
     }.map { "the wire in column \($0) ends in a label" }
   }
 
