@@ -18,6 +18,7 @@ struct EndingTrial {
   /// A trial takes time, and must be over before the outage is.
   private static let lead = Span.milliseconds(1_500)
   private static let margin = Span.milliseconds(250)
+  private static let longestReconnect = Span.seconds(60)
 
   init(_ ending: Ending, on timeline: Timeline) {
     self.ending = ending
@@ -31,7 +32,7 @@ struct EndingTrial {
     }
     check(
       "self-repair", ending.selfRepair.down, unsureIn: ending.selfRepair.impaired.periods,
-      works: Self.replacesPod)
+      excusedBy: Self.hasLeaderWithoutWatch, works: Self.replacesPod)
     falseRows += PodHistory(of: timeline, from: ending.start, to: end).objections(to: ending)
   }
 
@@ -45,7 +46,7 @@ struct EndingTrial {
 
   private mutating func check(
     _ row: String, _ outage: Ending.Outage, unsureIn unsure: [Range<Tick>] = [],
-    works: (World) -> Bool
+    excusedBy isExcused: (World) -> Bool = { _ in false }, works: (World) -> Bool
   ) {
     let periods = outage.periods + (outage.since.map { [$0..<end + .hours(1)] } ?? [])
     var times = [ending.start + Self.margin, ending.start + (end - ending.start) / 2, end]
@@ -61,7 +62,10 @@ struct EndingTrial {
       // A new application serves nobody, and has no pod to delete.
       guard !meetsEdge, case let world = world(at: time), isDown || hadApplication || time == end
       else { continue }
-      if works(world) == isDown {
+      let followsOutage = periods.contains {
+        ($0.upperBound..<$0.upperBound + Self.longestReconnect).contains(time)
+      }
+      if works(world) == isDown, isDown || !(followsOutage && isExcused(world)) {
         falseRows.append("\(row) \(isDown ? "works" : "fails") at \(time.clock)")
       }
     }
@@ -116,6 +120,22 @@ struct EndingTrial {
       if kubectl("create configmap trial-\(number)", in: &world) == outcome { return true }
     }
     return false
+  }
+
+  /// A known gap, which the manual states: self-repair counts as back once both Leases are held,
+  /// though a leader may still be waiting to watch pods again.
+  private static func hasLeaderWithoutWatch(in start: World) -> Bool {
+    var world = start
+    let ability = ClusterAbility(of: world)
+    let leaders = [.controllerManager, .scheduler].compactMap {
+      ability.activeCopies(of: $0).first?.id
+    }
+    guard leaders.count == 2, let pod = readyPods(in: world).max(),
+      kubectl("label pod \(pod) trial=seen", in: &world)
+    else { return false }
+    world.advance(to: start.now + lead - margin)
+    let subject = ObjectReference(.pod, ObjectKey(namespace: "default", name: pod))
+    return world.beliefs(about: subject).differing.contains { leaders.contains($0.process) }
   }
 
   private static func replacesPod(in start: World) -> Bool {
