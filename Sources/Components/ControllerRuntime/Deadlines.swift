@@ -88,4 +88,9 @@ extension ControllerHost {
   public func cached(_ reference: ObjectReference) -> CachedObject? {
     context.informers.first { $0.kind == reference.kind }.flatMap { $0.cached(reference) }
   }
+
+  /// False while the informer of this kind lists, or backs off after an error.
+  public func isWatching(_ kind: ResourceKind) -> Bool {
+    context.informers.contains { $0.kind == kind && $0.phase == .watching }
+  }
 }

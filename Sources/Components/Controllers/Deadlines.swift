@@ -87,6 +87,9 @@ extension NodeLifecycleController {
 extension ControllerManager {
   /// The object as the shared informers have cached it; nil if none watches its kind.
   public func cached(_ reference: ObjectReference) -> CachedObject? { host.cached(reference) }
+
+  /// False while its informer lists the pods, or backs off after an error.
+  public var isWatchingPods: Bool { host.isWatching(.pod) }
 }
 
 extension CloudControllerManager {

@@ -84,4 +84,7 @@ extension SchedulerProcess {
   public func cached(_ reference: ObjectReference) -> CachedObject? {
     informers.first { $0.kind == reference.kind }.flatMap { $0.cached(reference) }
   }
+
+  /// False while its informer lists the pods, or backs off after an error.
+  public var isWatchingPods: Bool { informers[InformerIndex.pods].phase == .watching }
 }

@@ -12,16 +12,19 @@ func isChosen(_ name: String) -> Bool {
 private let scriptedSeed: UInt64 = 1
 private let otherSeeds: [UInt64] = [2, 3]
 
+private func tryEndings(of played: Performance, named name: String) {
+  for (ending, timeline) in played.endings {
+    #expect(EndingTrial(ending, on: timeline).falseRows == [], "\(name): \(ending.lines)")
+  }
+}
+
 @discardableResult
 private func playMain(_ name: String, seed: UInt64) throws -> Performance {
   let played = try Performance(
     #require(MainStories.story(name, seed: seed)), seed: seed, looksFar: true, triesPicture: true)
   #expect(played.flaws == [], "seed \(seed)\n\(played.script)")
   #expect(!played.endings.isEmpty, "seed \(seed)\n\(played.script)")
-  for (ending, timeline) in played.endings {
-    #expect(
-      EndingTrial(ending, on: timeline).falseRows == [], "\(name), seed \(seed): \(ending.lines)")
-  }
+  tryEndings(of: played, named: "\(name), seed \(seed)")
   return played
 }
 
@@ -33,6 +36,7 @@ private func playMenus(seed: UInt64, takingEvery step: Int, where isMeant: (Stri
   for (file, story) in Repository.sweep(meant, takingEvery: step) {
     let played = try Performance(story, seed: seed, takesOffer: true)
     #expect(played.flaws == [], "seed \(seed)\n\(played.script)")
+    tryEndings(of: played, named: "\(story.title), seed \(seed)")
     if seed == scriptedSeed {
       try ScriptFile(name: file).expect(played.script, titled: story.title)
     }

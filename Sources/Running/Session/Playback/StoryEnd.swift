@@ -14,12 +14,14 @@ struct StoryEnd: Sendable {
   /// Nil while the story goes on.
   private(set) var ending: Ending?
   private var isOver: Bool = false
-  /// When the API servers give up on a silent etcd member, which is no step.
+  /// When the API servers give up on a silent etcd member, or a leader watches the pods again.
+  /// Neither is a step.
   private var reliableAt: Tick = .zero
 
   /// The last step may take this long to have its whole effect.
   private static let afterLastStep: TimeSpan = .seconds(2)
-  private static let longestStall: TimeSpan = .seconds(45)
+  /// An informer's longest back-off, with its jitter and the list that follows it.
+  private static let longestStall: TimeSpan = .seconds(62)
 
   fileprivate init(of timeline: Timeline, lastChange: Int) {
     self.lastChange = lastChange
@@ -66,12 +68,17 @@ struct StoryEnd: Sendable {
   }
 
   private mutating func foreseeRecovery() {
-    guard var ahead = meter, case let kubectl = ahead.ending.kubectl, kubectl.impaired.lasts,
-      !kubectl.down.lasts
-    else { return }
+    guard var ahead = meter, case let present = ahead.ending, !present.kubectl.down.lasts else {
+      return
+    }
+    let stalled = [\Ending.kubectl.impaired, \Ending.selfRepair.impaired].filter {
+      present[keyPath: $0].lasts
+    }
+    guard !stalled.isEmpty else { return }
     ahead.run(to: ahead.now + Self.longestStall) { true }
-    let later = ahead.ending.kubectl.impaired
-    guard !later.lasts, let end = later.periods.last?.upperBound else { return }
+    let later = ahead.ending
+    let mended = stalled.map { later[keyPath: $0] }.filter { !$0.lasts }
+    guard let end = mended.compactMap(\.periods.last?.upperBound).max() else { return }
     meter = ahead
     reliableAt = end
   }

@@ -1,6 +1,8 @@
 import Basics
+import Controllers
 import Etcd
 import KubeAPI
+import KubeScheduler
 import SimulationKernel
 
 /// The one judge of what the cluster can do at a moment, whatever its components believe: whether a
@@ -74,7 +76,7 @@ package struct ClusterAbility {
       world.certificateError(of: $0, seenFrom: usersHost) == nil
     }
     guard let worst = trusted.map({ level(of: $0, storingIn: members) }).min() else { return .down }
-    return trusted.count == inRotation.count ? worst : .unreliable
+    return trusted.count + passedOver.count == inRotation.count ? worst : .unreliable
   }
 
   /// Whether etcd has a quorum, and is about to have a leader again.
@@ -82,7 +84,7 @@ package struct ClusterAbility {
 
   // MARK: Repairs
 
-  /// Whether a controller manager and a scheduler can act, and the workers can hear of it.
+  /// Whether a controller manager and a scheduler can see and act, and the workers can hear of it.
   ///
   /// - Parameter blind: the components whose caches have outlasted a restore.
   package func repairs(despite blind: @autoclosure () -> [Process.Role]) -> Level {
@@ -91,8 +93,9 @@ package struct ClusterAbility {
     let blind = blind()
     let levels = Self.repairers.map { role -> Level in
       guard !blind.contains(role) else { return .down }
-      let own = activeCopies(of: role).map { copy in
-        world.localServer(of: copy.id).map { level(of: $0, storingIn: members) } ?? .whole
+      let own = activeCopies(of: role).map { copy -> Level in
+        guard watchesPods(copy) else { return .down }
+        return world.localServer(of: copy.id).map { level(of: $0, storingIn: members) } ?? .whole
       }
       return own.max() ?? (isAtWork(role) ? .whole : .down)
     }
@@ -125,6 +128,18 @@ package struct ClusterAbility {
 
   private var inRotation: [ProcessID] { world.loadBalancer.backends.filter(\.isUp).map(\.server) }
 
+  /// The backends that cost a write nothing: they refuse at once, and the one retry finds the next.
+  private var passedOver: [ProcessID] {
+    let rotation = inRotation
+    return zip(rotation, rotation.dropFirst() + rotation.prefix(1))
+      .filter { refuses($0) && !refuses($1) }.map(\.0)
+  }
+
+  private func refuses(_ server: ProcessID) -> Bool {
+    world.hosts[world.processes[server].host].isPowered && isBehindBalancer(server)
+      && !world.accepts(server, world.processes.user)
+  }
+
   private func isBehindBalancer(_ server: ProcessID) -> Bool {
     world.isOpen(Self.balancerHost, world.processes[server].host)
   }
@@ -132,6 +147,14 @@ package struct ClusterAbility {
   private func serves(_ server: ProcessID) -> Bool {
     world.isAPIServerReady(on: world.hosts[world.processes[server].host].name)
       && world.certificateError(of: server, seenFrom: Self.balancerHost) == nil
+  }
+
+  /// A leader that has kept its Lease through an outage may still be backing off.
+  private func watchesPods(_ copy: Process) -> Bool {
+    assert(Self.repairers.contains(copy.role))
+    return copy.role == .scheduler
+      ? world.schedulers[copy.index].isWatchingPods
+      : world.controllerManagers[copy.index].isWatchingPods
   }
 
   private func reachedServers(storingIn members: [Process]) -> [ProcessID] {

@@ -143,7 +143,7 @@ extension World {
 
   /// An API server opens its port before it connects to etcd. Only a command waits there for the
   /// handshake; a component is refused, and dials again.
-  private func accepts(_ server: ProcessID, _ client: ProcessID) -> Bool {
+  func accepts(_ server: ProcessID, _ client: ProcessID) -> Bool {
     if processes[server].isRunning { return processes[server].container?.isTerminating != true }
     if processes[server].isAlive { return true }
     let timeToOpenPort: Span = .milliseconds(500)

@@ -7,6 +7,17 @@ import KubeAPI
 /// Measures an ending on a copy that replays a branch's history. It chooses the moments at which it
 /// looks by that history alone, so the pace, a rewind and a resume make no difference.
 package struct EndingMeter: Sendable {
+  /// A machine goes off, and a process ends after SIGTERM, without a write.
+  private struct Census: Sendable, Equatable {
+    let poweredHosts: Int
+    let runningProcesses: Int
+
+    init(of world: World) {
+      poweredHosts = world.hosts.count(where: \.isPowered)
+      runningProcesses = world.processes.incarnations.count(where: \.isRunning)
+    }
+  }
+
   @Shared private var world: World
   /// Those that the copy has yet to be given.
   private var inputs: ArraySlice<Timeline.Recorded>
@@ -15,7 +26,7 @@ package struct EndingMeter: Sendable {
   private var measured: Ending
   private var ledger: PodLedger
   private var requests: RequestLedger
-  private var poweredHosts: Int
+  private var census: Census
   private var lastNewsAt: Tick
   private var lastLookAt: Tick
   /// Whether anything but a heartbeat has been recorded since then.
@@ -48,7 +59,7 @@ package struct EndingMeter: Sendable {
     ledger = PodLedger(before: past.world, blame: Blame(changes, in: past.world))
     requests = RequestLedger(before: past.world)
     measured = Ending(deeds: Deed.all(of: changes), start: past.now, interruptsWork: ledger.wasBusy)
-    poweredHosts = past.world.hosts.count(where: \.isPowered)
+    census = Census(of: past.world)
     lastNewsAt = past.now
     lastLookAt = past.now
   }
@@ -103,10 +114,9 @@ package struct EndingMeter: Sendable {
       isNews = notes.contains { $0.kind == .write }
       if !notes.isEmpty { isStirred = true }
     }
-    // A machine that shuts down goes off without a write.
-    let powered = world.hosts.count(where: \.isPowered)
-    if powered != poweredHosts { isNews = true }
-    poweredHosts = powered
+    let present = Census(of: world)
+    if present != census { isNews = true }
+    census = present
     if isNews { lastNewsAt = world.now }
     let isFlapping = world.activeFaults.contains {
       if case .flap = $0.effect { true } else { false }
