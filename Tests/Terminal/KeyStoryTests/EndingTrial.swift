@@ -18,13 +18,16 @@ struct EndingTrial {
   /// A trial takes time, and must be over before the outage is.
   private static let lead = Span.milliseconds(1_500)
   private static let margin = Span.milliseconds(250)
-  private static let longestReconnect = Span.seconds(60)
 
   init(_ ending: Ending, on timeline: Timeline) {
     self.ending = ending
     self.timeline = timeline
     if let requests = ending.requests {
-      check("requests", requests.failures, works: Self.servesAll)
+      let lacksUsers = requests.neverUp != nil || requests.failingAsBefore != nil
+      check("requests", requests.failures, failsAtEnd: lacksUsers, works: Self.servesAll)
+      if requests.neverUp == nil, requests.failingAsBefore != nil, servesWithoutStory {
+        falseRows.append("requests fail as before, but not without the story")
+      }
     }
     check("kubectl", ending.kubectl.down) { Self.hasWrite(thatSucceeds: true, in: $0) }
     check("reliable kubectl", ending.kubectl.impaired) {
@@ -32,7 +35,7 @@ struct EndingTrial {
     }
     check(
       "self-repair", ending.selfRepair.down, unsureIn: ending.selfRepair.impaired.periods,
-      excusedBy: Self.hasLeaderWithoutWatch, works: Self.replacesPod)
+      works: Self.replacesPod)
     falseRows += PodHistory(of: timeline, from: ending.start, to: end).objections(to: ending)
   }
 
@@ -46,7 +49,7 @@ struct EndingTrial {
 
   private mutating func check(
     _ row: String, _ outage: Ending.Outage, unsureIn unsure: [Range<Tick>] = [],
-    excusedBy isExcused: (World) -> Bool = { _ in false }, works: (World) -> Bool
+    failsAtEnd: Bool = false, works: (World) -> Bool
   ) {
     let periods = outage.periods + (outage.since.map { [$0..<end + .hours(1)] } ?? [])
     var times = [ending.start + Self.margin, ending.start + (end - ending.start) / 2, end]
@@ -57,15 +60,12 @@ struct EndingTrial {
     let edges = periods.flatMap { [$0.lowerBound, $0.upperBound] }
     for time in Set(times).sorted() where time > ending.start && time <= end {
       let meetsEdge = edges.contains { $0 > time && $0 < time + Self.lead }
-      let isDown = periods.contains { $0.contains(time) }
+      let isDown = periods.contains { $0.contains(time) } || failsAtEnd && time == end
       guard isDown || !unsure.contains(where: { $0.contains(time) }) else { continue }
       // A new application serves nobody, and has no pod to delete.
       guard !meetsEdge, case let world = world(at: time), isDown || hadApplication || time == end
       else { continue }
-      let followsOutage = periods.contains {
-        ($0.upperBound..<$0.upperBound + Self.longestReconnect).contains(time)
-      }
-      if works(world) == isDown, isDown || !(followsOutage && isExcused(world)) {
+      if works(world) == isDown {
         falseRows.append("\(row) \(isDown ? "works" : "fails") at \(time.clock)")
       }
     }
@@ -76,17 +76,24 @@ struct EndingTrial {
     Self.servesAll(in: before) && !Self.readyPods(in: before).isEmpty
   }
 
+  private var servesWithoutStory: Bool {
+    var world = before
+    world.advance(to: world.now + .minutes(1))
+    return Self.servesAll(in: world)
+  }
+
   // MARK: What a user could try
 
   private static func pods(in world: World) -> [Pod] {
     world.objects(.pod, in: "default").compactMap(\.pod)
   }
 
+  private static func replicas(in world: World) -> [Pod] {
+    pods(in: world).filter { $0.isActive && $0.metadata.controller?.kind == "ReplicaSet" }
+  }
+
   private static func readyPods(in world: World) -> [String] {
-    pods(in: world).filter {
-      $0.isActive && $0.isReady && $0.metadata.controller?.kind == "ReplicaSet"
-    }
-    .map(\.key.name)
+    replicas(in: world).filter(\.isReady).map(\.key.name)
   }
 
   /// A client of a headless Service connects to a ready pod by itself.
@@ -122,28 +129,17 @@ struct EndingTrial {
     return false
   }
 
-  /// A known gap, which the manual states: self-repair counts as back once both Leases are held,
-  /// though a leader may still be waiting to watch pods again.
-  private static func hasLeaderWithoutWatch(in start: World) -> Bool {
-    var world = start
-    let ability = ClusterAbility(of: world)
-    let leaders = [.controllerManager, .scheduler].compactMap {
-      ability.activeCopies(of: $0).first?.id
-    }
-    guard leaders.count == 2, let pod = readyPods(in: world).max(),
-      kubectl("label pod \(pod) trial=seen", in: &world)
-    else { return false }
-    world.advance(to: start.now + lead - margin)
-    let subject = ObjectReference(.pod, ObjectKey(namespace: "default", name: pod))
-    return world.beliefs(about: subject).differing.contains { leaders.contains($0.process) }
-  }
-
   private static func replacesPod(in start: World) -> Bool {
     var world = start
     let known = pods(in: world).map(\.key)
-    guard let victim = readyPods(in: world).max() else { return false }
+    guard let victim = readyPods(in: world).max() ?? replicas(in: world).last?.key.name else {
+      return false
+    }
     _ = (1...3).contains { _ in kubectl("delete pod \(victim) --wait=false", in: &world) }
     world.advance(to: start.now + lead - margin)
-    return pods(in: world).contains { !known.contains($0.key) && !$0.spec.nodeName.isEmpty }
+    // While no node is Ready, all that the scheduler can do is to say so.
+    return pods(in: world).contains {
+      !known.contains($0.key) && $0.status.conditions["PodScheduled"] != nil
+    }
   }
 }

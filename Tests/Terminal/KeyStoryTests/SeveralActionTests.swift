@@ -107,13 +107,7 @@ import Testing
 
   private static let opening = Result { try Play() }
 
-  /// The seeds for which the ending and the trace disagree.
-  private static let knownMiscounts: [UInt64: String] = [
-    15: "Pods that come back after a repair just before the story are not counted.",
-    18: "One pod too few is counted when a rollout meets a drain.",
-  ]
-
-  @Test(arguments: Repository.sweep(1...24, cutTo: 3)) func everyFigureHolds(seed: UInt64) throws {
+  @Test(arguments: Repository.sweep(1...72, cutTo: 3)) func everyFigureHolds(seed: UInt64) throws {
     var random = PRNG(seed: seed)
     var play = try Self.opening.get()
     let pauses: [Span] = [
@@ -124,18 +118,14 @@ import Testing
       try play.act(play.anyLine(&random))
     }
     let falseRows = try play.falseRows()
-    let fault = Self.knownMiscounts[seed]
-    withKnownIssue(fault.map(Comment.init(rawValue:))) {
-      #expect(falseRows == [], "seed \(seed):\n\(play.told.joined(separator: "\n"))")
-    } when: {
-      fault != nil
-    }
+    #expect(falseRows == [], "seed \(seed):\n\(play.told.joined(separator: "\n"))")
   }
 
   /// Plays each line, and waits for as many seconds after it.
-  private func ending(of lines: [(String, Int)]) throws -> String {
+  private func ending(of lines: [(String, Int)], after start: Span = .seconds(30)) throws -> String
+  {
     var play = try Self.opening.get()
-    play.wait(.seconds(30))
+    play.wait(start)
     for (line, seconds) in lines {
       try play.act(line)
       play.wait(.seconds(seconds))
@@ -167,6 +157,30 @@ import Testing
       ("fail node/master-1", 5), ("fail node/master-2", 30), ("heal node/master-1", 60),
     ])
     #expect(text.hasPrefix("Since master-1 and master-2 lost power and you repaired some"))
+  }
+
+  @Test func aStoryGoesOnWhileItsPodsOnlySeemToRun() throws {
+    let text = try ending(of: [
+      ("fail node/worker-1", 30), ("heal", 6), ("scale deployment web --replicas=2", 60),
+    ])
+    #expect(text.hasPrefix("Since worker-1 lost power") && text.contains("2 back"), "\(text)")
+  }
+
+  @Test func aServiceThatWasStartingDoesNotFailAsBefore() throws {
+    let text = try ending(of: [("fail node/worker-2", 420)], after: .milliseconds(300))
+    #expect(text.contains("app requests: db: STILL NOT UP"), "\(text)")
+  }
+
+  /// One of the pods is ready for a few milliseconds before the rollout deletes it.
+  @Test func aPodThatIsUpForAMomentIsCounted() throws {
+    var play = try Self.opening.get()
+    play.wait(.seconds(70))
+    try play.act("fail node/worker-2")
+    play.wait(.minutes(6))
+    try play.act("set image deployment/web nginx=nginx:1.28")
+    play.wait(.milliseconds(300))
+    try play.act("drain worker-1 --ignore-daemonsets --force --timeout=1m")
+    #expect(try play.falseRows() == [])
   }
 
   @Test(arguments: [nil, PlantedBug.endingTimesFromStart])

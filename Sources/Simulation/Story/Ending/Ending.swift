@@ -58,10 +58,14 @@ package struct Ending: Sendable, Equatable {
     package var failures: Outage = Outage()
     package var mostFailed: Share = Share()
     package var failing: Share = Share()
+    /// One that was starting when the story began, and has not come up.
+    package var neverUp: String?
     /// One that has not worked since before the story.
     package var failingAsBefore: String?
     /// The last one that did not work before the story, and has come up in it.
     package var recovery: Recovery?
+
+    var areSpared: Bool { failures.isEmpty && failing.percent == 0 && neverUp == nil }
   }
 
   /// The user's pods. What they were going through before the story is left out.
@@ -132,7 +136,7 @@ package struct Ending: Sendable, Equatable {
 
   /// Four times "ok" would teach that the broken part is not needed. That is so only of a spare machine.
   package var isWorthTelling: Bool {
-    let sparesRequests = requests.map { $0.failures.isEmpty && $0.failing.percent == 0 } ?? true
+    let sparesRequests = requests?.areSpared ?? true
     guard sparesControlPlane, sparesRequests, dns.isEmpty, pods.isUntouched else { return true }
     let faults = deeds.compactMap(\.fault)
     return !faults.isEmpty

@@ -73,6 +73,7 @@ extension Ending {
     func place(_ share: Share) -> String { share.service.map { $0.escapingControls + ": " } ?? "" }
     let (failing, most) = (requests.failing, requests.mostFailed)
     if failing.percent > 0 { return ("\(place(failing))\(failing.percent)% STILL FAIL", .isHarmed) }
+    if let name = requests.neverUp { return (name.escapingControls + ": STILL NOT UP", .isHarmed) }
     guard requests.failures.isEmpty else {
       let length = Self.text(of: requests.failures.length)
       return ("\(place(most))up to \(most.percent)% failed, for \(length)", .wasHarmed)

@@ -14,14 +14,14 @@ struct PodLedger: Sendable {
   private var jobs: JobLosses = JobLosses()
   private var present: Ending.Pods = Ending.Pods()
   private let blame: Blame
+  /// The trace's newest record at the last reading.
+  private var lastRecord: TraceID
   /// Whether pods were starting or rolling out when the story began.
   private(set) var wasBusy: Bool = false
 
-  /// A pod that has taken this long is no longer just starting.
-  private static let longestStart: TimeSpan = .minutes(1)
-
   init(before world: World, blame: Blame) {
     self.blame = blame
+    lastRecord = TraceID(world.trace.total)
     for object in Self.workloads(in: world) {
       wishes[object.reference] = object.workload.map { Wish(before: $0, of: object, in: world) }
     }
@@ -30,7 +30,7 @@ struct PodLedger: Sendable {
       guard let pod = object.pod, pod.isActive else { continue }
       let workload = world.workload(of: object)
       guard !workload.isJob else { continue }
-      guard !Self.isAiling(pod, in: world) else {
+      guard !pod.isAiling(in: world) else {
         ailing.insert(pod.metadata.uid)
         continue
       }
@@ -42,15 +42,8 @@ struct PodLedger: Sendable {
     read(world)
   }
 
-  private static func workloads(in world: World) -> [APIObject] {
+  static func workloads(in world: World) -> [APIObject] {
     Wish.kinds.flatMap(world.userObjects).filter { world.workload(of: $0) == $0.reference }
-  }
-
-  private static func isAiling(_ pod: Pod, in world: World) -> Bool {
-    guard !pod.isUp else { return false }
-    let isOld = pod.metadata.creationTimestamp.map { world.wallClock - $0 > longestStart } ?? false
-    return isOld || pod.status.conditions["PodScheduled"]?.status == "False"
-      || PodHealth(status: PodSummary(pod).status, isReady: false) == .failing
   }
 
   private mutating func add(_ life: PodLife, for pod: Pod) {
@@ -92,6 +85,7 @@ struct PodLedger: Sendable {
       present.notRunning += max(wish.wanted - live[workload, default: 0], 0)
     }
     jobs.read(jobPods, running: running, in: world)
+    lastRecord = TraceID(world.trace.total)
   }
 
   private mutating func followWishes(in world: World) {
@@ -136,6 +130,7 @@ struct PodLedger: Sendable {
   private mutating func depart(_ pod: Pod?, at place: Int, in world: World) {
     lives[place].isTerminating = pod?.metadata.deletionTimestamp != nil
     guard lives[place].departure == nil else { return }
+    if lives[place].firstUpAt == nil { lives[place].firstUpAt = briefRise(at: place, in: world) }
     let life = lives[place]
     var kind = departure(of: life, pod, in: world)
     if life.firstUpAt == nil, life.arrival != .original {
@@ -145,6 +140,14 @@ struct PodLedger: Sendable {
     lives[place].isUp = false
     lives[place].departure = (kind, world.now)
     lives[place].remover = pod?.remover
+  }
+
+  /// A rollout may delete a pod as soon as it is ready, so that no reading finds it up.
+  private func briefRise(at place: Int, in world: World) -> Tick? {
+    world.trace.after(lastRecord).first { entry in
+      guard let pod = entry.record.note.circumstances?.change?.after?.pod else { return false }
+      return pod.isUp && places[pod.metadata.uid] == place
+    }?.at
   }
 
   private mutating func departure(of life: PodLife, _ pod: Pod?, in world: World)
@@ -186,6 +189,17 @@ extension ObjectReference {
 }
 
 extension Pod {
+  /// A pod that has taken this long is no longer just starting.
+  private static let longestStart: TimeSpan = .minutes(1)
+
+  /// Whether it is in trouble, and neither up nor on its way there.
+  func isAiling(in world: World) -> Bool {
+    guard !isUp else { return false }
+    let isOld = metadata.creationTimestamp.map { world.wallClock - $0 > Self.longestStart } ?? false
+    return isOld || status.conditions["PodScheduled"]?.status == "False"
+      || PodHealth(status: PodSummary(self).status, isReady: false) == .failing
+  }
+
   fileprivate var isDisrupted: Bool { status.conditions.isTrue("DisruptionTarget") }
 
   fileprivate var remover: Ending.Waits.Remover? {

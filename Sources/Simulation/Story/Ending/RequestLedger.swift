@@ -21,9 +21,13 @@ struct RequestLedger: Sendable {
   private var opened: Set<ObjectReference> = []
   /// Those that failed before the story, and have not worked since.
   private var failedBefore: Set<ObjectReference> = []
+  /// Those that failed before the story only because their pods were still starting.
+  private let starting: Set<ObjectReference>
 
   init(before world: World) {
     let readings = Self.readings(in: world)
+    starting = Set(
+      Self.services(in: world).filter { Self.isStarting($0, in: world) }.map(\.reference))
     opened = Set(readings.filter { $0.failedPercent == 0 }.map(\.target))
     failedBefore = Set(readings.map(\.target)).subtracting(opened)
   }
@@ -53,6 +57,7 @@ struct RequestLedger: Sendable {
     }
     let present = worst { !failedBefore.contains($0) }
     own.failing = Ending.Share(percent: present?.failedPercent ?? 0, service: present?.name)
+    own.neverUp = worst(where: failedBefore.intersection(starting).contains)?.target.key.name
     own.failingAsBefore = worst(where: failedBefore.contains)?.target.key.name
     requests = own
   }
@@ -60,6 +65,20 @@ struct RequestLedger: Sendable {
   private static func services(in world: World) -> [APIObject] {
     world.userObjects(.service).filter {
       $0.key != ObjectKey(namespace: "default", name: "kubernetes")
+    }
+  }
+
+  private static func isStarting(_ service: APIObject, in world: World) -> Bool {
+    guard let selector = service.service?.spec.selector, !selector.isEmpty else { return false }
+    let namespace = service.key.namespace
+    let pods = world.objects(.pod, in: namespace).compactMap(\.pod).filter {
+      $0.isActive && selector.isSubset(of: $0.metadata.labels)
+    }
+    guard pods.isEmpty else { return !pods.contains { $0.isUp || $0.isAiling(in: world) } }
+    return PodLedger.workloads(in: world).contains { object in
+      guard object.key.namespace == namespace, let workload = object.workload else { return false }
+      return workload.progress?.desired ?? 0 > 0
+        && selector.isSubset(of: workload.template.metadata.labels)
     }
   }
 

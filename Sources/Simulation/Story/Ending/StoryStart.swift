@@ -1,6 +1,8 @@
 import Basics
 import Branching
 import Engine
+import Inspection
+import KubeAPI
 
 /// Finds the input with which the latest story begins.
 ///
@@ -51,12 +53,20 @@ package enum StoryStart {
     past.rewind(toBeforeInput: input)
     let world = past.world
     guard world.activeFaults.isEmpty, world.convergence().missing.isEmpty,
-      ControlLevels(of: world).areWhole
+      ControlLevels(of: world).areWhole, !hasPodThatOnlySeemsUp(world)
     else { return true }
     // A workload without replicas lacks nothing, but its users do.
     let failing = world.entranceReaches.filter { $0.percent < 100 }.map(\.target)
     guard !failing.isEmpty else { return false }
     past.rewind(toBeforeInput: earlier)
     return past.world.entranceReaches.contains { $0.percent == 100 && failing.contains($0.target) }
+  }
+
+  /// A machine that is back before its loss was noticed has yet to start its containers again.
+  private static func hasPodThatOnlySeemsUp(_ world: World) -> Bool {
+    let running = ClusterAbility(of: world).runningPods
+    return world.userObjects(.pod).compactMap(\.pod).contains {
+      $0.isUp && !running.contains($0.metadata.uid)
+    }
   }
 }
