@@ -73,7 +73,7 @@ struct EndingTrial {
 
   private var before: World { world(at: ending.start - .microseconds(1)) }
   private var hadApplication: Bool {
-    Self.servesAll(in: before) && !Self.readyPods(in: before).isEmpty
+    Self.servesAll(in: before) && Self.replicas(in: before).contains(where: \.isReady)
   }
 
   private var servesWithoutStory: Bool {
@@ -90,10 +90,6 @@ struct EndingTrial {
 
   private static func replicas(in world: World) -> [Pod] {
     pods(in: world).filter { $0.isActive && $0.metadata.controller?.kind == "ReplicaSet" }
-  }
-
-  private static func readyPods(in world: World) -> [String] {
-    replicas(in: world).filter(\.isReady).map(\.key.name)
   }
 
   /// A client of a headless Service connects to a ready pod by itself.
@@ -124,17 +120,26 @@ struct EndingTrial {
   static func hasWrite(thatSucceeds outcome: Bool, in start: World) -> Bool {
     var world = start
     for number in 1...12 where world.now < start.now + .seconds(1) {
-      if kubectl("create configmap trial-\(number)", in: &world) == outcome { return true }
+      let servers = runningServers(in: world)
+      let hasSucceeded = kubectl("create configmap trial-\(number)", in: &world)
+      // The one write that is in flight when its server stops makes no outage.
+      let isCutShort = !hasSucceeded && runningServers(in: world) < servers
+      if hasSucceeded == outcome, !isCutShort { return true }
     }
     return false
+  }
+
+  private static func runningServers(in world: World) -> Int {
+    world.processes.apiServers.count { world.processes[$0].isRunning }
   }
 
   private static func replacesPod(in start: World) -> Bool {
     var world = start
     let known = pods(in: world).map(\.key)
-    guard let victim = readyPods(in: world).max() ?? replicas(in: world).last?.key.name else {
-      return false
-    }
+    // A rollout does not replace the pods of its old template.
+    func birth(_ pod: Pod) -> Timestamp { pod.metadata.creationTimestamp ?? start.wallClock }
+    let newest = replicas(in: world).max { birth($0) < birth($1) }
+    guard let victim = newest?.key.name else { return false }
     _ = (1...3).contains { _ in kubectl("delete pod \(victim) --wait=false", in: &world) }
     world.advance(to: start.now + lead - margin)
     // While no node is Ready, all that the scheduler can do is to say so.
