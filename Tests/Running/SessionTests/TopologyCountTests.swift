@@ -22,7 +22,9 @@ import Testing
     "drain master-3 --ignore-daemonsets --delete-emptydir-data",
     "taint nodes worker-4 broken=yes:NoExecute", "delete pod POD",
     "set image deployment/web nginx=nginx:no-such-tag", "scale deployment web --replicas=7",
-    "rollout restart deployment/web", "delete deployment/cache",
+    "rollout restart deployment/web", "delete deployment/cache", "node add worker",
+    "node add master", "node remove worker-2", "node remove master-3",
+    "taint nodes master-1 broken=yes:NoExecute",
   ]
 
   @Test(arguments: Repository.sweep(linesOfMenus, takingEvery: 3))
