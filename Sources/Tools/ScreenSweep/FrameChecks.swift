@@ -18,6 +18,8 @@ package struct FrameChecks {
   package static let sizes: [(width: Int, height: Int)] = [(80, 24), (120, 36), (200, 50)]
   private static let mostSteps: Int = 12
   private static let panes: [String] = [" Nodes ", " Pods ", " etcd ", " Controller actions "]
+  /// A small master has no row for it, and shows it among its notes while it acts.
+  private static let guest: Process.Role = .cloudControllerManager
 
   /// The story is played once, and drawn at every size. Returns the first failure at each.
   package static func failures(of story: GeneratedStory, seed: UInt64) -> [String] {
@@ -70,7 +72,11 @@ package struct FrameChecks {
       return Dictionary(boxes.map { ($0.name, $0.frame) }) { earlier, _ in earlier }
     }
     func moved(_ old: [String: Rect], _ new: [String: Rect]) -> [String] {
-      Set(old.keys).union(new.keys).sorted().filter { old[$0] != new[$0] }.map { "\($0) has moved" }
+      Set(old.keys).union(new.keys).sorted().filter { name in
+        let comesAndGoes = name.hasPrefix(guest.name) && (old[name] == nil || new[name] == nil)
+        return old[name] != new[name] && !comesAndGoes
+      }
+      .map { "\($0) has moved" }
     }
     return moved(first.panes, outline.panes) + moved(healthyBoxes(first), healthyBoxes(outline))
   }

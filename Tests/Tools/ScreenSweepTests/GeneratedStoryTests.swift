@@ -31,6 +31,16 @@ struct GeneratedStoryTests {
     #expect(try failures(seed: seed, in: .pictures) == [])
   }
 
+  /// In this story a worker loses power, and the cloud controller manager taints it.
+  @Test(.enabled(if: Repository.playsLongTests)) func aComponentThatActsAmongTheNotesMovesNothing()
+    throws
+  {
+    let application = try GeneratedStory.application(variant: GeneratedStory.variant(ofSeed: 12))
+    let result = StoryResult(seed: 12, in: application, checking: .pictures)
+    #expect(result.failures == [])
+    #expect(result.text.hasSuffix("node/worker-2 power"))
+  }
+
   @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...3, cutTo: 1))
   func aStoryBecomesALessonWithoutAWarning(seed: UInt64) throws {
     #expect(try failures(seed: seed + 4, in: .lessons) == [])
