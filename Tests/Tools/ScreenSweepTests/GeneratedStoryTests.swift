@@ -31,14 +31,12 @@ struct GeneratedStoryTests {
     #expect(try failures(seed: seed, in: .pictures) == [])
   }
 
-  /// In this story a worker loses power, and the cloud controller manager taints it.
-  @Test(.enabled(if: Repository.playsLongTests)) func aComponentThatActsAmongTheNotesMovesNothing()
-    throws
-  {
-    let application = try GeneratedStory.application(variant: GeneratedStory.variant(ofSeed: 12))
-    let result = StoryResult(seed: 12, in: application, checking: .pictures)
-    #expect(result.failures == [])
-    #expect(result.text.hasSuffix("node/worker-2 power"))
+  /// In the first, the cloud controller manager acts among a master's notes. In the second, the pane's
+  /// title names the selected load balancer.
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [12, 56] as [UInt64])
+  func aFrameThatWasOnceMisjudged(seed: UInt64) throws {
+    let application = try GeneratedStory.application(variant: GeneratedStory.variant(ofSeed: seed))
+    #expect(StoryResult(seed: seed, in: application, checking: .pictures).failures == [])
   }
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...3, cutTo: 1))

@@ -34,6 +34,7 @@ package struct FrameOutline {
     let spots = state.geometry.spots.filter { rows.row($0.pane, $0.index) == row }
     var name = state.reference(of: row)?.key.name ?? "\(row)"
     if case .control(let role, let host) = row { name = "\(role.shortName) on \(host)" }
+    if case .host(let host) = row { name = host }
     if case .action = row { name = "\(row)" }
     selection = (name, spots.map(\.rect))
   }
