@@ -171,6 +171,22 @@ import Testing
     #expect(text.contains("app requests: db: STILL NOT UP"), "\(text)")
   }
 
+  @Test func aStaticPodKeepsRunning() throws {
+    var play = try Self.opening.get()
+    play.wait(.seconds(30))
+    let pod =
+      "{apiVersion: v1, kind: Pod, metadata: {name: still}, "
+      + "spec: {containers: [{name: c, image: nginx}]}}"
+    try play.act(#"ssh worker-1 sh -c "echo '\#(pod)' > /etc/kubernetes/manifests/still.yaml""#)
+    play.wait(.minutes(2))
+    let mirror = ObjectKey(namespace: "default", name: "still-worker-1")
+    try #require(play.session.timeline.world.object(.pod, mirror) != nil)
+    try play.act("fail node/master-3")
+    #expect(try play.falseRows() == [])
+    #expect(play.told.contains("Since master-3 lost power:"), "\(play.told)")
+    #expect(play.told.contains("  app pods: all kept running"), "\(play.told)")
+  }
+
   /// One of the pods is ready for a few milliseconds before the rollout deletes it.
   @Test func aPodThatIsUpForAMomentIsCounted() throws {
     var play = try Self.opening.get()

@@ -68,6 +68,12 @@ extension World {
     return runtime.sandboxes.filter { sandbox in
       sandbox.isReady
         && runtime.containers.contains { $0.sandbox == sandbox.id && $0.state == .running }
-    }.map { ($0.pod, $0.uid) }
+    }.map { ($0.pod, mirrorUID(of: $0.pod, on: host) ?? $0.uid) }
+  }
+
+  /// A static pod runs under another UID than the one that the API knows it by.
+  private func mirrorUID(of pod: ObjectKey, on host: Host) -> UID? {
+    let isStatic = nodes[host.id]?.manifests.contains { $0.mirrorKey(on: host.name) == pod } == true
+    return isStatic ? object(.pod, pod)?.metadata.uid : nil
   }
 }
