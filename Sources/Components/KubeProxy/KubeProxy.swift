@@ -72,6 +72,8 @@ public struct KubeProxy: Sendable {
   public static let turnTimer: TimerID = TimerID(tag: KubeProxyWork.Timer.turn)
 
   public var awaitsTurn: Bool { work.awaitsTurn }
+  /// Whether it has heard of a change that its rules do not have yet.
+  public var isBehind: Bool { work.awaitsTurn || work.isSyncArmed }
 
   public var config: Config { work.config }
   /// The node's rules as of the last sync. They outlive the process: pass them to the next one.

@@ -14,6 +14,8 @@ struct KubeletTurn: Sendable {
   }
 
   var permit: Permit
+  /// Whether its turn leaves out the deleted pods, because the nodes' rules may still name them.
+  var keepsDeletedPods: Bool = false
   var changes: [(delta: Delta, cause: TraceID)] = []
   var reports: [Report] = []
 }
@@ -22,11 +24,13 @@ extension Kubelet {
   public enum HeldWork: Sendable {
     /// The report that a pod has become ready.
     case readiness
+    /// The news that a pod is deleted.
+    case deletion
     case other
   }
 
   public var heldWork: [HeldWork] {
-    work.turn.reports.map(\.kind) + (work.turn.changes.isEmpty ? [] : [.other])
+    work.turn.reports.map(\.kind) + work.turn.changes.map { $0.delta.endsPod ? .deletion : .other }
   }
 
   /// How many of the changes that it holds back are more than a status.
@@ -45,9 +49,10 @@ extension Kubelet {
 }
 
 extension KubeletWork {
-  mutating func takeTurn(reportsReadiness: Bool, _ step: inout Step) {
+  mutating func takeTurn(reportsReadiness: Bool, stopsPods: Bool, _ step: inout Step) {
     let held = turn
     turn = KubeletTurn(permit: reportsReadiness ? .everything : .allButReadiness)
+    turn.keepsDeletedPods = !stopsPods
     for (delta, cause) in held.changes {
       step.effects.because(cause)
       podsChanged([delta], &step)
@@ -60,9 +65,21 @@ extension KubeletWork {
 
   /// Returns the changes that need not wait. The cluster's own pods are routine.
   mutating func holdChanges(_ deltas: [Delta], cause: TraceID) -> [Delta] {
-    guard turn.permit == .nothing else { return deltas }
-    turn.changes += deltas.filter { !$0.object.key.isSystemComponent }.map { ($0, cause) }
-    return deltas.filter(\.object.key.isSystemComponent)
+    guard turn.permit == .nothing || turn.keepsDeletedPods else { return deltas }
+    var passed: [Delta] = []
+    for delta in deltas {
+      let key = delta.object.key
+      // A StatefulSet's next pod has the name of the one that is held.
+      let mustWait =
+        turn.permit == .nothing || delta.endsPod
+        || turn.changes.contains { $0.delta.object.key == key }
+      if mustWait, !key.isSystemComponent {
+        turn.changes.append((delta, cause))
+      } else {
+        passed.append(delta)
+      }
+    }
+    return passed
   }
 
   /// Returns false if the pod's status or its deletion may be sent now.
@@ -76,6 +93,12 @@ extension KubeletWork {
       KubeletTurn.Report(
         worker: worker.number, kind: isNewlyReady ? .readiness : .other, cause: cause))
     return true
+  }
+}
+
+extension Delta {
+  fileprivate var endsPod: Bool {
+    if case .deleted = self { true } else { object.metadata.deletionTimestamp != nil }
   }
 }
 

@@ -15,7 +15,7 @@ public enum KubeletEvent: Sendable {
   /// The runtime has stopped responding but its socket is open, so calls hang.
   case runtimeSilent
   /// The kubelets' turn has come. It lasts until `endTurn`.
-  case turn(reportsReadiness: Bool)
+  case turn(reportsReadiness: Bool, stopsPods: Bool)
 }
 
 /// All of a kubelet's state and logic except its heartbeat.
@@ -193,7 +193,8 @@ struct KubeletWork: Sendable {
     case .call(let incoming): serve(incoming, &step)
     case .runtimeConnectionLost: runtimeLost(&step)
     case .runtimeSilent: markRuntimeUnresponsive(&step)
-    case .turn(let reportsReadiness): takeTurn(reportsReadiness: reportsReadiness, &step)
+    case .turn(let reportsReadiness, let stopsPods):
+      takeTurn(reportsReadiness: reportsReadiness, stopsPods: stopsPods, &step)
     }
     while areStaticPodsStale { reconcileStaticPods(&step) }
   }

@@ -91,7 +91,7 @@ extension World {
 
   /// Lets each waiting actor look at its work, until one acts on it.
   private mutating func passTurn() {
-    noteHeldReadiness()
+    noteHeldWork()
     for actor in turns.queue(waitingActors, at: now) {
       let records = trace.total
       turns.begin(actor, at: now)
@@ -102,6 +102,7 @@ extension World {
       turns.end()
     }
     if let since = turns.readinessHeldSince { armTurnCheck(at: since + Turns.longestGathering) }
+    if let since = turns.deletionHeldSince { armTurnCheck(at: since + Turns.longestWaitForRules) }
   }
 
   private func running(_ role: Process.Role) -> [ProcessID] {
@@ -121,7 +122,10 @@ extension World {
     if running(.kubeProxy).contains(where: { proxies[processes[$0].index].awaitsTurn }) {
       actors.append(.proxies)
     }
-    if isReadinessDue || heldByKubelets.contains(.other) { actors.append(.kubelets) }
+    let held = heldByKubelets
+    if isReadinessDue || held.contains(.other) || held.contains(.deletion) && mayStopPods {
+      actors.append(.kubelets)
+    }
     return actors
   }
 
@@ -146,23 +150,38 @@ extension World {
     case .kubelets:
       let reportsReadiness = isReadinessDue
       if reportsReadiness { turns.readinessHeldSince = nil }
+      let stopsPods = mayStopPods
+      if stopsPods { turns.deletionHeldSince = nil }
       for id in running(.kubelet) {
-        stepKubelet(id, .turn(reportsReadiness: reportsReadiness), cause: .none)
+        stepKubelet(
+          id, .turn(reportsReadiness: reportsReadiness, stopsPods: stopsPods), cause: .none)
       }
     }
   }
 
-  // MARK: Pods that are started together are reported ready together
+  // MARK: What the kubelets hold back
 
   private var heldByKubelets: [Kubelet.HeldWork] {
     running(.kubelet).flatMap { kubelets[processes[$0].index].heldWork }
   }
 
-  private mutating func noteHeldReadiness() {
-    let isHeld = heldByKubelets.contains(.readiness)
-    turns.readinessHeldSince = isHeld ? turns.readinessHeldSince ?? now : nil
+  private mutating func noteHeldWork() {
+    let held = heldByKubelets
+    turns.readinessHeldSince = held.contains(.readiness) ? turns.readinessHeldSince ?? now : nil
+    turns.deletionHeldSince = held.contains(.deletion) ? turns.deletionHeldSince ?? now : nil
   }
 
+  /// A deleted pod leaves the nodes' rules before it is stopped.
+  private var mayStopPods: Bool {
+    if let since = turns.deletionHeldSince, now - since >= Turns.longestWaitForRules { return true }
+    let areEndpointsBehind = managers.contains {
+      controllerHost(of: $0)?.controllersAwaitingTurn.contains("endpointslice-controller") == true
+    }
+    return !areEndpointsBehind
+      && !running(.kubeProxy).contains { proxies[processes[$0].index].isBehind }
+  }
+
+  /// Pods that are started together are reported ready together.
   private var isReadinessDue: Bool {
     guard let since = turns.readinessHeldSince else { return false }
     let isAnyStarting = running(.kubelet).contains {

@@ -25,6 +25,8 @@ package struct Turns: Sendable {
   var checkAt: Tick?
   /// Since when a kubelet has had a pod to report ready.
   var readinessHeldSince: Tick?
+  /// Since when a kubelet has had a deleted pod to stop.
+  var deletionHeldSince: Tick?
   private var waiting: [(actor: TurnTaker, since: Tick)] = []
 
   /// After this long without a call, an actor has seen its own writes and has had nothing to add.
@@ -35,6 +37,8 @@ package struct Turns: Sendable {
   static let longestWait: Span = .seconds(1)
   /// How long a ready pod's report waits for the pods that were started with it.
   static let longestGathering: Span = .seconds(3)
+  /// How long a deleted pod waits for the nodes' rules. kube-proxy syncs at most once a second.
+  static let longestWaitForRules: Span = .seconds(3)
 
   package var isUnderWay: Bool { current != nil }
 
