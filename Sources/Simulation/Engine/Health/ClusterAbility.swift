@@ -82,6 +82,11 @@ package struct ClusterAbility {
   /// Whether etcd has a quorum, and is about to have a leader again.
   package var isElecting: Bool { storageOutage == nil && committingMembers.isEmpty }
 
+  /// Whether the API server on a master has an etcd member that takes writes.
+  package func hasStorage(on master: HostID) -> Bool {
+    world.process(.apiServer, on: master).map { canStore($0, in: committingMembers) } ?? false
+  }
+
   // MARK: Repairs
 
   /// Whether a controller manager and a scheduler can see and act, and the workers can hear of it.
@@ -173,10 +178,13 @@ package struct ClusterAbility {
 
   private func level(of id: ProcessID, storingIn members: [Process]) -> Level {
     let server = world.processes[id]
-    let canStore = world.etcdMembers(of: server).contains { own in
+    guard canStore(server, in: members), world.isAPIServerLive(id) else { return .down }
+    return world.etcdAnswers(to: server).contains(false) ? .unreliable : .whole
+  }
+
+  private func canStore(_ server: Process, in members: [Process]) -> Bool {
+    world.etcdMembers(of: server).contains { own in
       members.contains { $0.id == own.id } && world.isOpen(server.host, own.host)
     }
-    guard canStore, world.isAPIServerLive(id) else { return .down }
-    return world.etcdAnswers(to: server).contains(false) ? .unreliable : .whole
   }
 }

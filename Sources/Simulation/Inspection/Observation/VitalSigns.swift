@@ -13,7 +13,7 @@ public struct VitalSigns: Sendable, Hashable {
   public let leaders: [String]
   /// The number of active faults.
   public let faults: Int
-  /// etcd has a quorum, and an API server runs.
+  /// Whether at least some of the user's writes succeed.
   public let canWrite: Bool
   /// The latest revision of any member.
   public let revision: Int64
@@ -21,12 +21,11 @@ public struct VitalSigns: Sendable, Hashable {
 
 extension World {
   public var vitalSigns: VitalSigns {
-    let health = etcdHealth
-    return VitalSigns(
+    VitalSigns(
       leaders: VitalSigns.components.map(leadersPlace),
       faults: activeFaults.count,
-      canWrite: health.hasQuorum && processes.apiServers.contains { processes[$0].isRunning },
-      revision: health.revision)
+      canWrite: ClusterAbility(of: self).writes > .down,
+      revision: store?.revision ?? 0)
   }
 
   private func leadersPlace(of role: Process.Role) -> String {

@@ -32,9 +32,8 @@ extension World {
   /// The waits that the cards show, soonest first.
   package func waits(_ observation: Observation) -> [Wait] {
     var waits = electionWaits(observation) + podWaits(observation)
-    // Without an API server or a quorum, no controller can act on what it waits for.
-    let canWrite =
-      observation.hasQuorum && observation.control.contains { $0.role == .apiServer && $0.isReady }
+    // A controller that cannot write cannot act on what it waits for.
+    let canWrite = ClusterAbility(of: self).outage(for: .master) == nil
     if canWrite { waits += leaseWaits(observation) + nodeWaits(observation) }
     if playedRoles.contains(.nodeController) { waits.removeAll { $0.kind == .heartbeat } }
     return waits.sorted { $0.countdown.due < $1.countdown.due }
