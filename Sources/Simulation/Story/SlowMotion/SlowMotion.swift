@@ -88,7 +88,10 @@ extension SlowMotion {
 
   /// - Parameter key: of a Service, or else of an Ingress or a route. With nil, the worst entrance.
   private static func traffic(to key: ObjectKey?, in world: World) -> SlowMotion? {
-    var target = world.usersReach?.target
+    let routed = world.usersReaches.filter {
+      world.object($0.target.kind, $0.target.key)?.service?.spec.isHeadless != true
+    }
+    var target = routed.min { $0.percent < $1.percent }?.target
     if let key {
       let named = world.object(.service, key) ?? world.proxyRoutes.first { $0.key == key }
       target = named?.reference

@@ -7,7 +7,7 @@ import KubeProxy
 package struct UsersTraffic: Sendable {
   package enum Outcome: Sendable, Equatable {
     case served
-    /// At least one of the node's pods fails some requests.
+    /// Some requests fail at one of the node's pods, or because of the node's own rules.
     case fails(ConnectionFailure)
   }
 
@@ -25,12 +25,28 @@ package struct UsersTraffic: Sendable {
     target = worst.percent == 100 ? Self.busiestEntrance(in: world) ?? worst.target : worst.target
     percent = worst.percent
     isAssumed = worst.isAssumed
-    for endpoint in RequestPath.all(to: target, in: world).flatMap(\.endpoints) {
-      let node = endpoint.backend.nodeName
-      guard !node.isEmpty else { continue }
-      let failure = world.isPlanted(.usersTrustStatus) ? nil : endpoint.failure
-      nodes[node] = failure.map(Outcome.fails) ?? nodes[node] ?? .served
+    let paths = RequestPath.all(to: target, in: world)
+    let trustsStatus = world.isPlanted(.usersTrustStatus)
+    for path in paths {
+      for endpoint in path.endpoints where !endpoint.backend.nodeName.isEmpty {
+        let own = endpoint.backend.nodeName
+        guard let failure = endpoint.failure, !trustsStatus else {
+          nodes[own] = nodes[own] ?? .served
+          continue
+        }
+        nodes[Self.staleNode(on: path, naming: endpoint, among: paths) ?? own] = .fails(failure)
+      }
     }
+  }
+
+  /// The path's node, if another node's rules have dropped the endpoint.
+  private static func staleNode(
+    on path: RequestPath, naming endpoint: RequestPath.Endpoint, among paths: [RequestPath]
+  ) -> String? {
+    let isDroppedElsewhere = paths.contains { other in
+      other.node != nil && !other.endpoints.contains { $0.backend == endpoint.backend }
+    }
+    return isDroppedElsewhere ? path.node : nil
   }
 
   private static func busiestEntrance(in world: World) -> ObjectReference? {

@@ -11,6 +11,9 @@ struct MemberRows {
 
   /// The columns beside a name in which the term leaves room for two entries.
   private static let widthForTerm: Int = 23
+  /// The columns of `leader, term 2`, and of `follower`.
+  private static let widthOfTerm: Int = 15
+  private static let widthOfRole: Int = 10
   private static let mostEntries: Int = 3
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
@@ -97,7 +100,14 @@ struct MemberRows {
     let name = TextWidth.truncatedMiddle(
       member.name, columns: nameWidth, ellipsis: canvas.glyphs.ellipsis)
     var state = word(member, canvas.context.cluster)
-    let hasTerm = rect.width - nameWidth >= Self.widthForTerm && canvas.context.isUnderstood("term")
+    let entries = stepsEntry(canvas)
+    let besideName = rect.width - nameWidth - 1
+    // The term gives way to the name of what a step has written.
+    let leastEntry = entries.last.map(TextWidth.of) ?? 0
+    let needsRoom =
+      leastEntry > besideName - Self.widthOfTerm && leastEntry <= besideName - Self.widthOfRole
+    let hasTerm =
+      besideName + 1 >= Self.widthForTerm && !needsRoom && canvas.context.isUnderstood("term")
     if hasTerm, member.role == .leader, member.state == .running, member.isReachable {
       state += ", term \(member.term)"
     }
@@ -106,7 +116,7 @@ struct MemberRows {
     let head = [
       Span(padded(name, nameWidth + 1), canvas.colour(member.state == .running ? .text : .error)),
       Span(
-        padded(state + " ", hasTerm && !isBehind ? 15 : 10),
+        padded(state + " ", hasTerm && !isBehind ? Self.widthOfTerm : Self.widthOfRole),
         canvas.colour(role).adding(role == .text ? [] : .bold)),
     ]
     draw(head, of: member, &canvas, in: rect)
@@ -116,29 +126,31 @@ struct MemberRows {
     {
       return canvas.waitBar(wait, in: rest)
     }
-    if let name = stepsEntry(on: member, columns: rest.width, canvas) {
-      return canvas.line([name], in: rest)
+    if hasStepsEntry(member, canvas.context),
+      let entry = entries.first(where: { TextWidth.of($0) <= rest.width })
+    {
+      return canvas.line(entry, in: rest)
     }
     guard isBehind else { return renderLog(of: member, &canvas, in: rest) }
     let forms = ["\(lag) entries behind", "\(lag) behind", "-\(lag)"]
     canvas.line([Span(forms.fitting(rest.width), canvas.colour(.warn))], in: rest)
   }
 
-  /// `720 Pod web-…vcxcq`, once the lit step's write has reached the member.
-  private func stepsEntry(on member: Observation.Member, columns: Int, _ canvas: borrowing Canvas)
-    -> Span?
-  {
-    let context = canvas.context
-    guard let entry = way?.entry, let subject = way?.subject,
-      LitWay(way, context)?.isStored(on: member.process, in: context.cluster) == true
-    else { return nil }
+  private func hasStepsEntry(_ member: Observation.Member, _ context: ScreenContext) -> Bool {
+    LitWay(way, context)?.isStored(on: member.process, in: context.cluster) == true
+  }
+
+  /// `720 Pod web-…vcxcq`, from the longest form to the shortest. Empty unless the lit step has written.
+  private func stepsEntry(_ canvas: borrowing Canvas) -> [String] {
+    guard let entry = way?.entry, let subject = way?.subject else { return [] }
     let name = subject.key.name.escapingControls
-    let owners = picture.workloads.map(\.reference.key.name).filter { name.hasPrefix($0 + "-") }
-    let short = owners.map { PodTiles.shortened(name, of: $0, canvas.glyphs) }
     let kind = subject.kind.kind
-    let names = ((subject.kind == .pod ? short : []) + [name]).map { "\(kind) \($0)" } + [kind]
-    let forms = (names.map { "\(entry.index) \($0)" } + [kind]).filter(context.isUnderstood)
-    return forms.first { TextWidth.of($0) <= columns }.map { canvas.span($0) }
+    let owners = picture.workloads.map(\.reference.key.name).filter { name.hasPrefix($0 + "-") }
+    let short =
+      subject.kind == .pod ? owners.map { PodTiles.shortened(name, of: $0, canvas.glyphs) } : []
+    let numbered = (short + [name] + owners).map { "\(entry.index) \(kind) \($0)" }
+    let shortest = owners.first.map { "\(kind) \($0)" } ?? "\(entry.index) \(kind)"
+    return (numbered + [shortest]).filter(canvas.context.isUnderstood)
   }
 
   /// The indices of the newest entries. They are dim, but for one that is missing or not committed.

@@ -122,6 +122,10 @@ struct ComponentBox {
     case .working: theme.resting(isTinted: Self.tinted.contains(process.role))
     case .carrying: theme[.box]
     case .standingBy: theme[.dim]
+    // Its gold would draw the eye from the harm that the chart shows.
+    case .leading where picture.context.hasEnded && !picture.context.observation.faults.isEmpty:
+      Style(foreground: theme[.leader].foreground, background: theme[.boxPlain].background)
+        .adding(.bold)
     case .leading: theme[.boxLeader]
     case .leadingAlone: theme[.boxStaleLeader]
     case .acting: theme.lit(theme[.box])

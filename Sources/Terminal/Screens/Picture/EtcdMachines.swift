@@ -43,8 +43,8 @@ struct EtcdMachines {
         let past =
           hasLed
           ? ["was the etcd leader", "was leader", "OFF"]
-          : [picture.has(.raft) ? "was an etcd member" : "", ""]
-        return .column([title, .spacer, picture.note(past, .error), .spacer])
+          : (picture.has(.raft) ? ["its etcd member is down", "etcd is down"] : []) + [""]
+        return .column([title, .spacer, picture.note(past, .text), .spacer])
       }
       let member = ComponentBox(.etcd, on: host.id, rows.wiring, picture)
       let keys = picture.has(.etcdKeys) ? [KeyList(host: host.id, picture: picture).box] : []

@@ -151,7 +151,7 @@ struct MasterCard {
       let present = Array(
         ([notes.wait, notes.belief].compactMap(\.self)).prefix(max(height - 1 - pods.count, 0)))
       let room = height - present.count - pods.count
-      var lines = past(rows: room).map { picture.note($0, .error) }
+      var lines = past(rows: room).map { picture.note($0, .text) }
       // The name has left no room for the badge.
       if CardTitle.columnsBesidePort(name: node.name, width: width) < "OFF".count {
         lines.insert(picture.label(["OFF"], picture.theme[.boxAlarm]), at: 0)
@@ -181,8 +181,8 @@ struct MasterCard {
     } else {
       lines += own
     }
-    let wasMember = context.observation.members.contains { $0.name == node.name && !$0.isRemoved }
-    guard lines.isEmpty, picture.has(.raft), wasMember else { return lines }
-    return [["was an etcd member", "was a member", ""]]
+    let isMember = context.observation.members.contains { $0.name == node.name && !$0.isRemoved }
+    guard lines.isEmpty, picture.has(.raft), isMember else { return lines }
+    return [["its etcd member is down", "its etcd is down", "etcd is down", ""]]
   }
 }

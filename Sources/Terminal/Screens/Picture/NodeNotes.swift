@@ -131,7 +131,10 @@ struct NodeNotes {
   }
 
   var belief: Box? {
-    isUpstaged ? nil : node.belief(in: context).map { picture.note($0.forms, $0.role) }
+    guard !isUpstaged, let belief = node.belief(in: context) else { return nil }
+    // Red words on a red card vanish on a projector.
+    return picture.note(
+      belief.forms, belief.role == .error && !node.isPowered ? .title : belief.role)
   }
 
   /// What the scheduler has found of the node.
