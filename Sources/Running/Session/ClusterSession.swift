@@ -46,7 +46,7 @@ public struct ClusterSession: Sendable {
   package internal(set) var seek: Seek?
   package internal(set) var guidedPace: GuidedPace?
   @Shared var foresight: Foresight = Foresight()
-  @Shared var storyEnd: StoryEnd? = nil
+  @Shared var chartKeeper: ChartKeeper? = nil
   @Shared var passStepping: PassStepping = PassStepping()
   /// How far the copy runs for a screen that says what comes next. Most tests shorten it.
   var shownHorizon: TimeSpan = Outlook.horizon

@@ -23,6 +23,8 @@ package enum SessionCommand: Sendable {
   case nextReconcile
   /// The step that NEXT names.
   case nextStep
+  /// The end of the story.
+  case skipToEnding
   case rewind(Basics.Span)
   case forward(Basics.Span)
   case jump(Tick)
@@ -100,7 +102,8 @@ extension ClusterSession {
     case .finishSetup: finishSetup()
     case .nextStep where isAtBeat: perform(lesson: .forward)
     case .nextStep where isPlayingScene && guidedPace != nil: seekSceneStep()
-    case .nextStep: startSeek(.outlook)
+    case .nextStep: startSeek(.outlook(skipsSideEffects: skipsSideEffects))
+    case .skipToEnding: skipToEnding()
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))
     case .jump(let tick): jump(to: tick)

@@ -17,7 +17,7 @@ package struct FrameChecks {
 
   package static let sizes: [(width: Int, height: Int)] = [(80, 24), (120, 36), (200, 50)]
   private static let mostSteps: Int = 12
-  private static let panes: [String] = [" Nodes ", " Pods ", " etcd ", " Controller actions "]
+  private static let panes: [String] = [" Nodes ", " Pods ", " etcd "]
   /// A small master has no row for it, and shows it among its notes while it acts.
   private static let guest: Process.Role = .cloudControllerManager
 
@@ -51,6 +51,9 @@ package struct FrameChecks {
     let outline = FrameOutline(loop.state)
     let world = loop.state.session.timeline.world
     var faults = Self.panes.filter { !screen.contains($0) }.map { "the pane\($0)is missing" }
+    if !screen.contains(" Controller actions "), !screen.contains(" What it cost") {
+      faults.append("the actions pane is missing")
+    }
     if let first {
       faults += Self.moves(from: first, to: outline, in: world)
     } else {

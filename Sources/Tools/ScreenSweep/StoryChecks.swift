@@ -14,9 +14,14 @@ extension Sweep {
   mutating func checkNext(_ frame: ScreenFrame) {
     guard let outlook = frame.next?.outlook, let line = frame.line(labelled: "NEXT") else { return }
     switch outlook {
+    case .step(let entry, _) where frame.next?.passesOverStep == true:
+      if entry.matters { report(.wrongNext, "\"\(line)\", but a step that matters comes", frame) }
     case .step(let entry, _):
       guard tried.insert("step \(entry.step.id.rawValue)").inserted else { return }
-      if let problem = problem(withAnnouncement: line) { report(.wrongNext, problem, frame) }
+      let ways = frame.next?.waysOn.first(where: line.hasPrefix).map { $0 + " " } ?? ""
+      if let problem = problem(withAnnouncement: String(line.dropFirst(ways.count))) {
+        report(.wrongNext, problem, frame)
+      }
     case .quiet:
       guard tried.insert("quiet \(timeline.seen) \(world.lastWorkAt)").inserted,
         let step = firstStep(within: Self.quietSpan(in: line))

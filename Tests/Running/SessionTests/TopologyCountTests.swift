@@ -6,11 +6,11 @@ import Inspection
 import KubeAPI
 import Scenarios
 import SessionSupport
-import Story
 import TestSupport
 import Testing
 
 @testable import Session
+@testable import Story
 
 /// Without a fault, the topology of etcd makes no difference to the application.
 @Suite(.enabled(if: Repository.playsLongTests)) struct TopologyCountTests {
@@ -33,13 +33,15 @@ import Testing
     let pod = try #require(session.timeline.world.objects(.pod, in: "default").last)
     session.play(.run(line.replacing("POD", with: pod.key.name)))
     session.play(.forward(.minutes(1)))
-    var endings: [Ending] = []
+    var charts: [Chart] = []
     for case .compared(_, _, let catchUp?) in session.play(.changeTopology("external")) {
       #expect(catchUp.caveats == [])
-      endings = catchUp.endings
+      charts = catchUp.charts
     }
-    let counts = endings.map(\.pods).map {
-      [$0.wanted, $0.notRunning, $0.notReady, $0.replaced, $0.added, $0.removed, $0.recovered]
+    let counts = charts.map { chart in
+      chart.present.workloads.map { [$0.desired, $0.working] }
+        + chart.resized.map { [$0.from, $0.to] }
+        + [[chart.gone.count, chart.bars(in: .pods).isEmpty ? 0 : 1]]
     }
     try #require(counts.count == 2)
     #expect(counts[0] == counts[1])

@@ -31,11 +31,7 @@ import Testing
     }
   }
 
-  @Test func outagesAreNotedInOrder() async {
-    await #expect(processExitsWith: .failure) {
-      var outage = Ending.Outage()
-      outage.note(isDown: true, at: .zero + .seconds(2))
-      outage.note(isDown: true, at: .zero + .seconds(1))
-    }
+  @Test func onlyBarsHaveAnExtent() async {
+    await #expect(processExitsWith: .failure) { _ = Extent(of: []) }
   }
 }

@@ -15,7 +15,7 @@ import TestSupport
 
 /// A plain `orrery` without a terminal, paused at the guided pace. A copy shares nothing.
 struct Console: @unchecked Sendable {
-  enum Cluster: Hashable { case usual, oneMaster, externalEtcd }
+  enum Cluster: Hashable { case usual, oneMaster, externalEtcd, mixed }
 
   struct Start: Hashable {
     var cluster = Cluster.usual
@@ -25,6 +25,8 @@ struct Console: @unchecked Sendable {
   private var loop: DashboardLoop
   /// Looking ahead takes most of the time. Once a repair has made all well, a minute of that is enough.
   var isRepairing = false
+  /// For a test that needs no NEXT.
+  var looksAhead = true
   private var realTime: UInt64 = 1_000_000
   private(set) var frame = ScreenFrame(buffer: CellBuffer(width: 0, height: 0))
 
@@ -41,6 +43,11 @@ struct Console: @unchecked Sendable {
       etcd: start.cluster == .externalEtcd ? .external : .stacked, seed: start.seed)
     options.spec.takesTurns = true
     options.manifests = DemoApplication.manifests
+    if start.cluster == .mixed {
+      options.spec = ClusterSpec(masters: 3, workers: 3, seed: start.seed)
+      options.spec.takesTurns = true
+      options.manifests = MixedApplication.manifests
+    }
     options.isGuided = true
     options.plantedBug = bug
     loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
@@ -90,6 +97,21 @@ struct Console: @unchecked Sendable {
     for _ in 0..<5_000 where state.session.ending == nil { turn([]) }
   }
 
+  /// Lets the guided pace run until COST is the top line, and returns each LAST that was drawn.
+  mutating func watchCaptions() -> [String] {
+    var captions = [sentence("LAST")]
+    if !state.isRunning { press("space") }
+    for _ in 0..<5_000 where sentence("COST").isEmpty {
+      if sentence("LAST") != captions.last { captions.append(sentence("LAST")) }
+      let session = state.session
+      // A change that costs nothing has no ending.
+      if session.chartKeeper?.isComplete == true, session.chart == nil { break }
+      turn([])
+    }
+    press("space")
+    return captions.filter { !$0.isEmpty }
+  }
+
   /// Runs the real main loop on a machine with a clock of its own, for as long as `goesOn`.
   mutating func run(on machine: Machine, while goesOn: (AppState) -> Bool) {
     machine.now = realTime
@@ -115,6 +137,7 @@ struct Console: @unchecked Sendable {
 
   private mutating func turn(_ keys: [Key], looksFar: Bool = false) {
     loop.state.session.shownHorizon = isRepairing && !looksFar ? .seconds(70) : Outlook.horizon
+    if !looksAhead { loop.state.session.shownHorizon = .seconds(2) }
     var time = realTime
     frame = loop.frame(keys: keys, width: 120, height: 36) {
       time += 20
@@ -128,7 +151,7 @@ struct Console: @unchecked Sendable {
     return copy.draw(width: width, height: height).buffer.plainText()
   }
 
-  /// LAST, NOW or NEXT as it is drawn, in one line.
+  /// LAST, COST, NOW or NEXT as it is drawn, in one line.
   func sentence(_ label: String) -> String {
     let rows = frame.buffer.plainText().components(separatedBy: "\n")
     guard let first = rows.firstIndex(where: { $0.hasPrefix(" \(label) ") }) else { return "" }

@@ -1,4 +1,7 @@
 import Basics
+import Engine
+import Inspection
+import KubeAPI
 import TestSupport
 import Testing
 
@@ -20,14 +23,20 @@ struct EndingTests {
   @Test func itIsTheSameAtAnyPaceAndAfterARewindOrAResume() throws {
     let begun = console("fail node/worker-2", "goto 2m", "fail node/master-1")
     var stepped = begun
-    while stepped.state.session.outlook.entry != nil {
-      #expect(stepped.state.session.ending == nil)
+    while let next = stepped.state.session.outlook.entry {
+      #expect(stepped.state.session.ending == nil || !next.matters)
       stepped.press("N")
     }
     stepped.press("N")
     let ending = try #require(stepped.state.session.ending)
-    #expect(ending.headings[0] == "Since worker-2 and master-1 lost power")
-    #expect(ending.pods.replaced == 2 && !ending.selfRepair.down.isEmpty)
+    #expect(ending.marks.filter(\.isAction).map(\.names[0]) == ["worker-2 off", "master-1 off"])
+    #expect(ending.bars(in: .pods).count == 1 && ending.bars(in: .selfRepair).count == 1)
+
+    var skipped = begun
+    skipped.press("}")
+    #expect(skipped.state.session.ending?.lines == ending.lines)
+    #expect(skipped.sentence("COST").hasPrefix("50% of requests to cache failed for 46s."))
+    #expect(skipped.sentence("LAST").isEmpty)
 
     var guided = begun
     var fast = begun
@@ -36,13 +45,15 @@ struct EndingTests {
     if !fast.state.isRunning { fast.press("space") }
     guided.watchUntilEnding()
     fast.watchUntilEnding()
-    #expect(guided.state.session.ending == ending)
-    #expect(fast.state.session.ending == ending && fast.state.speed.perMille == 100_000)
+    #expect(guided.state.session.ending?.lines == ending.lines)
+    #expect(fast.state.session.ending?.lines == ending.lines)
+    #expect(fast.state.speed.perMille == 100_000)
 
     stepped.enter("goto 90s")
     #expect(stepped.state.session.ending == nil)
+    #expect(stepped.state.session.chart?.bars(in: .users).map(\.lasts) == [true])
     stepped.enter("goto 12m")
-    #expect(stepped.state.session.ending == ending)
+    #expect(stepped.state.session.ending?.lines == ending.lines)
 
     var saved = stepped.state.session
     var options = ClusterSession.Options()
@@ -51,21 +62,49 @@ struct EndingTests {
     var resumed = ClusterSession(options)
     try resumed.reopen(saved.savedCluster())
     resumed.lookAhead(isShown: true) { true }
-    #expect(resumed.ending == ending)
+    #expect(resumed.ending?.lines == ending.lines)
   }
 
-  @Test func aPlantedBugFailsTheTrial() throws {
-    let timeline = console("fail node/master-1", "goto 2m").state.timeline
-    var meter = EndingMeter(timeline, fromInput: try #require(timeline.lastChange))
-    var buggy = meter
-    buggy.ignoresLeases = true
-    meter.run(to: timeline.now) { true }
-    buggy.run(to: timeline.now) { true }
-    #expect(EndingTrial(meter.ending, on: timeline).falseRows == [])
-    #expect(
-      EndingTrial(buggy.ending, on: timeline).falseRows.contains {
-        $0.hasPrefix("self-repair fails")
-      })
+  @Test(arguments: [(80, 24), (120, 36), (200, 50)])
+  func theChartGrowsDuringAWait(width: Int, height: Int) {
+    var console = console("fail node/worker-2", "goto 90s")
+    let early = console.screen(width: width, height: height)
+    #expect(early.contains("What it costs so far") && early.contains("30s so far"), "\(early)")
+    console.enter("goto 8m")
+    let late = console.screen(width: width, height: height)
+    #expect(late.contains(/NotReady +evicted/) && late.contains("6 of 8 ready"), "\(late)")
+    #expect(late.contains(" COST ") && !late.contains(" LAST "), "\(late)")
+  }
+
+  @Test func theEndNamesWhatIsLeftAndTheWayOn() {
+    var console = console("fail node/master-1", "goto 3m")
+    #expect(console.sentence("NOW").contains("etcd can lose no more members."))
+    #expect(console.sentence("NEXT").hasSuffix("Press H to power on master-1."))
+    console.select(machine: "master-1")
+    console.press("")
+    #expect(console.sentence("NEXT").hasSuffix("Press f to power on master-1."))
+  }
+
+  @Test(arguments: [
+    "create cronjob tick --image=busybox --schedule='* * * * *' -- date",
+    "run loop --image=busybox -- false",
+  ])
+  func aStoryEndsBesideWhatRepeats(line: String) {
+    var console = console(line, "goto 5m", "fail node/worker-4 cut")
+    console.press("}")
+    #expect(console.sentence("COST").contains("requests to web failed"))
+    #expect(console.world.now < .zero + .minutes(12))
+  }
+
+  @Test func aDeletedPodLeavesTheRulesBeforeItStops() throws {
+    var console = console("scale deployment web --replicas=7")
+    while console.state.session.outlook.entry != nil { console.press("N") }
+    let pod = try #require(console.world.objects(.pod, in: "default", prefix: "web").first)
+    console.enter("delete pod \(pod.key.name) --wait=false")
+    var world = console.world
+    while world.now < console.world.now + .seconds(5), world.step(through: .distantFuture) {
+      try #require(world.usersReach?.percent == 100, "at \(world.now.clock)")
+    }
   }
 
   @Test(arguments: [
@@ -78,20 +117,23 @@ struct EndingTests {
     #expect(console.state.session.ending?.lines == ending.lines)
   }
 
-  @Test func aLatentFaultHasNoneUntilItsHarmShows() {
+  @Test func aLatentFaultCostsNothingUntilItsHarmShows() {
     var console = console("fail process/worker-1/kube-proxy", "goto 2m")
-    #expect(console.state.session.isAtRest && console.state.session.ending == nil)
+    #expect(console.sentence("COST").hasPrefix("Nothing so far."))
     console.press("x")
     console.enter("goto 3m")
-    let screen = console.screen(width: 120, height: 36)
-    #expect(screen.contains("STILL FAIL") && screen.contains("old rules"), "\(screen)")
+    let rows = console.screen(width: 120, height: 36).split(separator: "\n")
+    #expect(console.sentence("COST").contains("of requests to web have failed"))
+    // The cross hangs under the first worker, whose rules are old.
+    let bar = rows.first { $0.contains("users ▶") } ?? ""
+    #expect(bar.prefix(24).contains("✗") && bar.count { $0 == "✗" } == 1, "\(bar)")
   }
 
-  @Test func theOtherTopologyOpensWithBothEndings() {
+  @Test func theOtherTopologyOpensWithBothCharts() {
     let screen = console("fail node/master-1", "fail node/master-2", "topology external").screen(
       width: 80, height: 24)
-    #expect(screen.contains(/stacked etcd +external etcd/), "\(screen)")
-    #expect(screen.contains(/self-repair +STILL DOWN +was down for [12]\ds/), "\(screen)")
+    #expect(screen.contains("What stacked etcd and external etcd cost"), "\(screen)")
+    #expect(screen.matches(of: /self-repair .*down/).count == 2, "\(screen)")
   }
 
   @Test func plainModePrintsItOnce() {
@@ -99,7 +141,7 @@ struct EndingTests {
     for line in ["fail node/worker-2", "goto 4m", "goto 9m", "goto 10m"] { narrator.submit(line) }
     for turn in 1...20 { narrator.advance(now: UInt64(turn)) { true } }
     let rows = narrator.takeSentences().filter { $0.contains("app pods") }
-    #expect(rows == ["  app pods: 2 replaced, after 5m48s"])
+    #expect(rows == ["  app pods: 6 of 8 ready for 5m48s from 0:01:00.0, then 8 of 8 ready"])
   }
 
   @Test func aMachinesNoteStandsInItsTitle() {

@@ -14,7 +14,7 @@ private let otherSeeds: [UInt64] = [2, 3]
 
 private func tryEndings(of played: Performance, named name: String) {
   for (ending, timeline) in played.endings {
-    #expect(EndingTrial(ending, on: timeline).falseRows == [], "\(name): \(ending.lines)")
+    #expect(ChartTrial(ending, on: timeline).falsehoods == [], "\(name): \(ending.lines)")
   }
 }
 
@@ -47,9 +47,26 @@ struct MainStoryTests {
   @Test(.enabled(if: Repository.playsLongTests), arguments: MainStories.names.filter(isChosen))
   func aStoryKeepsToItsScript(name: String) throws {
     let played = try playMain(name, seed: scriptedSeed)
-    #expect(played.pressesBeforeRepair <= 15)
+    let mostSteps = 15
+    let pressForCost = 1
+    #expect(played.pressesBeforeRepair <= mostSteps + pressForCost)
     let frames = played.frames.map { "\n" + $0.withoutGeneratedNames + "\n" }.joined()
     try ScriptFile(name: "Main/" + name).expect(played.script + frames, titled: name)
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests), arguments: MainStories.names.filter(isChosen))
+  func theGuidedPaceKeepsToItsScript(name: String) throws {
+    let story = try #require(MainStories.story(name, seed: scriptedSeed))
+    let watched = try GuidedPerformance(story, seed: scriptedSeed)
+    for captions in watched.captionsOfMoves {
+      #expect(Set(captions).count == captions.count, "a caption comes twice:\n\(watched.script)")
+    }
+    // The first caption is the user's own step.
+    let afterFault = watched.captionsOfMoves[0].count - 1
+    if name.contains(/master|etcd-leader-power/) { #expect(afterFault <= 6, "\(watched.script)") }
+    if name == "rollout" { #expect(afterFault >= 8, "\(watched.script)") }
+    if name == "scale" { #expect(watched.captionsOfMoves[1].count >= 5, "\(watched.script)") }
+    try ScriptFile(name: "Main/guided").expect(watched.script, titled: name)
   }
 
   @Test(.enabled(if: Repository.playsLongTests))

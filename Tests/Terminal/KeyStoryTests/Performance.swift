@@ -28,7 +28,7 @@ struct Performance {
   private(set) var lines: [String] = []
   private(set) var flaws: [Flaw] = []
   /// The cluster at each ending.
-  private(set) var endings: [(ending: Ending, timeline: Timeline)] = []
+  private(set) var endings: [(ending: Chart, timeline: Timeline)] = []
   private(set) var pressesBeforeRepair = 0
   /// After the first press of `N`, and after the last one before the repair.
   private(set) var frames: [String] = []
@@ -95,7 +95,8 @@ struct Performance {
     }
     if !console.hasRecovered { lines.append("      NEXT " + console.sentence("NEXT")) }
     if let ending = console.state.session.ending {
-      lines += ending.lines.map { "      " + $0 }
+      lines.append("      COST " + Cost(of: ending).text)
+      lines += ending.lines.map { "        " + $0 }
       endings.append((ending, console.state.timeline))
     }
     checkEnd()

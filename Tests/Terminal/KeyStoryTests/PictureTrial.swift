@@ -92,10 +92,14 @@ struct PictureTrial {
     }
     let frontend = Frontend(ip: spec.clusterIP, port: port.port, protocolName: "TCP")
     var outcomes: [String: Bool] = [:]
-    for client in world.clientNodes {
-      for backend in world.proxyRules(on: client)?.backends(of: frontend) ?? [] {
+    let rules = world.clientNodes.map { world.proxyRules(on: $0)?.backends(of: frontend) ?? [] }
+    for (client, backends) in zip(world.clientNodes, rules) {
+      for backend in backends {
         let isAnswered = world.outcome(from: client, to: backend) == nil
-        outcomes[backend.nodeName] = isAnswered && outcomes[backend.nodeName] ?? true
+        // A pod that other nodes no longer call is this node's mistake.
+        let isOwnFailure = !isAnswered && !rules.allSatisfy { $0.contains(backend) }
+        let node = isOwnFailure ? world.hosts[client].name : backend.nodeName
+        outcomes[node] = isAnswered && outcomes[node] ?? true
       }
     }
     return outcomes

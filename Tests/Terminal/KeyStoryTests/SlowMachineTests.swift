@@ -30,7 +30,7 @@ private struct Viewing {
       console.edit {
         $0.session.foresight = Foresight()
         $0.session.foresight.neverHoldsClock = !holdsClock
-        $0.session.storyEnd = nil
+        $0.session.chartKeeper = nil
         $0.run([.toggleRun])
       }
       watch(on: Machine(slowness: slowness))
@@ -44,7 +44,8 @@ private struct Viewing {
       note(state)
       let session = state.session
       if case .unknown = session.outlook { return true }
-      return session.isLookingAhead || session.outlook.hasNews || session.recoveryTime != nil
+      return session.isLookingAhead || session.outlook.entry?.matters == true
+        || session.recoveryTime != nil
         || session.guidedPace?.showsNews == true || !session.isStoryOver
     }
     console = running
@@ -62,7 +63,9 @@ private struct Viewing {
     defer { isEndingShown = ending != nil }
     guard let ending, !isEndingShown else { return }
     let delay = state.timeline.now - (state.guidedPace?.step?.at ?? .zero)
-    lines += [delay < .seconds(1) ? "with the last step:" : "later:"] + ending.lines
+    lines += [
+      delay < .seconds(1) ? "with the last step:" : "later:", "COST " + Cost(of: ending).text,
+    ]
   }
 }
 
@@ -73,7 +76,7 @@ struct SlowMachineTests {
     let story = try #require(MainStories.story(name, seed: 1))
     let fast = try Viewing(story, slowness: 1).lines
     #expect(try Viewing(story, slowness: 10).lines == fast)
-    #expect(fast.contains { $0.hasPrefix("Since ") }, "\(fast)")
+    #expect(fast.contains { $0.hasPrefix("COST ") }, "\(fast)")
     #expect(!fast.contains("NEXT has given up"))
   }
 

@@ -40,7 +40,8 @@ struct WriteTrial {
         saysDown: next.map { !$0.isWrite || $0.isAttempt } ?? true)
     }
     if let ending = state.session.ending {
-      check("the ending says \(ending.lines)", saysDown: ending.kubectl.down.lasts)
+      let present = ending.bars(in: .kubectl).filter(\.lasts).map(\.labels)
+      check("the chart says \(ending.lines)", saysDown: present == [["down"]])
     }
     let why = WhyNot(.committed, in: world)
     if !canWrite || !isUnsteady, canWrite != (why.unmet == nil),

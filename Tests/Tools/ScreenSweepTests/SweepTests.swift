@@ -131,7 +131,9 @@ struct SweepTests {
         let readsActions = [.effectAboveCause, .noReason].contains(kind)
         // In fewer columns, NOW has no room to say which pods get requests.
         let width = bug == .nowIgnoresRoutes ? 150 : 80
-        return Sweep(situation, width: width, height: readsActions ? 40 : 24).falsehoods
+        // In more rows, COST takes the last caption's place.
+        let height = bug == .captionNeverRetired ? 19 : readsActions ? 40 : 24
+        return Sweep(situation, width: width, height: height).falsehoods
       }
       if Repository.isThorough { #expect(try found().map(\.text) == []) }
       world.plant(bug)

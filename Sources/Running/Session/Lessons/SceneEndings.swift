@@ -15,9 +15,7 @@ extension SceneEnding {
   static func all(of scene: Scene, playedOn timelines: [Timeline]) -> [SceneEnding] {
     guard let stage = scene.stage, stage.has(.ending) else { return [] }
     return timelines.prefix(stage.has(.otherTopology) ? 2 : 1).compactMap { played in
-      Ending(of: played, until: played.now).map {
-        SceneEnding(topology: played.world.spec.etcd, ending: $0)
-      }
+      Chart(of: played).map { SceneEnding(topology: played.world.spec.etcd, chart: $0) }
     }
   }
 

@@ -6,7 +6,7 @@ import Story
 
 /// Advances a copy of the shorter of two branches, without new inputs, so that both can be compared
 /// at the same time. Otherwise a new branch would not yet show the effects of its first input. Then it
-/// measures their endings.
+/// measures their charts.
 package struct BranchCatchUp: Sendable {
   let first: BranchID
   let second: BranchID
@@ -17,7 +17,7 @@ package struct BranchCatchUp: Sendable {
   let moment: Tick
   /// A copy of the timeline, so that the displayed one does not move.
   @Shared private var timeline: Timeline
-  private var pair: EndingPair
+  private var pair: ChartPair
   /// What a reader must know before comparing the two.
   package fileprivate(set) var caveats: [String] = []
 
@@ -37,13 +37,13 @@ package struct BranchCatchUp: Sendable {
     var aside = timeline
     _ = aside.switch(to: branch.id, at: branch.end)
     _timeline = Shared(wrappedValue: aside)
-    pair = EndingPair(of: [first, second], in: timeline, at: moment)
+    pair = ChartPair(of: [first, second], in: timeline, at: moment)
   }
 
   /// Whether the shorter branch ends before the comparison.
   package var isNeeded: Bool { from < moment }
   /// In the order of the branches; empty unless both have a story.
-  package var endings: [Ending] { pair.endings }
+  package var charts: [Chart] { pair.charts }
 
   /// Returns whether all is done.
   mutating func run(while hasTime: () -> Bool) -> Bool {
@@ -72,7 +72,7 @@ extension ClusterSession {
     var catchUp = BranchCatchUp(timeline, comparing: a, b, runningOn: shorter, to: moment)
     catchUp.caveats = [a, b].flatMap { branchCaveats[$0] ?? [] }
     startSeek(.comparison(catchUp))
-    guard catchUp.isNeeded else { return say("measuring both endings") }
+    guard catchUp.isNeeded else { return say("measuring what each costs") }
     say("advancing \(shorter.name) to \(clockText(catchUp.moment)) for the comparison")
   }
 

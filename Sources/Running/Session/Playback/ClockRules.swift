@@ -31,7 +31,7 @@ extension SessionCommand {
       .typeInShell:
       .standStill
     // These begin a seek, which then holds the clock.
-    case .nextWrite, .nextReconcile, .forward: .standStill
+    case .nextWrite, .nextReconcile, .forward, .skipToEnding: .standStill
     // An action lets the opening's manifests be applied first, and a command gets its first answer.
     case .step, .finishSetup, .apply, .makeMove, .run, .restore, .doScenarioStep, .finishEdit,
       .finishNodeEdit:

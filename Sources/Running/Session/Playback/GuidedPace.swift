@@ -11,6 +11,8 @@ package struct GuidedPace: Sendable {
   package private(set) var step: Step? {
     didSet { wording = step?.caption }
   }
+  /// How often its words have been said since the user last acted, as in the rounds of a rollout.
+  package private(set) var occurrence: Int = 1
   /// Its caption, which every frame needs.
   private var wording: Statement?
   /// Other news that the same moment shows already, and that is told with it.
@@ -85,6 +87,9 @@ package struct GuidedPace: Sendable {
   /// The latest step that has been told, and those that are told with it.
   package var entriesShown: [Storyteller.Entry] { told.suffix(1) + companions }
 
+  /// The latest step, unless the clock has jumped past it.
+  package var lastTold: Step? { told.last?.step == step ? step : nil }
+
   /// Whether the lit step is new, and not a repeat.
   package var showsNews: Bool { lit != nil && lit == step }
   /// The real microseconds for which the lit step is still held.
@@ -128,7 +133,7 @@ package struct GuidedPace: Sendable {
     guard let last = fresh.last?.step else { return }
     for entry in fresh { story.forget(entry) }
     passed = (max(passed.id, last.id), last.at)
-    queue += fresh.filter { !$0.isPassedOver }
+    queue += fresh.filter { !$0.isPassedOver && !$0.isSideEffect }
     if queue.count > Self.mostQueued {
       queue = queue.filter { !$0.isRepeat }.suffix(Self.mostQueued)
     }
@@ -202,6 +207,16 @@ package struct GuidedPace: Sendable {
     if let lit, lit.at <= time { hold = 0 }
   }
 
+  /// Nothing that has happened so far is told or held any more.
+  mutating func skipTold() {
+    queue = []
+    companions = []
+    lit = nil
+    hold = 0
+    captionTime = 0
+    isUndecided = false
+  }
+
   /// How much virtual time may pass in this frame.
   ///
   /// - Parameter isAwaited: somebody waits for an answer, which a hold may only slow down.
@@ -236,6 +251,11 @@ package struct GuidedPace: Sendable {
     }
   }
 
+  /// Speeds through a wait that no step ends.
+  mutating func hurry(through wait: TimeSpan) {
+    perMille = max(perMille, UInt64(wait.microseconds) * 1000 / Self.waitTime)
+  }
+
   mutating func changePace(by change: Int) {
     level = min(max(level + change, 0), Self.paces.count - 1)
   }
@@ -246,7 +266,13 @@ package struct GuidedPace: Sendable {
   mutating func showNext() {
     guard !queue.isEmpty else { return }
     let next = queue.removeFirst()
-    guard next.isRepeat else { return tell(next) }
+    guard next.isRepeat else {
+      let earlier = told.reversed().prefix { $0.step.actor != .user }
+      let words = next.step.captionsWithoutReason[0].text
+      tell(next)
+      occurrence = 1 + earlier.count { $0.step.captionsWithoutReason[0].text == words }
+      return
+    }
     lit = next.step
     quietUntil = next.quietUntil
     hold = next.predecessors > Self.mostGlances ? 0 : Self.glance
@@ -266,7 +292,7 @@ package struct GuidedPace: Sendable {
       goal.isRepeat ? step.id < goal.step.id : step.id <= goal.step.id
     }
     queue = Array(queue.drop { $0.isRepeat && isBefore($0.step) })
-    if goal.isPassedOver { return tell(goal) }
+    if goal.isPassedOver || goal.isSideEffect { return tell(goal) }
     if !queue.isEmpty { tell(queue.removeFirst()) }
   }
 
@@ -314,6 +340,7 @@ package struct GuidedPace: Sendable {
     step = news.step
     lit = news.step
     companions = []
+    occurrence = 1
     quietUntil = news.quietUntil
     hold = Self.holdTime(of: news)
     count(hold, for: news.step)

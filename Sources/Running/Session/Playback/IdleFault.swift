@@ -85,11 +85,6 @@ extension ClusterSession {
     return known
   }
 
-  /// Whether the last change is a fault whose harm has yet to show.
-  var offersTrial: Bool {
-    passStepping.idleFault.map { $0.offer != nil && $0.isAboutLastChange(of: timeline) } ?? false
-  }
-
   /// Works that out once, when it is known that no step follows.
   mutating func explainIdleFault() {
     var isQuiet = isStoryOver && !outlook.hasNews

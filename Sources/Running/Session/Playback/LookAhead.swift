@@ -5,7 +5,7 @@ import Inspection
 import Lessons
 import Story
 
-/// A copy of the cluster that runs ahead until it finds a step that is new.
+/// A copy of the cluster that runs ahead until it finds a step that matters.
 ///
 /// The world is deterministic, so the copy's steps are those that the real cluster will make. That
 /// holds until an input comes that the copy has not foreseen.
@@ -32,7 +32,7 @@ struct LookAhead: Sendable {
   private(set) var upcoming: [Storyteller.Entry] = []
   /// Those that it has completed since they were last taken.
   private var ended: [Storyteller.Entry] = []
-  /// When the first of the upcoming steps that is news ends.
+  /// When the first of the upcoming steps that matters ends.
   private var newsAt: Tick?
   /// Nil for a scene and in a large cluster, which have no ending.
   private(set) var watch: StoryWatch?
@@ -112,9 +112,9 @@ struct LookAhead: Sendable {
     while let first = upcoming.first, first.step.at < soon, first.unfinished(in: real.world) == nil
     {
       lastStepAt = first.step.at
-      if !first.isRepeat { startWait(at: first.step.at) }
+      if first.matters { startWait(at: first.step.at) }
       ended.append(upcoming.removeFirst())
-      newsAt = upcoming.first { !$0.isRepeat }?.step.at
+      newsAt = upcoming.first(where: \.matters)?.step.at
     }
     return true
   }
@@ -208,10 +208,15 @@ struct LookAhead: Sendable {
   }
 
   private mutating func findRecovery(of real: Timeline) {
-    guard upcoming.isEmpty, let recovery = Recovery(from: real, to: copy) else { return }
+    // The troubles of a crash loop come and go.
+    guard !upcoming.contains(where: { $0.matters || $0.isRepeat && $0.step.isTrouble }),
+      let recovery = Recovery(from: real, to: copy)
+    else { return }
     let moment = recovery.moment(before: reached)
     recoveryTime = moment.now
-    if let step = recovery.step(in: moment) { note([Storyteller.Entry(step)]) }
+    guard let step = recovery.step(in: moment) else { return }
+    note([Storyteller.Entry(step)])
+    upcoming.sort { $0.step.at < $1.step.at }
   }
 
   private mutating func note(_ found: [Storyteller.Entry]) {
@@ -219,9 +224,9 @@ struct LookAhead: Sendable {
     upcoming += found
     if upcoming.count > Self.mostUpcoming {
       let middle = Self.mostUpcoming / 2
-      upcoming.remove(at: upcoming[middle...].firstIndex(where: \.isRepeat) ?? middle)
+      upcoming.remove(at: upcoming[middle...].firstIndex { !$0.matters } ?? middle)
     }
-    newsAt = upcoming.first { !$0.isRepeat }?.step.at
+    newsAt = upcoming.first(where: \.matters)?.step.at
   }
 
   private mutating func deliver(through horizon: Tick) {
@@ -258,8 +263,11 @@ struct LookAhead: Sendable {
   /// - Parameters:
   ///   - queued: repeats that have ended, and have not been shown.
   ///   - need: how far the copy must have looked to say that no news is coming.
-  func outlook(at now: Tick, after queued: [Storyteller.Entry], need: Need) -> Outlook {
-    if let news = upcoming.first(where: { !$0.isRepeat }) {
+  ///   - skipsSideEffects: whether a side effect counts only if nothing that matters comes after it.
+  func outlook(at now: Tick, after queued: [Storyteller.Entry], need: Need, skipsSideEffects: Bool)
+    -> Outlook
+  {
+    if let news = upcoming.first(where: { skipsSideEffects ? $0.matters : !$0.isRepeat }) {
       return .step(news, Countdown(to: news.step.at, since: lastNewsAt))
     }
     if hasSceneEnded { return .sceneEnds }

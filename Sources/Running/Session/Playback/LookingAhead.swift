@@ -31,7 +31,8 @@ extension ClusterSession {
     }
     if let outsideLeader { return .upTo(outsideLeader) }
     guard let lookAhead = foresight.lookAhead else { return standInOutlook ?? .unknown }
-    let found = lookAhead.outlook(at: timeline.now, after: queued, need: need)
+    let found = lookAhead.outlook(
+      at: timeline.now, after: queued, need: need, skipsSideEffects: skipsSideEffects)
     if case .looking = found { return standInOutlook ?? found }
     return found
   }
@@ -43,14 +44,20 @@ extension ClusterSession {
     return isRunning && isFast ? .whatIsKnown : .anAnswerOnce
   }
 
-  /// Whether the story can go on only once a copy has found its next step, or measured its ending.
+  /// Whether NEXT names only what the guided pace will tell. `N` goes to the step that it has named.
+  var skipsSideEffects: Bool {
+    if case .outlook(let skips)? = seek { return skips }
+    return isRunning && guidedPace != nil
+  }
+
+  /// Whether the story can go on only once a copy has found its next step, or measured its chart.
   /// The guided pace then holds the clock, so that a slow machine tells the same as a fast one.
   var awaitsCopy: Bool {
     guard !isPlayingScene, !isReplayingDrill, !hasUnforeseenInputs else { return false }
     #if PlantedBugs
       if foresight.neverHoldsClock { return false }
     #endif
-    if storyEnd?.isOverdue == true { return true }
+    if chartKeeper?.isBehind == true { return true }
     switch outlook {
     case .unknown, .looking: return !isStoryOver
     default: return false
@@ -88,10 +95,11 @@ extension ClusterSession {
     // An input that is only replayed waits for its turn, as any other step does.
     if isStanding || isFaultTheLastInput, !timeline.isInPast { guidedPace?.showOwnSteps() }
     if let distance = distanceToLook(isShown: isShown) { runAhead(by: distance, while: hasTime) }
+    if !isShown, chartKeeper?.isBehind == true { chartKeeper = nil }
     if isShown {
       answerChange()
       explainIdleFault()
-      measureEnding(while: hasTime)
+      measureChart(while: hasTime)
     }
     aimGuidedPace()
   }
@@ -100,6 +108,11 @@ extension ClusterSession {
     guard guidedPace != nil else { return }
     var known = outlook
     if case .looking = known, isStoryOver { known = .quiet(for: Convergence.quietSpan) }
+    if known.entry?.isSideEffect == true { known = .quiet(for: Convergence.quietSpan) }
+    if known.entry == nil, let time = recoveryTime {
+      guidedPace?.hurry(through: time - timeline.now)
+      return
+    }
     let looksFurther = racesToLookFurther
     guidedPace?.aim(at: known, timeline, looksFurther: looksFurther)
   }

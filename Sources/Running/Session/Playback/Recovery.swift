@@ -81,10 +81,6 @@ extension ClusterSession {
   /// When the troubles end that do so without any step.
   package var recoveryTime: Tick? {
     foresight.lookAhead?.recoveryTime.flatMap { $0 > timeline.now ? $0 : nil }
-      ?? storyEnd?.recoveryTime(in: timeline)
+      ?? chartKeeper?.recoveryTime(in: timeline)
   }
-}
-
-extension Fault {
-  fileprivate var isIntermittent: Bool { if case .flap = effect { true } else { false } }
 }

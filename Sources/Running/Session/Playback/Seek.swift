@@ -11,7 +11,7 @@ extension ClusterSession {
   package enum Seek: Sendable {
     case write(Search)
     /// Waits for the copy that runs ahead to find the next step.
-    case outlook
+    case outlook(skipsSideEffects: Bool)
     case step(Storyteller.Entry, since: Tick)
     /// Looks for a pass after the one with this number.
     case reconcile(Search, after: UInt64)
@@ -19,6 +19,8 @@ extension ClusterSession {
     case output(since: Tick)
     /// Advances to a time. `then` is a command that was deferred until arrival.
     case time(Tick, then: SessionCommand? = nil)
+    /// Goes on until the story is over.
+    case ending(since: Tick)
     case comparison(BranchCatchUp)
     case topology(TopologyReplay)
   }
@@ -73,7 +75,7 @@ extension ClusterSession {
   var isSearching: Bool {
     switch seek {
     case .write?, .outlook?, .step?, .reconcile?: true
-    case .output?, .time?, .comparison?, .topology?, nil: false
+    case .output?, .time?, .ending?, .comparison?, .topology?, nil: false
     }
   }
 
@@ -101,6 +103,7 @@ extension ClusterSession {
     case .write(let search): seekWrite(search, hasTime)
     case .reconcile(let search, let number): seekPass(search, after: number, hasTime)
     case .output(let start): seekOutput(since: start, hasTime)
+    case .ending(let start): seekEnding(since: start, hasTime)
     case .comparison: continueCatchUp(hasTime)
     case .topology: continueTopologyReplay(hasTime)
     case nil: break

@@ -35,6 +35,7 @@ extension ClusterSession {
         return
       }
       seek = nil
+      if ending != nil { putStepAway() }
       let isWell =
         timeline.world.convergence().missing.isEmpty
         && timeline.world.usersReach?.percent ?? 100 == 100
@@ -44,6 +45,7 @@ extension ClusterSession {
       say("no step comes in the next \(span.humanDuration): \(advice)")
     case .repeats:
       seek = nil
+      if ending != nil { putStepAway() }
       say("this keeps repeating: press C to see what is wrong, or space to watch it")
     case .sceneEnds: seek = nil
     case .upTo(let program):

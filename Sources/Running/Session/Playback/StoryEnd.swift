@@ -3,107 +3,42 @@ import Branching
 import Engine
 import Story
 
-/// The ending of the latest story. Its meter runs along, so that the ending comes with the last step.
-struct StoryEnd: Sendable {
-  private let branch: BranchID
-  private let lastChange: Int
-  /// The cluster's time when the ending was last brought up to date.
-  private var asOf: Tick
-  /// Nil once nothing more can change the ending, and if there is none.
-  private var meter: EndingMeter?
-  /// Nil while the story goes on.
-  private(set) var ending: Ending?
-  private var isOver: Bool = false
-  /// When the API servers give up on a silent etcd member, or a leader watches the pods again.
-  /// Neither is a step.
-  private var reliableAt: Tick = .zero
-
-  /// The last step may take this long to have its whole effect.
-  private static let afterLastStep: TimeSpan = .seconds(2)
-  /// An informer's longest back-off, with its jitter and the list that follows it.
-  private static let longestStall: TimeSpan = .seconds(62)
-
-  fileprivate init(of timeline: Timeline, lastChange: Int) {
-    self.lastChange = lastChange
-    branch = timeline.branchID
-    asOf = timeline.now
-    meter = StoryStart.input(in: timeline).map { EndingMeter(timeline, fromInput: $0) }
-  }
-
-  fileprivate func holds(in timeline: Timeline) -> Bool {
-    branch == timeline.branchID && asOf <= timeline.now
-      && lastChange == timeline.lastEffectiveChange
-  }
-
-  /// Whether the story is over, and its ending has yet to be measured.
-  var isOverdue: Bool { isOver && ending == nil && meter != nil }
-
-  fileprivate var isFinal: Bool { isOver && !isOverdue && asOf >= reliableAt }
-
-  /// Nil unless the story has yet to end without a further step.
-  func recoveryTime(in timeline: Timeline) -> Tick? {
-    reliableAt > timeline.now && holds(in: timeline) ? reliableAt : nil
-  }
-
-  /// A later step takes the ending's place. An ending that nothing can change any more stays.
-  fileprivate mutating func note(isOver: Bool) {
-    guard meter != nil || isOver else { return }
-    self.isOver = isOver
-    if !isOver { ending = nil }
-  }
-
-  /// Returns false if it needs more time for the ending.
-  fileprivate mutating func follow(_ timeline: Timeline, while hasTime: () -> Bool) -> Bool {
-    asOf = timeline.now
-    meter?.keepUp(with: timeline, while: hasTime)
-    guard isOver, let reached = meter?.now else { return true }
-    let goal = timeline.now + Self.afterLastStep
-    guard reached < goal || ending == nil else { return true }
-    guard meter?.run(to: goal, while: hasTime) == true else { return false }
-    if ending == nil { foreseeRecovery() }
-    ending = meter?.ending
-    let hasRecovered = ending?.allRows.allSatisfy { $0.mood != .isHarmed } == true
-    if hasRecovered, timeline.world.activeFaults.isEmpty { meter = nil }
-    return true
-  }
-
-  private mutating func foreseeRecovery() {
-    guard var ahead = meter, case let present = ahead.ending, !present.kubectl.down.lasts else {
-      return
-    }
-    let stalled = [\Ending.kubectl.impaired, \Ending.selfRepair.impaired].filter {
-      present[keyPath: $0].lasts
-    }
-    guard !stalled.isEmpty else { return }
-    ahead.run(to: ahead.now + Self.longestStall) { true }
-    let later = ahead.ending
-    let mended = stalled.map { later[keyPath: $0] }.filter { !$0.lasts }
-    guard let end = mended.compactMap(\.periods.last?.upperBound).max() else { return }
-    meter = ahead
-    reliableAt = end
-  }
-}
-
+/// Keeps the latest story's chart, says when that story is over, and skips to its end.
 extension ClusterSession {
   /// Without a line for NEXT, nobody looks for the story's end until the cluster has been quiet for this long.
   private static let quietBeforeLook: TimeSpan = .seconds(30)
+  /// The chart stands in the actions pane during a wait that is at least this long.
+  package static let shortestChartedWait: TimeSpan = .seconds(3)
+  /// A skip gives up on a story that is still going on after this time.
+  private static let longestSkip: TimeSpan = .minutes(30)
 
-  /// Nil while the story goes on, and after a fault whose harm has yet to show.
-  package var ending: Ending? {
-    guard let end = storyEnd, let ending = end.ending, ending.isWorthTelling,
-      end.holds(in: timeline),
-      end.recoveryTime(in: timeline) == nil, storyVerdict != .goesOn, !offersTrial
+  /// That of the latest story, as far as it has come. Nil if there is nothing to chart.
+  package var chart: Chart? {
+    guard let chart = chartKeeper?.chart, chartKeeper?.holds(in: timeline) == true,
+      shownLesson == nil, drill == nil, chart.isWorthTelling
     else { return nil }
-    return ending
+    return chart
+  }
+
+  /// The chart, once its story is over.
+  package var ending: Chart? {
+    chartKeeper?.isComplete == true && storyVerdict != .goesOn ? chart : nil
+  }
+
+  /// Whether a step or a pass is held on the screen.
+  package var isReadingStep: Bool {
+    guidedPace?.showsNews == true || shownPass != nil || reachedStep != nil
   }
 
   /// Whether it is worth looking ahead only to learn if the story is over.
   package var awaitsEnding: Bool {
-    guard let change = endableChange,
-      storyEnd.map({ $0.isFinal && $0.holds(in: timeline) }) != true
-    else { return false }
+    guard let change = endableChange, !isStoryCharted else { return false }
     return timeline.now - max(timeline.inputs[change].at, timeline.world.lastWorkAt)
       >= Self.quietBeforeLook
+  }
+
+  private var isStoryCharted: Bool {
+    chartKeeper?.isComplete == true && chartKeeper?.holds(in: timeline) == true
   }
 
   /// The last change, unless a lesson or a drill has words of its own, or the user has not seen it made.
@@ -118,28 +53,90 @@ extension ClusterSession {
   /// Nil while the copy that runs ahead has yet to tell.
   private var hasStoryEnded: Bool? {
     guard !jobs.all.contains(where: \.isAwaited) || !isStoryOver else {
-      return storyEnd?.ending == nil ? false : nil
+      return isStoryCharted ? nil : false
     }
     return switch storyVerdict {
     case .unknown: nil
     case .goesOn: false
     // Plain text cannot take an ending back.
-    case .isOver(let time): time <= timeline.now && (hasScreen || !outlook.hasNews)
+    case .isOver(let time): time <= timeline.now && (hasScreen || outlook.entry?.matters != true)
     }
   }
 
-  mutating func measureEnding(while hasTime: () -> Bool) {
-    if storyEnd?.holds(in: timeline) == false { storyEnd = nil }
+  mutating func measureChart(while hasTime: () -> Bool) {
+    guard let change = endableChange else { return chartKeeper = nil }
+    if chartKeeper?.belongs(to: timeline) == false { chartKeeper = nil }
     let hasEnded = hasStoryEnded
-    // Each further request of a command would start the meter afresh.
-    let isSending = jobs.all.contains(where: \.isAwaited) || setup?.hasApplied == false
-    let runsAlong = isRunning && guidedPace != nil && !isSending
-    guard storyEnd != nil || hasEnded == true || runsAlong, let change = endableChange else {
+    let mayWait = timeline.now - timeline.inputs[change].at >= Self.shortestChartedWait
+    let runsAlong = isRunning && guidedPace != nil
+    guard chartKeeper != nil || hasEnded == true || hasScreen && (mayWait || runsAlong) else {
       return
     }
-    var end = storyEnd.take() ?? StoryEnd(of: timeline, lastChange: change)
-    if let hasEnded { end.note(isOver: hasEnded) }
-    if !end.follow(timeline, while: hasTime) { foresight.isWorking = true }
-    storyEnd = end
+    var keeper = chartKeeper.take() ?? ChartKeeper(of: timeline, lastChange: change)
+    keeper.follow(
+      timeline, lastChange: change, hasEnded: hasEnded, isRunning: isRunning, while: hasTime)
+    if keeper.isBehind { foresight.isWorking = true }
+    chartKeeper = keeper
+  }
+
+  // MARK: Skipping to the end
+
+  mutating func skipToEnding() {
+    guard shownLesson == nil, drill == nil else {
+      return say("a lesson or a drill has no story to skip", .warn)
+    }
+    guard timeline.world.spec.isSmall else {
+      return say(
+        "a cluster of more than 30 machines has no chart; press N for its next step", .warn)
+    }
+    guard ending == nil else { return putStepAway() }
+    startSeek(.ending(since: timeline.now))
+  }
+
+  /// COST takes the place of the step that was held.
+  mutating func putStepAway() {
+    guidedPace?.skipTold()
+    passStepping.close()
+    passStepping.reached = nil
+    emit(.worldChanged)
+  }
+
+  mutating func seekEnding(since start: Tick, _ hasTime: () -> Bool) {
+    repeat {
+      guidedPace?.notice(timeline)
+      dropStaleLookAhead()
+      guidedPace?.skipTold()
+      runAhead(by: Outlook.horizon, while: hasTime)
+      let next = foresight.lookAhead?.upcoming.first(where: \.matters)
+      if next == nil, isStoryOver { measureChart(while: hasTime) }
+      guard let goal = next?.quietUntil ?? recoveryTime ?? commandsNextMove else {
+        let isWorking = foresight.isWorking && !isStoryOver || chartKeeper?.isBehind == true
+        guard isWorking, !isStoryCharted else { return endSkip(since: start) }
+        continue
+      }
+      guard goal - start < Self.longestSkip else {
+        seek = nil
+        return say("this story is still going on \(Self.longestSkip.humanDuration) later", .warn)
+      }
+      while deliverEvent(through: goal) {
+        if timeline.world.events.isMultiple(of: 64), !hasTime() { return }
+      }
+    } while hasTime()
+  }
+
+  /// A command that waits, such as a drain, keeps its story going.
+  private var commandsNextMove: Tick? {
+    isStoryOver && jobs.waiting.contains(where: \.isAwaited) ? timeline.now + .seconds(1) : nil
+  }
+
+  private mutating func endSkip(since start: Tick) {
+    seek = nil
+    guidedPace?.notice(timeline)
+    dropStaleLookAhead()
+    putStepAway()
+    emit(.arrived)
+    if timeline.now == start, ending == nil {
+      say("no story is running, so there is nothing to skip")
+    }
   }
 }

@@ -21,6 +21,9 @@ struct StoryWatch: Sendable {
   private var question: Question? = .hasConverged
   private let quietSince: Tick
 
+  /// A standby takes a Lease, and a kubelet reconnects, within this time.
+  private static let quietTime: TimeSpan = .seconds(60)
+
   init(quietSince: Tick, _ verdict: Verdict) {
     self.quietSince = quietSince
     self.verdict = verdict
@@ -28,7 +31,7 @@ struct StoryWatch: Sendable {
 
   /// When the copy is next looked at; nil once the story is over.
   var nextLook: Tick? {
-    let quiet = question.map { $0 == .isStuck ? Storyteller.longestBackoff : Convergence.quietSpan }
+    let quiet = question.map { $0 == .isStuck ? Storyteller.longestBackoff : Self.quietTime }
     return quiet.map { quietSince + $0 + LookAhead.decisionTime }
   }
 

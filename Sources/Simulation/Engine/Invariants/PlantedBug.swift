@@ -108,8 +108,10 @@ public enum PlantedBug: Sendable, Equatable {
   case wayIgnoresLeader
   /// The users' bar takes a pod that is marked ready to answer.
   case usersTrustStatus
-  /// An ending times every pod from the story's first action.
-  case endingTimesFromStart
+  /// The chart takes a pod that is marked ready to be alive.
+  case chartTrustsStatus
+  /// The chart has self-repair up as soon as kubectl is.
+  case chartIgnoresLeases
   /// Why tests the cluster of a minute ago.
   case whyTestsThePast
   /// The StatefulSet controller keeps its reasons to itself.

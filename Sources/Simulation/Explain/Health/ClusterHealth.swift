@@ -30,8 +30,10 @@ package struct ClusterHealth: Sendable {
   package var doPodsKeepRunning: Bool { survivors != nil }
   /// Components whose caches disagree with etcd after a restore.
   package var staleCaches: [Process.Role] { memory.staleCaches }
-  /// The entrance at which the most requests fail.
+  /// The Service or route at which the most requests fail.
   package var reach: Reach? { memory.reach }
+  /// The same, or the cluster's DNS if that does worse. The header and the chart have this one.
+  package var worstReach: Reach? { memory.worstReach }
 
   /// Reads a later state of the same branch.
   package mutating func update(_ world: World, _ observation: Observation) {

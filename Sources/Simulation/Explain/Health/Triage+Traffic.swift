@@ -32,17 +32,6 @@ extension Triage {
     return reach?.failure == nil ? [] : [.lookupsFail]
   }
 
-  /// Services without an endpoint that users do not call themselves.
-  var emptyInnerServices: [Trouble] {
-    guard world.spec.isSmall else { return [] }
-    let entrances = world.entrances.map(\.reference)
-    let inner = world.userObjects(.service).filter {
-      !entrances.contains($0.reference) && $0.service?.spec.selector.isEmpty == false
-    }
-    return inner.prefix(Reach.entranceLimit).compactMap(world.reach(of:))
-      .filter { $0.failure == .noEndpoint }.map(Trouble.requests)
-  }
-
   var missingBalancers: [Trouble] {
     world.objects(.service).compactMap(\.service)
       .filter { $0.spec.type == "LoadBalancer" && $0.status.ingress.isEmpty }

@@ -13,12 +13,13 @@ package struct Triage {
     fileprivate(set) var outage: Obstacle.ControlPlane?
     fileprivate(set) var staleCaches: [Process.Role] = []
     fileprivate(set) var reach: Reach?
+    fileprivate(set) var worstReach: Reach?
     fileprivate var records: UInt64?
     fileprivate var lostPods: [ObjectKey] = []
     fileprivate var stamp: Stamp?
     fileprivate var objects: TroubleList = TroubleList()
     fileprivate var exits: [Trouble]?
-    fileprivate var innerTraffic: [Trouble]?
+    fileprivate var lookups: [Trouble]?
     fileprivate var nodes: TroubleList = TroubleList()
     fileprivate var traffic: [Trouble] = []
     fileprivate var calls: [Trouble] = []
@@ -77,9 +78,9 @@ package struct Triage {
       memory.exits = list.outstanding
     }
     guard list.isEmpty else { return list }
-    let inner = memory.innerTraffic ?? failingLookups + emptyInnerServices
-    memory.innerTraffic = inner
-    list.lasting = inner + dueReactions
+    let lookups = memory.lookups ?? failingLookups
+    memory.lookups = lookups
+    list.lasting = lookups + dueReactions
     return list
   }
 
@@ -90,7 +91,7 @@ package struct Triage {
       memory.records = world.trace.total
       memory.staleCaches = staleCaches
       memory.exits = nil
-      memory.innerTraffic = nil
+      memory.lookups = nil
     }
     let stamp = stamp(observation)
     let hasChanged = memory.stamp != stamp
@@ -98,7 +99,7 @@ package struct Triage {
       memory.stamp = stamp
       memory.objects = objectTroubles(observation)
       memory.exits = nil
-      memory.innerTraffic = nil
+      memory.lookups = nil
     }
     // A crowded cluster is sampled once a second, and after each change unless it is large.
     let isFresh = memory.sampled.map {
@@ -110,7 +111,10 @@ package struct Triage {
     }
     guard isDue else { return }
     memory.sampled = (world.now, observation.faults)
-    memory.reach = world.usersReach
+    let reaches = world.usersReaches
+    memory.worstReach = reaches.min { $0.percent < $1.percent }
+    // DNS has troubles of its own.
+    memory.reach = reaches.filter { $0.target != Reach.dnsService }.min { $0.percent < $1.percent }
     memory.traffic = memory.reach.flatMap(trouble(at:)).map { [$0] } ?? []
     memory.calls = failingCalls
   }

@@ -141,6 +141,5 @@ package enum Trouble: Sendable, Equatable {
 
   static let coreDNS: ObjectReference = ObjectReference(
     .deployment, ObjectKey(namespace: "kube-system", name: "coredns"))
-  static let dnsService: ObjectReference = ObjectReference(
-    .service, ObjectKey(namespace: "kube-system", name: "kube-dns"))
+  static let dnsService: ObjectReference = Reach.dnsService
 }

@@ -207,6 +207,7 @@ extension World {
       return members.contains { hosts[$0.host].name == name && etcd.members[$0.index].leader != 0 }
     case .etcdClusters(let count):
       return members.map { etcd.members[$0.index].config.clusterID }.unique.count == count
+    case .spareMembers(let count): return etcdHealth.healthy - count == etcdVoters / 2 + 1
     case .etcdFellBack:
       return members.allSatisfy { etcd.members[$0.index].revision < store?.revision ?? 0 }
     case .etcdStartedEmpty: return hasEtcdStartedEmpty
@@ -262,6 +263,10 @@ extension World {
   /// "none" can be refuted that way, and neither can be proved. So the share is computed again too.
   private func checkRequests(to target: ObjectReference, percent: Int) -> Bool? {
     guard let found = object(target.kind, target.key) else { return nil }
+    // A lookup is tried again, and a headless Service has no address to connect to.
+    if target == Reach.dnsService && percent < 100 || found.service?.spec.isHeadless == true {
+      return usersReaches.first { $0.target == target }.map { $0.percent == percent }
+    }
     let reach = reach(of: found)
     let share = reach?.percent
     if let share, share != percent { return false }

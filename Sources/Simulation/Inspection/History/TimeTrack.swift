@@ -10,7 +10,7 @@ package struct TimeTrack: Sendable {
   package struct Moment: Sendable, Hashable {
     package let second: UInt64
     package let signs: VitalSigns
-    /// The percentage of requests that succeed at the worst entrance; nil if there is none.
+    /// The percentage of requests that succeed at the worst Service or route; nil if there is none.
     package let requests: Int?
   }
 

@@ -109,11 +109,8 @@ package struct ClusterPicture: Sendable {
   ) {
     hasTiles = observation.pods.userCount <= Self.tileLimit
     self.waits = waits
-    let kinds: [ResourceKind] = [
-      .deployment, .statefulSet, .daemonSet, .replicaSet, .replicationController, .job,
-    ]
-    let owners = kinds.flatMap(world.userObjects).filter { world.workload(of: $0) == $0.reference }
-    workloads = world.oldestFirst(owners).map(Workload.init)
+    let owners = world.oldestFirst(world.topWorkloads)
+    workloads = owners.map(Workload.init)
     var indices = Dictionary(workloads.enumerated().map { ($1.reference, $0) }) { first, _ in first
     }
     for scaler in world.objects(.horizontalPodAutoscaler).map(HorizontalPodAutoscaler.init) {
@@ -147,26 +144,17 @@ package struct ClusterPicture: Sendable {
         world.runtimes[$0.index].runningPods
       }
     }
-    for index in workloads.indices {
-      let reference = workloads[index].reference
-      let job: Job? = world.object(reference.kind, reference.key)?.view()
-      workloads[index].ready = job.map(world.completions) ?? 0
-      // A DaemonSet's controller creates its pods before it reports how many it wants.
-      guard reference.kind == .daemonSet, workloads[index].desired == 0 else { continue }
-      workloads[index].desired = world.pods(of: reference).count {
-        $0.metadata.deletionTimestamp == nil
+    for count in WorkloadCount.all(in: world, owners: owners, pods: pods) {
+      let index = indices[count.reference] ?? workloads.count
+      if index == workloads.count {
+        indices[count.reference] = index
+        workloads.append(Workload(reference: count.reference, desired: 0, ready: 0))
       }
+      workloads[index].take(count)
     }
     for object in pods {
-      guard let pod = observation.pods[object.key] else { continue }
-      let owner = world.workload(of: object)
-      if indices[owner] == nil {
-        // A pod without a workload, or one whose workload is gone, stands for itself.
-        indices[owner] = workloads.count
-        let isWanted = owner.kind == .pod && !pod.isTerminating && pod.phase != .succeeded
-        workloads.append(Workload(reference: owner, desired: isWanted ? 1 : 0, ready: 0))
-      }
-      guard let index = indices[owner] else { continue }
+      guard let pod = observation.pods[object.key], let index = indices[world.workload(of: object)]
+      else { continue }
       var tile = Tile(
         pod, of: index, revision: world.templateRevision(of: object),
         isDark: darkNodes.contains(pod.node),
@@ -252,7 +240,7 @@ extension ClusterPicture.Workload {
     // The commonest kind needs no JSON.
     if let deployment = object.deployment {
       self.init(
-        reference: object.reference, desired: Int(deployment.spec.replicas ?? 1),
+        reference: object.reference, desired: object.desiredPods,
         ready: Int(deployment.status.readyReplicas), newestRevision: object.rolloutRevision)
       return
     }
@@ -260,20 +248,15 @@ extension ClusterPicture.Workload {
     func number(_ part: String, _ field: String) -> Int? {
       json[part]?[field]?.integerValue.map(Int.init)
     }
-    let (desired, ready): (Int?, Int?) =
+    let readyField =
       switch object.kind {
-      case .daemonSet:
-        (number("status", "desiredNumberScheduled") ?? 0, number("status", "numberReady"))
-      case .job:
-        (
-          number("spec", "completions") ?? number("spec", "parallelism"),
-          number("status", "succeeded")
-        )
-      default: (number("spec", "replicas"), number("status", "readyReplicas"))
+      case .daemonSet: "numberReady"
+      case .job: "succeeded"
+      default: "readyReplicas"
       }
     self.init(
-      reference: object.reference, desired: desired ?? 1, ready: ready ?? 0,
-      newestRevision: object.rolloutRevision)
+      reference: object.reference, desired: object.desiredPods,
+      ready: number("status", readyField) ?? 0, newestRevision: object.rolloutRevision)
     if let strays = number("status", "numberMisscheduled"), strays > 0 {
       remarks = ["(\(strays) on a node that no longer suits it)", "(\(strays) misscheduled)"]
     }
@@ -291,9 +274,12 @@ extension ClusterPicture.Workload {
   fileprivate mutating func add(_ tile: ClusterPicture.Tile) {
     tiles.append(tile)
     newestRevision = max(newestRevision, tile.revision)
-    guard tile.isBelievedReady, reference.kind != .job else { return }
-    ready += 1
-    if tile.state == .dead || tile.state == .stopped { dead += 1 }
+  }
+
+  fileprivate mutating func take(_ count: WorkloadCount) {
+    desired = count.desired
+    ready = count.ready
+    dead = count.dead
   }
 }
 

@@ -21,8 +21,8 @@ package struct Reach: Sendable, Hashable {
   package fileprivate(set) var isAssumed: Bool = false
   /// Why kube-proxy has no endpoint to send to.
   fileprivate var gap: Gap = .noneReady
-  /// A node whose rules still name a pod that no longer exists.
-  fileprivate var staleNode: String?
+  /// The nodes whose rules still name a pod that no longer exists, in words.
+  fileprivate var staleNodes: String?
   /// Another of the target's ports or routes does better.
   fileprivate var isPartial: Bool = false
 
@@ -32,7 +32,7 @@ package struct Reach: Sendable, Hashable {
   package static let entranceLimit: Int = 64
 
   /// - Parameter groups: each gets an equal share of the requests, and divides it equally.
-  fileprivate init?(_ target: ObjectReference, _ path: Path, _ groups: [[ConnectionFailure?]]) {
+  init?(_ target: ObjectReference, _ path: Path, _ groups: [[ConnectionFailure?]]) {
     let failures = groups.joined().compactMap { $0 }
     guard !groups.isEmpty, !failures.contains(.outside) else { return nil }
     let share = groups.reduce(0) { $0 + $1.count { $0 == nil } * 10_000 / $1.count } / groups.count
@@ -47,34 +47,13 @@ package struct Reach: Sendable, Hashable {
 }
 
 extension World {
-  /// Where users come in: the Ingresses, load balancers and node ports, or else the Services.
-  package var entrances: [APIObject] {
-    let services = objects(.service).filter {
-      $0.key.namespace != "kube-system"
-        && $0.key != ObjectKey(namespace: "default", name: "kubernetes")
-    }
-    let outer = proxyRoutes + services.filter { $0.service?.isExposed == true }
-    return Array((outer.isEmpty ? services : outer).prefix(Reach.entranceLimit))
-  }
-
-  /// The worst of the entrances; nil if there is none.
-  package var usersReach: Reach? { entranceReaches.min { $0.percent < $1.percent } }
-
-  package var entranceReaches: [Reach] {
-    var check = PolicyCheck(self)
-    let nodes = clientNodes
-    return entrances.compactMap { reach(of: $0, from: nodes, &check) }
-  }
-
   /// From outside, if the object is open to it. Nil if it has no address that could be called.
   package func reach(of object: APIObject) -> Reach? {
     var check = PolicyCheck(self)
     return reach(of: object, from: clientNodes, &check)
   }
 
-  private func reach(of object: APIObject, from nodes: [HostID], _ check: inout PolicyCheck)
-    -> Reach?
-  {
+  func reach(of object: APIObject, from nodes: [HostID], _ check: inout PolicyCheck) -> Reach? {
     var reach = worstReach(of: object, from: nodes, &check)
     let services = object.service.map { [$0.key] } ?? object.routedServices
     reach?.isAssumed = services.prefix(8).contains { isAssumedToListen(behind: $0, from: nodes) }
@@ -197,8 +176,10 @@ extension World {
     }
   }
 
-  private func reach(
-    of service: Service, at port: ServicePort, from nodes: [HostID], _ check: inout PolicyCheck
+  /// - Parameter isRetried: whether a client goes on to the next pod if one fails.
+  func reach(
+    of service: Service, at port: ServicePort, from nodes: [HostID], isRetried: Bool = false,
+    _ check: inout PolicyCheck
   ) -> Reach? {
     guard let ways = ServiceWays(to: service, at: port, in: self) else { return nil }
     let path = ways.path
@@ -211,17 +192,24 @@ extension World {
     let groups = entries.prefix(areAlike ? 1 : entries.count).map { node -> [ConnectionFailure?] in
       guard let forwarding = ways.forwarding(on: node, in: self) else { return [.noRules] }
       if let failure = forwarding.failure { return [failure] }
-      return forwarding.backends.spread(Reach.sampled.endpoints).map {
-        ways.failure(from: node, at: $0, &check, &pages, in: self)
+      let backends = forwarding.backends.spread(Reach.sampled.endpoints)
+      if isRetried,
+        backends.contains(where: {
+          ways.failure(from: node, at: $0, &check, &pages, in: self) == nil
+        })
+      {
+        return [nil]
       }
+      return backends.map { ways.failure(from: node, at: $0, &check, &pages, in: self) }
     }
     var reach = Reach(
       service.reference, path, groups.isEmpty ? [[ways.failureWithoutEntries]] : groups)
     if reach?.failure == .noEndpoint { reach?.gap = gap(of: service, at: port) }
     if reach?.failure == .refused || reach?.failure == .unreachable {
-      reach?.staleNode = entries.first { namesMissingPod(of: service, on: $0) }.map {
-        hosts[$0].name
-      }
+      let stale = entries.filter { namesMissingPod(of: service, on: $0) }.map { hosts[$0].name }
+      let areAll = stale.count > 1 && stale.count == entries.count
+      let several = areAll ? "every node" : "several nodes"
+      reach?.staleNodes = stale.count > 1 ? several : stale.first
     }
     return reach
   }
@@ -263,7 +251,7 @@ extension Reach {
   package var clause: String {
     let share = percent == 0 ? "all" : "\(100 - percent)% of"
     let part = port.map { "port \($0) of " } ?? "a route of "
-    return "\(share) requests to \(isPartial ? part : "")\(target.key.name) fail"
+    return "\(share) requests to \(isPartial ? part : "")\(Self.name(of: target)) fail"
   }
 
   /// The one that does worst, of an entrance's ports or routes.
@@ -274,7 +262,7 @@ extension Reach {
   }
 
   package var reason: String {
-    if let staleNode { return "the rules on \(staleNode) still name a pod that is gone" }
+    if let staleNodes { return "the rules on \(staleNodes) still name a pod that is gone" }
     return switch failure {
     case .refused: "they reach a pod that is not listening"
     case .noEndpoint where gap == .notInRules: "kube-proxy has no route to its pods"

@@ -48,8 +48,6 @@ extension Timeline {
 }
 
 extension Input {
-  var fault: Fault? { if case .fail(let fault) = self { fault } else { nil } }
-
   /// Whether a shell gets it, on a machine or in a pod.
   package var isShellLine: Bool {
     switch self {

@@ -15,6 +15,8 @@ package struct Storyteller: Sendable {
     package private(set) var isRepeat: Bool
     /// Whether an abridged story leaves it to the list of actions. It counts as a repeat.
     package private(set) var isPassedOver: Bool = false
+    /// Whether only `N` goes to it. The guided pace neither stops nor waits for it.
+    package let isSideEffect: Bool
     /// How many like steps have been told since the user last acted.
     package internal(set) var predecessors: Int = 0
     /// Until this time, the world shows nothing of any later step.
@@ -31,6 +33,7 @@ package struct Storyteller: Sendable {
       step = Step(merging: members)
       self.members = members
       isRepeat = members.allSatisfy(\.isRepeat)
+      isSideEffect = members.allSatisfy(\.isSideEffect)
       self.quietUntil = quietUntil
       assert(quietUntil >= step.at, "a frame shows the end of its step")
     }
@@ -41,9 +44,13 @@ package struct Storyteller: Sendable {
       step = chain[0].step.followed(by: chain.dropFirst().map(\.step))
       members = chain.flatMap(\.members)
       isRepeat = chain[0].isRepeat
+      isSideEffect = chain.allSatisfy(\.isSideEffect)
       quietUntil = chain[chain.count - 1].quietUntil
       links = chain
     }
+
+    /// Whether the guided pace tells it, and its story goes on until then.
+    package var matters: Bool { !isRepeat && !isSideEffect }
 
     /// The step, or the first link of its chain, that the world does not show in full yet.
     package func unfinished(in world: World) -> Step? {
@@ -70,6 +77,7 @@ package struct Storyteller: Sendable {
   /// A list that has room for every step leaves it off.
   package var followsSubject: Bool = false
   private var attention: Attention = Attention()
+  private var relevance: Relevance = Relevance()
   private var abridgement: Abridgement = Abridgement()
   private var reader: StepReader
   /// Nil until there is a step, whose world tells which one is needed.
@@ -156,7 +164,12 @@ package struct Storyteller: Sendable {
           traced.program = nil
           traced.request = nil
         }
-        if followsSubject { abridgement.note(traced) }
+        if followsSubject {
+          let isRetry = traced.isRepeat && traced.isTrouble
+          traced.isSideEffect = relevance.note(traced, in: world) || isRetry
+          traced.joinsOtherLeases = step.kind == .takesLease
+          abridgement.note(traced)
+        }
         if abridgement.isSecondary(traced) {
           sideline.add(traced, in: world)
         } else {

@@ -4,10 +4,10 @@ import Story
 /// What a scene has cost on a cluster with one etcd topology.
 package struct SceneEnding: Sendable {
   package let topology: ClusterSpec.EtcdTopology
-  package let ending: Ending
+  package let chart: Chart
 
-  package init(topology: ClusterSpec.EtcdTopology, ending: Ending) {
+  package init(topology: ClusterSpec.EtcdTopology, chart: Chart) {
     self.topology = topology
-    self.ending = ending
+    self.chart = chart
   }
 }

@@ -136,7 +136,9 @@ extension AppState {
     case .needsConfirmation(let question): overlays.append(QuestionBox(question))
     case .compared(let comparison, let moment, let catchUp):
       overlays.append(
-        TextSheet(comparing: comparison, among: timeline.branches, at: moment, after: catchUp))
+        TextSheet(
+          comparing: comparison, among: timeline.branches, at: moment, after: catchUp,
+          alphabet: session.hasScreen ? geometry.alphabet : nil))
     case .listedFiles(let paths): modes.prompt.fileChoices = paths
     }
   }
@@ -226,7 +228,7 @@ extension AppState {
       snapshot.setupEnd = session.setupEnd
       snapshot.refresh(timeline)
       session.noteMoment(
-        turningPoints: snapshot.turningPoints, requests: snapshot.health.reach?.percent)
+        turningPoints: snapshot.turningPoints, requests: snapshot.health.worstReach?.percent)
       refreshOverlays()
       readRows()
       settleCursors()

@@ -2,6 +2,7 @@ import Basics
 import Lessons
 import Screens
 import Session
+import Story
 
 extension AppState {
   /// Whether any line on the screen says what comes next.
@@ -28,6 +29,9 @@ extension AppState {
     next.idleChange = session.idleChange
     next.silence = session.idleFault?.reason
     next.offer = offeredTrial.map { keys.naming("Press x to \($0.title).") }
+    // Whoever goes from step to step is told the next one.
+    let isStepping = session.isReadingStep && outlook.entry != nil
+    next.waysOn = isStepping ? [] : StoryEnding(state: self).waysOn
     return next
   }
 

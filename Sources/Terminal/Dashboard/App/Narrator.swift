@@ -266,10 +266,10 @@ public struct Narrator {
   private mutating func announceEnding() {
     guard !isBusy, session.awaitsEnding else { return }
     state.session.lookAhead(isShown: true) { true }
-    guard let lines = session.ending?.lines else { return }
+    guard let chart = session.ending else { return }
     flush()
-    say(lines[0])
-    sentences += lines.dropFirst()
+    say("Cost: " + Cost(of: chart).text)
+    sentences += chart.lines.map { "  " + $0 }
   }
 
   /// A step that only repeats an earlier one is left out.

@@ -153,6 +153,9 @@ extension AppState {
     case .nextMoment:
       closeLongOutput()
       send(.nextStep)
+    case .skipToEnding:
+      closeLongOutput()
+      send(.skipToEnding)
     case .slowMotion: openSlowMotion()
     case .faster: send(.changePace(1))
     case .slower: send(.changePace(-1))

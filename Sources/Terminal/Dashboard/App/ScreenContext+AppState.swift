@@ -42,7 +42,9 @@ extension ScreenContext {
     tells = { stage == nil || state.lesson?.scene.caption(of: $0) != nil }
     next = state.hidesForecasts || other != nil ? nil : state.next
     decider = stage == nil ? "" : state.lesson?.scene.decider ?? ""
-    ending = state.hidesForecasts || other != nil ? nil : state.session.ending
+    chart = other == nil ? StoryEnding(state: state).chart : nil
+    hasEnded = chart != nil && state.session.ending != nil
+    isReadingStep = state.session.isReadingStep
     sceneEndings = other == nil ? state.session.sceneEndings : []
     isQuizzing = state.isQuizzing
     isPuzzling = state.isPuzzling

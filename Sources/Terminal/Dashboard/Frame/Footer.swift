@@ -220,10 +220,10 @@ extension AppState {
   }
 
   /// While the user follows the steps, NEXT says all that there is to do.
-  private var isStoryPlaying: Bool {
+  var isStoryPlaying: Bool {
     guard let pace = guidedPace else { return false }
     // Until the copy that runs ahead has found the end of the story, it may go on.
-    var goesOn = session.outlook.hasNews
+    var goesOn = session.outlook.entry?.matters == true
     if case .looking = session.outlook { goesOn = true }
     guard isRunning else {
       let isOnStep =

@@ -62,7 +62,7 @@ struct Header {
       columns: spare(beside: essential) - 2,
       forTroubles: spare(beside: left + right(RequestWords())) - 2, theme)
     frame.statements += verdict
-    if !isBlind, !isSlowMotion, has(.requests), let reach = state.snapshot.health.reach {
+    if !isBlind, !isSlowMotion, has(.requests), let reach = state.snapshot.health.worstReach {
       frame.statements.append(
         Statement("requests \(reach.percent)%", [.requests(reach.target, percent: reach.percent)]))
     }
@@ -146,10 +146,7 @@ struct Header {
     // Something is wrong that no controller has to do anything about.
     if hasProblems { return (Statement(unchecked: "degraded"), .warn) }
     if health.isConverged { return (Statement("converged", [.converged]), .ok) }
-    // At a pause, the copy that runs ahead knows that the quiet lasts.
-    if !state.isRunning, state.session.isAtRest {
-      return (Statement("converged", [.nothingMissing]), .ok)
-    }
+    if state.isShownConverged { return (Statement("converged", [.nothingMissing]), .ok) }
     return (Statement(unchecked: "settling"), .pending)
   }
 
@@ -224,16 +221,33 @@ struct Header {
       ? preciseClockText(state.timeline.now) : clockText(state.timeline.now)
   }
 
-  /// How many test requests succeed at the worst entrance.
+  /// How many test requests succeed at the worst Service or route.
   private func requests(_ theme: Theme, _ words: RequestWords) -> [StatusLine.Segment] {
-    guard has(.requests), let reach = state.snapshot.health.reach else { return [] }
+    let health = state.snapshot.health
+    guard has(.requests), let worst = health.worstReach else { return [] }
+    guard worst.target == Reach.dnsService, let own = health.reach, own.percent == 100 else {
+      return segments(of: worst, theme, words, priority: 7)
+    }
+    // Without DNS, the Services still answer whoever knows their addresses.
+    // A lesson's checks do, so its figure stays on a narrow screen.
+    let isInLesson = state.lesson != nil
+    let lookups = RequestWords(noun: isInLesson ? "lookups" : "requests")
+    return segments(of: worst, theme, lookups, priority: isInLesson ? 4 : 7)
+      + segments(of: own, theme, RequestWords(verb: " by IP"), priority: isInLesson ? 7 : 4)
+  }
+
+  private func segments(of reach: Reach, _ theme: Theme, _ words: RequestWords, priority: Int)
+    -> [StatusLine.Segment]
+  {
     let percent = reach.percent
     let hasFailingCalls = state.snapshot.health.troubles.lasting.contains {
       if case .callsFail = $0 { true } else { false }
     }
     // Readers would take the test requests for the application's own.
     guard percent < 100 || !hasFailingCalls else { return [] }
-    let name = WholeWords(columns: 14, ellipsis: theme.glyphs.ellipsis).text(reach.target.key.name)
+    let name = WholeWords(columns: 14, ellipsis: theme.glyphs.ellipsis)
+      .text(Reach.name(of: reach.target))
+    let isNamed = percent < 100 && (words.hasName || reach.target == Reach.dnsService)
     // A Service that has yet to start has no outage.
     let isStarting = state.snapshot.health.troubles.lasting.contains(.notUpYet(reach.target))
     let shortage: Role = isStarting ? .pending : .error
@@ -241,10 +255,10 @@ struct Header {
     return [
       StatusLine.Segment(
         [
-          Span((percent < 100 && words.hasName ? name + " " : "") + words.noun + " "),
+          Span((isNamed ? name + " " : "") + words.noun + " "),
           Span("\(percent)%", style.adding(.bold)), Span(words.verb),
         ],
-        priority: 7)
+        priority: priority)
     ]
   }
 

@@ -1,6 +1,8 @@
 import Basics
 import Engine
+import Explain
 import Inspection
+import Session
 import TerminalCore
 
 /// Short texts about the cluster's health: faults, alarms and the quorum.
@@ -12,6 +14,15 @@ extension AppState {
     }
     let down = exits.count
     return down == 0 ? ("no faults", .dim) : ("\(down) down", .error)
+  }
+
+  /// Whether the header says so. At a pause, the copy that runs ahead knows that the quiet lasts.
+  var isShownConverged: Bool {
+    let health = snapshot.health
+    guard health.troubles.outstanding.isEmpty, health.troubles.problems.isEmpty else {
+      return false
+    }
+    return health.isConverged || !isRunning && session.isAtRest
   }
 
   var exits: [(target: Fault.Target, words: String)] {

@@ -163,7 +163,7 @@ extension AppState {
     let kept = shared + ranked.filter(isOwn).prefix(mostInAll - shared.count)
     return all.filter { kept.contains($0.number) }.map { hint in
       var hint = hint
-      if let faster = fasterHint(replacing: hint, glyphs) { return faster }
+      if let other = hintWhileGuided(replacing: hint, glyphs) { return other }
       // A title that alternates keeps the room of its longest form, so that no other key moves.
       switch keys.entries[hint.number].intent {
       case .toggleRun: hint.title = padded(hint.title, "Pause".count)
@@ -178,12 +178,20 @@ extension AppState {
     }
   }
 
-  /// While the guided pace runs, a key for the pauses gives its place to the one that speeds it up.
-  private func fasterHint(replacing hint: HintLine.Hint, _ glyphs: Glyphs) -> HintLine.Hint? {
-    guard isRunning, guidedPace != nil, keys.entries[hint.number].intent == .nextReconcile,
-      let number = Self.keysOfIntent[.faster]?.first, let key = keys.entries[number].keys.first
+  /// While the guided pace runs, the keys for the pauses give their places to those that speed it up.
+  private func hintWhileGuided(replacing hint: HintLine.Hint, _ glyphs: Glyphs) -> HintLine.Hint? {
+    guard isRunning, guidedPace != nil else { return nil }
+    let other: (intent: Intent, title: String)
+    switch keys.entries[hint.number].intent {
+    case .nextReconcile: other = (.faster, "Faster")
+    case .nextMoment where isStoryPlaying && lesson == nil && session.drill == nil:
+      other = (.skipToEnding, "Skip")
+    default: return nil
+    }
+    guard let number = Self.keysOfIntent[other.intent]?.first,
+      let key = keys.entries[number].keys.first
     else { return nil }
-    let title = padded(keys.entries[number].title, hint.title.count)
+    let title = padded(other.title, hint.title.count)
     return HintLine.Hint(key.label(glyphs), title, priority: hint.priority, number: number)
   }
 

@@ -23,7 +23,9 @@ struct KeptFrame {
     private let lastStep: TraceID?
     private let next: [String]
     private let countdown: Countdown?
-    private let ending: Ending?
+    private let chart: Chart?
+    private let hasEnded: Bool
+    private let isReadingStep: Bool
     private let suggestion: Statement?
     /// Nil if the frame cannot be kept.
     init?(of state: AppState, width: Int, height: Int) {
@@ -42,7 +44,9 @@ struct KeptFrame {
       lastStep = state.lastRow?.step.id
       next = words.sentences
       countdown = words.countdown(at: state.observation.now)
-      ending = state.session.ending
+      chart = StoryEnding(state: state).chart
+      hasEnded = state.session.ending != nil
+      isReadingStep = state.session.isReadingStep
       suggestion = state.isSuggesting ? state.hint : nil
     }
   }

@@ -42,6 +42,7 @@ public enum MainScreen {
     frame.buffer = CellBuffer(width: 0, height: 0)
     renderView(state, footer, &canvas, layout)
     frame = canvas.frame
+    frame.geometry.alphabet = theme.glyphs.alphabet
     // Keep overlays above the notice line.
     let area = Rect(x: 0, y: 1, width: width, height: layout.message.y - 1)
     for overlay in state.overlays.suffix(2) {

@@ -8,7 +8,8 @@ import Story
 import TerminalCore
 import Widgets
 
-/// LAST, NOW and NEXT: what has just happened, what is so, and who acts next and when.
+/// LAST, NOW and NEXT: what has just happened, what is so, and who acts next and when. At the end of a
+/// story, COST takes LAST's place.
 struct StoryLines {
   let state: AppState
 
@@ -21,6 +22,8 @@ struct StoryLines {
     case facts([Statement])
     /// The sweep tests its outlook against a copy that runs ahead.
     case forecast(NextWords)
+    /// Read from a chart.
+    case cost(Cost)
     /// About Orrery itself, in place of words about the cluster.
     case notice([String])
 
@@ -28,6 +31,7 @@ struct StoryLines {
       switch self {
       case .facts(let statements): statements
       case .forecast(let next): next.sentences.map { Statement(unchecked: $0) }
+      case .cost(let cost): cost.forms.map { Statement(unchecked: $0) }
       case .notice(let texts): texts.map { Statement(unchecked: $0) }
       }
     }
@@ -77,13 +81,20 @@ struct StoryLines {
   func render(_ canvas: inout Canvas, in rect: Rect) -> Rect {
     guard !rect.isEmpty else { return .zero }
     let columns = rect.width - ScreenLayout.labelWidth - 1
-    var lines = [present(&canvas), future(&canvas)]
-    if state.sceneStage == nil { lines.insert(past(canvas), at: 0) }
+    let ending = StoryEnding(state: state).ending
+    let isConcluded = ending != nil && !state.session.isReadingStep
+    var lines = [present(&canvas, hasEnded: ending != nil), future(&canvas)]
+    if state.sceneStage == nil, !isConcluded { lines.insert(past(canvas), at: 0) }
+    // At a pause on the last step, COST stands below that step if no other line needs the row.
+    let wrapped = lines.count { needsWrap($0, columns, isLeast: true) }
+    if let ending, isConcluded || lines.count + wrapped < rect.height {
+      lines.insert(cost(of: ending, canvas), at: isConcluded ? 0 : 1)
+    }
     var spare = rect.height - lines.count
     // The picture has the reason in its decision, so LAST leaves the only spare row free.
     let isOnlyFreeRow = spare == 1 && canvas.frame.buffer.height < Footer.heightForOwnRow
     let hasSuggestion = isOnlyFreeRow && state.isSuggesting && state.hint != nil
-    let keepsRow = hasSuggestion || isOnlyFreeRow && state.showsPicture
+    let keepsRow = hasSuggestion || isOnlyFreeRow && state.showsPicture && !isConcluded
     if hasSuggestion { spare = 0 }
     // A line that would be cut gets a second row first. Then LAST gets one for its reason.
     for index in lines.indices.reversed()
@@ -93,6 +104,14 @@ struct StoryLines {
     }
     if spare > 0, !keepsRow, lines[0].rows == 1, needsWrap(lines[0], columns, isLeast: false) {
       lines[0].rows = 2
+      spare -= 1
+    }
+    // The conclusion gets any other row that it can use.
+    for index in lines.indices
+    where ending != nil && !keepsRow && spare > 0 && lines[index].rows == 1
+      && lines[index].label != "NEXT" && needsWrap(lines[index], columns, isLeast: false)
+    {
+      lines[index].rows = 2
       spare -= 1
     }
     let hasGapAbove = rect.height == lines.count + 2 && spare > 0
@@ -162,8 +181,18 @@ struct StoryLines {
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
       let others = pace.stillTrueAlongside(in: state.timeline.world)
-      let facts = captions(of: step, with: others)
+      let facts = captions(of: step, with: others).map(withOccurrence)
       return Line("LAST", .title, .facts(facts), style: strong)
+    }
+    // Neither a retry nor a side effect pushes the last news out.
+    if let step = state.guidedPace?.lastTold, state.lesson == nil {
+      let others = state.guidedPace?.alongside ?? []
+      let facts = captions(of: step, with: others).map { caption in
+        var past = step.action
+        past.text = withOccurrence(caption).text
+        return past
+      }
+      return Line("LAST", .dim, .facts(facts), style: canvas.theme[.dim])
     }
     let row = state.lastRow
     let forms = row.map { row in
@@ -176,6 +205,23 @@ struct StoryLines {
     }
     let words = forms.map(Words.facts) ?? .notice(["Nothing has happened yet."])
     return Line("LAST", .dim, words, style: canvas.theme[.dim])
+  }
+
+  /// A later round's caption must not read as if the screen had stood still.
+  private func withOccurrence(_ caption: Statement) -> Statement {
+    guard state.lesson == nil, let pace = state.guidedPace, pace.lastTold != nil,
+      pace.occurrence > 1
+    else { return caption }
+    let opening = pace.occurrence == 2 ? "Once more, " : "Round \(pace.occurrence): "
+    var counted = caption
+    counted.text = opening + caption.text.replacing(/^The\s/, with: "the ")
+    return counted
+  }
+
+  /// It is green only if the header says converged.
+  private func cost(of chart: Chart, _ canvas: borrowing Canvas) -> Line {
+    let role: Role = chart.isHarmed ? .error : state.isShownConverged ? .ok : .warn
+    return Line("COST", role, .cost(Cost(of: chart)), style: canvas.colour(.title).adding(.bold))
   }
 
   /// In a lesson, they keep to the terms that the learner knows.
@@ -195,11 +241,14 @@ struct StoryLines {
     return [Array(withLastReason), bare].compactMap(Statement.init(joining:)) + own
   }
 
-  private func present(_ canvas: inout Canvas) -> Line {
+  private func present(_ canvas: inout Canvas, hasEnded: Bool) -> Line {
     let context = canvas.context
     let mood = mood(context)
     canvas.frame.isGreen = mood == .ok
-    let words = notice(context).map(Words.notice) ?? .facts(context.snapshot.health.present)
+    let health = context.snapshot.health
+    let facts =
+      hasEnded ? Aftermath(health, state.timeline.world, context.observation).forms : health.present
+    let words = notice(context).map(Words.notice) ?? .facts(facts)
     return Line("NOW", mood, words, style: canvas.colour(.text))
   }
 
@@ -233,7 +282,9 @@ struct StoryLines {
     guard let next = context.next else { return line(["What do you expect?"]) }
     canvas.frame.next = next
     var announced = Line("NEXT", .dim, .forecast(next), style: canvas.colour(.text))
-    if next.outlook.entry != nil { announced.tail = Span(".", announced.style) }
+    if next.outlook.entry != nil, !next.passesOverStep {
+      announced.tail = Span(".", announced.style)
+    }
     guard let countdown = next.countdown(at: context.now) else { return announced }
     announced.countdown = countdown
     let time = padded(context.timeLeft(of: countdown), countdown.timeWidth)

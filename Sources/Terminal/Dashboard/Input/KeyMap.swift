@@ -16,6 +16,8 @@ enum KeyMap {
         "next-moment", "Next step", .time, [.char("N")], [.main, .popup], priority: 9,
         .nextMoment),
       KeyMapEntry(
+        "skip", "Skip to the story's end", .time, [.char("}")], [.main], .skipToEnding),
+      KeyMapEntry(
         "next-reconcile", "Next reconcile", .time, [.char("R")], [.main, .popup], .nextReconcile),
       KeyMapEntry(
         "next-write", "Next non-heartbeat write", .time, [.char("n")], [.main, .popup],

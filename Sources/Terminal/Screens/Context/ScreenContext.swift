@@ -56,8 +56,11 @@ package final class ScreenContext {
   package var tells: (Step) -> Bool = { _ in true }
   /// The actor whose decisions a stage keeps open; empty for all.
   package var decider: String = ""
-  /// Nil until the story is over.
-  @Shared package var ending: Ending? = nil
+  /// The story's chart, during a wait and at its end.
+  @Shared package var chart: Chart? = nil
+  package var hasEnded: Bool = false
+  /// Whether a step is held on the screen.
+  package var isReadingStep: Bool = false
   /// What a lesson's scene has cost, once it has played.
   package var sceneEndings: [SceneEnding] = []
   package var isBooting: Bool = false

@@ -3,7 +3,7 @@ import Story
 import TerminalCore
 import Widgets
 
-/// The actions pane: the last decision, opened, or else the story's ending. Below it are the user's
+/// The actions pane: the last decision, opened, or else the story's chart. Below it are the user's
 /// command and the earlier steps.
 struct DecisionPane {
   let actions: [ActionLog.Row]
@@ -27,24 +27,23 @@ struct DecisionPane {
     let context = canvas.context
     var rest = rect.cut(top: 1).rest
     let listRows = leastListRows(of: rest.height, canvas)
-    let ending = context.pass == nil && !canvas.isFocused(.actions) ? context.ending : nil
+    let fitsChart = rect.width - 2 >= ChartView.leastWidth
+    let chart =
+      context.pass == nil && !canvas.isFocused(.actions) && fitsChart ? context.chart : nil
     let decisionRows = decision == nil ? 0 : Self.rowsOfUsualDecision
-    let besideDecision = rest.height - (ending?.rows.count ?? decisionRows)
+    let besideDecision = rest.height - (chart == nil ? decisionRows : ChartView.leastRows)
     let command = context.commandRows(besideDecision, canvas.glyphs).suffix(
       context.pass == nil ? max(rest.height - listRows, 0) : 0)
     let room = rest.height - listRows - command.count
-    let keepsDecision =
-      ending.map { keeps(decisionBeside: $0, rows: room, in: rect, canvas) } ?? true
+    let shown = chart.flatMap { room >= ChartView.leastRows ? $0 : nil }
+    let keepsDecision = shown == nil || keepsDecision(rows: room, in: rect, canvas)
     var opened = 0
-    if keepsDecision {
-      opened = renderDecision(&canvas, in: rect, rows: room, title: title)
-    } else {
-      renderTitle(title, headings: ending?.headings ?? [], &canvas, in: rect)
-    }
-    if let ending {
-      opened += render(
-        ending, needsHeading: keepsDecision, &canvas,
-        in: rest.cut(top: room).top.cut(top: opened).rest)
+    if keepsDecision { opened = renderDecision(&canvas, in: rect, rows: room, title: title) }
+    if let shown {
+      let gap = room - opened > ChartView.mostRows + 1 ? 1 : 0
+      let place = rect.cut(top: room + 1).top.cut(top: keepsDecision ? opened + 1 + gap : 0).rest
+      let rows = render(shown, isAlone: !keepsDecision, &canvas, in: place)
+      if rows > 0 { opened = place.y + rows - rect.y - 1 }
     }
     rest = rest.cut(top: opened).rest
     let isLong = rest.height - command.count >= Self.rowsOfLongList
@@ -62,34 +61,26 @@ struct DecisionPane {
     ActionRows(rows: actions.dropLast(skipsNewest ? 1 : 0)).render(&canvas, in: rest)
   }
 
-  /// The two rows after a change stand below its last decision if they fit. If the change is stuck,
-  /// that decision says why, and so stays in any case.
-  private func keeps(
-    decisionBeside ending: Ending, rows: Int, in rect: Rect, _ canvas: borrowing Canvas
-  ) -> Bool {
-    let own = ending.rows
-    guard own.count <= rows else { return true }
-    guard ending.isBrief, let decision else { return false }
+  /// The decision of a step that is being read stays above the chart if both fit. If the story is stuck
+  /// at that step, the decision says why, and so stays in any case.
+  private func keepsDecision(rows: Int, in rect: Rect, _ canvas: borrowing Canvas) -> Bool {
+    guard canvas.context.isReadingStep, let decision else { return false }
     let view = DecisionView(decision: decision, picture: PictureContext(canvas))
     guard let box = view.box(width: rect.width - 2, height: rows) else { return false }
-    return box.neededHeight + own.count <= rows || own.contains { $0.mood == .isHarmed }
+    let isStuck = decision.step.isTrouble && canvas.context.chart?.hasFault == false
+    return box.neededHeight + 1 + ChartView.mostRows <= rows || isStuck
   }
 
-  /// Returns the rows that it takes.
-  private func render(_ ending: Ending, needsHeading: Bool, _ canvas: inout Canvas, in rect: Rect)
-    -> Int
-  {
-    var lines = EndingTable.lines(of: ending.rows)
-    guard lines.count <= rect.height else { return 0 }
-    let place = rect.inset(horizontal: 1)
-    if let division = ending.division, division.count <= place.width, lines.count < place.height {
-      lines.append([TextRun(division)])
-    }
-    if needsHeading, lines.count < place.height {
-      lines.insert([TextRun(ending.headings.fitting(place.width), .title)], at: 0)
-    }
-    canvas.draw(ending: lines, in: place)
-    return lines.count
+  /// Returns the rows that it takes with its title.
+  private func render(_ chart: Chart, isAlone: Bool, _ canvas: inout Canvas, in rect: Rect) -> Int {
+    guard rect.height > ChartView.leastRows else { return 0 }
+    let title = canvas.context.hasEnded ? "What it cost" : "What it costs so far"
+    let since = [canvas.span("since " + ActionRows.time(chart.start))]
+    let inner =
+      isAlone
+      ? canvas.framed(.actions, in: rect, title: title, subtitle: since)
+      : canvas.framed(title, in: rect, subtitle: since)
+    return 1 + canvas.draw(chart, in: inner.inset(horizontal: 1))
   }
 
   /// Returns the rows below it.

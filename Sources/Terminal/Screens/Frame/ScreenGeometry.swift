@@ -19,6 +19,8 @@ package struct ScreenGeometry: Sendable, Hashable {
     package var item: Item { Item(pane: pane, index: index) }
   }
 
+  /// That of the theme in which the frame was drawn.
+  package var alphabet: Glyphs.Alphabet = .unicode
   package var panes: [Pane: Rect] = [:]
   /// The number of visible rows in each pane.
   package var rows: [Pane: Int] = [:]

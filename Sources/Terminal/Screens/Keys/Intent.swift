@@ -5,6 +5,8 @@ import TerminalCore
 /// A user action, independent of the key or click that triggered it.
 package enum Intent: Sendable, Hashable {
   case toggleRun, tick, nextEvent, nextWrite, nextReconcile, nextMoment
+  /// Skips to the end of the story.
+  case skipToEnding
   case faster, slower
   /// Toggles the mode that skips idle periods and slows down for changes.
   case guidedPace

@@ -73,7 +73,7 @@ struct ActionRows {
   }
 
   private func columns(for shown: Range<Int>, width: Int) -> Columns {
-    let actor = Self.time(of: rows[rows.count - 1]).count + 2
+    let actor = Self.time(rows[rows.count - 1].step.at).count + 2
     let longestName = shown.map { rows[$0].step.actor.name.count }.max() ?? 0
     let usualName = width >= Self.widthForColumns ? "node controller".count : 0
     return Columns(
@@ -81,8 +81,8 @@ struct ActionRows {
   }
 
   /// `0:48`, `12:03` or `1:00:07`.
-  private static func time(of row: ActionLog.Row) -> Substring {
-    let whole = clockText(row.step.at).prefix { $0 != "." }
+  static func time(_ tick: Tick) -> Substring {
+    let whole = clockText(tick).prefix { $0 != "." }
     return whole.hasPrefix("0:0") ? whole.dropFirst(3) : whole.trimmingPrefix("0:")
   }
 
@@ -90,7 +90,7 @@ struct ActionRows {
     _ row: ActionLog.Row, _ lines: [[Span]], _ columns: Columns, _ canvas: inout Canvas,
     in rect: Rect
   ) {
-    let time = Self.time(of: row)
+    let time = Self.time(row.step.at)
     let indent = padded("", max(columns.actor - 1 - time.count, 0))
     let name = canvas.wholeWords(columns.action - columns.actor - 1).text(row.step.actor.name)
     canvas.line("\(indent)\(time) \(name)", .dim, in: rect)

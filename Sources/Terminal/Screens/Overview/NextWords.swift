@@ -21,37 +21,67 @@ package struct NextWords: Sendable {
   /// Whether what NOW tells ends by itself.
   package var settles: Bool = false
 
+  /// At the end of a story: the keys that repair what is broken, from the longest form to the shortest.
+  package var waysOn: [String] = []
+
   package init(_ outlook: Outlook, step: Step?) {
     self.outlook = outlook
     self.step = step
   }
 
+  /// Whether the next step is only a side effect of a story that is over, and gives way to those keys.
+  package var passesOverStep: Bool { !waysOn.isEmpty && outlook.entry?.isSideEffect == true }
+
   /// Nil unless the step is far enough away for its time to matter.
   package func countdown(at now: Tick) -> Countdown? {
-    guard case .step(_, let countdown) = outlook, countdown.remaining(at: now) >= .seconds(1) else {
-      return nil
-    }
+    guard case .step(_, let countdown) = outlook, !passesOverStep,
+      countdown.remaining(at: now) >= .seconds(1)
+    else { return nil }
     return countdown
   }
 
   /// From the longest form to the shortest. A step's forms lack their time and their full stop.
   package var sentences: [String] {
     switch outlook {
+    case .step where passesOverStep:
+      advisedWaysOn
+        + leadingOn(["Only side effects follow, and N shows them.", "Only side effects follow."])
     // A command that only reads takes a few milliseconds too, in which the cluster goes on.
     case .step(let entry, _) where step == nil && entry.step.revision != nil && !isRunning:
       entry.step.presentForms.map { "Done meanwhile: " + $0 }
-    case .step(let entry, _): (step ?? entry.step).announcements(isRepeat: entry.isRepeat)
+    case .step(let entry, _):
+      afterWaysOn((step ?? entry.step).announcements(isRepeat: entry.isRepeat))
     case .quiet where silence != nil: formsOfIdleFault
     case .quiet where settles && idleChange == nil:
       ["No step comes, and the rest settles by itself.", "The rest settles by itself."]
+    case .quiet(let span) where !waysOn.isEmpty:
+      advisedWaysOn + leadingOn(forms(ofQuiet: span).suffix(1) + ["No step comes."])
     case .quiet(let span): withAnswer(forms(ofQuiet: span))
+    case .repeats(let retry) where !waysOn.isEmpty:
+      advisedWaysOn + leadingOn(forms(ofRepeating: retry))
     case .repeats(let retry): forms(ofRepeating: retry)
+    case .looking where !waysOn.isEmpty: waysOn
     case .sceneEnds: ["The scene is about to end."]
     case .upTo(let program):
       ["Orrery cannot foresee what \(program.name) will do.", "That is up to \(program.name)."]
     case .looking: ["Looking ahead…"]
     case .unknown: [isRunning ? "Pause to see the next step." : "Looking ahead…"]
     }
+  }
+
+  /// Why's advice knows of repairs that no key makes.
+  private var advisedWaysOn: [String] {
+    guard let advice else { return [] }
+    return waysOn.map { "\(advice) \($0)" } + [advice]
+  }
+
+  private func leadingOn(_ verdicts: [String]) -> [String] {
+    waysOn.flatMap { ways in verdicts.map { "\($0) \(ways)" } } + verdicts.suffix(1)
+  }
+
+  /// A step's time comes last in the line.
+  private func afterWaysOn(_ announcements: [String]) -> [String] {
+    waysOn.flatMap { ways in announcements.map { "\(ways) \($0)" } } + announcements
   }
 
   private var formsOfIdleFault: [String] {

@@ -141,7 +141,9 @@ struct PodTiles {
   func tile(_ tile: Tile, hasName: Bool, rows: Int = 1) -> Box {
     let fill = fill(of: tile)
     let isLit = picture.context.isActedOn(.pod, tile.key)
-    let usualInk = fill == nil ? sign(tile).style : Style.plain
+    var usualInk = fill == nil ? sign(tile).style : Style.plain
+    // Grey or red words on a red card vanish on a projector.
+    if tile.state == .dead { usualInk = picture.colour(.text) }
     let ink = usualInk.adding(isLit ? [.bold, .underline] : [])
     // The words keep clear of a volume's.
     let margin = tile.volume != nil && hasName ? 1 : 0

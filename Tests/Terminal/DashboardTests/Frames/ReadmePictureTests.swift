@@ -29,21 +29,22 @@ import Testing
     desk.loop.edit { $0.travel.isOn = true }
     desk.press("up right space")
     perform("cast \(folder.url.path)/lost.svg", &desk)
-    func play(_ key: Unicode.Scalar, until caption: String) {
+    func play(_ key: Unicode.Scalar, until words: String, for frames: Int) {
       var framesSince = 0
-      for frame in 0..<3_000 where framesSince < 75 {
+      for frame in 0..<3_000 where framesSince < frames {
         desk.frame(keys: frame == 20 ? [.char(key)] : [])
         desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
-        if framesSince > 0 || desk.caption.contains(caption) { framesSince += 1 }
+        if framesSince > 0 || frame > 20 && desk.text.contains(words) { framesSince += 1 }
       }
     }
-    play(")", until: "kube-proxy")
-    play("f", until: "stops sending to master-2")
+    play(")", until: "LAST  kube-proxy", for: 75)
+    play("f", until: "etcd can lose no more members", for: 240)
     perform("cast off", &desk)
     let svg = folder.read("lost.svg")
     #expect(
       ["<animate", "new Pod", "was the etcd leader", "asks for votes", "NEW LEADER"].allSatisfy(
         svg.contains))
+    #expect(desk.text.contains(" COST ") && desk.text.contains("What it cost"), "\(desk.text)")
     expectGolden(svg, path: "../../../Sources/Manual/lost-master.svg")
   }
 

@@ -35,6 +35,7 @@ import Testing
     // Measuring the endings takes more slices than a slow desk has frames.
     hasty.reading = 0
     patient.reading = 0
+    (hasty.height, patient.height) = (50, 50)
     hasty.settle()
     patient.settle()
     let moment = patient.lines.first { $0.contains("compared at") }

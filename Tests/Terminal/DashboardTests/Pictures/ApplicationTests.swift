@@ -156,6 +156,6 @@ struct ApplicationTests {
     desk.command("set image deployment/web nginx=nginx:1.28")
     #expect(duration(&desk) <= 100)
     desk.press("esc j f")
-    #expect(duration(&desk) <= 62)
+    #expect(duration(&desk) <= 65)
   }
 }

@@ -252,7 +252,8 @@ extension Desk {
   }
 
   fileprivate var missingPanes: [String] {
-    let titles = [" Nodes ─", " Pods ─", " etcd ─", " Controller actions ─"]
+    let actionsTitle = text.contains(" What it cost") ? " What it cost" : " Controller actions ─"
+    let titles = [" Nodes ─", " Pods ─", " etcd ─", actionsTitle]
     let nodes = state.observation.nodes
     let drawn = Set(pictureSpots.filter { $0.pane == .nodes }.map(\.index))
     // Among many workers, a cell may stand for several.

@@ -152,7 +152,7 @@ struct DiagramTests {
     (desk.width, desk.height) = (width, height)
     desk.frame()
     func labels() -> [Int?] {
-      [" LAST ", " NOW ", " NEXT "].map { label in desk.lines.firstIndex { $0.hasPrefix(label) } }
+      [" COST ", " NOW ", " NEXT "].map { label in desk.lines.firstIndex { $0.hasPrefix(label) } }
     }
     let places = labels()
     #expect(!places.contains(nil))

@@ -134,15 +134,16 @@ struct PictureTests {
     #expect(desk.text.contains("[web") || desk.text.contains("[cache"), "\(desk.text)")
   }
 
-  @Test func withEveryMasterOffRequestsSucceedAndTheScreenSaysWhy() {
-    var desk = Desk(picture: (80, 24))
+  @Test func withEveryMasterOffOnlyDNSFailsAndTheScreenSaysWhy() {
+    var desk = Desk(picture: (160, 40))
     for number in 1...3 {
       desk.loop.edit { $0.give(.fail(Fault(.host("master-\(number)"))), said: "") }
     }
     desk.press(">")
     desk.settle()
     #expect(
-      desk.text.contains("requests 100%") && desk.text.contains("Pods keep running"),
+      desk.text.contains("DNS requests 0%  requests 100% by IP")
+        && desk.text.contains("Pods keep running"),
       "\(desk.text)")
   }
 

@@ -22,7 +22,8 @@ struct WireTests {
       desk.frame()
       // The smallest screen has them in the footer, and only while something is wrong.
       let outlook = size.1 > 16 ? [" NOW ", " NEXT "] : []
-      let titles = outlook + ["Nodes", "Pods", " etcd ─", "Controller actions"]
+      let titles = outlook + ["Nodes", "Pods", " etcd ─"]
+      #expect(desk.text.contains(/Controller actions|What it cost/), "\(desk.text)")
       #expect(titles.allSatisfy(desk.text.contains), "\(desk.text)")
       let shown = Set(desk.last.geometry.spots.filter { $0.pane == .etcd }.map(\.index))
       #expect(shown.count == members.count, "\(desk.text)")

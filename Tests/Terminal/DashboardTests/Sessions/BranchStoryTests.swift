@@ -10,7 +10,7 @@ import Testing
     "two branchs are compared at the moment shown, with what people look for first",
     .enabled(if: Repository.playsLongTests))
   func compared() throws {
-    var desk = Desk(width: 120, height: 50)
+    var desk = Desk(width: 120, height: 70)
     for line in ["goto 1m", "fail node/worker-5", "goto 12m", "goto 59s"] { desk.command(line) }
     desk.command("drain worker-5 --ignore-daemonsets --delete-emptydir-data")
     desk.press("esc")
@@ -44,7 +44,7 @@ import Testing
     "a branch that has just begun is compared where the other one has come to",
     .enabled(if: Repository.playsLongTests))
   func young() throws {
-    var desk = Desk(width: 120, height: 40)
+    var desk = Desk(width: 120, height: 60)
     for line in ["goto 1m", "fail node/worker-5", "goto 8m", "goto 59s"] { desk.command(line) }
     desk.command("drain worker-5")
     desk.press("esc")
@@ -54,7 +54,7 @@ import Testing
     desk.settle()
     #expect(desk.text.contains("branched at 0:00:59.0, compared at 0:08:00.0"), "\(desk.text)")
     #expect(desk.text.contains("branch 1 ends at 0:0"))
-    let pods = try #require(desk.lines.first { $0.contains("pods ready") })
+    let pods = try #require(desk.lines.first { $0.contains(/│ +pods ready/) })
     #expect(pods.contains("8 of 8"), "the drained pods run elsewhere: \(pods)")
     #expect(desk.microseconds == here && !desk.state.timeline.isInPast, "nothing else moves")
   }

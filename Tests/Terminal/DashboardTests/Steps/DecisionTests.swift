@@ -17,7 +17,7 @@ import Testing
   private func opened(at caption: String, _ desk: inout Desk) -> String {
     desk.press("esc")
     if !desk.caption.contains(caption) { desk.step(until: caption) }
-    if desk.last.decision == nil, desk.state.session.ending?.pods.isUntouched == false {
+    if desk.last.decision == nil, desk.state.session.ending != nil {
       desk.dropEnding()
     }
     return desk.text(in: desk.last.geometry.panes[.actions] ?? .zero).replacing(/[ ]+/, with: " ")

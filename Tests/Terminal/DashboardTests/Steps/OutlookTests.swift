@@ -329,7 +329,8 @@ import Testing
     desk.command("set selector service web app=wbe")
     desk.pass(.seconds(20))
     #expect(desk.present.contains("No pod has app=wbe."), "\(desk.text)")
-    #expect(desk.text.contains("the selector is now app=wbe"), "\(desk.text)")
+    let captions = desk.state.snapshot.log.rows.map(\.step.caption.text)
+    #expect(captions.contains { $0.contains("the selector is now app=wbe") }, "\(captions)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests))

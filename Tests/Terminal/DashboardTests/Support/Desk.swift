@@ -98,7 +98,7 @@ struct Desk {
 
   /// Draws the frame that comes before the ending has been measured.
   mutating func dropEnding() {
-    loop.state.session.storyEnd = nil
+    loop.state.session.chartKeeper = nil
     last = loop.draw(width: width, height: height)
   }
 

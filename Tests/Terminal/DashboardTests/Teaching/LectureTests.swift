@@ -151,9 +151,8 @@ struct LectureTests {
       desk.frame()
 
       let comment: Comment = "scene \(index + 1), after \(frames) frames\n\(desk.text)"
-      #expect(
-        [" LAST ", " NOW ", " NEXT ", "Return to the scene"].allSatisfy(desk.text.contains), comment
-      )
+      #expect([" LAST ", " COST "].contains(where: desk.text.contains), comment)
+      #expect([" NOW ", " NEXT ", "Return to the scene"].allSatisfy(desk.text.contains), comment)
       #expect(
         !desk.text.contains("Answer:") && !desk.text.contains(scenes[index].explanation.prefix(30)),
         comment)

@@ -9,7 +9,7 @@ struct DraftEndings {
   private let histories: [Timeline]
   /// For each scene, the changes among the inputs of its run. A setup begins no story.
   private let changes: [[Int]]
-  private var lastTold: Ending?
+  private var lastTold: (start: Tick, cost: String)?
 
   init(_ run: DraftRun, pulse: () -> Void) {
     var loader = run.loader
@@ -20,20 +20,13 @@ struct DraftEndings {
   }
 
   /// Nil if there is nothing new to tell.
-  mutating func ending(ofScene index: Int, pulse: () -> Void) -> Ending? {
-    let timeline = histories[index]
-    guard let first = firstInput(ofScene: index) else { return nil }
-    var meter = EndingMeter(timeline, fromInput: first)
-    meter.run(to: timeline.now + .microseconds(1)) {
-      pulse()
-      return true
-    }
-    let ending = meter.ending
-    let addsNothing =
-      ending.start == lastTold?.start || ending.isBrief && ending.pods.longestWait == nil
-    guard ending.isWorthTelling, !addsNothing || ending.rows != lastTold?.rows else { return nil }
-    lastTold = ending
-    return ending
+  mutating func ending(ofScene index: Int, pulse: () -> Void) -> Chart? {
+    guard let first = firstInput(ofScene: index),
+      let chart = Chart(of: histories[index], fromInput: first, pulse: pulse), chart.isWorthTelling,
+      case let told = (chart.start, Cost(of: chart).text), lastTold.map({ $0 != told }) ?? true
+    else { return nil }
+    lastTold = told
+    return chart
   }
 
   /// Only the story of a fault or a restore spans acts. Any other is timed as its own table is.

@@ -36,23 +36,16 @@ struct SceneText {
       let ending = goesOn ? nil : endings.ending(ofScene: index, pulse: pulse)
       let text = SceneText(stage: subject.stage, before: played.start, after: played.end)
       var sentences = subject.failsSilently ? ["The command does not succeed."] : []
-      let most = ending?.isBrief == false ? mostStepsBeforeEnding : mostSteps
+      let most = ending?.hasFault == true ? mostStepsBeforeEnding : mostSteps
       sentences += text.events(in: played.scene, atMost: most, isSequel: subject.isSequel)
       if ending == nil, let state = text.newState { sentences.append("Now \(state).") }
       let paragraphs = [
-        (sentences + text.remarks).joined(separator: " "), ending.map(text.conclusion) ?? "",
+        (sentences + text.remarks).joined(separator: " "),
+        ending.map { "What it cost: " + Cost(of: $0).text } ?? "",
       ]
       scenes[index].explanation = paragraphs.filter { !$0.isEmpty }.joined(separator: "\n")
     }
     return scenes
-  }
-
-  /// Its rows run on, to leave room for the picture.
-  private func conclusion(_ ending: Ending) -> String {
-    let heading = (firstDrawn(of: ending.headings) ?? ending.headings[0])
-      .replacing(" you ", with: " we ").replacing(" your ", with: " our ")
-    return heading + ":\n" + ending.rows.map { "\($0.label): \($0.text)" }.joined(separator: "; ")
-      + "."
   }
 
   private var newState: String? {

@@ -15,8 +15,14 @@ struct ComparisonLines {
   /// The names of the two branches.
   let names: (first: String, second: String)
   private let seen: (first: Observation, second: Observation)
+  /// Nil for plain text, which has a chart's values as lines.
+  private let alphabet: Glyphs.Alphabet?
 
-  init(_ found: BranchComparison, _ first: String, _ second: String) {
+  /// A sheet has so many columns on the smallest usual screen.
+  private static let chartWidth: Int = 72
+
+  init(_ found: BranchComparison, _ first: String, _ second: String, alphabet: Glyphs.Alphabet?) {
+    self.alphabet = alphabet
     self.found = found
     names = (first, second)
     seen = (found.worlds.first.observe(), found.worlds.second.observe())
@@ -35,21 +41,26 @@ struct ComparisonLines {
       head.append(SheetLine(end + "; simulated from there with no further actions", .dim))
     }
     let caveats = (catchUp?.caveats ?? []).map { SheetLine($0, .warn) }
-    return caveats + endings(catchUp?.endings ?? []) + head + [SheetLine("")] + figures + [
+    return caveats + costs(catchUp?.charts ?? []) + head + [SheetLine("")] + figures + [
       SheetLine("")
     ]
       + differences
   }
 
-  private func endings(_ pair: [Ending]) -> [SheetLine] {
+  private func costs(_ pair: [Chart]) -> [SheetLine] {
     guard pair.contains(where: \.isWorthTelling) else { return [] }
     let topologies = [found.worlds.first, found.worlds.second].map(\.spec.etcd.title)
     let titles = topologies[0] == topologies[1] ? [names.first, names.second] : topologies
-    let table = EndingTable(endings: pair, titles: titles)
-    let heading = (table.headings.first ?? "How each ends") + ", if you do nothing more"
-    return [.heading(heading)] + table.lines.map { SheetLine([TextRun("  ")] + $0) } + [
-      SheetLine("")
-    ]
+    let heading = SheetLine.heading("What \(titles.listed) cost, if you do nothing more")
+    let charts = zip(pair, titles).flatMap { chart, title -> [SheetLine] in
+      guard let alphabet else {
+        return ([title] + chart.lines.map { "  " + $0 }).map { SheetLine($0) }
+      }
+      let view = ChartView(chart, width: Self.chartWidth, isAscii: alphabet == .ascii)
+      return [SheetLine(title, .info)] + view.lines().map { SheetLine([TextRun("  ")] + $0) }
+    }
+    let sentences = zip(pair, titles).map { SheetLine("\($1): \(Cost(of: $0).text)") }
+    return [heading] + charts + [SheetLine("")] + sentences + [SheetLine("")]
   }
 
   // MARK: Figures
@@ -57,7 +68,11 @@ struct ComparisonLines {
   private var figures: [SheetLine] {
     let width = max(names.first.count, names.second.count, 22) + 2
     func row(_ label: String, _ value: (Observation) -> String) -> SheetLine {
-      let (x, y) = (value(seen.first), value(seen.second))
+      row(label, ofWorld: { seen, _ in value(seen) })
+    }
+    func row(_ label: String, ofWorld value: (Observation, World) -> String) -> SheetLine {
+      let x = value(seen.first, found.worlds.first)
+      let y = value(seen.second, found.worlds.second)
       let role: Role = x == y ? .text : .changed
       return SheetLine([
         TextRun("  " + padded(label, 20), .dim), TextRun(padded(x, width), role), TextRun(y, role),
@@ -71,7 +86,11 @@ struct ComparisonLines {
       row("etcd quorum") {
         "\($0.hasQuorum ? "yes" : "LOST"), \($0.healthyMembers) of \($0.voters) healthy"
       },
-      row("API", Self.availability),
+      row("kubectl", ofWorld: { Self.writes(in: $1) }),
+      row("API servers") { seen in
+        let servers = seen.control.filter { $0.role == .apiServer }
+        return "\(servers.count(where: \.isReady)) of \(servers.count) ready"
+      },
       row("etcd leader") { seen in
         seen.members.first { seen.hasQuorum && $0.state == .running && $0.role == .leader }?.name
           ?? "none"
@@ -86,10 +105,12 @@ struct ComparisonLines {
     ]
   }
 
-  private static func availability(_ seen: Observation) -> String {
-    let servers: [Observation.ControlProcess] = seen.control.filter { $0.role == .apiServer }
-    let ready: Int = servers.count { $0.isReady }
-    return "\(ready > 0 && seen.hasQuorum ? "up" : "DOWN"), \(ready) of \(servers.count) ready"
+  private static func writes(in world: World) -> String {
+    switch ClusterAbility(of: world).writes {
+    case .whole: "ok"
+    case .unreliable: "unreliable"
+    case .down: "DOWN"
+    }
   }
 
   private static func leader(_ role: Process.Role, in seen: Observation) -> String {
@@ -233,10 +254,10 @@ extension TextSheet {
   /// Two branches side by side.
   init(
     comparing found: BranchComparison, among branches: [Branch], at moment: Tick,
-    after catchUp: BranchCatchUp?
+    after catchUp: BranchCatchUp?, alphabet: Glyphs.Alphabet?
   ) {
     func name(_ id: BranchID) -> String { branches.first { $0.id == id }?.name ?? "?" }
-    let lines = ComparisonLines(found, name(found.first), name(found.second))
+    let lines = ComparisonLines(found, name(found.first), name(found.second), alphabet: alphabet)
     self.init(
       "\(lines.names.first) and \(lines.names.second)", lines.lines(shown: moment, after: catchUp))
   }

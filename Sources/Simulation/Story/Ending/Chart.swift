@@ -1,0 +1,84 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// A story as four measured lanes, with marks above them. It attributes nothing: the order of marks
+/// and bars says what followed what.
+package struct Chart: Sendable, Equatable {
+  package enum Lane: Sendable, CaseIterable { case users, pods, kubectl, selfRepair }
+
+  /// A sample holds until the next one.
+  struct Point: Sendable, Equatable {
+    let at: Tick
+    let sample: Sample
+  }
+
+  /// The present, or the last change of a story that is closed.
+  package let end: Tick
+  /// Whether the story is over, and every lane is fine.
+  package let isClosed: Bool
+  /// In the order of their times.
+  package let marks: [Mark]
+  /// The workloads and Services of the left edge that no longer exist.
+  let gone: [ObjectReference]
+  /// Whether the user has broken something, and not only asked for a change.
+  package let hasFault: Bool
+  /// Whether a link flaps, so that what is over will come again.
+  let isRecurring: Bool
+  /// The first is of the moment before the first action. Never empty.
+  let points: [Point]
+  private let barsOfLanes: [Lane: [Bar]]
+
+  /// - Parameter world: the present, which no point or mark lies beyond.
+  init(points: [Point], actions: Actions, steps: [Mark], in world: World, isOver: Bool) {
+    assert(zip(points, points.dropFirst()).allSatisfy { $0.at <= $1.at }, "samples are in order")
+    assert(points.last.map { $0.at <= world.now } == true, "a chart shows only the past")
+    self.points = points
+    marks = Mark.merge(actions.marks, steps)
+    hasFault = actions.includeFault
+    isRecurring = world.activeFaults.contains(where: \.isIntermittent)
+    let first = points[0].sample
+    let wanted = first.workloads.filter { $0.desired > 0 }.map(\.reference)
+    gone = (wanted + first.requests.map(\.target)).filter {
+      world.object($0.kind, $0.key).map { $0.metadata.deletionTimestamp != nil } ?? true
+    }
+    isClosed = isOver && !isRecurring && points[points.count - 1].sample.isFine
+    let bars = Lane.allCases.map { lane in
+      (lane, Bar.all(in: points, until: world.now) { $0.reading(in: lane) })
+    }
+    barsOfLanes = Dictionary(uniqueKeysWithValues: bars)
+    let changes = bars.compactMap(\.1.last?.period.upperBound) + marks.map(\.at)
+    end = isClosed ? changes.max() ?? points[0].at : world.now
+  }
+
+  package var start: Tick { points[0].at }
+  var present: Sample { points[points.count - 1].sample }
+
+  package func bars(in lane: Lane) -> [Bar] { barsOfLanes[lane] ?? [] }
+
+  package var hasBars: Bool { Lane.allCases.contains { !bars(in: $0).isEmpty } }
+  /// Whether something is still wrong in a lane.
+  package var isHarmed: Bool { !present.isFine }
+
+  /// The workloads that want another number of pods than at the left edge.
+  var resized: [(name: String, from: Int, to: Int)] {
+    points[0].sample.workloads.compactMap { old in
+      guard old.reference.kind != .pod, !gone.contains(old.reference),
+        let new = present.workloads.first(where: { $0.reference == old.reference }),
+        new.desired != old.desired
+      else { return nil }
+      return (old.reference.key.name, old.desired, new.desired)
+    }
+  }
+
+  /// A new label or ConfigMap has nothing to chart, and neither has what was wrong before it.
+  package var isWorthTelling: Bool {
+    let hasNewBar = Lane.allCases.flatMap(bars).contains { !$0.isFromBefore || !$0.lasts }
+    return hasFault || hasNewBar || !gone.isEmpty || !resized.isEmpty
+  }
+}
+
+extension Fault {
+  package var isIntermittent: Bool { if case .flap = effect { true } else { false } }
+}

@@ -1,0 +1,195 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import KubeAPI
+
+extension Chart {
+  /// An action of the user's, or a recorded step at which a wait ends.
+  package struct Mark: Sendable, Equatable {
+    package let at: Tick
+    /// From the longest form to the shortest. Never empty.
+    package let names: [String]
+    package let isAction: Bool
+    /// The machine that a step is about; nil if it has none, or several.
+    private var machine: String?
+
+    /// With its machine, so that nobody takes one node's wait for another's.
+    package var fullName: String {
+      machine.map { "\($0.escapingControls): \(names[0])" } ?? names[0]
+    }
+
+    /// A step that comes sooner after a mark has ended no wait.
+    private static let shortestWait: Span = .seconds(1)
+    /// Like steps that are this close end one wait, as when three Leases are taken.
+    private static let spread: Span = .seconds(10)
+
+    init(at time: Tick, action names: [String]) {
+      at = time
+      self.names = names.map(\.escapingControls)
+      isAction = true
+    }
+
+    /// Of a rollout's rounds, the last one ends the wait.
+    private static let podsReady: [String] = ["pods ready", "ready"]
+    private static let notReady: [String] = ["NotReady"]
+
+    /// Nil for a step that ends no wait.
+    init?(_ step: Step, leadingTo sample: Sample) {
+      guard !step.isAttempt else { return nil }
+      switch step.kind {
+      case .marksNotReady: names = Self.notReady
+      case .evicts: names = ["evicted"]
+      case .leads: names = ["new leader", "leader"]
+      case .takesLease: names = ["Lease taken", "Lease"]
+      case .skipsServer: names = ["balancer notices", "noticed"]
+      case .usesServer: names = ["API server back", "API back"]
+      case .reportsNodeReady: names = ["node Ready", "Ready"]
+      case .restarts: names = ["restarted"]
+      case .reportsReady where sample.allPods == nil: names = Self.podsReady
+      default: return nil
+      }
+      at = step.at
+      isAction = false
+      machine =
+        switch step.kind {
+        case .marksNotReady, .reportsNodeReady: step.targets.only?.reference.key.name
+        case .leads, .takesLease: step.host
+        default: nil
+        }
+    }
+
+    /// After each action, a kind of step is marked once for each machine.
+    static func merge(_ actions: [Mark], _ steps: [Mark]) -> [Mark] {
+      var marks: [Mark] = []
+      for mark in (actions + steps).sorted(by: { $0.at < $1.at }) {
+        if mark.names == podsReady,
+          let last = marks.lastIndex(where: { $0.isAction || $0.names == podsReady }),
+          !marks[last].isAction
+        {
+          marks.remove(at: last)
+        }
+        let sinceAction = marks.reversed().prefix { !$0.isAction }
+        if mark.isAction || marks.isEmpty {
+          marks.append(mark)
+        } else if let last = sinceAction.first, last.names == mark.names, mark.at - last.at < spread
+        {
+          marks[marks.count - 1] = last.joined(by: mark)
+        } else if mark.at - marks[marks.count - 1].at >= shortestWait,
+          !sinceAction.contains(where: { $0.fullName == mark.fullName })
+        {
+          marks.append(mark)
+        }
+      }
+      return marks
+    }
+
+    /// The wait for an eviction begins with the first node. Any other wait ends with the last step.
+    private func joined(by later: Mark) -> Mark {
+      var joined = names == Self.notReady ? self : later
+      if machine != later.machine { joined.machine = nil }
+      return joined
+    }
+  }
+
+  /// What the user has done in a story. A command counts once, with all its requests.
+  package struct Actions: Sendable {
+    private(set) var marks: [Mark] = []
+    private(set) var includeFault: Bool = false
+
+    /// The cluster has had no time to react to actions that are this close.
+    static let together: Span = .milliseconds(100)
+
+    package init(in timeline: Timeline, fromInput first: Int) {
+      var moments: [(at: Tick, names: [[String]])] = []
+      var commands: [RecordedCommand] = []
+      for index in first..<timeline.seen where index == first || timeline.hasChangedSomething(index)
+      {
+        let given = timeline.inputs[index]
+        includeFault = includeFault || given.input.isUpheaval
+        guard !commands.contains(where: { $0 === given.command }), let names = given.names else {
+          continue
+        }
+        commands += [given.command].compactMap(\.self)
+        if let last = moments.last, given.at - last.at < Self.together {
+          moments[moments.count - 1].names.append(names)
+        } else {
+          moments.append((given.at, [names]))
+        }
+      }
+      marks = moments.map { Mark(at: $0.at, action: Self.names(ofSimultaneous: $0.names)) }
+    }
+
+    private static func names(ofSimultaneous actions: [[String]]) -> [String] {
+      if let names = actions.unique.only { return names }
+      let mostListed = 2
+      let lists = [actions.map { $0[0] }, actions.map { $0[$0.count - 1] }].map(\.unique)
+      return lists.filter { $0.count <= mostListed }.map { $0.joined(separator: ", ") }
+        + [counted(actions.count, "action")]
+    }
+  }
+}
+
+extension Input {
+  fileprivate var isUpheaval: Bool {
+    switch self {
+    case .fail, .kill, .etcdRestore, .etcdForceNewCluster, .removeMachine: true
+    default: false
+    }
+  }
+}
+
+extension Timeline.Recorded {
+  /// From the longest form to the shortest. Nil for what a real client has sent.
+  fileprivate var names: [String]? {
+    switch input {
+    case .fail(let fault): fault.names
+    case .heal(let target): ["repair " + target.place, "repair"]
+    case .healAll: ["repair"]
+    case .kill(_, let process): ["kill " + process, "kill"]
+    case .etcdRestore: ["restore"]
+    case .etcdJoin, .etcdForceNewCluster: ["restart etcd", "restart"]
+    case .addMachine: ["add a node", "add"]
+    case .removeMachine(let name): ["remove " + name, "remove"]
+    case .load: ["load"]
+    case .role(_, let isTaken): [isTaken ? "take over" : "hand back"]
+    case .ssh, .terminal: ["shell"]
+    case .deliver, .hold, .drop: ["message"]
+    case .request, .etcdRequest: command?.names
+    case .hangUp, .files, .etcdOpen, .etcdClose: nil
+    }
+  }
+}
+
+extension RecordedCommand {
+  /// `set image`, and `set`.
+  fileprivate var names: [String] {
+    func isPlain(_ word: String) -> Bool {
+      let longestWord = 12
+      return (1...longestWord).contains(word.count) && word.allSatisfy(\.isASCII)
+        && word.first != "-"
+    }
+    guard words.last != "(inline)" else { return ["app applied", "apply"] }
+    let arguments = words.dropFirst().prefix(2).map { String($0.prefix { $0 != "/" }) }
+    let plain = Array(arguments.prefix(while: isPlain))
+    guard let verb = plain.first else { return [words.first ?? "command"] }
+    return [plain.joined(separator: " "), verb].unique
+  }
+}
+
+extension Fault {
+  fileprivate var names: [String] {
+    let place = target.place
+    let component = target.role?.shortName ?? "process"
+    switch effect {
+    case .powerOff: return [place + " off", "power cut"]
+    case .shutdown: return [place + " shut down", "shutdown"]
+    case .cut where target.kind != .link: return [place + " cut off", "cut off"]
+    case .stop, .terminate: return ["stop \(component) on \(place)", "stop " + component, "stop"]
+    case .pause: return ["pause \(component) on \(place)", "pause " + component, "pause"]
+    case .crash, .oomKill: return ["crash"]
+    case .probes: return ["probe fails"]
+    default: return [wording.label]
+    }
+  }
+}

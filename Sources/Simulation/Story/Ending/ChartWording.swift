@@ -1,0 +1,121 @@
+import Basics
+import Engine
+import Inspection
+
+// The words on a chart, and the same values as plain lines.
+
+extension Chart.Lane {
+  /// From the longest form to the shortest.
+  package var names: [String] {
+    switch self {
+    case .users: ["users' requests", "requests"]
+    case .pods: ["app pods"]
+    case .kubectl: ["kubectl"]
+    case .selfRepair: ["self-repair"]
+    }
+  }
+}
+
+extension Chart.Bar {
+  /// From the longest form to the shortest.
+  package var labels: [String] {
+    if isStart, let name = subject?.escapingControls {
+      return [name + ": not up yet", "not up yet", "not up"]
+    }
+    let extent = Extent(of: [self])
+    let figure = extent.figure("-")
+    let states: [String] =
+      switch extent.degree {
+      case .failing: [figure + " fail", figure]
+      case .short: [figure + " ready", figure]
+      case .lacking: [figure + " missing", "-" + figure]
+      case .unreliable, .down: [figure]
+      }
+    guard let name = subject?.escapingControls else { return states }
+    return ["\(name): \(states[0])", "\(name) \(figure)"] + states
+  }
+
+  /// Whether nothing at all works there, or requests fail.
+  package var isGrave: Bool {
+    switch Extent(of: [self]).degree {
+    case .failing: !isStart
+    case .down: true
+    case .short(let ready, _): ready.upperBound == 0 && lasts
+    case .lacking, .unreliable: false
+    }
+  }
+}
+
+extension Extent {
+  /// `17-50%`, `6 of 8`, `down`.
+  func figure(_ separator: String) -> String {
+    func text(_ range: ClosedRange<Int>) -> String {
+      [range.lowerBound, range.upperBound].unique.map(String.init).joined(separator: separator)
+    }
+    return switch degree {
+    case .failing(let percents): text(percents) + "%"
+    case .short(let ready, let wanted): "\(text(ready)) of \(wanted)"
+    case .lacking(let missing): text(missing)
+    case .unreliable: "unreliable"
+    case .down: "down"
+    }
+  }
+}
+
+extension Chart {
+  /// What a lane says where it has no bar, from the longest form to the shortest.
+  package func calmLabels(of lane: Lane) -> [String] {
+    switch lane {
+    case .users where present.requests.isEmpty: ["no Service", "none"]
+    case .pods where present.wantedPods == 0: ["none wanted now", "none"]
+    case .pods where !gone.isEmpty || !resized.isEmpty: labelsOfWantedPods
+    case .pods where present.allPods == nil:
+      ["\(present.wantedPods) of \(present.wantedPods) ready", "ok"]
+    default: ["ok"]
+    }
+  }
+
+  /// A figure of today would be false of the time when another number was wanted.
+  private var labelsOfWantedPods: [String] {
+    let (before, now) = (points[0].sample.wantedPods, present.wantedPods)
+    guard present.allPods == nil else { return ["ok"] }
+    guard before != now, before > 0 else { return ["\(now) of \(now) ready", "ok"] }
+    return ["all ready: \(before), now \(now)", "\(before), now \(now)", "ok"]
+  }
+
+  /// Whole seconds as counted from the left edge, so that the parts add up.
+  package func time(from earlier: Tick, to later: Tick) -> String {
+    Span.seconds((later - start).wholeSeconds - (earlier - start).wholeSeconds).chartText
+  }
+
+  /// The marks and the lanes, for plain text.
+  package var lines: [String] {
+    let earlier = [start] + marks.map(\.at)
+    let moments = zip(earlier, marks).map { before, mark in
+      (mark.at > before ? time(from: before, to: mark.at) + " later " : "") + mark.fullName
+    }
+    let lanes = Lane.allCases.map { lane in
+      let told = bars(in: lane).map { bar in
+        let period = bar.lasts ? "since" : "for \(bar.length.chartText) from"
+        return "\(bar.labels[0]) \(period) \(clockText(bar.period.lowerBound))"
+      }
+      let calm = bars(in: lane).last?.lasts == true ? [] : [calmLabels(of: lane)[0]]
+      return "\(lane.names[0]): " + (told + calm).joined(separator: ", then ")
+    }
+    let heading = "from \(clockText(start)): " + moments.joined(separator: ", ")
+    return (marks.isEmpty ? [] : [heading]) + lanes
+  }
+}
+
+extension Span {
+  /// It keeps the seconds of a long time, so that the parts add up.
+  package var chartText: String {
+    guard self >= .seconds(1) else { return "<1s" }
+    let (minutes, seconds) = wholeSeconds.quotientAndRemainder(dividingBy: 60)
+    return [(minutes, "m"), (seconds, "s")].filter { $0.0 > 0 }.map { "\($0)\($1)" }.joined()
+  }
+}
+
+extension ClusterSpec.EtcdTopology {
+  package var title: String { rawValue + " etcd" }
+}

@@ -1,0 +1,89 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// Tells side effects from the steps that matter. The guided pace does not stop for a side effect, and
+/// no story waits for one. `N` and the list of actions still have it.
+struct Relevance: Sendable {
+  private var command: TraceID?
+  /// The objects and machines of the user's last action.
+  private var touched: [ObjectReference] = []
+  /// How often each pod's containers have been restarted.
+  private var restarts: [ObjectKey: Int] = [:]
+  /// The pods that were in a crash loop before that action.
+  private var looping: Set<ObjectKey> = []
+  /// The Job of each CronJob that has had the first step since that action.
+  private var firstRuns: [ObjectKey: String] = [:]
+
+  private static let restartsOfLoop: Int = 2
+  private static let mostPods: Int = 1_000
+
+  /// Returns whether the step is a side effect.
+  mutating func note(_ step: Step, in world: World) -> Bool {
+    if let own = step.command {
+      if StorySubject.begins(with: step) || step.actor == .opening { begin(with: step, own) }
+      return false
+    }
+    if step.kind == .restarts {
+      if restarts.count > Self.mostPods { restarts = [:] }
+      for pod in step.pods { restarts[pod, default: 0] += 1 }
+    }
+    return isCloudsTaint(step) || isPartOfOldLoop(step) || isOfLaterRun(step, in: world)
+      || followsFromEtcd(step, in: world)
+  }
+
+  private mutating func begin(with step: Step, _ own: TraceID) {
+    if own != command {
+      touched = []
+      firstRuns = [:]
+      looping = Set(restarts.filter { $0.value >= Self.restartsOfLoop }.keys)
+    }
+    command = own
+    touched += step.subjects
+    if case .injectsFault(let fault) = step.kind, case .container(let pod, _) = fault.target {
+      looping.remove(pod)
+    }
+    looping.subtract(step.pods)
+  }
+
+  private func isCloudsTaint(_ step: Step) -> Bool {
+    [.addsShutdownTaint, .removesShutdownTaint].contains(step.grounds?.note.decision)
+  }
+
+  private func isPartOfOldLoop(_ step: Step) -> Bool {
+    guard !step.pods.isEmpty, step.pods.allSatisfy(looping.contains) else { return false }
+    return step.role == .kubelet || step.role == .kubeProxy
+      || step.actor == Actor(controller: "endpointslice")
+  }
+
+  /// A CronJob's run matters only if it is the first since the user has changed that CronJob.
+  private mutating func isOfLaterRun(_ step: Step, in world: World) -> Bool {
+    guard let target = step.targets.first, [.pod, .job].contains(target.reference.kind) else {
+      return false
+    }
+    let job = target.reference.kind == .job ? target.reference.key.name : target.owner
+    guard let dash = job.lastIndex(of: "-"), Int(job[dash...].dropFirst()) != nil,
+      case let key = ObjectKey(
+        namespace: target.reference.key.namespace, name: String(job[..<dash])),
+      world.object(.cronJob, key) != nil
+    else { return false }
+    guard touched.contains(ObjectReference(.cronJob, key)) else { return true }
+    if firstRuns[key] == nil { firstRuns[key] = job }
+    return firstRuns[key] != job
+  }
+
+  /// A pre-vote that an election follows, or the crash loop of a master whose etcd takes no writes.
+  private func followsFromEtcd(_ step: Step, in world: World) -> Bool {
+    guard step.isTrouble, !touched.contains(Claim.node(step.host)) || step.role != .etcd else {
+      return false
+    }
+    let ability = ClusterAbility(of: world)
+    if step.kind == .asksForPreVotes { return ability.hasQuorum }
+    guard case .process? = step.grounds?.note.reason, step.role != .etcd,
+      !step.kind.startedComponents.contains(where: { $0.role == .etcd }),
+      let host = world.host(named: step.host), host.role == .master
+    else { return false }
+    return !ability.hasStorage(on: host.id)
+  }
+}

@@ -1,0 +1,64 @@
+import Basics
+import Engine
+import Inspection
+import Screens
+import Session
+import Story
+import TerminalCore
+
+/// Decides when the screen has a story's chart and its COST, and which keys lead on from there.
+struct StoryEnding {
+  let state: AppState
+
+  private var session: ClusterSession { state.session }
+
+  /// The chart of a story that is over. While the clock runs, its last step is read first.
+  var ending: Chart? {
+    state.hidesForecasts || state.isRunning && session.isReadingStep ? nil : session.ending
+  }
+
+  /// What stands at the top of the actions pane in place of a decision.
+  var chart: Chart? {
+    if let ending { return ending }
+    guard !state.hidesForecasts, !session.isReadingStep, isInWait else { return nil }
+    return session.chart
+  }
+
+  private var isInWait: Bool {
+    let least = ClusterSession.shortestChartedWait
+    let pace = state.guidedPace
+    if state.isRunning, pace != nil, case .step(_, let countdown) = session.outlook,
+      countdown.length >= least
+    {
+      return true
+    }
+    let lastStep = pace?.lastTold ?? state.lastRow?.step
+    return state.timeline.now - (lastStep?.at ?? .zero) >= least
+  }
+
+  /// From the longest form to the shortest. Empty unless the story is over, and has left something.
+  var waysOn: [String] {
+    guard ending != nil else { return [] }
+    let faults = state.observation.faults
+    guard let newest = faults.last else {
+      let leftover = Leftovers(session).undoing.first
+      return leftover.map {
+        ["Press H to run \($0).", "Press H to put it back."].map(state.keys.naming)
+      } ?? []
+    }
+    let everything = faults.count == 1 ? newest.repairWords : "repair everything"
+    let selected = FaultActions(context: state.layerContext).target
+    var forms = ["Press H to \(everything).", "Press H to repair."]
+    if let own = faults.last(where: { $0.target == selected }) {
+      let both = "Press f to \(own.repairWords), or press H to \(everything)."
+      forms =
+        (faults.count > 1 ? [both] : []) + ["Press f to \(own.repairWords)."] + forms.suffix(1)
+    }
+    return forms.map { state.keys.naming($0.escapingControls) }
+  }
+}
+
+extension Fault {
+  /// `power on worker-2`
+  fileprivate var repairWords: String { "\(wording.repair.verb.base) \(wording.repair.object)" }
+}

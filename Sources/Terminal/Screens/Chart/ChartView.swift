@@ -1,0 +1,226 @@
+import Basics
+import Story
+import TerminalCore
+
+/// The one drawing of a chart: a row of marks, the axis, and a row for each lane.
+package struct ChartView {
+  /// A row of cells, each with one character.
+  private struct Row {
+    private var cells: [(character: Character, role: Role)]
+
+    init(width: Int) { cells = Array(repeating: (" ", .text), count: width) }
+
+    mutating func fill(_ columns: Range<Int>, with character: Character, _ role: Role) {
+      for column in columns.clamped(to: cells.indices) { cells[column] = (character, role) }
+    }
+
+    mutating func write(_ text: String, at start: Int, _ role: Role) {
+      for (column, character) in zip(start..., text) where cells.indices.contains(column) {
+        cells[column] = (character, role)
+      }
+    }
+
+    /// In the middle of the columns, with a blank on each side if there is room.
+    mutating func center(_ text: String, in columns: Range<Int>, _ role: Role) {
+      let padded = text.count + 2 <= columns.count ? " \(text) " : text
+      write(padded, at: columns.lowerBound + (columns.count - padded.count) / 2, role)
+    }
+
+    var runs: [TextRun] {
+      cells.reduce(into: []) { runs, cell in
+        if runs.last?.role != cell.role { runs.append(TextRun("", cell.role)) }
+        runs[runs.count - 1].text.append(cell.character)
+      }
+    }
+  }
+
+  /// The marks that there is room for, each with its words and their first column.
+  private typealias Plan = (scale: ChartScale, labels: [(mark: Chart.Mark, text: String, x: Int)])
+
+  private let chart: Chart
+  private let width: Int
+  private let isAscii: Bool
+  /// The columns of the lanes' names.
+  private let gutter: Int
+
+  package static let mostRows: Int = Chart.Lane.allCases.count + 2
+  static let leastRows: Int = Chart.Lane.allCases.count
+  static let leastWidth: Int = 32
+  private static let widthForLongNames: Int = 60
+
+  package init(_ chart: Chart, width: Int, isAscii: Bool) {
+    self.chart = chart
+    self.width = width
+    self.isAscii = isAscii
+    let names = Chart.Lane.allCases.map { Self.name(of: $0, width: width) }
+    gutter = (names.map(\.count).max() ?? 0) + 1
+  }
+
+  private static func name(of lane: Chart.Lane, width: Int) -> String {
+    width >= widthForLongNames ? lane.names[0] : lane.names[lane.names.count - 1]
+  }
+
+  /// With fewer than `mostRows`, the axis goes first, and then the marks. Empty if it does not fit.
+  package func lines(rows: Int = mostRows) -> [[TextRun]] {
+    guard rows >= Self.leastRows, width >= Self.leastWidth, let plan else { return [] }
+    let hasAxis = rows >= Self.mostRows
+    let head = [marks(plan), axis(plan.scale)].prefix(rows - Self.leastRows)
+    let lanes = Chart.Lane.allCases.map { lane($0, plan.scale, namesTimes: !hasAxis) }
+    return (head + lanes).map(\.runs)
+  }
+
+  // MARK: Marks
+
+  /// If there are too many marks, the oldest steps go first, and the actions last.
+  private var plan: Plan? {
+    var marks = chart.marks
+    while true {
+      if let scale = ChartScale(chart, marks: marks, columns: width - gutter),
+        let labels = place(marks, on: scale)
+      {
+        return (scale, labels)
+      }
+      guard !marks.isEmpty else { return nil }
+      marks.remove(at: marks.firstIndex { !$0.isAction } ?? 0)
+    }
+  }
+
+  /// Each label begins at its tick if it can, and stands above it in any case.
+  private func place(_ marks: [Chart.Mark], on scale: ChartScale) -> [(Chart.Mark, String, Int)]? {
+    // An action keeps its long name for as long as it can.
+    let attempts: [(steps: Int?, actions: Int, gap: Int)] = [
+      (nil, 0, 2), (0, 0, 2), (1, 0, 2), (1, 1, 2), (1, 2, 2), (1, 2, 1),
+    ]
+    for attempt in attempts {
+      var placed: [(Chart.Mark, String, Int)] = []
+      var limit = width
+      for mark in marks.reversed() {
+        let form = mark.isAction ? attempt.actions : attempt.steps
+        let text = form.map { mark.names[min($0, mark.names.count - 1)] } ?? mark.fullName
+        let tick = gutter + scale.column(of: mark.at)
+        let x = min(tick, limit - text.count)
+        guard x >= 0, x + text.count > tick else { break }
+        placed.append((mark, text, x))
+        limit = x - attempt.gap
+      }
+      if placed.count == marks.count { return placed }
+    }
+    return nil
+  }
+
+  private func marks(_ plan: Plan) -> Row {
+    var row = Row(width: width)
+    for (mark, text, x) in plan.labels { row.write(text, at: x, mark.isAction ? .title : .text) }
+    return row
+  }
+
+  private func axis(_ scale: ChartScale) -> Row {
+    var row = Row(width: width)
+    let (line, broken, tick): (Character, Character, String) =
+      isAscii ? ("-", ".", "+") : ("─", "╌", "┼")
+    row.fill(gutter..<width, with: line, .dim)
+    for (index, stretch) in scale.stretches.enumerated() {
+      let inner = gutter + stretch.columns.lowerBound + 1..<gutter + stretch.columns.upperBound
+      if stretch.isShortened { row.fill(inner, with: broken, .dim) }
+      row.write(tick, at: inner.lowerBound - 1, .text)
+      guard !stretch.time.isEmpty else { continue }
+      let isOpen = !chart.isClosed && index == scale.stretches.count - 1
+      let forms = (isOpen ? [stretch.time + " so far"] : []) + [stretch.time]
+      row.center(forms.fitting(inner.count - 2), in: inner, .text)
+    }
+    if chart.isClosed {
+      row.write(tick, at: gutter + scale.end, .text)
+      row.write(" now", at: width - " now".count, .text)
+    }
+    return row
+  }
+
+  // MARK: Lanes
+
+  private func lane(_ lane: Chart.Lane, _ scale: ChartScale, namesTimes: Bool) -> Row {
+    var row = Row(width: width)
+    row.write(Self.name(of: lane, width: width), at: 0, .text)
+    row.fill(gutter..<width, with: isAscii ? "-" : "━", .ok)
+    let (bars, places) = places(of: chart.bars(in: lane), on: scale)
+    var calmStart = gutter
+    for (index, (bar, place)) in zip(bars, places).enumerated() {
+      row.fill(place, with: block(of: bar, in: lane), bar.isGrave ? .error : .warn)
+      let free =
+        place
+        .upperBound..<max(places.dropFirst(index + 1).first?.lowerBound ?? width, place.upperBound)
+      calmStart = label(
+        bar, at: place, before: free,
+        namesTime: namesTimes && bars.count == chart.bars(in: lane).count, in: &row)
+    }
+    guard bars.last?.lasts != true, calmStart < width,
+      let label = chart.calmLabels(of: lane).first(where: { $0.count + 2 <= width - calmStart })
+    else { return row }
+    row.center(label, in: calmStart..<width, .ok)
+    return row
+  }
+
+  /// A block that is not quite full keeps a bar apart from one of its colour in the row above.
+  private func block(of bar: Chart.Bar, in lane: Chart.Lane) -> Character {
+    guard !isAscii else { return "#" }
+    let above = Chart.Lane.allCases.prefix { $0 != lane }.last.map(chart.bars) ?? []
+    return above.contains { $0.isGrave == bar.isGrave && $0.period.overlaps(bar.period) }
+      ? "▇" : "█"
+  }
+
+  /// Even the shortest bar has a column. Like bars that touch are drawn as one.
+  private func places(of all: [Chart.Bar], on scale: ChartScale) -> ([Chart.Bar], [Range<Int>]) {
+    var bars: [Chart.Bar] = []
+    var places: [Range<Int>] = []
+    for bar in all {
+      var start = min(gutter + scale.column(of: bar.period.lowerBound), width - 1)
+      let end = bar.lasts ? width : gutter + scale.column(of: bar.period.upperBound)
+      if let last = places.last, last.upperBound >= start, bars.last?.labels == bar.labels {
+        start = places.removeLast().lowerBound
+        bars.removeLast()
+      } else if let taken = places.last?.upperBound, taken < end {
+        start = max(start, taken)
+      }
+      bars.append(bar)
+      places.append(start..<max(end, start + 1))
+    }
+    return (bars, places)
+  }
+
+  /// A label stands in its bar, or else points back at it. Returns the first column that stays free.
+  private func label(
+    _ bar: Chart.Bar, at place: Range<Int>, before free: Range<Int>, namesTime: Bool,
+    in row: inout Row
+  ) -> Int {
+    let timed = namesTime ? bar.labels.prefix(2).map { "\($0), \(bar.length.chartText)" } : []
+    for text in timed + bar.labels {
+      if text.count <= place.count {
+        row.center(text, in: place, bar.isGrave ? .boxAlarm : .boxWaiting)
+        break
+      }
+      let pointing = "\(isAscii ? "<" : "◀") \(text) "
+      guard pointing.count < free.count else { continue }
+      row.write(pointing, at: free.lowerBound, bar.isGrave ? .error : .warn)
+      return free.lowerBound + pointing.count
+    }
+    return place.upperBound
+  }
+}
+
+extension Canvas {
+  /// Returns the rows that the chart takes, which are none if it does not fit.
+  @discardableResult
+  mutating func draw(_ chart: Chart, in rect: Rect) -> Int {
+    let lines = ChartView(chart, width: rect.width, isAscii: glyphs.alphabet == .ascii)
+      .lines(rows: rect.height)
+    for (row, runs) in lines.enumerated() {
+      let spans = runs.map { run in
+        switch run.role {
+        case .boxAlarm, .boxWaiting, .title: Span(run.text, theme[run.role].adding(.bold))
+        default: Span(run.text, colour(run.role))
+        }
+      }
+      frame.buffer.spans(spans, in: rect, row: row, base: theme[.text])
+    }
+    return lines.count
+  }
+}
