@@ -1,4 +1,4 @@
-# Tests every change, and main once a week. A tag such as v0.12.0 also publishes the packages and the image.
+# Tests every change, and main once a week. A tag such as v0.13.0 also publishes the packages and the image.
 name: CI
 
 on:
