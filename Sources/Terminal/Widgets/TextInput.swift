@@ -82,8 +82,8 @@ public struct TextInput: Hashable, Sendable {
     case .right, .ctrl("f"): cursor = min(cursor + 1, characters.count)
     case .home, .ctrl("a"): cursor = 0
     case .end, .ctrl("e"): cursor = characters.count
-    case .special(.left, .ctrl), .alt("b"): cursor = wordStart
-    case .special(.right, .ctrl), .alt("f"): cursor = wordEnd
+    case .special(.left, .ctrl), .special(.left, .alt), .alt("b"): cursor = wordStart
+    case .special(.right, .ctrl), .special(.right, .alt), .alt("f"): cursor = wordEnd
     case .backspace, .ctrl("h"): remove(max(cursor - 1, 0)..<cursor)
     case .delete, .ctrl("d"): remove(cursor..<min(cursor + 1, characters.count))
     case .ctrl("w"), .special(.backspace, .alt): remove(wordStart..<cursor)

@@ -20,6 +20,14 @@ struct InputDecoderTests {
     events(pieces.map(InputSample.bytes), gap: gap, escapeDelay: escapeDelay)
   }
 
+  @Test func aSecondEscapeInOnePieceMeansAlt() {
+    func decoded(_ pieces: String...) -> [Key] { events(pieces.map { Array($0.utf8) }, gap: 500) }
+    #expect(decoded("\u{1B}\u{1B}[D") == [.special(.left, .alt)])
+    #expect(decoded("\u{1B}\u{1B}OCx") == [.special(.right, .alt), .char("x")])
+    #expect(decoded("\u{1B}", "\u{1B}[D") == [.escape, .left])
+    #expect(decoded("\u{1B}\u{1B}") == [.escape, .escape])
+  }
+
   @Test func halfASecondAtAnyByteChangesNothing() {
     for sample in InputSample.all {
       for cut in sample.cuts {
@@ -34,7 +42,7 @@ struct InputDecoderTests {
     for delay in [nil, "", "soon", "-5", "0"] {
       #expect(events("⎋", "O", gap: 100, escapeDelay: delay) == [.escape, .char("O")])
     }
-    #expect(events("⎋⎋[A⎋x", gap: 100) == [.escape, .up, .alt("x")])
+    #expect(events("⎋⎋[A⎋x", gap: 100) == [.special(.up, .alt), .alt("x")])
   }
 
   @Test func silenceEndsWhatIsUnfinished() {

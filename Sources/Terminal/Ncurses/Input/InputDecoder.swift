@@ -40,6 +40,8 @@ struct InputDecoder {
   /// The state that a silence has ended, until the next bytes come.
   private var expired: State?
   private var followsReturn: Bool = false
+  /// PuTTY and rxvt send Alt with an arrow as one more Esc before the arrow's sequence.
+  private var hasSecondEscape: Bool = false
   private var mouse: MouseReports = MouseReports()
   private var events: ArraySlice<Key> = []
   private var lastArrival: Int = 0
@@ -72,7 +74,14 @@ struct InputDecoder {
     case .escape? where isSoon && Self.continuesEscape(bytes): state = .escape
     default: break
     }
-    for byte in bytes { step(byte) }
+    var rest = bytes[...]
+    while let byte = rest.popFirst() {
+      if state == .ground, byte == Self.escape, Self.beginsSequence(rest) {
+        hasSecondEscape = true
+      } else {
+        step(byte)
+      }
+    }
   }
 
   /// Call it only when nothing is there to read: a slow frame is no silence of the terminal's.
@@ -80,6 +89,10 @@ struct InputDecoder {
     guard let deadline, now >= deadline else { return }
     expired = state
     abandon()
+  }
+
+  private static func beginsSequence(_ bytes: ArraySlice<UInt8>) -> Bool {
+    bytes.count > 2 && (bytes.starts(with: "\u{1B}[".utf8) || bytes.starts(with: "\u{1B}O".utf8))
   }
 
   private static func continuesPaste(_ bytes: [UInt8]) -> Bool {
@@ -176,7 +189,13 @@ struct InputDecoder {
   }
 
   private mutating func finish(_ event: Key?, then next: State = .ground) {
-    if let event { events.append(event) }
+    switch event {
+    case .special(let key, let modifiers)? where hasSecondEscape:
+      events.append(.special(key, modifiers.union(.alt)))
+    case .unknown? where hasSecondEscape: events.append(.unknown)
+    default: events += (hasSecondEscape ? [.escape] : []) + [event].compactMap(\.self)
+    }
+    hasSecondEscape = false
     state = next
     pending = []
     matchedEnd = 0
