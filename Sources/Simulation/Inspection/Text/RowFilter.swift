@@ -3,7 +3,8 @@ import KubeAPI
 /// What `/` keeps of a list.
 ///
 /// A row must match every word, except that a word after `!` must be absent. `-l` takes a label
-/// selector, and `-f` letters that a name has in that order.
+/// selector, and `-f` letters that a name has in that order. A text with `=` is both a selector and
+/// a word, since rows have such texts too.
 package struct RowFilter {
   private enum Rule {
     case words(wanted: [TextPattern], unwanted: [TextPattern])
@@ -13,6 +14,8 @@ package struct RowFilter {
   }
 
   private let rule: Rule
+  /// Nil unless the words can also be read as one.
+  private var selector: LabelSelector?
 
   package init(_ text: String) {
     let text = text.drop { $0 == " " }
@@ -31,6 +34,7 @@ package struct RowFilter {
       rule = .words(
         wanted: words.filter { !$0.hasPrefix("!") }.map { TextPattern(String($0)) },
         unwanted: negated.map { TextPattern(String($0.dropFirst())) })
+      if text.contains("=") { selector = try? LabelSelector(text: String(text)) }
     }
   }
 
@@ -44,31 +48,29 @@ package struct RowFilter {
     return wanted.isEmpty && unwanted.isEmpty
   }
 
-  package var needsLabels: Bool {
-    switch rule {
-    case .labels, .unreadable: true
-    case .words, .fuzzy: false
-    }
-  }
-
   /// Why the selector cannot be read, in kubectl's words.
   package var problem: String? {
     if case .unreadable(let problem) = rule { problem } else { nil }
   }
 
-  package func admits(_ texts: String...) -> Bool { admits(texts, labels: StringMap()) }
+  package func admits(_ texts: String...) -> Bool { admits(texts, labels: nil) }
 
-  /// - Parameter texts: the row's name comes first.
+  /// - Parameter texts: the row's cells, of which its name comes first.
+  /// - Parameter labels: nil for a row that is no object.
   package func admits(
-    _ texts: @autoclosure () -> [String], labels: @autoclosure () -> StringMap
+    _ texts: @autoclosure () -> [String], labels: @autoclosure () -> StringMap?
   ) -> Bool {
     switch rule {
     case .words where isEmpty: return true
     case .words(let wanted, let unwanted):
-      let texts = texts()
-      func occurs(_ word: TextPattern) -> Bool { texts.contains(where: word.occurs) }
+      if let selector, let labels = labels(), selector.matches(labels) { return true }
+      let cells = texts()
+      func occurs(_ word: TextPattern) -> Bool {
+        cells.contains(where: word.occurs)
+          || word.isExpression && word.occurs(in: cells.joined(separator: " "))
+      }
       return wanted.allSatisfy(occurs) && !unwanted.contains(where: occurs)
-    case .labels(let selector): return selector.matches(labels())
+    case .labels(let selector): return selector.matches(labels() ?? StringMap())
     case .fuzzy(let letters):
       var missing = letters[...]
       for letter in texts().first?.lowercased() ?? "" where letter == missing.first {

@@ -7,6 +7,9 @@ package struct TextPattern {
   /// Nil for plain text, and for what is no regular expression.
   private let expression: Pattern?
 
+  /// Asked before each text. Whoever calls a search off must also discard its result.
+  @TaskLocal package static var isCalledOff: (@Sendable () -> Bool)?
+
   private static let operators: String = #"\.+*?()|[]{}^$"#
 
   package init(_ text: String) {
@@ -20,8 +23,11 @@ package struct TextPattern {
     return pattern
   }
 
+  var isExpression: Bool { expression != nil }
+
   package func occurs(in text: String) -> Bool {
-    text.lowercased().contains(lowered) || expression?.occurs(in: text) == true
+    guard Self.isCalledOff?() != true else { return false }
+    return text.lowercased().contains(lowered) || expression?.occurs(in: text) == true
   }
 
   /// The places of the matches that are not empty, counted in characters.

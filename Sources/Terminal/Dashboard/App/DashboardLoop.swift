@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import Inspection
 import Lessons
 import Screens
 import Session
@@ -70,6 +71,8 @@ public struct DashboardLoop {
   var editedText: String?
   /// In a seat of a class, the effects that need a host wait here. Nil anywhere else.
   package var hostEffects: [Effect]?
+  /// The keys that were read during a long search.
+  private var typedAhead: [Key] = []
   private var lastDraw: UInt64 = 0
   /// Whether the state has changed since the last frame was drawn.
   private var isStale: Bool = false
@@ -228,7 +231,17 @@ public struct DashboardLoop {
       for investigation in investigations { investigation.cancel() }
     }
     present(on: terminal, clock)
-    while turn(on: terminal, clock: clock) {}
+    var goesOn = true
+    while goesOn {
+      let watch = SearchWatch { terminal.nextEvent(timeoutMilliseconds: 0) }
+      goesOn = TextPattern.$isCalledOff.withValue({ watch.shouldStop() }) {
+        turn(on: terminal, clock: clock)
+      }
+      typedAhead = watch.keys
+      guard watch.hasStopped else { continue }
+      edit { $0.dropStoppedSearch() }
+      present(on: terminal, clock)
+    }
   }
 
   /// Waits for keys or the next frame, and handles them. Returns false once the user quits.
@@ -240,8 +253,12 @@ public struct DashboardLoop {
     let opensEditor = hostEffects == nil && state.draft != nil
     // A queued line may have left an effect.
     let hasWork = opensEditor || !state.effects.isEmpty || owesSimulation
-    let keys = Self.keys(
-      from: terminal, within: hasWork ? 0 : keyTimeout(at: clock(), isStale: isStale))
+    let waitsForKey = !hasWork && typedAhead.isEmpty
+    let keys =
+      typedAhead
+      + Self.keys(
+        from: terminal, within: waitsForKey ? keyTimeout(at: clock(), isStale: isStale) : 0)
+    typedAhead = []
     if let below = underPrompt, onlyTypes(keys, at: clock()), terminal.size == state.screenSize {
       _ = handle(keys)
       presentPrompt(over: below, on: terminal)

@@ -17,7 +17,9 @@ struct NodeKind: ListedKind {
   func id(of node: Item) -> RowID { .node(node.name) }
   func key(of node: Item) -> ObjectKey { ObjectKey(name: node.name) }
   func node(of node: Item) -> String? { node.name }
-  func words(of node: Item) -> [String] { [node.name, node.shownStatus, node.zone, node.roles] }
+  func words(of node: Item) -> [String] {
+    [node.name, node.shownStatus, node.zone, node.roles, node.shownTaints]
+  }
 
   func index(of id: RowID) -> Int? {
     if case .node(let name) = id { nodes.place(of: name) } else { nil }

@@ -46,7 +46,16 @@ struct PodKind: ListedKind {
   }
 
   func words(of pod: Item) -> [String] {
-    [pod.key.name, pod.key.text, pod.summary.status, pod.node, pod.ip, pod.owner]
+    let summary = pod.summary
+    return [
+      pod.key.name, summary.status, Self.readiness(of: pod), pod.node, String(summary.restarts),
+      pod.ip,
+      pod.owner, pod.key.text,
+    ]
+  }
+
+  private static func readiness(of pod: Item) -> String {
+    "\(pod.summary.readyContainers)/\(pod.summary.totalContainers)"
   }
 
   func status(of pod: Item) -> ListTally.Status { Self.status(PodState(pod)) }
@@ -116,7 +125,7 @@ struct PodKind: ListedKind {
         .text($0.summary.status, theme[$0.role])
       },
       ListColumn(Column("READY", width: 5, priority: 5)) {
-        .text("\($0.summary.readyContainers)/\($0.summary.totalContainers)", theme[.dim])
+        .text(Self.readiness(of: $0), theme[.dim])
       },
       ListColumn(
         Column(
