@@ -25,6 +25,7 @@ struct LoadCommand: ContextReader {
   }
 
   func turn(isUp: Bool) -> LayerAction {
+    if isUp, let refusal { return .say(refusal, .warn) }
     let target: ObjectReference? = loadTarget
     let current: Int = target.map(timeline.world.load(on:)) ?? 0
     let next: Int? =
@@ -37,14 +38,25 @@ struct LoadCommand: ContextReader {
     guard !session.isBooting else { return .sayBooting }
     guard let target else { return .say("create a Service or a Deployment to load first", .warn) }
     let amount: String = rate == 0 ? "off" : "\(rate) requests/s, which need \(rate)m of CPU"
-    var notice = "load on \(target.key.name): \(amount)"
-    // In k9s, the key for more load uncordons a node.
-    if case .node(let name)? = context.selectedRow,
-      timeline.world.object(.node, ObjectKey(name: name))?.node?.spec.unschedulable == true
-    {
-      notice += "; press F to uncordon"
+    return .send(
+      .apply(.load(Load(target, rate: rate)), notice: "load on \(target.key.name): \(amount)"))
+  }
+
+  /// Why the key starts no load here. In k9s, it uncordons a node, or shows who uses an object.
+  private var refusal: String? {
+    let advice = "for load, select a Service or type :load"
+    switch context.selectedRow {
+    case .node(let name)?:
+      let node = timeline.world.object(.node, ObjectKey(name: name))?.node
+      let isAboutLoad = timeline.world.usesLoad && context.screen == .overview
+      guard node?.spec.unschedulable == true || !isAboutLoad else { return nil }
+      return "press F to uncordon \(name); " + advice
+    case .object(let kind, _)? where kind == .service || kind == .horizontalPodAutoscaler:
+      return nil
+    case .object(let kind, _)? where !kind.isCustom:
+      return kind.definition.subresources.contains(.scale) ? nil : advice
+    default: return timeline.world.usesLoad ? nil : advice
     }
-    return .send(.apply(.load(Load(target, rate: rate)), notice: notice))
   }
 
   /// The selected Service or workload, or else the one loaded last, or else any suitable one.
