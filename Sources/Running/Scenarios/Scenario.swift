@@ -86,6 +86,8 @@ public struct ScenarioStep: Sendable {
   public var events: UInt64?
   /// The command that sent a recorded input.
   public var command: RecordedCommand?
+  /// The name of the user's action that begins with a recorded input.
+  package var begins: String?
   /// What a `kubectl` or `etcdctl` step must print somewhere, on either stream.
   public var expectedOutput: String?
   /// The step's time limit, if specified. A command that exceeds it is interrupted.

@@ -22,6 +22,11 @@ public struct Branch: Sendable, Identifiable {
     parent == nil ? allInputs : allInputs.filter { $0.at >= forkedAt }
   }
 
+  /// What the name of a branch begins with, if it holds what the user has undone.
+  package static let undonePrefix: String = "undone: "
+
+  package var isUndone: Bool { name.hasPrefix(Self.undonePrefix) }
+
   fileprivate init(_ branchLog: BranchLog, isCurrent: Bool) {
     id = branchLog.id
     name = branchLog.name
@@ -56,6 +61,8 @@ package struct BranchLog: Sendable {
   package var end: Tick
   package var inputs: [Timeline.Recorded]
   package var keyframes: [Keyframe]
+
+  var isUndone: Bool { name.hasPrefix(Branch.undonePrefix) }
 
   init(id: BranchID, name: String, parent: BranchID?, forkedAt: Tick, from world: World) {
     self.init(
@@ -102,6 +109,11 @@ extension Timeline {
   }
 
   public var branchCount: Int { branchLogs.count }
+
+  /// Whether a branch has been started in another way than by undo, or an undone one is shown.
+  package var hasNamedBranches: Bool {
+    branchLog.isUndone || branchLogs.count { !$0.isUndone } > 1
+  }
 
   /// The ID of the current branch. Cheap enough to read at every delivery.
   public var branchID: BranchID { branchLog.id }

@@ -14,6 +14,8 @@ public struct Timeline: Sendable {
     public let events: UInt64
     public let input: Input
     public var command: RecordedCommand?
+    /// The name of the user's action that begins with this input.
+    package var action: String?
     /// The input's trace record; `.none` if it left no record, as with a read.
     package var record = TraceID.none
   }
@@ -26,6 +28,8 @@ public struct Timeline: Sendable {
   private var boxedWorld: Shared<World>
   /// The command that new inputs are attributed to. Set it only while that command sends.
   public var command: RecordedCommand?
+  /// The name of the action that the next input begins. Set it only while that action sends.
+  package var action: String?
   package var branchLogs: [BranchLog]
   /// The index of the current branch.
   private(set) var current = 0
@@ -78,20 +82,29 @@ public struct Timeline: Sendable {
   public mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
     let done = world.recordedInputs.endIndex
     let answer = try world.applyAtomically(input)
-    if isInPast { fork() }
+    if isInPast { fork(named: "branch \(nextID)") }
     let record = world.recordedInputs[done...].first?.record ?? TraceID.none
     branchLog.inputs.append(
-      Recorded(at: world.now, events: world.events, input: input, command: command, record: record))
+      Recorded(
+        at: world.now, events: world.events, input: input, command: command, action: action.take(),
+        record: record))
     seen = branchLog.inputs.count
     branchLog.end = world.now
     return answer
   }
 
+  /// Goes on from the moment shown on a new branch, which takes over the current one's name.
+  package mutating func leaveFuture(named name: String) {
+    let ownName = branchLog.name
+    branchLog.name = name
+    fork(named: ownName)
+  }
+
   /// Starts a new branch that ends at the present. Later inputs stay on the old branch.
-  private mutating func fork() {
+  private mutating func fork(named name: String) {
     let old = branchLog
     var branch = BranchLog(
-      id: nextID, name: "branch \(nextID)", parent: old.id, forkedAt: world.now,
+      id: nextID, name: name, parent: old.id, forkedAt: world.now,
       inputs: Array(old.inputs[..<seen]),
       keyframes: old.keyframes.filter {
         $0.inputs <= seen && $0.world.events <= world.events && $0.world.now <= world.now
@@ -264,7 +277,7 @@ public struct Timeline: Sendable {
       let record = world.recordedInputs[done...].first?.record ?? TraceID.none
       branchLog.inputs[seen] = Recorded(
         at: world.now, events: world.events, input: recorded.input, command: recorded.command,
-        record: record)
+        action: recorded.action, record: record)
     }
     seen += 1
   }

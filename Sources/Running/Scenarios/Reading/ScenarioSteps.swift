@@ -53,6 +53,7 @@ extension ScenarioParser {
         try tables.commands.decode(json)
       }
     }
+    step.begins = try optional(tree["action"], text)
     step.files = files
     step.expectedOutput = try optional(tree["output"], text)
     step.timeout = try limit(tree, first.tree)
@@ -89,7 +90,7 @@ extension ScenarioParser {
   private func checkCompanions(of verb: Verb, in step: YAMLTree) throws(ManifestProblem) {
     let known = verb.siblingKeys
     for field in step.fields.dropFirst()
-    where !known.contains(field.key) && !["at", "events"].contains(field.key) {
+    where !known.contains(field.key) && !["at", "events", "action"].contains(field.key) {
       throw problem(
         field.place,
         "unknown field \"\(field.key)\" beside \(verb.rawValue)"

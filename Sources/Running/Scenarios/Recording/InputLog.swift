@@ -6,6 +6,8 @@ struct InputLog: Sendable {
   private(set) var inputs: [Timeline.Recorded] = []
   /// The command that new inputs are attributed to.
   var command: RecordedCommand?
+  /// The name of the action that the next input begins.
+  var action: String?
 
   /// Applies an input, and logs it unless the world refuses it.
   @discardableResult
@@ -16,9 +18,16 @@ struct InputLog: Sendable {
   }
 
   mutating func append(_ input: Input, in world: World) {
-    inputs.append(
-      Timeline.Recorded(at: world.now, events: world.events, input: input, command: command))
+    append(Timeline.Recorded(at: world.now, events: world.events, input: input, command: command))
   }
 
-  mutating func append(contentsOf other: InputLog) { inputs += other.inputs }
+  mutating func append(contentsOf other: InputLog) {
+    for input in other.inputs { append(input) }
+  }
+
+  private mutating func append(_ input: Timeline.Recorded) {
+    var input = input
+    input.action = action.take() ?? input.action
+    inputs.append(input)
+  }
 }

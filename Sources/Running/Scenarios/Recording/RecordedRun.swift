@@ -32,6 +32,7 @@ public struct RecordedRun: Sendable {
         if case .reach = step.action { true } else { step.at != nil && step.recordedInput != nil }
       })
     remainingSteps = Array(scenario.steps.dropFirst(recorded.steps.count))
+    recorded.steps = AssumedActions.marking(recorded.steps)
     if notice != nil {
       // The last command needs an end to run up to.
       if let last = recorded.steps.last, last.recordedInput != nil {
@@ -49,9 +50,10 @@ public struct RecordedRun: Sendable {
       end = max(end, step.at ?? end)
       (endEvents, digest) = (nil, nil)
       if let input = step.recordedInput {
-        inputs.append(
-          Timeline.Recorded(
-            at: end, events: step.events ?? .max, input: input, command: step.command))
+        var given = Timeline.Recorded(
+          at: end, events: step.events ?? .max, input: input, command: step.command)
+        given.action = step.begins
+        inputs.append(given)
       } else if case .reach(let recordedDigest) = step.action {
         (endEvents, digest) = (step.events, recordedDigest)
       }

@@ -139,6 +139,7 @@ public struct Recording: Sendable {
     if let command: RecordedCommand = recorded.command {
       text += "    command: \(commands.encode(command).flowYAML)\n"
     }
+    if let action = recorded.action { text += "    action: \(action.quotedYAML)\n" }
     text += "    at: \(recorded.at.microseconds)us\n"
     // An input copied from a branch with another topology has no event count until it is replayed.
     return recorded.events == .max ? text : text + "    events: \(recorded.events)\n"

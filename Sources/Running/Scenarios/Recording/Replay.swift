@@ -101,6 +101,8 @@ struct Replay: Sendable {
     }
     // The engine disconnects a client that never reads.
     readEtcdEvents(&world)
+    log.action = step.begins
+    defer { log.action = nil }
     if let command: RecordedCommand = step.command {
       let isFirst: Bool = started.insert(ObjectIdentifier(command)).inserted
       if let end: Tick = rerunEnds[ObjectIdentifier(command)] {

@@ -52,6 +52,7 @@ package struct TopologyReplay: Sendable {
       var step = ScenarioStep(ScenarioStep.Action(input))
       step.at = recorded.at
       step.command = recorded.command
+      step.begins = recorded.action
       return step
     }
     pods = PodCounterparts(namedIn: timeline)
