@@ -53,7 +53,8 @@ struct DashboardCommand: ParsableCommand {
     let (user, cast) = (UserFiles(configurationPath: display.config), display.cast)
     if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
     var start = SessionStart(
-      files, work, cluster: cluster, manifests: manifests, asksFirst: isatty(STDOUT_FILENO) == 1)
+      files, work, cluster: cluster, manifests: manifests, asksFirst: isatty(STDOUT_FILENO) == 1,
+      hasScreen: !plain)
     _ = start.outputs.claim("--cast", cast, as: DashboardLoop.castType(cast ?? ""))
     if serve {
       gateway.check()
@@ -99,6 +100,7 @@ struct DashboardCommand: ParsableCommand {
       Failure.badInput("\(error); `orrery run` and --plain need none")
     }
     defer { terminal.close() }
+    state.resume(start.runPlace, lecture: start.lecturePlace)
     state.show(notices: start.notices)
     if let lesson { state.play(lesson) }
     var loop = DashboardLoop(
@@ -112,6 +114,7 @@ struct DashboardCommand: ParsableCommand {
     loop.kubeconfig = served?.kubeconfig
     loop.answers = answers
     loop.files.progressSaver = ProgressSaver(session.lessonProgress, in: .state)
+    if answers == nil { loop.files.lectureSaver = LectureSaver(in: .state) }
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
     let problem = [loop.finishCast(), loop.answers?.update([])].compactMap { $0 }.first

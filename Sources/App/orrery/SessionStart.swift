@@ -39,11 +39,15 @@ struct SessionStart {
   /// Lets the session make up for the real time that its start takes.
   private(set) var wallClockPace: WallClockPace = WallClockPace()
 
+  /// Nil unless `--resume` goes back into the lecture.
+  private(set) var lecturePlace: LecturePlace?
+
   var continues: Bool { earlier != nil }
+  var runPlace: RunPlace? { earlier?.place }
 
   init(
     _ files: [String], _ work: WorkOptions, cluster: ClusterOptions,
-    manifests: ManifestOptions? = nil, asksFirst: Bool = false
+    manifests: ManifestOptions? = nil, asksFirst: Bool = false, hasScreen: Bool = false
   ) {
     if work.resume, files.count > 1 {
       Failure.badInput("--resume takes the name of one run; `orrery runs` lists them")
@@ -68,7 +72,9 @@ struct SessionStart {
     let progress = hasEarlierRun ? ProgressLine("reading the earlier run") : nil
     do {
       defer { progress?.finish() }
-      if work.resume { try openRun(named: name, asksFirst: asksFirst) }
+      if work.resume, name == nil, hasScreen { lecturePlace = LecturePlace(in: .state) }
+      let hasOnlyLecture = lecturePlace != nil && SavedRun.all(in: .state).isEmpty
+      if work.resume, !hasOnlyLecture { try openRun(named: name, asksFirst: asksFirst) }
       try findRecording(files, work, isSameFile: isSameFile)
     } catch let problem as ScenarioProblem {
       Failure.badInput("\(problem.source): \(problem.message)")

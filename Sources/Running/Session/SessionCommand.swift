@@ -43,8 +43,10 @@ package enum SessionCommand: Sendable {
   case apply(Input, notice: String)
   /// Does one piece of a component's work.
   case makeMove(Move, isMistake: Bool)
-  /// Goes back to just before the input with this index.
-  case takeBack(input: Int)
+  /// Goes back to just before the user's last action, which then does not happen again.
+  case undo
+  /// The same for all that has happened since the opening.
+  case startOver
   case doScenarioStep
   case lesson(LessonAction)
   case drill(DrillAction)
@@ -71,7 +73,10 @@ package enum SessionCommand: Sendable {
 }
 
 extension ClusterSession {
-  package mutating func perform(_ request: SessionCommand) {
+  /// - Parameter isPartOfAction: whether the same key or line has sent an input already.
+  /// - Returns: whether it has begun an action.
+  @discardableResult
+  package mutating func perform(_ request: SessionCommand, isPartOfAction: Bool = false) -> Bool {
     let before = timeline.now
     defer { request.clockRight.assertCovers(from: before, to: timeline.now, by: "\(request)") }
     endOpening(for: request)
@@ -85,6 +90,19 @@ extension ClusterSession {
       podShell?.endIfRewound(timeline)
     }
     extendTrail(for: request)
+    guard !isPartOfAction, let name = request.actionName(in: self) else {
+      carryOut(request)
+      return false
+    }
+    let commands = jobs.count
+    timeline.action = name
+    carryOut(request)
+    let hasBegun = timeline.action.take() == nil
+    if hasBegun, jobs.count == commands { emit(.acted(name)) }
+    return hasBegun
+  }
+
+  private mutating func carryOut(_ request: SessionCommand) {
     switch request {
     case .nextWrite where isSearching, .nextReconcile where isSearching,
       .nextStep where isSearching:
@@ -125,7 +143,8 @@ extension ClusterSession {
     case .changeTopology(let name): changeTopology(name)
     case .apply(let input, let notice): give(input, said: notice)
     case .makeMove(let move, let isMistake): make(move, isMistake: isMistake)
-    case .takeBack(let input): takeBack(input: input)
+    case .undo: undo()
+    case .startOver: startOver()
     case .doScenarioStep: doStep()
     case .run(let line):
       lastLine = line

@@ -28,6 +28,10 @@ package enum SessionEvent: Sendable {
   case reachedBeat
   /// The user has made a change that the scene did not plan.
   case leftScript
+  /// The user has done something that is no command, such as a fault.
+  case acted(String)
+  /// An action, or all of them, have been taken back.
+  case undid(String)
   case commandStarted
   case commandRefused(line: String, reason: String)
   /// A command finished, began to wait or returned from the editor.

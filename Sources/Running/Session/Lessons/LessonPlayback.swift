@@ -51,6 +51,9 @@ extension ClusterSession {
   /// The user's own session, which is suspended while a lesson plays.
   var outsideLesson: ClusterSession { lessonPlayback?.suspended?.session ?? self }
 
+  /// Whether leaving the lesson leads back to the user's own cluster.
+  package var hasOwnClusterWaiting: Bool { lessonPlayback?.suspended != nil }
+
   /// What is lost if the session ends now, also on the cluster that a lesson has interrupted.
   package var pendingWork: [Jobs.Loss] {
     (lessonPlayback?.suspended?.session.jobs.pending ?? []) + jobs.pending
@@ -173,10 +176,12 @@ extension ClusterSession {
     _ = own.takeEvents()
     own.gateway = nil
     if lessonPlayback == nil { own.jobs = jobs.setAside(through: jobs.count) }
+    let isLeavingOwnCluster = lessonPlayback == nil && hasScreen
     let suspended: LessonPlayback.Suspended? =
       lessonPlayback == nil ? LessonPlayback.Suspended(own) : lessonPlayback?.suspended
     play(player)
     lessonPlayback?.suspended = suspended
+    if isLeavingOwnCluster { say("Your own cluster waits. Press P to return to it") }
   }
 
   private mutating func leaveLesson() {

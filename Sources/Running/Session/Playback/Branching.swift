@@ -14,15 +14,21 @@ extension ClusterSession {
       // A process that is resumed handles its backlog at once, which is no jump of the clock.
       if timeline.branchID == before { guidedPace?.notice(timeline) }
       emit(.worldChanged)
-      let branch = timeline.branch
-      say(branch.id == before ? said : "\(said); started \(branch.name) (B)", .changed)
+      say(timeline.branchID == before ? said : "\(said); \(branchingNotice)", .changed)
     } catch {
       emit(.refused(error.message))
     }
   }
 
+  /// What to say when a change in the past has started the current branch.
+  var branchingNotice: String {
+    "started \(timeline.branch.name); press B for the earlier future"
+  }
+
   mutating func switchBranch(_ id: BranchID) {
-    let moment = destination
+    // What was undone comes back as it was left.
+    let isUndone = timeline.branches.contains { $0.id == id && $0.isUndone }
+    let moment = isUndone ? .distantFuture : destination
     prepareForJump()
     guard timeline.switch(to: id, at: moment) else {
       return say("that branch no longer exists", .warn)

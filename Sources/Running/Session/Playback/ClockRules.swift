@@ -38,7 +38,8 @@ extension SessionCommand {
       .goForward
     // A search that finds nothing is undone, a lesson's beats lie on either side, and a branch that
     // is being made is finished and entered first.
-    case .toggleRun, .nextStep, .nextEvent, .rewind, .jump, .previousChange, .nextChange, .takeBack,
+    case .toggleRun, .nextStep, .nextEvent, .rewind, .jump, .previousChange, .nextChange, .undo,
+      .startOver,
       .jumpInBranch, .switchBranch, .compareBranches, .changeTopology, .lesson, .drill:
       .travel
     }

@@ -163,6 +163,14 @@ package struct GuidedPace: Sendable {
     captionTime = Self.linger
   }
 
+  /// Forgets all that it has told, because that has been undone.
+  mutating func startAgain(in timeline: Timeline) {
+    _ = restart(with: Storyteller(before: timeline), in: timeline)
+    told = []
+    step = nil
+    captionTime = 0
+  }
+
   /// Returns the news that the story had yet to read.
   private mutating func restart(with earlier: Storyteller, in timeline: Timeline) -> [Storyteller
     .Entry]

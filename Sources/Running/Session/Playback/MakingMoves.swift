@@ -24,15 +24,8 @@ extension ClusterSession {
     inputsBeforeWork = timeline.seen
     emit(.worldChanged)
     if timeline.branchID != before, lesson == nil {
-      say("started \(timeline.branch.name) (B)", .changed)
+      say(branchingNotice, .changed)
     }
-  }
-
-  mutating func takeBack(input index: Int) {
-    prepareForJump()
-    timeline.rewind(toBeforeInput: index)
-    inputsBeforeWork = timeline.seen
-    emit(.worldChanged)
   }
 
   /// After a change to the paused cluster, lets time pass until the role has work, if it ever does.

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import KubeAPI
+import Scenarios
 
 /// The client's end of `kubectl exec -it` or `ssh`: it sends what is typed as inputs, and collects
 /// the output.
@@ -217,6 +218,13 @@ package struct PodShell: Sendable {
     return self.opening == nil
   }
 
+  /// What stands after the prompt once these keys have been typed.
+  func line(endedBy keys: [UInt8]) -> String {
+    let shown = scrollback.currentLine
+    let prompt = shown.firstRange(of: /[#$]\s/)?.upperBound ?? shown.startIndex
+    return shown[prompt...] + String(decoding: keys, as: UTF8.self)
+  }
+
   private mutating func sendQueue(unread: Int, _ timeline: inout Timeline) {
     if let size, size != sentSize, sentSize == nil || !queue.isEmpty {
       send(size, &timeline)
@@ -229,7 +237,9 @@ package struct PodShell: Sendable {
     guard let first = queue.first, unread < Self.unreadLimit || first == 3 else { return }
     let piece = Array(queue.prefix(Self.pieceLimit))
     queue.removeFirst(piece.count)
+    if piece.endsLine { timeline.action = UserAction.name(from: "\(pod): \(line(endedBy: piece))") }
     send(.bytes(piece), &timeline)
+    timeline.action = nil
     (sentAt, quietAt) = (timeline.now, timeline.now + Self.settleTime)
   }
 

@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import KubeAPI
+import Scenarios
 
 /// Opens and closes the session's pod shell, and gives it virtual time.
 extension ClusterSession {
@@ -49,6 +50,12 @@ extension ClusterSession {
     // A lesson's task has a paused clock, which its commands move.
     if hasScreen, lesson == nil, podShell?.isAtPrompt(in: timeline) == true {
       podShell?.noteLine(endedBy: bytes)
+    }
+    if let shell = podShell, bytes.endsLine, shell.isAtPrompt(in: timeline) {
+      let line = shell.line(endedBy: bytes)
+      if !line.allSatisfy(\.isWhitespace) {
+        emit(.acted(UserAction.name(from: "\(shell.pod): \(line)")))
+      }
     }
     let fits = podShell?.type(bytes)
     if isDownloading, TerminalInput.bytes(bytes).stopsCommand {

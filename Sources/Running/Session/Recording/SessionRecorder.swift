@@ -8,6 +8,9 @@ import Scenarios
 package struct SessionRecorder {
   package var path: String { file.path }
   var isLost: Bool { file.isLost }
+  /// The paths under which earlier states of the file are kept.
+  private(set) var copies: [String] = []
+  private var hasFailedToCopy: Bool = false
   private let file: AppendingFile
   private var recording: Recording?
   private var branch: BranchID = 0
@@ -17,10 +20,34 @@ package struct SessionRecorder {
   package init(_ file: AppendingFile) { self.file = file }
 
   /// Appends the new inputs. If the branch has changed, the file is rewritten for the new one.
-  package mutating func update(_ log: BranchLog) -> String? { file.appendOrReport(newText(log)) }
+  package mutating func update(_ timeline: Timeline) -> String? {
+    do throws(FileProblem) { try keepWhatWouldBeLost(in: timeline) } catch {
+      defer { hasFailedToCopy = true }
+      return hasFailedToCopy ? nil : "the recording stands still: " + error.reasonFirst
+    }
+    hasFailedToCopy = false
+    return file.appendOrReport(newText(timeline.branchLog))
+  }
+
+  /// Copies the file before a rewrite takes any of the user's changes out of it.
+  private mutating func keepWhatWouldBeLost(in timeline: Timeline) throws(FileProblem) {
+    guard recording != nil, branch != timeline.branchID, FileStatus(path)?.isRegular == true
+    else { return }
+    let recorded = timeline.branchLogs.first { $0.id == branch }?.inputs.prefix(written) ?? []
+    let common = zip(recorded, timeline.inputs).prefix { $0.isSame(as: $1) }.count
+    guard recorded.dropFirst(common).contains(where: \.input.isChange) else { return }
+    let bytes = try InputFile.read(path)
+    guard !copies.contains(where: { (try? InputFile.read($0)) == bytes }) else { return }
+    var number = 1
+    while FileStatus("\(path).earlier-\(number)") != nil { number += 1 }
+    let copy = "\(path).earlier-\(number)"
+    try OutputFile(copy, as: .text).write(bytes)
+    copies.append(copy)
+  }
 
   /// Ends the file with the digest at the end of the current branch.
   package mutating func finish(_ timeline: Timeline) throws(FileProblem) {
+    try keepWhatWouldBeLost(in: timeline)
     let text = newText(timeline.branchLog)
     try file.append(text + (recording?.end(timeline.latestWorld) ?? ""))
     if isLost { throw FileProblem(path, "the file was deleted or replaced meanwhile") }
@@ -47,6 +74,13 @@ package struct SessionRecorder {
     }
     written = log.inputs.count
     return text
+  }
+}
+
+extension Timeline.Recorded {
+  fileprivate func isSame(as other: Self) -> Bool {
+    at == other.at && events == other.events && action == other.action
+      && input.summary == other.input.summary
   }
 }
 

@@ -100,6 +100,7 @@ public struct EarlierWork: Sendable {
   }
 
   public var spec: ClusterSpec { current.spec }
+  public var place: RunPlace? { index.leftAs }
 
   /// Gives the session of a saved run its files. Returns what to tell the user.
   public func resumeHome(in session: inout ClusterSession) -> String? {

@@ -45,6 +45,8 @@ struct RunIndex: Codable, Equatable, Sendable {
   var scenario: Progress?
   /// The folder in which Orrery was started. Earlier releases did not note it.
   var folder: String?
+  /// How the dashboard was left. Earlier releases did not note it, and plain mode does not.
+  var leftAs: RunPlace?
   /// When the file was written, in seconds since 1970.
   var savedAt: Double = 0
 

@@ -22,6 +22,8 @@ public struct RunSaver {
   private var unchanged: Int?
   /// The scenario whose steps the session offers.
   public var source: ScenarioSource?
+  /// Nil unless a dashboard shows the run.
+  public var place: RunPlace?
   /// The files that the run was resumed from must stay as they are.
   private var keepsOriginals: Bool
   private var isWanted: Bool
@@ -69,6 +71,7 @@ public struct RunSaver {
     if keepsOriginals { try run.setFilesAside(revision: Recording.engineRevision) }
     (self.run, keepsOriginals) = (run, false)
     var index = RunIndex(session)
+    index.leftAs = place
     if let source, let guide = session.guide, guide.current != nil {
       attachments[ScenarioSource.file] = source.text
       index.scenario = .init(path: source.path, count: guide.steps.count, next: guide.next)

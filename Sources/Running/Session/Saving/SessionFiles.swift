@@ -10,6 +10,7 @@ public struct SessionFiles {
   public var drillResults: DrillResultsFile?
   public var drillSaver: DrillSaver?
   package var progressSaver: ProgressSaver?
+  public var lectureSaver: LectureSaver?
   private var recorder: SessionRecorder?
   private var lessonHome: LessonHomeSaver = LessonHomeSaver()
 
@@ -70,8 +71,9 @@ public struct SessionFiles {
   public mutating func update(_ session: ClusterSession) -> String? {
     if let problem = lessonHome.update(session) { return problem }
     if let problem = progressSaver?.update(session.lessonProgress) { return problem }
+    if let problem = saveLecturePlace(of: session) { return problem }
     let own = session.outsideLesson
-    let problem = recorder?.update(own.timeline.branchLog)
+    let problem = recorder?.update(own.timeline)
     return drillResults?.update(own.drill?.results ?? []) ?? drillSaver?.update(own)
       ?? saver?.update(own) ?? problem
   }
@@ -85,6 +87,7 @@ public struct SessionFiles {
     if let problem = progressSaver?.update(session.lessonProgress, isFinal: true) {
       notes.append(problem)
     }
+    if let problem = saveLecturePlace(of: session) { notes.append(problem) }
     var own = session.outsideLesson
     own.settleDrill()
     if let drill: DrillPlayer = own.drill {
@@ -108,12 +111,18 @@ public struct SessionFiles {
         "\(path) holds only \(own.timeline.branch.name)"
           + (isSaved ? "; the saved run has all \(own.timeline.branchCount) branches" : ""))
     }
+    notes += (recorder?.copies ?? []).map { "what the recording held before is kept as " + $0 }
     // A whole recording holds the work too.
     let isRecorded = recordingPath != nil && !own.hasBranches
     do throws(FileProblem) { try endRecording(session) } catch {
       return (notes + [unsaved].compactMap { $0 }, "the recording is incomplete: \(error)")
     }
     return isRecorded ? (notes + [unsaved].compactMap { $0 }, nil) : (notes, unsaved)
+  }
+
+  private mutating func saveLecturePlace(of session: ClusterSession) -> String? {
+    let hasSavedRun = isSaved
+    return lectureSaver?.update(session, hasSavedRun: hasSavedRun)
   }
 
   private mutating func endRecording(_ session: ClusterSession) throws(FileProblem) {

@@ -15,6 +15,8 @@ package struct Guide: Sendable {
   fileprivate var inputCount: Int = 0
   /// The number of the command that the current step has started.
   fileprivate var command: Int?
+  /// `since` and `inputCount`, as they were for each step that has finished.
+  private var finished: [(since: Tick?, inputCount: Int)] = []
 
   package init(steps: [ScenarioStep], next: Int = 0) { (self.steps, self.next) = (steps, next) }
 
@@ -58,7 +60,21 @@ package struct Guide: Sendable {
     }
   }
 
+  /// Offers those steps again that have been undone.
+  mutating func goBack(with timeline: Timeline) {
+    while let end = since, end > timeline.now || inputCount > timeline.seen,
+      let earlier = finished.popLast()
+    {
+      next -= 1
+      (since, inputCount) = earlier
+    }
+    since = since.map { min($0, timeline.now) }
+    inputCount = min(inputCount, timeline.seen)
+    command = nil
+  }
+
   fileprivate mutating func finish(_ timeline: Timeline) {
+    finished.append((since, inputCount))
     (next, since, inputCount, command) = (next + 1, timeline.now, timeline.seen, nil)
   }
 

@@ -112,6 +112,8 @@ public enum PlantedBug: Sendable, Equatable {
   case chartTrustsStatus
   /// The chart has self-repair up as soon as kubectl is.
   case chartIgnoresLeases
+  /// Undo goes back in time, and lets the action happen again.
+  case undoOnlyRewinds
   /// Why tests the cluster of a minute ago.
   case whyTestsThePast
   /// The StatefulSet controller keeps its reasons to itself.

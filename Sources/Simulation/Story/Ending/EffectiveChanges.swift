@@ -16,7 +16,7 @@ extension Timeline {
   package var lastEffectiveChange: Int? { (0..<seen).last(where: hasChangedSomething) }
 
   /// A write that is still on its way has not, yet.
-  func hasChangedSomething(_ index: Int) -> Bool {
+  package func hasChangedSomething(_ index: Int) -> Bool {
     let given = inputs[index]
     guard given.input.isChange else { return false }
     guard !given.input.isShellLine else { return linesWithEffect.contains(index) }

@@ -59,7 +59,7 @@ public struct AppState: Sendable {
     unsafeMutableAddress { boxedModes.mutableAddress() }
   }
   private(set) var boxedModes: Shared<Modes> = Shared(wrappedValue: Modes())
-  var commandLog: CommandLog = CommandLog()
+  var commandLog: CommandLog
   /// A question to ask as soon as a jump arrives at its time.
   var pendingWhy: (row: RowID, at: Tick)?
   var whatIf: WhatIfState?
@@ -130,6 +130,7 @@ public struct AppState: Sendable {
     isBig = options.isBig
     travel.isOn = options.hasMotion
     history = options.history
+    commandLog = CommandLog(session)
     self[OverviewScreen.self].layout = options.overview
     if options.overview == .application { focus = .pods }
     // Select the first worker, because the first suggestion is to fail a worker.

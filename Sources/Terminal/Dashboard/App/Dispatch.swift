@@ -14,7 +14,12 @@ extension AppState {
   }
 
   package mutating func run(_ commands: [SessionCommand]) {
-    for command in commands { updateSession { $0.perform(command) } }
+    var hasBegunAction = false
+    for command in commands {
+      updateSession {
+        if $0.perform(command, isPartOfAction: hasBegunAction) { hasBegunAction = true }
+      }
+    }
     announceReservedKeys()
   }
 
@@ -108,6 +113,12 @@ extension AppState {
     case .worldChanged:
       refresh()
       refreshOverlays(isForced: true)
+    case .acted(let name):
+      if !isOnCall, !isBlind { commandLog.note(name, at: timeline.now) }
+    case .undid(let text):
+      commandLog.isVisible = false
+      commandLog.note(text, at: nil)
+      whatIf = nil
     case .commandStarted:
       guard let command else { return }
       overlays.makeRoom(for: command)
@@ -179,7 +190,7 @@ extension AppState {
     modes.drill = DrillMode()
     modes.role = RoleMode()
     modes.quiz.quiz = nil
-    commandLog = CommandLog()
+    commandLog = CommandLog(session)
     whatIf = nil
     let stagehand = lesson.map(Stagehand.init)
     screen = stagehand?.view(with: layout) ?? .overview

@@ -203,6 +203,7 @@ extension DashboardLoop {
   mutating func updateOutputFiles(_ buffer: CellBuffer?, now: UInt64) -> Bool {
     settleDraft()
     let wasSaved = files.isSaved
+    if let place = state.runPlace { files.saver?.place = place }
     var problem = files.update(state.session)
     if files.isSaved != wasSaved { updateCrashNote() }
     state.isUnsaved = files.hasFailed

@@ -60,6 +60,8 @@ extension AppState {
       say("filter cleared")
     } else if isShellOpen {
       send(.closeShell)
+    } else if isInsideMachine, whatIf == nil {
+      selectOwnMachine()
     } else {
       // A lesson's scene has a view of its own to come back to.
       let home = lesson == nil ? .overview : modes.lesson.view ?? screen

@@ -60,6 +60,7 @@ extension AppState {
     let isHarmless =
       switch keys.intent(plain, in: .main) {
       case .view?, .prompt?, .filter?, .help?: true
+      case .move?, .scroll?: plain.text.isEmpty
       default: false
       }
     guard isHarmless else { return say(IgnoredInput.notice(for: key), .warn) }
@@ -87,10 +88,12 @@ extension AppState {
     if case .move = intent, timeline.world.isPlanted(.selectingMovesClock) {
       send(.step(.milliseconds(1)))
     }
-    if case .move(let direction) = intent, !goesThroughMachines(key, direction),
-      moveInPicture(direction)
-    {
-      return
+    if case .move(let direction) = intent {
+      if goesThroughMachines(key, direction) {
+        selectOwnMachine()
+      } else if moveInPicture(direction) {
+        return
+      }
     }
     apply(intent)
     if let habit = habit(of: key) {
@@ -98,10 +101,10 @@ extension AppState {
     }
   }
 
-  /// On a machine, `j` and `k` go to the next one, whereas Down enters its card.
+  /// `j` and `k` go to the next machine, whereas Down enters its card.
   private func goesThroughMachines(_ key: Key, _ direction: Intent.Direction) -> Bool {
     guard case .character = key, direction == .up || direction == .down else { return false }
-    return screen == .overview && focus == .nodes
+    return screen == .overview && (focus == .nodes || isInsideMachine)
   }
 
   /// Whether `l` shows a log, and does not move right. In History and Beliefs, a row has a cursor
@@ -159,6 +162,10 @@ extension AppState {
     case .slowMotion: openSlowMotion()
     case .faster: send(.changePace(1))
     case .slower: send(.changePace(-1))
+    case .undo where isShellOpen, .startOver where isShellOpen:
+      say("close the shell with Esc first", .warn)
+    case .undo: send(.undo)
+    case .startOver: send(.startOver)
     case .rewind: send(.rewind(.seconds(10)))
     case .forward: send(.forward(.seconds(10)))
     case .focus(let pane): focus = pane

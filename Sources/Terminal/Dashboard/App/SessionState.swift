@@ -9,7 +9,6 @@ extension AppState {
   public var needsFullSpeed: Bool { session.needsFullSpeed }
   package var isBooting: Bool { session.isBooting }
   var isSlow: Bool { session.isSlow }
-  var hasBranches: Bool { session.hasBranches }
   var speed: Speed { session.speed }
   var meter: SpeedMeter { session.meter }
   var seek: ClusterSession.Seek? { session.seek }

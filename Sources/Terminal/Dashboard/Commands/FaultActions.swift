@@ -141,6 +141,18 @@ struct FaultActions: ContextReader {
     return .send(.kill(name, on: host))
   }
 
+  /// The harmless choice comes first.
+  static var restartItems: [MenuItem] {
+    [
+      MenuItem("s", "Start over", "a fresh cluster; :reset", .intent(.startOver)),
+      MenuItem("p", "A workload's pods", "rollout restart", .prompt("rollout restart deployment/")),
+      MenuItem(
+        "c", "The control plane", "kills its processes", .intent(.submit("restart control-plane"))),
+      MenuItem(
+        "a", "All components", "also kubelets and proxies", .intent(.submit("restart all"))),
+    ]
+  }
+
   /// `:restart` restarts the control plane, as the etcd restore procedure requires. `:restart all`
   /// includes every kubelet and kube-proxy.
   func restart(_ words: [String]) -> [LayerAction] {

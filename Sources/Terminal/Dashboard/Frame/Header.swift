@@ -35,7 +35,9 @@ struct Header {
     guard !isBlind, !state.framing.hidesTabs else {
       return renderStatus(into: &frame, in: rect, screenWidth: rect.width, theme)
     }
-    let tabs = TabRow(active: activeTab, headerWidth: rect.width)
+    let tabs = TabRow(
+      active: activeTab, headerWidth: rect.width,
+      menuKey: state.keys.keys(for: .views).first?.label(theme.glyphs) ?? "")
     let (status, place) = rect.cut(right: tabs.width)
     renderStatus(into: &frame, in: status, screenWidth: rect.width, theme)
     tabs.render(into: &frame, in: place, theme: theme)
@@ -47,7 +49,9 @@ struct Header {
     let left = left(theme)
     let alarms = alarms(theme)
     let count = state.faultCount
-    let faults = faults(Span(count.text, theme[count.role]))
+    // Without its sign, "1 fault" would look like the tab that the key 1 opens.
+    let sign = count.role == .error ? theme.glyphs.warn + " " : ""
+    let faults = faults(Span(sign + count.text, theme[count.role]))
     func right(_ words: RequestWords) -> [StatusLine.Segment] {
       isBlind || isSlowMotion ? [] : alarms + requests(theme, words) + faults
     }
@@ -199,13 +203,14 @@ struct Header {
       segments.append(
         StatusLine.Segment([Span("NOT SAVED", theme[.error].adding(.bold))], priority: 9))
     }
-    if state.hasBranches {
+    if state.timeline.hasNamedBranches {
       segments.append(
         StatusLine.Segment([Span(state.timeline.branch.name, theme[.accent2])], priority: 4))
     }
     if state.timeline.isInPast {
-      let behind = (state.timeline.end - state.timeline.now).humanDuration
-      segments.append(StatusLine.Segment([Span("PAST -\(behind)", theme[.changed])], priority: 7))
+      let behind = state.timeline.end - state.timeline.now
+      let text = behind < .seconds(1) ? "PAST" : "PAST -" + behind.humanDuration
+      segments.append(StatusLine.Segment([Span(text, theme[.changed])], priority: 7))
     }
     return segments
   }

@@ -16,8 +16,8 @@ extension AppState {
   /// The numbers of the keys that may get a hint. The others appear only in the help.
   private static let hintedKeys: [Int] = {
     let occasional: Set<String> = [
-      "open-step", "role", "quiz", "load-up", "load-down", "pod-shell", "tour", "lessons",
-      "slow-motion", "scale-up", "describe", "logs", "edit", "next-reconcile", "change-before",
+      "open-slow-motion", "role", "quiz", "load-up", "load-down", "pod-shell", "tour", "lessons",
+      "guided-pace", "scale-up", "describe", "logs", "edit", "next-reconcile", "step-back",
       "back", "help", "why", "prompt", "quit",
     ]
     return KeyMap.entries.indices.filter {
@@ -28,6 +28,9 @@ extension AppState {
   private static let keysOfIntent: [Intent: [Int]] = Dictionary(grouping: KeyMap.entries.indices) {
     KeyMap.entries[$0].intent
   }
+
+  /// The footer begins with these.
+  private static let mostUsed: [Intent] = [.toggleRun, .failOrHeal, .faultMenu, .undo]
 
   /// The open view's own hints, each with the number of its key.
   private func ownHints(_ view: ScreenContext) -> [(number: Int, hint: ScreenHint)] {
@@ -104,10 +107,13 @@ extension AppState {
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
         if isInList { priority = commands.object?.kind == .pod ? 9 : 7 }
       case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
+      case .lesson("") where session.hasOwnClusterWaiting: priority = 9
       case .lesson("") where isNew && !offersTour: priority = 9
+      case .undo where isNew || lesson != nil: continue
+      case .undo where isInList: priority = 7
       case .nextReconcile where layers.showsPicture && lesson == nil:
         title = "Reconcile"
-        priority = screenSize.width < 80 ? 7 : 9
+        priority = 8
       case .faster where guidedPace != nil && !layers.showsPicture: priority = 8
       case .nextMoment where layers.overlays.lastSheet?.sheet.search != nil: continue
       case .nextMoment where isInList: (title, priority) = (isNarrow ? "Next" : title, 8)
@@ -116,15 +122,14 @@ extension AppState {
       case .guidedPace where lesson != nil || (isNew && isNarrow): continue
       case .guidedPace: (title, priority) = ("Guided", showsOwnKeys ? 7 : 8)
       case .changeBefore where guidedPace != nil:
-        title = "Back"
-        priority = layers.showsPicture ? 8 : 7
+        priority = 7
       case .healAll where observation.faults.isEmpty: continue
       case .broken where observation.faults.isEmpty && exits.isEmpty: continue
-      case .branches where !hasBranches: continue
+      case .branches where !timeline.hasNamedBranches: continue
       case .faultMenu where FaultMenu(context: layers).subject == nil: continue
       case .faultMenu where layers.subject?.isOtherObject == true:
         (title, priority) = ("Actions", isInList ? 9 : priority)
-      case .faultMenu where isNarrow: title = "Faults"
+      case .faultMenu: title = "Faults"
       case .doStep where guide?.current == nil: continue
       case .open where context == .main && selectedRow == nil: continue
       case .open where focus.followsNewest || context == .popup: continue
@@ -150,7 +155,7 @@ extension AppState {
     let all = hints(glyphs, own: own, layers)
     guard context == .main, !isInSlowMotion else { return all }
     // A table of objects names as many of its keys as fit.
-    let mostShared = layers.listSettings != nil ? all.count : layers.showsPicture ? 10 : 9
+    let mostShared = layers.listSettings != nil ? all.count : layers.showsPicture ? 11 : 10
     let mostInAll = mostShared + 2
     // Keys below this, such as the one that heals everything, apply only now and then.
     let leastPriority = 7
@@ -161,7 +166,12 @@ extension AppState {
       .sorted { ($1.rank, $0.number) < ($0.rank, $1.number) }.map(\.number)
     let shared = ranked.filter { !isOwn($0) }.prefix(mostShared)
     let kept = shared + ranked.filter(isOwn).prefix(mostInAll - shared.count)
-    return all.filter { kept.contains($0.number) }.map { hint in
+    let shown = all.filter { kept.contains($0.number) }
+    let leading = Self.mostUsed.compactMap { intent in
+      shown.first { keys.entries[$0.number].intent == intent }
+    }
+    let others = shown.filter { !Self.mostUsed.contains(keys.entries[$0.number].intent) }
+    return (leading + others).map { hint in
       var hint = hint
       if let other = hintWhileGuided(replacing: hint, glyphs) { return other }
       // A title that alternates keeps the room of its longest form, so that no other key moves.

@@ -40,21 +40,30 @@ struct StoryEnding {
   var waysOn: [String] {
     guard ending != nil else { return [] }
     let faults = state.observation.faults
-    guard let newest = faults.last else {
-      let leftover = Leftovers(session).undoing.first
-      return leftover.map {
-        ["Press H to run \($0).", "Press H to put it back."].map(state.keys.naming)
-      } ?? []
-    }
+    guard let newest = faults.last else { return withUndo(waysToPutBack) }
     let everything = faults.count == 1 ? newest.repairWords : "repair everything"
     let selected = FaultActions(context: state.layerContext).target
-    var forms = ["Press H to \(everything).", "Press H to repair."]
+    var forms = ["Press H to \(everything)", "Press H to repair"]
     if let own = faults.last(where: { $0.target == selected }) {
-      let both = "Press f to \(own.repairWords), or press H to \(everything)."
-      forms =
-        (faults.count > 1 ? [both] : []) + ["Press f to \(own.repairWords)."] + forms.suffix(1)
+      let both = "Press f to \(own.repairWords), press H to \(everything)"
+      forms = (faults.count > 1 ? [both] : []) + ["Press f to \(own.repairWords)"] + forms.suffix(1)
     }
-    return forms.map { state.keys.naming($0.escapingControls) }
+    return withUndo(forms)
+  }
+
+  private var waysToPutBack: [String] {
+    Leftovers(session).undoing.first.map { ["Press H to run \($0)", "Press H to put it back"] }
+      ?? []
+  }
+
+  private func withUndo(_ repairs: [String]) -> [String] {
+    let hasLeftSomething = !repairs.isEmpty || !state.snapshot.health.isWell
+    let canUndo = state.timeline.inputs[..<state.timeline.seen].contains { $0.action != nil }
+    guard hasLeftSomething else { return [] }
+    let undoing =
+      repairs.isEmpty
+      ? ["Press Backspace to undo"] : repairs.map { $0 + ", or press Backspace to undo" }
+    return ((canUndo ? undoing : []) + repairs).map { state.keys.naming($0.escapingControls + ".") }
   }
 }
 

@@ -2,76 +2,76 @@ import Screens
 import TerminalCore
 
 /// The views' tabs, at the end of the header. They depend only on its width and on the open view, which
-/// they always name. History and the views that have no room are behind "More", or the only tab.
+/// they always name. History and the views that have no room are behind "Views", or the only tab.
 struct TabRow {
+  private struct Tab {
+    /// Nil for the one that lists all views.
+    let screen: ScreenID?
+    let key: String
+    let title: String
+
+    init(_ screen: ScreenID, showsKey: Bool = true) {
+      self.screen = screen
+      key = showsKey && !screen.key.isEmpty ? " " + screen.key : ""
+      title = " \(screen.title) "
+    }
+
+    init(menuKey: String) {
+      screen = nil
+      key = menuKey.isEmpty ? "" : " " + menuKey
+      title = " Views"
+    }
+
+    var width: Int { TextWidth.of(key + title) }
+  }
+
   private let active: ScreenID
-  private let tabs: [ScreenID]
-  /// Whether there is a last tab that lists all views.
-  private let hasMore: Bool
+  private let tabs: [Tab]
 
   /// What the clock, the health, the requests and the faults usually take of the header.
-  private static let statusColumns: Int = 68
+  private static let statusColumns: Int = 66
 
   /// A narrower header has only the open view's tab, which then opens the menu.
-  private static let widthForMore: Int = 80
+  private static let widthForMenu: Int = 80
 
-  init(active: ScreenID, headerWidth: Int) {
+  init(active: ScreenID, headerWidth: Int, menuKey: String) {
     self.active = active
-    let room = headerWidth - Self.statusColumns
+    let menu = Tab(menuKey: menuKey)
+    let room = headerWidth - Self.statusColumns - menu.width
     let all = ScreenID.allCases
-    for count in (1...all.count).reversed() {
+    for count in (2...all.count).reversed() {
       let own = Array(all.prefix(count))
-      let shown = own.contains(active) ? own : own + [active]
-      guard Self.width(of: shown, hasMore: true) <= room else { continue }
-      tabs = shown
-      hasMore = true
+      let shown = (own.contains(active) ? own : own + [active]).map { Tab($0) }
+      guard shown.reduce(0, { $0 + $1.width }) <= room else { continue }
+      tabs = shown + [menu]
       return
     }
-    tabs = [active]
-    hasMore = headerWidth >= Self.widthForMore
+    let hasMenu = headerWidth >= Self.widthForMenu
+    tabs = hasMenu ? [Tab(active, showsKey: false), menu] : [Tab(active)]
   }
 
-  var width: Int { Self.width(of: tabs, hasMore: hasMore) }
-
-  private static func width(of tabs: [ScreenID], hasMore: Bool) -> Int {
-    var labels = tabs.map { label($0.key, $0.title) }
-    if hasMore { labels.append(label("", "More")) }
-    return labels.reduce(0) { $0 + $1.key.utf8.count + $1.title.utf8.count }
-  }
-
-  private static func label(_ key: String, _ title: String) -> (key: String, title: String) {
-    let spacedKey = key.isEmpty ? "" : " " + key
-    return (spacedKey, " \(title) ")
-  }
+  var width: Int { tabs.reduce(0) { $0 + $1.width } }
 
   func render(into frame: inout ScreenFrame, in rect: Rect, theme: Theme) {
     var rest = rect
-    func draw(_ key: String, _ title: String, isActive: Bool) -> Rect {
+    for tab in tabs {
+      let isActive = tab.screen == active
       let style = theme[isActive ? .tabActive : .tab]
       let keyStyle = isActive ? style : theme[.hintKey].on(style.background)
-      let label = Self.label(key, title)
-      let width = frame.buffer.spans(
-        [Span(label.key, keyStyle), Span(label.title, style)], in: rest)
-      defer { rest = rest.cut(left: width).rest }
-      return rest.cut(left: width).left
+      let width = frame.buffer.spans([Span(tab.key, keyStyle), Span(tab.title, style)], in: rest)
+      let (place, after) = rest.cut(left: width)
+      rest = after
+      if let screen = tab.screen, tabs.count > 1 {
+        if !screen.key.isEmpty { frame.geometry.screens[screen] = place }
+      } else {
+        frame.geometry.moreViews = place
+      }
     }
-    guard tabs.count > 1 || hasMore else {
-      let place = draw(active.key, active.title, isActive: true)
-      frame.geometry.moreViews = place
-      return
-    }
-    for screen in tabs {
-      let place = draw(screen.key, screen.title, isActive: screen == active)
-      if !screen.key.isEmpty { frame.geometry.screens[screen] = place }
-    }
-    guard hasMore else { return }
-    let place = draw("", "More", isActive: false)
-    frame.geometry.moreViews = place
   }
 }
 
 extension MenuItem {
-  /// The menu behind "More".
+  /// The menu behind "Views".
   static var views: [MenuItem] {
     let history = MenuItem(
       "Y", ScreenID.history.title, ScreenID.history.purpose, .intent(HistoryScreen.toggle))

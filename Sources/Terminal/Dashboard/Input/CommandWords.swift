@@ -31,6 +31,8 @@ struct CommandWord: Sendable {
     CommandWord("restart", "restart components: restart control-plane, restart all"),
     CommandWord(
       "why", "explain a state: why node/worker-2, why drain worker-2, why lb", needsMore: false),
+    CommandWord("undo", "take back your last action", needsMore: false),
+    CommandWord("reset", "start over, with a fresh cluster", needsMore: false),
     CommandWord("faults", "list the active faults", needsMore: false),
     CommandWord("node", "add or remove a node: node add master, node remove worker-2"),
     CommandWord("kubeadm", "add a node: kubeadm join --control-plane"),
@@ -82,6 +84,11 @@ extension AppState {
     case "kill": perform([FaultActions.kill(rest)])
     case "load": act { [LoadCommand(context: $0).run(rest)] }
     case "restart": act { FaultActions(context: $0).restart(rest) }
+    case "undo" where !rest.isEmpty, "reset" where !rest.isEmpty:
+      say(
+        ":\(words[0]) takes no words after it. Did you mean rollout undo, or kubeadm reset?", .warn)
+    case "undo": apply(.undo)
+    case "reset": apply(.startOver)
     case "faults": perform([.openMenu(.broken)])
     case "why" where rest.isEmpty: why()
     case "why": act { WhyCommand(context: $0).run(rest) }

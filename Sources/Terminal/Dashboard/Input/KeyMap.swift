@@ -13,7 +13,7 @@ enum KeyMap {
       KeyMapEntry(
         "next-event", "Next message or timer", .time, [.char(";")], [.main, .popup], .nextEvent),
       KeyMapEntry(
-        "next-moment", "Next step", .time, [.char("N")], [.main, .popup], priority: 9,
+        "next-step", "Next step", .time, [.char("N")], [.main, .popup], priority: 9,
         .nextMoment),
       KeyMapEntry(
         "skip", "Skip to the story's end", .time, [.char("}")], [.main], .skipToEnding),
@@ -25,14 +25,16 @@ enum KeyMap {
       KeyMapEntry(
         "faster", "Faster", .time, [.char("+"), .char("=")], [.main, .popup], priority: 5, .faster),
       KeyMapEntry("slower", "Slower", .time, [.char("-")], [.main, .popup], priority: 3, .slower),
-      KeyMapEntry("rewind", "Back 10 s", .time, [.char("<"), .char(",")], [.main], .rewind),
+      KeyMapEntry("rewind", "Rewind 10 s", .time, [.char("<"), .char(",")], [.main], .rewind),
       KeyMapEntry("forward", "Forward 10 s", .time, [.char(">")], [.main], .forward),
-      KeyMapEntry("change-before", "Previous change", .time, [.char("[")], [.main], .changeBefore),
+      KeyMapEntry("step-back", "Step back", .time, [.char("[")], [.main], .changeBefore),
       KeyMapEntry(
-        "change-after", "Next recorded change", .time, [.char("]")], [.main], .changeAfter),
+        "next-change", "Next recorded change", .time, [.char("]")], [.main], .changeAfter),
 
       KeyMapEntry(
         "fail", "Fail or heal", .cluster, [.char("f")], [.main, .popup], priority: 9, .failOrHeal),
+      KeyMapEntry("undo", "Undo", .cluster, [.backspace], [.main], priority: 9, .undo),
+      KeyMapEntry("start-over", "Start over", .cluster, [.ctrl("r")], [.main], .startOver),
       KeyMapEntry(
         "heal-all", "Heal everything", .cluster, [.char("H")], [.main], priority: 5, .healAll),
       KeyMapEntry("why", "Why?", .cluster, [.char("w")], [.main, .popup], priority: 8, .why),
@@ -82,11 +84,12 @@ enum KeyMap {
         screen.key.unicodeScalars.map { Key.char($0) }, [.main], .view(screen))
     }
     + [
+      KeyMapEntry("views", "List the views", .views, [.char("#")], [.main], .views),
       // These two come after the actions whose keys they share: see `KeyTable.spareIntent`.
       KeyMapEntry(
         "logs", "Logs, in a table or on a pod", .cluster, [.char("l")], [.main, .popup], .logs),
       KeyMapEntry("describe", "Describe", .cluster, [.char("d")], [.main, .popup], .describe),
-      KeyMapEntry("yes", "Confirm", .program, [.char("y")], [.question], priority: 9, .confirm),
+      KeyMapEntry("confirm", "Confirm", .program, [.char("y")], [.question], priority: 9, .confirm),
       KeyMapEntry("back", "Back", .program, [.escape], [.main, .popup, .question], .back),
       KeyMapEntry(
         "help", "Help", .program, [.char("?"), .function(1)], [.main, .popup], priority: 9, .help),

@@ -5,13 +5,14 @@ extension KeyMap {
   /// Bindings for fault menus, load, bookmarks, themes, search and other tools.
   static let tools: [KeyMapEntry] = [
     KeyMapEntry(
-      "fault-menu", "Fault menu", .cluster, [.char("F")], [.main, .popup], priority: 7, .faultMenu),
+      "fault-menu", "Fault menu", .cluster, [.char("F")], [.main, .popup], priority: 9, .faultMenu),
     KeyMapEntry(
-      "broken", "Active faults", .cluster, [.char("A")], [.main, .popup], priority: 4, .broken),
+      "faults", "Active faults", .cluster, [.char("A")], [.main, .popup], priority: 4, .broken),
     KeyMapEntry(
-      "slow-motion", "Guided pace on or off", .time, [.char("a")], [.main, .popup],
+      "guided-pace", "Guided pace on or off", .time, [.char("a")], [.main, .popup],
       priority: 5, .guidedPace),
-    KeyMapEntry("open-step", "This step in slow motion", .time, [.char("V")], [.main], .slowMotion),
+    KeyMapEntry(
+      "open-slow-motion", "This step in slow motion", .time, [.char("V")], [.main], .slowMotion),
     KeyMapEntry("why-cluster", "What is wrong?", .cluster, [.char("C")], [.main], .whyCluster),
     KeyMapEntry("what-if", "What if? Try every failure", .cluster, [.char("W")], [.main], .whatIf),
     KeyMapEntry("quiz", "Quiz: who acts next?", .cluster, [.char("Q")], [.main], .quiz),

@@ -9,10 +9,11 @@ public struct KeyTable: Sendable {
   private(set) var isChanged: Bool = false
   /// The keys to which the user has given another action than their default.
   private(set) var ownKeys: [Key] = []
-  /// Other names for actions in `config.yaml`.
+  /// The names that actions had in earlier releases, which `config.yaml` may still use.
   private static let aliases: [String: String] = [
-    "previous-change": "change-before", "next-change": "change-after", "faults": "broken",
-    "confirm": "yes",
+    "previous-change": "step-back", "change-before": "step-back", "change-after": "next-change",
+    "next-moment": "next-step", "slow-motion": "guided-pace", "open-step": "open-slow-motion",
+    "broken": "faults", "yes": "confirm",
   ]
 
   public init() {}
@@ -41,8 +42,9 @@ public struct KeyTable: Sendable {
   /// Messages name a default key as `press f`. This puts in the key that does that now.
   func naming(_ text: String) -> String {
     guard isChanged else { return text }
-    return text.replacing(/([Pp]ress )(space|\S)(?=[\s,.:;)]|$)/) { match in
-      let usual = Key.char(match.2 == "space" ? " " : match.2.unicodeScalars.first ?? " ")
+    return text.replacing(/([Pp]ress )(space|Backspace|\S)(?=[\s,.:;)]|$)/) { match in
+      let named: [Substring: Key] = ["space": .char(" "), "Backspace": .backspace]
+      let usual = named[match.2] ?? .char(match.2.unicodeScalars.first ?? " ")
       let id = KeyMap.entries.first { $0.keys.contains(usual) }?.id
       let bound = entries.first { $0.id == id }?.keys ?? [usual]
       return match.1
@@ -78,7 +80,7 @@ public struct KeyTable: Sendable {
   /// The entries of the help: this context's bindings, the other bindings, and then the symbol
   /// legend.
   func bindings(_ glyphs: Glyphs, context: KeyMapEntry.Context) -> [KeyBinding] {
-    let shown = entries.filter { $0.id != "yes" && !$0.keys.isEmpty }
+    let shown = entries.filter { $0.intent != .confirm && !$0.keys.isEmpty }
     func binding(_ entry: KeyMapEntry) -> KeyBinding {
       KeyBinding(
         entry.title, group: entry.group.rawValue, keys: entry.keys,

@@ -36,9 +36,10 @@ struct KeysHere {
     everywhere = section(
       "Everywhere",
       [
-        ([.toggleRun], "Let time run, or pause it"), ([.nextMoment], "Go one step forward"),
-        ([.changeBefore], "Go one step back"), ([.nextReconcile], "Go to the next reconcile"),
-        ([.prompt], "Type a command: get pods"), ([.view(.pods)], "Pods; :views lists all views"),
+        ([.toggleRun], "Let time run, or pause it"),
+        ([.nextMoment, .changeBefore], "Next step, step back"),
+        ([.undo], "Undo your last action"), ([.nextReconcile], "Go to the next reconcile"),
+        ([.prompt], "Type a command: get pods"), ([.views], "List the views, such as Pods"),
         ([.back], "Close a window, or go back"), ([.quit], "Quit"),
       ])
   }
@@ -49,7 +50,7 @@ struct KeysHere {
     let general: [Intent] = [.back, .nextReconcile, ListIntent.yaml]
     let isFilterable = state.screen.isFilterable || state.screen == .overview
     let filter =
-      state.openScreen is any ListScreen ? "Filter: a|b, !word, -l app=web" : "Filter the list"
+      state.openScreen is any ListScreen ? "Filter: a|b, !word, app=web" : "Filter the list"
     return own.filter { !general.contains($0.intent) }.map { ([$0.intent], $0.text) } + [
       isFilterable && !state.showsPicture ? ([.filter], filter) : nil,
       state.screen.panes.count > 1 ? ([.focusNext], "Go to the next pane") : nil,

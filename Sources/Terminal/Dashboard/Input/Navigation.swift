@@ -55,6 +55,30 @@ extension AppState {
     return true
   }
 
+  /// Whether the selection is a component or a pod that the overview draws on its machine's card.
+  var isInsideMachine: Bool {
+    guard screen == .overview, showsPicture, overlays.isEmpty, focus != .nodes else { return false }
+    return geometry.spots.contains(where: \.isMachine) && selectedMachine != nil
+  }
+
+  private var selectedMachine: String? {
+    let name: String? =
+      switch selectedRow {
+      case .control(_, let host)?, .member(let host)?: host
+      case .pod(let uid)?: observation.pods[uid]?.node
+      default: nil
+      }
+    return name.flatMap(observation.nodes.named)?.name
+  }
+
+  /// Goes from a component or a pod to its machine.
+  mutating func selectOwnMachine() {
+    guard isInsideMachine, let name = selectedMachine else { return }
+    focus = .nodes
+    cursors[.nodes].id = .node(name)
+    settleCursors()
+  }
+
   /// The pane to the left or right of the focused one whose vertical centre is nearest.
   private func neighbour(_ step: Int) -> Pane {
     guard let here = geometry.panes[focus] else { return focus }

@@ -13,6 +13,10 @@ extension AppState {
     history = history.suffix(TextInput.historyLimit)
     if lines.count < 2, !session.jobs.hasOpenDocument {
       let line = lines.first ?? ""
+      // Typed alone, the word is a guess. In a script it restarts the control plane.
+      if ShellWords.split(line) == ["restart"], session.hasScreen, !isOnCall {
+        return perform([.openMenu(.restart)])
+      }
       guard !line.isEmpty, !["q", "quit", "q!"].contains(line) else { return submit(line) }
     }
     let entered = (lines.isEmpty ? [""] : lines).map(Jobs.Line.init)

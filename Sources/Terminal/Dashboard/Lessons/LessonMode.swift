@@ -277,6 +277,7 @@ struct LessonMode: Mode {
     case .prompt where lesson.isSolving: .show("Command", priority: 12)
     case .nextMoment where isStaged && isPlaying: .show("Next step", priority: 10)
     case .quit where isStaged: .raise(to: 5)
+    case .lesson where context.session.hasOwnClusterWaiting: .show("Leave", priority: 10)
     case _ where isStaged: .drop
     case .lesson: .show("Lessons", priority: 10)
     case .guidedPace where lesson.phase == .intro: .drop
@@ -312,7 +313,11 @@ struct LessonMode: Mode {
     let scenes = lesson.lesson.scenes.enumerated().map {
       item("\($0 + 1). \($1.title)", "", String($0 + 1))
     }
-    let leave = [item("Leave the lesson", "", "off")]
+    let leave = [
+      item(
+        "Leave the lesson", context.session.hasOwnClusterWaiting ? "back to your own cluster" : "",
+        "off")
+    ]
     return leave + (lesson.phase == .summary ? library : scenes + library)
   }
 

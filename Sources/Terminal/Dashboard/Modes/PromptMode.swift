@@ -44,7 +44,8 @@ extension PromptMode {
       return actions + readFileChoices()
     }
     if key == .backspace, line.isEmpty {
-      input = pastedLines.popLast().map { TextInput($0, history: context.history) }
+      // It never closes the line, because a key that is held down would go on to undo.
+      input = pastedLines.popLast().map { TextInput($0, history: context.history) } ?? line
       return []
     }
     switch line.handle(key) {

@@ -55,6 +55,10 @@ struct RoleMode: Mode {
     return context.timeline.inputs[result.input].at == result.at ? result : nil
   }
 
+  private func hasMadeMistake(in context: LayerContext) -> Bool {
+    lastMove(in: context)?.verdict.isRight == false
+  }
+
   // MARK: Taking a role
 
   /// Hands the role back, or else takes that of the selected component.
@@ -98,7 +102,6 @@ struct RoleMode: Mode {
     guard let duty = Self.duty(in: context) else { return [] }
     let isOn = context.keyContext == .main
     let index = chosenMove(of: duty)
-    let mistake = lastMove(in: context).flatMap { $0.verdict.isRight == false ? $0 : nil }
     return LayerKey.choosing(among: duty.moves.count, from: index, if: isOn, hasHint: true) {
       $0.choose(duty.moves[$1], in: duty)
     } + [
@@ -109,11 +112,11 @@ struct RoleMode: Mode {
         ]
       },
       LayerKey(
-        .spare([.backspace]), "Take a wrong move back", if: isOn && mistake != nil,
+        .intent(.undo), "Undo a wrong move", if: isOn && hasMadeMistake(in: context),
         hint: ModeHint("Try again", priority: 22)
       ) { mode, _ in
         mode.chosen = nil
-        return mistake.map { [.send(.takeBack(input: $0.input))] } ?? []
+        return [.apply(.undo)]
       },
     ]
   }
@@ -126,7 +129,8 @@ struct RoleMode: Mode {
   }
 
   func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
-    intent == .open && context.keyContext == .main ? .drop : .keep
+    let isOwn = intent == .open || intent == .undo && hasMadeMistake(in: context)
+    return isOwn && context.keyContext == .main ? .drop : .keep
   }
 
   /// Nil unless the click is on a move in the bar, or on a node that a pod can be bound to.

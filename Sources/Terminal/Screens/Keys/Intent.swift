@@ -13,6 +13,8 @@ package enum Intent: Sendable, Hashable {
   /// Opens the shown step, one hop at a time.
   case slowMotion
   case rewind, forward
+  /// Takes back the user's last action, or all of them.
+  case undo, startOver
   /// Jumps to the previous or next change of leader, faults or quorum.
   case changeBefore, changeAfter
   case focus(Pane)

@@ -57,7 +57,7 @@ struct PodShellTests {
     desk.press("ctrl-] <")
     #expect(desk.text.contains("time was rewound"))
     desk.press("esc")
-    #expect(desk.state.podShell == nil && !desk.state.hasBranches)
+    #expect(desk.state.podShell == nil && !desk.state.session.hasBranches)
   }
 
   @Test mutating func escapeSequencesDoNotReachTheScreen() {

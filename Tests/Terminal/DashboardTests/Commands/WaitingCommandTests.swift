@@ -89,7 +89,7 @@ struct WaitingCommandTests {
     desk.enter("goto +4s")
     desk.enter("delete pdb all")
     desk.enter("goto +40s")
-    #expect(desk.text.contains("node/worker-2 drained") && !desk.state.hasBranches)
+    #expect(desk.text.contains("node/worker-2 drained") && !desk.state.session.hasBranches)
   }
 
   @Test func aWriteWithoutAnAnswerHoldsTheNextButNotTheRepair() {

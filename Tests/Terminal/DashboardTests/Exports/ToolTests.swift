@@ -92,8 +92,8 @@ import Themes
   @Test func aFullDiskIsReportedOnce() throws {
     let timeline = Timeline(World(ClusterSpec(masters: 1, workers: 0)))
     var recorder = SessionRecorder(try OutputFile("/dev/full", as: .recording).open())
-    #expect(recorder.update(timeline.branchLog)?.contains("No space left") == true)
-    #expect(recorder.update(timeline.branchLog) == nil)
+    #expect(recorder.update(timeline)?.contains("No space left") == true)
+    #expect(recorder.update(timeline) == nil)
   }
 
   @Test("every action is in the palette, found by parts of its name")

@@ -96,7 +96,7 @@ struct HabitTests {
   @Test(arguments: [80, 200]) func moreListsEveryViewWithItsQuestion(width: Int) throws {
     var desk = Desk(width: width, height: 24)
     let more = desk.last.geometry.moreViews
-    #expect(desk.lines[0].hasSuffix("More"))
+    #expect(desk.lines[0].hasSuffix("Views"))
     desk.frame(keys: [.mouse(MouseEvent(.press, at: more.middle))])
     for view in ScreenID.allCases + [.history] {
       #expect(

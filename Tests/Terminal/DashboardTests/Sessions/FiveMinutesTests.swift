@@ -12,8 +12,9 @@ import Testing
   /// What each step promises: texts that must all be seen while it plays.
   private static let promises: [[String]] = [
     ["marked Ready", "requests to", "NotReady", "evicts", "8 pods are ready"],
-    ["PAST", "Why? worker-2", "you cut the power of worker-2"],
-    ["takes the leader's Lease", "you powered on master-1"], ["reports web rolled out"],
+    ["Why? worker-2", "you cut the power of worker-2", "Undone: worker-2 loses power"],
+    ["Faults for worker-2", "Drain"], ["takes the leader's Lease", "you powered on master-1"],
+    ["reports web rolled out"],
     ["Service web", "ReplicaSet v2", "ReplicaSet v3", "reports web rolled out"],
     ["STOPPED", "asks for votes", "2 votes, a majority", "3 healthy"],
     ["makes a REST call: PATCH", "goes through the leader", "watches deployments"],
@@ -62,6 +63,7 @@ import Testing
         }
         watch()
       }
+      #expect(!seen.contains(/started branch|past -0s/), "\(words)")
       for promise in promises {
         #expect(
           seen.contains(promise.lowercased()),

@@ -25,12 +25,13 @@ import Testing
   @Test(.enabled(if: Repository.playsLongTests)) func nothingRevealsOrUndoesTheCause() throws {
     var desk = try desk()
     let (now, inputs) = (desk.microseconds, desk.state.timeline.inputs.count)
-    for key in "F H A B J P N < [ 1 2 5 7 8 ctrl-k".split(separator: " ") {
+    for key in "F H A B J P N < [ 1 2 5 7 8 ctrl-k backspace ctrl-r #".split(separator: " ") {
       desk.press(String(key))
       #expect(desk.text.contains("until the drill ends"), "\(key)")
     }
     for line in [
-      "heal all", "why lb", "faults", "goto 1s", "restart all", "lesson tour", "request",
+      "heal all", "why lb", "faults", "goto 1s", "restart all", "lesson tour", "request", "restart",
+      "undo", "reset",
     ] {
       desk.command(line)
       #expect(desk.text.contains("until the drill ends"), "\(line)")

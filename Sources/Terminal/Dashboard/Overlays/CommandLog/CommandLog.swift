@@ -1,8 +1,9 @@
 import Basics
+import Inspection
 import Screens
 import Session
 
-/// The commands that were run, with their output. Its end is docked above the footer, so that a
+/// The user's actions, and the commands' output. Its end is docked above the footer, so that a
 /// command's output does not cover its effects.
 struct CommandLog: Sendable {
   struct Entry: Sendable {
@@ -17,7 +18,10 @@ struct CommandLog: Sendable {
     /// Its command has waited, so its output has come by itself, and may not have been read.
     var isLate: Bool = false
 
-    var lines: [SheetLine] { [SheetLine("$ " + line, .hintKey)] + output }
+    /// False for an action that a key or a menu has made.
+    var isCommand: Bool = true
+
+    var lines: [SheetLine] { [SheetLine((isCommand ? "$ " : "") + line, .hintKey)] + output }
     /// Without the status that a row of its own shows.
     var linesAboveStatus: [SheetLine] { isWaiting ? lines.dropLast() : lines }
   }
@@ -30,9 +34,27 @@ struct CommandLog: Sendable {
   /// When the last command finished, in real microseconds.
   private var finishedAt: UInt64?
 
+  init() {}
+
+  /// With the actions that the user's own cluster has seen already.
+  init(_ session: ClusterSession) {
+    guard !session.isLessonCluster, session.drill == nil else { return }
+    for action in UserAction.all(in: session.timeline).suffix(Self.entryLimit) {
+      note(action.name, at: action.at)
+    }
+  }
+
   var lines: [SheetLine] {
     entries.isEmpty
       ? [SheetLine("No commands yet. Press : to run one.", .dim)] : entries.flatMap(\.lines)
+  }
+
+  /// Enters what the user has done without a command.
+  mutating func note(_ action: String, at time: Tick?) {
+    let finished = finishedAt
+    begin(time.map { "\(clockText($0))  \(action)" } ?? action)
+    entries[entries.count - 1].isCommand = false
+    finishedAt = finished
   }
 
   mutating func begin(

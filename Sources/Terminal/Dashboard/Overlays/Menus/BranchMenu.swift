@@ -19,7 +19,7 @@ struct BranchMenu: ContextReader {
     var items = [MenuItem.heading("Switch to")]
     for branch in branches {
       let began = branch.parent == nil ? "from the start" : "since \(clockText(branch.forkedAt))"
-      let what = Self.what(began: branch)
+      let what = branch.isUndone ? nil : Self.what(began: branch)
       let mark = branch.isCurrent ? " (here)" : ""
       items.append(
         MenuItem(

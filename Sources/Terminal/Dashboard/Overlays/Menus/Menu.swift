@@ -23,6 +23,8 @@ struct Menu: Overlay {
     case nodes
     case roles
     case views
+    /// What a bare `:restart` could mean.
+    case restart
   }
 
   let level: LayerLevel = .dialog
@@ -106,6 +108,8 @@ struct MenuItem: Sendable {
   var detail = ""
   /// The item's impact, or the reason why it is disabled.
   var warning = ""
+  /// Other words under which a search finds it.
+  var synonyms: String = ""
   /// Nil for headings and disabled items.
   var act: Act?
 
@@ -159,6 +163,8 @@ struct MenuItem: Sendable {
     for word in words where !title.lowercased().hasPrefix(word) {
       if Self.hasWord(title, startingWith: word) {
         total += 1
+      } else if Self.hasWord(synonyms, startingWith: word) {
+        total += 2
       } else if !changesCluster, Self.hasWord(detail, startingWith: word) {
         total += 4
       } else {

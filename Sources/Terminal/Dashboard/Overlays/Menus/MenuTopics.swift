@@ -50,6 +50,7 @@ extension Menu {
     case .nodes:
       Menu(topic, title: "Add or remove a node", items: NodeMenu(context: context).items)
     case .roles: Menu(topic, title: "Take a component's place", items: RoleMode.menuItems)
+    case .restart: Menu(topic, title: "Restart what?", items: FaultActions.restartItems)
     case .views: Menu(topic, title: "Views", items: MenuItem.views)
     case .lessons:
       Menu(topic, title: "Lessons", items: LessonMode.menuItems(in: context), isSearched: true)

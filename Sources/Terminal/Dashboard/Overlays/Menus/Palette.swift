@@ -16,11 +16,12 @@ struct Palette: ContextReader {
     let glyphs = Glyphs.ascii
     for entry in context.keys.entries where entry.contexts.contains(.main) && entry.isAction {
       let label = entry.keys.first.map { $0.label(glyphs) } ?? ""
-      items.append(
-        MenuItem(
-          nil, entry.title,
-          label.isEmpty ? entry.group.rawValue : "\(entry.group.rawValue), key \(label)",
-          .intent(entry.intent)))
+      var item = MenuItem(
+        nil, entry.title,
+        label.isEmpty ? entry.group.rawValue : "\(entry.group.rawValue), key \(label)",
+        .intent(entry.intent))
+      item.synonyms = ActionSynonyms.of(entry.id)
+      items.append(item)
     }
     if let subject = faults.subject, !session.isBooting {
       items += faultsByName(of: subject)

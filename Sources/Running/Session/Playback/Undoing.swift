@@ -1,0 +1,130 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+
+/// The moment to which undo or starting over goes back.
+private struct Retreat {
+  /// The first input that does not happen again.
+  let firstDropped: Int
+  let time: Tick
+  /// The name under which what is dropped stays as a branch.
+  let name: String
+  let notice: String
+
+  init(before action: UserAction) {
+    firstDropped = action.firstInput
+    time = action.at
+    name = action.name
+    notice = "Undone: \(action.name). The clock is back at \(clockText(action.at))"
+  }
+
+  /// Nil if the timeline has neither an opening that has ended, nor an action.
+  init?(toOpeningOf timeline: Timeline, endedAt opened: Tick?) {
+    let inputs = timeline.inputs
+    let firstAction = inputs.firstIndex { $0.action != nil }
+    guard let opened = opened ?? firstAction.map({ inputs[$0].at }) else { return nil }
+    // On a branch with another topology, the opening's command may come later than it did.
+    let firstOfClient = inputs.firstIndex { $0.at > opened && $0.command == nil }
+    firstDropped = min(firstAction ?? inputs.count, firstOfClient ?? inputs.count)
+    let earliest = inputs[..<firstDropped].last?.at ?? timeline.start
+    let latest = inputs[firstDropped...].first?.at ?? timeline.end
+    time = min(max(opened, earliest), latest)
+    name = "all up to \(clockText(timeline.end))"
+    notice = "Started over, with the cluster as it was at \(clockText(time))"
+  }
+
+  func dropsNothing(of timeline: Timeline) -> Bool {
+    firstDropped == timeline.inputs.count && time == timeline.end && !timeline.isInPast
+  }
+
+  func carryOut(on timeline: inout Timeline) {
+    if timeline.inputs[firstDropped...].first?.at == time {
+      timeline.rewind(toBeforeInput: firstDropped)
+    } else {
+      timeline.rewind(to: time)
+    }
+    assert(timeline.seen == firstDropped, "an undone input is still in the past")
+    if timeline.world.isPlanted(.undoOnlyRewinds) { return }
+    timeline.leaveFuture(named: Branch.undonePrefix + name)
+  }
+}
+
+/// Takes the user's actions back. Unlike a rewind, this keeps them from happening again.
+extension ClusterSession {
+  mutating func undo() {
+    guard mayRetreat() else { return }
+    guard let action = UserAction.last(in: timeline) else { return sayNothingToUndo() }
+    if case .detour(_, let input)? = lessonPlayback?.course, action.firstInput <= input {
+      returnToScene()
+      return say("Undone: \(action.name)")
+    }
+    guard shownLesson.map({ $0.phase == .intro }) ?? true else {
+      return say("This scene has been played. Ctrl-R starts it again", .warn)
+    }
+    retreat(Retreat(before: action))
+    guide?.goBack(with: timeline)
+  }
+
+  mutating func startOver() {
+    guard lesson == nil else { return perform(lesson: .reset) }
+    guard mayRetreat() else { return }
+    guard let opening = Retreat(toOpeningOf: timeline, endedAt: openedAt),
+      !opening.dropsNothing(of: timeline)
+    else { return say("nothing has happened since the opening") }
+    retreat(opening)
+    guide = guide.map { Guide(steps: $0.steps) }
+  }
+
+  private mutating func mayRetreat() -> Bool {
+    if isBooting { sayBooting() }
+    if drill != nil { say("Nothing can be undone in a drill", .warn) }
+    return !isBooting && drill == nil
+  }
+
+  private mutating func sayNothingToUndo() {
+    let hasUndone = timeline.branches.contains(where: \.isUndone)
+    say("nothing to undo" + (hasUndone ? "; press B to bring back what was undone" : ""))
+  }
+
+  private mutating func retreat(_ retreat: Retreat) {
+    let goesOn = isRunning && seek == nil
+    let ended = jobs.pending.map(\.text)
+    jobs.abandon()
+    prepareForJump()
+    retreat.carryOut(on: &timeline)
+    forgetLaterTimes()
+    isRunning = goesOn
+    emit(.worldChanged)
+    let losses = jobs.takeLosses()
+    if !losses.isEmpty { emit(.lost(losses)) }
+    emit(.undid(retreat.notice))
+    say(retreat.notice + Self.words(forEnded: ended))
+  }
+
+  private mutating func forgetLaterTimes() {
+    followBranch()
+    passStepping = PassStepping()
+    guidedPace?.startAgain(in: timeline)
+    wallClockPace.forgetLag()
+    inputsBeforeWork = timeline.seen
+    givenInputs = min(givenInputs, timeline.seen)
+    lessonPlayback?.followedUp = timeline.seen
+    lessonPlayback?.shellLines = ShellLines()
+    if !isOnDetour { acceptInputs() }
+  }
+
+  private static func words(forEnded lines: [String]) -> String {
+    guard let first = lines.first.map(UserAction.name) else { return "" }
+    let others = lines.count > 1 ? ", and \(counted(lines.count - 1, "more line"))" : ""
+    return ". That ends \(first)\(others)"
+  }
+}
+
+extension Jobs.Loss {
+  fileprivate var text: String {
+    switch self {
+    case .notRun(let line), .unfinished(let line): line
+    }
+  }
+}

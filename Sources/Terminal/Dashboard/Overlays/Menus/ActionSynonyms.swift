@@ -1,0 +1,51 @@
+/// The words that people use for the actions, beside those in their titles.
+enum ActionSynonyms {
+  /// They include the action's name in the configuration.
+  static func of(_ id: String) -> String { id + " " + words[id, default: ""] }
+
+  static let words: [String: String] = [
+    "undo": "take back revert cancel oops mistake rewind last action",
+    "start-over": "reset restart fresh afresh new clean cluster again scratch beginning clear",
+    "run": "play start stop resume continue freeze time clock",
+    "next-step": "forward advance single",
+    "step-back": "previous earlier rewind go",
+    "rewind": "go back in time earlier past",
+    "forward": "fast skip ahead later wait time",
+    "skip": "ending result cost chart finish jump summary",
+    "next-reconcile": "pass loop controller sync step",
+    "faster": "speed up accelerate quick fast forward",
+    "slower": "speed slow down",
+    "guided-pace": "steady real time narration captions",
+    "fail": "break kill crash power off on cut down repair node machine shut",
+    "fault-menu":
+      "break fail inject chaos drain cordon uncordon evict delete kill partition network node pod",
+    "faults": "broken failures list",
+    "heal-all": "repair fix recover restore all power on",
+    "why": "explain cause reason debug",
+    "why-cluster": "health problems trouble diagnose status broken",
+    "what-if": "resilience outage risk check",
+    "open": "inspect show info",
+    "edit": "change modify manifest",
+    "pod-shell": "exec ssh login bash attach",
+    "workstation": "shell bash console",
+    "prompt": "kubectl etcdctl type line",
+    "node-menu": "new join delete worker master machine",
+    "scale-up": "replicas add increase grow",
+    "scale-down": "replicas remove decrease shrink fewer",
+    "load-up": "traffic requests stress autoscale",
+    "load-down": "traffic requests stop",
+    "mark": "save checkpoint remember",
+    "branches": "redo undone timelines compare alternative",
+    "themes": "colours colors light dark appearance",
+    "big": "projector large present font",
+    "filter": "find grep selector label",
+    "command-log": "history actions what i did",
+    "lessons": "tutorial course learn lecture leave exit return",
+    "tour": "tutorial introduction learn beginner",
+    "words": "glossary terms definition vocabulary",
+    "copy": "clipboard yank",
+    "views": "tabs screens more panes switch",
+    "help": "keys shortcuts manual",
+    "quit": "exit leave close",
+  ]
+}
