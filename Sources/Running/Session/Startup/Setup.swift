@@ -19,7 +19,7 @@ package struct Setup: Sendable {
   private(set) var command: CommandRun?
   private var nextLook = Tick.zero
   package private(set) var problem: String?
-  /// What the API server warned of, until the user has been told.
+  /// What the API server warned of or refused, until the user has been told.
   var warning: String?
 
   /// The setup ends at this time even if the cluster has not converged.
@@ -75,11 +75,10 @@ package struct Setup: Sendable {
       stage = .applying
     case .applying:
       guard let run = command, run.isFinished else { return }
-      if run.exitCode != 0 {
-        problem = run.errorOutput.split(separator: "\n").first { !$0.hasPrefix("Warning:") }.map(
-          String.init)
-      }
+      if run.exitCode != 0 { problem = ApplyFailure(run.errorOutput, applying: manifests)?.text }
       warning = Self.summary(ofWarnings: run.errorOutput)
+      // A setup that the user watches may end long after the refusal.
+      if !isFast, let problem { warning = problem }
       command = nil
       stage = .settling
     case .settling:
