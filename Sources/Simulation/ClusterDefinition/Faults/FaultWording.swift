@@ -68,7 +68,7 @@ extension Fault {
     case .cut:
       worded(
         Phrase("cut", subject), "\(noun) is cut", state: "\(subject) is cut", label: "link cut")
-    case .delay(let span): slowness("\(span.text) more each way", label: "slow link")
+    case .delay(let span): slowness("\(span.text) more \(directions)", label: "slow link")
     case .loss(let percent):
       worded(
         Phrase("make", "\(subject) lose \(percent)% of its packets"),
@@ -155,6 +155,10 @@ extension Fault {
     Wording(
       action: action, event: event, state: state ?? event, label: label,
       repair: repair ?? Phrase("repair", target.subject))
+  }
+
+  private var directions: String {
+    if case .link(_, _, isOneWay: true) = target { "in that direction" } else { "each way" }
   }
 
   private func slowness(_ amount: String, label: String) -> Wording {
