@@ -25,9 +25,12 @@ extension Step.Kind {
     case .injectsFault(let fault): return fault.wording.action
     case .repairs(let fault): return fault?.wording.repair ?? Phrase("repair", "every fault")
     case .killsProcess(let process):
-      let several = (names.steps > 1 ? String(names.steps) : "several") + " processes"
-      let one = process.map { Fault.Target.process(host: $0.host, name: $0.name).subject }
-      return Phrase("kill", one ?? several)
+      guard let process else {
+        // Killing several at once is how `restart` works: their supervisors start them again.
+        let amount = names.steps > 1 ? String(names.steps) : "several"
+        return Phrase("restart", amount + " processes")
+      }
+      return Phrase("kill", Fault.Target.process(host: process.host, name: process.name).subject)
     case .addsMachine: return Phrase("add", "\(objects) with kubeadm join")
     case .removesMachine:
       return Phrase("remove", "\(objects) with kubeadm reset, which evicts no pod")
