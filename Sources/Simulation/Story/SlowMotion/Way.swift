@@ -76,8 +76,8 @@ package struct Way: Sendable {
   }
 
   private mutating func addNews(of step: Step, for actors: [ProcessID], in world: World) {
-    guard step.answersNews, let first = actors.first, let record = world.trace[step.record],
-      let server = record.serverOfActor
+    guard step.answersNews, !step.isAboutStaticPod(in: world), let first = actors.first,
+      let record = world.trace[step.record], let server = record.serverOfActor
     else { return }
     // A merged step keeps the record of its first actor alone.
     let others = actors.dropFirst().map { Message(from: nil, to: $0) }
@@ -190,6 +190,16 @@ extension Step {
     case .marksNotReady, .evicts, .reportsReady: false
     default: grounds?.circumstances?.sightings.contains { $0.source == .watch } == true
     }
+  }
+
+  /// A kubelet learns of such a pod from a file, and not from an API server.
+  fileprivate func isAboutStaticPod(in world: World) -> Bool {
+    guard role == .kubelet, let pod = pods.first, let node = world.host(named: host) else {
+      return false
+    }
+    let manifests = world.nodes[node.id]?.manifests ?? []
+    let hasManifest = manifests.contains { $0.mirrorKey(on: node.name) == pod }
+    return hasManifest || grounds?.objects(in: world).pod(pod)?.isMirror == true
   }
 
   /// Whether it is about a write that has left no record of its own.
