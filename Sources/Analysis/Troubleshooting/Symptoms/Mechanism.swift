@@ -118,13 +118,19 @@ struct Mechanism {
   func accountProblem(of client: ObjectReference) -> String? {
     guard let calls = Readings(world).failingCall(of: client),
       Readings(world).isAPIServer(calls.destination),
-      let own = Readings(world).runningPod(of: client)?.spec.serviceAccountName
+      let pod = Readings(world).runningPod(of: client)
     else { return nil }
+    let own = pod.spec.serviceAccountName
     if calls.error?.hasPrefix("401") == true {
       return "the API server does not accept its pods' token for ServiceAccount \(own)"
     }
     guard calls.error?.hasPrefix("403") == true else { return nil }
-    return "its pods run as ServiceAccount \(own), which may not make them"
+    guard calls.isAnonymous else {
+      return "its pods run as ServiceAccount \(own), which may not make them"
+    }
+    let isMounted = pod.spec.volumes.contains { $0.name.hasPrefix("kube-api-access-") }
+    let lack = isMounted ? "" : "; none is mounted (automountServiceAccountToken)"
+    return "they carry no token, and so count as system:anonymous" + lack
   }
 
   /// Why a node that its own kubelet reports as not ready has no addresses for its pods.

@@ -24,12 +24,9 @@ extension World {
     for http: NetworkRequest, _ path: String, on master: String, cause: TraceID
   ) throws(APIStatus) -> Page {
     var (user, credentials) = (UserInfo.anonymousName, Credentials())
-    let words = (http.headers["authorization"] ?? "").split(separator: " ")
-    if words.count == 2, words[0].lowercased() == "bearer" {
-      guard let claims = TokenClaims(token: String(words[1]), key: spec.seed) else {
-        throw .unauthorized
-      }
-      (user, credentials) = (claims.user.name, Credentials(bearerToken: String(words[1])))
+    if let token = http.bearerToken {
+      guard let claims = TokenClaims(token: token, key: spec.seed) else { throw .unauthorized }
+      (user, credentials) = (claims.user.name, Credentials(bearerToken: token))
     }
     guard var request = try resourceRequest(http, path) else {
       // For a subresource or a query, which are not simulated, the page says so.

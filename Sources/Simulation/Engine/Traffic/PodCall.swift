@@ -17,6 +17,9 @@ package struct PodCall: Sendable {
   package let isTyped: Bool
 
   fileprivate static let limit: Int = 128
+
+  /// Whether it had no bearer token, so that an API server takes it for `system:anonymous`.
+  package var isAnonymous: Bool { request != nil && request?.bearerToken == nil }
 }
 
 extension World {
@@ -63,5 +66,13 @@ extension World {
     let source = TrafficSource(host: host.id, pod: call.pod)
     return copy.answer(request, from: source, ip: pod.status.podIP, cause: .none).failure
       != nil
+  }
+}
+
+extension NetworkRequest {
+  var bearerToken: String? {
+    let words = (headers["authorization"] ?? "").split(separator: " ")
+    guard words.count == 2, words[0].lowercased() == "bearer" else { return nil }
+    return String(words[1])
   }
 }
