@@ -26,6 +26,8 @@ struct Cause: Sendable {
   var acts: [Act] = []
   /// Whether the symptom was ever seen to work.
   var hasWorked: Bool = false
+  /// The last world in which it was seen to work, if that is later than the first act.
+  var lastWorking: World?
   /// The replay that works.
   var spared: World?
   /// That replay spares the part that is blamed, but what was asked about fails in it too.
@@ -41,6 +43,8 @@ struct CauseSearch {
 
   /// How many acts are searched, counted back from the present.
   private static let depth: Int = 40
+  /// A symptom that follows its cause sooner than this counts as immediate.
+  private static let noticeableDelay: Span = .seconds(1)
 
   init(_ timeline: Timeline) { (self.timeline, acts) = (timeline, timeline.acts) }
 
@@ -97,7 +101,7 @@ struct CauseSearch {
       return Cause(kind: acts.count > Self.depth ? .notChecked : .none)
     }
     let hasWorked = reading == .works
-    let actual = comparedWorld(for: symptom, after: acts[turn], &lab)
+    let (actual, working) = comparedWorld(for: symptom, after: acts[turn], &lab)
     let end = actual.now
     let witnesses = Witnesses(of: symptom, in: actual)
     func spared(
@@ -139,7 +143,11 @@ struct CauseSearch {
       found.acts.insert(acts[index], at: 0)
       found.spared = found.spared ?? world
     }
-    if !found.acts.isEmpty { return found }
+    if let first = found.acts.first {
+      let latest: World? = hasWorked ? (working ?? world(before: acts[turn], &lab)) : nil
+      if let latest, latest.now - first.at >= Self.noticeableDelay { found.lastWorking = latest }
+      return found
+    }
     if later.count > 1, var world = spared(Array(later), &self, &lab) {
       var needed = Array(later)
       for index in later where needed.count > 2 {
@@ -169,6 +177,9 @@ struct CauseSearch {
     if cause.hasWorked, let turn {
       cause.hasWorked = world(before: turn, &lab).map { isSeenWorking(told, in: $0, &lab) } ?? false
       if case .unexplained = cause.kind, !cause.hasWorked { cause.kind = .none }
+    }
+    if let last = cause.lastWorking, !isSeenWorking(told, in: last, &lab) {
+      cause.lastWorking = nil
     }
     guard blamed != told, var replay = cause.spared, lab.test(told, in: replay).isFailure else {
       return
@@ -205,17 +216,24 @@ struct CauseSearch {
   }
 
   /// The world to compare a replay with: as early as the symptom is established, since every replay
-  /// has to run until then.
-  private func comparedWorld(for symptom: Symptom, after act: Act, _ lab: inout Lab) -> World {
+  /// has to run until then. `working` is the last one on the way there in which it still worked.
+  private func comparedWorld(for symptom: Symptom, after act: Act, _ lab: inout Lab)
+    -> (actual: World, working: World?)
+  {
     let lastAct = acts.last { $0.at - act.at < .minutes(3) }?.at ?? act.at
     let keyframes = timeline.branchLog.keyframes.filter {
       $0.world.now >= lastAct + lab.patience && $0.world.now < timeline.now
     }
     let culprit = Culprit(behind: symptom, in: timeline.world)
-    let first = keyframes.prefix(12).first {
-      guard lab.test(symptom, in: $0.world).isFailure else { return false }
-      return culprit == nil || Culprit(behind: symptom, in: $0.world) == culprit
+    var working: World?
+    for keyframe in keyframes.prefix(12) {
+      let reading = lab.test(symptom, in: keyframe.world)
+      if reading == .works { working = keyframe.world }
+      guard reading.isFailure else { continue }
+      if culprit == nil || Culprit(behind: symptom, in: keyframe.world) == culprit {
+        return (keyframe.world, working)
+      }
     }
-    return first?.world ?? timeline.world
+    return (timeline.world, working)
   }
 }
