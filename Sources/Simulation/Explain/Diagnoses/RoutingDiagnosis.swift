@@ -22,6 +22,7 @@ package struct RoutingDiagnosis {
       $0.addresses.contains(address)
     }
     let isReady = endpoint.map { $0.ready ?? true } ?? false
+    if let leftover = whyLeftInSlice(service, address, chain) { return leftover }
     chain.require(
       !isReady, "the EndpointSlice is up to date",
       else: .network(.sliceStillLists(address: address)))
@@ -30,6 +31,21 @@ package struct RoutingDiagnosis {
       return chain.answer(.next(work, else: "endpointslice-controller"))
     }
     return whyStillInRules(service, address, chain)
+  }
+
+  /// Nil unless a Service without a selector lists the address as ready. The EndpointSlice
+  /// controller ignores such a Service, and so leaves its old slices as they are.
+  func whyLeftInSlice(_ service: ObjectKey, _ address: String, _ chain: RequirementChain) -> WhyNot?
+  {
+    guard world.object(.service, service)?.service?.spec.selector.isEmpty == true else {
+      return nil
+    }
+    let listing = EndpointsDiagnosis(world).endpointSlices(of: service).first { slice in
+      slice.endpoints.contains { $0.addresses.contains(address) && ($0.ready ?? true) }
+    }
+    guard let listing else { return nil }
+    let detail = "EndpointSlice \(listing.metadata.name) still lists \(address) as ready"
+    return chain.blocked(.network(.noSelector), [detail])
   }
 
   /// Why a failing pod still counts as ready. Probes run on its own node, so only clients notice a

@@ -189,6 +189,12 @@ struct ServiceDiagnosis {
             : ProcessDiagnosis(world).recovery(of: proxy))
       }
       guard let broken else { continue }
+      let routing = RoutingDiagnosis(world)
+      if let leftover = routing.whyLeftInSlice(service.key, broken.ip, RequirementChain(problem)),
+        departure(of: broken, proxy: world.name(of: id)) != nil
+      {
+        return chain.blocked(problem, because: leftover)
+      }
       if failure == .refused, let departure = departure(of: broken, proxy: world.name(of: id)) {
         return chain.waiting(
           problem, behind: .network(departure),
