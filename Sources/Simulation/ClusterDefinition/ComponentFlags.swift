@@ -136,7 +136,12 @@ extension ClusterSpec.ComponentFlag {
   }
 
   /// What the real component would refuse about a valid flag, one line for each point.
-  public var warnings: [String] { (selection?.warnings ?? []).map { "--controllers: " + $0 } }
+  public var warnings: [String] {
+    if let refusal = KubeletSettings.refusal(of: self) {
+      return ["a real kubelet would not start: " + refusal]
+    }
+    return (selection?.warnings ?? []).map { "--controllers: " + $0 }
+  }
 
   /// What a valid flag asks for that the simulation does not do.
   public var unsimulated: [String] {

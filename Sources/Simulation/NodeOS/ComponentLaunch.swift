@@ -166,7 +166,8 @@ extension NodeSystem {
     for (name, value) in flags.given.entries {
       let flag = ClusterSpec.ComponentFlag(component: program, name: name, value: value)
       let isActing = ClusterSpec.ComponentFlag.isKnown(program, name)
-      guard isActing || known[name] != nil else {
+      // Some of the kubelet's settings act, but are only fields of its file.
+      guard known[name] != nil else {
         throw error(isEtcd ? "flag provided but not defined: -\(name)" : "unknown flag: --\(name)")
       }
       let isAccepted =

@@ -145,6 +145,10 @@ extension NodeSystem {
       guard let value = fields[path: field] else { continue }
       let flag = ClusterSpec.ComponentFlag(
         component: "kubelet", name: name, value: value.stringValue ?? value.text())
+      if let refusal = KubeletSettings.refusal(of: flag) {
+        throw LaunchFailure(
+          ProcessRole.kubelet.fatal("failed to validate kubelet configuration, error: " + refusal))
+      }
       guard fromFile.take(flag, isInFile: true) else {
         throw fatal("failed to decode: invalid value \(value.text()) for \(field)")
       }
