@@ -153,7 +153,7 @@ extension NodeSystem {
         throw fatal("failed to decode: invalid value \(value.text()) for \(field)")
       }
     }
-    launch.flags = fromFile.flags + launch.flags
+    launch.flags = ReportFrequency.completing(file: fromFile.flags, commandLine: launch.flags)
     launch.unsimulated += fromFile.unsimulated
     let used =
       ["containerRuntimeEndpoint", "failSwapOn", "staticPodPath"]

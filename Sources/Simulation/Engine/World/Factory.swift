@@ -196,7 +196,8 @@ extension World {
         isDedicated: machine?.isDedicated != false, isTainted: spec.taintsMasters)
       marks.add(to: &config)
     }
-    for flag in spec(of: .kubelet, on: host).flags where flag.component == "kubelet" {
+    let flags = spec(of: .kubelet, on: host).flags.filter { $0.component == "kubelet" }
+    for flag in ReportFrequency.completing(file: flags) {
       _ = config.set(flag: flag.name, to: flag.value)
     }
     config.bootNumber = hosts[host].boots
