@@ -35,8 +35,10 @@ extension World {
       return .notFound
     }
     if url.segments == ["health"] { return etcdHealthReply(of: process, at: url) }
-    let all =
+    var all =
       checks(of: process, at: name, askedAt: askedAt) + controllerChecks(of: process, at: url)
+    // A Kubernetes component without any check of its own gets this one.
+    if all.isEmpty, process.role != .etcd { all = [HealthCheck("ping")] }
     guard let endpoint = HealthEndpoint(url, checks: all) else { return .notFound }
     return process.role == .etcd ? endpoint.etcdReply : endpoint.kubernetesReply
   }
@@ -51,13 +53,15 @@ extension World {
     case (.scheduler, "livez"): return [HealthCheck("ping")]
     case (.scheduler, "readyz"):
       let error = schedulers[process.index].hasSynced ? nil : "handlers are not fully synchronized"
-      return [
-        HealthCheck("leaderElection"), HealthCheck("shutdown"),
-        HealthCheck("sched-handler-sync", error: error),
-      ]
+      let own = [HealthCheck("shutdown"), HealthCheck("sched-handler-sync", error: error)]
+      return electionChecks(of: process) + own
     case (.kubelet, _): return [HealthCheck("ping")]
-    default: return [HealthCheck("leaderElection")]
+    default: return electionChecks(of: process)
     }
+  }
+
+  private func electionChecks(of process: Process) -> [HealthCheck] {
+    holdsElection(process.role, on: process.host) ? [HealthCheck("leaderElection")] : []
   }
 
   /// These always pass, so a probe that only wants the verdict is spared the list.

@@ -78,6 +78,11 @@ extension World {
     let (role, host) = (processes[id].role, processes[id].host)
     if ElectionTiming.roles.contains(role), !holdsElection(role, on: host) {
       monitor.hasRivalCopies = true
+      let lacksServer = process(.apiServer, on: host)?.isRunning != true
+      if role == .controllerManager, lacksServer, processes[id].restarts > 0 {
+        let gap = "the exit of a controller manager that finds no API server within 10s"
+        log("[orrery] not simulated: " + gap, by: id, cause: cause)
+      }
     }
     guard let launch = nodes[processes[id].host]?.launches[id] else {
       guard let failure = LaunchFailure(electionOf: processes[id].role, in: spec) else {
