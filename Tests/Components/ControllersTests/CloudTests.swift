@@ -62,6 +62,8 @@ import Testing
       node(cluster, "worker-1")?.spec.taints.contains { $0.key == Taint.cloudShutdown } == true
     }
     #expect(isTainted(cluster))
+    let taints = node(cluster, "worker-1")?.spec.taints ?? []
+    #expect(!taints.contains { $0.key == Taint.cloudShutdown && $0.timeAdded != nil })
     cluster.cloud.setState("worker-1", .running)
     cluster.revive("worker-1")
     cluster.run(.seconds(20))

@@ -71,10 +71,7 @@ public struct CloudNodeLifecycleController: Controller {
     case .instance(let instance):
       guard instance.state == .shutdown, !isShutDown(node) else { return .ok }
       var copy = node
-      copy.spec.taints.append(
-        Taint(
-          key: Taint.cloudShutdown, effect: "NoSchedule",
-          timeAdded: context.time.wall.truncatedToSeconds))
+      copy.spec.taints.append(Taint(key: Taint.cloudShutdown, effect: "NoSchedule"))
       context.decide(key, .addsShutdownTaint)
       context.call(.update(copy), step: Step.taint)
     // The next round asks again.
