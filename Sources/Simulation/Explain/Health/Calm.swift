@@ -20,7 +20,8 @@ struct Calm {
     let verdict =
       unfinished.first ?? Statement("The cluster has all that was asked for.", .nothingMissing)
     let fault = FaultRemark(world: world).newest
-    let remarks = [outsideLeaders, fault, rivalCopies, closedNodes]
+    let returned = ReturnedWorker(world: world, observation: observation).statement
+    let remarks = [outsideLeaders, fault, rivalCopies, closedNodes, returned]
     var forms = [[verdict] + readyPods, [verdict]]
     if let remark = remarks.compactMap(\.self).first {
       // Beside a fault, that verdict would read as if the fault did no harm.
