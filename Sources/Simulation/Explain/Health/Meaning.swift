@@ -20,6 +20,7 @@ struct Meaning {
     case .controlPlane(.balancerDown)?, .controlPlane(.notThroughBalancer)?: return oldRules
     case .workload(let object, .rollingOut)?, .workload(let object, .stalled)?:
       return oldPods(of: object)
+    case .workload(let object, .pods)?: return toleration(ofPodIn: object)
     case .controlPlane(.noLeader(.scheduler))?: return Progress(world: world).unscheduledPods
     case .requests(let reach)? where reach.failure == .noEndpoint:
       return straySelector(of: reach.target)
@@ -33,6 +34,22 @@ struct Meaning {
       return nil
     }
     return Statement("kube-proxy's old rules still work.", .requests(reach.target, percent: 100))
+  }
+
+  /// Why a pod on a lost node has not been replaced.
+  private func toleration(ofPodIn workload: ObjectReference) -> Statement? {
+    let waits = ControllerWaits(world)
+    for pod in world.pods(of: workload) where pod.isActive && !pod.isReady {
+      let claim = Claim.exists(pod.reference)
+      switch waits.of("taint-eviction-controller", on: pod.reference)?.reason {
+      case .toleration(let node, let seconds)?:
+        return Statement("A toleration keeps its pod on \(node) for \(seconds)s.", claim)
+      case .endlessToleration(let node)?:
+        return Statement("A toleration keeps its pod on \(node) for ever.", claim)
+      default: continue
+      }
+    }
+    return nil
   }
 
   /// A renewed Lease does not make a node Ready.

@@ -103,6 +103,9 @@ import Testing
       steps: ["fail node/worker-2", "90"], now: "ready: worker-2 is off",
       next: "will evict a pod of cache and one of web from worker-2 in 4:18"),
     Situation(
+      steps: ["fail node/worker-2", "100"], now: "A toleration keeps its pod on worker-2 for 300s",
+      next: "will evict a pod of cache"),
+    Situation(
       steps: ["fail node/master-2 cut", "0"],
       now: "master-2 is cut off, but still thinks that it leads",
       next: "will ask who would vote for it in"),
