@@ -11,8 +11,12 @@ extension World {
   package var ingressProxy: TrafficSource { TrafficSource(host: processes[processes.cloud].host) }
 
   /// An Ingress controller watches EndpointSlices, so it lags behind them as a kube-proxy does.
+  ///
+  /// Unlike kube-proxy, it reaches the API servers through the Service `kubernetes`. So this is nil
+  /// while their load balancer is down, and the proxy then has the endpoints that are stored.
   package var ingressProxyRules: RuleTable? {
-    processes.proxies.first {
+    guard processes[processes.balancer].isRunning else { return nil }
+    return processes.proxies.first {
       processes[$0].isRunning && isOpen(processes[$0].host, processes[processes.balancer].host)
     }.flatMap { proxyRules(on: processes[$0].host) }
   }
