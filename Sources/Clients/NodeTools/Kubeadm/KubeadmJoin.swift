@@ -124,6 +124,7 @@ extension Procedure.Run {
       )
     }
     guard world.spec.etcd == .stacked else { return }
+    if let problem = EtcdJoinCheck.problem(in: world) { throw failure(problem) }
     begin(phase: "check-etcd")
     thenPrint("[check-etcd] Checking that the etcd cluster is healthy")
     wait(upTo: .minutes(2), until: { $0.etcdHealth.healthy >= $0.etcdVoters }) { run, _ in

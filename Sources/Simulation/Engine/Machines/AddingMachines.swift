@@ -108,6 +108,9 @@ extension World {
       !isFailed(.zone(machine.zone)), "\(machine.zone) has a fault; heal it or choose another zone")
     if machine.role == .master {
       try require(masters < Self.masterLimit, "the limit is \(Self.masterLimit) masters")
+      if !spec.isBare, let problem = EtcdJoinCheck.problem(in: self) {
+        throw FaultProblem(message: problem)
+      }
     } else {
       try require(nodes - masters < Self.workerLimit, "the limit is \(Self.workerLimit) workers")
     }
