@@ -33,6 +33,7 @@ extension NodeSystem {
 
   /// What the file asks for that the simulation does not do.
   package func unsimulated(in path: String, _ state: NodeState) -> [String] {
+    if isIdleEdit(of: path, state) { return ["the effect of \(path)"] }
     var launch = Launch()
     if NodeFiles.resolve("..", in: path) == state.staticPodPath {
       guard let manifest = manifests(in: state).found.first(where: { $0.path == path }),
