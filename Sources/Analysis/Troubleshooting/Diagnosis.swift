@@ -245,7 +245,7 @@ extension Cause {
     switch kind {
     case .oneOfSeveral,
       .eachNeeded where acts.count == 1:
-      if let seen = lastWorking?.now {
+      if let seen = lastWorking {
         return "At \(told[0].time) \(told[0].action), though it still worked at \(seen.clock)."
       }
       let opening = hasWorked ? "It worked until \(told[0].time), when" : "At \(told[0].time)"

@@ -26,8 +26,8 @@ struct Cause: Sendable {
   var acts: [Act] = []
   /// Whether the symptom was ever seen to work.
   var hasWorked: Bool = false
-  /// The last world in which it was seen to work, if that is later than the first act.
-  var lastWorking: World?
+  /// The last time at which it was seen to work, if that is later than the first act.
+  var lastWorking: Tick?
   /// The replay that works.
   var spared: World?
   /// That replay spares the part that is blamed, but what was asked about fails in it too.
@@ -44,7 +44,7 @@ struct CauseSearch {
   /// How many acts are searched, counted back from the present.
   private static let depth: Int = 40
   /// A symptom that follows its cause sooner than this counts as immediate.
-  private static let noticeableDelay: Span = .seconds(1)
+  private static let noticeableDelay: Span = .seconds(5)
 
   init(_ timeline: Timeline) { (self.timeline, acts) = (timeline, timeline.acts) }
 
@@ -101,7 +101,7 @@ struct CauseSearch {
       return Cause(kind: acts.count > Self.depth ? .notChecked : .none)
     }
     let hasWorked = reading == .works
-    let (actual, working) = comparedWorld(for: symptom, after: acts[turn], &lab)
+    let actual = comparedWorld(for: symptom, after: acts[turn], &lab)
     let end = actual.now
     let witnesses = Witnesses(of: symptom, in: actual)
     func spared(
@@ -143,11 +143,7 @@ struct CauseSearch {
       found.acts.insert(acts[index], at: 0)
       found.spared = found.spared ?? world
     }
-    if let first = found.acts.first {
-      let latest: World? = hasWorked ? (working ?? world(before: acts[turn], &lab)) : nil
-      if let latest, latest.now - first.at >= Self.noticeableDelay { found.lastWorking = latest }
-      return found
-    }
+    if !found.acts.isEmpty { return found }
     if later.count > 1, var world = spared(Array(later), &self, &lab) {
       var needed = Array(later)
       for index in later where needed.count > 2 {
@@ -178,14 +174,33 @@ struct CauseSearch {
       cause.hasWorked = world(before: turn, &lab).map { isSeenWorking(told, in: $0, &lab) } ?? false
       if case .unexplained = cause.kind, !cause.hasWorked { cause.kind = .none }
     }
-    if let last = cause.lastWorking, !isSeenWorking(told, in: last, &lab) {
-      cause.lastWorking = nil
+    if cause.hasWorked, let first = cause.acts.first {
+      cause.lastWorking = lastTimeSeenWorking(told, after: first, &lab)
     }
     guard blamed != told, var replay = cause.spared, lab.test(told, in: replay).isFailure else {
       return
     }
     let recovery = lab.watch([told], in: &replay, for: .minutes(1))[0]
     cause.leavesAnotherFailure = recovery == nil
+  }
+
+  /// Looks at ever later moments, and then narrows down. Nil if the symptom has come at once.
+  private func lastTimeSeenWorking(_ symptom: Symptom, after act: Act, _ lab: inout Lab) -> Tick? {
+    guard timeline.world.spec.isSmall else { return nil }
+    var last: Tick?
+    var stride = Self.noticeableDelay
+    var isNarrowing = false
+    while stride >= Self.noticeableDelay {
+      let time = (last ?? act.at) + stride
+      let past = time < timeline.now ? timeline.world(of: timeline.branchID, at: time) : nil
+      if let past, isSeenWorking(symptom, in: past, &lab) {
+        last = time
+      } else {
+        isNarrowing = true
+      }
+      stride = isNarrowing ? stride / 2 : stride + stride
+    }
+    return last
   }
 
   /// Some tests pass where there is nothing yet that could fail.
@@ -216,24 +231,17 @@ struct CauseSearch {
   }
 
   /// The world to compare a replay with: as early as the symptom is established, since every replay
-  /// has to run until then. `working` is the last one on the way there in which it still worked.
-  private func comparedWorld(for symptom: Symptom, after act: Act, _ lab: inout Lab)
-    -> (actual: World, working: World?)
-  {
+  /// has to run until then.
+  private func comparedWorld(for symptom: Symptom, after act: Act, _ lab: inout Lab) -> World {
     let lastAct = acts.last { $0.at - act.at < .minutes(3) }?.at ?? act.at
     let keyframes = timeline.branchLog.keyframes.filter {
       $0.world.now >= lastAct + lab.patience && $0.world.now < timeline.now
     }
     let culprit = Culprit(behind: symptom, in: timeline.world)
-    var working: World?
-    for keyframe in keyframes.prefix(12) {
-      let reading = lab.test(symptom, in: keyframe.world)
-      if reading == .works { working = keyframe.world }
-      guard reading.isFailure else { continue }
-      if culprit == nil || Culprit(behind: symptom, in: keyframe.world) == culprit {
-        return (keyframe.world, working)
-      }
+    let first = keyframes.prefix(12).first {
+      guard lab.test(symptom, in: $0.world).isFailure else { return false }
+      return culprit == nil || Culprit(behind: symptom, in: $0.world) == culprit
     }
-    return (timeline.world, working)
+    return first?.world ?? timeline.world
   }
 }
