@@ -25,7 +25,7 @@ package struct Aftermath {
     return counts.flatMap { count in
       leads.compactMap { lead in
         let news = remarks.prefix(count).filter { remark in
-          !lead.text.contains(remark.text.replacing(" stays Terminating.", with: " is Terminating"))
+          !remark.claims.allSatisfy(lead.claims.contains) || remark.claims.isEmpty
         }
         return Statement(joining: [lead] + news)
       }

@@ -58,7 +58,7 @@ package struct NextWords: Sendable {
       advisedWaysOn + leadingOn(forms(ofQuiet: span).suffix(1) + ["No step comes."])
     case .quiet(let span): withAnswer(forms(ofQuiet: span))
     case .repeats(let retry) where !waysOn.isEmpty:
-      advisedWaysOn + leadingOn(forms(ofRepeating: retry))
+      formsWithWaysOn(ofRepeating: retry)
     case .repeats(let retry): forms(ofRepeating: retry)
     case .looking where !waysOn.isEmpty: waysOn
     case .sceneEnds: ["The scene is about to end."]
@@ -73,6 +73,13 @@ package struct NextWords: Sendable {
   private var advisedWaysOn: [String] {
     guard let advice else { return [] }
     return waysOn.map { "\(advice) \($0)" } + [advice]
+  }
+
+  /// What repeats, and how to end that, come before the keys.
+  private func formsWithWaysOn(ofRepeating retry: Step) -> [String] {
+    let forms = forms(ofRepeating: retry)
+    guard advice != nil else { return leadingOn(forms) }
+    return leadingOn([forms[0]]) + advisedWaysOn + leadingOn(Array(forms.dropFirst()))
   }
 
   private func leadingOn(_ verdicts: [String]) -> [String] {
