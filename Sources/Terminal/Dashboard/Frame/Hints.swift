@@ -107,10 +107,12 @@ extension AppState {
         title = if case .pod = shellTarget { "Shell" } else { "ssh" }
         if isInList { priority = commands.object?.kind == .pod ? 9 : 7 }
       case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
-      case .lesson("") where session.hasOwnClusterWaiting: priority = 9
+      case .lesson("") where session.hasOwnClusterWaiting || lesson?.lesson.isStepped == true:
+        priority = 9
       case .lesson("") where isNew && !offersTour: priority = 9
       case .undo where isNew || lesson != nil: continue
       case .undo where isInList: priority = 7
+      case .undo where !layers.showsPicture: priority = 8
       case .nextReconcile where layers.showsPicture && lesson == nil:
         title = "Reconcile"
         priority = 8
@@ -137,7 +139,7 @@ extension AppState {
         (title, priority) = ("Close", 8)
       case .back:
         guard context != .main || isZoomed else { continue }
-        priority = 9
+        priority = isZoomed ? 10 : 9
       case .help where context == .popup: priority = 2
       case .why where context == .popup && !isInDetails: continue
       default: break
@@ -180,8 +182,8 @@ extension AppState {
       case .failOrHeal: hint.title = padded(hint.title, "Cut power".count)
       case .prompt where layers.showsPicture && screenSize.width < 90: break
       // These are the last to leave a narrow screen.
-      case .why, .prompt, .quit: hint.priority = max(hint.priority, 9)
-      case .help: hint.priority = 10
+      case .why, .prompt: hint.priority = max(hint.priority, 9)
+      case .help, .quit: hint.priority = 10
       default: break
       }
       return hint

@@ -25,6 +25,8 @@ see node/worker-1 drained
 press esc B
 see Compare with the current branch
 press end up enter
+see if you do nothing more
+press page-down
 see pods Pending
 press page-down
 see Differences

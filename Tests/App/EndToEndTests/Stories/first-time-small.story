@@ -28,6 +28,8 @@ press esc
 press B
 see Compare with the current branch
 press end up enter
+see if you do nothing more
+press page-down
 see pods Pending
 press page-down
 see Differences

@@ -41,4 +41,5 @@ see Compare with the current branch
 see drained and lost
 press end up enter
 see drained and lost
+press page-down
 see Differences

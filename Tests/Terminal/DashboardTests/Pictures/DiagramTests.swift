@@ -161,7 +161,7 @@ struct DiagramTests {
       #expect(desk.state.screen == view && labels() == places, "\(desk.text)")
       // A table of objects names as many of its keys as fit.
       let isTable = [.nodes, .pods].contains(view)
-      #expect(isTable || desk.last.geometry.hints.count <= 12, "\(desk.text)")
+      #expect(isTable || desk.last.geometry.hints.count <= 13, "\(desk.text)")
       desk.press("esc")
       #expect(desk.state.screen == .overview)
     }

@@ -135,7 +135,7 @@ struct PictureTests {
   }
 
   @Test func withEveryMasterOffOnlyDNSFailsAndTheScreenSaysWhy() {
-    var desk = Desk(picture: (160, 40))
+    var desk = Desk(picture: (220, 40))
     for number in 1...3 {
       desk.loop.edit { $0.give(.fail(Fault(.host("master-\(number)"))), said: "") }
     }

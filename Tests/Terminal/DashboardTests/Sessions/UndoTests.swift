@@ -288,7 +288,7 @@ struct UndoTests {
     #expect(!desk.state.isRunning && desk.state.screen == .pods && desk.microseconds == moment)
     desk.press("L")
     #expect(desk.text.contains("worker-2 loses power"), "\(desk.text)")
-    desk.press("esc ] space")
+    desk.press("esc space")
     desk.command("svc")
     try desk.resume()
     #expect(desk.state.isRunning && desk.state.screen == .resources, "\(desk.text)")

@@ -298,7 +298,7 @@ import Testing
     for key in ["space", "Z"] {
       desk.press(key)
       let hints = desk.lines.last { $0.contains("Space ") } ?? ""
-      #expect(hints.contains(" N Next ") && hints.contains(" a Guided "), "\(hints)")
+      #expect(hints.contains(" N Next ") && hints.contains(" F Faults "), "\(hints)")
     }
   }
 }

@@ -163,9 +163,7 @@ struct MenuItem: Sendable {
     for word in words where !title.lowercased().hasPrefix(word) {
       if Self.hasWord(title, startingWith: word) {
         total += 1
-      } else if Self.hasWord(synonyms, startingWith: word) {
-        total += 2
-      } else if !changesCluster, Self.hasWord(detail, startingWith: word) {
+      } else if !changesCluster, Self.hasWord(detail + " " + synonyms, startingWith: word) {
         total += 4
       } else {
         return nil
