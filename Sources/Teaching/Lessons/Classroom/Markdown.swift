@@ -8,6 +8,10 @@ enum Markdown {
 
   /// Escapes the text, except for its code spans and fenced blocks.
   static func text(_ text: String) -> String {
+    // A control character is shown with signs that could be markup too.
+    let text = text.escapingControls
+    // The partner of one of these may stand on another line of the paragraph.
+    let paired = text.contains("\n") ? "$^~".filter { sign in text.count { $0 == sign } > 1 } : ""
     var rest = text.unicodeScalars.split(separator: "\n", omittingEmptySubsequences: false)
       .map { String($0) }[...]
     var lines: [String] = []
@@ -15,7 +19,7 @@ enum Markdown {
       guard let language = language(ofFence: line),
         let end = rest.firstIndex(where: { Self.language(ofFence: $0) == "" })
       else {
-        lines.append(escaped(line: Array(line.unicodeScalars)[...]))
+        lines.append(escaped(line: Array(line.unicodeScalars)[...], also: paired))
         continue
       }
       lines.append(code(Array(rest[..<end]), language: language))
@@ -36,7 +40,7 @@ enum Markdown {
 
   /// A heading that reads as it was typed, without emphasis or links.
   static func heading(_ title: String, level: Int) -> String {
-    let line = Array(title.replacing("\n", with: " ").unicodeScalars)
+    let line = Array(title.escapingControls.replacing("\n", with: " ").unicodeScalars)
     return String(repeating: "#", count: level) + " " + escaped(line[...], also: "*_[#")
   }
 
@@ -57,14 +61,14 @@ enum Markdown {
   }
 
   /// The screen shows a list as a list, so its bullet stays. A heading or a quotation is only text there.
-  private static func escaped(line: Scalars) -> String {
+  private static func escaped(line: Scalars, also signs: String) -> String {
     let indent = line.prefix { $0 == " " }
     let rest = line.dropFirst(indent.count)
     if rest.starts(with: "* ".unicodeScalars) {
-      return String(String.UnicodeScalarView(indent)) + "*" + escaped(rest.dropFirst())
+      return String(String.UnicodeScalarView(indent)) + "*" + escaped(rest.dropFirst(), also: signs)
     }
-    guard rest.first == "#" || rest.first == ">" else { return escaped(line) }
-    return "\\" + escaped(rest)
+    guard rest.first == "#" || rest.first == ">" else { return escaped(line, also: signs) }
+    return "\\" + escaped(rest, also: signs)
   }
 
   private static func escaped(_ line: Scalars, also signs: String = "") -> String {
@@ -102,8 +106,11 @@ enum Markdown {
     case "`", "*": true
     case "[":
       zip(rest, rest.dropFirst()).contains { $0 == "]" && "([{".unicodeScalars.contains($1) }
+    // Its opening bracket may stand on an earlier line.
+    case "]": rest.first.map("([{:".unicodeScalars.contains) == true
     // pandoc reads a formula or a superscript between two of these, and two hyphens as a dash.
-    case "$", "^": rest.contains(scalar)
+    case "$": rest.contains(scalar)
+    case "^": rest.contains(scalar) || rest.first == "["
     case "-": rest.first == "-"
     case "<": rest.first != " "
     // An entity, such as `&lt;` or `&#60;`.
