@@ -61,6 +61,8 @@ public struct AnswerSheet: Sendable {
 
   public let lessonID: String
   public let lessonFile: String
+  /// What its columns are called in a gradebook. Files that do not say use the lesson's ID.
+  let columnName: String
   public let seed: UInt64?
   private(set) var engineRevision: Int = Recording.engineRevision
   /// Keyed by scene index.
@@ -69,6 +71,7 @@ public struct AnswerSheet: Sendable {
   public init(_ lesson: Lesson) {
     lessonID = lesson.id
     lessonFile = lesson.file
+    columnName = lesson.typedName ?? lesson.name
     seed = lesson.seed
   }
 
@@ -133,6 +136,7 @@ public struct AnswerSheet: Sendable {
   public var text: String {
     var text: String = Self.header + "lesson: \(lessonID.quotedYAML)\n"
     if lessonFile != lessonID { text += "file: \(lessonFile.quotedYAML)\n" }
+    if columnName != lessonID { text += "name: \(columnName.quotedYAML)\n" }
     if let seed { text += "seed: \(seed)\n" }
     text += "engineRevision: \(engineRevision)\nscenes:\(scenes.isEmpty ? " []" : "")\n"
     for (index, entry) in scenes.sorted(by: { $0.key < $1.key }) {
@@ -189,10 +193,13 @@ public struct AnswerSheet: Sendable {
   private init(_ tree: YAMLTree, _ syntax: ScenarioSyntax) throws(ManifestProblem) {
     let file: String = syntax.file
     try syntax.check(
-      tree, ["apiVersion", "kind", "lesson", "file", "seed", "engineRevision", "scenes"])
+      tree, ["apiVersion", "kind", "lesson", "file", "name", "seed", "engineRevision", "scenes"])
     let lesson: YAMLTree = try syntax.required("lesson", in: tree)
     lessonID = try syntax.text(lesson)
     lessonFile = try syntax.text(tree["file"] ?? lesson)
+    // A learner's file may choose only among the lesson's own names.
+    let name = try syntax.text(tree["name"] ?? lesson)
+    columnName = name == LessonLibrary.name(ofID: lessonID) ? name : lessonID
     if let field: YAMLTree = tree["seed"] { seed = try syntax.seed(field) } else { seed = nil }
     if let field: YAMLTree = tree["engineRevision"] {
       engineRevision = try syntax.integer(field, 0...1_000_000)

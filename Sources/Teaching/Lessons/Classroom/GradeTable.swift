@@ -4,19 +4,40 @@ import Basics
 public struct GradeTable: Sendable {
   struct Row: Sendable {
     let learner: String
+    let columnName: String
     let cells: [String]
   }
 
-  private let books: [Gradebook]
+  /// The rows of one lesson that have their columns under one name.
+  private struct Book: Sendable {
+    let name: String
+    let lesson: Lesson
+    let rows: [Row]
+  }
 
-  public init(_ books: [Gradebook]) { self.books = books.filter { !$0.rows.isEmpty } }
+  private let books: [Book]
+
+  public init(_ gradebooks: [Gradebook]) {
+    // Answers to a first edition were stored under the plain name, and keep their columns.
+    let storedNames = gradebooks.flatMap { book in
+      book.rows.map(\.columnName).filter { $0 == book.lesson.id }
+    }
+    books = gradebooks.flatMap { book in
+      func name(of row: Row) -> String {
+        storedNames.contains(row.columnName) ? book.lesson.id : row.columnName
+      }
+      return book.rows.map(name).unique.map { own in
+        Book(name: own, lesson: book.lesson, rows: book.rows.filter { name(of: $0) == own })
+      }
+    }
+  }
 
   /// One table for each lesson.
   public var lines: [String] {
     guard !books.isEmpty else { return [] }
     let tables: [String] = books.flatMap { book -> [String] in
       let rows: [[String]] =
-        [[book.lesson.id] + Self.columns(book.lesson)]
+        [[book.name] + Self.columns(book.lesson)]
         + book.rows.map { [$0.learner.escapingControls] + $0.cells.map { $0.isEmpty ? "-" : $0 } }
       return [""] + TextTable.lines(rows, gap: 2)
     }
@@ -43,7 +64,7 @@ public struct GradeTable: Sendable {
       learners.append(name)
     }
     let header: [String] = books.flatMap { book in
-      Self.columns(book.lesson).map { "\(book.lesson.id) \($0)" }
+      Self.columns(book.lesson).map { "\(book.name) \($0)" }
     }
     let rows: [[String]] = learners.map { learner in
       let marks = books.flatMap { book in

@@ -89,7 +89,8 @@ public struct Gradebook: Sendable {
     }
     loaders.bySeed.withLock { $0[sheet.seed] = loader }
     let row: GradeTable.Row = GradeTable.Row(
-      learner: file, cells: cells + [String(sheet.rightPredictions(in: lesson)), String(solved)])
+      learner: file, columnName: sheet.columnName,
+      cells: cells + [String(sheet.rightPredictions(in: lesson)), String(solved)])
     let score: String = lesson.score(predictions: sheet.rightPredictions(in: lesson), tasks: solved)
     let unmarked = openVotes.isEmpty ? "" : " Predictions not marked yet: \(openVotes.count)."
     return Marks(
