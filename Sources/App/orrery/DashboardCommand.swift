@@ -114,7 +114,10 @@ struct DashboardCommand: ParsableCommand {
     loop.kubeconfig = served?.kubeconfig
     loop.answers = answers
     loop.files.progressSaver = ProgressSaver(session.lessonProgress, in: .state)
-    if answers == nil { loop.files.lectureSaver = LectureSaver(in: .state) }
+    if answers == nil {
+      loop.files.lectureSaver = LectureSaver(in: .state)
+      loop.files.cueWriter = CueWriter(in: .state)
+    }
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
     let problem = [loop.finishCast(), loop.answers?.update([])].compactMap { $0 }.first

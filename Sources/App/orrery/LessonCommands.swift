@@ -80,6 +80,8 @@ struct LessonCommand: ParsableCommand {
   @Argument(help: "An ID from `orrery lessons`, or a lesson file.") var lesson: String
   @Flag(help: "Play the model solution without a screen.") var check: Bool = false
   @Flag(help: "With --check: print each scene's 80x24 screens.") var screens: Bool = false
+  @Flag(help: "Show it to a room: a clicker steps through every scene, and nothing is graded.")
+  var present: Bool = false
   @Flag(help: "Print a worksheet in Markdown.") var handout: Bool = false
   @Flag(help: "With --handout: add the answers and the notes.") var teacher: Bool = false
   @Option(help: ArgumentHelp("Write the lesson as one web page.", valueName: "file")) var html:
@@ -103,6 +105,12 @@ struct LessonCommand: ParsableCommand {
       throw ValidationError("choose one of --check, --handout, --html and --source")
     }
     guard handout || !teacher else { throw ValidationError("--teacher needs --handout") }
+    guard !present || answers == nil else {
+      throw ValidationError("--present grades nothing, so it takes no --answers")
+    }
+    guard !present || !handout && !source else {
+      throw ValidationError("--present does not apply to --handout and --source")
+    }
     guard check || !screens else { throw ValidationError("--screens needs --check") }
     guard modes == 0 || !serve else {
       throw ValidationError("--serve applies only to a lesson played on screen")
@@ -124,6 +132,8 @@ struct LessonCommand: ParsableCommand {
         Console.disclose($0, asksFirst: !check && !handout && html == nil)
       }
       loaded.seed = seed
+      if loaded.isBuiltIn, self.lesson == loaded.id { loaded.typedName = self.lesson }
+      if present { loaded = loaded.presented }
       if handout {
         let text = try export(loaded).handout(isForTeacher: teacher, picture: PrintedStage.rows)
         return print(text.escapingControls)
@@ -163,7 +173,7 @@ struct LessonCommand: ParsableCommand {
     dashboard.gateway = gateway
     let player: LessonPlayer = try LessonPlayer(
       lesson, scene: scene.map { $0 - 1 }, answers: file?.sheet(for: lesson),
-      progress: LessonProgress(in: .state)[lesson])
+      progress: present ? nil : LessonProgress(in: .state)[lesson])
     dashboard.run(lesson: player, answers: file)
   }
 }

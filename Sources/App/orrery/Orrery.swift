@@ -23,7 +23,8 @@ struct Orrery: ParsableCommand {
           DashboardCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
           RunsCommand.self, ExamplesCommand.self, ManualCommand.self,
         ]),
-      CommandGroup(name: "Teaching", subcommands: [ClassCommand.self, GradeCommand.self]),
+      CommandGroup(
+        name: "Teaching", subcommands: [SpeakerCommand.self, ClassCommand.self, GradeCommand.self]),
       CommandGroup(
         name: "Cluster",
         subcommands: [

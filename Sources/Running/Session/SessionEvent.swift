@@ -24,6 +24,8 @@ package enum SessionEvent: Sendable {
   case worldChanged
   /// A lesson opened a scene, or ended.
   case timelineReplaced
+  /// A lesson has taken the place of the user's own cluster.
+  case setClusterAside
   case sceneFinished
   case reachedBeat
   /// The user has made a change that the scene did not plan.

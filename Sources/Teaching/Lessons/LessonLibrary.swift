@@ -9,7 +9,7 @@ public enum LessonLibrary {
     !earlierEditions.contains($0) && $0 != lecture
   }
   /// It stands beside the course, and needs no other lesson.
-  public static let lecture: String = "architecture2"
+  public static let lecture: String = "architecture3"
   public static let listed: [String] = [lecture] + ids
 
   private static let embedded: [String] = (0..<orrery_lesson_count()).map {
@@ -18,10 +18,13 @@ public enum LessonLibrary {
 
   public static let tour: String = "tour3"
   package static let firstLecture: String = "architecture"
+  package static let secondLecture: String = "architecture2"
 
   /// The IDs of the lessons that have been rewritten, oldest first. Saved work has the first edition
   /// under the plain name. To users, that name means the present edition, and the first one ends in 1.
-  private static let editions: [[String]] = [["tour", "tour2", tour], [firstLecture, lecture]]
+  private static let editions: [[String]] = [
+    ["tour", "tour2", tour], [firstLecture, secondLecture, lecture],
+  ]
   public static let earlierEditions: [String] = editions.flatMap { $0.dropLast() }
 
   /// All editions of a lesson, oldest first, if this is the present one of several.
@@ -40,9 +43,10 @@ public enum LessonLibrary {
     embedded.first { self.name(ofID: $0).lowercased() == name.lowercased() } ?? name
   }
 
-  /// The built-in ID that matches `name`, ignoring case.
+  /// The built-in ID that matches `name`, ignoring case. A first edition also matches with its number.
   public static func id(matching name: String) -> String? {
     embedded.first { $0.lowercased() == name.lowercased() }
+      ?? editions.map { $0[0] }.first { $0 + "1" == name.lowercased() }
   }
 
   /// The YAML of a built-in lesson, or else of the file at that path.

@@ -42,6 +42,22 @@ extension ClusterSession {
     lesson.flatMap { lessonPlayback?.beats.storyboards[$0.index] }
   }
 
+  /// Nil beyond the last beat, and until the scene has been played out of sight.
+  func caption(ofBeat index: Int) -> String? { storyboard?.panels.dropFirst(index).first?.caption }
+
+  /// The beats that have been shown up to now, which at the result are all.
+  package var panelsSoFar: [Storyboard.Panel] {
+    guard !isOnDetour, lesson?.phase != .intro, let panels = storyboard?.panels else { return [] }
+    return Array(panels.prefix(beat?.number ?? panels.count))
+  }
+
+  /// The cluster with the other kind of etcd, at the moment that is shown.
+  package var counterpart: Timeline? {
+    if let beat { return beat.panel.counterpart }
+    return lesson?.phase == .intro
+      ? storyboard?.openingOnOtherTopology : storyboard?.endOnOtherTopology
+  }
+
   // MARK: Preparing
 
   /// Whether the scene should be played out of sight now, while its opening is read.

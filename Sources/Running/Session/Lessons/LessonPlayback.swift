@@ -181,7 +181,7 @@ extension ClusterSession {
       lessonPlayback == nil ? LessonPlayback.Suspended(own) : lessonPlayback?.suspended
     play(player)
     lessonPlayback?.suspended = suspended
-    if isLeavingOwnCluster { say("Your own cluster waits. Press P to return to it") }
+    if isLeavingOwnCluster { emit(.setClusterAside) }
   }
 
   private mutating func leaveLesson() {
@@ -247,5 +247,7 @@ extension ClusterSession {
     user?.apart = Set(workstation?.files(below: UserMachine.home).map(\.path) ?? [])
     moveHome(to: given ?? lesson?.start.world ?? replacement.world)
     acceptInputs()
+    // Its first frame needs the other cluster already.
+    if lesson?.scene.stage?.has(.topologies) == true { prepareBeats { false } }
   }
 }

@@ -11,6 +11,7 @@ public struct SessionFiles {
   public var drillSaver: DrillSaver?
   package var progressSaver: ProgressSaver?
   public var lectureSaver: LectureSaver?
+  public var cueWriter: CueWriter?
   private var recorder: SessionRecorder?
   private var lessonHome: LessonHomeSaver = LessonHomeSaver()
 
@@ -69,6 +70,7 @@ public struct SessionFiles {
 
   /// Writes the new inputs. Returns a problem the first time that it occurs.
   public mutating func update(_ session: ClusterSession) -> String? {
+    cueWriter?.update(session)
     if let problem = lessonHome.update(session) { return problem }
     if let problem = progressSaver?.update(session.lessonProgress) { return problem }
     if let problem = saveLecturePlace(of: session) { return problem }
@@ -83,6 +85,7 @@ public struct SessionFiles {
     var session = session
     var notes = session.takeWrites(hasFailed: true).map(\.text)
     session.interruptDownloads()
+    cueWriter?.update(nil)
     if let problem = lessonHome.update(session, isFinal: true) { notes.append(problem) }
     if let problem = progressSaver?.update(session.lessonProgress, isFinal: true) {
       notes.append(problem)

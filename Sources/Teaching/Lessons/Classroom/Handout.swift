@@ -20,11 +20,13 @@ extension LessonExport {
     isForTeacher: Bool, picture: (LessonPlayer) -> [String]? = { _ in nil }
   ) throws(ManifestProblem) -> String {
     let isLecture = lesson.scenes.contains(where: \.hasBeats)
-    if lesson.handoutForm == .questions, isLecture || !isForTeacher {
+    if lesson.handoutForm != .worksheet, isLecture || !isForTeacher {
       let blocks =
-        isForTeacher
-        ? try SpeakersNotes(lesson: lesson).blocks()
-        : try QuestionSheet(lesson: lesson).blocks(picture: picture)
+        switch lesson.handoutForm {
+        case _ where isForTeacher: try SpeakersNotes(lesson: lesson).blocks()
+        case .pictures: try PictureSheet(lesson: lesson).blocks(picture: picture)
+        case .questions, .worksheet: try QuestionSheet(lesson: lesson).blocks(picture: picture)
+        }
       return mask.hiding(in: blocks.filter { !$0.isEmpty }.joined(separator: "\n\n"))
     }
     var loader = SceneLoader(lesson)

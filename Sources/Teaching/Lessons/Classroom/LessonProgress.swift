@@ -57,15 +57,18 @@ public struct LessonProgress: Sendable, Equatable {
     0, 2, 3, 9, 9, 10, 1, 4, 5, 6, 7, 8, 11, 12, 14, 13,
   ]
 
-  /// A place in the lecture's first edition holds until the present one has been opened.
-  private var placeFromFirstLecture: Place? {
+  /// A place in an earlier edition of the lecture holds until the present one has been opened.
+  private var placeFromEarlierLecture: Place? {
+    // The second edition has the same scenes as the present one.
+    let second = LessonLibrary.secondLecture
+    if let place = places[second], !foreignKeys.contains(second) { return place }
     let key = LessonLibrary.firstLecture
     guard !foreignKeys.contains(key) else { return nil }
     return places[key]?.renumbered { Self.lectureSuccessors.dropFirst($0).first ?? 0 }
   }
 
   public subscript(lesson: Lesson) -> Place? {
-    if lesson.isLecture, places[lesson.id] == nil { return placeFromFirstLecture }
+    if lesson.isLecture, places[lesson.id] == nil { return placeFromEarlierLecture }
     guard let key = latestKey(of: lesson), !foreignKeys.contains(key), var place = places[key]
     else { return nil }
     // Earlier releases listed the scenes of several editions in another order.
@@ -78,7 +81,9 @@ public struct LessonProgress: Sendable, Equatable {
 
   /// A name for the lesson that lasts as long as its place does.
   package func lineage(of lesson: Lesson) -> String {
-    if lesson.isLecture { return LessonLibrary.firstLecture }
+    if lesson.isLecture || lesson.isBuiltIn && lesson.id == LessonLibrary.secondLecture {
+      return LessonLibrary.firstLecture
+    }
     guard !lesson.isBuiltIn else { return lesson.id }
     let key = latestKey(of: lesson) ?? LessonIdentity(lesson).key
     guard let known = LessonIdentity(key: key) else { return key }
@@ -127,6 +132,7 @@ public struct LessonProgress: Sendable, Equatable {
   public mutating func note(_ player: LessonPlayer) {
     var place: Place = self[player.lesson] ?? Place()
     // A lecturer leaves the summary on the screen, and does not turn the last page.
+    guard !player.lesson.isPresented else { return }
     let isLast = player.index == player.lesson.scenes.count - 1
     let isOver = player.phase == .summary || isLast && !player.scene.summary.isEmpty
     place.scene = isOver ? 0 : player.index

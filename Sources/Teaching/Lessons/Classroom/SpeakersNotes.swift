@@ -14,7 +14,8 @@ struct SpeakersNotes {
     ]
     for (index, scene) in lesson.scenes.enumerated() {
       let run = try loader.playModel(index).run
-      let title = Markdown.text("\(index + 1). \(scene.title)")
+      let title = Markdown.text(
+        "\(index + 1). \(scene.title)" + (scene.isOptional ? " (can be left out)" : ""))
       // Two spaces end a line within a paragraph.
       blocks.append(
         (["**\(title)**"] + lines(of: scene, run.state.figures)).joined(separator: "  \n"))

@@ -27,7 +27,14 @@ extension Scene {
     /// Whether it is taken from the same scene, played with the other kind of etcd.
     public internal(set) var isOnOtherTopology: Bool = false
 
-    static let most: Int = 6
+    /// The scene's stage, with the parts that this beat and those before it have added.
+    public internal(set) var stage: Stage?
+    /// Whether its picture stands for the scene on paper.
+    var isPrinted: Bool = false
+
+    static let most: Int = 8
+    /// Orrery chooses no more than these.
+    static let mostChosen: Int = 6
   }
 
   /// How a scene moves from its opening to its result.
@@ -39,6 +46,7 @@ extension Scene {
   }
 
   public var hasBeats: Bool { if case .film = pace { false } else { true } }
+  var canHaveBeats: Bool { task == nil && !isBlind && !steps.isEmpty }
 }
 
 // Reads a scene's `beats`.
@@ -49,9 +57,8 @@ extension LessonReader {
   func pace(of scene: Scene, _ tree: YAMLTree?, isStepped: Bool) throws(ManifestProblem)
     -> Scene.Pace
   {
-    let canHaveBeats = scene.task == nil && !scene.isBlind && !scene.steps.isEmpty
-    guard let tree else { return isStepped && canHaveBeats ? .mainSteps : .film }
-    guard canHaveBeats else {
+    guard let tree else { return isStepped && scene.canHaveBeats ? .mainSteps : .film }
+    guard scene.canHaveBeats else {
       throw syntax.problem(tree, "expected beats only in a scene with a run, and no task or blind")
     }
     var beats: [Scene.Beat] = []
@@ -61,13 +68,37 @@ extension LessonReader {
     return .beats(beats)
   }
 
+  /// Gives the scene its cards, and each beat the stage that it has by then.
+  func furnish(_ scene: inout Scene, from tree: YAMLTree, on cluster: ClusterSpec)
+    throws(ManifestProblem)
+  {
+    if let field = tree["cards"] {
+      guard scene.stage != nil, scene.view == .overview else {
+        throw syntax.problem(field, "expected a stage in the overview; `stage: []` has only cards")
+      }
+      scene.stage?.cards = try cards(field)
+    }
+    scene.openingStage = scene.stage
+    guard case .beats(var beats) = scene.pace else { return }
+    for (index, item) in (tree["beats"]?.items ?? []).enumerated() {
+      if let added = item["add"] {
+        guard scene.stage != nil else { throw syntax.problem(added, "expected a stage to add to") }
+        try scene.stage?.change(added, isAdding: true, cluster, syntax)
+      }
+      beats[index].stage = scene.stage
+    }
+    scene.pace = .beats(beats)
+  }
+
   private func beat(_ tree: YAMLTree, in scene: Scene) throws(ManifestProblem) -> Scene.Beat {
-    try syntax.check(tree, Self.anchors + ["with", "hop", "say", "focus", "otherTopology"])
+    try syntax.check(
+      tree, Self.anchors + ["with", "hop", "say", "focus", "otherTopology", "add", "print"])
     var beat = Scene.Beat(anchor: try anchor(tree, in: scene))
     if let hop = tree["hop"] { beat.hop = try syntax.choice(hop) as SlowMotion.Stage }
     beat.caption = try prose(tree["say"])
     beat.focus = try texts(tree["focus"], of: "names or texts")
     if let other = tree["otherTopology"] { beat.isOnOtherTopology = try syntax.bool(other) }
+    if let printed = tree["print"] { beat.isPrinted = try syntax.bool(printed) }
     let hasOwnWords = beat.hop != nil || tree["step"] != nil || tree["command"] != nil
     guard hasOwnWords || !beat.caption.isEmpty else {
       throw syntax.problem(tree, "expected a field \"say\" with this beat's caption")

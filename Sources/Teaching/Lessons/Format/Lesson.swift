@@ -12,8 +12,9 @@ public struct Lesson: Sendable {
     public var title: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
   }
 
-  /// A worksheet has all the texts and commands. A lecture's students need only the questions.
-  enum HandoutForm: String, Sendable, CaseIterable { case worksheet, questions }
+  /// A worksheet has all the texts and commands. A lecture's students need only the questions, or
+  /// each scene's picture with its conclusion.
+  enum HandoutForm: String, Sendable, CaseIterable { case worksheet, questions, pictures }
 
   /// What answers, progress and classes store.
   public let id: String
@@ -32,6 +33,23 @@ public struct Lesson: Sendable {
   /// Tells it from other lessons of the same name; empty if the file has none.
   var uid: String = ""
   var handoutForm: HandoutForm = .worksheet
+  /// Whether it is made for a clicker: nothing moves on by itself.
+  public internal(set) var isStepped: Bool = false
+  /// Whether a clicker also takes it through its tasks, of which nothing is graded.
+  public private(set) var isPresented: Bool = false
+  /// The name under which the user has asked for it, if that is not `name`.
+  public var typedName: String?
+
+  /// The same lesson for a room, with beats in each scene that can have them.
+  public var presented: Lesson {
+    var lesson = self
+    lesson.isStepped = true
+    lesson.isPresented = true
+    for index in scenes.indices where scenes[index].canHaveBeats && !scenes[index].hasBeats {
+      lesson.scenes[index].pace = .mainSteps
+    }
+    return lesson
+  }
 
   public var isBuiltIn: Bool { file == id }
 
@@ -98,6 +116,8 @@ public struct Scene: Sendable {
   public var view: View = .overview
   /// Nil for the whole dashboard.
   public var stage: Stage?
+  /// The same before its beats have added their parts.
+  public internal(set) var openingStage: Stage?
   /// Narrows the view, as the `/` key does.
   public var filter: String = ""
   /// The overview's layout; nil keeps the user's.
@@ -134,6 +154,10 @@ public struct Scene: Sendable {
   var spoilers: Set<Spoiler> = []
   /// For the teacher.
   public var notes: String = ""
+  /// What the speaker can try here, each with its keys.
+  public var whatIfs: [String] = []
+  /// Whether a speaker who is short of time can leave it out.
+  public var isOptional: Bool = false
   /// The terms that its narration and its explanation introduce.
   public internal(set) var openingTerms: [Glossary.Term] = []
   public internal(set) var resultTerms: [Glossary.Term] = []

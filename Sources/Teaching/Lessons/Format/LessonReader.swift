@@ -55,17 +55,19 @@ public struct LessonReader {
     for item in try syntax.list(syntax.required("scenes", in: tree), of: "scenes", 1...100) {
       var scene = try scene(item, after: scenes.last, cluster: cluster)
       scene.pace = try pace(of: scene, item["beats"], isStepped: isStepped)
+      let current = (scenes + [scene]).compactMap(\.cluster).last ?? cluster
       if let field = item["stage"] {
-        let current = (scenes + [scene]).compactMap(\.cluster).last ?? cluster
         stage = try Scene.Stage.read(field, after: stage, cluster: current, syntax)
       }
       // The other views have a stage only if they ask for one.
       if scene.view == .overview || item["stage"] != nil { scene.stage = stage }
+      try furnish(&scene, from: item, on: current)
       scenes.append(scene)
     }
     var lesson = Lesson(
       id: id, title: title, objective: objective, minutes: minutes, level: level, file: syntax.file,
       scenes: scenes)
+    lesson.isStepped = isStepped
     lesson.uid = try prose(metadata["uid"])
     if let form = metadata["handout"] { lesson.handoutForm = try syntax.choice(form) }
     lesson.findUnknownTerms()
@@ -80,7 +82,8 @@ public struct LessonReader {
       [
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
         "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
-        "slow", "puzzle", "edition", "decider", "spoilers", "beats", "summary",
+        "slow", "puzzle", "edition", "decider", "spoilers", "beats", "summary", "cards", "optional",
+        "whatIf",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     let digests = SceneDigests(tree: tree)
@@ -154,7 +157,9 @@ public struct LessonReader {
     scene.focus = try texts(tree["focus"], of: "names or texts")
     (scene.explanation, scene.resultTerms) = Self.unmarking(try passage(tree["explain"]))
     scene.notes = try passage(tree["notes"])
-    scene.summary = try summary(tree["summary"])
+    scene.whatIfs = try texts(tree["whatIf"], of: "texts")
+    if let optional = tree["optional"] { scene.isOptional = try syntax.bool(optional) }
+    scene.summary = try summary(tree["summary"], checkpoints: scene.checkpoints)
     if let stray: LessonStep = (scene.setup + scene.solution).first(where: { $0.verb == "check" }) {
       throw syntax.problem(stray.tree, "expected until or expect; a check belongs under run")
     }

@@ -50,6 +50,13 @@ extension Scene {
       case otherTopology = "other-topology"
       /// The cloud as a box, with what it runs for the cluster.
       case cloudProvider = "cloud-provider"
+      // Close-ups
+      /// Beside the cards: what the API server checks, and the token that kubectl has printed.
+      case checks, token
+      /// Each node's rules for a Service, pod by pod.
+      case routes
+      /// Stacked and external etcd, side by side.
+      case topologies
       // Objects in the application
       case configmaps, secrets, serviceaccounts, claims, budgets, autoscalers, quotas
       case networkpolicies, ingresses
@@ -72,6 +79,9 @@ extension Scene {
 
     /// What the keys that etcd lists begin with. Empty for the user's own keys and workloads.
     public private(set) var keyPrefixes: [String] = []
+
+    /// They belong to one scene, and the next does not inherit them.
+    public internal(set) var cards: [Card] = []
 
     public func has(_ part: Part) -> Bool {
       parts.contains(part) || part == .etcdKeys && !keyPrefixes.isEmpty
@@ -143,13 +153,14 @@ extension Scene.Stage {
       throw syntax.problem(tree, "expected a list of parts, since the scene before has no stage")
     }
     stage = previous
+    stage.cards = []
     for field in tree.fields {
       try stage.change(field.tree, isAdding: field.key == "add", cluster, syntax)
     }
     return stage
   }
 
-  private mutating func change(
+  mutating func change(
     _ list: YAMLTree, isAdding: Bool, _ cluster: ClusterSpec, _ syntax: ScenarioSyntax
   ) throws(ManifestProblem) {
     for item in try syntax.list(list, of: "parts", 0...100) {

@@ -17,6 +17,17 @@ package struct Storyboard: Sendable {
     package let motion: SlowMotion?
     /// The command that it belongs to.
     package let command: ScriptRun.Action?
+    /// Nil for the scene's own.
+    package let stage: Scene.Stage?
+    package let isPrinted: Bool
+    /// The cluster at the beat before, so that the picture can light what has changed.
+    @Shared package private(set) var earlier: Timeline
+    /// The same moment with the other kind of etcd, if the stage draws both.
+    @Shared package private(set) var counterpart: Timeline?
+    /// Who calls the API server in this beat.
+    package let caller: String?
+    /// The checkpoints at which this beat and those before it stand.
+    package let checkpoints: [String]
 
     /// A command's answer is shown once its last hop is over.
     package var answer: String? { motion == nil ? command?.output : nil }
@@ -34,6 +45,8 @@ package struct Storyboard: Sendable {
   package private(set) var panels: [Panel] = []
   /// The numbers of the beats that the run has nothing for.
   package private(set) var missing: [Int] = []
+  /// The cluster with the other kind of etcd as the scene opens.
+  @Shared package private(set) var openingOnOtherTopology: Timeline? = nil
   private let scene: Scene
   /// The scene's own, and then that on the other topology if a beat or the ending needs it.
   private var takes: [Take]
@@ -51,6 +64,7 @@ package struct Storyboard: Sendable {
     var loader = SceneLoader(player.lesson.onOtherTopology(than: index))
     guard let start = try? loader.open(index) else { return }
     takes.append(Self.take(of: index, from: start, loader))
+    openingOnOtherTopology = Timeline(start.world)
   }
 
   private static func take(of index: Int, from start: SceneLoader.Position, _ loader: SceneLoader)
@@ -102,12 +116,12 @@ package struct Storyboard: Sendable {
     if let subject = scene.slowMotion?.subject(among: steps),
       let motion = SlowMotion(subject, in: take.timeline)?.keeping(scene.shows)
     {
-      for hop in motion.hops.prefix(Scene.Beat.most) {
+      for hop in motion.hops.prefix(Scene.Beat.mostChosen) {
         addPanel(for: beat, at: nil, showing: motion.reduced(to: hop), in: 0)
       }
       return
     }
-    let kept = steps.condensed(to: Scene.Beat.most)
+    let kept = steps.condensed(to: Scene.Beat.mostChosen)
     for moment in news where moment.entry.map({ kept.contains($0.step) }) == true {
       addPanel(for: beat, at: moment, showing: nil, in: 0)
     }
@@ -153,19 +167,33 @@ package struct Storyboard: Sendable {
     let words = beat.caption.isEmpty ? ownWords ?? "" : take.run.state.figures.fill(beat.caption)
     let exactWait = timeline.now - max(places[number].time, timeline.start)
     let waited = Span.seconds((exactWait + .milliseconds(500)).wholeSeconds)
-    let lead = waited >= Self.leastToldWait ? "\(waited.humanDuration) later: " : ""
+    // A summary's beats are experiments of their own.
+    let tellsWait = waited >= Self.leastToldWait && !scene.playsSummary
+    let lead = tellsWait ? "\(waited.humanDuration) later: " : ""
     places[number].time = timeline.now
     panels.append(
       Panel(
         caption: words.isEmpty ? "" : lead + words, focus: beat.focus,
         isOnOtherTopology: beat.isOnOtherTopology, timeline: timeline,
-        entry: hop == nil ? moment?.entry : nil, motion: motion, command: moment?.action))
+        entry: hop == nil ? moment?.entry : nil, motion: motion, command: moment?.action,
+        stage: beat.stage,
+        isPrinted: beat.isPrinted,
+        earlier: panels.last { $0.isOnOtherTopology == beat.isOnOtherTopology }?.timeline
+          ?? Timeline(take.timeline.branchLog.keyframes[0].world),
+        counterpart: counterpart(of: timeline, in: number), caller: moment.flatMap(take.caller),
+        checkpoints: (panels.last?.checkpoints ?? []) + [moment?.checkpoint].compactMap(\.self)))
+  }
+
+  private func counterpart(of timeline: Timeline, in number: Int) -> Timeline? {
+    guard scene.stage?.has(.topologies) == true, takes.count > 1 else { return nil }
+    let other = takes[1 - number]
+    return other.timeline(at: other.timeline.start + (timeline.now - timeline.start))
   }
 }
 
 extension Scene {
   fileprivate var needsOtherTopology: Bool {
-    if stage?.has(.otherTopology) == true { return true }
+    if stage?.has(.otherTopology) == true || stage?.has(.topologies) == true { return true }
     guard case .beats(let beats) = pace else { return false }
     return beats.contains(where: \.isOnOtherTopology)
   }

@@ -78,6 +78,19 @@ struct Take: Sendable {
     }
   }
 
+  /// Whose call to the API server a moment is about; nil for a checkpoint.
+  func caller(at moment: Moment) -> String? {
+    switch moment.kind {
+    case .step(let entry):
+      return entry.step.role.flatMap { $0 == .user ? nil : $0.shortName } ?? "kubectl"
+    case .command: return "kubectl"
+    case .write:
+      let sender = SlowMotion(moment.subject, in: timeline)?.hops.first?.actors.first
+      return sender.map { timeline.world.processes[$0].role.shortName }
+    case .check: return nil
+    }
+  }
+
   /// The cluster as it was, without its future.
   func timeline(at time: Tick) -> Timeline {
     var past = timeline
@@ -92,8 +105,14 @@ extension Take.Moment {
 
   var action: ScriptRun.Action? { if case .command(let action, _) = kind { action } else { nil } }
 
-  /// An election's votes are seen in flight, so its picture is that of its very moment.
-  var shownAt: Tick { entry.map { $0.step.isElection ? $0.step.at : $0.quietUntil } ?? start }
+  var checkpoint: String? { if case .check(let name) = kind { name } else { nil } }
+
+  /// An election's votes are seen in flight, and a kubelet hears of a binding within milliseconds.
+  /// So the picture of either is that of its very moment.
+  var shownAt: Tick {
+    guard let entry else { return start }
+    return entry.step.isElection || entry.step.role == .scheduler ? entry.step.at : entry.quietUntil
+  }
 
   /// What its slow motion is of.
   var subject: SlowMotion.Subject {

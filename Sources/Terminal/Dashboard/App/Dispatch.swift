@@ -105,6 +105,8 @@ extension AppState {
     case .timelineReplaced:
       adoptTimeline()
       announceReservedKeys()
+    case .setClusterAside:
+      if notice == nil { say("Your own cluster waits. Press P to return to it") }
     case .sceneFinished: withMode(\.lesson) { $0.showResult(in: $1) }
     case .reachedBeat: showBeat()
     case .leftScript: showDetour()

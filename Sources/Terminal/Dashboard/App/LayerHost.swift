@@ -162,7 +162,10 @@ extension AppState {
   var podShell: PodShell? { session.podShell }
   var isOnCall: Bool { session.isOnCall }
   var sceneStage: Scene.Stage? {
-    lesson.flatMap { modes.lesson.stage(of: $0, on: homeScreen, isUnderBanner: framing.isAbove) }
+    guard let lesson,
+      let whole = modes.lesson.stage(of: lesson, on: homeScreen, isUnderBanner: framing.isAbove)
+    else { return nil }
+    return (lesson.phase == .intro ? lesson.scene.openingStage : session.beat?.panel.stage) ?? whole
   }
 
   /// Whether the screen must keep the next step to itself.

@@ -70,6 +70,7 @@ extension AppState {
 
   private mutating func dispatch(_ key: Key) {
     notice = nil
+    if key == .pageDown, session.lesson?.lesson.isStepped == true { clearWayForClicker() }
     if offerToLayers(key) { return settleCursors() }
     if key == .ctrl("c"), let actions = CommandOutput(context: layerContext).interruption {
       return perform(actions)

@@ -46,6 +46,7 @@ extension ScreenContext {
     hasEnded = chart != nil && state.session.ending != nil
     isReadingStep = state.session.isReadingStep
     sceneEndings = other == nil ? state.session.sceneEndings : []
+    closeUp = { CloseUpFacts(state.session) }
     isQuizzing = state.isQuizzing
     isPuzzling = state.isPuzzling
     isInLesson = state.lesson != nil
@@ -71,5 +72,20 @@ extension ScreenContext {
         details.title(of: .pod(uid)), details.podLines(uid) + details.eventLines(of: .pod(uid))
       )
     }
+  }
+}
+
+extension CloseUpFacts {
+  fileprivate init(_ session: ClusterSession) {
+    self.init()
+    guard let player = session.shownLesson else { return }
+    let beat = session.beat?.panel
+    opening = ClusterView(WorldTimeline(player.start.world))
+    // A scene that plays by itself lights all that it has changed.
+    earlier = player.scene.hasBeats ? beat.map { ClusterView($0.earlier) } : opening
+    counterpart = session.counterpart.map(ClusterView.init)
+    caller = beat?.caller
+    answers = session.panelsSoFar.compactMap(\.answer)
+    isAnswered = beat?.answer != nil
   }
 }

@@ -37,7 +37,7 @@ struct LessonMode: Mode {
     strayTyping.follow(at: now)
     // A scene with beats never ends by itself under a clicker.
     guard let lesson, lesson.phase == .result, lesson.scene.prediction?.answer != nil,
-      !lesson.scene.hasBeats
+      !lesson.scene.hasBeats, !lesson.lesson.isPresented
     else { return answer = nil }
     let known = answer ?? (now, true)
     answer = (known.since, known.isFresh && now < known.since + Self.reactionTime)
@@ -71,7 +71,19 @@ struct LessonMode: Mode {
       answers(lesson, context, hasHint: !hasMore), forward(lesson, context, hasMore: hasMore),
     ]
       + help(lesson, hasHint: !hasMore) + backward(lesson, context) + extras(lesson, context)
-      + [typing(lesson, context), strayLetters(lesson, context)]
+      + arrows(lesson, context) + [typing(lesson, context), strayLetters(lesson, context)]
+  }
+
+  /// Some clickers send these in place of PgDn and PgUp.
+  private func arrows(_ lesson: LessonPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
+    let isOnScene = !isHidden && context.homeScreen == view
+    let isOn =
+      isOnScene && lesson.lesson.isStepped && context.overlays.isEmpty
+      && (context.screen != .slowMotion || context.session.beat?.panel.motion != nil)
+    return [
+      LayerKey(.spare([.right]), "Go on", if: isOn, .press(.pageDown)),
+      LayerKey(.spare([.left]), "Go back", if: isOn, .press(.pageUp)),
+    ].filter(\.isOn)
   }
 
   // MARK: Moving on and back
@@ -81,10 +93,12 @@ struct LessonMode: Mode {
   > {
     let isUntouched = lesson.isSolving && !lesson.hasActed(on: context.timeline)
     let isStuck = isUntouched && !lesson.solved.contains(lesson.index)
+    let isPresented = lesson.lesson.isPresented
     let title: String? =
       switch lesson.phase {
       case _ where hasMore: "More"
-      case .summary: lesson.lesson.next.map { _ in "Next lesson" }
+      case .summary: isPresented ? nil : lesson.lesson.next.map { _ in "Next lesson" }
+      case .intro where isPresented && lesson.isSolving: lesson.hasHintsLeft ? "Hint" : "Solution"
       case .running: lesson.scene.hasBeats ? "Next" : "Skip ahead"
       case .intro where isStuck: nil
       case .intro where lesson.isSolving && !isUntouched:
@@ -105,7 +119,11 @@ struct LessonMode: Mode {
         mode.answer?.isFresh = false
         return [.say("Here is the answer. Press PgDn again to go on.")]
       }
-      if lesson.phase == .summary, let next = lesson.lesson.next {
+      if isPresented, lesson.isSolving {
+        mode.page = 0
+        return lesson.hasHintsLeft ? [.send(.lesson(.showHint))] : mode.proceed(.showSolution)
+      }
+      if lesson.phase == .summary, !isPresented, let next = lesson.lesson.next {
         return mode.proceed(.start(next.name))
       }
       guard isStuck, !context.session.hasUnfinishedWork else { return mode.proceed(.forward) }
@@ -277,6 +295,7 @@ struct LessonMode: Mode {
     case .prompt where lesson.isSolving: .show("Command", priority: 12)
     case .nextMoment where isStaged && isPlaying: .show("Next step", priority: 10)
     case .quit where isStaged: .raise(to: 5)
+    case .lesson where lesson.lesson.isStepped: .show("Scenes", priority: 12)
     case .lesson where context.session.hasOwnClusterWaiting: .show("Leave", priority: 10)
     case _ where isStaged: .drop
     case .lesson: .show("Lessons", priority: 10)
@@ -311,7 +330,7 @@ struct LessonMode: Mode {
     }
     guard let lesson = context.session.lesson else { return library }
     let scenes = lesson.lesson.scenes.enumerated().map {
-      item("\($0 + 1). \($1.title)", "", String($0 + 1))
+      item("\($0 + 1). \($1.title)", $1.isOptional ? "can be left out" : "", String($0 + 1))
     }
     let leave = [
       item(

@@ -37,16 +37,23 @@ struct Narration {
     case (.summary, _):
       let heading = wrap("End of the lesson. \(player.lesson.score(of: player))", .title)
       guard player.scene.summary.isEmpty else {
-        blocks = [heading + table(player.scene.summary, isFilled: true)]
+        blocks = [heading + table(player.scene.summary) { _ in true }]
         break
       }
       blocks = [
         heading,
         wrap(player.lesson.objective.isEmpty ? "" : "Test yourself: " + player.lesson.objective),
         wrap(
-          player.lesson.next.map { "PgDn opens the next lesson, \($0.name): \($0.title)." } ?? "",
+          (player.lesson.isPresented ? nil : player.lesson.next).map {
+            "PgDn opens the next lesson, \($0.name): \($0.title)."
+          } ?? "",
           .info),
       ]
+    case (.running, _) where beat != nil && player.scene.playsSummary:
+      let shown = table(player.scene.summary) {
+        beat?.checkpoints.contains($0.checkpoint ?? "") == true
+      }
+      blocks = [wrap(beat?.caption ?? "", .changed) + shown]
     case (.running, _) where beat != nil: blocks = beat.map { told($0, player, rows: rows) } ?? []
     case (.running, let run?):
       let told = Array(wrap(caption ?? "", .changed).prefix(max(rows - 1, 0)))
@@ -58,7 +65,7 @@ struct Narration {
     default: blocks = intro(player)
     }
     if player.phase != .summary, !player.scene.summary.isEmpty, beat == nil {
-      blocks = [blocks.joined() + table(player.scene.summary, isFilled: player.phase == .result)]
+      blocks = [blocks.joined() + table(player.scene.summary) { _ in player.phase == .result }]
     }
     blocks.removeAll(where: \.isEmpty)
     leastRows = blocks.joined().count
@@ -256,7 +263,9 @@ struct Narration {
     return [(hasRoom ? heading : []) + command, caption]
   }
 
-  private func table(_ rows: [Scene.SummaryRow], isFilled: Bool) -> [Line] {
+  private func table(_ rows: [Scene.SummaryRow], isFilled: @escaping (Scene.SummaryRow) -> Bool)
+    -> [Line]
+  {
     let table = SummaryTable(rows: rows, isFilled: isFilled)
     return table.lines(columns: columns)
       ?? table.sentences.flatMap { wrap($0) }

@@ -6,8 +6,8 @@ import TerminalCore
 /// A lesson's summary above its picture: each part, its job, and what stops without it.
 struct SummaryTable {
   let rows: [Scene.SummaryRow]
-  /// Until then, the last column is the class's to answer.
-  let isFilled: Bool
+  /// Until then, a row's last column is the class's to answer.
+  let isFilled: (Scene.SummaryRow) -> Bool
 
   private static let gap: Int = 2
 
@@ -23,11 +23,13 @@ struct SummaryTable {
       texts.indices.map { Narration.Phrase(text: padded(texts[$0], widths[$0]), role: roles[$0]) }
     }
     return [line(headings, [.dim, .dim, .dim])]
-      + cells.map { line([$0[0], $0[1], isFilled ? $0[2] : "?"], [.title, .text, .warn]) }
+      + zip(rows, cells).map {
+        line([$1[0], $1[1], isFilled($0) ? $1[2] : "?"], [.title, .text, .warn])
+      }
   }
 
   /// The same for a narrow screen.
   var sentences: [String] {
-    rows.map { "\($0.part): \($0.job)." + (isFilled ? " Without it: \($0.without)." : "") }
+    rows.map { "\($0.part): \($0.job)." + (isFilled($0) ? " Without it: \($0.without)." : "") }
   }
 }

@@ -63,6 +63,8 @@ package final class ScreenContext {
   package var isReadingStep: Bool = false
   /// What a lesson's scene has cost, once it has played.
   package var sceneEndings: [SceneEnding] = []
+  /// What a stage's close-up needs beside the present.
+  package var closeUp: () -> CloseUpFacts = { CloseUpFacts() }
   package var isBooting: Bool = false
   /// Whether a lesson's text leaves the view only a part of a short screen.
   package var isUnderNarration: Bool = false

@@ -11,6 +11,7 @@ package struct StageView {
   package static let widest: Int = 120
   /// Below this width, two panes do not stand side by side.
   private static let widthForTwoPanes: Int = 76
+  private static let queueRows: Int = 1
 
   private var picture: ClusterPicture { rows.picture }
   private var listedWorkloads: Int { picture.workloads.count { !$0.isFolded } }
@@ -27,25 +28,35 @@ package struct StageView {
     }
     let access = stage.has(.access) ? AccessRows(canvas.context.cluster) : nil
     let accessHeight = access?.height ?? 0
-    let cloudHeight = stage.has(.cloudProvider) ? CloudCard.rows : 0
+    let closeUp = CloseUp(stage)
+    let cloudHeight = stage.has(.cloudProvider) && closeUp != .store ? CloudCard.rows : 0
     let middle = middleHeight(canvas.context, width: width)
     let endings = SceneEndingPane(stage: stage, width: width)
     let leastActions = max(leastActionsHeight, endings.height)
-    if stage.hasMachines {
-      let queueRows = 1
-      let room = rest.height - accessHeight - cloudHeight - middle - leastActions
-      func largest(rows most: Int) -> MachinePlan {
-        MachinePlan.largest(rows.machines, canvas.context, width: width - 2, most: most)
-      }
-      let besideQueue = largest(rows: room - queueRows)
-      let plan = besideQueue.isSqueezed && picture.queue.isEmpty ? largest(rows: room) : besideQueue
+    let room = rest.height - accessHeight - cloudHeight - middle - leastActions
+    let plan =
+      stage.hasMachines ? plan(canvas.context, width: width, room: room, beside: closeUp) : nil
+    func drawCloseUp() {
+      guard let closeUp else { return }
+      let machineRows = plan?.outline.neededHeight ?? 0
+      let rows = Self.rows(of: closeUp, on: stage, in: room - machineRows)
+      let gap = plan != nil && rows > closeUp.leastRows(on: stage) ? 1 : 0
+      let whole = take(rows)
+      let place = stage.has(.masters) ? whole.cut(top: gap).rest : whole.cut(bottom: gap).rest
+      canvas.draw(in: place.inset(horizontal: 1)) { closeUp.box($0, on: stage, rows: place.height) }
+    }
+    if !stage.has(.masters) { drawCloseUp() }
+    if let plan {
       let place = take(plan.outline.neededHeight)
       canvas.frame.geometry.panes[.nodes] = place
       MachineDiagram(rows: rows.machines, plan: plan).render(
         &canvas, in: place.inset(horizontal: 1))
       let hasRoom = rest.height > cloudHeight + middle + leastActions
-      if hasRoom { QueueNotice(rows: rows.machines).render(&canvas, in: take(queueRows)) }
+      if hasRoom, closeUp == nil {
+        QueueNotice(rows: rows.machines).render(&canvas, in: take(Self.queueRows))
+      }
     }
+    if stage.has(.masters) { drawCloseUp() }
     if cloudHeight > 0 {
       canvas.draw(in: take(cloudHeight).inset(horizontal: 1)) { CloudCard(picture: $0).box }
     }
@@ -59,6 +70,28 @@ package struct StageView {
     }
     canvas.frame.geometry.stage = Rect(
       x: rest.x, y: visible.y, width: width, height: rest.y - visible.y)
+  }
+
+  /// Machines without masters are a close-up's background, and stay small.
+  private func plan(_ context: ScreenContext, width: Int, room: Int, beside closeUp: CloseUp?)
+    -> MachinePlan
+  {
+    func largest(rows most: Int) -> MachinePlan {
+      MachinePlan.largest(rows.machines, context, width: width - 2, most: most)
+    }
+    if let closeUp {
+      let free = room - closeUp.leastRows(on: stage)
+      return largest(rows: stage.has(.masters) ? free : min(free, max(room / 3, 5)))
+    }
+    let besideQueue = largest(rows: room - Self.queueRows)
+    return besideQueue.isSqueezed && picture.queue.isEmpty ? largest(rows: room) : besideQueue
+  }
+
+  /// A decision below it shares the spare rows.
+  private static func rows(of closeUp: CloseUp, on stage: Scene.Stage, in room: Int) -> Int {
+    let least = closeUp.leastRows(on: stage)
+    let most = stage.has(.decision) || stage.has(.masters) ? least + 2 : CloseUp.mostRows
+    return max(min(room, most), 0)
   }
 
   /// With its title.

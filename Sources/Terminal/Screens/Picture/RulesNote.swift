@@ -30,7 +30,7 @@ struct RulesNote {
     return picture.note(["rules: \(route), \(flaw)", "\(route), \(flaw)", flaw], .error)
   }
 
-  private static func isUsers(_ service: ObjectKey) -> Bool {
+  static func isUsers(_ service: ObjectKey) -> Bool {
     service.namespace != "kube-system" && service.name != "kubernetes"
   }
 }

@@ -35,26 +35,18 @@ struct LectureTests {
     let lecture = try LessonLibrary.load(LessonLibrary.lecture)
     var desk = try desk(lecture.id, scene: 0)
     var screens: [String] = []
-    var (wordCount, beats) = (0, 0)
     while desk.state.lesson?.phase != .summary, screens.count <= 120 {
       desk.frame()
       screens.append(desk.text)
-      #expect(desk.text.contains("worker-3") && !desk.state.isRunning, "\(desk.text)")
-      #expect(desk.state.session.missingBeats.isEmpty)
-      wordCount += words(desk.state.session.beat?.panel.caption)
-      beats += 1
+      #expect(!desk.state.isRunning && desk.state.session.missingBeats.isEmpty, "\(desk.text)")
       desk.frame(keys: [.pageDown])
     }
     #expect(screens.count <= 120 && lecture.scenes.count <= 16)
     #expect(desk.text.contains("Without it") && !desk.text.contains("0 of"), "\(desk.text)")
-    for scene in lecture.scenes {
-      #expect(!scene.notes.isEmpty)
-      wordCount += words(scene.openingText, scene.explanation)
-      wordCount += scene.summary.map { words($0.part, $0.job, $0.without) }.reduce(0, +)
-    }
-    let questions = lecture.scenes.count { $0.prediction != nil }
-    let seconds = wordCount * 60 / 130 + 5 * beats + 30 * questions
-    #expect(seconds <= 60 * (lecture.minutes ?? 0))
+    #expect(lecture.scenes.allSatisfy { !$0.notes.isEmpty && $0.whatIfs.count == 2 })
+    let plan = LecturePlan(lecture)
+    #expect(plan.seconds(withOptionalScenes: true) <= 60 * (lecture.minutes ?? 0))
+    #expect(plan.seconds(withOptionalScenes: false) <= 60 * 30)
 
     for screen in screens.reversed() {
       desk.frame(keys: [.pageUp])
@@ -114,8 +106,8 @@ struct LectureTests {
     #expect(try LessonCheck.onScreen(LessonLibrary.load(LessonLibrary.lecture)).passed)
   }
 
-  @Test func theStudentsHandoutHasOnlyTheQuestions() throws {
-    let lecture = try LessonLibrary.load(LessonLibrary.lecture)
+  @Test func aHandoutOfQuestionsHasNoAnswers() throws {
+    let lecture = try LessonLibrary.load(LessonLibrary.secondLecture)
     let export = LessonExport(lecture)
     let handout = try export.handout(isForTeacher: false, picture: PrintedStage.rows)
     #expect(handout.ranges(of: "\na) ").count == lecture.scenes.count { $0.prediction != nil })

@@ -1,0 +1,704 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: architecture3
+  title: How Kubernetes is built
+  description: Say what each component does, and what stops without it.
+  minutes: 40
+  handout: pictures
+  beats: true
+cluster:
+  turns: true
+  machines:
+    - {name: master-1, role: master}
+    - {name: worker-1, labels: {disk: hdd}}
+    - {name: worker-2, labels: {disk: ssd}}
+    - {name: worker-3, labels: {disk: ssd}}
+scenes:
+  - title: Masters and workers
+    cluster: {masters: 1, workers: 1}
+    stage: [masters, workers, kubelet]
+    setup:
+      - kubectl: create deployment web --image=nginx:1.27
+      - {until: {pods: {selector: app=web, ready: 1}}, within: 1m}
+      - wait: 5s
+    say: >
+      Kubernetes runs our programs on several machines. Here are two: a master on top, and a worker
+      below. The worker runs one copy of our application, web.
+    predict:
+      question: We ask for a second copy. Who starts it?
+      options: ["Our own laptop, from outside the two machines", The master, "The worker's agent, its kubelet"]
+      answer: c
+      feedback:
+        a: We only say what we want.
+        b: A master only records what should run, and where.
+    run:
+      - kubectl: scale deployment web --replicas=2
+      - {check: Two pods are ready, that: {pods: {selector: app=web, ready: 2}}, within: 1m}
+    beats:
+      - command: scale
+        hop: client
+        add: [kubectl, api-server]
+        say: With a tool named kubectl, we send our wish to the master's API server.
+      - {step: you, add: [etcd], say: That stores our wish in a database named etcd.}
+      - step: replicaset
+        add: [controller-manager]
+        say: A controller sees that we want two copies and have one. It writes down another, called a pod.
+      - step: scheduler
+        add: [scheduler]
+        say: The scheduler chooses a worker for the new pod, and writes that down too.
+      - {step: kubelet, print: true, say: "The worker's kubelet sees its new pod, and starts it."}
+    explain: >
+      The master's four parts are called the control plane. They decide and record, and only a kubelet starts
+      anything. Kubernetes now calls a master a control plane node.
+    notes: A machine is a node, and all of them together are a cluster. Each box gets a scene of its own.
+    whatIf:
+      - The worker dies? Type :fail node/worker-1, and press Space.
+      - We want five? Type :scale deployment web --replicas=5, and press Space.
+
+  - title: The API server
+    cluster: new
+    stage: [kubectl, api-server, etcd, checks]
+    cards: [{kind: pod}]
+    setup: &web
+      - &deploy {kubectl: create deployment web --image=nginx:1.27 --replicas=3}
+      - &expose {kubectl: expose deployment web --port=80}
+      # The cluster's DNS moves to the workers, so that a lost master does not take it along.
+      - &dns
+        kubectl: >-
+          patch deployment coredns -n kube-system -p '{"spec":{"template":{"spec":{"tolerations":null}}}}'
+      - &ready {until: {endpoints: web, ready: 3}, within: 1m}
+      - wait: 30s
+    say: >
+      The API server is the cluster's one door. Everybody sends it REST calls, which are web requests, and
+      only it talks to etcd. We ask it for a pod named My_Pod, which is not a valid name.
+    predict:
+      question: We ask for a pod with an invalid name. What does etcd hold afterwards?
+      options: [A failed pod, Nothing new at all, A renamed pod]
+      answer: b
+      feedback:
+        a: Only a pod that has been accepted can fail.
+        c: The API server guesses no name.
+    run:
+      - {kubectl: run My_Pod --image=nginx:1.27, exitCode: 1, output: is invalid}
+      - {check: Nothing is stored, that: {pods: {count: 3, ready: 3}}}
+      - wait: 1s
+      - kubectl: run hello --image=nginx:1.27
+      - {until: {pods: {name: hello, ready: 1}}, within: 1m}
+      - kubectl: get pod hello
+    beats:
+      - {command: run My_Pod, hop: client}
+      - command: run My_Pod
+        hop: checks
+        print: true
+        say: The API server checks who asks, whether they may, and whether the object is valid. This name is not.
+      - {command: run My_Pod, hop: response, say: "The refusal goes back to kubectl, and etcd never hears of it."}
+      - {command: run hello, hop: checks, say: We try again with the name hello. This call passes every check.}
+      - {command: run hello, hop: response, say: "The API server has written the pod to etcd, and says so."}
+      - command: get pod hello
+        hop: read
+        say: To answer a question about the pod, the API server reads it back from etcd.
+    explain: >
+      The API server checks every call before it writes to etcd, which holds the cluster's whole state.
+      All other parts use the same door, so nobody gets around the checks.
+    notes: etcd would store anything. That is why the checks come first.
+    whatIf:
+      - Somebody without rights asks? Type :get pods --as=guest.
+      - etcd is down? Type :fail process/master-1/etcd, and then :get pods.
+
+  - title: One master
+    cluster: new
+    stage: [masters, workers, kubectl, etcd, api-server, scheduler, controller-manager, kubelet, node-readiness,
+      requests, users, ending]
+    setup: *web
+    say: This cluster has only one master, and it is about to lose power. Users keep sending requests to web.
+    predict:
+      question: The only master is lost. How many of the users' requests fail?
+      options: [None of them, About one in three, All of them]
+      answer: a
+      feedback:
+        b: The pods, and the way to them, are all on the workers.
+        c: A user's request never passes through a master.
+    run:
+      - track: {worst: {min: {traffic: web}}}
+      - fail: node/master-1
+      - wait: 20s
+      - {check: Every request succeeds, that: {value: worst, is: 100}}
+      - {kubectl: get pods, exitCode: 1}
+    beats:
+      - {step: you, say: "The master loses power, and the whole control plane with it."}
+      - {check: Every request succeeds, print: true, say: "The pods still run, and users still reach them."}
+      - {command: get pods, say: But we cannot even ask what runs.}
+    explain: >
+      Without the control plane, what runs keeps running. But nobody can change anything, and the cluster
+      cannot replace a lost pod, which the screen calls self-repair.
+    notes: Here the cluster's DNS runs on workers. If its pods were all on this master, lookups would fail.
+    whatIf:
+      - A worker dies too? Type :fail node/worker-2, and press Space.
+      - The master returns? Type :heal all, and press Space.
+
+  - title: Three masters
+    cluster: {masters: 3, workers: 3}
+    stage: [masters, kubectl, load-balancer, etcd, api-server, scheduler, controller-manager, leaders]
+    cards: [{kind: lease, name: kube-controller-manager, namespace: kube-system, fields: {holder: spec.holderIdentity}}]
+    setup: *web
+    say: >
+      So we run three masters. Their API servers all work at once, behind a load balancer. But two sets of
+      controllers would clash. The active one holds a Lease, a lock in etcd that it must keep renewing.
+    predict:
+      question: The master with the active controllers is lost. When does another take over?
+      options: [Within a second, After 15 to 20 seconds, When an administrator says so]
+      answer: b
+      feedback:
+        a: Nobody can tell a dead master from a slow one, so the others wait.
+        c: A standby takes over by itself.
+    run:
+      - kubectl: create configmap note
+      - wait: 1s
+      - let: {old: {leader: kube-controller-manager}}
+      - fail: node/$(old)
+      - wait: 10s
+      - {check: The others still wait, that: {value: {since: fault}, atMost: 11s}}
+      - {check: Another takes over, that: {leader: kube-controller-manager, isNot: $(old)}, within: 12s}
+      - {check: It has waited, that: {value: {since: fault}, atLeast: 13s}}
+      - wait: 8s
+    beats:
+      - {step: you, say: "We store a note. Each master's etcd gets a copy, so the masters stay in step."}
+      - {step: you, with: $(old), say: "$(old) loses power, and with it the holder of the Lease."}
+      - {check: The others still wait, print: true, say: "Nobody renews the Lease, and its time runs out."}
+      - {step: controller manager, say: "A standby takes the expired Lease, and its controllers go to work."}
+    explain: >
+      One master's controllers are active, and the others wait for the Lease. Each etcd has all the data,
+      so an outage lasts seconds and ends by itself. That is high availability.
+    notes: The schedulers have a Lease of their own. Two active copies would both replace one lost pod.
+    whatIf:
+      - Two masters die? Type :fail node/master-1 and :fail node/master-2, and press y.
+      - The load balancer dies? Type :fail node/lb-1, and press Space.
+
+  - title: The scheduler
+    cluster: new
+    stage: [workers, etcd, api-server, scheduler, kubelet, labels, decision]
+    cards: [{kind: pod, name: db, fields: [spec.nodeSelector, spec.nodeName]}]
+    decider: scheduler
+    setup:
+      - kubectl: >-
+          run busy --image=nginx:1.27 --overrides='{"spec":{"nodeName":"worker-2","containers":[{"name":"busy",
+          "image":"nginx:1.27","resources":{"requests":{"cpu":"1"}}}]}}'
+      - {until: {pods: {name: busy, ready: 1}}, within: 1m}
+      - wait: 5s
+    say: >
+      A new pod has no node, and the scheduler finds it one. Users can set constraints: our new pod, db,
+      asks for a node with the label disk=ssd.
+    predict:
+      question: The scheduler has picked a node. What does it do next?
+      options: [It tells the API server, It calls that node's kubelet, It starts the pod]
+      answer: a
+      feedback:
+        b: It talks only to the API server.
+        c: Only a kubelet starts a pod.
+    run:
+      - kubectl: run db --image=redis --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'
+      - {check: db runs on the idle SSD, that: {pods: {name: db, node: worker-3, ready: 1}}, within: 1m}
+    beats:
+      - {step: you, say: "We create db. It waits, because it has no node yet."}
+      - step: scheduler
+        print: true
+        say: >
+          The scheduler rules out each node that does not fit. It scores the others, and writes the best one's name
+          into the pod.
+      - step: kubelet
+        say: Each kubelet watches the API server for pods with its node's name. This one starts db.
+    explain: >
+      The scheduler filters, scores and writes. It never talks to a worker. If no node fitted, the pod would
+      wait as Pending.
+    notes: >
+      The filter also compares the CPU and memory that pods have requested with what a node has. It ignores
+      what they really use. The scheduler never moves a pod that runs.
+    whatIf:
+      - No node fits? Type :taint nodes --all full=yes:NoSchedule, and then :run extra --image=nginx.
+      - There is no scheduler? Type :fail process/master-1/kube-scheduler, and then :run extra --image=nginx.
+
+  - title: "Controllers: nodes and pods"
+    cluster: new
+    stage: [workers, etcd, api-server, scheduler, controller-manager, kubelet, heartbeats, node-status, requests, ending]
+    cards:
+      - {kind: node, name: worker-2, fields: {ready: status.conditions.Ready.status}}
+      - {kind: deployment, name: web, fields: {wants: spec.replicas, has: status.readyReplicas}}
+    setup: *web
+    say: >
+      The controller manager runs many loops. Each compares what is wanted with what is, and acts on
+      the difference. One listens for the nodes' heartbeats. Another counts web's pods.
+    predict:
+      question: worker-2 loses power. When does web have three ready pods again?
+      options: [In seconds, In about a minute, In about six minutes]
+      answer: c
+      feedback:
+        a: Nobody knows yet that the node is dead.
+        b: By then the node is only marked NotReady.
+    run:
+      - fail: node/worker-2
+      - {until: {field: {kind: deployment, name: web, path: status.readyReplicas, equals: 2}}, within: 90s}
+      - {check: Three are ready again, that: {field: {kind: deployment, name: web, path: status.readyReplicas,
+        equals: 3}}, within: 6m}
+      - {check: That takes six minutes, that: {value: {since: fault}, atLeast: 330s}}
+      - wait: 2s
+    beats:
+      - {step: you, say: "worker-2 loses power. Nobody is told: its heartbeats just stop."}
+      - step: node controller
+        print: true
+        say: The node controller gives up waiting for a heartbeat. Our wish, a Deployment, now wants three and has two.
+      - step: taint-eviction
+        with: evicts
+        say: The node has not come back, so a controller gives up on its pod and deletes it.
+      - {step: replicaset, say: The controller that counts web's pods finds one too few. It creates another.}
+      - {check: Three are ready again, say: "A living worker has started it, so web has what it wants."}
+    explain: >
+      Three loops each closed one gap, and none gave another an order. The five minutes of patience spare
+      the pods of a node that only restarts.
+    notes: Ask why requests failed for under a minute, when the repair took six. The next scene answers that.
+    whatIf:
+      - The worker returns? Type :heal all, and press Space. Pods never move back.
+      - Somebody deletes the pods? Type :delete pods -l app=web, and press Space.
+
+  - title: "Controllers: endpoints"
+    cluster: new
+    stage: [workers, etcd, api-server, controller-manager, kubelet, kube-proxy, rules, users, requests]
+    cards:
+      - kind: endpointslice
+        selector: kubernetes.io/service-name=web
+        each: endpoints
+        fields: {address: addresses, ready: conditions.ready}
+    setup: *web
+    say: >
+      Pods come and go, so clients call a Service: one lasting address. Its endpoints are the list of its
+      pods. On each node, a proxy turns that list into rules that lead to them.
+    predict:
+      question: We remove one of web's pods. How do the proxies find out?
+      options: [The pod says goodbye to each, They see a change in the list, The scheduler sends a message]
+      answer: b
+      feedback:
+        a: A pod knows nothing of its Service.
+        c: The scheduler only places new pods.
+    run:
+      - kubectl: scale deployment web --replicas=2
+      - {check: Two endpoints are left, that: {endpoints: web, ready: 2}, within: 30s}
+      - wait: 5s
+      - {check: Every request succeeds, that: {traffic: web, atLeast: 100}}
+    beats:
+      - {step: replicaset, say: "We want only two pods now, so a controller deletes one."}
+      - step: endpointslice
+        print: true
+        say: Another controller keeps the list. It writes down that this pod is no longer ready.
+      - {step: kube-proxy, say: "Each proxy watches the list, and now leads only to the other two."}
+      - {check: Every request succeeds, say: "The pod is gone, and so is its address."}
+      - {check: Every request succeeds, hop: kube-proxy, say: A user's request follows a node's rules to a pod.}
+    explain: >
+      The proxies follow the list. In the last scene, the dead node's pod stayed in its EndpointSlice, marked
+      not ready, so they skipped it. That is why requests recovered minutes before the pod was replaced.
+    notes: No component gives orders. Each one watches the API server, and writes to it.
+    whatIf:
+      - The Service selects nothing? Type :set selector service web app=wbe, and press Space.
+      - No pod is left? Type :scale deployment web --replicas=0, and press Space.
+
+  - title: "Controllers: accounts"
+    optional: true
+    cluster: new
+    stage: [etcd, api-server, controller-manager, token]
+    cards:
+      - {kind: serviceaccount, namespace: shop}
+      - {kind: pod, name: app, namespace: shop, fields: {account: spec.serviceAccountName,
+        gets the file: spec.volumes.projected.sources.serviceAccountToken.path}}
+    say: >
+      Programs in pods call the API server too, and it asks who they are. A service account is the name
+      that a pod goes by. We make a namespace, which is a folder for objects, and run a pod in it.
+    predict:
+      question: We create no account. Whose name is on the pod's calls?
+      options: [Our own, "None, as they are anonymous", A ready-made account's]
+      answer: c
+      feedback:
+        a: Our credentials stay on our own machine.
+        b: Every pod has an account.
+    run:
+      - kubectl: create namespace shop
+      - {check: shop has an account, that: {object: {kind: serviceaccount, namespace: shop, name: default}}, within: 5s}
+      - wait: 1s
+      - kubectl: run app -n shop --image=bitnami/kubectl --command -- sleep infinity
+      - {until: {pods: {name: app, namespace: shop, ready: 1}}, within: 1m}
+      - kubectl: exec app -n shop -- cat /var/run/secrets/kubernetes.io/serviceaccount/token
+      - kubectl: exec app -n shop -- kubectl auth whoami -o jsonpath={..username}
+        output: "system:serviceaccount:shop:default"
+    beats:
+      - write: serviceaccount/default
+        hop: response
+        say: A controller sees that the new namespace, shop, has no account. It creates one named default.
+      - command: run app
+        hop: response
+        say: Our pod names no account, so the API server fills in that one.
+      - command: cat /var/run
+        print: true
+        say: The pod finds a file with a token, which is a signed note that gives its account.
+      - {command: whoami, say: "It sends the token with each call, so the API server knows its name."}
+    explain: >
+      A controller makes an account in each namespace. The API server signs its tokens, and the kubelet
+      hands one to each pod.
+    notes: >
+      Older books have the token controller store a token for each account. Since 1.24 it does so only
+      on request. What an account may do is lesson L21.
+    whatIf:
+      - May the account read pods? Type :auth can-i list pods --as=system:serviceaccount:shop:default.
+      - Somebody deletes the account? Type :delete serviceaccount default -n shop, and press Space.
+
+  - title: The cloud controller manager
+    optional: true
+    cluster: new
+    stage: [etcd, api-server, cloud-controller-manager, cloud-provider]
+    cards: [{kind: service, name: public, fields: {type: spec.type, address: status.loadBalancer.ingress.ip}}]
+    setup: *web
+    say: >
+      These machines are rented from a cloud provider. The controllers that call its API run apart, in
+      the cloud controller manager. We ask for a Service that users can reach from the internet.
+    run:
+      - kubectl: expose deployment web --name=public --port=80 --type=LoadBalancer
+      - check: The Service has an address outside
+        that: {field: {kind: service, name: public, path: status.loadBalancer.ingress}}
+        within: 3m
+      - wait: 2s
+    beats:
+      - {command: expose, hop: response, say: "The Service is stored at once, but it has no address yet."}
+      - step: cloud controller
+        say: The cloud controller sees the Service, and orders a load balancer from the provider.
+      - step: cloud controller
+        print: true
+        say: The provider has built it, and the controller writes down its address.
+    explain: >
+      The cloud controllers call the provider for load balancers and routes, and remove a node whose
+      machine was deleted. So the rest of Kubernetes needs no provider's code.
+    notes: A cluster on your own machines has none, and such a Service gets no address there.
+    whatIf:
+      - The Service is deleted? Type :delete service public, and press Space.
+      - A machine is shut down? Type :fail node/worker-2 shutdown, and press Space.
+
+  - title: A master is a node too
+    cluster: new
+    stage: [masters, etcd, api-server, scheduler, controller-manager, master-agents, kubelet, runtime, kube-proxy]
+    setup: *web
+    say: >
+      A master has a kubelet and a proxy too. And like every node it has a runtime, which runs containers
+      for the kubelet. The control plane's own programs are such containers.
+    predict:
+      question: A master's scheduler crashes. Who starts it again?
+      options: [The controller manager, That master's kubelet, Another master]
+      answer: b
+      feedback:
+        a: Controllers only write to the API server.
+        c: A master starts nothing on another machine.
+    run:
+      - kill: process/master-1/kube-scheduler
+      - {check: It leads again, that: {leader: kube-scheduler, is: master-1}, within: 1m}
+      - wait: 20s
+      - fail: process/master-1/kubelet
+      - kill: process/master-1/kube-scheduler
+      - kubectl: run late --image=nginx:1.27
+      - wait: 20s
+      - check: It stays down without a kubelet
+        that: &unplaced {field: {kind: pod, name: late, path: spec.nodeName, exists: false}}
+      - fail: process/master-1/containerd
+      - heal: process/master-1/kubelet
+      - wait: 20s
+      - {check: It stays down without a runtime, that: *unplaced}
+    beats:
+      - {step: you, say: The scheduler crashes.}
+      - {step: kubelet, say: "The kubelet notices, and has the runtime start it again."}
+      - check: It stays down without a kubelet
+        print: true
+        say: This time we have stopped the kubelet first. The crashed scheduler stays down.
+      - check: It stays down without a runtime
+        say: The kubelet is back, but we have stopped the runtime. The scheduler still stays down.
+    explain: >
+      The kubelet decides what must run on its node, and the runtime runs it. A restart needs both.
+      Containers that already run go on without either.
+    notes: These are static pods, described by files on the master. Who else could start the first API server?
+    whatIf:
+      - The API server crashes? Type :kill process/master-1/kube-apiserver, and press Space.
+      - Where are the files? Type :ssh master-1 ls /etc/kubernetes/manifests.
+
+  - title: A master's proxy
+    optional: true
+    cluster: {masters: 1, workers: 2}
+    stage: [routes, kube-proxy, requests]
+    setup: *web
+    say: >
+      Every node has a proxy, the master too, because programs there also call Services. Each proxy writes
+      the rules for the calls that start on its own node. Our users come in through the workers.
+    predict:
+      question: The master's proxy stops, and one of three pods goes. What do users notice?
+      options: [Every request fails, A third of the requests fail, No request fails]
+      answer: c
+      feedback:
+        a: Each node has rules of its own.
+        b: That is true only of calls from master-1 itself.
+    run:
+      - fail: process/master-1/kube-proxy
+      - wait: 2s
+      - kubectl: scale deployment web --replicas=2
+      - wait: 10s
+      - {check: Requests through the workers succeed, that: {traffic: web, atLeast: 100}}
+    beats:
+      - {step: you, say: "The proxy on master-1 stops. Its rules stay, so nothing fails yet."}
+      - check: Requests through the workers succeed
+        print: true
+        say: A pod has gone, and the workers' proxies have dropped it. The master's rules still lead to it.
+    explain: >
+      Without its proxy, a node keeps its old rules. A third of the master's own calls to web now go to a pod
+      that is gone. Users come in through the workers, and notice nothing.
+    notes: The proxy carries no packet. The kernel does, by the rules that the proxy has written.
+    whatIf:
+      - A worker's proxy stops? Type :fail process/worker-1/kube-proxy, and then :delete pods -l app=web.
+      - The proxy returns? Type :heal all, and press Space.
+
+  - title: etcd's history
+    optional: true
+    cluster: new
+    stage: [etcd, etcdctl, /color, revisions]
+    setup:
+      - etcdctl: put /color red
+      - let: {red: {etcd: revision}}
+      - etcdctl: put /color blue
+      - wait: 2s
+    say: >
+      etcd stores keys and values. With its own tool, etcdctl, we have set the key /color to red, and then
+      to blue. Each write gets the next number, its revision.
+    predict:
+      question: We make /color green. For how long can we still read red?
+      options: [Not at all, For some minutes, Forever]
+      answer: b
+      feedback:
+        a: A new value does not overwrite the old one.
+        c: That would fill the disk.
+    run:
+      - etcdctl: put /color green
+      - wait: 2s
+      - {etcdctl: get /color --rev=$(red), output: red}
+      - {check: The history is compacted, that: {value: {etcd: compacted}, atLeast: $(red)}, within: 11m}
+      - wait: 1s
+      - {etcdctl: get /color --rev=$(red), exitCode: 1, output: compacted}
+      - {etcdctl: get /color, output: green}
+    beats:
+      - {command: put /color, print: true, say: "We write green. etcd appends it, and overwrites nothing."}
+      - {command: --rev, say: "So we can ask for the old revision, and get red."}
+      - {command: --rev, say: "The old revisions have been discarded. That is called compaction."}
+      - {command: get /color, say: The newest value always stays.}
+    explain: >
+      etcd appends, so a watcher can ask for all that it has missed. But that would fill the disk, so every
+      five minutes the API server has etcd compact its history.
+    notes: Only an administrator's etcdctl goes past the API server. Lesson L18 fills the disk.
+    whatIf:
+      - What else is in there? Type :etcdctl get /registry/namespaces --prefix --keys-only.
+      - The key is deleted? Type :etcdctl del /color.
+
+  - title: A backup
+    cluster: new
+    stage: [workers, etcdctl, etcd, api-server, kubelet, requests, snapshot]
+    cards: [{kind: deployment, fields: {wants: spec.replicas}}]
+    setup: *web
+    say: >
+      More copies of etcd do not help against a mistake, because they all copy it. So we save a snapshot:
+      a file with all that etcd holds.
+    predict:
+      question: We save, delete web, create blog, and restore the file. What runs?
+      options: [Only web, Only blog, Both of them]
+      answer: a
+      feedback:
+        b: The snapshot is older than the mistake.
+        c: A restore does not merge.
+    run:
+      - etcdctl: snapshot save backup.db --endpoints=127.0.0.1:2379
+      - kubectl: delete deployment web
+      - kubectl: create deployment blog --image=nginx:1.27
+      - wait: 30s
+      - {check: Only blog runs, that: {pods: {count: 1, ready: 1}}}
+      - fail: process/master-1/kube-controller-manager
+      - fail: process/master-1/kube-scheduler
+      - fail: process/master-1/kube-apiserver
+      - wait: 20s
+      - {check: The API server is stopped, that: {value: {apiServers: ready}, is: 0}}
+      - etcdutl: snapshot restore backup.db --bump-revision 1000000000 --mark-compacted
+      - {check: blog is gone, that: {object: {kind: deployment, name: blog, present: false}}, within: 10s}
+      - wait: 3s
+      - {check: etcd works, that: {etcd: {quorum: true}}, within: 10s}
+      - heal: all
+      - {until: {phantoms: 0}, within: 3m}
+      - {check: web serves again, that: {traffic: web, atLeast: 100}, within: 2m}
+      - wait: 30s
+      - {check: Only web runs, that: {pods: {selector: app=web, ready: 3}}}
+    beats:
+      - {command: snapshot save, say: etcdctl saves the snapshot.}
+      - {check: Only blog runs, say: "We have deleted web by mistake, and created blog."}
+      - {check: The API server is stopped, say: "Before a restore, we stop the rest of the control plane."}
+      - command: snapshot restore
+        print: true
+        say: We restore the file. etcd has web again, and has never heard of blog, which still runs.
+      - check: Only web runs
+        say: The control plane is back. The kubelets have stopped blog, and started web.
+    explain: >
+      A restore replaces all of etcd, and the cluster then follows what it says. It undoes the mistake, and
+      every other write since the snapshot. So save often.
+    notes: The restore is done by etcdutl, etcd's tool for files. A snapshot has no volume's data. See lesson L07.
+    whatIf:
+      - The disk is lost, and there is no snapshot? Type :fail disk/master-1 lost, and press y.
+      - We delete web again? Type :delete deployment web, and press Space.
+
+  - title: Raft
+    cluster: {masters: 3, workers: 1}
+    view: etcd
+    stage: [members, log, etcd, raft]
+    setup:
+      - wait: 5s
+      - let: {follower: {follower: 1}}
+    say: >
+      The three copies of etcd are called members. They agree by a method named Raft: one member leads, and
+      the others follow. We write a note, and then the leader loses power.
+    predict:
+      question: etcd's leader is lost. Who chooses the next one?
+      options: [The API servers, The other members, An administrator]
+      answer: b
+      feedback:
+        a: They are only etcd's clients.
+        c: That would take far longer than a second or two.
+    run:
+      - etcdctl: put /note hello --endpoints=https://$(follower):2379
+      - wait: 1s
+      - let: {old: {leader: etcd}}
+      - fail: node/$(old)
+      - {check: A follower is elected, that: {leader: etcd, isNot: $(old)}, within: 10s}
+      - wait: 2s
+    beats:
+      - {command: put /note, hop: etcd follower, say: "Our write reaches a follower, which passes it to the leader."}
+      - {command: put /note, hop: etcd leader, say: "The leader adds it to its log, a numbered list of writes."}
+      - {command: put /note, hop: followers, say: The leader sends the write to its followers.}
+      - command: put /note
+        hop: commit
+        print: true
+        say: The write counts once the leader knows that two of the three have it. Such a majority is a quorum.
+      - {step: you, with: $(old), say: The leader loses power.}
+      - {step: etcd, with: leads, hop: votes, say: "A follower misses the leader's heartbeats, and asks for votes."}
+      - {step: etcd, with: leads, hop: count, say: "One vote arrives. With its own it has two of three, so it leads."}
+    explain: >
+      The leader takes every write. A write needs a quorum, and so does a leader. Any two quorums share a
+      member, so no write that counted is ever lost.
+    notes: A member does not vote for one whose log is behind its own. Ask why four members are no safer than three.
+    whatIf:
+      - A member is cut off? Type :fail node/master-1 cut, and press Space.
+      - Two members die? Type :fail node/master-1 and :fail node/master-2, and press y.
+
+  - title: Stacked or external etcd
+    cluster: {masters: 3, workers: 1, etcd: external}
+    view: overview
+    stage: [topologies, etcd, api-server, kubectl]
+    say: >
+      So far etcd was stacked, with a member on each master. It can also be external, on machines of its
+      own. We try the same faults on both.
+    predict:
+      question: Two masters lose power. With which etcd does kubectl work afterwards?
+      options: [With both, With neither of the two, Only with external]
+      answer: c
+      feedback:
+        a: A stacked master takes its member with it.
+        b: One API server is enough.
+    run:
+      - fail: node/master-1
+      - wait: 40s
+      - {check: Two masters are left, that: {value: {apiServers: inRotation}, is: 2}}
+      - fail: node/master-2
+      - wait: 40s
+      - {check: One master is left, that: {value: {apiServers: inRotation}, atMost: 1}}
+    beats:
+      - check: Two masters are left
+        say: Both go on without one master. But stacked etcd has lost a member with it, and can lose no more.
+      - check: One master is left
+        print: true
+        say: A second master is lost. One member of three is no quorum, while external etcd still has all three.
+    explain: >
+      Stacked etcd needs fewer machines, but each lost master costs a member too. External etcd keeps the two
+      risks apart. Its price is three more machines.
+    notes: kubeadm sets up stacked etcd unless told otherwise.
+    whatIf:
+      - An etcd machine dies? Type :fail node/etcd-1, and press Space.
+      - Two of them die? Type :fail node/etcd-1 and :fail node/etcd-2, and press y.
+
+  - title: The whole picture
+    cluster: {masters: 1, workers: 2}
+    stage: [masters, workers, kubectl, etcd, api-server, scheduler, controller-manager,
+      cloud-controller-manager, kubelet, runtime, kube-proxy, node-readiness, requests]
+    setup: *web
+    say: Each press takes one part out of the cluster. What stops?
+    summary:
+      - {part: kubelet, job: keeps its node's pods going, without: requests fail in a minute, check: No kubelet}
+      - {part: runtime, job: runs the containers, without: no container starts, check: No runtime}
+      - {part: proxy, job: writes its node's rules, without: calls go to old pods, check: No proxy}
+      - {part: cloud controllers, job: call the provider, without: no new load balancer, check: No cloud controller}
+      - {part: scheduler, job: picks a node for each pod, without: new pods wait, check: No scheduler}
+      - {part: controllers, job: turn wishes into facts, without: lost pods are not replaced, check: No controllers}
+      - {part: API server, job: checks and stores each call, without: no change and no repair, check: No API server}
+      - {part: etcd, job: holds the cluster's state, without: no change and no repair, check: No etcd}
+    run:
+      - fail: process/worker-1/kubelet
+      - fail: process/worker-2/kubelet
+      - {check: No kubelet, that: {traffic: web, atMost: 0}, within: 70s}
+      - heal: all
+      - &whole {until: converged, within: 3m}
+      - fail: process/worker-1/containerd
+      - fail: process/worker-2/containerd
+      - kubectl: scale deployment web --replicas=4
+      - wait: 15s
+      - {check: No runtime, that: {pods: {selector: app=web, count: 4, ready: 3}}}
+      - heal: all
+      - *whole
+      - fail: process/worker-1/kube-proxy
+      - fail: process/worker-2/kube-proxy
+      - kubectl: scale deployment web --replicas=2
+      - wait: 10s
+      - {check: No proxy, that: {traffic: web, atMost: 75}}
+      - heal: all
+      - *whole
+      - fail: process/master-1/cloud-controller-manager
+      - kubectl: expose deployment web --name=public --port=80 --type=LoadBalancer
+      - wait: 2m
+      - check: No cloud controller
+        that: {field: {kind: service, name: public, path: status.loadBalancer.ingress, exists: false}}
+      - kubectl: delete service public
+      - heal: all
+      - fail: process/master-1/kube-scheduler
+      - kubectl: scale deployment web --replicas=3
+      - wait: 20s
+      - {check: No scheduler, that: {pods: {selector: app=web, count: 3, ready: 2}}}
+      - heal: all
+      - *whole
+      - fail: process/master-1/kube-controller-manager
+      - kubectl: delete pods -l app=web --field-selector spec.nodeName=worker-1
+      - wait: 20s
+      - {check: No controllers, that: {pods: {selector: app=web, node: worker-1, count: 0}}}
+      - heal: all
+      - *whole
+      - fail: process/master-1/kube-apiserver
+      - {kubectl: scale deployment web --replicas=5, exitCode: 1}
+      - {check: No API server, that: {traffic: web, atLeast: 100}}
+      - heal: all
+      - *whole
+      - fail: process/master-1/etcd
+      - {kubectl: scale deployment web --replicas=5, exitCode: 1}
+      - {check: No etcd, that: {traffic: web, atLeast: 100}}
+    beats:
+      - {check: No kubelet, say: "The workers fall silent, so their pods are taken off the list."}
+      - {check: No runtime, say: "We ask for a fourth pod. It gets a node, and does not start."}
+      - {check: No proxy, say: "We remove two pods, and the old rules still lead to them."}
+      - {check: No cloud controller, say: "We ask for a load balancer, and two minutes later there is none."}
+      - {check: No scheduler, say: "We ask for a third pod, and it gets no node."}
+      - {check: No controllers, say: "We delete the pods on worker-1, and nobody replaces them."}
+      - {check: No API server, say: "kubectl gets no answer, while users still do."}
+      - {check: No etcd, say: "The API server can store nothing, while users still get answers."}
+    explain: Containers go on running in every case, but users do not always reach them.
+    notes: Let the room guess each row before you press. The part before is put back first.
+    whatIf:
+      - A whole worker dies? Type :fail node/worker-1, and press Space.
+      - Which single failure hurts most? Press W.

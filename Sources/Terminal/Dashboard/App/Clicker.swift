@@ -1,0 +1,14 @@
+import Session
+
+extension AppState {
+  /// Closes whatever a question from the room has left open, since a clicker has no Esc.
+  mutating func clearWayForClicker() {
+    if overlays.last is QuestionBox { send(.cancelScript) }
+    if let menu = overlays.last as? Menu { act(menu.close) }
+    if isShellOpen { send(.closeShell) }
+    overlays = []
+    prompt = nil
+    modes.typingGuard = TypingGuard()
+    modes.shell.isFocused = false
+  }
+}

@@ -1,0 +1,207 @@
+import Basics
+import Inspection
+import Lessons
+import Story
+import TerminalCore
+import Widgets
+
+/// etcd with a scene's cards in it, and beside it the API server and whoever calls that.
+///
+///     etcd
+///       Pod db                      ◀── API server ◀── scheduler
+///         nodeName  none → worker-3
+struct StoreView {
+  let stage: Scene.Stage
+  let facts: CloseUpFacts
+  let picture: PictureContext
+  private let cards: [ObjectCard]
+
+  private static let wireColumns: Int = 4
+  private static let boxColumns: Int = 13
+  private static let checksColumns: Int = 24
+  private static let widthForCallers: Int = 66
+  /// A list's length is not known, so it is planned with this many rows.
+  private static let usualListRows: Int = 3
+
+  init(stage: Scene.Stage, facts: CloseUpFacts, picture: PictureContext) {
+    self.stage = stage
+    self.facts = facts
+    self.picture = picture
+    cards = stage.cards.flatMap {
+      ObjectCard.all($0, in: picture.context.cluster, after: facts.earlier)
+    }
+  }
+
+  static func leastRows(on stage: Scene.Stage) -> Int {
+    let own = stage.cards.reduce(1) { rows, card in
+      let expiryRows = card.kind.lowercased().hasPrefix("lease") ? 1 : 0
+      return rows + 1 + (card.list == nil ? card.fields.count : usualListRows) + expiryRows
+    }
+    return own + rowsBelow(on: stage)
+  }
+
+  private static func rowsBelow(on stage: Scene.Stage) -> Int {
+    (stage.has(.token) ? TokenCard.rows : 0) + (stage.has(.cloudProvider) ? CloudCloseUp.rows : 0)
+  }
+
+  private var hop: SlowMotion.Hop? { picture.context.hop }
+  private var isWritten: Bool { cards.contains(where: \.hasChanged) }
+
+  func box(rows: Int) -> Box {
+    let ownRows = max(rows - Self.rowsBelow(on: stage), 1)
+    let store = Box.sized { width, _ in
+      // The masters' own boxes show the way, and a narrow screen has no room for it.
+      let isAlone = stage.has(.masters) || width < Self.widthForCallers
+      return .row(snapshot + [etcd(rows: ownRows)] + (isAlone ? [] : way(rows: ownRows)))
+    }
+    var tiers = [store.height(.exactly(ownRows))]
+    if stage.has(.token) { tiers.append(TokenCard(answers: facts.answers, picture: picture).box) }
+    if stage.has(.cloudProvider) { tiers.append(CloudCloseUp(picture: picture).box) }
+    return .column(tiers)
+  }
+
+  // MARK: etcd
+
+  private func etcd(rows: Int) -> Box {
+    let needed = cards.reduce(0) { $0 + Self.height(of: $1) }
+    let isRoomy = rows >= needed + cards.count + 2
+    var room = rows - 1
+    var shown = Array(
+      cards.prefix {
+        room -= Self.height(of: $0); return room >= 0
+      })
+    if shown.isEmpty { shown = Array(cards.prefix(1)) }
+    let omitted = cards.count - shown.count
+    let name = Box.text(
+      ["etcd" + (omitted > 0 ? ", with \(omitted) more" : "")], Style(attributes: .bold))
+    let list = Box.column(shown.map(box), gap: isRoomy ? 1 : 0)
+    return Box.column([name, list, .spacer], gap: 0).padded(horizontal: 1)
+      .on(.filled(picture.theme[.box])).height(.rest)
+  }
+
+  private static func height(of card: ObjectCard) -> Int {
+    1 + card.rows.count + (card.expiry == nil ? 0 : 1)
+  }
+
+  private func box(of card: ObjectCard) -> Box {
+    let theme = picture.theme
+    let title = card.title.escapingControls
+    switch card.state {
+    case .absent: return Box.text([title], .plain).padded(horizontal: 1)
+    case .deleted: return picture.label([title + " is deleted"], theme[.boxAlarm])
+    case .same, .new: break
+    }
+    let width = card.rows.map { TextWidth.of($0.label) }.max() ?? 0
+    let heading = Box.text([title], Style(attributes: .bold))
+    let lines = card.rows.map { line(of: $0, labelWidth: width) }
+    let expiry = card.expiry.map { [line(of: $0, labelWidth: width)] } ?? []
+    return Box.column([heading] + lines + expiry).padded(horizontal: 1)
+      .on(.filled(theme[card.state == .new ? .boxActor : .boxPlain]))
+  }
+
+  private func line(of row: ObjectCard.Row, labelWidth: Int) -> Box {
+    let label = "  " + padded(row.label, labelWidth + 2)
+    // Both values of a list's row begin with the same words.
+    let change = row.earlier.map {
+      "\($0) \(picture.theme.glyphs.arrow) \(Self.ending(of: row.value, after: $0))"
+    }
+    let forms = [change, row.value].compactMap(\.self).map { (label + $0).escapingControls }
+    let isLit = row.earlier != nil || row.isNew
+    return .text(forms, isLit ? picture.theme[.boxActor] : .plain)
+  }
+
+  private static func ending(of value: String, after earlier: String) -> Substring {
+    guard let colon = value.firstRange(of: ": "), earlier.hasPrefix(value[..<colon.upperBound])
+    else { return value[...] }
+    return value[colon.upperBound...]
+  }
+
+  private func line(of expiry: Countdown, labelWidth: Int) -> Box {
+    let left = expiry.remaining(at: picture.context.now)
+    let time = left > .zero ? "in " + left.humanDuration : "it has expired"
+    let words = Box.text(["  " + padded("expires", labelWidth + 2) + padded(time, 8)], .plain)
+    return Box.row([words.width(.fit), picture.bar(of: expiry)], gap: 1).height(.exactly(1))
+  }
+
+  // MARK: The way to it
+
+  private var snapshot: [Box] {
+    guard stage.has(.snapshot) else { return [] }
+    let times = picture.context.cluster.backupTimes
+    let before = facts.earlier?.backupTimes ?? times
+    let isSaved = times.saved != nil || picture.context.earlierSnapshot != nil
+    let flow: PictureContext.Flow =
+      times.restored != before.restored ? .right : times.saved != before.saved ? .left : .idle
+    let style = picture.theme[flow != .idle ? .boxActor : isSaved ? .boxPlain : .boxOff]
+    let file = picture.tile([["snapshot"], [isSaved ? "a file" : "none yet"]], style)
+    return [file.width(.exactly(Self.boxColumns)), picture.wire(flow, columns: Self.wireColumns)]
+  }
+
+  private func way(rows: Int) -> [Box] {
+    let (inner, outer) = flows
+    let boxRows = min(rows, rows >= 9 ? 5 : 3)
+    var parts = [
+      picture.wire(inner, columns: Self.wireColumns),
+      stage.has(.checks)
+        ? checks.width(.exactly(Self.checksColumns))
+        : server.inMiddle(rows: boxRows).width(.exactly(Self.boxColumns)),
+    ]
+    guard !stage.has(.snapshot) else { return parts }
+    if let name = facts.caller ?? (stage.has(.kubectl) ? "kubectl" : nil) {
+      let isSending = outer != .idle && (hop == nil || hop?.stage == .client)
+      let lines = TextWidth.wrapped(name, columns: Self.boxColumns - 2).map { [$0] }
+      let caller = picture.tile(lines, picture.theme[isSending ? .boxActor : .box])
+      parts += [
+        picture.wire(outer, columns: Self.wireColumns),
+        caller.inMiddle(rows: boxRows).width(.exactly(Self.boxColumns)),
+      ]
+    } else {
+      parts.append(.blank(columns: Self.wireColumns + Self.boxColumns))
+    }
+    return parts
+  }
+
+  /// Between etcd and the API server, and between that and its caller.
+  private var flows: (inner: PictureContext.Flow, outer: PictureContext.Flow) {
+    guard isServerRunning else { return (.idle, .idle) }
+    guard let hop else {
+      let role = picture.context.step?.role
+      let isWatching = role == .kubelet || role == .kubeProxy
+      if isWatching || facts.isAnswered, !isWritten { return (isWatching ? .right : .idle, .right) }
+      return isWritten ? (.left, facts.caller == nil ? .idle : .left) : (.idle, .idle)
+    }
+    return switch hop.stage {
+    case .client, .balancer: (.idle, .left)
+    case .read where !hop.isFailure: (.right, .idle)
+    case .response: hop.isFailure ? (.idle, .refusal) : (isWritten ? .left : .idle, .right)
+    default: (hop.stage.isInsideEtcd ? .left : .idle, .idle)
+    }
+  }
+
+  private var isServerRunning: Bool {
+    picture.context.observation.control.contains { $0.role == .apiServer && $0.state == .running }
+  }
+
+  private var server: Box {
+    guard isServerRunning else {
+      return picture.tile([["API server"], ["stopped"]], picture.theme[.boxAlarm])
+    }
+    return picture.tile([["API server"]], picture.theme[.box])
+  }
+
+  /// The API server with the checks that it has made of this beat's call.
+  private var checks: Box {
+    let theme = picture.theme
+    let questions = [("who", "Who asks?"), ("may", "May they?"), ("valid", "Is it valid?")]
+    let gates = questions.map { name, question -> Box in
+      guard let check = hop?.checks.first(where: { $0.name == name }) else {
+        return picture.tile([[question]], theme[.boxPlain])
+      }
+      let sign = check.isPassed ? theme.glyphs.check : theme.glyphs.cross
+      return picture.tile([["\(question) \(sign)"]], theme[check.isPassed ? .boxActor : .boxAlarm])
+    }
+    let name = Box.text(["API server"], Style(attributes: .bold), .center)
+    return Box.column([name, Box.column(gates, gap: 1).height(.rest), .blank(rows: 1)])
+      .padded(horizontal: 2).on(.filled(theme[.box])).height(.rest)
+  }
+}
