@@ -78,10 +78,8 @@ extension World {
     let (role, host) = (processes[id].role, processes[id].host)
     if ElectionTiming.roles.contains(role), !holdsElection(role, on: host) {
       monitor.hasRivalCopies = true
-      let lacksServer = process(.apiServer, on: host)?.isRunning != true
-      if role == .controllerManager, lacksServer, processes[id].restarts > 0 {
-        let gap = "the exit of a controller manager that finds no API server within 10s"
-        log("[orrery] not simulated: " + gap, by: id, cause: cause)
+      if awaitsServer(id), nodes[host]?.launches[id]?.failure == nil {
+        schedule(.control(.launchFails), to: id, at: now + Self.serverWait, cause: cause)
       }
     }
     guard let launch = nodes[processes[id].host]?.launches[id] else {
@@ -165,8 +163,23 @@ extension World {
   }
 
   mutating func failLaunch(of id: ProcessID, cause: TraceID) {
-    guard let failure = nodes[processes[id].host]?.launches[id]?.failure else { return }
-    exit(id, code: failure.code, reason: failure.message, cause: cause)
+    if let failure = nodes[processes[id].host]?.launches[id]?.failure {
+      exit(id, code: failure.code, reason: failure.message, cause: cause)
+    } else if awaitsServer(id) {
+      let error = "failed to wait for apiserver being healthy: timed out waiting for the condition"
+      let reason = "\"Error building controller context\" err=\(error.goQuoted)"
+      exit(id, code: 1, reason: reason, cause: cause)
+    }
+  }
+
+  /// How long a controller manager waits for its API server before it starts its controllers.
+  private static let serverWait: Span = .seconds(10)
+
+  /// A copy that holds an election waits for the Lease instead, and does so for ever.
+  private func awaitsServer(_ id: ProcessID) -> Bool {
+    let (role, host) = (processes[id].role, processes[id].host)
+    return role == .controllerManager && !holdsElection(role, on: host)
+      && process(.apiServer, on: host)?.isRunning != true
   }
 
   /// The error of a connection from a host to this URL, unless an API server's address is there.

@@ -240,7 +240,8 @@ extension World {
         return make(
           .timer, .poll, "a command on \(hosts[HostID(host)].name) continues", isRoutine: true)
       case .etcdPurge: return make(.timer, .timeout, "etcd lists its data directory")
-      case .launchFails: return make(.timer, .timeout, "\(processes[id].role.name) fails again")
+      case .launchFails:
+        return make(.timer, .timeout, "\(processes[id].role.name) stops waiting to start")
       case .probe(let kind):
         return make(.timer, .poll, "the kubelet runs its \(kind.name) probe", isRoutine: true)
       case .gracePeriodOver:
