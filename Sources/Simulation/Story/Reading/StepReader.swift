@@ -220,11 +220,10 @@ struct StepReader: Sendable {
       uncommitted[$0].write == kind && uncommitted[$0].step.role == author
         && uncommitted[$0].step.grounds?.circumstances?.controller == carried?.controller
     }
-    if let own = candidates.first(where: {
-      uncommitted[$0].step.grounds?.note.subject == write.subject
-    }) {
-      return own
-    }
+    let own = candidates.filter { uncommitted[$0].step.grounds?.note.subject == write.subject }
+    // One pass may adopt a pod and delete it, and either write may be stored first.
+    let named = own.first { uncommitted[$0].step.grounds?.note.decision == carried?.decision }
+    if let index = named ?? own.first { return index }
     // A volume is written before its claim, and only the claim's write binds it.
     guard let decision = carried?.decision else { return nil }
     return candidates.first {
