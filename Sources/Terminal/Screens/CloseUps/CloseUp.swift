@@ -74,7 +74,7 @@ extension PictureContext {
       case .right: stroke + (isAscii ? ">" : "▶")
       case .refusal: theme.glyphs.cross + stroke.dropFirst() + (isAscii ? ">" : "▶")
       }
-    let role: Role = flow == .idle ? .border : flow == .refusal ? .error : .changed
+    let role: Role = flow == .idle ? .dim : flow == .refusal ? .error : .changed
     let line = Box.text([text], colour(role).adding(flow == .idle ? [] : .bold))
     return Box.column([.spacer, line, .spacer]).width(.exactly(columns)).height(.rest)
   }

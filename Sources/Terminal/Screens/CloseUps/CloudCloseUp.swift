@@ -6,7 +6,7 @@ import Widgets
 struct CloudCloseUp {
   let picture: PictureContext
 
-  /// With the row of the call.
+  /// The least, with the row of the call.
   static let rows: Int = 8
   private static let mostMachines: Int = 3
 
@@ -20,7 +20,9 @@ struct CloudCloseUp {
       picture.tile([[$0.name], ["a machine"]], theme[.boxPlain])
     }
     let built = context.cluster.cloudBalancers.map {
-      picture.tile([["load balancer"], [$0.address], ["for " + $0.service]], theme[.boxLeader])
+      picture.tile(
+        [["load balancer"], [$0.address], ["for the Service " + $0.service, "for " + $0.service]],
+        theme[.boxLeader])
     }
     let missing = isCalled ? [["load balancer"], ["being built"]] : [["no load balancer"]]
     let balancer = built.first ?? picture.tile(missing, theme[isCalled ? .boxActor : .boxOff])
@@ -30,6 +32,6 @@ struct CloudCloseUp {
       Box.row(machines + [balancer.width(.share(2))], gap: 2).height(.rest), .blank(rows: 1),
     ])
     let card = picture.card(content, isOff: context.cluster.isCloudDown)
-    return .column([call, card.height(.exactly(Self.rows - 1))])
+    return Box.column([call, card.height(.rest)]).height(.rest)
   }
 }

@@ -11,6 +11,8 @@ struct ObjectCard {
     /// What it was at the beat before; nil if it is unchanged.
     var earlier: String?
     var isNew: Bool = false
+
+    var isLit: Bool { earlier != nil || isNew }
   }
 
   enum State { case same, new, absent, deleted }
@@ -22,7 +24,7 @@ struct ObjectCard {
   private(set) var expiry: Countdown?
 
   var hasChanged: Bool {
-    state == .new || state == .deleted || rows.contains { $0.earlier != nil || $0.isNew }
+    state == .new || state == .deleted || rows.contains(where: \.isLit)
   }
 
   /// - Parameter earlier: nil if nothing is to be lit.

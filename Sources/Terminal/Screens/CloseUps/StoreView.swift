@@ -18,7 +18,8 @@ struct StoreView {
 
   private static let wireColumns: Int = 4
   private static let boxColumns: Int = 13
-  private static let checksColumns: Int = 24
+  private static let columnsBesideChecks: Int = 28
+  private static let leastTileRows: Int = 3
   private static let widthForCallers: Int = 66
   /// A list's length is not known, so it is planned with this many rows.
   private static let usualListRows: Int = 3
@@ -48,7 +49,10 @@ struct StoreView {
   private var isWritten: Bool { cards.contains(where: \.hasChanged) }
 
   func box(rows: Int) -> Box {
-    let ownRows = max(rows - Self.rowsBelow(on: stage), 1)
+    let rowsBelow = Self.rowsBelow(on: stage)
+    // What is drawn below etcd is the scene's subject, and gets most of the spare rows.
+    let spare = rowsBelow > 0 ? max(rows - Self.leastRows(on: stage) - 1, 0) : 0
+    let ownRows = max(rows - rowsBelow - spare, 1)
     let store = Box.sized { width, _ in
       // The masters' own boxes show the way, and a narrow screen has no room for it.
       let isAlone = stage.has(.masters) || width < Self.widthForCallers
@@ -57,7 +61,7 @@ struct StoreView {
     var tiers = [store.height(.exactly(ownRows))]
     if stage.has(.token) { tiers.append(TokenCard(answers: facts.answers, picture: picture).box) }
     if stage.has(.cloudProvider) { tiers.append(CloudCloseUp(picture: picture).box) }
-    return .column(tiers)
+    return Box.column(tiers).height(.rest)
   }
 
   // MARK: etcd
@@ -74,9 +78,40 @@ struct StoreView {
     let omitted = cards.count - shown.count
     let name = Box.text(
       ["etcd" + (omitted > 0 ? ", with \(omitted) more" : "")], Style(attributes: .bold))
-    let list = Box.column(shown.map(box), gap: isRoomy ? 1 : 0)
-    return Box.column([name, list, .spacer], gap: 0).padded(horizontal: 1)
+    let rowsEach = (rows - 1) / max(cards.count, 1) - 1
+    let small = Box.column([Box.column(shown.map(box), gap: isRoomy ? 1 : 0), .spacer])
+    let large = Box.column([Box.column(cards.map(largeBox), gap: 1).height(.rest), .blank(rows: 1)])
+    let content = Box.sized { width, _ in
+      let fits = rowsEach > Self.leastTileRows && cards.allSatisfy { Self.fitsTiles($0, in: width) }
+      return (fits ? large : small).height(.rest)
+    }
+    let store = Box.column([name, content.height(.rest)]).padded(horizontal: 1)
       .on(.filled(picture.theme[.box])).height(.rest)
+    return stage.has(.checks) ? store.width(.exactly(Self.columnsBesideChecks)) : store
+  }
+
+  private static func fitsTiles(_ card: ObjectCard, in width: Int) -> Bool {
+    let columns = (width + 1) / max(card.rows.count, 1) - 1
+    let texts = card.rows.flatMap { [$0.label, $0.value] }
+    return card.expiry == nil && texts.allSatisfy { TextWidth.of($0) <= columns }
+  }
+
+  /// The card in all the room that it is given, with its fields side by side.
+  private func largeBox(of card: ObjectCard) -> Box {
+    let theme = picture.theme
+    let title = card.title.escapingControls
+    switch card.state {
+    case .absent: return Box.column([box(of: card), .spacer]).height(.rest)
+    case .deleted: return picture.tile([[title + " is deleted"]], theme[.boxAlarm])
+    case .same, .new: break
+    }
+    let ground = theme[card.state == .new ? .boxActor : .boxPlain]
+    guard !card.rows.isEmpty else { return picture.tile([[title]], ground) }
+    let tiles = card.rows.map {
+      picture.tile([[$0.label], values(of: $0)], $0.isLit ? theme[.boxActor] : ground)
+    }
+    let heading = Box.text([title], Style(attributes: .bold), .center)
+    return Box.column([heading, Box.row(tiles, gap: 1).height(.rest)]).height(.rest)
   }
 
   private static func height(of card: ObjectCard) -> Int {
@@ -101,13 +136,16 @@ struct StoreView {
 
   private func line(of row: ObjectCard.Row, labelWidth: Int) -> Box {
     let label = "  " + padded(row.label, labelWidth + 2)
+    let forms = values(of: row).map { (label + $0).escapingControls }
+    return .text(forms, row.isLit ? picture.theme[.boxActor] : .plain)
+  }
+
+  /// With the earlier value if there is room, and else without it.
+  private func values(of row: ObjectCard.Row) -> [String] {
+    guard let earlier = row.earlier else { return [row.value] }
     // Both values of a list's row begin with the same words.
-    let change = row.earlier.map {
-      "\($0) \(picture.theme.glyphs.arrow) \(Self.ending(of: row.value, after: $0))"
-    }
-    let forms = [change, row.value].compactMap(\.self).map { (label + $0).escapingControls }
-    let isLit = row.earlier != nil || row.isNew
-    return .text(forms, isLit ? picture.theme[.boxActor] : .plain)
+    let change = " \(picture.theme.glyphs.arrow) \(Self.ending(of: row.value, after: earlier))"
+    return [earlier + change, Self.ending(of: earlier, after: row.value) + change, row.value]
   }
 
   private static func ending(of value: String, after earlier: String) -> Substring {
@@ -143,7 +181,7 @@ struct StoreView {
     var parts = [
       picture.wire(inner, columns: Self.wireColumns),
       stage.has(.checks)
-        ? checks.width(.exactly(Self.checksColumns))
+        ? checks
         : server.inMiddle(rows: boxRows).width(.exactly(Self.boxColumns)),
     ]
     guard !stage.has(.snapshot) else { return parts }

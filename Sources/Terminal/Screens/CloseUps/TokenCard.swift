@@ -7,7 +7,7 @@ struct TokenCard {
   let answers: [String]
   let picture: PictureContext
 
-  /// With a blank row above.
+  /// The least, with a blank row above.
   static let rows: Int = 5
 
   var box: Box {
@@ -23,7 +23,7 @@ struct TokenCard {
     } else {
       content = picture.tile([["no token yet"]], theme[.boxOff])
     }
-    return Box.column([.blank(rows: 1), content.height(.exactly(Self.rows - 1))])
+    return Box.column([.blank(rows: 1), content.height(.rest)]).height(.rest)
   }
 
   private static func claims(inToken text: String) -> JSONValue? {

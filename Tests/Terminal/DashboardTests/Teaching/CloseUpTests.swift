@@ -36,7 +36,7 @@ import Testing
   @Test(arguments: [
     (1, 4, ["placed"]), (2, 2, ["Who asks? ✓", "Is it valid? ✗"]), (2, 3, ["✗──▶"]),
     (4, 3, ["holder  master-", "expires in"]), (5, 2, ["nodeName      none → worker-3"]),
-    (6, 2, ["has    3 → 2"]), (7, 2, ["ready: true → false"]),
+    (6, 2, ["has    3 → 2"]), (7, 2, ["10.244.2.2", "true → false"]),
     (8, 3, ["I am system:serviceaccount:shop:default"]), (9, 3, ["none → 203.0.113.1"]),
     (11, 2, ["proxy is stopped", "is gone"]), (12, 3, ["discarded", "/color=green"]),
     (13, 4, ["etcdutl snapshot restore", "Deployment blog is deleted"]), (14, 7, ["2 votes of 3"]),
