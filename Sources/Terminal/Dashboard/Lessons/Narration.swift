@@ -78,7 +78,7 @@ struct Narration {
     _ text: String, _ role: Role = .text, option: Int? = nil, isOutput: Bool = false
   ) -> [Line] {
     text.escapingControls.split(separator: "\n").flatMap { (part: Substring) -> [Line] in
-      let paragraph = String(part)
+      let paragraph = CommandOutput.untabbed(part)
       let rows =
         TextWidth.of(paragraph) <= columns
         ? [paragraph] : TextWidth.wrapped(paragraph, columns: columns)

@@ -28,7 +28,7 @@ struct CommandOutput: ContextReader {
   }
 
   /// Expands tabs to spaces, with a tab stop every eight columns.
-  private static func untabbed(_ line: Substring) -> String {
+  static func untabbed(_ line: Substring) -> String {
     guard line.contains("\t") else { return String(line) }
     var text = ""
     for (place, part) in line.split(separator: "\t", omittingEmptySubsequences: false).enumerated()
