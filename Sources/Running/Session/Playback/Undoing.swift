@@ -31,7 +31,7 @@ private struct Retreat {
     let latest = inputs[firstDropped...].first?.at ?? timeline.end
     time = min(max(opened, earliest), latest)
     name = "all up to \(clockText(timeline.end))"
-    notice = "Started over, with the cluster as it was at \(clockText(time))"
+    notice = "Started over from \(clockText(time)). B brings back the earlier run"
   }
 
   func dropsNothing(of timeline: Timeline) -> Bool {

@@ -106,7 +106,7 @@ extension AppState {
       adoptTimeline()
       announceReservedKeys()
     case .setClusterAside:
-      if notice == nil { say("Your own cluster waits. Press P to return to it") }
+      if notice == nil { say("Your own cluster waits. Press P and Enter to return to it") }
     case .sceneFinished: withMode(\.lesson) { $0.showResult(in: $1) }
     case .reachedBeat: showBeat()
     case .leftScript: showDetour()

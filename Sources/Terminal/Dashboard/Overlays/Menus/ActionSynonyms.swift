@@ -39,7 +39,7 @@ enum ActionSynonyms {
     "themes": "colours colors light dark appearance",
     "big": "projector large present font",
     "filter": "find grep selector label",
-    "command-log": "history actions what i did",
+    "command-log": "history actions what i did have done",
     "lessons": "tutorial course learn lecture leave exit return",
     "tour": "tutorial introduction learn beginner",
     "words": "glossary terms definition vocabulary",
