@@ -42,18 +42,30 @@ struct ChartTrial {
   }
 
   private mutating func check(_ lane: Chart.Lane, at time: Tick, says label: String?) {
+    guard let objection = objection(to: label, in: lane, at: time) else { return }
+    // A bar's figures leave out a level that lasts less than a second.
+    let hasFigures = label != nil && [.users, .pods].contains(lane) && time < timeline.now
+    let isTransition =
+      hasFigures
+      && [time - .seconds(1), time + .seconds(1)].allSatisfy {
+        self.objection(to: label, in: lane, at: $0) == nil
+      }
+    guard !isTransition else { return }
+    falsehoods.append("\(lane.names[0]) at \(time.clock): \(label ?? "ok"), but \(objection)")
+  }
+
+  private func objection(to label: String?, in lane: Chart.Lane, at time: Tick) -> String? {
     var copy = timeline
     if time < copy.now { copy.rewind(to: time) }
     let world = copy.world
-    let objection =
-      switch lane {
-      case .users: Self.objection(toRequests: label, in: world)
-      case .pods: Self.objection(toPods: label, in: world)
-      case .kubectl: Self.objection(toWrites: label, in: world)
-      case .selfRepair: Self.objection(toRepairs: label, in: world)
-      }
-    guard let objection else { return }
-    falsehoods.append("\(lane.names[0]) at \(time.clock): \(label ?? "ok"), but \(objection)")
+    // A trial's own packets may be lost, which says nothing about the run.
+    let isByChance = label == nil && world.activeFaults.contains { $0.effect.name == "loss" }
+    return switch lane {
+    case .users: Self.objection(toRequests: label, in: world)
+    case .pods: Self.objection(toPods: label, in: world)
+    case .kubectl: isByChance ? nil : Self.objection(toWrites: label, in: world)
+    case .selfRepair: isByChance ? nil : Self.objection(toRepairs: label, in: world)
+    }
   }
 
   private static func range(_ low: Substring, _ high: Substring?) -> ClosedRange<Int> {
