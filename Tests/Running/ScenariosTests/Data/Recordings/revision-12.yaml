@@ -48,4 +48,4 @@ timeline:
     events: 23914
   - reach: 132063075us
     events: 31768
-    digest: "b41e378921506ae7"
+    digest: "56ae9e51bef695ef"
