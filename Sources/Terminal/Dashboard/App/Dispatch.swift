@@ -118,8 +118,7 @@ extension AppState {
     case .acted(let name):
       if !isOnCall, !isBlind { commandLog.note(name, at: timeline.now) }
     case .undid(let text):
-      commandLog.isVisible = false
-      commandLog.note(text, at: nil)
+      commandLog.noteUndo(text)
       whatIf = nil
     case .commandStarted:
       guard let command else { return }

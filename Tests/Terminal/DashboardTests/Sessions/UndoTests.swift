@@ -163,6 +163,16 @@ struct UndoTests {
     }
   #endif
 
+  @Test(.enabled(if: Repository.playsLongTests)) func undoneOutputStaysAway() {
+    var desk = Desk(picture: (120, 35))
+    desk.command("drain worker-2 --ignore-daemonsets")
+    desk.pass(.seconds(5))
+    #expect(desk.text.contains("worker-2 is cordoned"), "\(desk.text)")
+    desk.press("backspace")
+    desk.command("scale deployment web --replicas=7")
+    #expect(desk.text.contains("web scaled") && !desk.text.contains("drained"), "\(desk.text)")
+  }
+
   @Test func theScreenSaysWhatWasUndoneWithoutTheWordBranch() {
     var desk = Desk(picture: (80, 24))
     desk.press("j f")
@@ -300,7 +310,7 @@ struct UndoTests {
     var saver = LectureSaver(in: folder)
     var desk = Desk()
     desk.command("lesson architecture")
-    #expect(desk.text.contains("Press P to return"), "\(desk.text)")
+    #expect(desk.text.contains("Press P and Enter to return"), "\(desk.text)")
     while desk.state.lesson?.index != 1 || desk.state.session.beat?.number != 2 {
       desk.press("page-down")
     }

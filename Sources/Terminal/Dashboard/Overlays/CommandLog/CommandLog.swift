@@ -57,6 +57,13 @@ struct CommandLog: Sendable {
     finishedAt = finished
   }
 
+  /// The output of an undone command must not come back with the next one.
+  mutating func noteUndo(_ text: String) {
+    for index in entries.indices { entries[index].isDocked = false }
+    isVisible = false
+    note(text, at: nil)
+  }
+
   mutating func begin(
     _ line: String, output: [SheetLine] = [], running: Int? = nil, isDocked: Bool = false
   ) {
