@@ -45,19 +45,31 @@ struct ChartTrial {
     guard let objection = objection(to: label, in: lane, at: time) else { return }
     // A bar's figures leave out a level that lasts less than a second.
     let hasFigures = label != nil && [.users, .pods].contains(lane) && time < timeline.now
-    let isTransition =
-      hasFigures
-      && [time - .seconds(1), time + .seconds(1)].allSatisfy {
-        self.objection(to: label, in: lane, at: $0) == nil
-      }
-    guard !isTransition else { return }
+    if hasFigures, isTransition(in: lane, at: time) { return }
     falsehoods.append("\(lane.names[0]) at \(time.clock): \(label ?? "ok"), but \(objection)")
   }
 
-  private func objection(to label: String?, in lane: Chart.Lane, at time: Tick) -> String? {
+  private func isTransition(in lane: Chart.Lane, at time: Tick) -> Bool {
+    func level(at time: Tick) -> [String: Int] {
+      let world = self.world(at: time)
+      return lane == .pods
+        ? Self.podCounts(in: world).mapValues(\.ready) : Self.failedPercents(in: world)
+    }
+    let own = level(at: time)
+    let noise = lane == .pods ? 0 : Self.chance
+    return [time - .seconds(1), time + .seconds(1)].map(level).allSatisfy { other in
+      own.contains { abs($0.value - other[$0.key, default: 0]) > noise }
+    }
+  }
+
+  private func world(at time: Tick) -> World {
     var copy = timeline
     if time < copy.now { copy.rewind(to: time) }
-    let world = copy.world
+    return copy.world
+  }
+
+  private func objection(to label: String?, in lane: Chart.Lane, at time: Tick) -> String? {
+    let world = self.world(at: time)
     // A trial's own packets may be lost, which says nothing about the run.
     let isByChance = label == nil && world.activeFaults.contains { $0.effect.name == "loss" }
     return switch lane {
