@@ -85,7 +85,7 @@ struct ManualTests {
 
         """
       _ = try run("orrery run a.yaml", files: ["a.yaml": opening + text])
-    } else if text.hasPrefix("beats:") {
+    } else if text.contains(/^(stage|beats):/) {
       let opening = """
         apiVersion: orrery/v1
         kind: Lesson
@@ -99,8 +99,8 @@ struct ManualTests {
             explain: It runs.
 
         """
-      let beats = text.split(separator: "\n").map { "    \($0)\n" }.joined()
-      _ = try run("orrery lesson a.yaml --check", files: ["a.yaml": opening + beats])
+      let fields = text.split(separator: "\n").map { "    \($0)\n" }.joined()
+      _ = try run("orrery lesson a.yaml --check", files: ["a.yaml": opening + fields])
     } else if text.hasPrefix("- names:") {
       _ = try run("orrery run shop.yaml --images a.yaml --until converged", files: ["a.yaml": text])
     } else if let theme = text.prefixMatch(of: /name: (\w+)/)?.1 {
