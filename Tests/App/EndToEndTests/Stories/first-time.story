@@ -40,6 +40,7 @@ press B
 see Compare with the current branch
 see drained and lost
 press end up enter
-see drained and lost
+see drained: The app
+see lost: 50%
 press page-down
 see Differences

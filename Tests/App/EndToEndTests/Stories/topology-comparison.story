@@ -7,7 +7,9 @@ press y > > >
 press :
 type topology external
 press enter
-see self-repair | STILL DOWN | was down for
+see stacked etcd: kubectl and self-repair have been down
+see Self-repair was down for
+press page-down
 see etcd quorum | LOST, 1 of 3 | yes, 3 of 3
 see API | DOWN | up, 1 of 3
 see scheduler | no leader | leader master-3

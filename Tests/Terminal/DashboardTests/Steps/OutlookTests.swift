@@ -114,7 +114,8 @@ import Testing
       now: "kube-scheduler is stopped on master-1", next: "will take the leader's Lease in"
     ),
     Situation(
-      steps: ["fail node/worker-1", "fail node/worker-2", "62"], now: "ready: worker-2 is off",
+      steps: ["fail node/worker-1", "fail node/worker-2", "62"],
+      now: "worker-2 is off. A toleration keeps its pod",
       next: "The taint-eviction controller will evict"),
     Situation(
       steps: [workload("Deployment", container: "image: busybox"), "45"],

@@ -120,7 +120,7 @@ struct BeatTests {
     ("[{check: Gone}]", "expected a field \"say\""),
     ("[{command: get, with: x}]", "expected with only beside step"),
     ("[{step: you, hop: far}]", "expected one of client"),
-    ("[" + String(repeating: "{step: you},", count: 7) + "]", "expected a list of 0 to 6 beats"),
+    ("[" + String(repeating: "{step: you},", count: 9) + "]", "expected a list of 0 to 8 beats"),
   ])
   func aBadBeatIsRefused(beats: String, message: String) {
     let problem = #expect(throws: ManifestProblem.self) { try Self.lesson("beats: " + beats) }
