@@ -11,9 +11,9 @@ struct HandoutTextTests {
     ("``<b>` and\n<i>`", #"\`\`\<b>\` and"# + "\n" + #"\<i>\`"#),
     ("Run\n  ```sh\nlogs <pod>\n  ```\n<b>", "Run\n```sh\nlogs <pod>\n```\n\\<b>"),
     ("```\n<b>", #"\`\`\`"# + "\n\\<b>"),
-    ("~~~\n<\u{338}b>", "\\~\\~~\n\\<\u{338}b>"),
+    ("~~~\n<\u{338}b>", "\\~\\~\\~\n\\<\u{338}b>"),
     ("*.example.com or shop.*", #"\*.example.com or shop.\*"#),
-    ("_a_ My_Pod [b](c) $1 $2 --all", #"\_a\_ My_Pod \[b](c) \$1 $2 \--all"#),
+    ("_a_ My_Pod [b](c) $1 $2 --all", #"\_a\_ My_Pod \[b\](c) \$1 $2 \--all"#),
     ("# one\n* two *", ##"\# one"## + "\n" + #"* two \*"#),
   ])
   func aPassageIsEscapedOutsideItsCode(written: String, expected: String) throws {

@@ -79,10 +79,10 @@ struct EndingTests {
   @Test func theEndNamesWhatIsLeftAndTheWayOn() {
     var console = console("fail node/master-1", "goto 3m")
     #expect(console.sentence("NOW").contains("etcd can lose no more members."))
-    #expect(console.sentence("NEXT").hasSuffix("Press H to power on master-1."))
+    #expect(console.sentence("NEXT").contains("Press H to power on master-1, or press Backspace"))
     console.select(machine: "master-1")
     console.press("")
-    #expect(console.sentence("NEXT").hasSuffix("Press f to power on master-1."))
+    #expect(console.sentence("NEXT").contains("Press f to power on master-1, or press Backspace"))
   }
 
   @Test(arguments: [
@@ -133,7 +133,7 @@ struct EndingTests {
     let screen = console("fail node/master-1", "fail node/master-2", "topology external").screen(
       width: 80, height: 24)
     #expect(screen.contains("What stacked etcd and external etcd cost"), "\(screen)")
-    #expect(screen.matches(of: /self-repair .*down/).count == 2, "\(screen)")
+    #expect(screen.matches(of: /self-repair +[█▇]+ down/).count == 2, "\(screen)")
   }
 
   @Test func plainModePrintsItOnce() {

@@ -75,7 +75,8 @@ struct SlowMachineTests {
   func aTenthOfTheBudgetTellsTheSame(name: String) throws {
     let story = try #require(MainStories.story(name, seed: 1))
     let fast = try Viewing(story, slowness: 1).lines
-    #expect(try Viewing(story, slowness: 10).lines == fast)
+    let slow = try Viewing(story, slowness: 10).lines
+    #expect(slow == fast)
     #expect(fast.contains { $0.hasPrefix("COST ") }, "\(fast)")
     #expect(!fast.contains("NEXT has given up"))
   }

@@ -88,7 +88,7 @@ struct ActionLogTests {
     }
     desk.press("tab tab tab tab z")
     #expect(desk.text.contains("deletes d"), "\(desk.text)")
-    #expect(!desk.text.contains("tries to delete"), "\(desk.text)")
+    #expect(!desk.text.contains(/tries to delete/), "\(desk.text)")
   }
 
   @Test func aRestartIsToldWhenTheContainerStarts() throws {
