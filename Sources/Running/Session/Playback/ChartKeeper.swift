@@ -38,6 +38,8 @@ struct ChartKeeper: Sendable {
 
   /// The last step may take this long to have its whole effect.
   private static let afterLastStep: TimeSpan = .seconds(2)
+  /// The meter makes up this much at once.
+  private static let smallLag: TimeSpan = .seconds(2)
   /// An informer's longest back-off, with its jitter and the list that follows it.
   private static let longestStall: TimeSpan = .seconds(62)
 
@@ -94,7 +96,9 @@ struct ChartKeeper: Sendable {
       meter = nil
       chart = nil
     }
-    isBehind = meter?.keepUp(with: timeline, while: hasTime) == false
+    // A chart that is shown must not blink because other work has used up a frame's time.
+    let isClose = chart != nil && timeline.now < (meter?.now ?? .zero) + Self.smallLag
+    isBehind = meter?.keepUp(with: timeline, while: { isClose || hasTime() }) == false
     guard !isBehind else { return chart = nil }
     if hasHadLastStep, ahead == nil { foresee(from: timeline.world) }
     draw(upTo: timeline.world, isRunning: isRunning)
