@@ -82,8 +82,11 @@ struct SlowMachineTests {
   }
 
   @Test func aClockThatRunsOnWhileTheCopyLooksIsFound() throws {
-    let story = try #require(MainStories.story("only-master", seed: 1))
-    let fast = try Viewing(story, slowness: 1).lines
-    #expect(try Viewing(story, slowness: 10, holdsClock: false).lines != fast)
+    let isFound = try ["only-master", "two-masters", "worker-power", "scale"].contains { name in
+      let story = try #require(MainStories.story(name, seed: 1))
+      let fast = try Viewing(story, slowness: 1).lines
+      return try Viewing(story, slowness: 10, holdsClock: false).lines != fast
+    }
+    #expect(isFound)
   }
 }

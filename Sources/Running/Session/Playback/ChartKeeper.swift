@@ -38,8 +38,6 @@ struct ChartKeeper: Sendable {
 
   /// The last step may take this long to have its whole effect.
   private static let afterLastStep: TimeSpan = .seconds(2)
-  /// The meter makes up this much at once.
-  private static let smallLag: TimeSpan = .seconds(2)
   /// An informer's longest back-off, with its jitter and the list that follows it.
   private static let longestStall: TimeSpan = .seconds(62)
 
@@ -64,7 +62,7 @@ struct ChartKeeper: Sendable {
   }
 
   /// Whether the story is over, and the chart has all of it.
-  var isComplete: Bool { hasHadLastStep && !isBehind && asOf >= settlesAt }
+  var isComplete: Bool { hasHadLastStep && (!isBehind || chart != nil) && asOf >= settlesAt }
 
   /// Nil unless the story has yet to end without a further step.
   func recoveryTime(in timeline: Timeline) -> Tick? {
@@ -79,6 +77,7 @@ struct ChartKeeper: Sendable {
     assert(belongs(to: timeline), "a keeper serves one history")
     if change != lastChange { begin(change, in: timeline) }
     if timeline.now < asOf || hasEnded == false { reopen() }
+    let showsEnding = hasHadLastStep && moment?.isOver == true
     if hasEnded == true { hasHadLastStep = true }
     let isUnchanged = timeline.now >= asOf && timeline.world.lastWorkAt <= meter?.now ?? .zero
     asOf = timeline.now
@@ -96,10 +95,10 @@ struct ChartKeeper: Sendable {
       meter = nil
       chart = nil
     }
-    // A chart that is shown must not blink because other work has used up a frame's time.
-    let isClose = chart != nil && timeline.now < (meter?.now ?? .zero) + Self.smallLag
-    isBehind = meter?.keepUp(with: timeline, while: { isClose || hasTime() }) == false
-    guard !isBehind else { return chart = nil }
+    isBehind = meter?.keepUp(with: timeline, while: hasTime) == false
+    // An ending must not blink because other work has used up a frame's time.
+    if isBehind, !showsEnding { chart = nil }
+    guard !isBehind else { return }
     if hasHadLastStep, ahead == nil { foresee(from: timeline.world) }
     draw(upTo: timeline.world, isRunning: isRunning)
   }

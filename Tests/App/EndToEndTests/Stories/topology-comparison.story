@@ -11,5 +11,5 @@ see stacked etcd: kubectl and self-repair have been down
 see Self-repair was down for
 press page-down
 see etcd quorum | LOST, 1 of 3 | yes, 3 of 3
-see API | DOWN | up, 1 of 3
+see API servers | 0 of 3 ready | 1 of 3 ready
 see scheduler | no leader | leader master-3
