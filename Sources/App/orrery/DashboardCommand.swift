@@ -80,9 +80,9 @@ struct DashboardCommand: ParsableCommand {
     var shown = session
     if serve, let lesson { shown.play(lesson) }
     let served = serve ? gateway.open(for: shown, start) : nil
-    session.gateway = served?.dispatcher
+    session.set(.gateway(served?.dispatcher))
     // A cold start is there to be watched, and a lesson or a drill has a cluster of its own.
-    if !cold, lesson == nil, drill == nil { session.wallClockPace = start.wallClockPace }
+    if !cold, lesson == nil, drill == nil { session.set(.wallClockPace(start.wallClockPace)) }
     var state = AppState(options, session: session)
     let resumeCommand = "orrery --resume" + (plain ? " --plain" : "") + (serve ? " --serve" : "")
     for notice in start.notices { Failure.warn(notice) }

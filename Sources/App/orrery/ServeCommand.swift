@@ -45,12 +45,12 @@ struct ServeCommand: ParsableCommand {
         start.continuedSession(settings).flatMap { $0.hasStepsLeft && !work.resume ? nil : $0 }
         ?? ClusterSession(settings, after: Self.run(start.scenario))
       if !start.continues { session.reachPresent() }
-      session.wallClockPace = start.wallClockPace
+      session.set(.wallClockPace(start.wallClockPace))
       Terminal.listenForEnd()
       signal(SIGPIPE, SIG_IGN)
       let wakeup = Wakeup()
       let served = options.open(for: session, start, wakeup: wakeup)
-      session.gateway = served.dispatcher
+      session.set(.gateway(served.dispatcher))
       var output = start.sessionFiles(served)
       let logins = LoginServer()
       if let folder = logins.map({ ShellWords.quoted($0.folder.path) }) {

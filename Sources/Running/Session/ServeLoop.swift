@@ -24,7 +24,7 @@ public struct ServeLoop: Sendable {
     (options.world, options.keepsHistory) = (world, false)
     (options.speed, options.isPaused) = (speed ?? .real, speed == nil)
     self.init(ClusterSession(options), sleep: sleep)
-    session.gateway = gateway
+    session.set(.gateway(gateway))
   }
 
   /// Runs until `isOver`, then closes the gateway.
@@ -43,6 +43,6 @@ public struct ServeLoop: Sendable {
       let wait = session.needsFullSpeed ? 0 : session.clientPollInterval ?? (isActive ? 0 : idle)
       if wait > 0 { sleep(wait) }
     }
-    session.gateway?.shut()
+    session.closeGateway()
   }
 }

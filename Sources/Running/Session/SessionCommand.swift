@@ -104,12 +104,12 @@ extension ClusterSession {
 
   private mutating func carryOut(_ request: SessionCommand) {
     switch request {
-    case .nextWrite where isSearching, .nextReconcile where isSearching,
-      .nextStep where isSearching:
+    case .nextWrite where clock.isSearching, .nextReconcile where clock.isSearching,
+      .nextStep where clock.isSearching:
       break
     case .toggleRun where hasBeatsAhead: togglePlayingBeats()
     case .toggleRun: toggleRun()
-    case .pause: pause()
+    case .pause: clock.pause()
     case .setSpeed(let speed): setSpeed(speed)
     case .toggleGuidedPace: toggleGuidedPace()
     case .step(let span): stepTime(span)

@@ -30,7 +30,7 @@ struct ServedClockTests {
     var options = ClusterSession.Options()
     options.world = world
     var session = ClusterSession(options)
-    if isServed { session.gateway = Callers() }
+    if isServed { session.set(.gateway(Callers())) }
     session.advance(now: Self.second) { true }
     return session
   }
@@ -62,7 +62,7 @@ struct ServedClockTests {
   @Test func theTimeThatTheStartTookIsMadeUp() {
     var session = running()
     let present = session.timeline.wallClock + Basics.Span.milliseconds(700)
-    session.wallClockPace = WallClockPace(showing: present, at: Self.second)
+    session.set(.wallClockPace(WallClockPace(showing: present, at: Self.second)))
     session.advance(now: 4 * Self.second) { true }
     #expect(session.timeline.wallClock == present + Basics.Span.seconds(3))
   }

@@ -136,8 +136,9 @@ struct Console: @unchecked Sendable {
   }
 
   private mutating func turn(_ keys: [Key], looksFar: Bool = false) {
-    loop.state.session.shownHorizon = isRepairing && !looksFar ? .seconds(70) : Outlook.horizon
-    if !looksAhead { loop.state.session.shownHorizon = .seconds(2) }
+    loop.state.session.frontEnd.setHorizon(
+      isRepairing && !looksFar ? .seconds(70) : Outlook.horizon)
+    if !looksAhead { loop.state.session.frontEnd.setHorizon(.seconds(2)) }
     var time = realTime
     frame = loop.frame(keys: keys, width: 120, height: 36) {
       time += 20

@@ -160,7 +160,7 @@ package struct Coursework: Sendable {
     options.isGuided = false
     var session = ClusterSession(options)
     try session.reopen(own)
-    session.guide = own.nextStep.map { Guide(steps: options.steps, next: max($0, 0)) }
+    session.opening.offer(own.nextStep.map { Guide(steps: options.steps, next: max($0, 0)) })
     return session
   }
 
@@ -237,7 +237,8 @@ package struct Coursework: Sendable {
       }
       session.collectHome()
       session.prepareForJump()
-      (session.guidedPace, session.isRunning, session.openedAt) = (nil, false, nil)
+      session.guidedPace = nil
+      session.opening.resume(openedAt: nil)
       try session.reopen(branch)
       session.emit(.timelineReplaced)
     }

@@ -176,11 +176,11 @@ extension ClusterSession {
       _ = timeline.switch(to: saved.current, at: now)
     }
     noteSecond()
-    isRunning = saved.isRunning
-    openedAt = saved.openedAt.map { Tick(microseconds: $0) }
+    clock.setRunning(saved.isRunning)
+    opening.resume(openedAt: saved.openedAt.map { Tick(microseconds: $0) })
     kubectlContext.namespace = saved.namespace
     seenKubeconfig = timeline.workstationFiles[NodePath.kubeconfig]
-    bookmarks = saved.bookmarks.map(\.bookmark)
+    history.restore(saved.bookmarks.map(\.bookmark))
   }
 
   /// - Parameter count: how many of its inputs to replay.
@@ -197,7 +197,7 @@ extension ClusterSession {
     losses += run.skipped.map(WorkLoss.input).filter { !losses.contains($0) }
     let world = origin ?? .poweredOn(run.spec)
     if let parent { _ = timeline.switch(to: parent.id, at: .zero) }
-    followBranch()
+    history.follow(timeline)
     timeline.reopen(
       branch.id, name: branch.name, parent: parent?.id,
       forkedAt: max(Tick(microseconds: branch.forkedAt), world.now), from: world,

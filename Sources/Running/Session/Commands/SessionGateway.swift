@@ -4,7 +4,9 @@ import Engine
 /// Serves external clients. Requests enter the world only at the end of a turn, so the front end has
 /// saved a write before its client is told that it succeeded.
 extension ClusterSession {
-  var isClientWaiting: Bool { !isBooting && gateway?.isWaiting(at: timeline.now) == true }
+  var isClientWaiting: Bool { !isBooting && outsiders.isWaiting(at: timeline.now) }
+
+  package mutating func closeGateway() { outsiders.shut() }
 
   /// The real microseconds that the front end may sleep while a client waits; nil if none does.
   package var clientPollInterval: Int? {
@@ -15,21 +17,12 @@ extension ClusterSession {
 
   /// Returns whether a client is active. During the boot, requests stay queued.
   mutating func receiveRequests() -> Bool {
-    guard !isBooting, var taken = gateway.take() else { return false }
-    taken.sendResponses(&timeline)
-    let hasRequests = taken.receiveRequests(&timeline)
-    clients = taken.clients
-    gateway = taken
-    return hasRequests || isClientWaiting
+    !isBooting && (outsiders.receiveRequests(&timeline) || isClientWaiting)
   }
 
   /// Returns whether there were any.
   @discardableResult
-  mutating func sendResponses() -> Bool {
-    guard !isBooting, var taken = gateway.take() else { return false }
-    defer { gateway = taken }
-    return taken.sendResponses(&timeline)
-  }
+  mutating func sendResponses() -> Bool { !isBooting && outsiders.sendResponses(&timeline) }
 
   /// While the session is paused, a request gets as much virtual time as its response needs.
   mutating func advanceForClients(_ hasTime: () -> Bool) {

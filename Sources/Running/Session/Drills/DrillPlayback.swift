@@ -35,7 +35,7 @@ extension ClusterSession {
   public static var present: Timestamp { Timestamp(microseconds: Int64(time(nil)) * 1_000_000) }
 
   public mutating func play(_ player: DrillPlayer) {
-    speed = .real
+    clock.setSpeed(.real)
     show(player.incident.timeline, DrillPlayback(player: player))
   }
 
@@ -45,7 +45,7 @@ extension ClusterSession {
     drillPlayback = playback
     drillPlayback?.saved = saved
     origins[0] = saved.map { .drill($0.plan, index: playback.player.index) }
-    isRunning = true
+    clock.setRunning(true)
   }
 
   mutating func perform(drill action: DrillAction) {
@@ -73,10 +73,10 @@ extension ClusterSession {
     case .replay where isOnCall, .next where isOnCall && !player.isExam:
       say("Solve this drill or give up first", .warn)
     case .replay where isReplayingDrill:
-      pause()
+      clock.pause()
       drillPlayback?.pacing.skipsAhead = true
       guidedPace = guidedPace ?? GuidedPace(timeline)
-      isRunning = true
+      clock.setRunning(true)
     case .replay:
       guard var past: Timeline = player.debrief?.timeline else { return }
       past.rewind(to: past.start + .seconds(1))
@@ -95,13 +95,13 @@ extension ClusterSession {
     handInWork()
     guard var player = drill else { return }
     noteDrills()
-    let clock: DrillPlayer.Clock = gateway == nil ? .usual : .opening(at: Self.present)
+    let start: DrillPlayer.Clock = gateway == nil ? .usual : .opening(at: Self.present)
     do throws(ManifestProblem) {
       let next =
-        if let index { try player.open(index, leaving: timeline, clock: clock) } else {
-          try player.openNext(leaving: timeline, clock: clock)
+        if let index { try player.open(index, leaving: timeline, clock: start) } else {
+          try player.openNext(leaving: timeline, clock: start)
         }
-      speed = .real
+      clock.setSpeed(.real)
       show(next, DrillPlayback(player: player))
     } catch {
       return emit(.refused(error.description))
@@ -124,7 +124,7 @@ extension ClusterSession {
     guard isReplayingDrill, !timeline.isInPast else { return }
     drillPlayback?.chapters = nil
     guidedPace = nil
-    pause()
+    clock.pause()
   }
 
   /// Gives the cluster time to act on the learner's changes, and ends the drill if they cure it.
@@ -141,7 +141,7 @@ extension ClusterSession {
   }
 
   mutating func endDrill(_ outcome: DrillResult.Outcome, endsExam: Bool = false) {
-    if !isAway { pause() }
+    if !frontEnd.isAway { clock.pause() }
     noteDrills()
     let changes: [Incident.Change] = changesOnCall
     drillPlayback?.player.end(outcome, on: timeline, changes: changes, endsExam: endsExam)
@@ -190,13 +190,13 @@ extension ClusterSession {
         pump()
       }
       if timeline.now >= end { playback.pacing = ScenePacing() }
-      fellShort = playback.pacing.skipsAhead
+      clock.noteShortfall(playback.pacing.skipsAhead)
       return
     }
     let guided = guidedAllowance(after: elapsed, hasTime)
     let allowance = playback.pacing.allowance(after: elapsed, guided: guided, guidedPace)
     let end = min(timeline.now + allowance, next)
-    fellShort = false
+    clock.noteShortfall(false)
     if end > timeline.now || guidedPace?.isHolding == false { advanceToStep(by: end, hasTime) }
   }
 }

@@ -39,7 +39,7 @@ extension ClusterSession {
   package mutating func play(_ player: DrillPlayer, of plan: DrillPlan, after earlier: String = "")
   {
     lessonPlayback = nil
-    speed = .real
+    clock.setSpeed(.real)
     let saved = SavedDrills(plan: plan, index: player.index, earlier: earlier)
     show(player.incident.timeline, DrillPlayback(player: player, saved: saved))
   }
@@ -71,7 +71,7 @@ extension ClusterSession {
     let open = saved.questions.keys.filter { $0 != saved.index && result(of: $0) == nil }.sorted()
     var player: DrillPlayer?
     lessonPlayback = nil
-    speed = .real
+    clock.setSpeed(.real)
     for index in open + [saved.index] {
       let clock = saved.clock(of: index)
       var next = try player ?? saved.plan.player(at: index, after: ended, clock: clock)

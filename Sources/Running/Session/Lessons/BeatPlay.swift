@@ -138,9 +138,9 @@ extension ClusterSession {
 
   /// Plays on to the scene's result, or stops doing so.
   mutating func togglePlayingBeats() {
-    guard !isRunning else { return pause() }
+    guard !isRunning else { return clock.pause() }
     if !isAtBeat { show(beat: 0) }
-    isRunning = isAtBeat
+    clock.setRunning(isAtBeat)
   }
 
   mutating func playBeats(_ elapsed: UInt64) {
@@ -150,6 +150,6 @@ extension ClusterSession {
     let time = ReadingTime.of(words.joined(separator: " ")) + BeatPlay.timeToLook
     guard lessonPlayback?.beats.elapsed ?? 0 >= time else { return }
     show(beat: number)
-    isRunning = isAtBeat
+    clock.setRunning(isAtBeat)
   }
 }

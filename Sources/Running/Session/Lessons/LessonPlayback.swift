@@ -125,9 +125,9 @@ extension ClusterSession {
         return
       case .showSolution: replacement = try lessonPlayback?.player.showSolution()
       case .forward where isPlayingScene:
-        pause()
+        clock.pause()
         lessonPlayback?.pacing.skipsAhead = true
-        isRunning = true
+        clock.setRunning(true)
         return
       case .forward:
         if lesson?.phase == .intro {
@@ -153,8 +153,8 @@ extension ClusterSession {
       if lesson?.isChecking == true { jobs.hold() }
       lessonPlayback?.isHandingIn = false
       if !isOnDetour { acceptInputs() }
-      pause()
-      isRunning = isPlayingScene
+      clock.pause()
+      clock.setRunning(isPlayingScene)
       lessonPlayback?.pacing = ScenePacing()
       lessonPlayback?.isShowingEffects = false
       guideScene()
@@ -171,10 +171,10 @@ extension ClusterSession {
     let player = try LessonPlayer(lesson, answers: sheet, progress: lessonProgress[lesson])
     closeCommand()
     dropStream()
-    pause()
+    clock.pause()
     var own: ClusterSession = self
     _ = own.takeEvents()
-    own.gateway = nil
+    own.outsiders.serve(through: nil)
     if lessonPlayback == nil { own.jobs = jobs.setAside(through: jobs.count) }
     let isLeavingOwnCluster = lessonPlayback == nil && hasScreen
     let suspended: LessonPlayback.Suspended? =
@@ -186,7 +186,7 @@ extension ClusterSession {
 
   private mutating func leaveLesson() {
     guard let playback: LessonPlayback = lessonPlayback.take() else { return }
-    pause()
+    clock.pause()
     guard let earlier: ClusterSession = playback.suspended?.session else { return }
     become(earlier)
     user?.apart = []
@@ -199,9 +199,8 @@ extension ClusterSession {
     collectHome()
     var next: ClusterSession = other
     next.user = user
-    next.hasScreen = hasScreen
-    next.sharesItsCore = sharesItsCore
-    next.shownHorizon = shownHorizon
+    next.frontEnd = frontEnd
+    next.frontEnd.turn(to: other.frontEnd)
     next.home = home
     _ = next.home.move(to: nil)
     next.answerSheets = answerSheets
@@ -209,7 +208,7 @@ extension ClusterSession {
     next.jobs.succeed(jobs)
     next.losses = losses + other.losses.filter { !losses.contains($0) }
     for note in notes { next.say(note.text, .warn) }
-    next.gateway = gateway
+    next.outsiders.serve(through: gateway)
     next.lessonProgress = lessonProgress
     self = next
   }
@@ -219,7 +218,8 @@ extension ClusterSession {
     var past = past
     past.rewind(to: time ?? past.start)
     load(past)
-    (guidedPace, isRunning) = (GuidedPace(timeline), true)
+    guidedPace = GuidedPace(timeline)
+    clock.setRunning(true)
   }
 
   /// - Parameters:

@@ -42,7 +42,7 @@ struct ScenePacing: Sendable {
 extension ClusterSession {
   mutating func seekSceneStep() {
     lessonPlayback?.pacing.seeksStep = true
-    isRunning = true
+    clock.setRunning(true)
   }
 
   mutating func playScene(_ elapsed: UInt64, _ hasTime: () -> Bool) {
@@ -53,26 +53,26 @@ extension ClusterSession {
         after: pacing.seeksStep ? ScenePacing.endOfHold : elapsed, hasTime)
       allowance = pacing.allowance(after: elapsed, guided: guided, guidedPace)
     }
-    fellShort = false
-    while isPlayingScene, !fellShort, pacing.skipsAhead {
+    clock.noteShortfall(false)
+    while isPlayingScene, !clock.fellShort, pacing.skipsAhead {
       stepScript()
       pump()
-      fellShort = !hasTime()
+      clock.noteShortfall(!hasTime())
     }
     if !pacing.skipsAhead, allowance > .zero {
       let end = timeline.now + allowance
       advanceToStep(by: end, hasTime)
-      fellShort = timeline.now < end && guidedPace?.isHolding == false
+      clock.noteShortfall(timeline.now < end && guidedPace?.isHolding == false)
     }
     if pacing.seeksStep, guidedPace?.showsNews == true {
       pacing.seeksStep = false
-      pause()
+      clock.pause()
     }
     lessonPlayback?.pacing = pacing
     guard !isPlayingScene, let player = shownLesson else { return }
     guidedPace = nil
-    fellShort = false
-    pause()
+    clock.noteShortfall(false)
+    clock.pause()
     // A failed attempt leads straight back to the task, as the learner left it.
     if player.canRetry {
       let hasTyped = jobs.count > jobs.heldThrough

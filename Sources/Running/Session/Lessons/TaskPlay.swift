@@ -25,7 +25,7 @@ extension ClusterSession {
   /// Returns whether the check of a task has to wait for the learner's commands.
   mutating func delaysHandIn() -> Bool {
     guard lesson?.isSolving == true, hasUnfinishedWork, !timeline.isInPast else { return false }
-    pause()
+    clock.pause()
     lessonPlayback?.isHandingIn = true
     lessonPlayback?.foreseenCommands = nil
     return true
@@ -42,10 +42,11 @@ extension ClusterSession {
 
   /// Call it once a frame.
   mutating func judgeTask(after elapsed: UInt64, _ hasTime: () -> Bool) {
-    guard let before = lesson?.solved.count, shownLesson?.isSolving == true, !isSearching else {
+    guard let before = lesson?.solved.count, shownLesson?.isSolving == true, !clock.isSearching
+    else {
       return
     }
-    if isHandingIn, isRunning { pause() }
+    if isHandingIn, isRunning { clock.pause() }
     let isIdle = !isRunning && !jobs.hasImmediate && !isShellWaiting
     if isIdle { playWaitingCommands(after: elapsed, hasTime) }
     let isSteady = isIdle && lessonPlayback?.commandEnd == nil

@@ -4,9 +4,6 @@ import Engine
 
 /// Advances virtual time between frames.
 extension ClusterSession {
-  /// The most real time counted between two frames, in microseconds. A longer gap means that the
-  /// process was suspended, and only a served cluster makes up for it.
-  package static let longestGap: UInt64 = 250_000
 
   /// Whether the cluster is served, and runs at the speed of its clients' clocks.
   private var keepsWallClock: Bool {
@@ -22,8 +19,7 @@ extension ClusterSession {
   @discardableResult
   public mutating func advance(now: UInt64, hasTime: () -> Bool) -> Bool {
     sendResponses()
-    let elapsed = realNow == 0 ? 0 : min(now - min(realNow, now), Self.longestGap)
-    realNow = max(now, 1)
+    let elapsed = clock.beginTurn(at: now)
     let before: Tick = timeline.now
     let deliveries: UInt64 = timeline.world.events
     followDownloads(after: elapsed)
@@ -41,8 +37,7 @@ extension ClusterSession {
     case .drillReplay: replayDrill(elapsed, hasTime)
     case .pace:
       run(elapsed, hasTime)
-      wallClockPace.catchUp(by: timeline.now - before)
-      meter.add(real: elapsed, virtual: UInt64(max((timeline.now - before).microseconds, 0)))
+      clock.count(timeline.now - before, in: elapsed)
     }
     advanceShell(hasTime)
     if !isBusy { advanceForClients(hasTime) }
@@ -55,14 +50,24 @@ extension ClusterSession {
     if shownLesson == nil { awaitWork() }
     followDrill(now: now)
     defer { dropStaleLookAhead() }
-    return wallClockPace.holdsRequests || receiveRequests()
+    return clock.wallClockPace.holdsRequests || receiveRequests()
   }
 
   private mutating func followWallClock(at now: UInt64) {
     guard !isBooting else { return }
-    guard keepsWallClock else { return wallClockPace.forgetLag() }
-    let clusterTime = timeline.wallClock
-    wallClockPace.beginTurn(at: now, clusterTime: clusterTime)
+    guard keepsWallClock else { return clock.forgetLag() }
+    clock.compareWithWallClock(timeline.wallClock, at: now)
+  }
+
+  /// Code that advances time must call this at least once per virtual second.
+  mutating func noteSecond() { history.noteSecond(of: timeline, isBooting: isBooting) }
+
+  /// Records the present, with the turning points that the front end has read from the trace.
+  package mutating func noteMoment(turningPoints: [Tick], requests: Int?) {
+    noteSecond()
+    history.amend(from: timeline, requests: requests)
+    history.add(turningPoints: turningPoints)
+    followGuide()
   }
 
   /// Updates the statistics, the running commands and the setup after time has advanced.
@@ -74,29 +79,23 @@ extension ClusterSession {
   }
 
   private mutating func pollSetup() {
-    let wasBooting = isBooting
-    setup?.poll(&timeline)
-    if wasBooting, setup?.isFast == false {
-      (guidedPace, appliedAt, isRunning) = (
-        GuidedPace(timeline, isSetup: true), timeline.now, !startsPaused
-      )
-      emit(.opened)
+    for milestone in opening.poll(&timeline) {
+      switch milestone {
+      case .slowedDown:
+        guidedPace = GuidedPace(timeline, isSetup: true)
+        open()
+      case .applied: guidedPace?.endOpening(timeline)
+      case .warned(let warning): say(warning, .warn)
+      case .ended(let wasFast, let problem):
+        if wasFast { open() }
+        if let problem { say(problem, .error) }
+      }
     }
-    if setup?.stage == .settling, setupAppliedAt == nil {
-      setupAppliedAt = timeline.now
-      guidedPace?.endOpening(timeline)
-    }
-    setupCommand = setup?.command?.recorded ?? setupCommand
-    if !isBooting, let warning = setup?.warning.take() { say(warning, .warn) }
-    guard let done = setup, done.stage == .done else { return }
-    setup = nil
-    openedAt = timeline.now
-    if done.isFast {
-      isRunning = !startsPaused
-      meter.restart()
-      emit(.opened)
-    }
-    if let problem = done.problem { say(problem, .error) }
+  }
+
+  private mutating func open() {
+    clock.setRunning(!opening.startsPaused)
+    emit(.opened)
   }
 
   mutating func finishSetup() {
@@ -120,7 +119,7 @@ extension ClusterSession {
       }
       // A scenario's steps begin once the cluster has converged.
       guard guide == nil else { return }
-      setup?.end()
+      opening.cutShort()
       pump()
     default: break
     }
@@ -139,33 +138,21 @@ extension ClusterSession {
     let hasCommand = command != nil || jobs.hasBackgroundWork
     let usualSlice: TimeSpan = hasCommand ? .milliseconds(5) : .milliseconds(100)
     let slice: TimeSpan = isClientWaiting ? .microseconds(500) : usualSlice
-    let deadline: Tick
     let isServed = keepsWallClock
-    if isServed {
-      deadline = timeline.now + wallClockPace.lag
-    } else if let perMille = speed.perMille {
-      let owed = elapsed * UInt64(perMille) + remainder
-      remainder = owed % 1000
-      deadline = timeline.now + TimeSpan(microseconds: Int64(owed / 1000))
-    } else {
-      deadline = timeline.now + .seconds(60)
-    }
+    let allowance = isServed ? clock.wallClockPace.lag : clock.takeAllowance(after: elapsed)
+    let deadline = timeline.now + allowance
     while timeline.now < deadline {
       timeline.advance(to: clampedToGuideWait(min(deadline, timeline.now + slice)))
       pump()
       if pausesForGuide() || isDownloading { return }
       // A client that has its response is likely to send its next request, so end the turn.
       if sendResponses() || !hasTime() {
-        fellShort = timeline.now < deadline
-        // At most one turn's time is carried over, so that a slow machine does not fall ever further behind.
-        if fellShort, !isServed, let perMille = speed.perMille, hasTime() {
-          let owed = UInt64((deadline - timeline.now).microseconds) * 1000
-          remainder += min(owed, Self.longestGap * UInt64(perMille))
-        }
+        clock.noteShortfall(timeline.now < deadline)
+        if clock.fellShort, !isServed, hasTime() { clock.carryOver(deadline - timeline.now) }
         return
       }
     }
-    fellShort = speed.perMille == nil
+    clock.noteShortfall(speed.perMille == nil)
   }
 
   /// Advances the timeline alone, for benchmarks.

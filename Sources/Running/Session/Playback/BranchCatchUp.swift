@@ -70,7 +70,7 @@ extension ClusterSession {
     let moment = timeline.isInPast ? timeline.now : max(first.end, second.end)
     let shorter = first.end < second.end ? first : second
     var catchUp = BranchCatchUp(timeline, comparing: a, b, runningOn: shorter, to: moment)
-    catchUp.caveats = [a, b].flatMap { branchCaveats[$0] ?? [] }
+    catchUp.caveats = [a, b].flatMap { history.caveats[$0] ?? [] }
     startSeek(.comparison(catchUp))
     guard catchUp.isNeeded else { return say("measuring what each costs") }
     say("advancing \(shorter.name) to \(clockText(catchUp.moment)) for the comparison")
@@ -80,8 +80,8 @@ extension ClusterSession {
   mutating func continueCatchUp(_ hasTime: () -> Bool) {
     guard case .comparison(var catchUp) = seek else { return }
     // Drop the other reference, so that mutation does not copy the timeline.
-    seek = nil
-    guard catchUp.run(while: hasTime) else { return seek = .comparison(catchUp) }
+    clock.endSeek()
+    guard catchUp.run(while: hasTime) else { return clock.begin(.comparison(catchUp)) }
     emit(.arrived)
     guard let found = catchUp.comparison else { return say("nothing to compare", .warn) }
     emit(.compared(found, at: catchUp.moment, catchUp))

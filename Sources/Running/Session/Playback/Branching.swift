@@ -56,7 +56,7 @@ extension ClusterSession {
       return say("etcd is already \(name)", .warn)
     }
     prepareForJump()
-    seek = .topology(replay)
+    clock.begin(.topology(replay))
     say(notice, .changed)
   }
 
@@ -73,21 +73,14 @@ extension ClusterSession {
   mutating func continueTopologyReplay(_ hasTime: () -> Bool) {
     guard case .topology(var replay) = seek else { return }
     // Drop the other reference, so that mutation does not copy its world.
-    seek = nil
-    guard replay.run(while: hasTime) else { return seek = .topology(replay) }
+    clock.endSeek()
+    guard replay.run(while: hasTime) else { return clock.begin(.topology(replay)) }
     let original = timeline.branchID
     prepareForJump()
     let (branch, end) = replay.add(to: &timeline)
-    branchCaveats[branch] = replay.caveats
-    seek = .time(end, then: .compareBranches(original, branch))
+    history.note(replay.caveats, of: branch)
+    clock.begin(.time(end, then: .compareBranches(original, branch)))
     emit(.worldChanged)
   }
 
-  /// Whether the clock is on its way to a comparison, or that is being made.
-  package var isComparing: Bool {
-    switch seek {
-    case .topology?, .comparison?, .time(_, then: .compareBranches?)?: true
-    default: false
-    }
-  }
 }

@@ -61,7 +61,7 @@ extension ClusterSession {
   /// Nil while the session is paused, and nothing waits for an answer.
   var clockHolder: ClockHolder? {
     if isBooting { return .boot }
-    if isDownloading, !isSearching { return .download }
+    if isDownloading, !clock.isSearching { return .download }
     if isAnswering, hasScreen || seek == nil { return .command }
     if seek != nil { return .seek }
     guard isRunning else { return nil }

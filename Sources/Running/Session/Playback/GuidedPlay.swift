@@ -25,7 +25,7 @@ extension ClusterSession {
   mutating func runGuided(_ elapsed: UInt64, _ hasTime: () -> Bool) {
     let allowance = guidedAllowance(after: elapsed, hasTime)
     let end = clampedToGuideWait(timeline.now + allowance)
-    fellShort = false
+    clock.noteShortfall(false)
     guard end > timeline.now else { return }
     advanceToStep(by: end, hasTime)
     _ = pausesForGuide()

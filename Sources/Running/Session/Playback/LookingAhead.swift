@@ -134,7 +134,7 @@ extension ClusterSession {
     {
       return nil
     }
-    if isShown { return shownHorizon }
+    if isShown { return frontEnd.horizon }
     guard isRunning || isPlayingTask, let pace = guidedPace else { return nil }
     guard isPlayingScene || isReplayingDrill else { return Outlook.horizon }
     // A script's long waits speed up by themselves. Only an election must be seen coming.

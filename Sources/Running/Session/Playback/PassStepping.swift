@@ -80,7 +80,7 @@ extension ClusterSession {
         guard nextRecords(&search) != nil else { return giveUp(search, "no reconcile") }
       }
     } while hasTime()
-    seek = .reconcile(search, after: seen)
+    clock.continueSeek(as: .reconcile(search, after: seen))
   }
 
   private mutating func open(_ entry: PassLog.Entry, _ search: inout Search) {

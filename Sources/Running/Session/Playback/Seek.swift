@@ -6,24 +6,22 @@ import KubeAPI
 import Scenarios
 import Story
 
-extension ClusterSession {
-  /// A search or a forward jump, which runs in slices between frames.
-  package enum Seek: Sendable {
-    case write(Search)
-    /// Waits for the copy that runs ahead to find the next step.
-    case outlook(skipsSideEffects: Bool)
-    case step(Storyteller.Entry, since: Tick)
-    /// Looks for a pass after the one with this number.
-    case reconcile(Search, after: UInt64)
-    /// Waits until one of the waiting commands prints something or ends.
-    case output(since: Tick)
-    /// Advances to a time. `then` is a command that was deferred until arrival.
-    case time(Tick, then: SessionCommand? = nil)
-    /// Goes on until the story is over.
-    case ending(since: Tick)
-    case comparison(BranchCatchUp)
-    case topology(TopologyReplay)
-  }
+/// A search or a forward jump, which runs in slices between frames.
+package enum Seek: Sendable {
+  case write(Search)
+  /// Waits for the copy that runs ahead to find the next step.
+  case outlook(skipsSideEffects: Bool)
+  case step(Storyteller.Entry, since: Tick)
+  /// Looks for a pass after the one with this number.
+  case reconcile(Search, after: UInt64)
+  /// Waits until one of the waiting commands prints something or ends.
+  case output(since: Tick)
+  /// Advances to a time. `then` is a command that was deferred until arrival.
+  case time(Tick, then: SessionCommand? = nil)
+  /// Goes on until the story is over.
+  case ending(since: Tick)
+  case comparison(BranchCatchUp)
+  case topology(TopologyReplay)
 }
 
 /// The start and the progress of a forward search for an event.
@@ -63,21 +61,14 @@ package struct Search: Sendable {
       return false
     }
     state.timeline = start.timeline
-    state.track.forget(after: start.timeline.end)
+    state.history.forget(after: start.timeline.end)
     state.jobs.undo(to: start.jobs)
-    state.guide = start.guide
+    state.opening.offer(start.guide)
     return true
   }
 }
 
 extension ClusterSession {
-  /// Whether a search is in progress. Restarting one midway could skip a match.
-  var isSearching: Bool {
-    switch seek {
-    case .write?, .outlook?, .step?, .reconcile?: true
-    case .output?, .time?, .ending?, .comparison?, .topology?, nil: false
-    }
-  }
 
   /// The target of the current forward jump, or else the current time. Use this during a jump, when
   /// `timeline.now` depends on the speed of the machine.
@@ -90,7 +81,7 @@ extension ClusterSession {
     // The request may be about the branch that is being made.
     continueTopologyReplay { true }
     guard case .time(let tick, _)? = seek else { return false }
-    seek = .time(tick, then: request)
+    clock.continueSeek(as: .time(tick, then: request))
     say("advancing to \(clockText(tick)) first")
     return true
   }
@@ -116,7 +107,7 @@ extension ClusterSession {
       pump()
     } while timeline.now < tick && hasTime()
     guard timeline.now >= tick else { return }
-    seek = nil
+    clock.endSeek()
     guard let request else { return }
     emit(.arrived)
     perform(request)
@@ -134,7 +125,7 @@ extension ClusterSession {
       pump()
       let hasNews = progress(jobs.waiting) != before
       guard hasNews || timeline.now >= start + longestWait else { continue }
-      seek = nil
+      clock.endSeek()
       if !hasNews { say("\(longestWait.humanDuration) later: the command is still waiting") }
       return emit(.worldChanged)
     } while hasTime()
@@ -156,7 +147,7 @@ extension ClusterSession {
         }
       }
     } while hasTime()
-    seek = .write(search)
+    clock.continueSeek(as: .write(search))
   }
 
   /// Delivers the next event and returns its trace records, usually none. Returns nil at the search
@@ -174,7 +165,7 @@ extension ClusterSession {
 
   /// Ends the search, and reports the match and the time skipped.
   mutating func end(_ search: Search, with what: String) {
-    seek = nil
+    clock.endSeek()
     let waited = timeline.now - search.since
     let span = waited >= .seconds(1) ? "skipped " + waited.humanDuration : "after " + waited.brief
     say("\(span): \(what)", .changed)
@@ -183,7 +174,7 @@ extension ClusterSession {
   /// Ends a search that found nothing. Restores the clock if possible, so that the user can still
   /// inspect the starting state.
   mutating func giveUp(_ search: Search, _ what: String) {
-    seek = nil
+    clock.endSeek()
     guard timeline.now >= search.since + Search.horizon else {
       return say("no events are pending", .warn)
     }

@@ -8,7 +8,7 @@ extension ClusterSession {
   /// Delivers and describes one message or timer, including heartbeats. Skips obsolete ones.
   mutating func stepEvent() {
     guard !isBooting else { return }
-    pause()
+    clock.pause()
     defer { pump() }
     var search = Search(from: self)
     while true {

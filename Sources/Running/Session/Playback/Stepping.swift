@@ -22,19 +22,19 @@ extension ClusterSession {
     switch outlook {
     case .step(let goal, _):
       passStepping.close()
-      seek = .step(goal, since: timeline.now)
+      clock.continueSeek(as: .step(goal, since: timeline.now))
       continueSeek(hasTime)
     case .quiet where hasWaitingCommand, .repeats where hasWaitingCommand:
-      seek = .output(since: timeline.now)
+      clock.continueSeek(as: .output(since: timeline.now))
     case .quiet(let span):
       if let number = nextWokenPass {
         return seekPass(Search(from: self), after: number - 1, hasTime)
       }
       if let recoveryTime {
-        seek = .time(recoveryTime)
+        clock.continueSeek(as: .time(recoveryTime))
         return
       }
-      seek = nil
+      clock.endSeek()
       if ending != nil { putStepAway() }
       let isWell =
         timeline.world.convergence().missing.isEmpty
@@ -44,12 +44,12 @@ extension ClusterSession {
       if let offer = idleFault?.offer { advice = "press x to " + offer.title }
       say("no step comes in the next \(span.humanDuration): \(advice)")
     case .repeats:
-      seek = nil
+      clock.endSeek()
       if ending != nil { putStepAway() }
       say("this keeps repeating: press C to see what is wrong, or space to watch it")
-    case .sceneEnds: seek = nil
+    case .sceneEnds: clock.endSeek()
     case .upTo(let program):
-      seek = nil
+      clock.endSeek()
       say("\(program.name) acts in real time: press space to let it work")
     case .looking, .unknown: break
     }
@@ -60,14 +60,14 @@ extension ClusterSession {
     let isToldEarly = timeline.world.isPlanted(.stepToldEarly) && goal.step.kind.isCreation
     let lead: TimeSpan = isToldEarly ? .milliseconds(30) : .zero
     while !hasReached(goal, early: lead) {
-      guard timeline.now < goal.step.at + Self.mostDelay else { return seek = nil }
+      guard timeline.now < goal.step.at + Self.mostDelay else { return clock.endSeek() }
       let isBeforeGoal = timeline.now < goal.step.at
       deliverEvent(through: isBeforeGoal ? goal.step.at - lead : goal.step.at + Self.mostDelay)
       guidedPace?.notice(timeline)
       let deliveriesAtOnce: UInt64 = 64
       if timeline.world.events % deliveriesAtOnce == 0, !hasTime() { return }
     }
-    seek = nil
+    clock.endSeek()
     guard guidedPace != nil else { return announce(goal, after: start) }
     findEndedSteps { true }
     guidedPace?.enqueue([goal])

@@ -115,7 +115,7 @@ extension ClusterSession {
         continue
       }
       guard goal - start < Self.longestSkip else {
-        seek = nil
+        clock.endSeek()
         return say("this story is still going on \(Self.longestSkip.humanDuration) later", .warn)
       }
       while deliverEvent(through: goal) {
@@ -130,7 +130,7 @@ extension ClusterSession {
   }
 
   private mutating func endSkip(since start: Tick) {
-    seek = nil
+    clock.endSeek()
     guidedPace?.notice(timeline)
     dropStaleLookAhead()
     putStepAway()

@@ -19,7 +19,7 @@ extension ClusterSession {
 
   /// Prepares for a jump: pauses, and holds the commands, whose responses belong to the old time.
   mutating func prepareForJump() {
-    pause()
+    clock.pause()
     let branch = timeline.branchID
     for case let run? in [jobs.stream.take(), jobs.foreground.take()] where !run.isFinished {
       jobs.moveToBackground(run, on: &timeline)
@@ -40,55 +40,16 @@ extension ClusterSession {
   /// the setup skips the rest of the setup.
   mutating func reportRewind() {
     let outlook: String =
-      isInSetup
+      opening.includes(timeline.now)
       ? "a branch from here skips the rest of the setup"
       : "any change here starts a new branch"
     say("back at \(clockText(timeline.now)); \(outlook)")
   }
 
-  /// Whether the current time is within the initial boot and apply. The last microsecond is
-  /// excluded, because a jump to just before the user's first change can land there.
-  var isInSetup: Bool {
-    openedAt.map { timeline.now + .microseconds(1) < $0 } ?? false
-  }
-
   mutating func mark(_ name: String) {
-    let text = name.isEmpty ? "mark \(bookmarks.count + 1)" : name
-    let branch = timeline.branchID
-    let changes = timeline.inputs[..<timeline.seen].count {
-      $0.at == timeline.now && $0.input.isChange
-    }
-    bookmarks.removeAll {
-      $0.at == timeline.now && $0.branch == branch && $0.changesBefore == changes
-    }
-    bookmarks.append(Bookmark(at: timeline.now, name: text, branch: branch, changesBefore: changes))
-    bookmarks.sort { ($0.at, $0.branch) < ($1.at, $1.branch) }
+    let text = history.mark(name, in: timeline)
     let label = name.isEmpty ? text : "marked \"\(name)\""
     say("\(label) at \(clockText(timeline.now)); press ' to list bookmarks")
-  }
-
-  /// The bookmarks of the current branch, including those in the history that it shares with its
-  /// ancestors.
-  package var bookmarksHere: [Bookmark] {
-    // Return early: this runs every frame, and listing the branches is expensive.
-    guard !bookmarks.isEmpty else { return [] }
-    let shared = sharedPast
-    return bookmarks.filter { mark in shared[mark.branch].map { mark.at <= $0 } ?? false }
-  }
-
-  /// For each ancestor, the time up to which it shares history with the current branch. The current
-  /// branch maps to the distant future.
-  var sharedPast: [BranchID: Tick] {
-    let branches = timeline.branches
-    var shared: [BranchID: Tick] = [:]
-    var limit = Tick.distantFuture
-    var next = branches.first { $0.isCurrent }
-    while let branch = next {
-      shared[branch.id] = limit
-      limit = min(limit, branch.forkedAt)
-      next = branches.first { $0.id == branch.parent }
-    }
-    return shared
   }
 
   mutating func jump(to tick: Tick, in branch: BranchID) {
@@ -107,7 +68,7 @@ extension ClusterSession {
       jump(to: timeline.end)
       return say("advancing to the end of this branch")
     }
-    if !isForward, !entersSetup, !isInSetup, let opened = openedAt,
+    if !isForward, !entersSetup, !opening.includes(timeline.now), let opened = openedAt,
       found.map({ $0 < opened }) ?? true
     {
       if timeline.now > opened { jump(to: opened) }
@@ -120,14 +81,4 @@ extension ClusterSession {
     }
     jump(to: isForward ? found : found - .microseconds(1))
   }
-}
-
-/// A moment to come back to.
-package struct Bookmark: Sendable, Hashable {
-  package let at: Tick
-  package let name: String
-  /// The branch it was made in.
-  package let branch: BranchID
-  /// How many changes had been made at the same virtual time, as they can be while paused.
-  let changesBefore: Int
 }

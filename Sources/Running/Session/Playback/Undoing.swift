@@ -63,17 +63,17 @@ extension ClusterSession {
       return say("This scene has been played. Ctrl-R starts it again", .warn)
     }
     retreat(Retreat(before: action))
-    guide?.goBack(with: timeline)
+    opening.offerUndoneSteps(of: timeline)
   }
 
   mutating func startOver() {
     guard lesson == nil else { return perform(lesson: .reset) }
     guard mayRetreat() else { return }
-    guard let opening = Retreat(toOpeningOf: timeline, endedAt: openedAt),
-      !opening.dropsNothing(of: timeline)
+    guard let start = Retreat(toOpeningOf: timeline, endedAt: openedAt),
+      !start.dropsNothing(of: timeline)
     else { return say("nothing has happened since the opening") }
-    retreat(opening)
-    guide = guide.map { Guide(steps: $0.steps) }
+    retreat(start)
+    opening.offer(guide.map { Guide(steps: $0.steps) })
   }
 
   private mutating func mayRetreat() -> Bool {
@@ -94,7 +94,7 @@ extension ClusterSession {
     prepareForJump()
     retreat.carryOut(on: &timeline)
     forgetLaterTimes()
-    isRunning = goesOn
+    clock.setRunning(goesOn)
     emit(.worldChanged)
     let losses = jobs.takeLosses()
     if !losses.isEmpty { emit(.lost(losses)) }
@@ -103,12 +103,12 @@ extension ClusterSession {
   }
 
   private mutating func forgetLaterTimes() {
-    followBranch()
+    history.follow(timeline)
     passStepping = PassStepping()
     guidedPace?.startAgain(in: timeline)
-    wallClockPace.forgetLag()
+    clock.forgetLag()
     inputsBeforeWork = timeline.seen
-    givenInputs = min(givenInputs, timeline.seen)
+    opening.forgetInputs(after: timeline.seen)
     lessonPlayback?.followedUp = timeline.seen
     lessonPlayback?.shellLines = ShellLines()
     if !isOnDetour { acceptInputs() }

@@ -73,7 +73,7 @@ extension ClusterSession {
   /// Exchanges input and output. While time is stopped or slow, a command gets the time it needs.
   mutating func advanceShell(_ hasTime: () -> Bool) {
     // A search that finds nothing is undone, so the shell must not see its time.
-    guard !isSearching else { return }
+    guard !clock.isSearching else { return }
     openRequestedShell()
     guard podShell != nil && podShell?.ending == nil || !relayedShells.isEmpty else { return }
     pumpShells()

@@ -133,7 +133,7 @@ public struct EarlierWork: Sendable {
     var done = Span.zero
     for (saved, run, fork, end) in branches {
       if let parent = saved.parent { _ = session.timeline.switch(to: parent, at: .zero) }
-      session.followBranch()
+      session.history.follow(session.timeline)
       session.timeline.reopen(
         saved.id, name: saved.name, parent: saved.parent, forkedAt: fork,
         from: .poweredOn(run.spec), inputs: run.inputs)
@@ -154,10 +154,10 @@ public struct EarlierWork: Sendable {
     }
     session.noteSecond()
     if options.isGuided { session.guidedPace = GuidedPace(session.timeline) }
-    session.givenInputs = session.timeline.inputs.count
-    session.openedAt = index.openedAt.map { Tick(microseconds: $0) }
-    session.bookmarks = index.bookmarks.map(\.bookmark)
-    session.guide = guide ?? session.guide
+    session.opening.takeAsGiven(inputs: session.timeline.inputs.count)
+    session.opening.resume(openedAt: index.openedAt.map { Tick(microseconds: $0) })
+    session.history.restore(index.bookmarks.map(\.bookmark))
+    if let guide { session.opening.offer(guide) }
     return session
   }
 }
@@ -179,9 +179,9 @@ extension ClusterSession {
       timeline.advance(to: timeline.now + .seconds(1))
       // The engine disconnects a client that never reads.
       for client in timeline.world.openEtcdClients { _ = timeline.takeEtcdEvents(client) }
-      if keepsHistory {
+      if history.samples {
         noteSecond()
-        track.add(
+        history.add(
           turningPoints: timeline.world.trace.after(seen).filter(\.record.note.isTurningPoint).map(
             \.at))
         seen = TraceID(timeline.world.trace.total)

@@ -21,7 +21,7 @@ public struct RunPlace: Codable, Equatable, Sendable {
   /// A pause that the user has asked for stays.
   package func restore(in session: inout ClusterSession) {
     guard isPaused else { return }
-    session.pause()
+    session.clock.pause()
     guard let pausedAt, pausedAt < session.timeline.now.microseconds else { return }
     session.perform(.jump(Tick(microseconds: pausedAt)))
   }

@@ -114,9 +114,9 @@ public struct RunSaver {
     if session.isLessonCluster { return false }
     if session.hasBranches || !session.bookmarks.isEmpty { return true }
     let inputs = session.timeline.inputs
-    let start = min(unchanged ?? session.givenInputs, inputs.count)
+    let start = min(unchanged ?? session.opening.givenInputs, inputs.count)
     let isChanged = inputs[start...].contains { recorded in
-      (recorded.command == nil || recorded.command !== session.setupCommand)
+      (recorded.command == nil || recorded.command !== session.opening.command)
         && recorded.input.isChange
     }
     if !isChanged { unchanged = inputs.count }

@@ -10,11 +10,11 @@ package struct Guide: Sendable {
   package let steps: [ScenarioStep]
   package private(set) var next: Int
   /// When the previous step finished; nil until the cluster is ready for the first.
-  fileprivate var since: Tick?
+  private(set) var since: Tick?
   /// How many inputs the branch had then.
-  fileprivate var inputCount: Int = 0
+  private var inputCount: Int = 0
   /// The number of the command that the current step has started.
-  fileprivate var command: Int?
+  private(set) var command: Int?
   /// `since` and `inputCount`, as they were for each step that has finished.
   private var finished: [(since: Tick?, inputCount: Int)] = []
 
@@ -73,7 +73,16 @@ package struct Guide: Sendable {
     command = nil
   }
 
-  fileprivate mutating func finish(_ timeline: Timeline) {
+  /// Starts the time of the first step.
+  mutating func begin(_ timeline: Timeline) {
+    guard since == nil else { return }
+    since = timeline.now
+    inputCount = timeline.seen
+  }
+
+  mutating func wait(forCommand number: Int) { command = number }
+
+  mutating func finish(_ timeline: Timeline) {
     finished.append((since, inputCount))
     (next, since, inputCount, command) = (next + 1, timeline.now, timeline.seen, nil)
   }
@@ -139,9 +148,9 @@ extension ClusterSession {
     case .wait, .check, .compare: return
     }
     if step.commandText == nil {
-      guide?.finish(timeline)
+      opening.finishStep(on: timeline)
     } else {
-      guide?.command = jobs.count
+      opening.awaitStep(command: jobs.count)
       jobs.foreground?.timing.isScripted = guidedPace == nil
     }
     followGuide()
@@ -150,14 +159,11 @@ extension ClusterSession {
   /// Passes the steps that are over. One that has failed pauses the clock.
   mutating func followGuide() {
     guard setup == nil, guide?.current != nil else { return }
-    if guide?.since == nil {
-      guide?.since = timeline.now
-      guide?.inputCount = timeline.seen
-    }
+    opening.beginSteps(on: timeline)
     while let guide, let step = guide.current, let failure = result(of: step, guide) {
-      self.guide?.finish(timeline)
+      opening.finishStep(on: timeline)
       guard let failure else { continue }
-      pause()
+      clock.pause()
       return emit(.refused("check failed: " + failure))
     }
   }

@@ -128,10 +128,3 @@ extension Timeline {
     initialSpec.startTime == .powerOn ? .zero : Tick.zero + ClusterSession.startupAllowance - now
   }
 }
-
-extension ClusterSession {
-  /// The user's writes before this time are really the setup's.
-  package var setupEnd: Tick? {
-    setup?.stage ?? .done == .applying || setup?.stage == .booting ? .distantFuture : setupAppliedAt
-  }
-}

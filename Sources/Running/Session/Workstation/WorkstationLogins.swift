@@ -49,7 +49,7 @@ extension ClusterSession {
       delivery.updates += exchange.delivery.updates
       delivery.settlesWrites = exchange.delivery.settlesWrites
       notes = exchange.notes
-      lastSave = (realNow, [])
+      lastSave = (clock.realNow, [])
     }
     adoptNamespace()
     if hasUsualKubeconfig, kubectlContext.namespace != workstationNamespace ?? "" {
@@ -128,7 +128,7 @@ extension ClusterSession {
     }
     let notes = user.save(from: &timeline, hasFailed: hasFailed)
     guard !notes.isEmpty else { return [] }
-    lastSave = (realNow, notes)
+    lastSave = (clock.realNow, notes)
     // A background job may write on and on.
     return notes.filter { !told.contains($0) }
   }
@@ -150,7 +150,7 @@ extension ClusterSession {
   mutating func followWorkstation() {
     guard timeline.world.nodes.contains(timeline.world.workstation) else { return }
     adoptNamespace()
-    guard let last = lastSave, !isSearching else { return }
+    guard let last = lastSave, !clock.isSearching else { return }
     tell((podShell?.takeNotes() ?? []) + (user?.answerRequests(on: &timeline) ?? []))
     if let run = command, run.isOnWorkstation, run.notes == nil, !run.isEndless {
       guard run.isFinished else { return }
@@ -159,7 +159,7 @@ extension ClusterSession {
       return emit(.commandUpdated)
     }
     guard podShell?.isOnWorkstation != true || podShell?.isAtPrompt(in: timeline) == true,
-      last.notes.isEmpty || realNow >= last.at + Self.backgroundSaveInterval
+      last.notes.isEmpty || clock.realNow >= last.at + Self.backgroundSaveInterval
     else { return }
     saveWrites()
   }

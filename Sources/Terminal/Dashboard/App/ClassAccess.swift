@@ -24,7 +24,7 @@ extension AppState {
   package mutating func enterClass(inBrowser: Bool = false) {
     classCommands = []
     isInBrowser = inBrowser
-    session.sharesItsCore = inBrowser
+    session.set(.sharesCore(inBrowser))
     updateSession { _ = $0.takeEvents() }
     guard session.isLessonCluster || session.setup == nil else { return }
     adoptTimeline()

@@ -93,7 +93,7 @@ public struct DashboardLoop {
   private static let calmWorldBudget: UInt64 = 70_000
   /// The longest wait between two simulation turns, in real microseconds, even at a low frame rate.
   /// The other half of `longestGap` is left for the turn itself.
-  private static let longestWait = ClusterSession.longestGap / 2
+  private static let longestWait = SessionClock.longestGap / 2
   /// Real microseconds between two frames: 30 a second, or fewer for a slow link.
   public var frameTime: UInt64 = 33_000
   /// A boot only shows its progress, so it gets fewer frames.
@@ -226,7 +226,7 @@ public struct DashboardLoop {
   /// Runs until the user quits.
   public mutating func run(on terminal: some DashboardTerminal, clock: () -> UInt64) {
     defer {
-      state.session.gateway?.shut()
+      state.session.closeGateway()
       analysis?.cancel()
       for investigation in investigations { investigation.cancel() }
     }
@@ -361,8 +361,8 @@ public struct DashboardLoop {
     else {
       return state.report("the shell needs a temporary folder: check TMPDIR", isProblem: true)
     }
-    state.session.isAway = true
-    defer { state.session.isAway = false }
+    state.session.set(.away(true))
+    defer { state.session.set(.away(false)) }
     let code = terminal.run(command) {
       logins.serve(&state.session)
       _ = advance(clock)

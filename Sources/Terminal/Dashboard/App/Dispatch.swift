@@ -32,7 +32,7 @@ extension AppState {
     if session.hasScreen { startQueuedLine() }
     releaseHeldKeys()
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
-    session.watchedServices = openScreen.watchedServices
+    session.set(.watchedServices(openScreen.watchedServices))
     if !geometry.shell.isEmpty {
       session.resizeShell(columns: geometry.shell.width, rows: geometry.shell.height)
     }

@@ -41,7 +41,7 @@ public struct Narrator {
   public init(_ state: AppState, files: SessionFiles = SessionFiles()) {
     self.state = state
     self.files = files
-    self.state.session.hasScreen = false
+    self.state.session.set(.plainText)
     guard state.session.drill == nil else {
       sentences.append(
         state.session.drill?.isExam == true
@@ -197,7 +197,7 @@ public struct Narrator {
     begun != nil && !session.jobs.hasLineReady && !isBusy
   }
 
-  public mutating func shutGateway() { state.session.gateway?.shut() }
+  public mutating func shutGateway() { state.session.closeGateway() }
 
   private mutating func say(_ text: String) {
     sentences.append("\(clockText(state.timeline.now))  \(text)")

@@ -11,7 +11,7 @@ extension AppState {
   var isSlow: Bool { session.isSlow }
   var speed: Speed { session.speed }
   var meter: SpeedMeter { session.meter }
-  var seek: ClusterSession.Seek? { session.seek }
+  var seek: Seek? { session.seek }
   var guidedPace: GuidedPace? { session.guidedPace }
   var setup: Setup? { session.setup }
   var guide: Guide? { session.guide }

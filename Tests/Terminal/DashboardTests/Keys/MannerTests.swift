@@ -137,7 +137,7 @@ import Testing
       .fail(Fault(.host("worker-2"))), .wait(.seconds(60)), .heal(.host("worker-2")),
       .wait(.seconds(30)),
     ]
-    desk.loop.edit { $0.session.guide = Guide(steps: steps.map { ScenarioStep($0) }) }
+    desk.loop.edit { $0.session.opening.offer(Guide(steps: steps.map { ScenarioStep($0) })) }
     desk.press("x")
     #expect(desk.state.observation.faults.map(\.target) == [.host("worker-2")])
     #expect(desk.state.guide?.text?.hasPrefix("2/4 let") ?? false, "the wait is not passed over")

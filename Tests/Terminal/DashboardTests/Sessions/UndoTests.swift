@@ -251,7 +251,7 @@ struct UndoTests {
       """
     let steps = try ScenarioReader.read(bytes: Array(text.utf8), file: "s.yaml").steps
     var desk = Desk()
-    desk.loop.edit { $0.session.guide = Guide(steps: steps) }
+    desk.loop.edit { $0.session.opening.offer(Guide(steps: steps)) }
     desk.press("x x backspace")
     #expect(desk.state.guide?.next == 1 && desk.state.observation.faults.count == 1)
     desk.press("backspace")

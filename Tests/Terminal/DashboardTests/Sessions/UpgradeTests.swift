@@ -105,7 +105,7 @@ struct UpgradeTests {
     let bytes = Array(text.utf8)
     var desk = Desk()
     let steps = try ScenarioReader.read(bytes: bytes, file: "s.yaml").steps
-    desk.loop.edit { $0.session.guide = Guide(steps: steps) }
+    desk.loop.edit { $0.session.opening.offer(Guide(steps: steps)) }
     desk.press("x")
     #expect(desk.state.guide?.next == 1, "a second fault on the same machine is a step")
 

@@ -159,7 +159,7 @@ import Testing
       func shut() {}
     }
     var session = Desk().state.session
-    session.gateway = Counter()
+    session.set(.gateway(Counter()))
     for action in [LessonAction.start("L06"), .openScene(1), .leave] {
       session.perform(.lesson(action))
       session.advance(now: 1) { true }

@@ -43,7 +43,7 @@ struct OutsideClientTests {
 
   private func desk(serving names: [String], size: (Int, Int)) -> Desk {
     var desk = Desk(picture: size)
-    desk.loop.edit { $0.session.gateway = Gateway(names) }
+    desk.loop.edit { $0.session.set(.gateway(Gateway(names))) }
     desk.frame()
     desk.pass(.seconds(1))
     return desk

@@ -24,7 +24,7 @@ extension ClusterSession {
 
   /// Those in the past of the current branch.
   var localCommandsHere: [LocalCommand] {
-    let shared = sharedPast
+    let shared = timeline.sharedPast
     return localCommands.filter { local in
       guard let limit = shared[local.branch] else { return false }
       return local.start.at <= min(limit, timeline.now) && local.start.input <= timeline.seen

@@ -1,0 +1,139 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import KubeAPI
+
+/// A moment to come back to.
+package struct Bookmark: Sendable, Hashable {
+  package let at: Tick
+  package let name: String
+  /// The branch it was made in.
+  package let branch: BranchID
+  /// How many changes had been made at the same virtual time, as they can be while paused.
+  let changesBefore: Int
+}
+
+/// What is noted about each branch as it is played: its figures for each second, and its bookmarks.
+struct History: Sendable {
+  /// Per-second statistics of the current branch.
+  private(set) var track: TimeTrack = TimeTrack()
+  /// Sorted by time.
+  private(set) var bookmarks: [Bookmark] = []
+  /// What a branch with another topology could not repeat of its original.
+  private(set) var caveats: [BranchID: [String]] = [:]
+  private var trackBranch: BranchID = 0
+  private var otherTracks: [BranchID: TimeTrack] = [:]
+  /// Services whose traffic is sampled in addition to the first few.
+  private var watchedServices: [ObjectReference] = []
+  /// False if no graph will show the figures.
+  let samples: Bool
+
+  /// Trying more Services than this in each second would slow a boot down.
+  private static let manyServices: Int = 20
+
+  init(samples: Bool) { self.samples = samples }
+
+  // MARK: Figures
+
+  mutating func watch(_ services: [ObjectReference]) { watchedServices = services }
+
+  /// Samples the current second if it is new.
+  mutating func noteSecond(of timeline: Timeline, isBooting: Bool) {
+    follow(timeline)
+    guard samples else { return }
+    // This runs after every delivery, and passing the world may copy it.
+    if track.states.isBehind(timeline.now, records: timeline.world.trace.total) {
+      track.states.read(timeline.world)
+    }
+    guard !track.reaches(timeline.now) else { return }
+    let isLargeBoot = isBooting && timeline.world.objects(.service).count > Self.manyServices
+    track.extend(
+      to: timeline.world, isCoarse: isLargeBoot,
+      trying: { [world = timeline.world, watchedServices] in
+        Self.sampledServices(in: world, and: watchedServices)
+      })
+  }
+
+  /// Swaps in the track of the current branch.
+  mutating func follow(_ timeline: Timeline) {
+    guard timeline.branchID != trackBranch else { return }
+    assert(otherTracks[trackBranch] == nil, "a branch has two tracks")
+    otherTracks[trackBranch] = track
+    trackBranch = timeline.branchID
+    if let own = otherTracks.removeValue(forKey: trackBranch) {
+      track = own
+    } else {
+      track.forget(after: timeline.branch.forkedAt)
+    }
+  }
+
+  /// Brings the present second's figures up to date.
+  mutating func amend(from timeline: Timeline, requests: Int?) {
+    assert(timeline.branchID == trackBranch, "the figures are another branch's")
+    if !timeline.isInPast { track.amend(from: timeline.world, requests: requests) }
+  }
+
+  mutating func add(turningPoints: [Tick]) { track.add(turningPoints: turningPoints) }
+
+  mutating func forget(after time: Tick) { track.forget(after: time) }
+
+  /// The targets of traffic sampling: the first few Services and Ingresses, plus those that the
+  /// network view is filtered to.
+  private static func sampledServices(in world: World, and watched: [ObjectReference])
+    -> [ObjectReference]
+  {
+    let limit = NetworkStatus.trafficLimit
+    let first =
+      world.objects(.service).prefix(limit).map(\.reference)
+      + world.proxyRoutes.prefix(limit).map(\.reference)
+    return first + watched.filter { !first.contains($0) }
+  }
+
+  mutating func note(_ caveats: [String], of branch: BranchID) { self.caveats[branch] = caveats }
+
+  // MARK: Bookmarks
+
+  /// Replaces any bookmark of this moment. Returns the name, which is a number if none was given.
+  mutating func mark(_ name: String, in timeline: Timeline) -> String {
+    let text = name.isEmpty ? "mark \(bookmarks.count + 1)" : name
+    let branch = timeline.branchID
+    let changes = timeline.inputs[..<timeline.seen].count {
+      $0.at == timeline.now && $0.input.isChange
+    }
+    bookmarks.removeAll {
+      $0.at == timeline.now && $0.branch == branch && $0.changesBefore == changes
+    }
+    bookmarks.append(Bookmark(at: timeline.now, name: text, branch: branch, changesBefore: changes))
+    bookmarks.sort { ($0.at, $0.branch) < ($1.at, $1.branch) }
+    return text
+  }
+
+  mutating func restore(_ saved: [Bookmark]) { bookmarks = saved }
+
+  /// The bookmarks of the current branch, including those in the history that it shares with its
+  /// ancestors.
+  func bookmarks(along timeline: Timeline) -> [Bookmark] {
+    // Return early: this runs every frame, and listing the branches is expensive.
+    guard !bookmarks.isEmpty else { return [] }
+    let shared = timeline.sharedPast
+    return bookmarks.filter { mark in shared[mark.branch].map { mark.at <= $0 } ?? false }
+  }
+}
+
+extension Timeline {
+  /// For each ancestor, the time up to which it shares history with the current branch. The current
+  /// branch maps to the distant future.
+  var sharedPast: [BranchID: Tick] {
+    let branches = self.branches
+    var shared: [BranchID: Tick] = [:]
+    var limit = Tick.distantFuture
+    var next = branches.first { $0.isCurrent }
+    while let branch = next {
+      shared[branch.id] = limit
+      limit = min(limit, branch.forkedAt)
+      next = branches.first { $0.id == branch.parent }
+    }
+    return shared
+  }
+}

@@ -1,0 +1,106 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+
+/// How a session begins: the boot, the first manifests, and the scenario's steps that follow them.
+struct Opening: Sendable {
+  enum Milestone: Sendable, Equatable {
+    /// The machines are up, and the user is to watch the manifests being applied.
+    case slowedDown
+    case applied
+    case warned(String)
+    /// The setup is over. The user has seen nothing of a fast one.
+    case ended(wasFast: Bool, problem: String?)
+  }
+
+  /// Nil once it is over, and for a cluster that was running already.
+  private(set) var setup: Setup?
+  /// When the setup finished.
+  private(set) var openedAt: Tick?
+  /// When the setup began to apply its manifests in sight of the user.
+  private(set) var appliedAt: Tick?
+  private(set) var startsPaused: Bool
+  /// The command that applied the first manifests, and the number of inputs that the session
+  /// started with. Neither is a change by the user.
+  private(set) var command: RecordedCommand?
+  private(set) var givenInputs: Int = 0
+  private(set) var guide: Guide?
+  /// When the setup had applied its manifests.
+  private var settlingSince: Tick?
+
+  init(_ setup: Setup?, then guide: Guide? = nil, startsPaused: Bool = false) {
+    self.setup = setup
+    self.guide = guide
+    self.startsPaused = startsPaused
+  }
+
+  var isBooting: Bool { setup.map { $0.isFast && $0.stage != .done } ?? false }
+
+  /// The user's writes before this time are really the setup's.
+  var setupEnd: Tick? { setup?.hasApplied == false ? .distantFuture : settlingSince }
+
+  /// Whether a time is within the initial boot and apply. The last microsecond is excluded, because
+  /// a jump to just before the user's first change can land there.
+  func includes(_ time: Tick) -> Bool { openedAt.map { time + .microseconds(1) < $0 } ?? false }
+
+  // MARK: The setup
+
+  /// Moves the setup on, and returns what it has reached.
+  mutating func poll(_ timeline: inout Timeline) -> [Milestone] {
+    var reached: [Milestone] = []
+    let wasBooting = isBooting
+    setup?.poll(&timeline)
+    if wasBooting, setup?.isFast == false {
+      assert(appliedAt == nil, "the setup has slowed down twice")
+      appliedAt = timeline.now
+      reached.append(.slowedDown)
+    }
+    if setup?.stage == .settling, settlingSince == nil {
+      settlingSince = timeline.now
+      reached.append(.applied)
+    }
+    command = setup?.command?.recorded ?? command
+    if !isBooting, let warning = setup?.warning.take() { reached.append(.warned(warning)) }
+    guard let done = setup, done.stage == .done else { return reached }
+    setup = nil
+    openedAt = timeline.now
+    return reached + [.ended(wasFast: done.isFast, problem: done.problem)]
+  }
+
+  /// The next poll ends the setup, although the cluster may not have converged.
+  mutating func cutShort() {
+    assert(setup?.hasApplied != false, "the first manifests would be left half applied")
+    setup?.end()
+  }
+
+  mutating func togglePauseAfterBoot() {
+    assert(isBooting, "the boot is over")
+    startsPaused.toggle()
+  }
+
+  // MARK: Clusters that were opened earlier
+
+  mutating func resume(openedAt: Tick?) { self.openedAt = openedAt }
+
+  mutating func takeAsGiven(inputs count: Int) { givenInputs = count }
+
+  /// Call it when the timeline's later inputs have been undone.
+  mutating func forgetInputs(after count: Int) { givenInputs = min(givenInputs, count) }
+
+  // MARK: The scenario's steps
+
+  mutating func offer(_ guide: Guide?) { self.guide = guide }
+
+  /// The first step begins once the setup is over.
+  mutating func beginSteps(on timeline: Timeline) {
+    assert(setup == nil, "a step has begun during the setup")
+    guide?.begin(timeline)
+  }
+
+  mutating func awaitStep(command number: Int) { guide?.wait(forCommand: number) }
+
+  mutating func finishStep(on timeline: Timeline) { guide?.finish(timeline) }
+
+  mutating func offerUndoneSteps(of timeline: Timeline) { guide?.goBack(with: timeline) }
+}
