@@ -40,20 +40,17 @@ public struct ClusterSession: Sendable {
   }
 
   public package(set) var timeline: Timeline
+  var foresight: Foresight = Foresight()
+  var passStepping: PassStepping = PassStepping()
   var opening: Opening
   var clock: SessionClock
   var history: History
   var outsiders: Outsiders = Outsiders()
   var frontEnd: FrontEnd = FrontEnd()
   package internal(set) var guidedPace: GuidedPace?
-  @Shared var foresight: Foresight = Foresight()
-  @Shared var chartKeeper: ChartKeeper? = nil
-  @Shared var passStepping: PassStepping = PassStepping()
 
   var typedLines: [TypedLine] = []
   var localCommands: [LocalCommand] = []
-  /// How many inputs there were when work for the user's role was last waited for.
-  var inputsBeforeWork: Int = 0
   var lessonPlayback: LessonPlayback?
   /// The learner's answers, as of when each lesson was last left.
   public var answerSheets: [AnswerSheet] = []

@@ -120,7 +120,8 @@ extension ClusterSession {
     case .finishSetup: finishSetup()
     case .nextStep where isAtBeat: perform(lesson: .forward)
     case .nextStep where isPlayingScene && guidedPace != nil: seekSceneStep()
-    case .nextStep: startSeek(.outlook(skipsSideEffects: skipsSideEffects))
+    case .nextStep:
+      startSeek(.outlook(skipsSideEffects: clock.skipsSideEffects(isGuided: guidedPace != nil)))
     case .skipToEnding: skipToEnding()
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))

@@ -105,7 +105,7 @@ struct Console: @unchecked Sendable {
       if sentence("LAST") != captions.last { captions.append(sentence("LAST")) }
       let session = state.session
       // A change that costs nothing has no ending.
-      if session.chartKeeper?.isComplete == true, session.chart == nil { break }
+      if session.foresight.chartKeeper?.isComplete == true, session.chart == nil { break }
       turn([])
     }
     press("space")

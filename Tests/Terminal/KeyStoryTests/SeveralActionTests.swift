@@ -32,7 +32,7 @@ import Testing
       console.looksAhead = false
     }
 
-    var chart: Chart? { console.state.session.chartKeeper?.chart }
+    var chart: Chart? { console.state.session.foresight.chartKeeper?.chart }
     var cost: String { chart.map { Cost(of: $0).text } ?? "" }
 
     mutating func wait(_ span: TimeSpan) {
@@ -83,7 +83,8 @@ import Testing
 
     /// Holds the right edge of the lanes against the header and the Pods pane.
     private mutating func compareWithScreen() {
-      guard let chart, console.state.session.chartKeeper?.holds(in: console.state.timeline) == true
+      guard let chart,
+        console.state.session.foresight.chartKeeper?.holds(in: console.state.timeline) == true
       else { return }
       func present(_ lane: Chart.Lane) -> String? {
         chart.bars(in: lane).first(where: \.lasts)?.labels[0]

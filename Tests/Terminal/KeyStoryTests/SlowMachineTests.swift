@@ -30,7 +30,6 @@ private struct Viewing {
       console.edit {
         $0.session.foresight = Foresight()
         $0.session.foresight.neverHoldsClock = !holdsClock
-        $0.session.chartKeeper = nil
         $0.run([.toggleRun])
       }
       watch(on: Machine(slowness: slowness))

@@ -67,17 +67,10 @@ extension ClusterSession {
     return answer?.passes?.first { $0 > seen }
   }
 
-  private var answer: ChangeAnswer? {
-    passStepping.answer.flatMap {
-      $0.isRecent(at: timeline.now) && $0.isAboutLastChange(of: timeline) ? $0 : nil
-    }
-  }
+  private var answer: ChangeAnswer? { passStepping.answer(in: timeline) }
 
-  /// Works the answer out once, when it is known that no step follows.
+  /// Works the answer out once it is known that no step follows.
   mutating func answerChange() {
-    guard case .quiet = outlook, !isBusy, let input = timeline.lastChange,
-      passStepping.answer?.isAboutLastChange(of: timeline) != true
-    else { return }
-    passStepping.answer = ChangeAnswer(to: input, in: timeline)
+    if case .quiet = outlook, !isBusy { passStepping.answerLastChange(of: timeline) }
   }
 }

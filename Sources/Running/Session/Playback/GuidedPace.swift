@@ -84,6 +84,8 @@ package struct GuidedPace: Sendable {
   }
 
   package var isHolding: Bool { hold > 0 || !queue.isEmpty || isUndecided }
+
+  var hasQueuedNews: Bool { queue.contains { !$0.isRepeat } }
   /// The latest step that has been told, and those that are told with it.
   package var entriesShown: [Storyteller.Entry] { told.suffix(1) + companions }
 

@@ -14,7 +14,7 @@ package struct IdleFault: Sendable {
   package private(set) var reason: String?
   package private(set) var offer: FaultTrial?
 
-  fileprivate init(input: Int, in timeline: Timeline, namespace: String, lastStep: () -> Step?) {
+  init(input: Int, in timeline: Timeline, namespace: String, lastStep: () -> Step?) {
     self.input = input
     branch = timeline.branchID
     at = timeline.inputs[input].at
@@ -29,7 +29,7 @@ package struct IdleFault: Sendable {
     if trial?.showsHarm(ofInput: input, in: timeline) == true { offer = trial }
   }
 
-  fileprivate func isAboutLastChange(of timeline: Timeline) -> Bool {
+  func isAboutLastChange(of timeline: Timeline) -> Bool {
     branch == timeline.branchID && input == timeline.lastChange && timeline.inputs[input].at == at
   }
 
@@ -79,8 +79,7 @@ package struct IdleFault: Sendable {
 extension ClusterSession {
   /// Nil unless the last change is a fault, and no step follows it.
   package var idleFault: IdleFault? {
-    guard let known = passStepping.idleFault, known.reason != nil,
-      known.isAboutLastChange(of: timeline), case .quiet = outlook
+    guard let known = passStepping.idleFault(in: timeline), case .quiet = outlook
     else { return nil }
     return known
   }
@@ -89,12 +88,7 @@ extension ClusterSession {
   mutating func explainIdleFault() {
     var isQuiet = isStoryOver && !outlook.hasNews
     if case .quiet(let span) = outlook, span >= Storyteller.longestBackoff { isQuiet = true }
-    guard isQuiet, shownLesson == nil, let input = timeline.lastChange,
-      passStepping.idleFault?.isAboutLastChange(of: timeline) != true
-    else { return }
-    let present = timeline
-    passStepping.idleFault = IdleFault(input: input, in: present, namespace: defaultNamespace) {
-      Storyteller.recentNews(in: present).last?.step
-    }
+    guard isQuiet, shownLesson == nil else { return }
+    passStepping.explainLastFault(of: timeline, namespace: defaultNamespace)
   }
 }

@@ -4,98 +4,49 @@ import Engine
 import Inspection
 import Story
 
-/// What a session keeps in order to know its next step.
-struct Foresight: Sendable {
-  var lookAhead: LookAhead?
-  /// The steps so far, while there is no guided pace to read them.
-  var story: (read: Storyteller, branch: BranchID, events: UInt64)?
-  /// What the last copy found. It stands in while real clients keep reading, because each read is an
-  /// input, but hardly changes the future.
-  var earlier: (outlook: Outlook, inputs: Int, at: Tick)?
-  /// Whether the copy needs more real time.
-  var isWorking: Bool = false
-  #if PlantedBugs
-    /// A planted bug: the guided pace goes on at real speed while the copy is looking.
-    var neverHoldsClock: Bool = false
-  #endif
-}
-
-/// Starts, feeds and drops the copy that runs ahead.
+/// Decides how far the copy runs ahead, and aims the guided pace at what it finds.
 extension ClusterSession {
+  var situation: Situation {
+    Situation(
+      timeline: timeline, clock: clock, jobs: jobs, frontEnd: frontEnd,
+      setup: setup?.hasApplied == false ? setup : nil, scene: isPlayingScene ? lesson : nil,
+      isReplayingDrill: isReplayingDrill, isServed: gateway != nil,
+      hasOpenShell: podShell != nil && podShell?.ending == nil)
+  }
+
   package var isLookingAhead: Bool { foresight.isWorking }
+  package var outlook: Outlook { foresight.outlook(in: situation, pace: guidedPace) }
+  var awaitsCopy: Bool { foresight.holdsClock(in: situation, pace: guidedPace) }
+  var storyVerdict: StoryWatch.Verdict { foresight.verdict(pace: guidedPace) }
+  var isStoryOver: Bool { storyVerdict.hasEnd }
+  package var recoveryTime: Tick? { foresight.recoveryTime(in: timeline) }
 
-  package var outlook: Outlook {
-    let queued = guidedPace?.queue ?? []
-    if let news = queued.first(where: { !$0.isRepeat }) {
-      return .step(news, Countdown(due: news.step.at, length: .zero))
-    }
-    if let outsideLeader { return .upTo(outsideLeader) }
-    guard let lookAhead = foresight.lookAhead else { return standInOutlook ?? .unknown }
-    let found = lookAhead.outlook(
-      at: timeline.now, after: queued, need: need, skipsSideEffects: skipsSideEffects)
-    if case .looking = found { return standInOutlook ?? found }
-    return found
+  /// Whether nothing changes any more unless the user acts.
+  package var isAtRest: Bool {
+    guard case .quiet(let span) = outlook else { return false }
+    return span >= Outlook.horizon && recoveryTime == nil
   }
-
-  /// While the cluster runs, the copy may never be a whole horizon ahead for long.
-  private var need: LookAhead.Need {
-    guard seek == nil else { return .wholeHorizon }
-    let isFast = guidedPace == nil && speed.step > Speed.real.step
-    return isRunning && isFast ? .whatIsKnown : .anAnswerOnce
-  }
-
-  /// Whether NEXT names only what the guided pace will tell. `N` goes to the step that it has named.
-  var skipsSideEffects: Bool {
-    if case .outlook(let skips)? = seek { return skips }
-    return isRunning && guidedPace != nil
-  }
-
-  /// Whether the story can go on only once a copy has found its next step, or measured its chart.
-  /// The guided pace then holds the clock, so that a slow machine tells the same as a fast one.
-  var awaitsCopy: Bool {
-    guard !isPlayingScene, !isReplayingDrill, !hasUnforeseenInputs else { return false }
-    #if PlantedBugs
-      if foresight.neverHoldsClock { return false }
-    #endif
-    if chartKeeper?.isBehind == true { return true }
-    switch outlook {
-    case .unknown, .looking: return !isStoryOver
-    default: return false
-    }
-  }
-
-  /// Each of them would start the copy afresh.
-  private var hasUnforeseenInputs: Bool {
-    gateway != nil || podShell?.ending == nil && podShell != nil
-      || jobs.all.contains { $0.isAwaited && !$0.canRunAhead }
-  }
-
-  var storyVerdict: StoryWatch.Verdict {
-    let hasQueuedNews = guidedPace?.queue.contains { !$0.isRepeat } == true
-    return hasQueuedNews ? .goesOn : foresight.lookAhead?.watch?.verdict ?? .unknown
-  }
-
-  var isStoryOver: Bool { if case .isOver = storyVerdict { true } else { false } }
 
   /// Whether the guided pace races through the time that is known to be quiet, to see beyond it.
   package var racesToLookFurther: Bool {
-    isRunning && guidedPace != nil && foresight.lookAhead?.mayHaveMissedNews == true
+    isRunning && guidedPace != nil && foresight.mayHaveMissedNews
   }
 
   /// Lets the copy run for as long as there is time, if anything needs it.
   ///
   /// - Parameter isShown: whether the screen says what comes next.
   package mutating func lookAhead(isShown: Bool, while hasTime: () -> Bool) {
-    foresight.isWorking = false
+    foresight.rest()
     guard !isBooting, seek == nil else { return }
     findEndedSteps(while: hasTime)
-    foresight.isWorking = guidedPace?.isUndecided == true
-    guard !foresight.isWorking else { return }
+    guard guidedPace?.isUndecided != true else { return foresight.keepWorking() }
     let isStanding = !isBusy || lesson?.isJudging == true && !isRunning
     // An input that is only replayed waits for its turn, as any other step does.
-    if isStanding || isFaultTheLastInput, !timeline.isInPast { guidedPace?.showOwnSteps() }
+    if isStanding || situation.isFaultTheLastInput, !timeline.isInPast {
+      guidedPace?.showOwnSteps()
+    }
     if let distance = distanceToLook(isShown: isShown) { runAhead(by: distance, while: hasTime) }
-    if !isShown, chartKeeper?.isBehind == true { chartKeeper = nil }
+    if !isShown, foresight.isChartBehind { foresight.dropChart() }
     if isShown {
       answerChange()
       explainIdleFault()
@@ -117,23 +68,9 @@ extension ClusterSession {
     guidedPace?.aim(at: known, timeline, looksFurther: looksFurther)
   }
 
-  /// The user's own fault or repair shows in the picture at once, and so does not wait its turn.
-  private var isFaultTheLastInput: Bool {
-    guard !isPlayingScene, !isReplayingDrill else { return false }
-    return switch timeline.inputs.last?.input {
-    case .fail?, .heal?, .healAll?, .kill?: true
-    default: false
-    }
-  }
-
   private func distanceToLook(isShown: Bool) -> TimeSpan? {
-    let restBetweenReads = TimeSpan.seconds(5)
     let electionTime = TimeSpan.seconds(3)
-    if isRunning, foresight.lookAhead == nil, standInOutlook != nil,
-      let last = foresight.earlier?.at, timeline.now - last < restBetweenReads
-    {
-      return nil
-    }
+    if isRunning, foresight.mayRest(on: timeline) { return nil }
     if isShown { return frontEnd.horizon }
     guard isRunning || isPlayingTask, let pace = guidedPace else { return nil }
     guard isPlayingScene || isReplayingDrill else { return Outlook.horizon }
@@ -141,97 +78,15 @@ extension ClusterSession {
     return pace.step.flatMap { timeline.now - $0.at < electionTime ? electionTime : nil }
   }
 
-  /// Gives the guided pace the steps that have ended by now. Whether one has depends on what follows.
   mutating func findEndedSteps(while hasTime: () -> Bool) {
-    guidedPace?.notice(timeline)
-    dropStaleLookAhead()
-    guard guidedPace?.isUndecided == true else { return }
-    guard outsideLeader == nil else {
-      guidedPace?.decideAlone()
-      return
-    }
-    let horizon = timeline.now + LookAhead.decisionTime
-    var lookAhead = foresight.lookAhead.take() ?? startLookAhead()
-    lookAhead.run(to: horizon, stopsAtNews: false, while: hasTime)
-    guidedPace?.isUndecided = !lookAhead.hasLooked(to: horizon)
-    foresight.lookAhead = lookAhead
-    dropStaleLookAhead()
+    foresight.findEndedSteps(in: situation, pace: &guidedPace, while: hasTime)
   }
 
   mutating func runAhead(by distance: TimeSpan, while hasTime: () -> Bool) {
-    dropStaleLookAhead()
-    let hasQueuedNews = guidedPace?.queue.contains { !$0.isRepeat } == true
-    guard !hasQueuedNews, outsideLeader == nil else { return }
-    // The margin lasts until the next frame, even if the clock races.
-    let horizon = timeline.now + distance + distance / 30 + LookAhead.decisionTime
-    var lookAhead = foresight.lookAhead.take() ?? startLookAhead()
-    lookAhead.search(to: horizon, aheadOf: timeline, while: hasTime)
-    foresight.isWorking = !lookAhead.isFinished(at: horizon)
-    let ended = lookAhead.takeEnded()
-    guidedPace?.enqueue(ended)
-    foresight.lookAhead = lookAhead
-    if gateway != nil, !foresight.isWorking {
-      foresight.earlier = (outlook, timeline.seen, timeline.now)
-    }
+    foresight.runAhead(by: distance, in: situation, pace: &guidedPace, while: hasTime)
   }
 
-  /// Keeps the copy only while it is the real cluster's future, and takes the steps that have ended.
   mutating func dropStaleLookAhead() {
-    guard foresight.lookAhead != nil else { return }
-    let premises = lookAheadPremises
-    let real = timeline
-    guard foresight.lookAhead?.premises == premises, foresight.lookAhead?.follow(real) == true
-    else {
-      return foresight.lookAhead = nil
-    }
-    let ended = foresight.lookAhead?.takeEnded() ?? []
-    guidedPace?.enqueue(ended)
-  }
-
-  private var outsideLeader: Actor? {
-    guard gateway != nil else { return nil }
-    let names = [Process.Role.controllerManager, .scheduler].compactMap(
-      timeline.world.outsideLeader)
-    return names.first.map(Actor.init(outside:))
-  }
-
-  private var foreseeableCommands: [CommandRun] { jobs.all.filter(\.canRunAhead) }
-
-  private var lookAheadPremises: LookAhead.Premises {
-    LookAhead.Premises(
-      branch: timeline.branchID, commands: foreseeableCommands.map(\.number),
-      isPlayingScene: isPlayingScene, telling: guidedPace?.telling)
-  }
-
-  private mutating func startLookAhead() -> LookAhead {
-    let story = guidedPace?.story ?? storySoFar()
-    var lookAhead = LookAhead(
-      timeline, premises: lookAheadPremises, story: story,
-      lastStepAt: story.lastStepAt ?? timeline.now,
-      commands: foreseeableCommands,
-      setup: setup?.hasApplied == false ? setup : nil, scene: isPlayingScene ? lesson : nil)
-    lookAhead.yieldsAtOnce = sharesItsCore
-    return lookAhead
-  }
-
-  private mutating func storySoFar() -> Storyteller {
-    var story = Storyteller(before: timeline)
-    if let last = foresight.story, last.branch == timeline.branchID,
-      last.events <= timeline.world.events, last.read.canCatchUp(with: timeline)
-    {
-      story = last.read
-    }
-    story.read(timeline)
-    foresight.story = (story, timeline.branchID, timeline.world.events)
-    return story
-  }
-
-  private var standInOutlook: Outlook? {
-    guard let earlier = foresight.earlier, earlier.at <= timeline.now,
-      earlier.inputs <= timeline.seen,
-      earlier.outlook.entry?.step.at ?? .distantFuture > timeline.now,
-      !timeline.inputs[earlier.inputs..<timeline.seen].contains(where: \.input.isChange)
-    else { return nil }
-    return earlier.outlook
+    if foresight.hasCopy { foresight.dropIfStale(in: situation, pace: &guidedPace) }
   }
 }

@@ -21,7 +21,7 @@ extension ClusterSession {
     }
     timeline.advance(to: timeline.now + move.duration + (isMistake ? Self.consequenceTime : .zero))
     pump()
-    inputsBeforeWork = timeline.seen
+    passStepping.acceptInputs(of: timeline)
     emit(.worldChanged)
     if timeline.branchID != before, lesson == nil {
       say(branchingNotice, .changed)
@@ -33,9 +33,7 @@ extension ClusterSession {
     guard let role = timeline.world.playedRoles.last, !isBusy, !timeline.isInPast, hasScreen else {
       return
     }
-    let newInputs = timeline.inputs[..<timeline.seen].dropFirst(inputsBeforeWork)
-    inputsBeforeWork = timeline.seen
-    guard newInputs.contains(where: \.input.completesChange) else { return }
+    guard passStepping.takeChange(of: timeline) else { return }
     var copy = timeline.world
     var stride = TimeSpan.milliseconds(50)
     while Duty.next(for: role, in: copy, nodes: copy.observe().nodes).isIdle {

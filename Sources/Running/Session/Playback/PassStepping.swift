@@ -1,13 +1,9 @@
 import Basics
 import Branching
-import ControllerRuntime
 import Engine
-import Explain
-import Inspection
-import KubeAPI
 import Story
 
-/// What a session keeps in order to go through the passes of the control loops one by one.
+/// Where the user stands who goes from step to step, or from pass to pass, by hand.
 struct PassStepping: Sendable {
   /// A place on a timeline.
   struct Position: Sendable, Equatable {
@@ -23,76 +19,93 @@ struct PassStepping: Sendable {
   }
 
   /// The pass that was opened last. It is shown until the cluster moves on.
-  var opened: (pass: OpenedPass, at: Position)?
+  private var opened: (pass: OpenedPass, at: Position)?
   /// The same for the step that the user has gone to without the guided pace.
-  var reached: (step: Step, at: Position)?
-  var answer: ChangeAnswer?
-  var trail: StepTrail = StepTrail()
-  var idleFault: IdleFault?
+  private var reached: (step: Step, at: Position)?
+  private var trail: StepTrail = StepTrail()
+  @Shared private var answer: ChangeAnswer? = nil
+  @Shared private var idleFault: IdleFault? = nil
+  /// How many inputs there were when work for the user's role was last waited for.
+  private var inputsBeforeWork: Int = 0
+
+  // MARK: What is held on the screen
+
+  func pass(at timeline: Timeline) -> OpenedPass? {
+    opened.flatMap { $0.at == Position(timeline) ? $0.pass : nil }
+  }
+
+  func step(at timeline: Timeline) -> Step? {
+    reached.flatMap { $0.at == Position(timeline) ? $0.step : nil }
+  }
+
+  mutating func open(_ pass: OpenedPass, at timeline: Timeline) {
+    opened = (pass, Position(timeline))
+  }
+
+  mutating func reach(_ step: Step, at timeline: Timeline) { reached = (step, Position(timeline)) }
 
   mutating func close() { opened = nil }
-}
 
-extension ClusterSession {
-  /// How long a command's answer may take, so that passes have run before the user could ask for them.
-  private static let commandTime: TimeSpan = .milliseconds(100)
-  /// After this long, a pass's write is shown as an attempt.
-  private static let writeTime: TimeSpan = .seconds(2)
-
-  package var shownPass: OpenedPass? {
-    guard !isRunning, let opened = passStepping.opened, opened.at == PassStepping.Position(timeline)
-    else { return nil }
-    return opened.pass
+  mutating func putAway() {
+    opened = nil
+    reached = nil
   }
 
-  package var reachedStep: Step? {
-    guard guidedPace == nil, !isRunning, let reached = passStepping.reached,
-      reached.at == PassStepping.Position(timeline)
-    else { return nil }
-    return reached.step
+  // MARK: Going back
+
+  mutating func leave(_ stop: StepTrail.Stop) { trail.add(stop) }
+
+  mutating func forgetTrail() { trail = StepTrail() }
+
+  mutating func takeStop(before present: StepTrail.Stop) -> StepTrail.Stop? {
+    trail.takeStop(before: present)
   }
 
-  /// The number of the pass after which the user goes on.
-  var lastPassSeen: UInt64 {
-    if let shownPass { return shownPass.number }
-    let log = timeline.world.passes
-    guard let change = timeline.lastChange.map({ timeline.inputs[$0] }),
-      timeline.now - change.at < Self.commandTime,
-      guidedPace?.step?.actor ?? .user == .user,
-      let first = log.after(0).first(where: { $0.at > change.at })
-    else { return log.total }
-    return first.number - 1
+  /// Holds again what was on the screen at a stop.
+  mutating func goBack(to stop: StepTrail.Stop, at timeline: Timeline) {
+    assert(stop.position.branch == timeline.branchID, "a stop lies on another branch")
+    opened = stop.pass.map { ($0, Position(timeline)) }
+    reached = stop.reached.map { ($0, Position(timeline)) }
   }
 
-  /// Advances to the end of the next pass, and opens it. Several may end in one instant.
-  mutating func seekPass(_ begun: Search, after number: UInt64, _ hasTime: () -> Bool) {
-    let deliveriesAtOnce = 256
-    var search = begun
-    var seen = number
-    repeat {
-      for _ in 0..<deliveriesAtOnce {
-        if let entry = timeline.world.passes.after(seen).first(where: {
-          PassReading($0, in: timeline.world).isShown
-        }) {
-          return open(entry, &search)
-        }
-        seen = max(seen, timeline.world.passes.total)
-        guard nextRecords(&search) != nil else { return giveUp(search, "no reconcile") }
-      }
-    } while hasTime()
-    clock.continueSeek(as: .reconcile(search, after: seen))
-  }
+  // MARK: Changes that no step follows
 
-  private mutating func open(_ entry: PassLog.Entry, _ search: inout Search) {
-    var pass = OpenedPass(entry, in: timeline.world, explain: \.short)
-    while pass.awaitsWrite, timeline.now - entry.at < Self.writeTime,
-      let records = nextRecords(&search)
-    {
-      if !records.isEmpty { pass = OpenedPass(entry, in: timeline.world, explain: \.short) }
+  func answer(in timeline: Timeline) -> ChangeAnswer? {
+    answer.flatMap {
+      $0.isRecent(at: timeline.now) && $0.isAboutLastChange(of: timeline) ? $0 : nil
     }
-    guidedPace?.follow(timeline)
-    passStepping.opened = (pass, PassStepping.Position(timeline))
-    emit(.foundRecord)
-    endStep(search, with: pass.step.caption.text.escapingControls)
+  }
+
+  /// Works the answer out once for each change.
+  mutating func answerLastChange(of timeline: Timeline) {
+    guard let input = timeline.lastChange, answer?.isAboutLastChange(of: timeline) != true else {
+      return
+    }
+    answer = ChangeAnswer(to: input, in: timeline)
+  }
+
+  func idleFault(in timeline: Timeline) -> IdleFault? {
+    idleFault.flatMap { $0.reason != nil && $0.isAboutLastChange(of: timeline) ? $0 : nil }
+  }
+
+  /// Works the reason out once for each change.
+  mutating func explainLastFault(of timeline: Timeline, namespace: String) {
+    guard let input = timeline.lastChange, idleFault?.isAboutLastChange(of: timeline) != true else {
+      return
+    }
+    idleFault = IdleFault(input: input, in: timeline, namespace: namespace) {
+      Storyteller.recentNews(in: timeline).last?.step
+    }
+  }
+
+  // MARK: Playing a role
+
+  mutating func acceptInputs(of timeline: Timeline) { inputsBeforeWork = timeline.seen }
+
+  /// Whether a change has come since the inputs were last accepted, which this does too.
+  mutating func takeChange(of timeline: Timeline) -> Bool {
+    defer { acceptInputs(of: timeline) }
+    let newInputs = timeline.inputs[..<timeline.seen].dropFirst(inputsBeforeWork)
+    return newInputs.contains(where: \.input.completesChange)
   }
 }

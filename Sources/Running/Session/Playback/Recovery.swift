@@ -70,17 +70,3 @@ struct Recovery {
     }
   }
 }
-
-extension ClusterSession {
-  /// Whether nothing changes any more unless the user acts.
-  package var isAtRest: Bool {
-    guard case .quiet(let span) = outlook else { return false }
-    return span >= Outlook.horizon && recoveryTime == nil
-  }
-
-  /// When the troubles end that do so without any step.
-  package var recoveryTime: Tick? {
-    foresight.lookAhead?.recoveryTime.flatMap { $0 > timeline.now ? $0 : nil }
-      ?? chartKeeper?.recoveryTime(in: timeline)
-  }
-}

@@ -82,6 +82,21 @@ package struct SessionClock: Sendable {
     }
   }
 
+  // MARK: How far to look ahead
+
+  /// While the cluster runs, the copy may never be a whole horizon ahead for long.
+  func need(isGuided: Bool) -> LookAhead.Need {
+    guard seek == nil else { return .wholeHorizon }
+    let isFast = !isGuided && speed.step > Speed.real.step
+    return isRunning && isFast ? .whatIsKnown : .anAnswerOnce
+  }
+
+  /// Whether NEXT names only what the guided pace will tell. `N` goes to the step that it has named.
+  func skipsSideEffects(isGuided: Bool) -> Bool {
+    if case .outlook(let skips)? = seek { return skips }
+    return isRunning && isGuided
+  }
+
   // MARK: Turns
 
   /// Returns the real microseconds that count as having passed since the last turn.

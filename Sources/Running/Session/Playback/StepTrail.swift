@@ -46,23 +46,19 @@ extension ClusterSession {
     switch request {
     case .nextStep, .nextReconcile:
       guard seek == nil, !isRunning, !isPlayingScene else { return }
-      let stop = presentStop
-      passStepping.trail.add(stop)
+      passStepping.leave(presentStop)
     case .previousChange, .closeCommand, .pause: break
-    default: passStepping.trail = StepTrail()
+    default: passStepping.forgetTrail()
     }
   }
 
   /// Returns false unless the last move was made with `N` or `R`.
   mutating func undoStep() -> Bool {
-    let present = presentStop
-    guard let stop = passStepping.trail.takeStop(before: present) else { return false }
+    guard let stop = passStepping.takeStop(before: presentStop) else { return false }
     prepareForJump()
     timeline.rewind(to: stop.at)
     if let entry = stop.entry { guidedPace?.show(entry, in: timeline) }
-    let position = PassStepping.Position(timeline)
-    passStepping.opened = stop.pass.map { ($0, position) }
-    passStepping.reached = stop.reached.map { ($0, position) }
+    passStepping.goBack(to: stop, at: timeline)
     emit(.worldChanged)
     return true
   }

@@ -14,7 +14,7 @@ extension ClusterSession {
     guidedPace?.follow(timeline)
     findEndedSteps(while: hasTime)
     guard guidedPace?.isUndecided != true else { return }
-    foresight.earlier = nil
+    foresight.dropStandIn()
     runAhead(by: Outlook.horizon, while: hasTime)
     let hasWaitingCommand = jobs.waiting.contains(where: \.isAwaited)
     answerChange()
@@ -92,7 +92,7 @@ extension ClusterSession {
     let waited = timeline.now - start
     let lead = waited >= .seconds(1) ? "\(waited.humanDuration) later: " : ""
     say(lead + goal.step.caption.text.escapingControls, .changed)
-    passStepping.reached = (goal.step, PassStepping.Position(timeline))
+    passStepping.reach(goal.step, at: timeline)
     emit(.worldChanged)
     emit(.reachedStep)
   }
@@ -122,7 +122,7 @@ extension ClusterSession {
     prepareForJump()
     timeline.rewind(to: entry.step.isElection ? entry.step.at : min(entry.quietUntil, timeline.now))
     guidedPace?.show(entry, in: timeline)
-    passStepping.reached = (entry.step, PassStepping.Position(timeline))
+    passStepping.reach(entry.step, at: timeline)
     emit(.worldChanged)
     return true
   }

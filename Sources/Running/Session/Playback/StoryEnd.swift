@@ -14,15 +14,15 @@ extension ClusterSession {
 
   /// That of the latest story, as far as it has come. Nil if there is nothing to chart.
   package var chart: Chart? {
-    guard let chart = chartKeeper?.chart, chartKeeper?.holds(in: timeline) == true,
-      shownLesson == nil, drill == nil, chart.isWorthTelling
+    guard let chart = foresight.chart(in: timeline), shownLesson == nil, drill == nil,
+      chart.isWorthTelling
     else { return nil }
     return chart
   }
 
   /// The chart, once its story is over.
   package var ending: Chart? {
-    chartKeeper?.isComplete == true && storyVerdict != .goesOn ? chart : nil
+    isStoryCharted && storyVerdict != .goesOn ? chart : nil
   }
 
   /// Whether a step or a pass is held on the screen.
@@ -37,9 +37,7 @@ extension ClusterSession {
       >= Self.quietBeforeLook
   }
 
-  private var isStoryCharted: Bool {
-    chartKeeper?.isComplete == true && chartKeeper?.holds(in: timeline) == true
-  }
+  private var isStoryCharted: Bool { foresight.hasWholeChart(in: timeline) }
 
   /// The last change, unless a lesson or a drill has words of its own, or the user has not seen it made.
   private var endableChange: Int? {
@@ -64,19 +62,13 @@ extension ClusterSession {
   }
 
   mutating func measureChart(while hasTime: () -> Bool) {
-    guard let change = endableChange else { return chartKeeper = nil }
-    if chartKeeper?.belongs(to: timeline) == false { chartKeeper = nil }
+    guard let change = endableChange else { return foresight.dropChart() }
+    let hasChart = foresight.keepChart(of: timeline)
     let hasEnded = hasStoryEnded
     let mayWait = timeline.now - timeline.inputs[change].at >= Self.shortestChartedWait
     let runsAlong = isRunning && guidedPace != nil
-    guard chartKeeper != nil || hasEnded == true || hasScreen && (mayWait || runsAlong) else {
-      return
-    }
-    var keeper = chartKeeper.take() ?? ChartKeeper(of: timeline, lastChange: change)
-    keeper.follow(
-      timeline, lastChange: change, hasEnded: hasEnded, isRunning: isRunning, while: hasTime)
-    if keeper.isBehind { foresight.isWorking = true }
-    chartKeeper = keeper
+    guard hasChart || hasEnded == true || hasScreen && (mayWait || runsAlong) else { return }
+    foresight.measureChart(ofChange: change, in: situation, hasEnded: hasEnded, while: hasTime)
   }
 
   // MARK: Skipping to the end
@@ -96,8 +88,7 @@ extension ClusterSession {
   /// COST takes the place of the step that was held.
   mutating func putStepAway() {
     guidedPace?.skipTold()
-    passStepping.close()
-    passStepping.reached = nil
+    passStepping.putAway()
     emit(.worldChanged)
   }
 
@@ -107,10 +98,10 @@ extension ClusterSession {
       dropStaleLookAhead()
       guidedPace?.skipTold()
       runAhead(by: Outlook.horizon, while: hasTime)
-      let next = foresight.lookAhead?.upcoming.first(where: \.matters)
+      let next = foresight.nextThatMatters
       if next == nil, isStoryOver { measureChart(while: hasTime) }
       guard let goal = next?.quietUntil ?? recoveryTime ?? commandsNextMove else {
-        let isWorking = foresight.isWorking && !isStoryOver || chartKeeper?.isBehind == true
+        let isWorking = foresight.isWorking && !isStoryOver || foresight.isChartBehind
         guard isWorking, !isStoryCharted else { return endSkip(since: start) }
         continue
       }

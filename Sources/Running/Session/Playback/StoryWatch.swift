@@ -64,3 +64,7 @@ extension Trouble {
     }
   }
 }
+
+extension StoryWatch.Verdict {
+  var hasEnd: Bool { if case .isOver = self { true } else { false } }
+}

@@ -107,7 +107,7 @@ extension ClusterSession {
     passStepping = PassStepping()
     guidedPace?.startAgain(in: timeline)
     clock.forgetLag()
-    inputsBeforeWork = timeline.seen
+    passStepping.acceptInputs(of: timeline)
     opening.forgetInputs(after: timeline.seen)
     lessonPlayback?.followedUp = timeline.seen
     lessonPlayback?.shellLines = ShellLines()

@@ -98,7 +98,7 @@ struct Desk {
 
   /// Draws the frame that comes before the ending has been measured.
   mutating func dropEnding() {
-    loop.state.session.chartKeeper = nil
+    loop.state.session.foresight.dropChart()
     last = loop.draw(width: width, height: height)
   }
 

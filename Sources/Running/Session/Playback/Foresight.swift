@@ -1,0 +1,210 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import Story
+
+/// Knows the next step and the story's chart. It starts, feeds and drops the copies that find them.
+///
+/// The guided pace, if there is one, is given the steps that a copy has seen to their end.
+struct Foresight: Sendable {
+  @Shared private(set) var lookAhead: LookAhead? = nil
+  @Shared private(set) var chartKeeper: ChartKeeper? = nil
+  /// The steps so far, while there is no guided pace to read them.
+  @Shared private var story: (read: Storyteller, branch: BranchID, events: UInt64)? = nil
+  /// What the last copy found. It stands in while real clients keep reading, because each read is an
+  /// input, but hardly changes the future.
+  @Shared private var earlier: (outlook: Outlook, inputs: Int, at: Tick)? = nil
+  /// Whether a copy needs more real time.
+  private(set) var isWorking: Bool = false
+  #if PlantedBugs
+    /// A planted bug: the guided pace goes on at real speed while the copy is looking.
+    var neverHoldsClock: Bool = false
+  #endif
+
+  /// While real clients keep reading, a running cluster starts a new copy only this often.
+  private static let restBetweenReads: TimeSpan = .seconds(5)
+
+  // MARK: What is known
+
+  func outlook(in situation: Situation, pace: GuidedPace?) -> Outlook {
+    let queued = pace?.queue ?? []
+    if let news = queued.first(where: { !$0.isRepeat }) {
+      return .step(news, Countdown(due: news.step.at, length: .zero))
+    }
+    if let program = situation.outsideLeader { return .upTo(program) }
+    guard let lookAhead else { return standIn(on: situation.timeline) ?? .unknown }
+    let found = lookAhead.outlook(
+      at: situation.now, after: queued, need: situation.clock.need(isGuided: pace != nil),
+      skipsSideEffects: situation.clock.skipsSideEffects(isGuided: pace != nil))
+    if case .looking = found { return standIn(on: situation.timeline) ?? found }
+    return found
+  }
+
+  /// The next step that the guided pace would tell, as far as the copy has come.
+  var nextThatMatters: Storyteller.Entry? { lookAhead?.upcoming.first(where: \.matters) }
+
+  var mayHaveMissedNews: Bool { lookAhead?.mayHaveMissedNews == true }
+
+  func verdict(pace: GuidedPace?) -> StoryWatch.Verdict {
+    pace?.hasQueuedNews == true ? .goesOn : lookAhead?.watch?.verdict ?? .unknown
+  }
+
+  /// When the troubles end that do so without any step.
+  func recoveryTime(in timeline: Timeline) -> Tick? {
+    lookAhead?.recoveryTime.flatMap { $0 > timeline.now ? $0 : nil }
+      ?? chartKeeper?.recoveryTime(in: timeline)
+  }
+
+  /// Whether the story can go on only once a copy has found its next step, or measured its chart.
+  /// The guided pace then holds the clock, so that a slow machine tells the same as a fast one.
+  func holdsClock(in situation: Situation, pace: GuidedPace?) -> Bool {
+    guard !situation.followsScript, !situation.hasUnforeseenInputs else { return false }
+    #if PlantedBugs
+      if neverHoldsClock { return false }
+    #endif
+    if isChartBehind { return true }
+    switch outlook(in: situation, pace: pace) {
+    case .unknown, .looking: return !verdict(pace: pace).hasEnd
+    default: return false
+    }
+  }
+
+  /// Whether the last copy's outlook is recent enough to do without a new copy.
+  func mayRest(on timeline: Timeline) -> Bool {
+    guard lookAhead == nil, let earlier, standIn(on: timeline) != nil else { return false }
+    return timeline.now - earlier.at < Self.restBetweenReads
+  }
+
+  private func standIn(on timeline: Timeline) -> Outlook? {
+    guard let earlier, earlier.at <= timeline.now,
+      earlier.inputs <= timeline.seen,
+      earlier.outlook.entry?.step.at ?? .distantFuture > timeline.now,
+      !timeline.inputs[earlier.inputs..<timeline.seen].contains(where: \.input.isChange)
+    else { return nil }
+    return earlier.outlook
+  }
+
+  // MARK: The copy that runs ahead
+
+  mutating func rest() { isWorking = false }
+
+  mutating func dropStandIn() { earlier = nil }
+
+  /// Gives the guided pace the steps that have ended by now. Whether one has depends on what follows.
+  mutating func findEndedSteps(
+    in situation: Situation, pace: inout GuidedPace?, while hasTime: () -> Bool
+  ) {
+    pace?.notice(situation.timeline)
+    dropIfStale(in: situation, pace: &pace)
+    guard pace?.isUndecided == true else { return }
+    guard situation.outsideLeader == nil else {
+      pace?.decideAlone()
+      return
+    }
+    let horizon = situation.now + LookAhead.decisionTime
+    var copy = lookAhead.take() ?? start(in: situation, pace: pace)
+    copy.run(to: horizon, stopsAtNews: false, while: hasTime)
+    pace?.isUndecided = !copy.hasLooked(to: horizon)
+    lookAhead = copy
+    dropIfStale(in: situation, pace: &pace)
+  }
+
+  /// Notes that the guided pace waits for the copy to tell where its step ends.
+  mutating func keepWorking() { isWorking = true }
+
+  mutating func runAhead(
+    by distance: TimeSpan, in situation: Situation, pace: inout GuidedPace?,
+    while hasTime: () -> Bool
+  ) {
+    assert(distance > .zero, "a copy has to run ahead")
+    dropIfStale(in: situation, pace: &pace)
+    guard pace?.hasQueuedNews != true, situation.outsideLeader == nil else { return }
+    // It lasts until the next frame, even if the clock races.
+    let margin = distance / 30 + LookAhead.decisionTime
+    let horizon = situation.now + distance + margin
+    var copy = lookAhead.take() ?? start(in: situation, pace: pace)
+    copy.search(to: horizon, aheadOf: situation.timeline, while: hasTime)
+    isWorking = !copy.isFinished(at: horizon)
+    let ended = copy.takeEnded()
+    pace?.enqueue(ended)
+    lookAhead = copy
+    if situation.isServed, !isWorking {
+      earlier = (outlook(in: situation, pace: pace), situation.timeline.seen, situation.now)
+    }
+  }
+
+  var hasCopy: Bool { lookAhead != nil }
+
+  /// Keeps the copy only while it is the real cluster's future, and takes the steps that have ended.
+  mutating func dropIfStale(in situation: Situation, pace: inout GuidedPace?) {
+    guard hasCopy else { return }
+    let hasSamePremises = lookAhead?.premises == Self.premises(in: situation, pace: pace)
+    guard hasSamePremises, lookAhead?.follow(situation.timeline) == true else {
+      return lookAhead = nil
+    }
+    let ended = lookAhead?.takeEnded() ?? []
+    pace?.enqueue(ended)
+  }
+
+  private static func premises(in situation: Situation, pace: GuidedPace?) -> LookAhead.Premises {
+    LookAhead.Premises(
+      branch: situation.timeline.branchID, commands: situation.foreseeableCommands.map(\.number),
+      isPlayingScene: situation.scene != nil, telling: pace?.telling)
+  }
+
+  private mutating func start(in situation: Situation, pace: GuidedPace?) -> LookAhead {
+    assert(lookAhead == nil, "a second copy would run beside the first")
+    let story = pace?.story ?? storySoFar(on: situation.timeline)
+    var copy = LookAhead(
+      situation.timeline, premises: Self.premises(in: situation, pace: pace), story: story,
+      lastStepAt: story.lastStepAt ?? situation.now, commands: situation.foreseeableCommands,
+      setup: situation.setup, scene: situation.scene)
+    copy.yieldsAtOnce = situation.frontEnd.sharesItsCore
+    return copy
+  }
+
+  private mutating func storySoFar(on timeline: Timeline) -> Storyteller {
+    var story = Storyteller(before: timeline)
+    if let last = self.story, last.branch == timeline.branchID,
+      last.events <= timeline.world.events, last.read.canCatchUp(with: timeline)
+    {
+      story = last.read
+    }
+    story.read(timeline)
+    self.story = (story, timeline.branchID, timeline.world.events)
+    return story
+  }
+
+  // MARK: The chart
+
+  var isChartBehind: Bool { chartKeeper?.isBehind == true }
+
+  func chart(in timeline: Timeline) -> Chart? {
+    chartKeeper?.holds(in: timeline) == true ? chartKeeper?.chart : nil
+  }
+
+  func hasWholeChart(in timeline: Timeline) -> Bool {
+    chartKeeper?.isComplete == true && chartKeeper?.holds(in: timeline) == true
+  }
+
+  /// Drops a chart of another branch or story. Returns whether one is left.
+  mutating func keepChart(of timeline: Timeline) -> Bool {
+    if chartKeeper?.belongs(to: timeline) == false { dropChart() }
+    return chartKeeper != nil
+  }
+
+  mutating func dropChart() { chartKeeper = nil }
+
+  /// - Parameter hasEnded: nil while the copy that runs ahead has yet to tell.
+  mutating func measureChart(
+    ofChange change: Int, in situation: Situation, hasEnded: Bool?, while hasTime: () -> Bool
+  ) {
+    var keeper = chartKeeper.take() ?? ChartKeeper(of: situation.timeline, lastChange: change)
+    keeper.follow(
+      situation.timeline, lastChange: change, hasEnded: hasEnded,
+      isRunning: situation.clock.isRunning, while: hasTime)
+    if keeper.isBehind { isWorking = true }
+    chartKeeper = keeper
+  }
+}
