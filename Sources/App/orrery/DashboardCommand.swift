@@ -72,7 +72,7 @@ struct DashboardCommand: ParsableCommand {
     session.lessonProgress = answers == nil ? progress : progress.forAnotherLearner
     session.answerSheets = answers?.sheets ?? []
     session.keepsAnswers = answers != nil
-    session.user?.lessonHomes = LessonHomes(in: .state, answers: answers)
+    session.set(.lessonHomes(LessonHomes(in: .state, answers: answers)))
     start.drill = drill
     let drillNotices = start.drill?.open(in: &session)
     start.notices += drillNotices ?? []

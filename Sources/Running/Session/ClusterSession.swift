@@ -40,6 +40,9 @@ public struct ClusterSession: Sendable {
   }
 
   public package(set) var timeline: Timeline
+  var commands: Commands
+  var shells: Shells = Shells()
+  var files: UserFiles
   var foresight: Foresight = Foresight()
   var passStepping: PassStepping = PassStepping()
   var opening: Opening
@@ -49,8 +52,6 @@ public struct ClusterSession: Sendable {
   var frontEnd: FrontEnd = FrontEnd()
   package internal(set) var guidedPace: GuidedPace?
 
-  var typedLines: [TypedLine] = []
-  var localCommands: [LocalCommand] = []
   var lessonPlayback: LessonPlayback?
   /// The learner's answers, as of when each lesson was last left.
   public var answerSheets: [AnswerSheet] = []
@@ -63,23 +64,6 @@ public struct ClusterSession: Sendable {
   /// Whether the timeline starts at a lesson scene, and so lacks the inputs since power-on.
   package internal(set) var isLessonCluster: Bool = false
 
-  package var jobs: Jobs = Jobs()
-  /// The terminal in a pod or on a node, open or ended.
-  package internal(set) var podShell: PodShell?
-  /// The logins of `ssh` in the user's own shell, by connection.
-  var relayedShells: [Int: PodShell] = [:]
-  var kubectlContext: KubectlContext = KubectlContext()
-  /// Nil in a class, where a learner reaches nothing outside the simulation.
-  package var user: UserMachine? = HostFiles.isSealed ? nil : UserMachine()
-  /// When the user's writes were last saved, in real time, and what was said then. Nil until their
-  /// first command, so that opening a recording writes nothing.
-  var lastSave: (at: UInt64, notes: [FileNote])?
-  var home: HomeFolder = HomeFolder()
-  /// The real microseconds that the running download has taken.
-  var downloadTime: UInt64 = 0
-  var seenKubeconfig: String?
-  /// The last line that was given to kubectl or to a shell.
-  package internal(set) var lastLine: String = ""
   /// Where the branches start that do not start at power-on, and the inputs between there and the
   /// timeline's own start.
   var origins: [BranchID: Origin] = [:]
@@ -92,10 +76,9 @@ public struct ClusterSession: Sendable {
     if let bug = options.plantedBug { world.plant(bug) }
     if options.world == nil { world.powerOn() }
     timeline = Timeline(world)
-    kubectlContext = KubectlContext(namespace: options.namespace)
-    if let step: ScenarioStep = options.steps.first, user != nil {
-      user = UserMachine(files: FileScope(folder: step.files.folder))
-    }
+    commands = Commands(namespace: options.namespace)
+    let scope = options.steps.first.map { FileScope(folder: $0.files.folder) } ?? FileScope()
+    files = UserFiles(on: HostFiles.isSealed ? nil : UserMachine(files: scope))
     let isBooted = options.world != nil
     let isWatched = isBooted || options.isCold
     let setup = Setup(
@@ -139,13 +122,10 @@ public struct ClusterSession: Sendable {
     !isDownloading && (isBooting || seek != nil || isAnswering || (isRunning && clock.fellShort))
   }
 
-  /// The namespace for commands that do not specify one.
-  package var defaultNamespace: String { kubectlContext.defaultNamespace }
-
   /// Returns and clears the pending events.
   package mutating func takeEvents() -> [SessionEvent] {
     let events = frontEnd.takeEvents()
-    let losses = jobs.takeLosses()
+    let losses = commands.takeLosses()
     return losses.isEmpty ? events : events + [.lost(losses)]
   }
 

@@ -85,20 +85,20 @@ extension ClusterSession {
     defer {
       noticeDetour()
       guidedPace?.follow(timeline)
-      followJump()
+      commands.followJump(to: timeline, telling: &frontEnd)
       dropStaleLookAhead()
-      podShell?.endIfRewound(timeline)
+      shells.endIfRewound(timeline)
     }
     extendTrail(for: request)
     guard !isPartOfAction, let name = request.actionName(in: self) else {
       carryOut(request)
       return false
     }
-    let commands = jobs.count
+    let started = jobs.count
     timeline.action = name
     carryOut(request)
     let hasBegun = timeline.action.take() == nil
-    if hasBegun, jobs.count == commands { emit(.acted(name)) }
+    if hasBegun, jobs.count == started { emit(.acted(name)) }
     return hasBegun
   }
 
@@ -148,29 +148,29 @@ extension ClusterSession {
     case .startOver: startOver()
     case .doScenarioStep: doStep()
     case .run(let line):
-      lastLine = line
+      commands.note(line: line)
       start(line)
     case .restore(let line, let notice):
       start(line, isConfirmed: true)
       say(notice, .changed)
     case .interrupt: interrupt()
-    case .cancelScript: jobs.cancelScript()
-    case .closeCommand: closeCommand()
-    case .closeStream: dropStream()
+    case .cancelScript: commands.cancelScript()
+    case .closeCommand: commands.closeForeground(on: &timeline, telling: &frontEnd)
+    case .closeStream: commands.dropStream(on: &timeline)
     case .finishEdit(let text, let file): takeEdited(text, in: file)
     case .cancelEdit(let problem): dropDraft(problem)
     case .typeInShell(let bytes): typeInShell(bytes)
-    case .closeShell: closeShell()
+    case .closeShell: shells.close(on: &timeline)
     case .finishNodeEdit(let text): finishNodeEdit(text)
     case .listFiles(let prefix):
       let folder = prefix.lastIndex(of: "/").map { String(prefix[...$0]) } ?? ""
       let own = workstationFiles.files(
-        in: UserMachine.path(of: folder, in: loginSettings.directory)
+        in: UserMachine.path(of: folder, in: timeline.loginSettings.directory)
       )
       .map(\.baseName).filter { $0.first != "." }.map { folder + $0 }.filter {
         $0.hasPrefix(prefix)
       }
-      let others = user?.manifests(beginning: prefix, in: loginSettings.directory) ?? []
+      let others = user?.manifests(beginning: prefix, in: timeline.loginSettings.directory) ?? []
       emit(.listedFiles(Set(own + others).sorted()))
     }
   }

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Lessons
+import Scenarios
 
 /// What a front end reads of the session's parts.
 extension ClusterSession {
@@ -22,6 +23,24 @@ extension ClusterSession {
   package var track: TimeTrack { history.track }
   package var bookmarks: [Bookmark] { history.bookmarks }
   package var bookmarksHere: [Bookmark] { history.bookmarks(along: timeline) }
+
+  package var jobs: Jobs { commands.jobs }
+  package var command: CommandRun? { commands.jobs.foreground }
+  package var stream: CommandRun? { commands.jobs.stream }
+  package var lastLine: String { commands.lastLine }
+  /// The namespace for commands that do not specify one.
+  package var defaultNamespace: String { commands.kubectlContext.defaultNamespace }
+  package var filesOfCommands: [GivenFile] {
+    commands.typedLines.flatMap { $0.reading?.files ?? [] }
+  }
+  package var wordsOfLocalCommands: [[String]] { commands.localCommands.map(\.command.words) }
+
+  package var podShell: PodShell? { shells.own }
+
+  /// Nil in a class, where a learner reaches nothing outside the simulation.
+  package var user: UserMachine? { files.user }
+  package var isDownloading: Bool { files.isDownloading }
+  package var download: DownloadProgress? { files.download }
 
   public var gateway: (any ClientGateway)? { outsiders.gateway }
   package var clients: [ExternalClient] { outsiders.clients }

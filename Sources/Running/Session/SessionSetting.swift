@@ -14,6 +14,8 @@ package enum SessionSetting: Sendable {
   case wallClockPace(WallClockPace)
   /// Services whose traffic is sampled in addition to the first few.
   case watchedServices([ObjectReference])
+  case shellSize(columns: Int, rows: Int)
+  case lessonHomes(LessonHomes)
 }
 
 extension ClusterSession {
@@ -25,6 +27,8 @@ extension ClusterSession {
     case .gateway(let gateway): outsiders.serve(through: gateway)
     case .wallClockPace(let pace): clock.keep(pace)
     case .watchedServices(let services): history.watch(services)
+    case .shellSize(let columns, let rows): shells.resize(columns: columns, rows: rows)
+    case .lessonHomes(let homes): files.keepLessonFiles(in: homes)
     }
   }
 }

@@ -40,7 +40,7 @@ import Testing
     }
     let progress = LessonProgress(in: state)
     bench.session.lessonProgress = sheet == nil ? progress : progress.forAnotherLearner
-    bench.session.user?.lessonHomes = LessonHomes(in: state, answers: sheet)
+    bench.session.set(.lessonHomes(LessonHomes(in: state, answers: sheet)))
     files = SessionFiles()
     files.progressSaver = ProgressSaver(bench.session.lessonProgress, in: state)
     bench.session.perform(lesson: .start(bench.path(name)))

@@ -18,7 +18,8 @@ package struct Workbench {
   package init(_ files: [String: String] = [:]) throws {
     top = try TemporaryFolder()
     session = Self.small
-    session.user = UserMachine(folder: path("."), state: PrivateFolder(path("../state")))
+    session.files = UserFiles(
+      on: UserMachine(folder: path("."), state: PrivateFolder(path("../state"))))
     try FileManager.default.createDirectory(atPath: path("."), withIntermediateDirectories: true)
     for (name, text) in files { try write(Array(text.utf8), to: name) }
   }
@@ -26,7 +27,8 @@ package struct Workbench {
   /// Starts a new session with the same state folder.
   package mutating func restart(in folder: String = ".") {
     session = Self.small
-    session.user = UserMachine(folder: path(folder), state: PrivateFolder(path("../state")))
+    session.files = UserFiles(
+      on: UserMachine(folder: path(folder), state: PrivateFolder(path("../state"))))
   }
 
   package func path(_ name: String) -> String {
@@ -117,7 +119,7 @@ extension ClusterSession {
     options.manifests = manifests
     options.isPaused = true
     var session = ClusterSession(options)
-    session.user = nil
+    session.files = UserFiles(on: nil)
     session.settle()
     return session
   }

@@ -148,7 +148,7 @@ package struct Coursework: Sendable {
     session.lessonProgress = LessonProgress(text: work.progress)
     session.answerSheets = sheets
     session.keepsAnswers = true
-    session.home.restore(work.home ?? [:])
+    session.files.restore(work.home ?? [:])
     let problem = takeProblem(of: &session)
     return (session, problem)
   }
@@ -200,8 +200,8 @@ package struct Coursework: Sendable {
     }
     work.progress = session.lessonProgress.text
     work.scene = session.savedScene()
-    if !session.timeline.isInPast { session.collectHome() }
-    work.home = session.home.files
+    if !session.timeline.isInPast { session.files.collect(from: session.timeline) }
+    work.home = session.files.home.files
     sheets.merge(session.answers)
     if let player = session.drill, let drills = session.noteDrills() {
       results = ((try? [DrillResult](text: drills.earlier)) ?? results) + player.finalResults
@@ -235,7 +235,7 @@ package struct Coursework: Sendable {
         work.own = own
         return returnFromLesson(in: &session)
       }
-      session.collectHome()
+      session.files.collect(from: session.timeline)
       session.prepareForJump()
       session.guidedPace = nil
       session.opening.resume(openedAt: nil)
@@ -245,9 +245,9 @@ package struct Coursework: Sendable {
   }
 
   private mutating func leave(_ session: inout ClusterSession, keepsFinished: Bool = false) {
-    session.closeShell()
+    session.shells.close(on: &session.timeline)
     session.handInWork()
-    session.dropCommands()
+    session.commands.dropAll(on: &session.timeline)
     note(&session)
     var name: String?
     if let player = session.lesson, player.phase == .intro || keepsFinished,

@@ -178,8 +178,7 @@ extension ClusterSession {
     noteSecond()
     clock.setRunning(saved.isRunning)
     opening.resume(openedAt: saved.openedAt.map { Tick(microseconds: $0) })
-    kubectlContext.namespace = saved.namespace
-    seenKubeconfig = timeline.workstationFiles[NodePath.kubeconfig]
+    commands.resume(namespace: saved.namespace, on: timeline)
     history.restore(saved.bookmarks.map(\.bookmark))
   }
 

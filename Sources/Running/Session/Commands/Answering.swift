@@ -4,31 +4,12 @@ import Engine
 
 /// Gives the commands that can finish their time at once, and keeps the others going beside them.
 extension ClusterSession {
-  package var command: CommandRun? { jobs.foreground }
-  package var stream: CommandRun? { jobs.stream }
 
   /// How long a waiting command may take, when the learner's work is about to be judged.
   static let longestWaitAtHandIn: TimeSpan = .minutes(6)
 
   /// Whether a command needs more time than the clock gives it. At real speed, it has enough.
   var isAnswering: Bool { jobs.hasImmediate && (hasScreen ? isSlow : !isRunning) }
-
-  /// Lets each command send and receive, and reports those that finish or begin to wait.
-  mutating func pumpCommands() {
-    let isClockRunning = isRunning || seek != nil
-    let mayWait = hasScreen
-    let heldThrough = jobs.heldThrough
-    var isChanged = false
-    jobs.update { run in
-      guard run.number > heldThrough else { return }
-      let phase = run.timing.phase
-      run.pump(&timeline)
-      if mayWait { run.updateTiming(at: timeline.now, isClockRunning: isClockRunning) }
-      if run.isFinished || run.timing.phase != phase { isChanged = true }
-    }
-    jobs.raiseEditing()
-    if isChanged { emit(.commandUpdated) }
-  }
 
   /// Runs each command that can succeed to its end, at once.
   package mutating func finishCommands() {
@@ -39,7 +20,8 @@ extension ClusterSession {
         continue
       }
       let count = jobs.waiting.count
-      guard let success = firstSuccess(within: Self.longestWaitAtHandIn) else { return }
+      guard let success = commands.firstSuccess(within: Self.longestWaitAtHandIn, on: timeline)
+      else { return }
       playWaitingCommands(until: success) { true }
       if jobs.waiting.count == count { return }
     }
@@ -79,7 +61,7 @@ extension ClusterSession {
   }
 
   private mutating func giveUp(on run: CommandRun) {
-    jobs.update { if $0.number == run.number { $0.timeOut(&timeline) } }
+    commands.timeOut(run.number, on: &timeline)
     say(CommandRun.timeoutText, .error)
     emit(.commandUpdated)
   }
@@ -99,18 +81,4 @@ extension ClusterSession {
     say("clock advanced \(waited.humanDuration); paused")
   }
 
-  /// By when the first of the waiting commands has succeeded if nobody acts; nil if none does in time.
-  func firstSuccess(within span: TimeSpan) -> Tick? {
-    var runs = jobs.waiting.filter { $0.canRunAhead || $0.isOnNode && $0.isAwaited }
-    var copy = timeline
-    while !runs.isEmpty, copy.now < timeline.now + span {
-      copy.advance(to: copy.now + .milliseconds(100))
-      // A copy of a shell line could touch the user's files, and the world runs it anyway.
-      for index in runs.indices where !runs[index].isOnNode { runs[index].pump(&copy) }
-      // The copy's polls may be a little earlier than the real ones.
-      if runs.contains(where: { $0.hasSucceeded(in: copy.world) }) { return copy.now + .seconds(2) }
-      runs.removeAll(where: \.isFinished)
-    }
-    return nil
-  }
 }

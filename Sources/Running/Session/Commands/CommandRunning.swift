@@ -10,13 +10,13 @@ extension ClusterSession {
   mutating func start(_ line: String, isConfirmed: Bool = false) {
     guard !isBooting else { return sayBooting() }
     do throws(SSHCommand.Problem) {
-      if let ssh = try SSHCommand(line: line, settings: loginSettings) {
+      if let ssh = try SSHCommand(line: line, settings: timeline.loginSettings) {
         return start(ssh, line: line)
       }
     } catch {
       return emit(.commandRefused(line: line, reason: error.message))
     }
-    let command = TypedCommand(line, loginSettings)
+    let command = TypedCommand(line, timeline.loginSettings)
     if let problem = command.line.problem {
       return emit(.commandRefused(line: line, reason: "syntax error: " + problem))
     }
@@ -31,17 +31,17 @@ extension ClusterSession {
         return emit(.needsConfirmation(question))
       }
       start(invocation)
-      keep(command, input: input)
+      commands.keep(command, input: input)
     case .kubectl(let words) where runsDirectly(words):
-      adoptNamespace()
-      var context = kubectlContext.discovering(timeline.world.registry)
+      commands.adoptNamespace(from: timeline)
+      var context = commands.kubectlContext.discovering(timeline.world.registry)
       context.hasTerminal = true
-      let files = WorkstationFiles(
-        own: workstationFiles, directory: loginSettings.directory, user: user)
-      context.files = files
+      let source = WorkstationFiles(
+        own: workstationFiles, directory: timeline.loginSettings.directory, user: user)
+      context.files = source
       let invocation = KubectlInvocation(words, isInteractive: true, context: context)
       start(invocation, words: invocation.arguments.joined(separator: " "))
-      keep(command, reading: TypedLine.Reading(invocation, from: files))
+      commands.keep(command, reading: TypedLine.Reading(invocation, from: source))
     case _ where command.line.calls.isEmpty && command.line.isPlain: break
     default: start(onWorkstation: command)
     }
@@ -52,7 +52,7 @@ extension ClusterSession {
     let typed = line.drop(while: \.isWhitespace)
     let word = String(typed.prefix { !$0.isWhitespace })
     let shortestName = 4
-    guard word.count >= shortestName, TypedCommand(line, loginSettings).isUnknown else {
+    guard word.count >= shortestName, TypedCommand(line, timeline.loginSettings).isUnknown else {
       return nil
     }
     let candidates = ["kubectl", "etcdctl", "nano"] + CommandVocabulary.kubectlVerbs + names
@@ -65,17 +65,19 @@ extension ClusterSession {
   /// Whether a kubectl command can do without the workstation's shell, which looks for plugins.
   private func runsDirectly(_ words: [String]) -> Bool {
     let mayBePlugin =
-      [UserMachine.home, "~"].contains { loginSettings.variables["PATH"]?.contains($0) == true }
+      [UserMachine.home, "~"].contains {
+        timeline.loginSettings.variables["PATH"]?.contains($0) == true
+      }
       && !words.contains(where: KubectlInvocation.verbs.contains)
-    return hasUsualKubeconfig && !mayBePlugin
+    return timeline.hasUsualKubeconfig && !mayBePlugin
       && !workstationFiles.files(in: "/usr/local/bin").contains {
         $0.baseName.hasPrefix("kubectl-")
       }
   }
 
   mutating func interrupt() {
-    jobs.interruptNewest(on: &timeline)
-    interruptDownloads()
+    commands.interruptNewest(on: &timeline)
+    files.interruptDownloads(of: timeline)
     emit(.commandUpdated)
   }
 
@@ -89,54 +91,16 @@ extension ClusterSession {
     launch(CommandRun(invocation, line: words, at: timeline.now))
   }
 
-  /// Ends every command and drops every line, because the cluster is being left.
-  mutating func dropCommands() {
-    for var run in jobs.all { run.interrupt(&timeline) }
-    jobs.abandon()
-  }
-
-  /// Frees the foreground. Its command goes on, unless it is of no use without its window or the
-  /// keyboard.
-  mutating func closeCommand() {
-    guard var run = jobs.foreground.take(), !run.isFinished else { return }
-    if hasScreen, run.isAwaited, !run.opensTerminal {
-      return jobs.moveToBackground(run, on: &timeline)
-    }
-    if run.isForeseeable { say("interrupted " + run.title, .warn) }
-    run.interrupt(&timeline)
-  }
-
-  mutating func dropStream() {
-    jobs.stream?.interrupt(&timeline)
-    jobs.stream = nil
-  }
-
-  /// Moves a streaming command to the background, so that a watch can show the effect of the next
-  /// command.
-  private mutating func keepStream() {
-    guard let run = command, run.isEndless, !run.isFinished else { return }
-    if hasScreen, stream?.isFinished == false, let older = jobs.stream.take() {
-      jobs.moveToBackground(older, on: &timeline)
-    }
-    dropStream()
-    jobs.stream = run
-    jobs.foreground = nil
-    emit(.movedToBackground)
-  }
-
   mutating func launch(_ started: CommandRun) {
-    jobs.forgetFinished()
-    if hasScreen || !started.isEndless { keepStream() }
-    closeCommand()
-    var run: CommandRun = started
-    run.number = jobs.nextNumber()
+    var run = started
+    run.number = commands.makeRoom(for: started, on: &timeline, telling: &frontEnd)
     if timeline.isInPast, run.isReading, let answered = readFromPast(run) {
       run = answered
       say("read from the past; no branch was started")
     } else {
       run.pump(&timeline)
     }
-    noteIfLocal(run)
+    commands.noteIfLocal(run, on: timeline)
     // Find the pod at once, or what is typed ahead would act as the dashboard's keys.
     // Plain mode goes on to its next line, so a stream gets time for its first output.
     let isStreaming = !hasScreen && run.isOnNode && !timeline.isInPast
@@ -147,7 +111,7 @@ extension ClusterSession {
       run.pump(&timeline)
     }
     if !hasScreen { run.isWithoutEditor = true }
-    jobs.foreground = run
+    commands.show(run)
     emit(.commandStarted)
     followWorkstation()
     openRequestedShell()
@@ -160,7 +124,7 @@ extension ClusterSession {
     var aside = timeline
     run.answer(&aside)
     guard !run.isDownloading else {
-      user?.downloader.transfers.update(wanted: [])
+      files.stopDownloads()
       return nil
     }
     let machine = run.isOnWorkstation ? user : nil
@@ -169,13 +133,13 @@ extension ClusterSession {
   }
 
   mutating func takeEdited(_ text: String, in file: String) {
-    jobs.foreground?.takeEdited(text, in: file, at: timeline.now)
+    commands.takeEdited(text, in: file, at: timeline.now)
     pump()
     emit(.commandUpdated)
   }
 
   mutating func dropDraft(_ problem: String) {
-    jobs.foreground?.dropDraft(problem)
+    commands.dropDraft(problem)
     emit(.commandUpdated)
   }
 

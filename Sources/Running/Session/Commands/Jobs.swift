@@ -124,19 +124,19 @@ package struct Jobs: Sendable {
 
   /// Queues the lines as one script. Returns whether the first of them has nothing to wait for.
   @discardableResult
-  package mutating func enter(_ lines: [Line], fromStandardInput: Bool = false) -> Bool {
+  mutating func enter(_ lines: [Line], fromStandardInput: Bool = false) -> Bool {
     guard !lines.isEmpty else { return false }
     let place = queue.add(lines, fromStandardInput: fromStandardInput)
     return firstReady == place
   }
 
   /// The next whole command that can start. Call `endStart` once it has been carried out.
-  package mutating func takeLine() -> String? { firstReady.flatMap { queue.takeCommand(at: $0) } }
+  mutating func takeLine() -> String? { firstReady.flatMap { queue.takeCommand(at: $0) } }
 
-  package mutating func endStart() { queue.endStart() }
+  mutating func endStart() { queue.endStart() }
 
   /// The next line of standard input, for a shell or a question.
-  package mutating func takeInput() -> String? { queue.takeInput() }
+  mutating func takeInput() -> String? { queue.takeInput() }
 
   private var firstReady: Int? {
     guard hasQueuedLines, !hasImmediate else { return nil }

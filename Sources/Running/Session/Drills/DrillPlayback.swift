@@ -91,7 +91,7 @@ extension ClusterSession {
 
   /// Opens a question, or else the next that is open. After an exam, it opens the debrief.
   private mutating func openQuestion(_ index: Int?) {
-    closeShell()
+    shells.close(on: &timeline)
     handInWork()
     guard var player = drill else { return }
     noteDrills()

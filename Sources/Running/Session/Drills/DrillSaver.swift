@@ -78,8 +78,8 @@ public struct DrillSaver {
     var notices = session.losses.map(\.text)
     session.losses = []
     let home = SavedHome(folder: earlier.folder, files: earlier.home, used: earlier.used ?? [:])
-    if let notice = session.resumeHome(home) { notices.append(notice) }
-    session.resumeWrittenFiles()
+    if let notice = session.files.resume(home) { notices.append(notice) }
+    session.files.resumeWrittenFiles(of: session.timeline)
     if let resultsPath, resultsPath != earlier.results {
       notices.append("the results now go to \(resultsPath)")
     }
@@ -115,7 +115,7 @@ public struct DrillSaver {
   private mutating func save(_ session: ClusterSession) throws(FileProblem) {
     var session = session
     guard let drills = session.noteDrills() else { return }
-    let home = session.savedHome()
+    let home = session.files.savedHome(on: session.timeline)
     if sources?.plan != drills.plan { sources = (drills.plan, drills.plan.copies()) }
     if place == nil {
       try parent.create()

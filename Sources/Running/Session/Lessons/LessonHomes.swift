@@ -66,7 +66,7 @@ struct LessonHomeSaver {
     guard isFinal || new != shape && !session.timeline.isInPast else { return nil }
     shape = new
     let name = homes.name(for: player.lesson, in: session.lessonProgress)
-    let home = session.lessonHome
+    let home = session.files.lessonHome(on: session.timeline)
     guard saved?.name != name || saved?.home != home else { return nil }
     do throws(FileProblem) { try homes.write(home, as: name) } catch {
       defer { hasFailed = true }
@@ -79,17 +79,6 @@ struct LessonHomeSaver {
 }
 
 extension ClusterSession {
-  /// The home folder, and what the learner has written elsewhere on this scene's workstation.
-  fileprivate var lessonHome: SavedHome {
-    var session = self
-    var saved = session.savedHome()
-    let files = workstationFiles
-    for path in home.outsidePaths where files.twins[path]?.isFile != true {
-      guard let text = files[path], !files.isUnknown(path) else { continue }
-      saved.files[path] = HomeFolder.File(text: text, mode: files.mode(of: path))
-    }
-    return saved
-  }
 
   /// Adds the files from the last time in this lesson. Those of this session keep their names.
   mutating func resumeHome(of player: LessonPlayer) {
@@ -97,14 +86,11 @@ extension ClusterSession {
       guard var saved = try user?.lessonHomes?.read(player.lesson, in: lessonProgress) else {
         return
       }
-      for (path, own) in home.files {
-        let earlier = saved.files.updateValue(own, forKey: path)
-        if let earlier, earlier.text != own.text { saved.files[path + ".kept"] = earlier }
-      }
-      if let notice = resumeHome(saved) { say(notice) }
-      if player.index == 0 { home.yieldToLesson() }
+      saved.yield(to: files.home.files)
+      if let notice = files.resume(saved) { say(notice) }
+      if player.index == 0 { files.yieldToLesson() }
       moveHome(to: player.start.world)
-      home.outsidePaths = Set(saved.files.keys.filter { !$0.isWithin(UserMachine.home) })
+      files.keepOutsidePaths(of: saved)
     } catch {
       say("your files of this lesson could not be opened: " + error.reasonFirst, .error)
     }

@@ -62,8 +62,8 @@ extension ClusterSession {
   /// Shows the player's scene without suspending the current session.
   public mutating func play(_ player: LessonPlayer) {
     lessonPlayback = LessonPlayback(player: player)
-    collectHome()
-    if player.index == 0 { home.yieldToLesson() }
+    files.collect(from: timeline)
+    if player.index == 0 { files.yieldToLesson() }
     load(Timeline(player.start.world))
     resumeHome(of: player)
     // The learner's first key may come before the first turn of the loop.
@@ -145,12 +145,12 @@ extension ClusterSession {
       }
       lessonPlayback?.beats.shown = nil
       let returnsToWork = isRetry && lesson?.isSolving == true && lesson?.failedRun != nil
-      let held = returnsToWork ? jobs.setAside(through: jobs.heldThrough) : Jobs()
+      let held = returnsToWork ? commands.setAside(through: jobs.heldThrough) : Jobs()
       if let replacement { load(replacement, resuming: held) }
       if case .forward = command, replacement != nil, isPlayingScene {
         earlierInputs = Array(current.inputs[..<current.seen])
       }
-      if lesson?.isChecking == true { jobs.hold() }
+      if lesson?.isChecking == true { commands.hold() }
       lessonPlayback?.isHandingIn = false
       if !isOnDetour { acceptInputs() }
       clock.pause()
@@ -169,13 +169,13 @@ extension ClusterSession {
     let blank = AnswerSheet(lesson)
     let sheet = keepsAnswers ? answerSheets.first(where: blank.isSameLesson) ?? blank : nil
     let player = try LessonPlayer(lesson, answers: sheet, progress: lessonProgress[lesson])
-    closeCommand()
-    dropStream()
+    commands.closeForeground(on: &timeline, telling: &frontEnd)
+    commands.dropStream(on: &timeline)
     clock.pause()
     var own: ClusterSession = self
     _ = own.takeEvents()
     own.outsiders.serve(through: nil)
-    if lessonPlayback == nil { own.jobs = jobs.setAside(through: jobs.count) }
+    if lessonPlayback == nil { own.commands.resume(commands.setAside(through: jobs.count)) }
     let isLeavingOwnCluster = lessonPlayback == nil && hasScreen
     let suspended: LessonPlayback.Suspended? =
       lessonPlayback == nil ? LessonPlayback.Suspended(own) : lessonPlayback?.suspended
@@ -189,23 +189,21 @@ extension ClusterSession {
     clock.pause()
     guard let earlier: ClusterSession = playback.suspended?.session else { return }
     become(earlier)
-    user?.apart = []
+    files.setApart(filesOf: nil)
     emit(.timelineReplaced)
   }
 
   /// Switches to another session's cluster. The open ports, the user's files and progress stay.
   mutating func become(_ other: ClusterSession) {
     let notes = takeWrites(hasFailed: true)
-    collectHome()
+    files.collect(from: timeline)
     var next: ClusterSession = other
-    next.user = user
+    next.files.succeed(files)
     next.frontEnd = frontEnd
     next.frontEnd.turn(to: other.frontEnd)
-    next.home = home
-    _ = next.home.move(to: nil)
     next.answerSheets = answerSheets
     next.keepsAnswers = keepsAnswers
-    next.jobs.succeed(jobs)
+    next.commands.succeed(commands)
     next.losses = losses + other.losses.filter { !losses.contains($0) }
     for note in notes { next.say(note.text, .warn) }
     next.outsiders.serve(through: gateway)
@@ -238,13 +236,12 @@ extension ClusterSession {
     fresh.lessonPlayback?.followedUp = nil
     fresh.lessonPlayback?.foreseenCommands = nil
     fresh.lessonPlayback?.commandEnd = nil
-    fresh.jobs = held
+    fresh.commands.resume(held)
     fresh.origins[0] = lesson.map { .scene(lesson: $0.lesson.nameInClass, index: $0.index) }
     become(fresh)
     noteSecond()
     emit(.timelineReplaced)
-    let workstation = (lesson?.start.world).map { $0[filesOf: $0.workstation] }
-    user?.apart = Set(workstation?.files(below: UserMachine.home).map(\.path) ?? [])
+    files.setApart(filesOf: lesson?.start.world)
     moveHome(to: given ?? lesson?.start.world ?? replacement.world)
     acceptInputs()
     // Its first frame needs the other cluster already.

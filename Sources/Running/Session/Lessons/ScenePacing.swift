@@ -80,7 +80,7 @@ extension ClusterSession {
       if hasTyped { say("What you typed during the check has been undone", .warn) }
       return
     }
-    jobs.release()
+    commands.release()
     let endings = SceneEnding.all(of: player, playedOn: timeline)
     lessonPlayback?.endings = endings
     lessonProgress.note(player)

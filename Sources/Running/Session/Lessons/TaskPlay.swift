@@ -67,7 +67,8 @@ extension ClusterSession {
   private mutating func playWaitingCommands(after elapsed: UInt64, _ hasTime: () -> Bool) {
     let counts = (started: jobs.count, waiting: jobs.waiting.count { !$0.isRewound })
     if lessonPlayback?.foreseenCommands.map({ $0 != counts }) ?? true {
-      let end = firstSuccess(within: isHandingIn ? Self.longestWaitAtHandIn : Self.longestCommand)
+      let end = commands.firstSuccess(
+        within: isHandingIn ? Self.longestWaitAtHandIn : Self.longestCommand, on: timeline)
       lessonPlayback?.foreseenCommands = counts
       lessonPlayback?.commandEnd = end
     }

@@ -75,14 +75,14 @@ package final class LoginServer {
   }
 
   private static func logOut(_ client: Client, _ session: inout ClusterSession) {
-    var shell = session.relayedShells.removeValue(forKey: client.number)
+    var shell = session.shells.takeRelayed(client.number)
     shell?.close(&session.timeline)
   }
 
   private func serve(_ client: inout Client, _ session: inout ClusterSession) {
     let channel = client.channel
-    var shell = session.relayedShells.removeValue(forKey: client.number)
-    defer { session.relayedShells[client.number] = shell }
+    var shell = session.shells.takeRelayed(client.number)
+    defer { session.shells.relay(shell, for: client.number) }
     while shell?.hasRoom ?? true, let (kind, bytes) = channel.receive() {
       switch kind {
       case .login where shell == nil: shell = Self.logIn(bytes, &session.timeline)

@@ -21,9 +21,9 @@ extension ClusterSession {
     }
     let shell = PodShell(ssh, isTTY: true, hasEditor: hasScreen, on: &timeline)
     if let ending = shell.ending { return emit(.commandRefused(line: line, reason: ending.text)) }
-    closeShell()
-    dropStream()
-    podShell = shell
+    shells.close(on: &timeline)
+    commands.dropStream(on: &timeline)
+    shells.open(shell)
     emit(.shellOpened)
   }
 
@@ -40,9 +40,9 @@ extension ClusterSession {
 
   mutating func finishNodeEdit(_ text: String?) {
     if podShell?.ending == nil, podShell?.draft != nil {
-      podShell?.finishEdit(text, &timeline)
+      shells.finishEdit(text, on: &timeline)
     } else {
-      jobs.foreground?.finishNodeEdit(text, &timeline)
+      commands.finishNodeEdit(text, on: &timeline)
     }
     // The program writes its file at once, because after a hangup there is no further frame.
     guard text != nil, seek == nil, !isPlayingScene, !timeline.isInPast else { return }
@@ -50,7 +50,7 @@ extension ClusterSession {
     while timeline.now < end {
       timeline.advance(to: timeline.now + .milliseconds(10))
       pump()
-      pumpShells()
+      shells.pump(&timeline)
     }
   }
 

@@ -22,7 +22,7 @@ extension ClusterSession {
     let elapsed = clock.beginTurn(at: now)
     let before: Tick = timeline.now
     let deliveries: UInt64 = timeline.world.events
-    followDownloads(after: elapsed)
+    if files.followDownloads(of: timeline, after: elapsed) { pump() }
     followWallClock(at: now)
     let right = clockRightOfTurn
     defer { right.assertCovers(from: before, to: timeline.now, by: "a turn") }
@@ -74,7 +74,7 @@ extension ClusterSession {
   package mutating func pump() {
     noteSecond()
     judgeDrill()
-    pumpCommands()
+    commands.pump(on: &timeline, isClockRunning: isRunning || seek != nil, telling: &frontEnd)
     if setup != nil { pollSetup() }
   }
 

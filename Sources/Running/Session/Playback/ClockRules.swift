@@ -73,7 +73,7 @@ extension ClusterSession {
   /// After the holder, a turn gives a shell, a client, a task and a role the time that they wait for.
   var clockRightOfTurn: ClockRight {
     if seek != nil || lesson != nil || drill != nil { return .travel }
-    let hasShell = podShell != nil || !relayedShells.isEmpty || command?.opensTerminal == true
+    let hasShell = !shells.isEmpty || command?.opensTerminal == true
     let mayWait = hasShell || gateway != nil || !timeline.world.playedRoles.isEmpty
     return clockHolder != nil || mayWait ? .goForward : .standStill
   }

@@ -11,7 +11,7 @@ extension ClusterSession {
       timeline: timeline, clock: clock, jobs: jobs, frontEnd: frontEnd,
       setup: setup?.hasApplied == false ? setup : nil, scene: isPlayingScene ? lesson : nil,
       isReplayingDrill: isReplayingDrill, isServed: gateway != nil,
-      hasOpenShell: podShell != nil && podShell?.ending == nil)
+      hasOpenShell: shells.isOwnOpen)
   }
 
   package var isLookingAhead: Bool { foresight.isWorking }

@@ -62,7 +62,7 @@ package struct Search: Sendable {
     }
     state.timeline = start.timeline
     state.history.forget(after: start.timeline.end)
-    state.jobs.undo(to: start.jobs)
+    state.commands.undo(to: start.jobs)
     state.opening.offer(start.guide)
     return true
   }

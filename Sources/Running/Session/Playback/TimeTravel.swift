@@ -17,23 +17,10 @@ extension ClusterSession {
     reportRewind()
   }
 
-  /// Prepares for a jump: pauses, and holds the commands, whose responses belong to the old time.
+  /// Pauses, and holds the commands.
   mutating func prepareForJump() {
     clock.pause()
-    let branch = timeline.branchID
-    for case let run? in [jobs.stream.take(), jobs.foreground.take()] where !run.isFinished {
-      jobs.moveToBackground(run, on: &timeline)
-    }
-    jobs.update { $0.prepareForJump(from: branch) }
-    if !jobs.background.isEmpty { emit(.commandUpdated) }
-  }
-
-  /// Ends the held commands if their branch has been left.
-  mutating func followJump() {
-    guard jobs.background.contains(where: { $0.isRewound && !$0.isFinished }) else { return }
-    let present = timeline
-    jobs.update { $0.followJump(to: present) }
-    emit(.commandUpdated)
+    commands.prepareForJump(from: &timeline, telling: &frontEnd)
   }
 
   /// Reports the time after a rewind, and that a change starts a branch. A branch started during

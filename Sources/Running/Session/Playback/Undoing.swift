@@ -90,13 +90,13 @@ extension ClusterSession {
   private mutating func retreat(_ retreat: Retreat) {
     let goesOn = isRunning && seek == nil
     let ended = jobs.pending.map(\.text)
-    jobs.abandon()
+    commands.abandon()
     prepareForJump()
     retreat.carryOut(on: &timeline)
     forgetLaterTimes()
     clock.setRunning(goesOn)
     emit(.worldChanged)
-    let losses = jobs.takeLosses()
+    let losses = commands.takeLosses()
     if !losses.isEmpty { emit(.lost(losses)) }
     emit(.undid(retreat.notice))
     say(retreat.notice + Self.words(forEnded: ended))

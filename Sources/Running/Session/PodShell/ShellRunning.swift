@@ -5,10 +5,7 @@ import Scenarios
 
 /// Opens and closes the session's pod shell, and gives it virtual time.
 extension ClusterSession {
-  package var isShellWaiting: Bool {
-    isDownloading || podShell?.isWaiting(at: timeline.now) == true
-      || relayedShells.values.contains { $0.isWaiting(at: timeline.now) }
-  }
+  package var isShellWaiting: Bool { isDownloading || shells.isWaiting(at: timeline.now) }
 
   package var isShellEchoing: Bool { podShell?.isEchoing(at: timeline.now) == true }
 
@@ -19,37 +16,32 @@ extension ClusterSession {
   }
 
   /// Lists completions above the shell's prompt.
-  package mutating func listInShell(_ choices: [String]) { podShell?.list(choices) }
+  package mutating func listInShell(_ choices: [String]) { shells.list(choices) }
 
   /// Opens the shell once `kubectl exec -it` has found its pod.
   mutating func openRequestedShell() {
-    guard let request = jobs.foreground?.takeTerminalRequest() else { return }
-    closeShell()
-    dropStream()
+    guard let request = commands.takeTerminalRequest() else { return }
+    shells.close(on: &timeline)
+    commands.dropStream(on: &timeline)
     timeline.command = command?.recorded
-    podShell = PodShell(request, on: &timeline)
+    shells.open(PodShell(request, on: &timeline))
     timeline.command = nil
     emit(.shellOpened)
   }
 
-  mutating func closeShell() {
-    podShell?.close(&timeline)
-    podShell = nil
-  }
-
   mutating func typeInShell(_ bytes: [UInt8]) {
-    lastLine = podShell?.command(endedBy: bytes) ?? lastLine
-    if podShell?.isOnWorkstation == true, podShell?.endIfRewound(timeline) == true,
+    if let line = podShell?.command(endedBy: bytes) { commands.note(line: line) }
+    if podShell?.isOnWorkstation == true, shells.endIfRewound(timeline) == true,
       bytes.contains(13) || bytes.contains(10)
     {
       // `lastLine` lacks the lines that continue a command.
       let line = (podShell?.scrollback.currentLine ?? "") + String(decoding: bytes, as: UTF8.self)
-      if podShell?.isAtPrompt(in: timeline) == true { user?.downloader.note(typed: line) }
+      if podShell?.isAtPrompt(in: timeline) == true { files.note(typed: line) }
       prepareForEnter()
     }
     // A lesson's task has a paused clock, which its commands move.
     if hasScreen, lesson == nil, podShell?.isAtPrompt(in: timeline) == true {
-      podShell?.noteLine(endedBy: bytes)
+      shells.noteLine(endedBy: bytes)
     }
     if let shell = podShell, bytes.endsLine, shell.isAtPrompt(in: timeline) {
       let line = shell.line(endedBy: bytes)
@@ -57,17 +49,13 @@ extension ClusterSession {
         emit(.acted(UserAction.name(from: "\(shell.pod): \(line)")))
       }
     }
-    let fits = podShell?.type(bytes)
+    let fits = shells.type(bytes)
     if isDownloading, TerminalInput.bytes(bytes).stopsCommand {
-      podShell?.pump(&timeline)
-      interruptDownloads()
+      shells.pumpOwn(&timeline)
+      files.interruptDownloads(of: timeline)
     }
-    guard fits == false else { return }
+    guard !fits else { return }
     say("the paste was cut: at most \(PodShell.queueLimit >> 10) KiB can wait for the shell", .warn)
-  }
-
-  package mutating func resizeShell(columns: Int, rows: Int) {
-    podShell?.size = .resize(columns: columns, rows: rows)
   }
 
   /// Exchanges input and output. While time is stopped or slow, a command gets the time it needs.
@@ -75,8 +63,8 @@ extension ClusterSession {
     // A search that finds nothing is undone, so the shell must not see its time.
     guard !clock.isSearching else { return }
     openRequestedShell()
-    guard podShell != nil && podShell?.ending == nil || !relayedShells.isEmpty else { return }
-    pumpShells()
+    guard shells.isAnyOpen else { return }
+    shells.pump(&timeline)
     let wasWaiting = isShellWaiting
     defer { if wasWaiting { announceStandingShell() } }
     while isShellWaiting, !isDownloading, isSlow, seek == nil, !(isRunning && isPlayingScene) {
@@ -84,10 +72,10 @@ extension ClusterSession {
       timeline.advance(to: timeline.now + .milliseconds(10))
       guidedPace?.notice(timeline)
       pump()
-      pumpShells()
+      shells.pump(&timeline)
       if sendResponses() || !hasTime() { break }
     }
-    if hasScreen, podShell?.ending?.isLogout == true { podShell = nil }
+    if hasScreen { shells.closeAfterLogout() }
   }
 
   private mutating func announceStandingShell() {
@@ -97,8 +85,4 @@ extension ClusterSession {
     say("the command goes on when time passes; the clock is paused")
   }
 
-  mutating func pumpShells() {
-    podShell?.pump(&timeline)
-    for number in relayedShells.keys.sorted() { relayedShells[number]?.pump(&timeline) }
-  }
 }

@@ -104,7 +104,7 @@ public struct EarlierWork: Sendable {
 
   /// Gives the session of a saved run its files. Returns what to tell the user.
   public func resumeHome(in session: inout ClusterSession) -> String? {
-    session.resumeHome(ofRunIn: index.folder)
+    session.files.resume(runIn: index.folder, on: &session.timeline)
   }
 
   /// Whether one of the branches contains all of `recording`.

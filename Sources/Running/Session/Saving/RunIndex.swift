@@ -77,8 +77,8 @@ extension RunIndex {
     current = session.timeline.branchID
     bookmarks = session.bookmarks.map(Mark.init)
     openedAt = session.openedAt?.microseconds
-    namespace = session.kubectlContext.namespace
-    folder = session.startingFolder
+    namespace = session.commands.kubectlContext.namespace
+    folder = session.files.startingFolder
   }
 
   /// What the recordings alone say. A branch forks from the one that it shares most inputs with.

@@ -13,54 +13,12 @@ struct SavedHome: Codable, Equatable, Sendable {
   var files: [String: HomeFolder.File] = [:]
   /// The real files that commands have read or written, by path on the workstation.
   var used: [String: HomeFolder.File] = [:]
-}
 
-extension ClusterSession {
-  /// The full path of the real folder that the home folder stands for.
-  var startingFolder: String? { user?.fullFolder }
-
-  mutating func savedHome() -> SavedHome {
-    collectHome()
-    return SavedHome(folder: startingFolder, files: home.files, used: home.used)
-  }
-
-  /// Gives the workstation the files of saved work. It writes nothing in the starting folder.
-  /// Returns what to tell the user.
-  mutating func resumeHome(_ saved: SavedHome) -> String? {
-    let brought = user?.filesToBring(from: saved) ?? [:]
-    home.restore(saved.files.merging(brought) { own, _ in own })
-    home.used = saved.used.filter { brought[$0.key] == nil }
-    let origin = "this work was saved in \(saved.folder ?? "another folder")"
-    guard brought.isEmpty else {
-      return origin + "; the workstation has a copy of \(counted(brought.count, "file")) from there"
-    }
-    guard let earlier = saved.folder, let folder = startingFolder, earlier != folder else {
-      return nil
-    }
-    return origin + "; the home folder is now \(folder)"
-  }
-
-  /// The same for a saved run, whose world holds its files.
-  mutating func resumeHome(ofRunIn folder: String?) -> String? {
-    home.collectUsed(from: timeline.workstationFiles)
-    let notice = resumeHome(SavedHome(folder: folder, used: home.used))
-    resumeWrittenFiles()
-    // From now on the run is saved with this folder, even if no command follows.
-    if !timeline.isInPast, let delivery = home.delivery(to: timeline.workstationFiles) {
-      _ = try? timeline.apply(.files(delivery))
-    }
-    return notice
-  }
-
-  /// Lets saved work go on writing the files that it has written. A recording gets no such trust,
-  /// since it may be someone else's.
-  func resumeWrittenFiles() {
-    guard let user else { return }
-    for (path, twin) in timeline.workstationFiles.twins where twin.owner != .user {
-      guard let real = user.naming([path], in: UserMachine.home).realPath(of: path),
-        let digest = twin.digest, user.written.current(at: real) == nil
-      else { continue }
-      user.written.note(real, as: twin.owner == .orrery ? .replaced : .changed, digest: digest)
+  /// Adds newer files, which keep their names.
+  mutating func yield(to newer: [String: HomeFolder.File]) {
+    for (path, own) in newer {
+      let earlier = files.updateValue(own, forKey: path)
+      if let earlier, earlier.text != own.text { files[path + ".kept"] = earlier }
     }
   }
 }
@@ -68,7 +26,7 @@ extension ClusterSession {
 extension UserMachine {
   /// The files that saved work has used, and that this folder lacks. They come from the earlier
   /// folder if that still exists, since the user may have edited or deleted them there.
-  fileprivate func filesToBring(from saved: SavedHome) -> [String: HomeFolder.File] {
+  func filesToBring(from saved: SavedHome) -> [String: HomeFolder.File] {
     guard saved.folder != fullFolder else { return [:] }
     let earlier = saved.folder.map { UserMachine(folder: $0) }
     let isStillThere = saved.folder.map { access($0, F_OK) == 0 } == true

@@ -84,7 +84,7 @@ public struct SessionFiles {
   public mutating func finish(_ session: ClusterSession) -> (notes: [String], error: String?) {
     var session = session
     var notes = session.takeWrites(hasFailed: true).map(\.text)
-    session.interruptDownloads()
+    session.files.interruptDownloads(of: session.timeline)
     cueWriter?.update(nil)
     if let problem = lessonHome.update(session, isFinal: true) { notes.append(problem) }
     if let problem = progressSaver?.update(session.lessonProgress, isFinal: true) {

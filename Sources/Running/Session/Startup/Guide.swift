@@ -130,13 +130,10 @@ extension ClusterSession {
       let left = (guide?.waitEnd ?? step.at).map { ", \(($0 - timeline.now).brief) more" } ?? ""
       return say("still waiting: \(guide?.text ?? "")\(left) (press + to speed up)")
     }
-    switch step.work(in: timeline.world, context: kubectlContext) {
+    switch step.work(in: timeline.world, context: commands.kubectlContext) {
     case .inputs(let inputs): for input in inputs { give(input, said: input.notice) }
     case .kubectl(let invocation):
-      // The user's own commands may open any file.
-      let files = kubectlContext.files
-      kubectlContext = invocation.context
-      kubectlContext.files = files
+      commands.adopt(invocation.context)
       let line = step.commandText?.trimmingPrefix("kubectl ") ?? ""
       start(invocation, words: line == "apply" ? "apply -f \(step.source)" : String(line))
     case .etcdctl(let invocation): start(invocation)
@@ -151,7 +148,7 @@ extension ClusterSession {
       opening.finishStep(on: timeline)
     } else {
       opening.awaitStep(command: jobs.count)
-      jobs.foreground?.timing.isScripted = guidedPace == nil
+      commands.setScripted(guidedPace == nil)
     }
     followGuide()
   }
@@ -174,7 +171,7 @@ extension ClusterSession {
       // It has ended, and the user has closed it or started another.
       guard let startedAt = jobs[number]?.startedAt else { return .some(nil) }
       if timeline.now >= startedAt + step.commandLimit {
-        jobs.update { if $0.number == number { $0.interrupt(&timeline) } }
+        commands.interrupt(number, on: &timeline)
       }
       guard let run = jobs[number], run.isFinished else { return nil }
       // One that a rewind has ended has not failed.
@@ -187,7 +184,9 @@ extension ClusterSession {
     guard let end = guide.waitEnd else {
       return guide.wasDoneByHand(step, timeline) ? .some(nil) : nil
     }
-    guard case .check(let predicate, _, _) = step.work(in: timeline.world, context: kubectlContext)
+    guard
+      case .check(let predicate, _, _) = step.work(
+        in: timeline.world, context: commands.kubectlContext)
     else { return timeline.now >= end ? .some(nil) : nil }
     let finding = predicate.evaluate(timeline.world)
     if finding.holds { return .some(nil) }

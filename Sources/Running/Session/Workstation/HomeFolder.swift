@@ -95,16 +95,10 @@ struct HomeFolder: Sendable {
 }
 
 extension ClusterSession {
-  mutating func collectHome() {
-    let world = timeline.latestWorld
-    home.collect(from: world[filesOf: world.workstation])
-    // Before the user's first command in it, a cluster's copies may be out of date.
-    if lastSave != nil { home.collectUsed(from: world[filesOf: world.workstation]) }
-  }
 
   /// Call it once the session shows a cluster that started as `given`.
   mutating func moveHome(to given: World, keepsItsFiles: Bool = false) {
-    let renamed = home.move(to: given[filesOf: given.workstation], keepsItsFiles: keepsItsFiles)
+    let renamed = files.moveHome(to: given, keepsItsFiles: keepsItsFiles)
     guard !renamed.isEmpty else { return }
     say("Your files keep their names; this cluster's own are " + renamed.joined(separator: ", "))
   }
@@ -120,42 +114,14 @@ extension ClusterSession {
     return path.isWithin(UserMachine.home) ? workstationFiles[path] : nil
   }
 
-  /// Adds the teacher's files, and returns their names. The learner's own files keep theirs.
+  /// Adds the teacher's files, and returns their names.
   mutating func receive(_ given: [Course.HomeFile]) -> [String] {
-    collectHome()
-    let (own, prefix) = (workstationFiles, UserMachine.home + "/")
-    let updates = given.map { file in
-      let isBlocked = file.name.indices.contains {
-        file.name[$0] == "/" && own[prefix + file.name[..<$0]] != nil
-      }
-      var path = prefix + (isBlocked ? file.name.replacing("/", with: "-") : file.name)
-      while own.exists(path), !(file.earlier + [file.text]).contains(where: { $0 == own[path] }) {
-        path += ".given"
-      }
-      return (path: path, text: file.text)
-    }
-    // A program that is running may yet write a file, which a later delivery would undo.
-    if !timeline.isInPast, podShell != nil || jobs.all.contains(where: { !$0.isFinished }) {
-      var delivery = home.delivery(to: timeline.workstationFiles) ?? FileDelivery()
-      delivery.updates += updates.map { FileDelivery.Update($0.path, nil, .text($0.text)) }
-      _ = try? timeline.apply(.files(delivery))
-    } else {
-      let files = updates.map { ($0.path, HomeFolder.File(text: $0.text, mode: 0o644)) }
-      home.restore(home.files.merging(files) { $1 })
-    }
-    return updates.map { String($0.path.dropFirst(prefix.count)) }
+    let isRunningProgram = podShell != nil || jobs.all.contains { !$0.isFinished }
+    return files.receive(given, on: &timeline, isRunningProgram: isRunningProgram)
   }
 
   package mutating func putHomeFile(_ text: String, named name: String) throws(ClassProblem) {
     guard !isBooting else { throw ClassProblem(Self.bootingNotice) }
-    let path = UserMachine.home + "/" + name
-    if let problem = workstationFiles.isDirectory(path)
-      ? "Is a directory" : workstationFiles.spaceProblem(path)
-    {
-      throw ClassProblem("the workstation did not accept \(name): \(problem)")
-    }
-    var delivery = home.delivery(to: timeline.workstationFiles) ?? FileDelivery()
-    delivery.updates.append(FileDelivery.Update(path, nil, .text(text)))
-    _ = try? timeline.apply(.files(delivery))
+    try files.put(text, named: name, on: &timeline)
   }
 }

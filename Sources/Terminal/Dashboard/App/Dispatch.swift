@@ -34,7 +34,7 @@ extension AppState {
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
     session.set(.watchedServices(openScreen.watchedServices))
     if !geometry.shell.isEmpty {
-      session.resizeShell(columns: geometry.shell.width, rows: geometry.shell.height)
+      session.set(.shellSize(columns: geometry.shell.width, rows: geometry.shell.height))
     }
     let clients = session.clients
     var isActive = false

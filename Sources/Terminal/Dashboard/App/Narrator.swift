@@ -114,20 +114,20 @@ public struct Narrator {
     let whole: String = continued + (continued.isEmpty ? line.trimmingPrefix(":") : line[...])
     continued = whole.hasSuffix("\\") ? String(whole.dropLast()) : ""
     guard continued.isEmpty else { return }
-    state.session.jobs.enter([Jobs.Line(whole)], fromStandardInput: true)
+    state.session.enter([Jobs.Line(whole)], fromStandardInput: true)
   }
 
   /// Each line waits until the cluster has booted, and the last command or time jump has finished.
   private mutating func beginLines() {
     while begun != nil, !isBusy, !isQuit, session.jobs.hasLineReady {
       if state.isShellOpen {
-        guard let line = state.session.jobs.takeInput(), !line.isBlank else { continue }
+        guard let line = state.session.takeInput(), !line.isBlank else { continue }
         hasTyped = true
         return state.run([.typeInShell(Array(line.utf8) + [13])])
       }
-      guard let line = state.session.jobs.takeLine(), !line.isBlank else { continue }
+      guard let line = state.session.takeLine(), !line.isBlank else { continue }
       begin(line)
-      state.session.jobs.endStart()
+      state.session.endLine()
       for effect in state.takeEffects() { begin(effect) }
       read()
     }

@@ -52,7 +52,7 @@ extension AppState {
     let words: [String] = Array(ShellWords.split(line).drop { $0 == "$" })
     guard !words.isEmpty, !submitInClass(line, words) else { return }
     guard !isBooting || !CommandWord.needsCluster(words[0]) else {
-      session.jobs.enter([Jobs.Line(line)])
+      session.enter([Jobs.Line(line)])
       return say("the command will run once the cluster has booted")
     }
     // A title is prose, in which an apostrophe opens no quote.

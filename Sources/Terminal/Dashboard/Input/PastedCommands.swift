@@ -20,11 +20,11 @@ extension AppState {
       guard !line.isEmpty, !["q", "quit", "q!"].contains(line) else { return submit(line) }
     }
     let entered = (lines.isEmpty ? [""] : lines).map(Jobs.Line.init)
-    let isFree = session.jobs.enter(entered)
+    let isFree = session.enter(entered)
     guard lines.count < 2 else { return overlays.last is LogSheet ? () : apply(.commandLog) }
     let isClockFree = seek == nil || CommandWord.isForSimulator(lines.first ?? "")
-    guard isFree, isClockFree, let line = session.jobs.takeLine() else { return }
-    session.jobs.endStart()
+    guard isFree, isClockFree, let line = session.takeLine() else { return }
+    session.endLine()
     submit(line)
   }
 
@@ -34,9 +34,9 @@ extension AppState {
   }
 
   mutating func startQueuedLine() {
-    guard hasLineReady, let line = session.jobs.takeLine() else { return }
+    guard hasLineReady, let line = session.takeLine() else { return }
     handle(Intent.submit(line))
-    session.jobs.endStart()
+    session.endLine()
   }
 }
 

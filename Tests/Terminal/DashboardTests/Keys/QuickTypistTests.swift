@@ -79,7 +79,7 @@ struct QuickTypistTests {
   @Test(.enabled(if: Repository.playsLongTests))
   func aCommandThatEscInterruptsIsNoticed() {
     var desk = guidedDesk()
-    desk.loop.edit { $0.session.jobs.interruptsNewcomers = true }
+    desk.loop.edit { $0.session.commands.plantInterruptionOfNewcomers() }
     #expect(play(on: desk, seed: 1) != Self.everyRound)
   }
 

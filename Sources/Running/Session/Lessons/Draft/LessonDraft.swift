@@ -49,10 +49,11 @@ package struct LessonDraft {
   ) {
     var source = Source(
       session.timeline, openedAt: session.openedAt, bookmarks: session.bookmarksHere)
-    source.typedLines = session.typedLines
-    source.localCommands = session.localCommandsHere
+    source.typedLines = session.commands.typedLines
+    source.localCommands = session.commands.localCommands(before: session.timeline)
     source.files = WorkstationFiles(
-      own: session.workstationFiles, directory: session.loginSettings.directory, user: session.user)
+      own: session.workstationFiles, directory: session.timeline.loginSettings.directory,
+      user: session.user)
     self.init(source, name: name, asksQuestions: asksQuestions, pulse: pulse)
   }
 

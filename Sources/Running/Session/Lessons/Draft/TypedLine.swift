@@ -46,15 +46,3 @@ struct TypedLine: Sendable {
     return ShellWords.split(rest) == arguments ? rest : nil
   }
 }
-
-extension ClusterSession {
-  package var filesOfCommands: [GivenFile] { typedLines.flatMap { $0.reading?.files ?? [] } }
-
-  /// Call it when the command has just started.
-  mutating func keep(_ typed: TypedCommand, input: String? = nil, reading: TypedLine.Reading? = nil)
-  {
-    guard let run = jobs.foreground else { return }
-    typedLines.append(
-      TypedLine(command: run.recorded, text: typed.text, input: input, reading: reading))
-  }
-}
