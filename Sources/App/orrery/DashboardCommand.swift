@@ -69,9 +69,8 @@ struct DashboardCommand: ParsableCommand {
       ?? start.continuedSession(options.session) ?? ClusterSession(options.session)
     // With --answers, progress comes from that file, because learners may share an account.
     let progress = LessonProgress(in: .state)
-    session.lessonProgress = answers == nil ? progress : progress.forAnotherLearner
-    session.answerSheets = answers?.sheets ?? []
-    session.keepsAnswers = answers != nil
+    session.set(.progress(answers == nil ? progress : progress.forAnotherLearner))
+    if let answers { session.set(.answers(answers.sheets)) }
     session.set(.lessonHomes(LessonHomes(in: .state, answers: answers)))
     start.drill = drill
     let drillNotices = start.drill?.open(in: &session)

@@ -10,9 +10,10 @@ import Manifests
 import Scenarios
 import Story
 
-/// One interactive run of a cluster: its timeline, how time passes, and the running commands.
+/// One interactive run of a cluster. It joins a timeline and parts that each keep their own state.
 ///
-/// A front end changes it with `perform` and `advance`, then reads `takeEvents`.
+/// A front end changes it with `perform`, `advance` and `set`, then reads `takeEvents`.
+/// `SessionPartTests` lists the few other ways in.
 public struct ClusterSession: Sendable {
   public struct Options: Sendable {
     public var spec = ClusterSpec()
@@ -39,36 +40,32 @@ public struct ClusterSession: Sendable {
     public init() {}
   }
 
-  public package(set) var timeline: Timeline
+  public internal(set) var timeline: Timeline
+
+  // The clock and the pace
+  var clock: SessionClock
+  package internal(set) var guidedPace: GuidedPace?
+  var passStepping: PassStepping = PassStepping()
+
+  // The future and the past
+  var foresight: Foresight = Foresight()
+  var history: History
+
+  // Commands
   var commands: Commands
   var shells: Shells = Shells()
-  var files: UserFiles
-  var foresight: Foresight = Foresight()
-  var passStepping: PassStepping = PassStepping()
-  var opening: Opening
-  var clock: SessionClock
-  var history: History
   var outsiders: Outsiders = Outsiders()
-  var frontEnd: FrontEnd = FrontEnd()
-  package internal(set) var guidedPace: GuidedPace?
 
+  // Teaching
+  var opening: Opening
   var lessonPlayback: LessonPlayback?
-  /// The learner's answers, as of when each lesson was last left.
-  public var answerSheets: [AnswerSheet] = []
-  /// Whether they are kept for grading. If so, they alone say which tasks are solved.
-  public var keepsAnswers: Bool = false
-  /// What could not be opened of the saved work, until someone has taken note.
-  var losses: [WorkLoss] = []
   var drillPlayback: DrillPlayback?
-  public var lessonProgress: LessonProgress = LessonProgress()
-  /// Whether the timeline starts at a lesson scene, and so lacks the inputs since power-on.
-  package internal(set) var isLessonCluster: Bool = false
 
-  /// Where the branches start that do not start at power-on, and the inputs between there and the
-  /// timeline's own start.
-  var origins: [BranchID: Origin] = [:]
-  var earlierInputs: [Timeline.Recorded] = []
-  var branchTexts: [BranchID: BranchText] = [:]
+  // Saving
+  var files: UserFiles
+  var savedWork: SavedWork = SavedWork()
+
+  var frontEnd: FrontEnd = FrontEnd()
 
   public init(_ options: Options) {
     var world: World = options.world ?? World(options.spec)

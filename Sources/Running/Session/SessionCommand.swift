@@ -139,7 +139,8 @@ extension ClusterSession {
     case .compareBranches(let first, let second): compareBranches(first, second)
     case .lesson(let action): perform(lesson: action)
     case .drill(let action): perform(drill: action)
-    case .changeTopology where isLessonCluster || origin(of: timeline.branchID) != nil:
+    case .changeTopology
+    where isLessonCluster || savedWork.origin(of: timeline.branchID, in: timeline) != nil:
       say("The topology of a lesson's cluster is fixed", .warn)
     case .changeTopology(let name): changeTopology(name)
     case .apply(let input, let notice): give(input, said: notice)

@@ -42,6 +42,10 @@ extension ClusterSession {
   package var isDownloading: Bool { files.isDownloading }
   package var download: DownloadProgress? { files.download }
 
+  public var lessonProgress: LessonProgress { savedWork.progress }
+  public var keepsAnswers: Bool { savedWork.keepsAnswers }
+  package var isLessonCluster: Bool { savedWork.isLessonCluster }
+
   public var gateway: (any ClientGateway)? { outsiders.gateway }
   package var clients: [ExternalClient] { outsiders.clients }
 

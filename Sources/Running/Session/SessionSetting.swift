@@ -15,7 +15,12 @@ package enum SessionSetting: Sendable {
   /// Services whose traffic is sampled in addition to the first few.
   case watchedServices([ObjectReference])
   case shellSize(columns: Int, rows: Int)
+  /// The machine whose files and network commands may use, if any.
+  case machine(UserMachine?)
   case lessonHomes(LessonHomes)
+  case progress(LessonProgress)
+  /// Keeps the learner's answers for grading, beginning with these.
+  case answers([AnswerSheet])
 }
 
 extension ClusterSession {
@@ -28,7 +33,10 @@ extension ClusterSession {
     case .wallClockPace(let pace): clock.keep(pace)
     case .watchedServices(let services): history.watch(services)
     case .shellSize(let columns, let rows): shells.resize(columns: columns, rows: rows)
+    case .machine(let user): files.use(user)
     case .lessonHomes(let homes): files.keepLessonFiles(in: homes)
+    case .progress(let progress): savedWork.resume(progress)
+    case .answers(let sheets): savedWork.keepAnswers(beginningWith: sheets)
     }
   }
 }

@@ -3,12 +3,12 @@ import Dispatch
 import Engine
 import Foundation
 import GRPCCore
-import Session
 import Synchronization
 import TestSupport
 
 @testable import EtcdGateway
 @testable import GatewayCore
+@testable import Session
 
 /// A world with an open gateway, running on its own thread until it is closed.
 final class GatewayUnderTest: Sendable {

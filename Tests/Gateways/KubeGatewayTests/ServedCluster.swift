@@ -6,11 +6,11 @@ import Foundation
 import GatewayCore
 import KubeAPI
 import Scenarios
-import Session
 import TestSupport
 import Testing
 
 @testable import KubeGateway
+@testable import Session
 
 /// A cluster that serves the Kubernetes API on free ports, from a thread of its own.
 final class ServedCluster: Sendable {

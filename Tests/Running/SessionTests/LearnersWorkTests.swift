@@ -46,7 +46,7 @@ struct LearnersWorkTests {
 
   init() throws {
     bench = try Workbench(["lesson.yaml": Self.lesson, "tasks.yaml": Self.tasks])
-    bench.session.files = UserFiles(on: nil)
+    bench.session.set(.machine(nil))
     var options = ClusterSession.Options()
     options.spec = bench.session.timeline.initialSpec
     self.options = options
@@ -67,7 +67,7 @@ struct LearnersWorkTests {
     work = Coursework(files, options: options)
     let (session, problem) = work.resume()
     bench.session = session
-    bench.session.files = UserFiles(on: nil)
+    bench.session.set(.machine(nil))
     bench.session.perform(.pause)
     bench.settle()
     return problem

@@ -39,7 +39,7 @@ import Testing
       try AnswersFile(bench.path($0), for: LessonLibrary.load(bench.path(name)))
     }
     let progress = LessonProgress(in: state)
-    bench.session.lessonProgress = sheet == nil ? progress : progress.forAnotherLearner
+    bench.session.set(.progress(sheet == nil ? progress : progress.forAnotherLearner))
     bench.session.set(.lessonHomes(LessonHomes(in: state, answers: sheet)))
     files = SessionFiles()
     files.progressSaver = ProgressSaver(bench.session.lessonProgress, in: state)

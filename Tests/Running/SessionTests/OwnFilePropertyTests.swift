@@ -46,7 +46,9 @@ struct OwnFilePropertyTests {
   private func violation(seed: UInt64, bug: UserMachine.PlantedBug? = nil) throws -> String? {
     var (bench, draws) = (try prepared(), Draws(seed, 50))
     #if PlantedBugs
-      bench.session.files.plant(bug)
+      var user = bench.session.user
+      user?.plantedBug = bug
+      bench.session.set(.machine(user))
     #endif
     func pick(_ items: [String]) -> String { items[draws.index(below: items.count)] }
     var owed = Array(bench.contents(of: ".").values)

@@ -125,7 +125,7 @@ struct OwnFileTests {
     var other = try Workbench()
     let user = other.session.user
     other.session = EarlierWork(run).session(ClusterSession.Options())
-    other.session.files = UserFiles(on: user)
+    other.session.set(.machine(user))
     other.session.perform(.pause)
     other.settle()
     #expect(other.session.timeline.world.digest() == bench.session.timeline.world.digest())

@@ -18,8 +18,7 @@ package struct Workbench {
   package init(_ files: [String: String] = [:]) throws {
     top = try TemporaryFolder()
     session = Self.small
-    session.files = UserFiles(
-      on: UserMachine(folder: path("."), state: PrivateFolder(path("../state"))))
+    session.set(.machine(UserMachine(folder: path("."), state: PrivateFolder(path("../state")))))
     try FileManager.default.createDirectory(atPath: path("."), withIntermediateDirectories: true)
     for (name, text) in files { try write(Array(text.utf8), to: name) }
   }
@@ -27,8 +26,7 @@ package struct Workbench {
   /// Starts a new session with the same state folder.
   package mutating func restart(in folder: String = ".") {
     session = Self.small
-    session.files = UserFiles(
-      on: UserMachine(folder: path(folder), state: PrivateFolder(path("../state"))))
+    session.set(.machine(UserMachine(folder: path(folder), state: PrivateFolder(path("../state")))))
   }
 
   package func path(_ name: String) -> String {
@@ -119,7 +117,7 @@ extension ClusterSession {
     options.manifests = manifests
     options.isPaused = true
     var session = ClusterSession(options)
-    session.files = UserFiles(on: nil)
+    session.set(.machine(nil))
     session.settle()
     return session
   }

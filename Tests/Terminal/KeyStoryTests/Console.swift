@@ -67,8 +67,8 @@ struct Console: @unchecked Sendable {
 
   mutating func keepFiles(in folder: URL) {
     loop.edit {
-      $0.session.files = UserFiles(
-        on: UserMachine(folder: folder.path, state: PrivateFolder(folder.path + "/state")))
+      $0.session.set(
+        .machine(UserMachine(folder: folder.path, state: PrivateFolder(folder.path + "/state"))))
     }
   }
 

@@ -85,14 +85,13 @@ package struct Coursework: Sendable {
 
   /// What could not be opened since the last call, as one notice.
   package mutating func takeProblem(of session: inout ClusterSession) -> String? {
-    for loss in session.losses {
+    for loss in session.savedWork.takeLosses() {
       if case .branch = loss {
         setAside(Files.workName, loss.text)
       } else {
         problems.append(loss.text)
       }
     }
-    session.losses = []
     defer { problems = [] }
     return problems.isEmpty ? nil : problems.joined(separator: "\n")
   }
@@ -127,7 +126,7 @@ package struct Coursework: Sendable {
   /// The session as it was saved. A part that cannot be opened is set aside, and the rest opens.
   package mutating func resume() -> (session: ClusterSession, problem: String?) {
     var session = ClusterSession(options)
-    session.lessonProgress = LessonProgress(text: work.progress)
+    session.set(.progress(LessonProgress(text: work.progress)))
     do {
       if let saved = work.scene {
         let scene = saved.renumbered(for: try Lesson.inClass(saved.lesson))
@@ -145,9 +144,8 @@ package struct Coursework: Sendable {
       work.assignment = 0
       return resume()
     }
-    session.lessonProgress = LessonProgress(text: work.progress)
-    session.answerSheets = sheets
-    session.keepsAnswers = true
+    session.set(.progress(LessonProgress(text: work.progress)))
+    session.set(.answers(sheets))
     session.files.restore(work.home ?? [:])
     let problem = takeProblem(of: &session)
     return (session, problem)
@@ -220,7 +218,7 @@ package struct Coursework: Sendable {
       leave(&session)
       let player = try player(of: name, at: index, in: session)
       session.play(player)
-      session.lessonProgress.note(player)
+      session.savedWork.note(player)
     case .drills(let plan):
       let player = try plan.player()
       leave(&session)

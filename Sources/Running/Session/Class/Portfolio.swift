@@ -58,8 +58,10 @@ extension ClusterSession {
   /// The current branch as a recording. That of a scene or a drill begins with the steps that built it.
   fileprivate func recordingFromPowerOn() throws -> String {
     let (spec, prologue) =
-      try origin(of: timeline.branchID)?.prologue() ?? (timeline.initialSpec, [])
+      try savedWork.origin(of: timeline.branchID, in: timeline)?.prologue() ?? (
+        timeline.initialSpec, []
+      )
     return Recording(spec).textWithoutRealPaths(
-      of: prologue + earlierInputs + timeline.inputs, endingIn: timeline.latestWorld)
+      of: prologue + savedWork.earlierInputs + timeline.inputs, endingIn: timeline.latestWorld)
   }
 }

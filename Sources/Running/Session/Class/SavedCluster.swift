@@ -90,45 +90,11 @@ extension [SavedCluster] {
   }
 }
 
-/// A part of saved work that could not be opened, and why.
-enum WorkLoss: Equatable, Sendable {
-  case branch(String)
-  /// An input of another engine revision that fails on this one.
-  case input(String)
-
-  var text: String {
-    switch self {
-    case .branch(let text), .input(let text): text
-    }
-  }
-}
-
-/// The recording of a branch, which grows with its inputs.
-struct BranchText: Sendable {
-  private(set) var text: String
-  private var recording: Recording
-  private var count: Int = 0
-
-  init(_ spec: ClusterSpec) {
-    recording = Recording(spec)
-    text = recording.header(name: "class")
-  }
-
-  mutating func catchUp(with inputs: [Timeline.Recorded]) {
-    for input in inputs.dropFirst(count) { text += recording.step(input) }
-    count = inputs.count
-  }
-}
-
 extension Timeline {
   var startWorld: World { branchLog.keyframes[0].world }
 }
 
 extension ClusterSession {
-  /// The origin of a branch, or of the one that it forked from.
-  func origin(of id: BranchID) -> Origin? {
-    origins[id] ?? timeline.branchLogs.first { $0.id == id }?.parent.flatMap(origin)
-  }
 
   mutating func savedCluster() -> SavedCluster {
     let index = RunIndex(self)
@@ -137,26 +103,23 @@ extension ClusterSession {
       bookmarks: index.bookmarks, namespace: index.namespace, openedAt: index.openedAt,
       nextStep: guide?.next)
     for (log, branch) in zip(timeline.branchLogs, index.branches) {
-      var text = branchTexts.removeValue(forKey: log.id) ?? BranchText(log.keyframes[0].world.spec)
-      text.catchUp(with: earlierInputs + log.inputs)
-      branchTexts[log.id] = text
       let isPresent = log.id == timeline.branchID && !timeline.isInPast
       saved.branches.append(
         SavedCluster.Branch(
           id: log.id, name: branch.name, parent: branch.parent, forkedAt: branch.forkedAt,
           end: branch.end, events: isPresent ? timeline.world.events : nil,
-          origin: origin(of: log.id), recording: text.text))
+          origin: savedWork.origin(of: log.id, in: timeline),
+          recording: savedWork.recording(of: log)))
     }
     return saved
   }
 
   /// The cluster that is shown now, without its future.
   package func present(named name: String) -> SavedCluster.Branch {
-    var text = BranchText(timeline.initialSpec)
-    text.catchUp(with: earlierInputs + timeline.inputs[..<timeline.seen])
-    return SavedCluster.Branch(
+    SavedCluster.Branch(
       name: name, end: timeline.now.microseconds, events: timeline.world.events,
-      origin: origin(of: timeline.branchID), recording: text.text)
+      origin: savedWork.origin(of: timeline.branchID, in: timeline),
+      recording: savedWork.recording(upTo: timeline))
   }
 
   /// Replays every branch, in place of those with the same IDs.
@@ -168,7 +131,7 @@ extension ClusterSession {
       do { try reopen(branch, from: start) } catch { problems.append((branch.name, error)) }
     }
     if problems.count == saved.branches.count, let first = problems.first { throw first.error }
-    losses += problems.map { .branch("\($0.name) could not be opened: \($0.error)") }
+    savedWork.lose(problems.map { .branch("\($0.name) could not be opened: \($0.error)") })
     // On another engine revision, a branch may end later than it did.
     let isAtEnd = saved.branches.contains { $0.id == saved.current && $0.end <= saved.now }
     let now = isAtEnd ? .distantFuture : Tick(microseconds: saved.now)
@@ -193,7 +156,7 @@ extension ClusterSession {
     guard let run = try RecordedRun(scenario, from: origin) else {
       throw ClassProblem("\(branch.name) is not a recording")
     }
-    losses += run.skipped.map(WorkLoss.input).filter { !losses.contains($0) }
+    savedWork.lose(inputs: run.skipped)
     let world = origin ?? .poweredOn(run.spec)
     if let parent { _ = timeline.switch(to: parent.id, at: .zero) }
     history.follow(timeline)
@@ -201,7 +164,7 @@ extension ClusterSession {
       branch.id, name: branch.name, parent: parent?.id,
       forkedAt: max(Tick(microseconds: branch.forkedAt), world.now), from: world,
       inputs: run.inputs)
-    (origins[branch.id], branchTexts[branch.id]) = (branch.origin, nil)
+    savedWork.reopen(branch.id, from: branch.origin)
     replay(
       to: max(Tick(microseconds: branch.end), run.end, world.now),
       events: run.notice == nil ? branch.events : nil

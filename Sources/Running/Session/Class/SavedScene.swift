@@ -85,14 +85,14 @@ extension ClusterSession {
       }
       perform(lesson: saved.showsSolution ? .showSolution : .forward)
       guard saved.phase != .running else { return }
-      lessonPlayback?.pacing.skipsAhead = true
+      lessonPlayback?.skipAhead()
       while isPlayingScene { playScene(0) { true } }
       if saved.phase == .summary, lesson?.phase == .result { perform(lesson: .forward) }
     }
     guard lesson?.index == saved.index else { return }
     load(Timeline(start))
     try reopen(saved.cluster, from: start)
-    acceptInputs()
+    lessonPlayback?.acceptInputs(of: timeline)
     if let detour = saved.detour { beginDetour(atInput: detour.input, of: detour.branch) }
   }
 }

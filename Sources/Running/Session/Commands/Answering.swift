@@ -5,14 +5,11 @@ import Engine
 /// Gives the commands that can finish their time at once, and keeps the others going beside them.
 extension ClusterSession {
 
-  /// How long a waiting command may take, when the learner's work is about to be judged.
-  static let longestWaitAtHandIn: TimeSpan = .minutes(6)
-
   /// Whether a command needs more time than the clock gives it. At real speed, it has enough.
   var isAnswering: Bool { jobs.hasImmediate && (hasScreen ? isSlow : !isRunning) }
 
   /// Runs each command that can succeed to its end, at once.
-  package mutating func finishCommands() {
+  mutating func finishCommands() {
     guard !timeline.isInPast, seek == nil else { return }
     while !isDownloading {
       if jobs.hasImmediate {
@@ -20,7 +17,7 @@ extension ClusterSession {
         continue
       }
       let count = jobs.waiting.count
-      guard let success = commands.firstSuccess(within: Self.longestWaitAtHandIn, on: timeline)
+      guard let success = commands.firstSuccess(within: Commands.longestWaitAtHandIn, on: timeline)
       else { return }
       playWaitingCommands(until: success) { true }
       if jobs.waiting.count == count { return }

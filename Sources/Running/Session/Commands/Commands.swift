@@ -14,6 +14,9 @@ struct Commands: Sendable {
   private(set) var localCommands: [LocalCommand] = []
   private var seenKubeconfig: String?
 
+  /// How long a waiting command may take, when the learner's work is about to be judged.
+  static let longestWaitAtHandIn: TimeSpan = .minutes(6)
+
   init(namespace: String = "") { kubectlContext = KubectlContext(namespace: namespace) }
 
   #if PlantedBugs

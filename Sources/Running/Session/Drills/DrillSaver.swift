@@ -75,8 +75,7 @@ public struct DrillSaver {
   public func resume(in session: inout ClusterSession) throws -> [String] {
     guard let earlier else { return [] }
     try session.resume(earlier.drills)
-    var notices = session.losses.map(\.text)
-    session.losses = []
+    var notices = session.savedWork.takeLosses().map(\.text)
     let home = SavedHome(folder: earlier.folder, files: earlier.home, used: earlier.used ?? [:])
     if let notice = session.files.resume(home) { notices.append(notice) }
     session.files.resumeWrittenFiles(of: session.timeline)

@@ -57,7 +57,7 @@ extension ClusterSession {
         seconds: player.seconds, hints: player.hintsShown, cluster: savedCluster(),
         startTime: start == .powerOn ? nil : start.microseconds)
     }
-    drillPlayback?.saved = saved
+    drillPlayback?.note(saved)
     return saved
   }
 
@@ -79,7 +79,7 @@ extension ClusterSession {
       show(start ?? next.incident.timeline, DrillPlayback(player: next, saved: saved))
       if let question = saved.questions[index] {
         try reopen(question.cluster, from: timeline.startWorld)
-        drillPlayback?.player.restore(seconds: question.seconds, hints: question.hints)
+        drillPlayback?.restore(seconds: question.seconds, hints: question.hints)
       }
       if index != saved.index, next.isMock { settleDrill() }
       player = drill

@@ -29,18 +29,12 @@ extension ClusterSession {
 
   package var isAtBeat: Bool { lessonPlayback?.beats.shown != nil && !isOnDetour }
 
-  /// Whether the scene has beats that are yet to come.
-  package var hasBeatsAhead: Bool {
-    guard let lesson = shownLesson, lesson.scene.hasBeats else { return false }
-    return lesson.phase == .intro || lesson.phase == .running
-  }
+  package var hasBeatsAhead: Bool { lessonPlayback?.hasBeatsAhead == true }
 
   /// The numbers of the beats that the scene's run has nothing for.
   package var missingBeats: [Int] { storyboard?.missing ?? [] }
 
-  private var storyboard: Storyboard? {
-    lesson.flatMap { lessonPlayback?.beats.storyboards[$0.index] }
-  }
+  private var storyboard: Storyboard? { lessonPlayback?.storyboard }
 
   /// Nil beyond the last beat, and until the scene has been played out of sight.
   func caption(ofBeat index: Int) -> String? { storyboard?.panels.dropFirst(index).first?.caption }
@@ -61,29 +55,14 @@ extension ClusterSession {
   // MARK: Preparing
 
   /// Whether the scene should be played out of sight now, while its opening is read.
-  package var isPreparingBeats: Bool { hasScreen && !sharesItsCore && lacksStoryboard }
-
-  private var lacksStoryboard: Bool {
-    guard hasBeatsAhead, let index = lesson?.index else { return false }
-    return lessonPlayback?.beats.endings[index] == nil
+  package var isPreparingBeats: Bool {
+    hasScreen && !sharesItsCore && lessonPlayback?.lacksStoryboard == true
   }
 
   /// Returns whether more is left to do.
   @discardableResult
   mutating func prepareBeats(while hasTime: () -> Bool) -> Bool {
-    guard lacksStoryboard, let player = lesson else { return false }
-    var board =
-      lessonPlayback?.beats.storyboards.removeValue(forKey: player.index) ?? Storyboard(player)
-    board.proceed(while: hasTime)
-    lessonPlayback?.beats.storyboards[player.index] = board
-    guard board.isComplete, hasTime() else { return true }
-    lessonPlayback?.beats.endings[player.index] = SceneEnding.all(
-      of: player.scene, playedOn: [board.end, board.endOnOtherTopology].compactMap(\.self))
-    for far in lessonPlayback?.beats.storyboards.keys.filter({ abs($0 - player.index) > 1 }) ?? [] {
-      lessonPlayback?.beats.storyboards[far] = nil
-      lessonPlayback?.beats.endings[far] = nil
-    }
-    return false
+    lessonPlayback?.prepareBeats(while: hasTime) == true
   }
 
   // MARK: Moving
@@ -108,7 +87,7 @@ extension ClusterSession {
   private mutating func showResult(of scene: Int) {
     act(inLesson: .openScene(scene))
     guard lesson?.index == scene else { return }
-    lessonPlayback?.player.recallChoice()
+    lessonPlayback?.recallChoice()
     show(beat: .max)
   }
 
@@ -117,19 +96,12 @@ extension ClusterSession {
     guard index >= 0 else { return reopenScene() }
     prepareBeats { true }
     guard let board = storyboard else { return }
-    let panel = board.panels.indices.contains(index) ? board.panels[index] : nil
-    lessonPlayback?.player.adopt(board, isAtResult: panel == nil)
-    lessonPlayback?.beats.shown = panel == nil ? nil : index
-    lessonPlayback?.beats.elapsed = 0
+    let panel = lessonPlayback?.show(beat: index, of: board)
     load(panel?.timeline ?? board.end)
-    if let player = lesson { lessonProgress.note(player) }
-    guard let panel else {
-      let endings = lessonPlayback?.beats.endings[board.index] ?? []
-      lessonPlayback?.endings = endings
-      return emit(.sceneFinished)
-    }
+    if let player = lesson { savedWork.note(player) }
+    guard let panel else { return emit(.sceneFinished) }
     if panel.isOnOtherTopology, let name = lesson?.lesson.nameInClass {
-      origins[0] = .otherTopology(lesson: name, index: board.index)
+      savedWork.start(at: .otherTopology(lesson: name, index: board.index))
     }
     guideScene()
     if let entry = panel.entry { guidedPace?.show(entry, in: timeline) }
@@ -145,10 +117,10 @@ extension ClusterSession {
 
   mutating func playBeats(_ elapsed: UInt64) {
     guard let (panel, number, _) = beat else { return }
-    lessonPlayback?.beats.elapsed += elapsed
+    let shownFor = lessonPlayback?.dwell(for: elapsed) ?? 0
     let words = [panel.command?.text, panel.answer, panel.caption].compactMap(\.self)
     let time = ReadingTime.of(words.joined(separator: " ")) + BeatPlay.timeToLook
-    guard lessonPlayback?.beats.elapsed ?? 0 >= time else { return }
+    guard shownFor >= time else { return }
     show(beat: number)
     clock.setRunning(isAtBeat)
   }

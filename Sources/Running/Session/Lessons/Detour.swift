@@ -14,50 +14,26 @@ enum ScriptCourse: Sendable {
 // Leaves a scene's script, and returns to it. The player stands still meanwhile, so no mark changes.
 
 extension ClusterSession {
-  package var isOnDetour: Bool {
-    if case .detour? = lessonPlayback?.course { true } else { false }
-  }
+  package var isOnDetour: Bool { lessonPlayback?.isOnDetour == true }
 
   /// The lesson, unless the user has left its script.
   package var shownLesson: LessonPlayer? { isOnDetour ? nil : lesson }
-
-  /// Takes all inputs so far for the scene's own.
-  mutating func acceptInputs() {
-    let course = ScriptCourse.planned(branch: timeline.branchID, inputs: timeline.inputs.count)
-    lessonPlayback?.course = course
-  }
 
   /// Runs a little more of the script. Returns false at the limit, or if the script has been left.
   @discardableResult
   mutating func stepScript(through limit: Tick? = nil) -> Bool {
     noticeDetour()
     guard isPlayingScene else { return false }
-    defer { acceptInputs() }
-    return lessonPlayback?.player.step(on: &timeline, through: limit) == true
+    return lessonPlayback?.step(on: &timeline, through: limit) == true
   }
 
   mutating func noticeDetour() {
-    guard case .planned(let branch, let planned)? = lessonPlayback?.course else { return }
-    // A new branch ends with the input that has started it.
-    let known = branch == timeline.branchID ? planned : max(timeline.inputs.count - 1, 0)
-    let new = timeline.inputs.indices.dropFirst(known).filter {
-      timeline.inputs[$0].input.completesChange
-    }
-    guard lesson?.expectsChanges == false else { return acceptInputs() }
-    if branch != timeline.branchID { lessonPlayback?.shellLines = ShellLines() }
-    for index in new where timeline.inputs[index].input.isShellLine {
-      lessonPlayback?.shellLines.add(index)
-    }
-    let change =
-      new.first { !timeline.inputs[$0].input.isShellLine }
-      ?? lessonPlayback?.shellLines.firstToChangeCluster(in: timeline)
-    guard let change else { return acceptInputs() }
+    guard let change = lessonPlayback?.findUnplannedChange(on: timeline) else { return }
     beginDetour(atInput: change, of: timeline.branchID)
   }
 
   mutating func beginDetour(atInput input: Int, of branch: BranchID) {
-    lessonPlayback?.course = .detour(branch: branch, input: input)
-    lessonPlayback?.shellLines = ShellLines()
+    lessonPlayback?.beginDetour(atInput: input, of: branch)
     guidedPace = GuidedPace(timeline)
     emit(.leftScript)
   }
@@ -79,19 +55,12 @@ extension ClusterSession {
     guard player.phase == .result, past.switch(to: branch), past.inputs.indices.contains(input)
     else { return reopenScene() }
     past.rewind(toBeforeInput: input)
-    let earlier = earlierInputs
+    let earlier = savedWork.earlierInputs
     load(
       Timeline(
         from: past.branchLog.keyframes[0].world, inputs: Array(past.inputs[..<input]),
         to: past.world))
-    earlierInputs = earlier
+    savedWork.setEarlierInputs(earlier)
     emit(.sceneFinished)
-  }
-}
-
-extension LessonPlayer {
-  /// Whether the user's own changes belong to the lesson, or nothing is said that they could make untrue.
-  fileprivate var expectsChanges: Bool {
-    isSolving || isChecking || canRetry || hidesCluster || phase == .summary
   }
 }

@@ -4,14 +4,6 @@ import Engine
 import Lessons
 import Manifests
 
-package enum LessonAction: Sendable {
-  /// A built-in lesson's ID, or a path.
-  case start(String)
-  case forward, back, reset, leave, showHint, showSolution
-  case openScene(Int)
-  case choose(Int)
-}
-
 /// A lesson in progress, and the session that it interrupted.
 struct LessonPlayback: Sendable {
   /// An immutable box, because a session cannot contain itself.
@@ -20,231 +12,234 @@ struct LessonPlayback: Sendable {
     init(_ session: ClusterSession) { self.session = session }
   }
 
-  @Shared var player: LessonPlayer
-  var suspended: Suspended?
-  var attempt: SavedScene.Attempt?
-  var course: ScriptCourse = .planned(branch: 0, inputs: 0)
-  var shellLines: ShellLines = ShellLines()
+  @Shared private(set) var player: LessonPlayer
+  private(set) var suspended: Suspended?
+  private(set) var attempt: SavedScene.Attempt?
+  private(set) var course: ScriptCourse = .planned(branch: 0, inputs: 0)
+  private var shellLines: ShellLines = ShellLines()
   /// Those of the scene that was played last.
-  var endings: [SceneEnding] = []
-  @Shared var pacing: ScenePacing = ScenePacing()
-  @Shared var beats: BeatPlay = BeatPlay()
+  private(set) var endings: [SceneEnding] = []
+  @Shared private(set) var pacing: ScenePacing = ScenePacing()
+  @Shared private(set) var beats: BeatPlay = BeatPlay()
   /// How many of the timeline's inputs have been followed up; nil until a scene's first frame.
-  var followedUp: Int?
+  private var followedUp: Int?
   /// Whether steps that the learner's change has led to are yet to be told.
-  var isShowingEffects: Bool = false
+  private(set) var isShowingEffects: Bool = false
   /// Until when the paused clock goes on, because a waiting command will have succeeded by then.
-  var commandEnd: Tick?
+  private(set) var commandEnd: Tick?
   /// How many commands had started, and how many were waiting, when that was worked out.
-  var foreseenCommands: (started: Int, waiting: Int)?
+  private var foreseenCommands: (started: Int, waiting: Int)?
   /// The learner has asked for the check, which begins once their commands have ended.
-  var isHandingIn: Bool = false
-}
+  private(set) var isHandingIn: Bool = false
 
-extension ClusterSession {
-  public var lesson: LessonPlayer? { lessonPlayback?.player }
+  init(player: LessonPlayer) { _player = Shared(wrappedValue: player) }
+
+  mutating func suspend(_ own: Suspended?) { suspended = own }
+
+  /// Forgets what was known of the timeline that has been replaced.
+  mutating func changeTimeline() {
+    shellLines = ShellLines()
+    followedUp = nil
+    foreseenCommands = nil
+    commandEnd = nil
+  }
+
+  // MARK: Going from scene to scene
+
+  /// Returns the timeline that takes the place of `current`, if any.
+  mutating func turn(_ action: LessonAction, from current: Timeline) throws(ManifestProblem)
+    -> Timeline?
+  {
+    let replacement: Timeline?
+    switch action {
+    case .showSolution: replacement = try player.showSolution()
+    case .back: replacement = try player.back()
+    case .openScene(let index): replacement = try player.open(index)
+    case .forward:
+      if player.phase == .intro {
+        attempt = SavedScene.Attempt(
+          inputs: current.seen, at: current.now.microseconds, events: current.world.events)
+      }
+      replacement = try player.forward(from: current)
+    case .start, .leave, .reset, .choose, .showHint:
+      assertionFailure("\(action) does not turn a scene")
+      return nil
+    }
+    beats.shown = nil
+    return replacement
+  }
+
+  /// Call it once the timeline of the new phase is shown.
+  mutating func beginPhase() {
+    isHandingIn = false
+    isShowingEffects = false
+    pacing = ScenePacing()
+  }
+
+  mutating func choose(_ option: Int) { _ = player.choose(option) }
+  mutating func recallChoice() { player.recallChoice() }
+  mutating func showHint() { player.showHint() }
+
+  mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
+    prepareBeats(while: hasTime) || player.prepareNextScene(while: hasTime)
+  }
+
+  // MARK: The script
+
+  var isOnDetour: Bool { if case .detour = course { true } else { false } }
+
   /// Whether a scene's script moves the clock. That of a scene with beats has been played already.
-  package var isPlayingScene: Bool {
-    lessonPlayback?.player.phase == .running && lessonPlayback?.beats.shown == nil && !isOnDetour
+  var isPlayingScene: Bool { player.phase == .running && beats.shown == nil && !isOnDetour }
+
+  mutating func skipAhead() { pacing.skipsAhead = true }
+  mutating func seekStep() { pacing.seeksStep = true }
+  mutating func keep(_ pacing: ScenePacing) { self.pacing = pacing }
+
+  /// Runs a little more of the script. Returns false at the limit.
+  mutating func step(on timeline: inout Timeline, through limit: Tick?) -> Bool {
+    assert(isPlayingScene, "the script does not have the clock")
+    defer { acceptInputs(of: timeline) }
+    return player.step(on: &timeline, through: limit)
   }
 
-  /// The user's own session, which is suspended while a lesson plays.
-  var outsideLesson: ClusterSession { lessonPlayback?.suspended?.session ?? self }
-
-  /// Whether leaving the lesson leads back to the user's own cluster.
-  package var hasOwnClusterWaiting: Bool { lessonPlayback?.suspended != nil }
-
-  /// What is lost if the session ends now, also on the cluster that a lesson has interrupted.
-  package var pendingWork: [Jobs.Loss] {
-    (lessonPlayback?.suspended?.session.jobs.pending ?? []) + jobs.pending
+  mutating func finishScene(playedOn timeline: Timeline) {
+    endings = SceneEnding.all(of: player, playedOn: timeline)
   }
 
-  /// Shows the player's scene without suspending the current session.
-  public mutating func play(_ player: LessonPlayer) {
-    lessonPlayback = LessonPlayback(player: player)
-    files.collect(from: timeline)
-    if player.index == 0 { files.yieldToLesson() }
-    load(Timeline(player.start.world))
-    resumeHome(of: player)
-    // The learner's first key may come before the first turn of the loop.
-    lessonPlayback?.followedUp = timeline.seen
-    acceptInputs()
-    guideScene()
+  /// Takes all inputs so far for the scene's own.
+  mutating func acceptInputs(of timeline: Timeline) {
+    course = .planned(branch: timeline.branchID, inputs: timeline.inputs.count)
   }
 
-  /// Has the open task or drill judged, once the learner's commands have done what they can.
-  package mutating func handInWork() {
-    if lesson?.isSolving == true || isOnCall { finishCommands() }
-    concludeTask(isHandedIn: true)
-    settleDrill()
+  /// The input with which the user has just left the script. Any others are accepted.
+  mutating func findUnplannedChange(on timeline: Timeline) -> Int? {
+    guard case .planned(let branch, let planned) = course else { return nil }
+    let change = player.expectsChanges ? nil : firstChange(on: timeline, after: planned, of: branch)
+    if change == nil { acceptInputs(of: timeline) }
+    return change
   }
 
-  /// Finishes judging the scene's task, because the learner is leaving it.
-  package mutating func concludeTask(isHandedIn: Bool = false) {
-    lessonPlayback?.player.conclude(timeline, isHandedIn: isHandedIn)
-    guard let lesson else { return }
-    lessonProgress.note(lesson)
-    answerSheets.merge([lesson.answers])
+  private mutating func firstChange(on timeline: Timeline, after planned: Int, of branch: BranchID)
+    -> Int?
+  {
+    // A new branch ends with the input that has started it.
+    let known = branch == timeline.branchID ? planned : max(timeline.inputs.count - 1, 0)
+    let new = timeline.inputs.indices.dropFirst(known).filter {
+      timeline.inputs[$0].input.completesChange
+    }
+    if branch != timeline.branchID { shellLines = ShellLines() }
+    for index in new where timeline.inputs[index].input.isShellLine { shellLines.add(index) }
+    return new.first { !timeline.inputs[$0].input.isShellLine }
+      ?? shellLines.firstToChangeCluster(in: timeline)
   }
+
+  mutating func beginDetour(atInput input: Int, of branch: BranchID) {
+    course = .detour(branch: branch, input: input)
+    shellLines = ShellLines()
+  }
+
+  /// Call it when the timeline's later inputs have been undone.
+  mutating func forgetInputs(after timeline: Timeline) {
+    followUp(timeline)
+    shellLines = ShellLines()
+    if !isOnDetour { acceptInputs(of: timeline) }
+  }
+
+  // MARK: Beats
+
+  /// Whether the scene has beats that are yet to come.
+  var hasBeatsAhead: Bool {
+    !isOnDetour && player.scene.hasBeats && (player.phase == .intro || player.phase == .running)
+  }
+
+  var storyboard: Storyboard? { beats.storyboards[player.index] }
+  var lacksStoryboard: Bool { hasBeatsAhead && beats.endings[player.index] == nil }
 
   /// Returns whether more is left to do.
-  package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
-    prepareBeats(while: hasTime) || lessonPlayback?.player.prepareNextScene(while: hasTime) ?? false
-  }
 
-  /// The answers that may not have been saved yet, the latest last.
-  package var answers: [AnswerSheet] { answerSheets + [lesson?.answers].compactMap(\.self) }
-
-  mutating func perform(lesson command: LessonAction) {
-    switch command {
-    case .forward where isOnDetour, .back where isOnDetour: returnToScene()
-    case .forward where delaysHandIn(): break
-    default: if !turnBeat(command) { act(inLesson: command) }
+  mutating func prepareBeats(while hasTime: () -> Bool) -> Bool {
+    guard lacksStoryboard else { return false }
+    var board =
+      beats.storyboards.removeValue(forKey: player.index) ?? Storyboard(player)
+    board.proceed(while: hasTime)
+    beats.storyboards[player.index] = board
+    guard board.isComplete, hasTime() else { return true }
+    beats.endings[player.index] = SceneEnding.all(
+      of: player.scene, playedOn: [board.end, board.endOnOtherTopology].compactMap(\.self))
+    for far in beats.storyboards.keys.filter({ abs($0 - player.index) > 1 }) {
+      beats.storyboards[far] = nil
+      beats.endings[far] = nil
     }
+    return false
   }
 
-  mutating func act(inLesson command: LessonAction) {
-    defer { if let lesson { lessonProgress.note(lesson) } }
-    do throws(ManifestProblem) {
-      switch command {
-      case .choose, .showHint: break
-      case .forward: if let time = lesson?.settlingTime(on: timeline) { timeline.advance(to: time) }
-      case .start, .leave, .back, .reset, .openScene, .showSolution: concludeTask()
-      }
-      var replacement: Timeline?
-      let isRetry = lesson?.canRetry == true
-      let current: Timeline = timeline
-      switch command {
-      case .start(let name): return try startLesson(name)
-      case .leave: return leaveLesson()
-      case .choose(let option):
-        _ = lessonPlayback?.player.choose(option)
-        return
-      case .showHint:
-        lessonPlayback?.player.showHint()
-        return
-      case .showSolution: replacement = try lessonPlayback?.player.showSolution()
-      case .forward where isPlayingScene:
-        clock.pause()
-        lessonPlayback?.pacing.skipsAhead = true
-        clock.setRunning(true)
-        return
-      case .forward:
-        if lesson?.phase == .intro {
-          lessonPlayback?.attempt = SavedScene.Attempt(
-            inputs: current.seen, at: current.now.microseconds, events: current.world.events)
-        }
-        replacement = try lessonPlayback?.player.forward(from: current)
-      case .back: replacement = try lessonPlayback?.player.back()
-      case .reset: return perform(lesson: .openScene(lesson?.index ?? 0))
-      case .openScene(let index):
-        guard lesson?.lesson.scenes.indices.contains(index) ?? false else {
-          return say("There is no such scene", .warn)
-        }
-        replacement = try lessonPlayback?.player.open(index)
-      }
-      lessonPlayback?.beats.shown = nil
-      let returnsToWork = isRetry && lesson?.isSolving == true && lesson?.failedRun != nil
-      let held = returnsToWork ? commands.setAside(through: jobs.heldThrough) : Jobs()
-      if let replacement { load(replacement, resuming: held) }
-      if case .forward = command, replacement != nil, isPlayingScene {
-        earlierInputs = Array(current.inputs[..<current.seen])
-      }
-      if lesson?.isChecking == true { commands.hold() }
-      lessonPlayback?.isHandingIn = false
-      if !isOnDetour { acceptInputs() }
-      clock.pause()
-      clock.setRunning(isPlayingScene)
-      lessonPlayback?.pacing = ScenePacing()
-      lessonPlayback?.isShowingEffects = false
-      guideScene()
-    } catch {
-      emit(.refused(error.description))
+  /// Goes to a beat, or to the result if there is none with that index.
+  mutating func show(beat index: Int, of board: Storyboard) -> Storyboard.Panel? {
+    assert(board.index == player.index, "the storyboard is another scene's")
+    let panel = board.panels.indices.contains(index) ? board.panels[index] : nil
+    player.adopt(board, isAtResult: panel == nil)
+    beats.shown = panel == nil ? nil : index
+    beats.elapsed = 0
+    if panel == nil { endings = beats.endings[board.index] ?? [] }
+    return panel
+  }
+
+  /// Returns the real microseconds for which the beat has been shown in all.
+  mutating func dwell(for elapsed: UInt64) -> UInt64 {
+    assert(beats.shown != nil, "no beat is shown")
+    beats.elapsed += elapsed
+    return beats.elapsed
+  }
+
+  // MARK: Tasks
+
+  mutating func judge(_ timeline: Timeline, isSteady: Bool, hasTime: () -> Bool) {
+    player.judge(timeline, isSteady: isSteady, hasTime: hasTime)
+  }
+
+  mutating func conclude(on timeline: Timeline, isHandedIn: Bool) {
+    player.conclude(timeline, isHandedIn: isHandedIn)
+  }
+
+  mutating func beginHandIn() {
+    assert(player.isSolving, "there is no task to hand in")
+    isHandingIn = true
+    foreseenCommands = nil
+  }
+
+  var hasFollowedUp: Bool { followedUp != nil }
+
+  /// Takes the inputs so far as needing no reaction.
+  mutating func followUp(_ timeline: Timeline) { followedUp = timeline.seen }
+
+  /// Has the player look at what the learner's new changes lead to.
+  mutating func followUpChanges(on timeline: Timeline) {
+    let newInputs = timeline.inputs[..<timeline.seen].dropFirst(followedUp ?? 0)
+    followUp(timeline)
+    guard !timeline.isInPast, newInputs.contains(where: \.input.completesChange) else { return }
+    player.followUpChange(on: timeline)
+  }
+
+  mutating func setShowingEffects(_ isShowing: Bool) { isShowingEffects = isShowing }
+
+  /// Works out until when the paused clock goes on, once for each set of commands.
+  mutating func foresee(_ commands: Commands, on timeline: Timeline) {
+    let jobs = commands.jobs
+    let counts = (started: jobs.count, waiting: jobs.waiting.count { !$0.isRewound })
+    if foreseenCommands.map({ $0 != counts }) ?? true {
+      let span = isHandingIn ? Commands.longestWaitAtHandIn : Self.longestCommand
+      commandEnd = commands.firstSuccess(within: span, on: timeline)
+      foreseenCommands = counts
     }
+    if timeline.isInPast || commandEnd ?? .zero <= timeline.now { commandEnd = nil }
   }
 
-  private mutating func startLesson(_ name: String) throws(ManifestProblem) {
-    guard name != "-" else { return say("Expected a lesson ID or a file", .warn) }
-    let lesson: Lesson = try LessonLibrary.load(LessonLibrary.storedName(ofTyped: name))
-    let blank = AnswerSheet(lesson)
-    let sheet = keepsAnswers ? answerSheets.first(where: blank.isSameLesson) ?? blank : nil
-    let player = try LessonPlayer(lesson, answers: sheet, progress: lessonProgress[lesson])
-    commands.closeForeground(on: &timeline, telling: &frontEnd)
-    commands.dropStream(on: &timeline)
-    clock.pause()
-    var own: ClusterSession = self
-    _ = own.takeEvents()
-    own.outsiders.serve(through: nil)
-    if lessonPlayback == nil { own.commands.resume(commands.setAside(through: jobs.count)) }
-    let isLeavingOwnCluster = lessonPlayback == nil && hasScreen
-    let suspended: LessonPlayback.Suspended? =
-      lessonPlayback == nil ? LessonPlayback.Suspended(own) : lessonPlayback?.suspended
-    play(player)
-    lessonPlayback?.suspended = suspended
-    if isLeavingOwnCluster { emit(.setClusterAside) }
-  }
+  private static let longestCommand: TimeSpan = .minutes(2)
+}
 
-  private mutating func leaveLesson() {
-    guard let playback: LessonPlayback = lessonPlayback.take() else { return }
-    clock.pause()
-    guard let earlier: ClusterSession = playback.suspended?.session else { return }
-    become(earlier)
-    files.setApart(filesOf: nil)
-    emit(.timelineReplaced)
-  }
-
-  /// Switches to another session's cluster. The open ports, the user's files and progress stay.
-  mutating func become(_ other: ClusterSession) {
-    let notes = takeWrites(hasFailed: true)
-    files.collect(from: timeline)
-    var next: ClusterSession = other
-    next.files.succeed(files)
-    next.frontEnd = frontEnd
-    next.frontEnd.turn(to: other.frontEnd)
-    next.answerSheets = answerSheets
-    next.keepsAnswers = keepsAnswers
-    next.commands.succeed(commands)
-    next.losses = losses + other.losses.filter { !losses.contains($0) }
-    for note in notes { next.say(note.text, .warn) }
-    next.outsiders.serve(through: gateway)
-    next.lessonProgress = lessonProgress
-    self = next
-  }
-
-  /// Plays a timeline at the guided pace, from its start unless a time is given.
-  package mutating func replay(_ past: Timeline, from time: Tick? = nil) {
-    var past = past
-    past.rewind(to: time ?? past.start)
-    load(past)
-    guidedPace = GuidedPace(timeline)
-    clock.setRunning(true)
-  }
-
-  /// - Parameters:
-  ///   - given: the cluster as the learner first finds it, if it is not the lesson's.
-  ///   - held: the commands that were running when the timeline was left.
-  mutating func load(_ replacement: Timeline, given: World? = nil, resuming held: Jobs = Jobs()) {
-    var options: Options = Options()
-    options.world = replacement.world
-    options.speed = speed
-    options.isPaused = true
-    var fresh: ClusterSession = ClusterSession(options)
-    fresh.timeline = replacement
-    fresh.isLessonCluster = true
-    fresh.lessonPlayback = lessonPlayback
-    fresh.lessonPlayback?.shellLines = ShellLines()
-    fresh.lessonPlayback?.followedUp = nil
-    fresh.lessonPlayback?.foreseenCommands = nil
-    fresh.lessonPlayback?.commandEnd = nil
-    fresh.commands.resume(held)
-    fresh.origins[0] = lesson.map { .scene(lesson: $0.lesson.nameInClass, index: $0.index) }
-    become(fresh)
-    noteSecond()
-    emit(.timelineReplaced)
-    files.setApart(filesOf: lesson?.start.world)
-    moveHome(to: given ?? lesson?.start.world ?? replacement.world)
-    acceptInputs()
-    // Its first frame needs the other cluster already.
-    if lesson?.scene.stage?.has(.topologies) == true { prepareBeats { false } }
+extension LessonPlayer {
+  /// Whether the user's own changes belong to the lesson, or nothing is said that they could make untrue.
+  fileprivate var expectsChanges: Bool {
+    isSolving || isChecking || canRetry || hidesCluster || phase == .summary
   }
 }

@@ -41,7 +41,7 @@ struct ScenePacing: Sendable {
 
 extension ClusterSession {
   mutating func seekSceneStep() {
-    lessonPlayback?.pacing.seeksStep = true
+    lessonPlayback?.seekStep()
     clock.setRunning(true)
   }
 
@@ -68,7 +68,7 @@ extension ClusterSession {
       pacing.seeksStep = false
       clock.pause()
     }
-    lessonPlayback?.pacing = pacing
+    lessonPlayback?.keep(pacing)
     guard !isPlayingScene, let player = shownLesson else { return }
     guidedPace = nil
     clock.noteShortfall(false)
@@ -81,9 +81,8 @@ extension ClusterSession {
       return
     }
     commands.release()
-    let endings = SceneEnding.all(of: player, playedOn: timeline)
-    lessonPlayback?.endings = endings
-    lessonProgress.note(player)
+    lessonPlayback?.finishScene(playedOn: timeline)
+    savedWork.note(player)
     emit(.worldChanged)
     emit(.sceneFinished)
   }

@@ -26,8 +26,7 @@ extension ClusterSession {
   mutating func delaysHandIn() -> Bool {
     guard lesson?.isSolving == true, hasUnfinishedWork, !timeline.isInPast else { return false }
     clock.pause()
-    lessonPlayback?.isHandingIn = true
-    lessonPlayback?.foreseenCommands = nil
+    lessonPlayback?.beginHandIn()
     return true
   }
 
@@ -54,46 +53,31 @@ extension ClusterSession {
       if isSteady, !hasLineToRun { finishHandIn() }
       return
     }
-    if lessonPlayback?.followedUp == nil || isRunning { lessonPlayback?.followedUp = timeline.seen }
+    if lessonPlayback?.hasFollowedUp == false || isRunning { lessonPlayback?.followUp(timeline) }
     if isSteady { letClusterReact(after: elapsed, hasTime) }
-    lessonPlayback?.player.judge(timeline, isSteady: isSteady, hasTime: hasTime)
+    lessonPlayback?.judge(timeline, isSteady: isSteady, hasTime: hasTime)
     guard let lesson, lesson.solved.count != before else { return }
-    lessonProgress.note(lesson)
+    savedWork.note(lesson)
     emit(.worldChanged)
   }
 
   /// A task's clock is paused, so it plays a waiting command to its end, if that is going to
   /// succeed. One that is blocked stands, until the learner's next command may have freed it.
   private mutating func playWaitingCommands(after elapsed: UInt64, _ hasTime: () -> Bool) {
-    let counts = (started: jobs.count, waiting: jobs.waiting.count { !$0.isRewound })
-    if lessonPlayback?.foreseenCommands.map({ $0 != counts }) ?? true {
-      let end = commands.firstSuccess(
-        within: isHandingIn ? Self.longestWaitAtHandIn : Self.longestCommand, on: timeline)
-      lessonPlayback?.foreseenCommands = counts
-      lessonPlayback?.commandEnd = end
-    }
-    guard let end = lessonPlayback?.commandEnd, timeline.now < end, !timeline.isInPast else {
-      lessonPlayback?.commandEnd = nil
-      return
-    }
+    lessonPlayback?.foresee(commands, on: timeline)
+    guard let end = lessonPlayback?.commandEnd else { return }
     if guidedPace != nil, podShell == nil, !isHandingIn { return runGuided(elapsed, hasTime) }
     playWaitingCommands(until: end, hasTime)
   }
 
-  private static let longestCommand: TimeSpan = .minutes(2)
-
   /// A command returns before the cluster has acted on it. If it solves the task, the paused clock
   /// goes on to that moment, so that the screen does not show a failure.
   private mutating func letClusterReact(after elapsed: UInt64, _ hasTime: () -> Bool) {
-    let newInputs = timeline.inputs[..<timeline.seen].dropFirst(lessonPlayback?.followedUp ?? 0)
-    lessonPlayback?.followedUp = timeline.seen
-    if !timeline.isInPast, newInputs.contains(where: \.input.completesChange) {
-      lessonPlayback?.player.followUpChange(on: timeline)
-    }
+    lessonPlayback?.followUpChanges(on: timeline)
     let isReacting = lesson?.isReacting(on: timeline) == true
     // Nobody watches the picture from a shell.
     guard guidedPace != nil, podShell == nil else {
-      lessonPlayback?.isShowingEffects = false
+      lessonPlayback?.setShowingEffects(false)
       return isReacting ? react(hasTime) : ()
     }
     guard isReacting || lessonPlayback?.isShowingEffects == true else { return }
@@ -104,7 +88,7 @@ extension ClusterSession {
     let isNextDue = next - timeline.now < Self.lateStep && !timeline.isInPast
     if !isReacting, isNextDue, allowance > .zero { advanceToStep(by: next, hasTime) }
     let isWaitingForTurn = guidedPace?.firstUnshown != nil || guidedPace?.isUndecided == true
-    lessonPlayback?.isShowingEffects = isReacting || isNextDue || isWaitingForTurn
+    lessonPlayback?.setShowingEffects(isReacting || isNextDue || isWaitingForTurn)
   }
 
   private static let lateStep: TimeSpan = .milliseconds(100)

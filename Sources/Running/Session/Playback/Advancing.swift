@@ -73,7 +73,7 @@ extension ClusterSession {
   /// Updates the statistics, the running commands and the setup after time has advanced.
   package mutating func pump() {
     noteSecond()
-    judgeDrill()
+    drillPlayback?.judge(timeline)
     commands.pump(on: &timeline, isClockRunning: isRunning || seek != nil, telling: &frontEnd)
     if setup != nil { pollSetup() }
   }

@@ -109,9 +109,7 @@ extension ClusterSession {
     clock.forgetLag()
     passStepping.acceptInputs(of: timeline)
     opening.forgetInputs(after: timeline.seen)
-    lessonPlayback?.followedUp = timeline.seen
-    lessonPlayback?.shellLines = ShellLines()
-    if !isOnDetour { acceptInputs() }
+    lessonPlayback?.forgetInputs(after: timeline)
   }
 
   private static func words(forEnded lines: [String]) -> String {

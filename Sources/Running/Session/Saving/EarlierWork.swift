@@ -186,7 +186,7 @@ extension ClusterSession {
             \.at))
         seen = TraceID(timeline.world.trace.total)
       }
-      judgeDrill()
+      drillPlayback?.judge(timeline)
       progress(timeline.now)
     }
     timeline.reach(end, events: events)

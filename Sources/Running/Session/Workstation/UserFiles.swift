@@ -20,9 +20,7 @@ struct UserFiles: Sendable {
 
   init(on user: UserMachine?) { self.user = user }
 
-  #if PlantedBugs
-    mutating func plant(_ bug: UserMachine.PlantedBug?) { user?.plantedBug = bug }
-  #endif
+  mutating func use(_ user: UserMachine?) { self.user = user }
 
   /// The full path of the real folder that the home folder stands for.
   var startingFolder: String? { user?.fullFolder }

@@ -12,7 +12,7 @@ struct PlainShellTests {
     options.spec = ClusterSpec(masters: 1, workers: 1)
     options.isPaused = true
     var state = AppState(options)
-    state.session.files = UserFiles(on: nil)
+    state.session.set(.machine(nil))
     var narrator = Narrator(state)
     for line in script.split(separator: "\n") { narrator.submit(String(line)) }
     var said: [String] = []

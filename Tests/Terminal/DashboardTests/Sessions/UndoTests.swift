@@ -29,7 +29,7 @@ extension Desk {
     loop = DashboardLoop(
       AppState(options, session: work.session(options.session)), depth: .trueColor, isAscii: false)
     loop.edit {
-      $0.session.files = UserFiles(on: user)
+      $0.session.set(.machine(user))
       $0.resume(work.place, lecture: nil)
     }
     frame()

@@ -49,8 +49,7 @@ struct Desk {
     // What a test writes at the workstation must not land in the repository.
     let start = NSTemporaryDirectory() + "/orrery-desk-\(getpid())"
     loop.edit {
-      $0.session.files = UserFiles(
-        on: UserMachine(folder: start, state: PrivateFolder(start + "-state")))
+      $0.session.set(.machine(UserMachine(folder: start, state: PrivateFolder(start + "-state"))))
     }
     frame()
   }

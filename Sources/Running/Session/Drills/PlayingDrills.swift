@@ -1,0 +1,152 @@
+import Basics
+import Branching
+import Engine
+import KubeAPI
+import Lessons
+import Manifests
+import Platform
+import Scenarios
+
+package enum DrillAction: Sendable {
+  case showHint, giveUp, replay, next, endExam
+  /// Opens an exam's question by its index.
+  case question(Int)
+}
+
+extension ClusterSession {
+  public var drill: DrillPlayer? { drillPlayback?.player }
+  package var isOnCall: Bool { drillPlayback?.isOnCall == true }
+  package var isReplayingDrill: Bool { drillPlayback?.isReplaying == true }
+
+  /// Real clients compute ages from their own clock, so a served drill opens at the present.
+  public static var present: Timestamp { Timestamp(microseconds: Int64(time(nil)) * 1_000_000) }
+
+  public mutating func play(_ player: DrillPlayer) {
+    clock.setSpeed(.real)
+    show(player.incident.timeline, DrillPlayback(player: player))
+  }
+
+  mutating func show(_ timeline: Timeline, _ playback: DrillPlayback) {
+    let saved = playback.saved ?? drillPlayback?.saved
+    load(timeline, given: playback.player.incident.timeline.world)
+    drillPlayback = playback
+    drillPlayback?.note(saved)
+    savedWork.start(at: saved.map { .drill($0.plan, index: playback.player.index) })
+    clock.setRunning(true)
+  }
+
+  mutating func perform(drill action: DrillAction) {
+    guard let player = drill else { return }
+    switch action {
+    case .showHint where !isOnCall, .giveUp where !isOnCall: say("The drill has ended", .warn)
+    case .showHint where player.isExam: say("There are no hints in an exam", .warn)
+    case .showHint where player.hintsShown == player.incident.hints.count:
+      say("That was the last hint. Giving up shows the cause and the repair", .warn)
+    case .showHint: drillPlayback?.showHint()
+    case .giveUp: handIn(else: .gaveUp)
+    case .endExam where !player.isExam, .question where !player.isExam:
+      say("This is not an exam", .warn)
+    case .endExam where !player.isSealed: say("The exam is over", .warn)
+    case .endExam: handIn(else: .unfinished, endsExam: true)
+    case .question(let index) where !player.drills.indices.contains(index):
+      say("The questions are 1 to \(player.drills.count)", .warn)
+    case .question(let index) where player.isSealed && player.result(of: index) != nil:
+      say("That question is handed in", .warn)
+    case .question(let index) where index == player.index: say("This is that question", .warn)
+    case .question(let index): openQuestion(index)
+    case .next where isOnCall && player.isExam && !player.hasNext:
+      say("No other question is open. Ctrl-X hands this one in", .warn)
+    case .replay where player.isSealed: say("The solutions come at the end of the exam", .warn)
+    case .replay where isOnCall, .next where isOnCall && !player.isExam:
+      say("Solve this drill or give up first", .warn)
+    case .replay where isReplayingDrill:
+      clock.pause()
+      drillPlayback?.skipAhead()
+      guidedPace = guidedPace ?? GuidedPace(timeline)
+      clock.setRunning(true)
+    case .replay:
+      guard var past: Timeline = player.debrief?.timeline else { return }
+      past.rewind(to: past.start + .seconds(1))
+      show(past, DrillPlayback(replaying: player))
+      guidedPace = GuidedPace(timeline)
+    case .next where player.hasNext: openQuestion(nil)
+    case .next where player.isExam && player.drills.count > 1:
+      openQuestion((player.index + 1) % player.drills.count)
+    case .next: say(player.isExam ? "The exam is over" : "That was the last drill", .warn)
+    }
+  }
+
+  /// Opens a question, or else the next that is open. After an exam, it opens the debrief.
+  private mutating func openQuestion(_ index: Int?) {
+    shells.close(on: &timeline)
+    handInWork()
+    guard var player = drill else { return }
+    noteDrills()
+    let start: DrillPlayer.Clock = gateway == nil ? .usual : .opening(at: Self.present)
+    do throws(ManifestProblem) {
+      let next =
+        if let index { try player.open(index, leaving: timeline, clock: start) } else {
+          try player.openNext(leaving: timeline, clock: start)
+        }
+      clock.setSpeed(.real)
+      show(next, DrillPlayback(player: player))
+    } catch {
+      return emit(.refused(error.description))
+    }
+    if let result = player.result(of: player.index) { endDrill(result.outcome) }
+  }
+
+  /// Called once a frame. Ends the drill or its replay when the time has come.
+  mutating func followDrill(now: UInt64) {
+    drillPlayback?.countTime(to: now)
+    if isOnCall, drillPlayback?.player.isSolved == true { endDrill(.solved) }
+    if isOnCall, drillPlayback?.player.secondsLeft == 0 { handIn(else: .outOfTime) }
+    // A change in the past starts a branch, which has no future to replay.
+    guard isReplayingDrill, !timeline.isInPast else { return }
+    drillPlayback?.endReplay()
+    guidedPace = nil
+    clock.pause()
+  }
+
+  /// Gives the cluster time to act on the learner's changes, and ends the drill if they cure it.
+  mutating func settleDrill() {
+    guard drillPlayback?.settle(&timeline) == true else { return }
+    noteSecond()
+    if drill?.isSolved == true { endDrill(.solved) }
+  }
+
+  private mutating func handIn(else outcome: DrillResult.Outcome, endsExam: Bool = false) {
+    handInWork()
+    if isOnCall || endsExam || outcome == .outOfTime { endDrill(outcome, endsExam: endsExam) }
+  }
+
+  mutating func endDrill(_ outcome: DrillResult.Outcome, endsExam: Bool = false) {
+    if !frontEnd.isAway { clock.pause() }
+    noteDrills()
+    drillPlayback?.end(outcome, on: timeline, endsExam: endsExam)
+    emit(.worldChanged)
+  }
+
+  /// Plays each chapter as a lesson plays a scene, so that the learner's thinking passes quickly.
+  mutating func replayDrill(_ elapsed: UInt64, _ hasTime: () -> Bool) {
+    let chapter = drillPlayback?.nextChapter(after: timeline.now)
+    guard drillPlayback?.skipsAhead == false else {
+      // The change itself is played at the guided pace.
+      return skipReplay(to: chapter.map { $0 - .microseconds(1) } ?? timeline.end, hasTime)
+    }
+    let guided = guidedAllowance(after: elapsed, hasTime)
+    let allowance = drillPlayback?.allowance(after: elapsed, guided: guided, guidedPace) ?? .zero
+    let end = min(timeline.now + allowance, chapter ?? timeline.end)
+    clock.noteShortfall(false)
+    if end > timeline.now || guidedPace?.isHolding == false { advanceToStep(by: end, hasTime) }
+  }
+
+  private mutating func skipReplay(to end: Tick, _ hasTime: () -> Bool) {
+    while timeline.now < end, hasTime() {
+      timeline.advance(to: min(end, timeline.now + .seconds(1)))
+      pump()
+    }
+    if timeline.now >= end { drillPlayback?.stopSkipping() }
+    clock.noteShortfall(timeline.now < end)
+  }
+}

@@ -1,0 +1,150 @@
+import Basics
+import Branching
+import Engine
+import Lessons
+import Manifests
+
+package enum LessonAction: Sendable {
+  /// A built-in lesson's ID, or a path.
+  case start(String)
+  case forward, back, reset, leave, showHint, showSolution
+  case openScene(Int)
+  case choose(Int)
+}
+
+extension ClusterSession {
+  public var lesson: LessonPlayer? { lessonPlayback?.player }
+  package var isPlayingScene: Bool { lessonPlayback?.isPlayingScene == true }
+
+  /// The user's own session, which is suspended while a lesson plays.
+  var outsideLesson: ClusterSession { lessonPlayback?.suspended?.session ?? self }
+
+  /// Whether leaving the lesson leads back to the user's own cluster.
+  package var hasOwnClusterWaiting: Bool { lessonPlayback?.suspended != nil }
+
+  /// What is lost if the session ends now, also on the cluster that a lesson has interrupted.
+  package var pendingWork: [Jobs.Loss] {
+    (lessonPlayback?.suspended?.session.jobs.pending ?? []) + jobs.pending
+  }
+
+  /// Shows the player's scene without suspending the current session.
+  public mutating func play(_ player: LessonPlayer) {
+    lessonPlayback = LessonPlayback(player: player)
+    files.collect(from: timeline)
+    if player.index == 0 { files.yieldToLesson() }
+    load(Timeline(player.start.world))
+    resumeHome(of: player)
+    // The learner's first key may come before the first turn of the loop.
+    lessonPlayback?.followUp(timeline)
+    lessonPlayback?.acceptInputs(of: timeline)
+    guideScene()
+  }
+
+  /// Has the open task or drill judged, once the learner's commands have done what they can.
+  package mutating func handInWork() {
+    if lesson?.isSolving == true || isOnCall { finishCommands() }
+    concludeTask(isHandedIn: true)
+    settleDrill()
+  }
+
+  /// Finishes judging the scene's task, because the learner is leaving it.
+  package mutating func concludeTask(isHandedIn: Bool = false) {
+    lessonPlayback?.conclude(on: timeline, isHandedIn: isHandedIn)
+    guard let lesson else { return }
+    savedWork.note(lesson)
+    savedWork.keep(lesson.answers)
+  }
+
+  /// Returns whether more is left to do.
+  package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
+    lessonPlayback?.prepareNextScene(while: hasTime) == true
+  }
+
+  /// The answers that may not have been saved yet, the latest last.
+  package var answers: [AnswerSheet] {
+    savedWork.answerSheets + [lesson?.answers].compactMap(\.self)
+  }
+
+  mutating func perform(lesson command: LessonAction) {
+    switch command {
+    case .forward where isOnDetour, .back where isOnDetour: returnToScene()
+    case .forward where delaysHandIn(): break
+    default: if !turnBeat(command) { act(inLesson: command) }
+    }
+  }
+
+  mutating func act(inLesson action: LessonAction) {
+    defer { if let lesson { savedWork.note(lesson) } }
+    switch action {
+    case .choose, .showHint: break
+    case .forward: if let time = lesson?.settlingTime(on: timeline) { timeline.advance(to: time) }
+    case .start, .leave, .back, .reset, .openScene, .showSolution: concludeTask()
+    }
+    do throws(ManifestProblem) {
+      switch action {
+      case .start(let name): try startLesson(name)
+      case .leave: leaveLesson()
+      case .choose(let option): lessonPlayback?.choose(option)
+      case .showHint: lessonPlayback?.showHint()
+      case .reset: perform(lesson: .openScene(lesson?.index ?? 0))
+      case .forward where isPlayingScene:
+        clock.pause()
+        lessonPlayback?.skipAhead()
+        clock.setRunning(true)
+      case .openScene(let index) where lesson?.lesson.scenes.indices.contains(index) != true:
+        say("There is no such scene", .warn)
+      case .forward, .back, .openScene, .showSolution: try turnScene(action)
+      }
+    } catch {
+      emit(.refused(error.description))
+    }
+  }
+
+  private mutating func turnScene(_ action: LessonAction) throws(ManifestProblem) {
+    let isRetry = lesson?.canRetry == true
+    let current = timeline
+    let replacement = try lessonPlayback?.turn(action, from: current)
+    let returnsToWork = isRetry && lesson?.isSolving == true && lesson?.failedRun != nil
+    let held = returnsToWork ? commands.setAside(through: jobs.heldThrough) : Jobs()
+    if let replacement { load(replacement, resuming: held) }
+    if case .forward = action, replacement != nil, isPlayingScene {
+      savedWork.setEarlierInputs(Array(current.inputs[..<current.seen]))
+    }
+    if lesson?.isChecking == true { commands.hold() }
+    if !isOnDetour { lessonPlayback?.acceptInputs(of: timeline) }
+    lessonPlayback?.beginPhase()
+    clock.pause()
+    clock.setRunning(isPlayingScene)
+    guideScene()
+  }
+
+  private mutating func startLesson(_ name: String) throws(ManifestProblem) {
+    guard name != "-" else { return say("Expected a lesson ID or a file", .warn) }
+    let lesson: Lesson = try LessonLibrary.load(LessonLibrary.storedName(ofTyped: name))
+    let sheet = savedWork.sheet(for: lesson)
+    let player = try LessonPlayer(lesson, answers: sheet, progress: lessonProgress[lesson])
+    commands.closeForeground(on: &timeline, telling: &frontEnd)
+    commands.dropStream(on: &timeline)
+    clock.pause()
+    var own: ClusterSession = self
+    _ = own.takeEvents()
+    own.outsiders.serve(through: nil)
+    if lessonPlayback == nil { own.commands.resume(commands.setAside(through: jobs.count)) }
+    let isLeavingOwnCluster = lessonPlayback == nil && hasScreen
+    let suspended: LessonPlayback.Suspended? =
+      lessonPlayback == nil ? LessonPlayback.Suspended(own) : lessonPlayback?.suspended
+    play(player)
+    lessonPlayback?.suspend(suspended)
+    if isLeavingOwnCluster { emit(.setClusterAside) }
+  }
+
+  private mutating func leaveLesson() {
+    guard let playback: LessonPlayback = lessonPlayback.take() else { return }
+    clock.pause()
+    guard let earlier: ClusterSession = playback.suspended?.session else { return }
+    become(earlier)
+    files.setApart(filesOf: nil)
+    emit(.timelineReplaced)
+  }
+
+}
