@@ -203,7 +203,7 @@ extension NodeSystem {
   /// - Parameter type: as the program's help names it.
   private static func isValid(_ value: String, as type: String) -> Bool {
     switch type {
-    case "bool": ["1", "0", "t", "f", "true", "false"].contains(value.lowercased())
+    case "bool": RealFlagValue.truth(value) != nil
     case "int": Int64(value) != nil || UInt64(value) != nil
     case "float": Double(value) != nil
     case "duration": value == "0" || Span(goDuration: value) != nil
