@@ -45,6 +45,7 @@ struct InputFiles {
     let gaps = flags.flatMap(\.unsimulated).map { "not simulated: " + $0 }
     return skipNotices + flags.flatMap(\.warnings) + gaps
       + ElectionTiming.warnings(about: scenario.cluster)
+      + EtcdSettings.warnings(about: scenario.cluster)
   }
 
   /// Whether the components take turns if the cluster is shown in a dashboard.

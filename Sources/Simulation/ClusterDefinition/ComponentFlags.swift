@@ -140,6 +140,9 @@ extension ClusterSpec.ComponentFlag {
     if let refusal = KubeletSettings.refusal(of: self) {
       return ["a real kubelet would not start: " + refusal]
     }
+    if let refusal = EtcdSettings.refusal(of: self) {
+      return ["a real etcd would not start: " + refusal]
+    }
     return (selection?.warnings ?? []).map { "--controllers: " + $0 }
   }
 

@@ -170,6 +170,9 @@ extension NodeSystem {
       guard known[name] != nil else {
         throw error(isEtcd ? "flag provided but not defined: -\(name)" : "unknown flag: --\(name)")
       }
+      // The cluster's own flags have had a warning instead.
+      let isFromScenario = spec.flags.contains(flag)
+      if !isFromScenario, let refusal = EtcdSettings.refusal(of: flag) { throw error(refusal) }
       let isAccepted =
         isActing
         ? launch.take(flag, isElecting: isElecting) : Self.isValid(value, as: known[name] ?? "")
@@ -194,10 +197,8 @@ extension NodeSystem {
         ClusterSpec.ComponentFlag(component: program, name: "controllers", value: "*"))
     }
     guard let word = flags.given.operands.first else { return }
-    throw error(
-      isEtcd
-        ? "'\(word)' is not a valid flag"
-        : "\"\(program)\" does not take any arguments, got [\"\(word)\"]")
+    if isEtcd { throw LaunchFailure(ofEtcdFlags: "\(word.goQuoted) is not a valid flag") }
+    throw error("\"\(program)\" does not take any arguments, got [\"\(word)\"]")
   }
 
   /// - Parameter type: as the program's help names it.
@@ -239,8 +240,18 @@ extension NodeSystem {
   ) throws(LaunchFailure) {
     var own = spec
     own.flags = launch.flags
-    if let problem = RaftTiming(own).problem {
-      throw LaunchFailure(ProcessRole.etcd.fatal(problem))
+    let given = flags.given.entries.map {
+      ClusterSpec.ComponentFlag(component: "etcd", name: $0.name, value: $0.value)
+    }
+    let warnedOf = EtcdSettings.conflicts(among: spec.flags)
+    let conflict = EtcdSettings.conflicts(among: given).first { !warnedOf.contains($0) }
+    if let problem = conflict ?? RaftTiming(own).problem {
+      throw LaunchFailure(ofEtcdFlags: problem)
+    }
+    if flags["listen-client-urls"] != nil, flags.given["advertise-client-urls"] == nil {
+      throw LaunchFailure(
+        ofEtcdFlags:
+          "--advertise-client-urls is required when --listen-client-urls is set explicitly")
     }
     launch.certificate = certificate("cert-file")
     for (flag, port) in [("listen-client-urls", "2379"), ("listen-peer-urls", "2380")] {

@@ -83,6 +83,12 @@ package struct LaunchFailure: Error, Sendable {
     (self.message, self.code, self.kind) = (message, code, kind)
   }
 
+  /// etcd has parsed its flags, and finds them invalid.
+  init(ofEtcdFlags error: String) {
+    self.init(
+      "{\"level\":\"warn\",\"msg\":\"failed to verify flags\",\"error\":\(error.goQuoted)}")
+  }
+
   /// Nil unless the component holds an election, and refuses its timing.
   package init?(electionOf role: ProcessRole, in spec: ClusterSpec) {
     guard ElectionTiming.roles.contains(role),

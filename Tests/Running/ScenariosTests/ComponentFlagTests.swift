@@ -27,9 +27,11 @@ struct ComponentFlagTests {
     let given = CommandFlags(usual.spec.containers[0].command.dropFirst())
     let names = KubeadmManifests.flags(of: role.name).entries.map(\.key).filter { given[$0] == nil }
     #expect(names.count > 40)
+    let values = [
+      "1", "1s", "12s", "true", "200", "2000", "AlwaysPullImages", "AllBeta=true", "new",
+    ]
     for name in names {
-      let launches = ["1", "1s", "12s", "true", "200", "2000", "AlwaysPullImages"].compactMap {
-        value -> Launch? in
+      let launches = values.compactMap { value -> Launch? in
         var (pod, launch) = (usual, Launch())
         pod.spec.containers[0].command.append("--\(name)=\(value)")
         return (try? system.readManifest(pod, of: role, into: &launch)).map { launch }

@@ -43,6 +43,8 @@ struct RefusedSettingsTests {
       "kube-controller-manager --concurrent-resourceclaim-syncs=9 --controller-shutdown-timeout=5s",
       "cloud-controller-manager --concurrent-service-syncs=2",
       "etcd --v2-deprecation=write-only --v=2",
+      "etcd --heartbeat-interval=150",
+      "etcd --feature-gates=LeaseCheckpointPersist=1,LeaseCheckpoint=true",
     ])
   func theComponentStarts(line: String) throws {
     #expect(try error(line) == nil)
@@ -53,9 +55,55 @@ struct RefusedSettingsTests {
     arguments: [
       ("etcd --max-wals=many", "for flag -max-wals: parse error"),
       ("cloud-controller-manager --profiling=tRUE", "invalid argument"),
+      ("etcd --heartbeat-interval=150ms", "for flag -heartbeat-interval: parse error"),
+      ("etcd --election-timeout=2s", "for flag -election-timeout: parse error"),
+      ("etcd --election-timeout=200", "failed to verify flags"),
+      ("etcd --feature-gates=Nonsense=true", "unrecognized feature gate: Nonsense"),
+      ("etcd --feature-gates=InitialCorruptCheck", "missing bool value"),
+      ("etcd --feature-gates=InitialCorruptCheck=yes", "invalid syntax"),
+      ("etcd --feature-gates=LeaseCheckpointPersist=true", "requires enabling"),
+      (
+        "etcd --feature-gates=InitialCorruptCheck=true --experimental-initial-corrupt-check=true",
+        "cannot specify both flags"
+      ),
+      ("etcd --corrupt-check-time=1m --experimental-corrupt-check-time=1m", "at the same time"),
+      ("etcd --corrupt-check-time=-1s", "non-positive interval"),
+      ("etcd --initial-cluster-state=old", "for flag -initial-cluster-state"),
+      ("etcd --listen-peer-urls=localhost:2380", "URL scheme must be"),
     ])
   func theComponentExits(line: String, words: String) throws {
     let message = try #require(try error(line))
     #expect(message.contains(words))
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func etcdMustAdvertiseWhereItListens() throws {
+    let message = try #require(try error("etcd", without: "--advertise-client-urls"))
+    #expect(message.contains("--advertise-client-urls is required"))
+  }
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "heartbeat-interval: 150ms", "feature-gates: Nonsense=true",
+      "corrupt-check-time: 1m, experimental-corrupt-check-time: 1m",
+    ])
+  func etcdStartsWithAScenariosFlags(flags: String) throws {
+    #expect(try error("etcd", cluster: "masters: 1, workers: 1, flags: {etcd: {\(flags)}}") == nil)
+  }
+
+  @Test func aScenariosFlagsGetAWarning() throws {
+    let flag = try #require(ClusterSpec.ComponentFlag("etcd.heartbeat-interval=150ms"))
+    #expect(flag.problem == nil)
+    #expect(flag.warnings.count == 1)
+    var spec = ClusterSpec(masters: 1, workers: 1)
+    spec.flags = ["etcd.corrupt-check-time=1m", "etcd.experimental-corrupt-check-time=1m"]
+      .compactMap(ClusterSpec.ComponentFlag.init)
+    #expect(EtcdSettings.warnings(about: spec).count == 1)
+  }
+
+  @Test(arguments: [("InitialCorruptCheck=1", true), ("AllBeta=t, InitialCorruptCheck=F", false)])
+  func aGateTakesAnyOfGosBooleans(list: String, isOn: Bool) {
+    let flag = ClusterSpec.ComponentFlag(component: "etcd", name: "feature-gates", value: list)
+    #expect(EtcdSettings.setting(ofGate: "InitialCorruptCheck", in: [flag]) == isOn)
   }
 }

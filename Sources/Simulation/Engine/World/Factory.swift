@@ -41,10 +41,10 @@ extension World {
     for name in ["corrupt-check-time", "experimental-corrupt-check-time"] {
       if let span = spec.duration("etcd", name), span > .zero { config.corruptCheckTime = span }
     }
-    let gate = ClusterSpec.ComponentFlag.corruptCheckGate + "=true"
+    let gate = ClusterSpec.ComponentFlag.corruptCheckGate
     config.initialCorruptCheck =
       spec.flag("etcd", "experimental-initial-corrupt-check") == "true"
-      || spec.flag("etcd", "feature-gates")?.contains(gate) ?? false
+      || EtcdSettings.setting(ofGate: gate, in: spec.flags) == true
     config.strictReconfigCheck = spec.flag("etcd", "strict-reconfig-check") != "false"
     if let quota = spec.flag("etcd", "quota-backend-bytes").flatMap(Int.init), quota > 0 {
       config.quotaBackendBytes = quota
