@@ -13,13 +13,13 @@ package enum RealFlagValue: Sendable, Equatable {
   /// The flags whose zero means their default.
   private static let unsetByZero: Set<String> = [
     "corrupt-check-time", "experimental-corrupt-check-time", "quota-backend-bytes",
-    "snapshot-catchup-entries", "snapshot-count", "kube-api-burst", "event-burst",
+    "snapshot-catchup-entries", "snapshot-count",
   ]
 
   /// The same for the fields of the kubelet's configuration file, by their flags.
   private static let unsetByZeroInFile: Set<String> = [
-    "max-pods", "node-lease-duration-seconds", "node-status-report-frequency",
-    "node-status-update-frequency",
+    "event-burst", "kube-api-burst", "max-pods", "node-lease-duration-seconds",
+    "node-status-report-frequency", "node-status-update-frequency",
   ]
 
   /// The flags that are refused if they are negative, or not above zero.
@@ -54,7 +54,6 @@ package enum RealFlagValue: Sendable, Equatable {
       Self.alwaysPositive.contains(name) || isElecting && name.hasPrefix("leader-elect-")
     let mayBeNegative =
       !Self.neverNegative.contains(name) && !(name.hasPrefix("kube-api-") && isOfKubelet)
-      && !(name == "kube-api-burst" && flag.component == ProcessRole.scheduler.name)
     if number == 0, isUnset {
       self = .usual
     } else if number <= 0 && mustBePositive || number < 0 && !mayBeNegative {

@@ -65,6 +65,10 @@ extension NodeSystem {
       } catch {
         throw LaunchFailure(role.fatal(error.message))
       }
+      // A scheduler's `--config` overrides the flags for its client.
+      if flags.given["config"] == nil, let problem = flags.clientProblem() {
+        throw LaunchFailure(role.fatal(problem))
+      }
       var own = spec
       own.flags = launch.flags
       let elects = flags.given["leader-elect"].flatMap(RealFlagValue.truth) != false

@@ -82,6 +82,9 @@ extension NodeSystem {
       do { try load(kubeconfig: NodeFiles.resolve(path), into: &launch) } catch {
         throw fatal("failed to run Kubelet: " + error.message)
       }
+      if let problem = flags.clientProblem(configuredRate: config["kubeAPIQPS"]?.text()) {
+        throw fatal("failed to run Kubelet: failed to initialize kubelet client: " + problem)
+      }
     } else {
       launch.remarks.append("\"Standalone mode, no API client\"")
       launch.dialError = "no API client"

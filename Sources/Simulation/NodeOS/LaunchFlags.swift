@@ -66,6 +66,18 @@ package struct LaunchFlags: Sendable {
     return given.entries.filter { $0.name == name }.map(\.value)
   }
 
+  /// Why client-go makes no client with these limits.
+  ///
+  /// - Parameter configuredRate: the requests per second in a configuration file.
+  func clientProblem(configuredRate: String? = nil) -> String? {
+    guard let burst = given["kube-api-burst"].flatMap({ Int($0) }), burst <= 0 else { return nil }
+    let rate = (given["kube-api-qps"] ?? configuredRate).flatMap { Double($0) }
+    let isLimited = rate.map { $0 > 0 } ?? true
+    guard isLimited else { return nil }
+    return "burst is required to be greater than 0 when RateLimiter is not set "
+      + "and QPS is set to greater than 0"
+  }
+
   /// What external etcd's environment file asks for in vain.
   package var unsimulatedVariables: [String] {
     given.entries.filter { !acts($0.name) }.map {

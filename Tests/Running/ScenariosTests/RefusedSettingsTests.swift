@@ -45,6 +45,7 @@ struct RefusedSettingsTests {
       "etcd --v2-deprecation=write-only --v=2",
       "etcd --heartbeat-interval=150",
       "etcd --feature-gates=LeaseCheckpointPersist=1,LeaseCheckpoint=true",
+      "kube-scheduler --kube-api-qps=-1 --kube-api-burst=0",
     ])
   func theComponentStarts(line: String) throws {
     #expect(try error(line) == nil)
@@ -70,6 +71,9 @@ struct RefusedSettingsTests {
       ("etcd --corrupt-check-time=-1s", "non-positive interval"),
       ("etcd --initial-cluster-state=old", "for flag -initial-cluster-state"),
       ("etcd --listen-peer-urls=localhost:2380", "URL scheme must be"),
+      ("kube-scheduler --kube-api-burst=-1", "burst is required"),
+      ("kube-controller-manager --kube-api-burst=0", "burst is required"),
+      ("cloud-controller-manager --kube-api-burst=0", "burst is required"),
     ])
   func theComponentExits(line: String, words: String) throws {
     let message = try #require(try error(line))

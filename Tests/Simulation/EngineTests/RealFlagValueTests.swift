@@ -15,7 +15,7 @@ struct RealFlagValueTests {
     "kube-apiserver event-ttl 0", "kube-apiserver request-timeout 0s",
     "kube-apiserver default-unreachable-toleration-seconds -1", "kube-scheduler kube-api-qps 50.5",
     "kube-scheduler kube-api-qps -1", "kube-scheduler leader-elect False",
-    "kube-controller-manager kube-api-burst 0", "kubelet event-qps 0", "kubelet max-pods 0",
+    "kubelet event-qps 0", "kubelet max-pods 0",
   ])
   func theProgramStarts(setting: String) { #expect(verdict(setting) != .refused) }
 
@@ -23,7 +23,7 @@ struct RealFlagValueTests {
     "etcd heartbeat-interval 0", "etcd snapshot-count -1", "etcd pre-vote yes",
     "kube-apiserver event-ttl 5",
     "kube-apiserver request-timeout -1s", "kube-scheduler leader-elect-retry-period 0s",
-    "kube-scheduler kube-api-burst -1", "kubelet max-pods many", "kubelet kube-api-qps -1",
+    "kubelet max-pods many", "kubelet kube-api-qps -1",
   ])
   func theProgramRefuses(setting: String) { #expect(verdict(setting) == .refused) }
 
