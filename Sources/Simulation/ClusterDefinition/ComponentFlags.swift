@@ -102,13 +102,16 @@ extension ClusterSpec.ComponentFlag {
 
   var type: RealType {
     guard component != "kubelet" else {
-      return name.hasSuffix("-frequency") || name.hasSuffix("-period") ? .duration : .integer
+      return name.hasSuffix("-frequency") || name.hasSuffix("-period") ? .duration : .int32
     }
     let flags = Self.known.first { $0.component == component }?.flags
     return switch flags?.first(where: { $0.0 == name })?.1 {
     case .duration?: .duration
     case .rate? where name == "kube-api-qps": .fraction
-    case .milliseconds?, .count?, .rate?, .seconds?: .integer
+    case .rate?: .int32
+    case .count? where name == "quota-backend-bytes": .int64
+    case .seconds?: .int64
+    case .milliseconds?, .count?: .uint64
     case .truth?: .truth
     case .text?, .controllers?, nil: .text
     }

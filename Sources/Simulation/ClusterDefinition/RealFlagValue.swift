@@ -24,8 +24,7 @@ package enum RealFlagValue: Sendable, Equatable {
 
   /// The flags that are refused if they are negative, or not above zero.
   private static let neverNegative: Set<String> = [
-    "event-burst", "event-qps", "max-pods", "request-timeout", "snapshot-catchup-entries",
-    "snapshot-count",
+    "event-burst", "event-qps", "max-pods", "request-timeout",
   ]
   private static let alwaysPositive: Set<String> = [
     "election-timeout", "heartbeat-interval", "max-container-restart-period",
@@ -77,13 +76,15 @@ package enum RealFlagValue: Sendable, Equatable {
 extension ClusterSpec.ComponentFlag {
   /// The type that the real program gives a flag.
   enum RealType {
-    case duration, integer, fraction, truth, text
+    case duration, int32, int64, uint64, fraction, truth, text
 
     /// Nil if the program cannot parse the text as a number of this type.
     fileprivate func number(in text: String) -> Double? {
       switch self {
       case .duration: text == "0" ? 0 : Span(goDuration: text).map { Double($0.microseconds) }
-      case .integer: Int64(text).map { Double($0) } ?? UInt64(text).map { Double($0) }
+      case .int32: Int32(text).map { Double($0) }
+      case .int64: Int64(text).map { Double($0) }
+      case .uint64: UInt64(text).map { Double($0) }
       case .fraction: Double(text).flatMap { $0.isFinite ? $0 : nil }
       case .truth, .text: nil
       }

@@ -23,7 +23,9 @@ struct RealFlagValueTests {
     "etcd heartbeat-interval 0", "etcd snapshot-count -1", "etcd pre-vote yes",
     "kube-apiserver event-ttl 5",
     "kube-apiserver request-timeout -1s", "kube-scheduler leader-elect-retry-period 0s",
-    "kubelet max-pods many", "kubelet kube-api-qps -1",
+    "kubelet max-pods many", "kubelet max-pods 3000000000",
+    "kube-scheduler kube-api-burst 3000000000", "etcd quota-backend-bytes 10000000000000000000",
+    "kubelet kube-api-qps -1",
   ])
   func theProgramRefuses(setting: String) { #expect(verdict(setting) == .refused) }
 
