@@ -177,6 +177,7 @@ extension NodeSystem {
       // The cluster's own flags have had a warning instead.
       let isFromScenario = spec.flags.contains(flag)
       if !isFromScenario, let refusal = EtcdSettings.refusal(of: flag) { throw error(refusal) }
+      if let failure = LaunchFailure(ofKubeletSetting: flag) { throw failure }
       let isAccepted =
         isActing
         ? launch.take(flag, isElecting: isElecting) : Self.isValid(value, as: known[name] ?? "")
@@ -202,6 +203,7 @@ extension NodeSystem {
     }
     guard let word = flags.given.operands.first else { return }
     if isEtcd { throw LaunchFailure(ofEtcdFlags: "\(word.goQuoted) is not a valid flag") }
+    if flags.role == .kubelet { throw LaunchFailure(flags.role.fatal("unknown command " + word)) }
     throw error("\"\(program)\" does not take any arguments, got [\"\(word)\"]")
   }
 

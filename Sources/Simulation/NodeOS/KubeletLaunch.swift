@@ -148,13 +148,13 @@ extension NodeSystem {
       guard let value = fields[path: field] else { continue }
       let flag = ClusterSpec.ComponentFlag(
         component: "kubelet", name: name, value: value.stringValue ?? value.text())
-      if let refusal = KubeletSettings.refusal(of: flag) {
-        throw LaunchFailure(
-          ProcessRole.kubelet.fatal("failed to validate kubelet configuration, error: " + refusal))
-      }
-      guard fromFile.take(flag, isInFile: true) else {
-        throw fatal("failed to decode: invalid value \(value.text()) for \(field)")
-      }
+      let undecodable = fatal("failed to decode: invalid value \(value.text()) for \(field)")
+      guard KubeletSettings.hasRightType(value, for: flag) else { throw undecodable }
+      if let failure = LaunchFailure(ofKubeletSetting: flag) { throw failure }
+      guard fromFile.take(flag, isInFile: true) else { throw undecodable }
+    }
+    if let value = fields["failSwapOn"], value != .null, value.boolValue == nil {
+      throw fatal("failed to decode: invalid value \(value.text()) for failSwapOn")
     }
     launch.flags = ReportFrequency.completing(file: fromFile.flags, commandLine: launch.flags)
     launch.unsimulated += fromFile.unsimulated

@@ -89,6 +89,13 @@ package struct LaunchFailure: Error, Sendable {
       "{\"level\":\"warn\",\"msg\":\"failed to verify flags\",\"error\":\(error.goQuoted)}")
   }
 
+  /// Nil unless the setting is the kubelet's, and fails its validation.
+  init?(ofKubeletSetting flag: ClusterSpec.ComponentFlag) {
+    guard let refusal = KubeletSettings.refusal(of: flag) else { return nil }
+    self.init(
+      ProcessRole.kubelet.fatal("failed to validate kubelet configuration, error: " + refusal))
+  }
+
   /// Nil unless the component holds an election, and refuses its timing.
   package init?(electionOf role: ProcessRole, in spec: ClusterSpec) {
     guard ElectionTiming.roles.contains(role),
