@@ -100,7 +100,9 @@ extension NodeSystem {
           + "\"\(endpoint)\": rpc error: code = Unavailable desc = connection error: desc = \"transport: "
           + "Error while dialing: dial unix \(path): connect: \(missing)\"")
     }
-    if hasSwap, flags["fail-swap-on"] != "false", config["failSwapOn"] != .bool(false) {
+    let failsOnSwap =
+      flags["fail-swap-on"].flatMap(RealFlagValue.truth) ?? config["failSwapOn"]?.boolValue ?? true
+    if hasSwap, failsOnSwap {
       throw fatal(
         "failed to run Kubelet: running with swap on is not supported, please disable swap or set "
           + "--fail-swap-on flag to false")

@@ -33,4 +33,17 @@ struct KubeletSettingsTests {
     let flag = ClusterSpec.ComponentFlag(component: "kubelet", name: name, value: "-1")
     #expect(KubeletSettings.refusal(of: flag) == "invalid configuration: " + words)
   }
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [("False", "true", true), ("true", "false", false)])
+  func theFlagForSwapOverridesTheFile(flag: String, field: String, starts: Bool) throws {
+    let script = [
+      "echo /swap.img none swap >> /etc/fstab", "swapon -a",
+      "echo KUBELET_EXTRA_ARGS=--fail-swap-on=\(flag) > /etc/default/kubelet",
+      "echo 'failSwapOn: \(field)' >> /var/lib/kubelet/config.yaml", "systemctl restart kubelet",
+      (starts ? "" : "! ") + "systemctl is-active kubelet",
+    ].joined(separator: "; ")
+    _ = try expectPasses("- {ssh: worker-1, run: \"\(script)\"}")
+  }
 }

@@ -30,7 +30,7 @@ extension World {
     for subject in process.isStaticPod ? [] : flags.unsimulatedVariables {
       log("[orrery] not simulated: " + subject, by: process.id, cause: cause)
     }
-    let isForced = flags["force-new-cluster"] == "true"
+    let isForced = flags["force-new-cluster"].flatMap(RealFlagValue.truth) == true
     do throws(FaultProblem) {
       try load(directory: path, into: index, isForced: isForced, cause: cause)
       if etcd.disks[index].durable.isEmpty { try bootstrap(index, flags, cause: cause) }
