@@ -315,6 +315,17 @@ extension NodeSystem {
     launch.etcd = (servers, certificate("etcd-cafile"), certificate("etcd-certfile"))
   }
 
+  private static func problem(withSecurePort text: String, of role: ProcessRole) -> String? {
+    let isRequired = role == .apiServer
+    if let port = UInt16(text), port > 0 || !isRequired { return nil }
+    // Every component has the API server's words for a port that is too high.
+    let rule =
+      isRequired || !text.hasPrefix("-")
+      ? "1 and 65535, inclusive. It cannot be turned off with 0"
+      : "0 and 65535, inclusive. 0 for turning off secure port"
+    return "--secure-port \(text) must be between \(rule)"
+  }
+
   /// Nobody finds an API server on another port than 6443.
   private func readPort(
     _ flags: LaunchFlags, usually usual: Container, _ role: ProcessRole, into launch: inout Launch
@@ -324,8 +335,8 @@ extension NodeSystem {
       role == .etcd
       ? flags["listen-metrics-urls"].flatMap { EtcdURL($0).port } ?? ""
       : flags["secure-port"] ?? usualPort
-    guard role == .etcd || UInt16(port) != nil else {
-      throw LaunchFailure("Error: invalid argument \"\(port)\" for \"--secure-port\" flag")
+    if role != .etcd, let problem = Self.problem(withSecurePort: port, of: role) {
+      throw LaunchFailure(role.fatal(problem))
     }
     launch.healthPort = Int32(port) ?? 0
     if role == .apiServer, port != usualPort {

@@ -46,6 +46,7 @@ struct RefusedSettingsTests {
       "etcd --heartbeat-interval=150",
       "etcd --feature-gates=LeaseCheckpointPersist=1,LeaseCheckpoint=true",
       "kube-scheduler --kube-api-qps=-1 --kube-api-burst=0",
+      "kube-scheduler --secure-port=0",
     ])
   func theComponentStarts(line: String) throws {
     #expect(try error(line) == nil)
@@ -74,6 +75,8 @@ struct RefusedSettingsTests {
       ("kube-scheduler --kube-api-burst=-1", "burst is required"),
       ("kube-controller-manager --kube-api-burst=0", "burst is required"),
       ("cloud-controller-manager --kube-api-burst=0", "burst is required"),
+      ("kube-apiserver --secure-port=0", "It cannot be turned off with 0"),
+      ("kube-scheduler --secure-port=-1", "must be between 0 and 65535"),
     ])
   func theComponentExits(line: String, words: String) throws {
     let message = try #require(try error(line))
