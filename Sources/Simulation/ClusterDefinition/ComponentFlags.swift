@@ -159,6 +159,9 @@ extension ClusterSpec.ComponentFlag {
   /// The only one of etcd's feature gates that acts.
   package static let corruptCheckGate: String = "InitialCorruptCheck"
 
+  /// Whether it calls a controller by a name that only Orrery knows.
+  package var namesOwnController: Bool { selection?.warnings.isEmpty == false }
+
   private var selection: ControllerSelection? {
     guard component == "kube-controller-manager", name == "controllers" else { return nil }
     return ControllerSelection(value)

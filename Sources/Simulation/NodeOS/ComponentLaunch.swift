@@ -181,7 +181,8 @@ extension NodeSystem {
       let isAccepted =
         isActing
         ? launch.take(flag, isElecting: isElecting) : Self.isValid(value, as: known[name] ?? "")
-      guard isAccepted else {
+      let hasOwnName = !isFromScenario && flag.namesOwnController
+      guard isAccepted, !hasOwnName else {
         throw error(
           isEtcd
             ? "invalid value \"\(value)\" for flag -\(name): parse error"

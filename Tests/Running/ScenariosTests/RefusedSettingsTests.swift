@@ -47,6 +47,7 @@ struct RefusedSettingsTests {
       "etcd --feature-gates=LeaseCheckpointPersist=1,LeaseCheckpoint=true",
       "kube-scheduler --kube-api-qps=-1 --kube-api-burst=0",
       "kube-scheduler --secure-port=0",
+      "kube-controller-manager --controllers=*,-replicationcontroller",
     ])
   func theComponentStarts(line: String) throws {
     #expect(try error(line) == nil)
@@ -77,6 +78,7 @@ struct RefusedSettingsTests {
       ("cloud-controller-manager --kube-api-burst=0", "burst is required"),
       ("kube-apiserver --secure-port=0", "It cannot be turned off with 0"),
       ("kube-scheduler --secure-port=-1", "must be between 0 and 65535"),
+      ("kube-controller-manager --controllers=*,-replication-controller", "--controllers"),
     ])
   func theComponentExits(line: String, words: String) throws {
     let message = try #require(try error(line))
