@@ -35,4 +35,20 @@ struct KubeadmFilesTests {
       - {kubectl: get namespace default, exitCode: 1}
       """)
   }
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      ("cp ../apiserver-kubelet-client.crt", 1, "unknown certificate authority"),
+      ("echo x >", 128, "PEM data"), ("rm", 128, "no such file"),
+    ])
+  func etcdctlNeedsItsCertificate(change: String, code: Int, words: String) throws {
+    let script = [
+      "cd /etc/kubernetes/pki/etcd", "\(change) healthcheck-client.crt",
+      "etcdctl --cacert=ca.crt --cert=healthcheck-client.crt --key=healthcheck-client.key "
+        + "endpoint health",
+    ].joined(separator: "; ")
+    _ = try expectPasses(
+      "- {ssh: master-1, run: \"\(script)\", exitCode: \(code), output: \(words)}")
+  }
 }
