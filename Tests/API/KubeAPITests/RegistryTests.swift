@@ -6,11 +6,6 @@ import TestSupport
 import Testing
 
 struct RegistryTests {
-  private static let facts: JSONValue? = {
-    let path = Repository.shared("oracle/api/api-facts.json")
-    return try? JSONParser.parse(String(contentsOfFile: path, encoding: .utf8))
-  }()
-
   @Test func constantsNameTheirEntries() {
     let kinds: [ResourceKind] = [
       .namespace, .node, .pod, .service, .endpointSlice, .configMap, .secret, .serviceAccount,
@@ -53,8 +48,9 @@ struct RegistryTests {
     #expect(ResourceKind.pod.root["metadata"]["finalizers"].listType == .set)
   }
 
-  @Test(.enabled(if: facts != nil, "needs ../shared")) func agreesWithTheRealServer() throws {
-    let facts = try #require(Self.facts)
+  @Test func agreesWithTheRealServer() throws {
+    let path = Repository.path("Tests/Comparisons/api/api-facts.json")
+    let facts = try JSONParser.parse(String(contentsOfFile: path, encoding: .utf8))
     for resource in facts.items("resources") where !resource.string("name").contains("/") {
       let name = resource.string("kind")
       #expect(

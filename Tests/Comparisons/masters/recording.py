@@ -7,8 +7,6 @@ from dataclasses import dataclass
 from pathlib import Path
 
 HEADING = re.compile(r"^(@\d+ \S+\$ .*)  \[exit (\d+), ([\d.]+)s\]$", re.MULTILINE)
-# The recordings that repeat another's steps with a different setting.
-REPEATS = {"balancer-healthz": "balancer"}
 
 
 @dataclass
@@ -31,11 +29,12 @@ class Recording:
     successors: list[str]
 
 
-def read_recordings(folder: Path) -> list[Recording]:
-    plan = runpy.run_path(str(folder / "experiments.py"))
+def read_recordings(experiments: Path) -> list[Recording]:
+    """Reads the recording of each experiment in that file, which lies beside them."""
+    plan = runpy.run_path(str(experiments))
     recordings = []
-    for path in sorted(folder.glob("*.txt")):
-        moments = plan["EXPERIMENTS"][REPEATS.get(path.stem, path.stem)]
+    for name, moments in sorted(plan["EXPERIMENTS"].items()):
+        path = experiments.with_name(f"{name}.txt")
         steps = [(second, step) for second, *steps in moments for step in steps]
         events, *fields = HEADING.split(path.read_text(encoding="utf-8"))
         answers = {}
@@ -44,5 +43,5 @@ def read_recordings(folder: Path) -> list[Recording]:
             assert question not in answers, f"{path} has two answers to {question}"
             answers[question] = Answer(int(exit_code), float(seconds), text)
         successors = re.findall(r" lease \S+: (\S+)", events)
-        recordings.append(Recording(path.stem, steps, plan["look"], answers, successors))
+        recordings.append(Recording(name, steps, plan["look"], answers, successors))
     return recordings

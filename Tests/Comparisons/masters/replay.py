@@ -17,8 +17,7 @@ from recording import Answer, Recording, read_recordings
 from simulation import simulate
 
 HERE = Path(__file__).resolve().parent
-OWN = HERE / "recordings"
-SHARED = Path(os.getenv("ORRERY_SHARED", HERE.parents[3] / "shared"), "oracle/masters")
+RECORDINGS = HERE / "recordings"
 DIFFERENCES = HERE / "differences.txt"
 UNEXPLAINED = "# UNEXPLAINED"
 
@@ -99,15 +98,14 @@ def replay(binary: str, names: list[str], seed: int) -> dict[str, list[Verdict]]
     """Returns the verdicts of each round of experiments."""
     # Releases without this flag always check by TCP.
     has_choice = b"--balancer-check" in subprocess.check_output([binary, "serve", "--help"])
-    shared = read_recordings(SHARED) if SHARED.is_dir() else []
-    own = read_recordings(OWN)
+    early = read_recordings(RECORDINGS / "early_experiments.py")
+    late = read_recordings(RECORDINGS / "experiments.py")
     rounds = {
-        "first": [recording for recording in shared if recording.name in FIRST_ROUND],
-        "second": [recording for recording in shared if recording.name not in FIRST_ROUND],
-        "third": own,
+        "first": [recording for recording in early if recording.name in FIRST_ROUND],
+        "second": [recording for recording in early if recording.name not in FIRST_ROUND],
+        "third": late,
     }
-    known = {recording.name for recording in shared + own}
-    known |= {title for title, recordings in rounds.items() if recordings}
+    known = {recording.name for recording in early + late} | set(rounds)
     if unknown := set(names) - known:
         sys.exit(f"no such recording or round: {', '.join(sorted(unknown))}")
     verdicts: dict[str, list[Verdict]] = {}

@@ -8,24 +8,22 @@ import Testing
 
 /// Replays, in virtual time, manifests whose outcome was recorded on a real node.
 struct RecordedPodTests {
-  private static let shared: String = Repository.shared("oracle/pods")
+  private static let comparisons: String = Repository.path("Tests/Comparisons/pods")
 
-  private static func manifests(in folder: String) -> [String] {
-    ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
+  private static func manifests(in folder: String) throws -> [String] {
+    try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
       .filter { $0.hasSuffix(".yaml") }.map { String($0.dropLast(".yaml".count)) }
   }
 
-  @Test(.enabled(if: Repository.playsLongTests), arguments: manifests(in: DataFile.path("Pods")))
+  @Test(
+    .enabled(if: Repository.playsLongTests), arguments: try manifests(in: DataFile.path("Pods")))
   func agreesWithTheRealNode(name: String) throws {
     try compare(name, in: DataFile.path("Pods"))
   }
 
-  @Test(
-    .enabled(if: Repository.playsLongTests),
-    .enabled(if: !manifests(in: shared).isEmpty, "needs ../shared"),
-    arguments: manifests(in: shared))
-  func agreesWithTheSharedRecordings(name: String) throws {
-    try compare(name, in: Self.shared)
+  @Test(.enabled(if: Repository.playsLongTests), arguments: try manifests(in: comparisons))
+  func agreesWithTheComparisons(name: String) throws {
+    try compare(name, in: Self.comparisons)
   }
 
   @Test(
