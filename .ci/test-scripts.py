@@ -414,6 +414,14 @@ def test_a_terminal_gets_the_share_of_tests_that_has_ended(checkout: Checkout) -
     assert process.wait(PATIENCE_SECONDS) == -signal.SIGINT
 
 
+def test_each_toolchain_gets_a_limit_that_it_knows(checkout: Checkout) -> None:
+    for version, is_serial in [("6.2.4", True), ("6.3.1", False), ("6.10", False), ("7.0", False)]:
+        checkout.run("Tests/run", VERSION=version)
+        last = checkout.read("calls").splitlines()[-1]
+        assert last.endswith("--skip GatewayTests"), last
+        assert ("--no-parallel" in last) == is_serial, f"{version}: {last}"
+
+
 def test_all_runs_the_gateways_alone(checkout: Checkout) -> None:
     checkout.fake("apt-get", "exit 1")
     checkout.fake("dpkg-query", "echo installed")

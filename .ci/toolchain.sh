@@ -7,6 +7,17 @@ fail() {
   exit 1
 }
 
+# The MAJOR.MINOR of the Swift on PATH, once require_swift has found it.
+swift_version=
+
+# Whether that version is below MAJOR.MINOR. An unknown one gets the benefit of the doubt.
+swift_is_older_than() {
+  [ -n "$swift_version" ] || return 1
+  local major=${swift_version%.*}
+  local minor=${swift_version#*.}
+  ((major < ${1%.*} || (major == ${1%.*} && minor < ${1#*.})))
+}
+
 # Exits unless the Swift on PATH is new enough for Package.swift.
 require_swift() {
   local oldest=6.2
@@ -16,13 +27,10 @@ require_swift() {
 
   local answer
   answer=$(swift --version 2>&1) || fail "swift --version failed:" "$answer"
-  local pattern='Swift version ([0-9]+)\.([0-9]+)'
-  # A toolchain that names its version in another way gets the benefit of the doubt.
-  [[ $answer =~ $pattern ]] || return 0
-  local major=${BASH_REMATCH[1]}
-  local minor=${BASH_REMATCH[2]}
-  if ((major < ${oldest%.*} || (major == ${oldest%.*} && minor < ${oldest#*.}))); then
-    fail "Orrery needs Swift $oldest or newer, and the swift on PATH is $major.$minor." "$advice"
+  local pattern='Swift version ([0-9]+\.[0-9]+)'
+  [[ ! $answer =~ $pattern ]] || swift_version=${BASH_REMATCH[1]}
+  if swift_is_older_than $oldest; then
+    fail "Orrery needs Swift $oldest or newer, and the swift on PATH is $swift_version." "$advice"
   fi
 }
 
