@@ -2,7 +2,7 @@ import LessonFiles
 import Manifests
 import Scenarios
 
-/// The terms of Kubernetes that the screen uses, from `glossary.yaml`.
+/// The terms that the screen uses, from `glossary.yaml`.
 public enum Glossary {
   public struct Term: Sendable, Equatable {
     public let name: String
@@ -25,9 +25,22 @@ public enum Glossary {
     public let range: Range<String.Index>
   }
 
-  /// In the order in which the lessons introduce them.
-  public static let all: [Term] = {
-    do { return try read(String(cString: orrery_glossary_text())) } catch {
+  /// The ways to write some terms, by their first letter in lower case, and the longest first.
+  private typealias Forms = [UInt8: [(form: [UInt8], term: Term)]]
+
+  /// The terms of Kubernetes, in the order in which the lessons introduce them.
+  public static var all: [Term] { lists.kubernetes }
+
+  /// Orrery's own words. Many are everyday words too, so only `ownTerms(in:)` looks for them.
+  public static var ownTerms: [Term] { lists.own }
+
+  private static let lists: (kubernetes: [Term], own: [Term]) = {
+    do throws(ManifestProblem) {
+      let syntax = ScenarioSyntax(file: "glossary.yaml")
+      let text = String(cString: orrery_glossary_text())
+      let tree = try syntax.document(Array(text.utf8), kind: "Glossary")
+      return (try read("terms", in: tree, syntax), try read("ownTerms", in: tree, syntax))
+    } catch {
       preconditionFailure("the built-in glossary is broken: \(error)")
     }
   }()
@@ -42,6 +55,12 @@ public enum Glossary {
     guard !candidates.isEmpty else { return [] }
     let found = uses(in: text).map(\.term.name)
     return candidates.filter { found.contains($0.name) }
+  }
+
+  /// Those of Orrery's own words that a text has, in whatever sense.
+  public static func ownTerms(in text: String) -> [Term] {
+    let found = occurrences(in: text, of: ownForms).map(\.term.name)
+    return ownTerms.filter { found.contains($0.name) }
   }
 
   /// The text with "a controller" for each controller that is named after one of these terms.
@@ -76,12 +95,16 @@ public enum Glossary {
   /// Whole words only. Where forms overlap, as "controller manager" and "controller" do, the longest
   /// counts.
   public static func occurrences(in text: String) -> [Occurrence] {
+    occurrences(in: text, of: kubernetesForms)
+  }
+
+  private static func occurrences(in text: String, of forms: Forms) -> [Occurrence] {
     let bytes = Array(text.utf8)
     var found: [Occurrence] = []
     var start = 0
     while start < bytes.count {
       let isWordStart = start == 0 || !isLetter(bytes[start - 1])
-      let candidates = isWordStart ? formsByInitial[lowercased(bytes[start])] ?? [] : []
+      let candidates = isWordStart ? forms[lowercased(bytes[start])] ?? [] : []
       guard let (form, term) = candidates.first(where: { matches($0.form, bytes, at: start) })
       else {
         start += 1
@@ -104,10 +127,15 @@ public enum Glossary {
       && text[(start + 1)..<end].elementsEqual(form.dropFirst())
   }
 
-  private static let formsByInitial: [UInt8: [(form: [UInt8], term: Term)]] = Dictionary(
-    grouping: all.flatMap { term in term.forms.map { (form: Array($0.utf8), term: term) } }
-      .sorted { $0.form.count > $1.form.count }
-  ) { lowercased($0.form[0]) }
+  private static let kubernetesForms: Forms = forms(of: all)
+  private static let ownForms: Forms = forms(of: ownTerms)
+
+  private static func forms(of terms: [Term]) -> Forms {
+    Dictionary(
+      grouping: terms.flatMap { term in term.forms.map { (form: Array($0.utf8), term: term) } }
+        .sorted { $0.form.count > $1.form.count }
+    ) { lowercased($0.form[0]) }
+  }
 
   private static func lowercased(_ byte: UInt8) -> UInt8 {
     (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte + 32 : byte
@@ -117,11 +145,11 @@ public enum Glossary {
     (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(lowercased(byte))
   }
 
-  private static func read(_ text: String) throws(ManifestProblem) -> [Term] {
-    let syntax = ScenarioSyntax(file: "glossary.yaml")
-    let tree = try syntax.document(Array(text.utf8), kind: "Glossary")
+  private static func read(
+    _ list: String, in tree: YAMLTree, _ syntax: ScenarioSyntax
+  ) throws(ManifestProblem) -> [Term] {
     var terms: [Term] = []
-    for item in try syntax.required("terms", in: tree).items {
+    for item in try syntax.required(list, in: tree).items {
       try syntax.check(item, ["term", "also", "means", "lesson", "part", "known", "controller"])
       let name = try syntax.text(syntax.required("term", in: item))
       var part: Scene.Stage.Part?
@@ -140,12 +168,19 @@ public enum Glossary {
 
   /// A page of the manual, in Markdown.
   public static var page: String {
-    let entries = all.sorted { $0.name.lowercased() < $1.name.lowercased() }.map { term in
-      let source = term.lesson.map { " (Lesson: \(LessonLibrary.name(ofID: $0)).)" } ?? ""
-      return "- **\(term.name)**: \(term.meaning)\(source)"
-    }
     let introduction =
       "On the dashboard, `K` explains the terms that are on the screen, and a click explains one."
-    return "# Glossary\n\n\(introduction)\n\n" + entries.joined(separator: "\n") + "\n"
+    let blocks = [
+      "# Glossary", introduction, entries(of: all), "## Orrery's own words",
+      "`K` lists these too. In a lesson, it lists only those on the screen.", entries(of: ownTerms),
+    ]
+    return blocks.joined(separator: "\n\n") + "\n"
+  }
+
+  private static func entries(of terms: [Term]) -> String {
+    terms.sorted { $0.name.lowercased() < $1.name.lowercased() }.map { term in
+      let source = term.lesson.map { " (Lesson: \(LessonLibrary.name(ofID: $0)).)" } ?? ""
+      return "- **\(term.name)**: \(term.meaning)\(source)"
+    }.joined(separator: "\n")
   }
 }

@@ -29,6 +29,16 @@ struct CourseTests {
     #expect(found.map(\.term.name) == ["pod", "service account", "controller manager"])
   }
 
+  @Test func orrerysOwnWordsAreNoTermsOfALesson() {
+    let text = "The next step is a fault, by the way: the pods take turns."
+    #expect(Glossary.occurrences(in: text).map(\.term.name) == ["pod"])
+    #expect(Glossary.ownTerms(in: text).map(\.name) == ["step", "take turns", "fault"])
+    for term in Glossary.ownTerms {
+      #expect(Glossary.term(written: term.name) == nil, "\(term.name) is in both lists")
+      #expect(Glossary.page.contains("- **\(term.name)**: \(term.meaning)"))
+    }
+  }
+
   @Test func neitherPositionNorWordingGivesAnAnswerAway() {
     let questions = Self.lessons.flatMap(\.scenes).compactMap(\.prediction)
     for count in 2...3 {

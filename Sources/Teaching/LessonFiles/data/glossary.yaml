@@ -303,3 +303,70 @@ terms:
     means: A pod that a kubelet runs from a file on its node. The control plane runs so.
   - term: kubeadm
     means: The tool that turns machines into a cluster.
+# Orrery's own words. Many are everyday words too, so lessons neither introduce nor avoid them, and
+# only `K` and the manual list them.
+ownTerms:
+  - term: step
+    means: One of your commands, or one action of a component, such as "creates 3 pods of web".
+  - term: LAST
+    means: The step that has just happened.
+  - term: NOW
+    means: The machines that are down, and the cluster's worst problem.
+  - term: NEXT
+    means: The step that will come next. Orrery finds it by running a copy of the cluster ahead.
+  - term: story
+    means: Something that you did, and all the steps that follow from it.
+  - term: COST
+    means: What a story did to the users and the cluster. The chart "What it cost" draws it.
+  - term: lane
+    means: A row of the chart "What it cost". It has a bar wherever something was wrong.
+  - term: self-repair
+    means: The lane that says whether the cluster could replace a lost pod.
+  - term: guided pace
+    also: [GUIDED]
+    means: Time runs one step at a time, and each wait is shortened to a few seconds.
+  - term: side effect
+    means: A minor step, such as a retry, at which the guided pace does not stop.
+  - term: take turns
+    means: One component acts while the others wait, so that you can follow. In a real cluster, all act at once.
+  - term: decision
+    means: What a component saw and compared, and what it did about it.
+  - term: step's way
+    means: The wires along which a step's messages travel. The picture lights them.
+  - term: slow motion
+    means: A replay of one step, message by message.
+  - term: hop
+    means: One message of a step, as slow motion shows it.
+  - term: trace
+    means: The detailed record of all that has happened, and of what caused it.
+  - term: fault
+    means: Something that you break on purpose, such as a machine's power. To heal it is to repair it.
+  - term: workload
+    means: An object that runs pods, such as a Deployment or a Job.
+  - term: settling
+    means: Said of a cluster that has all that you asked for, but has changed in the last few seconds.
+  - term: degraded
+    means: Said of a cluster that has all that you asked for, but also a problem that no controller repairs.
+  - term: frozen
+    means: Said of a cluster in which nothing can be written.
+  - term: stale caches
+    means: The components still remember things that were lost when etcd was restored.
+  - term: old rules
+    means: A node's network rules still send requests to a pod that is gone.
+  - term: PAST
+    means: You have rewound. Your later actions happen again as time passes.
+  - term: branch
+    also: [branches]
+    means: One version of the cluster's history. If you change something in the past, a new one starts.
+  - term: workstation
+    means: The simulated machine on which your commands run.
+  - term: scenario
+    means: A file with a cluster and a script for an experiment on it.
+  - term: scene
+    means: One part of a lesson, with one question or task.
+  - term: beat
+    means: A moment at which a scene waits for you to press PgDn.
+  - term: checkpoint
+    means: A condition that the cluster must meet before a task is solved.
+  - term: drill
+    means: An exercise in which you repair a cluster that was broken in secret.

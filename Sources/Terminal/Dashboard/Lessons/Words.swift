@@ -8,12 +8,24 @@ struct Words {
   let scene: Scene?
 
   var sheet: LayerAction {
-    let terms = Glossary.terms(in: buffer.runningText, among: Glossary.all)
-    guard !terms.isEmpty else { return .say("This screen has no term of the glossary.") }
+    let text = buffer.runningText
+    let terms = Glossary.terms(in: text, among: Glossary.all)
+    // A lesson shows a beginner few words at a time, and so does its list.
+    let ownTerms = scene == nil ? Glossary.ownTerms : Glossary.ownTerms(in: text)
     let introduced = scene.map { $0.openingTerms + $0.resultTerms } ?? []
     let ordered = terms.filter(introduced.contains) + terms.filter { !introduced.contains($0) }
-    let lines = ordered.map { SheetLine([TextRun($0.name + ": ", .title), TextRun($0.meaning)]) }
+    var lines = ordered.map(line)
+    if !ownTerms.isEmpty {
+      if !lines.isEmpty { lines.append(SheetLine("")) }
+      lines.append(.heading("Orrery's own words"))
+      lines += ownTerms.map(line)
+    }
+    guard !lines.isEmpty else { return .say("This screen has no term of the glossary.") }
     return .open(WordsSheet(sheet: Sheet("Words on this screen", lines)))
+  }
+
+  private func line(for term: Glossary.Term) -> SheetLine {
+    SheetLine([TextRun(term.name + ": ", .title), TextRun(term.meaning)])
   }
 
   /// What the term at a point of the whole screen means; nil if none stands there.

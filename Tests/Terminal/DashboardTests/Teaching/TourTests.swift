@@ -124,6 +124,22 @@ import Testing
     #expect(desk.text.contains("worker-2") && desk.text.contains("API server"))
   }
 
+  private func explainedWords(_ desk: Desk) throws -> [String] {
+    var desk = desk
+    desk.press("K")
+    let words = try #require(desk.state.overlays.last as? WordsSheet)
+    return words.sheet.lines.compactMap { $0.runs.first?.text }
+  }
+
+  @Test func onlyTheDashboardExplainsAllOfOrrerysOwnWords() throws {
+    let onDashboard = try explainedWords(Desk())
+    #expect(onDashboard.contains("etcd: "))
+    #expect(Set(onDashboard).isSuperset(of: Glossary.ownTerms.map { $0.name + ": " }))
+    let inLesson = try explainedWords(desk(at: "A container crashes"))
+    #expect(inLesson.contains("runtime: "))
+    #expect(Set(inLesson).isDisjoint(with: ["lane: ", "degraded: "]))
+  }
+
   @Test func aClickExplainsAWord() throws {
     var desk = try desk(at: "The kubelet")
     let row = try #require(desk.lines.firstIndex { $0.contains("That something is the kubelet") })
