@@ -26,6 +26,7 @@
   X(scenarios_page, "scenarios") \
   X(recordings_page, "recordings") \
   X(limits_page, "limits") \
+  X(dashboard_page, "dashboard") \
   X(workloads_page, "workloads") \
   X(containers_page, "containers") \
   X(images_page, "images") \
@@ -60,6 +61,9 @@ static const unsigned char keys_page[] = {
 };
 static const unsigned char overview_page[] = {
 #embed "../../Manual/overview.md" suffix(, 0)
+};
+static const unsigned char dashboard_page[] = {
+#embed "../../Manual/dashboard.md" suffix(, 0)
 };
 static const unsigned char views_page[] = {
 #embed "../../Manual/views.md" suffix(, 0)

@@ -1,0 +1,23 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// The overview is the page that a student reads first. Details belong in `dashboard.md`.
+struct FirstPageTests {
+  private func text(_ path: String) throws -> String {
+    try String(contentsOfFile: Repository.path(path), encoding: .utf8)
+  }
+
+  @Test func itHasAtMost700Words() throws {
+    let words = try text("Sources/Manual/overview.md").split(whereSeparator: \.isWhitespace)
+    #expect(words.count <= 700)
+  }
+
+  /// `ReadmePictureTests` keeps the page's other picture current.
+  @Test func itsChartIsFromARecordedScreen() throws {
+    let page = try text("Sources/Manual/overview.md")
+    let chart = try #require(page.firstMatch(of: /(?s)```text\n(.*?)```/)).1
+    let script = try text("Tests/Terminal/KeyStoryTests/Scripts/Main/worker-power.txt")
+    for line in chart.split(separator: "\n") { #expect(script.contains(line), "\(line)") }
+  }
+}
