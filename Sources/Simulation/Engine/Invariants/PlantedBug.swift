@@ -60,6 +60,8 @@ public enum PlantedBug: Sendable, Equatable {
   case arrowsNeverGoUp
   /// A key that selects also lets time pass.
   case selectingMovesClock
+  /// The dashboard keeps its frame however the world changes.
+  case keptFrameIgnoresWorld
   /// Nothing describes the present.
   case presentUntold
   /// NEXT names the step after the next one.

@@ -70,7 +70,9 @@ extension DashboardLoop {
 
   /// Shows new results, and stops the tests whose sheet is closed.
   mutating func pollWhy() {
-    state.overlays.update(WhySheet.self) { $0.poll() }
+    if state.overlays.contains(where: { $0 is WhySheet }) {
+      state.overlays.update(WhySheet.self) { $0.poll() }
+    }
     let awaited = state.investigations
     func isAwaited(_ running: Investigation) -> Bool { awaited.contains { $0 === running } }
     for running in investigations where !isAwaited(running) { running.cancel() }

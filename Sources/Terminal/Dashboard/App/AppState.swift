@@ -33,7 +33,10 @@ public struct AppState: Sendable {
   var commands: [SessionCommand] = []
   var snapshot: Snapshot {
     unsafeAddress { boxedSnapshot.address }
-    unsafeMutableAddress { boxedSnapshot.mutableAddress() }
+    unsafeMutableAddress {
+      edition += 1
+      return boxedSnapshot.mutableAddress()
+    }
   }
   private var boxedSnapshot: Shared<Snapshot>
   /// Whether the last key rewound to the end of the cluster setup and showed a notice about it.
@@ -45,7 +48,9 @@ public struct AppState: Sendable {
   /// The view that is open.
   package internal(set) var screen: ScreenID = .overview
   package internal(set) var focus = Pane.nodes
-  var screens: [ScreenID: any Screen] = AppState.freshScreens
+  var screens: [ScreenID: any Screen] = AppState.freshScreens {
+    didSet { edition += 1 }
+  }
   /// The pane that had the focus when each screen closed.
   var lastFocus: [ScreenID: Pane] = [:]
   /// Each screen's filter text; see `RowFilter`.
@@ -92,7 +97,7 @@ public struct AppState: Sendable {
   /// Real microseconds at the last `advance`.
   var realNow: UInt64 = 0
   var lastRefresh: UInt64 = 0
-  /// Counts the readings of the world and the session's events, each of which outdates a frame.
+  /// Counts the session's events, and the changes to the snapshot and the screens.
   var edition: UInt64 = 0
   var lastSheetUpdate: UInt64 = 0
 

@@ -43,11 +43,12 @@ extension DashboardTerminal {
 
 /// The single-threaded main loop: it handles keys, advances time and draws frames.
 public struct DashboardLoop {
-  public internal(set) var state: AppState
-  /// The last frame without its command line. Typing draws only that line again, so that no key
-  /// waits for the simulation, even with a hundred learners on one machine.
-  private var underPrompt: ScreenFrame?
-  var kept: KeptFrame?
+  public internal(set) var state: AppState {
+    didSet { keeper.drop() }
+  }
+  private var keeper: FrameKeeper = FrameKeeper()
+  /// How many frames have been drawn from scratch.
+  package private(set) var drawnFrames: Int = 0
   var theme: Theme
   let depth: ColorDepth
   private let isAscii: Bool
@@ -131,34 +132,39 @@ public struct DashboardLoop {
   /// Refreshes the views from the world, as a frame does after the world has changed.
   public mutating func look() { state.refresh() }
 
-  public mutating func take(_ key: Key) {
-    kept = nil
-    state.handle(key)
-  }
+  public mutating func take(_ key: Key) { state.handle(key) }
 
   /// Handles the keys, and waits for the answer if one of them asks why.
   package mutating func press(_ keys: String) {
-    kept = nil
     for scalar in keys.unicodeScalars { state.handle(.char(scalar)) }
     state.finishWhy()
   }
 
   /// Modifies the state, then runs any commands that the change queued.
   package mutating func edit(_ change: (inout AppState) -> Void) {
-    underPrompt = nil
-    kept = nil
     change(&state)
     state.run(state.takeCommands())
   }
 
+  /// Makes a change that the kept frame outlives: one that is not seen, or one that `FrameKeeper`
+  /// notices by itself.
+  private mutating func keepingFrame<Result>(_ change: (inout Self) -> Result) -> Result {
+    var aside = FrameKeeper()
+    swap(&aside, &keeper)
+    defer { swap(&aside, &keeper) }
+    return change(&self)
+  }
+
   /// Notes a learner's work, which changes nothing on the screen.
-  package mutating func save(_ work: inout Coursework) -> Coursework.Files { state.save(&work) }
+  package mutating func save(_ work: inout Coursework) -> Coursework.Files {
+    keepingFrame { $0.state.save(&work) }
+  }
 
   /// If the loop would only wait for a key, does a slice of the work of opening the next scene.
   /// Returns whether to call it again.
   package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
     guard !owesSimulation, keyTimeout(at: lastDraw, isStale: isStale) < 0 else { return false }
-    return state.session.prepareNextScene(while: hasTime)
+    return keepingFrame { $0.state.session.prepareNextScene(while: hasTime) }
   }
 
   /// Starts recording the user's actions to a scenario file.
@@ -203,23 +209,19 @@ public struct DashboardLoop {
       state.modes.typingGuard.render(into: &frame, state.layerContext, theme: theme)
     }
     spare = frame.buffer
+    drawnFrames += 1
     return frame
   }
 
-  private mutating func keepOrDraw(width: Int, height: Int) -> ScreenFrame {
-    let inputs = KeptFrame.Inputs(of: state, width: width, height: height)
-    if var last = kept.take(), last.inputs == inputs, last.canShow(progress: state.stepProgress) {
-      spare = nil
-      last.update(to: state, theme: theme)
-      kept = last
-      return last.frame
+  private mutating func keptOrNewFrame(size: FrameKeeper.Size) -> ScreenFrame {
+    guard let premises = FrameKeeper.Premises(of: state, size: size) else {
+      return draw(width: size.width, height: size.height)
     }
-    let edition = state.edition
-    let frame = draw(width: width, height: height)
-    // A frame of a new size has the rows read again.
-    if let inputs, edition == state.edition {
-      kept = KeptFrame(inputs: inputs, frame: frame, hasArrived: !state.isMarkTravelling)
+    if let kept = keeper.updatedFrame(of: state, on: premises, theme: theme, releasing: &spare) {
+      return kept
     }
+    let frame = draw(width: size.width, height: size.height)
+    keeper.keep(frame, of: state, on: premises)
     return frame
   }
 
@@ -259,12 +261,13 @@ public struct DashboardLoop {
       + Self.keys(
         from: terminal, within: waitsForKey ? keyTimeout(at: clock(), isStale: isStale) : 0)
     typedAhead = []
-    if let below = underPrompt, onlyTypes(keys, at: clock()), terminal.size == state.screenSize {
-      _ = handle(keys)
+    if let below = keeper.frame(under: keys, in: state, size: terminal.size),
+      mayPutOffFrame(at: clock())
+    {
+      _ = keepingFrame { $0.handle(keys) }
       presentPrompt(over: below, on: terminal)
       return true
     }
-    if hasWork || analysis != nil { kept = nil }
     guard handle(keys), hostEffects != nil || !state.effects.contains(.quit) else {
       finishCommands(clock)
       state.run([.closeShell])
@@ -328,15 +331,10 @@ public struct DashboardLoop {
       && !state.isMarkTravelling
   }
 
-  /// Whether the keys change only the command line, and the rest of the frame can wait.
-  private func onlyTypes(_ keys: [Key], at now: UInt64) -> Bool {
-    let isFrameOverdue =
-      state.isBusy && now > lastDraw + 2 * frameTime && !state.session.sharesItsCore
-    guard state.prompt != nil, state.drawsPromptAlone, !keys.isEmpty, !isFrameOverdue, cast == nil
-    else { return false }
-    return keys.allSatisfy { key in
-      if case .character(let scalar, []) = key { scalar >= " " } else { false }
-    }
+  /// Whether the rest of the frame can wait while the user types.
+  private func mayPutOffFrame(at now: UInt64) -> Bool {
+    let isOverdue = state.isBusy && now > lastDraw + 2 * frameTime && !state.session.sharesItsCore
+    return !isOverdue && cast == nil
   }
 
   /// Gives the world and its external clients one turn. Returns whether a client is active.
@@ -345,8 +343,8 @@ public struct DashboardLoop {
   {
     let start: UInt64 = clock()
     let budget = isCalm && state.guidedPace != nil ? Self.calmWorldBudget : Self.worldBudget
-    let isActive: Bool = state.advance(now: start) {
-      clock() < start + budget && !isKeyWaiting()
+    let isActive: Bool = keepingFrame {
+      $0.state.advance(now: start) { clock() < start + budget && !isKeyWaiting() }
     }
     updateOutputFiles(nil, now: start)
     return isActive
@@ -418,7 +416,6 @@ public struct DashboardLoop {
 
   /// Handles the keys. Returns false if one of them quits the program.
   private mutating func handle(_ keys: [Key]) -> Bool {
-    if !keys.isEmpty { kept = nil }
     for index in keys.indices {
       state.handle(
         state.modes.prompt.isPastedLineBreak(keys[index...]) ? Key.paste("\n") : keys[index])
@@ -429,23 +426,21 @@ public struct DashboardLoop {
 
   private mutating func present(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
     let size = terminal.size
-    let fits =
-      size.width >= ScreenLayout.minimum.width && size.height >= ScreenLayout.minimum.height
-    let keepsPromptApart = fits && state.prompt != nil && state.drawsPromptAlone
-    state.framing.hidesPrompt = keepsPromptApart
-    var frame = keepOrDraw(width: size.width, height: size.height)
-    state.framing.hidesPrompt = false
-    underPrompt = keepsPromptApart ? frame : nil
-    if keepsPromptApart {
-      frame = presentPrompt(over: frame, on: terminal)
+    let frame: ScreenFrame
+    if FrameKeeper.keepsPromptApart(in: state, size: size) {
+      state.framing.hidesPrompt = true
+      let below = draw(width: size.width, height: size.height)
+      state.framing.hidesPrompt = false
+      keeper.keep(underPrompt: below)
+      frame = presentPrompt(over: below, on: terminal)
     } else {
+      frame = keptOrNewFrame(size: size)
       terminal.present(frame.buffer, cursor: frame.cursor)
     }
     lastDraw = clock()
     guard updateOutputFiles(frame.buffer, now: lastDraw) else { return }
     let again = draw(width: size.width, height: size.height)
     terminal.present(again.buffer, cursor: again.cursor)
-    underPrompt = nil
   }
 
   @discardableResult
@@ -458,14 +453,6 @@ public struct DashboardLoop {
       into: &frame, layout: layout, theme: theme)
     terminal.present(frame.buffer, cursor: frame.cursor)
     return frame
-  }
-}
-
-extension AppState {
-  /// Whether typing into the command line leaves the rest of the screen as it is.
-  fileprivate var drawsPromptAlone: Bool {
-    modes.prompt.kind == .command && notice == nil && !isBig && !isOnCall && podShell == nil
-      && modes.typingGuard.cause == nil && session.gateway == nil
   }
 }
 

@@ -43,10 +43,7 @@ extension AppState {
     playSlowMotion()
     followTravel()
     showDownload()
-    if session.clients != clients {
-      edition += 1
-      refreshOverlays()
-    }
+    if session.clients != clients { refreshOverlays() }
     commandLog.expire(now: realNow, isBusy: isBusy)
     modes.lesson.follow(lesson, at: realNow)
     return isActive

@@ -45,7 +45,6 @@ extension AppState {
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
     if snapshot.health.onlyAwaitsReaction, case .quiet = session.outlook {
       snapshot.expectNoReaction(in: timeline.world)
-      edition += 1
     }
     guard isQuizzing else { return }
     withMode(\.quiz) { $0.follow($1) }

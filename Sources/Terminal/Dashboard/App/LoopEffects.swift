@@ -11,6 +11,7 @@ extension DashboardLoop {
       if let draft = state.command?.draft { edit(draft, on: terminal, clock) }
       editNodeFile(on: terminal, clock)
     }
+    guard !state.effects.isEmpty else { return }
     for effect in state.takeEffects() {
       guard hostEffects == nil || effect == .whatIf || effect == .investigate else {
         hostEffects?.append(effect)
@@ -206,7 +207,7 @@ extension DashboardLoop {
     if let place = state.runPlace { files.saver?.place = place }
     var problem = files.update(state.session)
     if files.isSaved != wasSaved { updateCrashNote() }
-    state.isUnsaved = files.hasFailed
+    if state.isUnsaved != files.hasFailed { state.isUnsaved = files.hasFailed }
     if state.history != savedHistory {
       savedHistory = state.history
       saveHistory?(savedHistory)

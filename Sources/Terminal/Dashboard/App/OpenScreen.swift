@@ -71,7 +71,6 @@ extension AppState {
   }
 
   mutating func readRows() {
-    edition += 1
     if openScreen.showsEvents { snapshot.readEvents(timeline.world) }
     withScreen(screen) { $0.read($1) }
   }

@@ -1,11 +1,11 @@
 import Basics
+import Dashboard
+import Engine
 import Foundation
+import Session
 import TerminalCore
 import TestSupport
 import Testing
-
-@testable import Dashboard
-@testable import Session
 
 /// It hands out the keys that it is given, and keeps the last frame.
 private final class Monitor: DashboardTerminal {
@@ -32,19 +32,39 @@ private final class Monitor: DashboardTerminal {
 }
 
 private struct Watcher {
-  var loop = Desk(picture: (120, 36)).loop
+  var loop: DashboardLoop
   let monitor = Monitor()
   private(set) var keptFrames = 0
   private(set) var drawnFrames = 0
   private(set) var differences: [String] = []
 
+  private static let keys = [
+    "j", "k", "down", "tab", "f", "f", "H", ")", "(", "a", "+", "-", "p", "v", "1", "1", "3", "4",
+    "N", "R", "[", "<", "x", "z", "esc",
+  ]
+  private static let sizes = [(80, 24), (100, 30), (120, 36), (200, 50), (200, 60)]
+
+  init(_ desk: Desk = Desk(picture: (120, 36))) { loop = desk.loop }
+
+  /// Presses random keys, resizes the window now and then, and lets the cluster run in between.
+  mutating func play(seed: Int) {
+    var random = PRNG(seed: UInt64(seed))
+    for _ in 0..<25 {
+      if random.below(5) == 0 { monitor.size = Self.sizes[random.index(below: Self.sizes.count)] }
+      turn(pressing: Self.keys[random.index(below: Self.keys.count)])
+      for _ in 0..<3 { turn() }
+      if !loop.state.isRunning { turn(pressing: "space") }
+      for _ in 0..<5 + random.below(35) { turn() }
+    }
+  }
+
   mutating func turn(pressing name: String? = nil) {
     monitor.keys = name.flatMap(Key.init(name:)).map { [$0] } ?? []
     monitor.shown = nil
-    let before = loop.kept?.inputs
+    let before = loop.drawnFrames
     _ = loop.turn(on: monitor, clock: monitor.read)
     guard let shown = monitor.shown else { return }
-    guard name == nil, before != nil, before == loop.kept?.inputs else { return drawnFrames += 1 }
+    guard loop.drawnFrames == before else { return drawnFrames += 1 }
     keptFrames += 1
     var fresh = loop
     let wanted = fresh.draw(width: monitor.size.width, height: monitor.size.height).buffer
@@ -56,29 +76,33 @@ private struct Watcher {
 }
 
 struct KeptFrameTests {
-  private static let keys = [
-    "j", "k", "down", "tab", "f", "f", "H", ")", "(", "a", "+", "-", "p", "v", "1", "1", "3", "4",
-    "N", "R", "[", "<", "x", "z", "esc",
-  ]
-  private static let sizes = [(80, 24), (100, 30), (120, 36), (200, 50), (200, 60)]
-
   @Test(
     .enabled(if: Repository.playsLongTests),
     arguments: Repository.sweep(Array(1...12), takingEvery: 4))
   func aKeptFrameIsTheOneThatWouldBeDrawn(seed: Int) {
-    var random = PRNG(seed: UInt64(seed))
     var watcher = Watcher()
-    for _ in 0..<25 {
-      if random.below(5) == 0 {
-        watcher.monitor.size = Self.sizes[random.index(below: Self.sizes.count)]
-      }
-      watcher.turn(pressing: Self.keys[random.index(below: Self.keys.count)])
-      for _ in 0..<3 { watcher.turn() }
-      if !watcher.loop.state.isRunning { watcher.turn(pressing: "space") }
-      for _ in 0..<5 + random.below(35) { watcher.turn() }
-    }
+    watcher.play(seed: seed)
     #expect(watcher.differences.prefix(3) == [])
     #expect(watcher.keptFrames > 50)
+  }
+
+  #if PlantedBugs
+    @Test(.enabled(if: Repository.playsLongTests)) func aFrameThatIgnoresTheWorldIsFound() {
+      var watcher = Watcher(Desk(picture: (120, 36)) { $0.plantedBug = .keptFrameIgnoresWorld })
+      watcher.play(seed: 1)
+      #expect(!watcher.differences.isEmpty)
+    }
+  #endif
+
+  @Test func anyEditOfTheStateDropsTheFrame() {
+    var watcher = Watcher()
+    watcher.turn(pressing: "space")
+    for _ in 0..<50 where watcher.keptFrames == 0 { watcher.turn() }
+    let drawn = watcher.drawnFrames
+    #expect(watcher.keptFrames > 0)
+    watcher.loop.edit { _ in }
+    repeat { watcher.turn() } while watcher.monitor.shown == nil
+    #expect(watcher.drawnFrames == drawn + 1)
   }
 
   @Test func aCalmClusterIsDrawnOnceASecond() {

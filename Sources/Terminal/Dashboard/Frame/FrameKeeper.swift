@@ -1,0 +1,178 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import Screens
+import Session
+import Story
+import TerminalCore
+
+/// Keeps the last frame, and says when it is stale.
+///
+/// Any change to the loop's state drops the frame, except those that the loop makes in
+/// `keepingFrame`. Time is one of them, so a frame is also stale once its `Premises` have changed.
+struct FrameKeeper {
+  typealias Size = (width: Int, height: Int)
+
+  private enum Kept {
+    /// It is shown again with a new header, and with the step's mark moved on.
+    ///
+    /// - Parameter hasArrived: whether it has the whole way of its step.
+    case whole(ScreenFrame, Premises, hasArrived: Bool)
+    /// All but the command line. Typing draws only that line again, so that no key waits for the
+    /// simulation, even with a hundred learners on one machine.
+    case underPrompt(ScreenFrame)
+  }
+
+  private var kept: Kept?
+
+  mutating func drop() { kept = nil }
+
+  // MARK: While time passes
+
+  /// - Parameter premises: those from before the frame was drawn, since drawing may read rows again.
+  mutating func keep(_ frame: ScreenFrame, of state: AppState, on premises: Premises) {
+    kept = .whole(frame, premises, hasArrived: !state.isMarkTravelling)
+  }
+
+  /// Brings the frame up to date, and returns it. Returns nil if it is stale.
+  ///
+  /// - Parameter spare: the loop's reference to the frame's buffer, which would force a copy.
+  mutating func updatedFrame(
+    of state: AppState, on premises: Premises, theme: Theme, releasing spare: inout CellBuffer?
+  ) -> ScreenFrame? {
+    guard case .whole(var frame, premises, let hasArrived)? = kept.take() else { return nil }
+    let progress = state.stepProgress
+    let isMarkOnItsLeg =
+      frame.movingMarks?.period.contains(progress) ?? (hasArrived == (progress == 1000))
+    guard isMarkOnItsLeg else { return nil }
+    spare = nil
+    if let marks = frame.movingMarks { marks.draw(at: progress, in: &frame.buffer, theme: theme) }
+    Self.drawHeader(of: state, into: &frame, theme: theme)
+    kept = .whole(frame, premises, hasArrived: hasArrived)
+    return frame
+  }
+
+  private static func drawHeader(of state: AppState, into frame: inout ScreenFrame, theme: Theme) {
+    let row = frame.buffer.bounds.row(0)
+    let statements = frame.statements
+    frame.buffer.fill(row, theme.base)
+    Header(state: state, layers: state.layerContext, isBrief: !frame.geometry.story.isEmpty)
+      .render(into: &frame, in: row, theme: theme)
+    frame.statements = statements
+  }
+
+  // MARK: While the user types
+
+  /// Whether the command line is open, and typing into it leaves the rest of the screen as it is.
+  static func keepsPromptApart(in state: AppState, size: Size) -> Bool {
+    guard state.prompt != nil, state.modes.prompt.kind == .command else { return false }
+    let minimum = ScreenLayout.minimum
+    let fits = size.width >= minimum.width && size.height >= minimum.height
+    let isFramed = state.isBig || state.isOnCall
+    let hasMessage = state.notice != nil || state.modes.typingGuard.cause != nil
+    let hasOthers = state.podShell != nil || state.session.gateway != nil
+    return fits && !isFramed && !hasMessage && !hasOthers
+  }
+
+  mutating func keep(underPrompt frame: ScreenFrame) { kept = .underPrompt(frame) }
+
+  /// The frame without its command line. Nil unless the keys change only that line.
+  func frame(under keys: [Key], in state: AppState, size: @autoclosure () -> Size) -> ScreenFrame? {
+    guard !keys.isEmpty, case .underPrompt(let frame)? = kept else { return nil }
+    let areCharacters = keys.allSatisfy { key in
+      if case .character(let scalar, []) = key { scalar >= " " } else { false }
+    }
+    guard areCharacters, size() == state.screenSize else { return nil }
+    return Self.keepsPromptApart(in: state, size: state.screenSize) ? frame : nil
+  }
+}
+
+extension FrameKeeper {
+  /// All that time can change below the header, in a frame that can be kept.
+  ///
+  /// What is drawn from the snapshot or a screen's rows, or changed by a session's event, is covered
+  /// by `WorldReading`. What is read from the session itself needs a property in `Telling`, or it
+  /// is up to a virtual second late.
+  struct Premises: Equatable {
+    private let size: [Int]
+    /// Nil only with a planted bug.
+    private let world: WorldReading?
+    private let telling: Telling
+
+    /// Nil if the frame cannot be kept.
+    init?(of state: AppState, size: Size) {
+      guard state.drawsOnlySnapshot, !state.hasAnythingOpen else { return nil }
+      self.size = [size.width, size.height]
+      world = state.timeline.world.isPlanted(.keptFrameIgnoresWorld) ? nil : WorldReading(state)
+      telling = Telling(state)
+    }
+  }
+
+  private struct WorldReading: Equatable {
+    private let edition: UInt64
+    private let second: UInt64
+    /// Nil unless the snapshot lags behind what the picture reads from the world itself.
+    private let events: UInt64?
+
+    init(_ state: AppState) {
+      let timeline = state.timeline
+      edition = state.edition
+      second = timeline.now.second
+      events = state.snapshot.lacksOnlyHousekeeping(of: timeline) ? nil : timeline.world.events
+    }
+  }
+
+  /// What the session says beside the world, which may change at any moment and without an event.
+  private struct Telling: Equatable {
+    // LAST
+    private let caption: Statement?
+    private let alongside: Int
+    private let lastStep: TraceID?
+    private let isReadingStep: Bool
+    // NEXT
+    private let next: [String]
+    private let countdown: Countdown?
+    // COST and the chart
+    private let chart: Chart?
+    private let hasEnded: Bool
+    // The picture and the footer
+    private let clients: [ExternalClient]
+    private let notice: AppState.Notice?
+    private let suggestion: Statement?
+    private let isRunning: Bool
+
+    init(_ state: AppState) {
+      caption = state.caption
+      alongside = state.guidedPace?.stillTrueAlongside(in: state.timeline.world).count ?? 0
+      lastStep = state.lastRow?.step.id
+      isReadingStep = state.session.isReadingStep
+      let words = state.next
+      next = words.sentences
+      countdown = words.countdown(at: state.observation.now)
+      chart = StoryEnding(state: state).chart
+      hasEnded = state.session.ending != nil
+      clients = state.session.clients
+      notice = state.notice
+      suggestion = state.isSuggesting ? state.hint : nil
+      isRunning = state.isRunning
+    }
+  }
+}
+
+extension AppState {
+  /// Whether the open view takes all that changes with time from the snapshot. The others read
+  /// timers and messages from the world.
+  var drawsOnlySnapshot: Bool {
+    [.overview, .nodes, .pods].contains(screen) && session.lesson == nil && !isBooting
+  }
+
+  /// Whether anything lies over the view, or frames it.
+  fileprivate var hasAnythingOpen: Bool {
+    let hasMode = !modes.stack(in: layerContext).isEmpty || session.drill != nil
+    let hasCommand = commandLog.isVisible || !session.jobs.all.allSatisfy(\.isFinished)
+    let isSmall = screenSize.width < leastWidth || screenSize.height < ScreenLayout.minimum.height
+    return hasMode || hasCommand || !overlays.isEmpty || isBig || isSmall || isWhatIfRunning
+      || seek != nil || isZoomed && isMarkTravelling
+  }
+}
