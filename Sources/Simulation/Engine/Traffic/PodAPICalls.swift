@@ -10,7 +10,9 @@ extension World {
   mutating func apiPage(for http: NetworkRequest, on master: String, cause: TraceID) -> Page {
     var page = Page()
     if let path = http.path, http.isSecure {
-      do throws(APIStatus) { page = try apiPage(for: http, path, on: master, cause: cause) } catch {
+      do throws(APIStatus) {
+        page = try apiPage(for: http, path, on: master, cause: cause)
+      } catch {
         page = error.page
       }
     } else if http.path != nil {
@@ -23,41 +25,65 @@ extension World {
   private mutating func apiPage(
     for http: NetworkRequest, _ path: String, on master: String, cause: TraceID
   ) throws(APIStatus) -> Page {
-    var (user, credentials) = (UserInfo.anonymousName, Credentials())
-    if let token = http.bearerToken {
-      guard let claims = TokenClaims(token: token, key: spec.seed) else { throw .unauthorized }
-      (user, credentials) = (claims.user.name, Credentials(bearerToken: token))
-    }
+    let caller = try caller(of: http)
     guard var request = try resourceRequest(http, path) else {
-      // For a subresource or a query, which are not simulated, the page says so.
-      let isHealthCheck = (try? RequestURL(path))?.isHealthCheck == true
-      guard isHealthCheck || path.split(separator: "/").count < 3,
-        let server = apiServerProcess(on: master)
-      else {
-        return Page()
-      }
-      let access = AccessAttributes(
-        verb: http.method.lowercased(), path: String(path.prefix { $0 != "?" }))
-      if let refusal = apiServers[server.index].refusal(
-        of: access, user: user, credentials: credentials, at: wallClock)
-      {
-        throw refusal
-      }
-      if path == "/api" {
-        let address: JSONValue = .fields([
-          "clientCIDR": "0.0.0.0/0",
-          "serverAddress": "\(hosts[server.host].ip):\(Self.apiServerPort)",
-        ])
-        return Page(
-          .fields([
-            "kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": [address],
-          ]))
-      }
-      return healthPage(of: server.id, at: path) ?? Page()
+      return try nonResourcePage(for: http, path, from: caller, on: master)
     }
-    (request.user, request.credentials) = (user, credentials)
-    let origin = RequestOrigin(client: user, master: master, isBalanced: false)
+    let origin = RequestOrigin(client: caller.user, master: master, isBalanced: false)
+    request.user = caller.user
+    request.credentials = caller.credentials
     request.options.origin = origin
+    let objects = try objectsFromCopy(answering: request, from: origin)
+    if request.isMutating {
+      // The ID is outside the user's range, so the response is dropped.
+      let firstID: UInt64 = 1 << 60
+      sendExternal(request, id: firstID | events << 8, from: origin, cause: cause)
+    }
+    guard request.verb == .list else {
+      return Page(objects.first?.json() ?? .fields(["kind": "Status", "status": "Success"]))
+    }
+    return Page(
+      .fields([
+        "kind": request.kind.kind + "List", "apiVersion": request.kind.apiVersion,
+        "items": JSONValue.array(objects.map { $0.json() }),
+      ]))
+  }
+
+  private func caller(of http: NetworkRequest) throws(APIStatus) -> Caller {
+    guard let token = http.bearerToken else {
+      return Caller(user: UserInfo.anonymousName, credentials: Credentials())
+    }
+    guard let claims = TokenClaims(token: token, key: spec.seed) else { throw .unauthorized }
+    return Caller(user: claims.user.name, credentials: Credentials(bearerToken: token))
+  }
+
+  /// For a subresource or a query, which are not simulated, the page says so.
+  private func nonResourcePage(
+    for http: NetworkRequest, _ path: String, from caller: Caller, on master: String
+  ) throws(APIStatus) -> Page {
+    let isHealthCheck = (try? RequestURL(path))?.isHealthCheck == true
+    let isAboveResources = path.split(separator: "/").count <= ResourcePath.coreRootLength
+    guard isHealthCheck || isAboveResources else { return Page() }
+    guard let server = apiServerProcess(on: master) else { return Page() }
+    let pathWithoutQuery = String(path.prefix { $0 != "?" })
+    let access = AccessAttributes(verb: http.method.lowercased(), path: pathWithoutQuery)
+    let refusal = apiServers[server.index].refusal(
+      of: access, user: caller.user, credentials: caller.credentials, at: wallClock)
+    if let refusal { throw refusal }
+    guard path == "/api" else { return healthPage(of: server.id, at: path) ?? Page() }
+    let address: JSONValue = .fields([
+      "clientCIDR": "0.0.0.0/0",
+      "serverAddress": "\(hosts[server.host].ip):\(Self.apiServerPort)",
+    ])
+    return Page(
+      .fields([
+        "kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": [address],
+      ]))
+  }
+
+  private func objectsFromCopy(answering request: APIRequest, from origin: RequestOrigin)
+    throws(APIStatus) -> [APIObject]
+  {
     var copy = self
     guard case .response(var response, _) = copy.serveAlone(request, from: origin) else {
       throw APIStatus(
@@ -66,57 +92,75 @@ extension World {
     }
     if let refusal = response.refusal { throw refusal }
     if case .warned(_, let inner) = response { response = inner }
-    // The ID is outside the user's range, so the response is dropped.
-    if request.isMutating {
-      sendExternal(request, id: 1 << 60 | events << 8, from: origin, cause: cause)
+    switch response {
+    case .object(let object): return [object]
+    case .list(let items, _, _): return items
+    default: return []
     }
-    var objects: [APIObject] = []
-    if case .object(let object) = response { objects = [object] }
-    if case .list(let items, _, _) = response { objects = items }
-    let kind = request.kind
-    guard request.verb == .list else {
-      return Page(objects.first?.json() ?? .fields(["kind": "Status", "status": "Success"]))
-    }
-    return Page(
-      .fields([
-        "kind": kind.kind + "List", "apiVersion": kind.apiVersion,
-        "items": JSONValue.array(objects.map { $0.json() }),
-      ]))
   }
 
   /// Nil for a path that names no resource, and for what is not simulated.
-  private func resourceRequest(_ http: NetworkRequest, _ path: String) throws(APIStatus)
+  private func resourceRequest(_ http: NetworkRequest, _ text: String) throws(APIStatus)
     -> APIRequest?
   {
-    let segments = path.split(separator: "/").map(String.init)
-    let length = segments.first == "api" ? 2 : 3
-    guard segments.count > length, segments[0].hasPrefix("api"), !path.contains("?") else {
-      return nil
-    }
-    var (rest, namespace) = (Array(segments[length...]), "")
-    if rest.count > 2, rest[0] == "namespaces" { (namespace, rest) = (rest[1], Array(rest[2...])) }
+    guard let path = ResourcePath(text) else { return nil }
     let kinds = ResourceRegistry(definitions: objects(.customResourceDefinition)).versions
-    let version = segments[1..<length].joined(separator: "/")
-    guard let kind = kinds.first(where: { $0.plural == rest[0] && $0.apiVersion == version }) else {
-      throw .unknownResource
-    }
-    let name = rest.dropFirst().first ?? ""
-    switch (http.method, rest.count) {
-    case ("GET", 1...2):
-      return APIRequest(name.isEmpty ? .list : .get, kind, namespace: namespace, name: name)
-    case ("DELETE", 2): return APIRequest(.delete, kind, namespace: namespace, name: name)
-    case ("POST", 1):
-      guard let object = try? APIObject(json: JSONParser.parse(http.body)), object.kind == kind
-      else {
+    guard let kind = kinds.first(where: path.isAbout) else { throw .unknownResource }
+    guard !path.hasSubresource else { return nil }
+    switch (http.method, path.name) {
+    case ("GET", nil): return APIRequest(.list, kind, namespace: path.namespace, name: "")
+    case ("GET", let name?): return APIRequest(.get, kind, namespace: path.namespace, name: name)
+    case ("DELETE", let name?):
+      return APIRequest(.delete, kind, namespace: path.namespace, name: name)
+    case ("POST", nil):
+      let object = try? APIObject(json: JSONParser.parse(http.body))
+      guard let object, object.kind == kind else {
         throw .badRequest("the body is not a \(kind.kind) in JSON")
       }
-      var request = APIRequest(.create, kind, namespace: namespace, name: object.key.name)
+      var request = APIRequest(.create, kind, namespace: path.namespace, name: object.key.name)
       request.body = .object(object)
       return request
     default: return nil
     }
   }
+}
 
+private struct Caller {
+  let user: String
+  let credentials: Credentials
+}
+
+/// A path such as `/apis/apps/v1/namespaces/default/deployments/web`.
+private struct ResourcePath {
+  private let apiVersion: String
+  private let plural: String
+  let namespace: String
+  let name: String?
+  let hasSubresource: Bool
+
+  /// The segments of `/api/v1`, and of `/apis/apps/v1`.
+  static let coreRootLength: Int = 2
+  private static let groupRootLength: Int = 3
+
+  /// Nil if the path names no resource, or has a query.
+  init?(_ path: String) {
+    let segments = path.split(separator: "/").map(String.init)
+    let rootLength = segments.first == "api" ? Self.coreRootLength : Self.groupRootLength
+    guard segments.count > rootLength, segments[0].hasPrefix("api") else { return nil }
+    guard !path.contains("?") else { return nil }
+    apiVersion = segments[1..<rootLength].joined(separator: "/")
+    var rest = Array(segments[rootLength...])
+    let isInNamespace = rest.count > 2 && rest[0] == "namespaces"
+    namespace = isInNamespace ? rest[1] : ""
+    if isInNamespace { rest.removeFirst(2) }
+    plural = rest[0]
+    name = rest.dropFirst().first
+    hasSubresource = rest.count > 2
+  }
+
+  func isAbout(_ kind: ResourceKind) -> Bool {
+    kind.plural == plural && kind.apiVersion == apiVersion
+  }
 }
 
 extension Page {
