@@ -217,7 +217,7 @@ public struct DashboardLoop {
     guard let premises = FrameKeeper.Premises(of: state, size: size) else {
       return draw(width: size.width, height: size.height)
     }
-    if let kept = keeper.updatedFrame(of: state, on: premises, theme: theme, releasing: &spare) {
+    if let kept = keeper.updatedFrame(of: state, on: premises, theme: theme, spare: &spare) {
       return kept
     }
     let frame = draw(width: size.width, height: size.height)
@@ -316,10 +316,10 @@ public struct DashboardLoop {
 
   /// Whether nothing on the screen moves faster than ten frames a second can show.
   private var isCalm: Bool {
-    let session = state.session
-    let hasOthers = session.gateway != nil || session.sharesItsCore || session.podShell != nil
+    let hasOthers =
+      state.session.gateway != nil || state.session.sharesItsCore || state.podShell != nil
     guard state.isRunning, !state.needsFullSpeed, !hasOthers, state.prompt == nil,
-      state.screen != .slowMotion, !session.jobs.hasImmediate, !state.isMarkTravelling
+      state.screen != .slowMotion, !state.session.jobs.hasImmediate, !state.isMarkTravelling
     else { return false }
     return state.guidedPace != nil || state.speed == .real
   }
@@ -387,8 +387,8 @@ public struct DashboardLoop {
 
   /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
   func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
-    let session = state.session
-    if state.needsFullSpeed || session.isLookingAhead || session.isPreparingBeats { return 0 }
+    if state.needsFullSpeed { return 0 }
+    if state.session.isLookingAhead || state.session.isPreparingBeats { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
     let isAsking = !state.investigations.isEmpty

@@ -49,9 +49,10 @@ extension AppState {
 
   /// A repeat gets only a glance, and nothing travels in it.
   private var travellingStep: Step? {
+    guard let step = litStep else { return nil }
     let isGlance = isRunning && guidedPace?.showsNews == false
     let drawsMachines = showsPicture && screen != .slowMotion || screen == .topology
-    return drawsMachines && !isGlance ? litStep : nil
+    return drawsMachines && !isGlance ? step : nil
   }
 
   var stepProgress: Int { travel.progress(of: travellingStep, at: realNow) }

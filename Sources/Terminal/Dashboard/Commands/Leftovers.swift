@@ -17,15 +17,20 @@ struct Leftovers {
   static let badTag: String = ":no-such-tag"
 
   init(_ session: ClusterSession) {
-    namespace = session.defaultNamespace
+    self.init(ofCommandsIn: session)
     let timeline = session.timeline
     let past = timeline.inputs[..<timeline.seen]
-    for words in past.compactMap(\.command?.words).unique {
-      read(Array(words.dropFirst()), in: timeline.world)
-    }
     remarks += past.reversed().prefix { !$0.input.replacesEtcdData }.compactMap {
       Self.damage(by: $0, in: timeline.world)
     }
+  }
+
+  /// Without the damage that faults have done, which no command undoes.
+  init(ofCommandsIn session: ClusterSession) {
+    namespace = session.defaultNamespace
+    let timeline = session.timeline
+    let commands = timeline.inputs[..<timeline.seen].compactMap { $0.command?.words }
+    for words in commands.unique { read(Array(words.dropFirst()), in: timeline.world) }
   }
 
   private mutating func read(_ words: [String], in world: World) {

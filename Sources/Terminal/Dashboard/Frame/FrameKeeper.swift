@@ -15,7 +15,7 @@ struct FrameKeeper {
   typealias Size = (width: Int, height: Int)
 
   private enum Kept {
-    /// It is shown again with a new header, and with the step's mark moved on.
+    /// It is shown again with a new status, and with the step's mark moved on.
     ///
     /// - Parameter hasArrived: whether it has the whole way of its step.
     case whole(ScreenFrame, Premises, hasArrived: Bool)
@@ -37,9 +37,9 @@ struct FrameKeeper {
 
   /// Brings the frame up to date, and returns it. Returns nil if it is stale.
   ///
-  /// - Parameter spare: the loop's reference to the frame's buffer, which would force a copy.
+  /// - Parameter spare: the loop's reference to the buffer. Drawing while it is held would copy it.
   mutating func updatedFrame(
-    of state: AppState, on premises: Premises, theme: Theme, releasing spare: inout CellBuffer?
+    of state: AppState, on premises: Premises, theme: Theme, spare: inout CellBuffer?
   ) -> ScreenFrame? {
     guard case .whole(var frame, premises, let hasArrived)? = kept.take() else { return nil }
     let progress = state.stepProgress
@@ -48,18 +48,11 @@ struct FrameKeeper {
     guard isMarkOnItsLeg else { return nil }
     spare = nil
     if let marks = frame.movingMarks { marks.draw(at: progress, in: &frame.buffer, theme: theme) }
-    Self.drawHeader(of: state, into: &frame, theme: theme)
+    Header(state: state, layers: state.layerContext, isBrief: !frame.geometry.story.isEmpty)
+      .update(in: &frame, theme: theme)
+    spare = frame.buffer
     kept = .whole(frame, premises, hasArrived: hasArrived)
     return frame
-  }
-
-  private static func drawHeader(of state: AppState, into frame: inout ScreenFrame, theme: Theme) {
-    let row = frame.buffer.bounds.row(0)
-    let statements = frame.statements
-    frame.buffer.fill(row, theme.base)
-    Header(state: state, layers: state.layerContext, isBrief: !frame.geometry.story.isEmpty)
-      .render(into: &frame, in: row, theme: theme)
-    frame.statements = statements
   }
 
   // MARK: While the user types

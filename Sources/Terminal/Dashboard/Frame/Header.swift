@@ -33,14 +33,24 @@ struct Header {
 
   func render(into frame: inout ScreenFrame, in rect: Rect, theme: Theme) {
     guard !isBlind, !state.framing.hidesTabs else {
+      frame.status = rect
       return renderStatus(into: &frame, in: rect, screenWidth: rect.width, theme)
     }
     let tabs = TabRow(
       active: activeTab, headerWidth: rect.width,
       menuKey: state.keys.keys(for: .views).first?.label(theme.glyphs) ?? "")
     let (status, place) = rect.cut(right: tabs.width)
+    frame.status = status
     renderStatus(into: &frame, in: status, screenWidth: rect.width, theme)
     tabs.render(into: &frame, in: place, theme: theme)
+  }
+
+  /// Draws all but the tabs again, which time does not change.
+  func update(in frame: inout ScreenFrame, theme: Theme) {
+    let statements = frame.statements
+    frame.buffer.fill(frame.status, theme.base)
+    renderStatus(into: &frame, in: frame.status, screenWidth: frame.buffer.width, theme)
+    frame.statements = statements
   }
 
   private func renderStatus(

@@ -10,24 +10,23 @@ import TerminalCore
 struct StoryEnding {
   let state: AppState
 
-  private var session: ClusterSession { state.session }
-
   /// The chart of a story that is over. While the clock runs, its last step is read first.
   var ending: Chart? {
-    state.hidesForecasts || state.isRunning && session.isReadingStep ? nil : session.ending
+    let isReading = state.isRunning && state.session.isReadingStep
+    return state.hidesForecasts || isReading ? nil : state.session.ending
   }
 
   /// What stands at the top of the actions pane in place of a decision.
   var chart: Chart? {
     if let ending { return ending }
-    guard !state.hidesForecasts, !session.isReadingStep, isInWait else { return nil }
-    return session.chart
+    guard !state.hidesForecasts, !state.session.isReadingStep, isInWait else { return nil }
+    return state.session.chart
   }
 
   private var isInWait: Bool {
     let least = ClusterSession.shortestChartedWait
     let pace = state.guidedPace
-    if state.isRunning, pace != nil, case .step(_, let countdown) = session.outlook,
+    if state.isRunning, pace != nil, case .step(_, let countdown) = state.session.outlook,
       countdown.length >= least
     {
       return true
@@ -52,8 +51,8 @@ struct StoryEnding {
   }
 
   private var waysToPutBack: [String] {
-    Leftovers(session).undoing.first.map { ["Press H to run \($0)", "Press H to put it back"] }
-      ?? []
+    guard let command = Leftovers(ofCommandsIn: state.session).undoing.first else { return [] }
+    return ["Press H to run \(command)", "Press H to put it back"]
   }
 
   private func withUndo(_ repairs: [String]) -> [String] {

@@ -13,6 +13,8 @@ package struct ScreenFrame: Sendable {
   @Shared package var geometry: ScreenGeometry = ScreenGeometry()
   /// What the captions, hints, rows and verdicts on it assert.
   package var statements: [Statement] = []
+  /// The header without its tabs.
+  package var status: Rect = .zero
   /// Whether NOW and NEXT stand at the top, and what NOW says.
   package var hasOutlook: Bool = false
   @Shared package var now: Statement? = nil
