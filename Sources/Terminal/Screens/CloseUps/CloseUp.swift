@@ -59,7 +59,8 @@ extension PictureContext {
   /// A filled box with its lines in the middle. The first one is its name.
   func tile(_ lines: [[String]], _ style: Style) -> Box {
     let texts = lines.enumerated().map { row, forms in
-      Box.text(forms.map(\.escapingControls), Style(attributes: row == 0 ? .bold : []), .center)
+      let style = Style(attributes: row == 0 ? .bold : [])
+      return Box.text(forms.map(\.escapingControls), style, .center)
     }
     return Box.column([.spacer] + texts + [.spacer]).on(.filled(style)).height(.rest)
   }
@@ -67,17 +68,26 @@ extension PictureContext {
   /// A wire across a gap, in the middle of its rows.
   func wire(_ flow: Flow, columns: Int) -> Box {
     let stroke = String(repeating: isAscii ? "-" : "─", count: max(columns - 1, 0))
+    let leftHead = isAscii ? "<" : "◀"
+    let rightHead = isAscii ? ">" : "▶"
     let text =
       switch flow {
       case .idle: stroke + stroke.prefix(1)
-      case .left: (isAscii ? "<" : "◀") + stroke
-      case .right: stroke + (isAscii ? ">" : "▶")
-      case .refusal: theme.glyphs.cross + stroke.dropFirst() + (isAscii ? ">" : "▶")
+      case .left: leftHead + stroke
+      case .right: stroke + rightHead
+      case .refusal: theme.glyphs.cross + stroke.dropFirst() + rightHead
       }
-    let role: Role = flow == .idle ? .dim : flow == .refusal ? .error : .changed
-    let line = Box.text([text], colour(role).adding(flow == .idle ? [] : .bold))
+    let style =
+      switch flow {
+      case .idle: colour(.dim)
+      case .left, .right: colour(.changed).adding(.bold)
+      case .refusal: colour(.error).adding(.bold)
+      }
+    let line = Box.text([text], style)
     return Box.column([.spacer, line, .spacer]).width(.exactly(columns)).height(.rest)
   }
+
+  var downArrow: String { isAscii ? "v" : "▼" }
 
   enum Flow { case idle, left, right, refusal }
 }

@@ -10,28 +10,35 @@ struct CloudCloseUp {
   static let rows: Int = 8
   private static let mostMachines: Int = 3
 
+  private var isCalled: Bool { picture.context.step?.role == .cloudControllerManager }
+
   var box: Box {
-    let context = picture.context
-    let theme = picture.theme
-    let isCalled = context.step?.role == .cloudControllerManager
-    let words = "the cloud controller calls the provider's API \(picture.isAscii ? "v" : "▼")     "
-    let call = Box.text([isCalled ? words : ""], picture.colour(.changed).adding(.bold), .right)
-    let machines = context.observation.nodes.prefix(Self.mostMachines).map {
-      picture.tile([[$0.name], ["a machine"]], theme[.boxPlain])
-    }
-    let built = context.cluster.cloudBalancers.map {
-      picture.tile(
-        [["load balancer"], [$0.address], ["for the Service " + $0.service, "for " + $0.service]],
-        theme[.boxLeader])
-    }
-    let missing = isCalled ? [["load balancer"], ["being built"]] : [["no load balancer"]]
-    let balancer = built.first ?? picture.tile(missing, theme[isCalled ? .boxActor : .boxOff])
     let titles = ["cloud provider: outside Kubernetes, with an API of its own", "cloud provider"]
-    let content = Box.column([
-      .text(titles, Style(attributes: .bold)),
-      Box.row(machines + [balancer.width(.share(2))], gap: 2).height(.rest), .blank(rows: 1),
-    ])
-    let card = picture.card(content, isOff: context.cluster.isCloudDown)
+    let title = Box.text(titles, Style(attributes: .bold))
+    let built = Box.row(machines + [balancer.width(.share(2))], gap: 2).height(.rest)
+    let content = Box.column([title, built, .blank(rows: 1)])
+    let card = picture.card(content, isOff: picture.context.cluster.isCloudDown)
     return Box.column([call, card.height(.rest)]).height(.rest)
+  }
+
+  private var call: Box {
+    let words = "the cloud controller calls the provider's API \(picture.downArrow)     "
+    return Box.text([isCalled ? words : ""], picture.colour(.changed).adding(.bold), .right)
+  }
+
+  private var machines: [Box] {
+    picture.context.observation.nodes.prefix(Self.mostMachines).map {
+      picture.tile([[$0.name], ["a machine"]], picture.theme[.boxPlain])
+    }
+  }
+
+  private var balancer: Box {
+    let theme = picture.theme
+    if let built = picture.context.cluster.cloudBalancers.first {
+      let purpose = ["for the Service " + built.service, "for " + built.service]
+      return picture.tile([["load balancer"], [built.address], purpose], theme[.boxLeader])
+    }
+    if isCalled { return picture.tile([["load balancer"], ["being built"]], theme[.boxActor]) }
+    return picture.tile([["no load balancer"]], theme[.boxOff])
   }
 }

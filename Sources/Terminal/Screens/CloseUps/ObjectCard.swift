@@ -34,14 +34,15 @@ struct ObjectCard {
     let present = read(card, in: cluster)
     let before = earlier.map { read(card, in: $0) } ?? present
     let deleted = before.filter { old in !present.contains { $0.title == old.title } }
-    let cards =
-      present.map { new in new.compared(with: before.first { $0.title == new.title }) }
-      + deleted.map { ObjectCard(title: $0.title, state: .deleted) }
-    guard cards.isEmpty else { return cards }
+    let compared = present.map { new in new.compared(with: before.first { $0.title == new.title }) }
+    let cards = compared + deleted.map { ObjectCard(title: $0.title, state: .deleted) }
+    return cards.isEmpty ? [absent(card, in: cluster)] : cards
+  }
+
+  private static func absent(_ card: Scene.Card, in cluster: ClusterView) -> ObjectCard {
     let kind = cluster.registry.kind(commandLineName: card.kind)?.kind ?? card.kind
-    return [
-      ObjectCard(title: "no \(kind)" + (card.name.isEmpty ? "" : " " + card.name), state: .absent)
-    ]
+    let title = card.name.isEmpty ? "no \(kind)" : "no \(kind) \(card.name)"
+    return ObjectCard(title: title, state: .absent)
   }
 
   private func compared(with old: ObjectCard?) -> ObjectCard {
@@ -62,16 +63,19 @@ struct ObjectCard {
 
   private static func read(_ card: Scene.Card, in cluster: ClusterView) -> [ObjectCard] {
     guard let kind = cluster.registry.kind(commandLineName: card.kind) else { return [] }
-    let objects = cluster.objects(kind).filter {
-      ($0.key.namespace.isEmpty || $0.key.namespace == card.namespace)
-        && (card.name.isEmpty || $0.key.name == card.name)
-        && card.selector?.matches($0.metadata.labels) != false
-    }
+    let objects = cluster.objects(kind).filter { isObject($0, on: card) }
     return objects.map { object in
       ObjectCard(
         title: "\(kind.kind) \(object.key.name)", rows: rows(of: object, card),
         expiry: object.lease.flatMap { expiry(of: $0, in: cluster) })
     }
+  }
+
+  private static func isObject(_ object: APIObject, on card: Scene.Card) -> Bool {
+    let key = object.key
+    guard key.namespace.isEmpty || key.namespace == card.namespace else { return false }
+    guard card.name.isEmpty || key.name == card.name else { return false }
+    return card.selector?.matches(object.metadata.labels) ?? true
   }
 
   private static func rows(of object: APIObject, _ card: Scene.Card) -> [Row] {
@@ -94,9 +98,13 @@ struct ObjectCard {
   }
 
   private static func expiry(of lease: Lease, in cluster: ClusterView) -> Countdown? {
-    guard let renewed = lease.spec.renewTime, let seconds = lease.spec.leaseDurationSeconds,
-      (1...Int32.max / 1000).contains(seconds), lease.spec.holderIdentity?.isEmpty == false
-    else { return nil }
+    let spec = lease.spec
+    let isHeld = spec.holderIdentity?.isEmpty == false
+    guard isHeld, let renewed = spec.renewTime else { return nil }
+    let longestSeconds = Int32.max / 1000
+    guard let seconds = spec.leaseDurationSeconds, (1...longestSeconds).contains(seconds) else {
+      return nil
+    }
     let length = TimeSpan.seconds(Int(seconds))
     let age = min(max(cluster.wallClock - renewed, .zero), length)
     return Countdown(due: cluster.now + (length - age), length: length)

@@ -9,31 +9,39 @@ struct RevisionTiles {
   let facts: CloseUpFacts
   let picture: PictureContext
 
-  private static let places: Int = 3
+  /// Fewer tiles than this leave their places free, so that they do not move when another comes.
+  private static let leastPlaces: Int = 3
+  private static let mostTiles: Int = 4
 
   var box: Box {
-    let theme = picture.theme
     let kept = writes(in: picture.context.cluster)
-    let earlier = facts.earlier.map(writes) ?? kept
-    let first = kept.first?.revision ?? .max
-    let discarded = (facts.opening.map(writes) ?? []).filter { $0.revision < first }
-    var tiles = discarded.map {
-      picture.tile([["revision \($0.revision)"], [""], ["discarded"]], theme[.boxOff])
+    let tiles = discardedTiles(before: kept) + tiles(of: kept)
+    let free = Array(repeating: Box.spacer, count: max(Self.leastPlaces - tiles.count, 0))
+    let row = Box.row(tiles.suffix(Self.mostTiles) + free, gap: 3).height(.rest)
+    let name = Box.text(["etcd"], Style(attributes: .bold))
+    let content = Box.column([name, row, .blank(rows: 1)]).padded(horizontal: 2)
+    return content.on(.filled(picture.theme[.box])).height(.rest)
+  }
+
+  /// The writes that the scene opened with, and that a compaction has removed.
+  private func discardedTiles(before kept: [MemberKey]) -> [Box] {
+    let oldestKept = kept.first?.revision ?? .max
+    let atOpening = facts.opening.map(writes) ?? []
+    return atOpening.filter { $0.revision < oldestKept }.map {
+      picture.tile([["revision \($0.revision)"], [""], ["discarded"]], picture.theme[.boxOff])
     }
-    tiles += kept.map { write in
+  }
+
+  private func tiles(of kept: [MemberKey]) -> [Box] {
+    let earlier = facts.earlier.map(writes) ?? kept
+    return kept.map { write in
       let isNew = !earlier.contains { $0.revision == write.revision }
       let isNewest = write.revision == kept.last?.revision
-      let lines = [
-        ["revision \(write.revision)"], [""], [write.name], [""],
-        [isNewest ? "the newest" : "still there"],
-      ]
-      return picture.tile(lines, theme[isNew ? .boxActor : isNewest ? .boxLeader : .boxPlain])
+      let standing = isNewest ? "the newest" : "still there"
+      let unlit: Role = isNewest ? .boxLeader : .boxPlain
+      let lines = [["revision \(write.revision)"], [""], [write.name], [""], [standing]]
+      return picture.tile(lines, picture.theme[isNew ? .boxActor : unlit])
     }
-    let free = Array(repeating: Box.spacer, count: max(Self.places - tiles.count, 0))
-    let row = Box.row(tiles.suffix(Self.places + 1) + free, gap: 3).height(.rest)
-    let name = Box.text(["etcd"], Style(attributes: .bold))
-    return Box.column([name, row, .blank(rows: 1)]).padded(horizontal: 2).on(.filled(theme[.box]))
-      .height(.rest)
   }
 
   private func writes(in cluster: ClusterView) -> [MemberKey] {

@@ -21,6 +21,11 @@ struct StoreView {
   private static let columnsBesideChecks: Int = 28
   private static let leastTileRows: Int = 3
   private static let widthForCallers: Int = 66
+  private static let expiryTimeColumns: Int = 8
+  /// The height of the API server's box and its caller's, and the rows from which on they are tall.
+  private static let boxRows: Int = 3
+  private static let tallBoxRows: Int = 5
+  private static let rowsForTallBoxes: Int = 9
   /// A list's length is not known, so it is planned with this many rows.
   private static let usualListRows: Int = 3
 
@@ -34,15 +39,22 @@ struct StoreView {
   }
 
   static func leastRows(on stage: Scene.Stage) -> Int {
-    let own = stage.cards.reduce(1) { rows, card in
-      let expiryRows = card.kind.lowercased().hasPrefix("lease") ? 1 : 0
-      return rows + 1 + (card.list == nil ? card.fields.count : usualListRows) + expiryRows
-    }
-    return own + rowsBelow(on: stage)
+    let nameRows = 1
+    let cardRows = stage.cards.map(plannedRows).reduce(0, +)
+    return nameRows + cardRows + rowsBelow(on: stage)
+  }
+
+  private static func plannedRows(of card: Scene.Card) -> Int {
+    let titleRows = 1
+    let fieldRows = card.list == nil ? card.fields.count : usualListRows
+    let expiryRows = card.kind.lowercased().hasPrefix("lease") ? 1 : 0
+    return titleRows + fieldRows + expiryRows
   }
 
   private static func rowsBelow(on stage: Scene.Stage) -> Int {
-    (stage.has(.token) ? TokenCard.rows : 0) + (stage.has(.cloudProvider) ? CloudCloseUp.rows : 0)
+    let tokenRows = stage.has(.token) ? TokenCard.rows : 0
+    let cloudRows = stage.has(.cloudProvider) ? CloudCloseUp.rows : 0
+    return tokenRows + cloudRows
   }
 
   private var hop: SlowMotion.Hop? { picture.context.hop }
@@ -56,7 +68,8 @@ struct StoreView {
     let store = Box.sized { width, _ in
       // The masters' own boxes show the way, and a narrow screen has no room for it.
       let isAlone = stage.has(.masters) || width < Self.widthForCallers
-      return .row(snapshot + [etcd(rows: ownRows)] + (isAlone ? [] : way(rows: ownRows)))
+      let callers = isAlone ? [] : way(rows: ownRows)
+      return .row(snapshot + [etcd(rows: ownRows)] + callers)
     }
     var tiers = [store.height(.exactly(ownRows))]
     if stage.has(.token) { tiers.append(TokenCard(answers: facts.answers, picture: picture).box) }
@@ -67,31 +80,43 @@ struct StoreView {
   // MARK: etcd
 
   private func etcd(rows: Int) -> Box {
-    let needed = cards.reduce(0) { $0 + Self.height(of: $1) }
-    let isRoomy = rows >= needed + cards.count + 2
-    var room = rows - 1
-    var shown = Array(
-      cards.prefix {
-        room -= Self.height(of: $0); return room >= 0
-      })
-    if shown.isEmpty { shown = Array(cards.prefix(1)) }
+    let rowsForCards = rows - 1
+    let shown = cards(fitting: rowsForCards)
     let omitted = cards.count - shown.count
-    let name = Box.text(
-      ["etcd" + (omitted > 0 ? ", with \(omitted) more" : "")], Style(attributes: .bold))
-    let rowsEach = (rows - 1) / max(cards.count, 1) - 1
+    let title = omitted > 0 ? "etcd, with \(omitted) more" : "etcd"
+    let name = Box.text([title], Style(attributes: .bold))
+
+    let rowsWithGaps = cards.reduce(0) { $0 + Self.height(of: $1) + 1 }
+    let isRoomy = rowsForCards > rowsWithGaps
     let small = Box.column([Box.column(shown.map(box), gap: isRoomy ? 1 : 0), .spacer])
-    let large = Box.column([Box.column(cards.map(largeBox), gap: 1).height(.rest), .blank(rows: 1)])
+
+    let rowsEach = rowsForCards / max(cards.count, 1) - 1
+    let hasRowsForTiles = rowsEach > Self.leastTileRows
+    let largeCards = Box.column(cards.map(largeBox), gap: 1).height(.rest)
+    let large = Box.column([largeCards, .blank(rows: 1)])
+
     let content = Box.sized { width, _ in
-      let fits = rowsEach > Self.leastTileRows && cards.allSatisfy { Self.fitsTiles($0, in: width) }
+      let fits = hasRowsForTiles && cards.allSatisfy { Self.fitsTiles($0, in: width) }
       return (fits ? large : small).height(.rest)
     }
-    let store = Box.column([name, content.height(.rest)]).padded(horizontal: 1)
-      .on(.filled(picture.theme[.box])).height(.rest)
+    let inside = Box.column([name, content.height(.rest)]).padded(horizontal: 1)
+    let store = inside.on(.filled(picture.theme[.box])).height(.rest)
     return stage.has(.checks) ? store.width(.exactly(Self.columnsBesideChecks)) : store
   }
 
+  /// The first one is shown even if it does not fit.
+  private func cards(fitting rows: Int) -> [ObjectCard] {
+    var room = rows
+    let fitting = cards.prefix { card in
+      room -= Self.height(of: card)
+      return room >= 0
+    }
+    return Array(cards.prefix(max(fitting.count, 1)))
+  }
+
   private static func fitsTiles(_ card: ObjectCard, in width: Int) -> Bool {
-    let columns = (width + 1) / max(card.rows.count, 1) - 1
+    let gap = 1
+    let columns = (width + gap) / max(card.rows.count, 1) - gap
     let texts = card.rows.flatMap { [$0.label, $0.value] }
     return card.expiry == nil && texts.allSatisfy { TextWidth.of($0) <= columns }
   }
@@ -135,9 +160,14 @@ struct StoreView {
   }
 
   private func line(of row: ObjectCard.Row, labelWidth: Int) -> Box {
-    let label = "  " + padded(row.label, labelWidth + 2)
+    let label = Self.indented(row.label, width: labelWidth)
     let forms = values(of: row).map { (label + $0).escapingControls }
     return .text(forms, row.isLit ? picture.theme[.boxActor] : .plain)
+  }
+
+  private static func indented(_ label: String, width: Int) -> String {
+    let gap = 2
+    return "  " + padded(label, width + gap)
   }
 
   /// With the earlier value if there is room, and else without it.
@@ -157,7 +187,8 @@ struct StoreView {
   private func line(of expiry: Countdown, labelWidth: Int) -> Box {
     let left = expiry.remaining(at: picture.context.now)
     let time = left > .zero ? "in " + left.humanDuration : "it has expired"
-    let words = Box.text(["  " + padded("expires", labelWidth + 2) + padded(time, 8)], .plain)
+    let label = Self.indented("expires", width: labelWidth)
+    let words = Box.text([label + padded(time, Self.expiryTimeColumns)], .plain)
     return Box.row([words.width(.fit), picture.bar(of: expiry)], gap: 1).height(.exactly(1))
   }
 
@@ -168,50 +199,62 @@ struct StoreView {
     let times = picture.context.cluster.backupTimes
     let before = facts.earlier?.backupTimes ?? times
     let isSaved = times.saved != nil || picture.context.earlierSnapshot != nil
-    let flow: PictureContext.Flow =
-      times.restored != before.restored ? .right : times.saved != before.saved ? .left : .idle
-    let style = picture.theme[flow != .idle ? .boxActor : isSaved ? .boxPlain : .boxOff]
+    var flow = PictureContext.Flow.idle
+    if times.restored != before.restored {
+      flow = .right
+    } else if times.saved != before.saved {
+      flow = .left
+    }
+    let resting: Role = isSaved ? .boxPlain : .boxOff
+    let style = picture.theme[flow == .idle ? resting : .boxActor]
     let file = picture.tile([["snapshot"], [isSaved ? "a file" : "none yet"]], style)
     return [file.width(.exactly(Self.boxColumns)), picture.wire(flow, columns: Self.wireColumns)]
   }
 
   private func way(rows: Int) -> [Box] {
     let (inner, outer) = flows
-    let boxRows = min(rows, rows >= 9 ? 5 : 3)
-    var parts = [
-      picture.wire(inner, columns: Self.wireColumns),
-      stage.has(.checks)
-        ? checks
-        : server.inMiddle(rows: boxRows).width(.exactly(Self.boxColumns)),
-    ]
-    guard !stage.has(.snapshot) else { return parts }
-    if let name = facts.caller ?? (stage.has(.kubectl) ? "kubectl" : nil) {
-      let isSending = outer != .idle && (hop == nil || hop?.stage == .client)
-      let lines = TextWidth.wrapped(name, columns: Self.boxColumns - 2).map { [$0] }
-      let caller = picture.tile(lines, picture.theme[isSending ? .boxActor : .box])
-      parts += [
-        picture.wire(outer, columns: Self.wireColumns),
-        caller.inMiddle(rows: boxRows).width(.exactly(Self.boxColumns)),
-      ]
-    } else {
-      parts.append(.blank(columns: Self.wireColumns + Self.boxColumns))
+    let wantedRows = rows >= Self.rowsForTallBoxes ? Self.tallBoxRows : Self.boxRows
+    func placed(_ box: Box) -> Box {
+      box.inMiddle(rows: min(rows, wantedRows)).width(.exactly(Self.boxColumns))
     }
-    return parts
+    let toServer = [
+      picture.wire(inner, columns: Self.wireColumns),
+      stage.has(.checks) ? checks : placed(server),
+    ]
+    guard !stage.has(.snapshot) else { return toServer }
+    let usualCaller = stage.has(.kubectl) ? "kubectl" : nil
+    guard let name = facts.caller ?? usualCaller else {
+      return toServer + [.blank(columns: Self.wireColumns + Self.boxColumns)]
+    }
+    let isCallersHop = hop == nil || hop?.stage == .client
+    let isSending = outer != .idle && isCallersHop
+    let lines = TextWidth.wrapped(name, columns: Self.boxColumns - 2).map { [$0] }
+    let caller = picture.tile(lines, picture.theme[isSending ? .boxActor : .box])
+    return toServer + [picture.wire(outer, columns: Self.wireColumns), placed(caller)]
   }
 
   /// Between etcd and the API server, and between that and its caller.
-  private var flows: (inner: PictureContext.Flow, outer: PictureContext.Flow) {
+  private typealias Flows = (inner: PictureContext.Flow, outer: PictureContext.Flow)
+
+  private var flows: Flows {
     guard isServerRunning else { return (.idle, .idle) }
-    guard let hop else {
-      let role = picture.context.step?.role
-      let isWatching = role == .kubelet || role == .kubeProxy
-      if isWatching || facts.isAnswered, !isWritten { return (isWatching ? .right : .idle, .right) }
-      return isWritten ? (.left, facts.caller == nil ? .idle : .left) : (.idle, .idle)
-    }
-    return switch hop.stage {
+    return hop.map(flows(during:)) ?? flowsOfBeat
+  }
+
+  private var flowsOfBeat: Flows {
+    if isWritten { return (.left, facts.caller == nil ? .idle : .left) }
+    let role = picture.context.step?.role
+    let isWatching = role == .kubelet || role == .kubeProxy
+    if isWatching { return (.right, .right) }
+    return (.idle, facts.isAnswered ? .right : .idle)
+  }
+
+  private func flows(during hop: SlowMotion.Hop) -> Flows {
+    switch hop.stage {
     case .client, .balancer: (.idle, .left)
     case .read where !hop.isFailure: (.right, .idle)
-    case .response: hop.isFailure ? (.idle, .refusal) : (isWritten ? .left : .idle, .right)
+    case .response where hop.isFailure: (.idle, .refusal)
+    case .response: (isWritten ? .left : .idle, .right)
     default: (hop.stage.isInsideEtcd ? .left : .idle, .idle)
     }
   }

@@ -12,10 +12,9 @@ struct TopologyPair {
   var box: Box {
     let layouts = [picture.context.cluster, facts.counterpart].compactMap(\.self)
       .map(ControlPlaneLayout.init)
-    let sides = [true, false].map { isStacked in
-      layouts.first { $0.isStacked == isStacked }.map(side) ?? .spacer
-    }
-    return Box.row(sides, gap: 4).height(.rest)
+    let stacked = layouts.first(where: \.isStacked).map(side) ?? .spacer
+    let external = layouts.first { !$0.isStacked }.map(side) ?? .spacer
+    return Box.row([stacked, external], gap: 4).height(.rest)
   }
 
   private func side(_ layout: ControlPlaneLayout) -> Box {
@@ -44,7 +43,8 @@ struct TopologyPair {
   }
 
   private func wire(isUp: Bool) -> Box {
-    picture.note([isUp ? (picture.isAscii ? "|" : "│") : ""], .text)
+    let stroke = picture.isAscii ? "|" : "│"
+    return picture.note([isUp ? stroke : ""], .text)
   }
 
   private func verdict(_ layout: ControlPlaneLayout) -> Box {
