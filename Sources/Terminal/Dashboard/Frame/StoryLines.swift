@@ -13,8 +13,33 @@ import Widgets
 struct StoryLines {
   let state: AppState
 
-  /// From these heights on, the lines have a spare row. The users' bar comes before the second.
-  private var heightsForSpareRows: [Int] { [22, state.hasRoomForUsers ? 36 : 34] }
+  /// The least heights of a screen at which they get rows.
+  private enum Height {
+    static let abovePicture: Int = 20
+    static let aboveTable: Int = 22
+    /// Under a lesson's text, a table needs the rows more.
+    static let aboveTableInLesson: Int = 26
+    static let forWrappingOnPhone: Int = 28
+    static let forFirstSpareRow: Int = 22
+    static let forSecondSpareRow: Int = 34
+    /// The users' bar comes first.
+    static let forSecondSpareRowWithUsers: Int = 36
+  }
+
+  private static let lineCount: Int = 3
+  /// A scene has no LAST.
+  private static let lineCountInScene: Int = 2
+  private static let rowsOfWrappedLine: Int = 2
+  /// With the blank before it.
+  private static let shortestBar: Int = 5
+  private static let longestBar: Int = 24
+
+  private enum Label: String {
+    case last = "LAST"
+    case cost = "COST"
+    case now = "NOW"
+    case next = "NEXT"
+  }
 
   /// What a line may say, from the longest form to the shortest.
   private enum Words {
@@ -39,7 +64,7 @@ struct StoryLines {
 
   /// One of the three.
   private struct Line {
-    let label: String
+    let label: Label
     let labelRole: Role
     let forms: [Statement]
     let style: Style
@@ -48,7 +73,7 @@ struct StoryLines {
     var tail: Span = Span("")
     var rows: Int = 1
 
-    init(_ label: String, _ labelRole: Role, _ words: Words, style: Style) {
+    init(_ label: Label, _ labelRole: Role, _ words: Words, style: Style) {
       self.label = label
       self.labelRole = labelRole
       forms = words.forms
@@ -56,25 +81,43 @@ struct StoryLines {
     }
 
     /// The columns that the tail and the shortest bar take.
-    var tailWidth: Int { tail.width + (countdown == nil ? 0 : 5) }
+    var tailWidth: Int { tail.width + (countdown == nil ? 0 : StoryLines.shortestBar) }
+
+    /// Whether even the shortest form is too long for one row.
+    func isCut(at columns: Int) -> Bool { overflows(forms.last, columns) }
+
+    /// Whether it has one row, and a second would let it say more.
+    func wantsRow(at columns: Int) -> Bool { rows == 1 && overflows(forms.first, columns) }
+
+    private func overflows(_ form: Statement?, _ columns: Int) -> Bool {
+      TextWidth.of(form?.text ?? "") + tailWidth > columns
+    }
   }
 
   /// The rows that they take of a screen, with those into which they wrap; 0 if there is no room.
   func rows(width: Int, height: Int) -> Int {
     guard !state.isBlind, !state.isOnCall else { return 0 }
     if state.isInSlowMotion {
-      let spareRows = state.sceneStage == nil ? heightsForSpareRows.count { height >= $0 } : 0
-      return HopLines.rows + spareRows
+      return HopLines.rows + (state.sceneStage == nil ? spareRows(height: height) : 0)
     }
-    if let stage = state.sceneStage { return stage.has(.nowAndNext) ? 2 : 0 }
-    // Under a lesson's text, a table needs the rows more.
-    let leastForTable = state.framing.hidesTabs ? 26 : 22
-    let leastHeight = state.showsPicture ? 20 : leastForTable
+    if let stage = state.sceneStage { return stage.has(.nowAndNext) ? Self.lineCountInScene : 0 }
     guard height >= leastHeight else { return 0 }
     let isPhone = width < ScreenLayout.minimum.width
-    if isPhone, height >= 28 { return 6 }
-    let spareRows = heightsForSpareRows.count { height >= $0 }
-    return 3 + spareRows
+    if isPhone, height >= Height.forWrappingOnPhone {
+      return Self.lineCount * Self.rowsOfWrappedLine
+    }
+    return Self.lineCount + spareRows(height: height)
+  }
+
+  private var leastHeight: Int {
+    if state.showsPicture { return Height.abovePicture }
+    return state.framing.hidesTabs ? Height.aboveTableInLesson : Height.aboveTable
+  }
+
+  private func spareRows(height: Int) -> Int {
+    let second =
+      state.hasRoomForUsers ? Height.forSecondSpareRowWithUsers : Height.forSecondSpareRow
+    return [Height.forFirstSpareRow, second].count { height >= $0 }
   }
 
   /// Returns the row below the lines, if they have left it free.
@@ -82,39 +125,36 @@ struct StoryLines {
     guard !rect.isEmpty else { return .zero }
     let columns = rect.width - ScreenLayout.labelWidth - 1
     let ending = StoryEnding(state: state).ending
-    let isConcluded = ending != nil && !state.session.isReadingStep
-    var lines = [present(&canvas, hasEnded: ending != nil), future(&canvas)]
+    let hasEnded = ending != nil
+    let isConcluded = hasEnded && !state.session.isReadingStep
+    var lines = [present(&canvas, hasEnded: hasEnded), future(&canvas)]
     if state.sceneStage == nil, !isConcluded { lines.insert(past(canvas), at: 0) }
     // At a pause on the last step, COST stands below that step if no other line needs the row.
-    let wrapped = lines.count { needsWrap($0, columns, isLeast: true) }
-    if let ending, isConcluded || lines.count + wrapped < rect.height {
+    let neededRows = lines.count + lines.count { $0.isCut(at: columns) }
+    if let ending, isConcluded || neededRows < rect.height {
       lines.insert(cost(of: ending, canvas), at: isConcluded ? 0 : 1)
     }
-    var spare = rect.height - lines.count
+    let freeRows = rect.height - lines.count
+    let isOnlyFreeRow = freeRows == 1 && canvas.frame.buffer.height < Footer.heightForOwnRow
+    let isTakenBySuggestion = isOnlyFreeRow && state.isSuggesting && state.hint != nil
     // The picture has the reason in its decision, so LAST leaves the only spare row free.
-    let isOnlyFreeRow = spare == 1 && canvas.frame.buffer.height < Footer.heightForOwnRow
-    let hasSuggestion = isOnlyFreeRow && state.isSuggesting && state.hint != nil
-    let keepsRow = hasSuggestion || isOnlyFreeRow && state.showsPicture && !isConcluded
-    if hasSuggestion { spare = 0 }
-    // A line that would be cut gets a second row first. Then LAST gets one for its reason.
-    for index in lines.indices.reversed()
-    where spare > 0 && needsWrap(lines[index], columns, isLeast: true) {
-      lines[index].rows = 2
+    let leavesRowFree = isOnlyFreeRow && state.showsPicture && !isConcluded
+
+    var spare = isTakenBySuggestion ? 0 : freeRows
+    func wrap(_ index: Int) {
+      guard spare > 0 else { return }
+      lines[index].rows = Self.rowsOfWrappedLine
       spare -= 1
     }
-    if spare > 0, !keepsRow, lines[0].rows == 1, needsWrap(lines[0], columns, isLeast: false) {
-      lines[0].rows = 2
-      spare -= 1
+    // A line that would be cut gets a second row first.
+    for index in lines.indices.reversed() where lines[index].isCut(at: columns) { wrap(index) }
+    if !leavesRowFree {
+      // Then LAST gets one for its reason, and the conclusion gets any other that it can use.
+      let takers = hasEnded ? lines.indices.filter { lines[$0].label != .next } : [0]
+      for index in takers where lines[index].wantsRow(at: columns) { wrap(index) }
     }
-    // The conclusion gets any other row that it can use.
-    for index in lines.indices
-    where ending != nil && !keepsRow && spare > 0 && lines[index].rows == 1
-      && lines[index].label != "NEXT" && needsWrap(lines[index], columns, isLeast: false)
-    {
-      lines[index].rows = 2
-      spare -= 1
-    }
-    let hasGapAbove = rect.height == lines.count + 2 && spare > 0
+
+    let hasGapAbove = freeRows == 2 && spare > 0
     var rest = rect.cut(top: hasGapAbove ? 1 : 0).rest
     for line in lines {
       render(line, &canvas, in: rest.cut(top: line.rows).top)
@@ -125,33 +165,23 @@ struct StoryLines {
     return rest.cut(top: 1).top
   }
 
-  private func needsWrap(_ line: Line, _ columns: Int, isLeast: Bool) -> Bool {
-    let form = isLeast ? line.forms.last : line.forms.first
-    return TextWidth.of(form?.text ?? "") + line.tailWidth > columns
-  }
-
   private func render(_ line: Line, _ canvas: inout Canvas, in rect: Rect) {
     let (label, area) = rect.cut(right: 1).rest.cut(left: ScreenLayout.labelWidth)
     let labelStyle =
       line.labelRole == .dim ? canvas.theme[.dim] : canvas.colour(line.labelRole).adding(.bold)
-    canvas.line([Span(" " + line.label, labelStyle)], in: label)
+    canvas.line([Span(" " + line.label.rawValue, labelStyle)], in: label)
+    let ellipsis = canvas.glyphs.ellipsis
     func pieces(_ form: Statement) -> [String] {
-      var text = form.text.escapingControls
-      if canvas.glyphs.ellipsis != "…" { text.replace("…", with: canvas.glyphs.ellipsis) }
-      guard line.rows > 1, TextWidth.of(text) + line.tailWidth > area.width else { return [text] }
-      // The time of a step never stands alone in its row.
-      let columns = TextWidth.of(text) > area.width ? area.width : TextWidth.of(text) - 1
-      let first = TextWidth.wrapped(text, columns: columns).first ?? ""
-      return [first, String(text.dropFirst(first.count).drop { $0 == " " })]
+      rowTexts(of: form, in: line, width: area.width, ellipsis: ellipsis)
     }
     let fitting = line.forms.first {
       TextWidth.of(pieces($0).last ?? "") + line.tailWidth <= area.width
     }
     guard let form = fitting ?? line.forms.last else { return }
-    if !form.claims.isEmpty || line.label == "NOW" { canvas.frame.statements.append(form) }
-    if line.label == "NOW", !state.isBooting, !state.isQuizzing, !state.isPuzzling {
-      canvas.frame.now = form
-    }
+    let isNow = line.label == .now
+    if isNow || !form.claims.isEmpty { canvas.frame.statements.append(form) }
+    let tellsPresent = isNow && !state.isBooting && !state.isQuizzing && !state.isPuzzling
+    if tellsPresent { canvas.frame.now = form }
     let texts = pieces(form)
     for (row, text) in texts.dropLast().enumerated() {
       canvas.line([Span(text, line.style)], in: area, row: row)
@@ -161,10 +191,22 @@ struct StoryLines {
     let lastRow = area.row(texts.count - 1)
     canvas.line(spans, in: lastRow)
     guard let countdown = line.countdown else { return }
-    let longestBar = 24
-    canvas.draw(in: lastRow.cut(left: spans.width + 1).rest.cut(left: longestBar).left) {
-      $0.bar(of: countdown)
-    }
+    let afterWords = lastRow.cut(left: spans.width + 1).rest
+    canvas.draw(in: afterWords.cut(left: Self.longestBar).left) { $0.bar(of: countdown) }
+  }
+
+  private func rowTexts(of form: Statement, in line: Line, width: Int, ellipsis: String) -> [String]
+  {
+    var text = form.text.escapingControls
+    if ellipsis != "…" { text.replace("…", with: ellipsis) }
+    guard line.rows > 1 else { return [text] }
+    let textWidth = TextWidth.of(text)
+    guard textWidth + line.tailWidth > width else { return [text] }
+    // The time of a step never stands alone in its row.
+    let columns = textWidth > width ? width : textWidth - 1
+    let first = TextWidth.wrapped(text, columns: columns).first ?? ""
+    let second = text.dropFirst(first.count).drop { $0 == " " }
+    return [first, String(second)]
   }
 
   // MARK: The three lines
@@ -172,17 +214,17 @@ struct StoryLines {
   /// The guided pace's caption or, once that has had its time, the newest of the actions.
   private func past(_ canvas: borrowing Canvas) -> Line {
     guard !state.isPuzzling else {
-      return Line("LAST", .dim, .notice(["Something went wrong."]), style: canvas.theme[.dim])
+      return Line(.last, .dim, .notice(["Something went wrong."]), style: canvas.theme[.dim])
     }
     if let step = state.session.shownPass?.step ?? state.session.reachedStep {
       let facts = captions(of: step).map { Statement(unchecked: $0.text) }
-      return Line("LAST", .title, .facts(facts), style: canvas.colour(.title).adding(.bold))
+      return Line(.last, .title, .facts(facts), style: canvas.colour(.title).adding(.bold))
     }
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
       let others = pace.stillTrueAlongside(in: state.timeline.world)
       let facts = captions(of: step, with: others).map(withOccurrence)
-      return Line("LAST", .title, .facts(facts), style: strong)
+      return Line(.last, .title, .facts(facts), style: strong)
     }
     // Neither a retry nor a side effect pushes the last news out.
     if let step = state.guidedPace?.lastTold, state.lesson == nil {
@@ -192,26 +234,25 @@ struct StoryLines {
         past.text = withOccurrence(caption).text
         return past
       }
-      return Line("LAST", .dim, .facts(facts), style: canvas.theme[.dim])
+      return Line(.last, .dim, .facts(facts), style: canvas.theme[.dim])
     }
-    let row = state.lastRow
-    let forms = row.map { row in
-      let own = state.lesson == nil ? state.snapshot.log.captions(of: row) : captions(of: row.step)
-      return own.map { caption in
-        var past = row.action
-        past.text = caption.text
-        return past
-      }
+    guard let row = state.lastRow else {
+      return Line(.last, .dim, .notice(["Nothing has happened yet."]), style: canvas.theme[.dim])
     }
-    let words = forms.map(Words.facts) ?? .notice(["Nothing has happened yet."])
-    return Line("LAST", .dim, words, style: canvas.theme[.dim])
+    let own = state.lesson == nil ? state.snapshot.log.captions(of: row) : captions(of: row.step)
+    let facts = own.map { caption in
+      var past = row.action
+      past.text = caption.text
+      return past
+    }
+    return Line(.last, .dim, .facts(facts), style: canvas.theme[.dim])
   }
 
   /// A later round's caption must not read as if the screen had stood still.
   private func withOccurrence(_ caption: Statement) -> Statement {
-    guard state.lesson == nil, let pace = state.guidedPace, pace.lastTold != nil,
-      pace.occurrence > 1
-    else { return caption }
+    guard state.lesson == nil, let pace = state.guidedPace else { return caption }
+    let isLaterRound = pace.lastTold != nil && pace.occurrence > 1
+    guard isLaterRound else { return caption }
     let opening = pace.occurrence == 2 ? "Once more, " : "Round \(pace.occurrence): "
     var counted = caption
     counted.text = opening + caption.text.replacing(/^The\s/, with: "the ")
@@ -220,8 +261,9 @@ struct StoryLines {
 
   /// It is green only if the header says converged.
   private func cost(of chart: Chart, _ canvas: borrowing Canvas) -> Line {
-    let role: Role = chart.isHarmed ? .error : state.isShownConverged ? .ok : .warn
-    return Line("COST", role, .cost(Cost(of: chart)), style: canvas.colour(.title).adding(.bold))
+    let role: Role =
+      if chart.isHarmed { .error } else if state.isShownConverged { .ok } else { .warn }
+    return Line(.cost, role, .cost(Cost(of: chart)), style: canvas.colour(.title).adding(.bold))
   }
 
   /// In a lesson, they keep to the terms that the learner knows.
@@ -249,7 +291,7 @@ struct StoryLines {
     let facts =
       hasEnded ? Aftermath(health, state.timeline.world, context.observation).forms : health.present
     let words = notice(context).map(Words.notice) ?? .facts(facts)
-    return Line("NOW", mood, words, style: canvas.colour(.text))
+    return Line(.now, mood, words, style: canvas.colour(.text))
   }
 
   private func notice(_ context: ScreenContext) -> [String]? {
@@ -275,13 +317,13 @@ struct StoryLines {
   private func future(_ canvas: inout Canvas) -> Line {
     let context = canvas.context
     func line(_ forms: [String]) -> Line {
-      Line("NEXT", .dim, .notice(forms), style: canvas.colour(.text))
+      Line(.next, .dim, .notice(forms), style: canvas.colour(.text))
     }
     if context.isBooting { return line(["Orrery looks ahead once the cluster has started."]) }
     if context.isQuizzing { return line([Quiz.text]) }
     guard let next = context.next else { return line(["What do you expect?"]) }
     canvas.frame.next = next
-    var announced = Line("NEXT", .dim, .forecast(next), style: canvas.colour(.text))
+    var announced = Line(.next, .dim, .forecast(next), style: canvas.colour(.text))
     if next.outlook.entry != nil, !next.passesOverStep {
       announced.tail = Span(".", announced.style)
     }
