@@ -1,6 +1,5 @@
 import Engine
 import Inspection
-import KubeAPI
 import Lessons
 import Screens
 import Session
@@ -46,106 +45,21 @@ extension AppState {
     _ glyphs: Glyphs, own: [(number: Int, hint: ScreenHint)], _ layers: LayerContext
   ) -> [HintLine.Hint] {
     let context = context
-    let isNarrow = screenSize.width < 100
     let hidesKeys = isBlind || isOnCall
-    let showsOwnKeys = screen != .overview && screen != .topology
-    let isInSlowMotion = isInSlowMotion && context == .main
     let added = own.map(\.number).filter { !Self.hintedKeys.contains($0) }
-    let isInList = context == .main && layers.listSettings != nil
-    let commands = ObjectCommands(context: layers)
+    let numbers = added.isEmpty ? Self.hintedKeys : (Self.hintedKeys + added).sorted()
+    let wording = HintWording(state: self, layers: layers)
     var hints: [HintLine.Hint] = []
-    for index in added.isEmpty ? Self.hintedKeys : (Self.hintedKeys + added).sorted() {
-      let entry = keys.entries[index]
-      guard entry.contexts.contains(context), let key = entry.keys.first,
-        !(hidesKeys && layers.isHidden(entry.intent))
-      else { continue }
-      let ownHint = own.first { $0.number == index }?.hint
-      var title = entry.title
-      var priority = entry.priority
-      switch entry.intent {
-      case _ where isInSlowMotion && ownHint == nil:
-        guard [.prompt, .help, .quit].contains(entry.intent) else { continue }
-        priority = 4
-      case .slowMotion:
-        let isWelcome = guidedPace != nil && (layers.showsPicture || screen == .topology)
-        guard isWelcome || selectedService != nil else { continue }
-        title = isNarrow ? "Slow-mo" : "Slow motion"
-        priority = 8
-      case .role where !timeline.world.playedRoles.isEmpty: (title, priority) = ("Hand back", 12)
-      case .role where isRoleSelected: (title, priority) = ("Take over", 9)
-      case .quiz where layers.showsPicture: (title, priority) = ("Quiz", 5)
-      case _ where ownHint != nil:
-        title = ownHint?.title ?? title
-        priority = ownHint?.priority ?? priority
-      // These keys mean something only where a screen says so.
-      case .arrange, .fold, .columns, .screenKey: continue
-      case .describe where isInList && commands.object != nil: priority = 7
-      case .logs where isInList && commands.hasLogs: (title, priority) = ("Logs", 7)
-      case .edit where isInList && commands.object != nil: (title, priority) = ("Edit", 7)
-      case .filter where isInList: (title, priority) = ("Filter", 8)
-      case .filter: title = context == .main ? "Filter" : "Search"
-      case .scale
-      where isInList && ListIntent.scalableKinds.contains { $0 == commands.object?.kind }:
-        (title, priority) = ("Scale up", 8)
-      case .toggleRun where seek != nil: title = "Stop"
-      case .toggleRun: title = isRunning ? "Pause" : "Run"
-      case .failOrHeal:
-        // A pod cannot crash before it runs, but the key keeps its place meanwhile.
-        if let target = FaultActions(context: layers).target {
-          title = failTitle(target)
-        } else if case .pod? = selectedRow, context == .main {
-          title = "Crash it"
-        } else {
-          continue
-        }
-      case .turnLoad(isUp: true) where timeline.world.usesLoad,
-        .turnLoad(isUp: false) where !timeline.world.loads.isEmpty:
-        priority = 8
-      case .podShell where isShellOpen: (title, priority) = ("Shell", 9)
-      case .podShell:
-        guard let shellTarget = ShellTarget(layers) else { continue }
-        title = if case .pod = shellTarget { "Shell" } else { "ssh" }
-        if isInList { priority = commands.object?.kind == .pod ? 9 : 7 }
-      case .lesson("tour") where offersTour: (title, priority) = ("Tour", 10)
-      case .lesson("") where session.hasOwnClusterWaiting || lesson?.lesson.isStepped == true:
-        priority = 9
-      case .lesson("") where isNew && !offersTour: priority = 9
-      case .undo where isNew || lesson != nil: continue
-      case .undo where isInList: priority = 7
-      case .undo where !layers.showsPicture: priority = 8
-      case .nextReconcile where layers.showsPicture && lesson == nil:
-        title = "Reconcile"
-        priority = 8
-      case .faster where guidedPace != nil && !layers.showsPicture: priority = 8
-      case .nextMoment where layers.overlays.lastSheet?.sheet.search != nil: continue
-      case .nextMoment where isInList: (title, priority) = (isNarrow ? "Next" : title, 8)
-      case .nextMoment where isNarrow: title = "Next"
-      case .guidedPace where guidedPace != nil: title = "Steady"
-      case .guidedPace where lesson != nil || (isNew && isNarrow): continue
-      case .guidedPace: (title, priority) = ("Guided", showsOwnKeys ? 7 : 8)
-      case .changeBefore where guidedPace != nil:
-        priority = 7
-      case .healAll where observation.faults.isEmpty: continue
-      case .broken where observation.faults.isEmpty && exits.isEmpty: continue
-      case .branches where !timeline.hasNamedBranches: continue
-      case .faultMenu where FaultMenu(context: layers).subject == nil: continue
-      case .faultMenu where layers.subject?.isOtherObject == true:
-        (title, priority) = ("Actions", isInList ? 9 : priority)
-      case .faultMenu: title = "Faults"
-      case .doStep where guide?.current == nil: continue
-      case .open where context == .main && selectedRow == nil: continue
-      case .open where focus.followsNewest || context == .popup: continue
-      case .back where context == .main && isShellOpen && !isZoomed:
-        (title, priority) = ("Close", 8)
-      case .back:
-        guard context != .main || isZoomed else { continue }
-        priority = isZoomed ? 10 : 9
-      case .help where context == .popup: priority = 2
-      case .why where context == .popup && !isInDetails: continue
-      default: break
+    for number in numbers {
+      let entry = keys.entries[number]
+      guard entry.contexts.contains(context), let key = entry.keys.first else { continue }
+      if hidesKeys, layers.isHidden(entry.intent) { continue }
+      let ownHint = own.first { $0.number == number }?.hint
+      guard let words = wording.words(for: entry, own: ownHint), words.priority > 0 else {
+        continue
       }
-      guard priority > 0 else { continue }
-      hints.append(HintLine.Hint(key.label(glyphs), title, priority: priority, number: index))
+      hints.append(
+        HintLine.Hint(key.label(glyphs), words.title, priority: words.priority, number: number))
     }
     return hints
   }
@@ -156,38 +70,52 @@ extension AppState {
     let own = ownHints(view)
     let all = hints(glyphs, own: own, layers)
     guard context == .main, !isInSlowMotion else { return all }
-    // A table of objects names as many of its keys as fit.
-    let mostShared = layers.listSettings != nil ? all.count : layers.showsPicture ? 11 : 10
-    let mostInAll = mostShared + 2
-    // Keys below this, such as the one that heals everything, apply only now and then.
-    let leastPriority = 7
-    let quit = Self.keysOfIntent[.quit]?.first
-    func isOwn(_ number: Int) -> Bool { own.contains { $0.number == number } }
-    let ranked = all.filter { $0.priority >= leastPriority || isOwn($0.number) }
-      .map { (rank: $0.number == quit ? .max : $0.priority, number: $0.number) }
-      .sorted { ($1.rank, $0.number) < ($0.rank, $1.number) }.map(\.number)
-    let shared = ranked.filter { !isOwn($0) }.prefix(mostShared)
-    let kept = shared + ranked.filter(isOwn).prefix(mostInAll - shared.count)
-    let shown = all.filter { kept.contains($0.number) }
+    let shown = mostUseful(of: all, own: own.map(\.number), layers)
     let leading = Self.mostUsed.compactMap { intent in
       shown.first { keys.entries[$0.number].intent == intent }
     }
     let others = shown.filter { !Self.mostUsed.contains(keys.entries[$0.number].intent) }
     return (leading + others).map { hint in
-      var hint = hint
-      if let other = hintWhileGuided(replacing: hint, glyphs) { return other }
-      // A title that alternates keeps the room of its longest form, so that no other key moves.
-      switch keys.entries[hint.number].intent {
-      case .toggleRun: hint.title = padded(hint.title, "Pause".count)
-      case .failOrHeal: hint.title = padded(hint.title, "Cut power".count)
-      case .prompt where layers.showsPicture && screenSize.width < 90: break
-      // These are the last to leave a narrow screen.
-      case .why, .prompt: hint.priority = max(hint.priority, 9)
-      case .help, .quit: hint.priority = 10
-      default: break
-      }
-      return hint
+      hintWhileGuided(replacing: hint, glyphs) ?? steadied(hint, layers)
     }
+  }
+
+  /// - Parameter own: the numbers of the open view's keys.
+  private func mostUseful(of all: [HintLine.Hint], own: [Int], _ layers: LayerContext)
+    -> [HintLine.Hint]
+  {
+    let (mostUnderPicture, mostElsewhere, leastRoomForOwn) = (11, 10, 2)
+    let usualMost = layers.showsPicture ? mostUnderPicture : mostElsewhere
+    // A table of objects names as many of its keys as fit.
+    let mostShared = layers.listSettings == nil ? usualMost : all.count
+    let quit = Self.keysOfIntent[.quit]?.first
+    let candidates = all.filter { $0.priority >= HintPriority.usual || own.contains($0.number) }
+    let ranked =
+      candidates
+      .map { (rank: $0.number == quit ? .max : $0.priority, number: $0.number) }
+      .sorted { ($1.rank, $0.number) < ($0.rank, $1.number) }
+      .map(\.number)
+    let shared = ranked.filter { !own.contains($0) }.prefix(mostShared)
+    let roomForOwn = mostShared - shared.count + leastRoomForOwn
+    let kept = shared + ranked.filter(own.contains).prefix(roomForOwn)
+    return all.filter { kept.contains($0.number) }
+  }
+
+  /// Keeps a hint in its place as titles change and the screen narrows.
+  private func steadied(_ hint: HintLine.Hint, _ layers: LayerContext) -> HintLine.Hint {
+    let widthForPromptUnderPicture = 90
+    var hint = hint
+    switch keys.entries[hint.number].intent {
+    // A title that alternates keeps the room of its longest form, so that no other key moves.
+    case .toggleRun: hint.title = padded(hint.title, "Pause".count)
+    case .failOrHeal: hint.title = padded(hint.title, "Cut power".count)
+    case .prompt where layers.showsPicture && screenSize.width < widthForPromptUnderPicture: break
+    // These are the last to leave a narrow screen.
+    case .why, .prompt: hint.priority = max(hint.priority, HintPriority.high)
+    case .help, .quit: hint.priority = HintPriority.highest
+    default: break
+    }
+    return hint
   }
 
   /// While the guided pace runs, the keys for the pauses give their places to those that speed it up.
@@ -212,33 +140,16 @@ extension AppState {
     isNew && !isInBrowser && !keys.isChanged && session.lessonProgress == LessonProgress()
   }
 
-  private var selectedService: ObjectKey? {
-    if case .object(.service, let key)? = selectedRow { key } else { nil }
-  }
-
-  private var isRoleSelected: Bool {
-    guard case .control(let role, _)? = selectedRow else { return false }
-    return role == .scheduler || role == .controllerManager
-  }
-
-  private var isInDetails: Bool {
-    overlays.last is DetailsSheet
-  }
-
   func failTitle(_ target: Fault.Target) -> String {
+    let isBroken = observation.isBroken(target)
     switch target {
-    case .host(let name)
-    where observation.isBroken(target) && timeline.world.host(named: name)?.isPowered == true:
-      "Heal"
-    case .host: observation.isBroken(target) ? "Power on" : "Cut power"
-    case .process: observation.isBroken(target) ? "Start it" : "Stop it"
-    case .container: observation.isBroken(target) ? "Heal" : "Crash it"
-    default: observation.isBroken(target) ? "Heal" : "Fail"
+    case .host(let name) where isBroken:
+      let isPowered = timeline.world.host(named: name)?.isPowered == true
+      return isPowered ? "Heal" : "Power on"
+    case .host: return "Cut power"
+    case .process: return isBroken ? "Start it" : "Stop it"
+    case .container: return isBroken ? "Heal" : "Crash it"
+    default: return isBroken ? "Heal" : "Fail"
     }
   }
-}
-
-extension RowID {
-  /// An API object that is neither a node nor a pod.
-  fileprivate var isOtherObject: Bool { if case .object = self { true } else { false } }
 }
