@@ -95,7 +95,9 @@ extension FrameKeeper {
 
     /// Nil if the frame cannot be kept.
     init?(of state: AppState, size: Size) {
-      guard state.drawsOnlySnapshot, !state.hasAnythingOpen else { return nil }
+      guard state.drawsOnlySnapshot, !state.hasAnythingOpen, !state.followsPodsWait else {
+        return nil
+      }
       self.size = [size.width, size.height]
       world = state.timeline.world.isPlanted(.keptFrameIgnoresWorld) ? nil : WorldReading(state)
       telling = Telling(state)
@@ -158,6 +160,14 @@ extension AppState {
   /// timers and messages from the world.
   var drawsOnlySnapshot: Bool {
     [.overview, .nodes, .pods].contains(screen) && session.lesson == nil && !isBooting
+  }
+
+  /// The details beside a list say what the selected pod waits for, which they read from the world.
+  fileprivate var followsPodsWait: Bool {
+    guard screen == .pods, case .pod(let uid)? = selectedRow, let pod = observation.pods[uid] else {
+      return false
+    }
+    return !pod.isReady && !pod.isTerminating
   }
 
   /// Whether anything lies over the view, or frames it.
