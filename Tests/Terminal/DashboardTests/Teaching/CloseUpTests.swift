@@ -120,13 +120,17 @@ import Testing
     for whatIf in try lecture.scenes[index].whatIfs {
       var desk = result
       for match in whatIf.matches(of: /\s:(.+?)(?=,? and (?:then )?:|, and press|\.$)/) {
-        desk.command(String(match.1))
-        let isRefused = desk.text.contains(
-          /usage:|no such|not a target|unknown |not found|expected/)
+        let isRefused = desk.refuses(String(match.1))
         #expect(!isRefused, "\(whatIf)\n\(desk.text)")
-        desk.loop.edit { $0.overlays = [] }
       }
     }
+  }
+
+  @Test(arguments: ["fail node/worker-9", "get pod nobody", "ssh master-1 ls /nowhere", "hael"])
+  func aWhatIfThatDoesNotWorkIsNoticed(line: String) throws {
+    var desk = try desk(lecture, size: (120, 36))
+    let isRefused = desk.refuses(line)
+    #expect(isRefused, "\(desk.text)")
   }
 
   @Test func theSpeakersWindowFollowsTheProjector() throws {
@@ -236,5 +240,19 @@ import Testing
         "<path stroke=\"#\(String(format: "%06x", colour))\" stroke-width=\"\(width)\" d=\"\(path)\"/>"
       }
     }.joined()
+  }
+}
+
+extension Desk {
+  /// Whether the line is wrong in itself. A command may still fail because of the scene's fault.
+  fileprivate mutating func refuses(_ line: String) -> Bool {
+    loop.edit { $0.overlays = [] }
+    let started = state.session.jobs.count
+    command(line)
+    guard state.session.jobs.count > started else {
+      return [.warn, .error].contains(state.notice?.role) || state.overlays.last is MessageSheet
+    }
+    let output = state.command?.text.lowercased() ?? ""
+    return output.contains(/usage:|no such|unknown (flag|command)|not found/)
   }
 }
