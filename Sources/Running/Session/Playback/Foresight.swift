@@ -105,7 +105,7 @@ struct Foresight: Sendable {
     let horizon = situation.now + LookAhead.decisionTime
     var copy = lookAhead.take() ?? start(in: situation, pace: pace)
     copy.run(to: horizon, stopsAtNews: false, while: hasTime)
-    pace?.isUndecided = !copy.hasLooked(to: horizon)
+    pace?.setDecided(copy.hasLooked(to: horizon))
     lookAhead = copy
     dropIfStale(in: situation, pace: &pace)
   }

@@ -30,7 +30,7 @@ package struct GuidedPace: Sendable {
   /// The end of the last step that was queued. Both readers find each step, and it is told once.
   private var passed: (id: TraceID, at: Tick)
   /// Whether a step has been read, and only the future can tell whether it has ended.
-  var isUndecided: Bool = false
+  private(set) var isUndecided: Bool = false
   /// How far the clock may go while the lit step is held.
   private(set) var quietUntil: Tick = .zero
   /// Real microseconds for which the lit step is still held.
@@ -152,6 +152,9 @@ package struct GuidedPace: Sendable {
     enqueue(story.finish())
     isUndecided = false
   }
+
+  /// Notes whether a copy has looked far enough to tell which steps have ended.
+  mutating func setDecided(_ isDecided: Bool) { isUndecided = !isDecided }
 
   /// Starts over if something else has moved the clock, so that no step is shown late.
   mutating func follow(_ timeline: Timeline) {
