@@ -187,11 +187,10 @@ package struct RequestReplay: Sendable {
     case .apiRequest(let connection, id, let request)
     where cause == self.cause && server == nil
       && world.api.connections[Int(connection)]?.client ?? client == client:
-      let time = world.time(of: target.id)
       server = target.id
       self.connection = connection
       isBalanced = world.api.connections[Int(connection)]?.via != nil
-      rerun.world.apiServers[target.index].beginAudit(of: request, connection, id, at: time)
+      rerun.world.beginAudit(of: request, connection, id, at: target)
       add(.received(user: world.apiServers[target.index].audit?.user), target.id)
     case .apiResponse(let connection, id, let answer)
     where connection == self.connection && target.role != .user:

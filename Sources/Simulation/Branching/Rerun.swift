@@ -44,9 +44,7 @@ package struct Rerun: Sendable {
       _ = try? world.apply(input.input)
       inputs.removeFirst()
     }
-    guard let (tick, delivery) = world.wheel.next(through: deadline) else { return nil }
-    world.now = tick
-    return delivery
+    return world.takeDelivery(through: deadline)
   }
 
   /// The message of a delivery, if its process is there to receive it.

@@ -140,13 +140,12 @@ extension Procedure.Run {
 
   private func noteFailure(_ message: String, _ world: inout World) {
     guard let setup else { return }
-    world.machineChanges.kubeadmFailures[host] = KubeadmFailure(
-      setup, phase: phase, message: message)
+    world.noteKubeadmFailure(KubeadmFailure(setup, phase: phase, message: message), on: host)
   }
 
   private mutating func begin(setup command: KubeadmFailure.Command, _ world: inout World) {
     setup = command
-    world.machineChanges.kubeadmFailures[host] = nil
+    world.forgetKubeadmFailure(on: host)
   }
 
   mutating func begin(phase name: String?) { then { run, _ in run.phase = name } }

@@ -51,7 +51,7 @@ extension Procedure.Run {
       if let existing = world[systemOf: host].certificate(at: ManagedCertificate.path(of: name)) {
         signers[subject] = existing.generation
       } else if isMade(name), world.spec.isBare {
-        signers[subject] = world.machineChanges.authorities.makeGeneration(of: subject)
+        signers[subject] = world.makeAuthority(named: subject)
       }
     }
     return signers
@@ -80,7 +80,8 @@ extension Procedure.Run {
   func adoptAuthorities(_ world: inout World) {
     guard world.spec.isBare else { return }
     let former = world.machineChanges.authorities
-    world.machineChanges.authorities = signers(making: { _ in false }, &world)
+    let own = signers(making: { _ in false }, &world)
+    world.trust(own)
     let workstation = world.workstation
     guard world.nodes.contains(workstation) else { return }
     world[systemOf: workstation].reissueKubeconfig(madeFor: former)

@@ -37,7 +37,7 @@ extension Procedure.Run {
       let part = only?.dropFirst().first ?? "all"
       begin(phase: name)
       then { run, world in
-        if name != "preflight", world.spec.isBare { world.founding = founding }
+        if name != "preflight", world.spec.isBare { world.foundCluster(as: founding) }
         let cause = world.record(action: .runs("the \(name) phase of kubeadm init"), on: run.host)
         let isChosen = { (own: String) in
           ["all", "local", own].contains(part) && !skipped.contains("\(name)/\(own)")

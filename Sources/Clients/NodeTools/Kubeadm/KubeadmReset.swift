@@ -40,7 +40,7 @@ extension Procedure.Run {
   }
 
   private mutating func cleanUp(cause: TraceID, _ world: inout World) {
-    world.machineChanges.kubeadmFailures[host] = nil
+    world.forgetKubeadmFailure(on: host)
     print("[reset] Stopping the kubelet service")
     if let kubelet = world.process(.kubelet, on: host) {
       world.stopService(kubelet.id, cause: cause)

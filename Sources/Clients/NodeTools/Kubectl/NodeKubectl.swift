@@ -87,7 +87,7 @@ struct NodeKubectl: NodeProgram {
     if let number = driver?.number, route.refusal == nil { world.disconnect(command: number) }
     relay?.close(&world)
     for forward in driver?.invocation.forwards ?? [] {
-      world.nodes[host]?.forwards[forward.local] = nil
+      world.stopForwarding(forward.local, on: host)
     }
   }
 
@@ -132,7 +132,7 @@ struct NodeKubectl: NodeProgram {
     }
     invocation.savedFiles = []
     for (local, pod, port) in invocation.forwards {
-      world.nodes[host]?.forwards[local] = (pod, port)
+      world.forward(local, on: host, to: pod, port: port)
     }
   }
 

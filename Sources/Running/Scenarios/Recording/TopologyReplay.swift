@@ -65,7 +65,7 @@ package struct TopologyReplay: Sendable {
 
   private static func attempt(_ spec: ClusterSpec, _ software: any NodeSoftware) -> Attempt {
     var world = World(spec)
-    world.software = software
+    world.install(software)
     world.powerOn()
     return Attempt(start: world, world: world)
   }

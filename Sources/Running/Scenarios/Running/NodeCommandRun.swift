@@ -5,7 +5,7 @@ import NodeTools
 extension World {
   /// Gives the nodes their tools. Every world that takes a user's inputs needs them, or a replay
   /// would differ.
-  public mutating func installSoftware() { software = InstalledSoftware() }
+  public mutating func installSoftware() { install(InstalledSoftware()) }
 }
 
 extension APIAccess {

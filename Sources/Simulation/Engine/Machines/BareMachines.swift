@@ -24,9 +24,19 @@ package struct Founding: Sendable {
 extension World {
   package static let bareBootTime: Span = .seconds(2)
 
-  package var founding: Founding? {
-    get { machineChanges.founding }
-    set { machineChanges.founding = newValue }
+  package var founding: Founding? { machineChanges.founding }
+
+  /// `kubeadm init` has begun to set up the control plane.
+  package mutating func foundCluster(as founding: Founding) { machineChanges.founding = founding }
+
+  /// Makes a key for a certificate authority, and returns its generation. Nobody trusts it yet.
+  package mutating func makeAuthority(named name: String) -> Int {
+    machineChanges.authorities.makeGeneration(of: name)
+  }
+
+  /// From now on the cluster accepts only what these authorities have signed.
+  package mutating func trust(_ authorities: Authorities) {
+    machineChanges.authorities = authorities
   }
 
   /// Whether a bare machine lacks the process's package or pod.

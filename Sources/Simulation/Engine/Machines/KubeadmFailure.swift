@@ -1,3 +1,5 @@
+import SimulationKernel
+
 /// How the last `kubeadm init` or `kubeadm join` on a machine has failed.
 package struct KubeadmFailure: Sendable, Equatable {
   package enum Command: String, Sendable {
@@ -14,5 +16,15 @@ package struct KubeadmFailure: Sendable, Equatable {
     self.command = command
     self.phase = phase
     self.message = message
+  }
+}
+
+extension World {
+  package mutating func noteKubeadmFailure(_ failure: KubeadmFailure, on host: HostID) {
+    machineChanges.kubeadmFailures[host] = failure
+  }
+
+  package mutating func forgetKubeadmFailure(on host: HostID) {
+    machineChanges.kubeadmFailures[host] = nil
   }
 }

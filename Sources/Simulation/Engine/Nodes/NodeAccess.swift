@@ -52,6 +52,18 @@ extension World {
     nodes.modify(host) { ($0.seenVersion, $0.seenFiles) = (version, files) }
   }
 
+  /// Gives the nodes their tools. Call it before the first input.
+  public mutating func install(_ software: any NodeSoftware) { self.software = software }
+
+  /// Leads a machine's local port to a pod, as `kubectl port-forward` does.
+  package mutating func forward(_ local: Int32, on host: HostID, to pod: ObjectKey, port: Int32) {
+    nodes[host]?.forwards[local] = (pod, port)
+  }
+
+  package mutating func stopForwarding(_ local: Int32, on host: HostID) {
+    nodes[host]?.forwards[local] = nil
+  }
+
   /// Records something that the user does in a node's shell.
   @discardableResult
   package mutating func record(action: Note.NodeAction, on host: HostID) -> TraceID {

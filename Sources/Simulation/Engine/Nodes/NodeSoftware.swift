@@ -12,7 +12,7 @@ public protocol NodeSoftware: NodeFormat {
   func writeLogs(on host: HostID, in world: inout World)
 }
 
-/// What a world has until `World.software` is set: files in JSON, and no tools.
+/// What a world has until `World.install` is called: files in JSON, and no tools.
 struct BareSoftware: NodeSoftware {
   func parse(_ text: String) throws(FaultProblem) -> JSONValue {
     guard let json = try? JSONParser.parse(text) else { throw FaultProblem(message: "not JSON") }

@@ -1,4 +1,7 @@
+import APIServer
 import Basics
+import KubeAPI
+import SimulationKernel
 
 extension World {
   /// Advances to the moment of an input: `tick`, after `events` deliveries. Without a count, after
@@ -9,6 +12,26 @@ extension World {
     while let next: Tick = nextTick, next < tick { step(through: tick) }
     now = max(now, tick)
   }
+
+  /// Moves the time on to the next delivery, if one is due by `deadline`, and hands it over. The
+  /// caller must deliver it.
+  package mutating func takeDelivery(through deadline: Tick) -> Delivery? {
+    guard let (tick, delivery) = wheel.next(through: deadline) else { return nil }
+    now = tick
+    return delivery
+  }
+
+  /// Has an API server keep an account of a request that is about to arrive.
+  package mutating func beginAudit(
+    of request: APIRequest, _ connection: ConnectionID, _ id: APIServer.RequestID,
+    at server: Process
+  ) {
+    let time = time(of: server.id)
+    apiServers[server.index].beginAudit(of: request, connection, id, at: time)
+  }
+
+  /// Gives the packets other delays from now on, to tell what depends on timing alone.
+  package mutating func varyNetworkDelays(salt: UInt64) { network.reseed(salt) }
 
   /// Applies an input, and leaves the world unchanged if it is refused. Refused inputs are not
   /// recorded, so anything they left behind would be missing from a replay.

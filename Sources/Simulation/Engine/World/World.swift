@@ -20,12 +20,12 @@ public struct World: Sendable {
   /// The cluster at power-on. `hosts` has the machines added and removed since.
   public let spec: ClusterSpec
   /// The current virtual time.
-  public package(set) var now = Tick.zero
+  public internal(set) var now = Tick.zero
   public internal(set) var hosts: [Host] = []
   /// Host IDs by name.
-  package var hostNumbers = LookupTable<String, HostID>()
+  package internal(set) var hostNumbers = LookupTable<String, HostID>()
   public internal(set) var processes: ProcessTable = ProcessTable()
-  public package(set) var network: Network
+  public internal(set) var network: Network
   public internal(set) var trace: Trace
   public internal(set) var loadBalancer = LoadBalancer(servers: [])
   public internal(set) var cloud: SimulatedCloud
@@ -48,33 +48,33 @@ public struct World: Sendable {
   /// What the lines that the user typed in shells have done. Nothing in the simulation reads them.
   package internal(set) var lineEffects: PersistentLog<ReportedEffect> = PersistentLog()
 
-  package var wheel = TimingWheel<Delivery>()
-  package var etcd: EtcdCluster = EtcdCluster()
-  package var api: APIConnections = APIConnections()
-  package var machineChanges: MachineChanges = MachineChanges()
+  package internal(set) var wheel = TimingWheel<Delivery>()
+  package internal(set) var etcd: EtcdCluster = EtcdCluster()
+  package internal(set) var api: APIConnections = APIConnections()
+  package internal(set) var machineChanges: MachineChanges = MachineChanges()
   var addons: AddonInstallation = AddonInstallation()
-  package var faultState: FaultState = FaultState()
-  package var heartbeats: Heartbeats = Heartbeats()
+  package internal(set) var faultState: FaultState = FaultState()
+  package internal(set) var heartbeats: Heartbeats = Heartbeats()
   package internal(set) var passes: PassLog = PassLog()
   /// How many records were made only to be told, and so do not count in the digest.
   var undigestedRecords: UInt64 = 0
-  @Shared package var turns: Turns = Turns()
+  @Shared package internal(set) var turns: Turns = Turns()
   /// The changes lost in each restore, in order. Members restored together share the first one's
   /// report.
   public internal(set) var restores: [RestoreReport] = []
-  package var apiServers: [APIServer] = []
-  package var schedulers: [SchedulerProcess] = []
-  package var controllerManagers: [ControllerManager] = []
-  package var cloudControllerManagers: [CloudControllerManager] = []
+  package internal(set) var apiServers: [APIServer] = []
+  package internal(set) var schedulers: [SchedulerProcess] = []
+  package internal(set) var controllerManagers: [ControllerManager] = []
+  package internal(set) var cloudControllerManagers: [CloudControllerManager] = []
   // A plain array is enough: each kubelet is a reference, and most change between two copies of the
   // world.
-  package var kubelets: [Kubelet] = []
+  package internal(set) var kubelets: [Kubelet] = []
   /// Each kubelet's timer for refreshing its pods' tokens, or 0. Stored contiguously for scans over
   /// thousands of timers.
-  package var tokenTimers: [UInt64] = []
-  package var runtimes = BoxedVector<ContainerRuntime>()
-  package var proxies: [KubeProxy] = []
-  package var user = UserClient()
+  package internal(set) var tokenTimers: [UInt64] = []
+  package internal(set) var runtimes = BoxedVector<ContainerRuntime>()
+  package internal(set) var proxies: [KubeProxy] = []
+  package internal(set) var user = UserClient()
   var etcdClients = EtcdClients()
   /// The objects that API servers received most recently, so that the servers can share them.
   var recentObjects = RecentObjects()
@@ -87,7 +87,7 @@ public struct World: Sendable {
   /// The files on persistent volumes and host paths.
   var volumeFiles: VolumeStore = VolumeStore()
   /// The machines that someone has looked inside.
-  package var nodes: LookupTable<HostID, NodeState> = LookupTable()
+  package internal(set) var nodes: LookupTable<HostID, NodeState> = LookupTable()
   /// The tools that their shells and pods are running.
   var programs: LookupTable<HostID, RunningPrograms> = LookupTable()
   /// The probes of each control-plane container's latest run.
@@ -95,8 +95,7 @@ public struct World: Sendable {
   var routineErrors: PersistentMap<ProcessID, [(at: Tick, line: String)]> = PersistentMap()
   /// An API server has been given keys, so any value in etcd may be encrypted.
   var mayHaveEncrypted: Bool = false
-  /// Set it before the first input.
-  public var software: any NodeSoftware = BareSoftware()
+  public internal(set) var software: any NodeSoftware = BareSoftware()
 
   /// The number of deliveries so far, and a digest of all of them in order.
   public internal(set) var events: UInt64 = 0

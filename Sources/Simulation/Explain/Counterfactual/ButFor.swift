@@ -146,7 +146,7 @@ extension Timeline {
     from keyframe: Keyframe, leavingOut recordedInputs: [RecordedInput], salt: UInt64?
   ) -> World {
     var world = keyframe.world
-    if let salt { world.network.reseed(salt) }
+    if let salt { world.varyNetworkDelays(salt: salt) }
     let records = recordedInputs.map(\.record)
     let omitted = (0..<seen).filter { records.contains(inputs[$0].record) }
     Counterfactual(self, omitting: Set(omitted)).play(

@@ -1,11 +1,11 @@
 import Basics
 import ControllerRuntime
-import Engine
 import KubeAPI
 import TestSupport
 import Testing
 
 @testable import Dashboard
+@testable import Engine
 @testable import Inspection
 @testable import Session
 @testable import Story
