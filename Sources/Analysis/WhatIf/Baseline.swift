@@ -84,7 +84,7 @@ package struct Baseline: Sendable {
     var isOperated: Bool { controller == nil && name.kind != "Pod" }
     /// For a StatefulSet of three or more.
     var majority: Int? {
-      controller?.kind == .statefulSet && strength >= 3 ? strength / 2 + 1 : nil
+      controller?.kind == .statefulSet && strength >= 3 ? Majority(of: strength).size : nil
     }
   }
 
@@ -317,7 +317,7 @@ package struct Baseline: Sendable {
     for members in Dictionary(grouping: operated, by: { workloads[$0].name.kind }).values {
       let nodes = members.flatMap { workloads[$0].replicas.map(\.pod.spec.nodeName) }
       guard members.count > 1, members.count == nodes.count, Set(nodes).count == nodes.count,
-        nodes.count * 2 > workers
+        Majority(of: workers).isReached(by: nodes.count)
       else { continue }
       for index in members { workloads[index].isPerNode = true }
     }

@@ -244,8 +244,11 @@ extension Trial {
     guard failure != .upgrade else {
       if workload.strength == 1 { return "Only one replica of it works." }
       let nodes = workload.replicas.map(\.pod.spec.nodeName)
+      let majority = Majority(of: nodes.count)
       guard
-        let shared = nodes.first(where: { node in nodes.count { $0 == node } * 2 > nodes.count })
+        let shared = nodes.first(where: { node in
+          majority.isReached(by: nodes.count { $0 == node })
+        })
       else {
         return
           "The drains evict its replicas faster than their replacements become ready."

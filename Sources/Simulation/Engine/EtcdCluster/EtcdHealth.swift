@@ -4,11 +4,13 @@ import Raft
 import SimulationKernel
 
 extension World {
+  package var etcdMajority: Majority { Majority(of: etcdVoters) }
+
   /// The number of running members that reach one another, whether they form a quorum, and the
   /// latest revision.
   public var etcdHealth: (healthy: Int, hasQuorum: Bool, revision: Int64) {
     let healthy = healthyMembers()
-    return (healthy, healthy > etcdVoters / 2, store?.revision ?? 0)
+    return (healthy, etcdMajority.isReached(by: healthy), store?.revision ?? 0)
   }
 
   /// The number of running voters that reach the leader. If no leader has a quorum, the size of the
@@ -32,9 +34,8 @@ extension World {
     }
     let leader = up.filter { etcd.members[$0].role == .leader }
       .max { etcd.members[$0].term < etcd.members[$1].term }
-    if let leader, group(around: leader) > (known?.voterCount ?? etcd.members.count) / 2 {
-      return group(around: leader)
-    }
+    let majority = Majority(of: known?.voterCount ?? etcd.members.count)
+    if let reached = leader.map(group), majority.isReached(by: reached) { return reached }
     return up.map(group).max() ?? 0
   }
 

@@ -86,7 +86,7 @@ extension World {
         state.member(etcd.members[$0].id)?.isLearner == false
           && isOpen(host, processes[etcdProcess($0)].host)
       }
-      if reached > state.voterCount / 2 { return host }
+      if Majority(of: state.voterCount).isReached(by: reached) { return host }
     }
     return nil
   }

@@ -47,7 +47,7 @@ extension World {
     var running = 0
     for id in processes.etcd where processes.incarnations[id].isRunning { running += 1 }
     if running == processes.etcd.count { return true }
-    return running > (etcd.members[index].state?.voterCount ?? 0) / 2
+    return Majority(of: etcd.members[index].state?.voterCount ?? 0).isReached(by: running)
   }
 
   /// Whether `/livez` and `/healthz` pass, found without building their reports.

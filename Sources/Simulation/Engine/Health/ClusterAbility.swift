@@ -173,7 +173,7 @@ package struct ClusterAbility {
     let groups = running.filter(world.believesToLead).map { leader in
       running.filter { world.isOpen(leader.host, $0.host) }
     }
-    return groups.first { $0.count > world.etcdVoters / 2 } ?? []
+    return groups.first { world.etcdMajority.isReached(by: $0.count) } ?? []
   }
 
   private func level(of id: ProcessID, storingIn members: [Process]) -> Level {

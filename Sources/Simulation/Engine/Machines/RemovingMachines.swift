@@ -42,7 +42,7 @@ extension World {
           "etcd has no quorum, so \(name) cannot leave; heal a member or use etcd --force-new-cluster"
       )
     }
-    guard healthyMembers(without: [name]) > (etcdVoters - 1) / 2 else {
+    guard Majority(of: etcdVoters - 1).isReached(by: healthyMembers(without: [name])) else {
       throw FaultProblem(
         message:
           "etcd would lose its quorum without \(name); heal or remove the failed member first")

@@ -14,7 +14,7 @@ struct CommitDiagnosis {
   func whyNoEtcdLeader() -> WhyNot {
     var chain: RequirementChain = RequirementChain("why does etcd have no leader?")
     let members: [Process] = world.processes.etcd.map { world.processes[$0] }
-    let quorum: Int = world.etcdVoters / 2 + 1
+    let quorum: Int = world.etcdMajority.size
     let healthy: Int = world.healthyMembers()
     if let lost = ControlPlaneDiagnosis(world).lostQuorum {
       let hasFault = members.contains { ProcessDiagnosis(world).suppressor(of: $0) != nil }
@@ -148,7 +148,7 @@ struct CommitDiagnosis {
     if bad.isEmpty { return nil }
     let names: String = bad.joined(separator: ", ")
     if chain.require(
-      world.healthyMembers(without: bad) > world.etcdVoters / 2,
+      world.etcdMajority.isReached(by: world.healthyMembers(without: bad)),
       "a majority can commit without the slow or full disk on \(names)",
       else: .server(.slowDisks(bad)))
     {

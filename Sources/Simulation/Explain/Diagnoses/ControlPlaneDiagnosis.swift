@@ -16,7 +16,7 @@ package struct ControlPlaneDiagnosis {
     guard !ClusterAbility(of: world).hasQuorum else { return nil }
     let healthy = world.healthyMembers()
     let voters = world.etcdVoters
-    let needed = voters / 2 + 1
+    let majority = Majority(of: voters)
     let masters = world.masterHosts.map { world.hosts[$0] }
     // A member whose disk is full counts as down, but each of its restarts lets a write through.
     let fullDisks = world.activeFaults.filter { $0.effect == .full }.map(\.target.place)
@@ -30,7 +30,7 @@ package struct ControlPlaneDiagnosis {
       ProcessDiagnosis(world).misconfiguration(of: kubelet) != nil
     {
       cause = .kubeletDown(master.name)
-    } else if let name = fullDisks.first, healthy + fullDisks.count >= needed {
+    } else if let name = fullDisks.first, majority.isReached(by: healthy + fullDisks.count) {
       cause = .fullDisk(name)
     }
     return .noQuorum(Obstacle.Quorum(healthy: healthy, voters: voters, cause: cause))

@@ -81,7 +81,7 @@ package struct ActiveFaults {
   /// Says whether etcd can commit writes without a member whose disk is faulty.
   private func writes(without name: String, _ late: String) -> String {
     let others = world.healthyMembers(without: hostsOfBadDisks + [name])
-    return others > world.etcdVoters / 2
+    return world.etcdMajority.isReached(by: others)
       ? "etcd writes continue: the other \(others) of \(world.etcdVoters) members are a majority"
       : "etcd writes \(late): without it \(others) of \(world.etcdVoters) members are not a majority"
   }

@@ -47,7 +47,7 @@ extension Obstacle {
     package let voters: Int
     package let cause: Cause
 
-    var needed: Int { voters / 2 + 1 }
+    var needed: Int { Majority(of: voters).size }
   }
 }
 

@@ -207,7 +207,7 @@ extension World {
       return members.contains { hosts[$0.host].name == name && etcd.members[$0.index].leader != 0 }
     case .etcdClusters(let count):
       return members.map { etcd.members[$0.index].config.clusterID }.unique.count == count
-    case .spareMembers(let count): return etcdHealth.healthy - count == etcdVoters / 2 + 1
+    case .spareMembers(let count): return etcdMajority.spare(among: etcdHealth.healthy) == count
     case .etcdFellBack:
       return members.allSatisfy { etcd.members[$0.index].revision < store?.revision ?? 0 }
     case .etcdStartedEmpty: return hasEtcdStartedEmpty

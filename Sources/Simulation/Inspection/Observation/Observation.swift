@@ -132,8 +132,9 @@ public struct Observation: Sendable {
   public let unstartedMembers: Int
   /// etcd's alarms: while one is raised, no key can be put.
   public let alarms: [Alarm]
-  public var quorum: Int { voters / 2 + 1 }
-  public var hasQuorum: Bool { healthyMembers >= quorum }
+  public var majority: Majority { Majority(of: voters) }
+  public var quorum: Int { majority.size }
+  public var hasQuorum: Bool { majority.isReached(by: healthyMembers) }
 
   /// The pod count and resource requests on each node, excluding finished pods.
   struct Load: Sendable {

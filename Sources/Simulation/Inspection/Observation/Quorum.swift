@@ -1,3 +1,4 @@
+import Basics
 import Engine
 
 /// What a fault would do to etcd's quorum.
@@ -15,19 +16,19 @@ extension Observation {
   package func quorumForecast(for fault: Fault, in world: World) -> QuorumForecast {
     let left: Int = world.healthyMembers(after: fault, losing: membersLost(to: fault, in: world))
     return QuorumForecast(
-      healthy: left, spare: left - quorum, losesMembers: left < healthyMembers,
-      losesQuorum: hasQuorum && left < healthyMembers && left < quorum)
+      healthy: left, spare: majority.spare(among: left), losesMembers: left < healthyMembers,
+      losesQuorum: hasQuorum && left < healthyMembers && !majority.isReached(by: left))
   }
 
   /// How many members etcd can lose; below 0 its quorum is lost.
-  package var spareMembers: Int { healthyMembers - quorum }
+  package var spareMembers: Int { majority.spare(among: healthyMembers) }
 
   /// Whether etcd is still starting up: it has never had a quorum, but enough members are running
   /// or starting.
   package var isEtcdStarting: Bool {
     guard !hasQuorum, revision <= 1, faults.isEmpty else { return false }
     let coming = members.count { $0.state == .running || $0.state == .starting }
-    return coming >= quorum
+    return majority.isReached(by: coming)
   }
 
   /// The healthy etcd members that the fault would take down.

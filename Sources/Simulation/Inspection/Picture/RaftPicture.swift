@@ -105,7 +105,7 @@ package struct RaftPicture: Sendable {
   }
 
   /// What an entry does and how far it has come; nil if no member has it.
-  package func account(of index: UInt64, quorum: Int, in registry: ResourceRegistry)
+  package func account(of index: UInt64, majority: Majority, in registry: ResourceRegistry)
     -> (action: String, fate: String, isCommitted: Bool)?
   {
     guard let entry = members.compactMap({ $0.log[index] }).max(by: { $0.term < $1.term }) else {
@@ -116,9 +116,9 @@ package struct RaftPicture: Sendable {
     let fate =
       if isCommitted {
         "Committed."
-      } else if holders.count == 1, quorum > 1 {
+      } else if holders.count == 1, !majority.isReached(by: 1) {
         "Only \(holders[0].name) has it" + (holders[0].view == nil ? ", so it may be lost." : ".")
-      } else if holders.count >= quorum {
+      } else if majority.isReached(by: holders.count) {
         "On \(holders.count) of \(members.count). The leader awaits their answers."
       } else {
         "On \(holders.count) of \(members.count), not committed yet."

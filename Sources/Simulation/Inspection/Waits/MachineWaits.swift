@@ -94,7 +94,8 @@ extension World {
 
   private func electionWaits(_ observation: Observation) -> [Wait] {
     let running = observation.members.filter { $0.state == .running && $0.isReachable }
-    guard running.count >= observation.quorum, !running.contains(where: { $0.role == .leader })
+    guard observation.majority.isReached(by: running.count),
+      !running.contains(where: { $0.role == .leader })
     else { return [] }
     let tick = RaftTiming(spec).heartbeat
     return observation.members.enumerated().compactMap { index, member in

@@ -245,7 +245,7 @@ struct DecisionReading {
   private mutating func readElection() {
     decision.subject = ""
     guard decision.comparison == nil, let voters = step.grounds?.etcd?.voters else { return }
-    let majority = "\(voters / 2 + 1) of \(counted(voters, "vote")) to lead"
+    let majority = "\(Majority(of: voters).size) of \(counted(voters, "vote")) to lead"
     decision.facts = [Fact("needs", majority)]
   }
 

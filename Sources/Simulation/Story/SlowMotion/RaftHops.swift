@@ -168,7 +168,7 @@ struct RaftHops {
   private func commitHop(at moment: Moment, opening: String) -> Hop {
     let index = entry?.index ?? 0
     let voters = moment.world.etcdVoters
-    let majority = "\(voters / 2 + 1) of \(voters)"
+    let majority = "\(Majority(of: voters).size) of \(voters)"
     let sentences = [
       "\(opening)Now \(majority) members have it, a quorum, so the leader commits it.",
       "\(opening)Now \(majority) members have it, so the leader lets it count.",

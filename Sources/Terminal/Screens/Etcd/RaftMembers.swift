@@ -146,7 +146,7 @@ struct RaftMembers {
     let hasTitle = body.height > 1 || view.role != .candidate
     if !hasTitle { lines.removeFirst() }
     // The vote of a member that has since stopped is no longer known.
-    let hasAllVotes = member.votes >= context.observation.quorum && context.hop == nil
+    let hasAllVotes = context.observation.majority.isReached(by: member.votes) && context.hop == nil
     if view.role == .leader, picture.members.count > 3, hasAllVotes {
       lines.insert(votes(member, view, canvas, width: inner.width), at: 1)
     }
@@ -205,7 +205,7 @@ struct RaftMembers {
     width: Int
   ) -> [Span] {
     let cluster = canvas.context.cluster
-    let quorum = view.members.count { !$0.isLearner } / 2 + 1
+    let quorum = Majority(of: view.members.count { !$0.isLearner }).size
     switch view.role {
     case .leader:
       let isBehind = view.committed < view.lastIndex
@@ -234,7 +234,7 @@ struct RaftMembers {
     width: Int
   ) -> [Span] {
     let voters = view.members.count { !$0.isLearner }
-    let total = view.role == .leader ? voters : voters / 2 + 1
+    let total = view.role == .leader ? voters : Majority(of: voters).size
     let gap = width >= 13 + 2 * total ? " " : ""
     let empty = Mark.missing.sign(canvas.glyphs)
     return [

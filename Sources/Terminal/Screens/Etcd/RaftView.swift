@@ -102,7 +102,7 @@ struct RaftView {
     for (row, index) in (first..<shown.upperBound).prefix(rect.height).enumerated() {
       guard
         let (action, fate, isCommitted) = picture.account(
-          of: index, quorum: context.observation.quorum, in: context.cluster.registry)
+          of: index, majority: context.observation.majority, in: context.cluster.registry)
       else { continue }
       let text = " \(index): \(action)."
       let (words, end) = rect.row(row).cut(

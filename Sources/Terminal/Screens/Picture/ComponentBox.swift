@@ -224,7 +224,7 @@ struct ComponentBox {
   private mutating func describeLeader(_ member: Observation.Member, _ wiring: Wiring) {
     let observation = picture.context.observation
     let isFollowed =
-      wiring.leader == member.name && wiring.linkedMembers.count >= observation.quorum
+      wiring.leader == member.name && observation.majority.isReached(by: wiring.linkedMembers.count)
     guard isFollowed || observation.voters == 1 else {
       say(.leadingAlone, "thinks it leads", "leads?")
       detail = ["term \(member.term), without a quorum", "term \(member.term)"]

@@ -1,0 +1,15 @@
+import Testing
+
+/// States are types, and each rule about them stands in one place.
+struct StateTests {
+  private let files: [SourceFile]
+
+  init() throws { files = try SourceFile.all() }
+
+  /// `Etcd` keeps the arithmetic of the code that it follows.
+  @Test func onlyMajorityHalvesTheVoters() {
+    let halving = /(?i)(?:voter|quorum|healthy|strength|isLearner).*\/ 2\b/
+    let found = files.filter { !$0.isIn("Etcd") }.flatMap { $0.places(of: halving, hint: "/ 2") }
+    #expect(found == [], "ask Majority")
+  }
+}
