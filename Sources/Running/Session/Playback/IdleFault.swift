@@ -38,7 +38,10 @@ package struct IdleFault: Sendable {
     guard case .fail(let fault) = input, step.role == .kubelet else { return false }
     return switch fault.effect {
     case .pressure, .removeManifest: step.pods.allSatisfy(\.isSystemComponent)
-    default: false
+    case .powerOff, .shutdown, .cut, .delay, .loss, .flap, .stop, .terminate, .pause,
+      .removeNetwork, .expireCertificates, .slow, .full, .unsynced, .lost, .corruptLog,
+      .corruptValue, .offset, .jump, .rate, .overload, .crash, .oomKill, .probes:
+      false
     }
   }
 

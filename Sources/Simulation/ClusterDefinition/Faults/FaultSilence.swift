@@ -76,7 +76,7 @@ extension Fault {
     case (_, .etcdPeers): Silence("etcd needs only the links between its leader and a majority")
     case (.flap, _): Silence("TCP outlasts a short break, and so does a Lease")
     case (_, .etcdMachine): Self.majority
-    default: nil
+    case (_, .standby), (_, .loadBalancer), (_, .other): nil
     }
   }
 

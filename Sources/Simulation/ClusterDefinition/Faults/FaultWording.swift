@@ -202,7 +202,7 @@ extension Fault.Target {
     case .process where role == .loadBalancer: "the load balancer on \(place)"
     case .link(let from, let to, isOneWay: true): "the link from \(from) to \(to)"
     case .link(let from, let to, isOneWay: false): "the link between \(from) and \(to)"
-    default: noun
+    case .host, .process, .disk, .clock, .zone, .cloud, .container: noun
     }
   }
 

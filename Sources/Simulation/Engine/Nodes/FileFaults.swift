@@ -41,7 +41,10 @@ extension World {
       files.write(
         "DEBUG retrying\n", to: Self.runawayLog, at: time, size: Self.fullDiskBytes + 8 << 30)
     case .full: files.write("", to: Self.coreDump, at: time, size: 16 << 30)
-    default: break
+    case .powerOff, .shutdown, .cut, .delay, .loss, .flap, .stop, .terminate, .pause,
+      .expireCertificates, .slow, .unsynced, .lost, .corruptLog, .corruptValue, .offset, .jump,
+      .rate, .overload, .crash, .oomKill, .probes:
+      break
     }
     self[filesOf: host] = files
     if fault.effect == .expireCertificates {
@@ -77,7 +80,10 @@ extension World {
         files.remove(file.path)
       }
     case .full: files.remove(Self.coreDump)
-    default: break
+    case .powerOff, .shutdown, .cut, .delay, .loss, .flap, .stop, .terminate, .pause,
+      .expireCertificates, .slow, .unsynced, .lost, .corruptLog, .corruptValue, .offset, .jump,
+      .rate, .overload, .crash, .oomKill, .probes:
+      break
     }
     self[filesOf: host] = files
     if fault.effect == .expireCertificates {

@@ -203,26 +203,30 @@ extension RecordedInput {
 
 extension Fault {
   fileprivate var noun: String {
-    switch (target, effect) {
-    case (.cloud, _): "the termination"
-    case (_, .powerOff): "the power loss"
-    case (_, .shutdown): "the shutdown"
-    case (_, .cut): "the cut"
-    case (_, .delay): "the delay"
-    case (_, .loss): "the packet loss"
-    case (_, .flap): "the flapping"
-    case (.process(_, let name), .stop), (.process(_, let name), .terminate): "stopping \(name)"
-    case (.process(_, let name), .pause): "pausing \(name)"
-    case (_, .slow): "the slow disk"
-    case (_, .full): "the full disk"
-    case (_, .lost): "the loss of the disk"
-    case (_, .corruptLog), (_, .corruptValue): "the corruption"
-    case (.clock, _): "the wrong clock"
-    case (_, .overload): "the overload"
-    case (_, .crash), (_, .unsynced): "the crash"
-    case (_, .oomKill): "the OOM kill"
-    case (_, .probes): "the failing probes"
-    default: "the fault"
+    guard target.kind != .cloud else { return "the termination" }
+    return switch effect {
+    case .powerOff: "the power loss"
+    case .shutdown: "the shutdown"
+    case .cut: "the cut"
+    case .delay: "the delay"
+    case .loss: "the packet loss"
+    case .flap: "the flapping"
+    case .stop, .terminate: "stopping \(program)"
+    case .pause: "pausing \(program)"
+    case .slow: "the slow disk"
+    case .full: "the full disk"
+    case .lost: "the loss of the disk"
+    case .corruptLog, .corruptValue: "the corruption"
+    case .offset, .jump, .rate: "the wrong clock"
+    case .overload: "the overload"
+    case .crash, .unsynced: "the crash"
+    case .oomKill: "the OOM kill"
+    case .probes: "the failing probes"
+    case .removeManifest, .pressure, .removeNetwork, .expireCertificates: "the fault"
     }
+  }
+
+  private var program: String {
+    if case .process(_, let name) = target { name } else { target.noun }
   }
 }

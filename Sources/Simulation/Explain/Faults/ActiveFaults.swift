@@ -42,31 +42,32 @@ package struct ActiveFaults {
   }
 
   private func effect(of fault: Fault) -> String {
-    switch (fault.target, fault.effect) {
-    case (.disk(let name), .slow(let delay)) where world.etcdLeads(name):
+    let name = fault.target.place
+    switch fault.effect {
+    case .slow(let delay) where world.etcdLeads(name):
       // Raft sends messages before the log is synced, but the next batch waits for the sync
       // (server/etcdserver/raft.go).
       return "it is the leader, so every etcd write waits for its disk, \(delay.brief) or more"
-    case (.disk(let name), .slow): return writes(without: name, "are acknowledged late")
-    case (.disk(let name), .full):
+    case .slow: return writes(without: name, "are acknowledged late")
+    case .full:
       let runs =
         world.host(named: name).flatMap { world.process(.etcd, on: $0.id) }?.isRunning ?? false
       return "its etcd \(runs ? "exits on its next write" : "can't run"); "
         + writes(without: name, "are not acknowledged")
-    case (.host, .powerOff), (.host, .shutdown), (.cloud, _), (.zone, .powerOff):
-      return "nothing runs there"
-    case (.host, .cut): return "its processes keep running but cannot send or receive"
-    case (.zone, .cut): return "its machines can reach only each other"
-    case (.process, .stop), (.process, .terminate): return "it stays down until it is healed"
-    case (.process, .removeManifest):
-      return "the kubelet runs a static pod only while its file exists"
-    case (.host, .pressure):
-      return "its kubelet evicts pods, and the node is tainted against new ones"
-    case (.host, .removeNetwork): return "it is NotReady, and new pods get no network there"
-    case (.host, .expireCertificates): return "clients refuse its API server"
-    case (.process, .pause): return "it does nothing, and its connections stay open"
-    case (.process, .overload): return "requests are queuing"
-    default: return ""
+    case .powerOff, .shutdown: return "nothing runs there"
+    case .cut where fault.target.kind == .host:
+      return "its processes keep running but cannot send or receive"
+    case .cut where fault.target.kind == .zone: return "its machines can reach only each other"
+    case .stop, .terminate: return "it stays down until it is healed"
+    case .removeManifest: return "the kubelet runs a static pod only while its file exists"
+    case .pressure: return "its kubelet evicts pods, and the node is tainted against new ones"
+    case .removeNetwork: return "it is NotReady, and new pods get no network there"
+    case .expireCertificates: return "clients refuse its API server"
+    case .pause: return "it does nothing, and its connections stay open"
+    case .overload: return "requests are queuing"
+    case .cut, .delay, .loss, .flap, .unsynced, .lost, .corruptLog, .corruptValue, .offset, .jump,
+      .rate, .crash, .oomKill, .probes:
+      return ""
     }
   }
 

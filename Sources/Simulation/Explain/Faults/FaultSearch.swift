@@ -75,10 +75,13 @@ struct FaultSearch {
   func suppressors(ofDisk host: String, from start: Tick, to end: Tick) -> [RecordedInput] {
     faults(from: start, to: end).filter { recorded in
       guard case .fail(let fault) = recorded.input else { return false }
-      switch (fault.target, fault.effect) {
-      case (.disk(let name), .slow): return name == host
-      case (.process(let name, let binary), .pause): return name == host && binary == "etcd"
-      default: return false
+      switch fault.effect {
+      case .slow: return fault.target == .disk(host)
+      case .pause: return fault.target == .process(host: host, name: "etcd")
+      case .powerOff, .shutdown, .cut, .delay, .loss, .flap, .stop, .terminate, .removeManifest,
+        .pressure, .removeNetwork, .expireCertificates, .full, .unsynced, .lost, .corruptLog,
+        .corruptValue, .offset, .jump, .rate, .overload, .crash, .oomKill, .probes:
+        return false
       }
     }
   }
@@ -88,14 +91,14 @@ struct FaultSearch {
     world.recordedInputs.last { recorded in
       guard case .fail(let fault) = recorded.input else { return false }
       let isBetween =
-        switch (fault.target, fault.effect) {
-        case (.link(let from, let to, _), .cut), (.link(let from, let to, _), .flap):
+        switch fault.target {
+        case .link(let from, let to, _):
           (from, to) == (a.name, b.name) || (from, to) == (b.name, a.name)
-        case (.host(let name), .cut): name == a.name || name == b.name
-        case (.zone(let zone), .cut): (a.zone == zone) != (b.zone == zone)
-        default: false
+        case .host(let name): name == a.name || name == b.name
+        case .zone(let zone): (a.zone == zone) != (b.zone == zone)
+        case .process, .disk, .clock, .cloud, .container: false
         }
-      return isBetween && world.end(of: recorded) == nil
+      return isBetween && fault.use?.impact == .disconnects && world.end(of: recorded) == nil
     }
   }
 
@@ -152,7 +155,7 @@ struct FaultSearch {
     case .zone(let name): return name == host.zone
     case .disk(let name): return name == host.name && process.role == .etcd
     case .clock(let name): return name == host.name
-    default: return false
+    case .container: return false
     }
   }
 
@@ -177,7 +180,10 @@ extension RecordedInput {
     if case .link = fault.target { return false }
     switch fault.effect {
     case .powerOff, .shutdown, .cut, .stop, .terminate, .pause, .removeManifest: return true
-    default: return false
+    case .delay, .loss, .flap, .pressure, .removeNetwork, .expireCertificates, .slow, .full,
+      .unsynced, .lost, .corruptLog, .corruptValue, .offset, .jump, .rate, .overload, .crash,
+      .oomKill, .probes:
+      return false
     }
   }
 
@@ -185,9 +191,10 @@ extension RecordedInput {
   /// machine.
   fileprivate var isBetweenMachines: Bool {
     guard case .fail(let fault) = input else { return false }
-    switch (fault.target, fault.effect) {
-    case (.link, _), (.clock, _), (_, .cut): return true
-    default: return false
+    switch fault.target {
+    case .link, .clock: return true
+    case .host, .zone: return fault.effect == .cut
+    case .process, .disk, .cloud, .container: return false
     }
   }
 }

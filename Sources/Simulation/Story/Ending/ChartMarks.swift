@@ -189,7 +189,10 @@ extension Fault {
     case .pause: return ["pause \(component) on \(place)", "pause " + component, "pause"]
     case .crash, .oomKill: return ["crash"]
     case .probes: return ["probe fails"]
-    default: return [wording.label]
+    case .cut, .delay, .loss, .flap, .removeManifest, .pressure, .removeNetwork,
+      .expireCertificates, .slow, .full, .unsynced, .lost, .corruptLog, .corruptValue, .offset,
+      .jump, .rate, .overload:
+      return [wording.label]
     }
   }
 }

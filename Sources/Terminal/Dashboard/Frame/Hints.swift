@@ -149,7 +149,7 @@ extension AppState {
     case .host: return "Cut power"
     case .process: return isBroken ? "Start it" : "Stop it"
     case .container: return isBroken ? "Heal" : "Crash it"
-    default: return isBroken ? "Heal" : "Fail"
+    case .link, .disk, .clock, .zone, .cloud: return isBroken ? "Heal" : "Fail"
     }
   }
 }
