@@ -72,7 +72,7 @@ extension NodeLifecycleController {
       else { continue }
       let key = ObjectKey(name: node)
       // A node that got its zone label while queued stays in its old zone's queue, even if Ready.
-      let isReady = context.get(key, as: Node.self)?.status.conditions["Ready"]?.status == "True"
+      let isReady = context.get(key, as: Node.self)?.isReady == true
       let action = isReady ? "spares \(node), which is Ready again" : "may taint \(node) NoExecute"
       let place = zone.name.isEmpty ? "" : " of zone \(zone.name)"
       list.add(

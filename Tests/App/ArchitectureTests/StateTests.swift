@@ -12,4 +12,13 @@ struct StateTests {
     let found = files.filter { !$0.isIn("Etcd") }.flatMap { $0.places(of: halving, hint: "/ 2") }
     #expect(found == [], "ask Majority")
   }
+
+  @Test func aNodesReadinessIsNotComparedAsText() {
+    let compared =
+      /isTrue\("Ready"\)|\["Ready"\]\??\.status|(?:[=!]=|case) "NotReady"|status [=!]= "Ready"/
+    // A pod has a condition of the same name.
+    let found = files.filter { $0.name != "PodPhase.swift" }
+      .flatMap { $0.places(of: compared, hint: "Ready\"") }
+    #expect(found == [], "ask NodeReadiness")
+  }
 }

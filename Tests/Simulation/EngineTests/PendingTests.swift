@@ -20,10 +20,10 @@ struct PendingTests {
     #expect(grace.words.contains("node-monitor-grace-period 50s"))
     #expect(grace.owner.hasPrefix("kube-controller-manager@master-"))
     world.advance(to: grace.due - .milliseconds(1))
-    #expect(world.observe().nodes.first { $0.name == "worker-2" }?.ready == "True")
+    #expect(world.observe().nodes.first { $0.name == "worker-2" }?.isReady == true)
     // The node monitor runs every 5 s, so it marks the node on its first run after the deadline.
     world.advance(to: grace.due + .seconds(6))
-    #expect(world.observe().nodes.first { $0.name == "worker-2" }?.ready == "Unknown")
+    #expect(world.observe().nodes.first { $0.name == "worker-2" }?.readiness == .unknown)
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aReadyNodeIsNotThreatenedWithATaint() {

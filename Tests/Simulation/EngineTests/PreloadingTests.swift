@@ -32,7 +32,7 @@ import WorldSupport
     world.powerOn()
     world.advance(to: .zero + .seconds(60))
     let seen = world.observe()
-    #expect(seen.nodes.allSatisfy { $0.ready == "True" })
+    #expect(seen.nodes.allSatisfy { $0.isReady })
     #expect(seen.violations.isEmpty, "\(seen.violations)")
     let pod = try #require(seen.pods[UID(high: 7, low: 1)])
     #expect(pod.node == "worker-1")

@@ -149,7 +149,7 @@ struct WordingTests {
         by: Actor(.kubelet), on: "worker-2", about: node,
         [
           .registersNode, .reportsNodeReady,
-          .reportsNodeProblem(condition: "DiskPressure", message: "kubelet has disk pressure"),
+          .reportsNodeProblem(.condition("DiskPressure"), message: "kubelet has disk pressure"),
         ])
       + steps(
         by: Actor(.loadBalancer), about: Step.Target(node: "master-1"), [.skipsServer, .usesServer])

@@ -23,7 +23,7 @@ struct PictureState {
       }
     }
     for node in seen.nodes {
-      if node.ready == "True" { values[.readiness(node.name)] = "Ready" }
+      if node.isReady { values[.readiness(node.name)] = "Ready" }
       if node.isCordoned { values[.cordon(node.name)] = "cordoned" }
     }
     for one in seen.control where one.isLeader { values[.leadership(one.role, one.host)] = "leads" }

@@ -27,13 +27,7 @@ struct NodeStrategy: TypedStrategy {
   }
 
   func cells(_ node: Node, age: String, now: Timestamp) -> [String] {
-    var status: String
-    switch node.status.conditions["Ready"]?.status {
-    case "True": status = "Ready"
-    case nil: status = "Unknown"
-    default: status = "NotReady"
-    }
-    if node.spec.unschedulable { status += ",SchedulingDisabled" }
+    let status: String = node.readiness.column(isCordoned: node.spec.unschedulable)
     func address(_ type: String) -> String {
       Cell.orNone(node.status.addresses.first { $0.type == type }?.address ?? "")
     }

@@ -136,7 +136,7 @@ struct Mechanism {
   /// Why a node that its own kubelet reports as not ready has no addresses for its pods.
   func addressProblem(ofNode name: String) -> String? {
     guard let node = world.object(.node, ObjectKey(name: name))?.node,
-      node.status.conditions["Ready"]?.status == "False",
+      node.readiness == .notReady,
       EvictionDiagnosis(world).silentProcess(ofNode: name) == nil
     else { return nil }
     return ControllerWaits(world).of("node-ipam-controller", on: node.reference)?.long

@@ -138,7 +138,7 @@ extension Procedure.Run {
     then { run, world in
       let name = world.hosts[host].name
       run.attempt(Self.request(.get, .node, name)) { run, _, result in
-        guard result.objects.first?.node?.status.conditions.isTrue("Ready") == true else { return }
+        guard result.objects.first?.node?.isReady == true else { return }
         throw run.failure(
           "a Node with name \"\(name)\" and status \"Ready\" already exists in the cluster. You must "
             + "delete the existing Node or change the name of the new joining Node")

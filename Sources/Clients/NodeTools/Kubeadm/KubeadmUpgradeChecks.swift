@@ -62,7 +62,7 @@ extension Procedure.Run {
       }
       let notReady = nodes.filter {
         $0.metadata.labels["node-role.kubernetes.io/control-plane"] != nil
-          && !$0.status.conditions.isTrue("Ready")
+          && !$0.isReady
       }
       if !notReady.isEmpty {
         let names = notReady.map(\.metadata.name).joined(separator: " ")

@@ -31,7 +31,7 @@ public struct CloudNodeLifecycleController: Controller {
     context.arm(0, after: Self.period)
     for (_, object) in context[.node].objects {
       guard let node = object.node else { continue }
-      let isReady = node.status.conditions.isTrue("Ready")
+      let isReady = node.isReady
       if !isReady || isShutDown(node) { context.enqueue(object.reference) }
     }
   }
@@ -44,7 +44,7 @@ public struct CloudNodeLifecycleController: Controller {
     -> ReconcileOutcome
   {
     guard let node = context.get(key.key, as: Node.self) else { return .done }
-    if node.status.conditions.isTrue("Ready") {
+    if node.isReady {
       guard isShutDown(node) else { return .done }
       var copy = node
       copy.spec.taints.removeAll { $0.key == Taint.cloudShutdown }

@@ -79,7 +79,7 @@ public struct PodGCController: Controller {
       if absent.last != name && !absent.contains(name) { absent.append(name) }
       return
     }
-    guard pod.metadata.deletionTimestamp != nil, !node.status.conditions.isTrue("Ready"),
+    guard pod.metadata.deletionTimestamp != nil, !node.isReady,
       node.spec.taints.contains(where: { $0.key == Taint.outOfService })
     else { return }
     collect(pod.reference, .nodeOutOfService(name), &context)

@@ -11,12 +11,13 @@ extension NodeLifecycleController {
   ) {
     let name = node.metadata.name
     guard let zone = zoneOfNode[name] else { return }
-    if ready.status == "True" {
+    let readiness = NodeReadiness(ready)
+    if readiness.isReady {
       markReachable(node, zone, &context)
       return
     }
-    let wanted = ready.status == "False" ? Taint.notReady : Taint.unreachable
-    let other = ready.status == "False" ? Taint.unreachable : Taint.notReady
+    let wanted = readiness == .notReady ? Taint.notReady : Taint.unreachable
+    let other = readiness == .notReady ? Taint.unreachable : Taint.notReady
     if hasNoExecute(node, other) {
       // The node already has the other taint, so swap it without rate limiting.
       changes[name] = .add(wanted)
@@ -54,9 +55,9 @@ extension NodeLifecycleController {
         guard let node = context.get(ObjectKey(name: name), as: Node.self),
           let ready = health[name]?.ready ?? node.status.conditions["Ready"]
         else { continue }
-        let posted = node.status.conditions["Ready"]?.status ?? ready.status
-        if posted == "True" { continue }
-        changes[name] = .add(posted == "False" ? Taint.notReady : Taint.unreachable)
+        let posted = NodeReadiness(node.status.conditions["Ready"] ?? ready)
+        if posted.isReady { continue }
+        changes[name] = .add(posted == .notReady ? Taint.notReady : Taint.unreachable)
         context.enqueue(node.reference)
       }
       if let due = zones[zone].queue.nextDue(now: context.now) { next = min(next ?? due, due) }

@@ -40,7 +40,7 @@ extension NodeLifecycleController {
 
   /// Among the nodes that have reported, and are not marked as silent yet.
   private func longestSilence(among nodes: [Node], at now: Tick) -> Basis.Comparison? {
-    let reporting = nodes.filter { $0.status.conditions["Ready"]?.status ?? "Unknown" != "Unknown" }
+    let reporting = nodes.filter { $0.readiness != .unreported && $0.readiness != .unknown }
     guard let oldest = reporting.compactMap({ health[$0.metadata.name]?.probedAt }).min() else {
       return nil
     }
@@ -112,10 +112,10 @@ extension NodeLifecycleController {
     if counts { count(node, current) }
     guard let current else { return }
     updateTaints(node, current, &context)
-    if toRetry.contains(name) && current.status != "True" {
-      markPodsNotReady(name, &context)
-    } else if current.status == "True" {
+    if NodeReadiness(current).isReady {
       toRetry.remove(name)
+    } else if toRetry.contains(name) {
+      markPodsNotReady(name, &context)
     }
   }
 
@@ -219,7 +219,7 @@ extension NodeLifecycleController {
     guard let zone = zoneOfNode[node.metadata.name],
       node.metadata.labels["node.kubernetes.io/exclude-disruption"] == nil
     else { return }
-    if ready?.status == "True" { zones[zone].ready += 1 } else { zones[zone].notReady += 1 }
+    if NodeReadiness(ready).isReady { zones[zone].ready += 1 } else { zones[zone].notReady += 1 }
   }
 
   mutating func healthAnswered(
@@ -234,7 +234,7 @@ extension NodeLifecycleController {
     let before = health[target.name]?.ready
     health.set(target.name, ready: node.status.conditions["Ready"])
     if let ready = node.status.conditions["Ready"] { updateTaints(node, ready, &context) }
-    if before?.status == "True" {
+    if NodeReadiness(before).isReady {
       context.event(
         self.target(node), reason: "NodeNotReady",
         message: "Node \(target.name) status is now: NodeNotReady")

@@ -40,7 +40,11 @@ public struct NodeLifecycleController: Controller {
       case posted, unknown
 
       init(_ ready: Condition?) {
-        self = ready.map { $0.status == "Unknown" ? .unknown : .posted } ?? .unheard
+        switch NodeReadiness(ready) {
+        case .unreported: self = .unheard
+        case .unknown: self = .unknown
+        case .ready, .notReady, .other: self = .posted
+        }
       }
     }
   }

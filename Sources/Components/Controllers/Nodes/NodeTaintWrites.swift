@@ -102,7 +102,7 @@ extension NodeLifecycleController {
       "processTaintBaseEviction",
       inputs: [
         Basis.Input(
-          "status.conditions[Ready].status", node.status.conditions["Ready"]?.status ?? "none",
+          "status.conditions[Ready].status", node.readiness.description,
           of: node.reference),
         Basis.Input(
           "spec.unschedulable", .flag(node.spec.unschedulable), of: node.reference),

@@ -14,7 +14,7 @@ extension NodeLifecycleController {
     guard !pod.spec.nodeName.isEmpty, let ready = health[pod.spec.nodeName]?.ready else {
       return false
     }
-    return ready.status != "True" && pod.mayBeReady
+    return !NodeReadiness(ready).isReady && pod.mayBeReady
   }
 
   /// `MarkPodsNotReady`: takes the node's pods out of the endpoints at once.

@@ -77,7 +77,7 @@ struct AttachDetachController: Controller {
   ) {
     if let old, let new, old.status.carried == new.status.carried,
       old.spec.taints == new.spec.taints,
-      old.status.conditions.isTrue("Ready") == new.status.conditions.isTrue("Ready")
+      old.isReady == new.isReady
     {
       return
     }
@@ -284,7 +284,7 @@ struct AttachDetachController: Controller {
     if let node, node.status.volumesInUse.contains(uniqueName) {
       if node.spec.taints.contains(where: { $0.key == Taint.outOfService }) {
         cause = .outOfService
-      } else if node.status.conditions.isTrue("Ready") {
+      } else if node.isReady {
         return wait
       } else if context.now < since + Self.maxWaitForUnmount {
         wait.due = since + Self.maxWaitForUnmount

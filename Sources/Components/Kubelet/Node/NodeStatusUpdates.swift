@@ -74,7 +74,7 @@ extension KubeletWork {
         adopt(object)
         // The posted status is still current, unless the runtime has come up in the meantime.
         let isCurrent =
-          runtime.isSettled && object.status.conditions.isTrue("Ready")
+          runtime.isSettled && object.isReady
           && areVolumesReported(in: object.status)
           && pressure.isReported(in: object.status)
         step.heartbeat.rarelyChanged.unchanged = isCurrent ? object.$status : nil
@@ -111,7 +111,7 @@ extension KubeletWork {
   mutating func fastStatusDue(_ step: inout Step) {
     node.isFastArmed = false
     guard !node.isFastDone, let current = node.object else { return }
-    if current.status.conditions.isTrue("Ready") || step.now - startedAt > .seconds(120) {
+    if current.isReady || step.now - startedAt > .seconds(120) {
       node.isFastDone = true
       return
     }

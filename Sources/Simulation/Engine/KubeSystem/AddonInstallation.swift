@@ -70,7 +70,7 @@ extension World {
     let powered: [Host] = masterHosts.map { hosts[$0] }.filter(\.isPowered)
     let open: Int = powered.count { host in
       guard let node: Node = object(.node, ObjectKey(name: host.name))?.node else { return false }
-      return node.status.conditions.isTrue("Ready")
+      return node.isReady
         && !node.spec.taints.contains { $0.key.hasPrefix("node.") }
     }
     return open >= min(2, powered.count)

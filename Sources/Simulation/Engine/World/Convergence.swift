@@ -68,7 +68,7 @@ extension World {
         miss("node \(machine.name) has not registered")
         continue
       }
-      if !node.status.conditions.isTrue("Ready") { miss("node \(machine.name) is not Ready") }
+      if !node.isReady { miss("node \(machine.name) is not Ready") }
       if node.spec.taints.contains(where: { $0.key == Taint.cloudUninitialized }) {
         miss("node \(machine.name) waits for the cloud controller manager")
       }

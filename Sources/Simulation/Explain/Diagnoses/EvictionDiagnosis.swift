@@ -62,7 +62,7 @@ package struct EvictionDiagnosis {
     guard let node = world.object(.node, reference.key)?.node else {
       return chain.notFound("node")
     }
-    guard node.status.conditions.isTrue("Ready") else {
+    guard node.isReady else {
       return chain.reached("\(name) is already NotReady")
     }
     guard let silent = silentProcess(ofNode: name) else {
@@ -127,11 +127,12 @@ package struct EvictionDiagnosis {
     guard let node: Node = world.object(.node, ObjectKey(name: pod.spec.nodeName))?.node else {
       return DeletionDiagnosis(world).whyNotCollected(pod, chain)
     }
-    let ready = node.status.conditions["Ready"]?.status ?? "Unknown"
+    let readiness = node.readiness == .unreported ? .unknown : node.readiness
     let taints = node.spec.taints.filter { $0.effect == "NoExecute" }
-    let isLost = !taints.isEmpty || ready != "True"
+    let isLost = !taints.isEmpty || !readiness.isReady
     chain.require(
-      isLost, "the node has Ready=\(ready)", else: .eviction(.stillReady(node: pod.spec.nodeName)))
+      isLost, "the node has Ready=\(readiness)",
+      else: .eviction(.stillReady(node: pod.spec.nodeName)))
     guard isLost else { return chain.answer(whyStillReady(pod.spec.nodeName).waiter) }
     return taints.isEmpty ? whyNotTainted(node, chain) : whyStillTolerated(pod, taints, chain)
   }

@@ -206,8 +206,7 @@ struct StorageDiagnosis {
     -> WhyNot
   {
     let volume: ObjectReference = ObjectReference(.persistentVolume, claim.volumeKey)
-    let conditions = world.object(.node, ObjectKey(name: holder))?.node?.status.conditions
-    let isHolderReady = conditions?.isTrue("Ready") ?? true
+    let isHolderReady = world.object(.node, ObjectKey(name: holder))?.node?.isReady ?? true
     let problem = Obstacle.claim(
       claim.key, .attachedElsewhere(node: holder, isNodeReady: isHolderReady))
     let user: Pod? = pods(using: claim.key).first {

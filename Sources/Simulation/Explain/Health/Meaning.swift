@@ -55,7 +55,7 @@ struct Meaning {
   /// A renewed Lease does not make a node Ready.
   private func overdueStatus(of nodes: [String]) -> Statement? {
     guard nodes.count == 1, let node = observation.nodes.first(where: { $0.name == nodes[0] }),
-      node.ready == "Unknown", health.troubles.count == 1, world.activeFaults.isEmpty,
+      node.readiness == .unknown, health.troubles.count == 1, world.activeFaults.isEmpty,
       !world.isSilenced(node.host), world.process(.kubelet, on: node.host)?.isRunning == true
     else { return nil }
     return Statement("Its kubelet has yet to post a new status.", .running(.kubelet, on: node.name))
@@ -157,7 +157,7 @@ struct Meaning {
   /// A lost node's own rules are out of date, and no user's request meets them.
   private func isRouted(_ pod: ObjectKey, on node: String) -> Bool {
     observation.nodes.contains { other in
-      guard other.name != node, other.ready == "True",
+      guard other.name != node, other.isReady,
         let process = world.process(.kubeProxy, on: other.host)
       else { return false }
       return world.proxies[process.index].rules.services.contains { $0.value.pods.contains(pod) }

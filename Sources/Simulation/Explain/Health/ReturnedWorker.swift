@@ -39,7 +39,7 @@ struct ReturnedWorker {
 
   private func isEmptyWorker(_ name: String) -> Bool {
     guard let node = observation.nodes.first(where: { $0.name == name }) else { return false }
-    let isOpen = node.ready == "True" && !node.isCordoned
+    let isOpen = node.isSchedulable
     let hasPods = observation.pods.userPods.contains { $0.node == name }
     return world.hosts[node.host].role == .worker && isOpen && !hasPods
   }

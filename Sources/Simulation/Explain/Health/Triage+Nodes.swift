@@ -10,7 +10,7 @@ extension Triage {
   /// Nil if the master or worker is well.
   package func state(of host: Host) -> Trouble.NodeState? {
     let node = storedNode(host.name)
-    let isReady = node?.status.conditions.isTrue("Ready") == true
+    let isReady = node?.isReady == true
     return state(of: host, isRegistered: node != nil, isReady: isReady, asksAgents: true)
   }
 
@@ -49,7 +49,7 @@ extension Triage {
       let isSuspect = node.isLate || awaited.contains(node.name) || !isLarge && hasEarlySign(node)
       guard isSuspect || node.looksUnwell,
         let state = state(
-          of: world.hosts[node.host], isRegistered: node.age != nil, isReady: node.ready == "True",
+          of: world.hosts[node.host], isRegistered: node.age != nil, isReady: node.isReady,
           asksAgents: isSuspect)
       else { continue }
       switch state {
@@ -133,7 +133,7 @@ extension Node {
 
 extension Observation.Node {
   /// Whether it is worth the cost of a closer look.
-  fileprivate var looksUnwell: Bool { !isPowered || ready != "True" || hasAutomaticTaint }
+  fileprivate var looksUnwell: Bool { !isPowered || !isReady || hasAutomaticTaint }
 
   fileprivate var isLate: Bool { heartbeatAge ?? .zero > Triage.heartbeatPatience }
 

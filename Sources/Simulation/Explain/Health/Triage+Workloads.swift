@@ -103,7 +103,7 @@ extension Triage {
   ) -> Bool {
     guard object.kind == .daemonSet, let progress = object.workload?.progress else { return false }
     let lost = Set(
-      observation.nodes.lazy.filter { $0.ready != "True" && $0.age != nil }.map(\.name))
+      observation.nodes.lazy.filter { !$0.isReady && $0.age != nil }.map(\.name))
     let isRolledOut =
       progress.isObserved && progress.current == progress.desired && progress.outdated <= 0
     guard !lost.isEmpty, isRolledOut, trouble != .workload(object.reference, .noPods) else {

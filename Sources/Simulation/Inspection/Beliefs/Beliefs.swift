@@ -151,7 +151,7 @@ private struct Surveyor {
     }
     if let node = object.node {
       let taints = node.spec.taints.map { "\($0.key):\($0.effect)" }.joined(separator: " ")
-      return "Ready=\(node.status.conditions["Ready"]?.status ?? "none")"
+      return "Ready=\(node.readiness)"
         + (taints.isEmpty ? "" : ", \(taints)")
     }
     if let slice = object.endpointSlice {

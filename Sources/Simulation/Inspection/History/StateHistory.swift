@@ -153,7 +153,7 @@ package struct StateHistory: Sendable {
         pod.isReady && !pod.isTerminating, pod.node, pod.uid
       )
     } else if let node = object?.node {
-      state.isReady = node.status.conditions.isTrue("Ready")
+      state.isReady = node.isReady
       state.status = !state.isReady ? "NotReady" : node.spec.unschedulable ? "cordoned" : "Ready"
     }
     enter(subject, state, at: tick)

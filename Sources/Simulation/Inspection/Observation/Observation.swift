@@ -20,8 +20,8 @@ public struct Observation: Sendable {
     /// The status as kubectl prints it (`Ready`, `NotReady`, `NotReady,SchedulingDisabled`), or `-`
     /// if there is no Node object.
     public let status: String
-    /// The Ready condition's status: `True`, `False`, `Unknown`, or empty.
-    public let ready: String
+    public let readiness: NodeReadiness
+    public let isCordoned: Bool
     public let taints: [Taint]
     public let pods: Int
     public let cpuRequested: Int64
@@ -219,18 +219,18 @@ extension World {
   func observe(
     _ host: Host, _ node: Node?, _ load: Observation.Load.Entry
   ) -> Observation.Node {
-    var ready = node?.status.conditions["Ready"]?.status ?? ""
-    if ready == "Unknown", isPlanted(.unknownNodeSeemsReady) { ready = "True" }
-    var status = "-"
-    if let node {
-      status = ready == "True" ? "Ready" : "NotReady"
-      if node.spec.unschedulable { status += ",SchedulingDisabled" }
-    }
+    var readiness = node?.readiness ?? .unreported
+    if readiness == .unknown, isPlanted(.unknownNodeSeemsReady) { readiness = .ready }
+    if readiness == .other("") { readiness = .unreported }
+    let isCordoned = node?.spec.unschedulable ?? false
+    let shown: NodeReadiness = readiness.isReady ? .ready : .notReady
+    let status = node == nil ? "-" : shown.column(isCordoned: isCordoned)
     let lease = object(.lease, ObjectKey(namespace: "kube-node-lease", name: host.name))?.lease
     return Observation.Node(
       name: host.name, host: host.id,
       roles: host.role == .master ? "control-plane" : "<none>", zone: host.zone, ip: host.ip,
-      isPowered: host.isPowered, status: status, ready: ready, taints: node?.spec.taints ?? [],
+      isPowered: host.isPowered, status: status, readiness: readiness, isCordoned: isCordoned,
+      taints: node?.spec.taints ?? [],
       pods: load.pods, cpuRequested: load.cpu,
       cpuAllocatable: node?.status.allocatable.cpuMilli ?? 0, memoryRequested: load.memory,
       memoryAllocatable: node?.status.allocatable.memoryBytes ?? 0,

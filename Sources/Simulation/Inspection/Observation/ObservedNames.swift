@@ -1,4 +1,5 @@
 import Engine
+import KubeAPI
 
 // Name-based lookups and helpers for observations.
 
@@ -9,8 +10,9 @@ extension [Observation.Node] {
 extension Observation.Node {
   /// Whether the node is a worker, not a master.
   package var isWorker: Bool { roles == "<none>" }
-  /// Whether `kubectl get nodes` shows the node as unschedulable.
-  package var isCordoned: Bool { status.hasSuffix("SchedulingDisabled") }
+  @inlinable public var isReady: Bool { readiness.isReady }
+  /// Whether it is Ready, and not cordoned.
+  @inlinable public var isSchedulable: Bool { isReady && !isCordoned }
 }
 
 extension [Observation.Member] {

@@ -6,7 +6,7 @@ extension [Observation.Node] {
   /// The number of nodes whose Ready condition is true.
   public var readyCount: Int {
     var count = 0
-    for at in indices where self[at].ready == "True" { count += 1 }
+    for at in indices where self[at].isReady { count += 1 }
     return count
   }
 

@@ -58,7 +58,7 @@ extension World {
             Wait(.eviction, on: node.name, pod: pod.key, due: due, length: due - now + elapsed))
         }
       }
-      guard node.ready == "True", isLate || isSilent else { continue }
+      guard node.isReady, isLate || isSilent else { continue }
       deadlines =
         deadlines ?? self.deadlines(folding: true).filter { $0.topic == .grace && !$0.isRoutine }
       guard let item = deadlines?.first(where: { $0.subject == Claim.node(node.name) }) else {

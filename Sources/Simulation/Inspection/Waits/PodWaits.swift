@@ -14,7 +14,7 @@ extension World {
       guard pod.isTerminating || !pod.isReady && !pod.phase.isFinished,
         let node = observation.nodes.place(of: pod.node).map({ observation.nodes[$0] }),
         // A kubelet that is cut off has not heard of a deletion, and tells nobody of a restart.
-        node.isPowered, node.ready == "True", !isSilenced(node.host),
+        node.isPowered, node.isReady, !isSilenced(node.host),
         let object = object(.pod, pod.key)?.pod
       else { return nil }
       if let end = object.metadata.deletionTimestamp {

@@ -235,7 +235,7 @@ struct DecisionReading {
       node.status.allocatable[name].map { "\($0.text) \(name == "cpu" ? "CPUs" : "of memory")" }
     }
     var condition = "Ready"
-    if case .reportsNodeProblem(let type, _) = step.kind, type != "NotReady" { condition = type }
+    if case .reportsNodeProblem(.condition(let type), _) = step.kind { condition = type }
     decision.facts =
       step.kind == .registersNode
       ? [Fact("offers", offers.listed)]

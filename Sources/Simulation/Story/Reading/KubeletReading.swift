@@ -130,8 +130,8 @@ extension RecordReading {
 
   func draft(from old: Node, to new: Node) -> Draft? {
     let longestMessage = 100
-    guard old.status.conditions.isTrue("Ready") else {
-      let isReady = new.status.conditions.isTrue("Ready")
+    guard old.isReady else {
+      let isReady = new.isReady
       return isReady ? Draft(.reportsNodeReady, claims: [.ready(new.reference)]) : nil
     }
     let worsened = new.status.conditions.first { condition in
@@ -143,7 +143,7 @@ extension RecordReading {
     let isAboutReady = worsened.type == "Ready"
     return Draft(
       .reportsNodeProblem(
-        condition: isAboutReady ? "NotReady" : worsened.type,
+        isAboutReady ? .notReady : .condition(worsened.type),
         message: worsened.message.clipped(to: longestMessage)),
       claims: isAboutReady ? [.not(.ready(new.reference))] : [])
   }

@@ -79,7 +79,7 @@ extension Step {
     case removesPod
     case registersNode
     case reportsNodeReady
-    case reportsNodeProblem(condition: String, message: String)
+    case reportsNodeProblem(NodeProblem, message: String)
 
     // kube-proxy
     case updatesRules([Note.RouteChange])

@@ -127,10 +127,10 @@ extension Step.Kind {
     case .removesPod: return Phrase("remove", objects)
     case .registersNode: return Phrase("register", objects + " with the API server")
     case .reportsNodeReady: return Phrase("report", "\(objects) Ready")
-    case .reportsNodeProblem("NotReady", let message):
+    case .reportsNodeProblem(.notReady, let message):
       let reason = names.isPlural ? nil : Complaint.reason(forUnreadyNode: message)
       return Phrase("report", "\(objects) NotReady", because: reason, detail: message)
-    case .reportsNodeProblem(let condition, let message):
+    case .reportsNodeProblem(.condition(let condition), let message):
       return Phrase("report", "\(condition) on \(objects)", detail: message)
 
     case .startsComponents(let components, let isRestart):

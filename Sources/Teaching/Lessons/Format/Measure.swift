@@ -192,8 +192,8 @@ extension Measure {
     count { world in
       world.objects(.node).compactMap(\.node).count { node in
         switch state {
-        case .ready: node.status.conditions.isTrue("Ready")
-        case .notReady: !node.status.conditions.isTrue("Ready")
+        case .ready: node.isReady
+        case .notReady: !node.isReady
         case .evicting: node.spec.taints.contains { $0.effect == "NoExecute" }
         }
       }

@@ -135,7 +135,7 @@ extension Duty {
       let object = world.object(.node, ObjectKey(name: node.name))
     else { return nil }
     switch (isSilent, object.isTaintedUnreachable) {
-    case (true, false) where node.ready == "True":
+    case (true, false) where node.isReady:
       return Duty(
         situation: "\(node.name) has sent no heartbeat for \(silence.wholeSeconds) seconds.",
         moves: [.wait, markingNotReady(object, after: silence, in: world)])

@@ -42,7 +42,7 @@ struct StatusBoard {
     let ready = leaving.reduce(observation.pods.readyCount) {
       $0 - ($1.state.isReady ? $1.count : 0)
     }
-    let deadNodes = dark.count { $0.ready == "True" }
+    let deadNodes = dark.count { $0.isReady }
     func word(lessDead dead: Int) -> String { dead > 0 && !isFrozen ? "alive" : status }
     let users = requests.map {
       Tile(

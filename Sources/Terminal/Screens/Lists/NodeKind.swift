@@ -26,7 +26,7 @@ struct NodeKind: ListedKind {
   }
 
   func status(of node: Item) -> ListTally.Status {
-    ListTally.Status(role: node.health, isReady: node.ready == "True")
+    ListTally.Status(role: node.health, isReady: node.isReady)
   }
 
   func tally(withSystem: Bool) -> ListTally {
@@ -41,7 +41,7 @@ struct NodeKind: ListedKind {
     Statement(
       node.name + " " + node.shownStatus,
       [
-        Claim.ready(Claim.node(node.name)).holding(node.ready == "True"),
+        Claim.ready(Claim.node(node.name)).holding(node.isReady),
         Claim.powered(node.name).holding(node.isPowered),
       ])
   }
@@ -157,7 +157,7 @@ struct NodeKind: ListedKind {
     let heartbeat = room.width >= 25 + nameWidth + widest ? "HEARTBEAT" : "LEASE"
     return [
       ListColumn(Column("STATUS", width: min(widest, 24, space), weight: 2, priority: 8)) { node in
-        if node.status == "Ready", critical.contains(node.name) {
+        if node.isSchedulable, critical.contains(node.name) {
           return .text("Ready RISK", theme[.warn])
         }
         if isFrozen, !node.isPowered { return .text(node.status + "?", theme[.warn]) }
@@ -168,7 +168,7 @@ struct NodeKind: ListedKind {
       },
       Self.podCount(priority: 6), Self.heartbeat(heartbeat, priority: 5, theme),
       ListColumn(Column("READY", width: 7, priority: 3)) {
-        .text($0.ready.isEmpty ? "-" : $0.ready, theme[$0.statusRole])
+        .text($0.readiness.text ?? "-", theme[$0.statusRole])
       },
       ListColumn(Column("CPU", width: 7, alignment: .right, priority: 2)) {
         .text("\(coresText($0.cpuRequested))/\(coresText($0.cpuAllocatable))", theme[.dim])

@@ -32,7 +32,7 @@ struct ZoneMap {
       if at == zones.count { zones.append(Zone(name: node.zone)) }
       widestName = max(widestName, node.name.utf8.count)
       zones[at].members.append(row)
-      zones[at].ready += node.ready == "True" ? 1 : 0
+      zones[at].ready += node.isReady ? 1 : 0
       zones[at].pods += node.pods
       zones[at].cpuRequested += node.cpuRequested
       zones[at].cpuAllocatable += node.cpuAllocatable

@@ -106,7 +106,7 @@ struct PictureView {
     }
     // The cards say what the cluster believes of those that are broken.
     let isAnyOtherUnready = nodes.contains {
-      $0.ready != "True" && $0.isPowered && !context.cluster.isCutOff($0.host)
+      !$0.isReady && $0.isPowered && !context.cluster.isCutOff($0.host)
     }
     switch (off, cut) {
     case (1..., 0) where !isAnyOtherUnready: return [trouble(off, "off")]

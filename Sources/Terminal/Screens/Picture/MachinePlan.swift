@@ -261,7 +261,7 @@ private struct Nodes {
       !context.isBooting
       && running.contains { node in
         let isAwaited = rows.picture.waits.contains { $0.host == node.name && $0.kind != .election }
-        return !node.faults.isEmpty && (isAwaited || node.ready != "True")
+        return !node.faults.isEmpty && (isAwaited || !node.isReady)
       }
     statusRows = max(guests, hasNews || context.cluster.isBare ? 1 : 0)
   }

@@ -208,11 +208,13 @@ extension Observation.Node {
   /// Ready and that is true.
   func belief(in context: ScreenContext) -> (forms: [String], role: Role)? {
     guard context.parts.has(.nodeStatus) || context.parts.has(.nodeReadiness) else { return nil }
-    if ready.isEmpty { return (["not registered", "no Node"], isPowered ? .pending : .dim) }
-    if ready != "True", context.cluster.runsPodsUnseen(host) {
+    if readiness == .unreported {
+      return (["not registered", "no Node"], isPowered ? .pending : .dim)
+    }
+    if !isReady, context.cluster.runsPodsUnseen(host) {
       return (["NotReady, but its pods run", "NotReady, pods run", "NotReady"], .error)
     }
-    if ready != "True" {
+    if !isReady {
       return isJoining ? (["NotReady"], .pending) : (["marked NotReady", "NotReady"], .error)
     }
     // While nothing can be written, every heartbeat is late.

@@ -7,21 +7,22 @@ extension Observation.Node {
   /// Not registered yet, or newly registered and not Ready yet.
   var isJoining: Bool {
     isPowered
-      && (ready.isEmpty || ready == "False" && faults.isEmpty && age ?? .zero < .seconds(30))
+      && (readiness == .unreported
+        || readiness == .notReady && faults.isEmpty && age ?? .zero < .seconds(30))
   }
 
   /// The worse of the node's real state and its API status. Inlined to avoid copying each of
   /// thousands of rows.
   @inline(__always) var health: Role {
     if !isPowered { return .error }
-    if ready != "True" { return isJoining ? .pending : .error }
+    if !isReady { return isJoining ? .pending : .error }
     let isLate = (heartbeatAge ?? .zero) > .seconds(15)
-    return status != "Ready" || !faults.isEmpty || isLate ? .warn : .ok
+    return isCordoned || !faults.isEmpty || isLate ? .warn : .ok
   }
 
   var statusRole: Role {
     if isJoining { return .pending }
-    return ready == "True" ? (status == "Ready" && isPowered ? .ok : .warn) : .error
+    return isReady ? (!isCordoned && isPowered ? .ok : .warn) : .error
   }
 
   /// The status, and whether the machine is without power.

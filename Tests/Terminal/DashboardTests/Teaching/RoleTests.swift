@@ -87,7 +87,7 @@ struct RoleTests {
     expect(desk, shows: "worker-2 has sent no heartbeat for")
     desk.press("right enter")
     expect(desk, shows: "Wrong. The node controller waits for 5", "[Taint it]")
-    #expect(desk.state.observation.nodes.named("worker-2")?.ready == "Unknown")
+    #expect(desk.state.observation.nodes.named("worker-2")?.readiness == .unknown)
     desk.press("<")
     desk.settle()
     // A change starts a branch, on which the early move never comes.

@@ -88,7 +88,7 @@ struct DetailLines: ContextReader {
   private func nodeFields(_ node: Observation.Node) -> [SheetLine] {
     var lines: [SheetLine] = [
       .field("Machine", node.isPowered ? "powered on" : "no power", node.isPowered ? .ok : .error),
-      .field("API says", node.status, node.ready == "True" ? .ok : .error),
+      .field("API says", node.status, node.isReady ? .ok : .error),
     ]
     if let age = node.heartbeatAge {
       lines.append(.field("Heartbeat", "\(age.humanDuration) ago (lease, renewed every 10 s)"))

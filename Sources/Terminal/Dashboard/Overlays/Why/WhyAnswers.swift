@@ -112,7 +112,7 @@ struct WhyAnswers: ContextReader {
   /// Whether a node is still marked Ready although its kubelet, or a process that the kubelet
   /// needs, is not responding.
   private func isDownButMarkedReady(_ name: String) -> Bool {
-    observation.nodes.named(name)?.ready == "True"
+    observation.nodes.named(name)?.isReady == true
       && EvictionDiagnosis(timeline.world).silentProcess(ofNode: name) != nil
   }
 
@@ -143,8 +143,8 @@ struct WhyAnswers: ContextReader {
       guard let pod = observation.pods[uid] else { return [] }
       if pod.isTerminating { return [.gone(ObjectReference(.pod, pod.key))] }
       let node = observation.nodes.named(pod.node)
-      if let goal = componentGoal(of: pod.key, isNodeReady: node?.ready == "True") { return [goal] }
-      if let node, node.ready != "True" { return [.evicted(pod.key)] }
+      if let goal = componentGoal(of: pod.key, isNodeReady: node?.isReady == true) { return [goal] }
+      if let node, !node.isReady { return [.evicted(pod.key)] }
       // A pod stays marked ready until its node is marked NotReady.
       return (isDownButMarkedReady(pod.node) ? [.markedNotReady(pod.node)] : [])
         + (pod.isReady ? [] : [.running(pod.key)])
