@@ -40,7 +40,7 @@ struct PodSummaryTests {
     var log = container("log", running, ready: true)
     log.restartCount = 2
     var summary = PodSummary(pod(sidecar: log, container("web", running, ready: true)))
-    #expect(summary.status == "Running" && summary.restarts == 2)
+    #expect(summary.status.text == "Running" && summary.restarts == 2)
     #expect(summary.readyContainers == 2 && summary.totalContainers == 2)
 
     // The pod counts as initialising until the sidecar has started.
@@ -48,7 +48,7 @@ struct PodSummaryTests {
     log.ready = false
     let waiting = ContainerState.waiting(reason: "PodInitializing", message: "")
     summary = PodSummary(pod(sidecar: log, container("web", waiting, ready: false)))
-    #expect(summary.status == "Init:0/1" && summary.readyContainers == 0)
+    #expect(summary.status.text == "Init:0/1" && summary.readyContainers == 0)
   }
 
   @Test func oneErrorAmongCompletedContainersIsTold() {
@@ -59,6 +59,18 @@ struct PodSummaryTests {
       container("a", ended(0, "Completed"), ready: false),
       container("b", ended(2, "Error"), ready: false),
     ]
-    #expect(PodSummary(pod).status == "Error")
+    #expect(PodSummary(pod).status.text == "Error")
+  }
+
+  @Test(arguments: [
+    "Running", "OOMKilled", "Init:0/2", "Init:Error", "Init:Signal:9", "OutOfcpu", "",
+  ])
+  func aStatusKeepsItsText(_ text: String) {
+    #expect(PodSummary.Status(text: text).text == text)
+  }
+
+  @Test func anInitContainersStatusIsToldFromProgress() {
+    #expect(PodSummary.Status(text: "Init:Error") == .initContainer(.error))
+    #expect(PodSummary.Status(text: "Init:0/2") == .initializing(progress: "0/2"))
   }
 }

@@ -21,4 +21,10 @@ struct StateTests {
       .flatMap { $0.places(of: compared, hint: "Ready\"") }
     #expect(found == [], "ask NodeReadiness")
   }
+
+  @Test func aStatusIsNotReadBackFromItsText() {
+    let searched = /(?:status|readiness)\??\.text(?: [=!]= "|\??\.(?:has|contains|trimming))/
+    let found = files.flatMap { $0.places(of: searched, hint: ".text") }
+    #expect(found == [], "compare the value")
+  }
 }

@@ -140,7 +140,7 @@ struct StaticPodTests {
     func shown(_ status: ComponentStatus) -> String? {
       lab.host?.components = [status]
       lab.run(.seconds(3))
-      return mirror().map { PodSummary($0).status }
+      return mirror().map { PodSummary($0).status.text }
     }
     var status = ComponentStatus(name: "kube-scheduler")
     (status.manifest, status.isWanted, status.starts) = (manifest(), true, 3)

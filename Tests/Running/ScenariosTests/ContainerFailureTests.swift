@@ -70,7 +70,7 @@ struct ContainerFailureTests {
     for second in 0..<600 {
       world.advance(to: world.now + .seconds(1))
       let pod = try #require(world.object(.pod, ObjectKey(namespace: "default", name: "app"))?.pod)
-      if PodSummary(pod).status == "CrashLoopBackOff" { shown.append(second) }
+      if PodSummary(pod).status == .crashLoopBackOff { shown.append(second) }
     }
     #expect(shown.count { $0 < 120 } < 15)
     #expect(shown.count { $0 >= 240 } > 120)

@@ -76,8 +76,8 @@ struct PodWatch {
       let (pod, name) = (history[history.count - 1], shape(history[0].key.name))
       let isGone = world.object(.pod, pod.key) == nil
       // When STATUS turns to CrashLoopBackOff differs between versions.
-      let row = history.map(PodSummary.init).last { !$0.status.contains("CrashLoopBackOff") }
-      let status = (row?.status ?? "").replacing(
+      let row = history.map(PodSummary.init).last { $0.status.ofAnyContainer != .crashLoopBackOff }
+      let status = (row?.status.text ?? "").replacing(
         #/ErrImagePull|ImagePullBackOff/#, with: "ErrImagePull/ImagePullBackOff")
       let ready = "\(row?.readyContainers ?? 0)/\(row?.totalContainers ?? 0)"
       get[name] = .string(

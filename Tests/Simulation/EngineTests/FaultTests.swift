@@ -198,7 +198,7 @@ import WorldSupport
     }
     #expect(ok10)
     try world.apply(.fail(Fault(target, .oomKill)))
-    let ok2 = world.advance(to: world.now + .seconds(5)) { status($0)?.status == "OOMKilled" }
+    let ok2 = world.advance(to: world.now + .seconds(5)) { status($0)?.status == .oomKilled }
     #expect(ok2)
     let ok3 = world.advance(to: world.now + .minutes(1)) { status($0)?.readyContainers == 1 }
     #expect(ok3)

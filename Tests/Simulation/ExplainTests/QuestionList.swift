@@ -441,7 +441,7 @@ extension ListedQuestion {
         // fifth.
         world.advance(to: world.now + .minutes(4), every: .seconds(1)) {
           $0.object(.pod, reference("one").key)?.pod.map { PodSummary($0).status }
-            == "CrashLoopBackOff"
+            == .crashLoopBackOff
         }
       }
     } ask: { _ in

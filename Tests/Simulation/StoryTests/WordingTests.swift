@@ -141,7 +141,7 @@ struct WordingTests {
           .restarts, .delaysRestart,
           .failsToPull(image: "nginx:1.999"),
           .warns(reason: "FailedMount", message: "configmap \"settings\" not found"),
-          .failsToStart(status: "CreateContainerConfigError"),
+          .failsToStart(status: .createContainerConfigError),
           .rejectsPod(message: "the node has too little CPU"), .stopsDeletedPod, .removesPod,
           .stopsContainer("nginx"),
         ])
@@ -262,7 +262,7 @@ struct WordingTests {
       .unheard(node: "worker-2"),
       .notReceived(node: "worker-2"),
       .evictedForItsLimit(node: "worker-2", message: "its storage exceeds 1Gi"),
-      .evictedForShortage(node: "worker-2"), .finished(status: "Completed"),
+      .evictedForShortage(node: "worker-2"), .finished(status: .completed),
       .mountFails(error: "configmap \"settings\" not found"),
       .outlived(running: "proxy", finished: "main"),
       .statusLags(hasFinished: false),

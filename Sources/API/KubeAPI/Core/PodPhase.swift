@@ -48,6 +48,8 @@ extension PodPhase: FieldValue {
 
 extension PodStatus {
   public var isFinished: Bool { phase.isFinished }
+  /// Whether its kubelet has evicted the pod.
+  public var isEvicted: Bool { reason == "Evicted" }
   /// What the status says, which may be out of date.
   public var isReady: Bool { conditions.isTrue("Ready") }
 }

@@ -8,18 +8,17 @@ public struct PodSummary: Sendable, Equatable {
   public var restarts = 0
   /// The latest termination time of a container that was restarted; nil if none was.
   public var lastRestart: Timestamp?
-  /// `Running`, `Pending`, `ContainerCreating`, `CrashLoopBackOff`, `Terminating`, …
-  public var status: String
+  public var status: Status
 
   public init(_ pod: Pod) {
     let spec = pod.spec
     let state = pod.status
-    status = state.reason.isEmpty ? state.phase.text : state.reason
+    status = state.reason.isEmpty ? Status(state.phase) : Status(text: state.reason)
     let sidecars = spec.initContainers.filter(\.isSidecar).map(\.name)
     totalContainers = spec.containers.count + sidecars.count
     for (index, gate) in spec.schedulingGates.enumerated() where index == 0 && !gate.isEmpty {
       if state.conditions["PodScheduled"]?.reason == "SchedulingGated" {
-        status = "SchedulingGated"
+        status = .schedulingGated
       }
     }
 
@@ -41,11 +40,11 @@ public struct PodSummary: Sendable, Equatable {
       }
       switch container.state {
       case .terminated(let end):
-        status = "Init:" + Self.word(of: end)
+        status = Status(ofInitContainer: Self.word(of: end))
       case .waiting(let reason, _) where !reason.isEmpty && reason != "PodInitializing":
-        status = "Init:" + reason
+        status = Status(ofInitContainer: reason)
       default:
-        status = "Init:\(index)/\(spec.initContainers.count)"
+        status = .initializing(progress: "\(index)/\(spec.initContainers.count)")
       }
       isInitializing = true
       break
@@ -55,14 +54,14 @@ public struct PodSummary: Sendable, Equatable {
       restarts = sidecarRestarts
       lastRestart = lastSidecarRestart
       var hasRunning = false
-      var error: String?
+      var error: Status?
       for container in state.containerStatuses.reversed() {
         restarts += Int(container.restartCount)
         Self.note(container.lastState, in: &lastRestart)
         switch container.state {
-        case .waiting(let reason, _) where !reason.isEmpty: status = reason
+        case .waiting(let reason, _) where !reason.isEmpty: status = Status(text: reason)
         case .terminated(let end):
-          status = Self.word(of: end)
+          status = Status(text: Self.word(of: end))
           if end.exitCode != 0 { error = status }
         case .running where container.ready:
           hasRunning = true
@@ -70,22 +69,22 @@ public struct PodSummary: Sendable, Equatable {
         default: break
         }
       }
-      if status == "Completed" {
+      if status == .completed {
         if hasRunning && state.isReady {
-          status = "Running"
+          status = .running
         } else if let error {
           status = error
         } else if hasRunning {
-          status = "NotReady"
+          status = .notReady
         }
       }
     }
 
     if pod.metadata.deletionTimestamp != nil {
       if state.reason == "NodeLost" {
-        status = "Unknown"
+        status = .unknown
       } else if !state.phase.isFinished {
-        status = "Terminating"
+        status = .terminating
       }
     }
   }

@@ -98,7 +98,7 @@ struct PodStrategy: TypedStrategy {
     let passed: Int = gates.count { pod.status.conditions.isTrue($0) }
     return [
       pod.metadata.name, "\(summary.readyContainers)/\(summary.totalContainers)",
-      summary.status, restarts, age, Cell.orNone(pod.status.podIP),
+      summary.status.text, restarts, age, Cell.orNone(pod.status.podIP),
       Cell.orNone(pod.spec.nodeName), Cell.orNone(pod.status.nominatedNodeName),
       gates.isEmpty ? "<none>" : "\(passed)/\(gates.count)",
     ]

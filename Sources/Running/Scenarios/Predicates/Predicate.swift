@@ -244,7 +244,7 @@ extension PodsPredicate {
     let holds =
       (count ?? staying.count) == staying.count && (ready ?? readyCount) == readyCount
       && (terminating ?? going) == going && areInPhase && (!asksNothing || !staying.isEmpty)
-    let states = Self.tally(staying.map { PodSummary($0).status })
+    let states = Self.tally(staying.map { PodSummary($0).status.text })
     return Finding(
       holds, "\(counted(staying.count, "pod")), \(readyCount) ready, \(going) terminating\(states)")
   }

@@ -117,8 +117,8 @@ extension World {
       if removed.contains(pod.spec.nodeName), host(named: pod.spec.nodeName) == nil {
         miss("pod \(pod.key.text) is on the removed node \(pod.spec.nodeName)")
       } else if !isStranded, !pod.isReady {
-        let status: String = PodSummary(pod).status
-        miss("pod \(pod.key.text) is \(status == "Running" ? "not ready" : status)")
+        let status = PodSummary(pod).status
+        miss("pod \(pod.key.text) is \(status == .running ? "not ready" : status.text)")
       }
     }
     for namespace in objects(.namespace).compactMap(\.namespace)

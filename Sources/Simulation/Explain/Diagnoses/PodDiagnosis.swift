@@ -71,7 +71,7 @@ struct PodDiagnosis {
     if pod.wasEvictedForItsLimit {
       return chain.blocked(.pod(.evictedForItsLimit(node: node, message: pod.status.message)))
     }
-    if pod.status.reason == "Evicted" {
+    if pod.status.isEvicted {
       return chain.blocked(.pod(.evictedForShortage(node: node)), [pod.status.message])
     }
     if let component: Process = world.process(runBy: pod),
@@ -273,6 +273,6 @@ extension Pod {
 
   /// As opposed to a shortage on its node.
   package var wasEvictedForItsLimit: Bool {
-    status.reason == "Evicted" && Complaint(status.message) == .limitExceeded
+    status.isEvicted && Complaint(status.message) == .limitExceeded
   }
 }

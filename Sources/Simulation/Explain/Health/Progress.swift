@@ -47,7 +47,7 @@ struct Progress {
   }
 
   private func awaitsFirstProbe(_ pod: Pod) -> Bool {
-    isYoung(pod) && PodSummary(pod).status == "Running" && hasWorkingNode(pod)
+    isYoung(pod) && PodSummary(pod).status == .running && hasWorkingNode(pod)
       && pod.status.containerStatuses.allSatisfy { $0.restartCount == 0 }
   }
 

@@ -13,8 +13,7 @@ extension Triage {
 
   func trouble(of pod: Pod) -> Trouble? {
     guard pod.status.phase == .failed || pod.isActive && !pod.isUp else { return nil }
-    let isEvicted = pod.status.reason == "Evicted"
-    return .pod(pod.key, status: isEvicted ? pod.status.reason : PodSummary(pod).status)
+    return .pod(pod.key, status: pod.status.isEvicted ? .evicted : PodSummary(pod).status)
   }
 
   /// A pod or a ReplicaSet whose owner is gone, or has yet to hear of its trouble.
@@ -103,8 +102,8 @@ extension Triage {
     -> [Trouble]
   {
     var keys = world.hosts.flatMap(ailments).map(\.pod).filter { !$0.isSystemComponent }
-    if observation.pods.userTally.entries.contains(where: { $0.status == "Evicted" }) {
-      keys += observation.pods.userPods.filter { $0.summary.status == "Evicted" }.map(\.key)
+    if observation.pods.userTally.entries.contains(where: { $0.status == .evicted }) {
+      keys += observation.pods.userPods.filter { $0.summary.status == .evicted }.map(\.key)
     }
     let workloads = keys.compactMap { world.object(.pod, $0) }.map(world.workload(of:)).unique
     return workloads.filter { !listed.contains($0) }.compactMap {

@@ -60,7 +60,7 @@ extension Triage {
   private func concernsUser(_ object: APIObject, _ pods: [Pod]?) -> Bool {
     guard object.key.isSystemComponent, object.metadata.generation <= 1 else { return true }
     let keepsFailing = pods?.contains {
-      $0.component == nil && PodSummary($0).status == "CrashLoopBackOff"
+      $0.component == nil && PodSummary($0).status == .crashLoopBackOff
     }
     return keepsFailing == true || world.isUsersSubject(object.key)
   }

@@ -61,7 +61,7 @@ package enum Trouble: Sendable, Equatable {
   case workload(ObjectReference, Shortfall)
   case unstable(ObjectReference, pod: ObjectKey, Instability)
   /// A pod that no workload's trouble accounts for, with its STATUS.
-  case pod(ObjectKey, status: String)
+  case pod(ObjectKey, status: PodSummary.Status)
   /// The cluster has removed a pod that had no controller.
   case lostPod(ObjectKey)
   /// It is stored as ready, and none of its containers runs.

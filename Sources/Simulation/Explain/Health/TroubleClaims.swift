@@ -17,7 +17,7 @@ extension Trouble {
     case .component(_, let host, .notReady): .not(.serves(host))
     case .component(_, let host, .leaderless): .not(.knowsLeader(host))
     case .workload(let workload, let shortfall): shortfall.claim(about: workload)
-    case .unstable(_, let pod, .evicted): .podStatus(pod, "Evicted")
+    case .unstable(_, let pod, .evicted): .podStatus(pod, .evicted)
     case .unstable(_, let pod, .ailing): .ailing(pod)
     case .pod(let pod, let status): .podStatus(pod, status)
     case .lostPod(let pod): .not(.exists(ObjectReference(.pod, pod)))

@@ -16,7 +16,7 @@ extension Trouble {
     case .component(let role, let host, _): "\(role.longName) on \(host) unavailable"
     case .workload(let workload, let shortfall): "\(workload.key.name) \(shortfall.brief)"
     case .unstable(let workload, _, let sign): "\(workload.key.name) \(sign.brief)"
-    case .pod(let pod, let status): "\(pod.name) \(status == "Running" ? "not ready" : status)"
+    case .pod(let pod, let status): "\(pod.name) \(status == .running ? "not ready" : status.text)"
     case .lostPod(let pod): "\(pod.name) gone"
     case .unreportedExit: "a container stopped"
     case .noDNS: "CoreDNS unavailable"
@@ -90,12 +90,12 @@ extension Trouble {
     }
   }
 
-  private static func predicate(ofStatus status: String) -> String {
+  private static func predicate(ofStatus status: PodSummary.Status) -> String {
     switch status {
-    case "Pending": "is Pending"
-    case "ContainerCreating": "is not running yet"
-    case "Running": "is not available"
-    default: "shows " + status
+    case .pending: "is Pending"
+    case .containerCreating: "is not running yet"
+    case .running: "is not available"
+    default: "shows " + status.text
     }
   }
 }

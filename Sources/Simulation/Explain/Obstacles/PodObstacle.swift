@@ -14,7 +14,7 @@ extension Obstacle {
     case notReceived(node: String)
     case evictedForItsLimit(node: String, message: String)
     case evictedForShortage(node: String)
-    case finished(status: String)
+    case finished(status: PodSummary.Status)
     case noNetwork(problem: String)
     case noSandbox(error: String)
     case mountFails(error: String)
@@ -51,7 +51,8 @@ extension Obstacle.Pod: ObstacleWords {
     case .notReceived: "a pod is starting"
     case .evictedForItsLimit: "a pod was evicted for exceeding its limit"
     case .evictedForShortage(let node): "\(node) ran short, and evicted a pod"
-    case .finished(let status) where Complaint.isRejection(status): "a kubelet has rejected a pod"
+    case .finished(let status) where Complaint.isRejection(status.text):
+      "a kubelet has rejected a pod"
     case .finished(let status): "a pod has finished (\(status))"
     case .noNetwork: "a pod's node has no pod network"
     case .noSandbox: "a pod's sandbox cannot be created"
@@ -107,7 +108,7 @@ extension Obstacle.Pod: ObstacleWords {
     case .noSuchMachine: "Recreate the pod with a valid nodeName"
     case .evictedForItsLimit: "Raise that limit, or let the program write less"
     case .evictedForShortage: "Free the node's memory or disk, and request what the pod really uses"
-    case .finished(let status) where Complaint.isRejection(status): nil
+    case .finished(let status) where Complaint.isRejection(status.text): nil
     case .finished: "Recreate it to run it again"
     case .outlived(let running, _):
       "If \(running) never exits, make it a sidecar: move it to initContainers with restartPolicy: Always"

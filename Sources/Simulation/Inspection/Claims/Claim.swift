@@ -24,7 +24,7 @@ package indirect enum Claim: Sendable, Hashable {
   case tainted(String, key: String)
   case undecodable(key: String)
   /// The STATUS that kubectl prints.
-  case podStatus(ObjectKey, String)
+  case podStatus(ObjectKey, PodSummary.Status)
   case restarts(ObjectKey, atLeast: Int)
   /// The number of the user's pods without a node is at least this.
   case unscheduled(atLeast: Int)

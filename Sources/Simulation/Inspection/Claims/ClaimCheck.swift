@@ -81,7 +81,7 @@ extension World {
       }
     case .podStatus(let key, let status):
       return test(ObjectReference(.pod, key)) {
-        $0.pod.map { PodSummary($0).status == status || $0.status.reason == status } == true
+        $0.pod.map { PodSummary($0).status == status || $0.status.reason == status.text } == true
       }
     case .restarts(let key, let count):
       return test(ObjectReference(.pod, key)) { object in

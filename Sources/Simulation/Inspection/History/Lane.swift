@@ -11,9 +11,19 @@ package struct Lane: Sendable {
     case pod(ObjectKey)
   }
 
+  package enum Status: Sendable, Equatable {
+    /// There is no such pod or node, or nobody leads.
+    case absent
+    case leader(host: String)
+    case node(isCordoned: Bool)
+    case pod(PodSummary.Status)
+
+    /// Empty if nobody leads.
+    package var leader: String { if case .leader(let host) = self { host } else { "" } }
+  }
+
   package struct State: Sendable, Equatable {
-    /// The status as kubectl prints it, or a leader's host. Empty if there is none.
-    package var status: String = ""
+    package var status: Status = .absent
     package var isReady: Bool = false
     /// Whether a node's machine is powered off.
     package var isOff: Bool = false
@@ -40,7 +50,7 @@ package struct Lane: Sendable {
   var latest: State { changes.last?.state ?? State() }
 
   /// Whether this is a pod that has been deleted.
-  package var isGone: Bool { if case .pod = subject { latest.status.isEmpty } else { false } }
+  package var isGone: Bool { if case .pod = subject { latest.status == .absent } else { false } }
 
   /// The change that is in effect at `tick`; nil before the first one.
   package func change(at tick: Tick) -> Change? {

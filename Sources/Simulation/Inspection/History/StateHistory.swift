@@ -148,13 +148,14 @@ package struct StateHistory: Sendable {
   ) {
     var state = Lane.State(isOff: self[subject]?.latest.isOff ?? false)
     if let pod = object?.pod.map({ world.observe($0) }) {
-      state.status = pod.isTerminating ? "Terminating" : pod.summary.status
+      state.status = .pod(pod.isTerminating ? .terminating : pod.summary.status)
       (state.isReady, state.node, state.uid) = (
         pod.isReady && !pod.isTerminating, pod.node, pod.uid
       )
     } else if let node = object?.node {
       state.isReady = node.isReady
-      state.status = !state.isReady ? "NotReady" : node.spec.unschedulable ? "cordoned" : "Ready"
+      // A cordon is no change in the lane of a node that is not ready.
+      state.status = .node(isCordoned: state.isReady && node.spec.unschedulable)
     }
     enter(subject, state, at: tick)
   }
@@ -176,7 +177,7 @@ package struct StateHistory: Sendable {
 
   private mutating func readLeaders(_ world: World, _ turns: [Trace.Entry]) {
     for (role, leader) in zip(VitalSigns.components, world.vitalSigns.leaders) {
-      let before = self[.leader(role)]?.latest.status ?? ""
+      let before = self[.leader(role)]?.latest.status.leader ?? ""
       guard leader != before else { continue }
       func record(on host: String) -> Trace.Entry? {
         turns.last { entry in
@@ -189,7 +190,8 @@ package struct StateHistory: Sendable {
       let cause =
         record(on: leader.isEmpty ? before : leader)
         ?? turns.last { $0.record.note.faultTarget != nil }
-      let state = Lane.State(status: leader, isReady: !leader.isEmpty)
+      let state =
+        leader.isEmpty ? Lane.State() : Lane.State(status: .leader(host: leader), isReady: true)
       enter(.leader(role), state, at: cause?.at ?? world.now)
     }
   }

@@ -205,8 +205,8 @@ extension World {
     }
     var summary: PodSummary = PodSummary(pod)
     // kubectl shows how an evicted pod's container ended, which may well be "Completed".
-    if pod.status.reason == "Evicted" { summary.status = pod.status.reason }
-    if isPlanted(.podStatusIsPhase) { summary.status = pod.status.phase.text }
+    if pod.status.isEvicted { summary.status = .evicted }
+    if isPlanted(.podStatusIsPhase) { summary.status = PodSummary.Status(pod.status.phase) }
     return Observation.Pod(
       uid: pod.metadata.uid, key: pod.key, summary: summary, phase: pod.status.phase,
       isReady: pod.isReady,

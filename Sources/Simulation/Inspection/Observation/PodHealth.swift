@@ -5,14 +5,16 @@ import KubeAPI
 package enum PodHealth: Sendable {
   case ready, notReady, completed, starting, terminating, failing
 
-  package init(status: String, isReady: Bool) {
+  package init(status: PodSummary.Status, isReady: Bool) {
     switch status {
-    case "Running": self = isReady ? .ready : .notReady
-    case "Completed", "Succeeded": self = .completed
-    case "Pending", "ContainerCreating", "PodInitializing": self = .starting
-    case "Terminating": self = .terminating
-    // `Init:0/2` is progress; `Init:Error` is not.
-    default: self = status.hasPrefix("Init:") && status.contains("/") ? .starting : .failing
+    case .running: self = isReady ? .ready : .notReady
+    case .completed, .succeeded: self = .completed
+    case .pending, .containerCreating, .podInitializing, .initializing: self = .starting
+    case .terminating: self = .terminating
+    case .schedulingGated, .notReady, .failed, .evicted, .unknown, .error, .oomKilled,
+      .crashLoopBackOff, .containerStatusUnknown, .errImagePull, .imagePullBackOff,
+      .createContainerConfigError, .startError, .containerCannotRun, .initContainer, .other:
+      self = .failing
     }
   }
 }

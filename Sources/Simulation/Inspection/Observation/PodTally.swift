@@ -1,9 +1,9 @@
 import Engine
+import KubeAPI
 
 /// The part of a pod's state that overviews show.
 public struct PodState: Sendable, Equatable {
-  /// The status as kubectl prints it: `Running`, `ContainerCreating`, …
-  public let status: String
+  public let status: PodSummary.Status
   public let isReady: Bool
   public let isTerminating: Bool
 
@@ -20,7 +20,7 @@ public struct PodTally: Sendable {
   public struct Entry: Sendable {
     public let state: PodState
     public fileprivate(set) var count: Int
-    public var status: String { state.status }
+    public var status: PodSummary.Status { state.status }
   }
 
   /// Sorted by status. There are only a few.

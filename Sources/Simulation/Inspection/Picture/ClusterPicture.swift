@@ -30,8 +30,7 @@ package struct ClusterPicture: Sendable {
     package let key: ObjectKey
     package let node: String
     package fileprivate(set) var state: State
-    /// The STATUS that kubectl prints.
-    package let status: String
+    package let status: PodSummary.Status
     /// Whether etcd has it as ready.
     package let isBelievedReady: Bool
     package let isTerminating: Bool
@@ -191,7 +190,7 @@ package struct ClusterPicture: Sendable {
   ) -> [Tile] {
     running.filter { !$0.key.isSystemComponent && observation.pods[$0.uid] == nil }.map {
       Tile(
-        uid: $0.uid, key: $0.key, node: node, state: .ghost, status: "deleted",
+        uid: $0.uid, key: $0.key, node: node, state: .ghost, status: .other("deleted"),
         isBelievedReady: false, isTerminating: false, workload: nil, revision: 1)
     }
   }

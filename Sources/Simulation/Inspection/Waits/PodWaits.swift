@@ -7,7 +7,7 @@ extension World {
   func podWaits(_ observation: Observation) -> [Wait] {
     guard observation.pods.userCount <= ClusterPicture.tileLimit,
       observation.pods.readyCount < observation.pods.userCount
-        || observation.pods.userTally.byStatus.contains(where: { $0.status == "Terminating" })
+        || observation.pods.userTally.byStatus.contains(where: { $0.status == .terminating })
     else { return [] }
     var timers: [PendingItem]?
     return observation.pods.userPods.compactMap { pod in
@@ -25,7 +25,7 @@ extension World {
           .termination, on: pod.node, pod: pod.key, due: now + (end - wallClock),
           length: .seconds(Int(min(seconds, 1 << 31))))
       }
-      if pod.summary.status == "Running" || pod.summary.status == "ContainerCreating" {
+      if pod.summary.status == .running || pod.summary.status == .containerCreating {
         return probeWait(of: object)
       }
       timers = timers ?? pending(limit: 200, scanning: 5_000).filter { $0.topic == .backoff }
@@ -44,10 +44,10 @@ extension World {
         }
       }
       // Most syncs fall within a pull's back-off, and try nothing.
-      let status = pod.summary.status.trimmingPrefix("Init:")
-      guard status != "ErrImagePull", status != "ImagePullBackOff" else { return nil }
+      let status = pod.summary.status.ofAnyContainer
+      guard status != .errImagePull, status != .imagePullBackOff else { return nil }
       // A missing Secret or a back-off that has run out waits for the pod's next sync.
-      let hasExited = ["Error", "Completed", "OOMKilled", "CrashLoopBackOff"].contains(status)
+      let hasExited = [.error, .completed, .oomKilled, .crashLoopBackOff].contains(status)
       guard let due = syncs.first, !hasExited || pod.summary.restarts > 0 else { return nil }
       return Wait(
         .backOff, on: pod.node, pod: pod.key, due: due, length: Wait.usualLength(atLeast: due - now)

@@ -93,7 +93,7 @@ extension RecordReading {
         because: new.reasonForReadiness(after: old) ?? (wasOnlyUnheard ? nil : running),
         claims: [.ready(new.reference), .containerRuns(new.key, on: new.spec.nodeName)])
     }
-    if hasNewStatus, after.status == "Completed", new.status.phase == .succeeded {
+    if hasNewStatus, after.status == .completed, new.status.phase == .succeeded {
       // A sidecar is stopped at the end, and its exit code does not count.
       let hasSidecar = new.spec.initContainers.contains(where: \.isSidecar)
       let containers = hasSidecar ? "app containers" : "containers"
@@ -104,28 +104,29 @@ extension RecordReading {
     if hasNewStatus, PodHealth(status: after.status, isReady: new.isReady) == .failing {
       return kind(ofFailing: new, status: after.status).map { Draft($0, claims: statusClaims) }
     }
-    guard old.isReady, !new.isReady, after.status == "Running" else { return nil }
+    guard old.isReady, !new.isReady, after.status == .running else { return nil }
     return Draft(
       .reportsNotReady, because: new.otherReasonForUnreadiness ?? new.unreadyContainers,
       claims: [.not(.ready(new.reference))])
   }
 
-  private func kind(ofFailing pod: Pod, status: String) -> Step.Kind? {
-    switch status.trimmingPrefix("Init:") {
+  private func kind(ofFailing pod: Pod, status: PodSummary.Status) -> Step.Kind? {
+    switch status.ofAnyContainer {
     // The exit, the back-off, the eviction and the failed pull are steps of their own.
-    case "Error", "OOMKilled", "Unknown", "ContainerStatusUnknown", "Evicted", "ImagePullBackOff",
-      "CrashLoopBackOff":
+    case .error, .oomKilled, .unknown, .containerStatusUnknown, .evicted, .imagePullBackOff,
+      .crashLoopBackOff:
       nil
-    case "ErrImagePull": .failsToPull(image: pod.unpulledImage ?? "the image")
-    case "StartError", "ContainerCannotRun": .failsToStart(status: status)
-    case let reason where pod.hasContainer(waitingFor: reason): .failsToStart(status: status)
+    case .errImagePull: .failsToPull(image: pod.unpulledImage ?? "the image")
+    case .startError, .containerCannotRun: .failsToStart(status: status)
+    case let reason where pod.hasContainer(waitingFor: reason.text): .failsToStart(status: status)
     // A deadline and a node's shutdown end a pod that has started.
-    default: Complaint.isRejection(status) ? nil : Self.report(of: status)
+    default: Complaint.isRejection(status.text) ? nil : Self.report(of: status)
     }
   }
 
-  private static func report(of status: String) -> Step.Kind {
-    Draft(saying: Phrase("report", slot: Phrase.Slot(after: " as " + status)), isTrouble: true).kind
+  private static func report(of status: PodSummary.Status) -> Step.Kind {
+    Draft(saying: Phrase("report", slot: Phrase.Slot(after: " as " + status.text)), isTrouble: true)
+      .kind
   }
 
   func draft(from old: Node, to new: Node) -> Draft? {
@@ -186,7 +187,7 @@ extension Pod {
     return hasPassed ? Clause("the readiness probe passes") : nil
   }
 
-  fileprivate func hasContainer(waitingFor reason: Substring) -> Bool {
+  fileprivate func hasContainer(waitingFor reason: String) -> Bool {
     (status.initContainerStatuses + status.containerStatuses).contains {
       if case .waiting(let own, _) = $0.state { own == reason } else { false }
     }

@@ -73,7 +73,7 @@ extension Step {
     case restarts
     case delaysRestart
     case failsToPull(image: String)
-    case failsToStart(status: String)
+    case failsToStart(status: PodSummary.Status)
     case rejectsPod(message: String)
     case stopsDeletedPod
     case removesPod

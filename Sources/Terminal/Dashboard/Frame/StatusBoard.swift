@@ -36,7 +36,7 @@ struct StatusBoard {
       $0.isReady && !$0.isTerminating && !$0.key.isSystemComponent
     }
     let leaving = observation.pods.userTally.entries.filter {
-      ["Terminating", "Completed"].contains($0.status)
+      $0.status == .terminating || $0.status == .completed
     }
     // A pod that is stopping stays ready for a moment, and counts on neither side.
     let ready = leaving.reduce(observation.pods.readyCount) {

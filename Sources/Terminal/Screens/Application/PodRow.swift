@@ -44,8 +44,8 @@ struct PodRow {
   /// From the longest form to the shortest.
   private func states(of tile: ClusterPicture.Tile, restarts: Int) -> [String] {
     let times = counted(restarts, "restart")
-    if tile.state == .failing, ["Error", "CrashLoopBackOff"].contains(tile.status) {
-      guard restarts > 0 else { return [tile.status, "crashes"] }
+    if tile.state == .failing, [.error, .crashLoopBackOff].contains(tile.status) {
+      guard restarts > 0 else { return [tile.status.text, "crashes"] }
       return ["\(tile.status), \(times)", "crashes, " + times, times]
     }
     let port = view.route?.links[tile.key.name]?.port ?? 0
@@ -66,8 +66,8 @@ struct PodRow {
         picture.context.cluster.hasFailedProbe(tile.key)
           ? ["fails its probe", "probe fails"] : ["not ready"]
       case (.starting, _): ["starting"]
-      case (.failing, _): [tile.status, "fails"]
-      default: [tile.status]
+      case (.failing, _): [tile.status.text, "fails"]
+      default: [tile.status.text]
       }
     return restarts > 0 ? [(states.prefix(1) + [times]).joined(separator: ", ")] + states : states
   }

@@ -116,15 +116,15 @@ extension Lane {
 
   /// The last change up to `tick` that left the subject in existence, or else the first one.
   func existence(near tick: Tick) -> Change? {
-    changes.last { $0.at <= tick && !$0.state.status.isEmpty } ?? changes.first
+    changes.last { $0.at <= tick && $0.state.status != .absent } ?? changes.first
   }
 
   /// The pod, node or leading process that this lane stands for at a time.
   func row(at tick: Tick) -> RowID? {
     let state = existence(near: tick)?.state
     return switch subject {
-    case .leader(.etcd): state.map { .member($0.status) }
-    case .leader(let role): state.map { .control(role, host: $0.status) }
+    case .leader(.etcd): state.map { .member($0.status.leader) }
+    case .leader(let role): state.map { .control(role, host: $0.status.leader) }
     case .node(let name): .node(name)
     case .pod: state?.uid.map { .pod($0) }
     }

@@ -85,22 +85,24 @@ struct HistoryView {
   /// Nil while the subject does not exist.
   private static func look(of lane: Lane, at tick: Tick, _ history: StateHistory) -> Look? {
     guard let state = lane.change(at: tick)?.state else { return nil }
-    if case .leader = lane.subject {
-      return state.isReady
-        ? Look(text: state.status, role: .leader) : Look(text: "no leader", role: .error)
-    }
-    guard !state.status.isEmpty else { return nil }
-    if case .node = lane.subject {
+    switch state.status {
+    case .absent:
+      guard case .leader = lane.subject else { return nil }
+      return Look(text: "no leader", role: .error)
+    case .leader(let host): return Look(text: host, role: .leader)
+    case .node(let isCordoned):
       if state.isOff { return Look(text: state.isReady ? "off but Ready" : "off", role: .error) }
-      return Look(text: state.status, role: state.status == "Ready" ? .ok : .warn)
+      guard state.isReady else { return Look(text: "NotReady", role: .warn) }
+      return isCordoned ? Look(text: "cordoned", role: .warn) : Look(text: "Ready", role: .ok)
+    case .pod(let status):
+      let role = Role.pod(status, isReady: state.isReady)
+      if role == .ok || role == .warn,
+        history[.node(state.node)]?.change(at: tick)?.state.isOff == true
+      {
+        return Look(text: "node off", role: .error)
+      }
+      return Look(text: role == .warn ? "not ready" : status.text, role: role)
     }
-    let role = Role.pod(state.status, isReady: state.isReady)
-    if role == .ok || role == .warn,
-      history[.node(state.node)]?.change(at: tick)?.state.isOff == true
-    {
-      return Look(text: "node off", role: .error)
-    }
-    return Look(text: role == .warn ? "not ready" : state.status, role: role)
   }
 
   /// Each state starts with its symbol and is named if there is room. Only a healthy one continues

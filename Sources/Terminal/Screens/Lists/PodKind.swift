@@ -48,7 +48,8 @@ struct PodKind: ListedKind {
   func words(of pod: Item) -> [String] {
     let summary = pod.summary
     return [
-      pod.key.name, summary.status, Self.readiness(of: pod), pod.node, String(summary.restarts),
+      pod.key.name, summary.status.text, Self.readiness(of: pod), pod.node,
+      String(summary.restarts),
       pod.ip,
       pod.owner, pod.key.text,
     ]
@@ -61,7 +62,7 @@ struct PodKind: ListedKind {
   func status(of pod: Item) -> ListTally.Status { Self.status(PodState(pod)) }
 
   private static func status(_ state: PodState) -> ListTally.Status {
-    ListTally.Status(text: state.status, role: state.role, isReady: state.isReady)
+    ListTally.Status(text: state.status.text, role: state.role, isReady: state.isReady)
   }
 
   func tally(withSystem: Bool) -> ListTally {
@@ -72,7 +73,7 @@ struct PodKind: ListedKind {
 
   func statement(about pod: Item) -> Statement? {
     Statement(
-      pod.key.name + " " + pod.summary.status,
+      pod.key.name + " " + pod.summary.status.text,
       [.podStatus(pod.key, pod.summary.status), .restarts(pod.key, atLeast: pod.summary.restarts)])
   }
 
@@ -83,7 +84,7 @@ struct PodKind: ListedKind {
 
   var sorts: [ListSort<Item>] {
     [
-      .byName, ListSort(name: "STATUS") { SortValue(text: $0.summary.status) },
+      .byName, ListSort(name: "STATUS") { SortValue(text: $0.summary.status.text) },
       ListSort(name: "NODE") { SortValue(text: $0.node) },
       ListSort(name: "RESTARTS", startsDescending: true) {
         SortValue(number: Int64($0.summary.restarts))
@@ -122,7 +123,7 @@ struct PodKind: ListedKind {
           priority: 9, cutsMiddle: true)
       ) { name(of: $0, theme) },
       ListColumn(Column("STATUS", width: sizes.status, priority: 8)) {
-        .text($0.summary.status, theme[$0.role])
+        .text($0.summary.status.text, theme[$0.role])
       },
       ListColumn(Column("READY", width: 5, priority: 5)) {
         .text(Self.readiness(of: $0), theme[.dim])
@@ -174,8 +175,8 @@ struct PodKind: ListedKind {
       let shared = room.width - 6 - node
       let leastName = 12
       let isOverview = room.context.screen == .overview
-      let usualStatus = isOverview ? "Running" : "Completed"
-      status = min(max(longestStatus, usualStatus.count), max(shared - leastName, 9), 26)
+      let usualStatus: PodSummary.Status = isOverview ? .running : .completed
+      status = min(max(longestStatus, usualStatus.text.count), max(shared - leastName, 9), 26)
       let headings = room.settings.group == .owner ? pods.map(\.owner.count) : []
       let forVersion = isOverview ? 0 : " v2".count
       let longestName = (pods.map { $0.key.name.count + forVersion } + headings).max() ?? 0

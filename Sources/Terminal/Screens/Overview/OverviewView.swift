@@ -74,7 +74,7 @@ struct OverviewView {
   private static func counts(of pods: PodTable) -> String {
     let system = pods.count - pods.userCount
     guard pods.userCount > 0 else { return system == 0 ? "" : "\(system) system" }
-    let done = pods.userTally.entries.filter { $0.status == "Completed" }.reduce(0) {
+    let done = pods.userTally.entries.filter { $0.status == .completed }.reduce(0) {
       $0 + $1.count
     }
     let ready = "\(pods.readyCount) of \(pods.userCount - done) ready"

@@ -218,9 +218,9 @@ struct PodTiles {
     return (firstPart.count < base.count ? firstPart + "-…" : base) + ordinal
   }
 
-  private static let shortStatuses: [String: String] = [
-    "CrashLoopBackOff": "crashes", "ErrImagePull": "no image", "ImagePullBackOff": "no image",
-    "CreateContainerConfigError": "bad config", "OOMKilled": "OOM",
+  private static let shortStatuses: [PodSummary.Status: String] = [
+    .crashLoopBackOff: "crashes", .errImagePull: "no image", .imagePullBackOff: "no image",
+    .createContainerConfigError: "bad config", .oomKilled: "OOM",
   ]
 
   private func states(of tile: Tile) -> [String] {
@@ -228,17 +228,17 @@ struct PodTiles {
     case .ready where tile.restarts > 0:
       [counted(tile.restarts, "restart"), "\(picture.isAscii ? "r" : "↻")\(tile.restarts)"]
     case .ready, .ghost: []
-    case .dead: tile.isTerminating ? [tile.status] : []
+    case .dead: tile.isTerminating ? [tile.status.text] : []
     case .notReady: ["not ready"]
     case .stopped: ["not running", "stopped"]
     case .placed: ["placed", "new"]
     case .starting: ["starting", "new"]
-    case .terminating: [tile.status, "stops"]
-    case .completed: [tile.status, "done"]
+    case .terminating: [tile.status.text, "stops"]
+    case .completed: [tile.status.text, "done"]
     case .failing:
-      [tile.status, Self.shortStatuses[tile.status] ?? "fails", "fails"].filter(
+      [tile.status.text, Self.shortStatuses[tile.status] ?? "fails", "fails"].filter(
         picture.context.isUnderstood)
-    case .unscheduled: [tile.status]
+    case .unscheduled: [tile.status.text]
     }
   }
 

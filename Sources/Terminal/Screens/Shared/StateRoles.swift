@@ -11,7 +11,7 @@ extension PodState {
 
 extension Role {
   /// The role for a pod's STATUS, as printed by kubectl.
-  static func pod(_ status: String, isReady: Bool) -> Role {
+  static func pod(_ status: PodSummary.Status, isReady: Bool) -> Role {
     switch PodHealth(status: status, isReady: isReady) {
     case .ready: .ok
     case .notReady: .warn

@@ -22,7 +22,7 @@ import Testing
     desk.settle()
     desk.press("esc 4 Y")
     let gone = try #require(lanes(desk).first)
-    #expect(gone.isGone && gone.changes.contains { $0.state.status == "Terminating" })
+    #expect(gone.isGone && gone.changes.contains { $0.state.status == .pod(.terminating) })
     #expect(desk.lines.contains { $0.contains(gone.title) && $0.contains("deleted") })
     #expect(desk.text.contains("100% succeed"))
     let end = desk.microseconds
@@ -65,7 +65,7 @@ import Testing
       return history.lanes.map(\.changes)
     }
     #expect(histories[0] == histories[1])
-    #expect(histories[0].last?.map(\.state.status).first == "Pending")
+    #expect(histories[0].last?.map(\.state.status).first == .pod(.pending))
     #expect(histories[0].last?.last?.state.isReady == true)
   }
 

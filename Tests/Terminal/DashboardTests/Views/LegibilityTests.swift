@@ -94,7 +94,7 @@ struct LegibilityTests {
     }
     desk.frame()
     let pod = try #require(desk.state.observation.pods.first { !$0.isReady })
-    #expect(pod.summary.status.hasPrefix("ErrImage") || pod.summary.status.hasPrefix("ImagePull"))
+    #expect([.errImagePull, .imagePullBackOff].contains(pod.summary.status))
     #expect(desk.text.contains(" \(pod.summary.status) "), "\(desk.text)")
   }
 

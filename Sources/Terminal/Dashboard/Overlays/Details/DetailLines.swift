@@ -131,7 +131,7 @@ struct DetailLines: ContextReader {
     for pod in pods {
       lines.append(
         SheetLine(
-          [TextRun("  \(pod.key.text)  "), TextRun(pod.summary.status, pod.role)],
+          [TextRun("  \(pod.key.text)  "), TextRun(pod.summary.status.text, pod.role)],
           opens: .row(.pod(pod.uid))))
     }
     return lines
@@ -169,7 +169,7 @@ struct DetailLines: ContextReader {
     }
     let object = timeline.world.object(.pod, pod.key)?.pod
     var lines: [SheetLine] = [
-      .field("Status", pod.summary.status, pod.role),
+      .field("Status", pod.summary.status.text, pod.role),
       .field(
         "Ready", "\(pod.summary.readyContainers) of \(pod.summary.totalContainers) containers"),
       .field("Restarts", "\(pod.summary.restarts)"),

@@ -244,9 +244,9 @@ struct ComparisonLines {
 
   /// `worker-5`, `worker-5 Terminating`, `Pending`.
   private static func words(_ pod: Observation.Pod) -> String {
-    if pod.node.isEmpty { return pod.summary.status }
-    if pod.summary.status == "Running" { return pod.node + (pod.isReady ? "" : ", not ready") }
-    return pod.node + " " + pod.summary.status
+    if pod.node.isEmpty { return pod.summary.status.text }
+    if pod.summary.status == .running { return pod.node + (pod.isReady ? "" : ", not ready") }
+    return pod.node + " " + pod.summary.status.text
   }
 }
 
