@@ -115,6 +115,11 @@ struct MachinePlan {
         into: most, keepsKubelet: !isOverview || context.isBig)
     chosen.growWorkers(
       pods: isOverview ? podsInOverview : rows.capacity, toward: min(wanted ?? most, most))
+    // A scene with one master is there to show its parts.
+    let hasSpareRow = chosen.outline.neededHeight < most
+    if context.parts.stage != nil, nodes.masters.count == 1, hasSpareRow {
+      chosen.master.wireStore()
+    }
     return chosen
   }
 

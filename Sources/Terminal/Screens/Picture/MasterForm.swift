@@ -44,6 +44,14 @@ struct MasterForm {
 
   var hasStatus: Bool { if case .status? = tiers.last { true } else { false } }
 
+  /// Parts etcd from the API server by a row for their wire, if they touch.
+  mutating func wireStore() {
+    guard tiers.count > 1, case .components([.etcd], _) = tiers[0],
+      case .components([.apiServer], _) = tiers[1]
+    else { return }
+    tiers.insert(.wires, at: 1)
+  }
+
   /// Puts the scheduler beside the controllers, to save a row.
   mutating func pairUp() {
     let place = tiers.firstIndex {
