@@ -17,7 +17,8 @@ struct Present {
     guard let top = health.main else { return Calm(world: world, observation: observation).forms }
     let down = Triage(world).downMachines(besides: [])
     let starting = health.troubles.all.filter(\.isChangingPower)
-    let machines = down.filter { !isTold($0, by: top) }.map(words(ofDown:))
+    let untold = down.compactMap { rest(of: $0, besides: top) }
+    let machines = untold.map(words(ofDown:))
     let others = health.troubles.problems.filter { $0 != top }
     func form(_ parts: [Statement], _ remarks: [Statement] = []) -> Statement? {
       Statement(joining: machines + starting.map(\.statement) + parts + remarks)
@@ -40,6 +41,15 @@ struct Present {
 
   // MARK: The machines
 
+  /// Those of the machines that the top entry's own words leave out; nil if there are none.
+  private func rest(of down: Trouble, besides top: Trouble) -> Trouble? {
+    guard case .controlPlane(.noQuorum(let quorum)) = top,
+      case .onlyMasterOff(let master) = quorum.cause, case .nodes(let names, .off) = down
+    else { return isTold(down, by: top) ? nil : down }
+    let others = names.filter { $0 != master }
+    return others.isEmpty ? nil : .nodes(others, .off)
+  }
+
   /// Whether the top entry's own words say that just these machines are down.
   private func isTold(_ down: Trouble, by top: Trouble) -> Bool {
     switch top {
@@ -47,9 +57,7 @@ struct Present {
     case .nodes(let names, .unheard), .nodes(let names, .notReady):
       return down == .nodes(names, .cutOff)
     case .controlPlane(.leaderCutOff(let name, _)): return down == .nodes([name], .cutOff)
-    case .controlPlane(.noQuorum(let quorum)):
-      guard case .onlyMasterOff(let name) = quorum.cause else { return false }
-      return down == .nodes([name], .off)
+    case .controlPlane(.noQuorum): return false
     default: return reason?.short.hasSuffix(down.clause) == true
     }
   }
