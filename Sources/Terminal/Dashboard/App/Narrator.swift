@@ -87,7 +87,7 @@ public struct Narrator {
     let wasComparing = session.isComparing
     state.advance(now: now, hasTime: hasTime)
     hasTyped = false
-    defer { if let problem = files.update(state.session) { say(Self.sentence(problem)) } }
+    defer { if let problem = files.update(state.session) { say(PlainSentence.of(problem)) } }
     if state.isBooting { return }
     if begun == nil {
       begun = state.timeline.now
@@ -135,7 +135,7 @@ public struct Narrator {
 
   private mutating func begin(_ effect: Effect) {
     guard case .saveLesson(let path, _, _) = effect else { return perform(effect) }
-    say(Self.sentence(SessionFiles.savingNotice(path)))
+    say(PlainSentence.of(SessionFiles.savingNotice(path)))
     slowEffect = effect
   }
 
@@ -143,11 +143,11 @@ public struct Narrator {
     switch effect {
     case .quit: isQuit = true
     case .record(let path, let force):
-      say(Self.sentence(files.record(state.session, to: path, force: force).text))
-    case .save(let name): say(Self.sentence(files.save(state.session, as: name).text))
+      say(PlainSentence.of(files.record(state.session, to: path, force: force).text))
+    case .save(let name): say(PlainSentence.of(files.save(state.session, as: name).text))
     case .saveLesson(let path, let force, let asksQuestions):
       say(
-        Self.sentence(
+        PlainSentence.of(
           files.saveLesson(state.session, to: path, force: force, asksQuestions: asksQuestions).text
         ))
     case .investigate: break
@@ -173,7 +173,7 @@ public struct Narrator {
     // There is no notice line in this mode, so print the notice.
     guard let new = state.notice, new != notice, new.role == .info else { return }
     notice = new
-    say(Self.sentence(new.text))
+    say(PlainSentence.of(new.text))
   }
 
   /// Returns the sentences produced since the last call.
@@ -224,7 +224,7 @@ public struct Narrator {
     announceEnding()
     if let new = state.notice, new != notice {
       notice = new
-      if new.role == .error || new.role == .warn { say(Self.sentence(new.text)) }
+      if new.role == .error || new.role == .warn { say(PlainSentence.of(new.text)) }
     }
   }
 
@@ -334,16 +334,6 @@ public struct Narrator {
     state.overlays.removeAll { !($0 is QuestionBox) }
   }
 
-  private static func sentence(_ text: String) -> String {
-    guard let first = text.first else { return text }
-    // Don't capitalize a component's name.
-    let isName = text.prefix { $0 != " " }.dropLast().contains(where: "-/.".contains)
-    let head =
-      isName || text.hasPrefix("ssh") || first == "k" || first == "e"
-      ? String(first) : first.uppercased()
-    let end = text.hasSuffix(".") || text.hasSuffix("?") || text.hasSuffix(")") ? "" : "."
-    return head + text.dropFirst() + end
-  }
 }
 
 extension String {

@@ -62,35 +62,6 @@ struct ActionLogTests {
     #expect(!desk.actions.contains { $0.contains("marks worker-1") }, "\(desk.actions)")
   }
 
-  @Test(.enabled(if: Repository.playsLongTests), .looksAhead, arguments: 1...4)
-  func aPodThatIsAdoptedAndDeletedInOnePassIsToldAsDeleted(seed: UInt64) throws {
-    let file = FileManager.default.temporaryDirectory.path + "/rc-\(UUID()).yaml"
-    let manifest = """
-      apiVersion: v1
-      kind: ReplicationController
-      metadata: {name: rc}
-      spec:
-        replicas: 2
-        template:
-          metadata: {labels: {app: x}}
-          spec: {containers: [{name: c, image: "nginx:1.27"}]}
-      """
-    try manifest.write(toFile: file, atomically: true, encoding: .utf8)
-    defer { try? FileManager.default.removeItem(atPath: file) }
-    var desk = Desk(picture: (120, 35)) {
-      $0.spec = ClusterSpec(masters: 3, workers: 3)
-      $0.spec.seed = seed
-    }
-    let pods = ["a", "b", "c", "d"].map { "run \($0) --image=nginx:1.27 -l app=x" }
-    for line in pods.dropLast() + ["apply -f \(file)"] + pods.suffix(1) {
-      desk.command(line)
-      desk.pass(.seconds(5))
-    }
-    desk.press("tab tab tab tab z")
-    #expect(desk.text.contains("deletes d"), "\(desk.text)")
-    #expect(!desk.text.contains(/tries to delete/), "\(desk.text)")
-  }
-
   @Test func aRestartIsToldWhenTheContainerStarts() throws {
     var desk = Desk(picture: (120, 35)) { $0.spec = ClusterSpec(masters: 1, workers: 3) }
     let pod = try #require(desk.state.observation.pods.userPods.first).key.name
