@@ -95,7 +95,6 @@ extension Timeline {
 }
 
 extension ClusterSession {
-
   mutating func savedCluster() -> SavedCluster {
     let index = RunIndex(self)
     var saved = SavedCluster(

@@ -4,7 +4,6 @@ import Engine
 
 /// Gives the commands that can finish their time at once, and keeps the others going beside them.
 extension ClusterSession {
-
   /// Whether a command needs more time than the clock gives it. At real speed, it has enough.
   var isAnswering: Bool { jobs.hasImmediate && (hasScreen ? isSlow : !isRunning) }
 
@@ -77,5 +76,4 @@ extension ClusterSession {
     guard hasFinished, !isRunning, waited >= .seconds(1) else { return }
     say("clock advanced \(waited.humanDuration); paused")
   }
-
 }

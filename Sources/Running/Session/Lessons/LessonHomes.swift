@@ -79,7 +79,6 @@ struct LessonHomeSaver {
 }
 
 extension ClusterSession {
-
   /// Adds the files from the last time in this lesson. Those of this session keep their names.
   mutating func resumeHome(of player: LessonPlayer) {
     do throws(FileProblem) {

@@ -146,5 +146,4 @@ extension ClusterSession {
     files.setApart(filesOf: nil)
     emit(.timelineReplaced)
   }
-
 }

@@ -4,7 +4,6 @@ import Engine
 
 /// Advances virtual time between frames.
 extension ClusterSession {
-
   /// Whether the cluster is served, and runs at the speed of its clients' clocks.
   private var keepsWallClock: Bool {
     gateway != nil && isRunning && speed == .real && guidedPace == nil && seek == nil

@@ -82,5 +82,4 @@ extension ClusterSession {
     clock.begin(.time(end, then: .compareBranches(original, branch)))
     emit(.worldChanged)
   }
-
 }

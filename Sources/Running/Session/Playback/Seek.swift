@@ -69,7 +69,6 @@ package struct Search: Sendable {
 }
 
 extension ClusterSession {
-
   /// The target of the current forward jump, or else the current time. Use this during a jump, when
   /// `timeline.now` depends on the speed of the machine.
   var destination: Tick {

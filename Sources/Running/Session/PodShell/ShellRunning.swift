@@ -84,5 +84,4 @@ extension ClusterSession {
     else { return }
     say("the command goes on when time passes; the clock is paused")
   }
-
 }

@@ -95,7 +95,6 @@ struct HomeFolder: Sendable {
 }
 
 extension ClusterSession {
-
   /// Call it once the session shows a cluster that started as `given`.
   mutating func moveHome(to given: World, keepsItsFiles: Bool = false) {
     let renamed = files.moveHome(to: given, keepsItsFiles: keepsItsFiles)

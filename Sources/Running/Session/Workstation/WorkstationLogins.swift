@@ -101,5 +101,4 @@ extension ClusterSession {
     else { return }
     saveWrites()
   }
-
 }
