@@ -78,6 +78,11 @@ final class Learner {
 
   func see(_ text: String) throws { try listen(for: text) { screen.contains(text) } }
 
+  func seeChange() throws {
+    let before = screen
+    try listen(for: "a change") { screen != before }
+  }
+
   func hear(_ text: String) throws { try listen(for: text) { heard.contains(text) } }
 
   /// Waits for the room's state to have this value.
