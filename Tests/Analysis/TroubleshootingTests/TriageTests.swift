@@ -36,7 +36,7 @@ struct TriageTests {
   static let cases: [Case] = [
     Case(
       lines: [":fail node/master-1", ":fail node/worker-1", ":sleep 5"],
-      says: "master-1 and worker-1 are off", neverSays: "Pods keep running"),
+      says: "worker-1 is off. master-1, the only master, is off", neverSays: "Pods keep running"),
     Case(lines: [":fail node/master-1", ":sleep 5"], says: "Pods keep running"),
     Case(lines: lostPod, says: "ledger is gone"),
     Case(
