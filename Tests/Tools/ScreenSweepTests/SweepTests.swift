@@ -133,9 +133,14 @@ struct SweepTests {
         let width = bug == .nowIgnoresRoutes ? 150 : 80
         // In more rows, COST takes the last caption's place.
         let height = bug == .captionNeverRetired ? 19 : readsActions ? 40 : 24
-        return Sweep(situation, width: width, height: height).falsehoods
+        // So few rows have no NOW, which is where the sweep looks for a trouble's explanation.
+        let hasNow = bug != .captionNeverRetired
+        return Sweep(situation, width: width, height: height).falsehoods.filter {
+          hasNow || $0.kind != .unexplained
+        }
       }
-      if Repository.isThorough { #expect(try found().map(\.text) == []) }
+      let withoutBug = Repository.isThorough ? try found().map(\.text) : []
+      #expect(withoutBug == [])
       world.plant(bug)
       let falsehoods = try found()
       #expect(
