@@ -23,7 +23,7 @@ struct QuestionListTests {
     #expect(given.opening.allSatisfy { $0.count > 1 && $0.last == "." }, "\(given.opening)")
     #if PlantedBugs
       // With every rendered text replaced, the answer has the same steps and requirements.
-      let reworded = Self.bind(Wording.$replacement, to: Self.scramble) {
+      let reworded = Wording.$replacement.withValue(.init(Self.scramble)) {
         Answer(asked, in: world).reasons
       }
       #expect(Self.unscramble(reworded) == given.reasons)
@@ -44,20 +44,12 @@ struct QuestionListTests {
         return (world.digest().value, Answer(.why(.leader("etcd")), in: world).reasons)
       }
       let plain = try run()
-      let reworded = try Self.bind(Wording.$replacement, to: Self.scramble) { try run() }
+      let reworded = try Wording.$replacement.withValue(.init(Self.scramble)) { try run() }
       #expect(reworded.digest == plain.digest)
       #expect(reworded.answer != plain.answer)
       #expect(Self.unscramble(reworded.answer) == plain.answer)
     }
   #endif
-
-  /// Swift 6.3 crashes at run time if it specialises `withValue` for a function type.
-  @inline(never) @_optimize(none) @_semantics("optimize.sil.specialize.generic.never")
-  static func bind<Value, Result>(
-    _ local: TaskLocal<Value>, to value: Value, _ body: () throws -> Result
-  ) rethrows -> Result {
-    try local.withValue(value, operation: body)
-  }
 
   /// Moves ASCII into the private use area, where no English matches it.
   @Sendable static func scramble(_ text: String) -> String { shift(text, 0..<128, by: 0xE000) }

@@ -1,5 +1,10 @@
 import Patterns
 
+/// Can call off a search that takes long.
+package protocol SearchSupervisor: Sendable {
+  func shouldStop() -> Bool
+}
+
 /// What the user has typed after `/`. It is found as plain text and as a regular expression, in any
 /// case, so `10.0.0.1` and `web|cache` both work, and so does a bracket that is still open.
 package struct TextPattern {
@@ -8,7 +13,7 @@ package struct TextPattern {
   private let expression: Pattern?
 
   /// Asked before each text. Whoever calls a search off must also discard its result.
-  @TaskLocal package static var isCalledOff: (@Sendable () -> Bool)?
+  @TaskLocal package static var supervisor: (any SearchSupervisor)?
 
   private static let operators: String = #"\.+*?()|[]{}^$"#
 
@@ -26,7 +31,7 @@ package struct TextPattern {
   var isExpression: Bool { expression != nil }
 
   package func occurs(in text: String) -> Bool {
-    guard Self.isCalledOff?() != true else { return false }
+    guard Self.supervisor?.shouldStop() != true else { return false }
     return text.lowercased().contains(lowered) || expression?.occurs(in: text) == true
   }
 

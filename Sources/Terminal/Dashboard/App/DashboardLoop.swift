@@ -236,9 +236,7 @@ public struct DashboardLoop {
     var goesOn = true
     while goesOn {
       let watch = SearchWatch { terminal.nextEvent(timeoutMilliseconds: 0) }
-      goesOn = TextPattern.$isCalledOff.withValue({ watch.shouldStop() }) {
-        turn(on: terminal, clock: clock)
-      }
+      goesOn = TextPattern.$supervisor.withValue(watch) { turn(on: terminal, clock: clock) }
       typedAhead = watch.keys
       guard watch.hasStopped else { continue }
       edit { $0.dropStoppedSearch() }

@@ -1,8 +1,9 @@
+import Inspection
 import TerminalCore
 
 /// Reads the keyboard while a filter or a search takes long, so that Esc or Ctrl-C can stop it.
 /// It is only ever used on the loop's own thread.
-final class SearchWatch: @unchecked Sendable {
+final class SearchWatch: SearchSupervisor, @unchecked Sendable {
   /// What has been typed meanwhile.
   private(set) var keys: [Key] = []
   private(set) var hasStopped: Bool = false

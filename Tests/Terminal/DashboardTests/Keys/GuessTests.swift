@@ -76,7 +76,7 @@ struct GuessTests {
     let watch = SearchWatch(patience: .zero) { keys.popLast() }
     var desk = Desk()
     desk.press("4 /")
-    TextPattern.$isCalledOff.withValue({ watch.shouldStop() }) { desk.typeAtOnce("web") }
+    TextPattern.$supervisor.withValue(watch) { desk.typeAtOnce("web") }
     #expect(watch.hasStopped && watch.keys.isEmpty && desk.state.rowCount(.pods) == 0)
     desk.loop.edit { $0.dropStoppedSearch() }
     #expect(desk.state.prompt == nil && desk.state.rowCount(.pods) == 8)
