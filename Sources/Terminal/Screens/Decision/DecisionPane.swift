@@ -10,7 +10,7 @@ struct DecisionPane {
   let decision: OpenedDecision?
 
   private static let rowsOfUsualDecision: Int = 4
-  /// A list of this many rows has the opened step too, and a blank row above it.
+  /// A list of this many rows has the opened step too, and a blank row or a title above it.
   private static let rowsOfLongList: Int = 3
 
   /// The list keeps some rows while it has the focus, or while a lesson's text may point at it.
@@ -47,7 +47,11 @@ struct DecisionPane {
     }
     rest = rest.cut(top: opened).rest
     let isLong = rest.height - command.count >= Self.rowsOfLongList
-    if opened > 0, isLong { rest = rest.cut(top: 1).rest }
+    if opened > 0, isLong {
+      // A chart that is alone has taken the pane's title, so the list gets it back.
+      rest =
+        keepsDecision ? rest.cut(top: 1).rest : canvas.framed(title ?? Pane.actions.title, in: rest)
+    }
     for run in command {
       canvas.line(run.text, run.role, in: rest.inset(horizontal: 1))
       rest = rest.cut(top: 1).rest
