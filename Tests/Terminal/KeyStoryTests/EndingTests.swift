@@ -65,6 +65,14 @@ struct EndingTests {
     #expect(resumed.ending?.lines == ending.lines)
   }
 
+  @Test func fiveActionsAreNamedApartAt80Columns() {
+    let console = console(
+      "fail node/worker-2", "goto 70s", "scale deployment web --replicas=8", "goto 130s",
+      "fail node/master-1", "goto 170s", "heal node/master-1", "goto 185s", "heal all", "goto 5m")
+    let screen = console.screen(width: 80, height: 24)
+    #expect(screen.contains(/off(·|  +)scale(·|  +)off(·|  +)repair(·|  +)repair/), "\(screen)")
+  }
+
   @Test(arguments: [(80, 24), (120, 36), (200, 50)])
   func theChartGrowsDuringAWait(width: Int, height: Int) {
     var console = console("fail node/worker-2", "goto 90s")

@@ -123,7 +123,7 @@ extension Chart {
     private static func names(ofSimultaneous actions: [[String]]) -> [String] {
       if let names = actions.unique.only { return names }
       let mostListed = 2
-      let lists = [actions.map { $0[0] }, actions.map { $0[$0.count - 1] }].map(\.unique)
+      let lists = [actions.map { $0[0] }, actions.map { $0[min(1, $0.count - 1)] }].map(\.unique)
       return lists.filter { $0.count <= mostListed }.map { $0.joined(separator: ", ") }
         + [counted(actions.count, "action")]
     }
@@ -182,7 +182,7 @@ extension Fault {
     let place = target.place
     let component = target.role?.shortName ?? "process"
     switch effect {
-    case .powerOff: return [place + " off", "power cut"]
+    case .powerOff: return [place + " off", "power cut", "off"]
     case .shutdown: return [place + " shut down", "shutdown"]
     case .cut where target.kind != .link: return [place + " cut off", "cut off"]
     case .stop, .terminate: return ["stop \(component) on \(place)", "stop " + component, "stop"]

@@ -110,7 +110,12 @@ package struct ChartView {
 
   private func marks(_ plan: Plan) -> Row {
     var row = Row(width: width)
-    for (mark, text, x) in plan.labels { row.write(text, at: x, mark.isAction ? .title : .text) }
+    for (mark, text, x) in plan.labels {
+      row.write(text, at: x, mark.isAction ? .title : .text)
+      // With only a blank between them, two labels would read as one.
+      let followsClosely = plan.labels.contains { $0.x + $0.text.count == x - 1 }
+      if followsClosely { row.write(isAscii ? "," : "·", at: x - 1, .dim) }
+    }
     return row
   }
 
