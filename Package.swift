@@ -22,13 +22,13 @@ let hasClientGateways: Bool = hasWebServer && gateways != "class"
 /// Where an idle cluster spends its time. NEXT needs these to look minutes ahead within a second.
 let core: Set<String> = [
   "Basics", "PersistentCollections", "SimulationKernel", "Raft", "MVCC", "Etcd", "TerminalCore",
-  "Patterns", "APIServer", "Engine",
+  "Patterns", "APIServer", "ControllerRuntime", "KubeProxy", "Engine", "Branching",
 ]
 
 /// What the long simulations of `Tests/run --all` run in.
 let engine: Set<String> = core.union([
-  "KubeAPI", "ControllerRuntime", "Controllers", "KubeScheduler", "Kubelet", "Branching",
-  "ClusterDefinition", "Linearizability", "NodeOS",
+  "KubeAPI", "Controllers", "KubeScheduler", "Kubelet", "ClusterDefinition", "Linearizability",
+  "NodeOS",
 ])
 
 /// A debug build optimises only these, because the optimiser takes six times as long as the rest
