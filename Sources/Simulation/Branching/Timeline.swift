@@ -283,11 +283,10 @@ public struct Timeline: Sendable {
   }
 
   private mutating func takeKeyframe() {
-    let last = branchLog.keyframes[branchLog.keyframes.count - 1].world
+    let last = branchLog.keyframes[branchLog.keyframes.count - 1]
     guard
-      world.now >= last.now + interval
-        || world.events >= last.events + eventLimit
-          && world.now >= last.now
+      world.now >= last.world.now + interval
+        || world.events >= last.world.events + eventLimit && world.now >= last.world.now
     else { return }
     world.releaseCapacity()
     world.shareReplicas()

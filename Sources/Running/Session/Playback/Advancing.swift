@@ -59,7 +59,7 @@ extension ClusterSession {
   }
 
   /// Code that advances time must call this at least once per virtual second.
-  mutating func noteSecond() { history.noteSecond(of: timeline, isBooting: isBooting) }
+  mutating func noteSecond() { history.noteSecond(of: timeline, isBooting: opening.isBooting) }
 
   /// Records the present, with the turning points that the front end has read from the trace.
   package mutating func noteMoment(turningPoints: [Tick], requests: Int?) {
@@ -73,8 +73,9 @@ extension ClusterSession {
   package mutating func pump() {
     noteSecond()
     drillPlayback?.judge(timeline)
-    commands.pump(on: &timeline, isClockRunning: isRunning || seek != nil, telling: &frontEnd)
-    if setup != nil { pollSetup() }
+    // This runs after every delivery. It asks the parts, since asking the session would copy it.
+    commands.pump(on: &timeline, isClockRunning: clock.isAdvancing, telling: &frontEnd)
+    if opening.isSettingUp { pollSetup() }
   }
 
   private mutating func pollSetup() {

@@ -8,18 +8,18 @@ import Story
 /// quickly. It only chooses how far virtual time advances in a frame, so it never changes the run.
 package struct GuidedPace: Sendable {
   /// The latest step that has been told.
-  package private(set) var step: Step? {
+  @Shared package private(set) var step: Step? = nil {
     didSet { wording = step?.caption }
   }
   /// How often its words have been said since the user last acted, as in the rounds of a rollout.
   package private(set) var occurrence: Int = 1
   /// Its caption, which every frame needs.
-  private var wording: Statement?
+  @Shared private var wording: Statement? = nil
   /// Other news that the same moment shows already, and that is told with it.
   package var alongside: [Step] { companions.map(\.step) }
   private var companions: [Storyteller.Entry] = []
   /// The step that is lit: the told one, or a later repeat of an earlier one.
-  package private(set) var lit: Step?
+  @Shared package private(set) var lit: Step? = nil
   /// Steps that have ended, and wait for their turn.
   private(set) var queue: [Storyteller.Entry] = []
   /// The latest steps that have been told, oldest first.

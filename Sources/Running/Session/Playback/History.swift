@@ -17,7 +17,7 @@ package struct Bookmark: Sendable, Hashable {
 /// What is noted about each branch as it is played: its figures for each second, and its bookmarks.
 struct History: Sendable {
   /// Per-second statistics of the current branch.
-  private(set) var track: TimeTrack = TimeTrack()
+  @Shared private(set) var track: TimeTrack = TimeTrack()
   /// Sorted by time.
   private(set) var bookmarks: [Bookmark] = []
   /// What a branch with another topology could not repeat of its original.

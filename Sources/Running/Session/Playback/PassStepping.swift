@@ -19,10 +19,10 @@ struct PassStepping: Sendable {
   }
 
   /// The pass that was opened last. It is shown until the cluster moves on.
-  private var opened: (pass: OpenedPass, at: Position)?
+  @Shared private var opened: (pass: OpenedPass, at: Position)? = nil
   /// The same for the step that the user has gone to without the guided pace.
-  private var reached: (step: Step, at: Position)?
-  private var trail: StepTrail = StepTrail()
+  @Shared private var reached: (step: Step, at: Position)? = nil
+  @Shared private var trail: StepTrail = StepTrail()
   @Shared private var answer: ChangeAnswer? = nil
   @Shared private var idleFault: IdleFault? = nil
   /// How many inputs there were when work for the user's role was last waited for.

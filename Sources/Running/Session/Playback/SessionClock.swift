@@ -27,6 +27,9 @@ package struct SessionClock: Sendable {
     self.isRunning = isRunning
   }
 
+  /// Whether time passes, by itself or toward a goal.
+  var isAdvancing: Bool { isRunning || seek != nil }
+
   // MARK: Running and pausing
 
   /// Unlike `pause`, this leaves a seek and the measured speed alone.

@@ -35,6 +35,7 @@ struct Opening: Sendable {
     self.startsPaused = startsPaused
   }
 
+  var isSettingUp: Bool { setup != nil }
   var isBooting: Bool { setup.map { $0.isFast && $0.stage != .done } ?? false }
 
   /// The user's writes before this time are really the setup's.

@@ -146,7 +146,9 @@ package struct Storyteller: Sendable {
   /// Reads the new records, and returns the steps that are complete, in the order of their ends.
   @discardableResult
   package mutating func read(_ timeline: Timeline) -> [Entry] {
-    read(timeline.world, inputs: timeline.inputs[..<timeline.seen])
+    // Most deliveries record nothing, and passing the world may copy it.
+    guard reader.isBehind(timeline.world.trace.total) else { return takeComplete(at: timeline.now) }
+    return read(timeline.world, inputs: timeline.inputs[..<timeline.seen])
   }
 
   /// - Parameter inputs: those that the world has had, for the user's command lines.
