@@ -31,7 +31,9 @@ extension AppState {
     next.offer = offeredTrial.map { keys.naming("Press x to \($0.title).") }
     // Whoever goes from step to step is told the next one.
     let isStepping = session.isReadingStep && outlook.entry != nil
-    next.waysOn = isStepping ? [] : StoryEnding(state: self).waysOn
+    let ending = StoryEnding(state: self)
+    next.waysOn = isStepping ? [] : ending.waysOn
+    if !next.waysOn.isEmpty, ending.keysFollowAdvice { next.advice = nil }
     return next
   }
 

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Explain
 import Inspection
 import Screens
 import Session
@@ -48,6 +49,14 @@ struct StoryEnding {
       forms = (faults.count > 1 ? [both] : []) + ["Press f to \(own.repairWords)"] + forms.suffix(1)
     }
     return withUndo(forms)
+  }
+
+  /// Whether Why would only advise what those keys do: to power the only master on.
+  var keysFollowAdvice: Bool {
+    guard case .controlPlane(.noQuorum(let quorum))? = state.snapshot.health.obstacle,
+      case .onlyMasterOff(let master) = quorum.cause
+    else { return false }
+    return state.observation.faults.map(\.target) == [.host(master)]
   }
 
   private var waysToPutBack: [String] {
