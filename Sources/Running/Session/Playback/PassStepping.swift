@@ -11,6 +11,7 @@ struct PassStepping: Sendable {
     let events: UInt64
     let change: Int?
 
+    @inline(never)  // Swift 6.3's optimiser crashes where it is inlined.
     init(_ timeline: Timeline) {
       branch = timeline.branchID
       events = timeline.world.events
