@@ -229,7 +229,7 @@ let package: Package = Package(
     module("Support/PersistentCollections", ["Basics"]),
     module("Support/Patterns"),
     module("Support/Platform"),
-    module("Support/FileAccess", ["Platform"]),
+    module("Support/FileAccess", ["Basics", "Platform"]),
     library("Support/CZlib", pkgConfig: "zlib", apt: "zlib1g-dev", brew: "zlib"),
     library("Support/CLibYAML", pkgConfig: "yaml-0.1", apt: "libyaml-dev", brew: "libyaml"),
 

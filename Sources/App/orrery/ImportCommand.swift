@@ -46,7 +46,8 @@ struct ImportCommand: ParsableCommand {
     do throws(ManifestProblem) { copy = try read(paths) } catch {
       Failure.badInput(error.description)
     }
-    file?.writeOrExit(copy.text(name: String(Paths.name(of: to).prefix { $0 != "." })))
+    let name = String(Paths.name(of: to).prefix { $0 != "." })
+    file?.writeOrExit(Seal.added(to: copy.text(name: name)))
     let isPlain = to.allSatisfy { $0.isLetter || $0.isNumber || "/._-".contains($0) }
     let word = (isPlain ? to : "'" + to.replacing("'", with: "'\\''") + "'").escapingControls
     print(

@@ -59,7 +59,7 @@ struct RunCommand: ParsableCommand {
     for notice in input.notices { Failure.warn(notice) }
     var outputs: OutputPaths = OutputPaths(force: force, inputs: input.paths)
     let traceFile: OutputFile? = outputs.claim("--trace", trace, as: .trace)
-    let recordFile: OutputFile? = outputs.claim("--record", record, as: .recording)
+    let recordFile: OutputFile? = outputs.claim("--record", record, as: .headlessRecording)
     var scenario: Scenario = input.scenario
     if until != nil {
       scenario.steps.append(
@@ -69,7 +69,7 @@ struct RunCommand: ParsableCommand {
     if let notice: String = scenario.replayNotice { Failure.warn(notice) }
     let runner: ScenarioRunner = Self.run(scenario)
     traceFile?.writeOrExit(traceText(runner.world))
-    recordFile?.writeOrExit(runner.recordingText)
+    recordFile?.writeOrExit(Seal.added(to: runner.recordingText))
     switch output {
     case .text:
       let report = TextReport(runner, listsUnmet: input.manifestSteps > 0 && until == nil)

@@ -4,7 +4,8 @@ import Platform
 public final class AppendingFile {
   public let path: String
   private var descriptor: Descriptor
-  private let isRegular: Bool
+  /// False for a pipe or a device, which cannot take anything back.
+  public let isRegular: Bool
   /// Opening it created it.
   private let isNew: Bool
   private let start: off_t
@@ -12,6 +13,9 @@ public final class AppendingFile {
   private var pending: [UInt8] = []
   /// The next write replaces the contents.
   private var isRestarting: Bool
+  private var isFlushed: Bool = true
+  /// The mode that the file gets once its Secrets are covered.
+  var modeOnceCovered: mode_t?
 
   init(path: String, _ descriptor: Descriptor, isRegular: Bool, isNew: Bool = false) {
     self.path = path
@@ -44,6 +48,19 @@ public final class AppendingFile {
     pending = []
   }
 
+  /// Returns once all pieces so far are on the disk.
+  public func flush() throws(FileProblem) {
+    guard isRegular, !isFlushed else { return }
+    guard fsync(descriptor.number) == 0 else { throw FileProblem(path) }
+    isFlushed = true
+  }
+
+  /// Lets others read a file that was private until its Secrets were covered.
+  public func markAsCovered() throws(FileProblem) {
+    guard let modeOnceCovered else { return }
+    guard fchmod(descriptor.number, modeOnceCovered) == 0 else { throw FileProblem(path) }
+  }
+
   /// Makes the next piece replace the contents. They stay in place if it cannot be written.
   public func restart() {
     pending = []
@@ -61,6 +78,7 @@ public final class AppendingFile {
       throw error
     }
     end += off_t(pending.count)
+    if !pending.isEmpty { isFlushed = false }
   }
 
   private func replace() throws(FileProblem) {

@@ -82,16 +82,28 @@ public struct OutputFile: Sendable {
   public func open() throws(FileProblem) -> AppendingFile {
     let destination = try destination()
     let descriptor = try descriptor(for: destination, truncates: false)
+    let file: AppendingFile
+    let openMode: mode_t
     switch destination {
     case .new:
-      try descriptor.lock()
-      return AppendingFile(path: path, descriptor, isRegular: true, isNew: true)
-    case .file:
-      try descriptor.lock()
-      return AppendingFile(path: path, descriptor, isRegular: true)
+      file = AppendingFile(path: path, descriptor, isRegular: true, isNew: true)
+      openMode = Secrecy.none.newMode & ~Self.creationMask
+    case .file(let old):
+      file = AppendingFile(path: path, descriptor, isRegular: true)
+      openMode = old.mode
     case .stream, .inherited: return AppendingFile(path: path, descriptor, isRegular: false)
     }
+    try descriptor.lock()
+    if type.secrecy == .untilCovered { file.modeOnceCovered = openMode }
+    return file
   }
+
+  /// The only way to read it is to set it.
+  private static let creationMask: mode_t = {
+    let mask = umask(0o077)
+    umask(mask)
+    return mask
+  }()
 
   private enum Destination {
     case new

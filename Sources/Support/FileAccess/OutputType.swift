@@ -39,15 +39,23 @@ extension OutputType {
     size == bytes.count && RecordingShape.isUntouched(String(decoding: bytes, as: UTF8.self))
   }
 
+  /// A recording of `orrery run`, which can be made again. One of the dashboard cannot.
+  public static let headlessRecording: OutputType = sealed(
+    "an unchanged recording of `orrery run`", .mayHoldSecrets, isImport: false)
+
   /// The first lines of a file that `orrery import` wrote.
   public static let importMark: String =
     "apiVersion: orrery/v1\nkind: Scenario\n# Written by orrery import.\n"
 
-  /// An import to which steps were added is the user's own work.
-  public static let imported: OutputType = OutputType(
-    "an import without steps of your own", .none, extensions: ["yaml"]
-  ) {
-    $0.hasPrefix(importMark) && $0.contains("\ntimeline: []\n")
+  /// An import that was edited is the user's own work.
+  public static let imported: OutputType = sealed("an unchanged import", .none, isImport: true)
+
+  private static func sealed(_ name: String, _ secrecy: Secrecy, isImport: Bool) -> OutputType {
+    OutputType(
+      name: name, secrecy: secrecy, extensions: ["yaml"], readLength: InputFile.inputLogLimit
+    ) { bytes, _ in
+      bytes.starts(with: importMark.utf8) == isImport && Seal.isUnbroken(in: bytes)
+    }
   }
 
   /// Whether a file starts like a recording, an answers file or an import, which may be large.
@@ -59,7 +67,7 @@ extension OutputType {
   }
 
   public static let cast: OutputType = OutputType(
-    "an Orrery asciicast", .none, extensions: ["cast", "svg"]
+    "an Orrery asciicast", .untilCovered, extensions: ["cast", "svg"]
   ) {
     firstLine(of: $0, begins: "{\"version\": 2,", has: "\"title\": \"orrery\"")
   }

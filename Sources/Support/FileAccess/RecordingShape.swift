@@ -6,7 +6,7 @@ public enum RecordingShape {
 
   public static func isUntouched(_ text: String) -> Bool {
     guard marks.allSatisfy(text.contains) else { return false }
-    let lines = text.utf8.split(separator: UInt8(ascii: "\n"))
+    let lines = text.utf8.split(separator: UInt8(ascii: "\n")).filter { !Seal.isSeal($0) }
     guard !lines.contains(where: hasComment) else { return false }
     let timeline = lines.drop { !$0.starts(with: "timeline:".utf8) }.dropFirst()
     let starts = timeline.indices.filter { !timeline[$0].starts(with: "    ".utf8) }

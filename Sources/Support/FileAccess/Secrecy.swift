@@ -12,7 +12,9 @@ public enum Secrecy: Sendable {
   case usersChoice
   /// It can hold a Secret. Its mode is 0600, even if it replaces a file that others could read.
   case mayHoldSecrets
-  /// The same, and it is never written to a pipe or a device.
+  /// The same, until `AppendingFile.markAsCovered`.
+  case untilCovered
+  /// Like `mayHoldSecrets`, and it is never written to a pipe or a device.
   case credentials
 
   var newMode: mode_t { self == .none ? 0o644 : 0o600 }
@@ -21,7 +23,7 @@ public enum Secrecy: Sendable {
   func mode(replacing old: mode_t) -> mode_t {
     switch self {
     case .none, .usersChoice: old
-    case .mayHoldSecrets, .credentials: newMode
+    case .mayHoldSecrets, .untilCovered, .credentials: newMode
     }
   }
 }

@@ -27,7 +27,7 @@ import Testing
 
   /// Runs a command line in the folder `work`, on the smallest cluster.
   func orrery(_ line: String) throws -> OrreryCommand {
-    let hasNoCluster = line.hasPrefix("fuzz") || line.hasPrefix("examples")
+    let hasNoCluster = ["fuzz", "examples", "import"].contains(where: line.hasPrefix)
     let size = hasNoCluster ? "" : " --masters 1 --workers 1"
     return try OrreryCommand(
       (line + size).components(separatedBy: " "), after: "cd '\(folder.url.path)/work'")
@@ -87,6 +87,34 @@ import Testing
     #expect(try orrery("run r --record r").exitCode == 2)
     try write("work/r", try read("work/r") + "  - expect: converged\n")
     #expect(try orrery("run . --record r").exitCode == 2)
+  }
+
+  @Test(.enabled(if: Repository.playsLongTests)) func runKeepsWhatItCannotMakeAgain() throws {
+    #expect(try orrery("run . --record edited").exitCode == 0)
+    try write("work/edited", try read("work/edited").replacing("\"seed\":", with: "\"seed\":7"))
+    #expect(try orrery("--plain --paused --empty --record own").exitCode == 0)
+    for name in ["edited", "own"] {
+      let text = try read("work/" + name)
+      let run = try orrery("run . --record " + name)
+      #expect(run.exitCode == 2 && run.errors.contains("--force"), "\(run.errors)")
+      #expect(try read("work/" + name) == text)
+    }
+  }
+
+  @Test func anImportIsReplacedOnlyWhileItIsUnchanged() throws {
+    try write(
+      "dump.yaml",
+      """
+      apiVersion: v1
+      kind: Node
+      metadata: {name: n1}
+      status: {allocatable: {cpu: "4", memory: 8Gi, pods: "110"}}
+      """)
+    for _ in 1...2 { #expect(try orrery("import ../dump.yaml --to copy.yaml").exitCode == 0) }
+    let edited = try read("work/copy.yaml").replacing("8Gi", with: "9Gi")
+    try write("work/copy.yaml", edited)
+    #expect(try orrery("import ../dump.yaml --to copy.yaml").errors.contains("--force"))
+    #expect(try read("work/copy.yaml") == edited)
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aScenarioFindsItsFilesAndDisclosesOthers()
