@@ -15,6 +15,8 @@ extension ClusterSession {
     next.frontEnd.turn(to: other.frontEnd)
     next.savedWork.succeed(savedWork)
     next.commands.succeed(commands)
+    next.knownSecrets.unread = knownSecrets.unread
+    next.knownSecrets.sources = secretSources
     for note in notes { next.say(note.text, .warn) }
     next.outsiders.serve(through: gateway)
     self = next
@@ -42,6 +44,7 @@ extension ClusterSession {
     fresh.activity.lesson = activity.lesson
     fresh.activity.lesson?.changeTimeline()
     fresh.commands.resume(held)
+    fresh.knownSecrets.isClusterMadeUp = lesson?.lesson.isBuiltIn == true
     fresh.savedWork.start(
       at: lesson.map { .scene(lesson: $0.lesson.nameInClass, index: $0.index) })
     become(fresh)

@@ -63,6 +63,7 @@ public struct ClusterSession: Sendable {
   // Saving
   var files: UserFiles
   var savedWork: SavedWork = SavedWork()
+  @Shared var knownSecrets: KnownSecrets = KnownSecrets()
 
   var frontEnd: FrontEnd = FrontEnd()
 

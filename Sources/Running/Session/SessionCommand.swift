@@ -81,6 +81,8 @@ extension ClusterSession {
   /// - Returns: whether it has begun an action.
   @discardableResult
   package mutating func perform(_ request: SessionCommand, isPartOfAction: Bool = false) -> Bool {
+    // The command may delete a Secret, or go back to before it.
+    if !knownSecrets.isClusterMadeUp { knownSecrets.sources.add(playhead.timeline.world) }
     endOpening(for: request)
     // Before the command, so that its own records become steps, and after it for the caption.
     foresight.follow(playhead.timeline, pace: &guidedPace)

@@ -1,5 +1,5 @@
 import Basics
-import Branching
+import Engine
 import KubeAPI
 import Platform
 
@@ -10,19 +10,39 @@ package struct ScreenSecrets: Sendable {
   package private(set) var mask: SecretMask = SecretMask()
 
   /// A shorter piece would be found on any screen.
-  private static let shortestPiece: Int = 4
+  static let shortestPiece: Int = 4
   /// Base64 spells so many bytes together.
-  private static let groupLength: Int = 3
+  static let groupLength: Int = 3
 
   package init() {}
 
-  /// - Parameters:
-  ///   - commands: the words of those that have sent no request.
-  ///   - files: those that kubectl has read without the workstation.
-  package init(_ timeline: Timeline, commands: [[String]], files: [GivenFile]) {
-    secrets = SecretValues(timeline, commands: commands, files: files)
-    areMadeUp = false
+  /// - Parameter areMadeUp: whether the world's own Secrets may be seen, as in a built-in lesson.
+  package init(_ sources: SecretSources, shownIn world: World, areMadeUp: Bool = false) {
+    secrets = SecretValues(sources, shownIn: world)
+    self.areMadeUp = areMadeUp
     mask = SecretMask(covering: secrets)
+  }
+
+  /// The same, with the values that were known earlier.
+  package func including(_ earlier: ScreenSecrets) -> ScreenSecrets {
+    including(earlier.values(unknownTo: self))
+  }
+
+  /// How to recognise the rows that may show a value which was not known earlier.
+  package func signs(ofValuesUnknownTo earlier: ScreenSecrets) -> SecretSigns {
+    SecretSigns(of: values(unknownTo: earlier))
+  }
+
+  /// The same, for a screen on which the manifests have been dealt with already.
+  package var valuesAlone: ScreenSecrets {
+    var alone = self
+    alone.areMadeUp = true
+    return alone
+  }
+
+  private func values(unknownTo other: ScreenSecrets) -> [SecretValue] {
+    let known = Set(other.secrets.all.map(\.bytes))
+    return secrets.all.filter { !known.contains($0.bytes) }
   }
 
   /// The same, with what a line that is still being typed gives.
@@ -30,9 +50,13 @@ package struct ScreenSecrets: Sendable {
     var given = GivenSecrets(origin: "a command")
     given.add(shellLine: line)
     given.add(command: line.split(separator: " ").map(String.init))
-    guard !given.values.isEmpty, !areMadeUp else { return self }
+    return areMadeUp ? self : including(given.values)
+  }
+
+  private func including(_ values: [SecretValue]) -> ScreenSecrets {
+    guard !values.isEmpty else { return self }
     var more = self
-    more.secrets.add(given.values)
+    more.secrets.add(values)
     more.mask = SecretMask(covering: more.secrets)
     return more
   }

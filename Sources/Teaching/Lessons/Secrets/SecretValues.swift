@@ -27,20 +27,19 @@ struct SecretValues: Sendable {
 
   init() {}
 
-  /// - Parameters:
-  ///   - commands: the words of those that the timeline lacks.
-  ///   - files: those that kubectl has read without the workstation.
-  init(_ timeline: Timeline, commands: [[String]], files: [GivenFile]) {
-    for file in files + Self.files(in: timeline) {
+  /// - Parameter world: has the words that are on the screen anyway.
+  init(_ sources: SecretSources, shownIn world: World) {
+    for file in sources.files + sources.inputs.flatMap(Self.deliveredFiles) {
       var written = GivenSecrets(origin: "the file " + file.name)
       written.add(manifestsIn: .string(file.text))
       add(written.values)
     }
     var given = GivenSecrets(origin: "a command")
-    for words in commands { given.add(command: words) }
-    for recorded in timeline.inputs {
+    for words in sources.commands { given.add(command: words) }
+    for recorded in sources.inputs {
       switch recorded.input {
       case .ssh(let login): given.add(shellLine: login.command)
+      case .terminal: if let line = recorded.action { given.add(shellLine: line) }
       case .request(let request) where request.kind == .secret:
         given.add(command: recorded.command?.words ?? [])
         if case .object(let object)? = request.body { given.add(secret: object.json()) }
@@ -50,7 +49,8 @@ struct SecretValues: Sendable {
       }
     }
     add(given.values)
-    collect(from: timeline.world)
+    for secret in sources.stored { add(stored: secret) }
+    notePublicWords(in: world)
   }
 
   private static func values(in result: SearchResult) -> [SecretValue] {
@@ -60,17 +60,9 @@ struct SecretValues: Sendable {
     }
   }
 
-  /// Those that the workstation has been given, and those in its home folder.
-  private static func files(in timeline: Timeline) -> [GivenFile] {
-    let delivered = timeline.inputs.flatMap { recorded -> [GivenFile] in
-      guard case .files(let delivery) = recorded.input else { return [] }
-      return delivery.updates.compactMap(GivenFile.init)
-    }
-    let own = timeline.world[filesOf: timeline.world.workstation]
-    return delivered
-      + own.files(below: GivenFile.home).map {
-        GivenFile(path: $0.path, text: own[$0.path] ?? "")
-      }
+  private static func deliveredFiles(in recorded: Timeline.Recorded) -> [GivenFile] {
+    guard case .files(let delivery) = recorded.input else { return [] }
+    return delivery.updates.compactMap(GivenFile.init)
   }
 
   mutating func add(_ values: [SecretValue]) {
@@ -82,13 +74,20 @@ struct SecretValues: Sendable {
 
   mutating func collect(from world: World) {
     for secret in world.objects(.secret) {
-      var stored = GivenSecrets(origin: "the Secret " + secret.key.text)
-      for state in [secret] + world.revisions(of: secret.reference).compactMap(\.object) {
-        stored.add(secret: state.json())
-      }
-      add(stored.values)
-      names.insert(secret.key.name)
+      let states = [secret] + world.revisions(of: secret.reference).compactMap(\.object)
+      for state in states { add(stored: state) }
     }
+    notePublicWords(in: world)
+  }
+
+  private mutating func add(stored secret: APIObject) {
+    var stored = GivenSecrets(origin: "the Secret " + secret.key.text)
+    stored.add(secret: secret.json())
+    add(stored.values)
+    names.insert(secret.key.name)
+  }
+
+  private mutating func notePublicWords(in world: World) {
     guard !all.isEmpty else { return }
     for object in Self.namedKinds.flatMap(world.objects) {
       let images = object.pod?.spec.containers.map(\.image) ?? []

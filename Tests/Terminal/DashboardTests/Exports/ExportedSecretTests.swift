@@ -1,4 +1,6 @@
 import Basics
+import Engine
+import FileAccess
 import KubeAPI
 import Lessons
 import Manifests
@@ -135,8 +137,7 @@ import Testing
     ])
     bench.run("cat shown.yaml")
     bench.run("apply -f tried.yaml --dry-run=client -o yaml")
-    let secrets = ScreenSecrets(
-      bench.session.timeline, commands: [], files: bench.session.filesOfCommands)
+    let secrets = bench.session.secrets()
     #expect(secrets.mask.hiding(in: "Violet-3090 Copper-6120") == "*********** ***********")
     for (unknown, value) in [
       ("│ data:    │\n│   pin: OTE3 │\n│ kind: Secret", "OTE3"),
@@ -147,6 +148,31 @@ import Testing
       #expect(covered.contains("pin") && !covered.contains(value), "\(covered)")
     }
     #expect(!covering("kind: ConfigMap\ndata:\n  a: b", with: secrets).contains("*"))
+  }
+
+  @Test(arguments: [SessionCommand.undo, .startOver, .lesson(.start("tour"))])
+  func aValueStaysCoveredOnceItsSecretIsGone(command: SessionCommand) throws {
+    var bench = try Workbench()
+    // Only the store has this value, since the node's shell computes it.
+    bench.run(
+      "ssh master-1 'kubectl create secret generic a --from-literal=b=$(echo MARZIPAN77 | tr A-Z a-z)'"
+    )
+    bench.session.play(command)
+    #expect(bench.session.timeline.world.objects(.secret).allSatisfy { $0.key.name != "a" })
+    #expect(bench.session.secrets().mask.hiding(in: "marzipan77") == "**********")
+  }
+
+  @Test func aValueThatWasUndoneIsCoveredInTheResumedRun() throws {
+    var bench = try Workbench()
+    let state = PrivateFolder(bench.path("../saved"))
+    var files = SessionFiles()
+    files.run = RunPart(in: state)
+    bench.run("create secret generic a --from-literal=b=marzipan77")
+    bench.session.play(.undo)
+    #expect(files.finish(bench.session).error == nil)
+    let run = try #require(SavedRun.all(in: state).first)
+    var resumed = try EarlierWork(run).session(ClusterSession.Options())
+    #expect(resumed.secrets().mask.hiding(in: "marzipan77") == "**********")
   }
 
   private func covering(_ text: String, with secrets: ScreenSecrets) -> String {
@@ -163,7 +189,8 @@ import Testing
     desk.command(
       "create secret generic db --from-literal=pin=917 --from-literal=word=Xq7swordfish42")
     desk.command("create secret generic typo --from-literl=other=opensesame")
-    let secrets = desk.state.secrets
+    var session = desk.state.session
+    let secrets = session.secrets()
     #expect(secrets.mask.hiding(in: "opensesame") == "**********")
     let encoded = Base64.encode(Array("a:Xq7swordfish42".utf8))
     for text in ["word=Xq7swo│", "│fish42  Ready", "word=Xq…", "WHE3c3dv", encoded] {
