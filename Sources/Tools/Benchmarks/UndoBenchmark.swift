@@ -16,6 +16,8 @@ extension Benchmark {
         ("bytes", .integer(Int64(undone.bytes))),
         ("bytesRatio", .number(decimal(Double(undone.bytes) / Double(plain.bytes)))),
         ("moreOpenFiles", .integer(Int64(undone.openFiles - plain.openFiles))),
+        ("slowestSaveForAKeyMs", .number(decimal(undone.slowestSaveForKey * 1000))),
+        ("slowestSaveMs", .number(decimal(undone.slowestSave * 1000))),
         ("resumeRatio", .number(decimal(undone.resumeTime / plain.resumeTime))),
       ])
   }
@@ -26,6 +28,9 @@ private struct SavedRunCost {
   let bytes: Int
   let openFiles: Int
   let resumeTime: Double
+  /// In seconds: what comes between a key and its frame, and what follows the frame.
+  let slowestSaveForKey: Double
+  let slowestSave: Double
 
   init(commands: Int, undoes: Bool) {
     let state = PrivateFolder(
@@ -37,17 +42,24 @@ private struct SavedRunCost {
     var session = ClusterSession(options)
     var files = SessionFiles()
     files.run = RunPart(in: state)
+    var saveTimes: [(forKey: Double, later: Double)] = []
+    func timeSaving(isInHurry: Bool) -> Double {
+      files.run?.isInHurry = isInHurry
+      return Stopwatch.time { _ = files.update(session) }
+    }
     func perform(_ command: SessionCommand) {
       session.perform(command)
       repeat { session.advance(now: 0) { true } } while session.isBusy
       _ = session.takeEvents()
-      _ = files.update(session)
+      saveTimes.append((timeSaving(isInHurry: true), timeSaving(isInHurry: false)))
     }
     perform(.pause)
     for number in 1...commands {
       let command = SessionCommand.run("create configmap c\(number)")
       for step in undoes ? [command, .undo, command] : [command] { perform(step) }
     }
+    slowestSaveForKey = saveTimes.map(\.forKey).max() ?? 0
+    slowestSave = saveTimes.map(\.later).max() ?? 0
     openFiles = Paths.names(in: "/dev/fd").count
     _ = files.finish(session)
     bytes = state.size

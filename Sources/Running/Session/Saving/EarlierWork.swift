@@ -19,6 +19,8 @@ public struct EarlierWork: Sendable {
   public private(set) var notices: [String] = []
   /// False if saving the session would lose something that the files hold.
   public private(set) var isIntact: Bool = true
+  /// How many inputs each branch was found to have, where a journal has it.
+  private(set) var inputCounts: [BranchID: Int] = [:]
   public private(set) var source: ScenarioSource?
   private var guide: Guide?
 
@@ -45,18 +47,22 @@ public struct EarlierWork: Sendable {
         "\(RunIndex.file) is damaged, so this run was opened from its inputs, without its "
           + "bookmarks and the names of its branches")
     }
-    for branch in found.branches where branch.folder == nil && !latest.has(branch.id) {
-      notices.append("\(branch.branch.name) is left out: its inputs are missing")
-      index.branches.removeAll { $0.id == branch.id }
-    }
     let earlier = index.branches.compactMap { branch in
       branch.folder.map { (branch.id, saved.folder(named: $0)) }
     }
     let store = BranchStore(latest: latest, earlier: Dictionary(uniqueKeysWithValues: earlier))
     self.store = store
+    let missing = MissingInputs(found, in: store)
+    notices += missing.notices + [latest.damageNotice].compactMap(\.self)
+    inputCounts = missing.counts
+    index.branches.removeAll { missing.lostBranches.contains($0.id) }
+    guard !index.branches.isEmpty else {
+      let place = SourceLocation(file: Paths.join(saved.folder.path, Journal.file))
+      throw ManifestProblem(place, "the run's inputs are missing or damaged")
+    }
     current = try Self.readCurrent(of: &index, in: store, notices: &notices)
     if let notice = current.notice { notices.append(notice) }
-    isIntact = notices.isEmpty && latest.journal != nil
+    isIntact = notices.isEmpty && latest.journal?.hasChecksums == true
     readScenario(in: saved.folder, disclose)
   }
 
@@ -144,6 +150,7 @@ public struct EarlierWork: Sendable {
     }
     session.playhead.setDormant(others)
     session.savedWork.branchStore = store
+    session.knownSecrets.unread = store
     // Their programs ended with the earlier run.
     for client in session.timeline.world.openEtcdClients {
       _ = try? session.playhead.apply(.etcdClose(client: client))

@@ -17,6 +17,8 @@ struct RunIndex: Codable, Equatable, Sendable {
     var end: UInt64
     /// The folder of the run that has its inputs, if that is an earlier one.
     var folder: String?
+    /// How many of its inputs had reached the disk. Earlier releases did not note it.
+    var inputs: Int?
 
     var branch: Branching.Branch {
       Branching.Branch(
@@ -58,11 +60,12 @@ struct RunIndex: Codable, Equatable, Sendable {
   /// When the file was written, in seconds since 1970.
   var savedAt: Double = 0
 
-  /// Whether the two differ in more than how far time has run.
+  /// Whether the two differ in more than how far their branches have come.
   func differs(from other: RunIndex) -> Bool {
     var same = self
     for index in zip(branches.indices, other.branches.indices).map(\.0) {
       same.branches[index].end = other.branches[index].end
+      same.branches[index].inputs = other.branches[index].inputs
     }
     same.savedAt = other.savedAt
     return same != other

@@ -24,6 +24,8 @@ public struct RunPart: SavedPart {
   private var written: Int = 0
   /// The folders of the branches that this journal lacks.
   private var earlierFolders: [BranchID: PrivateFolder] = [:]
+  /// How many inputs those branches were found to have.
+  private var earlierCounts: [BranchID: Int] = [:]
   private var saved: RunIndex?
   /// How many inputs are known to be the setup's or to change nothing.
   private var unchanged: Int?
@@ -35,9 +37,15 @@ public struct RunPart: SavedPart {
   private var keepsOriginals: Bool
   private var isWanted: Bool
   private var checkedAt: Double = 0
+  /// While it is set, new inputs are only appended, and nothing waits for the disk.
+  package var isInHurry: Bool = false
+  /// Whether the journal has inputs that the index does not count yet.
+  private(set) var isIndexBehind: Bool = false
 
   /// Real seconds between two writes of the index while only time passes.
   private static let interval: Double = 5
+  /// The same while inputs keep coming.
+  private static let intervalForInputs: Double = 1
 
   /// - Parameter work: what was read from the run that the session continues, if there is one.
   public init(in state: PrivateFolder, continuing run: SavedRun? = nil, as work: EarlierWork? = nil)
@@ -48,6 +56,7 @@ public struct RunPart: SavedPart {
     keepsOriginals = run != nil && work?.isIntact == false
     guard let work, let store = work.store else { return }
     earlierFolders = store.earlier
+    earlierCounts = work.inputCounts
     if keepsOriginals {
       for id in work.branchIDs { earlierFolders[id] = store.earlier[id] ?? store.latest.folder }
     } else {
@@ -76,30 +85,42 @@ public struct RunPart: SavedPart {
     var run = if let run { run } else { try SavedRun(in: state) }
     if keepsOriginals { try run.setFilesAside(revision: Recording.engineRevision) }
     (self.run, keepsOriginals) = (run, false)
-    var index = RunIndex(session)
-    index.leftAs = place
+    try appendInputs(of: session.timeline, in: run.folder)
+    guard isFinal || !isInHurry else { return isIndexBehind = true }
+    var index = index(of: session, in: run)
+    index.savedAt = now
     if let source, let guide = session.guide, guide.current != nil {
       attachments[ScenarioSource.file] = source.text
       index.scenario = .init(path: source.path, count: guide.steps.count, next: guide.next)
-    }
-    // The index goes last, because it must name only branches that the journal has.
-    try appendInputs(of: session.timeline, in: run.folder)
-    for (place, branch) in index.branches.enumerated() where !journal.has(branch.id) {
-      index.branches[place].folder = earlierFolders[branch.id].map(run.name)
     }
     if hasNewAttachments {
       for (name, text) in attachments { try run.folder.write(text, as: name) }
       hasNewAttachments = false
     }
-    index.savedAt = now
-    let isDue = saved.map {
-      index.differs(from: $0)
-        || index.branches != $0.branches && abs(index.savedAt - $0.savedAt) >= Self.interval
+    isIndexBehind = index.branches.map(\.inputs) != saved?.branches.map(\.inputs)
+    guard isFinal || isDue(index) else { return }
+    // The index counts on the journal, which must therefore reach the disk first.
+    try file?.flush()
+    try run.folder.write(index.text, as: RunIndex.file)
+    saved = index
+    isIndexBehind = false
+  }
+
+  private func index(of session: ClusterSession, in run: SavedRun) -> RunIndex {
+    var index = RunIndex(session)
+    index.leftAs = place
+    for (place, branch) in index.branches.enumerated() {
+      index.branches[place].inputs = journal.count(of: branch.id) ?? earlierCounts[branch.id]
+      guard !journal.has(branch.id) else { continue }
+      index.branches[place].folder = earlierFolders[branch.id].map(run.name)
     }
-    if isFinal || isDue ?? true {
-      try run.folder.write(index.text, as: RunIndex.file)
-      saved = index
-    }
+    return index
+  }
+
+  private func isDue(_ index: RunIndex) -> Bool {
+    guard let saved, !index.differs(from: saved) else { return true }
+    let interval = isIndexBehind ? Self.intervalForInputs : Self.interval
+    return index.branches != saved.branches && abs(index.savedAt - saved.savedAt) >= interval
   }
 
   private mutating func appendInputs(of timeline: Timeline, in folder: PrivateFolder)

@@ -34,14 +34,14 @@ public struct SavedRun: Sendable {
     lock = try FileLock(root.path)
   }
 
-  /// Nil if the folder has no inputs.
+  /// Nil if the folder has neither inputs nor an index.
   private init?(_ root: PrivateFolder) {
     let later = Paths.names(in: root.path).filter { $0.hasPrefix("revision-") }
     let dated = ([root] + later.map { PrivateFolder(Paths.join(root.path, $0)) }).compactMap {
       folder -> (folder: PrivateFolder, savedAt: Double)? in
       let times = StoredInputs.paths(in: folder).compactMap { FileStatus($0)?.modifiedAt }
       let index = folder.read(RunIndex.file).flatMap { RunIndex($0) }
-      return times.max().map { (folder, index?.savedAt ?? $0) }
+      return (index?.savedAt ?? times.max()).map { (folder, $0) }
     }
     guard let latest = dated.max(by: { $0.savedAt < $1.savedAt }) else { return nil }
     (self.root, folder, savedAt) = (root, latest.folder, latest.savedAt)

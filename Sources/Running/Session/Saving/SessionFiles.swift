@@ -21,6 +21,9 @@ public struct SessionFiles {
   public var recordingPath: String? { recorder?.path }
   public var isSaved: Bool { run?.isBegun == true && !saver.hasFailed(RunPart.self) }
 
+  /// Whether `update` has to be called again soon, although nothing happens.
+  package var isIndexBehind: Bool { run?.isIndexBehind == true && !saver.hasFailed(RunPart.self) }
+
   private var isDrillSaved: Bool { drill?.isBegun == true && !saver.hasFailed(DrillPart.self) }
   /// Whether work that should be in the state folder is not.
   package var hasFailed: Bool { saver.hasFailed }

@@ -37,6 +37,28 @@ struct StoredInputs: Sendable {
 
   func has(_ id: BranchID) -> Bool { journal?.has(id) ?? (FileStatus(path(of: id)) != nil) }
 
+  /// What to tell the user if the journal could not be read whole.
+  var damageNotice: String? {
+    journal?.damagedLine.map {
+      "\(Paths.join(folder.path, Journal.file)):\($0): the journal is damaged here, so later "
+        + "inputs may be missing. The file is kept as it is"
+    }
+  }
+
+  /// Those of all branches, in no order in which they could be played.
+  var everyInput: [Timeline.Recorded] {
+    let path = Paths.join(folder.path, Journal.file)
+    let scenarios =
+      journal.map { [try? RecordedRun.salvage($0.everyStep, file: path).0] }
+      ?? Paths.names(in: folder.path).compactMap(Self.branch).map { try? scenario(of: $0).0 }
+    return scenarios.flatMap { $0?.steps ?? [] }.compactMap { step in
+      guard let input = step.recordedInput else { return nil }
+      var recorded = Timeline.Recorded(at: .zero, events: 0, input: input, command: step.command)
+      recorded.action = step.begins
+      return recorded
+    }
+  }
+
   /// What can be told without an index. Nil if there is no branch.
   var recoveredIndex: RunIndex? {
     let ids = Paths.names(in: folder.path).compactMap(Self.branch).sorted()
@@ -66,6 +88,17 @@ struct StoredInputs: Sendable {
 
   /// - Returns: also what could not be read or applied, for the user.
   func run(of id: BranchID) throws -> (run: RecordedRun, losses: [String]) {
+    do { return try salvagedRun(of: id) } catch {
+      // What the parser makes of a damaged header would not name the cause.
+      guard let line = journal?.damagedLine else { throw error }
+      throw ManifestProblem(
+        SourceLocation(file: path(of: id)),
+        "the journal is damaged in line \(line), so the run's start is missing. "
+          + "The file is kept as it is")
+    }
+  }
+
+  private func salvagedRun(of id: BranchID) throws -> (run: RecordedRun, losses: [String]) {
     let (scenario, damage) = try scenario(of: id)
     guard let run = try RecordedRun(scenario) else {
       throw ManifestProblem(SourceLocation(file: path(of: id)), "expected a recording")
@@ -79,6 +112,12 @@ struct BranchStore: Sendable {
   let latest: StoredInputs
   /// The folders of the branches that were not replayed since the run moved to a new one.
   let earlier: [BranchID: PrivateFolder]
+
+  /// The inputs in each of the earlier folders that can be read, by the folder's path.
+  func earlierInputs() -> [String: StoredInputs] {
+    let paths = Set(earlier.values.map(\.path))
+    return paths.reduce(into: [:]) { $0[$1] = try? StoredInputs(in: PrivateFolder($1)) }
+  }
 
   func inputs(of id: BranchID) throws(FileProblem) -> StoredInputs {
     guard let folder = earlier[id] else { return latest }

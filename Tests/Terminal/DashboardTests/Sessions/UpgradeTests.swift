@@ -79,10 +79,12 @@ struct UpgradeTests {
     var saver = RunPart(in: state)
     try saver.save(desk.state.session, isFinal: true)
     let saved = try #require(SavedRun.all(in: state).first)
-    // Another seed moves every delay and start-up time, as a new engine would.
+    // Another seed moves every delay and start-up time, as a new engine would. The journals of
+    // earlier engines have no checksums.
     for path in StoredInputs.paths(in: saved.folder) {
       try InputFile.text(path).replacing(/engineRevision: \d+/, with: "engineRevision: 1")
         .replacing("\"seed\":1,", with: "\"seed\":\(seed + 1),")
+        .replacing(/# checksum \w+\n/, with: "")
         .write(toFile: path, atomically: true, encoding: .utf8)
     }
     let work = try EarlierWork(saved)
