@@ -60,6 +60,9 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
+  /// Puts back a cell of an earlier frame. The caller restores both halves of a wide character.
+  mutating func restore(_ cell: Cell, at index: Int) { cells[index] = cell }
+
   private mutating func place(_ cell: Cell, at index: Int, x: Int, keepingLeft: Bool = false) {
     let old = cells[index]
     if old.width == 0 && !keepingLeft && x > 0 { unpair(index - 1) }

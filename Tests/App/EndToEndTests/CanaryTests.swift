@@ -2,14 +2,21 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Uses every way in which Orrery writes a file, and then looks for two canaries.
+/// Uses every way in which Orrery writes a file, and then looks for the canaries.
 struct CanaryTests {
   private static let secret = "Canary7f3kQ9zLwAx"
+  /// It is on the screen before its Secret exists, and that Secret is undone.
+  private static let undone = "Undone4rT8mW2xKpq"
   private static let searched = "CanaryOnlySearched55"
   private static let passedOn = [
     "run.yaml", "again.yaml", "lesson.yaml", "trace.jsonl", "still.svg",
     "still.txt", "still.html", "still.ans", "film.svg", "film.cast", "page.html", "handout.md",
+    "undone.txt", "branches.txt", "over.txt", "late.cast",
   ]
+
+  private func mode(of path: String) throws -> Int? {
+    try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? Int
+  }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aCanaryIsOnlyInPrivateFiles() throws {
     let story = Story(
@@ -21,7 +28,10 @@ struct CanaryTests {
     func path(_ name: String) -> String { folder.url.path + "/" + name }
     let manifest =
       "{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {b: \(Self.secret)}}"
-    for (name, text) in [("secret.yaml", manifest), ("prod.env", "TOKEN=\(Self.searched)")] {
+    for (name, text) in [
+      ("secret.yaml", manifest), ("prod.env", "TOKEN=\(Self.searched)"),
+      ("db.env", "PIN=\(Self.undone)"),
+    ] {
       chmod(try folder.write(name, Data((text + "\n").utf8)).path, 0o600)
     }
     func type(_ line: String, until text: String) throws {
@@ -47,6 +57,23 @@ struct CanaryTests {
     try type("lesson save @lesson.yaml", until: "written")
     session.type("\u{1B}")
     session.settle()
+    try type("cast @late.cast", until: "casting")
+    try type("cat @db.env", until: Self.undone)
+    #expect(try mode(of: path("late.cast")) == 0o600, "it has a value that is not known yet")
+    try type(
+      "create secret generic db --from-literal=PIN=\(Self.undone)", until: "secret/db created")
+    for (line, answer, name) in [
+      ("undo", "Undone", "undone.txt"), ("redo", "Redone", "branches.txt"),
+      ("reset", "Started over", "over.txt"),
+    ] {
+      try type(line, until: answer)
+      try type("echo \(Self.undone) \(Self.secret)", until: Self.undone + " " + Self.secret)
+      try type("export @" + name, until: name)
+      #expect(folder.read(name).contains("***************** *****************"), "\(name)")
+    }
+    try type("redo", until: "Redone")
+    session.type("\u{1B}")
+    session.settle()
     session.type(":quit\r")
     try #require(session.waitForEnd(seconds: 60))
     let replay = try OrreryCommand(
@@ -64,11 +91,11 @@ struct CanaryTests {
         return spellings.contains { bytes.range(of: $0) != nil }
       }
       #expect(!has(Self.searched) || name == "prod.env", "\(name) has the searched file's text")
-      guard has(Self.secret) else { continue }
+      guard has(Self.secret) || has(Self.undone) else { continue }
       holders.append(name)
-      let mode = try FileManager.default.attributesOfItem(atPath: path(name))[.posixPermissions]
-      #expect(mode as? Int == 0o600, "\(name) has the Secret, and others can read it")
+      #expect(try mode(of: path(name)) == 0o600, "\(name) has the Secret, and others can read it")
     }
+    #expect(try mode(of: path("late.cast")) == mode(of: path("still.txt")), "it has been covered")
     #expect(Self.passedOn.filter { folder.read($0).isEmpty } == [])
     #expect(Set(holders).isSuperset(of: ["run.yaml", "lesson.yaml", "saved.yaml", "backup.db"]))
   }

@@ -78,8 +78,8 @@ public struct DashboardLoop {
   private var lastDraw: UInt64 = 0
   /// Whether the state has changed since the last frame was drawn.
   private var isStale: Bool = false
-  /// Whether keys have been answered, and the simulation has not had its turn since.
-  private var owesSimulation: Bool = false
+  /// Whether the simulation has had no turn yet, or none since keys were answered.
+  private var owesSimulation: Bool = true
   /// The previous frame's buffer, reused for the next frame. Freed memory is taken by the growing
   /// world, and faulting in new pages for each frame would take as long as drawing it.
   private var spare: CellBuffer?
@@ -147,7 +147,7 @@ public struct DashboardLoop {
 
   /// Makes a change that the kept frame outlives: one that is not seen, or one that `FrameKeeper`
   /// notices by itself.
-  private mutating func keepingFrame<Result>(_ change: (inout Self) -> Result) -> Result {
+  mutating func keepingFrame<Result>(_ change: (inout Self) -> Result) -> Result {
     var aside = FrameKeeper()
     swap(&aside, &keeper)
     defer { swap(&aside, &keeper) }
@@ -284,7 +284,10 @@ public struct DashboardLoop {
     }
     let wasBooting: Bool = state.isBooting
     let wasOnlyLookingAhead = isOnlyLookingAhead
+    // The frame that answers a key does not wait for the disk.
+    files.run?.isInHurry = !keys.isEmpty
     let hasClientWaiting: Bool = advance(clock, until: isKeyWaiting)
+    files.run?.isInHurry = false
     // A frame would show nothing new, and take the copy's time.
     if keys.isEmpty, wasOnlyLookingAhead, isOnlyLookingAhead, !hasClientWaiting { return true }
     let mayWait = state.isBusy || hasClientWaiting || isStale || state.isMarkTravelling
@@ -392,7 +395,8 @@ public struct DashboardLoop {
     let isMoving = state.isAnimatingSlowMotion || state.isMarkTravelling
     guard state.isBusy || isStale || isAsking || isMoving || state.modes.lesson.hasFreshAnswer
     else {
-      return analysis != nil ? 100 : state.isOnCall ? 500 : -1
+      if analysis != nil { return 100 }
+      return state.isOnCall || files.isIndexBehind ? 500 : -1
     }
     let wait = min((lastDraw + frameInterval).saturatingDifference(now), Self.longestWait)
     return Int((wait + 999) / 1000)

@@ -1,4 +1,5 @@
 import FileAccess
+import Lessons
 import Session
 import TerminalCore
 
@@ -72,7 +73,9 @@ extension DashboardLoop {
     // Draw a new frame, so that the screenshot does not show the `:export` prompt.
     let whole = draw(width: size.width, height: size.height).buffer
     var buffer = isPaneAlone ? state.paneAlone(size: size, theme: theme) : whole
-    buffer.hideSecrets(state.secrets)
+    let secrets = state.session.secrets()
+    let pictureTitle = pictureTitle(hiding: secrets)
+    buffer.hideSecrets(secrets)
     let start = format == .html ? ExportFormat.htmlStart : ""
     switch format {
     case .text: return buffer.plainText()
@@ -142,8 +145,8 @@ extension DashboardLoop {
   }
 
   /// What a screen reader says of an exported picture.
-  private var pictureTitle: String {
-    "Orrery: " + state.secrets.mask.hiding(in: state.lesson?.scene.title ?? state.screen.title)
+  private func pictureTitle(hiding secrets: ScreenSecrets) -> String {
+    "Orrery: " + secrets.mask.hiding(in: state.lesson?.scene.title ?? state.screen.title)
   }
 
   private func emptyAnimation(title: String) -> AnimatedSVG {
@@ -155,7 +158,11 @@ extension DashboardLoop {
   }
 
   /// Returns the problem, if any.
-  public mutating func finishCast() -> String? { cast.take()?.finish() }
+  public mutating func finishCast() -> String? {
+    guard let cast = cast.take() else { return nil }
+    defer { castCover = CastCover() }
+    return cast.finish(cover: castCover.secondPass(knowing: state.session.secrets()))
+  }
 
   mutating func startRecording(_ path: String, force: Bool) {
     let (text, isProblem) = files.record(state.session, to: path, force: force)
@@ -171,6 +178,13 @@ extension DashboardLoop {
         ? files.isSaved
           ? "`orrery --resume` continues this run" : "nothing was recorded (`--record FILE` does)"
         : "your session so far is saved in \(paths.joined(separator: " and "))")
+  }
+
+  private mutating func covered(_ buffer: CellBuffer) -> CellBuffer {
+    let typed = state.prompt?.text ?? ""
+    var cover = castCover
+    defer { castCover = cover }
+    return cover.covering(buffer, of: &state.session, typed: typed)
   }
 
   /// Updates the recording, the answers file and the asciicast.
@@ -191,7 +205,7 @@ extension DashboardLoop {
     let sheets = state.session.answers
     if let other: String = answers?.update(sheets) { problem = other }
     if let buffer, cast != nil {
-      let covered = castCover.covering(buffer, of: state)
+      let covered = keepingFrame { $0.covered(buffer) }
       if let other = cast?.add(covered, now: now) { problem = other }
     }
     if let problem { state.report(problem, isProblem: true) }

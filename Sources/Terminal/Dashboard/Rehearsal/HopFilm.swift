@@ -27,7 +27,7 @@ struct HopFilm {
       }
       start += screen.readingTime(at: index)
     }
-    let secrets = shown.secrets
+    let secrets = state.session.secrets()
     for index in frames.indices { frames[index].buffer.hideSecrets(secrets) }
   }
 

@@ -105,6 +105,18 @@ struct KeptFrameTests {
     #expect(watcher.drawnFrames == drawn + 1)
   }
 
+  /// As on a recording or a resumed run, whose cluster does not boot.
+  @Test(.enabled(if: Repository.playsLongTests)) func nextComesWithoutAKey() {
+    var options = AppState.Options()
+    options.session.world = Desk().state.timeline.world
+    options.isPaused = true
+    var loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    let terminal = IdleTerminal(from: 1, seconds: 60, size: (120, 36))
+    loop.run(on: terminal) { terminal.now }
+    let text = loop.draw(width: 120, height: 36).buffer.plainText()
+    #expect(text.contains("NEXT") && !text.contains("Looking ahead"), "\(text)")
+  }
+
   @Test func aCalmClusterIsDrawnOnceASecond() {
     var watcher = Watcher()
     watcher.turn(pressing: "space")
