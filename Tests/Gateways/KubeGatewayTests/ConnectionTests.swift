@@ -95,17 +95,20 @@ struct ConnectionTests {
     try await ServedCluster.with(speed: 10) { cluster in
       let output = try await cluster.shell(
         """
+        # The fourth argument ends each line of the field. With it, the PEM file has Windows' line ends.
         approve() {
-          openssl req -new -nodes -keyout $1.key -subj /CN=$1/O=$2 -newkey $3 -out csr 2>/dev/null
+          openssl req -new -nodes -keyout $1.key -subj /CN=$1/O=$2 -newkey $3 -out pem 2>/dev/null
+          awk -v ORS="${4:+\\r}\\n" 1 pem >csr
           printf '%s\\n' --- "{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest,
-            metadata: {name: $1}, spec: {request: $(openssl base64 -A <csr), usages: [client auth],
+            metadata: {name: $1}, spec: {request: \\"$(openssl base64 <csr | awk -v ORS="${4:-}" 1)\\",
+            usages: [client auth],
             signerName: kubernetes.io/kube-apiserver-client}}" | kubectl create -f - >&2 || return
           kubectl certificate approve $1 >&2
         }
         approve root system:masters rsa:2048 2>refusal || true
         grep 'system:masters group is not allowed' refusal >&2
         approve ann dev rsa:2048
-        approve bob ops 'ec -pkeyopt ec_paramgen_curve:P-256'
+        approve bob ops 'ec -pkeyopt ec_paramgen_curve:P-256' '\\\\n'
         for user in ann bob; do
           kubectl wait csr/$user --for jsonpath='{.status.certificate}' >&2
           kubectl get csr $user -o jsonpath='{.status.certificate}' | base64 -d >$user.crt

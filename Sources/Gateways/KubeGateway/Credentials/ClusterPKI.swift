@@ -123,7 +123,11 @@ struct ClusterPKI: Sendable {
 
   /// A client certificate for a PKCS #10 request, both in PEM. It lasts a year at most.
   func sign(request pem: String, seconds: Int64?) throws -> String {
-    let request = try CertificateSigningRequest(pemEncoded: pem)
+    // Go takes lines of any length and with any ending, and SwiftASN1's reader of PEM does not.
+    let lines: [Substring] = pem.split(whereSeparator: \.isNewline)
+    let body = lines.drop { !$0.hasPrefix("-----BEGIN") }.dropFirst().prefix { $0.first != "-" }
+    let der: [UInt8] = Base64.decode(body.joined().filter { !$0.isWhitespace }) ?? []
+    let request = try CertificateSigningRequest(derEncoded: der)
     guard request.publicKey.isValidSignature(request.signature, for: request) else {
       throw APIStatus.badRequest("the request's signature is not valid")
     }

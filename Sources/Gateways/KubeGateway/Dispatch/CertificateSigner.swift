@@ -71,7 +71,7 @@ struct CertificateSigner: Sendable {
     guard usages.subtracting(["digital signature", "key encipherment"]) == ["client auth"] else {
       throw APIStatus.badRequest("invalid usage for a client certificate")
     }
-    let pem = String(decoding: Data(base64Encoded: spec.string("request")) ?? Data(), as: UTF8.self)
+    let pem = String(decoding: Base64.decode(spec.string("request")) ?? [], as: UTF8.self)
     return try pki.sign(request: pem, seconds: spec["expirationSeconds"]?.integerValue) + "\n"
   }
 }
