@@ -121,6 +121,7 @@ struct MasterCard {
   /// The user's pods and the notes, or else the word for the components above that stand by.
   private func status(_ notes: [Box], below above: [ComponentBox?], width: Int) -> Box {
     let tiles = rows.picture.tiles(on: node.name)
+    let notes = notes + podCount
     guard !tiles.isEmpty || !notes.isEmpty else {
       return sideBySide(above.map { $0?.note ?? .spacer }, width: width, hasAisle: false)
     }
@@ -128,7 +129,7 @@ struct MasterCard {
     return .sized { width, height in
       let hasHalves = cardWidth >= MasterForm.widthForPair
       guard height == 1 else {
-        let besideWire = hasHalves ? Box.row([pods, .spacer], gap: 1) : pods
+        let besideWire = hasHalves ? podsAroundWire(tiles, width: width) : pods
         return .column([besideWire] + notes.prefix(height - (tiles.isEmpty ? 0 : 1)).reversed())
       }
       // A short note leaves the middle to the wire.
@@ -140,14 +141,30 @@ struct MasterCard {
     }
   }
 
+  /// The pods take the two sides by turns, so that each keeps its place.
+  private func podsAroundWire(_ tiles: [ClusterPicture.Tile?], width: Int) -> Box {
+    guard !tiles.isEmpty else { return .blank(rows: 0) }
+    let halves = (0..<2).map { side in
+      PodTiles(cluster: rows.picture, picture: picture).box(
+        stride(from: side, to: tiles.count, by: 2).map { tiles[$0] },
+        capacity: tiles.count.dividedRoundingUp(by: 2))
+    }
+    return sideBySide(halves, width: width, hasAisle: false).height(.rest)
+  }
+
+  /// Where the masters do the workers' job, and the pods are too many to draw.
+  private var podCount: [Box] {
+    guard !rows.picture.hasTiles, plan.workers.isEmpty else { return [] }
+    return [picture.note([counted(node.pods, "pod")], .text)]
+  }
+
   // MARK: A master that is off
 
   private var offBody: Box {
     .sized { width, height in
       let tiles = rows.picture.tiles(on: node.name)
-      let pods =
-        tiles.isEmpty
-        ? [] : [PodTiles(cluster: rows.picture, picture: picture).box(tiles, capacity: 0)]
+      let drawn = PodTiles(cluster: rows.picture, picture: picture).box(tiles, capacity: 0)
+      let pods = tiles.isEmpty ? [] : [drawn.height(.growing(least: 1, most: height, share: 1))]
       let present = Array(
         ([notes.wait, notes.belief].compactMap(\.self)).prefix(max(height - 1 - pods.count, 0)))
       let room = height - present.count - pods.count
