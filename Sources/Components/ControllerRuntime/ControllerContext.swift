@@ -84,6 +84,8 @@ public struct ControllerContext: Sendable {
   var recordsSightings: Bool = false
   /// The change that the running controller is being shown, if those are recorded.
   var observed: Sighting?
+  /// True while a controller that stands aside is shown a change.
+  var dropsEvents: Bool = false
   /// The running controller's last decision about the current key.
   var decided: Circumstances?
   /// The pass that a controller's timer is making.
@@ -231,6 +233,7 @@ public struct ControllerContext: Sendable {
   public mutating func event(
     _ object: APIObject, type: String = "Normal", reason: String, message: String
   ) {
+    guard !dropsEvents else { return }
     let turn = lanes[lane].events.record(
       object, type: type, reason: reason, message: message, at: time, because: effects.cause)
     send(turn, of: lane)
@@ -240,6 +243,7 @@ public struct ControllerContext: Sendable {
   public mutating func event(
     _ target: TargetReference, type: String = "Normal", reason: String, message: String
   ) {
+    guard !dropsEvents else { return }
     let turn = lanes[lane].events.record(
       target, type: type, reason: reason, message: message, at: time, because: effects.cause)
     send(turn, of: lane)

@@ -73,7 +73,8 @@ public struct ControllerHost: Sendable {
   public var kindsInUse: [ResourceKind] = []
   /// How many entries of `kindsInUse` this process has handled.
   var kindsSeen: Int = 0
-  /// The controllers whose work the user does. They watch and queue, and act on nothing.
+  /// The controllers that are held, or whose work the user does. They watch and queue, and begin
+  /// nothing.
   public var standingAside: [String] = []
   public var turn: Turn = .anyone
   /// The timers that have run out while their controllers could not act.
@@ -107,6 +108,9 @@ public struct ControllerHost: Sendable {
 
   public var isLeader: Bool { config.leaderElect ? elector.isLeader : hasStartedInformers }
 
+  /// The names of its controllers, also of those that have had nothing to do yet.
+  public var controllerNames: [String] { (controllers + dormant + awaitingObjects).map { $0.name } }
+
   /// Saves memory by sharing a kind's cached objects with an API server.
   public mutating func share<Key: Comparable & Sendable>(
     _ kind: ResourceKind, with objects: PersistentMap<Key, APIObject>
@@ -131,6 +135,7 @@ public struct ControllerHost: Sendable {
       return
     }
     if isOver { return }
+    if !heldChanges.isEmpty { catchUp() }
     if hasStartedInformers, kindsSeen < kindsInUse.count { discoverKindsInUse() }
     switch event {
     case .started: break
@@ -359,12 +364,11 @@ public struct ControllerHost: Sendable {
   mutating func deliver(
     _ kind: ResourceKind, _ deltas: [Delta], from source: Sighting.Source = .watch
   ) {
+    let mayHold: Bool = turn != .anyone || !heldChanges.isEmpty || !standingAside.isEmpty
     for delta in deltas {
       if kind == .customResourceDefinition { definitionChanged(delta) }
       for lane in interested[kind] {
-        if turn != .anyone || !heldChanges.isEmpty, hold(delta, from: source, for: lane) {
-          continue
-        }
+        if mayHold, hold(delta, from: source, for: lane) { continue }
         show(delta, from: source, to: lane)
       }
     }
@@ -374,7 +378,9 @@ public struct ControllerHost: Sendable {
   mutating func show(_ delta: Delta, from source: Sighting.Source, to lane: Int) {
     enter(lane, nil)
     if config.recordsSightings { context.observed = Sighting(ObjectChange(delta), from: source) }
+    context.dropsEvents = standsAside(lane)
     controllers[lane].observe(delta, &context)
+    context.dropsEvents = false
     if config.recordsSightings { context.observed = nil }
     if case .deleted(let object) = delta { context.lanes[lane].forgetWait(on: object.reference) }
   }

@@ -16,6 +16,8 @@ extension ControllerHost {
     let delta: Delta
     let source: Sighting.Source
     let cause: TraceID
+    /// Whether the controller stood aside, and did not merely wait for its turn.
+    let wasAside: Bool
   }
 
   /// Makes the controller whose turn it is look at its work.
@@ -64,23 +66,37 @@ extension ControllerHost {
 
   /// Returns false if the controller may observe the change now.
   mutating func hold(_ delta: Delta, from source: Sighting.Source, for lane: Int) -> Bool {
-    guard controllers[lane].decidesWhileObserving, !standsAside(lane),
+    guard controllers[lane].decidesWhileObserving,
       !mayAct(lane) || heldChanges.contains(where: { $0.lane == lane })
     else { return false }
     heldChanges.append(
-      HeldChange(lane: lane, delta: delta, source: source, cause: context.effects.cause))
+      HeldChange(
+        lane: lane, delta: delta, source: source, cause: context.effects.cause,
+        wasAside: standsAside(lane)))
     return true
   }
 
+  /// Shows a released controller what it has missed, before it can act on its old plans.
+  mutating func catchUp() {
+    guard let last = heldChanges.last, last.wasAside, mayAct(last.lane) else { return }
+    let cause: TraceID = context.effects.cause
+    showHeldChanges()
+    context.effects.because(cause)
+  }
+
   mutating func takeTurn() {
+    showHeldChanges()
+    retryHeldTimers()
+    for lane in context.lanes.indices where mayAct(lane) && canTakeKey(lane) { run(lane) }
+  }
+
+  private mutating func showHeldChanges() {
     let due = heldChanges.filter { mayAct($0.lane) }
     heldChanges = heldChanges.filter { !mayAct($0.lane) }
     for change in due {
       context.effects.because(change.cause)
       show(change.delta, from: change.source, to: change.lane)
     }
-    retryHeldTimers()
-    for lane in context.lanes.indices where mayAct(lane) && canTakeKey(lane) { run(lane) }
   }
 
   private func canTakeKey(_ lane: Int) -> Bool {

@@ -130,7 +130,7 @@ public struct ControllerManager: Sendable, Digestible {
     set { host.kindsInUse = newValue }
   }
 
-  /// The controllers whose work the user does.
+  /// The controllers that are held, or whose work the user does.
   public var standingAside: [String] {
     get { host.standingAside }
     set { host.standingAside = newValue }

@@ -84,6 +84,12 @@ public struct CloudControllerManager: Sendable, Digestible {
     set { host.kindsInUse = newValue }
   }
 
+  /// The controllers that are held.
+  public var standingAside: [String] {
+    get { host.standingAside }
+    set { host.standingAside = newValue }
+  }
+
   public var turn: ControllerHost.Turn {
     get { host.turn }
     set { host.turn = newValue }

@@ -80,7 +80,7 @@ extension Fault.Target {
     case ("disk", 2): self = .disk(parts[1])
     case ("clock", 2): self = .clock(parts[1])
     case ("zone", 2): self = .zone(parts[1])
-    case ("loop", 2): self = .loop(of: parts[1])
+    case ("loop", 2): self = .loop(named: parts[1])
     case ("cloud", 2): self = .cloud(parts[1])
     case ("container", 3), ("container", 4):
       self = .container(

@@ -15,12 +15,19 @@ package struct FaultState: Sendable {
   /// Whether the user has ever held, delivered or dropped a message.
   package var hasHeldMessages: Bool = false
 
-  var heldControllers: [String] { active.compactMap(\.target.controller) }
+  func heldControllers(of host: @autoclosure () -> ControllerHost) -> [String] {
+    guard active.contains(where: { $0.effect == .hold }) else { return [] }
+    return host().controllerNames.filter { name in
+      let loop: Fault.Target = .loop(of: name)
+      return active.contains { $0.target == loop }
+    }
+  }
 
   var holdsScheduler: Bool { active.contains { $0.target == .scheduler } }
 
-  func check(_ loop: Fault.Target, among manager: ControllerHostView?) throws(FaultProblem) {
-    let known = [.scheduler] + (manager?.controllers ?? []).map { Fault.Target.loop(of: $0.name) }
+  func check(_ loop: Fault.Target, among hosts: [ControllerHost]) throws(FaultProblem) {
+    let names: [String] = hosts.flatMap(\.controllerNames).unique
+    let known: [Fault.Target] = [.scheduler] + names.map { Fault.Target.loop(of: $0) }
     guard !known.contains(loop) else { return }
     throw FaultProblem(
       message: "no \(loop.text); there are \(known.map(\.text).joined(separator: ", "))")

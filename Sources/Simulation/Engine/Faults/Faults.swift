@@ -106,7 +106,9 @@ extension World {
         throw FaultProblem(message: "no zone \"\(name)\"")
       }
     case .container(let pod, let name): _ = try runtime(of: pod, container: name)
-    case .loop: try faultState.check(fault.target, among: controllerManagers.first?.view)
+    case .loop:
+      let managers = controllerManagers.map(\.host) + cloudControllerManagers.map(\.host)
+      try faultState.check(fault.target, among: managers)
     }
     guard fault.use != nil else {
       throw FaultProblem(

@@ -138,8 +138,8 @@ extension World {
       schedulers[index].step(event, at: time, into: &effects)
     case .controllerManager:
       if !activatedKinds.isEmpty { controllerManagers[index].kindsInUse = activatedKinds }
-      controllerManagers[index].standingAside =
-        playedRoles.compactMap(\.controller) + faultState.heldControllers
+      let held = faultState.heldControllers(of: controllerManagers[index].host)
+      controllerManagers[index].standingAside = playedRoles.compactMap(\.controller) + held
       if spec.takesTurns { controllerManagers[index].turn = turns.ofControllers }
       controllerManagers[index].step(event, at: time, into: &effects)
     case .kubeProxy:
@@ -186,6 +186,8 @@ extension World {
     effects.reset(cause: cause)
     cloudRequests.removeAll(keepingCapacity: true)
     cloudControllerManagers[processes[id].index].kindsInUse = activatedKinds
+    let held = faultState.heldControllers(of: cloudControllerManagers[processes[id].index].host)
+    cloudControllerManagers[processes[id].index].standingAside = held
     if spec.takesTurns { cloudControllerManagers[processes[id].index].turn = turns.ofControllers }
     cloudControllerManagers[processes[id].index].step(
       event, at: time(of: id), into: &effects, cloud: &cloudRequests)

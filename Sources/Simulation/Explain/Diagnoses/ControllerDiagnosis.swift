@@ -34,14 +34,20 @@ package struct ControllerDiagnosis {
     if let role = world.playedRoles.first(where: { $0.controller == controller }) {
       return .controller(.playedByUser(role))
     }
-    if world.isFailed(.loop(of: controller)) { return .controller(.held(.loop(of: controller))) }
+    if let hold = hold(on: controller) { return hold }
     let isEnabled = world.leadingControllerManager?.config.selection.enables(controller) ?? true
     return isEnabled ? nil : .controller(.switchedOff(controller))
   }
 
+  private func hold(on controller: String) -> Obstacle? {
+    let loop: Fault.Target = .loop(of: controller)
+    return world.isFailed(loop) ? .controller(.held(loop)) : nil
+  }
+
   func whyNotActing(_ controller: String) -> WhyNot {
     var chain = RequirementChain("why does \(controller) do nothing?")
-    if component(of: controller) != .cloudControllerManager, let absence = absence(of: controller) {
+    let isClouds = component(of: controller) == .cloudControllerManager
+    if let absence = isClouds ? hold(on: controller) : absence(of: controller) {
       return chain.blocked(absence)
     }
     guard let role = component(of: controller) else {

@@ -38,6 +38,7 @@ extension World {
     if playedRoles.contains(.nodeController) || isFailed(.loop("node-lifecycle")) {
       waits.removeAll { $0.kind == .heartbeat }
     }
+    if isFailed(.loop("taint-eviction")) { waits.removeAll { $0.kind == .eviction } }
     return waits.sorted { $0.countdown.due < $1.countdown.due }
   }
 

@@ -103,7 +103,7 @@ struct LoopBoard: Sendable {
       workloadControllers.first { Actor(controller: $0) == step?.actor }
     }
     let held = workloadControllers.filter { name in
-      context.observation.faults.contains { $0.target.controller == name }
+      context.observation.faults.contains { $0.target == .loop(of: name) }
     }
     let ranked =
       grid.workloads.filter { subject.contains($0.reference) }
@@ -139,7 +139,7 @@ extension RowID {
   package var heldLoop: Fault.Target? {
     switch self {
     case .loop(.scheduler): .scheduler
-    case .controller(Process.Role.controllerManager.name, let name): .loop(of: name)
+    case .controller(_, let name): .loop(of: name)
     default: nil
     }
   }

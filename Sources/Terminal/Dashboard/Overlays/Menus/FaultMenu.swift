@@ -71,14 +71,13 @@ struct FaultMenu: ContextReader {
     case .pod(let uid): podItems(uid)
     case .object(let object): ObjectMenu(context: context).items(for: object)
     case .link(let a, let b): linkItems(a, b)
-    case .loop(let loop):
-      [
-        item(
-          "h", "Hold", Fault(loop),
-          detail: (loop.controller.map { "like --controllers=*,-\($0)" } ?? "like no scheduler")
-            + " on every master")
-      ]
+    case .loop(let loop): [item("h", "Hold", Fault(loop), detail: likeness(ofHolding: loop))]
     }
+  }
+
+  private func likeness(ofHolding loop: Fault.Target) -> String {
+    if loop == .scheduler { return "like no scheduler on every master" }
+    return (loop.nameInFlag.map { "like --controllers=*,-\($0) " } ?? "") + "on every master"
   }
 
   /// A menu item that injects the fault, or heals it if it is already active.
