@@ -57,11 +57,13 @@ package final class Analysis: Sendable {
     let failures = baseline.world.singleFailures
     state.withLock { $0.progress.total = failures.count }
     onProgress(progress)
+    let minimum = baseline.atMinimum { isCancelled.load(ordering: .relaxed) }
     var outcomes: [Outcome] = []
     Parallel.map(count: failures.count, threads: threads) { [self] index -> Outcome? in
       guard !isCancelled.load(ordering: .relaxed) else { return nil }
-      var trial = Trial(failures[index], from: baseline, lasting: span)
-      let outcome = trial.run { isCancelled.load(ordering: .relaxed) }
+      let outcome = baseline.outcome(of: failures[index], lasting: span, minimum: minimum) {
+        isCancelled.load(ordering: .relaxed)
+      }
       state.withLock { $0.progress.done += 1 }
       onProgress(progress)
       return outcome
@@ -69,7 +71,8 @@ package final class Analysis: Sendable {
       if let outcome = $0 { outcomes.append(outcome) }
     }
     var report = Report(
-      outcomes, of: failures.count, lasting: span, baseline, namespaces: namespaces)
+      outcomes, of: failures.count, lasting: span, baseline, minimum: minimum,
+      namespaces: namespaces)
     if triesRemedies, report.isComplete { addRemedies(to: &report, baseline, threads: threads) }
     return report
   }

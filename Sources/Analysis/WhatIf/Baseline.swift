@@ -79,7 +79,7 @@ package struct Baseline: Sendable {
     var labels: StringMap = StringMap()
     /// The Services and routes in front of it, as positions in `entrances`.
     var entrances: [Int] = []
-    /// The Services among them.
+    /// The Services among them that send requests to it.
     var services: [Int] = []
     /// `isFloor` is false for a budget that only paces or forbids evictions.
     var budget: (name: String, needed: Int, isFloor: Bool)?
@@ -113,7 +113,7 @@ package struct Baseline: Sendable {
   /// Positions in `workloads`, by the UID of the pods' direct owner and by pod.
   private(set) var byOwner: LookupTable<UID, Int> = LookupTable()
   private(set) var byPod: LookupTable<ObjectKey, Int> = LookupTable()
-  private(set) var unjudged: [Unjudged] = []
+  var unjudged: [Unjudged] = []
   private(set) var shortCount: Int = 0
   /// The hosts of Jobs' pods that outrank another pod.
   private(set) var preemptors: [HostID] = []
@@ -121,13 +121,29 @@ package struct Baseline: Sendable {
   private(set) var idleBudgets: [ObjectKey] = []
   /// What the reader of the report should know about this cluster.
   private(set) var notes: [String]
+  /// Whether the clients of any Service are taken to try another address.
+  private(set) var hasPeerServices: Bool = false
+  /// The minimums of the autoscalers that the manifests have, but the cluster does not.
+  let skippedFloors: [ReplicaFloor]
+  let floors: [ReplicaFloor]
+  /// The workloads that `atMinimum` has scaled, in words.
+  var scaling: String?
 
-  /// - Parameter world: a cluster that has come to rest.
-  package init(_ world: World, notes: [String] = []) {
+  /// - Parameters:
+  ///   - world: a cluster that has come to rest.
+  ///   - standIns: what was changed in the manifests that the cluster runs.
+  package init(_ world: World, standIns: StandIns? = nil) {
+    self.init(world, notes: standIns?.notes ?? [], skippedFloors: standIns?.skippedFloors ?? [])
+    unjudged += standIns?.skippedWorkloads ?? []
+  }
+
+  init(_ world: World, notes: [String], skippedFloors: [ReplicaFloor]) {
     var answering = world
     EntranceSurvey.waitForAnswers(in: &answering)
     self.world = answering
     self.notes = notes
+    self.skippedFloors = skippedFloors
+    floors = ReplicaFloor.all(in: answering) + skippedFloors
     findControllers()
     findPods()
     findShortfalls()
@@ -287,11 +303,15 @@ package struct Baseline: Sendable {
     entrances = survey.entrances
     exempt = survey.exempt
     assumedCount = survey.assumedCount
+    hasPeerServices = survey.hasPeerServices
     unjudged += survey.unjudged
     for (place, entrance) in entrances.enumerated() {
       for index in entrance.members {
         workloads[index].entrances.append(place)
-        if entrance.isService { workloads[index].services.append(place) }
+        guard entrance.object.service?.isAlias == false, entrance.isServed(by: index) else {
+          continue
+        }
+        workloads[index].services.append(place)
       }
     }
   }
@@ -314,14 +334,14 @@ package struct Baseline: Sendable {
     }
   }
 
-  /// Pods of one kind of owner that are spread one to a node, over most of the workers.
+  /// Pods of one kind of owner that are spread one to a node, over all the workers.
   private mutating func findPerNodePods() {
-    let workers = world.runningMachines.count { $0.role == .worker }
+    let workers = world.runningMachines.filter { $0.role == .worker }.map(\.name)
     let operated = workloads.indices.filter { workloads[$0].isOperated }
     for members in Dictionary(grouping: operated, by: { workloads[$0].name.kind }).values {
       let nodes = members.flatMap { workloads[$0].replicas.map(\.pod.spec.nodeName) }
       guard members.count > 1, members.count == nodes.count, Set(nodes).count == nodes.count,
-        Majority(of: workers).isReached(by: nodes.count)
+        Set(nodes).isSuperset(of: workers)
       else { continue }
       for index in members { workloads[index].isPerNode = true }
     }

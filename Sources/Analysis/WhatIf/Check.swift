@@ -114,6 +114,7 @@ extension Report {
       let more = missed.count > 1 ? ", like \(missed.count - 1) more" : ""
       reasons.append("\(first.workload.text) \(first.problem), and could not be judged" + more)
     }
+    if let unreadProblem { reasons.append(unreadProblem) }
     if workloadCount == 0, unjudged.isEmpty { reasons.append("there is no workload to judge") }
     return reasons.isEmpty ? nil : reasons.joined(separator: "; ")
   }

@@ -38,7 +38,8 @@ extension Trial {
     }
     // Whoever asks for one master knows what its loss does. That of an import is a finding.
     if world.spec.masters.count == 1, world.spec.preload.isEmpty,
-      failure.kind == "zone" || failure == .node(world.spec.masters[0].name)
+      failure.kind == "zone" || failure.kind == "node",
+      world.host(named: world.spec.masters[0].name).map(isAffected) == true
     {
       for index in findings.indices
       where findings[index].workload == .controlPlane
@@ -48,10 +49,7 @@ extension Trial {
         findings[index].accepted = "The cluster was made with only one master."
       }
     }
-    findings.sort {
-      ($1.severity, $1.outage, $1.lostRequests, $0.workload.text)
-        < ($0.severity, $0.outage, $0.lostRequests, $1.workload.text)
-    }
+    findings.sortWorstFirst()
     return Outcome(failure: failure, findings: findings)
   }
 
@@ -151,8 +149,8 @@ extension Trial {
     // Where there is a Service, requests decide. Other workloads behind it may stand in.
     let outage =
       workload.services.isEmpty
-      ? RequestWatch.Outage(streak: entry.down, isTotal: true, reach: nil)
-      : outage(inFrontOf: workload)
+      ? RequestWatch.Outage(streak: entry.down, isTotal: true, answer: nil, part: .whole)
+      : outage(inFrontOf: entry.index)
     if hasNoReplica, let outage, outage.isTotal {
       let streak = outage.streak
       let aftermath = streak.holds || entry.missing == 0 ? "" : ", then " + short

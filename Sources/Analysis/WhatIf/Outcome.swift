@@ -83,6 +83,15 @@ package struct Impact: Sendable, Equatable {
   }
 }
 
+extension [Impact] {
+  mutating func sortWorstFirst() {
+    sort {
+      ($1.severity, $1.outage, $1.lostRequests, $0.workload.text)
+        < ($0.severity, $0.outage, $0.lostRequests, $1.workload.text)
+    }
+  }
+}
+
 /// What one failure does to the cluster.
 package struct Outcome: Sendable, Equatable {
   package let failure: SingleFailure

@@ -31,29 +31,37 @@ struct RemedySearch {
     for commands in candidates(for: workload) {
       var world = baseline.world
       guard !isCancelled(), Repair(commands).apply(to: &world) else { continue }
-      let addsReplicas = workload.controller.map {
-        world.desiredReplicas(of: $0) != baseline.world.desiredReplicas(of: $0)
-      }
       world.advance(to: world.now + .seconds(2))
       world.comeToRest(isCancelled: isCancelled)
       guard HarmCheck(world).harm(since: baseline.world) == nil else { continue }
-      let changed = Baseline(world)
+      let changed = Baseline(world, notes: [], skippedFloors: baseline.skippedFloors)
       // A change that keeps replicas from starting is no remedy.
       guard let patched = changed.workloads.first(where: { $0.name == workload.name }),
         patched.strength >= patched.controller.flatMap(world.desiredReplicas) ?? 1
       else { continue }
-      let results = failures(hitting: patched, in: world).compactMap {
-        replay($0, from: changed, isCancelled)
+      let addsReplicas =
+        changed.fewestReplicas(of: patched) != baseline.fewestReplicas(of: workload)
+      let results = variants(of: changed, isCancelled).flatMap { cluster -> [Impact] in
+        let placed = cluster.workloads.first { $0.name == workload.name } ?? patched
+        return failures(hitting: placed, in: cluster.world).compactMap {
+          replay($0, from: cluster, isCancelled)
+        }
       }
       let worst = results.max { $1.isWorse(than: $0) }
-      if consider(commands, worst, addsReplicas: addsReplicas == true) { return best.remedy }
+      if consider(commands, worst, addsReplicas: addsReplicas) { return best.remedy }
     }
     guard best.remedy == nil, failure.kind == "node", finding.isLasting else { return best.remedy }
     let taint = [Command.markOutOfService(failure.name)]
-    _ = consider(
-      taint, replay(failure, from: baseline, response: Repair(taint), isCancelled), isResponse: true
-    )
+    let results = variants(of: baseline, isCancelled).compactMap {
+      replay(failure, from: $0, response: Repair(taint), isCancelled)
+    }
+    _ = consider(taint, results.max { $1.isWorse(than: $0) }, isResponse: true)
     return best.remedy
+  }
+
+  /// A remedy must also help at the autoscalers' minimum.
+  private func variants(of cluster: Baseline, _ isCancelled: () -> Bool) -> [Baseline] {
+    cluster.atMinimum(isCancelled: isCancelled).map { [cluster, $0] } ?? [cluster]
   }
 
   private func replay(
@@ -155,6 +163,9 @@ struct RemedySearch {
       let flags = ["--selector=" + labels.joined(separator: ","), "--max-unavailable=1"]
       budget = [.kubectl(["create", "pdb", name] + flags, in: controller.key.namespace)]
     }
+    let raised = baseline.floors(of: workload).filter { $0.replicas < needed }.compactMap {
+      $0.patch(needed...max(needed, Int($0.autoscaler?.maxReplicas ?? 0)))
+    }
     var lists = [[patch(spread)] + budget]
     if isEviction, !budget.isEmpty {
       lists.insert((count.isEmpty ? [] : [patch(count)]) + budget, at: 0)
@@ -165,6 +176,6 @@ struct RemedySearch {
     if !pod.spec.nodeSelector.isEmpty || pod.boxed.json()["spec"]?["affinity"] != nil {
       lists.append([patch(freed)] + budget)
     }
-    return lists
+    return lists.map { (desired == .max ? [] : raised) + $0 }
   }
 }

@@ -20,6 +20,8 @@ package struct Report: Sendable, Equatable {
   package let total: Int
   package let unjudged: [Unjudged]
   package var check: Check?
+  /// The folders with Kubernetes objects that were not read.
+  package var unreadFolders: [String] = []
   /// Nil unless a change was applied.
   private(set) var changes: [Change]?
   let span: Span
@@ -34,8 +36,10 @@ package struct Report: Sendable, Equatable {
   let assumedCount: Int
   let hasPeerServices: Bool
 
+  /// - Parameter minimum: the cluster at its autoscalers' minimum, if that was tried too.
   init(
-    _ all: [Outcome], of total: Int, lasting span: Span, _ baseline: Baseline, namespaces: [String]
+    _ all: [Outcome], of total: Int, lasting span: Span, _ baseline: Baseline,
+    minimum: Baseline?, namespaces: [String]
   ) {
     func isWanted(_ name: WorkloadName) -> Bool {
       namespaces.isEmpty || namespaces.contains(name.namespace)
@@ -47,22 +51,47 @@ package struct Report: Sendable, Equatable {
     .map { ($0, $0.rank) }.sorted { $1.1.lexicographicallyPrecedes($0.1) }.map(\.0)
     self.total = total
     self.span = span
-    notes = baseline.notes
-    shortCount = baseline.shortCount
-    unjudged = baseline.unjudged.filter { isWanted($0.workload) }
-    exempt = baseline.exempt.filter { isWanted($0.name) }
-    calledCount = baseline.entrances.filter {
-      $0.reference != Reach.dnsService && isWanted(WorkloadName($0.reference))
-    }.reduce(0) { $0 + $1.parts.count }
-    assumedCount = baseline.assumedCount
-    hasPeerServices = baseline.entrances.compactMap(\.object.service?.spec).contains {
-      $0.isHeadless && $0.publishNotReadyAddresses
+    let scaling = minimum?.scaling.map {
+      ["Each failure was also tried at the autoscalers' minimum: \($0). The worse result counts."]
     }
-    workloadCount = baseline.workloads.count {
+    notes = (scaling ?? []) + baseline.notes
+    shortCount = baseline.shortCount
+    let unjudgedAtMinimum = (minimum?.unjudged ?? []).filter { entry in
+      !baseline.unjudged.contains {
+        $0.workload == entry.workload && ($0.accepted == nil || entry.accepted != nil)
+      }
+    }.map {
+      Unjudged(
+        workload: $0.workload, reason: $0.reason + " " + (minimum?.scalingCause ?? ""),
+        accepted: $0.accepted)
+    }
+    unjudged = (baseline.unjudged + unjudgedAtMinimum).filter { isWanted($0.workload) }
+    exempt = baseline.exempt.filter { isWanted($0.name) && minimum?.exempt.contains($0) != false }
+    let tried = minimum.map { [baseline, $0] } ?? [baseline]
+    let calledCounts = tried.map { cluster -> Int in
+      cluster.entrances.filter {
+        $0.reference != Reach.dnsService && isWanted(WorkloadName($0.reference))
+      }.reduce(0) { $0 + $1.parts.count }
+    }
+    calledCount = calledCounts.max() ?? 0
+    assumedCount = tried.map(\.assumedCount).max() ?? 0
+    hasPeerServices = tried.contains(where: \.hasPeerServices)
+    let judged = tried.flatMap(\.workloads).filter {
       $0.strength > 0 && isWanted($0.name)
         && (!$0.isClusterDNS || !baseline.world.spec.preload.isEmpty)
     }
+    workloadCount = Set(judged.map(\.name)).count
   }
+
+  /// Nil if every manifest was read.
+  var unreadProblem: String? {
+    guard !unreadFolders.isEmpty else { return nil }
+    return "the Kubernetes objects in \(unreadFolders.listed(limit: 3)) were not read; "
+      + "add -R, or name the files"
+  }
+
+  /// The notes, and what was not read.
+  var allNotes: [String] { (unreadProblem.map { ["Not judged: \($0)."] } ?? []) + notes }
 
   package var isComplete: Bool { outcomes.count == total }
 

@@ -40,7 +40,7 @@ extension Report {
       ),
       ("verdict", verdict.map(JSONValue.string)),
       ("changes", changed.map(JSONValue.array)),
-      ("notes", notes.json), ("passed", check.map { _ in .bool(breach == nil) }),
+      ("notes", allNotes.json), ("passed", check.map { _ in .bool(breach == nil) }),
     ])
   }
 
@@ -89,6 +89,7 @@ extension Report {
     cases += unjudged.map {
       ("start", $0.workload.text, check?.fails($0) == true ? [$0.reason] : [], [$0.reason])
     }
+    if let unreadProblem { cases.append(("start", "files", [unreadProblem], [])) }
     if cases.allSatisfy(\.failing.isEmpty), let breach {
       cases.append(("start", "workloads", [breach], []))
     }

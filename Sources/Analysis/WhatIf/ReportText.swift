@@ -42,6 +42,7 @@ extension Report {
     if !unjudged.isEmpty {
       lines.append("Not judged: " + unjudged.map(\.workload.text).listed(limit: 1))
     }
+    if !unreadFolders.isEmpty { lines.append("Not read: " + unreadFolders.listed(limit: 1)) }
     if shortCount > 0 {
       lines.append(
         "Short of replicas before any failure: \(counted(shortCount, "workload")), named at the end."
@@ -81,7 +82,7 @@ extension Report {
       ? "" : "the unsimulated programs behind \(counted(assumedCount, "Service")) answer, "
     let retried =
       hasPeerServices
-      ? "the clients of a headless Service that publishes unready addresses try another, " : ""
+      ? "a StatefulSet's members skip the peers that do not answer, " : ""
     return "The check \(breach == nil ? "passes" : "fails") at \(check.limit.brief). "
       + "Tried: \(failures), with requests to \(ports). "
       + "Assumed: \(unsimulated)\(retried)a workload without a Service works once it is Ready, "
@@ -117,7 +118,7 @@ extension Report {
       ]
       lines += entry.accepted.map { [.detail(label: "accepted", $0)] } ?? []
     }
-    return lines + sections + ([""] + exemptions + notes + limits).map(Line.plain)
+    return lines + sections + ([""] + exemptions + allNotes + limits).map(Line.plain)
   }
 
   /// A finding is told under the worst failure that causes it, and names the others that do the same.
@@ -138,7 +139,7 @@ extension Report {
     for outcome in outcomes {
       let own = outcome.findings.compactMap { finding in
         told[Check.Topic(kind: outcome.failure.kind, workload: finding.workload)]?.first {
-          $0.first == outcome.failure
+          $0.first == outcome.failure && $0.finding == finding
         }
       }
       guard !own.isEmpty else { continue }

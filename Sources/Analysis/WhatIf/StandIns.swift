@@ -8,6 +8,10 @@ package struct StandIns {
   package private(set) var scenario: Scenario
   /// What the reader of the report should know about that.
   package private(set) var notes: [String] = []
+  /// The workloads of kinds that the cluster does not serve.
+  private(set) var skippedWorkloads: [Unjudged] = []
+  /// The minimums of the autoscalers of such kinds.
+  private(set) var skippedFloors: [ReplicaFloor] = []
   private var simplifiedNames: [String] = []
   private var present: Set<ObjectReference> = []
   /// The missing objects in the order of their first use, with the keys that are read from them, or the
@@ -24,6 +28,7 @@ package struct StandIns {
     for case .apply(let documents, _) in original.steps.map(\.action) {
       present.formUnion(documents.map(Self.reference))
     }
+    let home = Self.namespace(of: original.steps.suffix(count))
     for step in original.steps.suffix(count) {
       guard case .apply(let documents, _) = step.action else { continue }
       var kept: [ManifestDocument] = []
@@ -32,6 +37,7 @@ package struct StandIns {
         if document.refusal != nil {
           let name = "\(kind) (\(document.tree.json.string("apiVersion")))"
           if !skipped.contains(name) { skipped.append(name) }
+          noteSkipped(document.tree.json, defaultNamespace: home)
         } else if document.object.kind == .namespace {
           namespaces.append(document)
         } else if kind.hasSuffix("WebhookConfiguration") {
@@ -66,7 +72,7 @@ package struct StandIns {
     }
     if !simplifiedNames.isEmpty {
       notes.append(
-        "Probe commands that call their own pod pass, and other CSI drivers work, in \(simplifiedNames.listed(limit: 5))."
+        "Other CSI drivers are assumed to work in \(simplifiedNames.listed(limit: 5))."
       )
     }
     if !skipped.isEmpty {
@@ -84,7 +90,32 @@ package struct StandIns {
     scenario.steps += steps
   }
 
-  /// Replaces what needs a real program: a probe that speaks the application's protocol, and a CSI driver.
+  /// The namespace that all the manifests share, as after `-n`, or else the default one.
+  private static func namespace(of steps: ArraySlice<ScenarioStep>) -> String {
+    var names: Set<String> = []
+    for case .apply(let documents, _) in steps.map(\.action) {
+      names.formUnion(
+        documents.filter { $0.refusal == nil }.map { reference(of: $0).key.namespace })
+    }
+    names.remove("")
+    return names.count == 1 ? names.removeFirst() : "default"
+  }
+
+  private mutating func noteSkipped(_ json: JSONValue, defaultNamespace: String) {
+    let metadata = json["metadata"] ?? .null
+    let namespace = metadata["namespace"]?.stringValue ?? defaultNamespace
+    if let floor = ReplicaFloor(json, namespace: namespace) { skippedFloors.append(floor) }
+    let kind = json.string("kind")
+    let hasPods = json["spec"]?["template"]?["spec"]?.items("containers").isEmpty == false
+    guard hasPods, !kind.hasSuffix("Job") else { return }
+    skippedWorkloads.append(
+      Unjudged(
+        workload: WorkloadName(namespace: namespace, kind: kind, name: metadata.string("name")),
+        reason: "Orrery does not simulate \(kind) (\(json.string("apiVersion"))).",
+        accepted: StringMap(json: metadata["annotations"] ?? .null).acceptance(of: "start")))
+  }
+
+  /// Replaces a CSI driver, which would need a real program.
   private mutating func simplified(_ document: ManifestDocument) -> ManifestDocument {
     guard var json = document.json.objectValue else { return document }
     if document.object.kind == .storageClass, let provisioner = json["provisioner"]?.stringValue,
@@ -93,25 +124,13 @@ package struct StandIns {
       json["provisioner"] = .string(CloudDriver.name)
     }
     let path = Self.podPath(in: document) ?? "absent"
-    func edit(_ list: String, _ change: (inout JSONObject) -> Void) {
-      guard let items = json[path: path + "." + list]?.arrayValue else { return }
-      json[path: path + "." + list] = .array(
-        items.map { item in
-          guard var fields = item.objectValue else { return item }
-          change(&fields)
+    if let volumes = json[path: path + ".volumes"]?.arrayValue {
+      json[path: path + ".volumes"] = .array(
+        volumes.map { volume in
+          guard var fields = volume.objectValue, fields["csi"] != nil else { return volume }
+          (fields["csi"], fields["emptyDir"]) = (nil, .object(JSONObject()))
           return .object(fields)
         })
-    }
-    edit("volumes") {
-      if $0["csi"] != nil { ($0["csi"], $0["emptyDir"]) = (nil, .object(JSONObject())) }
-    }
-    edit("containers") { container in
-      for probe in ["readinessProbe", "livenessProbe", "startupProbe"].map({ $0 + ".exec.command" })
-      where container[path: probe]?.text().contains(
-        /localhost|127\.0\.0\.1|0\.0\.0\.0|HOSTNAME|POD_IP/) == true
-      {
-        container[path: probe] = ["true"].json
-      }
     }
     guard .object(json) != document.json,
       let changed = try? ManifestReader.read(
@@ -137,7 +156,9 @@ package struct StandIns {
   /// `helm template` also prints the hooks for tests and for removing the release.
   private static func runsOnlyOnRequest(_ document: ManifestDocument) -> Bool {
     guard let hooks = document.object.metadata.annotations["helm.sh/hook"] else { return false }
-    return !hooks.contains("install")
+    // What an upgrade's hook creates stays in the cluster, unless it runs to its end.
+    let ends = document.object.kind == .job || document.object.kind == .pod
+    return !hooks.contains("install") && (ends || !hooks.contains("upgrade"))
   }
 
   private mutating func need(

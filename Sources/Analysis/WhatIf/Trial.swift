@@ -157,6 +157,8 @@ struct Trial {
     if baseline.byPod[key] == nil, let owner = pod?.metadata.controller {
       newPods[key] = baseline.byOwner[owner.uid]
     }
+    // A Job is not judged, but its Service is.
+    if pod?.metadata.controller?.kind == "Job" { requests.noteChange(behind: [], at: world.now) }
     guard let index = baseline.byPod[key] ?? newPods[key] else { return }
     guard let position = watch(index) else {
       return requests.noteChange(behind: baseline.workloads[index].entrances, at: world.now)

@@ -72,8 +72,9 @@ struct WhatIfCommand: ParsableCommand {
         triesRemedies: triesRemedies
       ) { progress?.update($0.text) }
     }
-    var report = analyse(Baseline(world, notes: prepared.notes), triesRemedies: true)
+    var report = analyse(Baseline(world, standIns: prepared), triesRemedies: true)
     report.check = check
+    report.unreadFolders = UnreadFiles(below: files, read: input.paths).folders
     if input.isChange, report.isComplete {
       var unchanged = input.scenario
       unchanged.steps.removeLast(input.manifestSteps)

@@ -83,16 +83,6 @@ struct CheckTests {
     #expect(crowded.outcomes.first?.severity == .losesMajority && crowded.breach != nil)
   }
 
-  @Test func theAddressesOfPeersAreNoServices() {
-    let members = (0..<3).map {
-      Self.service("db-\($0)", "statefulset.kubernetes.io/pod-name: db-\($0)")
-    }
-    let text =
-      WhatIfTests.deployment("db", replicas: 3).replacing("Deployment", with: "StatefulSet")
-      + members.joined()
-    #expect(WhatIfTests.baseline(text).entrances.map(\.object.key.name) == ["kube-dns"])
-  }
-
   @Test(.enabled(if: Repository.playsLongTests))
   func anUpgradeOutrunsSlowPodsUnlessTheyHaveABudget() throws {
     let slow = WhatIfTests.deployment("api", replicas: 2).replacing(

@@ -13,12 +13,35 @@ import Testing
 struct PassedTrialTests {
   private struct Application {
     var text: String = ""
-    var services: [String] = []
+    /// What curl calls, unless the workload behind it has accepted its findings.
+    var targets: [String] = []
+    /// Each Service, and whether its workload has accepted its findings.
+    var services: [(name: String, isAccepted: Bool)] = []
+    var isAutoscaled = false
+    private var extras: PRNG
+    private let hasExtras: Bool
 
-    init(seed: UInt64) {
+    /// - Parameter hasExtras: whether to add autoscalers, members' Services, routes and annotations.
+    init(seed: UInt64, hasExtras: Bool = true) {
+      self.hasExtras = hasExtras
       var random = PRNG(seed: seed, stream: 136)
+      extras = PRNG(seed: seed, stream: 145)
       for index in 0..<2 { addWorkload("app\(index)", &random) }
-      if random.index(below: 2) == 0 { addProxy(to: services[0]) }
+      targets = services.filter { !$0.isAccepted }.map(\.name)
+      if drawsExtra(oneIn: 2) { addRoute() }
+      if random.index(below: 2) == 0 { addProxy(to: services[0].name) }
+    }
+
+    private mutating func drawsExtra(oneIn count: Int) -> Bool {
+      hasExtras && extras.index(below: count) == 0
+    }
+
+    private mutating func addRoute() {
+      let paths = services.map {
+        "{path: /\($0.name), pathType: Prefix, backend: {service: {name: \($0.name), port: {number: 80}}}}"
+      }
+      text += AssumptionTests.ingress(paths)
+      targets += services.filter { !$0.isAccepted }.map { "\(Ingress.proxyAddress)/\($0.name)" }
     }
 
     private mutating func addWorkload(_ name: String, _ random: inout PRNG) {
@@ -29,11 +52,12 @@ struct PassedTrialTests {
       let probe = sometimes("readinessProbe: {httpGet: {port: 80}, periodSeconds: 5}")
       let target = random.index(below: 2) == 0 ? "http" : "80"
       let unready = random.index(below: 6) == 0 ? "publishNotReadyAddresses: true" : ""
+      let isAccepted = drawsExtra(oneIn: 3)
       text += """
         ---
         apiVersion: apps/v1
         kind: \(isStateful ? "StatefulSet" : "Deployment")
-        metadata: {name: \(name)}
+        metadata: {name: \(name), annotations: {\(isAccepted ? "orrery/accept: known" : "")}}
         spec:
           replicas: \(replicas)
           selector: {matchLabels: {app: \(name)}}
@@ -41,7 +65,8 @@ struct PassedTrialTests {
             metadata: {labels: {app: \(name)}, \(startup)}
             spec:
               containers:
-              - {name: a, image: "example.com/app:1", ports: [{name: http, containerPort: 80}], \(probe)}
+              - {name: a, image: "example.com/app:1", resources: {requests: {cpu: 100m}},
+                 ports: [{name: http, containerPort: 80}], \(probe)}
         ---
         apiVersion: v1
         kind: Service
@@ -58,7 +83,18 @@ struct PassedTrialTests {
         spec: {maxUnavailable: 1, selector: {matchLabels: {app: \(name)}}}
 
         """)
-      services.append(name)
+      services.append((name, isAccepted))
+      if isStateful, drawsExtra(oneIn: 2) {
+        for member in (0..<replicas).map({ "\(name)-\($0)" }) {
+          text += AssumptionTests.service(member, ofMember: member)
+          services.append((member, isAccepted))
+        }
+      } else if drawsExtra(oneIn: 2) {
+        text += AssumptionTests.autoscaler(
+          name, kind: isStateful ? "StatefulSet" : "Deployment", minimum: 1 + extras.index(below: 2)
+        )
+        isAutoscaled = true
+      }
     }
 
     private mutating func addProxy(to upstream: String) {
@@ -77,7 +113,7 @@ struct PassedTrialTests {
       )
       .replacing(
         "name: app,", with: "name: app, volumeMounts: [{name: c, mountPath: /etc/nginx/conf.d}],")
-      services.append("front")
+      targets.append("front")
     }
   }
 
@@ -90,7 +126,7 @@ struct PassedTrialTests {
 
     """
 
-  /// The Services at which eight requests each met a failure, at three moments that span over two
+  /// The targets at which eight requests each met a failure, at three moments that span over two
   /// minutes. The check would allow neither a total nor a partial outage that long.
   private func outages(after failure: SingleFailure, in start: World, _ services: [String]) throws
     -> [String]
@@ -129,22 +165,36 @@ struct PassedTrialTests {
   private func disagreements(seed: UInt64, planting bug: PlantedBug? = nil) throws
     -> (wrong: [String], played: Int)
   {
-    let application = Application(seed: seed)
+    let application = Application(seed: seed, hasExtras: bug == nil)
     var world = WhatIfTests.baseline(application.text + Self.client, masters: 3, workers: 3).world
     if let bug { world.plant(bug) }
     let baseline = Baseline(world)
     // What-if passes nothing then, as for a StatefulSet whose slow pods are still starting.
-    guard baseline.unjudged.isEmpty else { return ([], 0) }
+    let minimum = baseline.atMinimum { false }
+    guard baseline.unjudged.isEmpty, minimum?.unjudged.isEmpty != false else { return ([], 0) }
+    var starts = [baseline.world]
+    if application.isAutoscaled {
+      // The autoscalers themselves remove the idle pods.
+      starts.append(baseline.world)
+      starts[1].advance(to: baseline.world.now + .minutes(15))
+    }
     let check = Check(limit: .seconds(60))
+    let outcomes = world.singleFailures.filter { $0.name.hasPrefix("worker") }.compactMap {
+      baseline.outcome(of: $0, lasting: .minutes(10), minimum: minimum) { false }
+    }
+    let failed = outcomes.filter { outcome in
+      outcome.findings.contains { check.fails($0, in: outcome.failure) }
+    }.map(\.failure)
     var wrong: [String] = []
     var played = 0
-    for failure in world.singleFailures where failure.name.hasPrefix("worker") {
-      var trial = Trial(failure, from: baseline, lasting: .minutes(10))
-      let findings = trial.run { false }?.findings ?? []
-      guard !findings.contains(where: { check.fails($0, in: failure) }) else { continue }
+    for failure in outcomes.map(\.failure) where !failed.contains(failure) {
       played += 1
-      wrong += try outages(after: failure, in: baseline.world, application.services).map {
-        "seed \(seed), \(failure.target): \($0)"
+      // An autoscaler may leave its pods on other nodes than what-if does.
+      let isKindPassed = !failed.contains { $0.kind == failure.kind }
+      for start in isKindPassed ? starts : [baseline.world] {
+        wrong += try outages(after: failure, in: start, application.targets).map {
+          "seed \(seed), \(failure.target): \($0)"
+        }
       }
     }
     return (wrong, played)
@@ -154,6 +204,13 @@ struct PassedTrialTests {
     let results = try Repository.sweep(1...24, cutTo: 5).map { try disagreements(seed: $0) }
     #expect(results.flatMap(\.wrong) == [])
     #expect(results.reduce(0) { $0 + $1.played } >= results.count)
+  }
+
+  @Test func theSeedsCoverEachFeature() {
+    let texts = (UInt64(1)...24).map { Application(seed: $0).text }
+    for feature in ["HorizontalPodAutoscaler", "pod-name", "Ingress", "orrery/accept"] {
+      #expect(texts.count { $0.contains(feature) } >= 3, "\(feature)")
+    }
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func trustingReadinessIsCaught() throws {

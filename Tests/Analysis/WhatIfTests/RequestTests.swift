@@ -28,7 +28,7 @@ struct RequestTests {
         + Self.service("away", "type: ExternalName, externalName: db.example.com"))
     #expect(baseline.unjudged.map(\.workload.name) == ["typo", "web"])
     #expect(baseline.unjudged.last?.reason.hasPrefix("All requests at port 81 fail") == true)
-    #expect(baseline.exempt.map(\.reason) == [.external, .scaledToZero])
+    #expect(baseline.exempt.map(\.reason) == [.scaledToZero, .external])
     #expect(baseline.entrances.first { $0.object.key.name == "web" }?.parts.count == 1)
   }
 

@@ -69,14 +69,16 @@ struct WhatIfTests {
   static let baseline: Baseline = baseline(manifests)
 
   static func baseline(_ text: String, masters: Int = 1, workers: Int = 2) -> Baseline {
-    let documents = (try? ManifestReader.read(text: text, file: "test")) ?? []
+    let documents =
+      (try? ManifestReader.read(bytes: Array(text.utf8), file: "test", keepsUnknown: true)) ?? []
     let scenario = Scenario(
       name: "test", cluster: ClusterSpec(masters: masters, workers: workers),
       steps: [ScenarioStep(.apply(documents, exitCode: 0))])
-    var runner = ScenarioRunner(StandIns(scenario, manifestSteps: 1).scenario)
+    let standIns = StandIns(scenario, manifestSteps: 1)
+    var runner = ScenarioRunner(standIns.scenario)
     try? runner.run()
     runner.comeToRest()
-    return Baseline(runner.world)
+    return Baseline(runner.world, standIns: standIns)
   }
 
   static let report: Report = Analysis().run(baseline, threads: 3, triesRemedies: false)

@@ -63,6 +63,32 @@ struct WhatIfCommandTests {
     #expect(opened.exitCode == 0 && opened.output.contains("6/6"), "\(opened.errors)")
   }
 
+  @Test(.enabled(if: Repository.playsLongTests))
+  func objectsInAnUnreadSubfolderFailTheCheck() throws {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    let root = folder.url.path
+    let object = "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}"
+    let files = [
+      "shop.yaml": try String(contentsOfFile: dataFile("k8s/shop.yaml"), encoding: .utf8),
+      "db/deep/map.yaml": object, ".old/map.yaml": object, "docs/values.yaml": "colour: red",
+    ]
+    for (name, text) in files {
+      let file = folder.url.appending(path: name)
+      try FileManager.default.createDirectory(
+        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+      try text.write(to: file, atomically: true, encoding: .utf8)
+    }
+    let flags = ["--masters", "1", "--workers", "2", "--max-down=10m", "--for", "8m"]
+    let run = try OrreryCommand(["what-if", root] + flags)
+    #expect(run.exitCode == 1)
+    #expect(run.errors.contains("objects in \(root)/db/deep were not read; add -R"))
+    for more in ["-R", root + "/db/deep/map.yaml"] {
+      let whole = try OrreryCommand(["what-if", root, more] + flags)
+      #expect(whole.exitCode == 0, "\(whole.errors)")
+    }
+  }
+
   @Test(
     .enabled(if: Repository.playsLongTests),
     arguments: [

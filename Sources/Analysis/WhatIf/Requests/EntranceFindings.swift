@@ -5,28 +5,32 @@ import KubeAPI
 
 // What a trial has found about Services and routes.
 extension Trial {
-  /// The worst outage of the Services in front of a workload.
-  func outage(inFrontOf workload: Baseline.Workload) -> RequestWatch.Outage? {
-    workload.services.compactMap(requests.outage).max { $1.isWorse(than: $0) }
+  /// The worst outage of the ports that a workload serves.
+  func outage(inFrontOf index: Int) -> RequestWatch.Outage? {
+    baseline.workloads[index].services.flatMap(requests.outages)
+      .filter { $0.part.isServed(by: index) }.worst
   }
 
-  /// A Service or a route gets a finding of its own, unless another one already tells its outage.
+  /// A Service or a route gets a finding for the longest outage that no other finding tells. One that
+  /// nobody has accepted comes first.
   func finding(ofEntrance place: Int, beside others: [Impact]) -> Impact? {
     let entrance = baseline.entrances[place]
-    let members = entrance.members.map { baseline.workloads[$0] }
-    guard let outage = requests.outage(of: place), !members.contains(where: \.isPerNode),
-      !isTold(outage, of: entrance, by: others)
-    else { return nil }
+    let all = requests.outages(of: place).sorted {
+      $0.streak.holds == $1.streak.holds ? $0.streak.longest > $1.streak.longest : $0.streak.holds
+    }
+    let open = all.filter { acceptance(of: $0, at: entrance) == nil }
+    let untold = (open + all).first { !isTold($0, of: entrance, by: others) }
+    guard let outage = untold else { return nil }
+    let members = outage.part.sources.flatMap(\.servers).map { baseline.workloads[$0] }
     let streak = outage.streak
-    let annotations = [entrance.object.metadata.annotations] + members.map(\.annotations)
-    let port = outage.reach?.port.map { " at port \($0)" } ?? ""
+    let port = outage.answer?.port.map { " at port \($0)" } ?? ""
     var finding = Impact(
       workload: WorkloadName(entrance.reference), severity: outage.severity,
       effect: (outage.isTotal ? "answers no request" : "fails some requests") + port
         + (streak.holds ? ", " : " ") + streak.words,
       down: outage.isTotal ? streak.longest : .zero, outage: streak.longest,
       isLasting: streak.holds, recovers: !streak.holds,
-      accepted: annotations.acceptance(of: failure.kind))
+      accepted: acceptance(of: outage, at: entrance))
     guard !members.contains(where: \.isOperated) else {
       finding.severity = .unknown
       finding.outage = .zero
@@ -38,31 +42,46 @@ extension Trial {
     return finding
   }
 
+  private func acceptance(of outage: RequestWatch.Outage, at entrance: Entrance) -> String? {
+    if let own = entrance.object.metadata.annotations.acceptance(of: failure.kind) { return own }
+    // A proxy may fail for one path only, which the requests to its Service do not show.
+    let failed = entrance.isIndirect ? [] : outage.part.sources.filter(requests.mayHaveFailed)
+    let sources = failed.isEmpty ? outage.part.sources : failed
+    return sources.acceptance(of: failure.kind, among: baseline.workloads) { index in
+      entrance.isIndirect || watched.contains { $0.index == index }
+    }
+  }
+
+  /// A finding tells nothing about an outage if it alone is accepted, or if `--only` could drop it.
   private func isTold(_ outage: RequestWatch.Outage, of entrance: Entrance, by others: [Impact])
     -> Bool
   {
+    let sources = outage.part.sources
     let behind =
-      entrance.members.map { baseline.workloads[$0].name }
-      + entrance.backends.map { WorkloadName(ObjectReference(.service, $0)) }
+      sources.flatMap(\.servers).map { baseline.workloads[$0].name }
+      + sources.map { WorkloadName(ObjectReference(.service, $0.service)) }
+    let isAccepted = acceptance(of: outage, at: entrance) != nil
     return others.contains { other in
+      guard behind.contains(other.workload), isAccepted || other.accepted == nil,
+        other.workload.namespace == entrance.object.key.namespace
+      else { return false }
       let isAsBad =
         other.severity >= outage.severity && (other.isLasting || !outage.streak.holds)
         && other.outage + RequestWatch.routingDelay >= outage.streak.longest
-      let isUnknown = other.severity == .unknown && !entrance.isService
-      return behind.contains(other.workload) && (isAsBad || isUnknown)
+      return isAsBad || other.severity == .unknown && !entrance.isService
     }
   }
 
   private func cause(of outage: RequestWatch.Outage, at entrance: Entrance) -> [String] {
-    var lines = outage.reach.map { ["Requests fail because \($0.reason)."] } ?? []
+    var lines = outage.answer.map { ["Requests fail because \($0.reason)."] } ?? []
     let pods = entrance.members.flatMap { baseline.workloads[$0].replicas }.map(\.pod)
     if let service = entrance.object.service, case let selected = pods.filter(service.selects),
-      selected.count < pods.count
+      !selected.isEmpty, selected.count < pods.count
     {
       lines.append("It selects only \(selected.map(\.key.name).listed(limit: 3)).")
     }
     let hasProbe = pods.flatMap(\.spec.containers).contains { $0.readinessProbe != nil }
-    if outage.reach?.failure == .refused, !pods.isEmpty, !hasProbe {
+    if outage.answer?.failure == .refused, !pods.isEmpty, !hasProbe {
       lines.append("Its pods have no readiness probe.")
     }
     let short = watched.first { entrance.members.contains($0.index) && $0.missing > 0 }

@@ -5,22 +5,33 @@ import KubeAPI
 
 /// Sends requests to every Service and route before any failure, and sorts them by the result.
 struct EntranceSurvey {
+  /// What is known about a Service, for the aliases and routes that lead to it.
+  private struct Surveyed {
+    var members: [Int] = []
+    /// By `Answer.part`.
+    var sources: [Int: Entrance.Source] = [:]
+    /// The parts whose failure the report already tells, so that their routes need no line.
+    var told: Set<Int> = []
+    var exemption: Exempt.Reason?
+    var isIndirect: Bool = false
+    var jobs: [ObjectKey] = []
+  }
+
   private(set) var entrances: [Entrance] = []
   private(set) var exempt: [Exempt] = []
   /// Those that fail already.
   private(set) var unjudged: [Unjudged] = []
   /// How many Services have pods that are only taken to answer.
   private(set) var assumedCount: Int = 0
+  /// Whether the clients of any Service are taken to try another address.
+  private(set) var hasPeerServices: Bool = false
 
   private let world: World
   private let workloads: [Baseline.Workload]
   private let byNamespace: [String: [Int]]
   private var sender: RequestSender
-  /// The Services whose failure the report already tells, so that their routes need no line.
-  private var told: Set<ObjectKey> = []
+  private var surveyed: LookupTable<ObjectKey, Surveyed> = LookupTable()
 
-  private static let memberLabel: String = "statefulset.kubernetes.io/pod-name"
-  private static let apiService: ObjectKey = ObjectKey(namespace: "default", name: "kubernetes")
   private static let longestStart: Span = .minutes(30)
 
   init(of world: World, _ workloads: [Baseline.Workload]) {
@@ -29,8 +40,8 @@ struct EntranceSurvey {
     byNamespace = Dictionary(grouping: workloads.indices) { workloads[$0].name.namespace }
     sender = RequestSender(in: world)
     let services = Self.services(of: world)
-    let addressed = Set(services.compactMap(Self.member))
-    for service in services { survey(service, addressed: addressed) }
+    for service in services where !service.isAlias { survey(service) }
+    for service in services where service.isAlias { survey(alias: service) }
     for route in world.proxyRoutes { survey(route: route) }
   }
 
@@ -40,7 +51,7 @@ struct EntranceSurvey {
     let deadline = world.now + longestStart
     while world.now < deadline {
       var sender = RequestSender(in: world)
-      waiting.removeAll { target in !sender.reaches(of: target).contains { $0.failure == .refused }
+      waiting.removeAll { target in !sender.answers(of: target).contains { $0.failure == .refused }
       }
       if waiting.isEmpty { return }
       world.advance(to: world.now + .seconds(15))
@@ -48,55 +59,80 @@ struct EntranceSurvey {
   }
 
   private static func services(of world: World) -> [Service] {
-    world.objects(.service).compactMap(\.service).filter { $0.key != apiService }
+    world.objects(.service).compactMap(\.service).filter { $0.key != Service.apiKey }
   }
 
   // MARK: Services
 
-  private mutating func survey(_ service: Service, addressed: Set<ObjectKey>) {
+  private mutating func survey(_ service: Service) {
     let near = byNamespace[service.key.namespace] ?? []
     let members = near.filter { workloads[$0].replicas.contains { service.selects($0.pod) } }
     let intended = near.filter { workloads[$0].isMeant(by: service) }
     // The cluster's DNS is judged only together with its pods.
-    if service.reference == Reach.dnsService, members.isEmpty { return }
-    if let reason = exemption(of: service, members, intended, addressed: addressed) {
-      exempt.append(Exempt(name: WorkloadName(service.reference), reason: reason))
+    if service.reference == Reach.dnsService, members.isEmpty {
+      surveyed[service.key] = Surveyed(exemption: .external)
       return
     }
-    let behind = members + intended
-    if !behind.isEmpty, behind.allSatisfy({ workloads[$0].strength == 0 }) {
-      told.insert(service.key)
+    let behind = (members + intended).unique
+    let jobs = behind.isEmpty ? runningJobs(behind: service) : []
+    if members.isEmpty, jobs.isEmpty, let reason = exemption(of: service, intended) {
+      return excuse(service.boxed, as: reason)
+    }
+    var found = Surveyed(members: members, jobs: jobs.map(\.key))
+    let annotations = [service.metadata.annotations] + jobs.map(\.metadata.annotations)
+    found.sources = sources(of: service, among: members.isEmpty ? intended : members, annotations)
+    guard behind.isEmpty || behind.contains(where: { workloads[$0].strength > 0 }) else {
+      found.told = Set(found.sources.keys)
+      surveyed[service.key] = found
       return
     }
     if service.reference != Reach.dnsService, sender.isAssumed(service.key) { assumedCount += 1 }
-    var reaches = sender.reaches(of: service.reference)
-    // A headless Service's ports are only names, which its clients need not use.
-    if service.spec.isHeadless { reaches.removeAll { $0.part > 0 && $0.percent < 100 } }
-    if reaches.isEmpty, service.spec.selector.isEmpty {
-      exempt.append(Exempt(name: WorkloadName(service.reference), reason: .external))
-      return
+    found.isIndirect = members.isEmpty || leadsToProxy(service)
+    let answers = sender.answers(of: service.reference)
+    if answers.isEmpty, service.spec.selector.isEmpty {
+      let reason = "Its endpoints lie partly outside the cluster, where nothing is simulated."
+      let accepted = annotations.acceptance(of: "start")
+      unjudged.append(
+        Unjudged(workload: WorkloadName(service.reference), reason: reason, accepted: accepted))
     }
-    let isProxied = service.spec.ports.contains { port in
+    add(service, answers, found, hasOptionalPorts: service.hasOptionalPorts)
+  }
+
+  private func sources(of service: Service, among behind: [Int], _ annotations: [StringMap])
+    -> [Int: Entrance.Source]
+  {
+    let ports = service.spec.ports.map { port in
+      behind.filter { workloads[$0].mayServe(port, of: service) }
+    }
+    var sources: [Int: Entrance.Source] = [:]
+    for (position, servers) in ((service.spec.isHeadless ? [behind] : []) + ports).enumerated() {
+      sources[position] = Entrance.Source(
+        service: service.key, position: position, servers: servers, annotations: annotations)
+    }
+    return sources
+  }
+
+  private func leadsToProxy(_ service: Service) -> Bool {
+    service.spec.ports.contains { port in
       world.backends(of: service.key, portName: port.name).contains {
         ErrorPages().isProxy($0, in: world)
       }
     }
-    let isForPeers = service.spec.isHeadless && service.spec.publishNotReadyAddresses
-    add(
-      service.boxed, reaches, members: members, isIndirect: isProxied || members.isEmpty,
-      toleratesLoss: isForPeers)
   }
 
-  private func exemption(
-    of service: Service, _ members: [Int], _ intended: [Int], addressed: Set<ObjectKey>
-  ) -> Exempt.Reason? {
-    if service.spec.type == "ExternalName" { return .external }
-    if service.spec.selector.isEmpty { return leadsOutside(service) ? .external : nil }
-    if let first = members.first {
-      let peers = workloads[first].replicas.map(\.pod.key)
-      let hasAddressEach = peers.count > 1 && peers.allSatisfy(addressed.contains)
-      return Self.member(of: service) != nil && hasAddressEach ? .peerAddress : nil
+  private func runningJobs(behind service: Service) -> [APIObject] {
+    let namespace = service.key.namespace
+    let pods = world.objects(.pod, in: namespace).compactMap(\.pod).filter {
+      $0.isActive && service.selects($0)
     }
+    return world.objects(.job, in: namespace).filter { job in
+      pods.contains { $0.metadata.controller?.uid == job.metadata.uid }
+    }
+  }
+
+  /// For a Service that selects no running pod.
+  private func exemption(of service: Service, _ intended: [Int]) -> Exempt.Reason? {
+    if service.spec.selector.isEmpty { return leadsOutside(service) ? .external : nil }
     guard intended.isEmpty else {
       let wanted = intended.compactMap { workloads[$0].controller.flatMap(world.desiredReplicas) }
       return wanted.allSatisfy { $0 == 0 } ? .scaledToZero : nil
@@ -108,73 +144,183 @@ struct EntranceSurvey {
     return isForJob ? .job : nil
   }
 
-  /// Whether it has endpoints, and none of them is a pod.
+  /// Whether none of its endpoints is a pod, a machine or a Service. Only a headless Service may
+  /// have no endpoints, because then it has no address at all.
   private func leadsOutside(_ service: Service) -> Bool {
     let backends = service.spec.ports.flatMap { world.backends(of: service.key, portName: $0.name) }
-    guard !backends.isEmpty else { return false }
-    let podIPs = Set(world.objects(.pod).compactMap(\.pod?.status.podIP))
-    return !backends.contains { podIPs.contains($0.ip) }
+    guard !backends.isEmpty else { return service.spec.isHeadless }
+    var inside = Set(world.objects(.pod).compactMap(\.pod?.status.podIP))
+    inside.formUnion(world.hosts.map(\.ip))
+    inside.formUnion(Self.services(of: world).map(\.spec.clusterIP))
+    return !backends.contains { inside.contains($0.ip) }
   }
 
-  private static func member(of service: Service) -> ObjectKey? {
-    service.spec.selector[memberLabel].map { ObjectKey(namespace: service.key.namespace, name: $0) }
+  /// Whether it only tells a StatefulSet's members about each other, while their clients have
+  /// another Service. Its records are meant to include members that do not answer.
+  private func isForPeers(_ service: Service, _ members: [Int]) -> Bool {
+    guard service.spec.isHeadless, service.spec.publishNotReadyAddresses, !members.isEmpty else {
+      return false
+    }
+    let others = world.objects(.service, in: service.key.namespace).compactMap(\.service).filter {
+      !$0.isAlias && !($0.spec.isHeadless && $0.spec.publishNotReadyAddresses)
+    }
+    return members.map { workloads[$0] }.allSatisfy { workload in
+      let set = workload.controller.flatMap { world.object($0.kind, $0.key) }
+      return set?.json()["spec"]?.string("serviceName") == service.key.name
+        && workload.replicas.contains { replica in others.contains { $0.selects(replica.pod) } }
+    }
+  }
+
+  private mutating func survey(alias service: Service) {
+    switch Alias(service, in: world) {
+    case nil, .outside?: excuse(service.boxed, as: .external)
+    case .nowhere?:
+      add(service, sender.answers(of: service.reference), Surveyed(), hasOptionalPorts: false)
+    case .inside(let real, _, let chain)?:
+      var found = surveyed[real.key] ?? Surveyed()
+      if let reason = found.exemption { return excuse(service.boxed, as: reason) }
+      found.sources = found.sources.mapValues {
+        Entrance.Source(
+          service: service.key, position: $0.position, servers: $0.servers,
+          annotations: chain.map(\.metadata.annotations) + $0.annotations)
+      }
+      found.told = []
+      add(
+        service, sender.answers(of: service.reference), found,
+        hasOptionalPorts: real.hasOptionalPorts)
+    }
+  }
+
+  private mutating func add(
+    _ service: Service, _ answers: [Answer], _ known: Surveyed, hasOptionalPorts: Bool
+  ) {
+    var found = known
+    let toleratesLoss = isForPeers(service, found.members)
+    hasPeerServices = hasPeerServices || toleratesLoss
+    let results = answers.map { answer -> (answer: Answer, sources: [Entrance.Source]) in
+      (answer, found.sources[answer.part].map { [$0] } ?? [])
+    }
+    let failing = results.filter {
+      $0.answer.percent < 100 && !(hasOptionalPorts && $0.answer.part > 0)
+    }
+    found.told.formUnion(failing.map(\.answer.part))
+    surveyed[service.key] = found
+    noteFailure(of: service.boxed, failing)
+    let parts = results.filter { $0.answer.percent > 0 }.map {
+      Entrance.Part(
+        position: $0.answer.part, expectedPercent: toleratesLoss ? 1 : $0.answer.percent,
+        sources: $0.sources)
+    }
+    guard !parts.isEmpty else { return }
+    entrances.append(
+      Entrance(
+        object: service.boxed, parts: parts, members: found.members, isIndirect: found.isIndirect,
+        jobs: found.jobs))
   }
 
   // MARK: Routes
 
   private mutating func survey(route: APIObject) {
-    let backends = route.routedServices
-    let excuses = exempt.filter { entry in
-      backends.contains { entry.name == WorkloadName(ObjectReference(.service, $0)) }
+    let routeParts = RoutePart.all(of: route)
+    let backends = routeParts.map { $0.backends.map { source(of: $0.route) } }
+    var parts: [Entrance.Part] = []
+    var failing: [(answer: Answer, sources: [Entrance.Source])] = []
+    for answer in sender.answers(of: route.reference) {
+      guard answer.failure != .noRoute, answer.part < backends.count else {
+        failing.append((answer, backends.flatMap { $0 }))
+        continue
+      }
+      let sources = backends[answer.part]
+      let isExempt = sources.allSatisfy { surveyed[$0.service]?.exemption != nil }
+      if isExempt, !sources.isEmpty { continue }
+      if answer.percent < 100 {
+        let broken = sources.filter { !works($0) }
+        let hasLine = !broken.isEmpty && broken.allSatisfy { isTold($0, for: route) }
+        if !hasLine { failing.append((answer, broken.isEmpty ? sources : broken)) }
+      }
+      guard answer.percent > 0 else { continue }
+      parts.append(
+        Entrance.Part(position: answer.part, expectedPercent: answer.percent, sources: sources))
     }
-    let isExplained = !excuses.isEmpty || backends.contains(where: told.contains)
-    var reaches = sender.reaches(of: route.reference)
-    if isExplained { reaches.removeAll { $0.failure == .noEndpoint } }
-    if reaches.isEmpty, let excuse = excuses.first {
-      exempt.append(Exempt(name: WorkloadName(route.reference), reason: excuse.reason))
+    noteFailure(of: route, failing)
+    let services = backends.joined().compactMap { surveyed[$0.service] }
+    guard !parts.isEmpty else {
+      if failing.isEmpty, let reason = services.compactMap(\.exemption).first {
+        excuse(route, as: reason)
+      }
+      return
     }
-    guard !reaches.isEmpty else { return }
-    let services = entrances.filter { $0.isService && backends.contains($0.object.key) }
-    add(
-      route, reaches, members: services.flatMap(\.members).unique, backends: backends,
-      isIndirect: services.contains(where: \.isIndirect) || leadsToProxy(route, behind: services))
-  }
-
-  private func leadsToProxy(_ route: APIObject, behind services: [Entrance]) -> Bool {
-    let paths =
-      route.kind == .httpRoute
-      ? HTTPRule.all(of: route).map(\.samplePath) : Ingress(route).routes.map(\.samplePath)
-    let backends = services.compactMap(\.object.service).flatMap { service in
-      service.spec.ports.compactMap { world.backends(of: service.key, portName: $0.name).first }
-    }
-    return paths.unique.contains { path in
-      backends.contains { ErrorPages(path: path).isProxy($0, in: world) }
-    }
-  }
-
-  private mutating func add(
-    _ object: APIObject, _ reaches: [Reach], members: [Int], backends: [ObjectKey] = [],
-    isIndirect: Bool, toleratesLoss: Bool = false
-  ) {
-    let failing = reaches.filter { $0.percent < 100 }
-    let isTold = backends.contains(where: told.contains)
-    if let worst = failing.min(by: { $0.percent < $1.percent }), !isTold {
-      if object.kind == .service { told.insert(object.key) }
-      let port = worst.port.map { " at port \($0)" } ?? ""
-      let share = worst.percent == 0 ? "All requests" : "\(100 - worst.percent)% of the requests"
-      let annotations = [object.metadata.annotations] + members.map { workloads[$0].annotations }
-      unjudged.append(
-        Unjudged(
-          workload: WorkloadName(object.reference),
-          reason: "\(share)\(port) fail before any failure: \(worst.reason).",
-          accepted: annotations.acceptance(of: "start")))
-    }
-    let parts = reaches.filter { $0.percent > 0 }.map {
-      Entrance.Part(position: $0.part, toleratesLoss: toleratesLoss || $0.percent < 100)
-    }
-    guard !parts.isEmpty else { return }
+    let isForJobs = services.allSatisfy { !$0.jobs.isEmpty }
     entrances.append(
       Entrance(
-        object: object, parts: parts, members: members, backends: backends, isIndirect: isIndirect))
+        object: route, parts: parts, members: services.flatMap(\.members).unique,
+        isIndirect: services.contains(where: \.isIndirect) || routeParts.contains(where: isProxied),
+        jobs: isForJobs ? services.flatMap(\.jobs) : []))
+  }
+
+  private func source(of backend: IngressRoute) -> Entrance.Source {
+    let missing = Entrance.Source(service: backend.service ?? ObjectKey(name: ""), position: nil)
+    guard let service = world.object(.service, missing.service)?.service else { return missing }
+    var part = service.part(at: backend.port)
+    if case .inside(let real, _, _)? = Alias(service, in: world) {
+      part = real.part(at: service.numbered(backend.port))
+    }
+    return part.flatMap { surveyed[service.key]?.sources[$0] } ?? missing
+  }
+
+  private func works(_ source: Entrance.Source) -> Bool {
+    if surveyed[source.service]?.exemption == .external { return true }
+    return source.position.map { surveyed[source.service]?.told.contains($0) == false } ?? false
+  }
+
+  /// A report on only the route's namespace would lack a line about another one.
+  private func isTold(_ source: Entrance.Source, for route: APIObject) -> Bool {
+    source.position != nil && !works(source) && source.service.namespace == route.key.namespace
+  }
+
+  private func isProxied(_ part: RoutePart) -> Bool {
+    let endpoints = part.backends.compactMap { try? world.endpoints(of: $0.route).get().first }
+    return endpoints.contains { ErrorPages(path: part.samplePath).isProxy($0, in: world) }
+  }
+
+  // MARK: Results
+
+  private mutating func excuse(_ object: APIObject, as reason: Exempt.Reason) {
+    exempt.append(Exempt(name: WorkloadName(object.reference), reason: reason))
+    if object.kind == .service { surveyed[object.key] = Surveyed(exemption: reason) }
+  }
+
+  /// Tells the worst part that nobody has accepted, or else the worst.
+  private mutating func noteFailure(
+    of object: APIObject, _ failing: [(answer: Answer, sources: [Entrance.Source])]
+  ) {
+    let workloads = workloads
+    let entries = failing.sorted { $0.answer.percent < $1.answer.percent }.map { part -> Unjudged in
+      let answer = part.answer
+      let port = answer.port.map { " at port \($0)" } ?? ""
+      let share = answer.percent == 0 ? "All requests" : "\(100 - answer.percent)% of the requests"
+      return Unjudged(
+        workload: WorkloadName(object.reference),
+        reason: "\(share)\(port) fail before any failure: \(answer.reason).",
+        accepted: object.metadata.annotations.acceptance(of: "start")
+          ?? part.sources.acceptance(of: "start", among: workloads) { _ in true })
+    }
+    guard let entry = entries.first(where: { $0.accepted == nil }) ?? entries.first else { return }
+    unjudged.append(entry)
+  }
+}
+
+extension Service {
+  /// A headless Service's ports are only names, which its clients need not use.
+  fileprivate var hasOptionalPorts: Bool { spec.isHeadless && !spec.selector.isEmpty }
+}
+
+extension Baseline.Workload {
+  /// A Service sends nothing to a pod that lacks the port that it names.
+  fileprivate func mayServe(_ port: ServicePort, of service: Service) -> Bool {
+    guard case .string(let name) = port.targetPort, !replicas.isEmpty else { return true }
+    return replicas.map(\.pod).filter(service.selects).contains { pod in
+      (pod.spec.containers + pod.spec.initContainers).flatMap(\.ports).contains { $0.name == name }
+    }
   }
 }

@@ -1,6 +1,6 @@
 import Basics
 import Engine
-import Inspection
+import KubeAPI
 
 /// Sends a trial's requests, and times their failures.
 ///
@@ -13,7 +13,8 @@ struct RequestWatch {
     /// Whether no request gets a good answer.
     let isTotal: Bool
     /// The last result in that time.
-    let reach: Reach?
+    let answer: Answer?
+    let part: Entrance.Part
 
     func isWorse(than other: Outage) -> Bool {
       guard streak.holds == other.streak.holds else { return streak.holds }
@@ -32,8 +33,8 @@ struct RequestWatch {
     var failingShare: Double = 0
     /// The seconds of failure, each weighted with its share.
     var lostSeconds: Double = 0
-    var lastTotalFailure: Reach?
-    var lastFailure: Reach?
+    var lastTotalFailure: Answer?
+    var lastFailure: Answer?
   }
 
   private struct Record {
@@ -113,19 +114,30 @@ struct RequestWatch {
     records[place]?.parts.contains(where: \.none.holds) == true
   }
 
-  /// The worst of its ports or routes; nil if none had an outage.
-  func outage(of place: Int) -> Outage? {
-    let outages = (records[place]?.parts ?? []).flatMap { part -> [Outage] in
-      let total = Outage(streak: part.none, isTotal: true, reach: part.lastTotalFailure)
-      let partial = Outage(streak: part.some, isTotal: false, reach: part.lastFailure)
-      return (part.none.longest > .zero ? [total] : [])
-        + (part.some.longest > Self.noticeTime ? [partial] : [])
+  /// The worst outage of each of its ports or routes that had one.
+  func outages(of place: Int) -> [Outage] {
+    zip(records[place]?.parts ?? [], entrances[place].parts).compactMap { record, part -> Outage? in
+      let total = Outage(
+        streak: record.none, isTotal: true, answer: record.lastTotalFailure, part: part)
+      let partial = Outage(
+        streak: record.some, isTotal: false, answer: record.lastFailure, part: part)
+      let outages =
+        (record.none.longest > .zero ? [total] : [])
+        + (record.some.longest > Self.noticeTime ? [partial] : [])
+      return outages.worst
     }
-    return outages.max { $1.isWorse(than: $0) }
+  }
+
+  /// False only if the port was called, and had no outage.
+  func mayHaveFailed(_ source: Entrance.Source) -> Bool {
+    let place = entrances.firstIndex { $0.isService && $0.object.key == source.service }
+    guard let place, entrances[place].parts.contains(where: { $0.position == source.position })
+    else { return true }
+    return outages(of: place).contains { $0.part.position == source.position }
   }
 
   /// Why its requests last failed.
-  func lastFailure(of place: Int) -> Reach? {
+  func lastFailure(of place: Int) -> Answer? {
     records[place]?.parts.max { $0.lostSeconds < $1.lostSeconds }?.lastFailure
   }
 
@@ -151,27 +163,30 @@ struct RequestWatch {
 
   private mutating func call(_ place: Int, with sender: inout RequestSender, in world: World) {
     let entrance = entrances[place]
-    var reaches = sender.reaches(of: entrance.reference)
-    if world.isPlanted(.whatIfTrustsReadiness) { reaches.removeAll { $0.failure == .refused } }
-    let isFine = reaches.allSatisfy { $0.percent == 100 }
+    let isOver =
+      !entrance.jobs.isEmpty
+      && entrance.jobs.allSatisfy { world.object(.job, $0)?.hasCompleted ?? true }
+    var answers = isOver ? [] : sender.answers(of: entrance.reference)
+    if world.isPlanted(.whatIfTrustsReadiness) { answers.removeAll { $0.failure == .refused } }
+    let isFine = answers.allSatisfy { $0.percent == 100 }
     if isFine, records[place] == nil { return }
     var record = records[place] ?? newRecord(of: place, at: world.now)
     for (index, part) in entrance.parts.enumerated() {
-      let reach = reaches.first { $0.part == part.position }
-      let percent = reach?.percent ?? 100
-      let counts = percent == 0 || percent < 100 && !part.toleratesLoss
+      let answer = answers.first { $0.part == part.position }
+      let percent = answer?.percent ?? 100
+      let counts = percent < part.expectedPercent
       record.parts[index].none.holds = percent == 0
       record.parts[index].some.holds = counts
       record.parts[index].failingShare = counts ? Double(100 - percent) / 100 : 0
-      if counts { record.parts[index].lastFailure = reach }
-      if percent == 0 { record.parts[index].lastTotalFailure = reach }
+      if counts { record.parts[index].lastFailure = answer }
+      if percent == 0 { record.parts[index].lastTotalFailure = answer }
     }
     record.nextCall = nextCall(after: record, isIndirect: entrance.isIndirect, at: world.now)
-    let failing = reaches.filter { $0.percent < 100 }
+    let failing = answers.filter { $0.percent < 100 }
     // A load balancer's health check drops a dead node without a record.
     record.waitsForNews =
       !isFine && !entrance.isIndirect
-      && failing.allSatisfy { $0.failure == .unreachable && $0.path != .loadBalancer }
+      && failing.allSatisfy { $0.failure == .unreachable && !$0.passesLoadBalancer }
     records[place] = record
   }
 
@@ -179,5 +194,18 @@ struct RequestWatch {
     let quiet = now - record.changedAt
     if record.isFailing { return now + max(min(quiet / 4, Self.longestPause), quiet / 10) }
     return quiet < Self.routingDelay || isIndirect ? now + min(quiet, Self.longestPause) : nil
+  }
+}
+
+extension [RequestWatch.Outage] {
+  var worst: RequestWatch.Outage? { self.max { $1.isWorse(than: $0) } }
+}
+
+extension APIObject {
+  /// For a Job.
+  fileprivate var hasCompleted: Bool {
+    json()["status"]?.items("conditions").contains {
+      $0.string("type") == "Complete" && $0.string("status") == "True"
+    } == true
   }
 }
