@@ -96,7 +96,8 @@ struct HeldLoopTests {
   @Test(.enabled(if: Repository.playsLongTests))
   func aPodStaysIfItsNodesTaintWentDuringTheHold() throws {
     var world = try World.booted(workers: 1)
-    let toleration = "tolerations: [{key: closed, operator: Exists, tolerationSeconds: 20}],"
+    let toleration =
+      "tolerations: [{key: closed, operator: Exists, effect: NoExecute, tolerationSeconds: 20}],"
     try world.create(yaml: "---\n" + LoopWork.pod("nodeName: worker-1, " + toleration))
     try world.taintWorker(true)
     world.advance(to: world.now + .seconds(5))

@@ -115,14 +115,9 @@ struct LoopWork: Sendable {
           {matchLabels: {rbac.authorization.k8s.io/aggregate-to-view: 'true'}}]}
         """)
     ) { $0.field("rules", of: .clusterRole, "web")?.arrayValue?.isEmpty == false },
-    "bootstrap-signer": LoopWork(
-      """
-      {apiVersion: v1, kind: ConfigMap, metadata: {name: cluster-info, namespace: kube-public},
-        data: {kubeconfig: text}}
-      ---
-      \(token("usage-bootstrap-signing: 'true'"))
-      """
-    ) { $0.field("data.jws-kubeconfig-abcdef", of: .configMap, "cluster-info") != nil },
+    "bootstrap-signer": LoopWork(token("usage-bootstrap-signing: 'true'")) {
+      $0.field("data.jws-kubeconfig-abcdef", of: .configMap, "cluster-info") != nil
+    },
     "token-cleaner": LoopWork(token("expiration: '2001-01-01T00:00:00Z'")) {
       $0.isGoing(.secret, "bootstrap-token-abcdef")
     },

@@ -44,8 +44,9 @@ extension World {
     let namespace = kind.isNamespaced ? (given.isEmpty ? "default" : given) : ""
     var request = APIRequest(.create, kind, namespace: namespace)
     request.body = .object(object)
-    guard case .object = try ask(request) else {
-      throw WorldProblem("\(request.path) was refused")
+    switch try ask(request) {
+    case .object, .warned(_, .object): break
+    default: throw WorldProblem("\(request.path) was refused")
     }
   }
 
