@@ -55,6 +55,60 @@ import Testing
     #expect(browser.errors == [])
   }
 
+  /// The names of the keys with Ctrl or Alt, and the function keys, that the dashboard binds.
+  private func boundKeys() throws -> Set<String> {
+    let root = Repository.path("Sources/Terminal/Dashboard")
+    var names: Set<String> = []
+    for file in FileManager.default.subpaths(atPath: root) ?? [] where file.hasSuffix(".swift") {
+      let text = try String(contentsOfFile: root + "/" + file, encoding: .utf8)
+      names.formUnion(text.matches(of: /\.(ctrl|alt)\("(.)"\)/).map { "\($0.1)-\($0.2)" })
+      names.formUnion(text.matches(of: /\.function\((\d+)\)/).map { "f\($0.1)" })
+    }
+    // A lecture only swallows a clicker's F5, and never names it.
+    return names.subtracting(["f5"])
+  }
+
+  @Test func thePageSendsEveryKeyThatTheScreenCanName() throws {
+    let ada = try join()
+    let script = """
+      (async () => {
+        const sent = [];
+        WebSocket.prototype.send = (text) => sent.push(...JSON.parse(text).names ?? []);
+        const keys = [
+          ...Array.from({ length: 95 }, (_, index) => String.fromCharCode(32 + index)),
+          ...Array.from({ length: 12 }, (_, index) => `F${index + 1}`),
+          ..."Enter Tab Escape Backspace Delete Home End PageUp PageDown".split(" "),
+          ..."ArrowUp ArrowDown ArrowLeft ArrowRight".split(" "),
+        ];
+        const press = (event) =>
+          keyboard.dispatchEvent(new KeyboardEvent("keydown", { ...event, bubbles: true }));
+        for (const key of keys) {
+          press({ key });
+          press({ key, altKey: true });
+          // A browser does not let go of these.
+          if (!/^[tnw]$/i.test(key)) press({ key, ctrlKey: true });
+        }
+        press({ key: "Tab", shiftKey: true });
+        while (!sent.includes("shift-tab")) await new Promise((done) => setTimeout(done, 10));
+        window.sentKeys = sent;
+      })() && 0
+      """
+    try ada.evaluate(script)
+    var sent: [String] = []
+    try eventually("no key was sent") {
+      sent = try ada.evaluate("window.sentKeys") as? [String] ?? []
+      return !sent.isEmpty
+    }
+    let bound = try boundKeys()
+    #expect(bound.contains("ctrl-y"))
+    let signs = (UInt8(33)...126).map { String(UnicodeScalar($0)) }
+    let special = [
+      "space", "enter", "tab", "shift-tab", "esc", "backspace", "delete", "home", "end", "page-up",
+      "page-down", "up", "down", "left", "right",
+    ]
+    #expect(bound.union(signs + special).subtracting(sent) == [])
+  }
+
   @Test func keysAndClicksDoWhatTheyShould() throws {
     let ada = try join()
     try ada.press("g", "g", modifiers: 2)

@@ -55,6 +55,9 @@ const keyNames = {
  */
 const reserved = { t: "t", n: "n", r: "r", w: "w", "†": "t", "®": "r", "∑": "w" };
 
+/** With Ctrl, these find, reload and paste. */
+const browserLetters = "frv";
+
 /**
  * The key's name for the dashboard; nothing for one that is left to the browser.
  * @param {KeyboardEvent} event
@@ -67,8 +70,10 @@ function keyName(event) {
   }
   if ([...key].length !== 1) return undefined;
   if (ctrlKey && !altKey) {
-    const isCopy = key === "c" && selectedText();
-    return /^[a-egklntuwxz\]]$/.test(key) && !isCopy ? `ctrl-${key}` : undefined;
+    // Caps Lock gives capitals too.
+    const letter = shiftKey ? key : key.toLowerCase();
+    const isBrowsers = browserLetters.includes(letter) || letter === "c" && selectedText();
+    return /^[a-z\]]$/.test(letter) && !isBrowsers ? `ctrl-${letter}` : undefined;
   }
   if (altKey && !ctrlKey && reserved[key]) return `ctrl-${reserved[key]}`;
   // AltGr and a Mac's Option key type signs. With a plain letter or digit, Alt is a shortcut.
