@@ -29,8 +29,10 @@ struct ClassCommand: ParsableCommand {
   var listen: String?
   @Option(help: "The address that learners open, behind a proxy or a container's port.")
   var url: String?
-  @Flag(help: "Serve HTTPS, with a certificate that Orrery makes unless you give one.")
-  var https: Bool = false
+  @Flag(
+    inversion: .prefixedNo,
+    help: "Serve HTTPS, with a certificate that Orrery makes unless you give one.")
+  var https: Bool?
   @Option(help: ArgumentHelp("Serve HTTPS with this certificate, in PEM.", valueName: "file"))
   var certificate: String?
   @Option(help: ArgumentHelp("The certificate's private key, in PEM.", valueName: "file"))
@@ -51,6 +53,9 @@ struct ClassCommand: ParsableCommand {
     }
     guard (certificate == nil) == (key == nil) else {
       throw ValidationError("--certificate and --key go together")
+    }
+    guard https != false || url != nil && certificate == nil else {
+      throw ValidationError("--no-https is for a proxy, so it takes --url and no --certificate")
     }
     guard display.cast == nil else { throw ValidationError("a class cannot be cast with --cast") }
     guard !files.contains("-") else {
@@ -190,18 +195,14 @@ struct ClassCommand: ParsableCommand {
       if let lesson, lesson != begun {
         handOut(try Course.paths(readBy: lesson), isLesson: true, in: &course)
       }
-      var tls = try certificate.map { try ClassTLS(certificate: $0, key: key ?? "") }
-      let listened = try listen ?? ":\(earlier?.register().port ?? 8080)"
-      var address = try ClassAddress(listen: listened, url: url, tls: tls)
+      let access = ClassAccess(
+        listen: listen, url: url, https: https, certificate: certificate, key: key)
       let isNew = given.map { FileStatus($0.root.path) == nil } ?? true
       if isNew { try given?.root.create() }
       let home = try given.take() ?? .new()
       let lock = try FileLock(home.root.path)
       do {
-        if tls == nil, try https || url == nil && earlier?.register().servesHTTPS == true {
-          tls = try ClassTLS(keptIn: home.root)
-          address = try ClassAddress(listen: listened, url: url, tls: tls)
-        }
+        let address = try access.address(after: earlier?.register(), in: home.root)
         return try Teacher(
           home, lock: lock, course: course, lesson: lesson, options: options, address: address,
           seats: seats)

@@ -6,9 +6,7 @@ import Testing
 struct SeatTests {
   /// Opens the seat's socket, and returns the status and the new cookie.
   private func enter(_ link: ServedClass.Link, with cookie: String, from address: String) throws
-    -> (
-      status: Int, cookie: String, socket: LoopbackSocket
-    )
+    -> (status: Int, cookie: String, socket: LoopbackSocket)
   {
     let socket = try LoopbackSocket(port: link.port, from: address)
     let (status, head) = try socket.request(
@@ -35,13 +33,55 @@ struct SeatTests {
     let third = try enter(link, with: second.cookie, from: "127.0.0.1")
     #expect(third.status == 101)
     for replaced in [first, lost.cookie] {
-      #expect(try enter(link, with: replaced, from: "127.0.0.1").status == 403)
+      #expect(try enter(link, with: replaced, from: "127.0.0.2").status == 403)
     }
     try served.board(showing: "claimed twice")
     try served.command("release 1", expecting: "whoever joins next")
     #expect(try enter(link, with: third.cookie, from: "127.0.0.1").status == 401)
     let again = try #require(try link.apply(name: "Ada", code: link.code).cookie)
     #expect(try enter(link, with: again, from: "127.0.0.2").status == 101)
+  }
+
+  @Test func anEarlierTokenHoldsOnlyWhereTheSeatWasLastUsed() throws {
+    let folder = try TemporaryFolder()
+    var served: ServedClass? = try ServedClass(in: folder)
+    let link = try #require(served?.link)
+    var cookies = [try #require(try link.apply(name: "Ada", code: link.code).cookie)]
+    for index in 0..<3 {
+      cookies.append(try enter(link, with: cookies[index], from: "127.0.0.1").cookie)
+    }
+    for earlier in cookies.reversed() {
+      #expect(try enter(link, with: earlier, from: "127.0.0.1").status == 101)
+    }
+    #expect(try served?.board(showing: "Ada").contains("claimed twice") == false)
+    try served?.command("quit", expecting: "marks it")
+    served = nil
+    served = try ServedClass("--resume", in: folder)
+    let back = try enter(link, with: cookies[1], from: "127.0.0.1")
+    #expect(back.status == 101)
+    try eventually("the seat stays taken") {
+      try enter(link, with: back.cookie, from: "127.0.0.2").status == 101
+    }
+    #expect(try enter(link, with: cookies[1], from: "127.0.0.1").status == 403)
+    try served?.board(showing: "claimed twice")
+  }
+
+  @Test func overHTTPSOnlyACookieFromHTTPIsReplaced() throws {
+    let folder = try TemporaryFolder()
+    var served: ServedClass? = try ServedClass(in: folder)
+    let link = try #require(served?.link)
+    let plain = try #require(try link.apply(name: "Ada", code: link.code).cookie)
+    try served?.command("quit", expecting: "marks it")
+    served = nil
+    served = try ServedClass("--resume", "--url", "https://class.example.org", in: folder)
+    let secure = try enter(link, with: plain, from: "127.0.0.1").cookie
+    let joined = try #require(try link.apply(name: "Bo", code: link.code).cookie)
+    for cookie in [secure, secure, joined] {
+      let entry = try enter(link, with: cookie, from: "127.0.0.1")
+      #expect(entry.status == 101 && entry.cookie.isEmpty)
+    }
+    #expect(try enter(link, with: plain, from: "127.0.0.2").status == 403)
+    withExtendedLifetime(served) {}
   }
 
   @Test func aSeatFollowsItsLearnerOnceTheOldConnectionIsSilent() throws {
@@ -97,7 +137,8 @@ struct SeatTests {
     try ada.reload()
     try ada.see("What exists at that moment?")
     try expectSeat()
-    #expect(try cookies().first?["value"] as? String != before)
+    let after = try cookies().first?["value"] as? String
+    #expect((after == before) == (scheme == "https"))
     relay.loseReplies(for: .seconds(3))
     try expectSeat()
     relay.move(to: "127.0.0.2")

@@ -133,7 +133,7 @@ async function connect() {
   socket = new WebSocket(new URL("socket", location.href).href.replace(/^http/, "ws"));
   heardAt = Date.now();
   socket.onopen = () => {
-    // The connection has brought a new token. Using it ends the old one.
+    // The connection may have brought a new token. Using it replaces the old one.
     fetch("seat", { method: "POST" }).catch(() => undefined);
     setEnded(false);
     clearNotice();

@@ -45,8 +45,8 @@ extension Register {
       .joined(separator: "-")
   }
 
-  /// Gives a learner a new seat, or the one that the teacher has released, and returns its token.
-  mutating func admit(_ given: String, seats: Int) throws(Refusal) -> String {
+  /// Gives a learner a new seat, or the one that the teacher has released, and returns their index.
+  mutating func admit(_ given: String, seats: Int) throws(Refusal) -> Int {
     let name = given.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     let isText = name.unicodeScalars.allSatisfy {
       TextWidth.of($0.value) >= 0 && !$0.properties.isBidiControl
@@ -65,7 +65,7 @@ extension Register {
       learners.append(Learner(seat: lastSeat, name: name))
       index = learners.count - 1
     }
-    return learners[index ?? 0].issueToken()
+    return index ?? 0
   }
 
   subscript(seat seat: Int) -> Learner? {

@@ -7,36 +7,54 @@ import Session
 public struct ClassAddress: Sendable {
   public internal(set) var listen: ListenAddress
   /// The address that learners open, if it is not the one that is listened on.
-  private let url: (origin: String, host: String, path: String)?
+  private var url: (origin: String, host: String, path: String)?
 
   /// Nil unless the class serves HTTPS itself.
-  let tls: ClassTLS?
+  private(set) var tls: ClassTLS?
+  /// What the teacher must know before the learners join.
+  var notices: [String] = []
+  /// The host on the network that a resumed class no longer listens on.
+  var closedHost: String?
 
-  public init(listen: String, url: String?, tls: ClassTLS?) throws {
-    self.tls = tls
-    guard tls == nil || url?.hasPrefix("http:") != true else {
-      throw ClassProblem("--url \(url ?? ""): expected https, since the class serves HTTPS")
-    }
+  init(listen: String) throws {
     do {
       self.listen = try ListenAddress(parsing: listen, example: "0.0.0.0:8080")
     } catch {
       throw ClassProblem("--listen \(error)")
     }
-    self.url = try url.map { text in
-      guard text.utf8.count <= 200,
-        let url = URLComponents(string: text, encodingInvalidCharacters: false),
-        let scheme = url.scheme, let usualPort = ["http": 80, "https": 443][scheme],
-        let host = url.encodedHost?.lowercased(), !host.isEmpty,
-        [url.user, url.query, url.fragment].allSatisfy({ $0 == nil }),
-        url.path.wholeMatch(of: /[\w.~\/-]*/) != nil
-      else {
-        throw ClassProblem("--url \(text): expected an address such as https://class.example.org")
-      }
-      let port = url.port.flatMap { $0 == usualPort ? nil : ":\($0)" } ?? ""
-      return (
-        scheme + "://" + host + port, host, url.path.hasSuffix("/") ? url.path : url.path + "/"
-      )
+  }
+
+  mutating func setURL(_ text: String) throws {
+    guard text.utf8.count <= 200,
+      let url = URLComponents(string: text, encodingInvalidCharacters: false),
+      let scheme = url.scheme, let usualPort = ["http": 80, "https": 443][scheme],
+      let host = url.encodedHost?.lowercased(), !host.isEmpty,
+      [url.user, url.query, url.fragment].allSatisfy({ $0 == nil }),
+      url.path.wholeMatch(of: /[\w.~\/-]*/) != nil
+    else {
+      throw ClassProblem("--url \(text): expected an address such as https://class.example.org")
     }
+    let port = url.port.flatMap { $0 == usualPort ? nil : ":\($0)" } ?? ""
+    self.url = (
+      scheme + "://" + host + port, host, url.path.hasSuffix("/") ? url.path : url.path + "/"
+    )
+  }
+
+  mutating func serveHTTPS(with certificate: () throws -> ClassTLS) throws {
+    if let url, !url.origin.hasPrefix("https:") {
+      throw ClassProblem("--url \(url.origin): expected https, since the class serves HTTPS")
+    }
+    tls = try certificate()
+    if let warning = tls?.warning { notices.append(warning) }
+  }
+
+  /// Notes what `--resume` restores.
+  func save(in register: inout Register) {
+    register.port = listen.port
+    register.host = closedHost ?? listen.hostText
+    register.url = url.map { $0.origin + $0.path }
+    register.servesHTTPS = tls == nil ? nil : true
+    register.certificate = tls?.ownFiles
   }
 
   var isSecure: Bool { tls != nil || url?.origin.hasPrefix("https") == true }
@@ -49,15 +67,26 @@ public struct ClassAddress: Sendable {
   /// Whether only this machine can join.
   var isLocal: Bool { listen.isLoopback && url == nil }
 
+  /// Nil if the room can join.
+  var localAdvice: String? {
+    if let closedHost {
+      return "Only this machine can join. For the room, add --listen \(closedHost):\(listen.port)"
+    }
+    return isLocal
+      ? "Only this machine can join. For the room, start with --listen 0.0.0.0:8080" : nil
+  }
+
   var certificateAdvice: String? {
     tls?.fingerprint.map { "Browsers warn once. The certificate's SHA-256 begins \($0)" }
   }
 
   /// The join page.
-  var page: String {
-    if let url { return url.origin + url.path }
+  var page: String { url.map { $0.origin + $0.path } ?? "\(scheme)://\(host):\(listen.port)/" }
+
+  /// The host in that link.
+  var host: String {
     let isEverywhere = ["0.0.0.0", "::"].contains(listen.host)
-    return "\(scheme)://\(isEverywhere ? Self.ownAddress : listen.hostText):\(listen.port)/"
+    return url?.host ?? (isEverywhere ? Self.ownAddress : listen.hostText)
   }
 
   /// This machine's address on the network; those of containers' and VMs' bridges come last.

@@ -39,12 +39,7 @@ final class ClassServer {
     (self.address, code, self.writer) = (address, register.code, writer)
     (self.room, self.listener) = (room, listener)
     writer.write(json: course, as: ClassFolder.courseFile, in: folder.root)
-    inRoom {
-      $0.change {
-        $0.port = listener.port
-        $0.servesHTTPS = given.tls == nil ? nil : true
-      }
-    }
+    inRoom { [address] room in room.change { address.save(in: &$0) } }
     writer.flush()
     if let problem = writer.problem { throw ClassProblem(problem) }
   }

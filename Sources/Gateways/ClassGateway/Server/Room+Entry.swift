@@ -11,39 +11,45 @@ extension Room {
   /// Browsers send a host's cookies to all its ports, so each class names its own.
   private var cookiePrefix: String { "orrery-\(register.id)=" }
 
-  func admit(_ name: String, code: String, from visitor: Visitor) throws(Refusal) -> String {
+  func admit(_ name: String, code: String, from visitor: Visitor, isSecure: Bool) throws(Refusal)
+    -> String
+  {
     try guesses.check(code, against: register.code, from: visitor)
     var changed = register
-    let token = try changed.admit(name, seats: seats)
+    let index = try changed.admit(name, seats: seats)
+    let token = changed.learners[index].issueToken(to: visitor.address, isSecure: isSecure)
     register = changed
-    return cookiePrefix + token
+    return cookiePrefix + token.text
   }
 
-  /// The seat that the claim is good for. Its token then replaces the earlier ones.
-  func seat(for claim: Claim) throws(Refusal) -> Int {
+  /// The seat that the claim is good for. Its token then replaces the others.
+  func seat(for claim: Claim) throws(Refusal) -> (number: Int, token: SeatToken) {
     let prefix = cookiePrefix
-    let keys = claim.cookies.filter { $0.hasPrefix(prefix) }
-      .map { digest(of: String($0.dropFirst(prefix.count))) }
-    for var learner in register.learners {
-      guard let key = keys.first(where: { learner.standing(of: $0) == .valid }) else { continue }
+    let tokens = claim.cookies.filter { $0.hasPrefix(prefix) }
+      .map { SeatToken(String($0.dropFirst(prefix.count))) }
+    for learner in register.learners {
+      let valid = tokens.first { learner.standing(of: $0, at: claim.address) == .valid }
+      guard let token = valid else { continue }
       try requireFree(learner.seat, for: claim.address)
-      if learner.key != key {
-        learner.use(key)
-        register[seat: learner.seat] = learner
-      }
-      return learner.seat
+      var changed = learner
+      changed.use(token, at: claim.address)
+      if changed != learner { register[seat: learner.seat] = changed }
+      return (learner.seat, token)
     }
     let former = register.learners.first { learner in
-      keys.contains { learner.standing(of: $0) == .replaced }
+      tokens.contains { learner.standing(of: $0, at: claim.address) == .replaced }
     }
     guard let former else { throw Refusal(401, "Join the class first.") }
     disputed.insert(former.seat)
     throw Refusal(403, "Another browser has used your seat since. Ask the teacher to release it.")
   }
 
-  func newCookie(for seat: Int) -> String? {
-    guard register[seat: seat]?.key != nil else { return nil }
-    return (register[seat: seat]?.issueToken()).map { cookiePrefix + $0 }
+  /// Nil if the claim's token has only travelled over HTTPS.
+  func newCookie(for claim: Claim, isSecure: Bool) throws(Refusal) -> String? {
+    let (number, token) = try seat(for: claim)
+    guard !isSecure || !token.isSecure else { return nil }
+    let new = register[seat: number]?.issueToken(to: claim.address, isSecure: isSecure)
+    return new.map { cookiePrefix + $0.text }
   }
 
   /// A learner whose address has changed gets in once the old connection has proved dead.

@@ -42,7 +42,7 @@ final class Room {
   /// Nil until the first learner sits down.
   var starter: SeatStarterLink?
   var guesses: Guesses = Guesses()
-  /// The seats for which a replaced token has come back.
+  /// The seats for which a replaced token has come back from another address.
   var disputed: Set<Int> = []
   var stage: Stage = Stage()
   var scene: QuestionID?

@@ -117,10 +117,11 @@ struct WebServer: ServerChildChannel {
     if path == "/join" { return try await join(request, from: channel) }
     let cookies = request.headers[values: .cookie].flatMap { $0.split { $0 == ";" || $0 == " " } }
     let claim = Room.Claim(cookies: cookies.map(String.init), address: client(of: request, channel))
-    let seat = try await inRoom { try $0.seat(for: claim) }
+    let seat = try await inRoom { try $0.seat(for: claim).number }
     if path == "/seat" { return Reply(text: "") }
     var headers = try await handshake(request, on: channel)
-    if let cookie = try await issuing({ $0.newCookie(for: seat) }) {
+    let isSecure = address.isSecure
+    if let cookie = try await issuing({ try $0.newCookie(for: claim, isSecure: isSecure) }) {
       headers.add(name: "Set-Cookie", value: cookie)
     }
     try await inRoom { [headers] in
@@ -176,7 +177,9 @@ struct WebServer: ServerChildChannel {
       let form = Application(json: Array(buffer: body))
     else { throw Refusal(400, "Expected a name and a code.") }
     let visitor = Visitor(address: client(of: request, channel), browser: form.browser)
-    let cookie = try await issuing { try $0.admit(form.name, code: form.code, from: visitor) }
+    let cookie = try await issuing { [isSecure = address.isSecure] in
+      try $0.admit(form.name, code: form.code, from: visitor, isSecure: isSecure)
+    }
     return Reply(text: "", cookie: cookie)
   }
 }

@@ -4,9 +4,6 @@ import Widgets
 
 /// The screen that learners copy from: a QR code, the address, and the code in large digits.
 struct JoinView {
-  static let localAdvice: String =
-    "Only this machine can join. For the room, start with --listen 0.0.0.0:8080"
-
   /// Three by five pixels, a row to each octal digit.
   private static let font: [Character: Int] = [
     "0": 0o75557, "1": 0o26227, "2": 0o71747, "3": 0o71717, "4": 0o55711, "5": 0o74717,
@@ -15,6 +12,7 @@ struct JoinView {
 
   private let address: String
   private let code: String
+  private let notices: [String]
   private let warning: String?
   /// The light modules, with a margin. Empty without libqrencode.
   private let qr: [[Bool]]
@@ -22,7 +20,8 @@ struct JoinView {
   init(_ address: ClassAddress, code: String, link: String) {
     self.address = String(address.page.dropLast())
     self.code = code
-    warning = address.isLocal ? Self.localAdvice : address.certificateAdvice
+    notices = address.notices
+    warning = address.localAdvice ?? address.certificateAdvice
     var modules = [Bool](repeating: false, count: 100 * 100)
     let width = Int(orrery_qr_code(link, &modules, Int32(modules.count)))
     let (inside, all) = (0..<width, width == 0 ? 0..<0 : -2..<width + 2)
@@ -44,13 +43,13 @@ struct JoinView {
 
   func render(into buffer: inout CellBuffer, roster: Roster, theme: Theme) {
     let (title, rest) = buffer.bounds.cut(top: 1)
-    var (body, footer) = rest.cut(bottom: 2)
+    var (body, footer) = rest.cut(bottom: notices.count + 2)
     buffer.titleBar(title, "Join the class", roster.attendance, theme: theme)
     let hints: [HintLine.Hint] = [
       .init("Enter", "Dashboard", priority: 3), .init("Tab", "Board", priority: 2),
       .init("F2", "Switch between the two"), .init("?", "Help", priority: 2),
     ]
-    _ = HintLine(hints).render(into: &buffer, in: footer.row(1), theme: theme)
+    _ = HintLine(hints).render(into: &buffer, in: footer.row(notices.count + 1), theme: theme)
     let isAscii = theme.glyphs.alphabet == .ascii
     let (large, code) = (Pixels(digits, isAscii: isAscii), Pixels(qr, isAscii: isAscii))
     let scale = code.scale(
@@ -58,8 +57,11 @@ struct JoinView {
     let lack =
       qr.isEmpty ? "Install libqrencode4 for a QR code" : "A larger terminal shows a QR code"
     let advice = warning ?? (scale == 0 ? lack : "")
-    buffer.line(
-      advice, in: footer.inset(horizontal: 1), style: theme[.warn], ellipsis: theme.glyphs.ellipsis)
+    for (row, line) in (notices + [advice]).enumerated() {
+      buffer.line(
+        line, in: footer.inset(horizontal: 1), row: row, style: theme[.warn],
+        ellipsis: theme.glyphs.ellipsis)
+    }
     if scale > 0 {
       let (left, right) = body.cut(left: code.size(at: scale).width + 4)
       let (white, black) = (Color.rgb(0xFFFFFF), Color.rgb(0))

@@ -20,8 +20,9 @@ public struct PlainDesk {
   }
 
   private static func invitation(_ server: ClassServer) -> [String] {
-    ["Join: " + server.link] + (server.address.isLocal ? [JoinView.localAdvice] : [])
-      + (server.address.certificateAdvice.map { [$0] } ?? [])
+    let address = server.address
+    let advice = [address.localAdvice, address.certificateAdvice].compactMap(\.self)
+    return ["Join: " + server.link] + address.notices + advice
   }
 
   public mutating func submit(_ line: String) { lines.append(line) }

@@ -2,8 +2,8 @@ import Basics
 import Engine
 import KubeAPI
 
-/// Up to this revision, a cluster ran with flags that the real programs refuse. A recording of it
-/// opens with the valid flags that come closest.
+/// Up to this revision, a cluster ran with flags that the real programs refuse. A recording of it,
+/// or one of the `StoredFiles`, opens with the valid flags that come closest.
 enum RecordedFlags {
   static let lastLenientRevision: Int = 12
 
@@ -19,7 +19,7 @@ enum RecordedFlags {
     var value = flag.value
     switch flag.name {
     case "heartbeat-interval", "election-timeout":
-      guard UInt64(value) == nil, let span = Span(goDuration: value) else { break }
+      guard let span = Span(goDuration: value) ?? Span(goDuration: value + "ms") else { break }
       value = String(span.microseconds / 1000)
     case "controllers":
       value = value.split(separator: ",").map {

@@ -82,7 +82,8 @@ extension ScenarioParser {
             component: component.key, name: flag.key, value: try text(flag.tree)))
       }
     }
-    let wasLenient = revision.map { $0 <= RecordedFlags.lastLenientRevision } ?? false
+    let wasLenient =
+      revision.map { $0 <= RecordedFlags.lastLenientRevision } ?? StoredFiles.includes(file)
     if wasLenient { spec.flags = RecordedFlags.migrated(spec.flags) }
     for flag in spec.flags {
       guard let words = flag.problem else { continue }

@@ -2,6 +2,7 @@ import FileAccess
 import Lessons
 import Manifests
 import Platform
+import Scenarios
 
 /// A question of a lesson.
 package struct QuestionID: Codable, Hashable, Sendable {
@@ -27,15 +28,17 @@ package struct Register: Codable, Sendable {
     }
   }
 
-  package struct Learner: Codable, Sendable {
+  package struct Learner: Codable, Equatable, Sendable {
     package let seat: Int
     package let name: String
     /// The digest of the token that was used last; nil once the teacher has released the seat.
     package var key: String?
     /// Those of the tokens that were issued since. Nil in the files of earlier releases.
     package var nextKeys: [String]?
-    /// Those of the latest tokens that no longer hold.
+    /// Those of the latest tokens that have been replaced.
     package var replacedKeys: [String]?
+    /// The tokens that the seat has had at its present address, each digested with that address.
+    package var localKeys: [String]?
     package var votes: [QuestionID: Int] = [:]
     /// The questions whose answer this learner has seen.
     package var played: Set<QuestionID> = []
@@ -46,11 +49,23 @@ package struct Register: Codable, Sendable {
     package init(seat: Int, name: String) { (self.seat, self.name) = (seat, name) }
   }
 
+  /// The paths of a teacher's own certificate and its key.
+  package struct CertificateFiles: Codable, Sendable {
+    package let chain: String
+    package let key: String
+
+    package init(chain: String, key: String) { (self.chain, self.key) = (chain, key) }
+  }
+
   package var id: UInt32 = .random(in: 0...(.max))
   package var code: String
   package var port: Int = 0
   /// Whether the class has served HTTPS itself. Browsers then send its cookies over nothing else.
   package var servesHTTPS: Bool?
+  /// The host of the last `--listen`, as a URL has it. Nil in the files of earlier releases.
+  package var host: String?
+  package var url: String?
+  package var certificate: CertificateFiles?
   package var isLocked: Bool = false
   /// The lesson that the class was last started with.
   package var lesson: String?
@@ -59,6 +74,9 @@ package struct Register: Codable, Sendable {
   package var revealed: Set<QuestionID> = []
 
   package init(code: String) { self.code = code }
+
+  /// Whether the learners' link has HTTPS.
+  package var isSecure: Bool { servesHTTPS == true || url?.hasPrefix("https:") == true }
 }
 
 /// A class on disk. Each file is replaced as a whole, so a crash leaves the old or the new one.
@@ -136,7 +154,7 @@ package struct ClassFolder: Sendable {
 extension ClassFolder {
   /// Lets the class's copies of the teacher's files stand in for originals that are gone.
   package func useCopiesOfFiles() throws {
-    HostFiles.fallBack(on: try course().files.mapValues(Array.init))
+    StoredFiles.adopt(try course().files.mapValues(Array.init))
   }
 
   /// - Parameter text: what the file holds now.

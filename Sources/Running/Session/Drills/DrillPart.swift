@@ -1,6 +1,7 @@
 import FileAccess
 import Lessons
 import Platform
+import Scenarios
 
 /// The file of a drill or an exam, so that `orrery drill --resume` can continue it. Each has a
 /// folder in the state folder until it is finished.
@@ -59,7 +60,7 @@ public struct DrillPart: SavedPart {
     resultsPath = contents.results.map { Paths.moved($0, from: contents.folder) }
     let plan = contents.drills.plan
     let copies = contents.sources ?? plan.copies(from: plan.file.map { Paths.moved($0, from: nil) })
-    HostFiles.fallBack(on: copies.mapValues { [UInt8]($0) })
+    StoredFiles.adopt(copies.mapValues { [UInt8]($0) })
   }
 
   /// The newest first.

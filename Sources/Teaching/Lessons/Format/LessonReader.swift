@@ -104,7 +104,7 @@ public struct LessonReader {
     }
     if let edition = tree["edition"] { scene.edition = try syntax.integer(edition, 1...1000) }
     scene.view = previous?.view ?? .overview
-    if let view: YAMLTree = tree["view"] { scene.view = try syntax.choice(view) }
+    if let view: YAMLTree = tree["view"] { scene.view = try self.view(view) }
     scene.part = tree["part"] == nil ? previous?.part ?? "" : try prose(tree["part"])
     if let layout: YAMLTree = tree["layout"] {
       let chosen: Scene.Layout = try syntax.choice(layout)
@@ -177,6 +177,17 @@ public struct LessonReader {
         claim, "expected a check under run that verifies this, such as " + example)
     }
     return scene
+  }
+
+  /// Earlier releases took any case, and had other names for three views.
+  private func view(_ tree: YAMLTree) throws(ManifestProblem) -> Scene.View {
+    let earlier: [String: Scene.View] = [
+      "topology": .map, "net": .network, "control plane": .control,
+    ]
+    let name = tree.json.stringValue?.lowercased() ?? ""
+    guard StoredFiles.includes(syntax.file), let view = earlier[name] ?? Scene.View(rawValue: name)
+    else { return try syntax.choice(tree) }
+    return view
   }
 
   /// One text, or a list of them.
