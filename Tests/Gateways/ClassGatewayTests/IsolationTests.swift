@@ -230,7 +230,7 @@ struct IsolationTests {
     func files() -> [String] {
       ["class/course.json", "class/class.json"].map {
         folder.read($0).replacing(
-          /,?\s*"(key|nextKeys|replacedKeys)" ?: ?(\[[^\]]*\]|"[^"]*")/, with: "")
+          /,?\s*"(key|nextKeys|replacedKeys|localKeys)" ?: ?(\[[^\]]*\]|"[^"]*")/, with: "")
       }
     }
     let before = files()
