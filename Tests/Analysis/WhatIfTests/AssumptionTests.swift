@@ -109,8 +109,12 @@ struct AssumptionTests {
     #expect(worst.remedy?.commands.first?.contains(#""minReplicas":2"#) == true)
   }
 
-  @Test func aProbeThatAlsoCallsItsOwnPodStillNeedsItsDatabase() {
-    let script = "check localhost && curl -f localhost && curl -f -m 1 store"
+  @Test(arguments: [
+    "check localhost && curl -f localhost && curl -f -m 1 store",
+    "curl -s localhost | grep UP && curl -f -m 1 store",
+    "check localhost && (curl -f -m 1 store || sleep 60)",
+  ])
+  func aProbeThatAlsoCallsItsOwnPodStillNeedsItsDatabase(script: String) {
     let web = Self.app("web", replicas: 2).replacing(
       "name: app,",
       with:

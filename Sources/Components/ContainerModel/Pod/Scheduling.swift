@@ -141,9 +141,15 @@ extension PodMachine {
       let isAlive: Bool = containers[index].processes.contains(id)
       guard !isAlive || session.deadline ?? .distantFuture <= time.monotonic else { continue }
       guard session.kind != .main else { return endMain(session, in: index, at: time) }
+      var ended: Session = session
+      if isAlive, case .probe = session.kind {
+        // A probe that runs out of time has failed, unless a guess has kept it waiting.
+        ended.output.exitCode = 137
+        ended.ground = containers[index].processes[id]?.exitGround ?? .simulated
+      }
       containers[index].kill(id, status: 137)
       containers[index].sessions[id] = nil
-      finish(session, in: index, hasTimedOut: isAlive)
+      finish(ended, in: index, hasTimedOut: isAlive)
     }
   }
 

@@ -48,6 +48,13 @@ extension Shell {
     if process.ground == .guessed { process.followsGuess = true }
   }
 
+  /// In a probe's `A && B`, an A whose result is not known passes, so that B is tried and counts.
+  mutating func passUnknownCheckOfProbe() {
+    guard case .probe? = session?.kind, process.ground == .guessed else { return }
+    process.status = 0
+    process.ground = .assumed
+  }
+
   /// The last status decides which of two commands runs.
   mutating func branch(into taken: Command?, insteadOf skipped: Command?) {
     switch process.ground {

@@ -121,6 +121,7 @@ extension Shell {
     case .list(let commands):
       if commands.isEmpty { process.status = 0 } else { push(.sequence(commands, next: 0)) }
     case .guarded(let onSuccess, let command):
+      if onSuccess { passUnknownCheckOfProbe() }
       let isTaken = (process.status == 0) == onSuccess
       branch(into: isTaken ? command : nil, insteadOf: isTaken ? nil : command)
       if isTaken { push(.run(command)) }
