@@ -57,7 +57,7 @@ extension Finding {
       // A repair that rests on an assumption is only worth a try.
       return "To repair it, \(cure.ground == .works ? "run" : "try") \(cure.repair.text)."
     }
-    switch outlook {
+    switch prognosis {
     case .ends(let span):
       return
         "Let time pass: it ends by itself within about \(max(span, .seconds(1)).inRoundSeconds)."

@@ -5,7 +5,7 @@ import KubeAPI
 
 /// A symptom that fails, and what is known about it so far.
 package struct Finding: Sendable {
-  enum Outlook: Sendable {
+  enum Prognosis: Sendable {
     case ends(after: Span)
     /// The object is removed.
     case vanishes
@@ -36,7 +36,7 @@ package struct Finding: Sendable {
   package internal(set) var evidence: String?
   /// The fields that refer to nothing, or the one that the repair edits.
   var facts: [String] = []
-  var outlook: Outlook?
+  var prognosis: Prognosis?
   var history: String?
   /// The acts that caused it, without the replays that show this.
   var origin: String?
@@ -65,11 +65,11 @@ package struct Finding: Sendable {
     let rewind = rewindTo.flatMap {
       repair == nil ? " `:goto \(($0 - .milliseconds(1)).goToArgument)` rewinds to before it." : nil
     }
-    let isOpen = repair == nil && outlook?.isLasting == true
+    let isOpen = repair == nil && prognosis?.isLasting == true
     let parts: [(Diagnosis.Line.Part, [String?])] = [
       (.evidence, [evidence]), (.detail, Array(details.filter(isNews).prefix(3))),
       (.note, Array(facts.prefix(3))), (.cause, [history.map { $0 + (rewind ?? "") }]),
-      (.outlook, [outlookText]), (.repair, [repairText]), (.diff, repair?.edit?.diff ?? []),
+      (.prognosis, [prognosisText]), (.repair, [repairText]), (.diff, repair?.edit?.diff ?? []),
       (
         .note,
         [harm.flatMap { isOpen ? "A change that ends it is not offered, because it \($0)." : nil }]
@@ -86,8 +86,8 @@ package struct Finding: Sendable {
     !headline.contains(detail) && reason.map(detail.hasSuffix) != true
   }
 
-  private var outlookText: String? {
-    switch outlook {
+  private var prognosisText: String? {
+    switch prognosis {
     case nil: nil
     case .ends(let span) where span <= .seconds(1): "It ends by itself within a second."
     case .ends(let span):
@@ -125,13 +125,13 @@ package struct Finding: Sendable {
 package struct Diagnosis: Sendable {
   package struct Line: Sendable, Equatable {
     package enum Part: Sendable {
-      case headline, evidence, detail, cause, outlook, repair, diff, also, note
+      case headline, evidence, detail, cause, prognosis, repair, diff, also, note
     }
     package let part: Part
     package let text: String
 
     package var label: String? {
-      [Part.cause: "Cause", .outlook: "Outlook", .repair: "Repair", .also: "Also failing"][part]
+      [Part.cause: "Cause", .prognosis: "Outlook", .repair: "Repair", .also: "Also failing"][part]
     }
   }
 

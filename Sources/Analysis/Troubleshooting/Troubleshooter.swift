@@ -82,7 +82,7 @@ struct Troubleshooter {
     let asked = diagnosis.question
     let rank = { (finding: Finding) in
       (
-        finding.symptom == asked ? 1 : 0, finding.outlook?.isLasting == true ? 1 : 0,
+        finding.symptom == asked ? 1 : 0, finding.prognosis?.isLasting == true ? 1 : 0,
         finding.urgency
       )
     }
@@ -203,13 +203,14 @@ struct Troubleshooter {
     var copy = world
     let symptoms = diagnosis.findings.prefix(Diagnosis.listLimit * 2).map(\.symptom)
     for (index, end) in lab.watch(symptoms, in: &copy, for: Self.horizon).enumerated() {
-      diagnosis.findings[index].outlook = outlook(of: symptoms[index], endingAfter: end, in: copy)
+      diagnosis.findings[index].prognosis = prognosis(
+        of: symptoms[index], endingAfter: end, in: copy)
     }
   }
 
   /// Nil where the copy has shown neither that the failure ends nor that it stays.
-  private func outlook(of symptom: Symptom, endingAfter end: Span?, in copy: World)
-    -> Finding.Outlook?
+  private func prognosis(of symptom: Symptom, endingAfter end: Span?, in copy: World)
+    -> Finding.Prognosis?
   {
     if let end {
       // The test stops counting an old eviction, but nothing has been put right.
@@ -261,7 +262,7 @@ struct Troubleshooter {
     if let quote = finding.evidence?.suffix(40), finding.headline.contains(quote) {
       finding.evidence = nil
     }
-    let isLasting = finding.outlook?.isLasting == true
+    let isLasting = finding.prognosis?.isLasting == true
     // The cause and the repair are those of what the headline blames.
     var blamed = finding.symptom
     if case .part(let part)? = finding.culprit { blamed = part }

@@ -11,7 +11,7 @@ struct FrontEnd: Sendable {
   /// The user is in their own shell, so the end of a drill must not stop the cluster.
   private(set) var isAway: Bool = false
   /// How far the copy runs for a screen that says what comes next. Most tests shorten it.
-  private(set) var horizon: TimeSpan = Outlook.horizon
+  private(set) var horizon: TimeSpan = NextStep.horizon
   private var events: [SessionEvent] = []
 
   mutating func usePlainText() { hasScreen = false }

@@ -119,7 +119,7 @@ extension ClusterSession {
     case .nextStep where isAtBeat: perform(lesson: .forward)
     case .nextStep where isPlayingScene && guidedPace != nil: seekSceneStep()
     case .nextStep:
-      startSeek(.outlook(skipsSideEffects: clock.skipsSideEffects(isGuided: guidedPace != nil)))
+      startSeek(.findingStep(skipsSideEffects: clock.skipsSideEffects(isGuided: guidedPace != nil)))
     case .skipToEnding: skipToEnding()
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))

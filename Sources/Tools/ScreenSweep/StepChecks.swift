@@ -46,7 +46,7 @@ extension Sweep {
         $0.isReady && !world.bearsOut(.containerRuns($0.key, on: $0.node))
       }
       restarted.formUnion(idle.map(\.key))
-      if let next = frame.next?.step ?? frame.next?.outlook.entry?.step,
+      if let next = frame.next?.step ?? frame.next?.nextStep.entry?.step,
         restarted.isDisjoint(with: next.pods)
       {
         // Without turns, steps overlap. NEXT then has the count of a step that has just begun.

@@ -12,8 +12,10 @@ extension Sweep {
   // MARK: NEXT
 
   mutating func checkNext(_ frame: ScreenFrame) {
-    guard let outlook = frame.next?.outlook, let line = frame.line(labelled: "NEXT") else { return }
-    switch outlook {
+    guard let nextStep = frame.next?.nextStep, let line = frame.line(labelled: "NEXT") else {
+      return
+    }
+    switch nextStep {
     case .step(let entry, _) where frame.next?.passesOverStep == true:
       if entry.matters { report(.wrongNext, "\"\(line)\", but a step that matters comes", frame) }
     case .step(let entry, _):
@@ -29,7 +31,7 @@ extension Sweep {
       report(.falseQuiet, "\"\(line)\", but at \(step.at.clock): \(step.caption.text)", frame)
     case .repeats:
       guard tried.insert("repeats \(timeline.seen)").inserted,
-        firstStep(within: Outlook.horizon + .minutes(1)) == nil
+        firstStep(within: NextStep.horizon + .minutes(1)) == nil
       else { return }
       report(.wrongNext, "\"\(line)\", but no step comes", frame)
     case .unknown, .looking, .sceneEnds, .upTo: break
@@ -46,7 +48,7 @@ extension Sweep {
       return "\"\(line)\", but N shows nothing"
     }
     let (words, time) = Self.split(announcement: line)
-    let rest = loop.state.session.outlook.entry.flatMap {
+    let rest = loop.state.session.nextStep.entry.flatMap {
       $0.step == shown ? $0.unfinished(in: world) : nil
     }
     let forms = [false, true].flatMap((rest ?? shown).announcements)

@@ -19,7 +19,7 @@ struct RepairTests {
       let diagnosis = try timeline.suffer(incident)
       let finding = try #require(diagnosis.findings.first)
       let isOverSoon =
-        if case .ends(let end)? = finding.outlook { end <= .seconds(30) } else { false }
+        if case .ends(let end)? = finding.prognosis { end <= .seconds(30) } else { false }
       // These end only with the loss of a claim, or of a pod that nothing can replace.
       let costly = [
         "claim in use", "no drain", "only cordoned", "pod holds the disk", "drain refused",

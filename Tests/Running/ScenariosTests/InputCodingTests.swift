@@ -119,11 +119,11 @@ struct InputCodingTests {
         }()),
       .files(
         {
-          var twin = Twin(.file, size: 3)
-          (twin.digest, twin.owner) = (.max, .backedUp)
+          var realFile = RealFileStatus(.file, size: 3)
+          (realFile.digest, realFile.owner) = (.max, .backedUp)
           var delivery = FileDelivery([
-            .init("/root/a", twin, .text("\0\u{10FEFF}\n"), mode: 0o755),
-            .init("/root/b", Twin(.listed), .unchanged), .init("/root/c", nil, .twin),
+            .init("/root/a", realFile, .text("\0\u{10FEFF}\n"), mode: 0o755),
+            .init("/root/b", RealFileStatus(.listed), .unchanged), .init("/root/c", nil, .realFile),
             .init("/root/d", nil, .mode),
           ])
           (delivery.settlesWrites, delivery.home) = (true, 7)

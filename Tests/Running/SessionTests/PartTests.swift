@@ -68,11 +68,11 @@ struct PartTests {
     let clock = SessionClock(speed: .real, isRunning: false)
     let none = ExpectedInputs()
     foresight.runAhead(by: .minutes(2), in: timeline, none, clock, pace: &pace) { true }
-    let next = try #require(foresight.outlook(in: timeline, none, clock, pace: nil).entry)
+    let next = try #require(foresight.nextStep(in: timeline, none, clock, pace: nil).entry)
     #expect(next.step.caption.text.contains("NotReady"))
     try timeline.apply(.healAll)
     foresight.dropIfStale(in: timeline, none, pace: &pace)
-    #expect(foresight.outlook(in: timeline, none, clock, pace: nil).entry == nil)
+    #expect(foresight.nextStep(in: timeline, none, clock, pace: nil).entry == nil)
   }
 
   @Test func linesThatAClusterLeavesBehindAreReported() {

@@ -138,18 +138,18 @@ struct Console: @unchecked Sendable {
     while state.isBusy && !state.isRunning || state.hasLineReady { turn([]) }
     turn([])
     while state.session.isLookingAhead, !state.isRunning { turn([]) }
-    if isRepairing, !hasRecovered, state.session.outlook.entry == nil { turn([], looksFar: true) }
+    if isRepairing, !hasRecovered, state.session.nextStep.entry == nil { turn([], looksFar: true) }
   }
 
   var hasRecovered: Bool {
-    guard case .looking = state.session.outlook else { return false }
+    guard case .looking = state.session.nextStep else { return false }
     return isRepairing && state.health.isWell
       && state.session.foresight.lookAhead?.upcoming.isEmpty == true
   }
 
   private mutating func turn(_ keys: [Key], looksFar: Bool = false) {
     loop.state.session.frontEnd.setHorizon(
-      isRepairing && !looksFar ? .seconds(70) : Outlook.horizon)
+      isRepairing && !looksFar ? .seconds(70) : NextStep.horizon)
     if !looksAhead { loop.state.session.frontEnd.setHorizon(.seconds(2)) }
     var time = realTime
     frame = loop.frame(keys: keys, width: size.width, height: size.height) {

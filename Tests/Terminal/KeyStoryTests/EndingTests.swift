@@ -23,7 +23,7 @@ struct EndingTests {
   @Test func itIsTheSameAtAnyPaceAndAfterARewindOrAResume() throws {
     let begun = console("fail node/worker-2", "goto 2m", "fail node/master-1")
     var stepped = begun
-    while let next = stepped.state.session.outlook.entry {
+    while let next = stepped.state.session.nextStep.entry {
       #expect(stepped.state.session.ending == nil || !next.matters)
       stepped.press("N")
     }
@@ -108,7 +108,7 @@ struct EndingTests {
 
   @Test func aDeletedPodLeavesTheRulesBeforeItStops() throws {
     var console = console("scale deployment web --replicas=7")
-    while console.state.session.outlook.entry != nil { console.press("N") }
+    while console.state.session.nextStep.entry != nil { console.press("N") }
     let pod = try #require(console.world.objects(.pod, in: "default", prefix: "web").first)
     console.enter("delete pod \(pod.key.name) --wait=false")
     var world = console.world

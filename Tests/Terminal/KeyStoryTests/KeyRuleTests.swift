@@ -13,7 +13,7 @@ struct KeyRuleTests {
   /// LAST after each `N`.
   private func watch(_ console: inout Console) -> [String] {
     var told: [String] = []
-    while console.state.session.outlook.entry != nil, told.count < 30 {
+    while console.state.session.nextStep.entry != nil, told.count < 30 {
       console.press("N")
       told.append(console.sentence("LAST"))
     }

@@ -86,7 +86,7 @@ struct Performance {
     let limit = presses + Self.mostPresses
     while hasMore {
       guard presses < limit else { return flaws.append(.endless) }
-      let isStep = console.state.session.outlook.entry != nil
+      let isStep = console.state.session.nextStep.entry != nil
       let next = console.sentence("NEXT")
       console.press("N")
       presses += 1
@@ -104,7 +104,7 @@ struct Performance {
 
   private var hasMore: Bool {
     let session = console.state.session
-    return session.outlook.entry != nil || session.recoveryTime != nil
+    return session.nextStep.entry != nil || session.recoveryTime != nil
       || session.jobs.waiting.contains(where: \.isAwaited)
   }
 
@@ -166,7 +166,7 @@ struct Performance {
     if shown.now.contains(/yet|is starting|are starting|stopping/) {
       flaws.append(.endsOnPromise(shown.now))
     }
-    if case .repeats = console.state.session.outlook { return }
+    if case .repeats = console.state.session.nextStep { return }
     guard
       !console.world.activeFaults.contains(where: { $0.effect.name == "flap" }),
       let later = console.state.session.foresight.lookAhead?.copy.world

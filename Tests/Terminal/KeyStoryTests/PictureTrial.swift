@@ -30,11 +30,11 @@ struct PictureTrial {
 
   private mutating func checkWay() {
     guard let step = console.state.litStep?.parts[0], !step.isElection else { return }
-    let way = console.state[OverviewScreen.self].rows?.machines.way
+    let path = console.state[OverviewScreen.self].rows?.machines.path
     let timeline = console.state.timeline
-    if let news = way?.messages(of: .news).first { check(news, of: step) }
+    if let news = path?.messages(of: .news).first { check(news, of: step) }
     guard step.revision != nil, step.kind != .takesLease else { return }
-    guard let way, let hops = SlowMotion.ownWrite(of: step, in: timeline)?.hops else {
+    guard let path, let hops = SlowMotion.ownWrite(of: step, in: timeline)?.hops else {
       return falsehoods.append("no way: " + step.caption.text)
     }
     comparedWrites += 1
@@ -43,11 +43,11 @@ struct PictureTrial {
     }
     let replayed = Set(text(hops.filter(isOutward).flatMap(\.messages)))
     // A replay leaves out the API server's call to a follower.
-    let isForwarded = !way.messages(of: .forwarding).isEmpty
-    let legs = way.legs.filter { $0.kind != .news && !($0.kind == .handover && isForwarded) }
+    let isForwarded = !path.messages(of: .forwarding).isEmpty
+    let legs = path.legs.filter { $0.kind != .news && !($0.kind == .handover && isForwarded) }
     let lit = Set(text(legs.flatMap(\.messages).filter { $0.to != nil }))
     // A pod's removal takes two entries, and a replay follows the first.
-    let isSameEntry = step.kind == .removesPod || way.entry?.index == hops.last?.entry?.index
+    let isSameEntry = step.kind == .removesPod || path.entry?.index == hops.last?.entry?.index
     if lit != replayed || !isSameEntry {
       falsehoods.append("\(step.caption.text) has \(lit.sorted()), and not \(replayed.sorted())")
     }

@@ -44,8 +44,8 @@ private struct Viewing {
     running.run(on: machine) { state in
       note(state)
       let session = state.session
-      if case .unknown = session.outlook { return true }
-      return session.isLookingAhead || session.outlook.entry?.matters == true
+      if case .unknown = session.nextStep { return true }
+      return session.isLookingAhead || session.nextStep.entry?.matters == true
         || session.recoveryTime != nil
         || session.guidedPace?.showsNews == true || !session.isStoryOver
     }
@@ -57,7 +57,7 @@ private struct Viewing {
     {
       lines.append("\(entry.step.at.clock) \(entry.step.caption.text)")
     }
-    if case .quiet(let span) = state.session.outlook, span < Outlook.horizon {
+    if case .quiet(let span) = state.session.nextStep, span < NextStep.horizon {
       lines.append("NEXT has given up")
     }
     let ending = state.session.ending

@@ -34,7 +34,7 @@ struct WriteTrial {
     } else {
       check("the header says " + status, saysDown: !status.hasPrefix("converged"))
       check("NOW says " + now, saysDown: !state.health.isWell && state.health.obstacle != nil)
-      let next = state.session.outlook.entry?.step
+      let next = state.session.nextStep.entry?.step
       check(
         "NEXT says " + console.sentence("NEXT"),
         saysDown: next.map { !$0.isWrite || $0.isAttempt } ?? true)

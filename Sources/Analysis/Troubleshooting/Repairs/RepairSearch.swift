@@ -39,7 +39,7 @@ struct RepairSearch {
   }
 
   private mutating func run(undoing: [Repair]) -> World? {
-    if case .ends(let end)? = finding.outlook {
+    if case .ends(let end)? = finding.prognosis {
       guard end > .seconds(30) else { return nil }
       // It is no cure unless it is clearly faster than waiting.
       limit = min(limit, end / 2)
@@ -53,7 +53,8 @@ struct RepairSearch {
       advised + onMasters + undoing
       + zip(undoing, advised).map { Repair(steps: $0.steps + $1.steps) }
     let ends =
-      finding.outlook?.isLasting == true ? LooseEnds(world).looseEnds(behind: finding.symptom) : []
+      finding.prognosis?.isLasting == true
+      ? LooseEnds(world).looseEnds(behind: finding.symptom) : []
     // An edit keeps what the user was adding, so it comes before deleting that.
     let isEditFirst = likely.first.map { $0.isUndo && $0.deletes } ?? true
     var found = first(of: restartForChangedConfiguration, nudges: false)
@@ -68,7 +69,7 @@ struct RepairSearch {
       found = first(of: others, nudges: false)
     }
     // A back-off, or a kubelet's distrust after a shortage, can last five minutes.
-    if found == nil, finding.outlook?.isLasting == true, let undo = undoing.first,
+    if found == nil, finding.prognosis?.isLasting == true, let undo = undoing.first,
       lab.budget > 120_000
     {
       limit = .minutes(6)

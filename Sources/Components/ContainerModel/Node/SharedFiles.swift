@@ -7,7 +7,7 @@ import PersistentCollections
 /// The world does no I/O, and a recording must hold only what was used. So a step of the user's
 /// command that meets an unknown path is undone, and runs again after a `FileDelivery`.
 struct SharedFiles: Sendable {
-  var twins: PersistentMap<String, Twin> = PersistentMap()
+  var realFiles: PersistentMap<String, RealFileStatus> = PersistentMap()
   var writes: PersistentMap<String, WriteKind> = PersistentMap()
   var requests: [FileRequest] = []
   /// Those that have been delivered, until a command has used them.
@@ -28,13 +28,13 @@ struct SharedFiles: Sendable {
     guard let watch, watch.isOpen else { return }
     let request = FileRequest(path: path, need: need)
     guard request.concerns(watch.paths) else { return }
-    let twin = twins[path]
+    let realFile = realFiles[path]
     let isMissing =
       switch need {
-      case .status: twin == nil
-      case .names: twin == nil || twin?.kind == .folder
-      case .contents: twin?.kind == .file && writes[path] ?? .mode == .mode
-      case .digest: twin.map { $0.kind == .file && $0.digest == nil } ?? true
+      case .status: realFile == nil
+      case .names: realFile == nil || realFile?.kind == .folder
+      case .contents: realFile?.kind == .file && writes[path] ?? .mode == .mode
+      case .digest: realFile.map { $0.kind == .file && $0.digest == nil } ?? true
       case .search(let search): result(of: search, in: path) == nil
       case .download: !downloads.contains { $0.url == path }
       }
@@ -77,7 +77,7 @@ extension FileTree {
   /// The lines that a search finds in a file of the user's whose text is not here; nil for any other
   /// file. They are empty in a step that must wait for them.
   func lines(foundBy search: FileSearch, in path: String) -> String? {
-    guard let file = entry(at: path)?.file, file.text == nil, shared.twins[path]?.kind == .file,
+    guard let file = entry(at: path)?.file, file.text == nil, shared.realFiles[path]?.kind == .file,
       shared.writes[path] ?? .mode == .mode,
       shared.watch?.paths.contains(where: path.isWithin) == true
     else { return nil }
@@ -87,16 +87,17 @@ extension FileTree {
 
   /// Whether `>` would destroy something that the user has written.
   func isGuarded(_ path: String) -> Bool {
-    guard shared.watch?.paths.contains(where: path.isWithin) == true, let twin = shared.twins[path]
+    guard shared.watch?.paths.contains(where: path.isWithin) == true,
+      let realFile = shared.realFiles[path]
     else { return false }
-    return twin.size > 0 && twin.owner != .orrery && shared.writes[path] != .replaced
+    return realFile.size > 0 && realFile.owner != .orrery && shared.writes[path] != .replaced
   }
 }
 
 extension NodeFiles {
   /// What commands are waiting to be told.
   package var requests: [FileRequest] { tree.shared.requests }
-  package var twins: PersistentMap<String, Twin> { tree.shared.twins }
+  package var realFiles: PersistentMap<String, RealFileStatus> { tree.shared.realFiles }
   /// What the user's commands have changed since the writes were last settled.
   package var writes: PersistentMap<String, WriteKind> { tree.shared.writes }
   package var hasSearches: Bool { !tree.shared.searches.isEmpty }
@@ -135,18 +136,18 @@ extension NodeFiles {
     for update in delivery.updates {
       let (path, before) = (Self.resolve(update.path), tree.count)
       guard path != "/" else { continue }
-      switch (update.contents, update.twin) {
+      switch (update.contents, update.realFile) {
       case (.unchanged, _): break
       case (.mode, _): tree.attributes[path]?.mode = update.mode
       case (.text(let text), _): replace(path, by: File(text), mode: update.mode, at: time)
-      case (.twin, let twin?) where twin.isFolder: makeDirectory(path)
-      case (.twin, let twin?) where twin.isFile:
-        let file = File(twin.size == 0 ? "" : nil, size: twin.size)
+      case (.realFile, let realFile?) where realFile.isFolder: makeDirectory(path)
+      case (.realFile, let realFile?) where realFile.isFile:
+        let file = File(realFile.size == 0 ? "" : nil, size: realFile.size)
         replace(path, by: file, mode: update.mode, at: time)
-      case (.twin, _): remove(path)
+      case (.realFile, _): remove(path)
       }
-      guard let twin = update.twin else { continue }
-      tree.shared.twins[path] = twin
+      guard let realFile = update.realFile else { continue }
+      tree.shared.realFiles[path] = realFile
       tree.shared.count = max(0, tree.shared.count + tree.count - before)
     }
     if delivery.forgetsSearches { tree.shared.searches = PersistentMap() }

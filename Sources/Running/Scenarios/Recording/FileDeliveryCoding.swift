@@ -25,33 +25,33 @@ extension FileDelivery {
 extension FileDelivery.Update {
   fileprivate var recorded: JSONValue {
     var fields = JSONObject([("path", .string(path))])
-    fields["twin"] = twin.map { .string($0.kind.rawValue) }
-    if let twin, twin.isFile {
-      fields["size"] = .integer(twin.size)
-      if twin.digest != nil { fields["digest"] = JSONValue(hexadecimal: twin.digest) }
-      if twin.owner != .user { fields["owner"] = .string(twin.owner.rawValue) }
+    fields["twin"] = realFile.map { .string($0.kind.rawValue) }
+    if let realFile, realFile.isFile {
+      fields["size"] = .integer(realFile.size)
+      if realFile.digest != nil { fields["digest"] = JSONValue(hexadecimal: realFile.digest) }
+      if realFile.owner != .user { fields["owner"] = .string(realFile.owner.rawValue) }
     }
     if mode != 0o644 { fields["mode"] = .integer(Int64(mode)) }
     switch contents {
     case .unchanged: fields["unchanged"] = .bool(true)
     case .mode: fields["onlyMode"] = .bool(true)
-    case .twin: break
+    case .realFile: break
     case .text(let text): fields["text"] = .string(text)
     }
     return .object(fields)
   }
 
   fileprivate init(recorded json: JSONValue) {
-    var twin = Twin.Kind(rawValue: json.string("twin")).map {
-      Twin($0, size: min(max(json["size"]?.integerValue ?? 0, 0), 1 << 40))
+    var realFile = RealFileStatus.Kind(rawValue: json.string("twin")).map {
+      RealFileStatus($0, size: min(max(json["size"]?.integerValue ?? 0, 0), 1 << 40))
     }
-    twin?.digest = UInt64(json.string("digest"), radix: 16)
-    twin?.owner = Twin.Owner(rawValue: json.string("owner")) ?? .user
-    var contents: Contents = json.isTrue("unchanged") ? .unchanged : .twin
+    realFile?.digest = UInt64(json.string("digest"), radix: 16)
+    realFile?.owner = RealFileStatus.Owner(rawValue: json.string("owner")) ?? .user
+    var contents: Contents = json.isTrue("unchanged") ? .unchanged : .realFile
     if json.isTrue("onlyMode") { contents = .mode }
     if let text = json["text"]?.stringValue { contents = .text(text) }
     self.init(
-      json.string("path"), twin, contents,
+      json.string("path"), realFile, contents,
       mode: UInt16(clamping: json["mode"]?.integerValue ?? 0o644))
   }
 }

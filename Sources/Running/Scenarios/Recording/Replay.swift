@@ -204,7 +204,7 @@ struct Replay: Sendable {
     guard !deliveredPaths.isEmpty else { return }
     let updates = world[filesOf: world.workstation].requests
       .filter { $0.need == .status && !deliveredPaths.contains($0.path) }
-      .map { FileDelivery.Update($0.path, Twin(.absent), .unchanged) }
+      .map { FileDelivery.Update($0.path, RealFileStatus(.absent), .unchanged) }
     if !updates.isEmpty { _ = try? log.apply(.files(FileDelivery(updates)), to: &world) }
   }
 

@@ -43,7 +43,9 @@ extension Recording {
       case .ssh(let login): named.formUnion(login.sharedPaths.filter { login.command.contains($0) })
       case .files(let delivery):
         for update in delivery.updates {
-          if let twin = update.twin, twin.kind != .absent { existing.insert(update.path) }
+          if let realFile = update.realFile, realFile.kind != .absent {
+            existing.insert(update.path)
+          }
         }
       default: break
       }

@@ -86,7 +86,7 @@ extension ClusterSession {
     let allowance = guidedAllowance(after: elapsed, hasTime)
     if isReacting, allowance > .zero { advanceToStep(by: timeline.now + allowance, hasTime) }
     // The checks may hold a moment before the step that makes them hold has been told.
-    let next = outlook.entry?.step.at ?? .distantFuture
+    let next = nextStep.entry?.step.at ?? .distantFuture
     let isNextDue = next - timeline.now < Self.lateStep && !timeline.isInPast
     if !isReacting, isNextDue, allowance > .zero { advanceToStep(by: next, hasTime) }
     let isWaitingForTurn = guidedPace?.firstUnshown != nil || guidedPace?.isUndecided == true

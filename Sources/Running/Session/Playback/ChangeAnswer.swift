@@ -71,6 +71,6 @@ extension ClusterSession {
 
   /// Works the answer out once it is known that no step follows.
   mutating func answerChange() {
-    if case .quiet = outlook, !isBusy { passStepping.answerLastChange(of: timeline) }
+    if case .quiet = nextStep, !isBusy { passStepping.answerLastChange(of: timeline) }
   }
 }

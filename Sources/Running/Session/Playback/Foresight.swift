@@ -14,7 +14,7 @@ struct Foresight: Sendable {
   private(set) var cursor: StoryCursor?
   /// What the last copy found. It stands in while real clients keep reading, because each read is an
   /// input, but hardly changes the future.
-  @Shared private var earlier: (outlook: Outlook, inputs: Int, at: Tick)? = nil
+  @Shared private var earlier: (nextStep: NextStep, inputs: Int, at: Tick)? = nil
   /// Whether a copy needs more real time.
   private(set) var isWorking: Bool = false
   #if PlantedBugs
@@ -27,16 +27,16 @@ struct Foresight: Sendable {
 
   // MARK: What is known
 
-  func outlook(
+  func nextStep(
     in timeline: Timeline, _ expected: ExpectedInputs, _ clock: SessionClock, pace: GuidedPace?
-  ) -> Outlook {
+  ) -> NextStep {
     let queued = pace?.queue ?? []
     if let news = queued.first(where: { !$0.isRepeat }) {
       return .step(news, Countdown(due: news.step.at, length: .zero))
     }
     if let program = expected.outsideLeader { return .upTo(program) }
     guard let lookAhead else { return standIn(on: timeline) ?? .unknown }
-    let found = lookAhead.outlook(
+    let found = lookAhead.nextStep(
       at: timeline.now, after: queued, need: clock.need(isGuided: pace != nil),
       skipsSideEffects: clock.skipsSideEffects(isGuided: pace != nil))
     if case .looking = found { return standIn(on: timeline) ?? found }
@@ -68,25 +68,25 @@ struct Foresight: Sendable {
       if neverHoldsClock { return false }
     #endif
     if isChartBehind { return true }
-    switch outlook(in: timeline, expected, clock, pace: pace) {
+    switch nextStep(in: timeline, expected, clock, pace: pace) {
     case .unknown, .looking: return !verdict(pace: pace).hasEnd
     default: return false
     }
   }
 
-  /// Whether the last copy's outlook is recent enough to do without a new copy.
+  /// Whether the last copy's next step is recent enough to do without a new copy.
   func mayRest(on timeline: Timeline) -> Bool {
     guard lookAhead == nil, let earlier, standIn(on: timeline) != nil else { return false }
     return timeline.now - earlier.at < Self.restBetweenReads
   }
 
-  private func standIn(on timeline: Timeline) -> Outlook? {
+  private func standIn(on timeline: Timeline) -> NextStep? {
     guard let earlier, earlier.at <= timeline.now,
       earlier.inputs <= timeline.seen,
-      earlier.outlook.entry?.step.at ?? .distantFuture > timeline.now,
+      earlier.nextStep.entry?.step.at ?? .distantFuture > timeline.now,
       !timeline.inputs[earlier.inputs..<timeline.seen].contains(where: \.input.isChange)
     else { return nil }
-    return earlier.outlook
+    return earlier.nextStep
   }
 
   // MARK: The story so far
@@ -193,7 +193,7 @@ struct Foresight: Sendable {
     give(copy.takeEnded(), to: &pace)
     lookAhead = copy
     if expected.isServed, !isWorking {
-      earlier = (outlook(in: timeline, expected, clock, pace: pace), timeline.seen, timeline.now)
+      earlier = (nextStep(in: timeline, expected, clock, pace: pace), timeline.seen, timeline.now)
     }
   }
 

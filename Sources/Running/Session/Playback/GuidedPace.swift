@@ -192,9 +192,10 @@ package struct GuidedPace: Sendable {
   /// Chooses the speed at which the wait for the next step takes `waitTime`.
   ///
   /// - Parameter looksFurther: whether a quiet time is only the part of a wait that is known.
-  mutating func aim(at outlook: Outlook, _ timeline: Timeline, looksFurther: Bool, isAbridged: Bool)
-  {
-    switch outlook {
+  mutating func aim(
+    at nextStep: NextStep, _ timeline: Timeline, looksFurther: Bool, isAbridged: Bool
+  ) {
+    switch nextStep {
     case .step(let entry, _) where entry.isRepeat && entry.predecessors > Self.mostRacedRetries:
       perMille = Self.realTime
     case .step(let entry, let countdown):

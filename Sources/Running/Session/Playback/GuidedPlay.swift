@@ -59,7 +59,7 @@ extension ClusterSession {
   /// Delivers one event at a time, to stop exactly where the next step ends, and shows that step.
   mutating func advanceToStep(by limit: Tick, _ hasTime: () -> Bool) {
     // A recovery leaves no record at which to stop.
-    let announced = outlook.entry.map(\.step.at).flatMap { $0 > timeline.now ? $0 : nil }
+    let announced = nextStep.entry.map(\.step.at).flatMap { $0 > timeline.now ? $0 : nil }
     let end = min(limit, announced ?? limit)
     let deliveriesAtOnce = 64
     var goesOn = true

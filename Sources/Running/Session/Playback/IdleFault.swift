@@ -82,15 +82,15 @@ package struct IdleFault: Sendable {
 extension ClusterSession {
   /// Nil unless the last change is a fault, and no step follows it.
   package var idleFault: IdleFault? {
-    guard let known = passStepping.idleFault(in: timeline), case .quiet = outlook
+    guard let known = passStepping.idleFault(in: timeline), case .quiet = nextStep
     else { return nil }
     return known
   }
 
   /// Works that out once, when it is known that no step follows.
   mutating func explainIdleFault() {
-    var isQuiet = isStoryOver && !outlook.hasNews
-    if case .quiet(let span) = outlook, span >= Storyteller.longestBackoff { isQuiet = true }
+    var isQuiet = isStoryOver && !nextStep.hasNews
+    if case .quiet(let span) = nextStep, span >= Storyteller.longestBackoff { isQuiet = true }
     guard isQuiet, shownLesson == nil else { return }
     passStepping.explainLastFault(of: timeline, namespace: defaultNamespace)
   }

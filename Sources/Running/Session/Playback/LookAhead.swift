@@ -199,7 +199,7 @@ struct LookAhead: Sendable {
       recoveryTime = nil
       soughtRecoveryAfter = nil
     }
-    let isQuiet = upcoming.isEmpty && reached - real.now >= Outlook.horizon
+    let isQuiet = upcoming.isEmpty && reached - real.now >= NextStep.horizon
     guard isQuiet, !isLarge, scene == nil, soughtRecoveryAfter != lastStepAt else { return }
     soughtRecoveryAfter = lastStepAt
     findRecovery(of: real)
@@ -262,8 +262,8 @@ struct LookAhead: Sendable {
   ///   - queued: repeats that have ended, and have not been shown.
   ///   - need: how far the copy must have looked to say that no news is coming.
   ///   - skipsSideEffects: whether a side effect counts only if nothing that matters comes after it.
-  func outlook(at now: Tick, after queued: [Storyteller.Entry], need: Need, skipsSideEffects: Bool)
-    -> Outlook
+  func nextStep(at now: Tick, after queued: [Storyteller.Entry], need: Need, skipsSideEffects: Bool)
+    -> NextStep
   {
     if let news = upcoming.first(where: { skipsSideEffects ? $0.matters : !$0.isRepeat }) {
       return .step(news, Countdown(to: news.step.at, since: lastNewsAt))
@@ -271,18 +271,18 @@ struct LookAhead: Sendable {
     if hasSceneEnded { return .sceneEnds }
     let mayBeBehind = need == .whatIsKnown || need == .anAnswerOnce && hasAnswered
     let isFarEnough = mayBeBehind && reached - now >= Self.leastLead
-    guard isFarEnough || isFinished(at: now + Outlook.horizon) else { return .looking }
+    guard isFarEnough || isFinished(at: now + NextStep.horizon) else { return .looking }
     if let retry = endlessRetry(at: now) { return .repeats(retry) }
     guard let entry = (queued + upcoming).first else {
       let openStep = story.lastStepAt.flatMap { $0 > now ? $0 : nil }
-      return .quiet(for: min(min(reached, openStep ?? reached) - now, Outlook.horizon))
+      return .quiet(for: min(min(reached, openStep ?? reached) - now, NextStep.horizon))
     }
     return .step(entry, Countdown(to: entry.step.at, since: lastStepAt))
   }
 
   /// Whether news may yet come that lies beyond what the copy can see from here.
   var mayHaveMissedNews: Bool {
-    isUnsettled == true && newsAt == nil && reached < lastNewsAt + Outlook.horizon
+    isUnsettled == true && newsAt == nil && reached < lastNewsAt + NextStep.horizon
   }
 
   enum Need: Sendable { case wholeHorizon, anAnswerOnce, whatIsKnown }
@@ -301,6 +301,6 @@ struct LookAhead: Sendable {
 
 extension Countdown {
   fileprivate init(to due: Tick, since start: Tick) {
-    self.init(due: due, length: min(max(due - start, .zero), Outlook.horizon))
+    self.init(due: due, length: min(max(due - start, .zero), NextStep.horizon))
   }
 }

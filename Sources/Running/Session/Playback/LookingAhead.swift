@@ -30,8 +30,8 @@ extension ClusterSession {
   }
 
   package var isLookingAhead: Bool { foresight.isWorking }
-  package var outlook: Outlook {
-    foresight.outlook(in: timeline, expectedInputs, clock, pace: guidedPace)
+  package var nextStep: NextStep {
+    foresight.nextStep(in: timeline, expectedInputs, clock, pace: guidedPace)
   }
   var awaitsCopy: Bool {
     foresight.holdsClock(in: timeline, expectedInputs, clock, pace: guidedPace)
@@ -42,8 +42,8 @@ extension ClusterSession {
 
   /// Whether nothing changes any more unless the user acts.
   package var isAtRest: Bool {
-    guard case .quiet(let span) = outlook else { return false }
-    return span >= Outlook.horizon && recoveryTime == nil
+    guard case .quiet(let span) = nextStep else { return false }
+    return span >= NextStep.horizon && recoveryTime == nil
   }
 
   /// Whether the guided pace races through the time that is known to be quiet, to see beyond it.
@@ -76,7 +76,7 @@ extension ClusterSession {
 
   private mutating func aimGuidedPace() {
     guard guidedPace != nil else { return }
-    var known = outlook
+    var known = nextStep
     if case .looking = known, isStoryOver { known = .quiet(for: Convergence.quietSpan) }
     if known.entry?.isSideEffect == true { known = .quiet(for: Convergence.quietSpan) }
     if known.entry == nil, let time = recoveryTime {
@@ -94,7 +94,7 @@ extension ClusterSession {
     if isRunning, foresight.mayRest(on: timeline) { return nil }
     if isShown { return frontEnd.horizon }
     guard isRunning || isPlayingTask, let pace = guidedPace else { return nil }
-    guard activity.rules.driver != .user else { return Outlook.horizon }
+    guard activity.rules.driver != .user else { return NextStep.horizon }
     // A script's long waits speed up by themselves. Only an election must be seen coming.
     return pace.step.flatMap { timeline.now - $0.at < electionTime ? electionTime : nil }
   }

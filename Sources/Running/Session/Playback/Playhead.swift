@@ -28,7 +28,7 @@ struct Playhead: Sendable {
     case time(Tick)
     case branch(BranchID, at: Tick)
     /// What comes after it does not happen again.
-    case retreat(Retreat)
+    case undo(UndoTarget)
     /// The start of a new branch.
     case otherTopology(TopologyReplay)
   }
@@ -131,8 +131,8 @@ struct Playhead: Sendable {
       if session.timeline.branch.isUndone {
         session.playhead.timeline.revive(keeping: Set(session.bookmarks.map(\.branch)))
       }
-    case .retreat(let retreat):
-      retreat.carryOut(on: &session.playhead.timeline)
+    case .undo(let target):
+      target.carryOut(on: &session.playhead.timeline)
       forgetLaterTimes(in: &session)
     case .otherTopology(let replay): replay.add(to: &session.playhead.timeline)
     }

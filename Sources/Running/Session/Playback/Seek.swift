@@ -10,7 +10,7 @@ import Story
 package enum Seek: Sendable {
   case write(Search)
   /// Waits for the copy that runs ahead to find the next step.
-  case outlook(skipsSideEffects: Bool)
+  case findingStep(skipsSideEffects: Bool)
   case step(Storyteller.Entry, since: Tick)
   /// Looks for a pass after the one with this number.
   case reconcile(Search, after: UInt64)
@@ -87,7 +87,7 @@ extension ClusterSession {
   mutating func continueSeek(_ hasTime: () -> Bool) {
     switch seek {
     case .time(let tick, let request): goOn(to: tick, then: request, hasTime)
-    case .outlook: findStep(hasTime)
+    case .findingStep: findStep(hasTime)
     case .step(let goal, let start): goOn(to: goal, since: start, hasTime)
     case .write(let search): seekWrite(search, hasTime)
     case .reconcile(let search, let number): seekPass(search, after: number, hasTime)

@@ -72,7 +72,7 @@ package struct SessionClock: Sendable {
   /// Whether a search is in progress. Restarting one midway could skip a match.
   var isSearching: Bool {
     switch seek {
-    case .write?, .outlook?, .step?, .reconcile?: true
+    case .write?, .findingStep?, .step?, .reconcile?: true
     case .output?, .time?, .ending?, .comparison?, .topology?, nil: false
     }
   }
@@ -96,7 +96,7 @@ package struct SessionClock: Sendable {
 
   /// Whether NEXT names only what the guided pace will tell. `N` goes to the step that it has named.
   func skipsSideEffects(isGuided: Bool) -> Bool {
-    if case .outlook(let skips)? = seek { return skips }
+    if case .findingStep(let skips)? = seek { return skips }
     return isRunning && isGuided
   }
 

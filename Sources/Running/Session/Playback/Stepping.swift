@@ -14,11 +14,11 @@ extension ClusterSession {
     findEndedSteps(while: hasTime)
     guard guidedPace?.isUndecided != true else { return }
     foresight.dropStandIn()
-    runAhead(by: Outlook.horizon, while: hasTime)
+    runAhead(by: NextStep.horizon, while: hasTime)
     let hasWaitingCommand = jobs.waiting.contains(where: \.isAwaited)
     answerChange()
     explainIdleFault()
-    switch outlook {
+    switch nextStep {
     case .step(let goal, _):
       passStepping.close()
       clock.continueSeek(as: .step(goal, since: timeline.now))

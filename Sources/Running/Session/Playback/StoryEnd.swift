@@ -65,7 +65,7 @@ extension ClusterSession {
     case _ where isCostOverdue: true
     case .goesOn: false
     // Plain text cannot take an ending back.
-    case .isOver(let time): time <= timeline.now && (hasScreen || outlook.entry?.matters != true)
+    case .isOver(let time): time <= timeline.now && (hasScreen || nextStep.entry?.matters != true)
     }
   }
 
@@ -105,7 +105,7 @@ extension ClusterSession {
     repeat {
       dropStaleLookAhead()
       guidedPace?.skipTold()
-      runAhead(by: Outlook.horizon, while: hasTime)
+      runAhead(by: NextStep.horizon, while: hasTime)
       let next = foresight.nextThatMatters
       if next == nil, isStoryOver { measureChart(while: hasTime) }
       guard let goal = next?.quietUntil ?? recoveryTime ?? commandsNextMove else {

@@ -18,11 +18,11 @@ extension ClusterSession {
   /// Reports the time after a rewind, and that a change starts a branch. A branch started during
   /// the setup skips the rest of the setup.
   mutating func reportRewind() {
-    let outlook: String =
+    let consequence: String =
       opening.includes(timeline.now)
       ? "a branch from here skips the rest of the setup"
       : "any change here starts a new branch"
-    say("back at \(clockText(timeline.now)); \(outlook)")
+    say("back at \(clockText(timeline.now)); \(consequence)")
   }
 
   mutating func mark(_ name: String) {

@@ -4,7 +4,7 @@ import Engine
 import Inspection
 
 /// The moment to which undo or starting over goes back.
-struct Retreat {
+struct UndoTarget {
   /// The first input that does not happen again.
   let firstDropped: Int
   let time: Tick
@@ -53,7 +53,7 @@ struct Retreat {
 /// Takes the user's actions back. Unlike a rewind, this keeps them from happening again.
 extension ClusterSession {
   mutating func undo() {
-    guard mayRetreat() else { return }
+    guard mayUndo() else { return }
     guard let action = timeline.ownActions.last else { return sayNothingToUndo() }
     if case .detour(_, let input)? = activity.lesson?.course, action.start <= input {
       returnToScene()
@@ -62,12 +62,12 @@ extension ClusterSession {
     guard canUndo else {
       return say("This scene has been played. Ctrl-R starts it again", .warn)
     }
-    retreat(Retreat(before: action))
+    goBack(to: UndoTarget(before: action))
     opening.offerUndoneSteps(of: timeline)
   }
 
   mutating func redo() {
-    guard mayRetreat() else { return }
+    guard mayUndo() else { return }
     guard let undone = timeline.lastUndone else { return say("nothing to redo") }
     switchBranch(undone.id)
   }
@@ -76,15 +76,15 @@ extension ClusterSession {
 
   mutating func startOver() {
     guard lesson == nil else { return perform(lesson: .reset) }
-    guard mayRetreat() else { return }
-    guard let start = Retreat(toOpeningOf: timeline, endedAt: openedAt),
+    guard mayUndo() else { return }
+    guard let start = UndoTarget(toOpeningOf: timeline, endedAt: openedAt),
       !start.dropsNothing(of: timeline)
     else { return say("nothing has happened since the opening") }
-    retreat(start)
+    goBack(to: start)
     opening.offer(guide.map { Guide(steps: $0.steps) })
   }
 
-  private mutating func mayRetreat() -> Bool {
+  private mutating func mayUndo() -> Bool {
     if isBooting { sayBooting() }
     let isRefused = activity.rules.undo == .nothing
     if isRefused { say("Nothing can be undone in a drill", .warn) }
@@ -96,17 +96,17 @@ extension ClusterSession {
       "nothing to undo" + (timeline.lastUndone == nil ? "" : "; :redo brings back what was undone"))
   }
 
-  private mutating func retreat(_ retreat: Retreat) {
+  private mutating func goBack(to target: UndoTarget) {
     let goesOn = isRunning && seek == nil
     let reading = jobs.all.filter { $0.isAwaited && $0.isReading }.map(\.title)
     opening.keepGuide(of: playhead.timeline.branchID)
     commands.abandon()
-    Playhead.jump(to: .retreat(retreat), in: &self)
+    Playhead.jump(to: .undo(target), in: &self)
     clock.setRunning(goesOn)
     let losses = commands.takeLosses()
     if !losses.isEmpty { emit(.lost(losses)) }
-    say(retreat.notice + Self.words(forEnded: reading + losses.map(\.text)))
-    emit(.undid(retreat.notice))
+    say(target.notice + Self.words(forEnded: reading + losses.map(\.text)))
+    emit(.undid(target.notice))
   }
 
   private static func words(forEnded lines: [String]) -> String {

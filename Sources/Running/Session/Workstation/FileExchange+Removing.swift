@@ -5,11 +5,11 @@ import Platform
 // Carries out `rm` and `mv` on the user's machine, for the files that Orrery has created.
 extension FileExchange {
   /// Call it for a folder before its contents. What has to stay appears on the workstation again.
-  mutating func saveRemoval(_ path: String, _ known: Twin) {
+  mutating func saveRemoval(_ path: String, _ known: RealFileStatus) {
     let isTopmost = files.isDirectory(NodeFiles.resolve("..", in: path))
     if isTopmost { removeCreated(path) }
     let isGone = user.realPath(of: path) != nil && status(of: path).kind == .absent
-    update(path, isGone ? Twin(.absent) : known, .twin)
+    update(path, isGone ? RealFileStatus(.absent) : known, .realFile)
     guard isTopmost, !isGone else { return }
     notes.append(FileNote(text: "\(name(path)) stays: Orrery deletes none of your files"))
   }

@@ -21,8 +21,8 @@ extension FileExchange {
         saveFolder(path)
       } else if files.exists(path) {
         saveFile(path, kind, hasFailed: hasFailed)
-      } else if let twin = files.twins[path], twin.kind != .absent {
-        saveRemoval(path, twin)
+      } else if let realFile = files.realFiles[path], realFile.kind != .absent {
+        saveRemoval(path, realFile)
       }
     }
   }
@@ -44,7 +44,7 @@ extension FileExchange {
     guard let real = user.realPath(of: path), let old = FileStatus(real)?.mode,
       old != mode_t(files.mode(of: path))
     else { return }
-    let isReplaced = files.twins[path]?.owner == .orrery && user.isAtHome(real)
+    let isReplaced = files.realFiles[path]?.owner == .orrery && user.isAtHome(real)
     guard isReplaced || isCreated(path), setMode(of: path, at: real) else {
       return notes.append(FileNote(text: "kept on the workstation only: the mode of \(name(path))"))
     }
@@ -62,7 +62,7 @@ extension FileExchange {
     do throws(FileProblem) { try createFolder(real) } catch {
       return noteKept(path, because: error.goReason)
     }
-    update(path, Twin(.folder), .unchanged)
+    update(path, RealFileStatus(.folder), .unchanged)
     notes.append(FileNote(text: "created the folder \(real)"))
   }
 
@@ -77,16 +77,18 @@ extension FileExchange {
   private mutating func saveFile(_ path: String, _ kind: WriteKind, hasFailed: Bool) {
     guard let real = user.realPath(of: path) else { return noteKept(path) }
     let (bytes, exists) = ((files[path] ?? "").losslessBytes, status(of: path).kind != .absent)
-    var twin = Twin(.file, size: Int64(bytes.count))
+    var realFile = RealFileStatus(.file, size: Int64(bytes.count))
     let digest = Self.digest(bytes)
-    twin.digest = digest
-    if exists, !files.isUnknown(path), twin.digest == files.twins[path]?.digest { return }
+    realFile.digest = digest
+    if exists, !files.isUnknown(path), realFile.digest == files.realFiles[path]?.digest { return }
     guard exists || !files.isUnknown(path) else { return noteKept(path) }
     let earlier = user.written.current(at: real)?.kind
     let isEmptied = hasFailed && bytes.isEmpty
     var copy: String?
     do throws(FileProblem) {
-      if files.twins[path]?.kind == .unreadable { throw FileProblem(real, "it could not be read") }
+      if files.realFiles[path]?.kind == .unreadable {
+        throw FileProblem(real, "it could not be read")
+      }
       if files.isUnknown(path) { throw FileProblem(real, "its contents are not simulated") }
       if isEmptied, earlier != .created {
         throw FileProblem(real, "the command failed and left it empty")
@@ -112,8 +114,8 @@ extension FileExchange {
     if outcome == .changed, kind == .replaced { outcome = .replaced }
     user.written.note(real, as: outcome, digest: digest)
     if !path.isWithin(UserMachine.home) { user.written.noteOutside(real, at: path) }
-    twin.owner = outcome.owner
-    update(path, twin, exists ? .unchanged : .mode)
+    realFile.owner = outcome.owner
+    update(path, realFile, exists ? .unchanged : .mode)
     notes.append(FileNote(text: "wrote \(counted(bytes.count, "byte")) to \(real)"))
     if let copy { notes.append(FileNote(text: "its earlier contents are kept in \(copy)")) }
   }
@@ -155,7 +157,7 @@ extension FileExchange {
     var text =
       "not saved: \(name(path)): " + (isOwnProblem ? problem.goReason : problem.description)
     if ownText(at: path) != nil { text += "; the new text is on the workstation as " + keep(path) }
-    update(path, twin(of: path), .twin)
+    update(path, realFile(of: path), .realFile)
     if user.plantedBug != .savesSilently { notes.append(FileNote(text: text, isError: true)) }
   }
 }

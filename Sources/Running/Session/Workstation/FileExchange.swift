@@ -11,7 +11,7 @@ struct FileNote: Sendable, Equatable {
   var isError: Bool = false
 }
 
-/// One pass over the workstation's files and their twins: what to deliver, and what to tell the user.
+/// One pass over the workstation's files and the real ones: what to deliver, and what to tell the user.
 ///
 /// Where both sides have a file, the real one counts. A different text on the workstation is renamed.
 struct FileExchange: Sendable {
@@ -40,25 +40,26 @@ struct FileExchange: Sendable {
     user.realPath(of: path) ?? String(path.trimmingPrefix(UserMachine.home + "/"))
   }
 
-  func status(of path: String) -> Twin {
+  func status(of path: String) -> RealFileStatus {
     guard let status = user.realPath(of: path).flatMap(FileStatus.init) else {
-      return Twin(.absent)
+      return RealFileStatus(.absent)
     }
-    if status.isFolder { return Twin(.folder) }
-    return Twin(status.isRegular ? .file : .unreadable, size: Int64(status.size))
+    if status.isFolder { return RealFileStatus(.folder) }
+    return RealFileStatus(status.isRegular ? .file : .unreadable, size: Int64(status.size))
   }
 
   /// The status, and the digest and owner of a file that is as Orrery has written it.
-  func twin(of path: String) -> Twin {
-    var twin = status(of: path)
-    guard twin.kind == .file, let found = user.realPath(of: path).flatMap(user.written.current(at:))
-    else { return twin }
-    twin.digest = found.digest
-    twin.owner = found.kind.owner
-    return twin
+  func realFile(of path: String) -> RealFileStatus {
+    var realFile = status(of: path)
+    guard realFile.kind == .file,
+      let found = user.realPath(of: path).flatMap(user.written.current(at:))
+    else { return realFile }
+    realFile.digest = found.digest
+    realFile.owner = found.kind.owner
+    return realFile
   }
 
-  private func owner(of path: String, digest: UInt64?) -> Twin.Owner {
+  private func owner(of path: String, digest: UInt64?) -> RealFileStatus.Owner {
     guard let digest, let real = user.realPath(of: path) else { return .user }
     return user.written.kind(of: real, digest: digest)?.owner ?? .user
   }
@@ -71,23 +72,28 @@ struct FileExchange: Sendable {
 
   /// A real file's bytes, if it is the one that the workstation knows.
   func unchangedBytes(at path: String) -> [UInt8]? {
-    guard let known = files.twins[path], let digest = known.digest,
-      status(of: path) == Twin(.file, size: known.size), let real = user.realPath(of: path),
+    guard let known = files.realFiles[path], let digest = known.digest,
+      status(of: path) == RealFileStatus(.file, size: known.size),
+      let real = user.realPath(of: path),
       let bytes = try? InputFile.read(real, limit: Int(known.size))
     else { return nil }
     return Self.digest(bytes) == digest ? bytes : nil
   }
 
-  /// The workstation's text, unless it is only a copy of the twin.
+  /// The workstation's text, unless it is only a copy of the real file.
   func ownText(at path: String) -> String? {
     guard let text = files[path], !text.isEmpty, !files.isUnknown(path) else { return nil }
-    return Self.digest(text.losslessBytes) == files.twins[path]?.digest ? nil : text
+    return Self.digest(text.losslessBytes) == files.realFiles[path]?.digest ? nil : text
   }
 
-  mutating func update(_ path: String, _ twin: Twin?, _ contents: FileDelivery.Update.Contents) {
-    let mode = twin?.isFile == true ? user.realPath(of: path).flatMap(FileStatus.init)?.mode : nil
+  mutating func update(
+    _ path: String, _ realFile: RealFileStatus?, _ contents: FileDelivery.Update.Contents
+  ) {
+    let mode =
+      realFile?.isFile == true ? user.realPath(of: path).flatMap(FileStatus.init)?.mode : nil
     delivery.updates.append(
-      FileDelivery.Update(path, twin, contents, mode: mode.map(UInt16.init(clamping:)) ?? 0o644))
+      FileDelivery.Update(path, realFile, contents, mode: mode.map(UInt16.init(clamping:)) ?? 0o644)
+    )
   }
 
   // MARK: Reading
@@ -95,14 +101,14 @@ struct FileExchange: Sendable {
   /// Forgets what has changed on the user's machine since the workstation learnt it.
   mutating func refresh() {
     delivery.forgetsSearches = files.hasSearches
-    for (path, known) in files.twins where user.sharedPaths.contains(where: path.isWithin) {
+    for (path, known) in files.realFiles where user.sharedPaths.contains(where: path.isWithin) {
       let now = status(of: path)
       let isCurrent =
         switch known.kind {
-        case .listed: now.isFolder && names(in: path).allSatisfy { files.twins[$0] != nil }
+        case .listed: now.isFolder && names(in: path).allSatisfy { files.realFiles[$0] != nil }
         case .file where known.digest != nil:
           unchangedBytes(at: path) != nil && known.owner == owner(of: path, digest: known.digest)
-        default: twin(of: path) == known
+        default: realFile(of: path) == known
         }
       if !isCurrent || now.isFile && ownText(at: path) != nil { follow(path) }
     }
@@ -110,29 +116,30 @@ struct FileExchange: Sendable {
 
   /// Makes a path show what is really there.
   mutating func follow(_ path: String) {
-    var twin = twin(of: path)
-    guard twin.kind != .absent else {
+    var realFile = realFile(of: path)
+    guard realFile.kind != .absent else {
       let below = files.files(below: path).map(\.path)
       let isCopy =
-        files.twins[path].map { $0.kind != .absent } == true
+        files.realFiles[path].map { $0.kind != .absent } == true
         && ([path] + below).allSatisfy { ownText(at: $0) == nil }
-      return update(path, twin, isCopy ? .twin : .unchanged)
+      return update(path, realFile, isCopy ? .realFile : .unchanged)
     }
     if let own = ownText(at: path)?.losslessBytes {
-      if twin == Twin(.file, size: Int64(own.count)), let real = user.realPath(of: path),
+      if realFile == RealFileStatus(.file, size: Int64(own.count)),
+        let real = user.realPath(of: path),
         (try? InputFile.read(real)) == own
       {
-        twin.digest = Self.digest(own)
-        return update(path, twin, .unchanged)
+        realFile.digest = Self.digest(own)
+        return update(path, realFile, .unchanged)
       }
       let kept = keep(path)
       notes.append(
         FileNote(text: "\(name(path)) is your own file; the workstation's is now \(kept)"))
     }
-    update(path, twin, .twin)
+    update(path, realFile, .realFile)
     // `rm -r` does not list a folder, and yet must take these files with it.
-    guard twin.isFolder, path != UserMachine.home, isCreated(path) else { return }
-    for child in names(in: path) where files.twins[child] == nil && isCreated(child) {
+    guard realFile.isFolder, path != UserMachine.home, isCreated(path) else { return }
+    for child in names(in: path) where files.realFiles[child] == nil && isCreated(child) {
       follow(child)
     }
   }
@@ -164,13 +171,13 @@ struct FileExchange: Sendable {
     guard request.need == .names || !delivery.updates.contains(where: { $0.path == path }) else {
       return
     }
-    guard let known = files.twins[path] else { return introduce(path) }
+    guard let known = files.realFiles[path] else { return introduce(path) }
     switch request.need {
     case .status, .download: break
     case .names:
       let names = names(in: path)
-      for child in names where files.twins[child] == nil { follow(child) }
-      update(path, Twin(.listed), .unchanged)
+      for child in names where files.realFiles[child] == nil { follow(child) }
+      update(path, RealFileStatus(.listed), .unchanged)
       guard names.count == Self.mostNames else { return }
       notes.append(
         FileNote(text: "only the first \(names.count) names in \(name(path)) are listed"))
@@ -179,7 +186,7 @@ struct FileExchange: Sendable {
     }
   }
 
-  private mutating func run(_ search: FileSearch, in path: String, _ known: Twin) {
+  private mutating func run(_ search: FileSearch, in path: String, _ known: RealFileStatus) {
     guard let (real, bytes) = bytes(at: path, known) else { return }
     let text = String(lossless: bytes)
     var result = search.result(in: text, at: path)
@@ -193,25 +200,29 @@ struct FileExchange: Sendable {
     if !files.isDirectory(parent), let real = user.realPath(of: path),
       FileStatus(Paths.folder(of: real))?.isFolder == true
     {
-      update(parent, Twin(.folder), .twin)
+      update(parent, RealFileStatus(.folder), .realFile)
     }
     follow(path)
     guard !files.exists(path), let reason = user.whyHidden(path) else { return }
     notes.append(FileNote(text: "\(name(path)): \(reason)"))
   }
 
-  private mutating func read(_ path: String, _ known: Twin, withText: Bool) {
+  private mutating func read(_ path: String, _ known: RealFileStatus, withText: Bool) {
     guard let (_, bytes) = bytes(at: path, known) else { return }
-    var twin = Twin(.file, size: Int64(bytes.count))
-    twin.digest = Self.digest(bytes)
-    twin.owner = owner(of: path, digest: twin.digest)
+    var realFile = RealFileStatus(.file, size: Int64(bytes.count))
+    realFile.digest = Self.digest(bytes)
+    realFile.owner = owner(of: path, digest: realFile.digest)
     // The command may have removed the file, and be about to write a new one.
     let isTouched = files.writes[path] ?? .mode != .mode
-    update(path, twin, withText ? .text(String(lossless: bytes)) : isTouched ? .unchanged : .twin)
+    update(
+      path, realFile, withText ? .text(String(lossless: bytes)) : isTouched ? .unchanged : .realFile
+    )
   }
 
   /// Nil if the file cannot be read, which the workstation is then told.
-  private mutating func bytes(at path: String, _ known: Twin) -> (real: String, bytes: [UInt8])? {
+  private mutating func bytes(at path: String, _ known: RealFileStatus) -> (
+    real: String, bytes: [UInt8]
+  )? {
     guard let real = user.realPath(of: path), status(of: path).kind == .file else {
       follow(path)
       return nil
@@ -222,7 +233,7 @@ struct FileExchange: Sendable {
       guard size <= limit else { throw InputFile.tooLarge(real, "\(size)", limit: limit) }
       return (real, try InputFile.read(real, limit: limit))
     } catch {
-      update(path, Twin(.unreadable, size: known.size), .unchanged)
+      update(path, RealFileStatus(.unreadable, size: known.size), .unchanged)
       notes.append(FileNote(text: "not read: \(error)", isError: true))
       return nil
     }

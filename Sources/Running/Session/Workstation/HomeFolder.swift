@@ -37,9 +37,10 @@ struct HomeFolder: Sendable {
     var delivery = FileDelivery()
     for (path, file) in files.sorted(by: { $0.key < $1.key }) {
       // This cluster may remember a real file of that name, from another folder.
-      let twin = workstation.twins[path]?.isFile == true ? Twin(.absent) : nil
-      guard twin != nil || workstation[path] != file.text else { continue }
-      delivery.updates.append(FileDelivery.Update(path, twin, .text(file.text), mode: file.mode))
+      let realFile = workstation.realFiles[path]?.isFile == true ? RealFileStatus(.absent) : nil
+      guard realFile != nil || workstation[path] != file.text else { continue }
+      delivery.updates.append(
+        FileDelivery.Update(path, realFile, .text(file.text), mode: file.mode))
     }
     delivery.home = stamp
     return delivery
@@ -51,7 +52,7 @@ struct HomeFolder: Sendable {
     var found: [String: File] = [:]
     for (path, _) in workstation.files(below: "/") {
       guard let text = workstation[path], !workstation.isUnknown(path), path != NodePath.kubeconfig,
-        workstation.twins[path]?.isFile != true, text != given?[path] || files[path] != nil
+        workstation.realFiles[path]?.isFile != true, text != given?[path] || files[path] != nil
       else { continue }
       found[path] = File(text: text, mode: workstation.mode(of: path))
     }
@@ -60,9 +61,10 @@ struct HomeFolder: Sendable {
 
   /// Notes the real files whose text the workstation has.
   mutating func collectUsed(from workstation: NodeFiles) {
-    for (path, twin) in workstation.twins where path.isWithin(UserMachine.home) {
-      if twin.kind == .absent { used[path] = nil }
-      guard twin.digest != nil, let text = workstation[path], !workstation.isUnknown(path) else {
+    for (path, realFile) in workstation.realFiles where path.isWithin(UserMachine.home) {
+      if realFile.kind == .absent { used[path] = nil }
+      guard realFile.digest != nil, let text = workstation[path], !workstation.isUnknown(path)
+      else {
         continue
       }
       used[path] = File(text: text, mode: workstation.mode(of: path))

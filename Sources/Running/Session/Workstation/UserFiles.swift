@@ -238,11 +238,11 @@ struct UserFiles: Sendable {
   /// since it may be someone else's.
   func resumeWrittenFiles(of timeline: Timeline) {
     guard let user else { return }
-    for (path, twin) in timeline.workstationFiles.twins where twin.owner != .user {
+    for (path, realFile) in timeline.workstationFiles.realFiles where realFile.owner != .user {
       guard let real = user.naming([path], in: UserMachine.home).realPath(of: path),
-        let digest = twin.digest, user.written.current(at: real) == nil
+        let digest = realFile.digest, user.written.current(at: real) == nil
       else { continue }
-      user.written.note(real, as: twin.owner == .orrery ? .replaced : .changed, digest: digest)
+      user.written.note(real, as: realFile.owner == .orrery ? .replaced : .changed, digest: digest)
     }
   }
 }

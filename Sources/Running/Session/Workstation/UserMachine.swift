@@ -6,7 +6,7 @@ import KubeAPI
 /// and has none in a class. It decides which real file a path of the workstation stands for.
 ///
 /// The home folder stands for the folder in which Orrery started, without its dot files and the links
-/// that lead out of it. Any other path has a twin only for the one `:` line that names it,
+/// that lead out of it. Any other path has a real file only for the one `:` line that names it,
 /// or if the session has created the file.
 package struct UserMachine: Sendable {
   /// For the tests of the promise that no file is harmed.
@@ -102,7 +102,7 @@ package struct UserMachine: Sendable {
       ?? naming([], in: directory).realPath(of: Self.path(of: name, in: directory))
   }
 
-  /// Nil if the path has no twin.
+  /// Nil if the path has no real file.
   func realPath(of path: String) -> String? {
     guard !apart.contains(path) else { return nil }
     if let root = named.filter({ path.isWithin($0.path) }).max(by: { $0.path < $1.path }) {

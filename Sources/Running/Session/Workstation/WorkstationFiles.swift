@@ -27,7 +27,7 @@ struct WorkstationFiles: KubectlFiles {
     let path = inside(name)
     guard own.exists(path) else { return false }
     let paths = [path] + own.files(below: path).map(\.path)
-    return user == nil || paths.contains { own.twins[$0]?.kind ?? .absent == .absent }
+    return user == nil || paths.contains { own.realFiles[$0]?.kind ?? .absent == .absent }
   }
 
   /// Errors name a file as it was typed. Orrery's own standard input is refused under any name.

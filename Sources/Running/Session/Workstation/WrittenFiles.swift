@@ -16,7 +16,7 @@ final class WrittenFiles: Sendable {
     /// A file of the user's whose original has been kept.
     case changed
 
-    var owner: Twin.Owner { self == .changed ? .backedUp : .orrery }
+    var owner: RealFileStatus.Owner { self == .changed ? .backedUp : .orrery }
   }
 
   private struct Entry {

@@ -8,7 +8,7 @@ import Story
 struct BeatChoice {
   struct Beat {
     /// Nil for a hop.
-    var moment: Take.Moment?
+    var moment: Playthrough.Moment?
     var motion: SlowMotion?
     let at: Tick
   }
@@ -18,17 +18,17 @@ struct BeatChoice {
 
   private static let fewestSteps: Int = 2
 
-  init(of scene: Scene, in take: Take) {
-    let required = Self.required(in: take).map { Beat(moment: $0, at: $0.start) }
+  init(of scene: Scene, in playthrough: Playthrough) {
+    let required = Self.required(in: playthrough).map { Beat(moment: $0, at: $0.start) }
     let room = max(min(Scene.Beat.most - required.count, Scene.Beat.mostChosen), Self.fewestSteps)
-    let all = Self.telling(scene, in: take, most: room) + required
+    let all = Self.telling(scene, in: playthrough, most: room) + required
     beats = all.enumerated().sorted { ($0.1.at, $0.0) < ($1.1.at, $1.0) }.map(\.1)
   }
 
   /// Of checkpoints at one instant, the first stands for all.
-  private static func required(in take: Take) -> [Take.Moment] {
-    var chosen: [Take.Moment] = []
-    for moment in take.moments {
+  private static func required(in playthrough: Playthrough) -> [Playthrough.Moment] {
+    var chosen: [Playthrough.Moment] = []
+    for moment in playthrough.moments {
       let isRepeat = chosen.last.map { $0.checkpoint != nil && $0.start == moment.start } == true
       let isNewCheck = moment.checkpoint != nil && !isRepeat
       if isNewCheck || moment.action?.showsOutput == true { chosen.append(moment) }
@@ -36,11 +36,11 @@ struct BeatChoice {
     return chosen
   }
 
-  private static func telling(_ scene: Scene, in take: Take, most: Int) -> [Beat] {
-    let news = take.moments.filter { $0.entry?.isRepeat == false }
+  private static func telling(_ scene: Scene, in playthrough: Playthrough, most: Int) -> [Beat] {
+    let news = playthrough.moments.filter { $0.entry?.isRepeat == false }
     let steps = news.compactMap(\.entry?.step)
     if let subject = scene.slowMotion?.subject(among: steps),
-      let motion = SlowMotion(subject, in: take.timeline)?.keeping(scene.shows)
+      let motion = SlowMotion(subject, in: playthrough.timeline)?.keeping(scene.shows)
     {
       return motion.hops.prefix(Scene.Beat.mostChosen).map {
         Beat(motion: motion.reduced(to: $0), at: $0.at)

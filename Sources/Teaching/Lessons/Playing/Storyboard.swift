@@ -52,7 +52,7 @@ package struct Storyboard: Sendable {
   @Shared package private(set) var openingOnOtherTopology: Timeline? = nil
   private let scene: Scene
   /// The scene's own, and then that on the other topology if a beat or the ending needs it.
-  private var takes: [Take]
+  private var playthroughs: [Playthrough]
   private var places: [Place] = [Place(), Place()]
   /// Nil until the takes are finished.
   private var sought: ArraySlice<Scene.Beat>?
@@ -62,36 +62,38 @@ package struct Storyboard: Sendable {
   package init(_ player: LessonPlayer) {
     index = player.index
     scene = player.scene
-    takes = [Self.take(of: index, from: player.start, player.loader)]
+    playthroughs = [Self.playthrough(of: index, from: player.start, player.loader)]
     guard scene.needsOtherTopology else { return }
     var loader = SceneLoader(player.lesson.onOtherTopology(than: index))
     guard let start = try? loader.open(index) else { return }
-    takes.append(Self.take(of: index, from: start, loader))
+    playthroughs.append(Self.playthrough(of: index, from: start, loader))
     openingOnOtherTopology = Timeline(start.world)
   }
 
-  private static func take(of index: Int, from start: SceneLoader.Position, _ loader: SceneLoader)
-    -> Take
+  private static func playthrough(
+    of index: Int, from start: SceneLoader.Position, _ loader: SceneLoader
+  )
+    -> Playthrough
   {
     let run = loader.script(index, from: start, on: start.world, withSolution: false)
-    return Take(of: loader.lesson.scenes[index], run: run, from: start.world)
+    return Playthrough(of: loader.lesson.scenes[index], run: run, from: start.world)
   }
 
   package var isComplete: Bool { sought?.isEmpty == true }
   package var hasGraphs: Bool { scene.view != .overview && scene.view != .etcd }
-  package var run: ScriptRun { takes[0].run }
-  package var end: Timeline { takes[0].timeline }
+  package var run: ScriptRun { playthroughs[0].run }
+  package var end: Timeline { playthroughs[0].timeline }
 
   /// Nil if the scene does not ask for it, or its steps do not run there.
   package var endOnOtherTopology: Timeline? {
-    takes.dropFirst().first { $0.run.problem == nil }?.timeline
+    playthroughs.dropFirst().first { $0.run.problem == nil }?.timeline
   }
 
   /// Does a slice of the work.
   package mutating func proceed(while hasTime: () -> Bool) {
     repeat {
-      if let open = takes.firstIndex(where: { !$0.isFinished }) {
-        takes[open].proceed(while: hasTime)
+      if let open = playthroughs.firstIndex(where: { !$0.isFinished }) {
+        playthroughs[open].proceed(while: hasTime)
       } else if sought == nil {
         chooseBeats()
       } else if let beat = sought?.popFirst() {
@@ -112,7 +114,7 @@ package struct Storyboard: Sendable {
   }
 
   private mutating func addMainSteps() {
-    for chosen in BeatChoice(of: scene, in: takes[0]).beats {
+    for chosen in BeatChoice(of: scene, in: playthroughs[0]).beats {
       var beat = Scene.Beat(anchor: .check(name: ""))
       beat.caption = chosen.moment?.checkpoint.map { $0 + "." } ?? ""
       addPanel(for: beat, at: chosen.moment, showing: chosen.motion, in: 0)
@@ -121,14 +123,14 @@ package struct Storyboard: Sendable {
 
   private mutating func add(_ beat: Scene.Beat) {
     let number = beat.isOnOtherTopology ? 1 : 0
-    guard takes.indices.contains(number), let found = find(beat, in: number) else {
+    guard playthroughs.indices.contains(number), let found = find(beat, in: number) else {
       return noteMissing()
     }
-    let moment = takes[number].moments[found]
+    let moment = playthroughs[number].moments[found]
     var motion: SlowMotion?
     var call: RESTCall?
     if let stage = beat.hop {
-      let whole = SlowMotion(moment.subject, in: moment.end ?? takes[number].timeline)
+      let whole = SlowMotion(moment.subject, in: moment.end ?? playthroughs[number].timeline)
       motion = whole?.reduced(toFirst: stage)
       call = whole.flatMap { RESTCall($0, through: stage) }
       guard motion != nil else { return noteMissing() }
@@ -137,8 +139,10 @@ package struct Storyboard: Sendable {
     places[number].isInHop = motion != nil
     addPanel(for: beat, at: moment, showing: motion, of: call, in: number)
     guard let panel = panels.last else { return }
-    test(beat.claims, on: panel.timeline, takes[number].run.state)
-    test(beat.claimsOnOtherTopology, on: panel.counterpart, takes[takes.count - 1].run.state)
+    test(beat.claims, on: panel.timeline, playthroughs[number].run.state)
+    test(
+      beat.claimsOnOtherTopology, on: panel.counterpart,
+      playthroughs[playthroughs.count - 1].run.state)
   }
 
   private mutating func test(_ claims: [LessonStep], on timeline: Timeline?, _ state: ScriptState) {
@@ -161,7 +165,7 @@ package struct Storyboard: Sendable {
   private mutating func noteMissing() { missing.append(panels.count + missing.count + 1) }
 
   private func find(_ beat: Scene.Beat, in number: Int) -> Int? {
-    let (moments, place) = (takes[number].moments, places[number])
+    let (moments, place) = (playthroughs[number].moments, places[number])
     let mayStay = place.moment >= 0 && (place.isInHop || beat.hop != nil)
     return moments.indices.dropFirst(place.moment + (mayStay ? 0 : 1)).first {
       moments[$0].fits(beat.anchor, run.state.figures)
@@ -169,17 +173,19 @@ package struct Storyboard: Sendable {
   }
 
   private mutating func addPanel(
-    for beat: Scene.Beat, at moment: Take.Moment?, showing motion: SlowMotion?,
+    for beat: Scene.Beat, at moment: Playthrough.Moment?, showing motion: SlowMotion?,
     of call: RESTCall? = nil, in number: Int
   ) {
-    let take = takes[number]
+    let playthrough = playthroughs[number]
     let hop = motion?.hops[0]
     let kept = hop == nil ? moment?.end : nil
-    let timeline = kept ?? take.timeline(at: hop?.at ?? moment?.shownAt ?? take.timeline.now)
+    let timeline =
+      kept ?? playthrough.timeline(at: hop?.at ?? moment?.shownAt ?? playthrough.timeline.now)
     let ownWords =
       hop.flatMap { scene.sentences(of: $0).first }
       ?? moment?.entry.flatMap { scene.caption(of: $0.step)?.text }
-    let words = beat.caption.isEmpty ? ownWords ?? "" : take.run.state.figures.fill(beat.caption)
+    let words =
+      beat.caption.isEmpty ? ownWords ?? "" : playthrough.run.state.figures.fill(beat.caption)
     let exactWait = timeline.now - max(places[number].time, timeline.start)
     let waited = Span.seconds((exactWait + .milliseconds(500)).wholeSeconds)
     // A summary's beats are experiments of their own.
@@ -195,7 +201,7 @@ package struct Storyboard: Sendable {
         stage: beat.stage,
         isPrinted: beat.isPrinted,
         earlier: panels.last { $0.isOnOtherTopology == beat.isOnOtherTopology }?.timeline
-          ?? Timeline(take.timeline.branchLog.keyframes[0].world),
+          ?? Timeline(playthrough.timeline.branchLog.keyframes[0].world),
         counterpart: counterpart, call: call, showsAnswer: beat.showsAnswer,
         checkpoints: (panels.last?.checkpoints ?? []) + [moment?.checkpoint].compactMap(\.self)))
   }
@@ -205,8 +211,8 @@ package struct Storyboard: Sendable {
   private mutating func counterpart(of beat: Scene.Beat, at timeline: Timeline, in number: Int)
     -> Timeline?
   {
-    guard scene.stage?.has(.topologies) == true, takes.count > 1 else { return nil }
-    let other = takes[1 - number]
+    guard scene.stage?.has(.topologies) == true, playthroughs.count > 1 else { return nil }
+    let other = playthroughs[1 - number]
     if let found = find(beat, in: 1 - number) {
       places[1 - number].moment = found
       return other.moments[found].end ?? other.timeline(at: other.moments[found].shownAt)

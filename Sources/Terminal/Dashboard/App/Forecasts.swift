@@ -6,7 +6,7 @@ import Story
 
 extension AppState {
   /// Whether any line on the screen says what comes next.
-  var showsOutlook: Bool {
+  var showsNext: Bool {
     let fastestSpeed = 20_000
     let isTooFast = observation.isLarge || speed.perMille ?? .max > fastestSpeed
     guard session.hasScreen, !isBlind, !isOnCall, !hidesForecasts else { return false }
@@ -19,8 +19,8 @@ extension AppState {
   var showsStory: Bool { showsPicture || screen != .slowMotion && !geometry.story.isEmpty }
 
   var next: NextWords {
-    let outlook = session.outlook.planting(timeline.world)
-    var next = NextWords(outlook, step: outlook.entry?.unfinished(in: timeline.world))
+    let nextStep = session.nextStep.planting(timeline.world)
+    var next = NextWords(nextStep, step: nextStep.entry?.unfinished(in: timeline.world))
     next.settles = session.recoveryTime != nil
     next.advice = next.settles ? nil : snapshot.health.advice
     next.hasClients = !session.clients.isEmpty
@@ -30,7 +30,7 @@ extension AppState {
     next.silence = session.idleFault?.reason
     next.offer = offeredTrial.map { keys.naming("Press x to \($0.title).") }
     // Whoever goes from step to step is told the next one.
-    let isStepping = session.isReadingStep && outlook.entry != nil
+    let isStepping = session.isReadingStep && nextStep.entry != nil
     let ending = StoryEnding(state: self)
     next.waysOn = isStepping ? [] : ending.waysOn
     if !next.waysOn.isEmpty, ending.keysFollowAdvice { next.advice = nil }
@@ -43,9 +43,9 @@ extension AppState {
   package mutating func lookAhead(while hasTime: () -> Bool) {
     let seeksEnding =
       session.hasScreen && showsPicture && speed.perMille != nil && session.awaitsEnding
-    let isShown = showsOutlook || seeksEnding || quiz != nil && !isRunning
+    let isShown = showsNext || seeksEnding || quiz != nil && !isRunning
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
-    if snapshot.health.onlyAwaitsReaction, case .quiet = session.outlook {
+    if snapshot.health.onlyAwaitsReaction, case .quiet = session.nextStep {
       snapshot.expectNoReaction(in: timeline.world)
     }
     guard isQuizzing else { return }

@@ -134,13 +134,13 @@ struct Footer {
   }
 
   /// NOW and NEXT in one line, from the longest form to the shortest. Empty if nothing is wrong.
-  private var outlook: [Statement] {
+  private var nowAndNext: [Statement] {
     let health = state.snapshot.health
     guard !state.isSilent, !state.isBooting, !health.isWell, !state.isQuizzing, !state.isPuzzling
     else { return [] }
     let present = health.present
     let next = state.next
-    guard state.showsOutlook, let countdown = next.countdown(at: state.observation.now),
+    guard state.showsNext, let countdown = next.countdown(at: state.observation.now),
       let words = next.sentences.last
     else { return present }
     let coming = Statement(
@@ -154,7 +154,7 @@ struct Footer {
     guard !rect.isEmpty else { return }
     let (words, hint) = proposal(theme)
     frame.statements += hint.map { [$0] } ?? []
-    let forms = frame.hasOutlook ? [] : outlook
+    let forms = frame.hasNextLine ? [] : nowAndNext
     let columns = rect.height > 1 || words.isEmpty ? rect.width : rect.width - words.width - 2
     let fitting =
       forms.first { TextWidth.of($0.text) <= columns } ?? (columns == rect.width ? forms.last : nil)
@@ -223,8 +223,8 @@ extension AppState {
   var isStoryPlaying: Bool {
     guard let pace = guidedPace else { return false }
     // Until the copy that runs ahead has found the end of the story, it may go on.
-    var goesOn = session.outlook.entry?.matters == true
-    if case .looking = session.outlook { goesOn = true }
+    var goesOn = session.nextStep.entry?.matters == true
+    if case .looking = session.nextStep { goesOn = true }
     guard isRunning else {
       let isOnStep =
         pace.lit.map { $0.actor != .user && timeline.now <= $0.at + .seconds(1) } == true
@@ -243,7 +243,7 @@ extension AppState {
     let unshown = guidedPace?.firstUnshown ?? TraceID(.max)
     // What has begun of the step that NEXT promises would have another number.
     let promised =
-      guidedPace == nil ? nil : session.outlook.entry.flatMap { $0.isRepeat ? nil : $0 }
+      guidedPace == nil ? nil : session.nextStep.entry.flatMap { $0.isRepeat ? nil : $0 }
     return snapshot.log.rows.last {
       $0.step.id < unshown && promised?.step.continues($0.step) != true
     }

@@ -45,7 +45,7 @@ struct StoryLines {
   private enum Words {
     /// The sweep tests their claims against the world.
     case facts([Statement])
-    /// The sweep tests its outlook against a copy that runs ahead.
+    /// The sweep tests its next step against a copy that runs ahead.
     case forecast(NextWords)
     /// Read from a chart.
     case cost(Cost)
@@ -160,7 +160,7 @@ struct StoryLines {
       render(line, &canvas, in: rest.cut(top: line.rows).top)
       rest = rest.cut(top: line.rows).rest
     }
-    canvas.frame.hasOutlook = true
+    canvas.frame.hasNextLine = true
     canvas.frame.geometry.story = rect
     return rest.cut(top: 1).top
   }
@@ -330,7 +330,7 @@ struct StoryLines {
     guard let next = context.next else { return line(["What do you expect?"]) }
     canvas.frame.next = next
     var announced = Line(.next, .dim, .forecast(next), style: canvas.colour(.text))
-    if next.outlook.entry != nil, !next.passesOverStep {
+    if next.nextStep.entry != nil, !next.passesOverStep {
       announced.tail = Span(".", announced.style)
     }
     guard let countdown = next.countdown(at: context.now) else { return announced }

@@ -114,7 +114,7 @@ struct QuizMode: Mode {
       quiz?.question = nil
     }
     guard !context.session.isRunning, !context.session.isLookingAhead else { return [] }
-    switch context.session.outlook {
+    switch context.session.nextStep {
     // The user is no component, so time passes until one acts.
     case .step(let entry, _) where [.user, .opening].contains(entry.step.actor):
       return [.send(.nextStep)]

@@ -16,7 +16,7 @@ package struct ScreenFrame: Sendable {
   /// The header without its tabs.
   package var status: Rect = .zero
   /// Whether NOW and NEXT stand at the top, and what NOW says.
-  package var hasOutlook: Bool = false
+  package var hasNextLine: Bool = false
   @Shared package var now: Statement? = nil
   /// Whether NOW has the colour that means that all is well.
   package var isGreen: Bool = false

@@ -7,7 +7,7 @@ import TerminalCore
 struct MemberRows {
   let picture: ClusterPicture
   /// That of the lit step.
-  let way: Way?
+  let path: MessagePath?
 
   /// The columns beside a name in which the term leaves room for two entries.
   private static let widthForTerm: Int = 23
@@ -181,12 +181,12 @@ struct MemberRows {
   }
 
   private func hasStepsEntry(_ member: Observation.Member, _ context: ScreenContext) -> Bool {
-    LitWay(way, context)?.isStored(on: member.process, in: context.cluster) == true
+    LitPath(path, context)?.isStored(on: member.process, in: context.cluster) == true
   }
 
   /// `720 Pod web-…vcxcq`, from the longest form to the shortest. Empty unless the lit step has written.
   private func stepsEntry(_ canvas: borrowing Canvas) -> [String] {
-    guard let entry = way?.entry, let subject = way?.subject else { return [] }
+    guard let entry = path?.entry, let subject = path?.subject else { return [] }
     let name = subject.key.name.escapingControls
     let kind = subject.kind.kind
     let owners = picture.workloads.map(\.reference.key.name).filter { name.hasPrefix($0 + "-") }

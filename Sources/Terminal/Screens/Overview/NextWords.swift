@@ -4,7 +4,7 @@ import Story
 
 /// What NEXT says.
 package struct NextWords: Sendable {
-  package let outlook: Outlook
+  package let nextStep: NextStep
   /// Nil if the picture shows the whole of the next step already.
   package let step: Step?
   /// What Why suggests for the obstacle that NOW names.
@@ -24,17 +24,17 @@ package struct NextWords: Sendable {
   /// At the end of a story: the keys that repair what is broken, from the longest form to the shortest.
   package var waysOn: [String] = []
 
-  package init(_ outlook: Outlook, step: Step?) {
-    self.outlook = outlook
+  package init(_ nextStep: NextStep, step: Step?) {
+    self.nextStep = nextStep
     self.step = step
   }
 
   /// Whether the next step is only a side effect of a story that is over, and gives way to those keys.
-  package var passesOverStep: Bool { !waysOn.isEmpty && outlook.entry?.isSideEffect == true }
+  package var passesOverStep: Bool { !waysOn.isEmpty && nextStep.entry?.isSideEffect == true }
 
   /// Nil unless the step is far enough away for its time to matter.
   package func countdown(at now: Tick) -> Countdown? {
-    guard case .step(_, let countdown) = outlook, !passesOverStep,
+    guard case .step(_, let countdown) = nextStep, !passesOverStep,
       countdown.remaining(at: now) >= .seconds(1)
     else { return nil }
     return countdown
@@ -42,7 +42,7 @@ package struct NextWords: Sendable {
 
   /// From the longest form to the shortest. A step's forms lack their time and their full stop.
   package var sentences: [String] {
-    switch outlook {
+    switch nextStep {
     case .step where passesOverStep:
       advisedWaysOn
         + leadingOn(["Only side effects follow, and N shows them.", "Only side effects follow."])
@@ -120,7 +120,7 @@ package struct NextWords: Sendable {
     let condition = hasClients ? ", unless a client acts" : ""
     let verdict =
       "No step comes in the next \(time)\(condition)."
-    guard span >= Outlook.horizon else {
+    guard span >= NextStep.horizon else {
       if looksFurther { return [verdict + " Orrery speeds up to look further.", verdict] }
       return isRunning ? [verdict] : [verdict + " Orrery has looked no further.", verdict]
     }

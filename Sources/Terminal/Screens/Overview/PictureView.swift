@@ -34,7 +34,7 @@ struct PictureView {
     }
     let isEtcdCovered = places[.loops].map { renderLoops(&canvas, in: $0, beside: places) } == true
     if let place = places[.etcd], !isEtcdCovered {
-      MemberRows(picture: picture, way: rows.machines.way).render(&canvas, in: place)
+      MemberRows(picture: picture, path: rows.machines.path).render(&canvas, in: place)
     }
     if let place = places[.actions] {
       renderActions(&canvas, in: place, hasChart: places[.chart] != nil)

@@ -111,7 +111,7 @@ package struct StageView {
       (pods, members) = rect.cut(top: podsHeight)
     }
     if stage.has(.members), members.height > 1 {
-      MemberRows(picture: picture, way: rows.machines.way).render(&canvas, in: members)
+      MemberRows(picture: picture, path: rows.machines.path).render(&canvas, in: members)
     }
     if let application = rows.application {
       let inner = canvas.framed(.pods, in: pods, title: "Application")

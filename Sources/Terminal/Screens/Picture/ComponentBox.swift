@@ -52,7 +52,7 @@ struct ComponentBox {
     case .running: describeRunning()
     }
     if role == .kubeProxy { describeRules() }
-    if let way = picture.way { describe(way) }
+    if let path = picture.path { describe(path) }
     if look == .working, picture.selection?.loopRole == role { look = .carrying }
     guard picture.isActing(process) else { return }
     // The leader stays gold.
@@ -156,9 +156,9 @@ struct ComponentBox {
     title = subjects.map { "\($0) \(state)" } + marked + title
   }
 
-  private mutating func describe(_ way: LitWay) {
+  private mutating func describe(_ path: LitPath) {
     let glyphs = picture.theme.glyphs
-    if let failure = way.failure(at: process.id) {
+    if let failure = path.failure(at: process.id) {
       look = .stopped
       let marks = [failure].filter(picture.context.isUnderstood).map { "\(glyphs.cross) \($0)" }
       title = (marks + [glyphs.cross]).flatMap { mark in title.prefix(2).map { "\($0) \(mark)" } }
@@ -166,8 +166,8 @@ struct ComponentBox {
       return
     }
     guard [.apiServer, .etcd].contains(process.role) else { return }
-    if look == .working, way.passes(process.id) { look = .carrying }
-    guard process.role == .etcd, way.isStored(on: process.id, in: picture.context.cluster) else {
+    if look == .working, path.passes(process.id) { look = .carrying }
+    guard process.role == .etcd, path.isStored(on: process.id, in: picture.context.cluster) else {
       return
     }
     // The blanks keep the name in its place.

@@ -22,7 +22,7 @@ struct HubRow {
 
   private var context: ScreenContext { picture.context }
   private var isUserSending: Bool {
-    picture.way?.isSent(by: context.cluster.processes.user) == true
+    picture.path?.isSent(by: context.cluster.processes.user) == true
   }
   private var isBar: Bool { Self.isBar(plan, picture) }
 

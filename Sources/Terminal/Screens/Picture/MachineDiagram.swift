@@ -13,7 +13,7 @@ struct MachineDiagram {
   @discardableResult
   func render(_ canvas: inout Canvas, in rect: Rect) -> Circuit {
     let picture = PictureContext(canvas)
-    picture.way = LitWay(rows.way, canvas.context)
+    picture.path = LitPath(rows.path, canvas.context)
     var circuit = Circuit()
     var labels = WireLabels(circuit)
     let placed = canvas.draw(tree(picture, width: rect.width), picture, in: rect) {
@@ -32,13 +32,13 @@ struct MachineDiagram {
         MessageWires(messages: hop.messages, circuit: circuit, hasUplinks: plan.hasUplinks)
           .render(at: canvas.context.stepProgress, isFailure: hop.isFailure, &labels, &canvas)
       }
-      picture.way?.render(circuit, hasUplinks: plan.hasUplinks, &labels, &canvas)
-      raft?.label(isTravelled: picture.way != nil, &labels, &canvas)
+      picture.path?.render(circuit, hasUplinks: plan.hasUplinks, &labels, &canvas)
+      raft?.label(isTravelled: picture.path != nil, &labels, &canvas)
     }
     if let row = placed[.usersRow] {
       UsersBar(traffic: rows.traffic, taps: taps(above: row, placed)).render(&canvas, in: row)
     }
-    picture.way?.renderMovingMarks(circuit, labels, &canvas)
+    picture.path?.renderMovingMarks(circuit, labels, &canvas)
     return circuit
   }
 

@@ -10,7 +10,7 @@ struct MachineRows: Sendable {
   /// Nil while the subject is the whole cluster.
   let subject: StorySubject?
   /// That of the lit step. It is read once.
-  private let lit: (step: TraceID, way: Way?)?
+  private let lit: (step: TraceID, path: MessagePath?)?
   /// Nil if the picture has no users, or they have no Service.
   let traffic: UsersTraffic?
   /// The most tiles in one card.
@@ -37,7 +37,7 @@ struct MachineRows: Sendable {
     wiring = context.cluster.wiring(context.observation)
     lit = context.step.map { step in
       last?.lit.flatMap { $0.step == step.id ? $0 : nil } ?? (
-        step.id, context.cluster.way(of: step)
+        step.id, context.cluster.path(of: step)
       )
     }
     let mayHaveUsers = context.parts.stage?.has(.users) ?? context.parts.isOverview
@@ -59,7 +59,7 @@ struct MachineRows: Sendable {
     }
   }
 
-  var way: Way? { lit?.way }
+  var path: MessagePath? { lit?.path }
 
   /// It is found once, unless the user's command goes on to more objects.
   private static func subject(of step: Step, _ context: ScreenContext, _ known: StorySubject?)

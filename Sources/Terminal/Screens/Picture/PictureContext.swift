@@ -26,7 +26,7 @@ package final class PictureContext {
   let context: ScreenContext
   let theme: Theme
   let selection: RowID?
-  var way: LitWay?
+  var path: LitPath?
   /// By their tags.
   private(set) var parts: [PicturePart] = []
 

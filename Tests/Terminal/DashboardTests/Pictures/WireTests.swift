@@ -21,8 +21,8 @@ struct WireTests {
       (desk.width, desk.height) = size
       desk.frame()
       // The smallest screen has them in the footer, and only while something is wrong.
-      let outlook = size.1 > 16 ? [" NOW ", " NEXT "] : []
-      let titles = outlook + ["Nodes", "Pods", " etcd ─"]
+      let nextStep = size.1 > 16 ? [" NOW ", " NEXT "] : []
+      let titles = nextStep + ["Nodes", "Pods", " etcd ─"]
       #expect(desk.text.contains(/Controller actions|What it cost/), "\(desk.text)")
       #expect(titles.allSatisfy(desk.text.contains), "\(desk.text)")
       guard size.0 >= 80 else { continue }

@@ -34,7 +34,7 @@ struct ActionLogTests {
 
   @Test(.enabled(if: Repository.playsLongTests)) func aStatefulSetsPodsAreToldOneAfterTheOther() {
     var desk = Desk(picture: (120, 35))
-    desk.apply(OutlookTests.workload("StatefulSet", spec: "serviceName: db, replicas: 3"))
+    desk.apply(NextStepTests.workload("StatefulSet", spec: "serviceName: db, replicas: 3"))
     desk.pass(.seconds(30))
     let parts = (0...2).flatMap {
       ["statefulset creates db-\($0)", "kubelet reports db-\($0) ready"]

@@ -21,7 +21,7 @@ struct StaticPodWayTests {
       return step.pods.first?.name == "still-worker-1"
     }
     let start = try #require(found)
-    let news = Way(of: start, in: desk.state.timeline)?.messages(of: .news) ?? []
+    let news = MessagePath(of: start, in: desk.state.timeline)?.messages(of: .news) ?? []
     #expect(news.isEmpty)
   }
 }

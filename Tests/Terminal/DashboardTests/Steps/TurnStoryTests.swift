@@ -15,7 +15,7 @@ struct TurnStoryTests {
 
   @Test func aStatefulSetDeletesBeforeItWaits() {
     var desk = settled()
-    desk.apply(OutlookTests.workload("StatefulSet", spec: "replicas: 2, serviceName: a,"))
+    desk.apply(NextStepTests.workload("StatefulSet", spec: "replicas: 2, serviceName: a,"))
     desk.pass(.seconds(30))
     desk.command("scale statefulset --all --replicas=0")
     let caption = desk.step(until: "StatefulSet controller").last ?? ""
@@ -42,7 +42,7 @@ struct TurnStoryTests {
   @Test func whatTheKubeletHasFoundIsNotSaidToBeMissing() {
     var desk = settled()
     desk.apply(
-      OutlookTests.workload(
+      NextStepTests.workload(
         "Deployment", container: "image: nginx, envFrom: [{configMapRef: {name: late}}]"))
     desk.pass(.seconds(10))
     #expect(desk.present.contains("not found"), "\(desk.text)")

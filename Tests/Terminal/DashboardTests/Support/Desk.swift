@@ -87,7 +87,7 @@ struct Desk {
   }
 
   mutating func frame(keys: [Key] = []) {
-    loop.state.session.frontEnd.setHorizon(looksFarAhead ? Outlook.horizon : .seconds(2))
+    loop.state.session.frontEnd.setHorizon(looksFarAhead ? NextStep.horizon : .seconds(2))
     var time = now
     last = loop.frame(keys: keys, width: width, height: height) {
       time += reading

@@ -100,7 +100,7 @@ extension Desk {
 
   var present: String { lines.first { $0.hasPrefix(" NOW ") } ?? "" }
   var next: String { lines.first { $0.hasPrefix(" NEXT ") } ?? "" }
-  var nextStep: Step? { state.session.outlook.entry?.step }
+  var nextStep: Step? { state.session.nextStep.entry?.step }
   /// The part of it that NEXT announces.
   var announcedStep: Step? { last.next?.step }
   /// The actor and the words of each row of the actions, oldest first.

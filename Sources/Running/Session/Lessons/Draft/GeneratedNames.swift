@@ -19,10 +19,11 @@ struct GeneratedNames {
       let like = lesson.objects(.pod, in: pod.key.namespace).compactMap(\.pod).filter {
         $0.metadata.generateName == pod.metadata.generateName && !taken.contains($0.key)
       }
-      guard let twin = like.first(where: { $0.spec.nodeName == pod.spec.nodeName }) ?? like.first
+      guard
+        let realFile = like.first(where: { $0.spec.nodeName == pod.spec.nodeName }) ?? like.first
       else { return nil }
-      taken.append(twin.key)
-      return (pod.key.name, twin.key.name)
+      taken.append(realFile.key)
+      return (pod.key.name, realFile.key.name)
     }
   }
 

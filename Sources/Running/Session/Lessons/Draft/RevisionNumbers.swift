@@ -54,12 +54,12 @@ struct RevisionNumbers {
       let old = session.world(beforeInput: action.input).store
     else { return false }
     let before = replaced(in: steps)
-    let twins = StoreTwins(old: old, new: new, prefixes: prefixes)
+    let realFiles = StoreTwins(old: old, new: new, prefixes: prefixes)
     for number in numbers {
-      revisions[number] = twins.revision(for: number, roundsUp: steps.contains("compact"))
+      revisions[number] = realFiles.revision(for: number, roundsUp: steps.contains("compact"))
     }
     for id in ids {
-      leases[id] = Int64(id, radix: 16).flatMap(twins.lease).map { String($0, radix: 16) }
+      leases[id] = Int64(id, radix: 16).flatMap(realFiles.lease).map { String($0, radix: 16) }
     }
     return replaced(in: steps) != before
   }

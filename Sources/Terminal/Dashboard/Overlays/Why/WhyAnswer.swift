@@ -98,7 +98,7 @@ struct WhyAnswer: Sendable {
     case .note: return SheetLine("  " + line.text, .info)
     case .diff: return SheetLine("    " + line.text, line.text.first == "+" ? .ok : .error)
     case .cause: return labelled(.changed)
-    case .outlook, .also: return labelled(.text)
+    case .prognosis, .also: return labelled(.text)
     case .repair:
       var repair = labelled(.info)
       repair.opens = finding?.cure?.commands.map(SheetLink.commands)

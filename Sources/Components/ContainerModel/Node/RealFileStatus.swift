@@ -1,7 +1,7 @@
 import KubeAPI
 
 /// What the workstation has been told about the file at one of its paths on the user's machine.
-public struct Twin: Sendable, Equatable {
+public struct RealFileStatus: Sendable, Equatable {
   public enum Kind: String, Sendable {
     case absent, folder, file
     /// A folder whose names are known.
@@ -69,21 +69,23 @@ public struct FileDelivery: Sendable, Equatable {
       case unchanged
       /// Only the mode changes.
       case mode
-      /// What the twin says, without any text.
-      case twin
+      /// What is known of the real file, without any text.
+      case realFile
       case text(String)
     }
 
     public var path: String
-    public var twin: Twin?
+    public var realFile: RealFileStatus?
     public var contents: Contents
     /// For a file that the workstation does not have yet.
     public var mode: UInt16
 
-    public init(_ path: String, _ twin: Twin?, _ contents: Contents, mode: UInt16 = 0o644) {
+    public init(
+      _ path: String, _ realFile: RealFileStatus?, _ contents: Contents, mode: UInt16 = 0o644
+    ) {
       self.mode = mode
       self.path = path
-      self.twin = twin
+      self.realFile = realFile
       self.contents = contents
     }
   }

@@ -4,8 +4,8 @@ import Story
 import TerminalCore
 
 /// The way of the lit step, as far as its mark has travelled. The legs take equal times.
-struct LitWay {
-  private let way: Way
+struct LitPath {
+  private let path: MessagePath
   /// In thousandths.
   private let progress: Int
   /// The masters' proxies, on a stage that does not draw them.
@@ -14,13 +14,13 @@ struct LitWay {
   private static let insetOfNews: Int = 2
 
   /// Nil if the picture shows none of it.
-  init?(_ way: Way?, _ context: ScreenContext) {
-    guard let way, context.hop == nil, context.parts.has(.apiServer) || context.parts.has(.etcd)
+  init?(_ path: MessagePath?, _ context: ScreenContext) {
+    guard let path, context.hop == nil, context.parts.has(.apiServer) || context.parts.has(.etcd)
     else { return nil }
-    self.way = way
+    self.path = path
     progress = context.stepProgress
     let cluster = context.cluster
-    let listeners = way.messages(of: .news).compactMap { $0.to }
+    let listeners = path.messages(of: .news).compactMap { $0.to }
     undrawnListeners = listeners.filter { id in
       let process = cluster.processes[id]
       let isMastersProxy = process.role == .kubeProxy && cluster.hosts[process.host].role == .master
@@ -28,30 +28,30 @@ struct LitWay {
     }
   }
 
-  private var travelledLegs: ArraySlice<Way.Leg> {
-    way.legs.prefix(progress * way.legs.count / 1000)
+  private var travelledLegs: ArraySlice<MessagePath.Leg> {
+    path.legs.prefix(progress * path.legs.count / 1000)
   }
   private var hasArrived: Bool { progress >= 1000 }
 
   func isSent(by process: ProcessID) -> Bool {
-    way.messages(of: .request).contains { $0.from == process }
+    path.messages(of: .request).contains { $0.from == process }
   }
 
   /// Whether the way has passed through a process so far.
   func passes(_ process: ProcessID) -> Bool {
-    let isSource = way.legs.first?.messages.first?.from == process
+    let isSource = path.legs.first?.messages.first?.from == process
     return isSource || travelledLegs.contains { $0.arrives(at: process) }
   }
 
   /// Whether a member has the write, and may count on it.
   func isStored(on member: ProcessID, in cluster: ClusterView) -> Bool {
-    guard let entry = way.entry, way.stop == nil, hasArrived else { return false }
+    guard let entry = path.entry, path.stop == nil, hasArrived else { return false }
     return cluster.hasStored(entry, on: member)
   }
 
   /// Why the write has stopped at a process; nil unless it has.
   func failure(at process: ProcessID) -> String? {
-    hasArrived && way.stop?.process == process ? way.stop?.reason : nil
+    hasArrived && path.stop?.process == process ? path.stop?.reason : nil
   }
 
   func render(
@@ -66,9 +66,9 @@ struct LitWay {
   /// Draws the leg that is being travelled, over all else.
   func renderMovingMarks(_ circuit: Circuit, _ labels: WireLabels, _ canvas: inout Canvas) {
     let number = travelledLegs.count
-    guard number < way.legs.count else { return }
-    func start(of leg: Int) -> Int { (leg * 1000).dividedRoundingUp(by: way.legs.count) }
-    let journeys = wires(of: way.legs[number], circuit, false)
+    guard number < path.legs.count else { return }
+    func start(of leg: Int) -> Int { (leg * 1000).dividedRoundingUp(by: path.legs.count) }
+    let journeys = wires(of: path.legs[number], circuit, false)
       .journeys(avoiding: labels, in: canvas.context.cluster)
     let marks = MovingMarks(
       journeys, during: start(of: number)..<start(of: number + 1), over: canvas.frame.buffer)
@@ -76,8 +76,10 @@ struct LitWay {
     canvas.frame.movingMarks = marks
   }
 
-  private func wires(of leg: Way.Leg, _ circuit: Circuit, _ hasUplinks: Bool) -> MessageWires {
-    let sharesWire = leg.kind == .news && !way.messages(of: .request).isEmpty
+  private func wires(of leg: MessagePath.Leg, _ circuit: Circuit, _ hasUplinks: Bool)
+    -> MessageWires
+  {
+    let sharesWire = leg.kind == .news && !path.messages(of: .request).isEmpty
     let drawn = leg.messages.filter { message in !undrawnListeners.contains { $0 == message.to } }
     return MessageWires(
       messages: drawn, circuit: circuit, hasUplinks: hasUplinks,
@@ -85,7 +87,7 @@ struct LitWay {
   }
 }
 
-extension Way.Leg {
+extension MessagePath.Leg {
   fileprivate func arrives(at process: ProcessID) -> Bool {
     messages.contains { $0.to == process && $0.fate == .arrives }
   }

@@ -10,7 +10,7 @@ import Testing
 @testable import Session
 
 /// NOW and NEXT.
-@Suite(.looksAhead) struct OutlookTests {
+@Suite(.looksAhead) struct NextStepTests {
   /// A way to make a component wait, and what the two lines then say.
   struct Situation: Sendable, CustomTestStringConvertible {
     /// Manifests in braces, `fail` lines, seconds to pass, and commands.

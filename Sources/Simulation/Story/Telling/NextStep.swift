@@ -4,7 +4,7 @@ import Inspection
 
 /// What comes next if the user does nothing. NEXT says it, `N` goes there, and the guided pace races
 /// to it.
-package enum Outlook: Sendable {
+package enum NextStep: Sendable {
   /// Nobody has looked.
   case unknown
   /// A copy is running ahead, and has found nothing yet.
@@ -31,9 +31,9 @@ package enum Outlook: Sendable {
   package var hasNews: Bool { entry?.isRepeat == false }
 }
 
-extension Outlook {
-  /// The outlook with the world's planted bug, if it has one.
-  package func planting(_ world: World) -> Outlook {
+extension NextStep {
+  /// The same, with the world's planted bug, if it has one.
+  package func planting(_ world: World) -> NextStep {
     guard case .step(let entry, let countdown) = self else { return self }
     if world.isPlanted(.nextFindsNothing) { return .quiet(for: Self.horizon) }
     if world.isPlanted(.nextSeemsLater) {

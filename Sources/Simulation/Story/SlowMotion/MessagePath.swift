@@ -6,7 +6,7 @@ import KubeAPI
 
 /// The messages of one step: the news that reaches its actor, and its write on the way to etcd's
 /// followers. It has no hop that is not known.
-package struct Way: Sendable {
+package struct MessagePath: Sendable {
   package typealias Message = SlowMotion.Message
 
   /// Messages that travel side by side.
@@ -160,7 +160,7 @@ package struct Way: Sendable {
   }
 }
 
-extension Way.Stop {
+extension MessagePath.Stop {
   fileprivate init(at hop: SlowMotion.Hop) {
     switch hop.stage {
     case .client, .balancer, .response: self.init(process: nil, reason: "no answer")
@@ -224,7 +224,7 @@ extension World {
 }
 
 extension ClusterView {
-  package func way(of step: Step) -> Way? { Way(of: step, in: timeline) }
+  package func path(of step: Step) -> MessagePath? { MessagePath(of: step, in: timeline) }
 
   /// Whether a member has the entry in its log, and a quorum has it too.
   package func hasStored(_ entry: SlowMotion.Entry, on member: ProcessID) -> Bool {

@@ -5,7 +5,7 @@ import KubeAPI
 import Story
 
 /// A scene played once, out of sight, with every moment at which a beat may stand.
-struct Take: Sendable {
+struct Playthrough: Sendable {
   struct Moment: Sendable {
     enum Kind: Sendable {
       case step(Storyteller.Entry)
@@ -23,7 +23,7 @@ struct Take: Sendable {
 
   private(set) var timeline: Timeline
   private(set) var run: ScriptRun
-  /// In the order of their beginnings, once the take is finished.
+  /// In the order of their beginnings, once it is finished.
   private(set) var moments: [Moment] = []
   private(set) var isFinished: Bool = false
   private var story: Storyteller
@@ -87,7 +87,7 @@ struct Take: Sendable {
   }
 }
 
-extension Take.Moment {
+extension Playthrough.Moment {
   var entry: Storyteller.Entry? { if case .step(let entry) = kind { entry } else { nil } }
 
   var action: ScriptRun.Action? { if case .command(let action, _) = kind { action } else { nil } }
