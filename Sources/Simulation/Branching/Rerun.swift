@@ -17,6 +17,9 @@ package struct Rerun: Sendable {
   /// How many of the branch's inputs the world has had.
   package var given: Int { inputs.startIndex }
 
+  /// Nil once it has had them all.
+  package var nextInput: Timeline.Recorded? { inputs.first }
+
   package init(_ world: World, inputs: ArraySlice<Timeline.Recorded>) {
     boxedWorld = Shared(wrappedValue: world)
     self.inputs = inputs
@@ -52,10 +55,18 @@ package struct Rerun: Sendable {
   /// Goes on to the next input, and gives it. Returns the number of its request, if it is one.
   @discardableResult
   private mutating func giveInput() -> UInt64? {
-    let next = inputs.removeFirst()
-    world.advance(to: next)
+    world.advance(to: inputs[given])
+    return giveInputNow()
+  }
+
+  /// Gives the next input where the world stands, for a caller that moves the clock itself.
+  ///
+  /// - Parameter change: returns what is given in its place, if anything is.
+  @discardableResult
+  package mutating func giveInputNow(as change: (Input) -> Input? = { $0 }) -> UInt64? {
+    guard let input = change(inputs.removeFirst().input) else { return nil }
     // An input that this world refuses has had no effect before either.
-    return try? world.applyAtomically(next.input)
+    return try? world.applyAtomically(input)
   }
 
   /// Gives the inputs up to a time, and stays at the last. Returns whether `stops` has ended it.

@@ -57,13 +57,13 @@ struct CauseSearch {
         $0.inputs <= wanted && $0.world.now <= act.at
       })
     else { return nil }
-    var world = keyframe.world
+    var rerun = Rerun(keyframe.world, inputs: timeline.inputs[keyframe.inputs..<wanted + 1])
     let starts = Set(acts.suffix(Self.depth).map { $0.inputs[0] })
-    for index in keyframe.inputs...wanted {
+    while let next = rerun.nextInput {
       guard !lab.isSpent else { return nil }
-      lab.charging(&world) { $0.advance(to: timeline.inputs[index]) }
-      if index == wanted || starts.contains(index) { worlds[index] = world }
-      _ = try? world.applyAtomically(timeline.inputs[index].input)
+      lab.charging(&rerun.world) { $0.advance(to: next) }
+      if rerun.given == wanted || starts.contains(rerun.given) { worlds[rerun.given] = rerun.world }
+      rerun.giveInputNow()
     }
     return worlds[wanted]
   }

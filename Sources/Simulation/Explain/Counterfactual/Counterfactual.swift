@@ -25,25 +25,26 @@ package struct Counterfactual {
     advance: (inout World, Tick) -> Bool
   ) -> Bool {
     var isExact = isExact
-    for index in first..<timeline.seen where timeline.inputs[index].at <= end {
-      let recorded = timeline.inputs[index]
+    var rerun = Rerun(world, inputs: timeline.inputs[first..<timeline.seen])
+    defer { world = rerun.world }
+    while let next = rerun.nextInput, next.at <= end {
       if isExact {
-        world.advance(to: recorded)
-      } else if !advance(&world, recorded.at) {
+        rerun.world.advance(to: next)
+      } else if !advance(&rerun.world, next.at) {
         return false
       }
-      let isOmitted = omitted.contains(index)
+      let isOmitted = omitted.contains(rerun.given)
       if isOmitted { isExact = false }
-      switch (recorded.input, isOmitted) {
-      // Later inputs name terminals by the number of their request, so the count must stay.
-      case (.request, true): _ = try? world.apply(.request(.harmless))
-      case (_, true): break
-      case (.request(let request), _) where !isExact:
-        _ = try? world.apply(.request(request.unconditional))
-      case (let input, _): _ = try? world.applyAtomically(input)
-      }
+      rerun.giveInputNow { Self.standIn(for: $0, isOmitted: isOmitted, isExact: isExact) }
     }
-    return advance(&world, end)
+    return advance(&rerun.world, end)
+  }
+
+  private static func standIn(for input: Input, isOmitted: Bool, isExact: Bool) -> Input? {
+    guard case .request(let request) = input else { return isOmitted ? nil : input }
+    // Later inputs name terminals by the number of their request, so the count must stay.
+    if isOmitted { return .request(.harmless) }
+    return isExact ? input : .request(request.unconditional)
   }
 }
 
