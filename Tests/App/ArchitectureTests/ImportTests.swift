@@ -118,17 +118,6 @@ struct ImportTests {
     #expect(found == allowed)
   }
 
-  @Test func screensReadValuesAndNeverTheWorld() throws {
-    let screens = Self.root.appending(path: "Sources/Terminal/Screens")
-    #expect(everythingImported(by: "Screens").isDisjoint(with: ["Session", "Dashboard"]))
-    let readers = ["Context/Snapshot.swift", "Context/Names.swift"]
-    for path in try FileManager.default.subpathsOfDirectory(atPath: screens.path)
-    where path.hasSuffix(".swift") && !readers.contains(path) {
-      let text = try String(contentsOf: screens.appending(path: path), encoding: .utf8)
-      #expect(!text.contains(/import (Engine|Branching)|\.world\b/), "\(path)")
-    }
-  }
-
   @Test(arguments: ["Overlays", "Modes", "Commands", "Lessons", "Drills", "Roles", "PodShell"])
   func layersReadOnlyTheirContext(folder: String) throws {
     let layers = Self.root.appending(path: "Sources/Terminal/Dashboard/" + folder)

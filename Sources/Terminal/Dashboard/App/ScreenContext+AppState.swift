@@ -34,28 +34,17 @@ extension ScreenContext {
     let isMap = state.homeScreen == .topology
     let ownParts = stage.map(PictureParts.stage) ?? .overview
     parts = isMap ? .map : ownParts
-    followsSubject = other == nil && state.lesson == nil && !state.isOnCall && !state.isQuizzing
-    let stageHidesSelection = stage?.has(.selection) == false && !state.modes.lesson.showsSelection
-    showsSelection = other == nil && !state.framing.isForSlide && (isMap || !stageHidesSelection)
-    unknownTerms = stage == nil ? [] : state.lesson?.scene.unintroducedTerms ?? []
+    rules = ViewRules(state, on: stage, isOfOtherCluster: other != nil)
     earlierSnapshot = stage == nil ? nil : state.lesson?.start.state.snapshotSavedAt
-    tells = { step in stage == nil || state.lesson.map { $0.scene.caption(of: step) != nil } ?? true
-    }
-    isForRoom = stage != nil && state.session.lesson?.lesson.isStepped == true
     next = state.hidesForecasts || other != nil ? nil : state.next
-    decider = stage == nil ? "" : state.lesson?.scene.decider ?? ""
     chart = other == nil ? StoryEnding(state: state).chart : nil
     hasEnded = chart != nil && StoryEnding(state: state).ending != nil
     storyChart = { state.session.chart }
     isReadingStep = state.session.isReadingStep
     sceneEndings = other == nil ? state.session.sceneEndings : []
     closeUp = { CloseUpFacts(state.session) }
-    isQuizzing = state.isQuizzing
-    isPuzzling = state.isPuzzling
-    isInLesson = state.lesson != nil
     runningCommand = state.session.jobs.all.last { $0.isForeseeable && !$0.isRewound }?.title
     isBooting = state.isBooting
-    isUnderNarration = state.framing.hidesTabs
     prefersPictures = state[OverviewScreen.self].layout != .tables
     dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
     commandRows = { CommandLogView(context: layers).rowsInPane(about: $0, $1) }
@@ -75,6 +64,23 @@ extension ScreenContext {
         details.title(of: .pod(uid)), details.podLines(uid) + details.eventLines(of: .pod(uid))
       )
     }
+  }
+}
+
+extension ViewRules {
+  fileprivate init(_ state: AppState, on stage: Scene.Stage?, isOfOtherCluster: Bool) {
+    self.init()
+    let lesson = state.lesson
+    isQuizzing = state.isQuizzing
+    isPuzzling = state.isPuzzling
+    isInLesson = lesson != nil
+    isForRoom = stage != nil && state.session.lesson?.lesson.isStepped == true
+    isUnderNarration = state.framing.hidesTabs
+    followsSubject = !isOfOtherCluster && !isInLesson && !state.isOnCall && !isQuizzing
+    let stageHidesSelection = stage?.has(.selection) == false && !state.modes.lesson.showsSelection
+    let hasSelection = !isOfOtherCluster && !state.framing.isForSlide
+    showsSelection = hasSelection && (state.homeScreen == .topology || !stageHidesSelection)
+    scene = stage == nil ? nil : lesson?.scene
   }
 }
 

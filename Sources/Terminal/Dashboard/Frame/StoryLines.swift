@@ -302,8 +302,8 @@ struct StoryLines {
 
   private func notice(_ context: ScreenContext) -> [String]? {
     if context.isBooting { return ["The cluster is starting."] }
-    if context.isQuizzing { return ["During the quiz, the picture is all that you have."] }
-    if context.isPuzzling {
+    if context.rules.isQuizzing { return ["During the quiz, the picture is all that you have."] }
+    if context.rules.isPuzzling {
       return ["That is for you to find out. A hint brings these lines back."]
     }
     guard context.snapshot.health.isWell, let command = context.runningCommand else { return nil }
@@ -326,7 +326,7 @@ struct StoryLines {
       Line(.next, .dim, .notice(forms), style: canvas.colour(.text))
     }
     if context.isBooting { return line(["Orrery looks ahead once the cluster has started."]) }
-    if context.isQuizzing { return line([Quiz.text]) }
+    if context.rules.isQuizzing { return line([Quiz.text]) }
     guard let next = context.next else { return line(["What do you expect?"]) }
     canvas.frame.next = next
     var announced = Line(.next, .dim, .forecast(next), style: canvas.colour(.text))

@@ -44,7 +44,7 @@ struct BandTree {
 
   func box(rows: Int) -> Box {
     let attachments = attachmentRows(in: rows)
-    let tellsCause = rows > view.leastChainRows && !picture.context.isPuzzling
+    let tellsCause = rows > view.leastChainRows && !picture.context.rules.isPuzzling
     let stray = tellsCause ? view.strayNote?.escapingControls : nil
     let note = stray.map { text in
       Box.firstThatFits([

@@ -16,7 +16,7 @@ struct BeliefsScreen: Screen {
   mutating func willOpen(_ context: ScreenContext) -> [ScreenAction] {
     // The next timer is usually a Lease's renewal, which the user did not choose to look at.
     let selected =
-      context.rows.cursors.isChosen || context.isInLesson
+      context.rows.cursors.isChosen || context.rules.isInLesson
       ? context.selectedObject() : Self.usualSubject(context) ?? context.selectedObject()
     if context.screen != .next || selected?.kind != .lease { subject = selected ?? subject }
     if subject == nil, case .node(let name)? = context.selectedRow(in: .nodes) {

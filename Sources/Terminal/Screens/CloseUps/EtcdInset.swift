@@ -78,7 +78,7 @@ struct EtcdInset {
   }
 
   private func lines(of card: ObjectCard, saysWhere: Bool) -> [Box] {
-    let name = picture.context.isForRoom ? card.spokenTitle : card.title
+    let name = picture.context.rules.isForRoom ? card.spokenTitle : card.title
     let title = name + (saysWhere ? ", in etcd" : "")
     switch card.state {
     case .absent: return [line([title])]

@@ -38,26 +38,12 @@ package final class ScreenContext {
   package var hasRoomForUsers: Bool = false
   /// Nil while it would give away the answer to a question.
   package var next: NextWords?
-  package var isQuizzing: Bool = false
-  package var isPuzzling: Bool = false
-  package var isInLesson: Bool = false
-  /// Whether a stage is shown to a room, which has no use for generated names.
-  package var isForRoom: Bool = false
   /// The user's command, while it goes on changing the cluster.
   package var runningCommand: String?
+  package var rules: ViewRules = ViewRules()
   package var parts: PictureParts = .overview
-  /// Whether the picture shows what the user has last changed.
-  package var followsSubject: Bool = false
-  /// Whether a picture marks what is selected.
-  package var showsSelection: Bool = false
-  /// The terms that a stage must do without, since its lesson has yet to introduce them.
-  package var unknownTerms: [Glossary.Term] = []
   /// When the lesson last saved a snapshot before the scene's timeline began.
   package var earlierSnapshot: Tick?
-  /// Whether a step belongs on the screen, which on a stage not every one does.
-  package var tells: (Step) -> Bool = { _ in true }
-  /// The actor whose decisions a stage keeps open; empty for all.
-  package var decider: String = ""
   /// The latest story's samples, whether or not it has cost anything.
   package var storyChart: () -> Chart? = { nil }
   /// The chart to draw: at the end of a story that has cost something, or all along in a wide window.
@@ -70,8 +56,6 @@ package final class ScreenContext {
   /// What a stage's close-up needs beside the present.
   package var closeUp: () -> CloseUpFacts = { CloseUpFacts() }
   package var isBooting: Bool = false
-  /// Whether a lesson's text leaves the view only a part of a short screen.
-  package var isUnderNarration: Bool = false
   package var track: TimeTrack = TimeTrack()
   /// The machines whose loss takes something down, according to what-if.
   package var criticalMachines: Set<String> = []
@@ -108,7 +92,7 @@ package final class ScreenContext {
 
   package var snapshot: Snapshot { _read { yield rows.snapshot } }
   func isUnderstood(_ text: String) -> Bool {
-    Glossary.terms(in: text, among: unknownTerms).isEmpty
+    Glossary.terms(in: text, among: rules.unknownTerms).isEmpty
   }
 
   package var observation: Observation { _read { yield rows.snapshot.observation } }

@@ -17,7 +17,7 @@ struct DecisionPane {
     let least = 2
     guard !actions.isEmpty else { return 0 }
     if canvas.isFocused(.actions) { return least }
-    guard canvas.context.isUnderNarration else { return 0 }
+    guard canvas.context.rules.isUnderNarration else { return 0 }
     guard canvas.context.parts.stage != nil else { return 2 * least }
     return rows >= Self.rowsOfUsualDecision + least ? least : 0
   }
@@ -38,7 +38,7 @@ struct DecisionPane {
       canvas.line(run.text, run.role, in: rest.inset(horizontal: 1))
       rest = rest.cut(top: 1).rest
     }
-    guard !context.isPuzzling else {
+    guard !context.rules.isPuzzling else {
       return canvas.line(" A hint shows who has decided what.", .dim, in: rest)
     }
     let isNewestOpen =
@@ -63,7 +63,7 @@ struct DecisionPane {
     -> Int
   {
     let picture = PictureContext(canvas)
-    guard let decision, !canvas.context.isPuzzling,
+    guard let decision, !canvas.context.rules.isPuzzling,
       case let view = DecisionView(decision: decision, picture: picture),
       let box = view.box(width: rect.width - 2, height: rows)
     else {
@@ -92,7 +92,7 @@ extension OpenedDecision {
     if context.cursor(.actions).id == nil || selected == nil, let pass = context.pass {
       return pass.decision
     }
-    let lit = context.step.flatMap { context.tells($0) ? $0 : nil }
+    let lit = context.step.flatMap { context.rules.tells($0) ? $0 : nil }
     // Of several attempts that fail alike, the newest has seen the cluster as it is.
     guard let step = (selected?.latest ?? lit) ?? actions.last?.latest else { return nil }
     if let last, last.queued == nil, step.parts.contains(last.step) { return last }

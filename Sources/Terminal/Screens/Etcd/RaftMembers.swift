@@ -128,7 +128,7 @@ struct RaftMembers {
     canvas.spot(.member(member.name), of: .etcd, in: rect)
     var inner = canvas.card(
       member.name, in: rect, badge: badge, isOff: !context.cluster.hosts[member.host].isPowered,
-      isSelected: context.cursor(.etcd).index == index && context.showsSelection)
+      isSelected: context.cursor(.etcd).index == index && context.rules.showsSelection)
     if inner.width >= 22 { inner = inner.inset(horizontal: 1) }
     guard let view = member.view else {
       let hasLed = context.cluster.processes[observed.process].endedAsLeader

@@ -1,4 +1,5 @@
 import Basics
+import Branching
 import KubeAPI
 import TerminalCore
 

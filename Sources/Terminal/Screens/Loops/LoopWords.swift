@@ -35,7 +35,7 @@ struct LoopWords {
 
   /// From the longest form to the shortest.
   func words(of row: LoopBoard.Row) -> (forms: [String], role: Role) {
-    guard !context.isPuzzling else { return ([], .dim) }
+    guard !context.rules.isPuzzling else { return ([], .dim) }
     if isHeld(row) { return (["is held, and does nothing", "held"], .error) }
     if let step = litStep, isLit(row) { return (step.rowForms, step.isTrouble ? .warn : .title) }
     if let step = nextStep, isNext(row) { return (timed(step.futureRowForms), .info) }
@@ -59,7 +59,7 @@ struct LoopWords {
     func lacksRow(_ step: Step) -> Bool {
       step.actor != .user && !board.rows.contains { $0.actor == step.actor }
     }
-    guard !context.isPuzzling else { return nil }
+    guard !context.rules.isPuzzling else { return nil }
     if let step = litStep, lacksRow(step) {
       return (step.actor.name, step.rowForms, .title, true, false)
     }

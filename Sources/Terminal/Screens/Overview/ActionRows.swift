@@ -65,7 +65,7 @@ struct ActionRows {
     guard bare.count <= most else {
       return bare[..<(most - 1)] + [Array(bare[(most - 1)...].joined(separator: [Span(" ")]))]
     }
-    let room = isSelected && canvas.context.isUnderNarration ? area.height : bare.count
+    let room = isSelected && canvas.context.rules.isUnderNarration ? area.height : bare.count
     let reason = canvas.span(": " + row.reason.escapingControls, .dim)
     guard !row.reason.isEmpty, action.width + reason.width <= room * columns else { return bare }
     let whole =

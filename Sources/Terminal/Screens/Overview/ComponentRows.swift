@@ -1,3 +1,4 @@
+import Engine
 import Inspection
 
 /// What can be selected in the picture besides nodes, etcd members and pods.

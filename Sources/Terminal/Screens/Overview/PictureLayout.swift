@@ -37,7 +37,7 @@ struct PictureLayout {
     if context.isZoomed {
       placeZoomed(in: view, hasApplication: rows.application != nil)
     } else if rows.isApplicationAlone {
-      let wanted = context.isUnderNarration ? rows.applicationHeight + 1 : 0
+      let wanted = context.rules.isUnderNarration ? rows.applicationHeight + 1 : 0
       let parts = view.cut(top: max(view.height - below, wanted))
       frames = [.application: parts.top, .actions: parts.rest]
     } else if view.width >= side.width, view.height >= side.height {
@@ -109,7 +109,7 @@ struct PictureLayout {
       return
     }
     // Under a lesson's text, the pods and the members matter more than a decision.
-    guard !context.isUnderNarration || rect.height > etcdRows + Self.leastPane else {
+    guard !context.rules.isUnderNarration || rect.height > etcdRows + Self.leastPane else {
       let (pair, actions) = rect.cut(top: 2 * Self.leastPane)
       let (pods, etcd) = pair.cut(right: rect.width * 9 / 20)
       frames[.pods] = pods

@@ -36,15 +36,15 @@ package struct PictureRows: RowSource {
   ) {
     let stage = context.parts.stage
     isApplicationAlone = stage.map { !$0.hasMachines } ?? (layout == .application)
-    let all = context.isPuzzling ? [] : context.snapshot.log.rows
+    let all = context.rules.isPuzzling ? [] : context.snapshot.log.rows
     // A lesson does not explain how its cluster has booted.
     let first =
-      context.isInLesson ? all.firstIndex { [.user, .opening].contains($0.step.actor) } : nil
+      context.rules.isInLesson ? all.firstIndex { [.user, .opening].contains($0.step.actor) } : nil
     let shown = all.dropFirst(first ?? 0).prefix {
       $0.step.id < context.firstUnshownStep ?? TraceID(.max) || context.step.map($0.holds) == true
     }
     let start =
-      context.followsSubject ? shown.lastIndex { StorySubject.begins(with: $0.step) } : nil
+      context.rules.followsSubject ? shown.lastIndex { StorySubject.begins(with: $0.step) } : nil
     let action = start.flatMap { shown[$0].step.record == dismissed ? nil : shown[$0].step }
     let machines = MachineRows(
       context, hasVerdicts: !isApplicationAlone, following: action, after: last?.machines)
@@ -68,13 +68,14 @@ package struct PictureRows: RowSource {
       stage.map {
         $0.has(.actions)
           ? shown.suffix(40).filter {
-            context.tells($0.step)
+            context.rules.tells($0.step)
           } : []
       }
       ?? Array(shown)
     let hasLoops = picture.hasTiles && (stage?.has(.loops) ?? !isApplicationAlone)
     let board =
-      hasLoops ? LoopBoard(picture, actions: shown.filter { context.tells($0.step) }, context) : nil
+      hasLoops
+      ? LoopBoard(picture, actions: shown.filter { context.rules.tells($0.step) }, context) : nil
     _board = Shared(wrappedValue: board)
     let openedRow = board?.rows.first { $0.id == opened && context.selectedRow == opened }
     openedLoop = openedRow.flatMap { row in shown.last { $0.step.actor == row.actor }?.latest }
@@ -100,8 +101,8 @@ package struct PictureRows: RowSource {
     -> [ActionLog.Row]
   {
     let newest = rows.suffix(40).last { row in
-      let isOwn = context.decider.isEmpty || row.step.actor.name == context.decider
-      return isOwn && row.step.isDecision && context.tells(row.step)
+      let isOwn = context.rules.decider.isEmpty || row.step.actor.name == context.rules.decider
+      return isOwn && row.step.isDecision && context.rules.tells(row.step)
     }
     return newest.map { [$0] } ?? []
   }

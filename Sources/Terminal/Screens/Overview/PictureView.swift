@@ -92,7 +92,7 @@ struct PictureView {
   /// Keys act on what is selected, even if the picture has no room for it.
   private func nameSelectionIfUnmarked(_ canvas: inout Canvas) {
     let context = canvas.context
-    guard !canvas.frame.marksSelection, context.showsSelection, !context.hasOverlay,
+    guard !canvas.frame.marksSelection, context.rules.showsSelection, !context.hasOverlay,
       let selectedName = context.selectedName,
       let pane = canvas.frame.geometry.panes[context.focus] ?? canvas.frame.geometry.panes[.nodes]
     else { return }

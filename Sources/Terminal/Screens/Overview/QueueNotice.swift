@@ -44,7 +44,7 @@ struct QueueNotice {
     let words = ["waiting for a node:", "no node:"].fitting(columns - 2)
     var wish = context.cluster.object(.pod, first.key)?.pod.map(Self.wish) ?? ""
     let leastTiles = 8
-    if context.isPuzzling || words.count + wish.count + leastTiles > columns { wish = "" }
+    if context.rules.isPuzzling || words.count + wish.count + leastTiles > columns { wish = "" }
     let tiles = PodTiles(cluster: rows.picture, picture: picture)
     let widest =
       queue.prefix(100).map { tiles.labelWidth(of: $0) + ($0.volume == nil ? 2 : 8) }.max() ?? 0

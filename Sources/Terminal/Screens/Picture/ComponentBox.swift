@@ -1,4 +1,5 @@
 import Basics
+import Engine
 import Inspection
 import TerminalCore
 import Widgets
@@ -269,7 +270,7 @@ struct ComponentBox {
 extension ScreenContext {
   /// In a puzzle, a broken component would give the answer away, and so would a box that differs.
   fileprivate var hidesComponentStates: Bool {
-    isPuzzling && parts.stage != nil && observation.faults.contains { $0.target.role != nil }
+    rules.isPuzzling && parts.stage != nil && observation.faults.contains { $0.target.role != nil }
   }
 }
 

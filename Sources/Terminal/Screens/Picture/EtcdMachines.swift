@@ -1,3 +1,4 @@
+import Engine
 import Inspection
 import TerminalCore
 import Widgets

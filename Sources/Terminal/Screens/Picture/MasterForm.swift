@@ -1,3 +1,5 @@
+import Engine
+
 /// The rows of a master's card below its name. All masters have one form, so that their boxes line up.
 ///
 ///     master-1     ║

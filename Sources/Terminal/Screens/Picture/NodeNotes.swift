@@ -1,4 +1,5 @@
 import Basics
+import Engine
 import Explain
 import Inspection
 import KubeAPI
@@ -28,7 +29,7 @@ struct NodeNotes {
     let alarm = picture.theme[.boxAlarm]
     if !node.isPowered { return picture.badge(["OFF"], alarm, columns: columns) }
     if isCutOff { return picture.badge(["CUT OFF", "CUT"], alarm, columns: columns) }
-    if unseenFault != nil, !context.isPuzzling {
+    if unseenFault != nil, !context.rules.isPuzzling {
       return picture.badge(["FAULT", "!"], alarm, columns: columns)
     }
     guard context.criticalMachines.contains(node.name) else { return nil }
@@ -86,7 +87,7 @@ struct NodeNotes {
   }
 
   private var fault: Box? {
-    guard node.isPowered, !isCutOff, !context.isPuzzling, let fault = unseenFault else {
+    guard node.isPowered, !isCutOff, !context.rules.isPuzzling, let fault = unseenFault else {
       return nil
     }
     let effect = fault.wording.label
@@ -144,7 +145,7 @@ struct NodeNotes {
 
   /// What the scheduler has found of the node.
   private var verdict: Box? {
-    guard picture.has(.scheduler), !context.isPuzzling, let choice = rows.choice?.choice,
+    guard picture.has(.scheduler), !context.rules.isPuzzling, let choice = rows.choice?.choice,
       let verdict = choice.verdicts[node.name]
     else { return nil }
     switch verdict {
@@ -152,7 +153,7 @@ struct NodeNotes {
       // Masters take no pods as a rule, which is worth saying only when nothing else does either.
       let isUsual = !node.isWorker && choice.chosen != nil && context.parts.isOverview
       guard !isUsual, node.isPowered, forms != node.belief(in: context)?.forms else { return nil }
-      let isUnderText = context.isUnderNarration && context.parts.isOverview
+      let isUnderText = context.rules.isUnderNarration && context.parts.isOverview
       let isBrief = !node.isWorker || choice.chosen != nil || isUnderText
       return picture.note(
         isBrief ? Array(forms.suffix(forms.count > 2 ? 2 : 1)) : forms,
@@ -232,7 +233,7 @@ extension Observation.Node {
     {
       return (["still marked Ready", "marked Ready", "Ready?"], .warn)
     }
-    guard !context.isPuzzling else { return nil }
+    guard !context.rules.isPuzzling else { return nil }
     if isCordoned { return (["cordoned"], .warn) }
     if let taint = ownTaint {
       return (["taint " + taint.text, "taint " + taint.key, "tainted"], .warn)

@@ -1,3 +1,4 @@
+import Engine
 import Inspection
 import TerminalCore
 import Widgets
@@ -33,7 +34,7 @@ package final class PictureContext {
   init(_ canvas: borrowing Canvas) {
     context = canvas.context
     theme = canvas.theme
-    selection = context.showsSelection && !context.hasOverlay ? context.selectedRow : nil
+    selection = context.rules.showsSelection && !context.hasOverlay ? context.selectedRow : nil
   }
 
   var isAscii: Bool { theme.glyphs.alphabet == .ascii }

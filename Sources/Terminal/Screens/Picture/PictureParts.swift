@@ -1,3 +1,4 @@
+import Engine
 import Lessons
 
 /// Which parts the one drawing of the cluster has, on the Overview, on the Map or on a stage.

@@ -177,7 +177,7 @@ struct PodTiles {
     let (base, ordinal) = label(of: tile)
     let version = ordinal.isEmpty || hasName ? version(of: tile) : ""
     var names = [base + ordinal]
-    if hasName, !picture.context.isForRoom {
+    if hasName, !picture.context.rules.isForRoom {
       // All tiles of one width shorten their names alike.
       let isWhole = cluster.longestName + 5 <= columns
       let pod = tile.key.name

@@ -21,7 +21,7 @@ package struct Canvas: ~Copyable {
   func isFocused(_ pane: Pane) -> Bool { pane == context.focus && !context.hasOverlay }
 
   func isSelected(_ row: RowID) -> Bool {
-    context.showsSelection && !context.hasOverlay && context.selectedRow == row
+    context.rules.showsSelection && !context.hasOverlay && context.selectedRow == row
   }
 
   /// The view as it is without a notice. Panes are planned for it, so that a notice moves none.
@@ -39,9 +39,10 @@ package struct Canvas: ~Copyable {
     frame.geometry.panes[pane] = rect
     let narrowed = context.filter.isEmpty || !pane.isFilterable ? "" : " /\(context.filter)"
     // A lesson asks its own questions.
-    let asks = pane == context.screen.panes.first && !context.isUnderNarration
+    let asks = pane == context.screen.panes.first && !context.rules.isUnderNarration
     return PaneFrame(
-      title: (title ?? pane.title) + narrowed, isFocused: isFocused(pane) && context.showsSelection,
+      title: (title ?? pane.title) + narrowed,
+      isFocused: isFocused(pane) && context.rules.showsSelection,
       subtitle: subtitle, question: asks ? context.screen.question : []
     ).render(into: &frame.buffer, in: rect, theme: theme)
   }

@@ -1,4 +1,5 @@
 import Basics
+import Engine
 import KubeAPI
 
 /// A list that can have the focus. Each screen declares its own.

@@ -1,5 +1,6 @@
-import KubeAPI
+import Engine
 import Inspection
+import KubeAPI
 
 /// The rows that a screen has read, which the selection moves over.
 package protocol RowSource: Sendable {

@@ -1,4 +1,5 @@
 import Basics
+import Engine
 import KubeAPI
 import Story
 import TerminalCore

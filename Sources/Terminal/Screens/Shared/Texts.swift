@@ -1,4 +1,5 @@
 import Basics
+import Engine
 import KubeAPI
 
 /// Pads `text` with trailing spaces to a width.

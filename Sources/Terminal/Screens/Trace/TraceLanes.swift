@@ -1,3 +1,4 @@
+import Engine
 import Inspection
 import KubeAPI
 import Story

@@ -1,4 +1,5 @@
 import Basics
+import Engine
 import Lessons
 import TerminalCore
 import TestSupport
