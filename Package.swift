@@ -327,6 +327,12 @@ let package: Package = Package(
         "NodeTools",
       ]),
     module(
+      "Running/StoryPlayback",
+      [
+        "Basics", "Branching", "ControllerRuntime", "Engine", "Explain", "Inspection", "KubeAPI",
+        "Kubectl", "Scenarios", "Story",
+      ]),
+    module(
       "Teaching/Lessons",
       [
         "Basics", "Branching", "ContainerModel", "Engine", "Etcd", "Etcdctl", "FileAccess",
@@ -351,7 +357,7 @@ let package: Package = Package(
       [
         "Basics", "Branching", "ContainerModel", "ControllerRuntime", "Engine", "Etcd", "Etcdctl",
         "Explain", "FileAccess", "Inspection", "KubeAPI", "KubeRegistry", "Kubectl", "Lessons",
-        "MVCC", "Manifests", "Platform", "Scenarios", "Story", "TerminalCore",
+        "MVCC", "Manifests", "Platform", "Scenarios", "Story", "StoryPlayback", "TerminalCore",
       ]),
 
     module("Terminal/TerminalCore"),
@@ -371,8 +377,8 @@ let package: Package = Package(
       "Terminal/Dashboard",
       [
         "Basics", "Branching", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI",
-        "Lessons", "Manifests", "Screens", "Session", "Story", "TerminalCore", "Themes",
-        "Troubleshooting", "WhatIf", "Widgets",
+        "Lessons", "Manifests", "Screens", "Session", "Story", "StoryPlayback", "TerminalCore",
+        "Themes", "Troubleshooting", "WhatIf", "Widgets",
       ]),
 
     module(
@@ -401,7 +407,7 @@ let package: Package = Package(
       [
         "Basics", "Branching", "Dashboard", "Engine", "Explain", "Fuzzing", "Inspection", "KubeAPI",
         "Kubectl", "Lessons", "Manifests", "Scenarios", "Screens", "Session", "Story",
-        "TerminalCore", "Troubleshooting",
+        "StoryPlayback", "TerminalCore", "Troubleshooting",
       ]),
     module("Tools/Linearizability", ["Basics"]),
 
@@ -456,6 +462,9 @@ let package: Package = Package(
       "Simulation/Explain",
       ["Basics", "Branching", "Engine", "Etcd", "Explain", "Inspection", "KubeAPI", "WorldSupport"]),
     tests(
+      "Running/StoryPlayback",
+      ["Basics", "Branching", "Engine", "Story", "StoryPlayback", "WorldSupport"]),
+    tests(
       "Running/Session",
       [
         "Basics", "Branching", "Engine", "FileAccess", "Inspection", "KubeAPI", "Lessons",
@@ -501,14 +510,15 @@ let package: Package = Package(
       [
         "Basics", "Branching", "ControllerRuntime", "Dashboard", "Engine", "Explain", "FileAccess",
         "Inspection", "KubeAPI", "Lessons", "Manifests", "Scenarios", "Screens", "Session",
-        "SessionSupport", "Story", "TerminalCore", "Themes", "Troubleshooting", "Widgets",
+        "SessionSupport", "Story", "StoryPlayback", "TerminalCore", "Themes", "Troubleshooting",
+        "Widgets",
       ], exclude: ["Golden"]),
     tests(
       "Terminal/KeyStory",
       [
         "Basics", "Branching", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection",
         "KubeAPI", "KubeProxy", "Kubectl", "Lessons", "Manifests", "Scenarios", "Screens",
-        "Session", "Story", "TerminalCore",
+        "Session", "Story", "StoryPlayback", "TerminalCore",
       ], exclude: ["Scripts"]),
     tests(
       "Tools/Fuzzing", ["Basics", "Engine", "Etcd", "Fuzzing", "Linearizability", "Scenarios"]),

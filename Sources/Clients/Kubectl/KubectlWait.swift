@@ -1,7 +1,7 @@
 import KubeAPI
 
 /// What a command waits for the cluster to do.
-package enum KubectlWait: Sendable {
+package enum KubectlWait: Sendable, Equatable {
   /// The API server has refused to evict a pod, for the reason that it gives.
   case eviction(pod: String, refusal: String?)
   /// The first object that still exists, and how many come after it.

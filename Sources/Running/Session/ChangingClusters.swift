@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import StoryPlayback
 
 /// Replaces the cluster that is shown, as a lesson, a drill or a teacher does.
 extension ClusterSession {
@@ -27,7 +28,7 @@ extension ClusterSession {
     var past = past
     past.rewind(to: time ?? past.start)
     load(past)
-    startGuidedPace()
+    story.startGuidedPace(at: playhead.timeline)
     clock.setRunning(true)
   }
 

@@ -9,6 +9,7 @@ import Lessons
 import Manifests
 import Scenarios
 import Story
+import StoryPlayback
 
 /// One interactive run of a cluster. It joins a timeline and parts that each keep their own state.
 ///
@@ -42,13 +43,10 @@ public struct ClusterSession: Sendable {
   var playhead: Playhead
   public var timeline: Timeline { _read { yield playhead.timeline } }
 
-  // The clock and the pace
+  // Time
   var clock: SessionClock
-  package internal(set) var guidedPace: GuidedPace?
-  var passStepping: PassStepping = PassStepping()
-
-  // The future and the past
-  var foresight: Foresight = Foresight()
+  var story: StoryPlayer = StoryPlayer()
+  var roleWork: RoleWork = RoleWork()
   var history: History
 
   // Commands
@@ -85,7 +83,7 @@ public struct ClusterSession: Sendable {
       startsPaused: options.isPaused)
     clock = SessionClock(speed: options.speed, isRunning: isWatched && !options.isPaused)
     history = History(samples: options.keepsHistory)
-    if options.isGuided, isWatched { startGuidedPace() }
+    if options.isGuided, isWatched { story.startGuidedPace(at: playhead.timeline) }
   }
 
   /// A session that continues where a headless run has ended.
@@ -112,7 +110,7 @@ public struct ClusterSession: Sendable {
   }
 
   /// Whether time is paused or slower than real time, so that millisecond-scale events are visible.
-  public var isSlow: Bool { !isRunning || guidedPace != nil || speed.step < Speed.real.step }
+  public var isSlow: Bool { !isRunning || story.isGuided || speed.step < Speed.real.step }
 
   /// Whether the simulation needs all available CPU time.
   public var needsFullSpeed: Bool {

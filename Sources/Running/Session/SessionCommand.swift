@@ -5,6 +5,7 @@ import Engine
 import Etcdctl
 import Inspection
 import Lessons
+import StoryPlayback
 
 /// Everything a front end can ask of a session.
 package enum SessionCommand: Sendable {
@@ -85,7 +86,7 @@ extension ClusterSession {
     if !knownSecrets.isClusterMadeUp { knownSecrets.sources.add(playhead.timeline.world) }
     endOpening(for: request)
     // Before the command, so that its own records become steps, and after it for the caption.
-    foresight.follow(playhead.timeline, pace: &guidedPace)
+    story.observe(playhead.timeline, after: .untoldMove)
     defer { Playhead.rest(in: &self) }
     extendTrail(for: request)
     guard !isPartOfAction, let name = request.actionName(in: self) else {
@@ -113,21 +114,20 @@ extension ClusterSession {
     case .step(let span): stepTime(span)
     case .nextEvent: stepEvent()
     case .nextWrite: startSeek(.write(Search(from: self)))
-    case .nextReconcile: startSeek(.reconcile(Search(from: self), after: lastPassSeen))
+    case .nextReconcile: startPass()
     case .changePace(let change): changePace(by: change)
     case .finishSetup: finishSetup()
     case .nextStep where isAtBeat: perform(lesson: .forward)
-    case .nextStep where isPlayingScene && guidedPace != nil: seekSceneStep()
-    case .nextStep:
-      startSeek(.findingStep(skipsSideEffects: clock.skipsSideEffects(isGuided: guidedPace != nil)))
+    case .nextStep where isPlayingScene && story.isGuided: seekSceneStep()
+    case .nextStep: startStep()
     case .skipToEnding: skipToEnding()
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))
     case .jump(let tick): jump(to: tick)
     case .previousChange where isAtBeat: perform(lesson: .back)
     case .previousChange(let entersSetup):
-      guard !undoStep() else { return }
-      passStepping.close()
+      let firstStep = (appliedAt ?? openedAt) ?? .zero
+      guard !reach(.lastStop), !reach(.previousStep(notBefore: firstStep)) else { return }
       jumpToChange(isForward: false, entersSetup: entersSetup)
     case .nextChange: jumpToChange(isForward: true)
     case .mark(let name): mark(name)

@@ -4,6 +4,7 @@ import Engine
 import Inspection
 import Lessons
 import Scenarios
+import StoryPlayback
 
 /// What a front end reads of the session's parts.
 extension ClusterSession {
@@ -11,6 +12,7 @@ extension ClusterSession {
   package var speed: Speed { clock.speed }
   package var meter: SpeedMeter { clock.meter }
   package var seek: Seek? { clock.seek }
+  package var isLookingAhead: Bool { story.isLooking }
   package var isComparing: Bool { clock.isComparing }
 
   public var isBooting: Bool { opening.isBooting }

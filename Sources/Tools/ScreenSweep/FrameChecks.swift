@@ -6,6 +6,7 @@ import KubeAPI
 import Screens
 import Session
 import Story
+import StoryPlayback
 import TerminalCore
 
 /// Steps through a story on the dashboard, and checks that the frame stands still and shows what the user changed.
@@ -35,7 +36,7 @@ package struct FrameChecks {
       for index in checks.indices { checks[index].check(&loop, at: shown) }
       loop.press("N")
       while loop.state.session.seek != nil { loop.edit { $0.advance(now: 1) { true } } }
-      guard let step = loop.state.session.guidedPace?.step, step != shown else { break }
+      guard let step = loop.state.session.storyStatus.guided?.step, step != shown else { break }
       shown = step
     }
     return checks.flatMap {

@@ -4,6 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Story
+import StoryPlayback
 
 // Checks that each frame shows one moment, and that the story keeps to its pods.
 extension Sweep {
@@ -20,7 +21,8 @@ extension Sweep {
     for _ in 0..<Self.mostSteps where other.state.session.timeline.now < end {
       other.press("N")
       while other.state.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
-      guard let pace = other.state.session.guidedPace, let step = pace.step, step != last else {
+      guard let pace = other.state.session.storyStatus.guided, let step = pace.step, step != last
+      else {
         return
       }
       last = step

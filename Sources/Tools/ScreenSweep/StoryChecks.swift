@@ -5,6 +5,7 @@ import Inspection
 import Screens
 import Session
 import Story
+import StoryPlayback
 import Troubleshooting
 
 // Checks that NEXT, the actions, NOW and Why tell one story.
@@ -44,11 +45,11 @@ extension Sweep {
     var other = loop
     other.press("N")
     while other.state.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
-    guard let shown = other.state.session.guidedPace?.step else {
+    guard let shown = other.state.session.storyStatus.guided?.step else {
       return "\"\(line)\", but N shows nothing"
     }
     let (words, time) = Self.split(announcement: line)
-    let rest = loop.state.session.nextStep.entry.flatMap {
+    let rest = loop.state.session.storyStatus.forecast.nextStep.entry.flatMap {
       $0.step == shown ? $0.unfinished(in: world) : nil
     }
     let forms = [false, true].flatMap((rest ?? shown).announcements)

@@ -5,6 +5,7 @@ import Engine
 import Inspection
 import Screens
 import Session
+import StoryPlayback
 import TerminalCore
 
 /// Plays a situation through the real dashboard, and checks what each frame says.
@@ -95,7 +96,7 @@ package struct Sweep {
         visit([.why])
       }
       // An idle cluster plays in real time.
-      if frames % 4 == 0, loop.state.session.guidedPace?.isHolding == false,
+      if frames % 4 == 0, loop.state.session.storyStatus.guided?.tempo.isHolding == false,
         world.now - world.lastWorkAt > .seconds(12)
       {
         let next = situation.timeline.inputs.first { $0.at > world.now }?.at ?? end

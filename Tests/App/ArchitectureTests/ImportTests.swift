@@ -132,7 +132,8 @@ struct ImportTests {
     let allowed = [
       "Basics", "Branching", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons",
       "Manifests",
-      "PersistentCollections", "Screens", "Session", "Story", "TerminalCore", "Themes",
+      "PersistentCollections", "Screens", "Session", "Story", "StoryPlayback", "TerminalCore",
+      "Themes",
       "Troubleshooting", "WhatIf",
       "Widgets",
     ]

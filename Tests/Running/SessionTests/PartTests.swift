@@ -60,21 +60,6 @@ struct PartTests {
     #expect(history.bookmarks(along: timeline).map(\.name) == ["early"])
   }
 
-  @Test func foresightFindsTheNextStepAndDropsItWithItsPremises() throws {
-    var timeline = Self.cluster
-    try timeline.apply(Self.powerCut)
-    var foresight = Foresight()
-    var pace: GuidedPace?
-    let clock = SessionClock(speed: .real, isRunning: false)
-    let none = ExpectedInputs()
-    foresight.runAhead(by: .minutes(2), in: timeline, none, clock, pace: &pace) { true }
-    let next = try #require(foresight.nextStep(in: timeline, none, clock, pace: nil).entry)
-    #expect(next.step.caption.text.contains("NotReady"))
-    try timeline.apply(.healAll)
-    foresight.dropIfStale(in: timeline, none, pace: &pace)
-    #expect(foresight.nextStep(in: timeline, none, clock, pace: nil).entry == nil)
-  }
-
   @Test func linesThatAClusterLeavesBehindAreReported() {
     var left = Commands()
     _ = left.enter([Jobs.Line("get pods", isForSimulator: false)], fromStandardInput: false)

@@ -12,6 +12,7 @@ import TestSupport
 @testable import Screens
 @testable import Session
 @testable import Story
+@testable import StoryPlayback
 
 /// A plain `orrery` without a terminal, paused at the guided pace. A copy shares nothing.
 struct Console: @unchecked Sendable {
@@ -95,7 +96,7 @@ struct Console: @unchecked Sendable {
 
   /// Lets the running clock go on.
   mutating func watchUntilEnding() {
-    for _ in 0..<5_000 where state.session.ending == nil { turn([]) }
+    for _ in 0..<5_000 where state.session.storyStatus.ending == nil { turn([]) }
   }
 
   /// Lets the guided pace run until COST is the top line, and returns each LAST that was drawn.
@@ -117,7 +118,7 @@ struct Console: @unchecked Sendable {
       }
       let session = state.session
       // A change that costs nothing has no ending.
-      if session.foresight.chartKeeper?.isComplete == true, session.chart == nil { break }
+      if session.story.chartKeeper?.isComplete == true, session.storyStatus.chart == nil { break }
       turn([])
     }
     press("space")
@@ -138,13 +139,15 @@ struct Console: @unchecked Sendable {
     while state.isBusy && !state.isRunning || state.hasLineReady { turn([]) }
     turn([])
     while state.session.isLookingAhead, !state.isRunning { turn([]) }
-    if isRepairing, !hasRecovered, state.session.nextStep.entry == nil { turn([], looksFar: true) }
+    if isRepairing, !hasRecovered, state.session.storyStatus.forecast.nextStep.entry == nil {
+      turn([], looksFar: true)
+    }
   }
 
   var hasRecovered: Bool {
-    guard case .looking = state.session.nextStep else { return false }
+    guard case .looking = state.session.storyStatus.forecast.nextStep else { return false }
     return isRepairing && state.health.isWell
-      && state.session.foresight.lookAhead?.upcoming.isEmpty == true
+      && state.session.story.copy?.upcoming.isEmpty == true
   }
 
   private mutating func turn(_ keys: [Key], looksFar: Bool = false) {

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import StoryPlayback
 import TestSupport
 import Testing
 
@@ -23,18 +24,18 @@ struct EndingTests {
   @Test func itIsTheSameAtAnyPaceAndAfterARewindOrAResume() throws {
     let begun = console("fail node/worker-2", "goto 2m", "fail node/master-1")
     var stepped = begun
-    while let next = stepped.state.session.nextStep.entry {
-      #expect(stepped.state.session.ending == nil || !next.matters)
+    while let next = stepped.state.session.storyStatus.forecast.nextStep.entry {
+      #expect(stepped.state.session.storyStatus.ending == nil || !next.matters)
       stepped.press("N")
     }
     stepped.press("N")
-    let ending = try #require(stepped.state.session.ending)
+    let ending = try #require(stepped.state.session.storyStatus.ending)
     #expect(ending.marks.filter(\.isAction).map(\.names[0]) == ["worker-2 off", "master-1 off"])
     #expect(ending.bars(in: .pods).count == 1 && ending.bars(in: .selfRepair).count == 1)
 
     var skipped = begun
     skipped.press("}")
-    #expect(skipped.state.session.ending?.lines == ending.lines)
+    #expect(skipped.state.session.storyStatus.ending?.lines == ending.lines)
     #expect(skipped.sentence("COST").hasPrefix("50% of requests to cache failed for 46s."))
     #expect(skipped.sentence("LAST").isEmpty)
 
@@ -45,15 +46,15 @@ struct EndingTests {
     if !fast.state.isRunning { fast.press("space") }
     guided.watchUntilEnding()
     fast.watchUntilEnding()
-    #expect(guided.state.session.ending?.lines == ending.lines)
-    #expect(fast.state.session.ending?.lines == ending.lines)
+    #expect(guided.state.session.storyStatus.ending?.lines == ending.lines)
+    #expect(fast.state.session.storyStatus.ending?.lines == ending.lines)
     #expect(fast.state.speed.perMille == 100_000)
 
     stepped.enter("goto 90s")
-    #expect(stepped.state.session.ending == nil)
-    #expect(stepped.state.session.chart?.bars(in: .users).map(\.lasts) == [true])
+    #expect(stepped.state.session.storyStatus.ending == nil)
+    #expect(stepped.state.session.storyStatus.chart?.bars(in: .users).map(\.lasts) == [true])
     stepped.enter("goto 12m")
-    #expect(stepped.state.session.ending?.lines == ending.lines)
+    #expect(stepped.state.session.storyStatus.ending?.lines == ending.lines)
 
     var saved = stepped.state.session
     var options = ClusterSession.Options()
@@ -108,7 +109,7 @@ struct EndingTests {
 
   @Test func aDeletedPodLeavesTheRulesBeforeItStops() throws {
     var console = console("scale deployment web --replicas=7")
-    while console.state.session.nextStep.entry != nil { console.press("N") }
+    while console.state.session.storyStatus.forecast.nextStep.entry != nil { console.press("N") }
     let pod = try #require(console.world.objects(.pod, in: "default", prefix: "web").first)
     console.enter("delete pod \(pod.key.name) --wait=false")
     var world = console.world
@@ -122,9 +123,9 @@ struct EndingTests {
   ])
   func aLineThatChangesNothingKeepsTheEnding(line: String) throws {
     var console = console("scale deployment cache --replicas=3", "goto 2m")
-    let ending = try #require(console.state.session.ending)
+    let ending = try #require(console.state.session.storyStatus.ending)
     console.enter(line)
-    #expect(console.state.session.ending?.lines == ending.lines)
+    #expect(console.state.session.storyStatus.ending?.lines == ending.lines)
   }
 
   @Test func aLatentFaultCostsNothingUntilItsHarmShows() {

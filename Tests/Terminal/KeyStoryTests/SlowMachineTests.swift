@@ -8,6 +8,7 @@ import Testing
 @testable import Dashboard
 @testable import Session
 @testable import Story
+@testable import StoryPlayback
 
 /// What a viewer is told who makes each move of a story, and then lets the guided pace run.
 private struct Viewing {
@@ -28,10 +29,11 @@ private struct Viewing {
       console.make(move)
       // A copy that has looked ahead during the pause would hide a slow machine.
       console.edit {
-        let cursor = $0.session.foresight.cursor
-        $0.session.foresight = Foresight()
-        if let cursor { $0.session.foresight.begin(with: cursor) }
-        $0.session.foresight.neverHoldsClock = !holdsClock
+        $0.session.story.copy = nil
+        $0.session.story.earlier = nil
+        $0.session.story.chartKeeper = nil
+        $0.session.story.isLooking = false
+        $0.session.story.neverHoldsClock = !holdsClock
         $0.run([.toggleRun])
       }
       watch(on: Machine(slowness: slowness))
@@ -44,23 +46,24 @@ private struct Viewing {
     running.run(on: machine) { state in
       note(state)
       let session = state.session
-      if case .unknown = session.nextStep { return true }
-      return session.isLookingAhead || session.nextStep.entry?.matters == true
-        || session.recoveryTime != nil
-        || session.guidedPace?.showsNews == true || !session.isStoryOver
+      if case .unknown = session.storyStatus.forecast.nextStep { return true }
+      return session.isLookingAhead || session.storyStatus.forecast.nextStep.entry?.matters == true
+        || session.storyStatus.forecast.recoveryTime != nil
+        || session.storyStatus.guided?.tempo.showsNews == true || !session.story.isStoryOver
     }
     console = running
   }
 
   private mutating func note(_ state: AppState) {
-    for entry in state.guidedPace?.entriesShown ?? [] where toldSteps.insert(entry.step.id).inserted
-    {
+    for entry in state.session.story.pace?.entriesShown ?? []
+    where toldSteps.insert(entry.step.id).inserted {
       lines.append("\(entry.step.at.clock) \(entry.step.caption.text)")
     }
-    if case .quiet(let span) = state.session.nextStep, span < NextStep.horizon {
+    if case .quiet(let span) = state.session.storyStatus.forecast.nextStep, span < NextStep.horizon
+    {
       lines.append("NEXT has given up")
     }
-    let ending = state.session.ending
+    let ending = state.session.storyStatus.ending
     defer { isEndingShown = ending != nil }
     guard let ending, !isEndingShown else { return }
     let delay = state.timeline.now - (state.guidedPace?.step?.at ?? .zero)

@@ -4,6 +4,7 @@ import Engine
 import KubeAPI
 import Lessons
 import Platform
+import StoryPlayback
 
 /// One person's work in a class: a cluster of their own, and their place in a lesson or a drill.
 /// It moves a session between these, and turns them into files and back.
@@ -244,7 +245,7 @@ package struct Coursework: Sendable {
       }
       session.files.collect(from: session.timeline)
       Playhead.hold(in: &session)
-      session.foresight.end(&session.guidedPace)
+      session.story.stopGuidedPace()
       session.opening.resume(openedAt: nil)
       try session.reopen(branch)
       session.emit(.timelineReplaced)

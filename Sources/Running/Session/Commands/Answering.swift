@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import StoryPlayback
 
 /// Gives the commands that can finish their time at once, and keeps the others going beside them.
 extension ClusterSession {
@@ -36,7 +37,9 @@ extension ClusterSession {
   mutating func answer(_ hasTime: () -> Bool) {
     guard let run = jobs.all.first(where: \.needsTime) else { return }
     // The user has gone on, so what was told before the command needs no more time.
-    if !run.isReading { guidedPace?.release(before: run.startedAt) }
+    if !run.isReading {
+      story.observe(playhead.timeline, after: .commandStarted(at: run.startedAt))
+    }
     let deliveriesAtOnce = 64
     repeat {
       for _ in 0..<deliveriesAtOnce {

@@ -67,6 +67,10 @@ package struct Jobs: Sendable {
     foreground?.holdsNextLine == true || background.contains(where: \.holdsNextLine)
   }
 
+  var hasUnfinished: Bool {
+    foreground?.isFinished == false || stream?.isFinished == false || hasBackgroundWork
+  }
+
   var hasBackgroundWork: Bool { background.contains { !$0.isFinished } }
 
   /// The number for a command that is about to start.

@@ -4,6 +4,7 @@ import ContainerModel
 import Engine
 import KubeAPI
 import Lessons
+import StoryPlayback
 
 /// A drill in progress, and the replay of its debrief.
 struct DrillPlayback: Sendable {
@@ -102,8 +103,7 @@ struct DrillPlayback: Sendable {
     return chapters?.dropFirst(begun).first
   }
 
-  mutating func allowance(after elapsed: UInt64, guided: TimeSpan, _ pace: GuidedPace?) -> TimeSpan
-  {
+  mutating func allowance(after elapsed: UInt64, guided: TimeSpan, _ pace: Tempo?) -> TimeSpan {
     pacing.allowance(after: elapsed, guided: guided, pace)
   }
 }

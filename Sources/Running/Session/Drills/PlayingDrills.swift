@@ -6,6 +6,7 @@ import Lessons
 import Manifests
 import Platform
 import Scenarios
+import StoryPlayback
 
 package enum DrillAction: Sendable {
   case showHint, giveUp, replay, next, endExam
@@ -62,13 +63,13 @@ extension ClusterSession {
     case .replay where isReplayingDrill:
       clock.pause()
       activity.drill?.skipAhead()
-      if guidedPace == nil { startGuidedPace() }
+      if !story.isGuided { story.startGuidedPace(at: playhead.timeline) }
       clock.setRunning(true)
     case .replay:
       guard var past: Timeline = player.debrief?.timeline else { return }
       past.rewind(to: past.start + .seconds(1))
       show(past, DrillPlayback(replaying: player))
-      startGuidedPace()
+      story.startGuidedPace(at: playhead.timeline)
     case .next where player.hasNext: openQuestion(nil)
     case .next where player.isExam && player.drills.count > 1:
       openQuestion((player.index + 1) % player.drills.count)
@@ -104,7 +105,7 @@ extension ClusterSession {
     // A change in the past starts a branch, which has no future to replay.
     guard isReplayingDrill, !timeline.isInPast else { return }
     activity.drill?.endReplay()
-    foresight.end(&guidedPace)
+    story.stopGuidedPace()
     clock.pause()
   }
 
@@ -134,10 +135,12 @@ extension ClusterSession {
       return skipReplay(to: chapter.map { $0 - .microseconds(1) } ?? timeline.end, hasTime)
     }
     let guided = guidedAllowance(after: elapsed, hasTime)
-    let allowance = activity.drill?.allowance(after: elapsed, guided: guided, guidedPace) ?? .zero
+    let allowance = activity.drill?.allowance(after: elapsed, guided: guided, story.tempo) ?? .zero
     let end = min(timeline.now + allowance, chapter ?? timeline.end)
     clock.noteShortfall(false)
-    if end > timeline.now || guidedPace?.isHolding == false { advanceToStep(by: end, hasTime) }
+    if end > timeline.now || story.tempo?.isHolding == false {
+      reach(.guidedStep(by: end), while: hasTime)
+    }
   }
 
   private mutating func skipReplay(to end: Tick, _ hasTime: () -> Bool) {

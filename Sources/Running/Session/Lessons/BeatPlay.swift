@@ -3,6 +3,7 @@ import Branching
 import Lessons
 import Manifests
 import Story
+import StoryPlayback
 
 /// Where a scene with beats stands, and the storyboards that the next key may need.
 struct BeatPlay: Sendable {
@@ -109,7 +110,7 @@ extension ClusterSession {
       savedWork.start(at: .otherTopology(lesson: name, index: board.index))
     }
     guideScene()
-    if let entry = panel.entry { foresight.show(entry, in: playhead.timeline, pace: &guidedPace) }
+    if let entry = panel.entry { story.observe(playhead.timeline, after: .returned(to: entry)) }
     emit(.reachedBeat)
   }
 

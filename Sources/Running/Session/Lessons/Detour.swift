@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import StoryPlayback
 
 /// Whether the cluster is still the one that a scene's words are about.
 enum ScriptCourse: Sendable {
@@ -43,7 +44,7 @@ extension ClusterSession {
 
   mutating func beginDetour(atInput input: Int, of branch: BranchID) {
     activity.lesson?.beginDetour(atInput: input, of: branch)
-    startGuidedPace()
+    story.startGuidedPace(at: playhead.timeline)
     emit(.leftScript)
   }
 

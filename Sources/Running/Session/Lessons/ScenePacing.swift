@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import StoryPlayback
 
 /// How fast the running scene plays. It only chooses where a frame ends, so it never changes the run.
 struct ScenePacing: Sendable {
@@ -20,14 +21,13 @@ struct ScenePacing: Sendable {
   /// How much virtual time may pass in this frame.
   ///
   /// - Parameter guided: what the guided pace alone would allow.
-  mutating func allowance(after elapsed: UInt64, guided: TimeSpan, _ pace: GuidedPace?) -> TimeSpan
-  {
+  mutating func allowance(after elapsed: UInt64, guided: TimeSpan, _ pace: Tempo?) -> TimeSpan {
     if seeksStep { return pace?.isHolding == true ? .zero : .hours(1) }
     if let pace, pace.isHolding || pace.perMille < 1_000 {
       quiet = .zero
       return guided
     }
-    if let pace, pace.paceText == nil, pace.nominalTime > Self.longestTelling {
+    if let pace, pace.paceText == nil, pace.totalTime > Self.longestTelling {
       skipsAhead = true
     }
     guard quiet < Self.longestWatchedWait else { return .hours(1) }
@@ -51,7 +51,7 @@ extension ClusterSession {
     if !pacing.skipsAhead {
       let guided = guidedAllowance(
         after: pacing.seeksStep ? ScenePacing.endOfHold : elapsed, hasTime)
-      allowance = pacing.allowance(after: elapsed, guided: guided, guidedPace)
+      allowance = pacing.allowance(after: elapsed, guided: guided, story.tempo)
     }
     clock.noteShortfall(false)
     while isPlayingScene, !clock.fellShort, pacing.skipsAhead {
@@ -60,16 +60,16 @@ extension ClusterSession {
     }
     if !pacing.skipsAhead, allowance > .zero {
       let end = timeline.now + allowance
-      advanceToStep(by: end, hasTime)
-      clock.noteShortfall(timeline.now < end && guidedPace?.isHolding == false)
+      reach(.guidedStep(by: end), while: hasTime)
+      clock.noteShortfall(timeline.now < end && story.tempo?.isHolding == false)
     }
-    if pacing.seeksStep, guidedPace?.showsNews == true {
+    if pacing.seeksStep, story.tempo?.showsNews == true {
       pacing.seeksStep = false
       clock.pause()
     }
     activity.lesson?.keep(pacing)
     guard !isPlayingScene, let player = shownLesson else { return }
-    foresight.end(&guidedPace)
+    story.stopGuidedPace()
     clock.noteShortfall(false)
     clock.pause()
     // A failed attempt leads straight back to the task, as the learner left it.

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Lessons
+import StoryPlayback
 
 /// Judges the learner's work on a task, and plays what follows from it, one step at a time.
 extension ClusterSession {
@@ -68,7 +69,7 @@ extension ClusterSession {
   private mutating func playWaitingCommands(after elapsed: UInt64, _ hasTime: () -> Bool) {
     activity.lesson?.foresee(commands, on: playhead.timeline)
     guard let end = activity.lesson?.commandEnd else { return }
-    if guidedPace != nil, podShell == nil, !isHandingIn { return runGuided(elapsed, hasTime) }
+    if story.isGuided, podShell == nil, !isHandingIn { return runGuided(elapsed, hasTime) }
     playWaitingCommands(until: end, hasTime)
   }
 
@@ -78,18 +79,21 @@ extension ClusterSession {
     activity.lesson?.followUpChanges(on: playhead.timeline)
     let isReacting = lesson?.isReacting(on: timeline) == true
     // Nobody watches the picture from a shell.
-    guard guidedPace != nil, podShell == nil else {
+    guard story.isGuided, podShell == nil else {
       activity.lesson?.setShowingEffects(false)
       return isReacting ? react(hasTime) : ()
     }
     guard isReacting || activity.lesson?.isShowingEffects == true else { return }
     let allowance = guidedAllowance(after: elapsed, hasTime)
-    if isReacting, allowance > .zero { advanceToStep(by: timeline.now + allowance, hasTime) }
+    if isReacting, allowance > .zero {
+      reach(.guidedStep(by: timeline.now + allowance), while: hasTime)
+    }
     // The checks may hold a moment before the step that makes them hold has been told.
-    let next = nextStep.entry?.step.at ?? .distantFuture
+    let next =
+      story.nextStep(on: timeline, in: surroundings).entry?.step.at ?? .distantFuture
     let isNextDue = next - timeline.now < Self.lateStep && !timeline.isInPast
-    if !isReacting, isNextDue, allowance > .zero { advanceToStep(by: next, hasTime) }
-    let isWaitingForTurn = guidedPace?.firstUnshown != nil || guidedPace?.isUndecided == true
+    if !isReacting, isNextDue, allowance > .zero { reach(.guidedStep(by: next), while: hasTime) }
+    let isWaitingForTurn = story.tempo?.hasUntoldStep == true
     activity.lesson?.setShowingEffects(isReacting || isNextDue || isWaitingForTurn)
   }
 
@@ -108,6 +112,8 @@ extension ClusterSession {
     let showsWork = lesson.isSolving && !lesson.hidesCluster && hasScreen
     guard isPlayingScene || isAtBeat || showsWork else { return }
     let scene = lesson.scene
-    startGuidedPace { scene.stage == nil || scene.caption(of: $0) != nil }
+    story.startGuidedPace(at: playhead.timeline) {
+      scene.stage == nil || scene.caption(of: $0) != nil
+    }
   }
 }

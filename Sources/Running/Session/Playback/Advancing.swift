@@ -1,12 +1,13 @@
 import Basics
 import Branching
 import Engine
+import StoryPlayback
 
 /// Advances virtual time between frames.
 extension ClusterSession {
   /// Whether the cluster is served, and runs at the speed of its clients' clocks.
   private var keepsWallClock: Bool {
-    gateway != nil && isRunning && speed == .real && guidedPace == nil && seek == nil
+    gateway != nil && isRunning && speed == .real && !story.isGuided && seek == nil
       && !isPlayingScene
   }
 
@@ -44,7 +45,7 @@ extension ClusterSession {
     if isPreparingBeats { prepareBeats(while: hasTime) }
     if shownLesson == nil { awaitWork() }
     followDrill(now: now)
-    defer { dropStaleLookAhead() }
+    defer { Playhead.tellPlayerOfRest(in: &self) }
     return clock.wallClockPace.holdsRequests || receiveRequests()
   }
 
@@ -65,11 +66,11 @@ extension ClusterSession {
     for milestone in opening.poll(&playhead) {
       switch milestone {
       case .slowedDown:
-        startGuidedPace(isSetup: true)
+        story.startGuidedPace(at: playhead.timeline, isSetup: true)
         open()
         // The manifests are applied in the same instant, wherever a frame ends.
         pollSetup()
-      case .applied: foresight.endOpening(playhead.timeline, pace: &guidedPace)
+      case .applied: story.observe(playhead.timeline, after: .setupApplied)
       case .warned(let warning): say(warning, .warn)
       case .ended(let wasFast, let problem):
         if wasFast { open() }
@@ -107,7 +108,7 @@ extension ClusterSession {
   }
 
   private mutating func run(_ elapsed: UInt64, _ hasTime: () -> Bool) {
-    if guidedPace != nil { return runGuided(elapsed, hasTime) }
+    if story.isGuided { return runGuided(elapsed, hasTime) }
     let hasCommand = command != nil || jobs.hasBackgroundWork
     let usualSlice: TimeSpan = hasCommand ? .milliseconds(5) : .milliseconds(100)
     let slice: TimeSpan = isClientWaiting ? .microseconds(500) : usualSlice

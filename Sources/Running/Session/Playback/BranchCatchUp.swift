@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Story
+import StoryPlayback
 
 /// Advances a copy of the shorter of two branches, without new inputs, so that both can be compared
 /// at the same time. Otherwise a new branch would not yet show the effects of its first input. Then it

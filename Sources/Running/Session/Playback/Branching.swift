@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Scenarios
+import StoryPlayback
 
 /// Inputs, and the branches that they start.
 extension ClusterSession {
@@ -13,7 +14,7 @@ extension ClusterSession {
       try playhead.apply(input)
       // A process that is resumed handles its backlog at once, which is no jump of the clock.
       if playhead.timeline.branchID == before {
-        foresight.read(playhead.timeline, for: &guidedPace)
+        story.observe(playhead.timeline, after: .toldMove)
       }
       emit(.worldChanged)
       say(timeline.branchID == before ? said : "\(said); \(branchingNotice)", .changed)

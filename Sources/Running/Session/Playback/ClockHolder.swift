@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import StoryPlayback
 
 /// Who has the clock in one turn. The first of these that wants it gets it.
 enum ClockHolder: Sendable {
@@ -24,7 +25,7 @@ extension ClusterSession {
     if isAtBeat { return .beats }
     return switch activity.rules.driver {
     case .scene: .scene
-    case .drillReplay where guidedPace != nil: .drillReplay
+    case .drillReplay where story.isGuided: .drillReplay
     case .drillReplay, .user: .pace
     }
   }

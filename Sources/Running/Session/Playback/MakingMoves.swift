@@ -21,7 +21,7 @@ extension ClusterSession {
     }
     let span = move.duration + (isMistake ? Self.consequenceTime : .zero)
     Playhead.move(.to(timeline.now + span), in: &self)
-    passStepping.acceptInputs(of: timeline)
+    roleWork.acceptInputs(of: timeline)
     emit(.worldChanged)
     if timeline.branchID != before, lesson == nil {
       say(branchingNotice, .changed)
@@ -33,7 +33,7 @@ extension ClusterSession {
     guard let role = timeline.world.playedRoles.last, !isBusy, !timeline.isInPast, hasScreen else {
       return
     }
-    guard passStepping.takeChange(of: timeline) else { return }
+    guard roleWork.takeChange(of: timeline) else { return }
     var copy = timeline.world
     var stride = TimeSpan.milliseconds(50)
     while Duty.next(for: role, in: copy, nodes: copy.observe().nodes).isIdle {

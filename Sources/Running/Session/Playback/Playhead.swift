@@ -4,6 +4,7 @@ import Engine
 import Etcd
 import KubeAPI
 import Scenarios
+import StoryPlayback
 
 /// Holds a session's timeline. Only this file can move its clock, and it tells those who follow the
 /// clock after every move. Everyone else reads the timeline, gives inputs and takes answers.
@@ -45,14 +46,14 @@ struct Playhead: Sendable {
   ///   afresh where the clock comes to rest.
   @discardableResult
   static func move(_ move: Move, isTold: Bool = false, in session: inout ClusterSession) -> Bool {
-    if isTold { session.foresight.follow(session.playhead.timeline, pace: &session.guidedPace) }
+    if isTold { session.story.observe(session.playhead.timeline, after: .untoldMove) }
     let before = session.timeline.now
     let hasMoved = carryOut(move, in: &session)
     assert(session.timeline.now >= before, "\(move) has turned the clock back")
     if !hasMoved || !session.timeline.world.isPlanted(.framesPollCommands) {
       tellFollowers(in: &session)
     }
-    if isTold { session.foresight.read(session.playhead.timeline, for: &session.guidedPace) }
+    if isTold { session.story.observe(session.playhead.timeline, after: .toldMove) }
     return hasMoved
   }
 
@@ -104,10 +105,14 @@ struct Playhead: Sendable {
   /// Brings all that describes one moment up to date. It ends each command and each turn.
   static func rest(in session: inout ClusterSession) {
     session.noticeDetour()
-    session.foresight.follow(session.playhead.timeline, pace: &session.guidedPace)
+    session.story.observe(session.playhead.timeline, after: .untoldMove)
     session.commands.followJump(to: session.playhead.timeline, telling: &session.frontEnd)
-    session.dropStaleLookAhead()
+    tellPlayerOfRest(in: &session)
     session.shells.endIfRewound(session.playhead.timeline)
+  }
+
+  static func tellPlayerOfRest(in session: inout ClusterSession) {
+    session.story.observe(session.playhead.timeline, after: .rested(session.surroundings))
   }
 
   // MARK: Jumping
@@ -144,9 +149,8 @@ struct Playhead: Sendable {
     let timeline = session.timeline
     assert(!timeline.isInPast || timeline.world.isPlanted(.undoOnlyRewinds), "a future is left")
     session.history.follow(timeline)
-    session.passStepping = PassStepping()
-    session.passStepping.acceptInputs(of: timeline)
-    session.foresight.startAgain(in: timeline, pace: &session.guidedPace)
+    session.roleWork.acceptInputs(of: timeline)
+    session.story.observe(timeline, after: .undone)
     session.opening.forgetInputs(after: timeline.seen)
     session.activity.lesson?.forgetInputs(after: timeline)
   }

@@ -4,22 +4,20 @@ import Engine
 import Inspection
 import KubeAPI
 import Scenarios
-import Story
+import StoryPlayback
 
 /// A search or a forward jump, which runs in slices between frames.
 package enum Seek: Sendable {
   case write(Search)
-  /// Waits for the copy that runs ahead to find the next step.
-  case findingStep(skipsSideEffects: Bool)
-  case step(Storyteller.Entry, since: Tick)
-  /// Looks for a pass after the one with this number.
-  case reconcile(Search, after: UInt64)
+  /// Goes to the step that NEXT names.
+  case step(StoryGoal)
+  case reconcile(Search, StoryGoal)
   /// Waits until one of the waiting commands prints something or ends.
   case output(since: Tick)
   /// Advances to a time. `then` is a command that was deferred until arrival.
   case time(Tick, then: SessionCommand? = nil)
   /// Goes on until the story is over.
-  case ending(since: Tick)
+  case ending(StoryGoal)
   case comparison(BranchCatchUp)
   case topology(TopologyReplay)
 }
@@ -87,12 +85,11 @@ extension ClusterSession {
   mutating func continueSeek(_ hasTime: () -> Bool) {
     switch seek {
     case .time(let tick, let request): goOn(to: tick, then: request, hasTime)
-    case .findingStep: findStep(hasTime)
-    case .step(let goal, let start): goOn(to: goal, since: start, hasTime)
+    case .step(let goal): seekStep(goal, hasTime)
     case .write(let search): seekWrite(search, hasTime)
-    case .reconcile(let search, let number): seekPass(search, after: number, hasTime)
+    case .reconcile(let search, let goal): seekPass(search, goal, hasTime)
     case .output(let start): seekOutput(since: start, hasTime)
-    case .ending(let start): seekEnding(since: start, hasTime)
+    case .ending(let goal): seekEnding(goal, hasTime)
     case .comparison: continueCatchUp(hasTime)
     case .topology: continueTopologyReplay(hasTime)
     case nil: break

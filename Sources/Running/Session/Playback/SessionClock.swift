@@ -72,7 +72,7 @@ package struct SessionClock: Sendable {
   /// Whether a search is in progress. Restarting one midway could skip a match.
   var isSearching: Bool {
     switch seek {
-    case .write?, .findingStep?, .step?, .reconcile?: true
+    case .write?, .step?, .reconcile?: true
     case .output?, .time?, .ending?, .comparison?, .topology?, nil: false
     }
   }
@@ -83,21 +83,6 @@ package struct SessionClock: Sendable {
     case .topology?, .comparison?, .time(_, then: .compareBranches?)?: true
     default: false
     }
-  }
-
-  // MARK: How far to look ahead
-
-  /// While the cluster runs, the copy may never be a whole horizon ahead for long.
-  func need(isGuided: Bool) -> LookAhead.Need {
-    guard seek == nil else { return .wholeHorizon }
-    let isFast = !isGuided && speed.step > Speed.real.step
-    return isRunning && isFast ? .whatIsKnown : .anAnswerOnce
-  }
-
-  /// Whether NEXT names only what the guided pace will tell. `N` goes to the step that it has named.
-  func skipsSideEffects(isGuided: Bool) -> Bool {
-    if case .findingStep(let skips)? = seek { return skips }
-    return isRunning && isGuided
   }
 
   // MARK: Turns

@@ -3,121 +3,165 @@ import Branching
 import Engine
 import Inspection
 import Story
+import StoryPlayback
 
-/// Goes to the step that NEXT names, and back to the one before.
+/// Moves the clock as the story's player asks: to the next step, the next pass, or the story's end.
+/// Such a seek is played a little in every turn of `advance`, and its outcome is worded here.
 extension ClusterSession {
-  /// A download or a real client may delay a step. After this long, it is not coming.
-  private static let mostDelay: TimeSpan = .seconds(5)
+  // MARK: Moving the clock
 
-  /// Finds out what comes next, a little each frame. The clock moves only if something does.
-  mutating func findStep(_ hasTime: () -> Bool) {
-    findEndedSteps(while: hasTime)
-    guard guidedPace?.isUndecided != true else { return }
-    foresight.dropStandIn()
-    runAhead(by: NextStep.horizon, while: hasTime)
-    let hasWaitingCommand = jobs.waiting.contains(where: \.isAwaited)
-    answerChange()
-    explainIdleFault()
-    switch nextStep {
-    case .step(let goal, _):
-      passStepping.close()
-      clock.continueSeek(as: .step(goal, since: timeline.now))
+  /// Returns nil if the goal needs another turn.
+  @discardableResult
+  mutating func pursue(_ goal: inout StoryGoal, while hasTime: () -> Bool) -> StoryOutcome? {
+    while true {
+      switch story.work(toward: &goal, on: playhead.timeline, in: surroundings, while: hasTime) {
+      case .deliver(let end): goal.note(hasDelivered: deliverEvent(through: end))
+      case .deliverUntold:
+        goal.note(hasDelivered: Playhead.move(.delivery(through: .distantFuture), in: &self))
+      case .rewind(let time): Playhead.jump(to: .time(time), in: &self)
+      case .hold: return nil
+      case .done(let outcome): return outcome
+      }
+    }
+  }
+
+  /// For a goal that ends within a turn. Returns whether it was reached.
+  @discardableResult
+  mutating func reach(_ goal: StoryGoal, while hasTime: () -> Bool = { true }) -> Bool {
+    var goal = goal
+    if case .reached? = pursue(&goal, while: hasTime) { return true }
+    return false
+  }
+
+  /// Returns false if there was none before `end`. A scene's script acts between the deliveries.
+  private mutating func deliverEvent(through end: Tick) -> Bool {
+    guard !isPlayingScene else { return stepScript(through: end, isTold: true) && isPlayingScene }
+    return Playhead.move(.deliveryOrTime(end), isTold: true, in: &self)
+  }
+
+  /// Lets `[` undo a press of `N` or `R`, for as long as the user does nothing else.
+  mutating func extendTrail(for request: SessionCommand) {
+    switch request {
+    case .nextStep, .nextReconcile:
+      guard seek == nil, !isRunning, !isPlayingScene else { return }
+      story.noteStop(on: playhead.timeline, in: surroundings)
+    case .previousChange, .closeCommand, .pause: break
+    default: story.forgetStops()
+    }
+  }
+
+  // MARK: The next step
+
+  /// Carries out the command `nextStep`. It pauses, and `seekStep` does the rest from the same turn on.
+  mutating func startStep() {
+    let skips = story.skipsSideEffects(in: surroundings)
+    startSeek(.step(.nextStep(skipsSideEffects: skips)))
+  }
+
+  mutating func seekStep(_ begun: StoryGoal, _ hasTime: () -> Bool) {
+    var goal = begun
+    switch pursue(&goal, while: hasTime) {
+    case nil: clock.continueSeek(as: .step(goal))
+    case .onlyCommandGoesOn?: clock.continueSeek(as: .output(since: timeline.now))
+    case .recovers(let time)?: clock.continueSeek(as: .time(time))
+    case .wakesPass(let number)?:
+      clock.continueSeek(as: passSeek(after: number))
       continueSeek(hasTime)
-    case .quiet where hasWaitingCommand, .repeats where hasWaitingCommand:
-      clock.continueSeek(as: .output(since: timeline.now))
-    case .quiet(let span):
-      if let number = nextWokenPass {
-        return seekPass(Search(from: self), after: number - 1, hasTime)
-      }
-      if let recoveryTime {
-        clock.continueSeek(as: .time(recoveryTime))
-        return
-      }
-      clock.endSeek()
-      if ending != nil { putStepAway() }
-      let isWell =
-        timeline.world.convergence().missing.isEmpty
-        && timeline.world.usersReach?.percent ?? 100 == 100
-      var advice = isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
-      if !timeline.world.activeFaults.isEmpty { advice = "press H to heal the cluster" }
-      if let offer = idleFault?.offer { advice = "press x to " + offer.title }
-      say("no step comes in the next \(span.humanDuration): \(advice)")
-    case .repeats:
-      clock.endSeek()
-      if ending != nil { putStepAway() }
-      say("this keeps repeating: press C to see what is wrong, or space to watch it")
-    case .sceneEnds: clock.endSeek()
-    case .upTo(let program):
-      clock.endSeek()
-      say("\(program.name) acts in real time: press space to let it work")
-    case .looking, .unknown: break
+    case .arrived(let entry, let start)?: tell(entry, after: start)
+    case .noStep(let reason)?: sayThatNoStepComes(reason)
+    default: clock.endSeek()
     }
   }
 
-  mutating func goOn(to goal: Storyteller.Entry, since start: Tick, _ hasTime: () -> Bool) {
-    let overshoot: TimeSpan = timeline.world.isPlanted(.stepOvershot) ? .seconds(5) : .zero
-    let isToldEarly = timeline.world.isPlanted(.stepToldEarly) && goal.step.kind.isCreation
-    let lead: TimeSpan = isToldEarly ? .milliseconds(30) : .zero
-    while !hasReached(goal, early: lead) {
-      guard timeline.now < goal.step.at + Self.mostDelay else { return clock.endSeek() }
-      let isBeforeGoal = timeline.now < goal.step.at
-      deliverEvent(through: isBeforeGoal ? goal.step.at - lead : goal.step.at + Self.mostDelay)
-      let deliveriesAtOnce: UInt64 = 64
-      if timeline.world.events % deliveriesAtOnce == 0, !hasTime() { return }
-    }
+  private mutating func tell(_ entry: Storyteller.Entry, after start: Tick) {
     clock.endSeek()
-    guard guidedPace != nil else { return announce(goal, after: start) }
-    findEndedSteps { true }
-    foresight.give([goal], to: &guidedPace)
-    guidedPace?.skip(to: goal)
-    if lead == .zero { completeFrame() }
-    while overshoot > .zero, deliverEvent(through: goal.step.at + overshoot) {}
-    emit(.arrived)
-  }
-
-  private func hasReached(_ goal: Storyteller.Entry, early lead: TimeSpan) -> Bool {
-    let isRecorded = timeline.world.trace.total >= goal.step.id.rawValue || lead > .zero
-    return isRecorded && timeline.now + lead >= goal.step.at
-  }
-
-  /// The notice is for a screen that has no room for LAST.
-  private mutating func announce(_ goal: Storyteller.Entry, after start: Tick) {
-    while !goal.step.isElection, goal.quietUntil > timeline.now,
-      deliverEvent(through: goal.quietUntil)
-    {}
+    reach(.telling(entry))
+    guard !story.isGuided else { return emit(.arrived) }
+    // The notice is for a screen that has no room for LAST.
     let waited = timeline.now - start
     let lead = waited >= .seconds(1) ? "\(waited.humanDuration) later: " : ""
-    say(lead + goal.step.caption.text.escapingControls, .changed)
-    passStepping.reach(goal.step, at: timeline)
+    say(lead + entry.step.caption.text.escapingControls, .changed)
     emit(.worldChanged)
     emit(.reachedStep)
   }
 
-  /// Rewinds to the step before the one that is shown. Returns false if there is none.
-  mutating func stepBack() -> Bool {
-    guard guidedPace != nil || reachedStep != nil else { return false }
-    let reread = Storyteller.recentNews(in: timeline)
-    // What has been told knew its future. Some of it cannot be read afterwards either, such as the
-    // eviction of a pod that is gone.
-    let told = (guidedPace?.told ?? []).filter {
-      timeline.world.trace[$0.step.id]?.at == $0.step.at
+  private mutating func sayThatNoStepComes(_ reason: NextStep) {
+    clock.endSeek()
+    switch reason {
+    case .quiet(let span):
+      showEnding()
+      say("no step comes in the next \(span.humanDuration): \(adviceAtRest)")
+    case .repeats:
+      showEnding()
+      say("this keeps repeating: press C to see what is wrong, or space to watch it")
+    case .upTo(let program): say("\(program.name) acts in real time: press space to let it work")
+    case .step, .sceneEnds, .looking, .unknown: break
     }
-    let firstTold = told.first?.step.id ?? TraceID(.max)
-    let lastTold = told.last?.step.id ?? TraceID(.max)
-    let steps =
-      reread.filter { $0.step.id < firstTold } + told + reread.filter { $0.step.id > lastTold }
-    // Long after a step, going back means going to that step.
-    let shown = (reachedStep ?? guidedPace?.step).flatMap {
-      timeline.now - $0.at > .seconds(1) ? nil : $0.id
+  }
+
+  private var adviceAtRest: String {
+    if let trial = storyStatus.forecast.trial { return "press x to " + trial.title }
+    guard timeline.world.activeFaults.isEmpty else { return "press H to heal the cluster" }
+    let isWell =
+      timeline.world.convergence().missing.isEmpty
+      && timeline.world.usersReach?.percent ?? 100 == 100
+    return isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
+  }
+
+  // MARK: The next pass
+
+  mutating func startPass() {
+    startSeek(passSeek(after: story.lastPassSeen(on: timeline, in: surroundings)))
+  }
+
+  private func passSeek(after number: UInt64) -> Seek {
+    .reconcile(Search(from: self), .pass(after: number, by: timeline.now + Search.horizon))
+  }
+
+  mutating func seekPass(_ search: Search, _ begun: StoryGoal, _ hasTime: () -> Bool) {
+    var goal = begun
+    switch pursue(&goal, while: hasTime) {
+    case nil: clock.continueSeek(as: .reconcile(search, goal))
+    case .opened(let pass)?:
+      emit(.foundRecord)
+      endStep(search, with: pass.step.caption.text.escapingControls)
+    default: giveUp(search, "no reconcile")
     }
-    let limit = (shown ?? guidedPace?.firstUnshown) ?? TraceID(.max)
-    guard let entry = steps.last(where: { $0.step.id < limit }),
-      entry.step.at >= max((appliedAt ?? openedAt) ?? .zero, timeline.start)
-    else { return false }
-    let time = entry.step.isElection ? entry.step.at : min(entry.quietUntil, timeline.now)
-    Playhead.jump(to: .time(time), in: &self)
-    foresight.show(entry, in: playhead.timeline, pace: &guidedPace)
-    passStepping.reach(entry.step, at: timeline)
+  }
+
+  // MARK: The story's end
+
+  mutating func skipToEnding() {
+    guard activity.rules.hasChart else {
+      return say("a lesson or a drill has no story to skip", .warn)
+    }
+    guard timeline.world.spec.isSmall else {
+      return say(
+        "a cluster of more than 30 machines has no chart; press N for its next step", .warn)
+    }
+    if !showEnding() { startSeek(.ending(.ending(from: timeline.now))) }
+  }
+
+  /// COST takes the place of the step that was held. Returns false if the story has not ended.
+  @discardableResult
+  private mutating func showEnding() -> Bool {
+    guard storyStatus.ending != nil else { return false }
+    story.putStepAway()
+    emit(.worldChanged)
     return true
+  }
+
+  mutating func seekEnding(_ begun: StoryGoal, _ hasTime: () -> Bool) {
+    var goal = begun
+    guard let outcome = pursue(&goal, while: hasTime) else {
+      return clock.continueSeek(as: .ending(goal))
+    }
+    clock.endSeek()
+    if case .neverEnds(let span) = outcome {
+      return say("this story is still going on \(span.humanDuration) later", .warn)
+    }
+    emit(.worldChanged)
+    emit(.arrived)
+    if case .noStory = outcome { say("no story is running, so there is nothing to skip") }
   }
 }

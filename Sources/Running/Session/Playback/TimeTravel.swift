@@ -41,7 +41,6 @@ extension ClusterSession {
   /// Jumps to the next leader change or user action, or to just before the previous one. Rewinding
   /// into the setup requires `entersSetup`, because a branch from there skips part of the setup.
   mutating func jumpToChange(isForward: Bool, entersSetup: Bool = false) {
-    if !isForward, stepBack() { return }
     let found = track.turningPoint(from: timeline.now, isForward: isForward)
     if isForward, timeline.isInPast, found.map({ $0 > timeline.end }) ?? true {
       jump(to: timeline.end)

@@ -7,6 +7,7 @@ import KubeAPI
 import Kubectl
 import Manifests
 import Scenarios
+import StoryPlayback
 
 /// A saved run or a recording that a session continues.
 public struct EarlierWork: Sendable {
@@ -155,7 +156,7 @@ public struct EarlierWork: Sendable {
     for client in session.timeline.world.openEtcdClients {
       _ = try? session.playhead.apply(.etcdClose(client: client))
     }
-    if options.isGuided { session.startGuidedPace() }
+    if options.isGuided { session.story.startGuidedPace(at: session.playhead.timeline) }
     session.opening.takeAsGiven(inputs: session.timeline.inputs.count)
     session.opening.resume(openedAt: index.openedAt.map { Tick(microseconds: $0) })
     session.history.restore(index.bookmarks.map(\.bookmark))

@@ -4,6 +4,7 @@ import Engine
 import KubeAPI
 import Kubectl
 import Scenarios
+import StoryPlayback
 
 /// Offers a scenario's steps to the user one at a time.
 package struct Guide: Sendable {
@@ -148,7 +149,7 @@ extension ClusterSession {
       opening.finishStep(on: timeline)
     } else {
       opening.awaitStep(command: jobs.count)
-      commands.setScripted(guidedPace == nil)
+      commands.setScripted(!story.isGuided)
     }
     followGuide()
   }

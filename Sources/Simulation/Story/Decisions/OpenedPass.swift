@@ -5,7 +5,7 @@ import Inspection
 import KubeAPI
 
 /// One pass of a control loop, as a step with its decision.
-package struct OpenedPass: Sendable {
+package struct OpenedPass: Sendable, Equatable {
   package let decision: OpenedDecision
   package let pass: Pass
   /// The number of the last pass that it stands for. The kube-proxies of one turn are shown together.
@@ -14,6 +14,12 @@ package struct OpenedPass: Sendable {
   package let awaitsWrite: Bool
 
   package var step: Step { decision.step }
+
+  /// The number stands for the pass itself.
+  package static func == (left: OpenedPass, right: OpenedPass) -> Bool {
+    left.number == right.number && left.awaitsWrite == right.awaitsWrite
+      && left.decision == right.decision
+  }
 
   /// - Parameter explain: words the reason for which a controller waits.
   package init(_ first: PassLog.Entry, in world: World, explain: (ControllerWait) -> String) {

@@ -4,7 +4,7 @@ import Inspection
 
 /// What comes next if the user does nothing. NEXT says it, `N` goes there, and the guided pace races
 /// to it.
-package enum NextStep: Sendable {
+package enum NextStep: Sendable, Equatable {
   /// Nobody has looked.
   case unknown
   /// A copy is running ahead, and has found nothing yet.

@@ -8,7 +8,7 @@ import Engine
 /// A step is given out only once nothing more can join it, which is `lag` after its end. Whoever must
 /// stop at that end reads a copy of the cluster that runs ahead.
 package struct Storyteller: Sendable {
-  package struct Entry: Sendable {
+  package struct Entry: Sendable, Equatable {
     /// It stands for all its members, and has the `id` and the time of the last.
     package let step: Step
     /// Whether it only says again what is known, as a retry does.

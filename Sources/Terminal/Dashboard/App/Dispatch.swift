@@ -2,6 +2,7 @@ import Basics
 import Inspection
 import Screens
 import Session
+import StoryPlayback
 import TerminalCore
 
 /// Runs the reducer's commands on the session and shows the results.
@@ -51,7 +52,7 @@ extension AppState {
 
   package mutating func updateSession(_ change: (inout ClusterSession) -> Void) {
     let shown = (guidedPace?.step?.id, guidedPace?.firstUnshown, guidedPace?.lit?.id)
-    let pass = session.shownPass?.number
+    let pass = session.storyStatus.stop?.pass?.number
     let risk = typingAtRisk
     change(&session)
     // A caption replaces whatever was said before it.
@@ -63,7 +64,7 @@ extension AppState {
     defer {
       let isOtherStep =
         shown != (guidedPace?.step?.id, guidedPace?.firstUnshown, guidedPace?.lit?.id)
-      if isOtherStep || pass != session.shownPass?.number {
+      if isOtherStep || pass != session.storyStatus.stop?.pass?.number {
         readRows()
         settleCursors()
       }
@@ -90,7 +91,7 @@ extension AppState {
       openLongNotice()
     case .stepped:
       notice?.isSmallStep = true
-      if session.shownPass != nil { dropNoticeThatLastRepeats() }
+      if session.storyStatus.stop?.pass != nil { dropNoticeThatLastRepeats() }
       closeLongOutput()
     case .reachedStep: dropNoticeThatLastRepeats()
     case .foundRecord:
@@ -225,7 +226,7 @@ extension AppState {
   private var isNearlyFresh: Bool {
     guard !drawsOnlySnapshot else {
       // A step that is held may be that of an election, whose votes are seen in flight.
-      let followsMessages = guidedPace?.isHolding ?? isSlow
+      let followsMessages = guidedPace?.tempo.isHolding ?? isSlow
       return snapshot.lacksOnlyHousekeeping(of: timeline)
         && !(followsMessages && snapshot.isStale(timeline.world))
     }

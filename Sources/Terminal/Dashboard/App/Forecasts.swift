@@ -3,6 +3,7 @@ import Lessons
 import Screens
 import Session
 import Story
+import StoryPlayback
 
 extension AppState {
   /// Whether any line on the screen says what comes next.
@@ -19,18 +20,18 @@ extension AppState {
   var showsStory: Bool { showsPicture || screen != .slowMotion && !geometry.story.isEmpty }
 
   var next: NextWords {
-    let nextStep = session.nextStep.planting(timeline.world)
+    let nextStep = session.storyStatus.forecast.nextStep.planting(timeline.world)
     var next = NextWords(nextStep, step: nextStep.entry?.unfinished(in: timeline.world))
-    next.settles = session.recoveryTime != nil
+    next.settles = session.storyStatus.forecast.recoveryTime != nil
     next.advice = next.settles ? nil : snapshot.health.advice
     next.hasClients = !session.clients.isEmpty
     next.isRunning = isRunning
-    next.looksFurther = session.racesToLookFurther
-    next.idleChange = session.idleChange
-    next.silence = session.idleFault?.reason
+    next.looksFurther = session.storyStatus.forecast.looksFurther
+    next.idleChange = session.storyStatus.forecast.idleChange
+    next.silence = session.storyStatus.forecast.silence
     next.offer = offeredTrial.map { keys.naming("Press x to \($0.title).") }
     // Whoever goes from step to step is told the next one.
-    let isStepping = session.isReadingStep && nextStep.entry != nil
+    let isStepping = session.storyStatus.isReadingStep && nextStep.entry != nil
     let ending = StoryEnding(state: self)
     next.waysOn = isStepping ? [] : ending.waysOn
     if !next.waysOn.isEmpty, ending.keysFollowAdvice { next.advice = nil }
@@ -38,14 +39,15 @@ extension AppState {
   }
 
   /// A scenario's steps have the same key.
-  var offeredTrial: FaultTrial? { session.hasStepsLeft ? nil : session.idleFault?.offer }
+  var offeredTrial: FaultTrial? { session.hasStepsLeft ? nil : session.storyStatus.forecast.trial }
 
   package mutating func lookAhead(while hasTime: () -> Bool) {
     let seeksEnding =
-      session.hasScreen && showsPicture && speed.perMille != nil && session.awaitsEnding
+      session.hasScreen && showsPicture && speed.perMille != nil
+      && session.storyStatus.forecast.awaitsEnding
     let isShown = showsNext || seeksEnding || quiz != nil && !isRunning
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
-    if snapshot.health.onlyAwaitsReaction, case .quiet = session.nextStep {
+    if snapshot.health.onlyAwaitsReaction, case .quiet = session.storyStatus.forecast.nextStep {
       snapshot.expectNoReaction(in: timeline.world)
     }
     guard isQuizzing else { return }

@@ -6,6 +6,7 @@ import KubeAPI
 import Screens
 import Session
 import Story
+import StoryPlayback
 
 /// The dashboard's plain-text mode: it prints events as sentences, for a pipe or a screen reader.
 public struct Narrator {
@@ -273,9 +274,9 @@ public struct Narrator {
   }
 
   private mutating func announceEnding() {
-    guard !isBusy, session.awaitsEnding else { return }
+    guard !isBusy, session.storyStatus.forecast.awaitsEnding else { return }
     state.session.lookAhead(isShown: true) { true }
-    guard let chart = session.ending, chart.hasCost else { return }
+    guard let chart = session.storyStatus.ending, chart.hasCost else { return }
     flush()
     say("Cost: " + Cost(of: chart).text)
     sentences += chart.lines.map { "  " + $0 }

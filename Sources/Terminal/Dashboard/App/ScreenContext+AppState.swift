@@ -3,6 +3,7 @@ import Inspection
 import Lessons
 import Screens
 import Session
+import StoryPlayback
 
 extension ScreenContext {
   /// - Parameter shared: the layers' context, if the frame has one already.
@@ -23,7 +24,7 @@ extension ScreenContext {
     isZoomed = state.isZoomed && other == nil
     isBig = state.isBig || state.framing.isUnderBoard
     isSlow = state.isSlow
-    pass = other == nil ? state.session.shownPass : nil
+    pass = other == nil ? state.session.storyStatus.stop?.pass : nil
     step = other == nil ? state.litStep : nil
     firstUnshownStep = state.guidedPace?.firstUnshown
     stepProgress =
@@ -39,8 +40,8 @@ extension ScreenContext {
     next = state.hidesForecasts || other != nil ? nil : state.next
     chart = other == nil ? StoryEnding(state: state).chart : nil
     hasEnded = chart != nil && StoryEnding(state: state).ending != nil
-    storyChart = { state.session.chart }
-    isReadingStep = state.session.isReadingStep
+    storyChart = { state.session.storyStatus.chart }
+    isReadingStep = state.session.storyStatus.isReadingStep
     sceneEndings = other == nil ? state.session.sceneEndings : []
     closeUp = { CloseUpFacts(state.session) }
     runningCommand = state.session.jobs.all.last { $0.isForeseeable && !$0.isRewound }?.title

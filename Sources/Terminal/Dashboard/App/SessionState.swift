@@ -1,5 +1,6 @@
 import Inspection
 import Session
+import StoryPlayback
 
 /// The session as the reducer and the screens see it: read-only.
 extension AppState {
@@ -12,7 +13,7 @@ extension AppState {
   var speed: Speed { session.speed }
   var meter: SpeedMeter { session.meter }
   var seek: Seek? { session.seek }
-  var guidedPace: GuidedPace? { session.guidedPace }
+  var guidedPace: GuidedStatus? { session.storyStatus.guided }
   var setup: Setup? { session.setup }
   var guide: Guide? { session.guide }
   var track: TimeTrack { session.track }

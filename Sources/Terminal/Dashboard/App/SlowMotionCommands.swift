@@ -5,6 +5,7 @@ import Lessons
 import Screens
 import Session
 import Story
+import StoryPlayback
 import TerminalCore
 
 /// The ways into slow motion, and out of it.
@@ -36,7 +37,7 @@ extension AppState {
 
   /// The step that LAST tells.
   var shownStep: Step? {
-    if let step = session.shownPass?.step, step.grounds != nil { return step }
+    if let step = session.storyStatus.stop?.pass?.step, step.grounds != nil { return step }
     if caption != nil, let step = guidedPace?.step { return step }
     return lastRow?.step
   }

@@ -4,6 +4,7 @@ import KubeAPI
 import Screens
 import Session
 import Story
+import StoryPlayback
 
 /// Moves the mark along the way of a step that is told, in the first second of its reading time.
 struct StepTravel: Sendable {
@@ -36,10 +37,10 @@ struct StepTravel: Sendable {
 
 extension AppState {
   /// The step whose actor and way the picture lights.
-  var litStep: Step? { session.shownPass?.step ?? toldStep }
+  var litStep: Step? { session.storyStatus.stop?.step ?? toldStep }
 
   private var toldStep: Step? {
-    guard let pace = guidedPace else { return session.reachedStep }
+    guard let pace = guidedPace else { return nil }
     // A command that is given during a pause ends a moment after the last step that it causes.
     let recent = pace.step.flatMap {
       !isRunning && timeline.now - $0.at < .milliseconds(50) ? $0 : nil
@@ -50,7 +51,7 @@ extension AppState {
   /// A repeat gets only a glance, and nothing travels in it.
   private var travellingStep: Step? {
     guard let step = litStep else { return nil }
-    let isGlance = isRunning && guidedPace?.showsNews == false
+    let isGlance = isRunning && guidedPace?.tempo.showsNews == false
     let drawsMachines = showsPicture && screen != .slowMotion || screen == .topology
     return drawsMachines && !isGlance ? step : nil
   }
@@ -61,6 +62,6 @@ extension AppState {
   mutating func followTravel() {
     guard travel.isOn else { return }
     let step = travellingStep
-    travel.follow(step, readingTime: isRunning ? guidedPace?.readingTime : nil, at: realNow)
+    travel.follow(step, readingTime: isRunning ? guidedPace?.tempo.readingTime : nil, at: realNow)
   }
 }

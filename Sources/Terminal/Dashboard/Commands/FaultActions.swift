@@ -4,6 +4,7 @@ import Explain
 import Inspection
 import Screens
 import Session
+import StoryPlayback
 
 /// Injecting, confirming and healing faults: the keys `f` and `H`, and the commands that do the same.
 struct FaultActions: ContextReader {
@@ -112,7 +113,7 @@ struct FaultActions: ContextReader {
   static func run(_ trial: FaultTrial) -> [LayerAction] {
     switch trial.action {
     case .kubectl(let line): [.apply(.submit(line))]
-    case .inputs(let inputs): [.send(.applyAll(inputs, name: "you " + trial.title))]
+    case .fail, .restartEtcd: [.send(.applyAll(trial.action.inputs, name: "you " + trial.title))]
     }
   }
 

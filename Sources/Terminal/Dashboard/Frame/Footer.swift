@@ -6,6 +6,7 @@ import KubeAPI
 import Screens
 import Session
 import Story
+import StoryPlayback
 import TerminalCore
 import Widgets
 
@@ -223,19 +224,19 @@ extension AppState {
   var isStoryPlaying: Bool {
     guard let pace = guidedPace else { return false }
     // Until the copy that runs ahead has found the end of the story, it may go on.
-    var goesOn = session.nextStep.entry?.matters == true
-    if case .looking = session.nextStep { goesOn = true }
+    var goesOn = session.storyStatus.forecast.nextStep.entry?.matters == true
+    if case .looking = session.storyStatus.forecast.nextStep { goesOn = true }
     guard isRunning else {
       let isOnStep =
         pace.lit.map { $0.actor != .user && timeline.now <= $0.at + .seconds(1) } == true
       return isOnStep && goesOn
     }
-    return pace.isHolding || goesOn
+    return pace.tempo.isHolding || goesOn
   }
 
   /// The newest of the actions that the viewer has been shown.
   var lastRow: ActionLog.Row? {
-    if let pace = guidedPace, session.isStoryAbridged, let told = pace.step,
+    if let pace = guidedPace, pace.isAbridged, let told = pace.step,
       let row = snapshot.log.rows.last(where: { $0.holds(told) })
     {
       return row
@@ -243,7 +244,8 @@ extension AppState {
     let unshown = guidedPace?.firstUnshown ?? TraceID(.max)
     // What has begun of the step that NEXT promises would have another number.
     let promised =
-      guidedPace == nil ? nil : session.nextStep.entry.flatMap { $0.isRepeat ? nil : $0 }
+      guidedPace == nil
+      ? nil : session.storyStatus.forecast.nextStep.entry.flatMap { $0.isRepeat ? nil : $0 }
     return snapshot.log.rows.last {
       $0.step.id < unshown && promised?.step.continues($0.step) != true
     }
@@ -253,7 +255,7 @@ extension AppState {
   var caption: Statement? {
     // After a pause or a jump, what is wrong now matters more than the last step.
     let isCurrent = isRunning || guidedPace?.lit != nil || snapshot.health.isWell
-    return isSilent || !isCurrent ? nil : guidedPace?.caption(in: timeline.world)
+    return isSilent || !isCurrent ? nil : guidedPace?.caption
   }
 }
 

@@ -5,6 +5,7 @@ import Inspection
 import Screens
 import Session
 import Story
+import StoryPlayback
 import TerminalCore
 
 /// Keeps the last frame, and says when it is stale.
@@ -139,14 +140,14 @@ extension FrameKeeper {
 
     init(_ state: AppState) {
       caption = state.caption
-      alongside = state.guidedPace?.stillTrueAlongside(in: state.timeline.world).count ?? 0
+      alongside = state.guidedPace?.stillTrueAlongside.count ?? 0
       lastStep = state.lastRow?.step.id
-      isReadingStep = state.session.isReadingStep
+      isReadingStep = state.session.storyStatus.isReadingStep
       let words = state.next
       next = words.sentences
       countdown = words.countdown(at: state.observation.now)
       chart = StoryEnding(state: state).chart
-      hasEnded = state.session.ending != nil
+      hasEnded = state.session.storyStatus.ending != nil
       clients = state.session.clients
       notice = state.notice
       suggestion = state.isSuggesting ? state.hint : nil

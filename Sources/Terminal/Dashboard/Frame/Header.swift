@@ -4,6 +4,7 @@ import Explain
 import Inspection
 import Lessons
 import Screens
+import StoryPlayback
 import TerminalCore
 import Widgets
 
@@ -198,8 +199,8 @@ struct Header {
     ]
     if let pace = state.guidedPace {
       // The clock races through a wait, and this says how fast.
-      let isRacing = state.isRunning && !pace.isHolding && pace.perMille >= 2_000
-      if let text = isRacing ? "\(pace.perMille / 1000)x" : pace.paceText {
+      let isRacing = state.isRunning && !pace.tempo.isHolding && pace.tempo.perMille >= 2_000
+      if let text = isRacing ? "\(pace.tempo.perMille / 1000)x" : pace.tempo.paceText {
         segments.append(StatusLine.Segment([Span(text, theme[.changed])], priority: 7))
       }
     } else if !isBooting, stage == nil || state.isRunning {

@@ -3,6 +3,7 @@ import Engine
 import Explain
 import Inspection
 import Session
+import StoryPlayback
 import TerminalCore
 
 /// Short texts about the cluster's health: faults, alarms and the quorum.
@@ -22,7 +23,7 @@ extension AppState {
     guard health.troubles.outstanding.isEmpty, health.troubles.problems.isEmpty else {
       return false
     }
-    return health.isConverged || !isRunning && session.isAtRest
+    return health.isConverged || !isRunning && session.storyStatus.forecast.isAtRest
   }
 
   var exits: [(target: Fault.Target, words: String)] {

@@ -4,6 +4,7 @@ import KubeAPI
 import Lessons
 import Screens
 import Session
+import StoryPlayback
 
 /// Where room is short, the hints with the lowest priority are left out.
 enum HintPriority {

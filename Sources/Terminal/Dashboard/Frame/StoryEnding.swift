@@ -5,6 +5,7 @@ import Inspection
 import Screens
 import Session
 import Story
+import StoryPlayback
 import TerminalCore
 
 /// Decides when the screen has a story's chart and its COST, and which keys lead on from there.
@@ -18,8 +19,8 @@ struct StoryEnding {
 
   /// While the clock runs, a story's last step is read first.
   private var end: Chart? {
-    let isReading = state.isRunning && state.session.isReadingStep
-    return state.hidesForecasts || isReading ? nil : state.session.ending
+    let isReading = state.isRunning && state.session.storyStatus.isReadingStep
+    return state.hidesForecasts || isReading ? nil : state.session.storyStatus.ending
   }
 
   /// Whether pods have been replaced or taken away, and no request has noticed.
@@ -35,7 +36,7 @@ struct StoryEnding {
     guard !state.hidesForecasts, state.geometry.view.width >= Self.widthForOwnPlace else {
       return ending
     }
-    return state.session.chart.flatMap { $0.hasCost ? $0 : nil }
+    return state.session.storyStatus.chart.flatMap { $0.hasCost ? $0 : nil }
   }
 
   /// From the longest form to the shortest. Empty unless the story is over, and has left something.

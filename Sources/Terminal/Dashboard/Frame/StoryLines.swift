@@ -5,6 +5,7 @@ import Lessons
 import Screens
 import Session
 import Story
+import StoryPlayback
 import TerminalCore
 import Widgets
 
@@ -126,7 +127,7 @@ struct StoryLines {
     let columns = rect.width - ScreenLayout.labelWidth - 1
     let ending = StoryEnding(state: state).ending
     let hasEnded = ending != nil
-    let isConcluded = hasEnded && !state.session.isReadingStep
+    let isConcluded = hasEnded && !state.session.storyStatus.isReadingStep
     var lines = [present(&canvas, hasEnded: hasEnded), future(&canvas)]
     if state.sceneStage == nil, !isConcluded { lines.insert(past(canvas), at: 0) }
     // At a pause on the last step, COST stands below that step if no other line needs the row.
@@ -220,13 +221,13 @@ struct StoryLines {
     guard !state.isPuzzling else {
       return Line(.last, .dim, .notice(["Something went wrong."]), style: canvas.theme[.dim])
     }
-    if let step = state.session.shownPass?.step ?? state.session.reachedStep {
+    if let step = state.session.storyStatus.stop?.step {
       let facts = captions(of: step).map { Statement(unchecked: $0.text) }
       return Line(.last, .title, .facts(facts), style: canvas.colour(.title).adding(.bold))
     }
     if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
-      let others = pace.stillTrueAlongside(in: state.timeline.world)
+      let others = pace.stillTrueAlongside
       let facts = captions(of: step, with: others).map(withOccurrence)
       return Line(.last, .title, .facts(facts), style: strong)
     }

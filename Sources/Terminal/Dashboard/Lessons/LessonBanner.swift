@@ -2,6 +2,7 @@ import Basics
 import Lessons
 import Screens
 import Session
+import StoryPlayback
 import TerminalCore
 import Widgets
 
@@ -186,11 +187,11 @@ struct LessonBanner {
 
   /// The step that is playing, in words that the lesson has introduced.
   private static func caption(in context: LayerContext) -> String? {
-    guard let pace = context.session.guidedPace, let step = pace.step,
-      pace.caption(in: context.timeline.world) != nil
+    guard let pace = context.session.storyStatus.guided, let step = pace.step,
+      pace.caption != nil
     else { return nil }
     let isPuzzling = context.lesson?.isPuzzling == true
-    let others = pace.stillTrueAlongside(in: context.timeline.world)
+    let others = pace.stillTrueAlongside
     let told = ([step] + others).filter { !isPuzzling || !$0.isTrouble }
     let texts = told.compactMap { context.lesson?.scene.caption(of: $0)?.text }
     return texts.isEmpty ? nil : texts.joined(separator: " ")

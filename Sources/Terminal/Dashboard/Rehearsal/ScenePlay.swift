@@ -2,6 +2,7 @@ import Inspection
 import Lessons
 import Screens
 import Session
+import StoryPlayback
 
 /// A scene on a dashboard without a terminal, played one step at a time with its model solution.
 struct ScenePlay {

@@ -4,6 +4,7 @@ import Inspection
 import Screens
 import Session
 import Story
+import StoryPlayback
 import TerminalCore
 
 /// Asks who acts next, and shows the answer by letting that step happen.
@@ -26,7 +27,9 @@ struct QuizMode: Mode {
     }
     quiz = Quiz()
     score = Score()
-    return (context.session.guidedPace == nil ? [.send(.toggleGuidedPace)] : []) + [.send(.pause)]
+    return (context.session.storyStatus.guided == nil ? [.send(.toggleGuidedPace)] : []) + [
+      .send(.pause)
+    ]
   }
 
   private mutating func end() -> [LayerAction] {
@@ -113,8 +116,10 @@ struct QuizMode: Mode {
       guard isOvertaken || context.session.isRunning else { return [] }
       quiz?.question = nil
     }
-    guard !context.session.isRunning, !context.session.isLookingAhead else { return [] }
-    switch context.session.nextStep {
+    guard !context.session.isRunning, !context.session.storyStatus.forecast.isLooking else {
+      return []
+    }
+    switch context.session.storyStatus.forecast.nextStep {
     // The user is no component, so time passes until one acts.
     case .step(let entry, _) where [.user, .opening].contains(entry.step.actor):
       return [.send(.nextStep)]
@@ -133,7 +138,7 @@ struct QuizMode: Mode {
   }
 
   private mutating func ask(about step: Step?, in context: LayerContext) -> [LayerAction] {
-    let last = context.session.guidedPace?.step?.id ?? TraceID(.max)
+    let last = context.session.storyStatus.guided?.step?.id ?? TraceID(.max)
     // The next step may have begun already.
     let shown = Storyteller.recentNews(in: context.timeline).map(\.step).filter {
       $0.id <= last && !(step?.continues($0) ?? false)

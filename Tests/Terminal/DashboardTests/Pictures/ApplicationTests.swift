@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Manifests
+import StoryPlayback
 import TerminalCore
 import TestSupport
 import Testing
@@ -113,7 +114,7 @@ struct ApplicationTests {
   private func duration(_ desk: inout Desk) -> Int {
     let start = desk.now
     desk.watch(seconds: 2)
-    while !desk.state.snapshot.health.isConverged || desk.state.guidedPace?.isHolding == true,
+    while !desk.state.snapshot.health.isConverged || desk.state.guidedPace?.tempo.isHolding == true,
       desk.now < start + 120_000_000
     {
       desk.sleep(microseconds: 67_000)

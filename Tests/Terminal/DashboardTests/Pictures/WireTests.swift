@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Inspection
+import StoryPlayback
 import TestSupport
 import Testing
 

@@ -1,6 +1,7 @@
 import Basics
 import ControllerRuntime
 import KubeAPI
+import StoryPlayback
 import TestSupport
 import Testing
 
@@ -66,7 +67,7 @@ import Testing
   private func press(_ key: String, _ desk: inout Desk) throws -> OpenedPass {
     desk.press(key)
     desk.settle()
-    let opened = desk.state.session.shownPass
+    let opened = desk.state.session.storyStatus.stop?.pass
     return try #require(opened, "\(desk.text)")
   }
 

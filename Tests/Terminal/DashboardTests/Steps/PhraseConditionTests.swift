@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import KubeAPI
+import StoryPlayback
 import TestSupport
 import Testing
 
@@ -159,7 +160,9 @@ import Testing
 
   @Test func aTroubleThatEndsByItselfIsNoStep() {
     var desk = desk(after: ["kill process/worker-1/kube-proxy"])
-    for _ in 0..<5 where desk.state.session.nextStep.entry != nil { desk.press("N") }
+    for _ in 0..<5 where desk.state.session.storyStatus.forecast.nextStep.entry != nil {
+      desk.press("N")
+    }
     #expect(desk.next.contains("No step comes"), "\(desk.text)")
     desk.press("N")
     while desk.state.session.seek != nil { desk.loop.edit { $0.advance(now: 1) { true } } }

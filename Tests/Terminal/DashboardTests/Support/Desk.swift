@@ -13,6 +13,7 @@ import Themes
 @testable import Screens
 @testable import Session
 @testable import Story
+@testable import StoryPlayback
 
 /// A dashboard without a terminal. Tests press keys by name and advance the clock manually.
 struct Desk {
@@ -98,7 +99,7 @@ struct Desk {
 
   /// Draws the frame that comes before the ending has been measured.
   mutating func dropEnding() {
-    loop.state.session.foresight.dropChart()
+    loop.state.session.story.chartKeeper = nil
     last = loop.draw(width: width, height: height)
   }
 

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Foundation
 import Inspection
+import StoryPlayback
 import TerminalCore
 import TestSupport
 import Testing
@@ -100,7 +101,7 @@ extension Desk {
 
   var present: String { lines.first { $0.hasPrefix(" NOW ") } ?? "" }
   var next: String { lines.first { $0.hasPrefix(" NEXT ") } ?? "" }
-  var nextStep: Step? { state.session.nextStep.entry?.step }
+  var nextStep: Step? { state.session.storyStatus.forecast.nextStep.entry?.step }
   /// The part of it that NEXT announces.
   var announcedStep: Step? { last.next?.step }
   /// The actor and the words of each row of the actions, oldest first.

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Foundation
 import Lessons
+import StoryPlayback
 import TerminalCore
 import TestSupport
 import Testing

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Lessons
 import Story
+import StoryPlayback
 
 /// Finds what a drafted scene has cost. One that only waits goes on with the scene before it.
 struct DraftEndings {

@@ -7,6 +7,7 @@ import Lessons
 import Manifests
 import Scenarios
 import Story
+import StoryPlayback
 
 // A line that needs a shell, as one with a pipe or a here-document does, becomes an `ssh` step.
 extension SessionActions {

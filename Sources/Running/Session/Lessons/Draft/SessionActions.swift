@@ -5,6 +5,7 @@ import Inspection
 import KubeAPI
 import Scenarios
 import Story
+import StoryPlayback
 
 /// Reads a session's inputs as the things that its user has done.
 struct SessionActions {

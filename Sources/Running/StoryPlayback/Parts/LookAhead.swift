@@ -2,7 +2,6 @@ import Basics
 import Branching
 import Engine
 import Inspection
-import Lessons
 import Story
 
 /// A copy of the cluster that runs ahead until it finds a step that matters.
@@ -16,15 +15,18 @@ struct LookAhead: Sendable {
     /// The numbers of the commands that are still sending requests.
     let commands: [Int]
     let isPlayingScene: Bool
+
+    init(_ timeline: Timeline, _ surroundings: Surroundings) {
+      branch = timeline.branchID
+      commands = surroundings.script?.commands ?? []
+      isPlayingScene = surroundings.driver.isScene
+    }
   }
 
   let premises: Premises
   private(set) var copy: Timeline
   private var story: Storyteller
-  // Whatever goes on sending inputs without the user.
-  private var commands: [CommandRun]
-  private var setup: Setup?
-  private var scene: LessonPlayer?
+  private var script: (any Script)?
 
   /// The copy's steps that the real cluster has yet to complete.
   private(set) var upcoming: [Storyteller.Entry] = []
@@ -47,7 +49,7 @@ struct LookAhead: Sendable {
   private let budget: UInt64
   private let isLarge: Bool
   /// Whether it looks at the time before its very first delivery.
-  var yieldsAtOnce: Bool = false
+  private let yieldsAtOnce: Bool
   private var hasSceneEnded: Bool = false
   /// Whether it has looked as far as it should since the last news. It may have fallen behind since.
   private var hasAnswered: Bool = false
@@ -68,20 +70,12 @@ struct LookAhead: Sendable {
   private static let deliveriesInSmallCluster: UInt64 = 400_000
   private static let deliveriesInLargeCluster: UInt64 = 100_000
 
-  /// - Parameters:
-  ///   - story: has read the real timeline up to its present.
-  ///   - lastStepAt: when the wait for the next step began.
-  init(
-    _ timeline: Timeline, premises: Premises, story: Storyteller, lastStepAt: Tick,
-    commands: [CommandRun],
-    setup: Setup?,
-    scene: LessonPlayer?
-  ) {
-    self.premises = premises
+  /// - Parameter story: has read the real timeline up to its present.
+  init(_ timeline: Timeline, _ surroundings: Surroundings, story: Storyteller) {
+    premises = Premises(timeline, surroundings)
     self.story = story
-    self.commands = commands
-    self.setup = setup
-    self.scene = scene
+    script = surroundings.script
+    yieldsAtOnce = surroundings.sharesCore
     copy = timeline
     reached = timeline.now
     delivered = timeline.world.events
@@ -89,9 +83,9 @@ struct LookAhead: Sendable {
     budget = isLarge ? Self.deliveriesInLargeCluster : Self.deliveriesInSmallCluster
     followed = (timeline.world.events, timeline.seen)
     followedAt = timeline.now
-    self.lastStepAt = lastStepAt
+    lastStepAt = story.lastStepAt ?? timeline.now
     lastNewsAt = lastStepAt
-    if scene == nil, timeline.world.spec.isSmall {
+    if !premises.isPlayingScene, timeline.world.spec.isSmall {
       watch = StoryWatch(quietSince: timeline.now, .unknown)
     }
   }
@@ -200,7 +194,9 @@ struct LookAhead: Sendable {
       soughtRecoveryAfter = nil
     }
     let isQuiet = upcoming.isEmpty && reached - real.now >= NextStep.horizon
-    guard isQuiet, !isLarge, scene == nil, soughtRecoveryAfter != lastStepAt else { return }
+    guard isQuiet, !isLarge, !premises.isPlayingScene, soughtRecoveryAfter != lastStepAt else {
+      return
+    }
     soughtRecoveryAfter = lastStepAt
     findRecovery(of: real)
   }
@@ -229,31 +225,12 @@ struct LookAhead: Sendable {
 
   private mutating func deliver(through horizon: Tick) {
     let deliveriesAtOnce = 200
-    var isAtHorizon = false
-    if scene != nil {
-      playScene(through: horizon, atMost: commands.isEmpty ? deliveriesAtOnce : 1)
-      hasSceneEnded = scene?.phase != .running
-    } else if setup != nil {
-      isAtHorizon = !copy.step(through: horizon)
-    } else {
-      let wake = commands.map { $0.horizon(copy.now) }.min() ?? .distantFuture
-      isAtHorizon = !copy.skipToRecord(through: horizon, wake: wake, atMost: deliveriesAtOnce)
-    }
-    reached = max(reached, isAtHorizon ? horizon : copy.now)
-    for index in commands.indices { commands[index].pump(&copy) }
-    commands.removeAll(where: \.isFinished)
-    setup?.poll(&copy)
-    if setup?.hasApplied == true { setup = nil }
+    let hasMore =
+      script?.play(on: &copy, through: horizon, atMost: deliveriesAtOnce)
+      ?? copy.skipToRecord(through: horizon, atMost: deliveriesAtOnce)
+    hasSceneEnded = script?.hasSceneEnded == true
+    reached = max(reached, hasMore ? copy.now : horizon)
     delivered = copy.world.events
-  }
-
-  /// Stops at the next record, since only that gives the story something to read.
-  private mutating func playScene(through horizon: Tick, atMost limit: Int) {
-    let records = copy.world.trace.total
-    for _ in 0..<limit {
-      guard scene?.step(on: &copy, through: horizon) == true, copy.world.trace.total == records
-      else { return }
-    }
   }
 
   // MARK: What it has found

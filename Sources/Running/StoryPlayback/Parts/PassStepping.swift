@@ -26,8 +26,6 @@ struct PassStepping: Sendable {
   @Shared private var trail: StepTrail = StepTrail()
   @Shared private var answer: ChangeAnswer? = nil
   @Shared private var idleFault: IdleFault? = nil
-  /// How many inputs there were when work for the user's role was last waited for.
-  private var inputsBeforeWork: Int = 0
 
   // MARK: What is held on the screen
 
@@ -97,16 +95,5 @@ struct PassStepping: Sendable {
     idleFault = IdleFault(input: input, in: timeline, namespace: namespace) {
       Storyteller.recentNews(in: timeline).last?.step
     }
-  }
-
-  // MARK: Playing a role
-
-  mutating func acceptInputs(of timeline: Timeline) { inputsBeforeWork = timeline.seen }
-
-  /// Whether a change has come since the inputs were last accepted, which this does too.
-  mutating func takeChange(of timeline: Timeline) -> Bool {
-    defer { acceptInputs(of: timeline) }
-    let newInputs = timeline.inputs[..<timeline.seen].dropFirst(inputsBeforeWork)
-    return newInputs.contains(where: \.input.completesChange)
   }
 }

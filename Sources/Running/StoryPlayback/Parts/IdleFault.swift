@@ -6,13 +6,13 @@ import KubeAPI
 import Story
 
 /// Why the user's last fault leads to no step, and what would show its harm.
-package struct IdleFault: Sendable {
+struct IdleFault: Sendable {
   private let branch: BranchID
   private let input: Int
   private let at: Tick
   /// Nil if the last change is no such fault.
-  package private(set) var reason: String?
-  package private(set) var offer: FaultTrial?
+  private(set) var reason: String?
+  private(set) var offer: FaultTrial?
 
   init(input: Int, in timeline: Timeline, namespace: String, lastStep: () -> Step?) {
     self.input = input
@@ -76,22 +76,5 @@ package struct IdleFault: Sendable {
     case .loadBalancer?: .loadBalancer
     default: .other
     }
-  }
-}
-
-extension ClusterSession {
-  /// Nil unless the last change is a fault, and no step follows it.
-  package var idleFault: IdleFault? {
-    guard let known = passStepping.idleFault(in: timeline), case .quiet = nextStep
-    else { return nil }
-    return known
-  }
-
-  /// Works that out once, when it is known that no step follows.
-  mutating func explainIdleFault() {
-    var isQuiet = isStoryOver && !nextStep.hasNews
-    if case .quiet(let span) = nextStep, span >= Storyteller.longestBackoff { isQuiet = true }
-    guard isQuiet, shownLesson == nil else { return }
-    passStepping.explainLastFault(of: timeline, namespace: defaultNamespace)
   }
 }

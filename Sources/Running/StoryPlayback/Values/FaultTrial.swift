@@ -4,12 +4,26 @@ import Engine
 import Inspection
 import KubeAPI
 import Kubectl
+import Scenarios
 
 /// An action that shows the harm of a latent fault.
-package struct FaultTrial: Sendable {
-  package enum Action: Sendable {
+///
+/// The player offers it in its status, once a copy has shown that the fault changes how it ends. The
+/// dashboard carries it out if the user asks. Until then nothing has happened to the cluster.
+package struct FaultTrial: Sendable, Equatable {
+  package enum Action: Sendable, Equatable {
     case kubectl(String)
-    case inputs([Input])
+    case fail([Fault])
+    case restartEtcd(host: String)
+
+    /// None for kubectl, which sends its own.
+    package var inputs: [Input] {
+      switch self {
+      case .kubectl: []
+      case .fail(let faults): faults.map(Input.fail)
+      case .restartEtcd(let host): [.kill(host: host, process: Process.Role.etcd.name)]
+      }
+    }
   }
 
   /// What a user would notice.
@@ -56,10 +70,10 @@ package struct FaultTrial: Sendable {
         $0.role == fault.target.role && $0.state == .running
       }
       title = others.count > 1 ? "stop the other \(others.count)" : "stop the leader"
-      action = .inputs(others.map { .fail(Fault(.process(host: $0.host, name: $0.role.name))) })
+      action = .fail(others.map { Fault(.process(host: $0.host, name: $0.role.name)) })
     case (.restartEtcd, .fail(let fault)):
       title = "restart it"
-      action = .inputs([.kill(host: fault.target.place, process: Process.Role.etcd.name)])
+      action = .restartEtcd(host: fault.target.place)
     case (.stopLeader, _), (.restartEtcd, _): return nil
     }
   }
@@ -74,12 +88,13 @@ package struct FaultTrial: Sendable {
   private func outcome(in start: World) -> Outcome {
     var copy = Timeline(start)
     let end = copy.now + Self.duration
-    switch action {
-    case .inputs(let inputs): for input in inputs { _ = try? copy.apply(input) }
-    case .kubectl(let line):
+    for input in action.inputs { _ = try? copy.apply(input) }
+    if case .kubectl(let line) = action {
       let invocation = KubectlInvocation(line: line, context: KubectlContext(namespace: namespace))
-      var run = CommandRun(invocation, line: line, at: copy.now)
-      repeat { run.pump(&copy) } while !run.isFinished && copy.step(through: end)
+      var driver = KubectlDriver(invocation)
+      repeat {
+        driver.pump(&copy)
+      } while driver.invocation.exitCode == nil && copy.step(through: end)
     }
     copy.advance(to: end)
     let seen = copy.world.observe()
@@ -90,12 +105,5 @@ package struct FaultTrial: Sendable {
       nodesWithNewPods: newPods.count > 1 ? Set(newPods.map(\.node)) : [],
       ledComponents: Set(seen.control.filter { $0.isLeader && $0.state == .running }.map(\.role)),
       healthyMembers: seen.healthyMembers)
-  }
-}
-
-extension ObjectKey {
-  /// kubectl's `-n`, with a space before it. It is empty for the namespace that commands use anyway.
-  package func flag(besides usual: String) -> String {
-    namespace == usual ? "" : " -n " + namespace
   }
 }

@@ -6,20 +6,20 @@ import Story
 
 /// Plays the cluster one step at a time. Each step is held long enough to read, and waits run
 /// quickly. It only chooses how far virtual time advances in a frame, so it never changes the run.
-package struct GuidedPace: Sendable {
+struct GuidedPace: Sendable {
   /// The latest step that has been told.
-  @Shared package private(set) var step: Step? = nil {
+  @Shared private(set) var step: Step? = nil {
     didSet { wording = step?.caption }
   }
   /// How often its words have been said since the user last acted, as in the rounds of a rollout.
-  package private(set) var occurrence: Int = 1
+  private(set) var occurrence: Int = 1
   /// Its caption, which every frame needs.
   @Shared private var wording: Statement? = nil
   /// Other news that the same moment shows already, and that is told with it.
-  package var alongside: [Step] { companions.map(\.step) }
+  var alongside: [Step] { companions.map(\.step) }
   private var companions: [Storyteller.Entry] = []
   /// The step that is lit: the told one, or a later repeat of an earlier one.
-  @Shared package private(set) var lit: Step? = nil
+  @Shared private(set) var lit: Step? = nil
   /// Steps that have ended, and wait for their turn.
   private(set) var queue: [Storyteller.Entry] = []
   /// The latest steps that have been told, oldest first.
@@ -30,13 +30,15 @@ package struct GuidedPace: Sendable {
   private(set) var quietUntil: Tick = .zero
   /// Real microseconds for which the lit step is still held.
   private var hold: UInt64 = 0
+  /// The same when the latest step was told.
+  private var wholeHold: UInt64 = 0
   /// The real microseconds that the steps so far take at the normal pace, on a machine that keeps up.
   private(set) var nominalTime: UInt64 = 0
   private var lastShownAt: Tick
   /// Real microseconds for which `step` keeps its caption.
   private var captionTime: UInt64 = 0
   /// Virtual microseconds per 1,000 real ones between steps.
-  package private(set) var perMille: UInt64 = GuidedPace.realTime
+  private(set) var perMille: UInt64 = GuidedPace.realTime
   private var remainder: UInt64 = 0
   /// An index into `paces`.
   private var level: Int = GuidedPace.normalLevel
@@ -64,36 +66,36 @@ package struct GuidedPace: Sendable {
 
   init(at time: Tick) { lastShownAt = time }
 
-  package var isHolding: Bool { hold > 0 || !queue.isEmpty || isUndecided }
+  var isHolding: Bool { hold > 0 || !queue.isEmpty || isUndecided }
 
   var hasQueuedNews: Bool { queue.contains { !$0.isRepeat } }
   /// The latest step that has been told, and those that are told with it.
-  package var entriesShown: [Storyteller.Entry] { told.suffix(1) + companions }
+  var entriesShown: [Storyteller.Entry] { told.suffix(1) + companions }
 
   /// The latest step, unless the clock has jumped past it.
-  package var lastTold: Step? { told.last?.step == step ? step : nil }
+  var lastTold: Step? { told.last?.step == step ? step : nil }
 
   /// Whether the lit step is new, and not a repeat.
-  package var showsNews: Bool { lit != nil && lit == step }
-  /// The real microseconds for which the lit step is still held.
-  package var readingTime: UInt64 { hold * 100 / Self.paces[level].percent }
+  var showsNews: Bool { lit != nil && lit == step }
+  /// The real microseconds that the latest step is given to be read.
+  var readingTime: UInt64 { wholeHold * 100 / Self.paces[level].percent }
   /// `pace 2`; nil at the normal pace.
-  package var paceText: String? {
+  var paceText: String? {
     level == Self.normalLevel ? nil : "pace " + Self.paces[level].text
   }
 
   /// The first record that the viewer has not been shown yet.
-  package var firstUnshown: TraceID? { queue.first?.step.id }
+  var firstUnshown: TraceID? { queue.first?.step.id }
 
   /// The caption of the latest step, for as long as it is fresh and true.
-  package func caption(in world: World) -> Statement? {
+  func caption(in world: World) -> Statement? {
     guard let caption = wording, captionTime > 0 else { return nil }
     return world.isPlanted(.captionNeverRetired)
       || caption.claims.allSatisfy({ world.bearsOut($0) }) ? caption : nil
   }
 
   /// The steps that are told with it, for as long as they are true.
-  package func stillTrueAlongside(in world: World) -> [Step] {
+  func stillTrueAlongside(in world: World) -> [Step] {
     alongside.filter { step in step.caption.claims.allSatisfy { world.bearsOut($0) } }
   }
 
@@ -276,6 +278,7 @@ package struct GuidedPace: Sendable {
     }
     companions.append(next)
     hold += Self.holdTime(of: next)
+    wholeHold = hold
     count(Self.holdTime(of: next), for: next.step)
     captionTime = hold + Self.linger
     return true
@@ -303,6 +306,7 @@ package struct GuidedPace: Sendable {
     occurrence = 1
     quietUntil = news.quietUntil
     hold = Self.holdTime(of: news)
+    wholeHold = hold
     count(hold, for: news.step)
     captionTime = hold + Self.linger
     perMille = Self.realTime

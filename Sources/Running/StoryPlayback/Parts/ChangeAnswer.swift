@@ -54,23 +54,3 @@ struct ChangeAnswer: Sendable {
 
   func isRecent(at now: Tick) -> Bool { now - at < Self.horizon }
 }
-
-extension ClusterSession {
-  package var idleChange: IdleChange? {
-    guard let answer, answer.passes != nil else { return nil }
-    guard answer.wakesAnybody else { return .wokeNobody }
-    return nextWokenPass == nil ? nil : .wakesPasses
-  }
-
-  var nextWokenPass: UInt64? {
-    let seen = lastPassSeen
-    return answer?.passes?.first { $0 > seen }
-  }
-
-  private var answer: ChangeAnswer? { passStepping.answer(in: timeline) }
-
-  /// Works the answer out once it is known that no step follows.
-  mutating func answerChange() {
-    if case .quiet = nextStep, !isBusy { passStepping.answerLastChange(of: timeline) }
-  }
-}

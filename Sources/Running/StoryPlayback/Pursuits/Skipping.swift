@@ -1,0 +1,68 @@
+import Basics
+import Branching
+import Engine
+import Inspection
+import Story
+
+/// Goes from step to step without telling any, until the story is over and charted.
+struct Skipping: Pursuit {
+  let start: Tick
+  /// The end of the step that it is going to.
+  private var goal: Tick = .zero
+
+  /// It gives up on a story that is still going on after this time.
+  private static let longestSkip: TimeSpan = .minutes(30)
+  private static let deliveriesAtOnce: UInt64 = 64
+
+  init(start: Tick) { self.start = start }
+
+  mutating func proceed(
+    _ player: inout StoryPlayer, on timeline: Timeline, in surroundings: Surroundings,
+    hasDelivered: Bool?, while hasTime: () -> Bool
+  ) -> ClockRequest {
+    if hasDelivered == true {
+      let isTimeToAsk = timeline.world.events.isMultiple(of: Self.deliveriesAtOnce)
+      return isTimeToAsk && !hasTime() ? .hold : .deliver(through: goal)
+    }
+    if hasDelivered == false, !hasTime() { return .hold }
+    repeat {
+      if let time = nextStop(&player, on: timeline, in: surroundings, while: hasTime) {
+        goal = time
+        let isTooFar = time - start >= Self.longestSkip
+        return isTooFar ? .done(.neverEnds(Self.longestSkip)) : .deliver(through: time)
+      }
+      let isWorking = player.isLooking && !player.isStoryOver || player.isChartBehind
+      guard isWorking, !player.hasWholeChart(of: timeline) else {
+        return finish(&player, on: timeline, in: surroundings)
+      }
+    } while hasTime()
+    return .hold
+  }
+
+  /// Nil while nothing is known to come.
+  private func nextStop(
+    _ player: inout StoryPlayer, on timeline: Timeline, in surroundings: Surroundings,
+    while hasTime: () -> Bool
+  ) -> Tick? {
+    player.dropStaleCopy(of: timeline, in: surroundings)
+    player.pace?.skipTold()
+    player.runAhead(of: timeline, by: NextStep.horizon, in: surroundings, while: hasTime)
+    if let next = player.copy?.upcoming.first(where: \.matters) { return next.quietUntil }
+    if player.isStoryOver { player.measureChart(of: timeline, in: surroundings, while: hasTime) }
+    if let time = player.recoveryTime(on: timeline) { return time }
+    // A command that waits, such as a drain, keeps its story going.
+    let isKeptGoing = player.isStoryOver && surroundings.commands.isAwaitedOneWaiting
+    return isKeptGoing ? timeline.now + .seconds(1) : nil
+  }
+
+  private func finish(
+    _ player: inout StoryPlayer, on timeline: Timeline, in surroundings: Surroundings
+  )
+    -> ClockRequest
+  {
+    player.dropStaleCopy(of: timeline, in: surroundings)
+    player.putStepAway()
+    let hasStory = timeline.now != start || player.hasEnding(on: timeline, in: surroundings)
+    return .done(hasStory ? .reached : .noStory)
+  }
+}
