@@ -190,14 +190,14 @@ let gatewayTargets: [Target] = [
     "Gateways/EtcdGateway",
     [
       "Basics", "Benchmarks", "Engine", "Etcd", "EtcdGateway", "Etcdctl", "GatewayCore", "MVCC",
-      "Ncurses", "Session", "TerminalCore",
+      "Ncurses", "Session", "SessionInterface", "TerminalCore",
     ] + nio + grpc + products("NIOHPACK", of: "swift-nio-http2")
       + products("NIOSSL", of: "swift-nio-ssl")),
   tests(
     "Gateways/KubeGateway",
     [
       "Basics", "Branching", "CZlib", "Engine", "FileAccess", "GatewayCore", "Inspection",
-      "KubeAPI", "KubeGateway", "KubeREST", "Scenarios", "Session", "Story",
+      "KubeAPI", "KubeGateway", "KubeREST", "Scenarios", "Session", "SessionInterface", "Story",
     ] + nio
       + https,
     exclude: ["Data"]),
@@ -209,8 +209,9 @@ let classTargets: [Target] = [
   module(
     "Gateways/ClassGateway",
     [
-      "Basics", "CClass", "CZlib", "Dashboard", "FileAccess", "GatewayCore", "Inspection",
-      "KubeAPI", "Lessons", "Platform", "Screens", "Session", "TerminalCore", "Themes", "Widgets",
+      "Application", "Basics", "CClass", "CZlib", "Dashboard", "FileAccess", "GatewayCore",
+      "Inspection", "KubeAPI", "Lessons", "Platform", "Screens", "Session", "SessionInterface",
+      "TerminalCore", "Themes", "Widgets",
     ] + nio + http),
 ]
 
@@ -353,11 +354,18 @@ let package: Package = Package(
       ]),
     data("Teaching/LessonFiles", exclude: ["data", "drills", "page"]),
     module(
+      "Running/SessionInterface",
+      [
+        "Basics", "Branching", "ContainerModel", "Engine", "Etcdctl", "Inspection", "KubeAPI",
+        "Kubectl", "Lessons", "Story", "StoryPlayback", "TerminalCore",
+      ]),
+    module(
       "Running/Session",
       [
         "Basics", "Branching", "ContainerModel", "ControllerRuntime", "Engine", "Etcd", "Etcdctl",
         "Explain", "FileAccess", "Inspection", "KubeAPI", "KubeRegistry", "Kubectl", "Lessons",
-        "MVCC", "Manifests", "Platform", "Scenarios", "Story", "StoryPlayback", "TerminalCore",
+        "MVCC", "Manifests", "Platform", "Scenarios", "SessionInterface", "Story", "StoryPlayback",
+        "TerminalCore",
       ]),
 
     module("Terminal/TerminalCore"),
@@ -377,16 +385,23 @@ let package: Package = Package(
       "Terminal/Dashboard",
       [
         "Basics", "Branching", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI",
-        "Lessons", "Manifests", "Screens", "Session", "Story", "StoryPlayback", "TerminalCore",
-        "Themes", "Troubleshooting", "WhatIf", "Widgets",
+        "Lessons", "Manifests", "Screens", "SessionInterface", "Story", "StoryPlayback",
+        "TerminalCore", "Themes", "Troubleshooting", "WhatIf", "Widgets",
+      ]),
+    module(
+      "Terminal/Application",
+      [
+        "Basics", "Branching", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection",
+        "KubeAPI", "Lessons", "Manifests", "Screens", "Session", "SessionInterface", "Story",
+        "StoryPlayback", "TerminalCore", "Themes", "Troubleshooting", "WhatIf",
       ]),
 
     module(
       "Tools/Benchmarks",
       [
-        "Basics", "Branching", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection",
-        "KubeAPI", "Kubectl", "Lessons", "MVCC", "Manifests",
-        "Ncurses", "Platform", "Raft", "Scenarios", "Screens", "Session", "SimulationKernel",
+        "Application", "Basics", "Branching", "Dashboard", "Engine", "Explain", "FileAccess",
+        "Inspection", "KubeAPI", "Kubectl", "Lessons", "MVCC", "Manifests", "Ncurses", "Platform",
+        "Raft", "Scenarios", "Screens", "Session", "SessionInterface", "SimulationKernel",
         "TerminalCore", "Troubleshooting", "WhatIf",
       ]),
     module(
@@ -405,19 +420,21 @@ let package: Package = Package(
     module(
       "Tools/ScreenSweep",
       [
-        "Basics", "Branching", "Dashboard", "Engine", "Explain", "Fuzzing", "Inspection", "KubeAPI",
-        "Kubectl", "Lessons", "Manifests", "Scenarios", "Screens", "Session", "Story",
-        "StoryPlayback", "TerminalCore", "Troubleshooting",
+        "Application", "Basics", "Branching", "Dashboard", "Engine", "Explain", "Fuzzing",
+        "Inspection", "KubeAPI", "Kubectl", "Lessons", "Manifests", "Scenarios", "Screens",
+        "Session", "Story", "StoryPlayback", "TerminalCore", "Troubleshooting",
       ]),
     module("Tools/Linearizability", ["Basics"]),
 
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "Benchmarks", "Branching", "CReferenceCounts", "Dashboard", "Engine",
+        "Application", "Basics", "Benchmarks", "Branching", "CReferenceCounts", "Dashboard",
+        "Engine",
         "FileAccess", "Fuzzing",
         "Importing", "Inspection", "KubeAPI", "Lessons", "Manifests", "ManualFiles", "Ncurses",
-        "Platform", "Scenarios", "ScreenSweep", "Session", "TerminalCore", "Themes",
+        "Platform", "Scenarios", "ScreenSweep", "Session", "SessionInterface", "TerminalCore",
+        "Themes",
         "Troubleshooting", "WhatIf",
       ] + products("ArgumentParser", of: "swift-argument-parser"),
       path: "Sources/App/orrery", swiftSettings: settings(of: "orrery")),
@@ -429,7 +446,9 @@ let package: Package = Package(
 
     support("Test"),
     support("World", ["Basics", "Engine", "Explain", "KubeAPI", "Manifests", "TestSupport"]),
-    support("Session", ["Basics", "Engine", "FileAccess", "Manifests", "Session", "TestSupport"]),
+    support(
+      "Session",
+      ["Basics", "Engine", "FileAccess", "Manifests", "Session", "SessionInterface", "TestSupport"]),
     tests("Support/Basics", ["Basics", "PersistentCollections"]),
     tests("Support/FileAccess", ["FileAccess"]),
     tests("Etcd/Raft", ["Basics", "Raft"], exclude: ["Scripts"]),
@@ -468,7 +487,7 @@ let package: Package = Package(
       "Running/Session",
       [
         "Basics", "Branching", "Engine", "FileAccess", "Inspection", "KubeAPI", "Lessons",
-        "Scenarios", "Session", "SessionSupport", "Story", "TerminalCore",
+        "Scenarios", "Session", "SessionInterface", "SessionSupport", "Story", "TerminalCore",
       ]),
     tests(
       "Terminal/Screens",
@@ -508,17 +527,17 @@ let package: Package = Package(
     tests(
       "Terminal/Dashboard",
       [
-        "Basics", "Branching", "ControllerRuntime", "Dashboard", "Engine", "Explain", "FileAccess",
-        "Inspection", "KubeAPI", "Lessons", "Manifests", "Scenarios", "Screens", "Session",
-        "SessionSupport", "Story", "StoryPlayback", "TerminalCore", "Themes", "Troubleshooting",
-        "Widgets",
+        "Application", "Basics", "Branching", "ControllerRuntime", "Dashboard", "Engine", "Explain",
+        "FileAccess", "Inspection", "KubeAPI", "Lessons", "Manifests", "Scenarios", "Screens",
+        "Session", "SessionInterface", "SessionSupport", "Story", "StoryPlayback", "TerminalCore",
+        "Themes", "Troubleshooting", "Widgets",
       ], exclude: ["Golden"]),
     tests(
       "Terminal/KeyStory",
       [
-        "Basics", "Branching", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection",
-        "KubeAPI", "KubeProxy", "Kubectl", "Lessons", "Manifests", "Scenarios", "Screens",
-        "Session", "Story", "StoryPlayback", "TerminalCore",
+        "Application", "Basics", "Branching", "Dashboard", "Engine", "Explain", "FileAccess",
+        "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "Lessons", "Manifests", "Scenarios",
+        "Screens", "Session", "Story", "StoryPlayback", "TerminalCore",
       ], exclude: ["Scripts"]),
     tests(
       "Tools/Fuzzing", ["Basics", "Engine", "Etcd", "Fuzzing", "Linearizability", "Scenarios"]),
@@ -553,7 +572,7 @@ if hasClientGateways {
         "Gateways/ClassGateway",
         [
           "Basics", "Benchmarks", "Branching", "Dashboard", "Engine", "Lessons", "Ncurses",
-          "Scenarios", "Session", "TerminalCore",
+          "Scenarios", "Session", "SessionInterface", "TerminalCore",
         ] + nio))
     add(tls, to: "ClassGateway")
   #endif

@@ -43,6 +43,8 @@ add_native_flags() {
 choose_build() {
   local scratch=$1 configuration=$2
   flags=(--scratch-path "$scratch" -c "$configuration")
+  # CI refuses an import that Package.swift does not allow, such as Session in the dashboard.
+  [ -z "${ORRERY_STRICT:-}" ] || flags+=(--explicit-target-dependency-import-check error)
   if has_native_build_system; then add_native_flags "$configuration"; fi
   bin_path=$(swift build "${flags[@]}" --show-bin-path)
 }

@@ -1,3 +1,4 @@
+import Application
 import ArgumentParser
 import Basics
 import Dashboard
@@ -97,23 +98,23 @@ struct ClassCommand: ParsableCommand {
       }
       let teacher: Teacher
       do { teacher = try open() } catch { Failure.badInput("\(error)") }
-      var state = teacher.state(options)
+      var app = teacher.app(options)
       if plain {
-        state = runPlain(teacher, state)
+        app = runPlain(teacher, app)
       } else {
         do throws(TerminalError) { try terminal.open() } catch {
           Failure.badInput("\(error); --plain needs none")
         }
         var loop = DashboardLoop(
-          state, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
+          app, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
         loop.frameTime = frameTime
         Terminal.noteForCrash("`\(resumption(of: teacher))` continues this class")
         Desk(teacher, on: terminal).run(&loop) { DispatchTime.now().uptimeNanoseconds / 1000 }
         terminal.close()
         for problem in [loop.finishCast(), loop.finish()] { problem.map(Failure.warn) }
-        state = loop.state
+        app = loop.app
       }
-      if let problem = teacher.close(state) { Failure.badInput(problem) }
+      if let problem = teacher.close(app) { Failure.badInput(problem) }
       Failure.warn("the class is saved in \(teacher.path)")
       Failure.warn(
         "`\(resumption(of: teacher))` continues it, and `orrery grade` on that folder marks it")
@@ -213,10 +214,10 @@ struct ClassCommand: ParsableCommand {
     }
 
     /// The class goes on when standard input ends, as it does in a container.
-    private func runPlain(_ teacher: Teacher, _ state: AppState) -> AppState {
+    private func runPlain(_ teacher: Teacher, _ app: App) -> App {
       signal(SIGPIPE, SIG_IGN)
       Terminal.listenForEnd()
-      var (desk, input) = (PlainDesk(teacher, state), InputLines())
+      var (desk, input) = (PlainDesk(teacher, app), InputLines())
       while !desk.narrator.isOver(after: nil), !Terminal.isAskedToEnd {
         let now = DispatchTime.now().uptimeNanoseconds / 1000
         let lines = desk.advance(now: now) {
@@ -225,7 +226,7 @@ struct ClassCommand: ParsableCommand {
         for line in lines { StandardStream.output.print(line.escapingControls + "\n") }
         for line in input.take(waiting: desk.narrator.needsFullSpeed ? 0 : 50) { desk.submit(line) }
       }
-      return desk.narrator.state
+      return desk.narrator.app
     }
   #else
     static func runSeatIfNamed() {}

@@ -1,13 +1,15 @@
-import FileAccess
+import Application
 import ArgumentParser
 import Basics
 import Dashboard
 import Engine
-import Platform
+import FileAccess
 import Lessons
 import Ncurses
+import Platform
 import Scenarios
 import Session
+import SessionInterface
 import TerminalCore
 import Themes
 import WhatIf
@@ -82,11 +84,11 @@ struct DashboardCommand: ParsableCommand {
     session.set(.gateway(served?.dispatcher))
     // A cold start is there to be watched, and a lesson or a drill has a cluster of its own.
     if !cold, lesson == nil, drill == nil { session.set(.wallClockPace(start.wallClockPace)) }
-    var state = AppState(options, session: session)
+    var app = App(options, session: session)
     let resumeCommand = "orrery --resume" + (plain ? " --plain" : "") + (serve ? " --serve" : "")
     for notice in start.notices { Failure.warn(notice) }
     if plain {
-      var narration = PlainSession(Narrator(state, files: start.sessionFiles(served)), for: span)
+      var narration = PlainSession(Narrator(app, files: start.sessionFiles(served)), for: span)
       narration.run()
       for line in narration.narrator.session.unfinishedWork { Failure.warn(line) }
       narration.narrator.files.end(narration.narrator.session, served, resumeCommand: resumeCommand)
@@ -99,11 +101,11 @@ struct DashboardCommand: ParsableCommand {
       Failure.badInput("\(error); `orrery run` and --plain need none")
     }
     defer { terminal.close() }
-    state.resume(start.runPlace, lecture: start.lecturePlace)
-    state.show(notices: start.notices)
-    if let lesson { state.play(lesson) }
+    app.resume(start.runPlace, lecture: start.lecturePlace)
+    app.state.show(notices: start.notices)
+    if let lesson { app.play(lesson) }
     var loop = DashboardLoop(
-      state, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
+      app, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
     loop.frameTime = frameTime
     loop.files = sessionFiles
     loop.saveHistory = { UserFiles.keep(history: $0) }
@@ -120,8 +122,8 @@ struct DashboardCommand: ParsableCommand {
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
     let problem = [loop.finishCast(), loop.answers?.update([])].compactMap { $0 }.first
-    for line in loop.state.session.unfinishedWork { Failure.warn(line) }
-    loop.files.end(loop.state.session, served, resumeCommand: resumeCommand)
+    for line in loop.session.unfinishedWork { Failure.warn(line) }
+    loop.files.end(loop.session, served, resumeCommand: resumeCommand)
     if let problem { Failure.badInput(problem) }
     Terminal.reraisePendingSignal()
   }
@@ -189,13 +191,14 @@ struct DashboardCommand: ParsableCommand {
     return depth
   }
 
-  func options(_ user: UserFiles, _ scenario: Scenario?) -> AppState.Options {
-    var options = AppState.Options()
-    options.themeNames = user.themeNames
-    options.themeName = display.theme ?? user.configuration.theme ?? ThemeLibrary.standard.name
-    guard options.themeNames.contains(options.themeName) else {
-      let known = options.themeNames.joined(separator: ", ")
-      Failure.badInput("--theme \(options.themeName): no such theme; there are \(known)")
+  func options(_ user: UserFiles, _ scenario: Scenario?) -> App.Options {
+    var options = App.Options()
+    options.dashboard.themeNames = user.themeNames
+    options.dashboard.themeName =
+      display.theme ?? user.configuration.theme ?? ThemeLibrary.standard.name
+    guard options.dashboard.themeNames.contains(options.dashboard.themeName) else {
+      let known = options.dashboard.themeNames.joined(separator: ", ")
+      Failure.badInput("--theme \(options.dashboard.themeName): no such theme; there are \(known)")
     }
     options.speed = speed.map(Speed.option) ?? user.configuration.speed ?? options.speed
     options.isPaused = paused || user.configuration.paused ?? false
@@ -203,11 +206,11 @@ struct DashboardCommand: ParsableCommand {
     options.isGuided =
       speed == nil && user.configuration.speed == nil && !options.isPaused && !plain && !serve
       && !cold
-    options.overview = user.configuration.overview ?? .picture
-    options.isBig = big || user.configuration.big ?? false
-    options.hasMotion = !display.noMotion && user.configuration.motion ?? true
-    options.keys = user.configuration.keys
-    options.history = UserFiles.history
+    options.dashboard.overview = user.configuration.overview ?? .picture
+    options.dashboard.isBig = big || user.configuration.big ?? false
+    options.dashboard.hasMotion = !display.noMotion && user.configuration.motion ?? true
+    options.dashboard.keys = user.configuration.keys
+    options.dashboard.history = UserFiles.history
     options.plantedBug = Self.trap
     options.session.namespace = manifests.namespace ?? ""
     if let scenario { options.session.take(scenario) }

@@ -1,3 +1,4 @@
+import Application
 import ArgumentParser
 import Basics
 import Dashboard

@@ -1,8 +1,9 @@
+import Application
 import Basics
 import Dashboard
 import Engine
-import Platform
 import Ncurses
+import Platform
 import Session
 
 /// `orrery --plain`: a line-based mode that prints one sentence per event and reads commands from

@@ -5,6 +5,7 @@ import Engine
 import Platform
 import Scenarios
 import Session
+import SessionInterface
 
 #if Gateways
   import GatewayCore

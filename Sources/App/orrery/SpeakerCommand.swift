@@ -1,3 +1,4 @@
+import Application
 import ArgumentParser
 import Dashboard
 import FileAccess
@@ -25,7 +26,7 @@ struct SpeakerCommand: ParsableCommand {
     dashboard.display.theme = theme
     dashboard.display.ascii = ascii
     let user = UserFiles(configurationPath: nil)
-    let themeName = dashboard.options(user, nil).themeName
+    let themeName = dashboard.options(user, nil).dashboard.themeName
     let terminal = dashboard.terminal(user)
     do throws(TerminalError) { try terminal.open() } catch { Failure.badInput("\(error)") }
     let window = SpeakersWindow(

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import SessionInterface
 import StoryPlayback
 
 /// Replaces the cluster that is shown, as a lesson, a drill or a teacher does.

@@ -8,12 +8,13 @@ import Kubectl
 import Lessons
 import Manifests
 import Scenarios
+import SessionInterface
 import Story
 import StoryPlayback
 
 /// One interactive run of a cluster. It joins a timeline and parts that each keep their own state.
 ///
-/// A front end changes it with `perform`, `advance` and `set`, then reads `takeEvents`.
+/// A front end changes it with `perform`, `advance` and `set`, then reads `takeEvents`, `status` and `view`.
 public struct ClusterSession: Sendable {
   public struct Options: Sendable {
     public var spec = ClusterSpec()
@@ -130,7 +131,5 @@ public struct ClusterSession: Sendable {
     frontEnd.say(text, level)
   }
 
-  mutating func sayBooting() { say(Self.bootingNotice) }
-
-  package static let bootingNotice: String = "the cluster is still booting"
+  mutating func sayBooting() { say(SessionEvent.bootingNotice) }
 }

@@ -1,6 +1,7 @@
 import Basics
-import Story
 import Inspection
+import SessionInterface
+import Story
 
 /// What a session knows of whoever shows it, and the events that they have yet to read.
 struct FrontEnd: Sendable {

@@ -1,5 +1,6 @@
 import Branching
 import Engine
+import SessionInterface
 
 /// The main loop of a session that has no screen, only external clients.
 public struct ServeLoop: Sendable {

@@ -4,25 +4,23 @@ import Engine
 import Inspection
 import Lessons
 import Scenarios
+import SessionInterface
 import StoryPlayback
 
-/// What a front end reads of the session's parts.
+/// What the session's own files, the main loop and the class read of its parts.
 extension ClusterSession {
   public var isRunning: Bool { clock.isRunning }
   package var speed: Speed { clock.speed }
-  package var meter: SpeedMeter { clock.meter }
   package var seek: Seek? { clock.seek }
   package var isLookingAhead: Bool { story.isLooking }
   package var isComparing: Bool { clock.isComparing }
 
   public var isBooting: Bool { opening.isBooting }
   package var setup: Setup? { opening.setup }
-  package var setupEnd: Tick? { opening.setupEnd }
   package var openedAt: Tick? { opening.openedAt }
   package var appliedAt: Tick? { opening.appliedAt }
   package var guide: Guide? { opening.guide }
 
-  package var track: TimeTrack { history.track }
   package var bookmarks: [Bookmark] { history.bookmarks }
   package var bookmarksHere: [Bookmark] { history.bookmarks(along: timeline) }
 

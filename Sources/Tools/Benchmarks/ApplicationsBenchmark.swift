@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Branching
 import Dashboard
@@ -11,7 +12,7 @@ extension Benchmark {
   /// Starts a hundred small Deployments with their Services three times: unseen, in plain mode, and
   /// on a dashboard.
   static let applications100: Benchmark = Benchmark(name: "applications-100") {
-    var options = AppState.Options()
+    var options = App.Options()
     options.manifests = applications(count: 100)
     options.isPaused = true
     let stopwatch = Stopwatch()
@@ -61,17 +62,17 @@ extension Benchmark {
     }
   }
 
-  private static func narrate(_ options: AppState.Options) {
-    var narrator = Narrator(AppState(options))
+  private static func narrate(_ options: App.Options) {
+    var narrator = Narrator(App(options))
     while !narrator.isReady {
       let start = realNow()
       narrator.advance(now: start) { realNow() < start + Narrator.slice }
     }
   }
 
-  private static func show(_ options: AppState.Options) {
-    var loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
-    while loop.state.isBooting { _ = loop.turn(on: IdleTerminal(), clock: realNow) }
+  private static func show(_ options: App.Options) {
+    var loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
+    while loop.session.isBooting { _ = loop.turn(on: IdleTerminal(), clock: realNow) }
   }
 
   private static func realNow() -> UInt64 { DispatchTime.now().uptimeNanoseconds / 1000 }

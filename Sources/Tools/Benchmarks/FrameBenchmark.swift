@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Dashboard
 import Engine
@@ -18,11 +19,11 @@ extension Benchmark {
     let stopwatch = Stopwatch()
     let world = BigCluster(workers: 5000, pods: 150_000).world()
     func count(_ kind: ResourceKind) -> JSONValue { .integer(Int64(world.objects(kind).count)) }
-    var options = AppState.Options()
+    var options = App.Options()
     options.spec = world.spec
     options.world = world
     options.isPaused = true
-    let loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    let loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
     return figures(
       "views-200x60-5000-nodes", stopwatch,
       [
@@ -96,7 +97,7 @@ extension Benchmark {
   /// The dashboard some time after its start: a small cluster runs the demo application, a large
   /// one ten pods on each worker.
   private static func warm(workers: Int, isPaused: Bool) -> DashboardLoop {
-    var options = AppState.Options()
+    var options = App.Options()
     if workers >= 1000 {
       let world: World = BigCluster(workers: workers, pods: workers * 10).world()
       options.spec = world.spec
@@ -106,7 +107,7 @@ extension Benchmark {
       options.manifests = DemoApplication.manifests
     }
     options.isPaused = isPaused
-    var loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    var loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
     for number in 1...warmUp { turn(&loop, number) }
     return loop
   }

@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Branching
 import Dashboard
@@ -5,16 +6,17 @@ import Engine
 import KubeAPI
 import Lessons
 import Session
+import SessionInterface
 
 extension Benchmark {
   /// The default dashboard at full speed for seven virtual days. It then rewinds to the end of each
   /// day, where the digest must be what it was.
   static let history: Benchmark = Benchmark(name: "history-7-days") {
     let stopwatch: Stopwatch = Stopwatch()
-    var options: AppState.Options = AppState.Options()
+    var options: App.Options = App.Options()
     options.session.manifests = DemoApplication.manifests
     options.speed = Speed("max") ?? options.speed
-    var loop: DashboardLoop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    var loop: DashboardLoop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
     var clock: UInt64 = 0
     var days: [(end: Tick, digest: String)] = []
     var memory: [JSONValue] = []

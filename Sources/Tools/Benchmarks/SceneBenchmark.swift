@@ -1,3 +1,4 @@
+import Application
 import Dashboard
 import KubeAPI
 import Lessons
@@ -39,9 +40,9 @@ extension Benchmark {
   private typealias SceneTime = (microseconds: Double, scene: String)
 
   private static func openScene(_ index: Int, of id: String) throws -> DashboardLoop {
-    var state: AppState = AppState(AppState.Options())
-    state.play(try LessonPlayer(LessonLibrary.load(id), scene: index))
-    var loop: DashboardLoop = DashboardLoop(state, depth: .trueColor, isAscii: false)
+    var app: App = App(App.Options())
+    app.play(try LessonPlayer(LessonLibrary.load(id), scene: index))
+    var loop: DashboardLoop = DashboardLoop(app, depth: .trueColor, isAscii: false)
     _ = loop.draw(width: 80, height: 24)
     return loop
   }

@@ -3,6 +3,7 @@ import Engine
 import FileAccess
 import Platform
 import Session
+import SessionInterface
 
 extension Benchmark {
   /// Saves and resumes 1,000 commands, with and without 1,000 undos among them.

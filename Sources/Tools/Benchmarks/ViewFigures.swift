@@ -1,7 +1,8 @@
+import Application
 import Dashboard
-import Platform
 import KubeAPI
 import Ncurses
+import Platform
 import Screens
 import Synchronization
 import TerminalCore

@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Dashboard
 import KubeAPI

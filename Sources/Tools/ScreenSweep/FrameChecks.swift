@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Dashboard
 import Engine
@@ -24,10 +25,10 @@ package struct FrameChecks {
 
   /// The story is played once, and drawn at every size. Returns the first failure at each.
   package static func failures(of story: GeneratedStory, seed: UInt64) -> [String] {
-    var options = AppState.Options()
+    var options = App.Options()
     options.world = story.timeline.world
     options.isPaused = true
-    var loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    var loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
     loop.replay(story.timeline, from: story.begin)
     var checks = sizes.map { FrameChecks(size: $0) }
     var shown: Step?
@@ -35,8 +36,8 @@ package struct FrameChecks {
       loop.look()
       for index in checks.indices { checks[index].check(&loop, at: shown) }
       loop.press("N")
-      while loop.state.session.seek != nil { loop.edit { $0.advance(now: 1) { true } } }
-      guard let step = loop.state.session.storyStatus.guided?.step, step != shown else { break }
+      while loop.session.seek != nil { loop.edit { $0.advance(now: 1) { true } } }
+      guard let step = loop.session.storyStatus.guided?.step, step != shown else { break }
       shown = step
     }
     return checks.flatMap {
@@ -50,7 +51,7 @@ package struct FrameChecks {
     let frame = loop.draw(width: size.width, height: size.height)
     let screen = frame.buffer.plainText()
     let outline = FrameOutline(loop.state)
-    let world = loop.state.session.timeline.world
+    let world = loop.session.timeline.world
     var faults = Self.panes.filter { !screen.contains($0) }.map { "the pane\($0)is missing" }
     if ![" Controller actions ", " Actions ", " What it cost"].contains(where: screen.contains) {
       faults.append("the actions pane is missing")

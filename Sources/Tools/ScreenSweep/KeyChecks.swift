@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Dashboard
 import Engine
@@ -29,14 +30,14 @@ struct KeyChecks {
     self.size = size
     loop.edit { $0.run([.pause]) }
     _ = loop.draw(width: size.width, height: size.height)
-    let time = loop.state.session.timeline.now
+    let time = loop.session.timeline.now
     var random = PRNG(seed: seed &+ UInt64(size.width))
     for _ in 0..<Self.presses where failures.isEmpty {
       let keys = Self.gestures[Int(random.below(UInt64(Self.gestures.count)))]
       let frames = keys.map { press($0) }
       let screen = frames[frames.count - 1]
       let pressed = keys.compactMap(\.name).joined(separator: " ")
-      if loop.state.session.timeline.now != time {
+      if loop.session.timeline.now != time {
         failures.append("\(pressed) has moved the clock")
       }
       if let name = unmarkedSelection(on: screen) {

@@ -18,10 +18,10 @@ extension Sweep {
     var turnChecks = TurnChecks()
     // Their status stays ready until the kubelet has reported the restart, and then they get ready anew.
     var restarted: Set<ObjectKey> = []
-    for _ in 0..<Self.mostSteps where other.state.session.timeline.now < end {
+    for _ in 0..<Self.mostSteps where other.session.timeline.now < end {
       other.press("N")
-      while other.state.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
-      guard let pace = other.state.session.storyStatus.guided, let step = pace.step, step != last
+      while other.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
+      guard let pace = other.session.storyStatus.guided, let step = pace.step, step != last
       else {
         return
       }
@@ -31,11 +31,11 @@ extension Sweep {
       let frame = other.draw(width: width, height: height)
       let pods = other.state.observation.pods
       for (kind, text) in turnChecks.check(
-        pace.entriesShown, in: other.state.session.timeline.world)
+        pace.entriesShown, in: other.session.timeline.world)
       {
         report(kind, text, frame)
       }
-      let decisions = DecisionChecks(world: other.state.session.timeline.world)
+      let decisions = DecisionChecks(world: other.session.timeline.world)
       for (kind, text) in decisions.problems(of: step, in: frame) { report(kind, text, frame) }
       if step.isShown(ofPods: pods).contains(false), pace.alongside.isEmpty {
         report(.lastNotShown, "\"\(step.caption.text)\"", frame)
@@ -43,7 +43,7 @@ extension Sweep {
       let parts = ([step] + pace.alongside).flatMap { [$0] + $0.sequels }.flatMap(\.parts)
       restarted.formUnion(parts.filter(\.endsContainer).flatMap(\.pods))
       // So does that of a pod which a restore has brought back, and which has yet to start.
-      let world = other.state.session.timeline.world
+      let world = other.session.timeline.world
       let idle = pods.userPods.filter {
         $0.isReady && !world.bearsOut(.containerRuns($0.key, on: $0.node))
       }

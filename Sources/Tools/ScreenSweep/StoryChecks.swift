@@ -44,12 +44,12 @@ extension Sweep {
     let tolerance = TimeSpan.milliseconds(1_100)
     var other = loop
     other.press("N")
-    while other.state.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
-    guard let shown = other.state.session.storyStatus.guided?.step else {
+    while other.session.seek != nil { other.edit { $0.advance(now: 1) { true } } }
+    guard let shown = other.session.storyStatus.guided?.step else {
       return "\"\(line)\", but N shows nothing"
     }
     let (words, time) = Self.split(announcement: line)
-    let rest = loop.state.session.storyStatus.forecast.nextStep.entry.flatMap {
+    let rest = loop.session.storyStatus.forecast.nextStep.entry.flatMap {
       $0.step == shown ? $0.unfinished(in: world) : nil
     }
     let forms = [false, true].flatMap((rest ?? shown).announcements)

@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Branching
 import Dashboard
@@ -72,10 +73,10 @@ package struct Sweep {
   ) {
     self.situation = situation
     size = (width, height)
-    var options = AppState.Options()
+    var options = App.Options()
     options.world = situation.timeline.world
-    (options.isPaused, options.overview) = (true, layout)
-    loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    (options.isPaused, options.dashboard.overview) = (true, layout)
+    loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
     loop.replay(situation.timeline)
     if pace == .fast { loop.press("++") }
     let end = situation.timeline.now + situation.tail
@@ -96,7 +97,7 @@ package struct Sweep {
         visit([.why])
       }
       // An idle cluster plays in real time.
-      if frames % 4 == 0, loop.state.session.storyStatus.guided?.tempo.isHolding == false,
+      if frames % 4 == 0, loop.session.storyStatus.guided?.tempo.isHolding == false,
         world.now - world.lastWorkAt > .seconds(12)
       {
         let next = situation.timeline.inputs.first { $0.at > world.now }?.at ?? end
@@ -118,7 +119,7 @@ package struct Sweep {
     }
   }
 
-  var timeline: Timeline { loop.state.session.timeline }
+  var timeline: Timeline { loop.session.timeline }
   var world: World { timeline.world }
 
   mutating func report(

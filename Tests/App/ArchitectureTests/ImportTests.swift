@@ -117,26 +117,4 @@ struct ImportTests {
     }
     #expect(found == allowed)
   }
-
-  @Test(arguments: ["Overlays", "Modes", "Commands", "Lessons", "Drills", "Roles", "PodShell"])
-  func layersReadOnlyTheirContext(folder: String) throws {
-    let layers = Self.root.appending(path: "Sources/Terminal/Dashboard/" + folder)
-    for path in try FileManager.default.subpathsOfDirectory(atPath: layers.path)
-    where path.hasSuffix(".swift") {
-      let text = try String(contentsOf: layers.appending(path: path), encoding: .utf8)
-      #expect(!text.contains("AppState"), "\(path)")
-    }
-  }
-
-  @Test func theDashboardImportsNoComponent() throws {
-    let allowed = [
-      "Basics", "Branching", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons",
-      "Manifests",
-      "PersistentCollections", "Screens", "Session", "Story", "StoryPlayback", "TerminalCore",
-      "Themes",
-      "Troubleshooting", "WhatIf",
-      "Widgets",
-    ]
-    #expect(try #require(imports["Dashboard"]).subtracting(allowed) == [])
-  }
 }

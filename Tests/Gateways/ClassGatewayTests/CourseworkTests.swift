@@ -4,6 +4,7 @@ import Engine
 import Lessons
 import Scenarios
 import Session
+import SessionInterface
 import TestSupport
 import Testing
 

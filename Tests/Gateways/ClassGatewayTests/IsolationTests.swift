@@ -2,6 +2,7 @@ import Benchmarks
 import Dashboard
 import Foundation
 import Session
+import SessionInterface
 import TestSupport
 import Testing
 

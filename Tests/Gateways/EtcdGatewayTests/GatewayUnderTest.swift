@@ -9,6 +9,7 @@ import TestSupport
 @testable import EtcdGateway
 @testable import GatewayCore
 @testable import Session
+@testable import SessionInterface
 
 /// A world with an open gateway, running on its own thread until it is closed.
 final class GatewayUnderTest: Sendable {

@@ -11,6 +11,7 @@ import Testing
 
 @testable import KubeGateway
 @testable import Session
+@testable import SessionInterface
 
 /// A cluster that serves the Kubernetes API on free ports, from a thread of its own.
 final class ServedCluster: Sendable {

@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Session
+@testable import SessionInterface
 
 /// Who may move a session's clock, and when.
 struct ClockTests {

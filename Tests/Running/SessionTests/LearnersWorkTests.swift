@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import Session
+@testable import SessionInterface
 
 /// A learner's files, marks and clusters outlast whatever happens next.
 struct LearnersWorkTests {

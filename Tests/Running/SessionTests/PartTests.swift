@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import Session
+@testable import SessionInterface
 
 /// Each part of a session, without the others.
 struct PartTests {
@@ -62,7 +63,7 @@ struct PartTests {
 
   @Test func linesThatAClusterLeavesBehindAreReported() {
     var left = Commands()
-    _ = left.enter([Jobs.Line("get pods", isForSimulator: false)], fromStandardInput: false)
+    _ = left.enter([QueuedLine("get pods", isForSimulator: false)], fromStandardInput: false)
     var next = Commands()
     next.succeed(left)
     #expect(next.takeLosses() == [.notRun(line: "get pods")])

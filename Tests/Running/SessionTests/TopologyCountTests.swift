@@ -34,9 +34,9 @@ import Testing
     session.play(.run(line.replacing("POD", with: pod.key.name)))
     session.play(.forward(.minutes(1)))
     var charts: [Chart] = []
-    for case .compared(_, _, let catchUp?) in session.play(.changeTopology("external")) {
-      #expect(catchUp.caveats == [])
-      charts = catchUp.charts
+    for case .compared(_, _, let notes) in session.play(.changeTopology("external")) {
+      #expect(notes.caveats == [])
+      charts = notes.charts
     }
     let counts = charts.map { chart in
       chart.present.workloads.map { [$0.desired, $0.working] }

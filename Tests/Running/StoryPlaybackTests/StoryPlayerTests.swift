@@ -76,13 +76,13 @@ struct StoryPlayerTests {
     try narration.give(Self.powerCut)
     var captions: [String] = []
     while captions.count < 40, let caption = narration.step() { captions.append(caption) }
-    let places = ["NotReady", "evicts", "starts"].map { word in
+    let places = ["NotReady", "evicts", "start a pod"].map { word in
       captions.firstIndex { $0.contains(word) }
     }
     #expect(places == places.compactMap(\.self).sorted(), "\(captions)")
     _ = narration.play(to: .ending(from: narration.timeline.now))
     let chart = try #require(narration.status.ending)
-    #expect(chart.isHarmed && !chart.bars(in: .users).isEmpty)
+    #expect(chart.isClosed && chart.bars(in: .users).map(\.labels[0]) == ["web: 50% fail"])
   }
 
   @Test func theNextStepIsKnownBeforeTheClockMovesAndGoesWithItsCause() throws {

@@ -4,6 +4,7 @@ import FileAccess
 import Foundation
 import Manifests
 import Session
+import SessionInterface
 import TestSupport
 
 /// A session on a small cluster, started in a folder of its own.

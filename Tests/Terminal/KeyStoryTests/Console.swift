@@ -8,6 +8,7 @@ import Lessons
 import TerminalCore
 import TestSupport
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -34,12 +35,14 @@ struct Console: @unchecked Sendable {
 
   private static let settled = Memo<Start, Console>()
 
+  var app: App { loop.app }
   var state: AppState { loop.state }
+  var session: ClusterSession { loop.session }
   var world: World { state.timeline.world }
 
   /// The machines are up, and the application is about to be applied.
   init(opening start: Start, bug: PlantedBug? = nil) {
-    var options = AppState.Options()
+    var options = App.Options()
     options.spec = ClusterSpec(
       masters: start.cluster == .oneMaster ? 1 : 3,
       etcd: start.cluster == .externalEtcd ? .external : .stacked, seed: start.seed)
@@ -52,8 +55,8 @@ struct Console: @unchecked Sendable {
     }
     options.isGuided = true
     options.plantedBug = bug
-    loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
-    while state.isBooting { turn([]) }
+    loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
+    while session.isBooting { turn([]) }
     press("space")
   }
 
@@ -75,11 +78,11 @@ struct Console: @unchecked Sendable {
   }
 
   mutating func select(machine name: String) {
-    loop.edit { $0.perform([.selectNode(name)]) }
+    loop.edit { $0.state.perform([.selectNode(name)]) }
   }
 
   mutating func open(_ topic: Menu.Topic) {
-    loop.edit { $0.perform([.openMenu(topic)]) }
+    loop.edit { $0.state.perform([.openMenu(topic)]) }
   }
 
   /// Keys by name, such as `F o`. Any other word is typed.
@@ -96,7 +99,7 @@ struct Console: @unchecked Sendable {
 
   /// Lets the running clock go on.
   mutating func watchUntilEnding() {
-    for _ in 0..<5_000 where state.session.storyStatus.ending == nil { turn([]) }
+    for _ in 0..<5_000 where session.storyStatus.ending == nil { turn([]) }
   }
 
   /// Lets the guided pace run until COST is the top line, and returns each LAST that was drawn.
@@ -106,7 +109,7 @@ struct Console: @unchecked Sendable {
     var captions = [sentence("LAST")]
     var present = ""
     note(captions.map { "     " + $0 })
-    if !state.isRunning { press("space") }
+    if !session.isRunning { press("space") }
     for _ in 0..<5_000 where sentence("COST").isEmpty {
       if sentence("LAST") != captions.last {
         captions.append(sentence("LAST"))
@@ -116,7 +119,6 @@ struct Console: @unchecked Sendable {
         present = sentence("NOW")
         note(["      NOW \(present)  [\(status)]"])
       }
-      let session = state.session
       // A change that costs nothing has no ending.
       if session.story.chartKeeper?.isComplete == true, session.storyStatus.chart == nil { break }
       turn([])
@@ -126,34 +128,34 @@ struct Console: @unchecked Sendable {
   }
 
   /// Runs the real main loop on a machine with a clock of its own, for as long as `goesOn`.
-  mutating func run(on machine: Machine, while goesOn: (AppState) -> Bool) {
+  mutating func run(on machine: Machine, while goesOn: (App) -> Bool) {
     machine.now = realTime
-    while goesOn(state) { _ = loop.turn(on: machine, clock: machine.read) }
+    while goesOn(loop.app) { _ = loop.turn(on: machine, clock: machine.read) }
     realTime = machine.now
   }
 
-  mutating func edit(_ change: (inout AppState) -> Void) { loop.edit(change) }
+  mutating func edit(_ change: (inout App) -> Void) { loop.edit(change) }
 
   private mutating func settle(after keys: [Key]) {
     turn(keys)
-    while state.isBusy && !state.isRunning || state.hasLineReady { turn([]) }
+    while state.isBusy && !session.isRunning || state.hasLineReady { turn([]) }
     turn([])
-    while state.session.isLookingAhead, !state.isRunning { turn([]) }
-    if isRepairing, !hasRecovered, state.session.storyStatus.forecast.nextStep.entry == nil {
+    while session.isLookingAhead, !session.isRunning { turn([]) }
+    if isRepairing, !hasRecovered, session.storyStatus.forecast.nextStep.entry == nil {
       turn([], looksFar: true)
     }
   }
 
   var hasRecovered: Bool {
-    guard case .looking = state.session.storyStatus.forecast.nextStep else { return false }
+    guard case .looking = session.storyStatus.forecast.nextStep else { return false }
     return isRepairing && state.health.isWell
-      && state.session.story.copy?.upcoming.isEmpty == true
+      && session.story.copy?.upcoming.isEmpty == true
   }
 
   private mutating func turn(_ keys: [Key], looksFar: Bool = false) {
-    loop.state.session.frontEnd.setHorizon(
+    loop.app.session.frontEnd.setHorizon(
       isRepairing && !looksFar ? .seconds(70) : NextStep.horizon)
-    if !looksAhead { loop.state.session.frontEnd.setHorizon(.seconds(2)) }
+    if !looksAhead { loop.app.session.frontEnd.setHorizon(.seconds(2)) }
     var time = realTime
     frame = loop.frame(keys: keys, width: size.width, height: size.height) {
       time += 20

@@ -6,6 +6,7 @@ import StoryPlayback
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 @testable import Story
@@ -24,18 +25,18 @@ struct EndingTests {
   @Test func itIsTheSameAtAnyPaceAndAfterARewindOrAResume() throws {
     let begun = console("fail node/worker-2", "goto 2m", "fail node/master-1")
     var stepped = begun
-    while let next = stepped.state.session.storyStatus.forecast.nextStep.entry {
-      #expect(stepped.state.session.storyStatus.ending == nil || !next.matters)
+    while let next = stepped.session.storyStatus.forecast.nextStep.entry {
+      #expect(stepped.session.storyStatus.ending == nil || !next.matters)
       stepped.press("N")
     }
     stepped.press("N")
-    let ending = try #require(stepped.state.session.storyStatus.ending)
+    let ending = try #require(stepped.session.storyStatus.ending)
     #expect(ending.marks.filter(\.isAction).map(\.names[0]) == ["worker-2 off", "master-1 off"])
     #expect(ending.bars(in: .pods).count == 1 && ending.bars(in: .selfRepair).count == 1)
 
     var skipped = begun
     skipped.press("}")
-    #expect(skipped.state.session.storyStatus.ending?.lines == ending.lines)
+    #expect(skipped.session.storyStatus.ending?.lines == ending.lines)
     #expect(skipped.sentence("COST").hasPrefix("50% of requests to cache failed for 46s."))
     #expect(skipped.sentence("LAST").isEmpty)
 
@@ -43,27 +44,27 @@ struct EndingTests {
     var fast = begun
     guided.press("space")
     fast.enter("speed 100")
-    if !fast.state.isRunning { fast.press("space") }
+    if !fast.session.isRunning { fast.press("space") }
     guided.watchUntilEnding()
     fast.watchUntilEnding()
-    #expect(guided.state.session.storyStatus.ending?.lines == ending.lines)
-    #expect(fast.state.session.storyStatus.ending?.lines == ending.lines)
-    #expect(fast.state.speed.perMille == 100_000)
+    #expect(guided.session.storyStatus.ending?.lines == ending.lines)
+    #expect(fast.session.storyStatus.ending?.lines == ending.lines)
+    #expect(fast.session.speed.perMille == 100_000)
 
     stepped.enter("goto 90s")
-    #expect(stepped.state.session.storyStatus.ending == nil)
-    #expect(stepped.state.session.storyStatus.chart?.bars(in: .users).map(\.lasts) == [true])
+    #expect(stepped.session.storyStatus.ending == nil)
+    #expect(stepped.session.storyStatus.chart?.bars(in: .users).map(\.lasts) == [true])
     stepped.enter("goto 12m")
-    #expect(stepped.state.session.storyStatus.ending?.lines == ending.lines)
+    #expect(stepped.session.storyStatus.ending?.lines == ending.lines)
 
-    var saved = stepped.state.session
+    var saved = stepped.session
     var options = ClusterSession.Options()
     options.world = begun.world
     options.isPaused = true
     var resumed = ClusterSession(options)
     try resumed.reopen(saved.savedCluster())
     resumed.lookAhead(isShown: true) { true }
-    #expect(resumed.ending?.lines == ending.lines)
+    #expect(resumed.storyStatus.ending?.lines == ending.lines)
   }
 
   @Test func fiveActionsAreNamedApartAt80Columns() {
@@ -109,7 +110,7 @@ struct EndingTests {
 
   @Test func aDeletedPodLeavesTheRulesBeforeItStops() throws {
     var console = console("scale deployment web --replicas=7")
-    while console.state.session.storyStatus.forecast.nextStep.entry != nil { console.press("N") }
+    while console.session.storyStatus.forecast.nextStep.entry != nil { console.press("N") }
     let pod = try #require(console.world.objects(.pod, in: "default", prefix: "web").first)
     console.enter("delete pod \(pod.key.name) --wait=false")
     var world = console.world
@@ -123,9 +124,9 @@ struct EndingTests {
   ])
   func aLineThatChangesNothingKeepsTheEnding(line: String) throws {
     var console = console("scale deployment cache --replicas=3", "goto 2m")
-    let ending = try #require(console.state.session.storyStatus.ending)
+    let ending = try #require(console.session.storyStatus.ending)
     console.enter(line)
-    #expect(console.state.session.storyStatus.ending?.lines == ending.lines)
+    #expect(console.session.storyStatus.ending?.lines == ending.lines)
   }
 
   @Test func aLatentFaultCostsNothingUntilItsHarmShows() {
@@ -148,7 +149,7 @@ struct EndingTests {
   }
 
   @Test func plainModePrintsItOnce() {
-    var narrator = Narrator(console().state)
+    var narrator = Narrator(console().app)
     for line in ["fail node/worker-2", "goto 4m", "goto 9m", "goto 10m"] { narrator.submit(line) }
     for turn in 1...20 { narrator.advance(now: UInt64(turn)) { true } }
     let rows = narrator.takeSentences().filter { $0.contains("app pods") }

@@ -38,7 +38,7 @@ struct GridTests {
       console.make(.line(line))
       // The loops act within milliseconds, and the node controller after a minute.
       for longest: UInt64 in [4, 8, 16, 30, 60, 120, 250, 500, 1_000, 2_000, 5_000, 70_000] {
-        console.edit { $0.session.pass(.milliseconds(Int(1 + chance.below(longest)))) }
+        console.edit { $0.updateSession { $0.pass(.milliseconds(Int(1 + chance.below(longest)))) } }
         let trial = GridTrial(console.world)
         falsehoods += trial.falsehoods
         for (workload, pods) in trial.order {

@@ -14,7 +14,7 @@ struct KeyRuleTests {
   /// LAST after each `N`.
   private func watch(_ console: inout Console) -> [String] {
     var told: [String] = []
-    while console.state.session.storyStatus.forecast.nextStep.entry != nil, told.count < 30 {
+    while console.session.storyStatus.forecast.nextStep.entry != nil, told.count < 30 {
       console.press("N")
       told.append(console.sentence("LAST"))
     }

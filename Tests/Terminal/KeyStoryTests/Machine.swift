@@ -1,5 +1,6 @@
 import TerminalCore
 
+@testable import Application
 @testable import Dashboard
 
 /// A terminal on which nobody types. Its clock moves when the loop waits, and with each slice of work.

@@ -65,7 +65,7 @@ struct Performance {
 
     for move in story.moves { play(move) }
     if presses == 0, console.frame.next?.silence == nil,
-      console.state.session.storyStatus.ending == nil
+      console.session.storyStatus.ending == nil
     {
       flaws.append(.unexplained)
     }
@@ -89,7 +89,7 @@ struct Performance {
     let limit = presses + Self.mostPresses
     while hasMore {
       guard presses < limit else { return flaws.append(.endless) }
-      let isStep = console.state.session.storyStatus.forecast.nextStep.entry != nil
+      let isStep = console.session.storyStatus.forecast.nextStep.entry != nil
       let next = console.sentence("NEXT")
       console.press("N")
       presses += 1
@@ -97,7 +97,7 @@ struct Performance {
       if frames.isEmpty { frames.append(console.screen(width: 80, height: 24)) }
     }
     if !console.hasRecovered { lines.append("      NEXT " + console.sentence("NEXT")) }
-    if let ending = console.state.session.storyStatus.ending {
+    if let ending = console.session.storyStatus.ending {
       lines.append("      COST " + Cost(of: ending).text)
       lines += ending.lines.map { "        " + $0 }
       endings.append((ending, console.state.timeline))
@@ -106,7 +106,7 @@ struct Performance {
   }
 
   private var hasMore: Bool {
-    let session = console.state.session
+    let session = console.session
     return session.storyStatus.forecast.nextStep.entry != nil
       || session.storyStatus.forecast.recoveryTime != nil
       || session.jobs.waiting.contains(where: \.isAwaited)
@@ -151,7 +151,7 @@ struct Performance {
   }
 
   private mutating func compare(with world: World, steps: [Step]) {
-    let shownSteps = console.state.session.story.pace?.entriesShown.flatMap(\.members) ?? []
+    let shownSteps = console.session.story.pace?.entriesShown.flatMap(\.members) ?? []
     let changes = PictureState(world).untoldChanges(
       since: picture, steps: steps + shownSteps + recent, actions: actions)
     flaws += changes.map { .untold("by \(world.now.clock), " + $0) }
@@ -170,10 +170,10 @@ struct Performance {
     if shown.now.contains(/yet|is starting|are starting|stopping/) {
       flaws.append(.endsOnPromise(shown.now))
     }
-    if case .repeats = console.state.session.storyStatus.forecast.nextStep { return }
+    if case .repeats = console.session.storyStatus.forecast.nextStep { return }
     guard
       !console.world.activeFaults.contains(where: { $0.effect.name == "flap" }),
-      let later = console.state.session.story.copy?.copy.world
+      let later = console.session.story.copy?.copy.world
     else { return }
     compare(with: later, steps: [])
     let lasting = Triage(later).list.all

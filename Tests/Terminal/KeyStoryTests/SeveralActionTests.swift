@@ -33,7 +33,7 @@ import Testing
       console.looksAhead = false
     }
 
-    var chart: Chart? { console.state.session.story.chartKeeper?.chart }
+    var chart: Chart? { console.session.story.chartKeeper?.chart }
     var cost: String { chart.map { Cost(of: $0).text } ?? "" }
 
     mutating func wait(_ span: TimeSpan) {
@@ -85,7 +85,7 @@ import Testing
     /// Holds the right edge of the lanes against the header and the Pods pane.
     private mutating func compareWithScreen() {
       guard let chart,
-        console.state.session.story.chartKeeper?.holds(in: console.state.timeline) == true
+        console.session.story.chartKeeper?.holds(in: console.state.timeline) == true
       else { return }
       func present(_ lane: Chart.Lane) -> String? {
         chart.bars(in: lane).first(where: \.lasts)?.labels[0]

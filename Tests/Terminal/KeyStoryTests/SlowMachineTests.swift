@@ -5,6 +5,7 @@ import Inspection
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 @testable import Story
@@ -43,9 +44,9 @@ private struct Viewing {
 
   private mutating func watch(on machine: Machine) {
     var running = console
-    running.run(on: machine) { state in
-      note(state)
-      let session = state.session
+    running.run(on: machine) { app in
+      let session = app.session
+      note(session)
       if case .unknown = session.storyStatus.forecast.nextStep { return true }
       return session.isLookingAhead || session.storyStatus.forecast.nextStep.entry?.matters == true
         || session.storyStatus.forecast.recoveryTime != nil
@@ -54,19 +55,18 @@ private struct Viewing {
     console = running
   }
 
-  private mutating func note(_ state: AppState) {
-    for entry in state.session.story.pace?.entriesShown ?? []
+  private mutating func note(_ session: ClusterSession) {
+    for entry in session.story.pace?.entriesShown ?? []
     where toldSteps.insert(entry.step.id).inserted {
       lines.append("\(entry.step.at.clock) \(entry.step.caption.text)")
     }
-    if case .quiet(let span) = state.session.storyStatus.forecast.nextStep, span < NextStep.horizon
-    {
+    if case .quiet(let span) = session.storyStatus.forecast.nextStep, span < NextStep.horizon {
       lines.append("NEXT has given up")
     }
-    let ending = state.session.storyStatus.ending
+    let ending = session.storyStatus.ending
     defer { isEndingShown = ending != nil }
     guard let ending, !isEndingShown else { return }
-    let delay = state.timeline.now - (state.guidedPace?.step?.at ?? .zero)
+    let delay = session.timeline.now - (session.storyStatus.guided?.step?.at ?? .zero)
     lines += [
       delay < .seconds(1) ? "with the last step:" : "later:", "COST " + Cost(of: ending).text,
     ]

@@ -35,12 +35,12 @@ struct WriteTrial {
     } else {
       check("the header says " + status, saysDown: !status.hasPrefix("converged"))
       check("NOW says " + now, saysDown: !state.health.isWell && state.health.obstacle != nil)
-      let next = state.session.storyStatus.forecast.nextStep.entry?.step
+      let next = state.status.story.forecast.nextStep.entry?.step
       check(
         "NEXT says " + console.sentence("NEXT"),
         saysDown: next.map { !$0.isWrite || $0.isAttempt } ?? true)
     }
-    if let ending = state.session.storyStatus.ending {
+    if let ending = state.status.story.ending {
       let present = ending.bars(in: .kubectl).filter(\.lasts).map(\.labels)
       check("the chart says \(ending.lines)", saysDown: present == [["down"]])
     }

@@ -1,3 +1,4 @@
+import Application
 import Basics
 import CClass
 import Dashboard
@@ -65,21 +66,21 @@ public struct Seat {
     work = Coursework(files, options: given)
     work.preparedScenes = scenes
     let (session, problem) = work.resume()
-    var options = AppState.Options()
-    (options.themeNames, options.history) = (ThemeLibrary.names, work.history)
-    loop = DashboardLoop(AppState(options, session: session), depth: .trueColor, isAscii: false)
+    var options = App.Options()
+    (options.dashboard.themeNames, options.dashboard.history) = (ThemeLibrary.names, work.history)
+    loop = DashboardLoop(App(options, session: session), depth: .trueColor, isAscii: false)
     loop.hostEffects = []
     loop.edit { $0.enterClass(inBrowser: true) }
     take(course)
     runLines()
-    if let problem { loop.edit { $0.show(lostWork: problem) } }
+    if let problem { loop.edit { $0.state.show(lostWork: problem) } }
   }
 
   static func now() -> UInt64 { DispatchTime.now().uptimeNanoseconds / 1000 }
 
   private mutating func turn() {
     orrery_seat_allow(Limits.turnSeconds)
-    let isInExam = loop.state.session.isOnCall && loop.state.session.drill?.isExam == true
+    let isInExam = loop.session.isOnCall && loop.session.drill?.isExam == true
     if hasLineToRun || !isHeld && (page.isVisible || viewer != nil || isInExam) {
       prepareNextScene()
       pace()
@@ -102,7 +103,7 @@ public struct Seat {
     let activity = (loop.state.timeline.inputs.count, loop.state.isBusy)
     if page.wasUsed || activity != lastActivity { isChanged = true }
     (page.wasUsed, lastActivity) = (false, activity)
-    let shape = loop.state.session.shape
+    let shape = loop.session.shape
     let interval: UInt64 = isChanged ? 500_000 : loop.state.isBusy || isInExam ? 3_000_000 : .max
     if shape != savedShape || Self.now() - savedAt >= interval { save() }
     sendPicture()
@@ -140,17 +141,17 @@ public struct Seat {
 
   /// A seat that runs flat out for long gets half a core. One that nobody sees only keeps time.
   private mutating func pace() {
-    hurriesSince = loop.state.needsFullSpeed ? hurriesSince ?? Self.now() : nil
+    hurriesSince = loop.session.needsFullSpeed ? hurriesSince ?? Self.now() : nil
     if let hurriesSince, Self.now() - hurriesSince > 3_000_000 { page.rest = 12 }
     if !page.isVisible, viewer == nil, !hasLineToRun { page.rest = 2_000 }
     // Keys are drawn at once. Only what moves by itself gets fewer frames on a busy machine.
     loop.frameTime = min(max(page.turnTime * 20, 100_000), 1_000_000)
-    if loop.frameTime > 200_000, !loop.state.needsFullSpeed { page.rest = max(page.rest, 200) }
+    if loop.frameTime > 200_000, !loop.session.needsFullSpeed { page.rest = max(page.rest, 200) }
     page.patience = isChanged || viewer != nil ? 250 : nil
   }
 
   mutating func say(_ text: String, isProblem: Bool = false) {
-    loop.edit { $0.announce(text, isProblem: isProblem) }
+    loop.edit { $0.state.announce(text, isProblem: isProblem) }
     page.redraw()
   }
 
@@ -163,7 +164,7 @@ public struct Seat {
 
   private mutating func followDashboard() {
     var commands: [String] = []
-    if loop.state.hasClassCommands { loop.edit { commands = $0.takeClassCommands() } }
+    if loop.state.hasClassCommands { loop.edit { commands = $0.state.takeClassCommands() } }
     for words in commands.map(ShellWords.split) {
       if words[0] == "drill" {
         change { try $0.drill(Array(words.dropFirst()), in: &$1) }
@@ -171,14 +172,14 @@ public struct Seat {
         say("Only the teacher runs the class", isProblem: true)
       }
     }
-    if work.hasLeftLesson(loop.state.session) { change { $0.returnFromLesson(in: &$1) } }
+    if work.hasLeftLesson(loop.session) { change { $0.returnFromLesson(in: &$1) } }
     performEffects()
     followEditor()
   }
 
   mutating func save() {
     let files = loop.save(&work)
-    (savedAt, isChanged, savedShape) = (Self.now(), false, loop.state.session.shape)
+    (savedAt, isChanged, savedShape) = (Self.now(), false, loop.session.shape)
     for copy in work.takeCopies() { page.send(Packet(.copy, copy.json)) }
     for (index, (_, part)) in Coursework.Files.names.enumerated()
     where files[keyPath: part] != saved[keyPath: part] {
@@ -194,9 +195,9 @@ public struct Seat {
   }
 
   private mutating func report() {
-    var new = SeatStatus(loop.state.session)
+    var new = SeatStatus(loop.session)
     (new.assignment, new.outcome) = (work.assignment, outcome)
-    let lines = (typed: loop.state.history.last, run: loop.state.session.lastLine)
+    let lines = (typed: loop.state.history.last, run: loop.session.lastLine)
     let latest =
       lines.run != lastLines.run && !lines.run.isEmpty
       ? lines.run : lines.typed != lastLines.typed ? lines.typed ?? "" : status.lastCommand

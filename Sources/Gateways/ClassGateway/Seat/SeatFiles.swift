@@ -1,5 +1,6 @@
 import Dashboard
 import FileAccess
+import Screens
 import Session
 
 /// What a dashboard asks of its host, done in the page: the editor, files and the clipboard.
@@ -16,19 +17,19 @@ extension Seat {
       loop.edit { $0.turnPage(isForward: input.type == .next) }
       page.redraw()
     case .dropped:
-      loop.edit { $0.noteDropped(input.keys) }
+      loop.edit { $0.state.noteDropped(input.keys) }
       page.redraw()
     case .restarted:
-      loop.edit { $0.guardTyping(because: .restarted) }
+      loop.edit { $0.state.guardTyping(because: .restarted) }
       page.redraw()
     case .upload:
       guard name.wholeMatch(of: /[\p{L}\p{N}_][\p{L}\p{N}._ ()+-]{0,99}/) != nil else {
         return say("Not uploaded: a name has up to 100 letters, digits and ._-", isProblem: true)
       }
       if put(input.text ?? "", named: name) { say("\(name) is on the workstation") }
-    case .list: page.send(.files(names: loop.state.session.homeFileNames))
+    case .list: page.send(.files(names: loop.session.homeFileNames))
     case .download:
-      guard let text = loop.state.session.homeFile(named: name) else {
+      guard let text = loop.session.homeFile(named: name) else {
         return say("The workstation has no such file", isProblem: true)
       }
       page.send(.download(name: Paths.name(of: name), text: text))
@@ -45,8 +46,8 @@ extension Seat {
 
   private mutating func put(_ text: String, named name: String) -> Bool {
     var problem: String?
-    loop.edit { state in
-      state.updateSession { session in
+    loop.edit { app in
+      app.updateSession { session in
         do { try session.putHomeFile(text, named: name) } catch { problem = "\(error)" }
       }
     }
@@ -71,27 +72,27 @@ extension Seat {
         let text = loop.screenshot(as: format, size: page.size, isPaneAlone: true)
         page.send(.download(name: Paths.name(of: path), text: text))
       case .shell:
-        loop.edit { $0.openWorkstation() }
+        loop.edit { $0.handle(Intent.workstation) }
         page.redraw()
       }
     }
   }
 
   mutating func followEditor() {
-    if loop.state.draft == nil {
+    if loop.app.draft == nil {
       editor = nil
     } else if editor == nil {
       editor = .random(in: 1..<1 << 40)
       showEditor()
     }
     page.ignoresKeys = editor != nil || isHeld
-    guard let text = editedText, loop.state.session.command?.isFinished ?? true else { return }
+    guard let text = editedText, loop.session.command?.isFinished ?? true else { return }
     editedText = nil
-    if loop.state.session.command?.exitCode != 0 { _ = put(text, named: Self.rejectedName) }
+    if loop.session.command?.exitCode != 0 { _ = put(text, named: Self.rejectedName) }
   }
 
   private mutating func showEditor() {
-    guard let editor, let draft = loop.state.draft else { return }
+    guard let editor, let draft = loop.app.draft else { return }
     guard draft.text.utf8.count <= Limits.text else {
       finishEdit(nil)
       return say("That is too large for the editor", isProblem: true)
@@ -104,7 +105,7 @@ extension Seat {
 
   /// - Parameter text: nil leaves the file as it was.
   private mutating func finishEdit(_ text: String?) {
-    guard let draft = loop.state.draft else { return }
+    guard let draft = loop.app.draft else { return }
     editor = nil
     page.redraw()
     guard draft.name != nil else {

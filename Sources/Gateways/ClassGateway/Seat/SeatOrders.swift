@@ -11,9 +11,9 @@ extension Seat {
     switch order {
     case .start: break
     case .recover:
-      loop.edit { state in
-        state.run([.pause])
-        state.guardTyping(because: .restarted)
+      loop.edit { app in
+        app.run([.pause])
+        app.state.guardTyping(because: .restarted)
       }
     case .hold(let isOn): isHeld = isOn
     case .take(let course): take(course)
@@ -25,7 +25,7 @@ extension Seat {
       page.send(Packet(.finished, []))
     case .watch(let new): (viewer, picture) = (new, (nil, 0))
     case .choose(let question, let option):
-      guard loop.state.session.question == question else { return }
+      guard loop.session.question == question else { return }
       loop.edit { $0.run([.lesson(.choose(option))]) }
     case .archive(let name, let votes, let open): sendArchive(of: name, votes: votes, open: open)
     }
@@ -52,8 +52,8 @@ extension Seat {
 
   /// A learner who is at work, or has gone ahead, stays when the teacher moves on.
   private func follows(to scene: QuestionID?, from earlier: QuestionID?) -> Bool {
-    guard !loop.state.isAtWork else { return false }
-    guard let own = loop.state.session.scene, own.lesson == scene?.lesson else { return true }
+    guard !loop.app.isAtWork else { return false }
+    guard let own = loop.session.scene, own.lesson == scene?.lesson else { return true }
     return own == earlier || own.scene <= scene?.scene ?? 0
   }
 
@@ -69,24 +69,24 @@ extension Seat {
   private var nextLine: Course.Line? { course.lines.first { $0.number > work.lastLine } }
 
   /// Such a line needs time to pass, even in a hidden tab or a pause.
-  var hasLineToRun: Bool { running != nil || nextLine != nil && loop.state.draft == nil }
+  var hasLineToRun: Bool { running != nil || nextLine != nil && loop.app.draft == nil }
 
   mutating func runLines() {
     while true {
       if let (number, command) = running {
-        let run = loop.state.session.jobs[command]
+        let run = loop.session.jobs[command]
         guard run?.isAwaited != true || run?.waitsForCluster == true || run?.isRewound == true
         else { return }
         finish(line: number, problem: run.map(Self.problem) ?? "it was interrupted")
       }
-      guard let line = nextLine, loop.state.isFreeForCommand else { return }
+      guard let line = nextLine, loop.app.isFreeForCommand else { return }
       work.lastLine = line.number
       var problem: String?
       loop.edit { problem = $0.start(teachersLine: line.text) }
       // The board's last command is the learner's own.
-      lastLines.run = loop.state.session.lastLine
+      lastLines.run = loop.session.lastLine
       page.send(.notice(text: "The teacher ran this in your cluster: " + line.text))
-      if let run = loop.state.session.command, problem == nil {
+      if let run = loop.session.command, problem == nil {
         running = (line.number, run.number)
       } else {
         finish(line: line.number, problem: problem)
@@ -114,7 +114,7 @@ extension Seat {
     change { _, session in session.concludeTask() }
     save()
     do {
-      let files = try work.portfolio(of: loop.state.session, name: name, votes: votes, open: open)
+      let files = try work.portfolio(of: loop.session, name: name, votes: votes, open: open)
       guard
         files.map({ $0.bytes.count + 2 * $0.name.utf8.count + 100 }).reduce(0, +) <= Limits.archive
       else { throw ClassProblem("it is larger than \(Limits.archive >> 20) MiB") }

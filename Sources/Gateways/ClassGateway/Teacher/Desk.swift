@@ -1,3 +1,4 @@
+import Application
 import Dashboard
 import Session
 import TerminalCore
@@ -30,17 +31,17 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
   /// Runs until the teacher quits.
   public func run(_ loop: inout DashboardLoop, clock: () -> UInt64) {
     repeat {
-      loop.edit { state in
-        for typed in state.takeClassCommands().map({ TeacherCommand($0) }) {
+      loop.edit { app in
+        for typed in app.state.takeClassCommands().map({ TeacherCommand($0) }) {
           guard typed.name == "drill" else {
             commands.append(TeacherCommand(typed.text))
             continue
           }
-          teacher.drillAlone(typed.arguments, &state)
+          teacher.drillAlone(typed.arguments, &app)
           lastKeys = [.focus(true)]
         }
-        while !commands.isEmpty { perform(commands.removeFirst(), &state) }
-        teacher.follow(&state)
+        while !commands.isEmpty { perform(commands.removeFirst(), &app) }
+        teacher.follow(&app)
       }
       theme = loop.currentTheme
       updateViewer()
@@ -50,12 +51,12 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
 
   /// The dashboard's `q` would end the class for everyone, so it needs Enter too.
   private func askToQuit(_ loop: inout DashboardLoop) -> Bool {
-    loop.edit { _ = $0.takeEffects() }
+    loop.edit { _ = $0.state.takeEffects() }
     (mode, board.prompt, lastKeys) = (.board, TextInput("quit"), [.focus(true)])
     return !isEnding
   }
 
-  private func perform(_ command: TeacherCommand, _ state: inout AppState) {
+  private func perform(_ command: TeacherCommand, _ app: inout App) {
     lastKeys = [.focus(true)]
     do {
       switch command.words {
@@ -68,11 +69,11 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
         guard row.status != nil else { throw ClassProblem("seat \(row.seat) has no screen open") }
         mode = .watching(seat: row.seat, isProjector: command.name == "show")
       default:
-        let text = try teacher.perform(command, &state)
-        if mode == .dashboard { state.announce(text) } else { board.notice = (text, .changed) }
+        let text = try teacher.perform(command, &app)
+        if mode == .dashboard { app.state.announce(text) } else { board.notice = (text, .changed) }
       }
     } catch  where mode == .dashboard {
-      state.announce("\(error)", isProblem: true)
+      app.state.announce("\(error)", isProblem: true)
     } catch {
       board.notice = ("\(error)", .warn)
     }

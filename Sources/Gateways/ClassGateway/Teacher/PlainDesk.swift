@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Dashboard
 import Platform
@@ -13,8 +14,8 @@ public struct PlainDesk {
   private var known: Roster
   private var lookedAt: UInt64 = 0
 
-  public init(_ teacher: Teacher, _ state: AppState) {
-    (self.teacher, narrator, known) = (teacher, Narrator(state), teacher.roster)
+  public init(_ teacher: Teacher, _ app: App) {
+    (self.teacher, narrator, known) = (teacher, Narrator(app), teacher.roster)
     output = Self.invitation(teacher.server) + ["Type help for the commands."]
     output += teacher.openingProblem?.split(separator: "\n").map(String.init) ?? []
   }
@@ -32,9 +33,9 @@ public struct PlainDesk {
     narrator.advance(now: now, hasTime: hasTime)
     output += narrator.takeSentences()
     var typed: [TeacherCommand] = []
-    narrator.edit { [teacher] state in
-      teacher.follow(&state)
-      typed = state.takeClassCommands().map { TeacherCommand($0) }
+    narrator.edit { [teacher] app in
+      teacher.follow(&app)
+      typed = app.state.takeClassCommands().map { TeacherCommand($0) }
     }
     for command in typed { run(command.name == "class" ? TeacherCommand(command.text) : command) }
     while narrator.isReady, !lines.isEmpty {
@@ -44,7 +45,7 @@ public struct PlainDesk {
       if isOwn, !line.allSatisfy(\.isWhitespace) { run(command) } else { narrator.submit(line) }
     }
     teacher.project { [narrator] in
-      var loop = DashboardLoop(narrator.state, depth: .trueColor, isAscii: false)
+      var loop = DashboardLoop(narrator.app, depth: .trueColor, isAscii: false)
       return (loop.draw(width: 100, height: 30).buffer, loop.currentTheme.base)
     }
     if now - lookedAt > 200_000 { look(at: now) }
@@ -81,7 +82,7 @@ public struct PlainDesk {
       case _ where ["watch", "show"].contains(command.name): try watch(teacher.seat(in: command))
       default:
         var result: Result<String, any Error> = .success("")
-        narrator.edit { [teacher] state in result = Result { try teacher.perform(command, &state) }
+        narrator.edit { [teacher] app in result = Result { try teacher.perform(command, &app) }
         }
         output += [try result.get()] + (command.name == "reveal" ? teacher.roster.voteLines : [])
         // The same line may be given again, and end the same way.

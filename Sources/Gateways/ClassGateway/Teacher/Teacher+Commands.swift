@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Dashboard
 import FileAccess
@@ -5,6 +6,7 @@ import Inspection
 import Lessons
 import Screens
 import Session
+import SessionInterface
 
 /// The teacher's commands that need no screen.
 extension Teacher {
@@ -19,7 +21,7 @@ extension Teacher {
   }
 
   /// Returns what to tell the teacher.
-  func perform(_ command: TeacherCommand, _ state: inout AppState) throws -> String {
+  func perform(_ command: TeacherCommand, _ app: inout App) throws -> String {
     let earlier = unconfirmed.take()
     let isConfirmed = earlier.map { $0.command == command && Seat.now() - $0.at < Self.patience }
     /// Lets a command run only the second time that it is given.
@@ -29,7 +31,7 @@ extension Teacher {
       throw ClassProblem(warning + "; repeat the command to go ahead")
     }
     let done =
-      try teach(command, &state, ask) ?? assign(command, &state, ask) ?? act(command, ask)
+      try teach(command, &app, ask) ?? assign(command, &app, ask) ?? act(command, ask)
       ?? manage(command)
     guard let done else {
       throw ClassProblem(
@@ -38,7 +40,7 @@ extension Teacher {
         }
           ?? "\(command.name): no such command; help lists them")
     }
-    follow(&state)
+    follow(&app)
     return done
   }
 
@@ -51,7 +53,7 @@ extension Teacher {
   // MARK: The lesson
 
   private func teach(
-    _ command: TeacherCommand, _ state: inout AppState, _ ask: (String?) throws -> Void
+    _ command: TeacherCommand, _ app: inout App, _ ask: (String?) throws -> Void
   )
     throws -> String?
   {
@@ -64,65 +66,65 @@ extension Teacher {
         return "the votes are revealed"
       }
       // The projector must not show the answer.
-      if state.quiz == nil, state.session.lesson?.phase != .intro { state.run([.lesson(.reset)]) }
+      if app.state.quiz == nil, app.session.lesson?.phase != .intro { app.run([.lesson(.reset)]) }
       server.inRoom { $0.reopen() }
       return "the question is open"
     case ("quiz", 0):
-      state.handle(Intent.quiz)
-      state.lookAhead { true }
-      return state.quiz == nil ? "the quiz is over" : "the class is asked who acts next"
-    case ("next", 0) where state.quiz != nil:
-      state.handle(Intent.nextMoment)
-      state.lookAhead { true }
-      return state.quiz?.question?.isRevealed == true
+      app.handle(Intent.quiz)
+      app.lookAhead { true }
+      return app.state.quiz == nil ? "the quiz is over" : "the class is asked who acts next"
+    case ("next", 0) where app.state.quiz != nil:
+      app.handle(Intent.nextMoment)
+      app.lookAhead { true }
+      return app.state.quiz?.question?.isRevealed == true
         ? "the answer is shown" : "the class is asked who acts next"
     case ("next", 0):
-      guard let player = state.session.lesson else { throw ClassProblem("no lesson is open") }
+      guard let player = app.session.lesson else { throw ClassProblem("no lesson is open") }
       let room = roster
       try ask(
         room.isOpen && room.voters > 0 && room.counts.max() == 0 ? "nobody has voted yet" : nil)
-      let skips = player.isSolving && !player.hasActed(on: state.timeline)
+      let skips = player.isSolving && !player.hasActed(on: app.state.timeline)
       guard !skips || player.index + 1 < player.lesson.scenes.count else {
         throw ClassProblem("this task is the last scene")
       }
-      state.run([.lesson(skips ? .openScene(player.index + 1) : .forward)])
-      follow(&state)
-      return "you are at " + state.sceneTitle
-    case ("bring", 0): return try bring(to: nil, in: nil, &state, ask)
+      app.run([.lesson(skips ? .openScene(player.index + 1) : .forward)])
+      follow(&app)
+      return "you are at " + app.state.sceneTitle
+    case ("bring", 0): return try bring(to: nil, in: nil, &app, ask)
     case ("scene", 1), ("scene", 2):
       guard let number = Int(rest[rest.count - 1]), number > 0 else { return nil }
-      return try bring(to: number - 1, in: rest.count == 2 ? rest[0] : nil, &state, ask)
+      return try bring(to: number - 1, in: rest.count == 2 ? rest[0] : nil, &app, ask)
     default: return nil
     }
   }
 
   private func bring(
-    to index: Int?, in name: String?, _ state: inout AppState, _ ask: (String?) throws -> Void
+    to index: Int?, in name: String?, _ app: inout App, _ ask: (String?) throws -> Void
   ) throws -> String {
     let named = try name.map { try Lesson.inClass($0) }
-    guard let lesson = named ?? state.session.lesson?.lesson else {
+    guard let lesson = named ?? app.session.lesson?.lesson else {
       throw ClassProblem("no lesson is open; scene L01 1 opens one")
     }
     let scene = Assignment.scene(
-      lesson: lesson.nameInClass, index: index ?? state.session.lesson?.index ?? 0)
+      lesson: lesson.nameInClass, index: index ?? app.session.lesson?.index ?? 0)
     var problem: (any Error)?
-    state.change(&work) { work, session in
+    app.change(&work) { work, session in
       do { try work.take(scene, in: &session) } catch { problem = error }
     }
     if let problem { throw problem }
     do { try ask(examWarning()) } catch {
       // The teacher has moved all the same, and those who have finished follow.
-      follow(&state)
+      follow(&app)
       throw error
     }
     try publish { try $0.assign(scene, isOffer: false) }
-    return "everyone is at " + state.sceneTitle
+    return "everyone is at " + app.state.sceneTitle
   }
 
   // MARK: Other work
 
   private func assign(
-    _ command: TeacherCommand, _ state: inout AppState, _ ask: (String?) throws -> Void
+    _ command: TeacherCommand, _ app: inout App, _ ask: (String?) throws -> Void
   )
     throws -> String?
   {
@@ -130,8 +132,8 @@ extension Teacher {
     let (assignment, done): (Assignment, String)
     switch (command.name, rest.count) {
     case ("handout", 0):
-      guard !state.session.isBooting else { throw ClassProblem(ClusterSession.bootingNotice) }
-      assignment = .cluster(state.session.present(named: "handed out"))
+      guard !app.session.isBooting else { throw ClassProblem(SessionEvent.bootingNotice) }
+      assignment = .cluster(app.session.present(named: "handed out"))
       done = "everyone has a copy of your cluster"
     case ("drill", 1):
       let plan = try DrillPlan(drill: rest[0], seed: seed)
@@ -165,7 +167,7 @@ extension Teacher {
       throw ClassProblem("\(name): expected at most \(Limits.lineLength) characters")
     case ("everyone", false):
       let line = String(text.trimmingPrefix(":"))
-      try AppState.check(teachersLine: line)
+      if let problem = AppState.problem(inTeachersLine: line) { throw ClassProblem(problem) }
       try ask(examWarning("runs in"))
       publish { $0.add(line: line) }
       return "every cluster runs: " + line

@@ -1,7 +1,8 @@
+import Application
 import Basics
-import Inspection
 import Dashboard
 import FileAccess
+import Inspection
 import Lessons
 import Platform
 import Session
@@ -58,46 +59,46 @@ public final class Teacher {
   }
 
   /// The dashboard where the teacher left it.
-  public func state(_ options: AppState.Options) -> AppState {
+  public func app(_ options: App.Options) -> App {
     let (session, problem) = work.resume()
-    var state = AppState(options, session: session)
-    state.enterClass()
+    var app = App(options, session: session)
+    app.enterClass()
     openingProblem = folder.problem(ofSeat: ClassFolder.teacher) ?? problem
-    if let opening, state.change(&work, { try $0.take(opening, in: &$1) }) {
+    if let opening, app.change(&work, { try $0.take(opening, in: &$1) }) {
       do { try publish { try $0.assign(opening, isOffer: false) } } catch {
-        state.announce("\(error)", isProblem: true)
+        app.state.announce("\(error)", isProblem: true)
       }
     }
-    scene = state.session.scene
-    follow(&state)
-    if let openingProblem { state.show(lostWork: openingProblem) }
-    return state
+    scene = app.session.scene
+    follow(&app)
+    if let openingProblem { app.state.show(lostWork: openingProblem) }
+    return app
   }
 
   /// Saves everything. Returns why that failed, if it did.
-  public func close(_ state: AppState) -> String? {
-    var state = state
-    save(&state)
+  public func close(_ app: App) -> String? {
+    var app = app
+    save(&app)
     return server.close() ?? unsaved
   }
 
   var roster: Roster { server.inRoom { $0.roster() } ?? Roster() }
 
   /// Keeps the learners and the class's folder in step with the teacher's dashboard.
-  func follow(_ state: inout AppState) {
-    if work.hasLeftLesson(state.session) {
-      state.change(&work) { $0.returnFromLesson(in: &$1) }
+  func follow(_ app: inout App) {
+    if work.hasLeftLesson(app.session) {
+      app.change(&work) { $0.returnFromLesson(in: &$1) }
     }
-    guard state.session.shape != shape || Seat.now() - savedAt > 1_000_000 else { return }
-    if state.session.scene != scene {
-      scene = state.session.scene
-      offerScene(&state)
+    guard app.session.shape != shape || Seat.now() - savedAt > 1_000_000 else { return }
+    if app.session.scene != scene {
+      scene = app.session.scene
+      offerScene(&app)
     }
-    save(&state)
-    var (new, asked) = (Stage(state), state.session.question)
+    save(&app)
+    var (new, asked) = (Stage(app), app.session.question)
     if case .drills(let plan)? = course.assignment { (new, asked) = (Stage(plan), nil) }
-    var isPlayed = state.session.lesson?.phase != .intro
-    if let quiz = state.quiz?.question {
+    var isPlayed = app.session.lesson?.phase != .intro
+    if let quiz = app.state.quiz?.question {
       let number = firstQuizNumber + quiz.number
       new = Stage(quiz, number: number)
       asked = QuestionID(lesson: QuestionID.quiz, scene: number)
@@ -111,26 +112,26 @@ public final class Teacher {
       room.reveal()
       return !room.desks.isEmpty && room.counts.allSatisfy { $0 == 0 }
     }
-    guard isUnanswered == true, state.quiz == nil else { return }
-    state.announce("The question closed without votes; :class reopen opens it", isProblem: true)
+    guard isUnanswered == true, app.state.quiz == nil else { return }
+    app.state.announce("The question closed without votes; :class reopen opens it", isProblem: true)
   }
 
-  private func offerScene(_ state: inout AppState) {
+  private func offerScene(_ app: inout App) {
     guard let scene, scene != course.assignment?.scene else { return }
     do {
       try publish { try $0.assign(.scene(lesson: scene.lesson, index: scene.scene), isOffer: true) }
     } catch {
-      state.announce("the learners cannot follow: \(error)", isProblem: true)
+      app.state.announce("the learners cannot follow: \(error)", isProblem: true)
     }
   }
 
-  private func save(_ state: inout AppState) {
-    let files = state.save(&work)
+  private func save(_ app: inout App) {
+    let files = app.save(&work)
     for copy in work.takeCopies() {
       let text = server.writer.read(copy.name, in: folder.folder(ofSeat: ClassFolder.teacher))
       do { try folder.make(copy, of: text, forSeat: ClassFolder.teacher) } catch {
         unsaved = "your own work is not being saved: \(error)"
-        state.announce(unsaved ?? "", isProblem: true)
+        app.state.announce(unsaved ?? "", isProblem: true)
       }
     }
     for (name, part) in Coursework.Files.names
@@ -138,12 +139,12 @@ public final class Teacher {
       server.writer.write(
         files[keyPath: part], as: name, in: folder.folder(ofSeat: ClassFolder.teacher))
     }
-    (saved, savedAt, shape) = (files, Seat.now(), state.session.shape)
+    (saved, savedAt, shape) = (files, Seat.now(), app.session.shape)
   }
 
   /// `:drill` on the teacher's own dashboard.
-  func drillAlone(_ words: [String], _ state: inout AppState) {
-    state.change(&work) { try $0.drill(words, in: &$1) }
+  func drillAlone(_ words: [String], _ app: inout App) {
+    app.change(&work) { try $0.drill(words, in: &$1) }
   }
 
   /// Changes what the seats are given.
@@ -189,13 +190,13 @@ extension Stage {
     order = Array(options.indices)
   }
 
-  fileprivate init(_ state: AppState) {
+  fileprivate init(_ app: App) {
     self.init()
-    guard let player = state.session.lesson else { return }
+    guard let player = app.session.lesson else { return }
     let (lesson, figures) = (player.lesson, player.start.state.figures)
-    title = state.sceneTitle
-    paragraphs = state.paragraphs
-    guard state.session.question != nil, let prediction = player.scene.prediction else { return }
+    title = app.state.sceneTitle
+    paragraphs = app.state.paragraphs
+    guard app.session.question != nil, let prediction = player.scene.prediction else { return }
     (key, question) = ("\(lesson.id) \(player.index)", figures.fill(prediction.question))
     order = prediction.order
     options = order.map { figures.fill(prediction.label($0)) }

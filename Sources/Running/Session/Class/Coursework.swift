@@ -4,6 +4,7 @@ import Engine
 import KubeAPI
 import Lessons
 import Platform
+import SessionInterface
 import StoryPlayback
 
 /// One person's work in a class: a cluster of their own, and their place in a lesson or a drill.

@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import SessionInterface
 import StoryPlayback
 
 /// Gives the commands that can finish their time at once, and keeps the others going beside them.

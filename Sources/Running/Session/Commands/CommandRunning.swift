@@ -1,9 +1,10 @@
-import FileAccess
 import Basics
 import ContainerModel
 import Etcdctl
+import FileAccess
 import Inspection
 import Kubectl
+import SessionInterface
 
 /// Starts and stops kubectl and etcdctl commands.
 extension ClusterSession {
@@ -48,7 +49,7 @@ extension ClusterSession {
   }
 
   /// The line with its first word put right, if that is no command, and nearly is one.
-  package func correction(of line: String, among names: [String]) -> String? {
+  func correction(of line: String, among names: [String]) -> String? {
     let typed = line.drop(while: \.isWhitespace)
     let word = String(typed.prefix { !$0.isWhitespace })
     let shortestName = 4

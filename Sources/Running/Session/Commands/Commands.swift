@@ -3,6 +3,7 @@ import Branching
 import Engine
 import KubeAPI
 import Kubectl
+import SessionInterface
 
 /// The user's kubectl, etcdctl and shell lines: those that wait, those that run, and those typed so far.
 struct Commands: Sendable {
@@ -25,7 +26,7 @@ struct Commands: Sendable {
 
   // MARK: Lines
 
-  mutating func enter(_ lines: [Jobs.Line], fromStandardInput: Bool) -> Bool {
+  mutating func enter(_ lines: [QueuedLine], fromStandardInput: Bool) -> Bool {
     jobs.enter(lines, fromStandardInput: fromStandardInput)
   }
 
@@ -33,7 +34,7 @@ struct Commands: Sendable {
   mutating func endStart() { jobs.endStart() }
   mutating func takeInput() -> String? { jobs.takeInput() }
   mutating func cancelScript() { jobs.cancelScript() }
-  mutating func takeLosses() -> [Jobs.Loss] { jobs.takeLosses() }
+  mutating func takeLosses() -> [LostWork] { jobs.takeLosses() }
   mutating func note(line: String) { lastLine = line }
 
   // MARK: Starting

@@ -2,6 +2,7 @@ import ContainerModel
 import FileAccess
 import KubeAPI
 import Platform
+import SessionInterface
 import StoryPlayback
 
 /// The user's editor, found as kubectl finds it.

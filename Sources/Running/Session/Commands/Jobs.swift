@@ -1,26 +1,11 @@
 import Basics
 import Branching
+import SessionInterface
 
 /// Owns each of the user's commands, from when its line is entered until it has ended.
 ///
 /// A line runs, or else `takeLosses` reports it. So does a command that is cut short unasked.
 package struct Jobs: Sendable {
-  package struct Line: Sendable {
-    var text: String
-    /// Such a line need not wait for a server that does not answer, and may be what repairs it.
-    let isForSimulator: Bool
-
-    package init(_ text: String, isForSimulator: Bool) {
-      self.text = text
-      self.isForSimulator = isForSimulator
-    }
-  }
-
-  package enum Loss: Sendable, Equatable {
-    case notRun(line: String)
-    case unfinished(command: String)
-  }
-
   /// The command that was started last, running or finished.
   package internal(set) var foreground: CommandRun?
   /// A watch that keeps its window behind the foreground command.
@@ -33,7 +18,7 @@ package struct Jobs: Sendable {
   /// The commands up to this number stand still, while a lesson checks the learner's work.
   private(set) var heldThrough: Int = 0
   private var queue: LineQueue = LineQueue()
-  private var losses: [Loss] = []
+  private var losses: [LostWork] = []
   #if PlantedBugs
     /// A planted bug: a command that leaves the foreground is interrupted.
     var interruptsNewcomers: Bool = false
@@ -128,7 +113,7 @@ package struct Jobs: Sendable {
 
   /// Queues the lines as one script. Returns whether the first of them has nothing to wait for.
   @discardableResult
-  mutating func enter(_ lines: [Line], fromStandardInput: Bool = false) -> Bool {
+  mutating func enter(_ lines: [QueuedLine], fromStandardInput: Bool = false) -> Bool {
     guard !lines.isEmpty else { return false }
     let place = queue.add(lines, fromStandardInput: fromStandardInput)
     return firstReady == place
@@ -155,12 +140,12 @@ package struct Jobs: Sendable {
   // MARK: What does not run
 
   /// What would be lost if the session ended now. A watch has no end to miss.
-  package var pending: [Loss] {
+  package var pending: [LostWork] {
     all.filter(\.isAwaited).map { .unfinished(command: $0.title) }
       + queuedLines.map { .notRun(line: $0) }
   }
 
-  mutating func takeLosses() -> [Loss] {
+  mutating func takeLosses() -> [LostWork] {
     if hasQueuedLines {
       let interrupted = all.filter(\.isInterrupted).map(\.number)
       lose(queue.drop { $0.command.map(interrupted.contains) ?? false })

@@ -1,5 +1,6 @@
 import Basics
 import ContainerModel
+import SessionInterface
 
 /// The lines that have been entered, and have not started yet.
 ///
@@ -8,9 +9,9 @@ import ContainerModel
 struct LineQueue: Sendable {
   struct Script: Sendable {
     fileprivate let id: Int
-    fileprivate var lines: ArraySlice<Jobs.Line>
+    fileprivate var lines: ArraySlice<QueuedLine>
     /// The lines that have been read of a command that has not ended, such as a here-document.
-    fileprivate var head: Jobs.Line?
+    fileprivate var head: QueuedLine?
     /// It is standard input, and so outlasts an interrupted command and a change of cluster.
     fileprivate var isStandardInput: Bool = false
     /// Its last command has not ended, so the next lines that are entered continue it.
@@ -19,7 +20,7 @@ struct LineQueue: Sendable {
     fileprivate(set) var command: Int?
     fileprivate(set) var hasStarted: Bool = false
 
-    var next: Jobs.Line? { lines.first.map { head ?? $0 } }
+    var next: QueuedLine? { lines.first.map { head ?? $0 } }
     fileprivate var rest: [String] { ([head].compactMap(\.self) + lines).map(\.text) }
 
     /// Nil if the lines run out before the command ends.
@@ -35,7 +36,7 @@ struct LineQueue: Sendable {
       return nil
     }
 
-    private func isUnfinished(_ line: Jobs.Line) -> Bool {
+    private func isUnfinished(_ line: QueuedLine) -> Bool {
       guard !line.isForSimulator else { return false }
       // A script's quote may span lines. On the dashboard, an open one is more likely a mistake.
       let hasOpenQuote =
@@ -62,7 +63,7 @@ struct LineQueue: Sendable {
   var hasOpenDocument: Bool { scripts.contains(where: \.isOpen) }
 
   /// Returns the place of the script that has taken the lines.
-  mutating func add(_ lines: [Jobs.Line], fromStandardInput isStandardInput: Bool) -> Int {
+  mutating func add(_ lines: [QueuedLine], fromStandardInput isStandardInput: Bool) -> Int {
     let continued = scripts.lastIndex { isStandardInput ? $0.isStandardInput : $0.isOpen }
     if continued == nil {
       scripts.append(Script(id: nextID, lines: [], isStandardInput: isStandardInput))

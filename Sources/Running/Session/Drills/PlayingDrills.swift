@@ -6,13 +6,8 @@ import Lessons
 import Manifests
 import Platform
 import Scenarios
+import SessionInterface
 import StoryPlayback
-
-package enum DrillAction: Sendable {
-  case showHint, giveUp, replay, next, endExam
-  /// Opens an exam's question by its index.
-  case question(Int)
-}
 
 extension ClusterSession {
   public var drill: DrillPlayer? { activity.drill?.player }

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import KubeAPI
 import Lessons
+import SessionInterface
 
 /// Where someone is in a series of drills.
 struct SavedDrills: Codable, Equatable, Sendable {

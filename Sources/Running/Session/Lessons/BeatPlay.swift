@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Lessons
 import Manifests
+import SessionInterface
 import Story
 import StoryPlayback
 

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import SessionInterface
 import StoryPlayback
 
 /// Whether the cluster is still the one that a scene's words are about.

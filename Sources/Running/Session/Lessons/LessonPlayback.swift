@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Lessons
 import Manifests
+import SessionInterface
 
 /// A lesson in progress, and the session that it interrupted.
 struct LessonPlayback: Sendable {

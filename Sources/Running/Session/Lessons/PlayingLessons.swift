@@ -3,14 +3,7 @@ import Branching
 import Engine
 import Lessons
 import Manifests
-
-package enum LessonAction: Sendable {
-  /// A built-in lesson's ID, or a path.
-  case start(String)
-  case forward, back, reset, leave, showHint, showSolution
-  case openScene(Int)
-  case choose(Int)
-}
+import SessionInterface
 
 extension ClusterSession {
   public var lesson: LessonPlayer? { activity.lesson?.player }
@@ -19,11 +12,8 @@ extension ClusterSession {
   /// The user's own session, which is suspended while a lesson plays.
   var outsideLesson: ClusterSession { activity.lesson?.suspended?.session ?? self }
 
-  /// Whether leaving the lesson leads back to the user's own cluster.
-  package var hasOwnClusterWaiting: Bool { activity.lesson?.suspended != nil }
-
   /// What is lost if the session ends now, also on the cluster that a lesson has interrupted.
-  package var pendingWork: [Jobs.Loss] {
+  package var pendingWork: [LostWork] {
     (activity.lesson?.suspended?.session.jobs.pending ?? []) + jobs.pending
   }
 

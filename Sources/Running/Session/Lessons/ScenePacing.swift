@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import SessionInterface
 import StoryPlayback
 
 /// How fast the running scene plays. It only chooses where a frame ends, so it never changes the run.

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Lessons
+import SessionInterface
 import StoryPlayback
 
 /// Judges the learner's work on a task, and plays what follows from it, one step at a time.

@@ -1,6 +1,7 @@
 import Basics
 import ContainerModel
 import Engine
+import SessionInterface
 
 /// Logs in to nodes, in the shell pane or for one command.
 extension ClusterSession {

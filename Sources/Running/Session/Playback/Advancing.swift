@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import SessionInterface
 import StoryPlayback
 
 /// Advances virtual time between frames.
@@ -53,13 +54,6 @@ extension ClusterSession {
     guard !isBooting else { return }
     guard keepsWallClock else { return clock.forgetLag() }
     clock.compareWithWallClock(timeline.wallClock, at: now)
-  }
-
-  /// Records the present, with the turning points that the front end has read from the trace.
-  package mutating func noteMoment(turningPoints: [Tick]) {
-    history.noteSecond(of: timeline, isBooting: isBooting)
-    history.add(turningPoints: turningPoints)
-    followGuide()
   }
 
   mutating func pollSetup() {

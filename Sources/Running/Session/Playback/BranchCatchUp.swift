@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import SessionInterface
 import Story
 import StoryPlayback
 
@@ -43,8 +44,9 @@ package struct BranchCatchUp: Sendable {
 
   /// Whether the shorter branch ends before the comparison.
   package var isNeeded: Bool { from < moment }
-  /// In the order of the branches; empty unless both have a story.
-  package var charts: [Chart] { pair.charts }
+  var notes: ComparisonNotes {
+    ComparisonNotes(shorter: isNeeded ? (name, from) : nil, caveats: caveats, charts: pair.charts)
+  }
 
   /// Returns whether all is done.
   mutating func run(while hasTime: () -> Bool) -> Bool {
@@ -86,6 +88,6 @@ extension ClusterSession {
     guard catchUp.run(while: hasTime) else { return clock.begin(.comparison(catchUp)) }
     emit(.arrived)
     guard let found = catchUp.comparison else { return say("nothing to compare", .warn) }
-    emit(.compared(found, at: catchUp.moment, catchUp))
+    emit(.compared(found, at: catchUp.moment, catchUp.notes))
   }
 }

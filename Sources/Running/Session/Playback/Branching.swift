@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Scenarios
+import SessionInterface
 import StoryPlayback
 
 /// Inputs, and the branches that they start.

@@ -3,16 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
-
-/// A moment to come back to.
-package struct Bookmark: Sendable, Hashable {
-  package let at: Tick
-  package let name: String
-  /// The branch it was made in.
-  package let branch: BranchID
-  /// How many changes had been made at the same virtual time, as they can be while paused.
-  let changesBefore: Int
-}
+import SessionInterface
 
 /// What is noted about each branch as it is played: its figures for each second, and its bookmarks.
 struct History: Sendable {

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Lessons
+import SessionInterface
 
 /// The user's moves in a component's place, and the time that passes between them.
 extension ClusterSession {

@@ -1,4 +1,5 @@
 import Basics
+import SessionInterface
 
 /// Run, pause, step and rewind.
 extension ClusterSession {

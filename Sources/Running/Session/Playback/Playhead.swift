@@ -4,6 +4,7 @@ import Engine
 import Etcd
 import KubeAPI
 import Scenarios
+import SessionInterface
 import StoryPlayback
 
 /// Holds a session's timeline. Only this file can move its clock, and it tells those who follow the
@@ -104,6 +105,7 @@ struct Playhead: Sendable {
 
   /// Brings all that describes one moment up to date. It ends each command and each turn.
   static func rest(in session: inout ClusterSession) {
+    session.history.noteSecond(of: session.playhead.timeline, isBooting: session.opening.isBooting)
     session.noticeDetour()
     session.story.observe(session.playhead.timeline, after: .untoldMove)
     session.commands.followJump(to: session.playhead.timeline, telling: &session.frontEnd)

@@ -4,6 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Scenarios
+import SessionInterface
 import StoryPlayback
 
 /// A search or a forward jump, which runs in slices between frames.

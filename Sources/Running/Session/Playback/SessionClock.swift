@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import SessionInterface
 
 /// Whether virtual time passes, how fast, and where it is headed. It moves no timeline itself.
 package struct SessionClock: Sendable {

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Lessons
+import SessionInterface
 import StoryPlayback
 
 /// The commands, the opening and the scene, as a copy of the cluster needs them to foresee their inputs.

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import SessionInterface
 
 /// Single-steps through messages and timers, most of which leave no trace record.
 extension ClusterSession {

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import SessionInterface
 import Story
 import StoryPlayback
 

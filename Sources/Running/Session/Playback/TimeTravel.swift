@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import SessionInterface
 
 /// Jumps in time. A backward jump is immediate; a forward jump simulates at full speed.
 extension ClusterSession {
@@ -41,7 +42,7 @@ extension ClusterSession {
   /// Jumps to the next leader change or user action, or to just before the previous one. Rewinding
   /// into the setup requires `entersSetup`, because a branch from there skips part of the setup.
   mutating func jumpToChange(isForward: Bool, entersSetup: Bool = false) {
-    let found = track.turningPoint(from: timeline.now, isForward: isForward)
+    let found = history.track.turningPoint(from: timeline.now, isForward: isForward)
     if isForward, timeline.isInPast, found.map({ $0 > timeline.end }) ?? true {
       jump(to: timeline.end)
       return say("advancing to the end of this branch")

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import SessionInterface
 
 /// The moment to which undo or starting over goes back.
 struct UndoTarget {
@@ -116,7 +117,7 @@ extension ClusterSession {
   }
 }
 
-extension Jobs.Loss {
+extension LostWork {
   fileprivate var text: String {
     switch self {
     case .notRun(let line), .unfinished(let line): line

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import KubeAPI
 import Scenarios
+import SessionInterface
 
 /// The client's end of `kubectl exec -it` or `ssh`: it sends what is typed as inputs, and collects
 /// the output.
@@ -29,7 +30,7 @@ package struct PodShell: Sendable {
   /// Standard input ends after what is waiting.
   var endsInput: Bool = false
   package private(set) var scrollback: Scrollback = Scrollback()
-  private var output: LastOutput = LastOutput()
+  private(set) var output: LastOutput = LastOutput()
   package private(set) var ending: Ending?
   /// The request's ID, until it is answered.
   package private(set) var opening: UInt64?
@@ -100,9 +101,6 @@ package struct PodShell: Sendable {
 
   package var isOnNode: Bool { container == nil }
   package var isOnWorkstation: Bool { isOnNode && pod == NodeLogin.workstation }
-
-  /// The unwrapped lines of the last command that printed anything.
-  package var lastOutput: [String] { output.lines(in: scrollback) }
 
   /// Whether no command is running in it.
   package func isAtPrompt(in timeline: Timeline) -> Bool {

@@ -3,21 +3,11 @@ import Branching
 import Engine
 import KubeAPI
 import Scenarios
+import SessionInterface
 
 /// Opens and closes the session's pod shell, and gives it virtual time.
 extension ClusterSession {
   package var isShellWaiting: Bool { isDownloading || shells.isWaiting(at: timeline.now) }
-
-  package var isShellEchoing: Bool { podShell?.isEchoing(at: timeline.now) == true }
-
-  /// What has been typed before the cursor at a machine's prompt; nil anywhere else.
-  package var shellLine: String? {
-    guard let podShell, podShell.isOnNode, podShell.ending == nil else { return nil }
-    return podShell.scrollback.head.wholeMatch(of: /root@\S+# (.*)/).map { String($0.1) }
-  }
-
-  /// Lists completions above the shell's prompt.
-  package mutating func listInShell(_ choices: [String]) { shells.list(choices) }
 
   /// Opens the shell once `kubectl exec -it` has found its pod.
   mutating func openRequestedShell() {

@@ -3,6 +3,7 @@ import Branching
 import Engine
 import Platform
 import Scenarios
+import SessionInterface
 
 /// What a saved run holds beside its inputs: the file `run.json`.
 struct RunIndex: Codable, Equatable, Sendable {

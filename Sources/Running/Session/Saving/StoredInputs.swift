@@ -5,6 +5,7 @@ import FileAccess
 import Manifests
 import Platform
 import Scenarios
+import SessionInterface
 
 /// The inputs in one folder of a saved run: a journal, or up to 0.13.0 a recording for each branch.
 struct StoredInputs: Sendable {

@@ -4,6 +4,7 @@ import Engine
 import KubeAPI
 import Kubectl
 import Scenarios
+import SessionInterface
 import StoryPlayback
 
 /// Offers a scenario's steps to the user one at a time.

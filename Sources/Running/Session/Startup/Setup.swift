@@ -5,12 +5,11 @@ import Inspection
 import KubeAPI
 import Kubectl
 import Manifests
+import SessionInterface
 
 /// The startup sequence: boot the cluster, apply the initial manifests, and wait for convergence.
 package struct Setup: Sendable {
-  package enum Stage: Sendable { case booting, applying, settling, done }
-
-  package private(set) var stage = Stage.booting
+  package private(set) var stage: OpeningStatus.Stage = .booting
   /// Whether the setup runs at full speed rather than at the selected speed.
   package fileprivate(set) var isFast: Bool
   /// Whether the setup slows to the guided pace once the machines are up.
@@ -102,20 +101,6 @@ package struct Setup: Sendable {
     let warnings = output.split(separator: "\n").filter { $0.hasPrefix("Warning:") }
     guard warnings.count > 1 else { return warnings.first.map(String.init) }
     return "\(warnings[0]) (`orrery run` prints all \(warnings.count) warnings)"
-  }
-
-  /// A short progress message.
-  package func progress(_ observation: Observation) -> String {
-    switch stage {
-    case .booting:
-      let ready = observation.nodes.readyCount
-      return "booting: \(ready) of \(observation.nodes.count) nodes Ready"
-    case .applying: return "applying the application"
-    case .settling:
-      let ready = observation.pods.readyCount
-      return "settling: \(ready) of \(observation.pods.userCount) pods ready"
-    case .done: return ""
-    }
   }
 }
 

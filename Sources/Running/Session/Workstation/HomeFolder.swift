@@ -2,6 +2,7 @@ import Branching
 import ContainerModel
 import Engine
 import KubeAPI
+import SessionInterface
 
 /// The learner's files that exist only on the workstation. They follow the learner from one cluster
 /// to the next, and reach each just before its first command, so that a scene opens undisturbed.
@@ -122,7 +123,7 @@ extension ClusterSession {
   }
 
   package mutating func putHomeFile(_ text: String, named name: String) throws(ClassProblem) {
-    guard !isBooting else { throw ClassProblem(Self.bootingNotice) }
+    guard !isBooting else { throw ClassProblem(SessionEvent.bootingNotice) }
     try files.put(text, named: name, on: &playhead)
   }
 }

@@ -3,6 +3,7 @@ import Branching
 import ContainerModel
 import Engine
 import KubeAPI
+import SessionInterface
 
 /// The user's real files and the workstation's home folder, which follow them from cluster to cluster.
 struct UserFiles: Sendable {

@@ -5,6 +5,7 @@ import Engine
 import Etcdctl
 import KubeAPI
 import Kubectl
+import SessionInterface
 
 // Runs lines on the workstation, and keeps its files and namespace in step with the session's.
 extension ClusterSession {

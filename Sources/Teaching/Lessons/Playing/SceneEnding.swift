@@ -2,7 +2,7 @@ import Engine
 import Story
 
 /// What a scene has cost on a cluster with one etcd topology.
-package struct SceneEnding: Sendable {
+package struct SceneEnding: Sendable, Equatable {
   package let topology: ClusterSpec.EtcdTopology
   package let chart: Chart
 

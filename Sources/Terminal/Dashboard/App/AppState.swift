@@ -4,19 +4,19 @@ import Explain
 import Inspection
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 
-/// The dashboard's state: the simulated world with its timeline, and the state of the views.
+/// The dashboard's state: what the session has last said, and the state of the views.
 ///
-/// `reduce` turns a key into view changes and session commands, `handle` also runs those commands,
-/// and `MainScreen.render` draws the result.
+/// `reduce` turns a key into view changes and session commands, `receive` takes what the session has
+/// made of those, and `MainScreen.render` draws the result.
 public struct AppState: Sendable {
 
-  struct Notice: Sendable, Hashable {
-    var text: String
-    var role: Role
+  package struct Notice: Sendable, Hashable {
+    package var text: String
+    package var role: Role
     /// When the notice appeared, in real microseconds.
     var since: UInt64
     /// Whether the notice describes a single step (one message, timer or reconcile). These are long
@@ -24,14 +24,16 @@ public struct AppState: Sendable {
     var isSmallStep = false
   }
 
-  public internal(set) var session: ClusterSession {
-    unsafeAddress { boxedSession.address }
-    unsafeMutableAddress { boxedSession.mutableAddress() }
-  }
-  private(set) var boxedSession: Shared<ClusterSession>
+  package var status: SessionStatus { unsafeAddress { boxedStatus.address } }
+  var boxedStatus: Shared<SessionStatus>
+  package var sessionView: SessionView { unsafeAddress { lentView.address } }
+  /// Nil while the session changes.
+  var boxedView: Shared<SessionView>?
+  /// False in plain mode.
+  package var hasScreen: Bool = true
   /// The session commands that the reducer has queued so far.
   var commands: [SessionCommand] = []
-  var snapshot: Snapshot {
+  package var snapshot: Snapshot {
     unsafeAddress { boxedSnapshot.address }
     unsafeMutableAddress {
       edition += 1
@@ -71,39 +73,39 @@ public struct AppState: Sendable {
   /// The key bindings in effect.
   var keys = KeyTable()
   /// Side effects for the main loop to perform, in order.
-  var effects: [Effect] = []
+  package var effects: [Effect] = []
   /// Whether projector mode is on.
-  public internal(set) var isBig = false
+  public package(set) var isBig = false
   package internal(set) var history: [String] = []
   /// The commands for the class that have been typed. Nil outside a class.
   var classCommands: [String]?
   var isInBrowser: Bool = false
-  var notice: Notice?
+  package var notice: Notice? {
+    didSet { if notice != oldValue { edition += 1 } }
+  }
   /// The last line about the running download.
   var downloadNotice: String?
   /// The last attempt to save the run failed.
-  var isUnsaved: Bool = false
+  package var isUnsaved: Bool = false
   var framing: Framing = Framing()
   var travel: StepTravel = StepTravel()
   public internal(set) var themeName: String
   let themeNames: [String]
   /// The positions from the last frame, used for paging and mouse clicks.
-  var geometry = ScreenGeometry()
+  package var geometry = ScreenGeometry()
   /// Whether the last click was on the timeline. If so, dragging the mouse moves through time.
 
   /// The size drawn last, in cells.
-  var screenSize = (width: 0, height: 0)
+  package var screenSize = (width: 0, height: 0)
   /// Real microseconds at the last `advance`.
-  var realNow: UInt64 = 0
+  package var realNow: UInt64 = 0
   var lastRefresh: UInt64 = 0
-  /// Counts the session's events, and the changes to the snapshot and the screens.
+  /// Counts the session's events, and the changes to the snapshot, the screens and the notice.
   var edition: UInt64 = 0
   var lastSheetUpdate: UInt64 = 0
 
   /// The dashboard's startup options.
-  @dynamicMemberLookup
   public struct Options: Sendable {
-    public var session: ClusterSession.Options = ClusterSession.Options()
     public var themeName = "dark"
     public var themeNames: [String] = []
     public var keys = KeyTable()
@@ -114,27 +116,19 @@ public struct AppState: Sendable {
     /// The initial command history.
     public var history: [String] = []
     public init() {}
-
-    public subscript<Value>(dynamicMember path: WritableKeyPath<ClusterSession.Options, Value>)
-      -> Value
-    {
-      get { session[keyPath: path] }
-      set { session[keyPath: path] = newValue }
-    }
   }
 
-  /// - Parameter session: a session that already exists, in place of one made from the options.
-  public init(_ options: Options, session existing: ClusterSession? = nil) {
-    let session = existing ?? ClusterSession(options.session)
-    boxedSession = Shared(wrappedValue: session)
-    boxedSnapshot = Shared(wrappedValue: Snapshot(session.timeline))
+  package init(_ options: Options, status: SessionStatus, view: SessionView) {
+    boxedStatus = Shared(wrappedValue: status)
+    boxedView = Shared(wrappedValue: view)
+    boxedSnapshot = Shared(wrappedValue: Snapshot(view.timeline))
     themeName = options.themeName
     themeNames = options.themeNames
     keys = options.keys
     isBig = options.isBig
     travel.isOn = options.hasMotion
     history = options.history
-    commandLog = CommandLog(session)
+    commandLog = CommandLog(status, view.timeline)
     self[OverviewScreen.self].layout = options.overview
     if options.overview == .application { focus = .pods }
     // Select the first worker, because the first suggestion is to fail a worker.
@@ -143,6 +137,18 @@ public struct AppState: Sendable {
     readRows()
     settleCursors()
   }
+
+  var lentView: Shared<SessionView> {
+    guard let boxedView else { preconditionFailure("the session has its view back") }
+    return boxedView
+  }
+
+  // Swift 6.3's optimiser crashes on a `_read` that goes through an addressor.
+  private var viewAddress: UnsafePointer<SessionView> { lentView.address }
+  package var timeline: WorldTimeline { _read { yield viewAddress.pointee.timeline } }
+
+  /// Whether the dashboard or the session has work to do without a key.
+  package var isBusy: Bool { status.clock.isBusy || hasLineReady || !modes.shell.heldKeys.isEmpty }
 
   var prompt: TextInput? {
     get { modes.prompt.input }
@@ -153,16 +159,16 @@ public struct AppState: Sendable {
   package var observation: Observation { snapshot.observation }
   package var health: ClusterHealth { snapshot.health }
 
-  mutating func say(_ text: String, _ role: Role = .info) {
+  package mutating func say(_ text: String, _ role: Role = .info) {
     notice = Notice(text: keys.naming(text), role: role, since: realNow)
   }
 
   /// Tells the user that the action must wait until the cluster has booted.
-  mutating func sayBooting() { say(ClusterSession.bootingNotice) }
+  mutating func sayBooting() { say(SessionEvent.bootingNotice) }
 
   /// Opens a warning or error in a popup if it is too long for the notice line. The next key closes
   /// it.
-  mutating func openLongNotice() {
+  package mutating func openLongNotice() {
     guard let notice, notice.role == .error || notice.role == .warn, screenSize.width > 2,
       TextWidth.of(notice.text) > screenSize.width - 2
     else { return }

@@ -1,6 +1,6 @@
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// What the teacher's desk and a learner's seat need of a dashboard.
@@ -14,19 +14,17 @@ extension AppState {
     }
     let choosesDrill =
       words[0] == "drill"
-      && (words.count == 1 ? session.drill == nil : !DrillMode.words.contains(words[1]))
+      && (words.count == 1 ? !status.activity.isDrill : !DrillMode.words.contains(words[1]))
     guard words[0] == "class" || choosesDrill else { return false }
     classCommands?.append(String(line.drop { $0 == "$" || $0.isWhitespace }))
     return true
   }
 
   /// Call this once the session is the one that the class has saved.
-  package mutating func enterClass(inBrowser: Bool = false) {
+  package mutating func enterClass(inBrowser: Bool) {
     classCommands = []
     isInBrowser = inBrowser
-    session.set(.sharesCore(inBrowser))
-    updateSession { _ = $0.takeEvents() }
-    guard session.isLessonCluster || session.setup == nil else { return }
+    guard !status.history.startsAtPowerOn || status.opening.stage == .done else { return }
     adoptTimeline()
     showBeat()
     if lesson?.phase == .result { withMode(\.lesson) { $0.showResult(in: $1) } }
@@ -39,45 +37,18 @@ extension AppState {
     return classCommands ?? []
   }
 
-  /// Moves the session on to other work, and shows why if that fails.
-  @discardableResult
-  package mutating func change(
-    _ work: inout Coursework, _ body: (inout Coursework, inout ClusterSession) throws -> Void
-  ) -> Bool {
-    var (problem, loss): (String?, String?)
-    let risk = typingAtRisk
-    defer { guardTyping(ifLost: risk) }
-    updateSession { session in
-      do { try body(&work, &session) } catch { problem = "\(error)" }
-      loss = work.takeProblem(of: &session)
-    }
-    if let problem { announce(problem, isProblem: true) }
-    if let loss { show(lostWork: loss) }
-    return problem == nil
-  }
-
-  package mutating func save(_ work: inout Coursework) -> Coursework.Files {
-    work.save(&session, history: history)
-  }
-
-  /// The text that a command wants edited. A node's file has a name.
-  package var draft: (name: String?, text: String)? {
-    command?.draft.map { (nil, $0) } ?? session.nodeDraft.map { ($0.name, $0.text) }
-  }
-
-  /// Whether taking the learner to another scene would interrupt their work.
-  package var isAtWork: Bool {
+  /// Whether the learner has begun a task, or a line in a shell, that another scene would interrupt.
+  package var hasBegunWork: Bool {
     let isSolving = lesson.map {
       $0.scene.task != nil && !$0.solved.contains($0.index) && !$0.showsSolution
         && $0.hasActed(on: timeline)
     }
-    return isSolving == true || isOnCall || session.isInExam || draft != nil
-      || isInShell && session.shellLine?.isEmpty == false
+    return isSolving == true || isOnCall || isInShell && status.shell?.typedLine?.isEmpty == false
   }
 
   /// What the learner is to do, for the side of the editor.
   package var task: [String] {
-    if let drill = session.drill, isOnCall { return [drill.incident.complaint] + drill.hints }
+    if let drill = sessionView.drill, isOnCall { return [drill.incident.complaint] + drill.hints }
     guard let lesson, lesson.isSolving else { return paragraphs }
     return paragraphs + lesson.scene.hints.prefix(lesson.hintsShown).map(lesson.figures.fill)
   }
@@ -86,31 +57,26 @@ extension AppState {
   package var printedLines: [String] {
     ((overlays.lastSheet?.sheet.lines ?? []) + commandLog.entries.suffix(6).flatMap(\.lines)).map {
       $0.runs.map(\.text).joined()
-    } + (podShell?.scrollback.lines(after: 0) ?? [])
+    } + (status.shell?.scrollback.lines(after: 0) ?? [])
   }
 
   /// Every word that `:` takes as a command of the dashboard's own.
   package static var commandNames: [String] { CommandWord.names }
 
-  package mutating func openWorkstation() { handle(Intent.workstation) }
-
   /// The page's Next and Back buttons. Unlike a key, they act whatever has the keyboard.
   package mutating func turnPage(isForward: Bool) {
-    let risk = typingAtRisk
     overlays = []
     notice = nil
-    if session.lesson != nil {
+    if status.activity.lesson != nil {
       withMode(\.lesson) { $0.handle(isForward ? .pageDown : .pageUp, in: $1) ?? [] }
-    } else if let drill = session.drill, isForward {
+    } else if let drill = sessionView.drill, isForward {
       let goesOn = isOnCall || drill.hasNext
       send(.drill(goesOn ? .next : .replay))
-    } else if let drill = session.drill {
+    } else if let drill = sessionView.drill {
       send(.drill(.question(drill.index - 1)))
     } else {
       say("No lesson is open; :lesson lists them", .warn)
     }
-    run(takeCommands())
-    guardTyping(ifLost: risk)
   }
 
   /// Shows a notice, in a popup if it is too long for its line.
@@ -134,27 +100,8 @@ extension AppState {
         .filter { !$0.isEmpty }.map(lesson.start.state.figures.fill)
     }
     return Narration(
-      lesson, choice: nil, on: timeline, columns: 10_000, rows: 8, beat: session.beat?.panel
+      lesson, choice: nil, on: timeline, columns: 10_000, rows: 8, beat: sessionView.scene?.beat
     ).blocks.joined()
       .flatMap { $0.map(\.text) }.filter { !$0.allSatisfy(\.isWhitespace) }
-  }
-}
-
-extension DashboardLoop {
-  package var currentTheme: Theme { theme }
-
-  /// The screen as it would look on another terminal.
-  package mutating func picture(
-    width: Int, height: Int, theme name: String, depth: ColorDepth, isAscii: Bool, isBig: Bool
-  ) -> CellBuffer {
-    var shown = state
-    (shown.isBig, shown.screenSize) = (isBig, (width, height))
-    let isKnown =
-      viewerTheme.map { $0.name == name && $0.theme.depth == depth && $0.isAscii == isAscii }
-      ?? false
-    if !isKnown { viewerTheme = (name, isAscii, Self.theme(name, [], depth, isAscii)) }
-    return MainScreen.render(
-      shown, width: width, height: height, theme: viewerTheme?.theme ?? currentTheme
-    ).buffer
   }
 }

@@ -1,7 +1,7 @@
 import KubeAPI
 import Manifests
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// The contents of `config.yaml`: options that are also flags, and the user's key bindings.

@@ -1,9 +1,9 @@
 import Screens
-import Session
+import SessionInterface
 
 extension DownloadProgress {
   /// The URL comes last, because a narrow screen cuts the line.
-  var text: String {
+  package var text: String {
     "downloading, \(bytesText(Int64(byteCount)))B in \(seconds)s; Ctrl-C stops: \(url)"
   }
 }
@@ -12,7 +12,7 @@ extension AppState {
   /// Shows how far a download has got, and clears that line when it ends. Called once a frame.
   mutating func showDownload() {
     let shown = downloadNotice
-    downloadNotice = session.download?.text
+    downloadNotice = status.commands.download?.text
     guard downloadNotice != shown else { return }
     if let downloadNotice {
       say(downloadNotice)

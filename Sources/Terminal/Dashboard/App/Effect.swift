@@ -1,7 +1,8 @@
-import Screens
-import FileAccess
 import Engine
+import FileAccess
 import Inspection
+import Screens
+import SessionInterface
 import TerminalCore
 
 /// A side effect that the main loop performs for `AppState`, which does no I/O itself.
@@ -31,11 +32,11 @@ public enum Effect: Sendable, Hashable {
 public enum ExportFormat: String, Sendable, Hashable, CaseIterable {
   case text, ansi, svg, html
 
-  static let htmlStart: String =
+  package static let htmlStart: String =
     "<!doctype html>\n<meta charset=\"utf-8\">\n<title>Orrery</title>\n"
 
   /// A text screenshot is recognised by the mode and clock that begin its status line.
-  var outputType: OutputType {
+  package var outputType: OutputType {
     guard self != .svg else { return .svg }
     guard self != .html else {
       return OutputType("an Orrery screenshot", .none) { $0.hasPrefix(Self.htmlStart) }
@@ -47,7 +48,7 @@ public enum ExportFormat: String, Sendable, Hashable, CaseIterable {
   }
 
   /// Chooses the format from the file extension.
-  init?(path: String) {
+  package init?(path: String) {
     switch path.split(separator: ".").last.map({ $0.lowercased() }) ?? "" {
     case "txt", "text": self = .text
     case "ansi", "ans": self = .ansi
@@ -79,8 +80,8 @@ extension AppState {
     let asksQuestions = !words.contains("--no-questions")
     let path = Self.outputPath(in: words.filter { $0 != "--no-questions" })
     guard !path.isEmpty else { return say("lesson save FILE.yaml [--no-questions]", .warn) }
-    guard !isBooting else { return sayBooting() }
-    guard !session.isLessonCluster, timeline.initialSpec.preload.isEmpty else {
+    guard !status.opening.isBooting else { return sayBooting() }
+    guard status.history.startsAtPowerOn, timeline.initialSpec.preload.isEmpty else {
       return say("Only your own cluster can be saved as a lesson, and not an imported one", .warn)
     }
     effects.append(

@@ -3,7 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
-import Session
+import SessionInterface
 import TerminalCore
 
 /// The programs that use the cluster through `--serve`.
@@ -11,7 +11,7 @@ extension AppState {
   /// The connected clients, from the longest form to the shortest.
   var clientLabels: [String] {
     let mostNames = 3
-    let names = session.clients.filter { !$0.connections.isEmpty }.map {
+    let names = (status.clients ?? []).filter { !$0.connections.isEmpty }.map {
       Actor(outside: $0.program).name
     }
     guard !names.isEmpty else { return ["kubectl"] }

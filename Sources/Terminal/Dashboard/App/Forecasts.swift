@@ -1,7 +1,7 @@
 import Basics
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import Story
 import StoryPlayback
 
@@ -9,9 +9,9 @@ extension AppState {
   /// Whether any line on the screen says what comes next.
   var showsNext: Bool {
     let fastestSpeed = 20_000
-    let isTooFast = observation.isLarge || speed.perMille ?? .max > fastestSpeed
-    guard session.hasScreen, !isBlind, !isOnCall, !hidesForecasts else { return false }
-    guard !(isRunning && guidedPace == nil && isTooFast) else { return false }
+    let isTooFast = observation.isLarge || status.clock.speed.perMille ?? .max > fastestSpeed
+    guard hasScreen, !isBlind, !isOnCall, !hidesForecasts else { return false }
+    guard !(status.clock.isRunning && status.story.guided == nil && isTooFast) else { return false }
     if let stage = sceneStage { return stage.has(.nowAndNext) }
     return showsStory || !snapshot.health.isWell && lesson == nil
   }
@@ -20,18 +20,18 @@ extension AppState {
   var showsStory: Bool { showsPicture || screen != .slowMotion && !geometry.story.isEmpty }
 
   var next: NextWords {
-    let nextStep = session.storyStatus.forecast.nextStep.planting(timeline.world)
+    let nextStep = status.story.forecast.nextStep.planting(timeline.world)
     var next = NextWords(nextStep, step: nextStep.entry?.unfinished(in: timeline.world))
-    next.settles = session.storyStatus.forecast.recoveryTime != nil
+    next.settles = status.story.forecast.recoveryTime != nil
     next.advice = next.settles ? nil : snapshot.health.advice
-    next.hasClients = !session.clients.isEmpty
-    next.isRunning = isRunning
-    next.looksFurther = session.storyStatus.forecast.looksFurther
-    next.idleChange = session.storyStatus.forecast.idleChange
-    next.silence = session.storyStatus.forecast.silence
+    next.hasClients = status.clients?.isEmpty == false
+    next.isRunning = status.clock.isRunning
+    next.looksFurther = status.story.forecast.looksFurther
+    next.idleChange = status.story.forecast.idleChange
+    next.silence = status.story.forecast.silence
     next.offer = offeredTrial.map { keys.naming("Press x to \($0.title).") }
     // Whoever goes from step to step is told the next one.
-    let isStepping = session.storyStatus.isReadingStep && nextStep.entry != nil
+    let isStepping = status.story.isReadingStep && nextStep.entry != nil
     let ending = StoryEnding(state: self)
     next.waysOn = isStepping ? [] : ending.waysOn
     if !next.waysOn.isEmpty, ending.keysFollowAdvice { next.advice = nil }
@@ -39,19 +39,22 @@ extension AppState {
   }
 
   /// A scenario's steps have the same key.
-  var offeredTrial: FaultTrial? { session.hasStepsLeft ? nil : session.storyStatus.forecast.trial }
+  var offeredTrial: FaultTrial? {
+    status.opening.scenarioStep != nil ? nil : status.story.forecast.trial
+  }
 
-  package mutating func lookAhead(while hasTime: () -> Bool) {
-    let seeksEnding =
-      session.hasScreen && showsPicture && speed.perMille != nil
-      && session.storyStatus.forecast.awaitsEnding
-    let isShown = showsNext || seeksEnding || quiz != nil && !isRunning
-    updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }
-    if snapshot.health.onlyAwaitsReaction, case .quiet = session.storyStatus.forecast.nextStep {
+  /// Whether the screen has a use for what a copy finds by running ahead.
+  package var needsForecast: Bool {
+    let mayEnd = hasScreen && showsPicture && status.clock.speed.perMille != nil
+    let seeksEnding = mayEnd && status.story.forecast.awaitsEnding
+    return showsNext || seeksEnding || quiz != nil && !status.clock.isRunning
+  }
+
+  /// Call it once the session has looked ahead. It may queue a command.
+  package mutating func followForecast() {
+    if snapshot.health.onlyAwaitsReaction, case .quiet = status.story.forecast.nextStep {
       snapshot.expectNoReaction(in: timeline.world)
     }
-    guard isQuizzing else { return }
-    withMode(\.quiz) { $0.follow($1) }
-    run(takeCommands())
+    if isQuizzing { withMode(\.quiz) { $0.follow($1) } }
   }
 }

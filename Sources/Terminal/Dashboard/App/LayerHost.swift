@@ -2,7 +2,7 @@ import Engine
 import KubeAPI
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// Gives keys to the layers, and carries out what they ask for.
@@ -123,8 +123,8 @@ extension AppState {
   }
 
   /// Says once, when a mode starts, which of the user's own keys it takes.
-  mutating func announceReservedKeys() {
-    guard keys.isChanged, session.hasScreen else { return }
+  package mutating func announceReservedKeys() {
+    guard keys.isChanged, hasScreen else { return }
     let context = layerContext
     let stack = modes.stack(in: context)
     let notices = stack.filter { !modes.announced.contains($0.name) }.compactMap {
@@ -136,13 +136,13 @@ extension AppState {
   }
 
   /// - Parameter risk: `typingAtRisk` before a change that the user's keys did not ask for.
-  mutating func guardTyping(ifLost risk: TypingGuard.Cause?) {
+  package mutating func guardTyping(ifLost risk: TypingGuard.Cause?) {
     guard let risk, risk != typingAtRisk else { return }
     guardTyping(because: risk)
   }
 
   package mutating func guardTyping(because cause: TypingGuard.Cause) {
-    guard session.hasScreen, !isInShell else { return }
+    guard hasScreen, !isInShell else { return }
     modes.typingGuard = TypingGuard(cause: cause)
     modes.shell.typedAhead = ""
   }
@@ -151,24 +151,33 @@ extension AppState {
   package mutating func noteDropped(_ dropped: [Key]) {
     if prompt == nil, TypingGuard.opensLine(dropped, keys) { guardTyping(because: .keysDropped) }
   }
-
-  public mutating func play(_ player: LessonPlayer) { updateSession { $0.play(player) } }
 }
 
 /// What the rest of the dashboard needs to know about the modes.
 extension AppState {
-  public var lesson: LessonPlayer? { session.shownLesson }
+  public var lesson: LessonPlayer? { sessionView.shownLesson }
   package var quiz: Quiz? { modes.quiz.quiz }
-  var podShell: PodShell? { session.podShell }
-  var isOnCall: Bool { session.isOnCall }
-  var sceneStage: Scene.Stage? {
-    if session.isOnDetour {
-      return homeScreen == .overview && !modes.lesson.isHidden ? session.stageOfDetour : nil
+  var isOnCall: Bool { status.activity.isOnCall }
+  package var sceneStage: Scene.Stage? {
+    if status.activity.lesson?.isOnDetour == true {
+      return homeScreen == .overview && !modes.lesson.isHidden
+        ? status.activity.lesson?.stageOfDetour : nil
     }
     guard let lesson,
       let whole = modes.lesson.stage(of: lesson, on: homeScreen, isUnderBanner: framing.isAbove)
     else { return nil }
-    return (lesson.phase == .intro ? lesson.scene.openingStage : session.beat?.panel.stage) ?? whole
+    return (lesson.phase == .intro ? lesson.scene.openingStage : sessionView.scene?.beat?.stage)
+      ?? whole
+  }
+
+  /// What stands on the bottom line, while that is open.
+  package var typedText: String? { prompt?.text }
+  /// Whether a lesson shows an answer for a moment, so that frames must follow each other.
+  package var hasFreshAnswer: Bool { modes.lesson.hasFreshAnswer }
+
+  /// Whether the first of these keys is a line break within text that was pasted.
+  package func isPastedLineBreak(_ keys: ArraySlice<Key>) -> Bool {
+    modes.prompt.isPastedLineBreak(keys)
   }
 
   /// Whether the screen must keep the next step to itself.
@@ -177,21 +186,20 @@ extension AppState {
   var hidesForecasts: Bool { lesson?.isAsking == true || isQuizzing || isPuzzling }
   /// Whether the screen must keep the cause of a trouble to itself.
   var isPuzzling: Bool { lesson?.isPuzzling == true }
-  var isBlind: Bool { session.hidesCluster }
+  var isBlind: Bool { status.hidesCluster(in: sessionView) }
 
-  var isShellOpen: Bool { session.isShellOpen }
-  var isShellOpening: Bool { command.map { !$0.isFinished && $0.opensTerminal } ?? false }
+  var isShellOpening: Bool {
+    status.commands.foreground.map { !$0.isFinished && $0.traits.contains(.opensTerminal) } ?? false
+  }
   var isInShell: Bool {
-    podShell != nil && modes.shell.isFocused && overlays.isEmpty && prompt == nil
+    status.shell != nil && modes.shell.isFocused && overlays.isEmpty && prompt == nil
   }
 
   /// What to say if the place that takes the user's text closes; nil if keys are not text. The
   /// command line is not among these places, because only the user closes it.
-  var typingAtRisk: TypingGuard.Cause? {
+  package var typingAtRisk: TypingGuard.Cause? {
     if context == .menu { return .menuClosed }
-    if modes.shell.isFocused && podShell != nil || isShellOpening { return .shellClosed }
+    if modes.shell.isFocused && status.shell != nil || isShellOpening { return .shellClosed }
     return modes.drill.typesWithoutColon && isOnCall ? .drillEnded : nil
   }
-
-  /// What `f` would act on.
 }

@@ -39,7 +39,8 @@ extension AppState {
 
   /// A command's output would cover the steps that it causes.
   mutating func closeLongOutput() {
-    guard stream == nil, !isOnCall, CommandLogView(context: layerContext).isInTheWay else { return }
+    guard status.commands.stream == nil, !isOnCall, CommandLogView(context: layerContext).isInTheWay
+    else { return }
     commandLog.isVisible = false
   }
 
@@ -53,12 +54,12 @@ extension AppState {
       send(.closeStream)
     } else if isZoomed {
       isZoomed = false
-    } else if seek != nil {
+    } else if status.clock.isSeeking {
       send(.pause)
     } else if !filter.isEmpty {
       filter = ""
       say("filter cleared")
-    } else if isShellOpen {
+    } else if status.isShellOpen {
       send(.closeShell)
     } else if isInsideMachine, whatIf == nil {
       selectOwnMachine()
@@ -81,7 +82,9 @@ extension AppState {
 
   /// While time runs, this is limited to four times a second, so that the overlays stay readable.
   mutating func refreshOverlays(isForced: Bool = false) {
-    guard isForced || !isRunning || realNow >= lastSheetUpdate + 250_000 else { return }
+    guard isForced || !status.clock.isRunning || realNow >= lastSheetUpdate + 250_000 else {
+      return
+    }
     lastSheetUpdate = realNow
     updateCommandLog()
     guard !overlays.isEmpty else { return }

@@ -3,7 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 
 /// Opens screens, gives them their context, and carries out their actions.
 extension AppState {
@@ -11,7 +11,7 @@ extension AppState {
     ScreenID.screens.reduce(into: [:]) { $0[$1.id] = $1.init() }
   }
 
-  subscript<Kind: Screen>(_: Kind.Type) -> Kind {
+  package subscript<Kind: Screen>(_: Kind.Type) -> Kind {
     get { screens[Kind.id] as? Kind ?? Kind() }
     set { screens[Kind.id] = newValue }
   }

@@ -1,7 +1,7 @@
 import Basics
 import Engine
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 extension AppState {
@@ -9,7 +9,7 @@ extension AppState {
   var context: KeyMapEntry.Context { overlays.keyContext }
 
   /// Updates the view for a key and returns what the session has to do. Never changes the world.
-  mutating func reduce(_ key: Key) -> [SessionCommand] {
+  package mutating func reduce(_ key: Key) -> [SessionCommand] {
     let line = ScreenClicks(state: self).command(at: key)
     guard line == nil else {
       ask(.command, text: line ?? "")
@@ -25,7 +25,7 @@ extension AppState {
   /// Adds a command to the reducer's result.
   mutating func send(_ command: SessionCommand) { commands.append(command) }
 
-  mutating func takeCommands() -> [SessionCommand] {
+  package mutating func takeCommands() -> [SessionCommand] {
     defer { commands = [] }
     return commands
   }
@@ -70,7 +70,7 @@ extension AppState {
 
   private mutating func dispatch(_ key: Key) {
     notice = nil
-    if key == .pageDown, session.lesson?.lesson.isStepped == true { clearWayForClicker() }
+    if key == .pageDown, sessionView.lesson?.lesson.isStepped == true { clearWayForClicker() }
     if offerToLayers(key) { return settleCursors() }
     if key == .ctrl("c"), let actions = CommandOutput(context: layerContext).interruption {
       return perform(actions)
@@ -140,7 +140,7 @@ extension AppState {
     say(IgnoredInput.notice(for: key, advice: "press ? for the keys"), .warn)
   }
 
-  mutating func apply(_ intent: Intent) {
+  package mutating func apply(_ intent: Intent) {
     if let refusal = layerContext.refusal(of: intent) { return say(refusal, .warn) }
     let entersSetup = didReachSetup
     // Don't reset this on a click: a click on a hint calls `apply` again with the hint's intent.
@@ -163,7 +163,8 @@ extension AppState {
     case .slowMotion: openSlowMotion()
     case .faster: send(.changePace(1))
     case .slower: send(.changePace(-1))
-    case .undo where isShellOpen, .redo where isShellOpen, .startOver where isShellOpen:
+    case .undo where status.isShellOpen, .redo where status.isShellOpen,
+      .startOver where status.isShellOpen:
       say("close the shell with Esc first", .warn)
     case .undo: send(.undo)
     case .redo: send(.redo)
@@ -237,8 +238,8 @@ extension AppState {
     case .edit: act { ObjectCommands(context: $0).edit() }
     case .logs: act { ObjectCommands(context: $0).logs() }
     case .describe: act { ObjectCommands(context: $0).describe() }
-    case .leaveShell where !isShellOpen: say("no shell is open")
-    case .workstation where !isShellOpen || podShell?.isOnWorkstation == false:
+    case .leaveShell where !status.isShellOpen: say("no shell is open")
+    case .workstation where !status.isShellOpen || status.shell?.place != .workstation:
       send(.run("ssh " + NodeLogin.workstation))
     case .podShell, .workstation, .leaveShell: withMode(\.shell) { $0.enter($1) }
     case .mark: send(.mark(""))

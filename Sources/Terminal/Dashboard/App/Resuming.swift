@@ -1,21 +1,15 @@
 import Screens
-import Session
 
-/// Notes how the dashboard is left, and opens it that way again.
+/// Notes which view the dashboard is left in, and opens that again.
 extension AppState {
-  /// Nil while a lesson or a drill has the screen.
-  var runPlace: RunPlace? {
-    guard !session.isLessonCluster else { return nil }
+  /// The name of the open view, and the line that opens it if it is a list of some kind of objects.
+  package var openView: (name: String, list: String?) {
     let list = homeScreen == .resources ? self[ResourcesScreen.self].settings.kind.plural : nil
-    return RunPlace(session, view: homeScreen.description, list: list)
+    return (homeScreen.description, list)
   }
 
-  public mutating func resume(_ place: RunPlace?, lecture: LecturePlace?) {
-    if let place {
-      updateSession(place.restore)
-      if let list = place.list { _ = submitList([list]) }
-      if let view = ScreenID.allCases.first(where: { $0.description == place.view }) { visit(view) }
-    }
-    if let lecture { updateSession(lecture.open) }
+  package mutating func reopenView(named name: String, list: String?) {
+    if let list { _ = submitList([list]) }
+    if let view = ScreenID.allCases.first(where: { $0.description == name }) { visit(view) }
   }
 }

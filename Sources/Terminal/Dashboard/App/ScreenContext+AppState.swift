@@ -2,7 +2,7 @@ import Basics
 import Inspection
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import StoryPlayback
 
 extension ScreenContext {
@@ -23,10 +23,10 @@ extension ScreenContext {
     filter = state.filter
     isZoomed = state.isZoomed && other == nil
     isBig = state.isBig || state.framing.isUnderBoard
-    isSlow = state.isSlow
-    pass = other == nil ? state.session.storyStatus.stop?.pass : nil
+    isSlow = state.status.isSlow
+    pass = other == nil ? state.status.story.stop?.pass : nil
     step = other == nil ? state.litStep : nil
-    firstUnshownStep = state.guidedPace?.firstUnshown
+    firstUnshownStep = state.status.story.guided?.firstUnshown
     stepProgress =
       other == nil
       ? state.stepProgress : state[SlowMotionScreen.self].travel.progress(at: state.realNow)
@@ -40,24 +40,25 @@ extension ScreenContext {
     next = state.hidesForecasts || other != nil ? nil : state.next
     chart = other == nil ? StoryEnding(state: state).chart : nil
     hasEnded = chart != nil && StoryEnding(state: state).ending != nil
-    storyChart = { state.session.storyStatus.chart }
-    isReadingStep = state.session.storyStatus.isReadingStep
-    sceneEndings = other == nil ? state.session.sceneEndings : []
-    closeUp = { CloseUpFacts(state.session) }
-    runningCommand = state.session.jobs.all.last { $0.isForeseeable && !$0.isRewound }?.title
-    isBooting = state.isBooting
+    storyChart = { state.status.story.chart }
+    isReadingStep = state.status.story.isReadingStep
+    sceneEndings = other == nil ? state.status.activity.lesson?.endings ?? [] : []
+    closeUp = { CloseUpFacts(state.sessionView) }
+    runningCommand = state.status.commands.all.last { $0.traits.contains(.goesOnChanging) }?.title
+    isBooting = state.status.opening.isBooting
     prefersPictures = state[OverviewScreen.self].layout != .tables
     dockRows = CommandLogView(context: layers).height + RoleBar(context: layers).height
     commandRows = { CommandLogView(context: layers).rowsInPane(about: $0, $1) }
     hasOverlay = !state.overlays.isEmpty || state.isInShell
-    hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
-    track = state.track
+    hasSomethingToClose =
+      !state.filter.isEmpty || state.commandLog.isVisible || state.status.clock.isSeeking
+    track = state.sessionView.track
     clientLabels = state.clientLabels
     geometry = state.geometry
-    hasClients = state.session.clients.contains { !$0.connections.isEmpty }
+    hasClients = state.status.clients?.contains { !$0.connections.isEmpty } == true
     criticalMachines = state.criticalMachines
     soughtFocus = state.modes.lesson.focusSearch == nil ? [] : Spotlight(state.layerContext).targets
-    openedAt = state.session.openedAt
+    openedAt = state.status.opening.openedAt
     selectedObject = { state.reference(of: state.selectedRow) }
     podDetails = { uid in
       let details = DetailLines(context: state.layerContext)
@@ -75,7 +76,7 @@ extension ViewRules {
     isQuizzing = state.isQuizzing
     isPuzzling = state.isPuzzling
     isInLesson = lesson != nil
-    isForRoom = stage != nil && state.session.lesson?.lesson.isStepped == true
+    isForRoom = stage != nil && state.sessionView.lesson?.lesson.isStepped == true
     isUnderNarration = state.framing.hidesTabs
     followsSubject = !isOfOtherCluster && !isInLesson && !state.isOnCall && !isQuizzing
     let stageHidesSelection = stage?.has(.selection) == false && !state.modes.lesson.showsSelection
@@ -86,15 +87,14 @@ extension ViewRules {
 }
 
 extension CloseUpFacts {
-  fileprivate init(_ session: ClusterSession) {
+  fileprivate init(_ view: SessionView) {
     self.init()
-    guard let player = session.shownLesson else { return }
-    let beat = session.beat?.panel
+    guard let player = view.lesson, let scene = view.scene else { return }
     opening = ClusterView(WorldTimeline(player.start.world))
     // A scene that plays by itself lights all that it has changed.
-    earlier = player.scene.hasBeats ? beat.map { ClusterView($0.earlier) } : opening
-    counterpart = session.counterpart.map(ClusterView.init)
-    call = beat?.call
-    answers = session.panelsSoFar.compactMap(\.answer)
+    earlier = player.scene.hasBeats ? scene.beat.map { ClusterView($0.earlier) } : opening
+    counterpart = scene.counterpart.map(ClusterView.init)
+    call = scene.beat?.call
+    answers = scene.beatsSoFar.compactMap(\.answer)
   }
 }

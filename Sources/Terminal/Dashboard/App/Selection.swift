@@ -8,7 +8,7 @@ extension AppState {
   var masters: [String] { snapshot.masters }
 
   var rows: PaneRows { PaneRows(source: openScreen.source, snapshot: snapshot, cursors: cursors) }
-  func rowCount(_ pane: Pane) -> Int { rows.count(pane) }
+  package func rowCount(_ pane: Pane) -> Int { rows.count(pane) }
   func row(_ pane: Pane, _ index: Int) -> RowID? { rows.row(pane, index) }
 
   func cursor(_ pane: Pane) -> PaneCursor { cursors[pane] }
@@ -61,7 +61,7 @@ extension AppState {
     settleCursors()
   }
 
-  mutating func select(_ pane: Pane, index: Int) {
+  package mutating func select(_ pane: Pane, index: Int) {
     let count = rowCount(pane)
     let index = min(max(index, 0), max(count - 1, 0))
     (cursors[pane].index, cursors[pane].standIn) = (index, nil)

@@ -3,7 +3,7 @@ import Engine
 import KubeAPI
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import Story
 import StoryPlayback
 import TerminalCore
@@ -27,7 +27,7 @@ extension AppState {
   }
 
   /// Whether frames must follow each other although no key is pressed.
-  var isAnimatingSlowMotion: Bool {
+  package var isAnimatingSlowMotion: Bool {
     isPlayingSlowMotion || screen == .slowMotion && self[SlowMotionScreen.self].travel.isMoving
   }
 
@@ -37,8 +37,8 @@ extension AppState {
 
   /// The step that LAST tells.
   var shownStep: Step? {
-    if let step = session.storyStatus.stop?.pass?.step, step.grounds != nil { return step }
-    if caption != nil, let step = guidedPace?.step { return step }
+    if let step = status.story.stop?.pass?.step, step.grounds != nil { return step }
+    if caption != nil, let step = status.story.guided?.step { return step }
     return lastRow?.step
   }
 
@@ -59,7 +59,7 @@ extension AppState {
     guard let word = words.first else { return openSlowMotion(.lastWrite) }
     let name = String(word.trimmingPrefix("service/").trimmingPrefix("svc/"))
     let named = timeline.world.objects(.service).map(\.key).filter { $0.name == name }
-    guard let key = named.first(where: { $0.namespace == session.defaultNamespace }) ?? named.first
+    guard let key = named.first(where: { $0.namespace == status.commands.namespace }) ?? named.first
     else {
       if word == "election" { return openSlowMotion(.lastElection) }
       return say(
@@ -72,14 +72,14 @@ extension AppState {
   mutating func openSlowMotion(
     _ subject: SlowMotion.Subject, keeping isKept: ((SlowMotion.Hop) -> Bool)? = nil
   ) {
-    guard !isBooting else { return sayBooting() }
+    guard !status.opening.isBooting else { return sayBooting() }
     guard var motion = SlowMotion(subject, in: timeline) else { return say(subject.refusal, .warn) }
     if let scene = lesson?.scene, sceneStage != nil { motion = motion.keeping(scene.shows) }
     if let isKept { motion = motion.keeping(isKept) }
     while !overlays.isEmpty { back() }
     commandLog.isVisible = false
     notice = nil
-    if isRunning { send(.pause) }
+    if status.clock.isRunning { send(.pause) }
     let isTable = self[OverviewScreen.self].layout == .tables
     self[SlowMotionScreen.self] = SlowMotionScreen(
       motion, from: homeScreen, at: moment, isTable: isTable)
@@ -93,7 +93,7 @@ extension AppState {
   /// Draws the hop that a lesson's beat has, in the place of the scene's view.
   mutating func showBeat() {
     defer { readRows() }
-    guard let motion = session.beat?.panel.motion else { return }
+    guard let motion = sessionView.scene?.beat?.motion else { return }
     self[SlowMotionScreen.self] = SlowMotionScreen(beat: motion, from: homeScreen, at: moment)
     cursors[.hops] = PaneCursor()
     show(.slowMotion)

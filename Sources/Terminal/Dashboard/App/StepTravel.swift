@@ -2,7 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 import Story
 import StoryPlayback
 
@@ -37,13 +37,13 @@ struct StepTravel: Sendable {
 
 extension AppState {
   /// The step whose actor and way the picture lights.
-  var litStep: Step? { session.storyStatus.stop?.step ?? toldStep }
+  var litStep: Step? { status.story.stop?.step ?? toldStep }
 
   private var toldStep: Step? {
-    guard let pace = guidedPace else { return nil }
+    guard let pace = status.story.guided else { return nil }
     // A command that is given during a pause ends a moment after the last step that it causes.
     let recent = pace.step.flatMap {
-      !isRunning && timeline.now - $0.at < .milliseconds(50) ? $0 : nil
+      !status.clock.isRunning && timeline.now - $0.at < .milliseconds(50) ? $0 : nil
     }
     return pace.lit ?? recent
   }
@@ -51,17 +51,19 @@ extension AppState {
   /// A repeat gets only a glance, and nothing travels in it.
   private var travellingStep: Step? {
     guard let step = litStep else { return nil }
-    let isGlance = isRunning && guidedPace?.tempo.showsNews == false
+    let isGlance = status.clock.isRunning && status.story.guided?.tempo.showsNews == false
     let drawsMachines = showsPicture && screen != .slowMotion || screen == .topology
     return drawsMachines && !isGlance ? step : nil
   }
 
   var stepProgress: Int { travel.progress(of: travellingStep, at: realNow) }
-  var isMarkTravelling: Bool { stepProgress < 1000 }
+  package var isMarkTravelling: Bool { stepProgress < 1000 }
 
   mutating func followTravel() {
     guard travel.isOn else { return }
     let step = travellingStep
-    travel.follow(step, readingTime: isRunning ? guidedPace?.tempo.readingTime : nil, at: realNow)
+    travel.follow(
+      step, readingTime: status.clock.isRunning ? status.story.guided?.tempo.readingTime : nil,
+      at: realNow)
   }
 }

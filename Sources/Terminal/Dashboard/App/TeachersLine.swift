@@ -1,7 +1,7 @@
 import Basics
 import Engine
 import Screens
-import Session
+import SessionInterface
 
 /// A command that the teacher runs in every learner's cluster. It asks nothing, and works in a drill.
 extension AppState {
@@ -10,33 +10,24 @@ extension AppState {
     "fail", "heal", "kill", "restart", "load", "node", "kubeadm", "ssh",
   ]
 
-  /// Throws for a line that is of no use in any cluster.
-  package static func check(teachersLine line: String) throws(ClassProblem) {
+  /// Why a line is of no use in any cluster, if it is not.
+  package static func problem(inTeachersLine line: String) -> String? {
     let words = ShellWords.split(line)
-    guard let word = words.first else { throw ClassProblem("expected a command") }
+    guard let word = words.first else { return "expected a command" }
     let isOwn = (CommandWord.names + ["class", "drill", "lessons", "q!"]).contains(word)
     guard !isOwn || clusterWords.contains(word) else {
-      throw ClassProblem(
-        "\(word) does not act on a cluster; expected a shell line, or fail or heal")
+      return "\(word) does not act on a cluster; expected a shell line, or fail or heal"
     }
-    guard word == "fail" else { return }
+    guard word == "fail" else { return nil }
     do throws(FaultProblem) { _ = try Fault(words: Array(words.dropFirst())) } catch {
-      throw ClassProblem(error.message)
+      return error.message
     }
+    return nil
   }
 
-  /// Whether a command can start without cutting one of the learner's short.
-  package var isFreeForCommand: Bool {
-    !isBooting && seek == nil && draft == nil && !session.jobs.holdsNextLine
-  }
-
-  /// Starts the line, and returns why it was refused, if it was.
-  package mutating func start(teachersLine line: String) -> String? {
+  /// Queues the line's commands. Returns how many overlays are the learner's own.
+  package mutating func submit(teachersLine line: String) -> Int {
     let words = ShellWords.split(line)
-    let risk = typingAtRisk
-    defer { guardTyping(ifLost: risk) }
-    if setup != nil { run([.finishSetup]) }
-    if command?.isEndless == false { run([.closeCommand]) }
     if overlays.last is LogSheet { back() }
     notice = nil
     let ownOverlays = overlays.count
@@ -45,9 +36,11 @@ extension AppState {
     } else if !Self.clusterWords.contains(words.first ?? "") || !submitOwn(words) {
       send(.run(line))
     }
-    run(takeCommands())
-    // The learner's next letter must not answer a question about the teacher's command.
-    if context == .question, overlays.count > ownOverlays { handle(Intent.confirm) }
-    return notice.flatMap { $0.role == .error || $0.role == .warn ? $0.text : nil }
+    return ownOverlays
+  }
+
+  /// Whether a question lies on top of so many overlays.
+  package func hasQuestion(above count: Int) -> Bool {
+    context == .question && overlays.count > count
   }
 }

@@ -3,7 +3,7 @@ import Engine
 import Explain
 import Inspection
 import Screens
-import Session
+import SessionInterface
 import StoryPlayback
 
 /// Injecting, confirming and healing faults: the keys `f` and `H`, and the commands that do the same.
@@ -34,7 +34,7 @@ struct FaultActions: ContextReader {
   }
 
   func failOrHeal() -> [LayerAction] {
-    guard !session.isBooting else { return [.sayBooting] }
+    guard !status.opening.isBooting else { return [.sayBooting] }
     guard let target else {
       let menu = FaultMenu(context: context)
       if case .loop? = context.subject { return menu.open() }
@@ -61,7 +61,7 @@ struct FaultActions: ContextReader {
 
   /// Where undo can take it back, the key asks nothing.
   private func injectByKey(_ fault: Fault) -> LayerAction {
-    session.canUndo ? .send(injection(of: fault)) : injectOrConfirm(fault)
+    status.history.canUndo ? .send(injection(of: fault)) : injectOrConfirm(fault)
   }
 
   /// Injects the fault, or asks for confirmation first if etcd would lose its quorum.
@@ -83,7 +83,7 @@ struct FaultActions: ContextReader {
   }
 
   var exits: [(target: Fault.Target, words: String)] {
-    session.isBooting ? [] : observation.exits(in: timeline.world)
+    status.opening.isBooting ? [] : observation.exits(in: timeline.world)
   }
 
   /// The notice to show when there are no faults to heal. It mentions problems that healing cannot
@@ -93,13 +93,13 @@ struct FaultActions: ContextReader {
     let wrong = (observation.alarmText.map { ["etcd raised \($0)"] } ?? []) + exits.map { $0.words }
     let reported = wrong.isEmpty ? [] : [wrong.joined(separator: "; ")]
     let problems = snapshot.health.troubles.problems.map(\.clause)
-    let rest = Leftovers(session).remarks + reported + problems
+    let rest = Leftovers(context).remarks + reported + problems
     return rest.first.map { "no active faults; " + $0 } ?? "nothing is broken"
   }
 
   func healAll() -> [LayerAction] {
     let count = observation.faults.count
-    let leftovers = Leftovers(session)
+    let leftovers = Leftovers(context)
     guard count > 0 else {
       return [leftovers.undoing.isEmpty ? .say(nothingBroken) : .enter(leftovers.undoing)]
     }
@@ -120,7 +120,7 @@ struct FaultActions: ContextReader {
   // MARK: Commands
 
   func fail(_ words: [String]) -> [LayerAction] {
-    guard !session.isBooting else { return [.sayBooting] }
+    guard !status.opening.isBooting else { return [.sayBooting] }
     do throws(FaultProblem) {
       let fault = try Fault(words: words)
       guard case .process("masters", let name) = fault.target else {
@@ -164,7 +164,7 @@ struct FaultActions: ContextReader {
   /// `:restart` restarts the control plane, as the etcd restore procedure requires. `:restart all`
   /// includes every kubelet and kube-proxy.
   func restart(_ words: [String]) -> [LayerAction] {
-    guard !session.isBooting else { return [.sayBooting] }
+    guard !status.opening.isBooting else { return [.sayBooting] }
     guard words.isEmpty || words == ["control-plane"] || words == ["all"] else {
       return [.say("usage: restart [control-plane | all]; for pods, use rollout restart", .warn)]
     }
@@ -222,7 +222,7 @@ extension ClusterHealth {
   }
 
   /// What has to be restarted.
-  var staleCacheRemedy: String? {
+  package var staleCacheRemedy: String? {
     guard !staleCaches.isEmpty else { return nil }
     return staleCaches == [.controllerManager] ? "control-plane" : "all"
   }

@@ -1,12 +1,12 @@
 import Basics
-import Session
+import SessionInterface
 
 /// `:goto`, with a time since power-on or a distance from now.
 struct GoToCommand: ContextReader {
   let context: LayerContext
 
   func run(_ text: String) -> LayerAction {
-    guard !session.isBooting else { return .sayBooting }
+    guard !status.opening.isBooting else { return .sayBooting }
     let sign = text.first.flatMap { "+-".contains($0) ? $0 : nil }
     guard let tick = Self.tick(String(text.dropFirst(sign == nil ? 0 : 1))) else {
       return .say("goto 90s or goto 0:01:30, counted from power-on; +5s or -5s from now", .warn)

@@ -3,7 +3,7 @@ import Branching
 import Engine
 import Inspection
 import KubeAPI
-import Session
+import SessionInterface
 
 /// What the menus' entries have left behind that is not an active fault. `H` undoes or names it.
 struct Leftovers {
@@ -16,9 +16,9 @@ struct Leftovers {
   static let taintKey: String = "experiment"
   static let badTag: String = ":no-such-tag"
 
-  init(_ session: ClusterSession) {
-    self.init(ofCommandsIn: session)
-    let timeline = session.timeline
+  init(_ context: LayerContext) {
+    let timeline = context.timeline
+    self.init(ofCommandsIn: timeline, namespace: context.status.commands.namespace)
     let past = timeline.inputs[..<timeline.seen]
     remarks += past.reversed().prefix { !$0.input.replacesEtcdData }.compactMap {
       Self.damage(by: $0, in: timeline.world)
@@ -26,9 +26,8 @@ struct Leftovers {
   }
 
   /// Without the damage that faults have done, which no command undoes.
-  init(ofCommandsIn session: ClusterSession) {
-    namespace = session.defaultNamespace
-    let timeline = session.timeline
+  init(ofCommandsIn timeline: Timeline, namespace: String) {
+    self.namespace = namespace
     let commands = timeline.inputs[..<timeline.seen].compactMap { $0.command?.words }
     for words in commands.unique { read(Array(words.dropFirst()), in: timeline.world) }
   }

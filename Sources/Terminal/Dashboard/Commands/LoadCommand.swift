@@ -1,7 +1,7 @@
 import Engine
 import Inspection
 import KubeAPI
-import Session
+import SessionInterface
 
 /// `:load` and the keys that turn the load up and down.
 struct LoadCommand: ContextReader {
@@ -35,7 +35,7 @@ struct LoadCommand: ContextReader {
   }
 
   private func setLoad(_ rate: Int, on target: ObjectReference?) -> LayerAction {
-    guard !session.isBooting else { return .sayBooting }
+    guard !status.opening.isBooting else { return .sayBooting }
     guard let target else { return .say("create a Service or a Deployment to load first", .warn) }
     let amount: String = rate == 0 ? "off" : "\(rate) requests/s, which need \(rate)m of CPU"
     return .send(

@@ -1,7 +1,7 @@
-import Screens
 import Engine
 import KubeAPI
-import Session
+import Screens
+import SessionInterface
 
 /// The keys that type a command about what is selected: `e`, `E`, `d` and `l`.
 struct ObjectCommands: ContextReader {
@@ -69,11 +69,11 @@ struct ObjectCommands: ContextReader {
   }
 
   private func run(_ line: String) -> [LayerAction] {
-    [session.isBooting ? .sayBooting : .send(.run(line))]
+    [status.opening.isBooting ? .sayBooting : .send(.run(line))]
   }
 
   private func refuse(_ advice: String) -> [LayerAction] {
-    guard !session.isBooting else { return [.sayBooting] }
+    guard !status.opening.isBooting else { return [.sayBooting] }
     let isCovered = context.subject == nil && !context.overlays.isEmpty
     return [.say(isCovered ? "press Esc first, then " + advice : advice)]
   }

@@ -1,6 +1,7 @@
 import Basics
 import Lessons
 import Screens
+import SessionInterface
 import TerminalCore
 import Widgets
 
@@ -14,7 +15,7 @@ struct DrillBanner {
 
   /// Nil without a drill, and for the dashboard below the banner.
   init?(_ context: LayerContext, width: Int, height: Int) {
-    guard !context.isUnderBanner, let player: DrillPlayer = context.session.drill,
+    guard !context.isUnderBanner, let player: DrillPlayer = context.sessionView.drill,
       width >= ScreenLayout.minimum.width, height >= ScreenLayout.minimum.height
     else { return nil }
     self.context = context
@@ -28,7 +29,7 @@ struct DrillBanner {
     }
     var most: Int = max(min(height - 20, 14), 6)
     var text: [[TextRun]]
-    if context.session.isReplayingDrill {
+    if context.status.activity == .drill(.replay) {
       // A fixed height keeps the view still.
       lines = Array((wrap(player.chapter(at: context.timeline.now)) + [[]]).prefix(2))
       return
@@ -37,7 +38,7 @@ struct DrillBanner {
       let score = player.scoreLines + [player.isMock ? review : verdict]
       text = (player.showsScore ? score : [verdict] + player.causeLines).flatMap(wrap)
       if player.showsScore { most = max(most, height - 14) }
-    } else if !isTall, context.isInShell, context.session.podShell?.isOnNode == true {
+    } else if !isTall, context.isInShell, context.status.shell?.isOnMachine == true {
       // The shell needs the rows.
       let marks: [TextRun] = player.checkRuns
       let held: Int = marks.count { $0.role == .ok }
@@ -93,16 +94,17 @@ struct DrillBanner {
   }
 
   private var status: String {
-    if context.session.isReplayingDrill { return "Replay; \"you\" is any kubectl user" }
+    if context.status.activity == .drill(.replay) { return "Replay; \"you\" is any kubectl user" }
     let time: String =
       player.secondsLeft.map { DrillResult.clock($0) + " left" }
       ?? DrillResult.clock(player.seconds)
-    guard context.session.isOnCall else {
+    guard context.status.activity.isOnCall else {
       return player.isExam && player.hasNext ? time : "seed \(player.incident.drill.seed)"
     }
     guard !player.isSealed, let since = player.judge.holdsSince else { return time }
     let steady: Int = player.incident.drill.steady.wholeSeconds
     let held: Int = min((context.timeline.now - since).wholeSeconds, steady)
-    return "holding \(held) of \(steady) s\(context.session.isRunning ? "" : ", paused")   \(time)"
+    return
+      "holding \(held) of \(steady) s\(context.status.clock.isRunning ? "" : ", paused")   \(time)"
   }
 }

@@ -2,7 +2,7 @@ import Basics
 import Engine
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// A drill's keys and commands.
@@ -22,7 +22,7 @@ struct DrillMode: Mode {
     .move(.right),
   ]
 
-  func isActive(in context: LayerContext) -> Bool { context.session.drill != nil }
+  func isActive(in context: LayerContext) -> Bool { context.status.activity.isDrill }
 
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
 
@@ -32,7 +32,8 @@ struct DrillMode: Mode {
     let row = keys(in: context).first { $0.isOn && $0.takes(key, in: context) }
     self = DrillMode()
     if let row { return row.perform(&self, key) }
-    guard context.session.isOnCall, let intent = context.keys.intent(key, in: context.keyContext)
+    guard context.status.activity.isOnCall,
+      let intent = context.keys.intent(key, in: context.keyContext)
     else { return nil }
     let onCall = OnCall(context: context)
     if case .scroll = intent, context.overlays.isEmpty, onCall.showsLog {
@@ -45,12 +46,12 @@ struct DrillMode: Mode {
   }
 
   func keys(in context: LayerContext) -> [LayerKey<Self>] {
-    guard let player = context.session.drill else { return [] }
+    guard let player = context.sessionView.drill else { return [] }
     return drillKeys(player, context) + onCallKeys(context)
   }
 
   private func drillKeys(_ player: DrillPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
-    let isOnCall = context.session.isOnCall
+    let isOnCall = context.status.activity.isOnCall
     func command(_ word: String) -> (inout Self, Key) -> [LayerAction] {
       { _, _ in Self.command([word], in: context) }
     }
@@ -62,7 +63,7 @@ struct DrillMode: Mode {
       : player.isSealed || player.hasNext || player.isExam && player.drills.count > 1
     let next = ModeHint(
       isOnCall ? player.skipTitle : laterTitle, label: context.label(ofReserved: "N"))
-    let replay = ModeHint(context.session.isReplayingDrill ? "Skip ahead" : "Replay")
+    let replay = ModeHint(context.status.activity == .drill(.replay) ? "Skip ahead" : "Replay")
     let endsExam = player.isMock && player.isSealed
     let skips = "next question; this one stays open, and a minute passes in it"
     return [
@@ -89,7 +90,7 @@ struct DrillMode: Mode {
 
   private func onCallKeys(_ context: LayerContext) -> [LayerKey<Self>] {
     let onCall = OnCall(context: context)
-    let isOn = context.session.isOnCall
+    let isOn = context.status.activity.isOnCall
     let isBare = isOn && context.overlays.isEmpty
     func letters(besides kept: [Intent], in keyContext: KeyMapEntry.Context)
       -> LayerKey<Self>.Trigger
@@ -134,10 +135,11 @@ struct DrillMode: Mode {
 
   func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
     switch intent {
-    case .prompt where context.session.isOnCall: .show("Command", priority: 20)
-    case .open where context.session.isOnCall: .show("Describe", priority: 10)
+    case .prompt where context.status.activity.isOnCall: .show("Command", priority: 20)
+    case .open where context.status.activity.isOnCall: .show("Describe", priority: 10)
     // "N Next" would stand beside "^N Next drill".
-    case .nextMoment where context.session.isReplayingDrill: .show("Next step", priority: 9)
+    case .nextMoment where context.status.activity == .drill(.replay):
+      .show("Next step", priority: 9)
     case .nextMoment, .guidedPace, .failOrHeal, .faultMenu, .tick: .drop
     default: .keep
     }
@@ -168,11 +170,11 @@ struct DrillMode: Mode {
   static func submit(_ words: [String], in context: LayerContext) -> [LayerAction]? {
     let onCall = OnCall(context: context)
     switch words[0] {
-    case "drill" where context.session.drill == nil:
+    case "drill" where !context.status.activity.isDrill:
       return [.say("Start a drill with: orrery drill", .warn)]
     case "drill": return command(Array(words.dropFirst()), in: context)
-    case "hint" where context.session.drill != nil: return command(words, in: context)
-    case _ where !context.session.isOnCall: return nil
+    case "hint" where context.status.activity.isDrill: return command(words, in: context)
+    case _ where !context.status.activity.isOnCall: return nil
     case "help", "keys": return [onCall.help]
     case let word where onCall.refuses(word: word): return [.say(OnCall.refusal, .warn)]
     default: return nil
@@ -180,12 +182,12 @@ struct DrillMode: Mode {
   }
 
   private static func command(_ words: [String], in context: LayerContext) -> [LayerAction] {
-    guard let player = context.session.drill else { return [] }
+    guard let player = context.sessionView.drill else { return [] }
     switch words {
     case [], ["report"]:
       let lines = player.report.dropFirst().map(\.escaped)
       let closing: [LayerAction] = context.overlays.last is ReportSheet ? [.closeTopOverlay] : []
-      let sheet = Sheet(context.session.isOnCall ? "Drill" : "Debrief", lines)
+      let sheet = Sheet(context.status.activity.isOnCall ? "Drill" : "Debrief", lines)
       return closing + [.open(ReportSheet(sheet: sheet))]
     case ["hint"]: return [.send(.drill(.showHint))]
     case ["give-up"]: return [.send(.drill(.giveUp))]

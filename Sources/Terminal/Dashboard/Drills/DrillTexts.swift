@@ -64,7 +64,7 @@ extension DrillPlayer {
   }
 
   /// The latest change that the replay has reached.
-  func chapter(at now: Tick) -> SheetLine {
+  package func chapter(at now: Tick) -> SheetLine {
     let latest = chapters.last { $0.change.at <= now }
     return SheetLine(
       latest.map { "\($0.label): \($0.change.text)" } ?? "Before the incident", .info)
@@ -79,7 +79,7 @@ extension DrillPlayer {
   }
 
   /// The whole debrief.
-  var report: [SheetLine] {
+  package var report: [SheetLine] {
     guard let debrief, !isSealed else { return brief }
     func section(_ title: String, _ changes: [Incident.Change], isTimed: Bool) -> [SheetLine] {
       guard !changes.isEmpty else { return [] }

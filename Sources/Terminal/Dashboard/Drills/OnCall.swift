@@ -2,7 +2,7 @@ import Basics
 import Engine
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// What a learner may do during a drill. What is allowed is listed, so a new feature stays hidden until
@@ -22,12 +22,15 @@ struct OnCall {
   var isAPIAnswering: Bool {
     context.snapshot.masters.contains { context.timeline.world.isAPIServerReady(on: $0) }
   }
-  var showsList: Bool { context.session.isOnCall && context.screen == .resources && isAPIAnswering }
+  var showsList: Bool {
+    context.status.activity.isOnCall && context.screen == .resources && isAPIAnswering
+  }
   /// The commands and their output fill the screen, as in a terminal.
-  var showsLog: Bool { context.session.isOnCall && !showsList }
+  var showsLog: Bool { context.status.activity.isOnCall && !showsList }
 
   func refuses(word: String) -> Bool {
-    context.session.isOnCall && !Self.words.contains(word) && !(word == "filter" && showsList)
+    context.status.activity.isOnCall && !Self.words.contains(word)
+      && !(word == "filter" && showsList)
       && (CommandWord.names.contains(word) || word == "lessons")
   }
 
@@ -37,7 +40,7 @@ struct OnCall {
       .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed, .submit, .leaveShell,
       .workstation:
       false
-    case .podShell: !context.session.isShellOpen && !showsList
+    case .podShell: !context.status.isShellOpen && !showsList
     case .move, .scroll, .filter, .copy: context.overlays.isEmpty && !showsList
     case .open, .edit, .describe, .logs, .arrange, .columns, .fold, ListIntent.sort,
       ListIntent.reverse, ListIntent.yaml:
@@ -50,7 +53,7 @@ struct OnCall {
 
   var help: LayerAction {
     guard !(context.overlays.last is CommandHelpSheet) else { return .apply(.back) }
-    let drill = context.session.drill
+    let drill = context.sessionView.drill
     let tools = [
       (":", "run kubectl or etcdctl: get pods -A, describe pod NAME"),
       ("$", "the workstation's terminal, with vi, files and Tab"),
@@ -79,7 +82,7 @@ struct OnCall {
       return (name.replacing("^", with: "Ctrl-"), row.title)
     }
     let report =
-      context.session.drill?.isExam == true
+      context.sessionView.drill?.isExam == true
       ? "show the whole question; :drill question N opens another"
       : "show the complaint, the hints so far and the check"
     return rows + [(":drill", report)]

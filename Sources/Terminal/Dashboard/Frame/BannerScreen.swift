@@ -1,4 +1,5 @@
 import Screens
+import SessionInterface
 import TerminalCore
 
 /// The whole screen in a lesson or a drill: its banner, and the dashboard in the rows below it.
@@ -9,7 +10,7 @@ struct BannerScreen {
 
   /// Nil if there is no banner.
   func render(theme: Theme) -> ScreenFrame? {
-    guard state.lesson != nil || state.session.drill != nil else { return nil }
+    guard state.lesson != nil || state.status.activity.isDrill else { return nil }
     let context = state.layerContext
     if let banner = LessonBanner(context, width: width, height: height) {
       return render(below: banner, theme: theme)
@@ -33,7 +34,7 @@ struct BannerScreen {
       if state.sceneStage != nil { below.isBig = false }
       below.framing.hidesMessages =
         (state.sceneStage != nil
-          || !banner.isTall && state.prompt == nil && state.guidedPace == nil)
+          || !banner.isTall && state.prompt == nil && state.status.story.guided == nil)
         && RoleBar(context: state.layerContext).height == 0
         && state.notice == nil && !state.commandLog.isVisible
         && state.observation.violations.isEmpty

@@ -4,7 +4,7 @@ import Explain
 import Inspection
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 import Story
 import StoryPlayback
 import TerminalCore
@@ -41,7 +41,7 @@ struct Footer {
       return dockRows + min(notice, 2)
     }
     guard !isFlexible else { return dockRows + keptRows + coveredRows }
-    let hasCaption = state.guidedPace != nil && storyRows == 0
+    let hasCaption = state.status.story.guided != nil && storyRows == 0
     let hasLongNotice = state.notice?.isSmallStep == true && width < 140
     return dockRows + (hasCaption || hasLongNotice ? 2 : 1)
   }
@@ -100,7 +100,7 @@ struct Footer {
   private func showsBelowNext(_ notice: AppState.Notice, in spareRow: Rect) -> Bool {
     let isFull = layers.showsPicture && state.sceneStage == nil && keptRows + dockRows == 0
     let fits = !spareRow.isEmpty && TextWidth.of(notice.text) <= spareRow.width - 2
-    return isFull && fits && state.overlays.isEmpty && state.podShell == nil
+    return isFull && fits && state.overlays.isEmpty && state.status.shell == nil
   }
 
   private func renderKeys(
@@ -137,7 +137,8 @@ struct Footer {
   /// NOW and NEXT in one line, from the longest form to the shortest. Empty if nothing is wrong.
   private var nowAndNext: [Statement] {
     let health = state.snapshot.health
-    guard !state.isSilent, !state.isBooting, !health.isWell, !state.isQuizzing, !state.isPuzzling
+    guard !state.isSilent, !state.status.opening.isBooting, !health.isWell, !state.isQuizzing,
+      !state.isPuzzling
     else { return [] }
     let present = health.present
     let next = state.next
@@ -183,8 +184,9 @@ struct Footer {
 
   /// The setup progress, or a suggestion for what to try next.
   private func proposal(_ theme: Theme) -> ([Span], Statement?) {
-    if let setup = state.setup, !setup.isFast, storyRows == 0 || setup.stage == .booting {
-      return ([Span(setup.progress(state.observation), theme[.dim])], nil)
+    let opening = state.status.opening
+    if opening.stage != .done, !opening.isBooting, storyRows == 0 || opening.stage == .booting {
+      return ([Span(opening.stage.progress(state.observation), theme[.dim])], nil)
     }
     if let broken = state.observation.violations.first {
       return ([Span("\(broken.rule): \(broken.evidence)", theme[.error])], nil)
@@ -216,17 +218,17 @@ extension AppState {
   /// Whether this is a moment to suggest what to try.
   var isSuggesting: Bool {
     let playsRole = !timeline.world.playedRoles.isEmpty && layerContext.playedRole != nil
-    let isLed = session.lesson != nil || session.drill != nil || isQuizzing || playsRole
+    let isLed = status.activity != .free || isQuizzing || playsRole
     return overlays.isEmpty && !isInShell && !isLed && !isSilent && !isStoryPlaying
   }
 
   /// While the user follows the steps, NEXT says all that there is to do.
   var isStoryPlaying: Bool {
-    guard let pace = guidedPace else { return false }
+    guard let pace = status.story.guided else { return false }
     // Until the copy that runs ahead has found the end of the story, it may go on.
-    var goesOn = session.storyStatus.forecast.nextStep.entry?.matters == true
-    if case .looking = session.storyStatus.forecast.nextStep { goesOn = true }
-    guard isRunning else {
+    var goesOn = status.story.forecast.nextStep.entry?.matters == true
+    if case .looking = status.story.forecast.nextStep { goesOn = true }
+    guard status.clock.isRunning else {
       let isOnStep =
         pace.lit.map { $0.actor != .user && timeline.now <= $0.at + .seconds(1) } == true
       return isOnStep && goesOn
@@ -236,16 +238,16 @@ extension AppState {
 
   /// The newest of the actions that the viewer has been shown.
   var lastRow: ActionLog.Row? {
-    if let pace = guidedPace, pace.isAbridged, let told = pace.step,
+    if let pace = status.story.guided, pace.isAbridged, let told = pace.step,
       let row = snapshot.log.rows.last(where: { $0.holds(told) })
     {
       return row
     }
-    let unshown = guidedPace?.firstUnshown ?? TraceID(.max)
+    let unshown = status.story.guided?.firstUnshown ?? TraceID(.max)
     // What has begun of the step that NEXT promises would have another number.
     let promised =
-      guidedPace == nil
-      ? nil : session.storyStatus.forecast.nextStep.entry.flatMap { $0.isRepeat ? nil : $0 }
+      status.story.guided == nil
+      ? nil : status.story.forecast.nextStep.entry.flatMap { $0.isRepeat ? nil : $0 }
     return snapshot.log.rows.last {
       $0.step.id < unshown && promised?.step.continues($0.step) != true
     }
@@ -254,8 +256,9 @@ extension AppState {
   /// The guided pace's words for its step, while they are fresh and true.
   var caption: Statement? {
     // After a pause or a jump, what is wrong now matters more than the last step.
-    let isCurrent = isRunning || guidedPace?.lit != nil || snapshot.health.isWell
-    return isSilent || !isCurrent ? nil : guidedPace?.caption
+    let isCurrent =
+      status.clock.isRunning || status.story.guided?.lit != nil || snapshot.health.isWell
+    return isSilent || !isCurrent ? nil : status.story.guided?.caption
   }
 }
 

@@ -3,7 +3,7 @@ import Branching
 import Engine
 import Inspection
 import Screens
-import Session
+import SessionInterface
 import Story
 import StoryPlayback
 import TerminalCore
@@ -12,8 +12,8 @@ import TerminalCore
 ///
 /// Any change to the loop's state drops the frame, except those that the loop makes in
 /// `keepingFrame`. Time is one of them, so a frame is also stale once its `Premises` have changed.
-struct FrameKeeper {
-  typealias Size = (width: Int, height: Int)
+package struct FrameKeeper {
+  package typealias Size = (width: Int, height: Int)
 
   private enum Kept {
     /// It is shown again with a new status, and with the step's mark moved on.
@@ -27,19 +27,21 @@ struct FrameKeeper {
 
   private var kept: Kept?
 
-  mutating func drop() { kept = nil }
+  package init() {}
+
+  package mutating func drop() { kept = nil }
 
   // MARK: While time passes
 
   /// - Parameter premises: those from before the frame was drawn, since drawing may read rows again.
-  mutating func keep(_ frame: ScreenFrame, of state: AppState, on premises: Premises) {
+  package mutating func keep(_ frame: ScreenFrame, of state: AppState, on premises: Premises) {
     kept = .whole(frame, premises, hasArrived: !state.isMarkTravelling)
   }
 
   /// Brings the frame up to date, and returns it. Returns nil if it is stale.
   ///
   /// - Parameter spare: the loop's reference to the buffer. Drawing while it is held would copy it.
-  mutating func updatedFrame(
+  package mutating func updatedFrame(
     of state: AppState, on premises: Premises, theme: Theme, spare: inout CellBuffer?
   ) -> ScreenFrame? {
     guard case .whole(var frame, premises, let hasArrived)? = kept.take() else { return nil }
@@ -59,20 +61,22 @@ struct FrameKeeper {
   // MARK: While the user types
 
   /// Whether the command line is open, and typing into it leaves the rest of the screen as it is.
-  static func keepsPromptApart(in state: AppState, size: Size) -> Bool {
+  package static func keepsPromptApart(in state: AppState, size: Size) -> Bool {
     guard state.prompt != nil, state.modes.prompt.kind == .command else { return false }
     let minimum = ScreenLayout.minimum
     let fits = size.width >= minimum.width && size.height >= minimum.height
     let isFramed = state.isBig || state.isOnCall
     let hasMessage = state.notice != nil || state.modes.typingGuard.cause != nil
-    let hasOthers = state.podShell != nil || state.session.gateway != nil
+    let hasOthers = state.status.shell != nil || state.status.clients != nil
     return fits && !isFramed && !hasMessage && !hasOthers
   }
 
-  mutating func keep(underPrompt frame: ScreenFrame) { kept = .underPrompt(frame) }
+  package mutating func keep(underPrompt frame: ScreenFrame) { kept = .underPrompt(frame) }
 
   /// The frame without its command line. Nil unless the keys change only that line.
-  func frame(under keys: [Key], in state: AppState, size: @autoclosure () -> Size) -> ScreenFrame? {
+  package func frame(under keys: [Key], in state: AppState, size: @autoclosure () -> Size)
+    -> ScreenFrame?
+  {
     guard !keys.isEmpty, case .underPrompt(let frame)? = kept else { return nil }
     let areCharacters = keys.allSatisfy { key in
       if case .character(let scalar, []) = key { scalar >= " " } else { false }
@@ -83,31 +87,29 @@ struct FrameKeeper {
 }
 
 extension FrameKeeper {
-  /// All that time can change below the header, in a frame that can be kept.
-  ///
-  /// What is drawn from the snapshot or a screen's rows, or changed by a session's event, is covered
-  /// by `WorldReading`. What is read from the session itself needs a property in `Telling`, or it
-  /// is up to a virtual second late.
-  struct Premises: Equatable {
+  /// All that a frame is a function of, while only time passes.
+  package struct Premises: Equatable {
     private let size: [Int]
+    private let status: SessionStatus
     /// Nil only with a planted bug.
     private let world: WorldReading?
-    private let telling: Telling
 
     /// Nil if the frame cannot be kept.
-    init?(of state: AppState, size: Size) {
+    package init?(of state: AppState, size: Size) {
       guard state.drawsOnlySnapshot, !state.hasAnythingOpen, !state.followsPodsWait else {
         return nil
       }
       self.size = [size.width, size.height]
       world = state.timeline.world.isPlanted(.keptFrameIgnoresWorld) ? nil : WorldReading(state)
-      telling = Telling(state)
+      status = state.status
     }
   }
 
+  /// Stands for the view of the cluster, and for what the dashboard has made of it.
   private struct WorldReading: Equatable {
     private let edition: UInt64
     private let second: UInt64
+    private let isInPast: Bool
     /// Nil unless the snapshot lags behind what the picture reads from the world itself.
     private let events: UInt64?
 
@@ -115,43 +117,8 @@ extension FrameKeeper {
       let timeline = state.timeline
       edition = state.edition
       second = timeline.now.second
+      isInPast = timeline.isInPast
       events = state.snapshot.lacksOnlyHousekeeping(of: timeline) ? nil : timeline.world.events
-    }
-  }
-
-  /// What the session says beside the world, which may change at any moment and without an event.
-  private struct Telling: Equatable {
-    // LAST
-    private let caption: Statement?
-    private let alongside: Int
-    private let lastStep: TraceID?
-    private let isReadingStep: Bool
-    // NEXT
-    private let next: [String]
-    private let countdown: Countdown?
-    // COST and the chart
-    private let chart: Chart?
-    private let hasEnded: Bool
-    // The picture and the footer
-    private let clients: [ExternalClient]
-    private let notice: AppState.Notice?
-    private let suggestion: Statement?
-    private let isRunning: Bool
-
-    init(_ state: AppState) {
-      caption = state.caption
-      alongside = state.guidedPace?.stillTrueAlongside.count ?? 0
-      lastStep = state.lastRow?.step.id
-      isReadingStep = state.session.storyStatus.isReadingStep
-      let words = state.next
-      next = words.sentences
-      countdown = words.countdown(at: state.observation.now)
-      chart = StoryEnding(state: state).chart
-      hasEnded = state.session.storyStatus.ending != nil
-      clients = state.session.clients
-      notice = state.notice
-      suggestion = state.isSuggesting ? state.hint : nil
-      isRunning = state.isRunning
     }
   }
 }
@@ -160,7 +127,8 @@ extension AppState {
   /// Whether the open view takes all that changes with time from the snapshot. The others read
   /// timers and messages from the world.
   var drawsOnlySnapshot: Bool {
-    [.overview, .nodes, .pods].contains(screen) && session.lesson == nil && !isBooting
+    [.overview, .nodes, .pods].contains(screen) && status.activity.lesson == nil
+      && !status.opening.isBooting
   }
 
   /// The details beside a list say what the selected pod waits for, which they read from the world.
@@ -173,10 +141,10 @@ extension AppState {
 
   /// Whether anything lies over the view, or frames it.
   fileprivate var hasAnythingOpen: Bool {
-    let hasMode = !modes.stack(in: layerContext).isEmpty || session.drill != nil
-    let hasCommand = commandLog.isVisible || !session.jobs.all.allSatisfy(\.isFinished)
+    let hasMode = !modes.stack(in: layerContext).isEmpty || status.activity.isDrill
+    let hasCommand = commandLog.isVisible || !status.commands.all.allSatisfy(\.isFinished)
     let isSmall = screenSize.width < leastWidth || screenSize.height < ScreenLayout.minimum.height
     return hasMode || hasCommand || !overlays.isEmpty || isBig || isSmall || isWhatIfRunning
-      || seek != nil || isZoomed && isMarkTravelling
+      || status.clock.isSeeking || isZoomed && isMarkTravelling
   }
 }

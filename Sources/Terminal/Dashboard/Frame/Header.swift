@@ -4,6 +4,7 @@ import Explain
 import Inspection
 import Lessons
 import Screens
+import SessionInterface
 import StoryPlayback
 import TerminalCore
 import Widgets
@@ -14,7 +15,6 @@ struct Header {
   /// Whether NOW says what is wrong, so that one word on convergence is enough.
   private let isBrief: Bool
   private let isBlind: Bool
-  private let isBooting: Bool
   private let stage: Scene.Stage?
 
   /// The mode, the clock and the speed.
@@ -28,9 +28,11 @@ struct Header {
     self.state = state
     self.isBrief = isBrief
     isBlind = layers.isBlind
-    isBooting = state.isBooting
     stage = layers.sceneStage
   }
+
+  // Swift 6.3's optimiser crashes if the initialiser reads this.
+  private var isBooting: Bool { state.status.opening.isBooting }
 
   func render(into frame: inout ScreenFrame, in rect: Rect, theme: Theme) {
     guard !isBlind, !state.framing.hidesTabs else {
@@ -179,37 +181,47 @@ struct Header {
       ]
     }
     let mode: Span
-    if let setup = state.setup, isBooting {
-      mode = Span("\(glyphs.running) \(setup.progress(state.observation))", theme[.changed])
-    } else if state.seek != nil {
+    if isBooting {
+      let progress = state.status.opening.stage.progress(state.observation)
+      mode = Span("\(glyphs.running) \(progress)", theme[.changed])
+    } else if state.status.clock.isSeeking {
       mode = Span("\(glyphs.running) SEEKING", theme[.changed])
-    } else if state.isRunning, state.lesson?.isChecking == true {
+    } else if state.status.clock.isRunning, state.lesson?.isChecking == true {
       mode = Span("\(glyphs.running) CHECKING", theme[.changed].adding(.bold))
-    } else if state.isRunning || state.session.isPlayingTask && state.guidedPace != nil {
+    } else if state.status.clock.isRunning
+      || state.status.activity.lesson?.play == .task && state.status.story.guided != nil
+    {
       mode = Span(
-        "\(glyphs.running) \(state.guidedPace == nil ? "RUN" : "GUIDED")", theme[.ok].adding(.bold))
+        "\(glyphs.running) \(state.status.story.guided == nil ? "RUN" : "GUIDED")",
+        theme[.ok].adding(.bold))
     } else {
       mode = Span("\(glyphs.paused) PAUSE", theme[.title].adding(.bold))
     }
     // A room that looks at a still picture need not be told that it is still.
-    let isSlide = stage != nil && state.lesson?.lesson.isStepped == true && !state.isRunning
+    let isSlide =
+      stage != nil && state.lesson?.lesson.isStepped == true && !state.status.clock.isRunning
     var segments = [
       StatusLine.Segment(isSlide ? [Span(glyphs.paused, theme[.dim])] : [mode], priority: 9),
       StatusLine.Segment([Span(clock, theme[.title])], priority: 8),
     ]
-    if let pace = state.guidedPace {
+    if let pace = state.status.story.guided {
       // The clock races through a wait, and this says how fast.
-      let isRacing = state.isRunning && !pace.tempo.isHolding && pace.tempo.perMille >= 2_000
+      let isRacing =
+        state.status.clock.isRunning && !pace.tempo.isHolding && pace.tempo.perMille >= 2_000
       if let text = isRacing ? "\(pace.tempo.perMille / 1000)x" : pace.tempo.paceText {
         segments.append(StatusLine.Segment([Span(text, theme[.changed])], priority: 7))
       }
-    } else if !isBooting, stage == nil || state.isRunning {
-      var speed = [Span(state.session.isPlayingScene ? "auto" : state.speed.text)]
-      if state.isRunning, let reached = state.meter.shortfall(of: state.speed) {
+    } else if !isBooting, stage == nil || state.status.clock.isRunning {
+      var speed = [
+        Span(state.status.activity.isPlayingScene ? "auto" : state.status.clock.speed.text)
+      ]
+      if state.status.clock.isRunning, let reached = state.status.clock.reachedSpeed {
         speed.append(Span(" (reached \(reached))", theme[.warn]))
       }
       // Real time is what a reader assumes, so that speed is the first to give way.
-      let isUsual = state.speed == .real && speed.count == 1 && !state.session.isPlayingScene
+      let isUsual =
+        state.status.clock.speed == .real && speed.count == 1
+        && !state.status.activity.isPlayingScene
       segments.append(StatusLine.Segment(speed, priority: isUsual ? Self.usualSpeedPriority : 7))
     }
     if state.isUnsaved {
@@ -230,11 +242,11 @@ struct Header {
 
   /// The clock text. It includes milliseconds while paused or running slower than real time.
   private var clock: String {
-    if state.guidedPace != nil || stage != nil {
+    if state.status.story.guided != nil || stage != nil {
       return String(clockText(state.timeline.now).prefix { $0 != "." })
     }
-    let isSlow = state.speed.perMille.map { $0 < 1000 } ?? false
-    let isStanding = !state.isRunning && !isBooting && state.seek == nil
+    let isSlow = state.status.clock.speed.perMille.map { $0 < 1000 } ?? false
+    let isStanding = !state.status.clock.isRunning && !isBooting && !state.status.clock.isSeeking
     return isStanding || isSlow
       ? preciseClockText(state.timeline.now) : clockText(state.timeline.now)
   }

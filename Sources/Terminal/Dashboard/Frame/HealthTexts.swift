@@ -2,7 +2,7 @@ import Basics
 import Engine
 import Explain
 import Inspection
-import Session
+import SessionInterface
 import StoryPlayback
 import TerminalCore
 
@@ -23,11 +23,11 @@ extension AppState {
     guard health.troubles.outstanding.isEmpty, health.troubles.problems.isEmpty else {
       return false
     }
-    return health.isConverged || !isRunning && session.storyStatus.forecast.isAtRest
+    return health.isConverged || !status.clock.isRunning && status.story.forecast.isAtRest
   }
 
   var exits: [(target: Fault.Target, words: String)] {
-    isBooting ? [] : observation.exits(in: timeline.world)
+    status.opening.isBooting ? [] : observation.exits(in: timeline.world)
   }
 
 }

@@ -3,7 +3,7 @@ import Inspection
 import KubeAPI
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import StoryPlayback
 
 /// Where room is short, the hints with the lowest priority are left out.
@@ -85,7 +85,7 @@ struct HintWording {
     case .podShell: shell(plain)
     case .lesson(let name): lesson(named: name, plain)
     case .branches: state.timeline.hasNamedBranches ? plain : nil
-    case .doStep: state.guide?.current == nil ? nil : plain
+    case .doStep: state.status.opening.scenarioStep == nil ? nil : plain
     case .open: canOpen ? plain : nil
     case .back: back(plain)
     case .help where context == .popup: plain.with(priority: HintPriority.lowest)
@@ -105,10 +105,10 @@ struct HintWording {
   }
 
   private func timeKey(_ intent: Intent, _ plain: Words) -> Words? {
-    let isGuided = state.guidedPace != nil
+    let isGuided = state.status.story.guided != nil
     switch intent {
-    case .toggleRun where state.seek != nil: return plain.with("Stop")
-    case .toggleRun: return plain.with(state.isRunning ? "Pause" : "Run")
+    case .toggleRun where state.status.clock.isSeeking: return plain.with("Stop")
+    case .toggleRun: return plain.with(state.status.clock.isRunning ? "Pause" : "Run")
     case .nextReconcile where layers.showsPicture && state.lesson == nil:
       return Words(title: "Reconcile", priority: HintPriority.raised)
     case .nextMoment where layers.overlays.lastSheet?.sheet.search != nil: return nil
@@ -144,7 +144,7 @@ struct HintWording {
 
   private var slowMotion: Words? {
     let showsMachines = layers.showsPicture || state.screen == .topology
-    let isWelcome = state.guidedPace != nil && showsMachines
+    let isWelcome = state.status.story.guided != nil && showsMachines
     guard isWelcome || isServiceSelected else { return nil }
     return Words(title: isNarrow ? "Slow-mo" : "Slow motion", priority: HintPriority.raised)
   }
@@ -171,7 +171,7 @@ struct HintWording {
   }
 
   private func shell(_ plain: Words) -> Words? {
-    if state.isShellOpen { return Words(title: "Shell", priority: HintPriority.high) }
+    if state.status.isShellOpen { return Words(title: "Shell", priority: HintPriority.high) }
     guard let target = ShellTarget(layers) else { return nil }
     let title = if case .pod = target { "Shell" } else { "ssh" }
     guard isInList else { return plain.with(title) }
@@ -185,7 +185,9 @@ struct HintWording {
       return Words(title: "Tour", priority: HintPriority.highest)
     }
     guard name.isEmpty else { return plain }
-    let leadsBack = state.session.hasOwnClusterWaiting || state.lesson?.lesson.isStepped == true
+    let leadsBack =
+      state.status.activity.lesson?.hasOwnClusterWaiting == true
+      || state.lesson?.lesson.isStepped == true
     let replacesTour = state.isNew && !state.offersTour
     return leadsBack || replacesTour ? plain.with(priority: HintPriority.high) : plain
   }
@@ -193,7 +195,7 @@ struct HintWording {
   private func back(_ plain: Words) -> Words? {
     if state.isZoomed { return plain.with(priority: HintPriority.highest) }
     if context != .main { return plain.with(priority: HintPriority.high) }
-    return state.isShellOpen ? Words(title: "Close", priority: HintPriority.raised) : nil
+    return state.status.isShellOpen ? Words(title: "Close", priority: HintPriority.raised) : nil
   }
 
   private var canOpen: Bool {

@@ -2,7 +2,7 @@ import Engine
 import Inspection
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 
@@ -116,11 +116,11 @@ extension AppState {
 
   /// While the guided pace runs, the keys for the pauses give their places to those that speed it up.
   private func hintWhileGuided(replacing hint: HintLine.Hint, _ glyphs: Glyphs) -> HintLine.Hint? {
-    guard isRunning, guidedPace != nil else { return nil }
+    guard status.clock.isRunning, status.story.guided != nil else { return nil }
     let other: (intent: Intent, title: String)
     switch keys.entries[hint.number].intent {
     case .nextReconcile: other = (.faster, "Faster")
-    case .nextMoment where isStoryPlaying && lesson == nil && session.drill == nil:
+    case .nextMoment where isStoryPlaying && lesson == nil && !status.activity.isDrill:
       other = (.skipToEnding, "Skip")
     default: return nil
     }
@@ -133,7 +133,7 @@ extension AppState {
 
   /// Until the first key of a user who has neither opened a lesson nor changed a key's binding.
   var offersTour: Bool {
-    isNew && !isInBrowser && !keys.isChanged && session.lessonProgress == LessonProgress()
+    isNew && !isInBrowser && !keys.isChanged && status.progress == LessonProgress()
   }
 
   func failTitle(_ target: Fault.Target) -> String {

@@ -1,4 +1,5 @@
 import Screens
+import SessionInterface
 import TerminalCore
 import Widgets
 
@@ -17,7 +18,7 @@ struct KeyRow {
     if state.isInShell { hinting = [state.modes.shell] }
     let own = hinting.flatMap { $0.hints(in: context, theme.glyphs) }
     let taken = hinting.flatMap { $0.takenKeys(in: context) }
-    let hasBanner = state.lesson != nil || state.session.drill != nil
+    let hasBanner = state.lesson != nil || state.status.activity.isDrill
     var items = own
     let usual =
       hasBanner

@@ -97,7 +97,7 @@ public enum MainScreen {
 
 extension AppState {
   /// Whether the open view is one of the overview's pictures.
-  var showsPicture: Bool {
+  package var showsPicture: Bool {
     homeScreen == .overview && self[OverviewScreen.self].layout != .tables && !isBlind
   }
 

@@ -2,7 +2,7 @@ import TerminalCore
 
 extension AppState {
   /// The stage, or else the pane that has the focus, without the header and the keys.
-  func paneAlone(size: (width: Int, height: Int), theme: Theme) -> CellBuffer {
+  package func paneAlone(size: (width: Int, height: Int), theme: Theme) -> CellBuffer {
     var shown = self
     shown.isBig = false
     shown.notice = nil

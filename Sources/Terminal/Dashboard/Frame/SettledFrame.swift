@@ -4,7 +4,7 @@ import Themes
 
 extension AppState {
   /// Draws a frame, and again for as long as its geometry moves a cursor.
-  mutating func settledFrame(theme: Theme, reusing spare: consuming CellBuffer? = nil)
+  package mutating func settledFrame(theme: Theme, reusing spare: consuming CellBuffer? = nil)
     -> ScreenFrame
   {
     let mostRedraws = 8
@@ -17,14 +17,40 @@ extension AppState {
     return frame
   }
 
+  /// The whole screen. The size is kept for the keys that follow.
+  package mutating func frame(
+    width: Int, height: Int, theme: Theme, reusing spare: consuming CellBuffer?
+  ) -> ScreenFrame {
+    // A page scrolls sideways, so a phone gets the narrowest screen that there is.
+    screenSize = (isInBrowser ? max(width, leastWidth) : width, height)
+    var frame = settledFrame(theme: theme, reusing: spare)
+    if modes.typingGuard.cause != nil {
+      modes.typingGuard.render(into: &frame, layerContext, theme: theme)
+    }
+    return frame
+  }
+
+  /// While it is set, frames are drawn without the command line.
+  package var hidesPrompt: Bool {
+    get { framing.hidesPrompt }
+    set { framing.hidesPrompt = newValue }
+  }
+
+  /// Adds the command line to a frame that was drawn without it.
+  package func drawPrompt(into frame: inout ScreenFrame, theme: Theme) {
+    let (width, height) = (frame.buffer.width, frame.buffer.height)
+    Footer(state: self, width: width, height: height).renderPrompt(
+      into: &frame, layout: ScreenLayout(width: width, height: height), theme: theme)
+  }
+
   /// The frame for a page or a check, which have no terminal. It is 80x24 unless one has been drawn.
-  mutating func renderOffScreen() -> ScreenFrame {
+  package mutating func offScreenFrame() -> ScreenFrame {
     if screenSize.width == 0 { screenSize = (80, 24) }
-    lookAhead { false }
     return settledFrame(theme: Self.pageTheme)
   }
 
-  static let pageTheme: Theme = Theme(ThemeLibrary.standard, depth: .trueColor, ascii: false)
+  package static let pageTheme: Theme = Theme(
+    ThemeLibrary.standard, depth: .trueColor, ascii: false)
 }
 
 extension AppState {

@@ -3,7 +3,7 @@ import Engine
 import Explain
 import Inspection
 import Screens
-import Session
+import SessionInterface
 import Story
 import StoryPlayback
 import TerminalCore
@@ -19,8 +19,8 @@ struct StoryEnding {
 
   /// While the clock runs, a story's last step is read first.
   private var end: Chart? {
-    let isReading = state.isRunning && state.session.storyStatus.isReadingStep
-    return state.hidesForecasts || isReading ? nil : state.session.storyStatus.ending
+    let isReading = state.status.clock.isRunning && state.status.story.isReadingStep
+    return state.hidesForecasts || isReading ? nil : state.status.story.ending
   }
 
   /// Whether pods have been replaced or taken away, and no request has noticed.
@@ -36,7 +36,7 @@ struct StoryEnding {
     guard !state.hidesForecasts, state.geometry.view.width >= Self.widthForOwnPlace else {
       return ending
     }
-    return state.session.storyStatus.chart.flatMap { $0.hasCost ? $0 : nil }
+    return state.status.story.chart.flatMap { $0.hasCost ? $0 : nil }
   }
 
   /// From the longest form to the shortest. Empty unless the story is over, and has left something.
@@ -65,7 +65,9 @@ struct StoryEnding {
   }
 
   private var waysToPutBack: [String] {
-    guard let command = Leftovers(ofCommandsIn: state.session).undoing.first else { return [] }
+    let namespace = state.status.commands.namespace
+    guard let command = Leftovers(ofCommandsIn: state.timeline, namespace: namespace).undoing.first
+    else { return [] }
     return ["Press H to run \(command)", "Press H to put it back"]
   }
 

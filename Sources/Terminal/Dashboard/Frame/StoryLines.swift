@@ -3,7 +3,7 @@ import Explain
 import Inspection
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import Story
 import StoryPlayback
 import TerminalCore
@@ -127,7 +127,7 @@ struct StoryLines {
     let columns = rect.width - ScreenLayout.labelWidth - 1
     let ending = StoryEnding(state: state).ending
     let hasEnded = ending != nil
-    let isConcluded = hasEnded && !state.session.storyStatus.isReadingStep
+    let isConcluded = hasEnded && !state.status.story.isReadingStep
     var lines = [present(&canvas, hasEnded: hasEnded), future(&canvas)]
     if state.sceneStage == nil, !isConcluded { lines.insert(past(canvas), at: 0) }
     // At a pause on the last step, COST stands below that step if no other line needs the row.
@@ -185,7 +185,8 @@ struct StoryLines {
     guard let form = line.forms.first(where: fits) ?? line.forms.last.map(shortened) else { return }
     let isNow = line.label == .now
     if isNow || !form.claims.isEmpty { canvas.frame.statements.append(form) }
-    let tellsPresent = isNow && !state.isBooting && !state.isQuizzing && !state.isPuzzling
+    let tellsPresent =
+      isNow && !state.status.opening.isBooting && !state.isQuizzing && !state.isPuzzling
     if tellsPresent { canvas.frame.now = form }
     let texts = pieces(form)
     for (row, text) in texts.dropLast().enumerated() {
@@ -221,19 +222,19 @@ struct StoryLines {
     guard !state.isPuzzling else {
       return Line(.last, .dim, .notice(["Something went wrong."]), style: canvas.theme[.dim])
     }
-    if let step = state.session.storyStatus.stop?.step {
+    if let step = state.status.story.stop?.step {
       let facts = captions(of: step).map { Statement(unchecked: $0.text) }
       return Line(.last, .title, .facts(facts), style: canvas.colour(.title).adding(.bold))
     }
-    if let pace = state.guidedPace, let step = pace.step, state.caption != nil {
+    if let pace = state.status.story.guided, let step = pace.step, state.caption != nil {
       let strong = canvas.colour(.title).adding(.bold)
       let others = pace.stillTrueAlongside
       let facts = captions(of: step, with: others).map(withOccurrence)
       return Line(.last, .title, .facts(facts), style: strong)
     }
     // Neither a retry nor a side effect pushes the last news out.
-    if let step = state.guidedPace?.lastTold, state.lesson == nil {
-      let others = state.guidedPace?.alongside ?? []
+    if let step = state.status.story.guided?.lastTold, state.lesson == nil {
+      let others = state.status.story.guided?.alongside ?? []
       let facts = captions(of: step, with: others).map { caption in
         var past = step.action
         past.text = withOccurrence(caption).text
@@ -255,7 +256,7 @@ struct StoryLines {
 
   /// A later round's caption must not read as if the screen had stood still.
   private func withOccurrence(_ caption: Statement) -> Statement {
-    guard state.lesson == nil, let pace = state.guidedPace else { return caption }
+    guard state.lesson == nil, let pace = state.status.story.guided else { return caption }
     let isLaterRound = pace.lastTold != nil && pace.occurrence > 1
     guard isLaterRound else { return caption }
     let opening = pace.occurrence == 2 ? "Once more, " : "Round \(pace.occurrence): "

@@ -4,15 +4,15 @@ import Explain
 import Inspection
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 
 /// What to try next. Once the user has acted, only a step that nothing else tells is suggested.
 ///
 /// Keys are named as `press f`, so that `KeyTable.naming` can put in the user's own.
 extension AppState {
   var hint: Statement? {
-    if isBooting || setup != nil { return nil }
-    if let step = guide?.text { return Statement(unchecked: step) }
+    if status.opening.stage != .done { return nil }
+    if let step = status.opening.scenarioStep { return Statement(unchecked: step) }
     if let advice = snapshot.health.staleCacheAdvice { return Statement(unchecked: advice) }
     let health = snapshot.health
     if health.troubles.outstanding.first == .controlPlane(.noCluster),

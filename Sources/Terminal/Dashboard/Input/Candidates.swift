@@ -1,7 +1,7 @@
 import Engine
 import Inspection
 import KubeAPI
-import Session
+import SessionInterface
 
 /// The words that can come next on a command line.
 struct Candidates: ContextReader {
@@ -11,7 +11,7 @@ struct Candidates: ContextReader {
     guard let verb = words.first else {
       let commands: [String] =
         CommandWord.all.map(\.name).filter { !OnCall(context: context).refuses(word: $0) }
-        + (session.drill == nil ? [] : ["drill"]) + CommandVocabulary.etcdPrograms
+        + (!status.activity.isDrill ? [] : ["drill"]) + CommandVocabulary.etcdPrograms
         + CommandVocabulary.kubectlVerbs
       return commands
         + timeline.world.registry.storedKinds.map(\.plural).filter { !commands.contains($0) }

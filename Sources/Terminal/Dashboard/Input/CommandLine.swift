@@ -2,7 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 
@@ -31,7 +31,8 @@ extension AppState {
 
   /// Handles `/` where no window covers the view.
   mutating func askForFilter() {
-    let isReadingOutput = commandLog.isVisible && command?.isReading == true && !screen.isFilterable
+    let isReadingOutput =
+      commandLog.isVisible && status.commands.foreground?.isReading == true && !screen.isFilterable
     if isReadingOutput {
       apply(.commandLog)
       ask(.search)
@@ -51,8 +52,8 @@ extension AppState {
   mutating func submit(_ line: String) {
     let words: [String] = Array(ShellWords.split(line).drop { $0 == "$" })
     guard !words.isEmpty, !submitInClass(line, words) else { return }
-    guard !isBooting || !CommandWord.needsCluster(words[0]) else {
-      session.enter([Jobs.Line(line)])
+    guard !status.opening.isBooting || !CommandWord.needsCluster(words[0]) else {
+      send(.enter([QueuedLine(line)], mayStartAtOnce: false))
       return say("the command will run once the cluster has booted")
     }
     // A title is prose, in which an apostrophe opens no quote.
@@ -65,14 +66,17 @@ extension AppState {
     if let actions = DrillMode.submit(words, in: layerContext) {
       perform(actions)
     } else if !submitOwn(words), !submitList(words), !submitK9s(words) {
-      guard session.hasScreen, !session.jobs.hasQueuedLines, prompt == nil,
-        let meant = session.correction(of: line, among: CommandWord.names)
-      else { return send(.run(line)) }
-      ask(.command, text: meant)
-      modes.prompt.isSelected = true
-      return say(
-        "\(words[0]): no such command. Did you mean this? Enter runs it, and Esc cancels", .error)
+      let mayAsk = hasScreen && status.commands.queue.lines.isEmpty && prompt == nil
+      return send(mayAsk ? .runUnlessMisspelt(line, among: CommandWord.names) : .run(line))
     }
     openLongNotice()
+  }
+
+  /// Opens the line with what the user may have meant.
+  mutating func offer(_ meant: String, for line: String) {
+    let word = ShellWords.split(line).first { $0 != "$" } ?? ""
+    ask(.command, text: meant)
+    modes.prompt.isSelected = true
+    say("\(word): no such command. Did you mean this? Enter runs it, and Esc cancels", .error)
   }
 }

@@ -1,7 +1,7 @@
 import Basics
 import Engine
 import Inspection
-import Session
+import SessionInterface
 import TerminalCore
 
 /// A dashboard command, as opposed to a kubectl verb.
@@ -111,7 +111,7 @@ extension AppState {
     case "request": requestCommand(rest)
     case "lesson" where rest.first == "save": saveLesson(Array(rest.dropFirst()))
     case "lesson", "lessons": act { [LessonMode.command(rest.joined(separator: " "), in: $0)] }
-    case "record" where session.isLessonCluster && rest != ["off"]:
+    case "record" where !status.history.startsAtPowerOn && rest != ["off"]:
       say("A lesson cannot be recorded; use --answers or :cast", .warn)
     case "record": record(rest)
     case "save": effects.append(.save(name: rest.joined(separator: " ")))

@@ -1,5 +1,5 @@
 import KubeAPI
-import Session
+import SessionInterface
 import Widgets
 
 /// Tab completion on the command line.

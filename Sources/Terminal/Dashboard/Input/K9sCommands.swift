@@ -1,5 +1,5 @@
 import Screens
-import Session
+import SessionInterface
 
 extension AppState {
   /// Takes one of k9s's own commands to what answers the same question here. Returns false if the

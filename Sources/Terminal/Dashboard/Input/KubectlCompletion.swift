@@ -1,5 +1,5 @@
 import KubeAPI
-import Session
+import SessionInterface
 
 /// kubectl's verbs, kinds and names, for the command line and the terminal.
 extension Candidates {
@@ -7,7 +7,7 @@ extension Candidates {
   func kubectlCandidates(after typed: [String]) -> [String] {
     if ["-n", "--namespace"].contains(typed.last) { return names(of: .namespace) }
     if ["-f", "--filename"].contains(typed.last), !typed.contains("logs") { return [] }
-    var (words, usual) = (typed, session.defaultNamespace)
+    var (words, usual) = (typed, status.commands.namespace)
     if let flag = words.firstIndex(where: ["-n", "--namespace"].contains) {
       usual = words[flag + 1]
       words.removeSubrange(flag...flag + 1)

@@ -1,7 +1,7 @@
 import Engine
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 
 /// A kind alone on the command line, as k9s has it: `:deploy`, `:svc kube-system`, `:pods -A`,
 /// `:po /web` or `:po app=web`.
@@ -63,7 +63,7 @@ extension AppState {
       let kind = ListCommand.kind(named: word, in: timeline.world.registry)
     else { return false }
     let command = ListCommand(
-      kind, arguments: Array(words.dropFirst()), usualNamespace: session.defaultNamespace)
+      kind, arguments: Array(words.dropFirst()), usualNamespace: status.commands.namespace)
     // The list reads etcd directly, so during a drill it must go dark when kubectl does.
     let isDark = isOnCall && !OnCall(context: layerContext).isAPIAnswering
     if !kind.definition.verbs.contains("watch") {
@@ -73,7 +73,7 @@ extension AppState {
       show(.overview)
       send(.run(command.settings.command + selector))
     } else if let command {
-      while !overlays.isEmpty, !session.jobs.hasQueuedLines { back() }
+      while !overlays.isEmpty, status.commands.queue.lines.isEmpty { back() }
       openList(command.settings, filter: command.filter, isDeeper: false)
     } else {
       say(ListCommand.usage(of: word, kind), .warn)

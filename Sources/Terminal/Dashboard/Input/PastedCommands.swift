@@ -1,6 +1,6 @@
 import Basics
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 
@@ -11,37 +11,29 @@ extension AppState {
   mutating func enter(_ lines: [String]) {
     for line in lines where line != history.last && !line.contains("\n") { history.append(line) }
     history = history.suffix(TextInput.historyLimit)
-    if lines.count < 2, !session.jobs.hasOpenDocument {
+    if lines.count < 2, !status.commands.queue.hasOpenDocument {
       let line = lines.first ?? ""
       // Typed alone, the word is a guess. In a script it restarts the control plane.
-      if ShellWords.split(line) == ["restart"], session.hasScreen, !isOnCall {
+      if ShellWords.split(line) == ["restart"], hasScreen, !isOnCall {
         return perform([.openMenu(.restart)])
       }
       guard !line.isEmpty, !["q", "quit", "q!"].contains(line) else { return submit(line) }
     }
-    let entered = (lines.isEmpty ? [""] : lines).map(Jobs.Line.init)
-    let isFree = session.enter(entered)
-    guard lines.count < 2 else { return overlays.last is LogSheet ? () : apply(.commandLog) }
-    let isClockFree = seek == nil || CommandWord.isForSimulator(lines.first ?? "")
-    guard isFree, isClockFree, let line = session.takeLine() else { return }
-    session.endLine()
-    submit(line)
+    let entered = (lines.isEmpty ? [""] : lines).map(QueuedLine.init)
+    let isClockFree = !status.clock.isSeeking || CommandWord.isForSimulator(lines.first ?? "")
+    send(.enter(entered, mayStartAtOnce: isClockFree))
   }
 
   /// Whether a queued line can start.
-  var hasLineReady: Bool {
-    session.jobs.hasLineReady && !isBooting && seek == nil && context != .question && !isInShell
-  }
-
-  mutating func startQueuedLine() {
-    guard hasLineReady, let line = session.takeLine() else { return }
-    handle(Intent.submit(line))
-    session.endLine()
+  package var hasLineReady: Bool {
+    status.commands.queue.hasLineReady && !status.opening.isBooting && !status.clock.isSeeking
+      && context != .question
+      && !isInShell
   }
 }
 
-extension Jobs.Line {
-  init(_ text: String) { self.init(text, isForSimulator: CommandWord.isForSimulator(text)) }
+extension QueuedLine {
+  package init(_ text: String) { self.init(text, isForSimulator: CommandWord.isForSimulator(text)) }
 }
 
 extension CommandWord {
@@ -51,14 +43,10 @@ extension CommandWord {
   }
 }
 
-extension ClusterSession {
-  /// A line for each command and line that leaving cuts short.
-  public var unfinishedWork: [String] {
-    pendingWork.map { "\($0.fate): \($0.line)" }
-  }
-}
+extension LostWork {
+  /// As it is printed when Orrery ends.
+  package var report: String { "\(fate): \(line)" }
 
-extension Jobs.Loss {
   var line: String {
     switch self {
     case .notRun(let line), .unfinished(let line): line.headline

@@ -56,6 +56,6 @@ extension Key {
 extension Words {
   init(on state: AppState) {
     var copy = state
-    self.init(buffer: copy.renderOffScreen().buffer, scene: state.lesson?.scene)
+    self.init(buffer: copy.offScreenFrame().buffer, scene: state.lesson?.scene)
   }
 }

@@ -1,5 +1,5 @@
 import Screens
-import Session
+import SessionInterface
 import Story
 import TerminalCore
 
@@ -48,7 +48,7 @@ enum LayerAction {
   case pointAtFocus
   case slowMotion(SlowMotion.Subject, keeping: ((SlowMotion.Hop) -> Bool)? = nil)
 
-  static var sayBooting: LayerAction { .say(ClusterSession.bootingNotice) }
+  static var sayBooting: LayerAction { .say(SessionEvent.bootingNotice) }
 
   static func confirm(_ question: Question) -> LayerAction { .open(QuestionBox(question)) }
 

@@ -4,13 +4,14 @@ import Inspection
 import KubeAPI
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// What a mode or an overlay may read. Like `ScreenContext`, it lasts for one frame or key: while it
 /// lives, a change to the session would have to copy it.
 final class LayerContext {
-  private let boxedSession: Shared<ClusterSession>
+  private let boxedStatus: Shared<SessionStatus>
+  private let boxedView: Shared<SessionView>
   private let boxedModes: Shared<Modes>
   private let screens: [ScreenID: any Screen]
 
@@ -49,7 +50,8 @@ final class LayerContext {
   let hasLineReady: Bool
 
   init(_ state: AppState) {
-    boxedSession = state.boxedSession
+    boxedStatus = state.boxedStatus
+    boxedView = state.lentView
     boxedModes = state.boxedModes
     screens = state.screens
     screen = state.screen
@@ -82,14 +84,16 @@ final class LayerContext {
 
   // MARK: The cluster
 
-  var session: ClusterSession { unsafeAddress { boxedSession.address } }
+  var status: SessionStatus { unsafeAddress { boxedStatus.address } }
+  var sessionView: SessionView { unsafeAddress { boxedView.address } }
   // Swift 6.3's optimiser crashes on a `_read` that goes through the addressor of a class.
-  fileprivate var sessionAddress: UnsafePointer<ClusterSession> { boxedSession.address }
-  var timeline: WorldTimeline { _read { yield sessionAddress.pointee.timeline } }
+  fileprivate var statusAddress: UnsafePointer<SessionStatus> { boxedStatus.address }
+  private var viewAddress: UnsafePointer<SessionView> { boxedView.address }
+  var timeline: WorldTimeline { _read { yield viewAddress.pointee.timeline } }
   var snapshot: Snapshot { _read { yield rows.snapshot } }
   var observation: Observation { _read { yield rows.snapshot.observation } }
-  var lesson: LessonPlayer? { session.shownLesson }
-  var isBlind: Bool { session.hidesCluster }
+  var lesson: LessonPlayer? { sessionView.shownLesson }
+  var isBlind: Bool { status.hidesCluster(in: sessionView) }
 
   // MARK: The layers
 
@@ -99,14 +103,14 @@ final class LayerContext {
 
   /// Why the intent is off: it would show what a drill, a blind scene or a question hides.
   func refusal(of intent: Intent) -> String? {
-    if isHidden(intent) { return session.isOnCall ? OnCall.refusal : BlindScreen.refusal }
+    if isHidden(intent) { return status.activity.isOnCall ? OnCall.refusal : BlindScreen.refusal }
     let isAsking = lesson?.isAsking == true || modes.quiz.quiz != nil
     return isAsking && intent.looksAhead
       ? "That would give the answer away. Answer the question first." : nil
   }
 
   func isHidden(_ intent: Intent) -> Bool {
-    guard !session.isOnCall else { return OnCall(context: self).refuses(intent) }
+    guard !status.activity.isOnCall else { return OnCall(context: self).refuses(intent) }
     return isBlind && BlindScreen.hides(intent, in: self)
   }
 
@@ -153,16 +157,18 @@ protocol ContextReader {
 }
 
 extension ContextReader {
-  var session: ClusterSession { _read { yield context.sessionAddress.pointee } }
+  var status: SessionStatus { _read { yield context.statusAddress.pointee } }
   var timeline: WorldTimeline { _read { yield context.timeline } }
   var snapshot: Snapshot { _read { yield context.snapshot } }
   var observation: Observation { _read { yield context.observation } }
 }
 
-extension ClusterSession {
+extension SessionStatus {
   /// Whether a drill or a blind scene keeps the views from the learner.
-  var hidesCluster: Bool { lesson?.hidesCluster ?? isOnCall }
-  var isShellOpen: Bool { podShell != nil && podShell?.ending == nil }
+  func hidesCluster(in view: SessionView) -> Bool {
+    guard case .lesson = activity else { return activity.isOnCall }
+    return view.lesson?.hidesCluster == true
+  }
 }
 
 extension Intent {

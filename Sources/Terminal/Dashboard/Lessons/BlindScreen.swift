@@ -1,5 +1,6 @@
 import Lessons
 import Screens
+import SessionInterface
 import TerminalCore
 
 /// Replaces every view while a lesson hides its fault. It shows only the learner's commands.
@@ -21,13 +22,13 @@ struct BlindScreen {
 
   static func render(_ context: LayerContext, _ canvas: inout Canvas, in rect: Rect) {
     let frame: PaneFrame = PaneFrame(
-      title: context.session.isOnCall ? "Commands" : "On call", isFocused: true)
+      title: context.status.activity.isOnCall ? "Commands" : "On call", isFocused: true)
     let theme: Theme = canvas.theme
     let inner: Rect = frame.render(into: &canvas.frame.buffer, in: rect, theme: theme).inset(
       horizontal: 1)
     let log: [SheetLine] = context.commandLog.entries.suffix(20).flatMap(\.linesAboveStatus)
     let lines: [SheetLine] =
-      (context.session.isOnCall ? drillTips : tips).map { SheetLine($0, .dim) } + log
+      (context.status.activity.isOnCall ? drillTips : tips).map { SheetLine($0, .dim) } + log
     let view = CommandLogView(context: context)
     let rows: [TextRun] = view.wrapped(lines.suffix(max(0, inner.height))) + view.statusRows
     for (row, runs) in rows.suffix(max(0, inner.height)).enumerated() {
@@ -43,7 +44,7 @@ struct BlindScreen {
       .big, .help, .words, .prompt, .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed,
       .submit:
       return false
-    case .podShell, .leaveShell: return !context.session.isShellOpen
+    case .podShell, .leaveShell: return !context.status.isShellOpen
     case .move, .scroll, .filter, .copy: return context.overlays.isEmpty
     default: return true
     }

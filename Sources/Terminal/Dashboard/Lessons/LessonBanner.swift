@@ -1,7 +1,7 @@
 import Basics
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import StoryPlayback
 import TerminalCore
 import Widgets
@@ -45,7 +45,7 @@ struct LessonBanner {
     let isStaged = context.sceneStage != nil
     // A phone has rows to spare, and needs them.
     let isPhone = isStaged && width < 70 || width < ScreenLayout.minimum.width
-    let beat = context.session.beat?.panel
+    let beat = context.sessionView.scene?.beat
     let isBrief = !isTall && !isStaged && player.phase == .running && beat == nil
     let hasTable = !player.scene.summary.isEmpty
     var most = min(spare, isPhone ? 12 : 8)
@@ -141,14 +141,16 @@ struct LessonBanner {
     guard player.solved.contains(player.index) else {
       return player.failedRun == nil ? nil : "Not solved yet"
     }
-    if context.session.isShowingEffects { return nil }
+    if context.status.activity.lesson?.isShowingEffects == true { return nil }
     if player.hasActed(on: context.timeline), holdsNow { return "Solved" }
     return player.hasJustSolved(on: context.timeline) ? nil : "Solved earlier"
   }
 
   private var status: String {
     if player.isSolving, let verdict { return verdict }
-    if let (_, number, count) = context.session.beat { return "\(number) of \(count)" }
+    if case .beat(let number, let count)? = context.status.activity.lesson?.play {
+      return "\(number) of \(count)"
+    }
     if player.phase == .intro, let change = player.continuity.notice { return change }
     if context.sceneStage != nil || !player.scene.part.isEmpty {
       return context.screenSize.width < 70 ? "" : player.scene.part
@@ -187,7 +189,7 @@ struct LessonBanner {
 
   /// The step that is playing, in words that the lesson has introduced.
   private static func caption(in context: LayerContext) -> String? {
-    guard let pace = context.session.storyStatus.guided, let step = pace.step,
+    guard let pace = context.status.story.guided, let step = pace.step,
       pace.caption != nil
     else { return nil }
     let isPuzzling = context.lesson?.isPuzzling == true
@@ -211,7 +213,7 @@ extension LessonPlayer.Continuity {
 
 extension Scene {
   /// All that the learner reads before the scene runs.
-  var openingText: String {
+  package var openingText: String {
     ([narration, task ?? "", prediction?.question ?? ""]
       + (prediction.map { $0.order.map($0.wording) } ?? []))
       .joined(separator: " ")
@@ -219,5 +221,7 @@ extension Scene {
 }
 
 extension Rect {
-  func lowered(by rows: Int) -> Rect { Rect(x: x, y: y + rows, width: width, height: height) }
+  package func lowered(by rows: Int) -> Rect {
+    Rect(x: x, y: y + rows, width: width, height: height)
+  }
 }

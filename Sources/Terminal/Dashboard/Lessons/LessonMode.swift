@@ -1,7 +1,7 @@
 import Engine
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// A lesson's keys, and how its text and its scene are shown.
@@ -50,7 +50,7 @@ struct LessonMode: Mode {
     return lesson.scene.stage
   }
 
-  func isActive(in context: LayerContext) -> Bool { context.session.lesson != nil }
+  func isActive(in context: LayerContext) -> Bool { context.status.activity.lesson != nil }
 
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
     if strayTyping.drops(key) { return [Self.ignoring(in: context)] }
@@ -81,7 +81,7 @@ struct LessonMode: Mode {
     let isOnScene = !isHidden && context.homeScreen == view
     let isOn =
       isOnScene && lesson.lesson.isStepped && context.overlays.isEmpty
-      && (context.screen != .slowMotion || context.session.beat?.panel.motion != nil)
+      && (context.screen != .slowMotion || context.sessionView.scene?.beat?.motion != nil)
     return [
       LayerKey(.spare([.right]), "Go on", if: isOn, .press(.pageDown)),
       LayerKey(.spare([.left]), "Go back", if: isOn, .press(.pageUp)),
@@ -90,7 +90,7 @@ struct LessonMode: Mode {
 
   /// A clicker's other buttons send these, to blank the screen or to start a slide show.
   private func blankButton(_ context: LayerContext) -> LayerKey<Self> {
-    let isOn = context.session.lesson?.lesson.isStepped == true && context.overlays.isEmpty
+    let isOn = context.sessionView.lesson?.lesson.isStepped == true && context.overlays.isEmpty
     return LayerKey(.reserved([.char("."), .char("b"), .function(5)]), "", if: isOn) { _, _ in [] }
   }
 
@@ -134,7 +134,9 @@ struct LessonMode: Mode {
       if lesson.phase == .summary, !isPresented, let next = lesson.lesson.next {
         return mode.proceed(.start(next.name))
       }
-      guard isStuck, !context.session.hasUnfinishedWork else { return mode.proceed(.forward) }
+      guard isStuck, !context.status.commands.hasUnfinishedWork else {
+        return mode.proceed(.forward)
+      }
       let advice = context.playedRole == nil ? "Type a command" : "Choose a move, and press Enter"
       let help = lesson.hasHintsLeft ? "Ctrl-G gives a hint" : "Ctrl-X plays the solution"
       return [.say("You have changed nothing yet. \(advice). \(help).")]
@@ -162,7 +164,7 @@ struct LessonMode: Mode {
   }
 
   private func detourKeys(in context: LayerContext) -> [LayerKey<Self>] {
-    guard context.session.isOnDetour else { return [] }
+    guard context.status.activity.lesson?.isOnDetour == true else { return [] }
     let hint = ModeHint("Return to the scene", priority: 20)
     return [
       LayerKey(
@@ -176,7 +178,7 @@ struct LessonMode: Mode {
       LayerKey(.reserved([.ctrl("r")]), "Start the scene again", .send(.lesson(.reset))),
       LayerKey(
         .reserved([.ctrl("t")]), "Show the whole dashboard, or the scene's picture",
-        if: context.session.stageOfDetour != nil
+        if: context.status.activity.lesson?.stageOfDetour != nil
       ) { mode, _ in mode.toggleText() },
       blankButton(context),
     ]
@@ -246,7 +248,7 @@ struct LessonMode: Mode {
   }
 
   private func strayLetters(_ lesson: LessonPlayer, _ context: LayerContext) -> LayerKey<Self> {
-    let isPlaying = lesson.isChecking || lesson.phase == .running && context.session.isRunning
+    let isPlaying = lesson.isChecking || lesson.phase == .running && context.status.clock.isRunning
     let isOn = isPlaying && !isHidden && context.overlays.isEmpty && context.screen != .slowMotion
     let letters = isOn ? Key.lowercaseLetters.filter { $0 != .char("q") } : []
     return LayerKey(.spare(letters), "", if: isOn) { mode, _ in
@@ -295,14 +297,16 @@ struct LessonMode: Mode {
   }
 
   func hint(for intent: Intent, in context: LayerContext) -> ModeHint.Change {
-    let isInSlowMotion = context.screen == .slowMotion && context.session.beat?.panel.motion == nil
+    let isInSlowMotion =
+      context.screen == .slowMotion && context.sessionView.scene?.beat?.motion == nil
     guard let lesson = context.lesson, !isHidden, !isInSlowMotion else { return .keep }
     let isStaged = context.sceneStage != nil
     let isPlaying = lesson.phase == .running
     return switch intent {
-    case .toggleRun where context.session.isRunning: .show("Pause", priority: 12)
-    case .toggleRun where context.session.hasBeatsAhead: .show("Play through", priority: 3)
-    case .nextMoment where context.session.isAtBeat: .drop
+    case .toggleRun where context.status.clock.isRunning: .show("Pause", priority: 12)
+    case .toggleRun where context.status.activity.lesson?.hasBeatsAhead == true:
+      .show("Play through", priority: 3)
+    case .nextMoment where context.status.activity.lesson?.isAtBeat == true: .drop
     case .toggleRun where isPlaying: .show("Resume", priority: 12)
     case .failOrHeal where context.sceneStage?.has(.selection) == true: .raise(to: 14)
     case .toggleRun where isStaged && !lesson.isSolving: .drop
@@ -311,7 +315,8 @@ struct LessonMode: Mode {
     case .nextMoment where isStaged && isPlaying: .show("Next step", priority: 10)
     case .quit where isStaged: .raise(to: 5)
     case .lesson where lesson.lesson.isStepped: .show("Scenes", priority: 12)
-    case .lesson where context.session.hasOwnClusterWaiting: .show("Leave", priority: 10)
+    case .lesson where context.status.activity.lesson?.hasOwnClusterWaiting == true:
+      .show("Leave", priority: 10)
     case _ where isStaged: .drop
     case .lesson: .show("Lessons", priority: 10)
     case .guidedPace where lesson.phase == .intro: .drop
@@ -328,7 +333,7 @@ struct LessonMode: Mode {
     if argument.isEmpty { return .openMenu(.lessons) }
     if argument == "off" { return .send(.lesson(.leave)) }
     if context.lesson != nil, argument == "notes" { return NotesSheet.toggle(in: context) }
-    if context.session.lesson != nil, let number = Int(argument), number > 0 {
+    if context.status.activity.lesson != nil, let number = Int(argument), number > 0 {
       return .send(.lesson(.openScene(number - 1)))
     }
     return .send(.lesson(.start(argument)))
@@ -339,17 +344,19 @@ struct LessonMode: Mode {
       MenuItem(nil, title, detail, .intent(.lesson(argument)))
     }
     let library = builtInLessons.map {
-      let progress = context.session.lessonProgress.summary(of: $0)
+      let progress = context.status.progress.summary(of: $0)
       let length = $0.minutes.map { "\($0) min" } ?? ""
       return item("\($0.name) \($0.title)", progress.isEmpty ? length : progress, $0.name)
     }
-    guard let lesson = context.session.lesson else { return library }
+    guard let lesson = context.sessionView.lesson else { return library }
     let scenes = lesson.lesson.scenes.enumerated().map {
       item("\($0 + 1). \($1.title)", $1.isOptional ? "can be left out" : "", String($0 + 1))
     }
     let leave = [
       item(
-        "Leave the lesson", context.session.hasOwnClusterWaiting ? "back to your own cluster" : "",
+        "Leave the lesson",
+        context.status.activity.lesson?.hasOwnClusterWaiting == true
+          ? "back to your own cluster" : "",
         "off")
     ]
     return leave + (lesson.phase == .summary ? library : scenes + library)

@@ -1,4 +1,4 @@
-import Session
+import SessionInterface
 import TerminalCore
 
 /// A command in a lesson's text: `:get pods`, `kubectl get pods`, or either in backticks.

@@ -3,6 +3,7 @@ import Inspection
 import KubeAPI
 import Lessons
 import Screens
+import SessionInterface
 import TerminalCore
 
 /// Finds a scene's focus on the screen, and lights it.
@@ -20,7 +21,7 @@ struct Spotlight {
       return
     }
     let figures = lesson.figures
-    let ofBeat = context.session.beat?.panel.focus ?? []
+    let ofBeat = context.sessionView.scene?.beat?.focus ?? []
     targets = (ofBeat.isEmpty ? lesson.scene.focus : ofBeat).filter {
       figures.cited(in: $0).allSatisfy { $0.value != nil }
     }
@@ -122,7 +123,7 @@ struct Spotlight {
         return spots.first { $0.contains(point) }
           ?? Rect(x: pane.x, y: mark.y, width: pane.width, height: 1)
       }
-    if context.sceneStage == nil, context.screen != .slowMotion, !context.session.isRunning,
+    if context.sceneStage == nil, context.screen != .slowMotion, !context.status.clock.isRunning,
       lesson.phase != .running, !lesson.isSolving, !view.isEmpty
     {
       let faint: Style = theme[.dim].over(theme.base)

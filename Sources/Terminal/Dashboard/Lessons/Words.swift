@@ -69,7 +69,7 @@ struct NotesSheet: SheetOverlay {
 
 extension CellBuffer {
   /// The text with single spaces, so that a term is found even where a line breaks inside it.
-  var runningText: String {
+  package var runningText: String {
     plainText().split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 }

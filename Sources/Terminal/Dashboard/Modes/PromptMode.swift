@@ -1,4 +1,4 @@
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 
@@ -57,7 +57,7 @@ extension PromptMode {
     case .cancelled:
       input = nil
       let clearing: [LayerAction] = kind == .command ? [] : [.narrow("")]
-      return clearing + (context.session.jobs.hasOpenDocument ? [.send(.interrupt)] : [])
+      return clearing + (context.status.commands.queue.hasOpenDocument ? [.send(.interrupt)] : [])
     case .ignored: return [.say(IgnoredInput.notice(for: key), .error)]
     case .edited:
       input = line

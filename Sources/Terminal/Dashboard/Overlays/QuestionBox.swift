@@ -1,5 +1,5 @@
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 

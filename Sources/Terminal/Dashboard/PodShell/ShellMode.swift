@@ -2,7 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// The pane of a pod's or a node's shell. While it has the focus, keys are its text.
@@ -22,7 +22,7 @@ struct ShellMode: Mode {
   private var offersOutput: Bool = false
 
   func isActive(in context: LayerContext) -> Bool {
-    context.session.podShell != nil || context.isShellOpening || !typedAhead.isEmpty
+    context.status.shell != nil || context.isShellOpening || !typedAhead.isEmpty
       || !heldKeys.isEmpty
   }
 
@@ -30,7 +30,7 @@ struct ShellMode: Mode {
 
   /// Gives it the focus, or opens one in what is selected.
   mutating func enter(_ context: LayerContext) -> [LayerAction] {
-    guard !context.session.isShellOpen else {
+    guard !context.status.isShellOpen else {
       isFocused = true
       return context.overlays.map { _ in .apply(.back) }
     }
@@ -55,7 +55,7 @@ struct ShellMode: Mode {
 
   /// The keys that have waited, once the shell has echoed its line.
   mutating func releaseHeldKeys(in context: LayerContext) -> [Key] {
-    guard !context.session.isShellEchoing else { return [] }
+    guard context.status.shell?.isEchoing != true else { return [] }
     defer { heldKeys = [] }
     return heldKeys
   }
@@ -64,8 +64,8 @@ struct ShellMode: Mode {
 
   func keys(in context: LayerContext) -> [LayerKey<Self>] {
     let isOn = context.isInShell
-    let isOpen = isOn && context.session.isShellOpen
-    let drill = context.session.drill
+    let isOpen = isOn && context.status.isShellOpen
+    let drill = context.sessionView.drill
     let page = max(context.geometry.shell.height - 1, 1)
     func leave(then actions: [LayerAction]) -> (inout Self, Key) -> [LayerAction] {
       { mode, _ in
@@ -76,7 +76,7 @@ struct ShellMode: Mode {
     let nextQuestion = drill.flatMap { player in
       player.hasNext
         ? ModeHint(
-          context.session.isOnCall ? player.skipTitle : "Next question",
+          context.status.activity.isOnCall ? player.skipTitle : "Next question",
           label: context.label(ofReserved: "N"))
         : nil
     }
@@ -87,7 +87,7 @@ struct ShellMode: Mode {
         .spare([.ctrl("n")]), "", if: isOn && drill?.isExam == true, hint: nextQuestion,
         perform: leave(then: [.passOn])),
       LayerKey(
-        .spare([.ctrl("g")]), "", if: isOn && drill != nil && !context.session.isOnCall,
+        .spare([.ctrl("g")]), "", if: isOn && drill != nil && !context.status.activity.isOnCall,
         hint: drill?.isSealed == false ? ModeHint("Report") : nil, perform: leave(then: [.passOn])),
       LayerKey(
         .intent(.leaveShell), "Back to the dashboard", if: isOpen, hint: ModeHint("Dashboard"),
@@ -97,7 +97,7 @@ struct ShellMode: Mode {
       LayerKey(.intent(.leaveShell), "", if: isEnded, close),
       LayerKey(.intent(.prompt), "", if: isEnded, close, .passOn),
       LayerKey(
-        .spare([.ctrl("c")]), "", if: isOpen && context.session.podShell?.opening != nil, close),
+        .spare([.ctrl("c")]), "", if: isOpen && context.status.shell?.isConnecting == true, close),
       LayerKey(.spare([.ctrl("d")]), "Exit", if: isOpen, hint: ModeHint("Exit")) { $0.type($1) },
       LayerKey(.spare([.ctrl("c")]), "Interrupt", if: isOpen, hint: ModeHint("Interrupt")) {
         $0.type($1)
@@ -117,16 +117,16 @@ struct ShellMode: Mode {
     if hold(key, in: context) { return [] }
     guard context.modes.prompt.input == nil else { return nil }
     if let actions = keepForLater(key, in: context) { return actions }
-    guard context.session.podShell != nil else { return nil }
+    guard context.status.shell != nil else { return nil }
     // A popup that has opened over it, such as the output of a teacher's command, gives way to typing.
     let uncovers = isFocused && context.keyContext == .popup && !key.terminalText.isEmpty
-    if uncovers { return [.closeOverlays] + (context.session.isShellOpen ? type(key) : []) }
+    if uncovers { return [.closeOverlays] + (context.status.isShellOpen ? type(key) : []) }
     guard context.overlays.isEmpty else { return nil }
     let intent = context.keys.intent(key, in: .main)
     followAttention(intent, in: context)
     guard isFocused else {
       if intent == .copy, offersOutput { return copyOutput(in: context) }
-      guard !context.session.isShellOpen, key.name != nil else { return nil }
+      guard !context.status.isShellOpen, key.name != nil else { return nil }
       return [.send(.closeShell)] + (key == .escape ? [] : [.passOn])
     }
     if case .mouse = key {
@@ -134,7 +134,7 @@ struct ShellMode: Mode {
       return scroll(by: -count, in: context)
     }
     // Once it has ended, the rest of what was being typed must not act as the dashboard's keys.
-    return lookUp(key, in: context) ?? (context.session.isShellOpen ? type(key) : [])
+    return lookUp(key, in: context) ?? (context.status.isShellOpen ? type(key) : [])
   }
 
   private mutating func followAttention(_ intent: Intent?, in context: LayerContext) {
@@ -148,7 +148,7 @@ struct ShellMode: Mode {
   }
 
   private func copyOutput(in context: LayerContext) -> [LayerAction] {
-    let lines = context.session.podShell?.lastOutput ?? []
+    let lines = context.status.shell?.lastOutput ?? []
     guard !lines.isEmpty else { return [.passOn] }
     return [
       .effect(.copy(lines.joined(separator: "\n"))),
@@ -167,8 +167,9 @@ struct ShellMode: Mode {
   /// The line is read from the shell's echo, so Tab waits for that, and later keys wait for Tab.
   private mutating func hold(_ key: Key, in context: LayerContext) -> Bool {
     if key == .ctrl("c") { heldKeys = [] }
-    let isOnNode = context.isInShell && context.session.podShell?.isOnNode == true
-    guard key == .tab && isOnNode && context.session.isShellEchoing || !heldKeys.isEmpty else {
+    let isOnNode = context.isInShell && context.status.shell?.isOnMachine == true
+    guard key == .tab && isOnNode && context.status.shell?.isEchoing == true || !heldKeys.isEmpty
+    else {
       return false
     }
     heldKeys.append(key)
@@ -197,7 +198,7 @@ struct ShellMode: Mode {
   private mutating func scroll(by change: Int, in context: LayerContext) -> [LayerAction] {
     let wanted = scroll + change
     let area = context.geometry.shell
-    let rows = context.session.podShell?.scrollback.rows(
+    let rows = context.status.shell?.scrollback.rows(
       last: wanted + area.height, columns: area.width
     ).rows
     scroll = max(min(wanted, (rows?.count ?? 0) - area.height), 0)

@@ -1,5 +1,5 @@
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 
@@ -9,18 +9,18 @@ struct ShellView {
 
   /// The rows that it takes from the view. If both don't fit, the one with the focus gets them all.
   func height(of view: Rect, screenHeight: Int) -> Int {
-    guard context.session.podShell != nil else { return 0 }
-    if context.session.podShell?.isOnNode == true, context.modes.shell.isFocused,
-      !context.session.isReplayingDrill
+    guard context.status.shell != nil else { return 0 }
+    if context.status.shell?.isOnMachine == true, context.modes.shell.isFocused,
+      context.status.activity != .drill(.replay)
     {
-      if context.session.podShell?.isOnWorkstation == true { return view.height }
+      if context.status.shell?.place == .workstation { return view.height }
       // A node's tools print far more than a pod's.
       return view.height < 36
-        ? view.height : view.height - (context.session.isOnCall ? 10 : view.height / 3)
+        ? view.height : view.height - (context.status.activity.isOnCall ? 10 : view.height / 3)
     }
     let rows = min(screenHeight * 2 / 5, view.height - 7)
     guard rows < 4 else { return rows }
-    return context.modes.shell.isFocused || !context.session.isShellOpen ? view.height : 0
+    return context.modes.shell.isFocused || !context.status.isShellOpen ? view.height : 0
   }
 
   private func label(_ intent: Intent, _ glyphs: Glyphs) -> String {
@@ -29,7 +29,7 @@ struct ShellView {
 
   /// The key that leads out of the shell, or into it.
   private func hint(_ glyphs: Glyphs) -> (key: String, effect: String) {
-    guard context.session.isShellOpen else {
+    guard context.status.isShellOpen else {
       return (context.isInShell ? "Enter" : "Esc", " Close")
     }
     guard context.isInShell else { return (label(.podShell, glyphs), " Type here") }
@@ -37,18 +37,17 @@ struct ShellView {
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    guard let shell = context.session.podShell, !rect.isEmpty else { return }
+    guard let shell = context.status.shell, !rect.isEmpty else { return }
     let (key, effect) = hint(canvas.glyphs)
     let title = TextWidth.truncatedMiddle(
-      shell.container.map { "Shell: \(shell.pod) (\($0))" }
-        ?? (shell.isOnWorkstation ? "Workstation" : "Node shell: root@\(shell.pod)"),
+      shell.place.title,
       columns: rect.width - 24,
       ellipsis: canvas.glyphs.ellipsis)
     let inner = PaneFrame(
       title: title, isFocused: context.isInShell,
       subtitle: [canvas.span(key, .hintKey), Span(effect)]
     ).render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme).inset(horizontal: 1)
-    let status = shell.ending?.text ?? (shell.opening == nil ? nil : "connecting")
+    let status = shell.ending?.text ?? (shell.isConnecting ? "connecting" : nil)
     let message = status.map { TextWidth.wrapped($0, columns: inner.width) } ?? []
     let (area, below) = inner.cut(bottom: message.count)
     canvas.frame.geometry.shell = area
@@ -63,5 +62,15 @@ struct ShellView {
     }
     let point = Point(x: area.x + cursor.x, y: area.y + cursor.y - top)
     if context.isInShell, status == nil, area.contains(point) { canvas.frame.cursor = point }
+  }
+}
+
+extension ShellStatus.Place {
+  fileprivate var title: String {
+    switch self {
+    case .pod(let name, let container): "Shell: \(name) (\(container))"
+    case .node(let name): "Node shell: root@\(name)"
+    case .workstation: "Workstation"
+    }
   }
 }

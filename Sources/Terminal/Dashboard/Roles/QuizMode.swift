@@ -2,7 +2,7 @@ import Basics
 import Engine
 import Inspection
 import Screens
-import Session
+import SessionInterface
 import Story
 import StoryPlayback
 import TerminalCore
@@ -21,13 +21,13 @@ struct QuizMode: Mode {
 
   mutating func toggle(in context: LayerContext) -> [LayerAction] {
     guard quiz == nil else { return end() }
-    guard !context.session.isBooting else { return [.sayBooting] }
-    guard context.lesson?.isAsking != true, !context.session.isPlayingScene else {
+    guard !context.status.opening.isBooting else { return [.sayBooting] }
+    guard context.lesson?.isAsking != true, !context.status.activity.isPlayingScene else {
       return [.say("Finish the scene's own question first", .warn)]
     }
     quiz = Quiz()
     score = Score()
-    return (context.session.storyStatus.guided == nil ? [.send(.toggleGuidedPace)] : []) + [
+    return (context.status.story.guided == nil ? [.send(.toggleGuidedPace)] : []) + [
       .send(.pause)
     ]
   }
@@ -107,19 +107,19 @@ struct QuizMode: Mode {
 
   /// Asks as soon as the next step is known, and withdraws a question that events have overtaken.
   mutating func follow(_ context: LayerContext) -> [LayerAction] {
-    guard let current = quiz, context.session.seek == nil else { return [] }
+    guard let current = quiz, !context.status.clock.isSeeking else { return [] }
     let moment = Quiz.Moment(context.timeline)
     if let question = current.question {
       let isRewound =
         moment.branch != question.moment.branch || moment.events < question.moment.events
       let isOvertaken = question.isRevealed ? isRewound : moment != question.moment
-      guard isOvertaken || context.session.isRunning else { return [] }
+      guard isOvertaken || context.status.clock.isRunning else { return [] }
       quiz?.question = nil
     }
-    guard !context.session.isRunning, !context.session.storyStatus.forecast.isLooking else {
+    guard !context.status.clock.isRunning, !context.status.story.forecast.isLooking else {
       return []
     }
-    switch context.session.storyStatus.forecast.nextStep {
+    switch context.status.story.forecast.nextStep {
     // The user is no component, so time passes until one acts.
     case .step(let entry, _) where [.user, .opening].contains(entry.step.actor):
       return [.send(.nextStep)]
@@ -138,7 +138,7 @@ struct QuizMode: Mode {
   }
 
   private mutating func ask(about step: Step?, in context: LayerContext) -> [LayerAction] {
-    let last = context.session.storyStatus.guided?.step?.id ?? TraceID(.max)
+    let last = context.status.story.guided?.step?.id ?? TraceID(.max)
     // The next step may have begun already.
     let shown = Storyteller.recentNews(in: context.timeline).map(\.step).filter {
       $0.id <= last && !(step?.continues($0) ?? false)

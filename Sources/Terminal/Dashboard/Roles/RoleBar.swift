@@ -2,6 +2,7 @@ import Inspection
 import KubeAPI
 import Lessons
 import Screens
+import SessionInterface
 import TerminalCore
 
 /// The rows above the footer in which the user plays a role, or answers "Who acts next?".
@@ -52,7 +53,8 @@ struct RoleBar {
     let lines = label(" QUIZ ", into: &frame, in: rect, theme)
     guard let question = quiz.question else {
       let text =
-        context.session.isRunning ? "Press Enter to stop the clock and be asked." : "Looking ahead…"
+        context.status.clock.isRunning
+        ? "Press Enter to stop the clock and be asked." : "Looking ahead…"
       return put(
         text.replacing("…", with: theme.glyphs.ellipsis), theme[.info], into: &frame, in: lines,
         theme)

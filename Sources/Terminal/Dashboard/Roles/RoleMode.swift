@@ -5,7 +5,7 @@ import Inspection
 import KubeAPI
 import Lessons
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// The user does a component's work. The role itself is in the world, so that it is rewound, recorded
@@ -63,7 +63,7 @@ struct RoleMode: Mode {
 
   /// Hands the role back, or else takes that of the selected component.
   mutating func toggle(in context: LayerContext) -> [LayerAction] {
-    guard !context.session.isBooting else { return [.sayBooting] }
+    guard !context.status.opening.isBooting else { return [.sayBooting] }
     if let role = context.timeline.world.playedRoles.last {
       let notice =
         "The \(role.title) does its own work again" + (score.text.map { ". You had \($0)." } ?? "")

@@ -5,6 +5,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -20,18 +21,18 @@ extension Desk {
   mutating func enter(_ text: String) -> String {
     frame(keys: [.char(":"), .paste(text), .enter])
     settle()
-    return state.command?.text ?? ""
+    return session.command?.text ?? ""
   }
 }
 
 struct CommandLineTests {
   @Test(.enabled(if: Repository.playsLongTests)) func theReducerLeavesTheWorldAlone() {
-    var state = Desk().state
-    let (now, inputs) = (state.timeline.now, state.timeline.inputs.count)
-    let commands = state.reduce(.char("f")) + state.reduce(.char("."))
-    #expect(state.timeline.now == now && state.timeline.inputs.count == inputs)
-    state.run(commands)
-    #expect(state.timeline.now > now && state.observation.faults.count == 1)
+    var app = Desk().loop.app
+    let (now, inputs) = (app.session.timeline.now, app.session.timeline.inputs.count)
+    let commands = app.state.reduce(.char("f")) + app.state.reduce(.char("."))
+    #expect(app.session.timeline.now == now && app.session.timeline.inputs.count == inputs)
+    app.run(commands)
+    #expect(app.state.timeline.now > now && app.state.observation.faults.count == 1)
   }
 
   @Test(arguments: ["\n", "\r", "\r\n", " # it's cache next\n\n"])
@@ -74,7 +75,7 @@ struct CommandLineTests {
     desk.enter("etcdctl get \\")
     desk.frame(keys: [.char("a"), .enter])
     desk.settle()
-    #expect(desk.state.command?.text == "a\nb\n")
+    #expect(desk.session.command?.text == "a\nb\n")
   }
 
   @Test func anOpenQuoteRunsNothing() {
@@ -110,7 +111,7 @@ struct CommandLineTests {
     var desk = Desk()
     desk.enter(line)
     desk.press("ctrl-c")
-    #expect(desk.text.contains("interrupted") && desk.state.command?.exitCode == 130)
+    #expect(desk.text.contains("interrupted") && desk.session.command?.exitCode == 130)
     desk.press("ctrl-c")
     #expect(desk.state.overlays.isEmpty && desk.state.effects.isEmpty)
     desk.press("ctrl-c")
@@ -126,7 +127,7 @@ struct CommandLineTests {
   func outputIsFiltered(_ filter: String, _ expected: String) {
     var desk = Desk()
     #expect(desk.enter("get nodes -o name | " + filter) == expected)
-    #expect(desk.state.command?.exitCode == (expected.isEmpty ? 1 : 0))
+    #expect(desk.session.command?.exitCode == (expected.isEmpty ? 1 : 0))
   }
 
   @Test func aSecretCanBeDecoded() {

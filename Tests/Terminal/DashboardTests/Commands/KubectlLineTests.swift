@@ -27,7 +27,7 @@ struct KubectlLineTests {
     desk.press("esc")
     desk.command("goto 1m")
     desk.command("get events --field-selector type=Warning")
-    let printed = desk.state.command?.text.split(separator: "\n") ?? []
+    let printed = desk.session.command?.text.split(separator: "\n") ?? []
     let event = printed.first { $0.contains("Failed to pull image") } ?? ""
     #expect(event.count > 150)
     #expect(desk.text.contains("sideways"))

@@ -20,14 +20,14 @@ struct NodeShellTests {
   @Test(.enabled(if: Repository.playsLongTests)) func aCommandKeepsItsPipesAndShowsItsExitCode() {
     var desk = Desk()
     desk.command("ssh root@worker-1 sleep 100; hostname | tr a-z A-Z && exit 3")
-    #expect(desk.state.command?.text == "WORKER-1\n" && desk.text.contains("exit code 3"))
+    #expect(desk.session.command?.text == "WORKER-1\n" && desk.text.contains("exit code 3"))
   }
 
   @Test func aMachineThatIsOffTimesOut() {
     var desk = Desk()
     desk.command("fail node/worker-1")
     desk.command("ssh worker-1")
-    #expect(desk.state.podShell == nil && desk.text.contains("port 22: Connection timed out"))
+    #expect(desk.session.podShell == nil && desk.text.contains("port 22: Connection timed out"))
   }
 
   @Test func aCommandInQuotesIsUnquoted() throws {

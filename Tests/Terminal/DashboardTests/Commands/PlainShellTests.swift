@@ -3,17 +3,18 @@ import Session
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 /// Plain mode types its lines into whichever shell is open.
 struct PlainShellTests {
   private func transcript(_ script: String) -> String {
-    var options = AppState.Options()
+    var options = App.Options()
     options.spec = ClusterSpec(masters: 1, workers: 1)
     options.isPaused = true
-    var state = AppState(options)
-    state.session.set(.machine(nil))
-    var narrator = Narrator(state)
+    var app = App(options)
+    app.session.set(.machine(nil))
+    var narrator = Narrator(app)
     for line in script.split(separator: "\n") { narrator.submit(String(line)) }
     var said: [String] = []
     for turn in UInt64(1)...20_000 where !narrator.isStill {

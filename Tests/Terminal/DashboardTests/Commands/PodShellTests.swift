@@ -5,6 +5,7 @@ import Testing
 
 @testable import Dashboard
 @testable import Session
+@testable import SessionInterface
 
 /// The shell in a pod, in its pane below the view.
 struct PodShellTests {
@@ -30,7 +31,7 @@ struct PodShellTests {
     #expect(desk.text.contains(" q42") && !desk.state.effects.contains(.quit))
     desk.press("ctrl-d")
     desk.settle()
-    #expect(desk.state.podShell == nil)
+    #expect(desk.session.podShell == nil)
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) mutating func controlCInterruptsTheCommand() {
@@ -43,7 +44,7 @@ struct PodShellTests {
   }
 
   @Test mutating func aDeadNodeDropsIt() throws {
-    let name = desk.state.podShell?.pod ?? ""
+    let name = desk.session.podShell?.pod ?? ""
     let pod = desk.state.timeline.world.object(.pod, .init(namespace: "default", name: name))?.pod
     desk.press("ctrl-]")
     desk.command("fail node/\(try #require(pod).spec.nodeName)")
@@ -57,7 +58,7 @@ struct PodShellTests {
     desk.press("ctrl-] <")
     #expect(desk.text.contains("time was rewound"))
     desk.press("esc")
-    #expect(desk.state.podShell == nil && !desk.state.session.hasBranches)
+    #expect(desk.session.podShell == nil && !desk.session.hasBranches)
   }
 
   @Test mutating func escapeSequencesDoNotReachTheScreen() {
@@ -79,7 +80,7 @@ struct PodShellTests {
   @Test mutating func aPipeStillGetsTheOutput() {
     enter("exit")
     desk.command("exec -it deploy/web -- env | grep HOSTNAME")
-    #expect(desk.state.podShell == nil && desk.text.contains("HOSTNAME=web-"))
+    #expect(desk.session.podShell == nil && desk.text.contains("HOSTNAME=web-"))
   }
 
   @Test mutating func everyViewFitsAboveIt() {

@@ -7,6 +7,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -38,14 +39,14 @@ struct WaitingCommandTests {
     #expect(desk.microseconds == paused && !desk.state.isBusy)
     #expect(desk.text.contains(status) && desk.text.contains("Let time pass"), "\(desk.text)")
     desk.press("ctrl-c")
-    #expect(desk.text.contains("interrupted") && desk.state.session.unfinishedWork.isEmpty)
+    #expect(desk.text.contains("interrupted") && desk.session.unfinishedWork.isEmpty)
   }
 
   @Test(arguments: [drain, "kubectl \(drain) && echo done"])
   func aMendedDrainIsSteppedToItsEnd(line: String) {
     var desk = blockedDrain(line)
     #expect(desk.enter("delete pdb all").contains("deleted"))
-    for _ in 0..<40 where !desk.state.session.unfinishedWork.isEmpty {
+    for _ in 0..<40 where !desk.session.unfinishedWork.isEmpty {
       desk.press("N")
       desk.settle()
     }
@@ -62,17 +63,17 @@ struct WaitingCommandTests {
       #expect(desk.text.contains(status), "\(desk.text)")
     }
     desk.press("ctrl-c ctrl-c ctrl-c")
-    #expect(desk.state.session.unfinishedWork == ["unfinished: kubectl " + Self.drain])
+    #expect(desk.session.unfinishedWork == ["unfinished: kubectl " + Self.drain])
   }
 
   @Test func aPastedLineWaitsForTheOneBeforeItButATypedLineDoesNot() {
     var desk = blockedDrain(Self.drain + "\nuncordon worker-2")
     desk.press("esc")
     #expect(desk.text.contains("queued: uncordon worker-2"), "\(desk.text)")
-    #expect(desk.state.session.unfinishedWork.last == "not run: uncordon worker-2")
+    #expect(desk.session.unfinishedWork.last == "not run: uncordon worker-2")
     desk.enter("delete pdb all")
     desk.enter("goto +40s")
-    #expect(desk.state.command?.text == "node/worker-2 uncordoned\n", "\(desk.text)")
+    #expect(desk.session.command?.text == "node/worker-2 uncordoned\n", "\(desk.text)")
     #expect(desk.state.commandLog.lines.contains(SheetLine("node/worker-2 drained")))
   }
 
@@ -84,12 +85,12 @@ struct WaitingCommandTests {
     var branching = desk
     branching.enter("delete pdb all")
     #expect(
-      branching.state.session.unfinishedWork.isEmpty
+      branching.session.unfinishedWork.isEmpty
         && branching.text.contains("branch has changed"))
     desk.enter("goto +4s")
     desk.enter("delete pdb all")
     desk.enter("goto +40s")
-    #expect(desk.text.contains("node/worker-2 drained") && !desk.state.session.hasBranches)
+    #expect(desk.text.contains("node/worker-2 drained") && !desk.session.hasBranches)
   }
 
   @Test func aWriteWithoutAnAnswerHoldsTheNextButNotTheRepair() {
@@ -105,7 +106,7 @@ struct WaitingCommandTests {
     #expect(desk.text.contains("queued: label configmap"), "\(desk.text)")
     desk.enter("heal all")
     desk.enter("goto +5s")
-    #expect(desk.state.command?.text == "configmap/late labeled\n", "\(desk.text)")
+    #expect(desk.session.command?.text == "configmap/late labeled\n", "\(desk.text)")
   }
 
   @Test func aLineInTheTerminalStandsToo() {
@@ -122,7 +123,7 @@ struct WaitingCommandTests {
     desk.enter("wait node/worker-1 --for=condition=Paused")
     let paused = desk.microseconds
     desk.watch(seconds: 1)
-    #expect(desk.microseconds == paused && desk.state.command?.isWaiting == true)
+    #expect(desk.microseconds == paused && desk.session.command?.isWaiting == true)
   }
 
   @Test func aQueuedLineIsNoTextOfAHereDocument() {
@@ -132,7 +133,7 @@ struct WaitingCommandTests {
     desk.enter("cat <<END")
     desk.loop.edit { $0.run([.forward(.seconds(40))]) }
     desk.settle()
-    #expect(desk.state.command?.text == "configmap/queued created\n", "\(desk.text)")
+    #expect(desk.session.command?.text == "configmap/queued created\n", "\(desk.text)")
     desk.enter("text")
     #expect(desk.enter("END") == "text\n")
   }
@@ -141,20 +142,20 @@ struct WaitingCommandTests {
     var desk = blockedDrain(Self.drain + "\nuncordon worker-2")
     desk.enter("get pods -w")
     desk.press("ctrl-c")
-    #expect(desk.state.session.jobs.queuedLines == ["uncordon worker-2"])
+    #expect(desk.session.jobs.queuedLines == ["uncordon worker-2"])
     desk.press("ctrl-c")
-    #expect(desk.text.contains("not run") && desk.state.session.unfinishedWork.isEmpty)
+    #expect(desk.text.contains("not run") && desk.session.unfinishedWork.isEmpty)
   }
 
   @Test func linesGoOnWithTheirClusterAfterALesson() {
     var desk = blockedDrain(Self.drain + "\nuncordon worker-2")
     desk.enter("lesson L01\ncreate configmap lost")
     #expect(desk.text.contains("not run: create configmap lost"), "\(desk.text)")
-    #expect(desk.state.session.unfinishedWork.last == "not run: uncordon worker-2")
+    #expect(desk.session.unfinishedWork.last == "not run: uncordon worker-2")
     desk.enter("lesson off")
     desk.enter("delete pdb all")
     desk.enter("goto +40s")
-    #expect(desk.state.command?.text == "node/worker-2 uncordoned\n", "\(desk.text)")
+    #expect(desk.session.command?.text == "node/worker-2 uncordoned\n", "\(desk.text)")
   }
 
   @Test func aWatchThatARewindHasEndedSaysSo() {
@@ -171,8 +172,8 @@ struct WaitingCommandTests {
     let lines = ["create configmap last", "label configmap last seen=yes"]
     let keys = lines.flatMap { [Key.char(":"), .paste($0), .enter] } + [.char("q")]
     let goesOn = desk.loop.turn(on: Typist(keys)) { 1 }
-    #expect(!goesOn && desk.state.command?.text == "configmap/last labeled\n")
-    #expect(desk.state.session.unfinishedWork == ["unfinished: kubectl " + Self.drain])
+    #expect(!goesOn && desk.session.command?.text == "configmap/last labeled\n")
+    #expect(desk.session.unfinishedWork == ["unfinished: kubectl " + Self.drain])
   }
 }
 

@@ -6,13 +6,14 @@ import SessionSupport
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
 /// A saved demonstration tells what was done, and can be handed out.
 @Suite(.enabled(if: Repository.playsLongTests)) struct DemonstrationTests {
   private func lesson(of desk: Desk, asksQuestions: Bool = true) throws -> Lesson {
-    let draft = LessonDraft(desk.state.session, name: "demo", asksQuestions: asksQuestions)
+    let draft = LessonDraft(desk.session, name: "demo", asksQuestions: asksQuestions)
     #expect(draft.omissions == [], "\(draft.text)")
     return try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
   }
@@ -53,7 +54,7 @@ import Testing
   @Test func aLostQuorumAsksAtTheFaultAndKeepsItsRefusedWrite() throws {
     var desk = Desk(picture: (80, 24))
     for master in ["master-2", "master-3"] {
-      desk.loop.edit { $0.give(.fail(Fault(.host(master))), said: "") }
+      desk.loop.edit { $0.state.give(.fail(Fault(.host(master))), said: "") }
       desk.pass(.seconds(20))
     }
     desk.command("scale deployment web --replicas=9")

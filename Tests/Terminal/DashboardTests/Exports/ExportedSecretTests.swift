@@ -9,8 +9,10 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
+@testable import SessionInterface
 
 /// Nothing that is exported has a Secret's value.
 @Suite(.enabled(if: Repository.playsLongTests)) struct ExportedSecretTests {
@@ -189,7 +191,7 @@ import Testing
     desk.command(
       "create secret generic db --from-literal=pin=917 --from-literal=word=Xq7swordfish42")
     desk.command("create secret generic typo --from-literl=other=opensesame")
-    var session = desk.state.session
+    var session = desk.session
     let secrets = session.secrets()
     #expect(secrets.mask.hiding(in: "opensesame") == "**********")
     let encoded = Base64.encode(Array("a:Xq7swordfish42".utf8))

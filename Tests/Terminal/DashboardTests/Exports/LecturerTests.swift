@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 import Themes
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -37,10 +38,10 @@ struct LecturerTests {
       desk.pass(.seconds(25 + Int(chance.below(20))))
     }
     desk.pass(.seconds(60))
-    let draft = LessonDraft(desk.state.session, name: "demo")
+    let draft = LessonDraft(desk.session, name: "demo")
     let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
     #expect(try LessonCheck.onScreen(lesson).passed && draft.omissions == [], "\(draft.text)")
-    #expect(lesson.scenes.count { $0.title == "a turn" } == desk.state.session.bookmarks.count)
+    #expect(lesson.scenes.count { $0.title == "a turn" } == desk.session.bookmarks.count)
     var loader = SceneLoader(lesson)
     let end = try loader.playModel(lesson.scenes.count - 1).world
     #expect(outcome(end) == outcome(desk.state.timeline.world), "\(draft.text)")
@@ -52,7 +53,7 @@ struct LecturerTests {
       desk.command(line)
       desk.pass(.seconds(10))
     }
-    let draft = LessonDraft(desk.state.session, name: "demo")
+    let draft = LessonDraft(desk.session, name: "demo")
     let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
     #expect(
       lesson.scenes.map(\.title) == ["Look", "Grow"] && draft.omissions == [], "\(draft.text)")
@@ -95,11 +96,11 @@ struct LecturerTests {
     #expect(desk.state.timeline.now == pausedAt)
     // A bookmark that nothing follows yet begins no scene.
     let atOnce = lines.last == "mark B" ? [expected[0]] : expected
-    #expect(try scenes(desk.state.session) == atOnce)
+    #expect(try scenes(desk.session) == atOnce)
     desk.pass(.seconds(10))
-    #expect(try scenes(desk.state.session) == expected)
-    let saved = try #require(RunIndex(RunIndex(desk.state.session).text))
-    #expect(saved.bookmarks.map(\.bookmark) == desk.state.session.bookmarks)
+    #expect(try scenes(desk.session) == expected)
+    let saved = try #require(RunIndex(RunIndex(desk.session).text))
+    #expect(saved.bookmarks.map(\.bookmark) == desk.session.bookmarks)
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aBranchKeepsTheScenesOfItsPast() throws {
@@ -114,7 +115,7 @@ struct LecturerTests {
     desk.command("heal node/worker-4")
     desk.pass(.seconds(20))
     #expect(desk.state.timeline.branches.count == 2)
-    #expect(try scenes(desk.state.session) == ["A: \(Self.off)", "B: \(Self.on)"])
+    #expect(try scenes(desk.session) == ["A: \(Self.off)", "B: \(Self.on)"])
   }
 
   @Test(
@@ -131,7 +132,7 @@ struct LecturerTests {
     desk.command("heal node/master-3")
     #expect(desk.state.notice?.text == notice)
     desk.pass(.seconds(10))
-    let draft = LessonDraft(desk.state.session, name: "demo")
+    let draft = LessonDraft(desk.session, name: "demo")
     let lesson = try LessonReader.read(bytes: Array(draft.text.utf8), file: "demo.yaml")
     #expect(lesson.scenes.last?.narration.hasSuffix(narration) == true, "\(draft.text)")
   }

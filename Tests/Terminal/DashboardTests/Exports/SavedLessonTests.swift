@@ -6,6 +6,7 @@ import Manifests
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -26,7 +27,7 @@ struct SavedLessonTests {
   }
 
   private func end(of desk: Desk) throws -> World {
-    let draft = LessonDraft(desk.state.session, name: "demo")
+    let draft = LessonDraft(desk.session, name: "demo")
     #expect(draft.omissions == [], "\(draft.text)")
     return try end(of: draft.text)
   }
@@ -66,7 +67,7 @@ struct SavedLessonTests {
   @Test(.enabled(if: Repository.playsLongTests)) func textsKeepTheirCharacters() throws {
     let text = "Ada\u{92}s \u{2028} $(name) $$(name) \u{FFFE}"
     var desk = Desk(picture: (80, 24))
-    desk.loop.edit { $0.send(.mark(text)) }
+    desk.loop.edit { $0.state.send(.mark(text)) }
     // The first is saved as a manifest, and the second as a request.
     for key in ["created", "patched"] {
       desk.apply(
@@ -85,9 +86,9 @@ struct SavedLessonTests {
     request.subresource = .binding
     request.body = .binding(node: "worker-1", uid: .none)
     request.dialsAnew = true
-    desk.loop.edit { $0.give(.request(request), said: "") }
+    desk.loop.edit { $0.state.give(.request(request), said: "") }
     desk.pass(.seconds(1))
-    let omissions = LessonDraft(desk.state.session, name: "demo").omissions
+    let omissions = LessonDraft(desk.session, name: "demo").omissions
     #expect(omissions == [#"a request is refused when it is repeated (pods "absent" not found)"#])
   }
 }

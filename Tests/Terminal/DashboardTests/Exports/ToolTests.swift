@@ -9,6 +9,7 @@ import TestSupport
 import Testing
 import Themes
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -130,7 +131,7 @@ import Themes
         // Momentary faults are not listed and need no healing.
         guard case .fault(let fault) = item.act, !fault.isMomentary else { continue }
         var desk = Desk()
-        desk.loop.state.run([.apply(.fail(fault), notice: "")])
+        desk.loop.app.run([.apply(.fail(fault), notice: "")])
         #expect(desk.state.observation.faults.count == 1, "\(fault.text)")
         #expect(ActiveFaultsMenu(context: desk.state.layerContext).items.count == 3)
         desk.press("H")
@@ -200,7 +201,7 @@ import Themes
     var options = Desk.options
     options.isPaused = false
     options.speed = .maximum
-    var narrator = Narrator(AppState(options))
+    var narrator = Narrator(App(options))
     var clock: UInt64 = 1_000_000
     var said: [String] = []
     func listen(_ turns: Int) {
@@ -236,7 +237,7 @@ import Themes
   func plainAnswers() {
     var options = Desk.options
     options.world = Desk().state.timeline.world
-    var narrator = Narrator(AppState(options))
+    var narrator = Narrator(App(options))
     var clock: UInt64 = 1_000_000
     func answer(_ line: String) -> String {
       narrator.submit(line)
@@ -271,7 +272,7 @@ import Themes
   func plainGoTo() {
     var options = Desk.options
     options.world = Desk().state.timeline.world
-    var narrator = Narrator(AppState(options))
+    var narrator = Narrator(App(options))
     for line in ["goto 120s", "fail node/worker-2", "goto 130s"] { narrator.submit(line) }
     var clock: UInt64 = 1_000_000
     var said: [String] = []

@@ -1,6 +1,7 @@
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 /// The main loop against a clock that moves only while the loop waits or writes.

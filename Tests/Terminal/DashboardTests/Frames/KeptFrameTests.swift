@@ -1,3 +1,4 @@
+import Application
 import Basics
 import Dashboard
 import Engine
@@ -107,10 +108,10 @@ struct KeptFrameTests {
 
   /// As on a recording or a resumed run, whose cluster does not boot.
   @Test(.enabled(if: Repository.playsLongTests)) func nextComesWithoutAKey() {
-    var options = AppState.Options()
+    var options = App.Options()
     options.session.world = Desk().state.timeline.world
     options.isPaused = true
-    var loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    var loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
     let terminal = IdleTerminal(from: 1, seconds: 60, size: (120, 36))
     loop.run(on: terminal) { terminal.now }
     let text = loop.draw(width: 120, height: 36).buffer.plainText()

@@ -4,6 +4,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -20,13 +21,13 @@ import Testing
     desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (desk.width, desk.height))) {
       [now = desk.now] in now
     }
-    desk.loop.edit { $0.notice = nil }
+    desk.loop.edit { $0.state.notice = nil }
   }
 
   @Test(.enabled(if: Repository.playsLongTests))
   func theMovingPictureOfALostMaster() throws {
     var desk = Desk(picture: Self.size)
-    desk.loop.edit { $0.travel.isOn = true }
+    desk.loop.edit { $0.state.travel.isOn = true }
     desk.press("up right space")
     perform("cast \(folder.url.path)/lost.svg", &desk)
     func play(_ key: Unicode.Scalar, until words: String, for frames: Int) {
@@ -52,7 +53,7 @@ import Testing
     var desk = Desk(picture: Self.size)
     desk.inject("node/worker-2")
     desk.pass(.seconds(420))
-    let text = LessonDraft(desk.state.session, name: "a-dead-node").text
+    let text = LessonDraft(desk.session, name: "a-dead-node").text
     let lesson = try LessonReader.read(bytes: Array(text.utf8), file: "demo.yaml")
     let player = try LessonPlayer(lesson, scene: 1)
     desk.loop.edit { $0.play(player) }

@@ -3,6 +3,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -80,7 +81,7 @@ struct GuessTests {
     desk.press("4 /")
     TextPattern.$supervisor.withValue(watch) { desk.typeAtOnce("web") }
     #expect(watch.hasStopped && watch.keys.isEmpty && desk.state.rowCount(.pods) == 0)
-    desk.loop.edit { $0.dropStoppedSearch() }
+    desk.loop.edit { $0.state.dropStoppedSearch() }
     #expect(desk.state.prompt == nil && desk.state.rowCount(.pods) == 8)
   }
 }

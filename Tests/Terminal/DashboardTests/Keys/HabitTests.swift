@@ -5,6 +5,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 
@@ -27,7 +28,7 @@ struct HabitTests {
       var other = desk
       other.press(key)
       other.settle()
-      #expect(other.state.command?.title.hasPrefix("kubectl \(command) \(pod)") == true, "\(key)")
+      #expect(other.session.command?.title.hasPrefix("kubectl \(command) \(pod)") == true, "\(key)")
     }
   }
 

@@ -2,6 +2,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Scenarios
 @testable import Session
@@ -65,7 +66,7 @@ struct InputMeaningTests {
     desk.command(create)
     #expect(desk.text.contains("standard input is the keyboard"))
     desk.command("echo colour=teal | " + create)
-    #expect(desk.state.command?.text.contains("teal") == true)
+    #expect(desk.session.command?.text.contains("teal") == true)
   }
 
   @Test func aReplayTellsReadingFromWriting() {

@@ -3,6 +3,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -10,11 +11,13 @@ import Testing
 /// Every key and command that the help names does something, or says why it does not.
 struct KeyTableTests {
   /// Whether a user would notice that anything has happened.
-  private func isNoticed(at desk: Desk, _ change: (inout AppState) -> Void) -> Bool {
+  private func isNoticed(at desk: Desk, _ change: (inout App) -> Void) -> Bool {
     var before = desk.state
     before.notice = nil
-    var after = before
-    change(&after)
+    var app = desk.loop.app
+    app.state = before
+    change(&app)
+    let after = app.state
     let hasActed =
       after.notice != nil || !after.effects.isEmpty || after.prompt != nil || after.isBusy
       || after.modes.typingGuard.cause != nil || after.overlays.count != before.overlays.count
@@ -42,7 +45,7 @@ struct KeyTableTests {
     var desk = Desk()
     desk.press(place)
     desk.settle()
-    desk.loop.edit { $0.effects = [] }
+    desk.loop.edit { $0.state.effects = [] }
     let entries = desk.state.keys.entries.filter { $0.intent != .confirm }
     let silent = entries.filter { entry in
       !entry.keys.prefix(1).allSatisfy { key in isNoticed(at: desk) { $0.handle(key) } }
@@ -73,7 +76,7 @@ struct KeyTableTests {
     let pod = try #require(desk.state.reference(of: desk.state.selectedRow)).key.name
     desk.press("l")
     desk.settle()
-    #expect(desk.state.command?.title == "kubectl logs \(pod) -n default")
+    #expect(desk.session.command?.title == "kubectl logs \(pod) -n default")
     #expect(desk.text.contains("Ready to accept connections"), "\(desk.text)")
     desk.press("esc d")
     desk.settle()
@@ -93,9 +96,9 @@ struct KeyTableTests {
   @Test func theKeysKeepTheirMeaningWhereTheyHadOne() {
     var desk = Desk(picture: (80, 24))
     desk.press("l")
-    #expect(desk.state.selectedRow == .node("worker-2") && desk.state.command == nil)
+    #expect(desk.state.selectedRow == .node("worker-2") && desk.session.command == nil)
     desk.press("9 d")
-    #expect(desk.state.command == nil)
+    #expect(desk.session.command == nil)
   }
 
   // MARK: Released names
@@ -156,13 +159,15 @@ struct KeyTableTests {
   @Test(.enabled(if: Repository.playsLongTests)) func everyReleasedCommandRuns() {
     let desk = Desk()
     for line in Self.releasedCommands {
-      var state = desk.state
-      state.handle(Intent.submit(line))
+      var app = desk.loop.app
+      app.handle(Intent.submit(line))
+      let state = app.state
       let isRefused = state.prompt != nil || [.warn, .error].contains(state.notice?.role)
       #expect(
-        !isRefused && state.command?.exitCode ?? 0 == 0, "\(line): \(state.notice?.text ?? "")")
+        !isRefused && app.session.command?.exitCode ?? 0 == 0,
+        "\(line): \(state.notice?.text ?? "")")
       #expect(
-        state.themeName != desk.state.themeName || isNoticed(at: desk) { $0 = state }, "\(line)")
+        state.themeName != desk.state.themeName || isNoticed(at: desk) { $0 = app }, "\(line)")
     }
   }
 }

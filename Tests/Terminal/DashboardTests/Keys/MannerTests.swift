@@ -6,6 +6,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -72,14 +73,14 @@ import Testing
     desk.settle()
     desk.command("goto 60s")
     #expect(desk.state.timeline.branches.count == 2)
-    #expect(desk.state.bookmarksHere.map(\.name) == ["shared"])
+    #expect(desk.session.bookmarksHere.map(\.name) == ["shared"])
     // The list shows the bookmarks of both branches, and selecting one switches to its branch.
     desk.press("esc '")
     #expect(desk.text.contains("lost") && desk.text.contains("in main"))
     desk.press("end enter")
     #expect(desk.state.timeline.branch.id == 0)
     #expect(desk.state.timeline.now == .zero + .seconds(60))
-    #expect(desk.state.bookmarksHere.map(\.name) == ["shared", "lost"])
+    #expect(desk.session.bookmarksHere.map(\.name) == ["shared", "lost"])
   }
 
   @Test("a step that the dashboard can't do is proposed, and passed over by hand")
@@ -140,15 +141,15 @@ import Testing
     desk.loop.edit { $0.session.opening.offer(Guide(steps: steps.map { ScenarioStep($0) })) }
     desk.press("x")
     #expect(desk.state.observation.faults.map(\.target) == [.host("worker-2")])
-    #expect(desk.state.guide?.text?.hasPrefix("2/4 let") ?? false, "the wait is not passed over")
-    desk.loop.edit { state in
-      state.timeline.advance(to: state.timeline.now + .seconds(60))
-      state.refresh()
+    #expect(desk.session.guide?.text?.hasPrefix("2/4 let") ?? false, "the wait is not passed over")
+    desk.loop.edit { app in
+      app.timeline.advance(to: app.state.timeline.now + .seconds(60))
+      app.state.refresh()
     }
-    #expect(desk.state.guide?.text?.hasPrefix("3/4 heal") ?? false)
+    #expect(desk.session.guide?.text?.hasPrefix("3/4 heal") ?? false)
     desk.press("x")
     #expect(desk.state.observation.faults.isEmpty)
-    #expect(desk.state.guide?.text?.hasPrefix("4/4 let") ?? false)
+    #expect(desk.session.guide?.text?.hasPrefix("4/4 let") ?? false)
   }
 
   @Test("the map names a cut link and marks it beside the boxes")
@@ -199,13 +200,13 @@ import Testing
     .enabled(if: Repository.playsLongTests))
   func mostNodesAreLost() throws {
     func pass(_ desk: inout Desk, seconds: Int) {
-      desk.loop.edit { state in
-        state.timeline.advance(to: state.timeline.now + .seconds(seconds))
-        state.refresh()
+      desk.loop.edit { app in
+        app.timeline.advance(to: app.state.timeline.now + .seconds(seconds))
+        app.state.refresh()
       }
     }
     func inject(_ desk: inout Desk, _ node: String) {
-      desk.loop.edit { $0.give(.fail(Fault(.host(node))), said: "") }
+      desk.loop.edit { $0.state.give(.fail(Fault(.host(node))), said: "") }
     }
 
     var most = Desk()
@@ -261,7 +262,7 @@ import Testing
   @Test("f in details that another popup led to stops the process they are of")
   func detailsBehindALink() {
     var desk = Desk(width: 120, height: 40)
-    desk.loop.edit { $0.openDetails(of: .host("lb-1")) }
+    desk.loop.edit { $0.state.openDetails(of: .host("lb-1")) }
     desk.press("enter f")
     desk.settle()
     let targets = desk.state.observation.faults.map(\.target)
@@ -326,7 +327,7 @@ import Testing
     desk.press("esc")
     #expect(desk.text.contains("PUT") && desk.text.contains("bar"))
     desk.press("esc")
-    #expect(desk.state.overlays.isEmpty && desk.state.stream == nil)
+    #expect(desk.state.overlays.isEmpty && desk.session.stream == nil)
   }
 
   @Test("Esc clears the filter")

@@ -3,6 +3,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -11,7 +12,7 @@ struct OwnKeyTests {
   private func desk(keys: String) throws -> Desk {
     let bytes = Array("keys: {\(keys)}".utf8)
     let table = try Configuration.read(bytes, file: "config.yaml", themes: []).keys
-    return Desk(picture: (110, 30)) { $0.keys = table }
+    return Desk(picture: (110, 30)) { $0.dashboard.keys = table }
   }
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: ["ctrl-n", "?"]) func itWorksInALesson(
@@ -40,7 +41,7 @@ struct OwnKeyTests {
     // While a shell has the focus, keys are its text, as in any terminal.
     "shell": {
       $0.command("exec -it deploy/web -- sh")
-      $0.loop.edit { $0.modes.shell.isFocused = false }
+      $0.loop.edit { $0.state.modes.shell.isFocused = false }
     },
   ]
 
@@ -59,7 +60,7 @@ struct OwnKeyTests {
       let text = "keys: {theme: '\(name.replacing("'", with: "''"))'}"
       let table = try Configuration.read(Array(text.utf8), file: "config.yaml", themes: []).keys
       var desk = start
-      desk.loop.edit { $0.keys = table }
+      desk.loop.edit { $0.state.keys = table }
       desk.frame()
       if desk.state.notice?.text.contains("binds \(name), which is reserved") == true { continue }
       desk.press(name)

@@ -6,8 +6,10 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
+@testable import SessionInterface
 
 /// Writes that are typed with random gaps, paces, pauses and Esc all take effect, in order.
 struct QuickTypistTests {
@@ -44,13 +46,13 @@ struct QuickTypistTests {
         desk.frame(keys: keys)
         keys = []
         let pace = paces[dice.roll(paces.count)]
-        desk.loop.edit { $0.send(pace) }
+        desk.loop.edit { $0.state.send(pace) }
         for _ in 0..<dice.roll(4) { desk.frame() }
       }
     }
     desk.frame(keys: keys)
     // Two seconds of real time, which is less than one caption is held.
-    for _ in 0..<60 where !desk.state.session.unfinishedWork.isEmpty { desk.frame() }
+    for _ in 0..<60 where !desk.session.unfinishedWork.isEmpty { desk.frame() }
     let world = desk.state.timeline.world
     let scaled = world.userObjects(.deployment).filter { $0.deployment?.spec.replicas == 1 }
     let labelled = world.userObjects(.service).filter { $0.metadata.labels["round"] == "done" }
@@ -96,6 +98,6 @@ struct QuickTypistTests {
     #expect(desk.text.contains("image updated"), "\(desk.text)")
     desk.type(":quit")
     desk.press("enter")
-    #expect(desk.state.effects.contains(.quit) && desk.state.session.unfinishedWork.isEmpty)
+    #expect(desk.state.effects.contains(.quit) && desk.session.unfinishedWork.isEmpty)
   }
 }

@@ -3,6 +3,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -57,7 +58,8 @@ import Testing
     desk.press("enter")
     #expect(
       desk.text.contains("CHECKING") && desk.text.contains("Letters do nothing"), "\(desk.text)")
-    #expect(desk.state.screen == screen && desk.state.overlays.isEmpty && desk.state.draft == nil)
+    #expect(
+      desk.state.screen == screen && desk.state.overlays.isEmpty && desk.loop.app.draft == nil)
   }
 
   @Test(arguments: ["tab", "p", "v tab", "4", ": p o enter"])

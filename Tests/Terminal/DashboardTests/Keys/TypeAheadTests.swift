@@ -2,6 +2,7 @@ import Engine
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 /// Keys pressed while the simulation is still seeking must have the same effect however far the
@@ -20,7 +21,7 @@ import Testing
     var desk = slowDesk()
     desk.command("fail node/worker-2")
     desk.press("B enter")
-    #expect(desk.state.session.isComparing)
+    #expect(desk.session.isComparing)
     return desk
   }
 

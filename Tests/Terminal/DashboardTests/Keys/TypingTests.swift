@@ -2,6 +2,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 struct TypingTests {
@@ -26,8 +27,8 @@ struct TypingTests {
     if !start.isEmpty { desk.command(start) }
     let keyboard = Keyboard()
     for (number, scalar) in ":get pods -o wide".unicodeScalars.enumerated() {
-      if number == 8 { desk.loop.edit { $0.announce("Look here", isProblem: false) } }
-      if number == 12 { desk.loop.edit { $0.send(.step(.seconds(5))) } }
+      if number == 8 { desk.loop.edit { $0.state.announce("Look here", isProblem: false) } }
+      if number == 12 { desk.loop.edit { $0.state.send(.step(.seconds(5))) } }
       keyboard.key = .char(scalar)
       _ = desk.loop.turn(on: keyboard) { [now = desk.now] in now }
       var other = desk.loop

@@ -2,6 +2,7 @@ import Foundation
 import KubeAPI
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 struct WhatIfKeyTests {
@@ -41,7 +42,7 @@ struct WhatIfKeyTests {
     options.spec.preload.objects = [APIObject(map.body)]
     options.manifests = []
     var desk = Desk(cold: options, overview: .picture)
-    while desk.state.isBooting || desk.state.setup != nil { desk.frame() }
+    while desk.state.isBooting || desk.session.setup != nil { desk.frame() }
     #expect(desk.state.suggestion?.hasPrefix("press W") == true)
     desk.press("W")
     #expect(desk.state.suggestion?.contains("press f") == true)

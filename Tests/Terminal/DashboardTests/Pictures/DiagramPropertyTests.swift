@@ -8,6 +8,7 @@ import TestSupport
 import Testing
 import Widgets
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -102,7 +103,7 @@ struct DiagramPropertyTests {
   private func checkSlowMotion(of sample: inout Sample, seed: UInt64) {
     for subject in [SlowMotion.Subject.lastWrite, .lastElection, .traffic(nil)] {
       var desk = sample.desk
-      desk.loop.edit { $0.openSlowMotion(subject) }
+      desk.loop.edit { $0.state.openSlowMotion(subject) }
       guard desk.state.screen == .slowMotion else { continue }
       for index in desk.hops.indices {
         (desk.width, desk.height) = (sample.number(80...250), sample.number(24...70))
@@ -145,8 +146,8 @@ struct DiagramPropertyTests {
     desk.loop.edit { $0.play(player) }
     // As below the lesson's text, but in the screen's own coordinates.
     desk.loop.edit {
-      $0.modes.lesson.isHidden = true
-      $0.framing.isAbove = true
+      $0.state.modes.lesson.isHidden = true
+      $0.state.framing.isAbove = true
     }
     for _ in 0..<12 {
       (desk.width, desk.height) = (80 + Int(chance.below(100)), 28 + Int(chance.below(26)))
@@ -189,7 +190,7 @@ struct DiagramPropertyTests {
       var desk = Desk(picture: (120, 36))
       #expect(desk.overwrittenWords == [])
       desk.loop.edit {
-        var world = $0.timeline.world
+        var world = $0.state.timeline.world
         world.plant(.wiresCrossWords)
         $0.timeline = WorldTimeline(world)
       }

@@ -5,6 +5,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -188,7 +189,7 @@ struct DiagramTests {
   @Test(arguments: [ColorDepth.ansi16, .mono])
   func withFewColoursCardsHaveFrames(depth: ColorDepth) {
     var desk = Self.resting
-    desk.loop = DashboardLoop(desk.state, depth: depth, isAscii: false)
+    desk.loop = DashboardLoop(desk.loop.app, depth: depth, isAscii: false)
     desk.frame()
     let card = desk.card(of: "worker-2")
     #expect(card.hasPrefix("╭worker-2") && card.hasSuffix("╯"), "\(desk.text)")

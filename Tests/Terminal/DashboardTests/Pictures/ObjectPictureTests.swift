@@ -27,7 +27,7 @@ import Testing
     if desk.state.guidedPace != nil { desk.press("a") }
     desk.press("p space")
     desk.watch(seconds: 2)
-    #expect(desk.state.isRunning && !desk.state.isSlow)
+    #expect(desk.state.isRunning && !desk.session.isSlow)
     desk.command("create configmap fresh")
     #expect(desk.text.contains(/ConfigMap fresh +no pod uses it/), "\(desk.text)")
   }

@@ -6,6 +6,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -15,7 +16,7 @@ struct PictureTests {
     .looksAhead, .enabled(if: Repository.playsLongTests),
     arguments: [(80, 24), (120, 40), (200, 60)])
   func aLostWorker(width: Int, height: Int) {
-    var desk = Desk(picture: (width, height)) { $0.isBig = width == 120 }
+    var desk = Desk(picture: (width, height)) { $0.dashboard.isBig = width == 120 }
     desk.press("j f")
     desk.step(until: "is tolerated for 5m")
     expectGolden(desk.text, "picture-worker-lost-\(width)x\(height)")
@@ -32,7 +33,7 @@ struct PictureTests {
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aRolloutIsToldToItsEnd() {
-    var desk = Desk(picture: (80, 24)) { $0.isBig = true }
+    var desk = Desk(picture: (80, 24)) { $0.dashboard.isBig = true }
     desk.command("set image deployment/web nginx=nginx:1.28")
     var captions: [String] = []
     func isOver() -> Bool {
@@ -57,7 +58,7 @@ struct PictureTests {
   @Test func refusedRequestsAreExplainedWhenNothingIsBroken() {
     var desk = Desk(picture: (80, 24))
     desk.command("expose deployment web --name wrong --port 80 --target-port 81")
-    desk.loop.edit { $0.send(.step(.seconds(3))) }
+    desk.loop.edit { $0.state.send(.step(.seconds(3))) }
     desk.press("esc")
     #expect(desk.text.contains("a pod that is not listening"), "\(desk.text)")
   }
@@ -71,7 +72,7 @@ struct PictureTests {
     var seen: Set<String> = []
     for replicas in [6, 12, 24] {
       desk.command("scale deployment web --replicas \(replicas)")
-      desk.loop.edit { $0.send(.step(.seconds(1))) }
+      desk.loop.edit { $0.state.send(.step(.seconds(1))) }
       desk.press("esc")
       for size in [(80, 24), (96, 26), (120, 40), (160, 50)] {
         (desk.width, desk.height) = size
@@ -137,7 +138,7 @@ struct PictureTests {
   @Test func withEveryMasterOffOnlyDNSFailsAndTheScreenSaysWhy() {
     var desk = Desk(picture: (220, 40))
     for number in 1...3 {
-      desk.loop.edit { $0.give(.fail(Fault(.host("master-\(number)"))), said: "") }
+      desk.loop.edit { $0.state.give(.fail(Fault(.host("master-\(number)"))), said: "") }
     }
     desk.press(">")
     desk.settle()
@@ -175,7 +176,7 @@ struct PictureTests {
       ]
       desk.command(lines[prng.index(below: lines.count)])
       desk.loop.edit {
-        $0.send(.step(.milliseconds([30, 2_000, 20_000, 70_000][prng.index(below: 4)])))
+        $0.state.send(.step(.milliseconds([30, 2_000, 20_000, 70_000][prng.index(below: 4)])))
       }
       desk.press("esc")
       let world = desk.state.timeline.world
@@ -231,7 +232,7 @@ struct PictureTests {
   @Test func itIsReadableWithoutColourOrUnicode() {
     var desk = Desk(picture: (80, 24))
     desk.press("j f")
-    desk.loop = DashboardLoop(desk.state, depth: .mono, isAscii: true)
+    desk.loop = DashboardLoop(desk.loop.app, depth: .mono, isAscii: true)
     desk.frame()
     #expect(desk.text.unicodeScalars.allSatisfy { $0.isASCII })
     #expect(

@@ -5,6 +5,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 
@@ -31,13 +32,13 @@ import Testing
       #expect(!answer.contains("leader?"), "none of them is elected")
     }
     let kubelet = RowID.control(.kubelet, host: "worker-2")
-    desk.loop.edit { $0.give(.kill(host: "worker-2", process: "kubelet"), said: "") }
+    desk.loop.edit { $0.state.give(.kill(host: "worker-2", process: "kubelet"), said: "") }
     let killed = why(kubelet, desk)
     #expect(killed.contains("why is kubelet@worker-2 down?"))
     #expect(killed.contains("FAULT kubelet on worker-2 is killed"))
     #expect(killed.contains("systemd: kubelet is started again (back-off 10s), at "))
     desk.loop.edit {
-      $0.give(.fail(Fault(.process(host: "worker-2", name: "kubelet"))), said: "")
+      $0.state.give(.fail(Fault(.process(host: "worker-2", name: "kubelet"))), said: "")
     }
     #expect(why(kubelet, desk).contains("when you heal it"))
   }
@@ -67,12 +68,12 @@ import Testing
     let service = RowID.object(.service, ObjectKey(namespace: "default", name: "cache"))
     #expect(!why(service, desk).contains("requests to cache fail"))
     func pass(_ seconds: Int) {
-      desk.loop.edit { state in
-        state.timeline.advance(to: state.timeline.now + .seconds(seconds))
-        state.refresh()
+      desk.loop.edit { app in
+        app.timeline.advance(to: app.state.timeline.now + .seconds(seconds))
+        app.state.refresh()
       }
     }
-    desk.loop.edit { $0.give(.fail(Fault(.host(pod.node))), said: "") }
+    desk.loop.edit { $0.state.give(.fail(Fault(.host(pod.node))), said: "") }
     pass(3)
     let answer = why(service, desk)
     #expect(answer.contains("FAULT \(pod.node) loses power"))
@@ -88,7 +89,7 @@ import Testing
     var desk = Desk()
     desk.press("Z 2 g")
     for row in 0..<desk.state.rowCount(.map) {
-      desk.loop.edit { $0.select(.map, index: row) }
+      desk.loop.edit { $0.state.select(.map, index: row) }
       desk.frame()
       #expect(desk.last.geometry.spots.contains { $0.index == row }, "row \(row)")
     }
@@ -99,7 +100,7 @@ import Testing
   func followed() throws {
     var desk = Desk(width: 120, height: 40)
     let leader = try #require(desk.state.observation.members.first { $0.role == .leader }).name
-    desk.loop.edit { $0.give(.kill(host: leader, process: "etcd"), said: "") }
+    desk.loop.edit { $0.state.give(.kill(host: leader, process: "etcd"), said: "") }
     desk.press("5")
     #expect(desk.line(with: "follows").contains(leader))
     #expect(desk.line(with: "progress").contains("no leader"))

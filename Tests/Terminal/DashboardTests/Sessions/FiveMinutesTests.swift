@@ -3,6 +3,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -34,7 +35,7 @@ import Testing
     let steps = try steps(in: "README.md")
     try #require(steps.count == Self.promises.count)
     var desk = Desk(opening: (80, 24))
-    desk.loop.edit { $0.send(.finishSetup) }
+    desk.loop.edit { $0.state.send(.finishSetup) }
     for (words, promises) in zip(steps, Self.promises) {
       var seen = ""
       /// Looks on, as a reader would, for as long as something is playing.
@@ -44,7 +45,7 @@ import Testing
           desk.frame()
           seen += desk.text.lowercased()
           let isPlaying = desk.state.isRunning && !desk.state.snapshot.health.isConverged
-          if round > 8, !isPlaying, desk.state.seek == nil, !desk.state.isPlayingSlowMotion {
+          if round > 8, !isPlaying, desk.session.seek == nil, !desk.state.isPlayingSlowMotion {
             break
           }
         }

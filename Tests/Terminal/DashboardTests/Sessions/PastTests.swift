@@ -12,7 +12,7 @@ import Testing
   /// The seconds, up to the displayed time, in which requests to `cache` failed after its pods had
   /// started.
   private func outage(_ desk: Desk) -> [Int] {
-    let failed = desk.state.track.traffic.series(
+    let failed = desk.state.sessionView.track.traffic.series(
       of: ObjectReference(.service, ObjectKey(namespace: "default", name: "cache")),
       upTo: desk.state.timeline.now, \.failed)
     return failed.indices.dropFirst(30).filter { failed[$0] > 0 }
@@ -53,10 +53,11 @@ import Testing
   @Test("a search in vain leaves no past behind")
   func searchInVain() {
     var desk = Desk.withoutStory
-    let before = desk.state.track.lastSecond
+    let before = desk.state.sessionView.track.lastSecond
     desk.press("N")
     desk.settle()
-    #expect(desk.text.contains("no step comes") && desk.state.track.lastSecond == before)
+    #expect(
+      desk.text.contains("no step comes") && desk.state.sessionView.track.lastSecond == before)
   }
 
   @Test("a time without a leader is in the history, though it passed between two pictures")

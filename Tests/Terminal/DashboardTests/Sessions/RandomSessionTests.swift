@@ -7,6 +7,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -182,7 +183,7 @@ struct Monkey {
       .escape, .escape, .char(":"), .paste("goto \(40 + 10 * dice.roll(12))s"), .enter,
     ]
     frame(keys)
-    for _ in 0..<40 where desk.state.seek != nil { frame([]) }
+    for _ in 0..<40 where desk.session.seek != nil { frame([]) }
     latest = max(latest, desk.state.timeline.now)
     return keys.count
   }
@@ -287,7 +288,7 @@ struct Monkey {
     var replay = ScenarioRunner(try ScenarioReader.read(path: path))
     try replay.run()
     // If the keys opened a lesson, the recorded cluster is the one waiting behind it.
-    let recorded = desk.state.session.outsideLesson.timeline.latestWorld.digest()
+    let recorded = desk.session.outsideLesson.timeline.latestWorld.digest()
     let replayed = replay.world.digest()
     #expect(replayed == recorded, "seed \(seed)")
     #expect(replay.outcomes.map(\.holds) == [true], "seed \(seed)")
@@ -300,7 +301,7 @@ struct Monkey {
     // A shell takes Esc itself.
     for _ in 0..<40 { frame([desk.state.isInShell ? .ctrl("]") : .escape]) }
     #expect(desk.state.overlays.isEmpty && desk.state.prompt == nil)
-    #expect(desk.state.seek == nil || desk.state.isBooting)
+    #expect(desk.session.seek == nil || desk.state.isBooting)
     frame([.char("?")])
     #expect(desk.state.overlays.count == 1)
     frame([.escape])

@@ -151,7 +151,7 @@ import Testing
   func views() {
     var desk = Desk()
     desk.press("+ + -")
-    #expect(desk.state.speed.text == "2x")
+    #expect(desk.session.speed.text == "2x")
     desk.press("z")
     #expect(!desk.text.contains("Controller actions"))
     desk.press("z t")

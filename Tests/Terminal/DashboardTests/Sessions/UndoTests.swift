@@ -10,6 +10,7 @@ import TestSupport
 import Testing
 import Troubleshooting
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -26,14 +27,14 @@ extension Desk {
     let earlier = SavedRun.all(in: folder).first
     var saver = RunPart(
       in: folder, continuing: earlier, as: try earlier.map { try EarlierWork($0) })
-    saver.place = state.runPlace
-    try saver.keep(state.session, as: "kept")
+    saver.place = loop.app.runPlace
+    try saver.keep(session, as: "kept")
     let work = try EarlierWork(try #require(SavedRun.all(in: folder).first))
     var options = Desk.options
     options.isPaused = false
-    let user = state.session.user
+    let user = session.user
     loop = DashboardLoop(
-      AppState(options, session: work.session(options.session)), depth: .trueColor, isAscii: false)
+      App(options, session: work.session(options.session)), depth: .trueColor, isAscii: false)
     loop.edit {
       $0.session.set(.machine(user))
       $0.resume(work.place, lecture: nil)
@@ -105,7 +106,7 @@ private struct UndoWalk {
     desk.press(":")
     desk.frame(keys: [.paste(lines.joined(separator: "\n") + "\n")])
     desk.loop.take(.enter)
-    while desk.state.session.jobs.hasQueuedLines {
+    while desk.session.jobs.hasQueuedLines {
       let state = (desk.microseconds, desk.digest)
       if desk.state.hasLineReady { before.append(state) }
       desk.frame()
@@ -118,14 +119,14 @@ private struct UndoWalk {
     guard before.count >= 2, let last = before.last,
       before[before.count - 2].at + 1_000_000 < last.at
     else { return }
-    desk.loop.edit { $0.send(.jump(Tick(microseconds: last.at - 1))) }
+    desk.loop.edit { $0.state.send(.jump(Tick(microseconds: last.at - 1))) }
     before.removeLast()
     undo()
   }
 
   private mutating func undo() {
     guard let wanted = before.popLast() else { return }
-    desk.loop.edit { $0.overlays = [] }
+    desk.loop.edit { $0.state.overlays = [] }
     undone.append((desk.state.timeline.branchID, desk.microseconds, desk.digest))
     desk.press("backspace")
     if desk.microseconds != wanted.at || desk.digest != wanted.digest {
@@ -139,7 +140,7 @@ private struct UndoWalk {
       let listed = BranchMenu(context: desk.state.layerContext).items.contains {
         if case .intent(.switchBranch(state.branch))? = $0.act { true } else { false }
       }
-      desk.loop.edit { $0.send(.jumpInBranch(state.branch, Tick(microseconds: state.at))) }
+      desk.loop.edit { $0.state.send(.jumpInBranch(state.branch, Tick(microseconds: state.at))) }
       desk.settle()
       if !listed || desk.digest != state.digest {
         problems.append("the state at \(state.at) is lost from branch \(state.branch)")
@@ -279,7 +280,7 @@ struct UndoTests {
     desk.settle()
     desk.press("backspace")
     #expect(desk.text.contains("That ends kubectl rollout"), "\(desk.text)")
-    #expect(desk.state.session.jobs.all.isEmpty)
+    #expect(desk.session.jobs.all.isEmpty)
   }
 
   @Test(arguments: [["ctrl-r"], [":", "r", "e", "s", "e", "t", "enter"]])
@@ -322,9 +323,9 @@ struct UndoTests {
     var desk = Desk()
     desk.loop.edit { $0.session.opening.offer(Guide(steps: steps)) }
     desk.press("x x backspace")
-    #expect(desk.state.guide?.next == 1 && desk.state.observation.faults.count == 1)
+    #expect(desk.session.guide?.next == 1 && desk.state.observation.faults.count == 1)
     desk.press("backspace")
-    #expect(desk.state.guide?.next == 0 && desk.state.observation.faults.isEmpty)
+    #expect(desk.session.guide?.next == 0 && desk.state.observation.faults.isEmpty)
   }
 
   @Test func aRecordingIsKeptBeforeItLosesAnInput() throws {
@@ -380,17 +381,17 @@ struct UndoTests {
     var desk = Desk()
     desk.command("lesson architecture")
     #expect(desk.text.contains("Press P and Enter to return"), "\(desk.text)")
-    while desk.state.lesson?.index != 1 || desk.state.session.beat?.number != 2 {
+    while desk.state.lesson?.index != 1 || desk.session.beat?.number != 2 {
       desk.press("page-down")
     }
-    try saver.save(desk.state.session, isFinal: false)
+    try saver.save(desk.session, isFinal: false)
     var resumed = Desk()
     resumed.loop.edit { $0.resume(nil, lecture: LecturePlace(in: folder)) }
-    #expect(resumed.state.lesson?.index == 1 && resumed.state.session.beat?.number == 2)
+    #expect(resumed.state.lesson?.index == 1 && resumed.session.beat?.number == 2)
     resumed.press("P enter")
     #expect(resumed.state.lesson == nil && resumed.state.observation.pods.readyCount == 8)
     desk.command("lesson off")
-    try saver.save(desk.state.session, isFinal: false)
+    try saver.save(desk.session, isFinal: false)
     #expect(LecturePlace(in: folder) == nil)
     withExtendedLifetime(home) {}
   }
@@ -399,13 +400,13 @@ struct UndoTests {
     var desk = Desk()
     desk.command("lesson architecture")
     desk.press("page-down page-down")
-    let beat = desk.state.session.beat?.number
+    let beat = desk.session.beat?.number
     let inputs = desk.inputCount
     desk.press("backspace")
     #expect(desk.inputCount == inputs && desk.text.contains("nothing to undo"), "\(desk.text)")
     desk.command("fail node/worker-1")
-    #expect(desk.state.session.isOnDetour)
+    #expect(desk.session.isOnDetour)
     desk.press("backspace")
-    #expect(!desk.state.session.isOnDetour && desk.state.session.beat?.number == beat)
+    #expect(!desk.session.isOnDetour && desk.session.beat?.number == beat)
   }
 }

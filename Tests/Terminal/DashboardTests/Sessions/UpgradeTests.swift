@@ -9,6 +9,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -77,7 +78,7 @@ struct UpgradeTests {
     let home = try TemporaryFolder()
     let state = PrivateFolder(home.url.path)
     var saver = RunPart(in: state)
-    try saver.save(desk.state.session, isFinal: true)
+    try saver.save(desk.session, isFinal: true)
     let saved = try #require(SavedRun.all(in: state).first)
     // Another seed moves every delay and start-up time, as a new engine would. The journals of
     // earlier engines have no checksums.
@@ -111,19 +112,20 @@ struct UpgradeTests {
     let steps = try ScenarioReader.read(bytes: bytes, file: "s.yaml").steps
     desk.loop.edit { $0.session.opening.offer(Guide(steps: steps)) }
     desk.press("x")
-    #expect(desk.state.guide?.next == 1, "a second fault on the same machine is a step")
+    #expect(desk.session.guide?.next == 1, "a second fault on the same machine is a step")
 
     let home = try TemporaryFolder()
     var saver = RunPart(in: PrivateFolder(home.url.path))
     saver.source = ScenarioSource(path: "s.yaml", bytes: bytes)
-    try saver.save(desk.state.session, isFinal: true)
+    try saver.save(desk.session, isFinal: true)
     let saved = try #require(SavedRun.all(in: PrivateFolder(home.url.path)).first)
     let resumed = try EarlierWork(saved).session(Desk.options.session)
     desk.loop.edit { $0.session = resumed }
-    #expect(desk.state.guide?.text?.hasPrefix("2/3 worker-1 loses power") == true)
+    #expect(desk.session.guide?.text?.hasPrefix("2/3 worker-1 loses power") == true)
     desk.press("x x")
     desk.settle()
-    #expect(desk.text.contains("check failed") && desk.state.guide?.current == nil, "\(desk.text)")
+    #expect(
+      desk.text.contains("check failed") && desk.session.guide?.current == nil, "\(desk.text)")
     withExtendedLifetime(home) {}
   }
 }

@@ -5,6 +5,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 
@@ -104,16 +105,16 @@ import Testing
   func filter() {
     var desk = Desk(width: 120, height: 40)
     desk.press("4")
-    desk.loop.edit { $0.filter = "cache" }
+    desk.loop.edit { $0.state.filter = "cache" }
     desk.frame()
     #expect(desk.text.contains("2 of 33 pods"))
-    desk.loop.edit { $0.filter = "!cache worker-1" }
+    desk.loop.edit { $0.state.filter = "!cache worker-1" }
     desk.frame()
     let own = desk.state.observation.pods.count {
       $0.node == "worker-1" && !$0.key.name.hasPrefix("cache-")
     }
     #expect(own > 0 && desk.text.contains("\(own) of 33 pods"))
-    desk.loop.edit { $0.filter = "" }
+    desk.loop.edit { $0.state.filter = "" }
     desk.frame()
     #expect(desk.text.contains("8 of 33 pods, system pods hidden"))
   }
@@ -182,9 +183,9 @@ import Testing
     // A leader heartbeat is in flight only 1% of the time, so sample many instants.
     var seen = 0
     for _ in 0..<40 {
-      desk.loop.edit { state in
-        state.timeline.step()
-        state.refresh()
+      desk.loop.edit { app in
+        app.timeline.step()
+        app.state.refresh()
       }
       desk.frame()
       let flying = Flight.all(in: ClusterView(desk.state.timeline), limit: 500)
@@ -215,7 +216,7 @@ import Testing
     desk.settle()
     desk.press("esc 6")
     for _ in 0..<60 where !desk.text.contains("NodeResourcesFit") {
-      desk.loop.edit { $0.timeline.advance(to: $0.timeline.now + .milliseconds(500)) }
+      desk.loop.edit { $0.timeline.advance(to: $0.state.timeline.now + .milliseconds(500)) }
       desk.press(".")
     }
     #expect(desk.text.contains("unschedulable"))
@@ -261,11 +262,11 @@ import Testing
     var desk = Desk(width: 120, height: 40)
     desk.press("8")
     #expect(desk.text.contains("WHAT HAPPENED"))
-    desk.loop.edit { $0.filter = "updated endpointslice" }
+    desk.loop.edit { $0.state.filter = "updated endpointslice" }
     desk.frame()
     desk.press("v")
     #expect(desk.text.contains("Trace of kube-apiserver"), "\(desk.text)")
-    desk.loop.edit { $0.filter = "" }
+    desk.loop.edit { $0.state.filter = "" }
     desk.press("v v")
     #expect(desk.text.contains("Causes and effects"))
     desk.press("v")
@@ -295,7 +296,7 @@ import Testing
     #expect(desk.text.contains("Beliefs about node worker-2"))
     #expect(desk.text.contains("all agree with etcd"))
     #expect(desk.lines.contains { $0.contains(/etcd +master-1/) })
-    desk.loop.edit { $0.give(.fail(Fault(.host("worker-2"), .cut)), said: "cut") }
+    desk.loop.edit { $0.state.give(.fail(Fault(.host("worker-2"), .cut)), said: "cut") }
     desk.press("N")
     desk.settle()
     #expect(desk.text.contains("differs from etcd"))
@@ -313,7 +314,7 @@ import Testing
     desk.press("5 f l f y")
     #expect(desk.lines[0].contains("NO ETCD QUORUM"))
     for _ in 0..<30 { desk.press(".") }
-    desk.loop.edit { $0.timeline.advance(to: $0.timeline.now + .seconds(20)) }
+    desk.loop.edit { $0.timeline.advance(to: $0.state.timeline.now + .seconds(20)) }
     desk.press(".")
     #expect(desk.text.contains("nothing can be written"))
     let now = desk.microseconds

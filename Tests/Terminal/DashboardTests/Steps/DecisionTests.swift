@@ -18,7 +18,7 @@ import Testing
   private func opened(at caption: String, _ desk: inout Desk) -> String {
     desk.press("esc")
     if !desk.caption.contains(caption) { desk.step(until: caption) }
-    if desk.last.decision == nil, desk.state.session.storyStatus.ending != nil {
+    if desk.last.decision == nil, desk.session.storyStatus.ending != nil {
       desk.dropEnding()
     }
     // A count has a card only while that pane has the focus.

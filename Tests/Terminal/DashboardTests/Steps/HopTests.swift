@@ -6,6 +6,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Story
@@ -238,7 +239,7 @@ import Testing
     var desk = Desk(picture: (80, 24))
     desk.command("create ingress shop --rule=shop.example/*=web:80")
     desk.pass(.minutes(1))
-    desk.loop.edit { $0.openSlowMotion(.traffic(nil)) }
+    desk.loop.edit { $0.state.openSlowMotion(.traffic(nil)) }
     #expect(desk.hops.map(\.stage) == [.caller, .proxy, .pod])
   }
 
@@ -268,9 +269,9 @@ extension Desk {
   /// Stops slow motion at a hop, with its messages at so many thousandths of their way.
   mutating func showHop(_ index: Int, at position: Int = 1000) {
     loop.edit {
-      $0[SlowMotionScreen.self].playback = .stopped
-      $0[SlowMotionScreen.self].travel = .resting(at: position)
-      $0.select(.hops, index: index)
+      $0.state[SlowMotionScreen.self].playback = .stopped
+      $0.state[SlowMotionScreen.self].travel = .resting(at: position)
+      $0.state.select(.hops, index: index)
     }
     frame()
   }

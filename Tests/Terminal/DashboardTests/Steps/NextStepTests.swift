@@ -5,6 +5,7 @@ import KubeAPI
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -291,7 +292,7 @@ import Testing
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aCommandWaitsForTheBoot() {
-    var desk = Desk(cold: AppState.Options())
+    var desk = Desk(cold: App.Options())
     desk.loop.edit { $0.handle(Intent.submit("create namespace early")) }
     #expect(desk.state.isBooting && desk.state.notice?.text.contains("has booted") == true)
     while desk.state.isBooting { desk.frame() }
@@ -395,7 +396,7 @@ import Testing
     var desk = Desk(picture: (80, 24))
     let start = desk.state.timeline.now
     desk.press("N")
-    while desk.state.seek != nil {
+    while desk.session.seek != nil {
       #expect(desk.state.timeline.now - start < .minutes(1))
       desk.frame()
     }
@@ -431,6 +432,6 @@ import Testing
   @Test func aPausedDashboardStopsLookingAhead() {
     let desk = Desk(picture: (80, 24))
     #expect(desk.next.contains("No step comes in the next 15 minutes."), "\(desk.text)")
-    #expect(!desk.state.session.isLookingAhead && !desk.state.isBusy)
+    #expect(!desk.session.isLookingAhead && !desk.state.isBusy)
   }
 }

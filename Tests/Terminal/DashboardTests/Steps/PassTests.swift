@@ -67,7 +67,7 @@ import Testing
   private func press(_ key: String, _ desk: inout Desk) throws -> OpenedPass {
     desk.press(key)
     desk.settle()
-    let opened = desk.state.session.storyStatus.stop?.pass
+    let opened = desk.session.storyStatus.stop?.pass
     return try #require(opened, "\(desk.text)")
   }
 

@@ -5,6 +5,7 @@ import StoryPlayback
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Explain
 @testable import Inspection
@@ -160,12 +161,12 @@ import Testing
 
   @Test func aTroubleThatEndsByItselfIsNoStep() {
     var desk = desk(after: ["kill process/worker-1/kube-proxy"])
-    for _ in 0..<5 where desk.state.session.storyStatus.forecast.nextStep.entry != nil {
+    for _ in 0..<5 where desk.session.storyStatus.forecast.nextStep.entry != nil {
       desk.press("N")
     }
     #expect(desk.next.contains("No step comes"), "\(desk.text)")
     desk.press("N")
-    while desk.state.session.seek != nil { desk.loop.edit { $0.advance(now: 1) { true } } }
+    while desk.session.seek != nil { desk.loop.edit { $0.advance(now: 1) { true } } }
     desk.frame()
     #expect(desk.state.snapshot.health.isWell, "\(desk.text)")
   }

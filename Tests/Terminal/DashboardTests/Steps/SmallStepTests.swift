@@ -91,6 +91,6 @@ import Testing
     desk.command("goto \(Desk().microseconds - 1)us")
     _ = steps(key, 6, on: &desk)
     desk.command("goto 1m")
-    #expect(desk.state.timeline.world.digest() == digest && !desk.state.session.hasBranches)
+    #expect(desk.state.timeline.world.digest() == digest && !desk.session.hasBranches)
   }
 }

@@ -9,6 +9,7 @@ import TestSupport
 import Testing
 import Themes
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -41,12 +42,12 @@ struct Desk {
   }
 
   /// A dashboard whose cluster has not booted yet.
-  init(cold options: AppState.Options, overview: OverviewLayout = .tables) {
+  init(cold options: App.Options, overview: OverviewLayout = .tables) {
     var options = options
-    options.overview = overview
+    options.dashboard.overview = overview
     width = 80
     height = 24
-    loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    loop = DashboardLoop(App(options), depth: .trueColor, isAscii: false)
     // What a test writes at the workstation must not land in the repository.
     let start = NSTemporaryDirectory() + "/orrery-desk-\(getpid())"
     loop.edit {
@@ -58,26 +59,27 @@ struct Desk {
   /// Too short for the three lines, so that `N` searches for the next change and tells it in a notice.
   static var withoutStory: Desk { Desk(height: 21) }
 
-  static var options: AppState.Options {
-    var options = AppState.Options()
+  static var options: App.Options {
+    var options = App.Options()
     options.manifests = DemoApplication.manifests
     options.isPaused = true
-    options.themeNames = ThemeLibrary.names
+    options.dashboard.themeNames = ThemeLibrary.names
     return options
   }
 
   /// Booted once: the state is a value, so every test takes its copy.
-  private static let booted: AppState = LookingAheadTrait.$isOn.withValue(true) {
+  private static let booted: App = LookingAheadTrait.$isOn.withValue(true) {
     var desk = Desk(cold: options)
     var frames = 0
     while desk.state.isBooting, frames < 5000 {
       desk.frame()
       frames += 1
     }
-    return desk.state
+    return desk.loop.app
   }
 
   var state: AppState { loop.state }
+  var session: ClusterSession { loop.session }
   /// Virtual time.
   var microseconds: UInt64 { state.timeline.now.microseconds }
   var hops: [SlowMotion.Hop] { state[SlowMotionScreen.self].stills.map(\.hop) }
@@ -88,7 +90,7 @@ struct Desk {
   }
 
   mutating func frame(keys: [Key] = []) {
-    loop.state.session.frontEnd.setHorizon(looksFarAhead ? NextStep.horizon : .seconds(2))
+    loop.app.session.frontEnd.setHorizon(looksFarAhead ? NextStep.horizon : .seconds(2))
     var time = now
     last = loop.frame(keys: keys, width: width, height: height) {
       time += reading
@@ -99,7 +101,7 @@ struct Desk {
 
   /// Draws the frame that comes before the ending has been measured.
   mutating func dropEnding() {
-    loop.state.session.story.chartKeeper = nil
+    loop.app.updateSession { $0.story.chartKeeper = nil }
     last = loop.draw(width: width, height: height)
   }
 
@@ -135,12 +137,12 @@ struct Desk {
 
   /// Types a command line and waits for its end. One that waits for a paused cluster is given time.
   mutating func command(_ line: String) {
-    let started = state.session.jobs.count
+    let started = session.jobs.count
     press(":")
     typeAtOnce(line)
     press("enter")
     settle()
-    guard state.command?.isWaiting == true, state.session.jobs.count > started, !state.isRunning
+    guard session.command?.isWaiting == true, session.jobs.count > started, !state.isRunning
     else { return }
     loop.edit { $0.updateSession { $0.passTimeForCommand() } }
     settle()
@@ -177,11 +179,11 @@ func expectGolden(_ text: String, path name: String, _ location: SourceLocation 
   Golden.expect(text, in: "Tests/Terminal/DashboardTests/" + name, location)
 }
 
-extension AppState {
+extension App {
   /// Writable in tests, which set up the world directly.
   var timeline: WorldTimeline {
     get { session.timeline }
-    set { session.playhead = Playhead(newValue) }
+    set { updateSessionUnseen { $0.playhead = Playhead(newValue) } }
   }
 }
 
@@ -196,6 +198,10 @@ extension AppState {
 
   var sheet: Sheet? { (overlays.last as? any SheetOverlay)?.sheet }
   var details: DetailLines { DetailLines(context: layerContext) }
+
+  var isRunning: Bool { status.clock.isRunning }
+  var isBooting: Bool { status.opening.isBooting }
+  var guidedPace: GuidedStatus? { status.story.guided }
 
   var suggestion: String? { hint?.text }
 

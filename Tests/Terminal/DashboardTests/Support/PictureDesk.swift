@@ -7,6 +7,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 @testable import Story
@@ -35,7 +36,7 @@ extension Desk {
   }
 
   /// The same with other options, which takes a boot of its own.
-  init(opening size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void) {
+  init(opening size: (width: Int, height: Int), _ change: (inout App.Options) -> Void) {
     var options = Self.options
     (options.isPaused, options.isGuided) = (false, true)
     change(&options)
@@ -55,14 +56,14 @@ extension Desk {
   }
 
   /// The same with other options, which takes a boot of its own.
-  init(picture size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void) {
+  init(picture size: (width: Int, height: Int), _ change: (inout App.Options) -> Void) {
     self.init(opening: size, change)
     skipOpening()
   }
 
   private mutating func skipOpening() {
     press("space")
-    loop.edit { $0.send(.finishSetup) }
+    loop.edit { $0.state.send(.finishSetup) }
     press("esc")
   }
 
@@ -101,7 +102,7 @@ extension Desk {
 
   var present: String { lines.first { $0.hasPrefix(" NOW ") } ?? "" }
   var next: String { lines.first { $0.hasPrefix(" NEXT ") } ?? "" }
-  var nextStep: Step? { state.session.storyStatus.forecast.nextStep.entry?.step }
+  var nextStep: Step? { session.storyStatus.forecast.nextStep.entry?.step }
   /// The part of it that NEXT announces.
   var announcedStep: Step? { last.next?.step }
   /// The actor and the words of each row of the actions, oldest first.
@@ -111,7 +112,7 @@ extension Desk {
 
   /// Lets virtual time pass, and closes the command log.
   mutating func pass(_ span: Basics.Span) {
-    loop.edit { $0.send(.step(span)) }
+    loop.edit { $0.state.send(.step(span)) }
     settle()
     // With nothing to close, Esc would leave the view.
     if state.screen == .overview || state.commandLog.isVisible { press("esc") } else { frame() }
@@ -120,7 +121,7 @@ extension Desk {
   mutating func inject(_ words: String) {
     do {
       let fault = try Fault(words: words.split(separator: " ").map(String.init))
-      loop.edit { $0.give(.fail(fault), said: "") }
+      loop.edit { $0.state.give(.fail(fault), said: "") }
     } catch { Issue.record(error) }
   }
 

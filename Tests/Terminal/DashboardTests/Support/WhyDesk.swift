@@ -1,5 +1,6 @@
 import Engine
 
+@testable import Application
 @testable import Dashboard
 
 extension Desk {
@@ -10,12 +11,12 @@ extension Desk {
     return desk
   }
 
-  private static let bootedSmallShop: AppState = {
+  private static let bootedSmallShop: App = {
     var small = options
     small.spec = ClusterSpec(masters: 1, workers: 3)
     var desk = Desk(cold: small)
     while desk.state.isBooting { desk.frame() }
-    return desk.state
+    return desk.loop.app
   }()
 
   mutating func skip(seconds: Int) {

@@ -4,6 +4,7 @@ import Manifests
 import TerminalCore
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -79,7 +80,7 @@ struct BeatTests {
     var seen: [Int] = []
     desk.frame(keys: [.char(" ")])
     for _ in 0..<400 where desk.state.isRunning {
-      if let number = desk.state.session.beat?.number, seen.last != number { seen.append(number) }
+      if let number = desk.session.beat?.number, seen.last != number { seen.append(number) }
       desk.sleep(microseconds: 200_000)
       desk.frame()
     }
@@ -90,7 +91,7 @@ struct BeatTests {
     var desk = try desk()
     for _ in 0..<number { desk.frame(keys: [.pageDown]) }
     desk.command("fail node/worker-1")
-    var session = desk.state.session
+    var session = desk.session
     let saved = session.savedScene()
     try session.resume(#require(saved), with: Self.player.get())
     #expect(
@@ -102,7 +103,7 @@ struct BeatTests {
   @Test func aLessonCanLeaveTheChoiceToOrrery() throws {
     var desk = try desk(LessonPlayer(Self.lesson("", metadata: ", beats: true")))
     desk.frame(keys: [.pageDown])
-    let count = try #require(desk.state.session.beat?.count)
+    let count = try #require(desk.session.beat?.count)
     #expect((3...6).contains(count))
     let screens = (0..<count).map { _ in turn(&desk, .pageDown) }
     #expect(screens.contains { $0.contains("The scheduler picks") })

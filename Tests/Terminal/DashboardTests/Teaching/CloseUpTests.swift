@@ -4,6 +4,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Lessons
 @testable import Session
@@ -95,10 +96,11 @@ import Testing
       desk.settle()
     }
     desk.press("page-down")
-    #expect(desk.state.session.beat?.number == 2, "\(desk.text)")
-    #expect(desk.state.overlays.isEmpty && desk.state.prompt == nil && !desk.state.isShellOpen)
+    #expect(desk.session.beat?.number == 2, "\(desk.text)")
+    #expect(
+      desk.state.overlays.isEmpty && desk.state.prompt == nil && !desk.state.status.isShellOpen)
     desk.press("left")
-    #expect(desk.state.session.beat?.number == 1 && desk.text.contains("P Scenes"), "\(desk.text)")
+    #expect(desk.session.beat?.number == 1 && desk.text.contains("P Scenes"), "\(desk.text)")
   }
 
   @Test(arguments: Repository.sweep(LessonLibrary.ids, takingEvery: 10))
@@ -110,7 +112,7 @@ import Testing
     }
     desk.press("page-down")
     #expect(desk.state.lesson?.phase == .summary, "\(desk.text)")
-    #expect(desk.state.lesson?.lesson.id == id && desk.state.session.lessonProgress.text.isEmpty)
+    #expect(desk.state.lesson?.lesson.id == id && desk.session.lessonProgress.text.isEmpty)
   }
 
   @Test(arguments: Repository.sweep(Array(0..<16), takingEvery: 4))
@@ -144,7 +146,7 @@ import Testing
       return window.draw(cue, now: (cue?.startedAt ?? 0) + 65, width: 80, height: 24).runningText
     }
     desk.press("page-down")
-    writer.update(desk.state.session)
+    writer.update(desk.session)
     for words in ["beat 1 of 4", "Clock 1:05", "loses power", "b) After about 20", "node/lb-1"] {
       #expect(shown().contains(words), "\(shown())")
     }
@@ -203,8 +205,9 @@ import Testing
     var pictures: Set<String> = []
     let overview = Desk(picture: (width, height))
     let scenes = try lecture.scenes.indices.map {
-      PrintedStage.state(
-        atPrintedBeatOf: try LessonPlayer(loader, scene: $0), size: (width, height))
+      PrintedStage.app(
+        atPrintedBeatOf: try LessonPlayer(loader, scene: $0), size: (width, height)
+      ).state
     }
     for (index, var state) in (scenes + [overview.state]).enumerated() {
       let outline = Self.outline(of: state.settledFrame(theme: theme).buffer)
@@ -250,13 +253,13 @@ import Testing
 extension Desk {
   /// Whether the line is wrong in itself. A command may still fail because of the scene's fault.
   fileprivate mutating func refuses(_ line: String) -> Bool {
-    loop.edit { $0.overlays = [] }
-    let started = state.session.jobs.count
+    loop.edit { $0.state.overlays = [] }
+    let started = session.jobs.count
     command(line)
-    guard state.session.jobs.count > started else {
+    guard session.jobs.count > started else {
       return [.warn, .error].contains(state.notice?.role) || state.overlays.last is MessageSheet
     }
-    let output = state.command?.text.lowercased() ?? ""
+    let output = session.command?.text.lowercased() ?? ""
     return output.contains(/usage:|no such|unknown (flag|command)|not found/)
   }
 }

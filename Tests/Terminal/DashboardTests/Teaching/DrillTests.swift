@@ -2,6 +2,7 @@ import Lessons
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 
@@ -93,7 +94,7 @@ import Testing
     desk.command("drill wait 5s")
     #expect(desk.state.isOnCall && desk.text.contains("[x] checkout answers"))
     desk.command("drill wait 10s")
-    let result = try #require(desk.state.session.drill?.results.first)
+    let result = try #require(desk.session.drill?.results.first)
     #expect(result.outcome == .solved && result.hints == 1)
     // 20 requests a second, for the half minute before the learner was called.
     #expect((560...660).contains(result.lostRequests))
@@ -102,7 +103,7 @@ import Testing
     let end = desk.microseconds
     desk.press("page-down")
     var chapters: [String] = []
-    for _ in 0..<300 where desk.state.session.isReplayingDrill {
+    for _ in 0..<300 where desk.session.isReplayingDrill {
       if chapters.last != desk.lines[1] { chapters.append(desk.lines[1]) }
       desk.sleep(microseconds: 200_000)
       desk.frame()
@@ -120,7 +121,7 @@ import Testing
     desk.sleep(microseconds: 60_000_000)
     desk.frame()
     #expect(desk.text.contains("Out of time after 1:00") && desk.text.contains("0 of 2 solved"))
-    #expect(desk.state.session.drill?.finalResults.map(\.outcome) == [.outOfTime, .unfinished])
+    #expect(desk.session.drill?.finalResults.map(\.outcome) == [.outOfTime, .unfinished])
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aMockExamShowsNothingUntilItsEnd() throws {
@@ -135,8 +136,8 @@ import Testing
     desk.press("ctrl-g page-down")
     #expect(desk.text.contains("Handed in") && !desk.text.contains(/Cause|repair|network-7/))
     desk.press("esc ctrl-x y")
-    #expect(desk.state.session.drill?.results.map(\.outcome) == [.gaveUp, .solved])
-    let report = try #require(desk.state.session.drill).report.flatMap(\.runs).map(\.text)
+    #expect(desk.session.drill?.results.map(\.outcome) == [.gaveUp, .solved])
+    let report = try #require(desk.session.drill).report.flatMap(\.runs).map(\.text)
     #expect(report.contains("The checks") && report.contains { $0.hasPrefix("[ ] ") })
     #expect(desk.text.contains("CKA mock exam: "))
     desk.press("ctrl-n")
@@ -153,6 +154,6 @@ import Testing
     ] {
       desk.command(line)
     }
-    #expect(desk.state.session.drill?.results.map(\.credit) == [0, 0])
+    #expect(desk.session.drill?.results.map(\.credit) == [0, 0])
   }
 }

@@ -4,8 +4,10 @@ import Lessons
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
+@testable import SessionInterface
 
 /// The lecture, and a teacher who leaves the script of a scene.
 @Suite(.enabled(if: Repository.playsLongTests))
@@ -21,7 +23,7 @@ struct LectureTests {
   }
 
   private func play(_ desk: inout Desk, frames: Int = 2_000) {
-    for _ in 0..<frames where desk.state.session.isPlayingScene {
+    for _ in 0..<frames where desk.session.isPlayingScene {
       desk.sleep(microseconds: 200_000)
       desk.frame()
     }
@@ -38,7 +40,7 @@ struct LectureTests {
     while desk.state.lesson?.phase != .summary, screens.count <= 120 {
       desk.frame()
       screens.append(desk.text)
-      #expect(!desk.state.isRunning && desk.state.session.missingBeats.isEmpty, "\(desk.text)")
+      #expect(!desk.state.isRunning && desk.session.missingBeats.isEmpty, "\(desk.text)")
       desk.frame(keys: [.pageDown])
     }
     #expect(screens.count <= 120 && lecture.scenes.count <= 16)
@@ -119,10 +121,10 @@ struct LectureTests {
       let frames = pick([0, 1, 3, 8, 20, 2_000, 2_000])
       if frames > 0 || scenes[index].task != nil { desk.loop.edit { $0.run([.lesson(start)]) } }
       play(&desk, frames: frames)
-      for _ in 0..<pick(Array(0...6)) where desk.state.session.isAtBeat {
+      for _ in 0..<pick(Array(0...6)) where desk.session.isAtBeat {
         desk.frame(keys: [.pageDown])
       }
-      let beat = desk.state.session.beat?.number
+      let beat = desk.session.beat?.number
       let before = try #require(desk.state.lesson)
       let machine = pick(desk.state.observation.nodes.filter(\.isPowered).map(\.name))
       let fault = Fault(.host(machine), pick([.powerOff, .cut]))
@@ -141,12 +143,12 @@ struct LectureTests {
       desk.frame(keys: [.pageDown])
       let after = try #require(desk.state.lesson, comment)
       #expect(after.index == index && after.solved == before.solved, comment)
-      #expect(desk.state.session.beat?.number == beat, comment)
+      #expect(desk.session.beat?.number == beat, comment)
       #expect(after.answers.text == before.answers.text, comment)
       #expect(!desk.state.timeline.world.activeFaults.contains(fault), comment)
       if after.phase == .intro { desk.loop.edit { $0.run([.lesson(start), .lesson(.forward)]) } }
       play(&desk)
-      while desk.state.session.isAtBeat { desk.frame(keys: [.pageDown]) }
+      while desk.session.isAtBeat { desk.frame(keys: [.pageDown]) }
       #expect(desk.state.lesson?.phase == .result, comment)
       #expect(desk.state.lesson?.run?.passed == true, comment)
     }
@@ -155,9 +157,9 @@ struct LectureTests {
   @Test func aCommandThatOnlyReadsKeepsTheScene() throws {
     var desk = try desk(LessonLibrary.lecture, scene: 0)
     desk.command("get pods")
-    #expect(!desk.state.session.isOnDetour)
+    #expect(!desk.session.isOnDetour)
     desk.command("scale deployment web --replicas=1")
-    #expect(desk.state.session.isOnDetour)
+    #expect(desk.session.isOnDetour)
   }
 
   @Test(arguments: [
@@ -172,7 +174,7 @@ struct LectureTests {
     desk.command(line)
     desk.sleep(microseconds: 500_000)
     desk.frame()
-    #expect(desk.state.session.isOnDetour == leaves, "\(desk.text)")
+    #expect(desk.session.isOnDetour == leaves, "\(desk.text)")
   }
 
   @Test func aDetourIsResumed() throws {
@@ -180,7 +182,7 @@ struct LectureTests {
     desk.frame(keys: [.pageDown])
     play(&desk)
     desk.command("fail node/worker-1")
-    var session = desk.state.session
+    var session = desk.session
     let saved = session.savedScene()
     try session.resume(
       #require(saved), with: LessonPlayer(builtIn: "L03", scene: 0))

@@ -3,6 +3,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 /// The ways in which a learner gets a command onto the line, and sees it work.
@@ -61,6 +62,6 @@ struct LessonCommandTests {
     desk.watch(seconds: 1)
     desk.frame(keys: typed.unicodeScalars.map { $0 == "\t" ? .tab : .char($0) })
     desk.watch(seconds: 1)
-    #expect(desk.state.session.shellLine == line, "\(desk.text)")
+    #expect(desk.state.status.shell?.typedLine == line, "\(desk.text)")
   }
 }

@@ -4,6 +4,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 extension Desk {
@@ -11,7 +12,7 @@ extension Desk {
     throws
   {
     var options = Desk.options
-    options.isBig = isBig
+    options.dashboard.isBig = isBig
     self.init(cold: options)
     (width, height) = size
     let player = try LessonPlayer(builtIn: lesson, scene: scene)

@@ -6,6 +6,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 @testable import Story
@@ -77,9 +78,9 @@ import Testing
       told.append(ahead.state.notice?.text ?? "")
     }
     #expect(told.contains { $0.contains("load balancer stops sending") }, "\(told)")
-    desk.loop.edit { state in
-      state.timeline.advance(to: state.timeline.now + .seconds(20))
-      state.refresh()
+    desk.loop.edit { app in
+      app.timeline.advance(to: app.state.timeline.now + .seconds(20))
+      app.state.refresh()
     }
     desk.press("[")
     #expect(desk.microseconds < struck + 5_000_000, "pre-votes are no change")
@@ -234,11 +235,11 @@ import Testing
     desk.type("drain worker-2")
     desk.press("enter")
     var told: Set<String> = []
-    for _ in 0..<4000 where desk.state.command?.isAwaited ?? false {
+    for _ in 0..<4000 where desk.session.command?.isAwaited ?? false {
       desk.frame()
       told.insert(desk.caption)
     }
-    #expect(desk.state.command?.isFinished ?? false)
+    #expect(desk.session.command?.isFinished ?? false)
     for words in ["are evicted", "The ReplicaSet controller creates", "removes a pod"] {
       #expect(told.joined().contains(words), "\(told)")
     }

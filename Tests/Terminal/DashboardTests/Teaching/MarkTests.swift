@@ -4,6 +4,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Lessons
 @testable import Session
@@ -89,7 +90,7 @@ struct MarkTests {
   private func watch(_ desk: inout Desk, frames: Int = 3_000, untilCheck: Bool = false) -> Bool {
     var hasSaidSolved = desk.text.contains("Solved")
     for _ in 0..<frames {
-      let session = desk.state.session
+      let session = desk.session
       guard session.isPlayingScene || desk.state.isBusy && !session.isRunning else { break }
       if untilCheck, session.isPlayingScene { break }
       desk.sleep(microseconds: 250_000)
@@ -100,7 +101,7 @@ struct MarkTests {
   }
 
   private func verdicts(_ desk: Desk, of player: LessonPlayer, screen: Bool) throws -> Verdicts {
-    let session = desk.state.session
+    let session = desk.session
     let sheet = try AnswerSheet(
       bytes: Array(try #require(session.lesson).answers.text.utf8), file: "a")
     var loader = player.loader
@@ -120,7 +121,7 @@ struct MarkTests {
     if dice.roll(4) == 0, !lines.isEmpty { lines = [lines.joined(separator: "\n")] }
     if dice.roll(4) == 0 { lines.insert("kubectl wait pod/never --for=create --timeout=1h", at: 0) }
     var hasSaidSolved = false
-    for line in lines where desk.state.session.lesson?.phase != .result {
+    for line in lines where desk.session.lesson?.phase != .result {
       let checksEarly = dice.roll(2) == 0
       desk.frame(keys: typing(line) + [.escape] + (checksEarly ? [.pageDown] : []))
       if dice.roll(4) == 0 { desk.loop.edit { $0.run([.toggleRun]) } }
@@ -128,12 +129,12 @@ struct MarkTests {
       let awaitsCheck = checksEarly && dice.roll(2) == 0
       let frames = awaitsCheck ? 500 : [0, 1, 5, 40][dice.roll(4)]
       hasSaidSolved = watch(&desk, frames: frames, untilCheck: awaitsCheck) || hasSaidSolved
-      if !desk.state.session.isPlayingScene { desk.loop.edit { $0.run([.pause]) } }
+      if !desk.session.isPlayingScene { desk.loop.edit { $0.run([.pause]) } }
     }
-    if desk.state.session.lesson?.isSolving == true {
+    if desk.session.lesson?.isSolving == true {
       desk.loop.edit { $0.run([.lesson(.forward)]) }
     }
-    if desk.state.session.isPlayingScene { desk.loop.edit { $0.run([.lesson(.forward)]) } }
+    if desk.session.isPlayingScene { desk.loop.edit { $0.run([.lesson(.forward)]) } }
     hasSaidSolved = watch(&desk) || hasSaidSolved
     return try verdicts(desk, of: player, screen: hasSaidSolved)
   }
@@ -173,7 +174,7 @@ struct MarkTests {
     #expect(desk.text.contains("Not solved yet"), "\(desk.text)")
     desk.enter("create configmap go")
     _ = watch(&desk)
-    #expect(desk.state.command?.text == "configmap/note created\n", "\(desk.text)")
+    #expect(desk.session.command?.text == "configmap/note created\n", "\(desk.text)")
   }
 
   /// The answers of 0.8.0 for these lines, which end as soon as `frames` have passed.

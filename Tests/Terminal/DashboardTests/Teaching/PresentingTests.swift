@@ -3,6 +3,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Lessons
 @testable import Session
@@ -50,7 +51,7 @@ import Testing
       let isAnyOff = desk.state.timeline.world.hosts.contains { !$0.isPowered }
       #expect(redCards.isEmpty || isAnyOff, "\(desk.text)")
       desk.press("page-down")
-    } while desk.state.session.isAtBeat
+    } while desk.session.isAtBeat
   }
 
   @Test func bothColoursAreFoundWhereTheyBelong() {
@@ -96,13 +97,13 @@ import Testing
     let (now, answers) = (desk.state.timeline.now, desk.state.lesson?.answers.text)
     desk.press(key)
     #expect(desk.state.timeline.now == now && desk.state.lesson?.answers.text == answers)
-    #expect(desk.state.session.beat?.number == 1 && desk.state.overlays.isEmpty)
+    #expect(desk.session.beat?.number == 1 && desk.state.overlays.isEmpty)
   }
 
   @Test(arguments: [("fail node/worker-1", true), ("fail link/master-1/worker-1", false)])
   func aDetourKeepsTheStageThatCanShowIt(line: String, keepsStage: Bool) throws {
     var desk = try desk(LessonLibrary.lecture, scene: 0)
     desk.command(line)
-    #expect(desk.state.session.isOnDetour && (desk.state.sceneStage != nil) == keepsStage)
+    #expect(desk.session.isOnDetour && (desk.state.sceneStage != nil) == keepsStage)
   }
 }

@@ -2,6 +2,7 @@ import Lessons
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 /// What a task tells the learner, and when.

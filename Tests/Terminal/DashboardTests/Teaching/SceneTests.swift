@@ -8,9 +8,11 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
+@testable import SessionInterface
 
 @Suite struct SceneTests {
   private static let text = """
@@ -159,7 +161,7 @@ import Testing
       func isWaiting(at _: Tick) -> Bool { false }
       func shut() {}
     }
-    var session = Desk().state.session
+    var session = Desk().session
     session.set(.gateway(Counter()))
     for action in [LessonAction.start("L06"), .openScene(1), .leave] {
       session.perform(.lesson(action))

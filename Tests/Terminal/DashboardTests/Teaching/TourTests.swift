@@ -4,6 +4,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 
 /// The textbook's statements about the architecture must be seen, and not only told.

@@ -2,6 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Lessons
 
@@ -46,12 +47,12 @@ struct TypedSolutionTests {
           desk.settle()
         }
       }
-      for _ in 0..<600 where desk.state.session.isPlayingTask {
+      for _ in 0..<600 where desk.session.isPlayingTask {
         desk.sleep(microseconds: 2_000_000)
         desk.frame()
       }
       withExtendedLifetime(folder) {}
-      let after = try #require(desk.state.session.lesson)
+      let after = try #require(desk.session.lesson)
       #expect(after.solved.contains(index), "\(desk.text)")
       let checks = after.checkpoints(on: desk.state.timeline)
       #expect(!checks.contains { $0?.holds == false }, "\(desk.text)")

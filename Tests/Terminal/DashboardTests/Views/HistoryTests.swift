@@ -6,6 +6,7 @@ import Scenarios
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 @testable import Session
@@ -49,7 +50,7 @@ import Testing
     desk.command("fail node/worker-3")
     #expect(!desk.line(with: "worker-2").contains("off"), "\(desk.text)")
     #expect(desk.line(with: "worker-3").contains("off"), "\(desk.text)")
-    #expect(desk.state.track.states.marks.count { $0.isFault } == 1)
+    #expect(desk.state.sessionView.track.states.marks.count { $0.isFault } == 1)
   }
 
   @Test func historyDoesNotDependOnHowOftenItIsRead() {
@@ -80,9 +81,9 @@ import Testing
     desk.settle()
     #expect(desk.loop.finish() == nil)
     let run = try #require(try RecordedRun(RecordedRun.scenario(at: path)))
-    let resumed = EarlierWork(run).session(ClusterSession.Options()).track.states
-    #expect(resumed.marks == desk.state.track.states.marks)
-    for lane in desk.state.track.states.lanes {
+    let resumed = EarlierWork(run).session(ClusterSession.Options()).view.track.states
+    #expect(resumed.marks == desk.state.sessionView.track.states.marks)
+    for lane in desk.state.sessionView.track.states.lanes {
       #expect(resumed[lane.subject]?.changes == lane.changes, "\(lane.title)")
     }
   }

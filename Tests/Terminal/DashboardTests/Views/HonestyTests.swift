@@ -4,6 +4,7 @@ import Scenarios
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 
@@ -77,15 +78,15 @@ import Testing
   @Test("every alarm has a line of its own in the view of etcd")
   func alarmLines() {
     var desk = Desk(width: 200, height: 60)
-    desk.loop.edit { state in
-      guard let client = try? state.timeline.apply(.etcdOpen(member: "master-1")) else { return }
-      for id in state.timeline.world.etcdMemberIDs {
+    desk.loop.edit { app in
+      guard let client = try? app.timeline.apply(.etcdOpen(member: "master-1")) else { return }
+      for id in app.state.timeline.world.etcdMemberIDs {
         let alarm = Input.etcdRequest(
           client: client, .alarmActivate(.init(memberID: id, kind: .noSpace)))
-        _ = try? state.timeline.apply(alarm)
+        _ = try? app.timeline.apply(alarm)
       }
-      state.timeline.advance(to: state.timeline.now + .seconds(1))
-      state.refresh()
+      app.timeline.advance(to: app.state.timeline.now + .seconds(1))
+      app.state.refresh()
     }
     desk.press("5")
     #expect(desk.lines.count { $0.contains("alarm NOSPACE of master-") } == 3)

@@ -6,6 +6,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 
@@ -46,7 +47,7 @@ struct LegibilityTests {
   func facts() throws {
     var desk = Desk(width: 120, height: 40)
     func open(_ kind: ResourceKind, _ key: ObjectKey) {
-      desk.loop.edit { $0.openDetails(of: .object(kind, key)) }
+      desk.loop.edit { $0.state.openDetails(of: .object(kind, key)) }
       desk.frame()
     }
     let web = ObjectKey(namespace: "default", name: "web")
@@ -66,7 +67,7 @@ struct LegibilityTests {
   func sandboxes() {
     var desk = Desk(width: 160, height: 40)
     desk.press("8")
-    desk.loop.edit { $0.filter = "sandbox" }
+    desk.loop.edit { $0.state.filter = "sandbox" }
     desk.frame()
     let rows = desk.lines.filter { $0.contains("sandbox of pod has") }
     #expect(rows.count == 10 && rows.allSatisfy { $0.contains(/●◀─+┤/) }, "\(desk.text)")
@@ -88,9 +89,9 @@ struct LegibilityTests {
     desk.press("4 F i")
     desk.settle()
     desk.press("esc esc esc 1")
-    desk.loop.edit { state in
-      state.timeline.advance(to: state.timeline.now + .seconds(60))
-      state.refresh()
+    desk.loop.edit { app in
+      app.timeline.advance(to: app.state.timeline.now + .seconds(60))
+      app.state.refresh()
     }
     desk.frame()
     let pod = try #require(desk.state.observation.pods.first { !$0.isReady })

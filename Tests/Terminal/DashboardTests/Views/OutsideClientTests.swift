@@ -5,6 +5,7 @@ import KubeAPI
 import TerminalCore
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Session
 

@@ -5,6 +5,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
+@testable import Application
 @testable import Dashboard
 @testable import Screens
 
@@ -73,16 +74,16 @@ import Testing
     var desk = Desk(width: 120, height: 40)
     var settings = ConfigMap(name: "settings", namespace: "backend")
     settings.metadata.finalizers = ["example.com/hold"]
-    desk.loop.edit { state in
+    desk.loop.edit { app in
       for object in [Namespace(name: "backend").boxed, settings.boxed] {
         var create = APIRequest(.create, object.kind, namespace: object.key.namespace)
         create.body = .object(object)
-        state.run([.apply(.request(create), notice: "")])
-        state.timeline.advance(to: state.timeline.now + .seconds(2))
+        app.run([.apply(.request(create), notice: "")])
+        app.timeline.advance(to: app.state.timeline.now + .seconds(2))
       }
-      state.run([.apply(.request(APIRequest(.delete, .namespace, name: "backend")), notice: "")])
-      state.timeline.advance(to: state.timeline.now + .seconds(30))
-      state.refresh()
+      app.run([.apply(.request(APIRequest(.delete, .namespace, name: "backend")), notice: "")])
+      app.timeline.advance(to: app.state.timeline.now + .seconds(30))
+      app.state.refresh()
     }
     for line in ["why ns/backend", "why gone ns/backend"] {
       desk.command(line)
@@ -118,12 +119,12 @@ import Testing
     #expect(controller.contains("replicasets"))
 
     // An API server is stopped: it is skipped, and w on the balancer asks why.
-    desk.loop.edit { state in
-      state.run([
+    desk.loop.edit { app in
+      app.run([
         .apply(.fail(Fault(.process(host: "master-1", name: "kube-apiserver"))), notice: "")
       ])
-      state.timeline.advance(to: state.timeline.now + .seconds(12))
-      state.refresh()
+      app.timeline.advance(to: app.state.timeline.now + .seconds(12))
+      app.state.refresh()
     }
     desk.frame()
     #expect(text(desk.state.details.lines(of: .host("lb-1"))).contains("master-1    DOWN  fails"))
@@ -141,10 +142,10 @@ import Testing
     .enabled(if: Repository.playsLongTests))
   func unreadyServer() {
     var desk = Desk(width: 120, height: 40)
-    desk.loop.edit { state in
-      state.run([.apply(.fail(Fault(.process(host: "master-2", name: "etcd"))), notice: "")])
-      state.timeline.advance(to: state.timeline.now + .seconds(5))
-      state.refresh()
+    desk.loop.edit { app in
+      app.run([.apply(.fail(Fault(.process(host: "master-2", name: "etcd"))), notice: "")])
+      app.timeline.advance(to: app.state.timeline.now + .seconds(5))
+      app.state.refresh()
     }
     desk.press("2")
     #expect(desk.text.contains("API server not ready"), "\(desk.text)")
@@ -162,10 +163,10 @@ import Testing
   func podOfDeadMachine() throws {
     var desk = Desk(width: 120, height: 40)
     let pod = try #require(desk.state.observation.pods.first { !$0.node.isEmpty })
-    desk.loop.edit { state in
-      state.run([.apply(.fail(Fault(.host(pod.node))), notice: "")])
-      state.timeline.advance(to: state.timeline.now + .seconds(20))
-      state.refresh()
+    desk.loop.edit { app in
+      app.run([.apply(.fail(Fault(.host(pod.node))), notice: "")])
+      app.timeline.advance(to: app.state.timeline.now + .seconds(20))
+      app.state.refresh()
     }
     let why = text(desk.state.whyLines(about: .pod(pod.uid)))
     #expect(why.contains("why does node \(pod.node) still count as ready?"), "\(why)")
@@ -177,12 +178,12 @@ import Testing
     .enabled(if: Repository.playsLongTests))
   func deadMasterWithoutQuorum() {
     var desk = Desk(width: 120, height: 40)
-    desk.loop.edit { state in
+    desk.loop.edit { app in
       for host in ["master-1", "master-2"] {
-        state.run([.apply(.fail(Fault(.host(host))), notice: "")])
-        state.timeline.advance(to: state.timeline.now + .seconds(5))
+        app.run([.apply(.fail(Fault(.host(host))), notice: "")])
+        app.timeline.advance(to: app.state.timeline.now + .seconds(5))
       }
-      state.refresh()
+      app.state.refresh()
     }
     let why = text(desk.state.whyLines(about: .node("master-2")))
     #expect(why.contains("why does node master-2 still count as ready?"), "\(why)")
@@ -208,7 +209,7 @@ import Testing
     let titles = desk.state.hints(.unicode).map(\.title)
     #expect(titles.contains("Why?"))
 
-    desk.loop.edit { $0.filter = "zzz" }
+    desk.loop.edit { $0.state.filter = "zzz" }
     desk.frame()
     let left = desk.state.hints(.unicode).map(\.title)
     #expect(left.contains("Why?") && !left.contains("Details"), "\(left)")
@@ -223,7 +224,7 @@ import Testing
     .enabled(if: Repository.playsLongTests))
   func balancerIsDown() {
     var desk = Desk(width: 120, height: 40)
-    desk.loop.edit { $0.give(.fail(Fault(.host("lb-1"))), said: "") }
+    desk.loop.edit { $0.state.give(.fail(Fault(.host("lb-1"))), said: "") }
     desk.command("why lb")
     desk.press("w")
     #expect(desk.text.contains("why is load-balancer@lb-1 down?"))
@@ -240,7 +241,7 @@ import Testing
     let client = node == "worker-1" ? "worker-2" : "worker-1"
     desk.loop.edit {
       let cut = Fault(.link(from: client, to: node, isOneWay: true))
-      $0.give(.fail(cut), said: "")
+      $0.state.give(.fail(cut), said: "")
     }
     let service = RowID.object(.service, ObjectKey(namespace: "default", name: "cache"))
     let told = "\(client) can't reach \(node): FAULT link \(client) -> \(node) is cut"
@@ -255,11 +256,11 @@ import Testing
     .enabled(if: Repository.playsLongTests))
   func both() throws {
     var desk = Desk(width: 120, height: 40)
-    desk.loop.edit { state in
-      state.run([.apply(.fail(Fault(.host("worker-2"), .cut)), notice: "")])
-      state.run([.apply(.fail(Fault(.process(host: "worker-2", name: "kubelet"))), notice: "")])
-      state.timeline.advance(to: state.timeline.now + .seconds(70))
-      state.refresh()
+    desk.loop.edit { app in
+      app.run([.apply(.fail(Fault(.host("worker-2"), .cut)), notice: "")])
+      app.run([.apply(.fail(Fault(.process(host: "worker-2", name: "kubelet"))), notice: "")])
+      app.timeline.advance(to: app.state.timeline.now + .seconds(70))
+      app.state.refresh()
     }
     desk.press("j w r")
     #expect(desk.text.contains("No: without the cut it would be the same"))
@@ -276,9 +277,9 @@ import Testing
   func without(_ keys: String) {
     var desk = Desk(width: 120, height: 40)
     desk.press("j f")
-    desk.loop.edit { state in
-      state.timeline.advance(to: state.timeline.now + .seconds(70))
-      state.refresh()
+    desk.loop.edit { app in
+      app.timeline.advance(to: app.state.timeline.now + .seconds(70))
+      app.state.refresh()
     }
     desk.press("w w")
     #expect(desk.text.contains("r replays without it"))
@@ -303,10 +304,10 @@ import Testing
     pod.spec.containers = [container]
     var create = APIRequest(.create, .pod, namespace: "default")
     create.body = .object(pod.boxed)
-    desk.loop.edit { state in
-      state.run([.apply(.request(create), notice: "")])
-      state.timeline.advance(to: state.timeline.now + .seconds(5))
-      state.refresh()
+    desk.loop.edit { app in
+      app.run([.apply(.request(create), notice: "")])
+      app.timeline.advance(to: app.state.timeline.now + .seconds(5))
+      app.state.refresh()
     }
     let found = try #require(desk.state.observation.pods[pod.key])
     let answer = text(desk.state.whyLines(about: .pod(found.uid)))

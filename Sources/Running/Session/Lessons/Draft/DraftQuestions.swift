@@ -3,6 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Lessons
+import SessionInterface
 import Story
 
 /// Asks what a scene will show. The answer is the run's, and the scene's checkpoint proves it.

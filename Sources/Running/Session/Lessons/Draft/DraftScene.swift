@@ -1,6 +1,7 @@
 import Basics
 import Lessons
 import Manifests
+import SessionInterface
 
 /// One scene of a drafted lesson, and its YAML.
 struct DraftScene {

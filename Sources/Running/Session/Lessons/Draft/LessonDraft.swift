@@ -7,6 +7,7 @@ import KubeAPI
 import Lessons
 import Manifests
 import Scenarios
+import SessionInterface
 
 /// A session as a lesson for its author to read once, and to edit.
 ///

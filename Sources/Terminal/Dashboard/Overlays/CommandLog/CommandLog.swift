@@ -1,7 +1,7 @@
 import Basics
 import Inspection
 import Screens
-import Session
+import SessionInterface
 
 /// The user's actions, and the commands' output. Its end is docked above the footer, so that a
 /// command's output does not cover its effects.
@@ -9,7 +9,7 @@ struct CommandLog: Sendable {
   struct Entry: Sendable {
     let line: String
     var output: [SheetLine]
-    /// `CommandRun.number`, while more output may come.
+    /// `CommandState.number`, while more output may come.
     var running: Int?
     /// False if the output has a sheet of its own.
     var isDocked: Bool
@@ -37,9 +37,9 @@ struct CommandLog: Sendable {
   init() {}
 
   /// With the actions that the user's own cluster has seen already.
-  init(_ session: ClusterSession) {
-    guard !session.isLessonCluster, session.drill == nil else { return }
-    for action in session.timeline.ownActions.suffix(Self.entryLimit) {
+  init(_ status: SessionStatus, _ timeline: WorldTimeline) {
+    guard status.history.startsAtPowerOn, !status.activity.isDrill else { return }
+    for action in timeline.ownActions.suffix(Self.entryLimit) {
       note(action.name, at: action.at)
     }
   }
@@ -96,7 +96,8 @@ struct CommandLog: Sendable {
   /// - Parameter waiting: those of the runs that have a row of their own.
   /// - Parameter shown: the number of the one whose sheet is open.
   mutating func update(
-    _ runs: [CommandRun], waiting: [CommandRun], shown: Int?, output: (CommandRun) -> [SheetLine]
+    _ runs: [CommandState], waiting: [CommandState], shown: Int?,
+    output: (CommandState) -> [SheetLine]
   ) {
     // A command outlasts the log if a lesson comes in between.
     for run in waiting where !entries.contains(where: { $0.running == run.number }) {
@@ -104,7 +105,8 @@ struct CommandLog: Sendable {
     }
     var results: [Int] = []
     for index in entries.indices where entries[index].running != nil {
-      guard let run: CommandRun = runs.first(where: { $0.number == entries[index].running }) else {
+      guard let run: CommandState = runs.first(where: { $0.number == entries[index].running })
+      else {
         // Replace the last line, which was the "waiting" status.
         entries[index].output = entries[index].output.dropLast() + [SheetLine("interrupted", .dim)]
         entries[index].running = nil
@@ -134,15 +136,16 @@ struct CommandLog: Sendable {
 extension CommandLog {
   /// Enters the command that has just started.
   mutating func begin(in context: LayerContext) -> [LayerAction] {
-    guard let run = context.session.command else { return [] }
+    guard let run = context.status.commands.foreground else { return [] }
     let isInLog = context.overlays.last is LogSheet
     let isDocked =
-      OnCall(context: context).showsLog || run.isRedirected || !(run.isReading || run.isEtcdStream)
+      OnCall(context: context).showsLog || run.traits.contains(.redirected)
+      || run.traits.isDisjoint(with: [.reads, .etcdStream])
     begin(run.title, running: run.number, isDocked: isDocked && !isInLog)
     return isDocked || isInLog ? [] : [.open(OutputSheet(run, in: context))]
   }
 
-  mutating func report(_ losses: [Jobs.Loss]) -> [LayerAction] {
+  mutating func report(_ losses: [LostWork]) -> [LayerAction] {
     for loss in losses { begin(loss.line, output: [SheetLine(loss.fate, .dim)]) }
     let parts = losses.map(\.fate).unique.map { fate in
       let lines = losses.filter { $0.fate == fate }.map(\.line)
@@ -152,15 +155,17 @@ extension CommandLog {
   }
 
   mutating func update(in context: LayerContext) {
-    let shown = context.overlays.outputSource == .command ? context.session.command?.number : nil
+    let shown =
+      context.overlays.outputSource == .command ? context.status.commands.foreground?.number : nil
     update(
-      context.session.jobs.all, waiting: context.session.jobs.waiting, shown: shown,
+      context.status.commands.all, waiting: context.status.commands.waiting, shown: shown,
       output: CommandOutput(context: context).lines)
   }
 
   /// Moves a command that has begun to wait out of its sheet, which would cover what it waits for.
   mutating func dockWaitingCommand(in context: LayerContext) -> [LayerAction] {
-    guard let run = context.session.command, run.waitsForCluster, run.isAwaited,
+    guard let run = context.status.commands.foreground, run.traits.contains(.waitsForCluster),
+      [.running, .rewound].contains(run.progress),
       context.overlays.outputSource == .command
     else { return [] }
     dock(run.number)
@@ -169,8 +174,10 @@ extension CommandLog {
 
   /// Opens a docked command's result in a sheet if it is too long for the dock.
   mutating func expandLongOutput(in context: LayerContext) -> [LayerAction] {
-    guard let run = context.session.command, run.isFinished, !run.printsProgress, isVisible,
-      run.isOnNode || !run.waitsForCluster, entries.last?.line == run.title,
+    guard let run = context.status.commands.foreground, run.isFinished,
+      !run.traits.contains(.printsProgress), isVisible,
+      run.traits.contains(.onNode) || !run.traits.contains(.waitsForCluster),
+      entries.last?.line == run.title,
       entries.last?.isDocked == true,
       context.overlays.isEmpty || context.overlays.outputSource == .stream
     else { return [] }

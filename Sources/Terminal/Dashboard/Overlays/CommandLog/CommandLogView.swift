@@ -1,4 +1,5 @@
 import Screens
+import SessionInterface
 import TerminalCore
 
 /// The end of the command log: in the picture's actions pane, or else docked above the footer.
@@ -22,7 +23,7 @@ struct CommandLogView {
   func rowsInPane(about wanted: Int, _ glyphs: Glyphs) -> [TextRun] {
     guard pane != nil else { return [] }
     var status = statusRows
-    if !context.session.jobs.waiting.isEmpty {
+    if !context.status.commands.waiting.isEmpty {
       let keys = offers(glyphs).suffix(2).map { "\($0.key) \($0.title)" }
       let oneRow = keys.joined(separator: "  ")
       status += (oneRow.count <= columns ? [oneRow] : keys).map { TextRun($0, .dim) }
@@ -34,7 +35,7 @@ struct CommandLogView {
       [TextRun("$ " + entry.line.escapingControls, .hintKey)]
         + wrapped(entry.linesAboveStatus.dropFirst().suffix(rowLimit))
     }
-    let makesWay = docked.last?.isWaiting == true && context.session.isRunning
+    let makesWay = docked.last?.isWaiting == true && context.status.clock.isRunning
     let room = makesWay ? min(wanted, rowLimit + 1) : rowLimit + 1
     return printed.suffix(max(room - status.count, 0)) + status
   }
@@ -95,7 +96,7 @@ struct CommandLogView {
 
   func wrapped(_ lines: ArraySlice<SheetLine>) -> [TextRun] {
     var printed: PrintedLines = PrintedLines(
-      columns: columns, wrapsTables: context.session.isOnCall)
+      columns: columns, wrapsTables: context.status.activity.isOnCall)
     return lines.flatMap(\.runs).flatMap { runs in
       printed.wrap(runs.text).map { TextRun($0, runs.role) }
     }
@@ -105,9 +106,9 @@ struct CommandLogView {
     func key(_ intent: Intent) -> String? { context.keys.keys(for: intent).first?.label(glyphs) }
     var offers = [(key: key(.commandLog) ?? ":log", title: "Show all")]
     if context.commandLog.isVisible { offers.append(("Esc", "Close")) }
-    guard !context.session.jobs.waiting.isEmpty else { return offers }
+    guard !context.status.commands.waiting.isEmpty else { return offers }
     offers.append(("Ctrl-C", "Stop"))
-    if !context.session.isBusy, !context.hasLineReady, let run = key(.toggleRun) {
+    if !context.status.clock.isBusy, !context.hasLineReady, let run = key(.toggleRun) {
       offers.append((run, "Let time pass"))
     }
     return offers

@@ -1,6 +1,6 @@
 import Basics
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// What commands have printed, as lines.
@@ -9,22 +9,24 @@ struct CommandOutput: ContextReader {
 
   /// The whole log, and the lines that are still to come.
   var logLines: [SheetLine] {
-    let queued = context.session.jobs.queuedLines.map { SheetLine("queued: " + $0.headline, .dim) }
+    let queued = context.status.commands.queue.lines.map {
+      SheetLine("queued: " + $0.headline, .dim)
+    }
     let log = context.commandLog
     return log.entries.isEmpty && !queued.isEmpty ? queued : log.lines + queued
   }
 
   /// What Ctrl-C does; nil if there is no command to stop, and no output to close.
   var interruption: [LayerAction]? {
-    let jobs = session.jobs
-    if jobs.all.contains(where: { !$0.isFinished }) || jobs.hasQueuedLines || session.isDownloading
-    {
+    let commands = status.commands
+    let isAnyRunning = commands.all.contains { !$0.isFinished } || commands.download != nil
+    if isAnyRunning || !commands.queue.lines.isEmpty {
       return [.send(.interrupt)]
     }
     let overlays = context.overlays
     let isShown = overlays.isEmpty ? context.commandLog.isVisible : overlays.showsOutput
     // An extra Ctrl-C closes the output instead of quitting the session.
-    return isShown && jobs.all.contains(where: \.isInterrupted) ? [.apply(.back)] : nil
+    return isShown && commands.all.contains { $0.progress == .interrupted } ? [.apply(.back)] : nil
   }
 
   /// Expands tabs to spaces, with a tab stop every eight columns.
@@ -40,9 +42,9 @@ struct CommandOutput: ContextReader {
   }
 
   /// The command's output so far, with a status line if it is still running.
-  func lines(of command: CommandRun) -> [SheetLine] {
+  func lines(of command: CommandState) -> [SheetLine] {
     var lines: [SheetLine] = []
-    for piece in command.pieces where !piece.text.isEmpty {
+    for piece in command.output where !piece.text.isEmpty {
       var parts = piece.text.split(separator: "\n", omittingEmptySubsequences: piece.isError)
       if parts.last?.isEmpty ?? false { parts.removeLast() }
       for line in parts {

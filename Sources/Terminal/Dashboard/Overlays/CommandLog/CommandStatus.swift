@@ -1,27 +1,25 @@
 import Basics
 import Inspection
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// Says what the unfinished commands wait for.
 struct CommandStatus {
   let context: LayerContext
 
-  func text(of run: CommandRun) -> String {
-    if run.isEndless {
-      let hasWindow = [context.session.command?.number, context.session.stream?.number].contains(
-        run.number)
-      return hasWindow ? "watching; Ctrl-C stops, Esc closes" : "watching; the log has its output"
+  func text(of run: CommandState) -> String {
+    switch run.progress {
+    case .watching where run.place == .background: return "watching; the log has its output"
+    case .watching: return "watching; Ctrl-C stops, Esc closes"
+    case .editing where !run.traits.contains(.onNode): return "in your editor"
+    case .rewound: return "goes on at \(clockText(context.timeline.end)), the end of this branch"
+    case .running, .editing, .exited, .interrupted: break
     }
-    if run.draft != nil { return "in your editor" }
-    if run.isRewound {
-      return "goes on at \(clockText(context.timeline.end)), the end of this branch"
-    }
-    if context.session.isDownloading { return "waiting for the download" }
+    if context.status.commands.download != nil { return "waiting for the download" }
     let time = (context.timeline.now - run.startedAt).humanDuration + " so far"
-    guard let wait = run.awaited(at: context.timeline.now) else {
-      guard let server = run.server else { return "running, " + time }
+    guard case .cluster(let wait)? = run.wait else {
+      guard case .answer(let server)? = run.wait else { return "running, " + time }
       return ["waiting for \(server), \(time)", outage(countsMembers: true)].sentences
     }
     let refusal = wait.detail.map { "Last answer: " + $0 }
@@ -51,7 +49,7 @@ struct CommandStatus {
 
   /// A row for each waiting command, and one for the queued lines. The newest come last.
   func rows(columns: Int, atMost limit: Int) -> [TextRun] {
-    let runs = context.session.jobs.waiting
+    let runs = context.status.commands.waiting
     let queued = queuedRow.map { [$0] } ?? []
     let room = max(limit - queued.count, 2)
     let shown = runs.suffix(runs.count > room ? room - 1 : room)
@@ -68,15 +66,15 @@ struct CommandStatus {
 
   /// Lines that are about to start get no row, which would only flicker.
   private var queuedRow: TextRun? {
-    let lines = context.session.jobs.queuedLines
-    let isHeld = context.session.seek != nil || !context.session.jobs.waiting.isEmpty
+    let lines = context.status.commands.queue.lines
+    let isHeld = context.status.clock.isSeeking || !context.status.commands.waiting.isEmpty
     guard let first = lines.first, isHeld, !context.hasLineReady else { return nil }
     let more = lines.count > 1 ? " and \(lines.count - 1) more" : ""
     return TextRun("queued: " + first.headline + more, .dim)
   }
 
   /// The command, without as many of its last words as it takes to leave room for its status.
-  private func name(of run: CommandRun, columns: Int) -> String {
+  private func name(of run: CommandState, columns: Int) -> String {
     let title = run.title.escapingControls
     let room = max(columns - TextWidth.of(text(of: run)) - 2, columns / 4)
     guard TextWidth.of(title) > room else { return title }

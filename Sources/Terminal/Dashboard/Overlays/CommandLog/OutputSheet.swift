@@ -1,5 +1,5 @@
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// What one command prints.
@@ -16,18 +16,20 @@ struct OutputSheet: SheetOverlay {
   /// Whether its last line is the status of a command that was still running.
   private var isLive: Bool
 
-  init(_ run: CommandRun, in context: LayerContext) {
+  init(_ run: CommandState, in context: LayerContext) {
     number = run.number
     isLive = !run.isFinished
     sheet = Sheet(run.title, CommandOutput(context: context).lines(of: run), isOutput: true)
   }
 
   private func isStreaming(in context: LayerContext) -> Bool {
-    source == .stream || context.session.command.map { $0.isEndless || $0.ending != nil } == true
+    source == .stream
+      || context.status.commands.foreground.map { $0.progress == .watching || $0.ending != nil }
+        == true
   }
 
   mutating func refresh(in context: LayerContext) {
-    guard let run = context.session.jobs[number] else {
+    guard let run = context.status.commands[number] else {
       if isLive { sheet.update(sheet.lines.dropLast() + [SheetLine("interrupted", .dim)]) }
       isLive = false
       return
@@ -45,7 +47,7 @@ struct OutputSheet: SheetOverlay {
   func makeWay(for intent: Intent, in context: LayerContext) -> [LayerAction] {
     let movesClock =
       switch intent {
-      case .toggleRun: !context.session.isRunning
+      case .toggleRun: !context.status.clock.isRunning
       case .tick, .nextEvent, .nextReconcile, .nextWrite, .nextMoment: true
       default: false
       }
@@ -66,7 +68,8 @@ struct OutputSheet: SheetOverlay {
     into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
     SheetView(
-      sheet: sheet, isStreaming: isStreaming(in: context), wrapsTables: context.session.isOnCall
+      sheet: sheet, isStreaming: isStreaming(in: context),
+      wrapsTables: context.status.activity.isOnCall
     )
     .render(into: &frame, in: area, theme: theme)
   }
@@ -96,7 +99,7 @@ struct LogSheet: SheetOverlay {
   func render(
     into frame: inout ScreenFrame, in area: Rect, _ context: LayerContext, theme: Theme
   ) {
-    SheetView(sheet: sheet, isStreaming: true, wrapsTables: context.session.isOnCall)
+    SheetView(sheet: sheet, isStreaming: true, wrapsTables: context.status.activity.isOnCall)
       .render(into: &frame, in: area, theme: theme)
   }
 }
@@ -106,7 +109,7 @@ extension [any Overlay] {
   var outputSource: OutputSheet.Source? { (last as? OutputSheet)?.source }
 
   /// Closes the last command's output. An answer about the past must not cover what a change does.
-  mutating func makeRoom(for run: CommandRun) {
+  mutating func makeRoom(for run: CommandState) {
     if outputSource == .command { removeLast() }
     if !run.isReading { removeAll { $0 is WhySheet } }
   }

@@ -5,7 +5,7 @@ import Explain
 import Inspection
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 
 /// The details popups for the load balancer, the cloud, the user's laptop and individual
@@ -25,7 +25,7 @@ extension DetailLines {
   }
 
   private var clientLines: [SheetLine] {
-    let connectedFirst: [ExternalClient] = session.clients.sorted {
+    let connectedFirst: [ExternalClient] = (status.clients ?? []).sorted {
       !$0.connections.isEmpty && $1.connections.isEmpty
     }
     return connectedFirst.flatMap { client -> [SheetLine] in

@@ -1,5 +1,5 @@
 import Screens
-import Session
+import SessionInterface
 
 /// The commands that can be typed at the moment.
 struct CommandHelpSheet: SheetOverlay {

@@ -1,7 +1,7 @@
 import Basics
 import Engine
 import Inspection
-import Session
+import SessionInterface
 
 /// Predicts a fault's impact before it is injected.
 struct FaultCost: ContextReader {

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import SessionInterface
 
 /// What the fault menu is about.
 enum FaultSubject: Sendable, Hashable {
@@ -306,7 +307,7 @@ struct FaultMenu: ContextReader {
   }
 
   private func namespaceFlag(_ pod: Pod) -> String {
-    pod.key.flag(besides: session.defaultNamespace)
+    pod.key.flag(besides: status.commands.namespace)
   }
 
   /// A menu item that sets a nonexistent image tag on the pod's workload, or on the pod if it has

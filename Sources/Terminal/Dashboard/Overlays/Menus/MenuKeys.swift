@@ -1,5 +1,5 @@
 import Engine
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 

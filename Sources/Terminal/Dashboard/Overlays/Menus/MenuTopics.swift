@@ -1,9 +1,9 @@
-import Session
+import SessionInterface
 
 /// What each menu lists.
 extension Menu {
   static func open(_ topic: Topic, in context: LayerContext) -> [LayerAction] {
-    guard !context.session.isBooting || topic == .palette || topic == .themes else {
+    guard !context.status.opening.isBooting || topic == .palette || topic == .themes else {
       return [.sayBooting]
     }
     var menu = make(topic, in: context)

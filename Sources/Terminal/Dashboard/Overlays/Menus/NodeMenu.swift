@@ -1,6 +1,6 @@
 import Engine
 import Inspection
-import Session
+import SessionInterface
 
 /// Adding and removing nodes, from the menu, the palette and the command line.
 struct NodeMenu: ContextReader {
@@ -27,7 +27,9 @@ struct NodeMenu: ContextReader {
   func run(_ words: [String]) -> [LayerAction]? {
     do throws(NodeCommand.Problem) {
       guard let command = try NodeCommand.parse(words) else { return nil }
-      return [session.isBooting ? .sayBooting : .send(command.sessionCommand(in: timeline.world))]
+      return [
+        status.opening.isBooting ? .sayBooting : .send(command.sessionCommand(in: timeline.world))
+      ]
     } catch {
       return [.say(error.message, .error)]
     }

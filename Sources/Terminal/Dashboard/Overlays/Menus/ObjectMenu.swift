@@ -1,6 +1,6 @@
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 
 /// What `F` offers for an object that is neither a node nor a pod.
 struct ObjectMenu: ContextReader {
@@ -11,7 +11,7 @@ struct ObjectMenu: ContextReader {
   func items(for reference: ObjectReference) -> [MenuItem] {
     guard let object = timeline.world.object(reference.kind, reference.key) else { return [] }
     let namespace =
-      object.kind.isNamespaced ? object.key.flag(besides: session.defaultNamespace) : ""
+      object.kind.isNamespaced ? object.key.flag(besides: status.commands.namespace) : ""
     let name = "\(object.kind.singular)/\(object.key.name)" + namespace
     var items: [MenuItem] = []
     if ListIntent.scalableKinds.contains(object.kind) {

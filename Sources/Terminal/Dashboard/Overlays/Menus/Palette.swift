@@ -1,7 +1,7 @@
 import Engine
 import Inspection
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 import Widgets
 
@@ -23,7 +23,7 @@ struct Palette: ContextReader {
       item.synonyms = ActionSynonyms.of(entry.id)
       items.append(item)
     }
-    if let subject = faults.subject, !session.isBooting {
+    if let subject = faults.subject, !status.opening.isBooting {
       items += faultsByName(of: subject)
       if case .host = subject {
         for item in faults.items(subject) {
@@ -48,7 +48,7 @@ struct Palette: ContextReader {
       MenuItem(nil, "kubectl \($0)", "on the command line", .prompt($0 + " "))
     }
     items += NodeMenu(context: context).items.map { MenuItem(nil, $0.title, $0.detail, $0.act) }
-    items += etcdItems + (session.isBooting ? [] : experiments)
+    items += etcdItems + (status.opening.isBooting ? [] : experiments)
     items += timeline.world.registry.storedKinds.filter {
       !CommandVocabulary.kubectlVerbs.contains($0.plural)
     }.map {

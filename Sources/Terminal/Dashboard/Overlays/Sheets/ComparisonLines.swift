@@ -4,7 +4,7 @@ import Engine
 import Inspection
 import KubeAPI
 import Screens
-import Session
+import SessionInterface
 import Story
 import TerminalCore
 
@@ -29,19 +29,18 @@ struct ComparisonLines {
   }
 
   /// - Parameter shown: the requested time; a branch may have ended earlier.
-  /// - Parameter catchUp: the branch that was simulated further for this comparison.
-  func lines(shown: Tick, after catchUp: BranchCatchUp? = nil) -> [SheetLine] {
+  func lines(shown: Tick, with notes: ComparisonNotes? = nil) -> [SheetLine] {
     let isOne = found.at < found.forkedAt
     var when = "\(isOne ? "branches" : "branched") at \(clockText(found.forkedAt))"
     when += ", compared at \(clockText(found.at))"
     if found.at < shown { when += ", where the shorter branch ends" }
     var head = [SheetLine(when, .dim)]
-    if let catchUp, catchUp.isNeeded {
-      let end = "\(catchUp.name) ends at \(clockText(catchUp.from))"
+    if let shorter = notes?.shorter {
+      let end = "\(shorter.name) ends at \(clockText(shorter.end))"
       head.append(SheetLine(end + "; simulated from there with no further actions", .dim))
     }
-    let caveats = (catchUp?.caveats ?? []).map { SheetLine($0, .warn) }
-    let charts = catchUp?.charts ?? []
+    let caveats = (notes?.caveats ?? []).map { SheetLine($0, .warn) }
+    let charts = notes?.charts ?? []
     let hasPods = charts.allSatisfy { $0.lanes.contains(.pods) }
     let limit = SheetLine("The pods differ, so only the control plane is compared.", .warn)
     let rest = hasPods ? podFigures + [SheetLine("")] + differences : []
@@ -264,11 +263,11 @@ extension TextSheet {
   /// Two branches side by side.
   init(
     comparing found: BranchComparison, among branches: [Branch], at moment: Tick,
-    after catchUp: BranchCatchUp?, alphabet: Glyphs.Alphabet?
+    with notes: ComparisonNotes?, alphabet: Glyphs.Alphabet?
   ) {
     func name(_ id: BranchID) -> String { branches.first { $0.id == id }?.name ?? "?" }
     let lines = ComparisonLines(found, name(found.first), name(found.second), alphabet: alphabet)
     self.init(
-      "\(lines.names.first) and \(lines.names.second)", lines.lines(shown: moment, after: catchUp))
+      "\(lines.names.first) and \(lines.names.second)", lines.lines(shown: moment, with: notes))
   }
 }

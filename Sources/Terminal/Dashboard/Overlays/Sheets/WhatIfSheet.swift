@@ -1,7 +1,7 @@
 import Branching
 import Engine
 import Screens
-import Session
+import SessionInterface
 import TerminalCore
 import WhatIf
 
@@ -55,7 +55,7 @@ struct WhatIfSheet: SheetOverlay {
 
   /// Starts the analysis, or shows the one that there is.
   static func open(in context: LayerContext) -> [LayerAction] {
-    guard !context.session.isBooting else { return [.sayBooting] }
+    guard !context.status.opening.isBooting else { return [.sayBooting] }
     guard !context.timeline.world.masterHosts.isEmpty else {
       return [.say("what-if needs a Kubernetes cluster", .warn)]
     }

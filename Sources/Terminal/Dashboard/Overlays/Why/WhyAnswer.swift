@@ -4,6 +4,7 @@ import Explain
 import Inspection
 import KubeAPI
 import Screens
+import SessionInterface
 import Story
 import TerminalCore
 import Troubleshooting
@@ -140,7 +141,7 @@ extension WhyAnswers {
 
   /// Opens the sheet, and has the main loop start its tests.
   func open(_ title: String, _ answer: WhyAnswer) -> [LayerAction] {
-    let actor = session.drill == nil ? "you" : "someone"
+    let actor = !status.activity.isDrill ? "you" : "someone"
     var timeline = timeline
     if timeline.world.isPlanted(.whyTestsThePast) {
       timeline.rewind(to: timeline.now - .seconds(70))
@@ -152,7 +153,7 @@ extension WhyAnswers {
   }
 
   func openForCluster() -> [LayerAction] {
-    guard !session.isBooting else { return [.sayBooting] }
+    guard !status.opening.isBooting else { return [.sayBooting] }
     return open("What is wrong? Asked at \(clockText(timeline.now))", WhyAnswer())
   }
 

@@ -1,0 +1,68 @@
+import Dashboard
+import Inspection
+import Lessons
+import Screens
+import Session
+import StoryPlayback
+
+/// A scene on a dashboard without a terminal, played one step at a time with its model solution.
+struct ScenePlay {
+  var app: App
+  private let scene: Scene
+
+  /// After so many steps, a scene skips to its result.
+  private static let mostSteps: Int = 20
+
+  /// The scene has just opened.
+  init(_ player: LessonPlayer, size: SceneScreens.Size) {
+    var options = App.Options()
+    options.session.world = player.start.world
+    scene = player.scene
+    app = App(options)
+    app.state.screenSize = size
+    app.play(player)
+    app.lookAhead { true }
+    _ = app.renderOffScreen()
+  }
+
+  /// Plays to the result, and then through any slow motion.
+  ///
+  /// - Parameter visit: is called with each step's or hop's caption, and with none at the result.
+  mutating func play(visit: (inout App, _ caption: String) -> Void) {
+    guard !scene.steps.isEmpty else { return }
+    app.run([.lesson(app.state.lesson?.isSolving == true ? .showSolution : .forward)])
+    while let beat = app.session.beat {
+      visit(&app, beat.panel.caption)
+      app.run([.lesson(.forward)])
+    }
+    for _ in 0..<Self.mostSteps where app.session.isPlayingScene {
+      app.run([.nextStep])
+      runToPause()
+      guard app.session.isPlayingScene, let pace = app.state.status.story.guided,
+        let step = pace.step
+      else {
+        break
+      }
+      let captions = ([step] + pace.alongside).compactMap { scene.caption(of: $0)?.text }
+      visit(&app, captions.joined(separator: " "))
+    }
+    if app.session.isPlayingScene { app.run([.lesson(.forward)]) }
+    runToPause()
+    if scene.slowMotion != nil, app.state.screen == .slowMotion {
+      app.state[SlowMotionScreen.self].playback = .stopped
+      app.state[SlowMotionScreen.self].travel = .arrived
+      let last = app.state.rowCount(.hops) - 1
+      for index in 0..<last {
+        app.state.select(.hops, index: index)
+        visit(&app, app.state.hopCaption)
+      }
+      app.state.select(.hops, index: last)
+      return visit(&app, app.state.hopCaption)
+    }
+    visit(&app, "")
+  }
+
+  private mutating func runToPause() {
+    while app.session.isRunning { app.advance(now: app.state.realNow + 1) { true } }
+  }
+}
