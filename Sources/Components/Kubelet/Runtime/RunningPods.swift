@@ -2,12 +2,24 @@ import ContainerModel
 import Basics
 import KubeAPI
 
+/// A pod that has a running container, whatever the API says about it.
+package struct RunningPod: Sendable {
+  package let key: ObjectKey
+  package let uid: UID
+  /// The names of those that run.
+  package let containers: [String]
+  /// Whether one of them has had the signal to stop.
+  package let isStopping: Bool
+}
+
 extension ContainerRuntime {
-  /// The pods that have a running container here, whatever the API says about them.
-  package var runningPods: [(key: ObjectKey, uid: UID)] {
+  package var runningPods: [RunningPod] {
     sandboxes.compactMap { _, sandbox in
-      sandbox.containers.contains { containers[$0]?.state == .running }
-        ? (sandbox.config.pod, sandbox.config.uid) : nil
+      let running = sandbox.containers.compactMap { containers[$0] }.filter { $0.state == .running }
+      guard !running.isEmpty else { return nil }
+      return RunningPod(
+        key: sandbox.config.pod, uid: sandbox.config.uid, containers: running.map(\.config.name),
+        isStopping: running.contains { !$0.stops.isEmpty })
     }
   }
 

@@ -125,12 +125,6 @@ package struct ClusterAbility {
     }
   }
 
-  // MARK: Pods
-
-  /// The pods that have a running container, whatever their status says. One of them serves if it is
-  /// marked ready too.
-  package var runningPods: Set<UID> { Set(world.hosts.flatMap(world.runningPods).map(\.uid)) }
-
   // MARK: The parts
 
   private var usersHost: HostID { world.processes[world.processes.user].host }

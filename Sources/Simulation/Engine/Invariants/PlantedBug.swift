@@ -120,6 +120,10 @@ public enum PlantedBug: Sendable, Equatable {
   case undoOnlyRewinds
   /// The grid takes kube-proxy's row from the EndpointSlices.
   case gridTrustsSlices
+  /// A pod's mark is chosen from its stored object.
+  case marksTrustStatus
+  /// The Network view tries only a Service's first port.
+  case networkViewTriesOnePort
   /// Why does not count a line in a shell as an action.
   case whySkipsShellLines
   /// A command is polled only when a frame's time is used up.

@@ -140,7 +140,7 @@ package struct ClusterPicture: Sendable {
     var running: [String: [(key: ObjectKey, uid: UID)]] = [:]
     for node in observation.nodes where node.isPowered {
       running[node.name] = world.process(.containerRuntime, on: node.host).map {
-        world.runtimes[$0.index].runningPods
+        world.runtimes[$0.index].runningPods.map { ($0.key, $0.uid) }
       }
     }
     for count in WorkloadCount.all(in: world, owners: owners, pods: pods) {
@@ -323,6 +323,6 @@ extension World {
     guard let host = host(named: pod.node), let kubelet = process(.kubelet, on: host.id) else {
       return false
     }
-    return kubelet.isRunning && kubelets[kubelet.index].has(pod.key)
+    return kubelet.isRunning && kubelets[kubelet.index].knownPods.contains(pod.key)
   }
 }
