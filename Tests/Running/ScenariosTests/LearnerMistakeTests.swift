@@ -94,7 +94,7 @@ struct LearnerMistakeTests {
       \(step)
       - wait: 5s
       """)
-    let reach = try #require(runner.world.usersReach)
+    let reach = try #require(ClusterFacts(runner.world).worstRequests)
     #expect(reach.percent == percent && reach.failure == (percent == 0 ? .forbidden : nil))
   }
 
@@ -106,7 +106,7 @@ struct LearnerMistakeTests {
       - wait: 30s
       """, cluster: "like: minikube"
     ).world
-    let reach = try #require(world.usersReach)
+    let reach = try #require(ClusterFacts(world).worstRequests)
     #expect(reach.percent == 100 && reach.path == .nodePort)
     let service = try #require(world.object(.service, reach.target.key)?.service)
     #expect(MissingBalancer(service, in: world)?.nodePort != nil)

@@ -108,7 +108,7 @@ struct RestoreTests {
     world.converge(deadline: world.now + .minutes(5))
     #expect(Self.pods(world, "api") == 0)
     #expect(Self.pods(world, "old") == 2)
-    #expect(world.phantoms.isEmpty, "\(world.phantoms)")
+    #expect(ClusterFacts(world).phantoms.isEmpty, "\(ClusterFacts(world).phantoms)")
     #expect(world.monitor.violations.isEmpty, "\(world.monitor.violations)")
   }
 
@@ -122,7 +122,7 @@ struct RestoreTests {
     #expect(world.etcdHealth.healthy == 3)
     #expect(Self.pods(world, "api") == 0)
     // The containers of `api` keep running, because no kubelet saw its pods being deleted.
-    #expect(world.phantoms.count == 2, "\(world.phantoms)")
+    #expect(ClusterFacts(world).phantoms.count == 2, "\(ClusterFacts(world).phantoms)")
     #expect(world.monitor.violations.isEmpty, "\(world.monitor.violations)")
   }
 

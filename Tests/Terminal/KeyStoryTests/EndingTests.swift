@@ -115,7 +115,7 @@ struct EndingTests {
     console.enter("delete pod \(pod.key.name) --wait=false")
     var world = console.world
     while world.now < console.world.now + .seconds(5), world.step(through: .distantFuture) {
-      try #require(world.usersReach?.percent == 100, "at \(world.now.clock)")
+      try #require(ClusterFacts(world).worstRequests?.percent == 100, "at \(world.now.clock)")
     }
   }
 

@@ -36,7 +36,7 @@ struct PictureState {
     for tile in ClusterPicture(world, seen, waits: [], after: nil).workloads.flatMap(\.tiles) {
       values[.existence(tile.key)] = tile.isTerminating ? "terminating" : "there"
       values[.place(tile.key)] = tile.node.isEmpty ? nil : tile.node
-      if tile.isBelievedReady { values[.tile(tile.key)] = "ready" }
+      if tile.facts.stored == .ready { values[.tile(tile.key)] = "ready" }
     }
     let slices = world.objects(.endpointSlice, in: "default").compactMap(\.endpointSlice)
     for endpoint in slices.flatMap(\.endpoints) where endpoint.ready != false {

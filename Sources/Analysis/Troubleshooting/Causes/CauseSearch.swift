@@ -216,16 +216,11 @@ struct CauseSearch {
     // A dead machine's pods are reported as ready for another minute.
     if case .workload(let workload) = symptom {
       let ready = Mechanism(world).pods(behind: workload).filter { $0.isActive && $0.isReady }
-      guard ready.allSatisfy({ Self.serves($0, in: world) }) else { return false }
+      let facts = ClusterFacts(world)
+      let pods = ready.map { facts.facts(of: $0, PodSummary($0)) }
+      guard pods.allSatisfy(\.canAnswer) else { return false }
     }
     return lab.test(symptom, in: world) == .works
-  }
-
-  private static func serves(_ pod: Pod, in world: World) -> Bool {
-    guard let host = world.host(named: pod.spec.nodeName), !world.isCutOff(host.id) else {
-      return false
-    }
-    return world.runningPods(on: host).contains { $0.key == pod.key }
   }
 
   private func changes(_ object: ObjectReference?, _ act: UserAction) -> Bool {

@@ -43,7 +43,8 @@ struct RequestSender {
 
   private mutating func reaches(of service: Service) -> [Reach] {
     if service.spec.isHeadless {
-      let pods = world.reach(ofHeadless: service.boxed, Reach.unlimited).map { [$0] } ?? []
+      let pods =
+        ClusterFacts(world).requests(toHeadless: service.boxed, Reach.unlimited).map { [$0] } ?? []
       return pods + world.reaches(ofPortsOfHeadless: service, Reach.unlimited)
     }
     guard service.isExposed, service.spec.externalTrafficPolicy == "Local" else {

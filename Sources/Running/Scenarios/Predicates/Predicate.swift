@@ -174,7 +174,7 @@ extension Predicate {
       let have = world.isAPIServerReady(on: host)
       return Finding(have == isReady, have ? "it is ready" : "it is not ready")
     case .phantoms(let count):
-      let found = world.phantoms
+      let found = ClusterFacts(world).phantoms
       return Finding(
         found.count == count,
         found.isEmpty

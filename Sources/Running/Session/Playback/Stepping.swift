@@ -105,7 +105,7 @@ extension ClusterSession {
     guard timeline.world.activeFaults.isEmpty else { return "press H to heal the cluster" }
     let isWell =
       timeline.world.convergence().missing.isEmpty
-      && timeline.world.usersReach?.percent ?? 100 == 100
+      && ClusterFacts(timeline.world).worstRequests?.percent ?? 100 == 100
     return isWell ? "make a change, such as f on a node" : "press C to see what is wrong"
   }
 

@@ -100,7 +100,7 @@ package struct FaultTrial: Sendable, Equatable {
     let seen = copy.world.observe()
     let newPods = seen.pods.userPods.filter { start.object(.pod, $0.key) == nil }
     return Outcome(
-      requests: copy.world.usersReach?.percent, readyPods: seen.pods.readyCount,
+      requests: ClusterFacts(copy.world).worstRequests?.percent, readyPods: seen.pods.readyCount,
       // Where a single pod goes is a matter of chance.
       nodesWithNewPods: newPods.count > 1 ? Set(newPods.map(\.node)) : [],
       ledComponents: Set(seen.control.filter { $0.isLeader && $0.state == .running }.map(\.role)),

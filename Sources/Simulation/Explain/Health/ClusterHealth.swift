@@ -38,9 +38,10 @@ package struct ClusterHealth: Sendable {
   /// Reads a later state of the same branch.
   package mutating func update(_ world: World, _ observation: Observation) {
     waits = world.waits(observation)
-    troubles = Triage(world).list(observation, waits: waits, memory: &memory)
+    let triage = Triage(world)
+    troubles = triage.list(observation, waits: waits, memory: &memory)
     frozenBy = isFrozen(world, observation) ? memory.outage?.brief : nil
-    survivors = memory.outage == nil ? nil : runningPods(in: world, observation)
+    survivors = memory.outage == nil ? nil : runningPods(triage.facts, observation)
     let isQuiet = world.now - world.lastWorkAt >= Convergence.quietSpan
     isConverged = troubles.outstanding.isEmpty && isQuiet
     main = mainTrouble(in: world)
@@ -71,18 +72,17 @@ package struct ClusterHealth: Sendable {
   }
 
   /// The runtimes are asked, because no pod's status changes during an outage.
-  private func runningPods(in world: World, _ observation: Observation) -> Claim? {
+  private func runningPods(_ facts: ClusterFacts, _ observation: Observation) -> Claim? {
     let mostAsked = 30
     let nodes = observation.nodes.lazy
     let asked =
       Array(nodes.filter { !$0.isPowered }.prefix(mostAsked)) + nodes.prefix(mostAsked)
     var claims: [Claim] = []
     for node in asked {
-      let running = world.runningPods(on: world.hosts[node.host]).map(\.key)
       let ready = observation.pods.pods(on: node.name, limit: Trouble.mostClaimed).filter {
         $0.isReady && !$0.isTerminating && !$0.key.isSystemComponent
       }
-      guard ready.allSatisfy({ running.contains($0.key) }) else { return nil }
+      guard ready.allSatisfy({ facts.runs($0.key, on: node.host) }) else { return nil }
       claims += ready.map { .containerRuns($0.key, on: node.name) }
       if observation.isLarge, !claims.isEmpty { break }
     }

@@ -79,9 +79,10 @@ struct Meaning {
 
   /// A node that is not heard of may go on running its pods.
   private func pods(onLost nodes: [String]) -> Statement? {
+    let facts = ClusterFacts(world)
     let running = nodes.compactMap(world.host(named:)).flatMap { host in
-      world.runningPods(on: host).filter { !$0.key.isSystemComponent }.map {
-        (pod: $0.key, node: host.name)
+      facts.runningPods(on: host.id).filter { !$0.isSystemComponent }.map {
+        (pod: $0, node: host.name)
       }
     }
     guard !running.isEmpty else { return nil }
@@ -137,11 +138,8 @@ struct Meaning {
     let claims = old.prefix(Trouble.mostClaimed).flatMap { pod -> [Claim] in
       [.ready(pod.reference)] + (doServe ? [.routed(pod.key, on: pod.spec.nodeName)] : [])
     }
-    let areAlive = old.allSatisfy { pod in
-      world.host(named: pod.spec.nodeName).map(world.runningPods(on:))?
-        .contains { $0.key == pod.key } == true
-    }
-    guard areAlive else { return nil }
+    let facts = ClusterFacts(world)
+    guard old.allSatisfy({ facts.real(of: $0).hasContainer }) else { return nil }
     let text =
       old.count == 1 ? "One old pod still \(verb)s." : "\(old.count) old pods still \(verb)."
     return Statement(text, .all(claims))

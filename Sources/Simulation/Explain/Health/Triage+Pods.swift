@@ -54,8 +54,7 @@ extension Triage {
     let ready = observation.pods.userPods.filter { $0.isReady && !$0.isTerminating }
     for node in ready.map(\.node).unique {
       guard let host = world.host(named: node), host.isPowered else { continue }
-      let running = world.runningPods(on: host).map(\.key)
-      if let pod = ready.first(where: { $0.node == node && !running.contains($0.key) }) {
+      if let pod = ready.first(where: { $0.node == node && !facts.runs($0.key, on: host.id) }) {
         return [.unreportedExit(pod.key, node: node)]
       }
     }

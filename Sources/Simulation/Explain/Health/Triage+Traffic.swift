@@ -28,7 +28,7 @@ extension Triage {
 
   /// CoreDNS may be ready, and yet out of some nodes' reach.
   var failingLookups: [Trouble] {
-    world.dnsReach?.failure == nil ? [] : [.lookupsFail]
+    facts.lookups?.failure == nil ? [] : [.lookupsFail]
   }
 
   var missingBalancers: [Trouble] {

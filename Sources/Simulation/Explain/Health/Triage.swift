@@ -32,8 +32,12 @@ package struct Triage {
   }
 
   let world: World
+  let facts: ClusterFacts
 
-  package init(_ world: World) { self.world = world }
+  package init(_ world: World) {
+    self.world = world
+    facts = ClusterFacts(world)
+  }
 
   /// The list, made from scratch.
   package var list: TroubleList {
@@ -111,8 +115,8 @@ package struct Triage {
     }
     guard isDue else { return }
     memory.sampled = (world.now, observation.faults)
-    memory.reach = world.usersReach
-    memory.dnsReach = memory.reach == nil ? nil : world.dnsReach
+    memory.reach = facts.worstRequests
+    memory.dnsReach = memory.reach == nil ? nil : facts.lookups
     memory.traffic = memory.reach.flatMap(trouble(at:)).map { [$0] } ?? []
     memory.calls = failingCalls
   }

@@ -264,7 +264,7 @@ extension World {
     guard let found = object(target.kind, target.key) else { return nil }
     // A lookup is tried again, and a headless Service has no address to connect to.
     if target == Reach.dnsService && percent < 100 || found.service?.spec.isHeadless == true {
-      return usersReaches.first { $0.target == target }.map { $0.percent == percent }
+      return ClusterFacts(self).requests.first { $0.target == target }.map { $0.percent == percent }
     }
     let reach = reach(of: found)
     let share = reach?.percent

@@ -20,18 +20,26 @@ package struct LoopGrid: Sendable {
     case blank
     /// One of the pods that a Deployment asks of a ReplicaSet.
     case asked
-    /// The loop has the pod, which is alive, dead or being deleted.
-    case has, hasDead, hasGoing
+    case has(PodFacts)
     /// The loop's stored input calls for output that is missing.
     case lacks
     /// In the kubelets' row: the pod as it really is, or one that is wanted and does not exist.
-    case pod(ClusterPicture.Tile.State)
+    case pod(PodFacts)
     case wanted
 
     package var isPresent: Bool {
       switch self {
-      case .asked, .has, .hasDead, .hasGoing, .pod(.ready): true
-      default: false
+      case .asked, .has: true
+      case .pod(let pod): pod.isWorking
+      case .blank, .lacks, .wanted: false
+      }
+    }
+
+    fileprivate var isSettled: Bool {
+      switch self {
+      case .blank, .asked: true
+      case .has(let pod), .pod(let pod): pod.isSettled && !pod.isCutOff
+      case .lacks, .wanted: false
       }
     }
   }
@@ -53,9 +61,7 @@ package struct LoopGrid: Sendable {
       set { cells[loop.rawValue] = newValue }
     }
 
-    var isSettled: Bool {
-      cells.allSatisfy { [.blank, .asked, .has, .pod(.ready), .pod(.completed)].contains($0) }
-    }
+    var isSettled: Bool { cells.allSatisfy(\.isSettled) }
   }
 
   package struct Workload: Sendable {
@@ -104,26 +110,18 @@ package struct LoopGrid: Sendable {
       if let job: Job = object?.view(), job.outcome?.type == "Complete" { continue }
       var workload = Workload(
         index: index, reference: own.reference, desired: own.desired,
-        working: own.ready - own.dead, groups: PodColumns(of: own, object, in: world).groups)
+        working: own.working, groups: PodColumns(of: own, object, in: world).groups)
       routes.fill(&workload, from: own.tiles, template: object?.workload?.template)
       workloads.append(workload)
     }
     idleServices = routes.idleServices
     let ghosts = world.hosts.flatMap { picture.tiles(on: $0.name) }.compactMap(\.self)
       .filter { $0.workload == nil }
-    strays = routes.strays(running: ghosts.map(\.key))
+    strays = routes.strays(running: ghosts)
   }
 
-  package func count(_ cell: Cell, in loop: Loop) -> Int {
-    (workloads.flatMap(\.columns) + strays).count { $0[loop] == cell }
-  }
-}
-
-extension LoopGrid.Cell {
-  /// For a loop that has the pod.
-  init(having tile: ClusterPicture.Tile) {
-    let isDead = tile.state == .dead || tile.state == .stopped
-    self = isDead ? .hasDead : tile.isTerminating ? .hasGoing : .has
+  package func cells(in loop: Loop) -> [Cell] {
+    (workloads.flatMap(\.columns) + strays).map { $0[loop] }
   }
 }
 

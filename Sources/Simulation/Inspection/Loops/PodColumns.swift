@@ -37,13 +37,13 @@ struct PodColumns {
 
   private func column(_ tile: ClusterPicture.Tile, _ pod: Pod) -> Column {
     var column = Column(pod: tile.key, revision: tile.revision)
-    let cell = LoopGrid.Cell(having: tile)
+    let cell = LoopGrid.Cell.has(tile.facts)
     // A StatefulSet's pod keeps its ordinal until it is gone.
     let isCounted = pod.isActive || workload.reference.kind == .statefulSet
     if isCounted, workload.reference.kind != .pod { column[.replicas] = cell }
     guard pod.spec.nodeName.isEmpty else {
       column[.scheduler] = cell
-      column[.kubelets] = .pod(tile.state)
+      column[.kubelets] = .pod(tile.facts)
       return column
     }
     if pod.isActive, pod.awaitsDefaultScheduler { column[.scheduler] = .lacks }
@@ -68,7 +68,7 @@ struct PodColumns {
   private var replicaSets: [[Column]] {
     let key = workload.reference.key
     let sets = world.oldestFirst(
-      world.objects(.replicaSet, in: key.namespace, prefix: String(key.name.prefix(40)))
+      world.objects(.replicaSet, in: key.namespace, prefix: String((key.name + "-").prefix(40)))
         .filter { world.workload(of: $0) == workload.reference })
     var groups = sets.map { set -> [Column] in
       let own = pods.filter { $0.pod.metadata.controller?.name == set.key.name }.map(column)
@@ -104,7 +104,7 @@ struct PodColumns {
         defer { isDue = isParallel }
         return missing(revision: workload.newestRevision, in: isDue ? .replicas : nil)
       }
-      if !own.tile.isBelievedReady { isDue = isParallel }
+      if own.tile.facts.stored != .ready { isDue = isParallel }
       return column(own.tile, own.pod)
     }
   }

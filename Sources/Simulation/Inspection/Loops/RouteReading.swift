@@ -13,19 +13,33 @@ struct RouteReading {
     static func < (a: Address, b: Address) -> Bool { (a.pod, a.ip) < (b.pod, b.ip) }
   }
 
+  private struct Label: Hashable {
+    let key: String
+    let value: String
+  }
+
   private let world: World
   private let services: [Service]
   private let nodes: [Int]
+  private let allSlices: EndpointSliceIndex
+  /// The positions of the Services, by the first label of their selectors.
+  private let selecting: [Label: [Int]]
   private var used: Set<ObjectKey> = []
   /// What rules name, and no stored pod has.
   private var unknown: Set<Address> = []
 
   init(of world: World) {
     self.world = world
-    services = world.userObjects(.service).compactMap(\.service).filter {
+    let services = world.userObjects(.service).compactMap(\.service).filter {
       !$0.spec.selector.isEmpty && $0.spec.type != "ExternalName"
     }
+    self.services = services
+    selecting = Dictionary(grouping: services.indices) { index in
+      let first = services[index].spec.selector.entries[0]
+      return Label(key: first.key, value: first.value)
+    }
     nodes = world.clientNodes
+    allSlices = EndpointSliceIndex(world)
   }
 
   var idleServices: [String] { services.map(\.key).filter { !used.contains($0) }.map(\.name) }
@@ -36,7 +50,10 @@ struct RouteReading {
   ) {
     let pods = tiles.compactMap { tile in world.object(.pod, tile.key)?.pod.map { (tile, $0) } }
     let labels = pods.map(\.1.metadata.labels) + [template?.metadata.labels].compactMap(\.self)
-    let own = services.filter { service in
+    let candidates = labels.flatMap(\.entries).flatMap {
+      selecting[Label(key: $0.key, value: $0.value)] ?? []
+    }
+    let own = Set(candidates).sorted().map { services[$0] }.filter { service in
       service.key.namespace == workload.reference.key.namespace
         && labels.contains { service.spec.selector.isSubset(of: $0) }
     }
@@ -44,9 +61,7 @@ struct RouteReading {
     let routed = own.filter { !$0.spec.isHeadless }
     let namesake = routed.first { $0.key == workload.reference.key }
     guard let service = namesake ?? routed.first ?? own.first else { return }
-    let slices = world.objects(.endpointSlice, in: service.key.namespace).filter {
-      $0.metadata.labels["kubernetes.io/service-name"] == service.key.name
-    }
+    let slices = allSlices[service.key]
     let listed = Self.ready(in: slices)
     let due = Self.backends(in: slices, of: service)
     let rules = world.isPlanted(.gridTrustsSlices) ? [due] : installed(for: service)
@@ -57,10 +72,10 @@ struct RouteReading {
         let address = Address(pod: pod.key, ip: pod.status.podIP)
         let isDue = service.selects(pod) && pod.isEndpoint(of: service)
         workload.groups[group][index][.endpoints] =
-          listed.contains(address) ? .init(having: tile) : isDue ? .lacks : .blank
+          listed.contains(address) ? .has(tile.facts) : isDue ? .lacks : .blank
         let lacksRule = due.contains(address) && !rules.isEmpty
         workload.groups[group][index][.proxy] =
-          routes.contains(address) ? .init(having: tile) : lacksRule ? .lacks : .blank
+          routes.contains(address) ? .has(tile.facts) : lacksRule ? .lacks : .blank
       }
     }
     unknown.formUnion(routes.filter { world.object(.pod, $0.pod)?.pod?.status.podIP != $0.ip })
@@ -74,15 +89,18 @@ struct RouteReading {
     }
   }
 
-  func strays(running: [ObjectKey]) -> [LoopGrid.Column] {
+  func strays(running: [ClusterPicture.Tile]) -> [LoopGrid.Column] {
     // Rules outlast a workload for a moment.
     let ofIdle = services.filter { !used.contains($0.key) }.flatMap { installed(for: $0).joined() }
     let unknown = unknown.union(ofIdle.filter { world.object(.pod, $0.pod) == nil })
-    return Set(running + unknown.map(\.pod)).sorted().map { pod in
+    return Set(running.map(\.key) + unknown.map(\.pod)).sorted().map { pod in
       var column = LoopGrid.Column(pod: pod)
-      let runs = running.contains(pod)
-      if runs { column[.kubelets] = .pod(.ghost) }
-      if unknown.contains(where: { $0.pod == pod }) { column[.proxy] = runs ? .hasGoing : .hasDead }
+      let facts = running.first { $0.key == pod }?.facts
+      if let facts { column[.kubelets] = .pod(facts) }
+      if unknown.contains(where: { $0.pod == pod }) {
+        column[.proxy] = .has(
+          facts ?? PodFacts(stored: .absent, status: .other("deleted"), real: .notRunning))
+      }
       return column
     }
   }

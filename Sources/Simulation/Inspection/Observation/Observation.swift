@@ -320,17 +320,6 @@ extension World {
   }
 }
 
-extension World {
-  /// The hosts and pods of running containers whose pod is not in etcd, in order.
-  public var phantoms: [(host: String, pod: ObjectKey)] {
-    var known = LookupSet<UID>()
-    for pod in objects(.pod) { known.insert(pod.metadata.uid) }
-    return hosts.flatMap { host in
-      runningPods(on: host).filter { !known.contains($0.uid) }.map { (host.name, $0.key) }
-    }
-  }
-}
-
 extension Fault {
   /// Whether the fault should be shown for this host.
   public func concerns(_ host: String) -> Bool {

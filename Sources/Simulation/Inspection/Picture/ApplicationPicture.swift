@@ -174,13 +174,13 @@ extension ApplicationPicture.Band {
       routes.allSatisfy(\.isHealthy)
       && !attachments.contains { $0.isTrouble && [.budget, .autoscaler].contains($0.topic) }
     guard let workload else { return }
-    let states = Set(workload.tiles.filter { !$0.isTerminating }.map(\.state))
-    let isStarting = !states.isDisjoint(with: [.placed, .starting])
+    let pods = workload.tiles.filter { !$0.isTerminating && !$0.facts.isSettled }.map(\.facts)
+    let starting = pods.filter { $0.stored == .starting && $0.real != .off }
+    let isStarting = !starting.isEmpty
     isChanging =
       workload.isMixed || workload.ready != workload.desired || isStarting
     isHealthy =
-      isHealthy && workload.dead == 0
-      && states.isDisjoint(with: [.notReady, .failing, .dead, .unscheduled])
+      isHealthy && workload.dead == 0 && starting.count == pods.count
       && (workload.ready >= workload.desired || workload.reference.kind == .job
         || isStarting)
   }
@@ -215,17 +215,18 @@ extension World {
 private struct RouteFinder {
   let services: [Service]
   private let world: World
+  private let facts: ClusterFacts
   /// False in a large cluster, where that would take longer than a frame.
   private let isDetailed: Bool
   private let entrances: Set<ObjectReference>
   private let client: HostID?
   private var ingresses: [ObjectKey: APIObject] = [:]
-  private var slices: [ObjectKey: [EndpointSlice]] = [:]
   private var check: PolicyCheck
   private var pages: ErrorPages = ErrorPages()
 
   init(_ world: World, isDetailed: Bool) {
     (self.world, self.isDetailed, check) = (world, isDetailed, PolicyCheck(world))
+    facts = ClusterFacts(world)
     services = world.userObjects(.service).compactMap(\.service).filter {
       !$0.spec.selector.isEmpty && $0.key.namespace != "kube-system"
     }
@@ -234,17 +235,13 @@ private struct RouteFinder {
     for route in world.proxyRoutes.reversed() {
       for key in route.routedServices { ingresses[key] = route }
     }
-    for slice in isDetailed ? world.objects(.endpointSlice).compactMap(\.endpointSlice) : [] {
-      guard let name = slice.metadata.labels["kubernetes.io/service-name"] else { continue }
-      slices[ObjectKey(namespace: slice.metadata.namespace, name: name), default: []].append(slice)
-    }
   }
 
   mutating func route(of service: Service, isStray: Bool) -> ApplicationPicture.Route {
     let ingress = ingresses[service.key]
     let path: Reach.Path = ingress != nil ? .ingress : Reach.Path(to: service, in: world)
     var links: [String: (port: Int32, failure: ConnectionFailure?)] = [:]
-    for slice in slices[service.key] ?? [] {
+    for slice in isDetailed ? facts.slices[service.key].compactMap(\.endpointSlice) : [] {
       let port = slice.ports.first { $0.name ?? "" == service.spec.ports.first?.name }
       for endpoint in slice.endpoints where endpoint.ready != false {
         guard let pod = endpoint.targetRef?.name, let ip = endpoint.addresses.first else {
@@ -265,8 +262,8 @@ private struct RouteFinder {
       service: service.reference, ingress: ingress?.reference,
       share: ingress.flatMap { Self.share(of: service.key, in: $0) }, path: path,
       isEntrance: ingress != nil || entrances.contains(service.reference),
-      reach: isDetailed
-        ? world.reach(of: isOnlyBackend ? ingress ?? service.boxed : service.boxed) : nil,
+      reach: isDetailed && !service.spec.isHeadless
+        ? facts.requests(to: isOnlyBackend ? ingress ?? service.boxed : service.boxed) : nil,
       links: links, strayLabels: isStray ? selector.joined(separator: ",") : nil)
   }
 

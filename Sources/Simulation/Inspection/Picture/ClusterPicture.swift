@@ -1,7 +1,6 @@
 import Basics
 import Engine
 import KubeAPI
-import Kubelet
 import MVCC
 import NodeOS
 
@@ -9,30 +8,12 @@ import NodeOS
 /// and current state, and what everything is waiting for.
 package struct ClusterPicture: Sendable {
   package struct Tile: Sendable {
-    package enum State: Sendable, Comparable {
-      case ready, completed
-      /// It has no node yet.
-      case unscheduled
-      /// It has a node, whose kubelet does not have it.
-      case placed
-      case starting, notReady, failing, terminating
-      /// etcd has it as ready, and none of its containers runs.
-      case stopped
-      /// Its machine is off, whatever etcd says.
-      case dead
-      /// Its containers run, but the pod is deleted and its kubelet does not know.
-      case ghost
-    }
-
     package enum Volume: Sendable { case bound, unbound }
 
     package let uid: UID
     package let key: ObjectKey
     package let node: String
-    package fileprivate(set) var state: State
-    package let status: PodSummary.Status
-    /// Whether etcd has it as ready.
-    package let isBelievedReady: Bool
+    package let facts: PodFacts
     package let isTerminating: Bool
     /// The index of its workload; nil if etcd no longer has the pod.
     package let workload: Int?
@@ -61,15 +42,18 @@ package struct ClusterPicture: Sendable {
     /// Whether its pods are only marks, since the story is about something else.
     package fileprivate(set) var isFolded: Bool = false
 
+    /// The pods that are ready and really run, or the completions of a Job.
+    package var working: Int { ready - dead }
+
     /// Whether it has all that it wants, from one template.
     package var isWhole: Bool {
-      let isSteady = tiles.allSatisfy { $0.state == .ready || $0.state == .completed }
-      return ready - dead == desired && !isMixed && isSteady
+      let isSteady = tiles.allSatisfy(\.facts.isSettled)
+      return working == desired && !isMixed && isSteady
     }
 
     /// Whether pods of more than one template exist.
     package var isMixed: Bool {
-      tiles.contains { $0.revision != newestRevision && $0.state != .completed }
+      tiles.contains { $0.revision != newestRevision && $0.facts.stored != .completed }
     }
   }
 
@@ -122,10 +106,10 @@ package struct ClusterPicture: Sendable {
         "\(current)/\(target)",
       ]
     }
-    let removed = world.hosts.lazy.filter { $0.isRemoved && world.host(named: $0.name) == nil }
-    let darkNodes = Set(observation.nodes.lazy.filter { !$0.isPowered }.map(\.name))
-      .union(removed.map(\.name))
     guard hasTiles else {
+      let removed = world.hosts.lazy.filter { $0.isRemoved && world.host(named: $0.name) == nil }
+      let darkNodes = Set(observation.nodes.lazy.filter { !$0.isPowered }.map(\.name))
+        .union(removed.map(\.name))
       for pod in darkNodes.sorted().flatMap({ observation.pods.pods(on: $0) }) where pod.isReady {
         guard let object = world.object(.pod, pod.key),
           let index = indices[world.workload(of: object)]
@@ -137,13 +121,8 @@ package struct ClusterPicture: Sendable {
     let pods = world.oldestFirst(
       observation.pods.userPods.compactMap { world.object(.pod, $0.key) })
     var placed: [String: [Tile]] = [:]
-    var running: [String: [(key: ObjectKey, uid: UID)]] = [:]
-    for node in observation.nodes where node.isPowered {
-      running[node.name] = world.process(.containerRuntime, on: node.host).map {
-        world.runtimes[$0.index].runningPods.map { ($0.key, $0.uid) }
-      }
-    }
-    for count in WorkloadCount.all(in: world, owners: owners, pods: pods) {
+    let facts = ClusterFacts(world)
+    for count in WorkloadCount.all(facts, owners: owners, pods: pods) {
       let index = indices[count.reference] ?? workloads.count
       if index == workloads.count {
         indices[count.reference] = index
@@ -152,46 +131,32 @@ package struct ClusterPicture: Sendable {
       workloads[index].take(count)
     }
     for object in pods {
-      guard let pod = observation.pods[object.key], let index = indices[world.workload(of: object)]
+      guard let pod = observation.pods[object.key], let stored = object.pod,
+        let index = indices[world.workload(of: object)]
       else { continue }
-      var tile = Tile(
-        pod, of: index, revision: world.templateRevision(of: object),
-        isDark: darkNodes.contains(pod.node),
-        isUnaware: pod.isTerminating && world.runsUnaware(pod))
-      if tile.state == .starting, object.pod?.status.startTime == nil, !world.kubeletHas(pod) {
-        tile.state = .placed
-      }
-      if tile.state == .ready, running[pod.node]?.contains(where: { $0.key == pod.key }) == false {
-        tile.state = .stopped
-      }
-      tile.volume = object.pod.flatMap(world.volume)
+      let tile = Tile(
+        uid: pod.uid, key: pod.key, node: pod.node, facts: facts.facts(of: stored, pod.summary),
+        isTerminating: pod.isTerminating, workload: index,
+        revision: world.templateRevision(of: object), restarts: pod.summary.restarts,
+        volume: world.volume(of: stored))
       workloads[index].add(tile)
       longestName = max(longestName, pod.key.name.utf8.count)
-      for (key, _) in object.pod?.wantedLabels ?? []
+      for (key, _) in stored.wantedLabels
       where !wantedLabels.contains(key) && key != "kubernetes.io/os" {
         wantedLabels.append(key)
       }
       if pod.node.isEmpty { queue.append(tile) } else { placed[pod.node, default: []].append(tile) }
     }
     for node in observation.nodes {
-      // A static pod runs under another UID than its mirror pod has.
-      let statics = world.nodes[node.host]?.manifests.map { $0.mirrorKey(on: node.name) } ?? []
-      let ordinary = (running[node.name] ?? []).filter { !statics.contains($0.key) }
-      let ghosts = Self.ghosts(among: ordinary, on: node.name, observation)
-      let tiles = (placed[node.name] ?? []) + ghosts
+      let strays = facts.strays(on: node.host).filter { !$0.key.isSystemComponent }.map {
+        Tile(
+          uid: $0.uid, key: $0.key, node: node.name, facts: $0.facts, isTerminating: false,
+          workload: nil, revision: 1)
+      }
+      let tiles = (placed[node.name] ?? []) + strays
       if !tiles.isEmpty {
         slots[node.name] = Self.arrange(tiles, like: last?.slots[node.name] ?? [])
       }
-    }
-  }
-
-  private static func ghosts(
-    among running: [(key: ObjectKey, uid: UID)], on node: String, _ observation: Observation
-  ) -> [Tile] {
-    running.filter { !$0.key.isSystemComponent && observation.pods[$0.uid] == nil }.map {
-      Tile(
-        uid: $0.uid, key: $0.key, node: node, state: .ghost, status: .other("deleted"),
-        isBelievedReady: false, isTerminating: false, workload: nil, revision: 1)
     }
   }
 
@@ -206,31 +171,6 @@ package struct ClusterPicture: Sendable {
     }
     while let last = slots.last, last == nil { slots.removeLast() }
     return slots
-  }
-}
-
-extension ClusterPicture.Tile {
-  fileprivate init(
-    _ pod: Observation.Pod, of workload: Int, revision: Int, isDark: Bool, isUnaware: Bool
-  ) {
-    let state: State =
-      switch PodHealth(status: pod.summary.status, isReady: pod.isReady) {
-      // kubectl also prints Completed for a container that exits with 0 again and again.
-      case .completed where pod.phase == .succeeded || pod.summary.restarts == 0: .completed
-      case _ where isDark: .dead
-      case _ where pod.isTerminating: isUnaware ? .ghost : .terminating
-      case _ where pod.node.isEmpty: .unscheduled
-      case .ready: .ready
-      case .notReady: .notReady
-      case .starting: .starting
-      case .terminating: .terminating
-      case .failing, .completed: .failing
-      }
-    self.init(
-      uid: pod.uid, key: pod.key, node: pod.node, state: state, status: pod.summary.status,
-      isBelievedReady: pod.isReady && !pod.isTerminating, isTerminating: pod.isTerminating,
-      workload: workload, revision: revision)
-    restarts = pod.summary.restarts
   }
 }
 
@@ -299,11 +239,6 @@ extension World {
       ? .bound : .unbound
   }
 
-  fileprivate func runsUnaware(_ pod: Observation.Pod) -> Bool {
-    guard let host = host(named: pod.node), isSilenced(host.id) else { return false }
-    return runningPods(on: host).contains { $0.uid == pod.uid }
-  }
-
   func templateRevision(of pod: APIObject) -> Int {
     let namespace = pod.key.namespace
     guard let owner = pod.metadata.controller else { return 1 }
@@ -317,12 +252,5 @@ extension World {
       self.object(.controllerRevision, ObjectKey(namespace: namespace, name: $0))
     }.first
     return revision?.json()["revision"]?.integerValue.map(Int.init) ?? 1
-  }
-
-  fileprivate func kubeletHas(_ pod: Observation.Pod) -> Bool {
-    guard let host = host(named: pod.node), let kubelet = process(.kubelet, on: host.id) else {
-      return false
-    }
-    return kubelet.isRunning && kubelets[kubelet.index].knownPods.contains(pod.key)
   }
 }

@@ -22,7 +22,8 @@ extension ClusterView {
   private func reality(ofPod key: ObjectKey) -> String {
     let nodeName = object(.pod, key)?.pod?.spec.nodeName
     let candidates = nodeName.flatMap(host(named:)).map { [$0] } ?? Array(hosts.prefix(200))
-    let machine = candidates.first { world.runningPods(on: $0).contains { $0.key == key } }
+    let facts = facts
+    let machine = candidates.first { facts.runs(key, on: $0.id) }
     guard let machine else { return "none of its containers runs" }
     return "it runs on \(machine.name)"
       + (isCutOff(machine.id) ? ", which is cut off" : "")
@@ -42,12 +43,6 @@ extension ClusterView {
   }
 
   package func isCutOff(_ machine: HostID) -> Bool { world.isCutOff(machine) }
-
-  /// Whether a machine that nobody can reach still runs pods of the user.
-  package func runsPodsUnseen(_ machine: HostID) -> Bool {
-    isCutOff(machine)
-      && world.runningPods(on: hosts[machine]).contains { !$0.key.isSystemComponent }
-  }
 }
 
 extension World {

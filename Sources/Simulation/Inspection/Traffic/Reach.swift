@@ -64,11 +64,15 @@ extension World {
   /// From outside, if the object is open to it. Nil if it has no address that could be called.
   package func reach(of object: APIObject) -> Reach? {
     var check = PolicyCheck(self)
-    return reach(of: object, from: clientNodes, &check)
+    return reach(of: object, from: clientNodes, EndpointSliceIndex(self), &check)
   }
 
-  func reach(of object: APIObject, from nodes: [HostID], _ check: inout PolicyCheck) -> Reach? {
-    var reach = Reach.worst(of: reaches(of: object, from: nodes, Reach.sampled, &check))
+  func reach(
+    of object: APIObject, from nodes: [HostID], _ slices: EndpointSliceIndex,
+    _ check: inout PolicyCheck
+  ) -> Reach? {
+    let parts = reaches(of: object, from: nodes, Reach.sampled, slices: slices, &check)
+    var reach = Reach.worst(of: parts)
     let services = object.service.map { [$0.key] } ?? object.routedServices
     reach?.isAssumed = services.prefix(8).contains { isAssumedToListen(behind: $0, from: nodes) }
     return reach
@@ -89,12 +93,16 @@ extension World {
 
   /// One for each port or route that stays within the cluster.
   package func reaches(
-    of object: APIObject, from nodes: [HostID], _ limits: Reach.Limits, _ check: inout PolicyCheck
+    of object: APIObject, from nodes: [HostID], _ limits: Reach.Limits,
+    slices: EndpointSliceIndex? = nil, _ check: inout PolicyCheck
   ) -> [Reach] {
     let parts: [Reach?]
     if let service = object.service {
       parts = service.spec.ports.prefix(limits.ports).map { port in
         var reach = reach(of: service, at: port, from: nodes, limits, &check)
+        if reach?.failure == .noEndpoint {
+          reach?.gap = Reach.Gap(in: (slices ?? EndpointSliceIndex(self))[service.key], at: port)
+        }
         if service.spec.ports.count > 1 { reach?.port = port.port }
         return reach
       }
@@ -231,7 +239,6 @@ extension World {
       ? results : zip(results, alike).flatMap { repeatElement($0, count: $1.count) }
     var reach = Reach(
       service.reference, path, groups.isEmpty ? [[ways.failureWithoutEntries]] : groups)
-    if reach?.failure == .noEndpoint { reach?.gap = gap(of: service, at: port) }
     if reach?.failure == .refused || reach?.failure == .unreachable {
       let stale = alike.filter { namesMissingPod(of: service, on: $0.node) }
       let count = stale.reduce(0) { $0 + $1.count }
@@ -245,15 +252,14 @@ extension World {
     let pods = proxyRules(on: node)?.services[service.key]?.pods ?? []
     return pods.prefix(Reach.sampled.endpoints).contains { object(.pod, $0) == nil }
   }
+}
 
-  private func gap(of service: Service, at port: ServicePort) -> Reach.Gap {
-    let slices = objects(.endpointSlice, in: service.key.namespace).filter {
-      $0.metadata.labels["kubernetes.io/service-name"] == service.key.name
-    }
+extension Reach.Gap {
+  fileprivate init(in slices: [APIObject], at port: ServicePort) {
     let backends = EndpointChoice(slices, portName: port.name).backends(onlyOn: nil)
-    guard backends.isEmpty else { return .notInRules }
     let endpoints = slices.compactMap(\.endpointSlice).flatMap(\.endpoints)
-    return endpoints.contains { $0.ready != false } ? .noSuchPort : .noneReady
+    let hasReadyOne = endpoints.contains { $0.ready != false }
+    self = !backends.isEmpty ? .notInRules : hasReadyOne ? .noSuchPort : .noneReady
   }
 }
 

@@ -2,31 +2,12 @@ import Engine
 import KubeAPI
 import SimulationKernel
 
-// The one count of users' requests, for the header, the users' bar and the chart.
+// Whom users call.
 extension World {
   /// Where users come in: the Ingresses, load balancers and node ports, or else the Services.
   package var entrances: [APIObject] {
     let (outer, inner) = callees
     return Array((outer.isEmpty ? inner : outer).prefix(Reach.entranceLimit))
-  }
-
-  /// The worst of `usersReaches`. Of equals, the one that users meet first.
-  package var usersReach: Reach? { usersReaches.min { $0.percent < $1.percent } }
-
-  /// Each of the user's routes and Services.
-  package var usersReaches: [Reach] {
-    var check = PolicyCheck(self)
-    let nodes = clientNodes
-    let (outer, inner) = callees
-    return (outer + inner).prefix(Reach.entranceLimit).compactMap {
-      reach(of: $0, from: nodes, &check) ?? reach(ofHeadless: $0)
-    }
-  }
-
-  /// The one measure of DNS, for the header, NOW and the chart.
-  package var dnsReach: Reach? {
-    var check = PolicyCheck(self)
-    return reachOfDNS(from: clientNodes, Reach.sampled, &check)
   }
 
   package var dnsPods: [APIObject] { objects(.pod, in: "kube-system", prefix: "coredns-") }
@@ -42,7 +23,7 @@ extension World {
     return "\(pods) ran on \(nodes.unique.sorted().listed)"
   }
 
-  private var callees: (outer: [APIObject], inner: [APIObject]) {
+  var callees: (outer: [APIObject], inner: [APIObject]) {
     let services = objects(.service).filter {
       $0.key.namespace != "kube-system"
         && $0.key != ObjectKey(namespace: "default", name: "kubernetes")
@@ -63,27 +44,7 @@ extension World {
     return reach(of: service, at: port, from: nodes, isRetried: true, limits, &check)
   }
 
-  /// Its client calls one of the ready pods that DNS names. Nil for any other object.
-  package func reach(ofHeadless object: APIObject, _ limits: Reach.Limits = Reach.sampled) -> Reach?
-  {
-    guard let spec = object.service?.spec, spec.isHeadless, !spec.selector.isEmpty else {
-      return nil
-    }
-    let namespace = object.key.namespace
-    let slices = objects(.endpointSlice, in: namespace).filter {
-      $0.metadata.labels["kubernetes.io/service-name"] == object.key.name
-    }
-    let ready = slices.compactMap(\.endpointSlice).flatMap(\.endpoints).filter { $0.ready != false }
-    let outcomes = ready.spread(limits.endpoints).map { endpoint -> ConnectionFailure? in
-      guard let host = endpoint.nodeName.flatMap(host(named:)), host.isPowered, !isCutOff(host.id)
-      else { return .unreachable }
-      let pod = ObjectKey(namespace: namespace, name: endpoint.targetRef?.name ?? "")
-      return runningPods(on: host).contains { $0.key == pod } ? nil : .refused
-    }
-    return Reach(object.reference, .clusterIP, [outcomes.isEmpty ? [.noEndpoint] : outcomes])
-  }
-
-  /// The same for each port that a headless Service lists. Their `part` counts from 1.
+  /// One for each port that a headless Service lists. Their `part` counts from 1.
   package func reaches(ofPortsOfHeadless service: Service, _ limits: Reach.Limits) -> [Reach] {
     var pages = ErrorPages(followsEveryProxy: limits.followsEveryProxy)
     return service.spec.ports.enumerated().compactMap { position, port in

@@ -22,13 +22,14 @@ package struct Sample: Sendable, Equatable {
   package private(set) var selfRepair: ClusterAbility.Level = .whole
 
   package init(of world: World) {
-    requests = world.usersReaches.map {
+    let facts = ClusterFacts(world)
+    requests = facts.requests.map {
       Requests(target: $0.target, failedPercent: 100 - $0.percent)
     }
-    if let dns = world.dnsReach, dns.percent < 100, !requests.isEmpty {
+    if let dns = facts.lookups, dns.percent < 100, !requests.isEmpty {
       lookups = Reading(.failing(percent: 100 - dns.percent), cause: world.lossOfDNSPods)
     }
-    workloads = WorkloadCount.all(in: world).filter { $0.reference.kind != .job }
+    workloads = facts.workloads.filter { $0.reference.kind != .job }
     readControlPlane(of: world)
   }
 

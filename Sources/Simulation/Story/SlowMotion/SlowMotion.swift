@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import Inspection
 import KubeAPI
 
 /// One step of the story, opened up: its messages one hop at a time. They are read from a rerun of the
@@ -88,7 +89,7 @@ extension SlowMotion {
 
   /// - Parameter key: of a Service, or else of an Ingress or a route. With nil, the worst entrance.
   private static func traffic(to key: ObjectKey?, in world: World) -> SlowMotion? {
-    let routed = world.usersReaches.filter {
+    let routed = ClusterFacts(world).requests.filter {
       world.object($0.target.kind, $0.target.key)?.service?.spec.isHeadless != true
     }
     var target = routed.min { $0.percent < $1.percent }?.target

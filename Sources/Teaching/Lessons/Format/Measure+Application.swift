@@ -23,7 +23,9 @@ extension Measure {
       }
     case .requests:
       name { world in
-        guard let reach = world.usersReach else { return "no Service takes requests" }
+        guard let reach = ClusterFacts(world).worstRequests else {
+          return "no Service takes requests"
+        }
         return reach.percent == 100 ? "every request succeeds" : reach.clause
       }
     }
@@ -46,7 +48,6 @@ extension Measure {
 
   /// Those that are ready, on a machine that really runs them.
   private static func running(in world: World) -> [Pod] {
-    let alive = Set(world.hosts.flatMap(world.runningPods).map(\.uid))
-    return lastingPods(in: world).filter { $0.isReady && alive.contains($0.metadata.uid) }
+    lastingPods(in: world).filter(ClusterFacts(world).isWorking)
   }
 }

@@ -92,11 +92,13 @@ extension Measure {
       }
     case .containers:
       _ = try syntax.index(value, in: ["phantom"])
-      self = .count { $0.phantoms.count }
+      self = .count { ClusterFacts($0).phantoms.count }
     case .copies:
       let prefix: String = try syntax.text(value) + "-"
       self = .count { world in
-        world.hosts.flatMap(world.runningPods).count { $0.key.name.hasPrefix(prefix) }
+        let facts = ClusterFacts(world)
+        let running = world.hosts.flatMap { facts.runningPods(on: $0.id) }
+        return running.count { $0.name.hasPrefix(prefix) }
       }
     case .traffic:
       let service: ObjectKey = ObjectKey(

@@ -117,7 +117,7 @@ struct BandStrip {
     // The machines above have the pods that are going away.
     let current = workload.tiles.filter { !$0.isTerminating }
     var named = current.map { tile in
-      let marginsAndMark = tile.state == .ready ? 2 : 4
+      let marginsAndMark = tile.mark == .ready ? 2 : 4
       let volumeWidth = tile.volume == nil ? 0 : " vol ".count
       let extras = marginsAndMark + volumeWidth
       return tiles.tile(tile, hasName: false, rows: rows).width(

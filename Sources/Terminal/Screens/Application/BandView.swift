@@ -104,8 +104,8 @@ struct BandView {
       // Each ReplicaSet keeps a row.
       if index == 0 || rows[index - 1].group != rows[index].group { return 0 }
       guard case .pod(let tile) = rows[index].row else { return 2 }
-      if tile.isTerminating || tile.state == .completed { return 4 }
-      return tile.state != .ready || route?.links[tile.key.name]?.failure != nil ? 1 : 3
+      if tile.isTerminating || tile.mark == .done { return 4 }
+      return tile.mark != .ready || route?.links[tile.key.name]?.failure != nil ? 1 : 3
     }
     if rows.count > limit, let last = rows.last {
       let kept = rows.indices.sorted { (urgency($0), $0) < (urgency($1), $1) }.prefix(
@@ -130,7 +130,7 @@ struct BandView {
   func counts(_ workload: ClusterPicture.Workload) -> [String] {
     var noun = workload.dead > 0 ? "alive" : "ready"
     if workload.reference.kind == .job { noun = "done" }
-    let working = workload.ready - workload.dead
+    let working = workload.working
     let forms = [
       "want \(workload.desired), \(noun) \(working)", "\(working)/\(workload.desired) \(noun)",
     ]
@@ -145,7 +145,7 @@ struct BandView {
       let endpoint = Claim.endpoint(service, pod: tile.key.name)
       return route.links[tile.key.name] == nil ? .not(endpoint) : endpoint
     }
-    claims += band.groups.flatMap(\.tiles).filter { $0.state == .ready }.map {
+    claims += band.groups.flatMap(\.tiles).filter { $0.mark == .ready }.map {
       .ready(ObjectReference(.pod, $0.key))
     }
     if let reach = route.reach { claims.append(.requests(reach.target, percent: reach.percent)) }

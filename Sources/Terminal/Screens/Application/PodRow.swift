@@ -22,7 +22,7 @@ struct PodRow {
       ).width(.fit)
     case .pod(let tile):
       let tiles = PodTiles(cluster: view.picture, picture: picture)
-      let isUnreachable = tile.state == .ready && failure(of: tile) != nil
+      let isUnreachable = tile.mark == .ready && failure(of: tile) != nil
       let fill = isUnreachable ? picture.theme[.boxUnwell] : tiles.fill(of: tile)
       let spans = spans(of: tile, sign: tiles.sign(tile), width: width)
       let emphasis: Attributes =
@@ -44,17 +44,16 @@ struct PodRow {
   /// From the longest form to the shortest.
   private func states(of tile: ClusterPicture.Tile, restarts: Int) -> [String] {
     let times = counted(restarts, "restart")
-    if tile.state == .failing, [.error, .crashLoopBackOff].contains(tile.status) {
-      guard restarts > 0 else { return [tile.status.text, "crashes"] }
-      return ["\(tile.status), \(times)", "crashes, " + times, times]
+    if tile.mark == .failing, [.error, .crashLoopBackOff].contains(tile.facts.status) {
+      guard restarts > 0 else { return [tile.facts.status.text, "crashes"] }
+      return ["\(tile.facts.status), \(times)", "crashes, " + times, times]
     }
     let port = view.route?.links[tile.key.name]?.port ?? 0
     let states: [String] =
-      switch (tile.state, failure(of: tile)) {
-      case (.dead, _): ["is off", "off"]
-      case (.stopped, _): ["is not running", "stopped"]
-      case (.ghost, _): ["deleted, but runs", "deleted"]
-      case (.terminating, _): ["stopping"]
+      switch (tile.mark, failure(of: tile)) {
+      case (.dead, _) where tile.facts.real == .off: ["is off", "off"]
+      case (.deleted, _): ["deleted, but runs", "deleted"]
+      case (.stopping, _): ["stopping"]
       case (.ready, .unreachable?): ["unreachable", "cut off"]
       case (.ready, .denied?): ["blocked"]
       case (.ready, .forbidden?): ["answers HTTP 403", "HTTP 403"]
@@ -65,9 +64,7 @@ struct PodRow {
       case (.notReady, _):
         picture.context.cluster.hasFailedProbe(tile.key)
           ? ["fails its probe", "probe fails"] : ["not ready"]
-      case (.starting, _): ["starting"]
-      case (.failing, _): [tile.status.text, "fails"]
-      default: [tile.status.text]
+      default: PodMark(tile.facts).words
       }
     return restarts > 0 ? [(states.prefix(1) + [times]).joined(separator: ", ")] + states : states
   }
@@ -81,16 +78,16 @@ struct PodRow {
     let short = PodTiles.shortened(name, of: base, picture.theme.glyphs)
     // A StatefulSet's ordinal alone is no name. The node matters only if it is the trouble.
     let names = [name, short] + (short != name ? [picture.theme.glyphs.ellipsis + suffix] : [])
-    let isNodeAtFault = tile.state == .dead || failure(of: tile) == .unreachable
+    let isNodeAtFault = tile.facts.real == .off || failure(of: tile) == .unreachable
     let places = names.map { tile.node.isEmpty ? $0 : $0 + " " + tile.node }
     let leads = places + (isNodeAtFault ? [] : Array(names.dropFirst()))
     let forms = (states.isEmpty ? [""] : states).flatMap { state in leads.map { ($0, state) } }
     let (lead, state) =
       forms.first { $0.0.count + $0.1.count + ($0.0.isEmpty || $0.1.isEmpty ? 2 : 3) <= width }
       ?? (isNodeAtFault
-        ? (names.last ?? "", tile.state == .dead ? "is down" : "cut off")
+        ? (names.last ?? "", tile.facts.real == .off ? "is down" : "cut off")
         : (states.isEmpty ? short : names[names.count - 1], states.last ?? ""))
-    var role = Mark(tile.state).role
+    var role = PodMark(tile.facts).role
     if role == .text { role = restarts > 0 ? .warn : .dim }
     if failure(of: tile) != nil { role = .error }
     return [sign, Span(lead.isEmpty ? "" : " " + lead, sign.style)]

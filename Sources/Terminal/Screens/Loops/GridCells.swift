@@ -44,7 +44,7 @@ struct GridCells {
       switch plan.form {
       case .bars: renderBar(of: block, loop, &canvas, in: place)
       case .summary:
-        let worst = block.columns.max { Self.rank($0[loop]) < Self.rank($1[loop]) }
+        let worst = block.columns.max { $0.rank(in: loop) < $1.rank(in: loop) }
         put(worst.map { [sign(of: $0, in: block, loop, canvas)] } ?? [], &canvas, in: place)
       case .packed:
         put(block.columns.map { sign(of: $0, in: block, loop, canvas) }, &canvas, in: place)
@@ -71,7 +71,7 @@ struct GridCells {
   ) {
     guard block.columns.contains(where: { $0[loop] != .blank }) else { return }
     let (bar, figure) = rect.cut(right: String(block.columns.count).count + 1)
-    let sorted = block.columns.sorted { Self.rank($0[loop]) < Self.rank($1[loop]) }
+    let sorted = block.columns.sorted { $0.rank(in: loop) < $1.rank(in: loop) }
     let filled = sorted.filter { $0[loop] != .blank }
     let length = max(filled.count * bar.width / block.columns.count, 1)
     // The last cell is the worst, however few pods are like it.
@@ -81,38 +81,17 @@ struct GridCells {
     put([Span(" \(count)", canvas.colour(.text))], &canvas, in: figure)
   }
 
-  private static func rank(_ cell: LoopGrid.Cell) -> Int {
-    switch cell {
-    case .blank: 0
-    case .asked, .has, .pod(.ready), .pod(.completed): 1
-    case .wanted: 2
-    case .hasGoing, .pod(.terminating): 3
-    case .lacks, .pod(.placed), .pod(.starting): 4
-    case .hasDead, .pod: 5
-    }
-  }
-
   private func sign(
     of column: LoopGrid.Column, in block: GridPlan.Block, _ loop: Loop, _ canvas: borrowing Canvas
   ) -> Span {
-    let mark: Mark
-    switch column[loop] {
-    case .blank: return Span(" ")
-    case .asked: mark = .asked
-    case .has: mark = .ready
-    case .hasDead: mark = .keptDead
-    case .hasGoing: mark = .keptGoing
-    case .lacks: mark = .starting
-    case .wanted: mark = .missing
-    case .pod(let state): mark = Mark(state)
-    }
+    guard let (mark, role) = column[loop].mark(in: loop) else { return Span(" ") }
     let own: Style =
       switch mark {
       case _ where dimsStoredRows && loop.isStored: canvas.colour(.dim)
       case .ready, .asked: colour(of: block, column, canvas)
       case .starting: canvas.colour(.warn).adding(.bold)
       case .stopping: canvas.colour(.warn)
-      default: canvas.colour(mark.role)
+      default: canvas.colour(role)
       }
     return Span(mark.sign(canvas.glyphs), own)
   }
@@ -123,5 +102,39 @@ struct GridCells {
     guard let workload = block.workload else { return canvas.colour(.warn) }
     let style = canvas.theme.workload(workload.index, revision: column?.revision ?? 1).text
     return Style(foreground: style.foreground)
+  }
+}
+
+extension LoopGrid.Cell {
+  /// Nil for a blank.
+  package func mark(in loop: Loop) -> (mark: Mark, role: Role)? {
+    let mark: Mark
+    switch self {
+    case .blank: return nil
+    case .asked: mark = .asked
+    case .lacks: mark = .starting
+    case .wanted: mark = .missing
+    case .has(let pod):
+      let sendsRequests = loop == .endpoints || loop == .proxy
+      mark = sendsRequests && !pod.canAnswer ? .keptDead : PodMark(pod).square
+    case .pod(let pod):
+      let look = PodMark(pod)
+      return (look.mark, look.role)
+    }
+    return (mark, mark.role)
+  }
+}
+
+extension LoopGrid.Column {
+  /// Where several cells share a place, the highest is drawn.
+  fileprivate func rank(in loop: Loop) -> Int {
+    switch self[loop].mark(in: loop)?.mark {
+    case nil: 0
+    case .asked?, .ready?, .done?: 1
+    case .missing?: 2
+    case .keptGoing?, .stopping?: 3
+    case .starting?: 4
+    default: 5
+    }
   }
 }

@@ -107,7 +107,7 @@ struct GridPlan {
     let newest = workload.groups.map { $0[0].revision }.max()
     return workload.groups.enumerated().map { place, columns in
       let version = "v\(columns[0].revision)"
-      let ready = columns.count { $0[.kubelets] == .pod(.ready) }
+      let ready = columns.count { $0[.kubelets].isPresent }
       let name = place == 0 ? headings(of: workload).suffix(1).joined() + " " : ""
       let goal = columns[0].revision == newest ? " \(ready)/\(workload.desired)" : ""
       return Block(

@@ -61,7 +61,7 @@ struct LoopBoard: Sendable {
     let maker = Self.maker(in: grid, subject: subject, context)
     rows = Loop.allCases.map { Self.row(of: $0, maker: maker) }
     for (index, row) in rows.enumerated() {
-      let isStuck = row.loop.map { grid.count(.lacks, in: $0) > 0 } == true
+      let isStuck = row.loop.map { grid.cells(in: $0).contains(.lacks) } == true
       let refusal = isStuck ? all.first { $0.actor == row.actor } : nil
       let step =
         story.first { $0.actor == row.actor } ?? refusal.flatMap { $0.isTrouble ? $0 : nil }

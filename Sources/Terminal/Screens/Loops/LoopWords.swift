@@ -78,7 +78,11 @@ struct LoopWords {
   }
 
   private func deadPods(in loop: Loop) -> (forms: [String], role: Role)? {
-    let count = board.grid.count(.hasDead, in: loop)
+    // A pod that is cut off is red too, and yet runs.
+    let count = board.grid.cells(in: loop).count { cell in
+      guard case .has(let pod) = cell, !pod.real.hasContainer else { return false }
+      return cell.mark(in: loop)?.mark == .keptDead
+    }
     let pods = counted(count, "dead pod")
     return switch loop {
     case _ where count == 0: nil

@@ -104,7 +104,7 @@ struct WorkloadSlots {
     // Without a remark, the counts need no blank after them.
     let room = hasRemarks ? spare - columns.remarkWidth : spare + 1
     let (slots, words) = rest.cut(left: max(min(max(min(most, rest.width) * 3 + 1, 16), room), 4))
-    let working = workload.ready - workload.dead
+    let working = workload.working
     let noun = workload.reference.kind == .job ? "done" : workload.dead > 0 ? "alive" : "ready"
     let shortage: Role = workload.dead > 0 || working == 0 ? .error : .warn
     let role: Role = working >= workload.desired ? .text : shortage

@@ -27,8 +27,8 @@ struct NodeNotes {
   /// What is really wrong with the machine, in a word or two.
   func badge(columns: Int) -> Box? {
     let alarm = picture.theme[.boxAlarm]
-    if !node.isPowered { return picture.badge(["OFF"], alarm, columns: columns) }
-    if isCutOff { return picture.badge(["CUT OFF", "CUT"], alarm, columns: columns) }
+    let words = NodeMark(context.cluster.facts.facts(of: node)).badge
+    if !words.isEmpty { return picture.badge(words, alarm, columns: columns) }
     if unseenFault != nil, !context.rules.isPuzzling {
       return picture.badge(["FAULT", "!"], alarm, columns: columns)
     }
@@ -44,12 +44,12 @@ struct NodeNotes {
   }
 
   var ofMachine: [Box] {
-    [wait, belief, ghosts, rules, verdict, fault, labels, shortage].compactMap(\.self)
+    [wait, belief, deletedPods, rules, verdict, fault, labels, shortage].compactMap(\.self)
   }
 
   /// Those that are worth more than the names of the node's pods.
   func urgent(besides drawn: [Process.Role]) -> [Box] {
-    components(besides: drawn) + [wait, belief, ghosts, fault].compactMap(\.self)
+    components(besides: drawn) + [wait, belief, deletedPods, fault].compactMap(\.self)
   }
 
   // MARK: The machine
@@ -114,7 +114,7 @@ struct NodeNotes {
 
   // MARK: What the cluster makes of it
 
-  /// While the lead changes hands, what becomes of a master's Node is not the story.
+  /// While the lead changes hands, the wait for a master's Node is not the story.
   private var isUpstaged: Bool {
     let isHandover = context.step.map { $0.isElection || $0.kind == .takesLease } ?? false
     return !node.isWorker && (isHandover || context.hop != nil)
@@ -137,7 +137,7 @@ struct NodeNotes {
   }
 
   var belief: Box? {
-    guard !isUpstaged, let belief = node.belief(in: context) else { return nil }
+    guard let belief = node.belief(in: context) else { return nil }
     // Red words on a red card vanish on a projector.
     return picture.note(
       belief.forms, belief.role == .error && !node.isPowered ? .title : belief.role)
@@ -168,8 +168,12 @@ struct NodeNotes {
     }
   }
 
-  private var ghosts: Box? {
-    let count = rows.picture.tiles(on: node.name).count { $0?.state == .ghost }
+  /// In a rollout, a note for each pod that is about to get its signal would come and go all the time.
+  private var deletedPods: Box? {
+    let isUnwell = !node.faults.isEmpty || !node.isReady
+    let count = rows.picture.tiles(on: node.name).count {
+      $0?.mark == .deleted && (isUnwell || $0?.facts.stored == .absent)
+    }
     guard count > 0 else { return nil }
     let whole = count == 1 ? "a deleted pod still runs" : "\(count) deleted pods still run"
     return picture.note([whole, "deleted, but runs", "deleted"], .warn)
@@ -217,22 +221,10 @@ extension Observation.Node {
   /// Ready and that is true.
   func belief(in context: ScreenContext) -> (forms: [String], role: Role)? {
     guard context.parts.has(.nodeStatus) || context.parts.has(.nodeReadiness) else { return nil }
-    if readiness == .unreported {
-      return (["not registered", "no Node"], isPowered ? .pending : .dim)
-    }
-    if !isReady, context.cluster.runsPodsUnseen(host) {
-      return (["NotReady, but its pods run", "NotReady, pods run", "NotReady"], .error)
-    }
-    if !isReady {
-      return isJoining ? (["NotReady"], .pending) : (["marked NotReady", "NotReady"], .error)
-    }
-    // While nothing can be written, every heartbeat is late.
-    let isSilent = isOverdue && context.snapshot.health.frozenBy == nil
-    if !isPowered || isSilent
-      || context.snapshot.health.waits.contains(where: { $0.kind == .heartbeat && $0.host == name })
-    {
-      return (["still marked Ready", "marked Ready", "Ready?"], .warn)
-    }
+    let facts = context.cluster.facts.facts(of: self)
+    if facts.stored == .notReady, isJoining { return (["NotReady"], .pending) }
+    let mark = NodeMark(facts)
+    if !mark.words.isEmpty { return (mark.words, mark.role) }
     guard !context.rules.isPuzzling else { return nil }
     if isCordoned { return (["cordoned"], .warn) }
     if let taint = ownTaint {

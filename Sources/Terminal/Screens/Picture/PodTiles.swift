@@ -75,11 +75,16 @@ struct PodTiles {
           .row(line.map { tile($0, hasName: false).width(.exactly(widths($0))) }, gap: 1)
         })
     }
-    func natural(_ tile: Tile) -> Int { labelWidth(of: tile) + (tile.state == .ready ? 0 : 1) }
+    func natural(_ tile: Tile) -> Int { labelWidth(of: tile) + Self.markWidth(of: tile) }
     let fitsWhole = lines.allSatisfy { $0.map(natural).reduce($0.count - 1, +) <= width }
     if fitsWhole, tiles.contains(where: { natural($0) > columns }) { return box(widths: natural) }
-    let needed = tiles.map { shortestLabel(of: $0).count + ($0.state == .ready ? 0 : 1) }
+    let needed = tiles.map { shortestLabel(of: $0).count + Self.markWidth(of: $0) }
     return columns >= needed.max() ?? 1 ? box { _ in columns } : signs(tiles)
+  }
+
+  /// A deleted pod has brackets in place of a sign.
+  private static func markWidth(of tile: Tile) -> Int {
+    tile.mark == .ready ? 0 : tile.mark == .deleted ? 2 : 1
   }
 
   /// A cell for each pod. Pods in trouble are never the ones left out.
@@ -91,7 +96,8 @@ struct PodTiles {
       var rest: [Box] = []
       if tiles.count > perRow * height {
         let kept = max(perRow * height - String(tiles.count).count - 1, 0)
-        shown = Array(tiles.sorted { $0.state > $1.state }.prefix(kept))
+        shown = Array(
+          tiles.sorted { PodMark($0.facts).urgency > PodMark($1.facts).urgency }.prefix(kept))
         rest = [picture.note(["+\(tiles.count - kept)", "+"], .dim, .right)]
       }
       var lines = stride(from: 0, to: shown.count, by: perRow).map { first in
@@ -110,30 +116,29 @@ struct PodTiles {
 
   /// One cell for a pod.
   func sign(_ tile: Tile) -> Span {
-    let mark = Mark(tile.state)
-    let style =
-      switch tile.state {
-      case .ready, .starting, .placed, .unscheduled: hue(of: tile).text
-      case .completed, .terminating: picture.theme[.dim]
-      case .dead where tile.isTerminating: picture.colour(.dim)
-      default: picture.colour(mark.role)
+    let look = PodMark(tile.facts)
+    let style: Style =
+      switch look.role {
+      case .text: hue(of: tile).text
+      case .dim: picture.theme[.dim]
+      default: picture.colour(look.role)
       }
-    return Span(mark.sign(picture.theme.glyphs), style)
+    return Span(look.mark.sign(picture.theme.glyphs), style)
   }
 
   /// The fill of a pod's tile; nil if it has none.
   func fill(of tile: Tile) -> Style? {
     let theme = picture.theme
     let isLit = picture.context.isActedOn(.pod, tile.key)
-    if isLit, picture.context.hop != nil, tile.state != .failing { return theme[picture.lit] }
+    if isLit, picture.context.hop != nil, tile.mark != .failing { return theme[picture.lit] }
     // In a rollout, the shade tells the versions apart.
     let isMixed = tile.workload.map { cluster.workloads[$0].isMixed } ?? false
-    return switch tile.state {
+    return switch tile.mark {
     case .ready where isLit && !isMixed: theme.lit(hue(of: tile).box)
     case .ready: hue(of: tile).box
-    case .notReady, .ghost: theme[.boxUnwell]
+    case .notReady, .deleted: theme[.boxUnwell]
     case .failing: theme[.boxAlarm]
-    case .unscheduled, .placed, .starting, .completed, .terminating, .stopped, .dead: nil
+    default: nil
     }
   }
 
@@ -143,7 +148,7 @@ struct PodTiles {
     let isLit = picture.context.isActedOn(.pod, tile.key)
     var usualInk = fill == nil ? sign(tile).style : Style.plain
     // Grey or red words on a red card vanish on a projector.
-    if tile.state == .dead { usualInk = picture.colour(.text) }
+    if tile.facts.real == .off, tile.mark == .dead { usualInk = picture.colour(.text) }
     let ink = usualInk.adding(isLit ? [.bold, .underline] : [])
     // The words keep clear of a volume's.
     let margin = tile.volume != nil && hasName ? 1 : 0
@@ -183,13 +188,13 @@ struct PodTiles {
       let pod = tile.key.name
       names.insert(isWhole ? pod : Self.shortened(pod, of: base, picture.theme.glyphs), at: 0)
     }
-    if tile.state == .ghost {
-      let ellipsis = picture.theme.glyphs.ellipsis
-      return
-        "[\(WholeWords(columns: columns - 2, ellipsis: ellipsis).name(names.fitting(columns - 2)))]"
+    if tile.mark == .deleted {
+      let name = WholeWords(columns: columns - 2, ellipsis: picture.theme.glyphs.ellipsis)
+        .name((names.map { $0 + version } + names).fitting(columns - 2))
+      return (states(of: tile).map { "[\(name)] \($0)" } + ["[\(name)]"]).fitting(columns)
     }
     let mark = sign(tile).text
-    let leads = tile.state == .ready ? [""] : [mark + " ", mark]
+    let leads = tile.mark == .ready ? [""] : [mark + " ", mark]
     var forms: [String] = []
     if picture.has(.addresses), let address = picture.context.observation.pods[tile.uid]?.ip {
       forms = names.map { "\(leads[0])\($0)  \(address)" }
@@ -218,28 +223,12 @@ struct PodTiles {
     return (firstPart.count < base.count ? firstPart + "-…" : base) + ordinal
   }
 
-  private static let shortStatuses: [PodSummary.Status: String] = [
-    .crashLoopBackOff: "crashes", .errImagePull: "no image", .imagePullBackOff: "no image",
-    .createContainerConfigError: "bad config", .oomKilled: "OOM",
-  ]
-
   private func states(of tile: Tile) -> [String] {
-    switch tile.state {
-    case .ready where tile.restarts > 0:
-      [counted(tile.restarts, "restart"), "\(picture.isAscii ? "r" : "↻")\(tile.restarts)"]
-    case .ready, .ghost: []
-    case .dead: tile.isTerminating ? [tile.status.text] : []
-    case .notReady: ["not ready"]
-    case .stopped: ["not running", "stopped"]
-    case .placed: ["placed", "new"]
-    case .starting: ["starting", "new"]
-    case .terminating: [tile.status.text, "stops"]
-    case .completed: [tile.status.text, "done"]
-    case .failing:
-      [tile.status.text, Self.shortStatuses[tile.status] ?? "fails", "fails"].filter(
-        picture.context.isUnderstood)
-    case .unscheduled: [tile.status.text]
+    let look = PodMark(tile.facts)
+    if look.mark == .ready, tile.restarts > 0 {
+      return [counted(tile.restarts, "restart"), "\(picture.isAscii ? "r" : "↻")\(tile.restarts)"]
     }
+    return look.mark == .failing ? look.words.filter(picture.context.isUnderstood) : look.words
   }
 
   /// `v2` for a pod whose workload has had several templates.

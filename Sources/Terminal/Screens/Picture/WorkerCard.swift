@@ -82,7 +82,7 @@ struct WorkerCard {
       }
       let present = tiles.compactMap(\.self)
       // Only its tile names a pod that etcd no longer has.
-      guard !present.contains(where: { $0.state == .ghost }) else { return pods }
+      guard !present.contains(where: { $0.facts.stored == .absent }) else { return pods }
       // The pods shrink to their signs, so that the note has a place.
       let signs = PodTiles(cluster: rows.picture, picture: picture).signs(present)
       return .row([signs.width(.exactly(min(present.count, width / 4))), note], gap: 1)

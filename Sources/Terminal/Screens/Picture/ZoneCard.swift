@@ -105,7 +105,10 @@ struct ZoneCard {
 
   private var outageNotes: [Box] {
     let dead = zone.members.reduce(0) {
-      $0 + rows.picture.tiles(on: nodes[$1].name).count { $0?.state == .dead }
+      $0
+        + rows.picture.tiles(on: nodes[$1].name).count {
+          $0?.facts.real == .off && $0?.mark == .dead
+        }
     }
     let (beliefs, role) = nodes[zone.members[0]].belief(in: picture.context) ?? ([], .warn)
     let losses = dead == 0 ? [] : beliefs.map { "\(counted(dead, "pod")) dead, \($0)" }

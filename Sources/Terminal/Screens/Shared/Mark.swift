@@ -1,4 +1,3 @@
-import Inspection
 import TerminalCore
 import Widgets
 
@@ -6,24 +5,10 @@ import Widgets
 package enum Mark: CaseIterable {
   case ready, starting, stopping, failing, done, deleted, missing
   case dead, notReady
-  /// A loop still has a pod that is dead, or that is being deleted.
+  /// A loop still has a pod that cannot answer, or one that is being deleted.
   case keptDead, keptGoing
   case asked, next, leader
   case heartbeat, lateHeartbeat, cut
-
-  init(_ state: ClusterPicture.Tile.State) {
-    self =
-      switch state {
-      case .ready: .ready
-      case .unscheduled, .placed, .starting: .starting
-      case .completed: .done
-      case .notReady: .notReady
-      case .failing: .failing
-      case .terminating: .stopping
-      case .dead, .stopped: .dead
-      case .ghost: .deleted
-      }
-  }
 
   package func sign(_ glyphs: Glyphs) -> String {
     let isAscii = glyphs.alphabet == .ascii
@@ -67,12 +52,12 @@ package enum Mark: CaseIterable {
     switch self {
     case .ready: "ready pod; a loop has the pod"
     case .starting: "work to do; a pod that starts"
-    case .keptDead: "a loop still has a dead pod"
+    case .keptDead: "in a loop, and cannot answer"
     case .keptGoing: "a loop still has a deleted pod"
     case .asked: "pods that a Deployment asks for"
     case .next: "who acts next"
     case .leader: "a leader"
-    case .stopping: "deleted, and stopping"
+    case .stopping: "stopping"
     case .failing: "failing pod"
     case .done: "completed pod"
     case .deleted: "deleted, but still runs: [web]"

@@ -131,7 +131,7 @@ struct PictureTests {
     desk.command("fail process/worker-2/kubelet")
     desk.command("delete pod \(pod.key.name) --force --grace-period 0")
     let tiles = desk.state[OverviewScreen.self].rows?.picture.tiles(on: "worker-2") ?? []
-    #expect(tiles.contains { $0?.uid == pod.uid && $0?.state == .ghost })
+    #expect(tiles.contains { $0?.uid == pod.uid && $0?.mark == .deleted })
     #expect(desk.text.contains("[web") || desk.text.contains("[cache"), "\(desk.text)")
   }
 
@@ -185,10 +185,10 @@ struct PictureTests {
       for host in world.hosts {
         let tiles = picture.tiles(on: host.name)
         let bound = pods.filter { $0.spec.nodeName == host.name }.map(\.metadata.uid)
-        #expect(Set(tiles.compactMap { $0?.state == .ghost ? nil : $0?.uid }) == Set(bound))
+        #expect(Set(tiles.compactMap { $0?.facts.stored == .absent ? nil : $0?.uid }) == Set(bound))
         for case (let slot, let tile?) in tiles.enumerated() {
           let isRunning = world.runningPods(on: host).contains { $0.key == tile.key }
-          #expect(tile.state == .dead ? !isRunning : host.isPowered)
+          #expect(tile.facts.real == .off ? !isRunning : host.isPowered)
           if let old = slots[tile.uid] {
             #expect(old == (host.name, slot), "a tile keeps its place")
           }

@@ -181,18 +181,19 @@ struct SceneText {
 
 extension ClusterPicture.Workload {
   fileprivate var strandedPods: Int {
-    tiles.count { $0.isTerminating && [.dead, .ghost].contains($0.state) }
+    tiles.count { $0.facts.stored == .terminating && [.off, .running].contains($0.facts.real) }
   }
 
   fileprivate var livesOnOldPods: Bool {
     let new = tiles.filter { $0.revision == newestRevision }
-    let areNewStuck = new.allSatisfy { [.failing, .notReady, .unscheduled].contains($0.state) }
+    let areNewStuck = new.allSatisfy {
+      [.crashed, .failing, .notReady, .unscheduled].contains($0.facts.stored)
+    }
     return isMixed && ready > 0 && !new.isEmpty && areNewStuck
   }
 
   fileprivate var state: String {
     let name = reference.key.name
-    let working = ready - dead
     if reference.kind == .pod {
       return "the pod \(name) has no owner and is \(working > 0 ? "ready" : "not ready")"
     }
@@ -203,7 +204,7 @@ extension ClusterPicture.Workload {
     if working > desired {
       counts = ["\(counted(working, "pod")) \(condition) instead of \(desired)"]
     }
-    let failing = tiles.count { $0.state == .failing }
+    let failing = tiles.count { [.crashed, .failing].contains($0.facts.stored) }
     if failing > 0 { counts.append("\(failing) failing") }
     if strandedPods > 0 { counts.append("\(strandedPods) still Terminating") }
     return "\(name) has " + counts.joined(separator: " and ")

@@ -17,16 +17,12 @@ package struct WorkloadCount: Sendable, Equatable {
   /// The wanted pods that are ready and alive.
   package var working: Int { min(ready - dead, desired) }
 
-  /// One for each of the user's workloads, and for each pod that has none.
-  package static func all(in world: World) -> [WorkloadCount] {
-    all(in: world, owners: world.topWorkloads, pods: world.userObjects(.pod))
-  }
-
   /// In the order of the owners, and then of the pods.
-  static func all(in world: World, owners: [APIObject], pods: [APIObject]) -> [WorkloadCount] {
+  static func all(_ facts: ClusterFacts, owners: [APIObject], pods: [APIObject]) -> [WorkloadCount]
+  {
+    let world = facts.world
     var counts = owners.map { WorkloadCount($0, in: world) }
     var places = Dictionary(owners.enumerated().map { ($1.reference, $0) }) { first, _ in first }
-    var running: [String: [ObjectKey]] = [:]
     for object in pods {
       guard let pod = object.pod else { continue }
       let owner = world.workload(of: object)
@@ -40,14 +36,8 @@ package struct WorkloadCount: Sendable, Equatable {
       guard let place = places[owner], pod.isReady, !isTerminating, owner.kind != .job else {
         continue
       }
-      let node = pod.spec.nodeName
-      if running[node] == nil {
-        running[node] = world.host(named: node).map { world.runningPods(on: $0).map(\.key) }
-      }
       counts[place].ready += 1
-      // A Node that the user has made up has no machine to ask.
-      let isAlive = running[node]?.contains(pod.key) ?? !world.hosts.contains { $0.name == node }
-      if !isAlive, !world.isPlanted(.chartTrustsStatus) { counts[place].dead += 1 }
+      if !facts.isWorking(pod), !world.isPlanted(.chartTrustsStatus) { counts[place].dead += 1 }
     }
     return counts
   }
@@ -64,6 +54,13 @@ package struct WorkloadCount: Sendable, Equatable {
     if object.kind == .daemonSet, desired == 0 {
       desired = world.pods(of: reference).count { $0.metadata.deletionTimestamp == nil }
     }
+  }
+}
+
+extension ClusterFacts {
+  /// One for each of the user's workloads, and for each pod that has none.
+  package var workloads: [WorkloadCount] {
+    WorkloadCount.all(self, owners: world.topWorkloads, pods: world.userObjects(.pod))
   }
 }
 
