@@ -32,6 +32,13 @@ package struct ClusterHealth: Sendable {
   package var staleCaches: [Process.Role] { memory.staleCaches }
   /// The Service or route at which the most requests fail.
   package var reach: Reach? { memory.reach }
+  /// `+2 more`, or `64 of 80 tried`. Nil if `reach` tells all.
+  package var remarkOnReach: String? {
+    let others = memory.otherHarmed.map(\.target.key.name).unique.count
+    if others > 0 { return "+\(others) more" }
+    let isSample = memory.entranceCount > Reach.entranceLimit
+    return isSample ? "\(Reach.entranceLimit) of \(memory.entranceCount) tried" : nil
+  }
   /// Nil unless the user has a Service.
   package var dnsReach: Reach? { memory.dnsReach }
 

@@ -13,6 +13,8 @@ package struct Triage {
     fileprivate(set) var outage: Obstacle.ControlPlane?
     fileprivate(set) var staleCaches: [Process.Role] = []
     fileprivate(set) var reach: Reach?
+    fileprivate(set) var otherHarmed: [Reach] = []
+    fileprivate(set) var entranceCount: Int = 0
     fileprivate(set) var dnsReach: Reach?
     fileprivate var records: UInt64?
     fileprivate var lostPods: [ObjectKey] = []
@@ -115,7 +117,13 @@ package struct Triage {
     }
     guard isDue else { return }
     memory.sampled = (world.now, observation.faults)
-    memory.reach = facts.worstRequests
+    let requests = facts.requests
+    let worst = requests.worst
+    memory.reach = worst
+    memory.otherHarmed = requests.filter {
+      $0.percent < 100 && $0.target.key.name != worst?.target.key.name
+    }
+    memory.entranceCount = facts.entranceCount
     memory.dnsReach = memory.reach == nil ? nil : facts.lookups
     memory.traffic = memory.reach.flatMap(trouble(at:)).map { [$0] } ?? []
     memory.calls = failingCalls

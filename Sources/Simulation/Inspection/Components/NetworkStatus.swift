@@ -19,6 +19,8 @@ package struct NetworkStatus: Sendable {
     package var slices: [APIObject] = []
     package var ready = 0
     package var endpoints = 0
+    /// Nil if it has no address to call, or is beyond the limit.
+    package var requests: Reach?
 
     /// Whether the Service routes to a slice's addresses. Pods that lack the named `targetPort` are
     /// in a slice without ports and get no connections.
@@ -83,6 +85,14 @@ package struct NetworkStatus: Sendable {
     }
     readSlices(world)
     guard withIngresses else { return }
+    readRoutes(world, filter)
+    let facts = ClusterFacts(world)
+    for index in services.indices.prefix(Self.trafficLimit) {
+      services[index].requests = facts.requests(toRow: services[index].reference)
+    }
+  }
+
+  private mutating func readRoutes(_ world: World, _ filter: RowFilter) {
     for ingress in world.ingresses where filter.admits(ingress.key.text, "Ingress") {
       services.append(
         Service(

@@ -43,6 +43,17 @@ extension ClusterFacts {
     return reach
   }
 
+  /// For a row of the Network view, which also has the cluster's own Services.
+  func requests(toRow target: ObjectReference) -> Reach? {
+    guard target != Reach.dnsService else { return lookups }
+    guard var object = world.object(target.kind, target.key) else { return nil }
+    if world.isPlanted(.networkViewTriesOnePort), var service = object.service {
+      service.spec.ports = Array(service.spec.ports.prefix(1))
+      object = service.boxed
+    }
+    return requests(to: object)
+  }
+
   /// Its client calls one of the ready pods that DNS names. Nil for any other object.
   package func requests(toHeadless object: APIObject, _ limits: Reach.Limits = Reach.sampled)
     -> Reach?

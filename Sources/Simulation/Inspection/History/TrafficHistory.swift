@@ -24,8 +24,8 @@ package struct TrafficHistory: Sendable {
   /// Samples the current second, which must be later than all earlier samples.
   package mutating func sample(_ world: World, services: [ObjectReference]) {
     let second = world.now.second
-    let probes: [TrafficProbe] = services.map(TrafficProbe.init)
-    let samples = world.traffic(of: probes, requests: Self.requests, readsPages: true)
+    let facts = ClusterFacts(world)
+    let samples = services.map { TrafficSample(facts.requests(toRow: $0), of: Self.requests) }
     hasNoFailure = samples.allSatisfy { $0.failed == 0 }
     for (key, sample) in zip(services, samples) {
       Self.add(sample, at: second, to: &runs[key, default: []])
@@ -58,11 +58,6 @@ package struct TrafficHistory: Sendable {
     }
   }
 
-  /// The sample for the second of `now`, if there is one.
-  package func sample(of service: ObjectReference, at now: Tick) -> TrafficSample? {
-    runs(of: service, in: now.second...now.second).first?.sample
-  }
-
   /// One value per second of the window that ends at `now`; 0 for seconds without a sample.
   package func series(of service: ObjectReference, upTo now: Tick, _ figure: (TrafficSample) -> Int)
     -> [Int]
@@ -83,5 +78,15 @@ package struct TrafficHistory: Sendable {
     let all = runs[service] ?? []
     let first = all.partitioningIndex { $0.seconds.upperBound >= seconds.lowerBound }
     return all[first...].prefix { $0.seconds.lowerBound <= seconds.upperBound }
+  }
+}
+
+extension TrafficSample {
+  /// So many requests, which fare as the share says. Any loss costs at least one.
+  fileprivate init(_ reach: Reach?, of count: Int) {
+    self.init()
+    guard let reach else { return }
+    succeeded = reach.percent * count / 100
+    if let failure = reach.failure { failures[Int(failure.rawValue)] = count - succeeded }
   }
 }

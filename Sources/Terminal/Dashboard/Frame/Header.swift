@@ -95,6 +95,8 @@ struct Header {
     var verb: String = ""
     /// Whether it names the Service at which requests fail.
     var hasName: Bool = true
+    /// Whether more Services are harmed than it names, or some were not tried.
+    var remark: String = ""
 
     static let bare: RequestWords = RequestWords(verb: " ok", hasName: false)
   }
@@ -109,7 +111,13 @@ struct Header {
     }
     let verb = screenWidth >= Self.widthForSucceed ? " succeed" : " ok"
     let noun = screenWidth >= Self.widthForTestRequests ? "test requests" : "requests"
-    return [RequestWords(noun: noun, verb: verb), RequestWords(verb: " ok")]
+    let plain = [RequestWords(noun: noun, verb: verb), RequestWords(verb: " ok")]
+    guard let remark = state.snapshot.health.remarkOnReach else { return plain }
+    // A name without the remark would say that only this Service is harmed.
+    return [
+      RequestWords(noun: noun, verb: verb, remark: ", " + remark),
+      RequestWords(verb: " ok", remark: ", " + remark),
+    ]
   }
 
   private var activeTab: ScreenID {
@@ -282,7 +290,7 @@ struct Header {
       StatusLine.Segment(
         [
           Span((isNamed ? name + " " : "") + words.noun + " "),
-          Span("\(percent)%", style.adding(.bold)), Span(words.verb),
+          Span("\(percent)%", style.adding(.bold)), Span(words.verb + words.remark),
         ],
         priority: priority)
     ]

@@ -100,7 +100,6 @@ struct NetworkView {
     canvas.table(.services, columns, in: inner, placeholder: "no services") {
       [services = model.services] row, column in
       let service = services[row]
-      let last = traffic.sample(of: service.reference, at: now)
       func spark(_ figure: (TrafficSample) -> Int, _ role: Role) -> TableCell {
         .spark(
           traffic.series(of: service.reference, upTo: now, figure),
@@ -120,12 +119,11 @@ struct NetworkView {
         let isWhole = service.ready == service.endpoints && service.ready > 0
         return .text("\(service.ready)/\(service.endpoints)", theme[isWhole ? .ok : .warn])
       case 5:
-        guard let last, last.total > 0 else { return .text("-", theme[.dim]) }
-        let share = last.succeeded * 100 / last.total
+        guard let share = service.requests?.percent else { return .text("-", theme[.dim]) }
         return .text("\(share)%", theme[share == 100 ? .ok : share > 50 ? .warn : .error])
       case 6: return spark(\.succeeded, .ok)
       case 7: return spark(\.failed, .error)
-      case 8: return .text(last?.mainFailure?.words ?? "", theme[.error])
+      case 8: return .text(service.requests?.failure?.words ?? "", theme[.error])
       default:
         let load: Load? = loads.first { $0.target == service.reference }
         return .text(load.map { "\($0.rate)/s" } ?? "", theme[.changed])

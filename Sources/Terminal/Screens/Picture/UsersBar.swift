@@ -60,6 +60,9 @@ struct UsersBar {
     if role == .ok { states = traffic.isAssumed ? ["ok, assumed", "ok?"] : ["ok"] }
     if role == .pending { states = ["not up yet"] }
     var forms = states.map { " \(name): \($0) " } + states.map { " \($0) " }
+    if let remark = canvas.context.snapshot.health.remarkOnReach {
+      forms.insert(" \(name): \(states[0]), \(remark) ", at: 0)
+    }
     let unmarked = traffic.nodes.filter { node, outcome in
       outcome != .served && !taps.contains { $0.node == node }
     }
