@@ -25,7 +25,7 @@ struct ChartTrial {
   init(_ chart: Chart, on timeline: Timeline, alsoAt moments: [Tick] = []) {
     self.chart = chart
     self.timeline = timeline
-    for lane in Chart.Lane.allCases {
+    for lane in (Chart.Lane.usual + chart.lanes).unique {
       let bars = chart.bars(in: lane)
       let edges = bars.flatMap { [$0.period.lowerBound] + ($0.lasts ? [] : [$0.period.upperBound]) }
       let near = edges.spread(6).flatMap { [$0 - Self.lead, $0 + Self.lead] }
@@ -44,7 +44,8 @@ struct ChartTrial {
   private mutating func check(_ lane: Chart.Lane, at time: Tick, says label: String?) {
     guard let objection = objection(to: label, in: lane, at: time) else { return }
     // A bar's figures leave out a level that lasts less than a second.
-    let hasFigures = label != nil && [.users, .pods].contains(lane) && time < timeline.now
+    let hasFigures =
+      label != nil && ![.dns, .kubectl, .selfRepair].contains(lane) && time < timeline.now
     if hasFigures, isTransition(in: lane, at: time) { return }
     falsehoods.append("\(lane.names[0]) at \(time.clock): \(label ?? "ok"), but \(objection)")
   }
@@ -73,7 +74,9 @@ struct ChartTrial {
     // A trial's own packets may be lost, which says nothing about the run.
     let isByChance = label == nil && world.activeFaults.contains { $0.effect.name == "loss" }
     return switch lane {
-    case .users: Self.objection(toRequests: label, in: world)
+    case .users: Self.objection(toRequests: label, Self.failedPercents(in: world))
+    case .service(let name):
+      Self.objection(toRequests: label, Self.failedPercents(in: world).filter { $0.key == name })
     case .dns: isByChance ? nil : Self.objection(toLookups: label, in: world)
     case .pods: Self.objection(toPods: label, in: world)
     case .kubectl: isByChance ? nil : Self.objection(toWrites: label, in: world)
@@ -87,8 +90,7 @@ struct ChartTrial {
 
   // MARK: Requests
 
-  private static func objection(toRequests label: String?, in world: World) -> String? {
-    let failed = failedPercents(in: world)
+  private static func objection(toRequests label: String?, _ failed: [String: Int]) -> String? {
     guard let label else {
       return failed.values.contains { $0 > 0 } ? "\(failed) fail" : nil
     }

@@ -37,7 +37,7 @@ struct EndingTests {
     var skipped = begun
     skipped.press("}")
     #expect(skipped.session.storyStatus.ending?.lines == ending.lines)
-    #expect(skipped.sentence("COST").hasPrefix("50% of requests to cache failed for 46s."))
+    #expect(skipped.sentence("COST").hasPrefix("50% of requests to cache and 17% to web failed"))
     #expect(skipped.sentence("LAST").isEmpty)
 
     var guided = begun

@@ -5,7 +5,7 @@ extension Chart {
   package struct Bar: Sendable, Equatable {
     package private(set) var period: Range<Tick>
     package let subject: String?
-    package let cause: String?
+    package private(set) var cause: String?
     /// Whether it reaches the present. It then has only one level.
     package let lasts: Bool
     /// Whether it was there before the chart's first action.
@@ -24,6 +24,29 @@ extension Chart {
     static let transition: Span = .seconds(1)
 
     package var length: Span { period.upperBound - period.lowerBound }
+
+    /// Its harms, without those that are only transitions.
+    private var steady: [Reading.Harm] {
+      let harms = levels.map(\.harm).unique
+      let long = harms.filter { harm in
+        levels.filter { $0.harm == harm }.reduce(.zero) { $0 + $1.length } >= Self.transition
+      }
+      return long.isEmpty ? harms : long
+    }
+
+    var worst: Reading.Harm { steady.max { $0.severity < $1.severity } ?? levels[0].harm }
+
+    /// Whether it was at its worst all the time.
+    var isEven: Bool { steady.count == 1 }
+
+    /// What lasts is worse than what is over.
+    func isMilder(than other: Bar) -> Bool {
+      lasts == other.lasts ? weight < other.weight : other.lasts
+    }
+
+    private var weight: Int64 { Int64(worst.severity) * length.microseconds }
+
+    var extent: Extent { Extent(of: steady) }
 
     /// A sample follows its step within this time.
     private static let lag: Span = .milliseconds(1500)
@@ -68,12 +91,13 @@ extension Chart {
     private func joined(to next: Bar) -> Bar? {
       guard period.upperBound == next.period.lowerBound else { return nil }
       let isAlike =
-        subject == next.subject && cause == next.cause && levels[0].harm.hasDegrees && !next.lasts
+        subject == next.subject && levels[0].harm.hasDegrees && !next.lasts
         && isStart == next.isStart
       var joined: Bar
       if isAlike {
         joined = self
         joined.levels += next.levels
+        joined.cause = cause ?? next.cause
       } else if length < Self.transition, next.length > length {
         joined = next
       } else if next.length < Self.transition, !next.lasts {
@@ -88,37 +112,34 @@ extension Chart {
 }
 
 extension Reading.Harm {
-  fileprivate var hasDegrees: Bool { self != .unreliable && self != .down }
+  var hasDegrees: Bool { self != .unreliable && self != .down }
+
+  /// In percent.
+  fileprivate var severity: Int {
+    switch self {
+    case .failing(let percent): percent
+    case .short(let ready, let wanted): 100 * (wanted - ready) / max(wanted, 1)
+    case .unreliable: 50
+    case .down: 100
+    }
+  }
 }
 
-/// The figures of one or more bars of a lane, without their transitions.
-package struct Extent: Sendable, Equatable {
-  package enum Degree: Sendable, Equatable {
-    case failing(ClosedRange<Int>)
-    case short(ready: ClosedRange<Int>, wanted: Int)
-    /// The number of wanted pods has changed too.
-    case lacking(ClosedRange<Int>)
-    case unreliable, down
+/// The figures of a bar.
+enum Extent: Sendable, Equatable {
+  case failing(ClosedRange<Int>)
+  case short(ready: ClosedRange<Int>, wanted: Int)
+  /// The number of wanted pods has changed too.
+  case lacking(ClosedRange<Int>)
+  case unreliable, down
+
+  /// - Parameter harms: at least one.
+  init(of harms: [Reading.Harm]) {
+    assert(!harms.isEmpty, "only what has happened has an extent")
+    self = Self.spanning(harms)
   }
 
-  package let degree: Degree
-  package let length: Span
-  let isFromBefore: Bool
-
-  /// - Parameter bars: at least one.
-  package init(of bars: [Chart.Bar]) {
-    assert(!bars.isEmpty, "only what has happened has an extent")
-    length = bars.reduce(.zero) { $0 + $1.length }
-    isFromBefore = bars[0].isFromBefore
-    let levels = bars.flatMap(\.levels)
-    var times: [Reading.Harm: Span] = [:]
-    for level in levels { times[level.harm] = times[level.harm, default: .zero] + level.length }
-    let all = levels.map(\.harm)
-    let steady = all.filter { times[$0, default: .zero] >= Chart.Bar.transition }
-    degree = Self.degree(of: steady.isEmpty ? all : steady)
-  }
-
-  private static func degree(of harms: [Reading.Harm]) -> Degree {
+  private static func spanning(_ harms: [Reading.Harm]) -> Extent {
     var percents: [Int] = []
     var counts: [(ready: Int, wanted: Int)] = []
     for harm in harms {

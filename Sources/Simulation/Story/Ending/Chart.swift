@@ -6,7 +6,15 @@ import KubeAPI
 /// A story as measured lanes, with marks above them. It attributes nothing: the order of marks
 /// and bars says what followed what.
 package struct Chart: Sendable, Equatable {
-  package enum Lane: Sendable, CaseIterable { case users, dns, pods, kubectl, selfRepair }
+  package enum Lane: Sendable, Hashable {
+    /// The worst Service or route.
+    case users
+    /// One of several that were harmed.
+    case service(String)
+    case dns, pods, kubectl, selfRepair
+
+    package static let usual: [Lane] = [.users, .dns, .pods, .kubectl, .selfRepair]
+  }
 
   /// A sample holds until the next one.
   struct Point: Sendable, Equatable {
@@ -22,6 +30,8 @@ package struct Chart: Sendable, Equatable {
   package private(set) var marks: [Mark] = []
   /// Those that are drawn. DNS has one only if lookups have failed.
   package private(set) var lanes: [Lane]
+  /// The Services and routes at which requests have failed, in the order in which that began.
+  package private(set) var harmed: [String]
   /// The pods that were on the machines of its faults.
   let hitPods: [String]
   /// The workloads and Services of the left edge that no longer exist.
@@ -33,6 +43,9 @@ package struct Chart: Sendable, Equatable {
   /// The first is of the moment before the first action. Never empty.
   let points: [Point]
   private var barsOfLanes: [Lane: [Bar]]
+
+  /// Any more Services share one lane.
+  private static let mostServiceLanes: Int = 4
 
   /// - Parameter world: the present, which no point or mark lies beyond.
   init(
@@ -51,11 +64,19 @@ package struct Chart: Sendable, Equatable {
       world.object($0.kind, $0.key).map { $0.metadata.deletionTimestamp != nil } ?? true
     }
     isClosed = isOver && !isRecurring && points[points.count - 1].sample.isFine
-    let bars = Lane.allCases.map { lane in
+    let failing = points.lazy.flatMap(\.sample.requests).filter { $0.failedPercent > 0 }
+    let harmed = failing.map(\.name).unique
+    self.harmed = harmed
+    let services =
+      (2...Self.mostServiceLanes).contains(harmed.count) ? harmed.map(Lane.service) : []
+    let bars = (Lane.usual + services).map { lane in
       (lane, Bar.all(in: points, until: world.now) { $0.reading(in: lane) })
     }
     barsOfLanes = Dictionary(uniqueKeysWithValues: bars)
-    lanes = bars.filter { $0.0 != .dns || !$0.1.isEmpty }.map(\.0)
+    let hasLookups = bars.contains { $0.0 == .dns && !$0.1.isEmpty }
+    lanes =
+      (services.isEmpty ? [.users] : services) + (hasLookups ? [.dns] : [])
+      + [.pods, .kubectl, .selfRepair]
     let all = bars.flatMap(\.1)
     marks = Mark.merge(
       actions.marks, steps.filter { mark in all.contains { $0.includes(mark.at) } })
@@ -67,9 +88,17 @@ package struct Chart: Sendable, Equatable {
   var ofControlPlane: Chart {
     var chart = self
     chart.lanes = [.kubectl, .selfRepair]
+    chart.harmed = []
     chart.barsOfLanes = barsOfLanes.filter { chart.lanes.contains($0.key) }
     let bars = chart.lanes.flatMap(chart.bars)
     chart.marks = marks.filter { mark in mark.isAction || bars.contains { $0.includes(mark.at) } }
+    return chart
+  }
+
+  /// The same with one lane for all Services.
+  package var sharingOneLane: Chart {
+    var chart = self
+    chart.lanes = lanes.map { if case .service = $0 { .users } else { $0 } }.unique
     return chart
   }
 
@@ -88,7 +117,7 @@ package struct Chart: Sendable, Equatable {
 
   package func bars(in lane: Lane) -> [Bar] { barsOfLanes[lane] ?? [] }
 
-  package var hasBars: Bool { Lane.allCases.contains { !bars(in: $0).isEmpty } }
+  package var hasBars: Bool { Lane.usual.contains { !bars(in: $0).isEmpty } }
   /// Whether something is still wrong in a lane.
   package var isHarmed: Bool { !present.isFine }
 
@@ -122,7 +151,7 @@ package struct Chart: Sendable, Equatable {
 
   /// A new label or ConfigMap has nothing to chart, and neither has what was wrong before it.
   package var isWorthTelling: Bool {
-    let hasNewBar = Lane.allCases.flatMap(bars).contains { !$0.isFromBefore || !$0.lasts }
+    let hasNewBar = Lane.usual.flatMap(bars).contains { !$0.isFromBefore || !$0.lasts }
     return hasFault || hasNewBar || !gone.isEmpty || !resized.isEmpty
   }
 }

@@ -26,7 +26,7 @@ extension Chart {
 
     /// A step that comes sooner after a mark has ended no wait.
     private static let shortestWait: Span = .seconds(1)
-    /// Like steps that are this close end one wait, as when three Leases are taken.
+    /// Like steps that are this close end one wait, as when two Leases are taken.
     private static let spread: Span = .seconds(10)
 
     init(at time: Tick, action names: [String]) {
@@ -37,16 +37,16 @@ extension Chart {
 
     /// Of a rollout's rounds, the last one ends the wait.
     private static let podsReady: [String] = ["pods ready"]
-    private static let notReady: [String] = ["NotReady"]
+    private static let leaseTaken: [String] = ["Lease taken", "Lease"]
 
     /// Nil for a step that ends no wait.
     init?(_ step: Step, leadingTo sample: Sample) {
       guard !step.isAttempt else { return nil }
       switch step.kind {
-      case .marksNotReady: names = Self.notReady
+      case .marksNotReady: names = ["NotReady"]
       case .evicts: names = ["evicted"]
       case .leads: names = ["etcd leader"]
-      case .takesLease: names = ["Lease taken", "Lease"]
+      case .takesLease where step.role != .cloudControllerManager: names = Self.leaseTaken
       case .skipsServer: names = ["balancer notices"]
       case .servesAgain: names = ["API server back", "API back"]
       case .reportsNodeReady: names = ["node Ready"]
@@ -77,9 +77,16 @@ extension Chart {
         let sinceAction = marks.reversed().prefix { !$0.isAction }
         if mark.isAction || marks.isEmpty {
           marks.append(mark)
-        } else if let last = sinceAction.first, last.names == mark.names, mark.at - last.at < spread
+        } else if let last = sinceAction.first,
+          [last.names, mark.names] == [leaseTaken, leaseTaken],
+          mark.at - last.at < spread
         {
-          marks[marks.count - 1] = last.joined(by: mark)
+          // Self-repair needs both Leases.
+          marks[marks.count - 1] = mark
+        } else if let last = sinceAction.first, last.names == mark.names,
+          mark.at - last.at < shortestWait
+        {
+          if last.machine != mark.machine { marks[marks.count - 1].machine = nil }
         } else if mark.at - marks[marks.count - 1].at >= shortestWait,
           !sinceAction.contains(where: { $0.fullName == mark.fullName })
         {
@@ -87,13 +94,6 @@ extension Chart {
         }
       }
       return marks
-    }
-
-    /// The wait for an eviction begins with the first node. Any other wait ends with the last step.
-    private func joined(by later: Mark) -> Mark {
-      var joined = names == Self.notReady ? self : later
-      if machine != later.machine { joined.machine = nil }
-      return joined
     }
   }
 
@@ -136,7 +136,7 @@ extension Chart {
 }
 
 extension Input {
-  fileprivate var isUpheaval: Bool {
+  var isUpheaval: Bool {
     switch self {
     case .fail, .kill, .etcdRestore, .etcdForceNewCluster, .removeMachine: true
     default: false

@@ -9,6 +9,7 @@ extension Chart.Lane {
   package var names: [String] {
     switch self {
     case .users: ["users' requests", "requests"]
+    case .service(let name): [name.escapingControls + " requests", name.escapingControls]
     case .dns: ["DNS lookups", "DNS"]
     case .pods: ["app pods"]
     case .kubectl: ["kubectl"]
@@ -23,10 +24,9 @@ extension Chart.Bar {
     if isStart, let name = subject?.escapingControls {
       return [name + ": not up yet", "not up yet", "not up"]
     }
-    let extent = Extent(of: [self])
-    let figure = extent.figure("-")
+    let figure = extent.figure
     let states: [String] =
-      switch extent.degree {
+      switch extent {
       case .failing: [figure + " fail", figure]
       case .short: [figure + " ready", figure]
       case .lacking: [figure + " missing", "-" + figure]
@@ -39,7 +39,7 @@ extension Chart.Bar {
 
   /// Whether nothing at all works there, or requests fail.
   package var isGrave: Bool {
-    switch Extent(of: [self]).degree {
+    switch extent {
     case .failing: !isStart
     case .down: true
     case .short(let ready, _): ready.upperBound == 0 && lasts
@@ -50,11 +50,11 @@ extension Chart.Bar {
 
 extension Extent {
   /// `17-50%`, `6 of 8`, `down`.
-  func figure(_ separator: String) -> String {
+  fileprivate var figure: String {
     func text(_ range: ClosedRange<Int>) -> String {
-      [range.lowerBound, range.upperBound].unique.map(String.init).joined(separator: separator)
+      [range.lowerBound, range.upperBound].unique.map(String.init).joined(separator: "-")
     }
-    return switch degree {
+    return switch self {
     case .failing(let percents): text(percents) + "%"
     case .short(let ready, let wanted): "\(text(ready)) of \(wanted)"
     case .lacking(let missing): text(missing)
@@ -65,6 +65,21 @@ extension Extent {
 }
 
 extension Chart {
+  /// From the longest form to the shortest. In a lane that Services share, it says that they do.
+  package func labels(of bar: Bar, in lane: Lane) -> [String] {
+    // A Service's own lane has its name already.
+    if case .service(let name) = lane {
+      return bar.labels.filter { !$0.hasPrefix(name + ":") && !$0.hasPrefix(name + " ") }
+    }
+    guard lane == .users, harmed.count > 1 else { return bar.labels }
+    let during = points.filter { bar.period.contains($0.at) || $0.at == bar.period.lowerBound }
+    let failing = during.flatMap(\.sample.requests).filter { $0.failedPercent > 0 }
+    let others = failing.map(\.name).unique.count - 1
+    guard others > 0 else { return bar.labels }
+    return ["\(bar.labels[0]), +\(others) more", "\(bar.labels[0]) +\(others)"]
+      + bar.labels.dropFirst(2)
+  }
+
   /// What a lane says where it has no bar, from the longest form to the shortest.
   package func calmLabels(of lane: Lane) -> [String] {
     switch lane {
@@ -99,7 +114,7 @@ extension Chart {
     let lanes = lanes.map { lane in
       let told = bars(in: lane).map { bar in
         let period = bar.lasts ? "since" : "for \(bar.length.chartText) from"
-        return "\(bar.labels[0]) \(period) \(clockText(bar.period.lowerBound))"
+        return "\(labels(of: bar, in: lane)[0]) \(period) \(clockText(bar.period.lowerBound))"
       }
       let calm = bars(in: lane).last?.lasts == true ? [] : [calmLabels(of: lane)[0]]
       return "\(lane.names[0]): " + (told + calm).joined(separator: ", then ")

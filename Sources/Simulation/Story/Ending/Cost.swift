@@ -2,13 +2,25 @@ import Basics
 import Inspection
 import KubeAPI
 
-/// Reads a chart's lanes aloud: for each, one figure of its worst episode.
+/// Reads a chart's lanes aloud: for each, its worst bar.
 package struct Cost {
   /// One thing that it says, as a sentence and in a few words.
   private struct Item {
     let sentence: String
     let brief: String
     var lasts: Bool = false
+  }
+
+  /// The words for a bar of failed requests or lookups.
+  private struct Loss {
+    let name: String
+    let percent: Int
+    /// `50% of`, and `50%`.
+    let share: String
+    let figure: String
+    /// `failed for 46s`.
+    let predicate: String
+    let lasts: Bool
   }
 
   private let chart: Chart
@@ -21,8 +33,7 @@ package struct Cost {
 
   /// From the longest form to the shortest. Never empty.
   package var forms: [String] {
-    let hasApplication = chart.lanes.contains(.users)
-    let lanes = (hasApplication ? [requests, pods] : []) + controlPlane + [lookups]
+    let lanes = requests + [pods] + controlPlane + [lookups]
     let lasting = lanes.filter { $0?.lasts == true }
     let past = lanes.filter { $0?.lasts == false }
     let items = (lasting + [gone] + past + [resized]).compactMap(\.self)
@@ -41,101 +52,102 @@ package struct Cost {
 
   /// What the application has been spared. Nil if it has lost something that no lane would show.
   private var spared: String? {
-    guard chart.gone.isEmpty, chart.lanes.contains(.users) else { return nil }
-    let servedAll = chart.bars(in: .users).isEmpty && !chart.present.requests.isEmpty
-    if servedAll, chart.lanes.contains(.dns) { return "The app kept serving." }
+    guard chart.gone.isEmpty, chart.lanes.contains(.pods) else { return nil }
+    // Whoever calls by name needs DNS.
+    let servedAll =
+      chart.harmed.isEmpty && !chart.present.requests.isEmpty && !chart.lanes.contains(.dns)
     let hadAll = chart.bars(in: .pods).isEmpty && chart.present.wantedPods > 0
     return servedAll ? "No request failed." : hadAll ? "No pod was missing." : nil
   }
 
-  /// The worst episode of any of these series, and how many that series has had.
-  private func worst(of series: [[Chart.Bar]]) -> (episode: Episode, count: Int)? {
-    series.map(Episode.all).compactMap { all -> (Episode, Int)? in
-      let count = all.count { $0.lasts || $0.length >= Chart.Bar.transition }
-      return all.max { $0.isMilder(than: $1) }.map { ($0, count) }
-    }.max { $0.0.isMilder(than: $1.0) }
+  /// Nil for a lane that is not drawn, or has no bar but a new Service's wait for its pods.
+  private func worst(in lane: Chart.Lane) -> Chart.Bar? {
+    guard chart.lanes.contains(lane) else { return nil }
+    return chart.bars(in: lane).filter { !$0.isStart }.max { $0.isMilder(than: $1) }
   }
 
-  private func bars(_ reading: (Sample) -> Reading?) -> [Chart.Bar] {
-    Chart.Bar.all(in: chart.points, until: chart.end, reading: reading)
-  }
-
-  /// ` for 46s, the worst of 2 episodes`. Empty for what has just begun.
-  private func time(_ length: Span, of episode: Episode, among count: Int) -> String {
-    let others =
-      count > 1
-      ? episode.lasts ? ", and not for the first time" : ", the worst of \(count) episodes" : ""
-    guard length >= .seconds(1) else {
-      return episode.lasts ? "" : episode.isFromBefore ? " at the start" : " for under 1s"
+  /// ` for 46s`. Empty for what has just begun.
+  private func time(of bar: Chart.Bar, in lane: Chart.Lane) -> String {
+    guard bar.length >= .seconds(1) else {
+      return bar.lasts ? "" : bar.isFromBefore ? " at the start" : " for under 1s"
     }
-    return " for \(episode.isFromBefore ? "at least " : "")\(length.chartText)\(others)"
+    let alike = chart.bars(in: lane).count {
+      !$0.isStart && ($0.worst.hasDegrees || $0.worst == bar.worst)
+    }
+    let isOneOfSeveral = alike > 1 && !bar.lasts && bar.isEven
+    return " for \(bar.isFromBefore ? "at least " : "")\(bar.length.chartText)"
+      + (isOneOfSeveral ? " at worst" : "")
   }
 
   // MARK: The lanes
 
-  private var requests: Item? {
-    let names = chart.points.flatMap(\.sample.requests).filter { $0.failedPercent > 0 }.map(\.name)
-    guard
-      let (episode, count) = worst(of: names.unique.map { name in bars { $0.requests(to: name) } }),
-      let name = episode.subject
-    else { return nil }
-    let (share, figure, predicate) = failures(in: episode, among: count)
-    return Item(
-      sentence: "\(share) requests to \(name) \(predicate).",
-      brief: "\(name): \(figure) \(predicate)", lasts: episode.lasts)
+  /// Services share a sentence if their requests have failed for as long.
+  private var requests: [Item?] {
+    let lanes = [.users] + chart.harmed.map(Chart.Lane.service)
+    let losses = lanes.compactMap { lane in worst(in: lane).map { loss(of: $0, in: lane) } }
+    return losses.sorted { $0.percent > $1.percent }.grouped(by: \.predicate).map { _, alike in
+      let (first, predicate) = (alike[0], alike[0].predicate)
+      let isShared = chart.lanes.contains(.users) && chart.harmed.count > 1
+      let rank = isShared ? ", the worst of \(chart.harmed.count) Services," : ""
+      let shares =
+        ["\(first.share) requests to \(first.name)\(rank)"]
+        + alike.dropFirst().map { "\($0.figure) to \($0.name)" }
+      let figures = alike.map { "\($0.name)\(alike.count > 1 ? "" : ":") \($0.figure)" }
+      return Item(
+        sentence: "\(shares.listed) \(predicate).",
+        brief: "\(figures.joined(separator: ", ")) \(predicate)", lasts: first.lasts)
+    }
   }
 
   private var lookups: Item? {
-    guard let (episode, count) = worst(of: [chart.bars(in: .dns)]) else { return nil }
-    let (share, figure, predicate) = failures(in: episode, among: count)
-    let cause = episode.cause.map { ": " + $0 } ?? ""
+    guard let bar = worst(in: .dns) else { return nil }
+    let loss = loss(of: bar, in: .dns)
+    let cause = bar.cause.map { ": " + $0 } ?? ""
     return Item(
-      sentence: "\(share) DNS lookups \(predicate)\(cause).",
-      brief: episode.cause.map { "no DNS (\($0))" } ?? "DNS: \(figure) \(predicate)",
-      lasts: episode.lasts)
+      sentence: "\(loss.share) DNS lookups \(loss.predicate)\(cause).",
+      brief: bar.cause.map { "no DNS (\($0))" } ?? "DNS: \(loss.figure) \(loss.predicate)",
+      lasts: bar.lasts)
   }
 
-  private func failures(in episode: Episode, among count: Int)
-    -> (share: String, figure: String, predicate: String)
-  {
-    guard case .failing(let percent) = episode.worst else { preconditionFailure("not requests") }
-    let time = time(episode.length, of: episode, among: count)
-    let verb = !episode.lasts ? "failed" : time.isEmpty ? "fail" : "have failed"
-    let share = !episode.isEven ? "Up to \(percent)% of" : percent == 100 ? "All" : "\(percent)% of"
-    return (share, "\(episode.isEven ? "" : "up to ")\(percent)%", verb + time)
+  private func loss(of bar: Chart.Bar, in lane: Chart.Lane) -> Loss {
+    guard case .failing(let percent) = bar.worst else { preconditionFailure("not requests") }
+    let time = time(of: bar, in: lane)
+    let verb = !bar.lasts ? "failed" : time.isEmpty ? "fail" : "have failed"
+    return Loss(
+      name: bar.subject ?? "", percent: percent,
+      share: !bar.isEven ? "Up to \(percent)% of" : percent == 100 ? "All" : "\(percent)% of",
+      figure: "\(bar.isEven ? "" : "up to ")\(percent)%", predicate: verb + time, lasts: bar.lasts)
   }
 
-  /// One workload has its own figures. If several were short, those of the whole app count.
   private var pods: Item? {
-    let short = chart.points.flatMap(\.sample.shortWorkloads).map(\.reference).unique
-    let series = short.only.map { only in bars { $0.pods(of: only) } } ?? bars(\.allPods)
-    guard let (episode, count) = worst(of: [series]),
-      case .short(let ready, let wanted) = episode.worst
-    else { return nil }
-    let time = time(episode.length, of: episode, among: count)
-    let verb = !episode.lasts ? "had" : time.isEmpty ? "has" : "has had"
-    let figure = "\(episode.isEven ? "" : "as few as ")\(ready) of \(wanted)"
+    guard let bar = worst(in: .pods), case .short(let ready, let wanted) = bar.worst else {
+      return nil
+    }
+    let time = time(of: bar, in: .pods)
+    let verb = !bar.lasts ? "had" : time.isEmpty ? "has" : "has had"
+    let figure = "\(bar.isEven ? "" : "as few as ")\(ready) of \(wanted)"
     let state =
-      episode.isEven || time.isEmpty
+      bar.isEven || time.isEmpty
       ? "\(figure) pods ready\(time)"
       : "too few pods ready\(time), and \(ready) of \(wanted) at worst"
-    let label = episode.subject.map { $0 + ": " } ?? ""
+    let label = bar.subject.map { $0 + ": " } ?? ""
     return Item(
-      sentence: "\(episode.subject ?? "The app") \(verb) \(state).",
-      brief: "\(label)\(episode.lasts && !time.isEmpty ? "still " : "")\(figure) pods\(time)",
-      lasts: episode.lasts)
+      sentence: "\(bar.subject ?? "The app") \(verb) \(state).",
+      brief: "\(label)\(bar.lasts && !time.isEmpty ? "still " : "")\(figure) pods\(time)",
+      lasts: bar.lasts)
   }
 
   /// The two lanes share a sentence if they have fared alike.
   private var controlPlane: [Item?] {
     let states = [Chart.Lane.kubectl, .selfRepair].compactMap {
       lane -> (name: String, state: String, lasts: Bool, isNew: Bool)? in
-      guard let (episode, count) = worst(of: [chart.bars(in: lane)]) else { return nil }
-      let down = episode.time(at: .down)
-      let isDown =
-        episode.lasts ? chart.present.reading(in: lane)?.harm == .down : down * 2 >= episode.length
-      let time = time(isDown ? down : episode.length, of: episode, among: count)
-      return (lane.names[0], (isDown ? "down" : "unreliable") + time, episode.lasts, time.isEmpty)
+      guard let bar = worst(in: lane) else { return nil }
+      // Of what is over, the longest time down and the longest time unreliable.
+      let kinds = chart.bars(in: lane).grouped(by: \.worst).compactMap { _, alike in
+        alike.max { $0.isMilder(than: $1) }
+      }
+      let states = (bar.lasts ? [bar] : kinds).map { $0.labels[0] + time(of: $0, in: lane) }
+      return (lane.names[0], states.listed, bar.lasts, time(of: bar, in: lane).isEmpty)
     }
     return states.grouped { "\($0.state) \($0.lasts)" }.map { _, alike in
       let (names, first) = (alike.map(\.name), alike[0])

@@ -43,14 +43,15 @@ package struct Sample: Sendable, Equatable {
   }
 
   package var isControlWhole: Bool { kubectl == .whole && selfRepair == .whole }
-  package var isFine: Bool { Chart.Lane.allCases.allSatisfy { reading(in: $0) == nil } }
+  package var isFine: Bool { Chart.Lane.usual.allSatisfy { reading(in: $0) == nil } }
   var wantedPods: Int { workloads.reduce(0) { $0 + $1.desired } }
-  var shortWorkloads: [WorkloadCount] { workloads.filter { $0.working < $0.desired } }
+  private var shortWorkloads: [WorkloadCount] { workloads.filter { $0.working < $0.desired } }
 
   /// Nil while the lane is fine.
   func reading(in lane: Chart.Lane) -> Reading? {
     switch lane {
     case .users: worst(of: requests)
+    case .service(let name): worst(of: requests.filter { $0.name == name })
     case .dns: lookups
     case .pods: shortWorkloads.only.flatMap { pods(of: $0.reference) } ?? allPods
     case .kubectl: Reading(of: kubectl)
@@ -62,9 +63,7 @@ package struct Sample: Sendable, Equatable {
     requests.contains { $0.name == name && $0.failedPercent < 100 }
   }
 
-  func requests(to name: String) -> Reading? { worst(of: requests.filter { $0.name == name }) }
-
-  func pods(of workload: ObjectReference) -> Reading? {
+  private func pods(of workload: ObjectReference) -> Reading? {
     shortWorkloads.first { $0.reference == workload }.map {
       Reading(.short(ready: $0.working, wanted: $0.desired), at: workload.key.name)
     }

@@ -60,7 +60,10 @@ package struct StoryStart: Sendable {
     let world = Rerun(timeline, beforeInput: input).world
     guard world.activeFaults.isEmpty, case let sample = Sample(of: world), sample.isControlWhole
     else { return false }
-    let isStuck = world.now - max(world.lastWorkAt, timeline.inputs[previous].at) >= Self.stuckTime
-    return isStuck || sample.isFine && world.convergence().missing.isEmpty
+    // A crash leaves no active fault behind, and the cluster may have yet to notice it.
+    let last = timeline.inputs[previous]
+    let isRecovering = last.input.isUpheaval && world.now - last.at < Convergence.quietSpan
+    let isStuck = world.now - max(world.lastWorkAt, last.at) >= Self.stuckTime
+    return isStuck || !isRecovering && sample.isFine && world.convergence().missing.isEmpty
   }
 }

@@ -6,6 +6,7 @@ struct ChartPane {
   let chart: Chart
 
   static let usualWidth: Int = 46
+  static let leastWidth: Int = 40
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let title = canvas.context.hasEnded ? "What it cost" : "What it costs so far"

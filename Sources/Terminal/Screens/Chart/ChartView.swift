@@ -43,9 +43,9 @@ package struct ChartView {
   /// The columns of the lanes' names.
   private let gutter: Int
 
-  package static let mostRows: Int = Chart.Lane.allCases.count + 2
+  package static let mostRows: Int = Chart.Lane.usual.count + 2
   /// Without a lane for DNS.
-  static let leastRows: Int = Chart.Lane.allCases.count - 1
+  static let leastRows: Int = Chart.Lane.usual.count - 1
   static let leastWidth: Int = 32
   private static let widthForLongNames: Int = 60
 
@@ -58,11 +58,21 @@ package struct ChartView {
   }
 
   private static func name(of lane: Chart.Lane, width: Int) -> String {
-    width >= widthForLongNames ? lane.names[0] : lane.names[lane.names.count - 1]
+    let longest = Chart.Lane.users.names[0].count - (width >= widthForLongNames ? 0 : 1)
+    guard case .service = lane else {
+      return width >= widthForLongNames ? lane.names[0] : lane.names[lane.names.count - 1]
+    }
+    return String(lane.names.fitting(longest).prefix(longest))
   }
 
-  /// Where rows are short, the axis goes first, and then the marks. Empty if it does not fit.
+  /// Where rows are short, Services share a lane, then the axis goes, and then the marks. Empty if it
+  /// does not fit.
   package func lines(rows: Int = mostRows) -> [[TextRun]] {
+    if rows < chart.lanes.count + 2, case let shared = chart.sharingOneLane,
+      shared.lanes != chart.lanes
+    {
+      return ChartView(shared, width: width, isAscii: isAscii).lines(rows: rows)
+    }
     guard rows >= chart.lanes.count, width >= Self.leastWidth, let plan else { return [] }
     let head = [marks(plan), axis(plan.scale)].prefix(rows - chart.lanes.count)
     let lanes = chart.lanes.map { lane($0, plan.scale, namesTimes: head.count < 2) }
@@ -72,14 +82,13 @@ package struct ChartView {
   // MARK: Marks
 
   /// If there are too many marks, those on the heels of another go first, then those that end no
-  /// bar, and the actions last.
+  /// bar, and then the other steps. An action loses its label before its tick.
   private var plan: Plan? {
     var marks = chart.marks
     while true {
-      if let scale = ChartScale(chart, marks: marks, columns: width - gutter),
+      if let scale = ChartScale(chart, marks: marks, columns: width - gutter) {
         let labels = place(marks, on: scale)
-      {
-        return (scale, labels)
+        if labels.count == marks.count || marks.allSatisfy(\.isAction) { return (scale, labels) }
       }
       guard !marks.isEmpty else { return nil }
       let wait = marks.lastIndex { !$0.isAction && !chart.endsBar($0) }
@@ -88,33 +97,36 @@ package struct ChartView {
     }
   }
 
-  /// Each label begins at its tick if it can, and stands above it in any case.
-  private func place(_ marks: [Chart.Mark], on scale: ChartScale) -> [(Chart.Mark, String, Int)]? {
+  /// A label begins at its tick if it can. It is left out unless it can stand above that and no other.
+  private func place(_ marks: [Chart.Mark], on scale: ChartScale) -> [(Chart.Mark, String, Int)] {
     // An action keeps its long name for as long as it can.
     let attempts: [(steps: Int?, actions: Int)] = [(nil, 0), (0, 0), (1, 0), (1, 1), (1, 2)]
     let gap = 2
-    for attempt in attempts {
+    let ticks = marks.map { gutter + scale.column(of: $0.at) }
+    var best: [(Chart.Mark, String, Int)] = []
+    for attempt in attempts where best.count < marks.count {
       var placed: [(Chart.Mark, String, Int)] = []
       var limit = width
-      for mark in marks.reversed() {
+      for (index, mark) in marks.enumerated().reversed() {
         let form = mark.isAction ? attempt.actions : attempt.steps
         let text = form.map { mark.names[min($0, mark.names.count - 1)] } ?? mark.fullName
-        let tick = gutter + scale.column(of: mark.at)
-        let x = min(tick, limit - text.count)
-        guard x >= 0, x + text.count > tick else { break }
+        let end = min(limit, index + 1 < ticks.count ? ticks[index + 1] : width)
+        let x = min(ticks[index], end - text.count)
+        guard x > (index > 0 ? ticks[index - 1] : -1), x + text.count > ticks[index] else {
+          continue
+        }
         placed.append((mark, text, x))
         limit = x - gap
       }
-      if placed.count == marks.count { return placed }
+      if placed.count > best.count { best = placed }
     }
-    return nil
+    return best
   }
 
   private func marks(_ plan: Plan) -> Row {
     var row = Row(width: width)
     for (mark, text, x) in plan.labels {
       row.write(text, at: x, mark.isAction ? .title : .text)
-
     }
     return row
   }
@@ -154,7 +166,7 @@ package struct ChartView {
         place
         .upperBound..<max(places.dropFirst(index + 1).first?.lowerBound ?? width, place.upperBound)
       calmStart = label(
-        bar, at: place, before: free,
+        bar, saying: chart.labels(of: bar, in: lane), at: place, before: free,
         namesTime: namesTimes && bars.count == chart.bars(in: lane).count, in: &row)
     }
     guard bars.last?.lasts != true, calmStart < width,
@@ -172,13 +184,19 @@ package struct ChartView {
       ? "▇" : "█"
   }
 
-  /// Even the shortest bar has a column. Like bars that touch are drawn as one.
+  /// Even the shortest bar has a column. Like bars that have no room for a gap are drawn as one.
   private func places(of all: [Chart.Bar], on scale: ChartScale) -> ([Chart.Bar], [Range<Int>]) {
     var bars: [Chart.Bar] = []
     var places: [Range<Int>] = []
     for bar in all {
       var start = min(gutter + scale.column(of: bar.period.lowerBound), width - 1)
       let end = bar.lasts ? width : gutter + scale.column(of: bar.period.upperBound)
+      // However short the time between two bars, it gets a cell if there is one to spare.
+      if let last = places.last, let earlier = bars.last, last.upperBound >= start,
+        earlier.period.upperBound < bar.period.lowerBound, last.upperBound + 1 < end
+      {
+        start = last.upperBound + 1
+      }
       if let last = places.last, last.upperBound >= start, bars.last?.labels == bar.labels {
         start = places.removeLast().lowerBound
         bars.removeLast()
@@ -193,11 +211,12 @@ package struct ChartView {
 
   /// A label stands in its bar, or else points back at it. Returns the first column that stays free.
   private func label(
-    _ bar: Chart.Bar, at place: Range<Int>, before free: Range<Int>, namesTime: Bool,
+    _ bar: Chart.Bar, saying labels: [String], at place: Range<Int>, before free: Range<Int>,
+    namesTime: Bool,
     in row: inout Row
   ) -> Int {
-    let timed = namesTime ? bar.labels.prefix(2).map { "\($0), \(bar.length.chartText)" } : []
-    for text in timed + bar.labels {
+    let timed = namesTime ? labels.prefix(2).map { "\($0), \(bar.length.chartText)" } : []
+    for text in timed + labels {
       if text.count <= place.count {
         row.center(text, in: place, bar.isGrave ? .boxAlarm : .boxWaiting)
         break

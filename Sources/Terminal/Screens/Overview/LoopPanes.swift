@@ -27,16 +27,25 @@ struct LoopPanes {
     let chart = hasEnded && !isBesideOthers ? context.chart : nil
     let isCovered =
       !isBesideOthers && (chart != nil || canvas.isFocused(.actions) || opensDecision(context))
+    let showsChart = chart != nil && !canvas.isFocused(.actions) && rows.openedLoop == nil
+    let isMemberDown = context.observation.healthyMembers < context.observation.voters
+    let sparesEtcd = showsChart && isMemberDown && !spare.isEmpty
+    if let chart, sparesEtcd, words.width < ChartPane.leastWidth {
+      // etcd's pane has something to show, so the chart takes the grid's place.
+      ChartPane(chart: chart).render(&canvas, in: rect)
+      renderCommand(&canvas, in: rect.cut(top: 1).rest)
+      return false
+    }
     band.render(&canvas, in: rect, hasWords: !isCovered, subtitle: subtitle)
     guard isCovered else {
       if !isBesideOthers { renderCommand(&canvas, in: words.cut(top: 1).rest) }
       return false
     }
-    let needsMore = words.width < ChartPane.usualWidth
+    let needsMore = words.width < ChartPane.usualWidth && !sparesEtcd
     let place =
       needsMore
       ? Rect(x: words.x, y: words.y, width: words.width + spare.width, height: words.height) : words
-    guard let chart, !canvas.isFocused(.actions), rows.openedLoop == nil else {
+    guard let chart, showsChart else {
       let isAskedFor = canvas.isFocused(.actions) || context.pass != nil || rows.openedLoop != nil
       // Each new pod has a scheduler's choice, which must not hide etcd each time.
       let mayWiden = isAskedFor || !isOrdinaryChoice
