@@ -26,7 +26,10 @@ struct PictureState {
       if node.isReady { values[.readiness(node.name)] = "Ready" }
       if node.isCordoned { values[.cordon(node.name)] = "cordoned" }
     }
-    for one in seen.control where one.isLeader { values[.leadership(one.role, one.host)] = "leads" }
+    // The overview does not draw the cloud controller manager.
+    for one in seen.control where one.isLeader && one.role != .cloudControllerManager {
+      values[.leadership(one.role, one.host)] = "leads"
+    }
     for member in seen.members where member.role == .leader && member.state == .running {
       values[.leadership(.etcd, member.name)] = "leads"
     }

@@ -78,14 +78,11 @@ package struct Step: Sendable, Equatable {
   var isRepeat: Bool = false
   /// Whether the guided pace passes it by, as `Relevance` finds.
   var isSideEffect: Bool = false
-  /// Whether it is told together with the takeovers of other Leases.
-  var joinsOtherLeases: Bool = false
   /// Whether it passes on an earlier step's decision, as its actor has done before in this story.
   var isFamiliar: Bool = false
   /// The familiar steps that have followed at once, and that are told with it.
   package private(set) var sequels: [Step] = []
-  /// The unlike requests of one line of the user's, or the takeovers of several Leases. It has the kind
-  /// of the first.
+  /// The unlike requests of one line of the user's. It has the kind of the first.
   private var requests: [Step] = []
   /// Equal for steps that differ only in their particulars.
   package private(set) var form: String = ""

@@ -21,6 +21,8 @@ struct Relevance: Sendable {
   /// When a workload's pods were first evicted from a node since that action.
   private var firstEvictions: [String: Tick] = [:]
   private var evictedAgain: Set<String> = []
+  /// Whether the user has ever broken the cloud controller manager.
+  private var hasCloudFailed: Bool = false
 
   private static let restartsOfLoop: Int = 2
   private static let mostPods: Int = 1_000
@@ -50,6 +52,7 @@ struct Relevance: Sendable {
       looping = Set(restarts.filter { $0.value >= Self.restartsOfLoop }.keys)
     }
     command = own
+    hasCloudFailed = hasCloudFailed || step.breaksCloudControllerManager
     touched += step.subjects
     if case .injectsFault(let fault) = step.kind, case .container(let pod, _) = fault.target {
       looping.remove(pod)
@@ -81,6 +84,13 @@ struct Relevance: Sendable {
     let wasBornThere = lostAt.flatMap { lost in createdAt.map { $0 > lost } } == true
     if wasBornThere || step.at - first > .seconds(5) { evictedAgain.insert(workload) }
     return evictedAgain.contains(workload)
+  }
+
+  /// The cloud controller manager is not drawn, so its Lease and its taint on a machine that is off are
+  /// only in the list of actions.
+  func isCloudsHousekeeping(_ step: Step) -> Bool {
+    guard step.role == .cloudControllerManager, !hasCloudFailed else { return false }
+    return step.kind == .takesLease || step.kind == .losesLease || isCloudsTaint(step)
   }
 
   private func isCloudsTaint(_ step: Step) -> Bool {
@@ -121,5 +131,15 @@ struct Relevance: Sendable {
       let host = world.host(named: step.host), host.role == .master
     else { return false }
     return !ability.hasStorage(on: host.id)
+  }
+}
+
+extension Step {
+  fileprivate var breaksCloudControllerManager: Bool {
+    switch kind {
+    case .injectsFault(let fault): fault.target.role == .cloudControllerManager
+    case .killsProcess(let process): process?.name == Process.Role.cloudControllerManager.name
+    default: false
+    }
   }
 }

@@ -33,11 +33,6 @@ extension Step {
     }
   }
 
-  /// Whether two components have taken their Leases at about the same time.
-  func isSameTakeover(as earlier: Step) -> Bool {
-    joinsOtherLeases && earlier.joinsOtherLeases && at - earlier.at <= Storyteller.lag
-  }
-
   /// Whether one verb and one reason are true of both.
   func isSameAction(as other: Step) -> Bool {
     guard isLike(other), isRepeat == other.isRepeat else { return false }

@@ -58,7 +58,6 @@ struct StepMerger: StepGrouper {
     let index = open.lastIndex { group in
       if step.isOfSameLine(as: group.first.step) { return true }
       if step.isSameFault(as: group.first.step) { return true }
-      if step.isSameTakeover(as: group.last.step) { return true }
       let isSameRound =
         !upstream.contains(group.number) && causes.allSatisfy { $0.group <= group.last.order }
       return isSameRound && group.first.step.form == step.form

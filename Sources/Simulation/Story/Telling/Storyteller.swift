@@ -169,7 +169,7 @@ package struct Storyteller: Sendable {
         if followsSubject {
           let isRetry = traced.isRepeat && traced.isTrouble
           traced.isSideEffect = relevance.note(traced, in: world) || isRetry
-          traced.joinsOtherLeases = step.kind == .takesLease
+          guard !relevance.isCloudsHousekeeping(traced) else { continue }
           abridgement.note(traced)
         }
         if abridgement.isSecondary(traced) {

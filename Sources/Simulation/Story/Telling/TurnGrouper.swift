@@ -93,7 +93,6 @@ struct TurnGrouper: StepGrouper {
 
   /// The kubelets work side by side, so their like steps are gathered from several turns.
   private func groupToJoin(_ step: Step) -> Int? {
-    if let last = open.last, step.isSameTakeover(as: last.last) { return open.count - 1 }
     let ownRun = open.indices.reversed().prefix { open[$0].last.actor == step.actor }
     guard let newest = ownRun.first else { return nil }
     if step.isOfSameInput(as: open[newest].last) { return newest }

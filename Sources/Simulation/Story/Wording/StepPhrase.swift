@@ -4,7 +4,6 @@ import KubeAPI
 // A step has one verb and at most one reason.
 extension Step {
   func phrase(_ naming: TargetNames.Naming) -> Phrase {
-    guard !isJointTakeover else { return phraseOfTakeovers }
     guard parts.count == 1 else { return phraseOfLine(naming) }
     var names = TargetNames(targets, count: targetCount, naming: naming)
     names.steps = count
@@ -13,18 +12,6 @@ extension Step {
     phrase.reason = phrase.reason ?? because?.text(isPlural: names.isPlural)
     if isByRivalCopies, let reason = because?.tally?.textOfEachCopy { phrase.reason = reason }
     return phrase
-  }
-
-  var isJointTakeover: Bool { kind == .takesLease && parts.count > 1 }
-
-  private var phraseOfTakeovers: Phrase {
-    let components = parts.map(\.actor).unique
-    let allLeases = 3
-    guard components.count < allLeases else {
-      return Phrase(
-        "take", parts.map(\.host).unique.count == 1 ? "all three Leases" : "the three Leases")
-    }
-    return Phrase("take", "the Leases of " + components.map(\.inSentence).listed)
   }
 
   /// One line of the user's that has made unlike requests, or has hit several machines.
@@ -46,7 +33,7 @@ extension Step {
 
   /// The requests of a line that its phrase does not name.
   var unnamedRequests: [Step] {
-    guard parts.count > 1, !isJointTakeover else { return [] }
+    guard parts.count > 1 else { return [] }
     return commandOfLine(.exact) == nil ? Array(parts.dropFirst()) : parts
   }
 }

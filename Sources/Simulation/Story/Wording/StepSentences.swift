@@ -65,9 +65,8 @@ extension Step {
 
   /// After "until": `the node controller marks worker-2 NotReady`.
   package var presentForms: [String] {
-    let subject = isJointTakeover ? takingHosts.listed : actor.inSentence
-    return [TargetNames.Naming.byWorkload, .byKind].map {
-      "\(subject) \(predicate($0, actor.grammar))"
+    [TargetNames.Naming.byWorkload, .byKind].map {
+      "\(actor.inSentence) \(predicate($0, actor.grammar))"
     }
   }
 
@@ -147,14 +146,11 @@ extension Step {
     (role == .controllerManager || role == .scheduler) && !otherHosts.isEmpty && !namesItsHost
   }
   private var grammar: Actor.Grammar {
-    let isBySeveralMasters = isJointTakeover && takingHosts.count > 1
-    return isBySeveralKubelets || isByRivalCopies || isBySeveralMasters ? .plural : actor.grammar
+    isBySeveralKubelets || isByRivalCopies ? .plural : actor.grammar
   }
-  private var takingHosts: [String] { parts.map(\.host).unique.sorted() }
 
   /// From the longest form to the shortest.
   private var subjectForms: [String] {
-    if isJointTakeover { return [takingHosts.listed] }
     let placed = "\(actor.subject) on \(host)"
     if namesItsHost { return [placed] }
     if isByRivalCopies { return ["\(otherHosts.count + 1) copies of \(actor.inSentence)"] }

@@ -124,6 +124,6 @@ extension ScreenContext {
     // A step is told a few milliseconds after its timer, and both must show the same time.
     let roundsUpFrom = TimeSpan.milliseconds(50)
     let seconds = max((left + .seconds(1) - roundsUpFrom).wholeSeconds, left > .zero ? 1 : 0)
-    return TimeSpan.seconds(seconds).brief
+    return seconds == 0 ? "0s" : TimeSpan.seconds(seconds).brief
   }
 }
