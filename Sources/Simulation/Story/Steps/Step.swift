@@ -127,7 +127,7 @@ package struct Step: Sendable, Equatable {
   func followed(by later: [Step]) -> Step {
     var chain = self
     chain.sequels = later
-    if let last = later.last { chain.takeEnd(of: last) }
+    if let last = later.last, last.id >= id { chain.takeEnd(of: last) }
     return chain
   }
 
@@ -143,6 +143,7 @@ package struct Step: Sendable, Equatable {
   package var comparison: [String] {
     switch grounds?.comparison {
     case .count(let count)? where kind == .createsPod || kind == .deletesPod:
+      guard workloads.count > 1 || addsUp else { return [] }
       let wish = (workloads.count > 1 ? workloads[0] + " " : "") + "wants \(count.wanted)"
       return ["\(wish), counts \(count.counted)", "\(wish), has \(count.counted)"]
     case .time(let patience)? where kind == .marksNotReady && because != nil:
@@ -208,6 +209,16 @@ package struct Step: Sendable, Equatable {
     guard targets.count < Self.mostTargets else { return }
     if !isActing(on: other.host) { otherHosts.append(other.host) }
     targets += other.targets.filter { !targets.contains($0) }
+    if because?.tally?.isSum == false, !addsUp { because = nil }
+  }
+
+  /// Whether one count explains all the pods that it creates or deletes. Those of two passes need two.
+  private var addsUp: Bool {
+    let movesPods = kind == .createsPod || kind == .deletesPod
+    guard movesPods, !isByRivalCopies, case .count(let count)? = grounds?.comparison else {
+      return true
+    }
+    return targets.count <= abs(count.wanted - count.counted)
   }
 
   /// The number of objects. Beyond the limit of the list, each step is taken to have its own.

@@ -25,6 +25,9 @@ package struct Storyteller: Sendable {
     /// For a chain that is told as one step: the entries that it is made of.
     private var links: [Entry] = []
 
+    /// A step of so many members takes long enough to be seen half done.
+    private static let longStep: Int = 20
+
     package init(_ step: Step) {
       self.init(members: [step], quietUntil: step.at)
     }
@@ -45,7 +48,7 @@ package struct Storyteller: Sendable {
       members = chain.flatMap(\.members)
       isRepeat = chain[0].isRepeat
       isSideEffect = chain.allSatisfy(\.isSideEffect)
-      quietUntil = chain[chain.count - 1].quietUntil
+      quietUntil = chain.map(\.quietUntil).max() ?? step.at
       links = chain
     }
 
@@ -59,7 +62,10 @@ package struct Storyteller: Sendable {
         return rest == links[0].step ? step : rest
       }
       let revision = world.store?.revision ?? 0
-      return members.allSatisfy { $0.isShown(in: world, revision: revision) } ? nil : step
+      let rest = members.filter { !$0.isShown(in: world, revision: revision) }
+      guard !rest.isEmpty else { return nil }
+      let isUnderWay = rest.count < members.count && members.count >= Self.longStep
+      return isUnderWay ? Step(merging: rest) : step
     }
 
     /// The same entry, which gets no time at all.
@@ -157,7 +163,10 @@ package struct Storyteller: Sendable {
     if reader.isBehind(world.trace.total) {
       let goesByWording = world.isPlanted(.repeatsGoByWording)
       for step in reader.read(world, inputs: inputs) {
-        if grouper == nil { grouper = world.spec.takesTurns ? TurnGrouper() : StepMerger() }
+        if grouper == nil {
+          grouper =
+            world.spec.takesTurns ? TurnGrouper(joinsOverlaps: followsSubject) : StepMerger()
+        }
         complete += takeComplete(at: step.at)
         var traced = origins.trace(step)
         traced.isRepeat = repeats.note(step) || goesByWording && step.kind.isCreation

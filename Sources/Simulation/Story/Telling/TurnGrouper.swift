@@ -32,6 +32,13 @@ struct TurnGrouper: StepGrouper {
     var steps: [Step] { members.map(\.step) }
     var entry: Storyteller.Entry { Storyteller.Entry(members: steps, quietUntil: end.quietUntil) }
 
+    /// Whether its actor has begun to create these pods while it was deleting others. No frame could
+    /// show the one without a part of the other.
+    func overlaps(_ lead: Group) -> Bool {
+      lead.last.kind == .deletesPod && last.kind == .createsPod && members[0].order < lead.end.order
+        && last.isOfSameTurn(as: lead.last) && !last.isRepeat && !lead.last.isRepeat
+    }
+
     /// Whether it can be told with a group before it, as one step.
     func follows(_ lead: Group) -> Bool {
       let cause = lead.last
@@ -50,6 +57,8 @@ struct TurnGrouper: StepGrouper {
     }
   }
 
+  /// False for a list, which has a row for each action and no frames.
+  private let joinsOverlaps: Bool
   /// In the order of their ends.
   private var open: [Group] = []
   private var count: Int = 0
@@ -58,6 +67,8 @@ struct TurnGrouper: StepGrouper {
   private static let longestChain: Span = .milliseconds(700)
   /// The turns that follow from a step and are no steps, such as an owner's status, end within this time.
   private static let settleTime: Span = .milliseconds(40)
+
+  init(joinsOverlaps: Bool = false) { self.joinsOverlaps = joinsOverlaps }
 
   mutating func add(_ step: Step, in world: World) {
     count += 1
@@ -72,11 +83,15 @@ struct TurnGrouper: StepGrouper {
   mutating func takeComplete(at now: Tick) -> [Storyteller.Entry] {
     var complete: [Storyteller.Entry] = []
     while let lead = open.first {
-      let chain = [lead] + open.dropFirst().prefix { $0.follows(lead) }
+      let chain =
+        [lead] + open.dropFirst().prefix { $0.follows(lead) || joinsOverlaps && $0.overlaps(lead) }
       guard chain[chain.count - 1].last.at + Storyteller.lag < now else { break }
       if splitCause(before: lead.end.order) { continue }
       open.removeFirst(chain.count)
-      complete.append(chain.count == 1 ? lead.entry : Storyteller.Entry(chain: chain.map(\.entry)))
+      var links = chain.map(\.entry)
+      // The creation has begun first.
+      if joinsOverlaps, chain.count > 1, chain[1].overlaps(lead) { links.swapAt(0, 1) }
+      complete.append(links.count == 1 ? lead.entry : Storyteller.Entry(chain: links))
     }
     return complete
   }
