@@ -56,8 +56,9 @@ struct StoryEnding {
     return withUndo(forms)
   }
 
-  /// Whether Why would only advise what those keys do: to power the only master on.
+  /// Whether Why would only advise what those keys do: to release a loop, or to power the only master on.
   var keysFollowAdvice: Bool {
+    if case .controller(.held)? = state.snapshot.health.obstacle { return true }
     guard case .controlPlane(.noQuorum(let quorum))? = state.snapshot.health.obstacle,
       case .onlyMasterOff(let master) = quorum.cause
     else { return false }

@@ -19,6 +19,7 @@ struct RoomRows {
   private static let longestName: Int = 20
   private static let narrowestColumn: Int = 14
   private static let widestColumn: Int = 26
+  private static let leastVerdict: Int = 10
   private static let mostRows: Int = 8
 
   private var glyphs: Glyphs { picture.theme.glyphs }
@@ -48,7 +49,7 @@ struct RoomRows {
 
   private func tables(of places: [Place], columns: Int) -> [[Box]] {
     func table(of shown: [Place], among places: [Place]) -> [Box] {
-      self.table(of: shown, among: places, isWide: columns >= Self.wideColumns)
+      self.table(of: shown, among: places, columns: columns)
     }
     let list = table(of: mostTelling(Self.mostRows, of: places), among: places)
     let abreast = mostTelling(max((columns + 1) / (Self.narrowestColumn + 1), 1), of: places)
@@ -95,13 +96,17 @@ struct RoomRows {
     }
   }
 
-  private func table(of shown: [Place], among places: [Place], isWide: Bool) -> [Box] {
+  private func table(of shown: [Place], among places: [Place], columns: Int) -> [Box] {
+    let isWide = columns >= Self.wideColumns
     let nameWidth = min(shown.map(\.name.count).max() ?? 0, Self.longestName)
     let freeWidth = shown.map { freeWords(of: $0).count }.max() ?? 0
+    // The verdict matters more than the figure.
+    let gaugeWidth = hasBars ? Self.barWidth / 2 + 1 : 0
+    let hasFigure = nameWidth + gaugeWidth + freeWidth + 2 + Self.leastVerdict <= columns
     let rows = shown.map { place in
       let gauge =
         hasBars ? [bar(of: place).width(.exactly(isWide ? Self.barWidth : Self.barWidth / 2))] : []
-      let figures = [free(place).width(.exactly(freeWidth)), verdict(place)]
+      let figures = (hasFigure ? [free(place).width(.exactly(freeWidth))] : []) + [verdict(place)]
       return Box.row(
         [name(of: place).width(.exactly(nameWidth))] + gauge + figures, gap: isWide ? 2 : 1)
     }

@@ -31,6 +31,8 @@ struct GridPlan {
 
   static let gap: Int = 2
 
+  var showsEveryPod: Bool { hidden == 0 && (form == .spaced || form == .packed) }
+
   init(_ board: LoopBoard, width: Int) {
     let all = board.grid.workloads
     let strays =
@@ -48,6 +50,12 @@ struct GridPlan {
       let kept = ranked.prefix(count).flatMap(Self.blocks)
       if count >= wanted.count, fit(kept + strays, into: room) { return }
     }
+    // Without the versions' headings, the shades still tell a rollout's pods apart.
+    if let first = wanted.only {
+      hidden = ranked.count - 1
+      let whole = Block(workload: first, columns: first.columns, headings: Self.headings(of: first))
+      if fit([whole], into: width - (hidden > 0 ? "+\(hidden)".count + 1 : 0)) { return }
+    }
     guard wanted.count <= 1, let first = ranked.first else {
       summarise(all, width: width)
       return
@@ -62,7 +70,9 @@ struct GridPlan {
 
   /// Counts in the headings come before spacing.
   private mutating func fit(_ wanted: [Block], into width: Int) -> Bool {
-    for (form, detail) in [(Form.spaced, 0), (.packed, 0), (.packed, 1), (.packed, 2)] {
+    for (form, detail) in [
+      (Form.spaced, 0), (.packed, 0), (.packed, 1), (.packed, 2), (.packed, 3),
+    ] {
       let sized = wanted.map { block in
         var block = block
         let cells = form == .spaced ? 2 * block.columns.count - 1 : block.columns.count
@@ -93,9 +103,8 @@ struct GridPlan {
   private static func headings(of workload: LoopGrid.Workload) -> [String] {
     let name = workload.reference.key.name.escapingControls
     let count = " \(workload.working)/\(workload.desired)"
-    let longestName = 9
-    let short = name.count > longestName ? String(name.prefix(longestName - 1)) + "." : name
-    return workload.reference.kind == .pod ? [name, short] : [name + count, name, short]
+    let short = [9, 6].map { name.count > $0 ? String(name.prefix($0 - 1)) + "." : name }
+    return [workload.reference.kind == .pod ? name : name + count, name] + short
   }
 
   private static func blocks(of workload: LoopGrid.Workload) -> [Block] {
@@ -104,15 +113,15 @@ struct GridPlan {
         Block(workload: workload, columns: workload.columns, headings: headings(of: workload))
       ]
     }
-    let newest = workload.groups.map { $0[0].revision }.max()
+    // The first heading says how many pods serve, of whichever version.
+    let names = headings(of: workload)
+    let count = "\(workload.working)/\(workload.desired)"
     return workload.groups.enumerated().map { place, columns in
       let version = "v\(columns[0].revision)"
-      let ready = columns.count { $0[.kubelets].isPresent }
-      let name = place == 0 ? headings(of: workload).suffix(1).joined() + " " : ""
-      let goal = columns[0].revision == newest ? " \(ready)/\(workload.desired)" : ""
+      let first = ["\(names[2]) \(count) \(version)", "\(count) \(version)"]
       return Block(
         workload: workload, columns: columns,
-        headings: [name + version + goal, name + version + goal, version])
+        headings: place == 0 ? [first[0], first[0], first[1]] : [version])
     }
   }
 }

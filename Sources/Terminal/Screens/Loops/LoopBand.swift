@@ -9,8 +9,8 @@ struct LoopBand {
   /// Where the parts of a row are. That depends on the width alone.
   struct Columns {
     let label: Int
-    let verb: Int
-    let cells: Int
+    private(set) var verb: Int
+    private(set) var cells: Int
 
     init(width: Int, isFullSize: Bool = false) {
       label = isFullSize ? 18 : 15
@@ -20,6 +20,15 @@ struct LoopBand {
     }
 
     var grid: Int { label + verb + cells }
+
+    /// The same, unless the cells need the place of the verbs too.
+    func making(roomFor board: LoopBoard) -> Columns {
+      guard verb > 0, !GridPlan(board, width: cells - 1).showsEveryPod else { return self }
+      var wider = self
+      wider.cells += verb
+      wider.verb = 0
+      return wider
+    }
   }
 
   let board: LoopBoard
@@ -96,10 +105,13 @@ struct LoopBand {
   private func renderLabel(
     of row: LoopBoard.Row, _ words: LoopWords, _ canvas: inout Canvas, in rect: Rect
   ) {
-    let role: Role = words.isHeld(row) ? .error : words.isLit(row) ? .title : .text
+    let usual: Role = board.isUnused(row) ? .dim : .text
+    let role: Role = words.isHeld(row) ? .error : words.isLit(row) ? .title : usual
     let room = row.loop == nil ? columns.grid : columns.label
     renderName(row.label, isNext: words.isNext(row), role, &canvas, in: rect.cut(left: room).left)
-    guard columns.verb > 0, let verb = row.loop.flatMap({ Self.verbs[$0] }) else { return }
+    guard columns.verb > 0, usual == .text, let verb = row.loop.flatMap({ Self.verbs[$0] }) else {
+      return
+    }
     canvas.line(verb, .dim, in: rect.cut(left: columns.label).rest)
   }
 

@@ -94,6 +94,12 @@ struct LoopBoard: Sendable {
     otherAction = nil
   }
 
+  /// Whether it is the Deployments' row, and all the workloads are of other kinds.
+  func isUnused(_ row: Row) -> Bool {
+    row.loop == .deployment && !grid.workloads.isEmpty
+      && !grid.workloads.contains { $0.reference.kind == .deployment }
+  }
+
   func index(of id: RowID) -> Int? { rows.firstIndex { $0.id == id } }
 
   /// Several kinds of workloads share the second row. It is named for the one that matters now.

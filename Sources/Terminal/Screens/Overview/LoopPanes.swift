@@ -17,7 +17,8 @@ struct LoopPanes {
   /// - Returns: whether it has taken them.
   func render(_ canvas: inout Canvas, in rect: Rect, spare: Rect = .zero) -> Bool {
     let context = canvas.context
-    let band = LoopBand(board: board, columns: LoopBand.Columns(width: rect.width))
+    let columns = LoopBand.Columns(width: rect.width).making(roomFor: board)
+    let band = LoopBand(board: board, columns: columns)
     let words = rect.cut(left: band.columns.grid).rest
     let room = band.columns.grid - Pane.pods.title.count - 6
     let subtitle = SubjectTitle(sketch: rows.sketch).spans(columns: room, &canvas)
