@@ -193,7 +193,7 @@ scenes:
       so an outage lasts seconds and ends by itself. That is high availability.
     notes: A takeover comes after 13 to 24 seconds. The schedulers have a Lease of their own. Two active copies would both replace one lost pod.
     whatIf:
-      - Two masters die? Type :fail node/master-1 and :fail node/master-2, and press y.
+      - Two masters die? Type :fail node/master-1 and :fail node/master-2.
       - The load balancer dies? Type :fail node/lb-1, and press Space.
 
   - title: The scheduler
@@ -593,7 +593,7 @@ scenes:
       every other write since the snapshot. So save often.
     notes: The restore is done by etcdutl, etcd's tool for files. A snapshot has no volume's data. See lesson L07.
     whatIf:
-      - The disk is lost, and there is no snapshot? Type :fail disk/master-1 lost, and press y.
+      - The disk is lost, and there is no snapshot? Type :fail disk/master-1 lost.
       - We delete web again? Type :delete deployment web, and press Space.
 
   - title: Raft
@@ -642,7 +642,7 @@ scenes:
     notes: A member does not vote for one whose log is behind its own. Ask why four members are no safer than three.
     whatIf:
       - A member is cut off? Type :fail node/master-1 cut, and press Space.
-      - Two members die? Type :fail node/master-1 and :fail node/master-2, and press y.
+      - Two members die? Type :fail node/master-1 and :fail node/master-2.
 
   - title: Stacked or external etcd
     cluster: {masters: 3, workers: 1, etcd: external}
@@ -681,7 +681,7 @@ scenes:
     notes: kubeadm sets up stacked etcd unless told otherwise.
     whatIf:
       - An etcd machine dies? Type :fail node/etcd-1, and press Space.
-      - Two of them die? Type :fail node/etcd-1 and :fail node/etcd-2, and press y.
+      - Two of them die? Type :fail node/etcd-1 and :fail node/etcd-2.
 
   - title: The whole picture
     cluster: {masters: 3, workers: 2}

@@ -41,7 +41,7 @@ struct FaultActions: ContextReader {
       return [.say(whyNoTarget, .warn)]
     }
     return [
-      observation.isBroken(target) ? .send(healing(of: target)) : injectByKey(Fault(target))
+      observation.isBroken(target) ? .send(healing(of: target)) : injectUnlessFinal(Fault(target))
     ]
   }
 
@@ -59,8 +59,8 @@ struct FaultActions: ContextReader {
     return "f works on a machine, a component or a pod; select one first"
   }
 
-  /// Where undo can take it back, the key asks nothing.
-  private func injectByKey(_ fault: Fault) -> LayerAction {
+  /// Where undo can take it back, `f` and `:fail` ask nothing.
+  private func injectUnlessFinal(_ fault: Fault) -> LayerAction {
     status.history.canUndo ? .send(injection(of: fault)) : injectOrConfirm(fault)
   }
 
@@ -124,7 +124,7 @@ struct FaultActions: ContextReader {
     do throws(FaultProblem) {
       let fault = try Fault(words: words)
       guard case .process("masters", let name) = fault.target else {
-        return [injectOrConfirm(fault)]
+        return [injectUnlessFinal(fault)]
       }
       let faults = snapshot.masters.map { Fault(.process(host: $0, name: name), fault.effect) }
       return [.send(.applyAll(faults.map(Input.fail), name: "\(name) fails on every master"))]

@@ -15,8 +15,6 @@ press enter
 press :
 type fail node/master-2
 press enter
-see Quorum will be lost
-press y
 press :
 type fail node/master-3
 press enter

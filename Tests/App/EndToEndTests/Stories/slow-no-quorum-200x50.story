@@ -15,8 +15,6 @@ press enter
 press :
 type fail etcd/master-3
 press enter
-see Quorum will be lost
-press y
 press :
 type create configmap a --server=https://master-2:6443
 press enter

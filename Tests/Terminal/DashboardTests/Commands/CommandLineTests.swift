@@ -54,12 +54,19 @@ struct CommandLineTests {
     #expect(desk.deployments == ["cache"] && desk.text.contains("UP-TO-DATE"))
   }
 
-  @Test func cancellingDropsTheRemainingLines() {
+  @Test func cancellingDropsTheRemainingLines() throws {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    let backup = folder.url.appendingPathComponent("backup.db")
     var desk = Desk()
     desk.paste("delete deploy web\n")
     desk.press("esc")
-    desk.enter("fail node/master-1\nfail node/master-2\nfail node/worker-1\n")
-    #expect(desk.text.contains("Quorum will be lost"))
+    let lines = [
+      "fail node/worker-2", "etcdctl snapshot save \(backup.path)",
+      "etcdutl snapshot restore \(backup.path)", "fail node/worker-1",
+    ]
+    desk.enter(lines.joined(separator: "\n") + "\n")
+    #expect(desk.text.contains("etcd will be restored"), "\(desk.text)")
     desk.press("esc")
     desk.settle()
     #expect(desk.deployments.count == 2 && desk.state.observation.faults.count == 1)

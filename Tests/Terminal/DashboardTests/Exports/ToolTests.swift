@@ -256,13 +256,8 @@ import Themes
     #expect(faults.contains("worker-2 loses power (heal node/worker-2)"))
 
     _ = answer("fail node/master-1")
-    let question = answer("fail node/master-2")
-    #expect(question.contains("Quorum will be lost: "))
-    let kept = answer("faults")
-    #expect(kept.contains("nothing was done to master-2"), "\(kept)")
-    #expect(!kept.contains("heal node/master-2"), "another line is no yes")
-    _ = answer("fail node/master-2")
-    let done = answer("y") + answer("faults")
+    let done = answer("fail node/master-2") + answer("faults")
+    #expect(!done.contains("Quorum will be lost"), "undo can take it back")
     #expect(done.contains("master-2 loses power (heal node/master-2)"))
   }
 

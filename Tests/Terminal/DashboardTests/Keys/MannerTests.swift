@@ -399,8 +399,8 @@ import Testing
     desk.command("fail link/\(leader)/\(others[0]) cut")
     #expect(desk.text.contains("2/3 healthy, quorum 2, can lose 0"))
     desk.command("fail node/\(others[1])")
-    #expect(desk.text.contains("Quorum will be lost"))
-    desk.press("esc")
+    #expect(desk.text.contains("no etcd quorum"), "\(desk.text)")
+    desk.command("heal node/\(others[1])")
     // Naming the link in the opposite direction refers to the same fault.
     desk.command("heal link/\(others[0])/\(leader)")
     #expect(desk.state.observation.faults.isEmpty)

@@ -100,8 +100,9 @@ struct WireTests {
   @Test func aLineTypedOverAQuestionIsNotTakenAsKeys() {
     var desk = Desk(picture: (80, 24))
     desk.command("fail node/master-1")
-    desk.command("fail node/master-2")
-    #expect(desk.text.contains("Quorum will be lost"))
+    desk.loop.edit { $0.state.perform([.openMenu(.faults(.host("master-2")))]) }
+    desk.press("enter")
+    #expect(desk.text.contains("Quorum will be lost"), "\(desk.text)")
     desk.type(":")
     #expect(desk.text.contains("canceled") && desk.state.prompt != nil, "\(desk.text)")
     desk.type("get deploy")

@@ -1,4 +1,4 @@
-# The key f costs the quorum at once, since that can be undone. A typed fault asks first.
+# The key f and a typed fault cost the quorum at once, since that can be undone.
 run --paused --masters 3 --workers 1
 see PAUSE
 press 5 f l f
@@ -7,7 +7,7 @@ press backspace
 gone NO ETCD QUORUM
 type :fail etcd/master-3
 press enter
-see Quorum will be lost
-press esc
-gone Quorum will be lost
+see NO ETCD QUORUM
+press backspace
+gone NO ETCD QUORUM
 see 1 fault
