@@ -80,8 +80,13 @@ struct HubRow {
     let name = context.clientLabels.fitting(most)
     let isAbove = name.count + signWidth > room && roomAbove > room
     let signs = picture.isAscii ? [">", "v"] : ["▶", "▼"]
-    let words = [" \(name) \(signs[isAbove ? 1 : 0]) ", name].fitting(max(room, roomAbove))
     let isLit = isUserSending || isActing(.laptop)
+    // A worker's wire that began at the sign would seem to be kubectl's.
+    let meetsWire = isBar && name.count + signWidth > tapsBelow.min() ?? width
+    let first = plan.workers.first.map { context.observation.nodes[$0].name }
+    let isInUse = first.map { picture.path?.touches($0, in: context.cluster) == true } ?? false
+    let sign = meetsWire && isInUse && !isLit ? "" : signs[isAbove ? 1 : 0] + " "
+    let words = [" \(name) \(sign)", name].fitting(max(room, roomAbove))
     let label = picture.label([words], picture.theme[isLit ? .boxActor : .boxPlain])
     return End(box: tagged(label.width(.fit), as: .laptop), isAbove: isAbove)
   }

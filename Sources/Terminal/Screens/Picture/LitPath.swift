@@ -38,6 +38,12 @@ struct LitPath {
     path.messages(of: .request).contains { $0.from == process }
   }
 
+  /// Whether one of its messages leaves or reaches a machine.
+  func touches(_ machine: String, in cluster: ClusterView) -> Bool {
+    let ends = path.legs.flatMap(\.messages).flatMap { [$0.from, $0.to] }.compactMap(\.self)
+    return ends.contains { cluster.hosts[cluster.processes[$0].host].name == machine }
+  }
+
   /// Whether the way has passed through a process so far.
   func passes(_ process: ProcessID) -> Bool {
     let isSource = path.legs.first?.messages.first?.from == process
