@@ -29,7 +29,7 @@ extension Benchmark {
       ])
   }
 
-  private static func applications(count: Int) -> [ManifestDocument] {
+  static func applications(count: Int) -> [ManifestDocument] {
     let text = (0..<count).map { number in
       """
       ---
@@ -53,7 +53,7 @@ extension Benchmark {
     return (try? ManifestReader.read(text: text.joined(), file: "applications.yaml")) ?? []
   }
 
-  private static func simulate(_ options: ClusterSession.Options) {
+  static func simulate(_ options: ClusterSession.Options) {
     var timeline = Timeline(.poweredOn(options.spec))
     var setup = Setup(manifests: options.manifests, isFast: true)
     while setup.stage != .done {
@@ -75,7 +75,7 @@ extension Benchmark {
     while loop.session.isBooting { _ = loop.turn(on: IdleTerminal(), clock: realNow) }
   }
 
-  private static func realNow() -> UInt64 { DispatchTime.now().uptimeNanoseconds / 1000 }
+  static func realNow() -> UInt64 { DispatchTime.now().uptimeNanoseconds / 1000 }
 }
 
 /// It takes every frame, and nobody types on it.

@@ -28,7 +28,7 @@ package struct Benchmark: Sendable {
   package static let onRequest: [Benchmark] =
     classes.dropFirst() + [
       converge1000Defaults, converge5000, views5000, link10, link1000, history, whatIf100,
-      whatIf300, undos1000,
+      whatIf300, undos1000, waits,
     ]
 
   #if Gateways
