@@ -104,6 +104,7 @@ public struct App: Sendable {
     return isActive
   }
 
+  /// Uses idle time to find the next step for NEXT. `N` goes on from there.
   package mutating func lookAhead(while hasTime: () -> Bool) {
     let isShown = state.needsForecast
     updateSession { $0.lookAhead(isShown: isShown, while: hasTime) }

@@ -53,12 +53,13 @@ extension ClusterSession {
 
   // MARK: The next step
 
-  /// Carries out the command `nextStep`. It pauses, and `seekStep` does the rest from the same turn on.
+  /// `perform` calls this for the command `nextStep`. It pauses, and `seekStep` does the rest from the same turn on.
   mutating func startStep() {
     let skips = story.skipsSideEffects(in: surroundings)
     startSeek(.step(.nextStep(skipsSideEffects: skips)))
   }
 
+  /// `advance` calls this in each turn, until the seek has ended.
   mutating func seekStep(_ begun: StoryGoal, _ hasTime: () -> Bool) {
     var goal = begun
     switch pursue(&goal, while: hasTime) {
@@ -74,6 +75,7 @@ extension ClusterSession {
     }
   }
 
+  /// Goes on to the end of the step, which is what its frame shows, and reports it.
   private mutating func tell(_ entry: Storyteller.Entry, after start: Tick) {
     clock.endSeek()
     reach(.telling(entry))

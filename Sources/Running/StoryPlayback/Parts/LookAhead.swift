@@ -224,10 +224,10 @@ struct LookAhead: Sendable {
   }
 
   private mutating func deliver(through horizon: Tick) {
-    let deliveriesAtOnce = 200
+    let deliveriesPerTimeCheck = 200
     let hasMore =
-      script?.play(on: &copy, through: horizon, atMost: deliveriesAtOnce)
-      ?? copy.skipToRecord(through: horizon, atMost: deliveriesAtOnce)
+      script?.play(on: &copy, through: horizon, atMost: deliveriesPerTimeCheck)
+      ?? copy.skipToRecord(through: horizon, atMost: deliveriesPerTimeCheck)
     hasSceneEnded = script?.hasSceneEnded == true
     reached = max(reached, hasMore ? copy.now : horizon)
     delivered = copy.world.events

@@ -13,7 +13,7 @@ enum Pacing: Pursuit {
   case delivering(through: Tick, made: Int)
   case showing(FrameCompletion)
 
-  private static let deliveriesAtOnce: Int = 64
+  private static let deliveriesPerTimeCheck: Int = 64
 
   mutating func proceed(
     _ player: inout StoryPlayer, on timeline: Timeline, in surroundings: Surroundings,
@@ -47,7 +47,7 @@ enum Pacing: Pursuit {
       if hasDelivered != nil, player.stopsForStep(on: timeline, in: surroundings, while: hasTime) {
         goesOn = false
       }
-      if goesOn, made > 0, made.isMultiple(of: Self.deliveriesAtOnce) { goesOn = hasTime() }
+      if goesOn, made > 0, made.isMultiple(of: Self.deliveriesPerTimeCheck) { goesOn = hasTime() }
       guard goesOn else { return showDueStep(after: 0) }
       guard player.mayDeliver(in: surroundings) else {
         return proceed(&player, on: timeline, in: surroundings, hasDelivered: false, while: hasTime)

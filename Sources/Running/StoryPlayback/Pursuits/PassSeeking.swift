@@ -31,7 +31,7 @@ struct PassSeeking: Pursuit {
 
   /// After this long, a pass's write is shown as an attempt.
   private static let writeTime: TimeSpan = .seconds(2)
-  private static let deliveriesAtOnce: Int = 256
+  private static let deliveriesPerTimeCheck: Int = 256
 
   init(after number: UInt64, by deadline: Tick) {
     seen = number
@@ -47,7 +47,7 @@ struct PassSeeking: Pursuit {
     if found == nil {
       guard hasDelivered != false else { return .done(.missed) }
       made = hasDelivered == nil ? 0 : made + 1
-      if made > 0, made.isMultiple(of: Self.deliveriesAtOnce), !hasTime() { return .hold }
+      if made > 0, made.isMultiple(of: Self.deliveriesPerTimeCheck), !hasTime() { return .hold }
       let next = world.passes.after(seen).first { PassReading($0, in: world).isShown }
       found = next.map { Found($0, in: world) }
       seen = max(seen, world.passes.total)

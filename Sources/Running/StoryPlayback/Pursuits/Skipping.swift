@@ -12,7 +12,7 @@ struct Skipping: Pursuit {
 
   /// It gives up on a story that is still going on after this time.
   private static let longestSkip: TimeSpan = .minutes(30)
-  private static let deliveriesAtOnce: UInt64 = 64
+  private static let deliveriesPerTimeCheck: UInt64 = 64
 
   init(start: Tick) { self.start = start }
 
@@ -21,7 +21,7 @@ struct Skipping: Pursuit {
     hasDelivered: Bool?, while hasTime: () -> Bool
   ) -> ClockRequest {
     if hasDelivered == true {
-      let isTimeToAsk = timeline.world.events.isMultiple(of: Self.deliveriesAtOnce)
+      let isTimeToAsk = timeline.world.events.isMultiple(of: Self.deliveriesPerTimeCheck)
       return isTimeToAsk && !hasTime() ? .hold : .deliver(through: goal)
     }
     if hasDelivered == false, !hasTime() { return .hold }

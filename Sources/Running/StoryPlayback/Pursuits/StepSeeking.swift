@@ -5,13 +5,14 @@ import Inspection
 import Story
 
 /// Goes to the step that NEXT names. The clock moves only once it is known that something does.
+/// `StoryPlayer.work` runs this for the goal `nextStep`.
 indirect enum StepSeeking: Pursuit {
   case finding(skipsSideEffects: Bool)
   case going(to: Storyteller.Entry, since: Tick)
 
   /// A download or a real client may delay a step. After this long, it is not coming.
   private static let mostDelay: TimeSpan = .seconds(5)
-  private static let deliveriesAtOnce: UInt64 = 64
+  private static let deliveriesPerTimeCheck: UInt64 = 64
 
   mutating func proceed(
     _ player: inout StoryPlayer, on timeline: Timeline, in surroundings: Surroundings,
@@ -20,7 +21,7 @@ indirect enum StepSeeking: Pursuit {
     switch self {
     case .finding: return find(&player, on: timeline, in: surroundings, while: hasTime)
     case .going(let goal, let start):
-      let isTimeToAsk = timeline.world.events.isMultiple(of: Self.deliveriesAtOnce)
+      let isTimeToAsk = timeline.world.events.isMultiple(of: Self.deliveriesPerTimeCheck)
       if hasDelivered != nil, isTimeToAsk, !hasTime() { return .hold }
       return Self.request(toward: goal, since: start, on: timeline)
     }
@@ -59,6 +60,7 @@ indirect enum StepSeeking: Pursuit {
   )
     -> ClockRequest
   {
+    // Zero unless a bug is planted.
     let lead = goal.plantedLead(in: timeline.world)
     let isRecorded = timeline.world.trace.total >= goal.step.id.rawValue || lead > .zero
     if isRecorded, timeline.now + lead >= goal.step.at {

@@ -84,7 +84,7 @@ public struct DashboardLoop {
   private var typedAhead: [Key] = []
   private var lastDraw: UInt64 = 0
   /// Whether the state has changed since the last frame was drawn.
-  private var isStale: Bool = false
+  private var isFramePutOff: Bool = false
   /// Whether the simulation has had no turn yet, or none since keys were answered.
   private var owesSimulation: Bool = true
   /// The previous frame's buffer, reused for the next frame. Freed memory is taken by the growing
@@ -169,7 +169,9 @@ public struct DashboardLoop {
   /// If the loop would only wait for a key, does a slice of the work of opening the next scene.
   /// Returns whether to call it again.
   package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
-    guard !owesSimulation, keyTimeout(at: lastDraw, isStale: isStale) < 0 else { return false }
+    guard !owesSimulation, keyTimeout(at: lastDraw, isFramePutOff: isFramePutOff) < 0 else {
+      return false
+    }
     return keepingFrame { $0.app.updateSessionUnseen { $0.prepareNextScene(while: hasTime) } }
   }
 
@@ -188,7 +190,7 @@ public struct DashboardLoop {
     files.finish(session).error ?? answers?.update([])
   }
 
-  /// Runs one iteration: handles the keys, advances the world and returns the frame.
+  /// What `turn` does, for tests and tools that have no terminal. Returns the frame.
   ///
   /// - Parameter clock: returns real microseconds; it is polled while the world runs.
   package mutating func frame(
@@ -245,7 +247,8 @@ public struct DashboardLoop {
     }
   }
 
-  /// Waits for keys or the next frame, and handles them. Returns false once the user quits.
+  /// Waits for keys or the next frame, handles the keys, advances the session and draws. Returns false
+  /// once the user quits.
   ///
   /// - Parameter isKeyWaiting: ends the simulation's share of the turn early.
   package mutating func turn(
@@ -258,7 +261,8 @@ public struct DashboardLoop {
     let keys =
       typedAhead
       + Self.keys(
-        from: terminal, within: waitsForKey ? keyTimeout(at: clock(), isStale: isStale) : 0)
+        from: terminal,
+        within: waitsForKey ? keyTimeout(at: clock(), isFramePutOff: isFramePutOff) : 0)
     typedAhead = []
     if let below = keeper.frame(under: keys, in: state, size: terminal.size),
       mayPutOffFrame(at: clock())
@@ -281,7 +285,7 @@ public struct DashboardLoop {
     owesSimulation = session.sharesItsCore && !keys.isEmpty && terminal.nextFrame == .wanted
     if owesSimulation {
       present(on: terminal, clock)
-      isStale = true
+      isFramePutOff = true
       return true
     }
     let wasBooting: Bool = session.isBooting
@@ -292,16 +296,16 @@ public struct DashboardLoop {
     files.run?.isInHurry = false
     // A frame would show nothing new, and take the copy's time.
     if keys.isEmpty, wasOnlyLookingAhead, isOnlyLookingAhead, !hasClientWaiting { return true }
-    let mayWait = state.isBusy || hasClientWaiting || isStale || state.isMarkTravelling
+    let mayWait = state.isBusy || hasClientWaiting || isFramePutOff || state.isMarkTravelling
     let showsOnlyProgress = session.isBooting || session.seek != nil
     let interval: UInt64 = showsOnlyProgress ? max(frameTime, state.slowInterval) : frameInterval
-    isStale =
+    isFramePutOff =
       keys.isEmpty && mayWait && wasBooting == session.isBooting && clock() < lastDraw + interval
     switch terminal.nextFrame {
-    case .wanted: if !isStale { present(on: terminal, clock) }
-    case .later: isStale = true
+    case .wanted: if !isFramePutOff { present(on: terminal, clock) }
+    case .later: isFramePutOff = true
     case .unseen:
-      isStale = false
+      isFramePutOff = false
       lastDraw = clock()
     }
     return true
@@ -329,7 +333,7 @@ public struct DashboardLoop {
   private var frameInterval: UInt64 { isCalm ? max(frameTime, Self.calmFrameTime) : frameTime }
 
   private var isOnlyLookingAhead: Bool {
-    session.isLookingAhead && !state.isBusy && !isStale && state.investigations.isEmpty
+    session.isLookingAhead && !state.isBusy && !isFramePutOff && state.investigations.isEmpty
       && !state.isMarkTravelling
   }
 
@@ -369,7 +373,7 @@ public struct DashboardLoop {
       _ = advance(clock)
       app.updateSessionUnseen { logins.serve(&$0) }
       lastDraw = clock()
-      let wait = keyTimeout(at: lastDraw, isStale: false)
+      let wait = keyTimeout(at: lastDraw, isFramePutOff: false)
       return logins.hasClients && wait != 0 ? 5 : wait
     }
     app.updateSession { logins.shut(&$0) }
@@ -384,19 +388,19 @@ public struct DashboardLoop {
       guard session.gateway != nil else { return -1 }
       _ = advance(clock)
       lastDraw = clock()
-      return keyTimeout(at: lastDraw, isStale: false)
+      return keyTimeout(at: lastDraw, isFramePutOff: false)
     }
   }
 
   /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
-  func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
+  func keyTimeout(at now: UInt64, isFramePutOff: Bool) -> Int {
     if session.needsFullSpeed { return 0 }
     if session.isLookingAhead || session.isPreparingBeats { return 0 }
     if let interval = session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
     let isAsking = !state.investigations.isEmpty
     let isMoving = state.isAnimatingSlowMotion || state.isMarkTravelling
-    guard state.isBusy || isStale || isAsking || isMoving || state.hasFreshAnswer
+    guard state.isBusy || isFramePutOff || isAsking || isMoving || state.hasFreshAnswer
     else {
       if analysis != nil { return 100 }
       return session.isOnCall || files.isIndexBehind ? 500 : -1
@@ -429,7 +433,7 @@ public struct DashboardLoop {
   }
 
   private mutating func present(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
-    // A seek refreshes the views only now and then.
+    // A seek refreshes the views only now and then, so catch up before drawing.
     if session.seek != nil { state.refresh() }
     let size = terminal.size
     let frame: ScreenFrame

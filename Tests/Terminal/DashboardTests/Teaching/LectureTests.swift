@@ -79,10 +79,10 @@ struct LectureTests {
     desk.frame(keys: [.pageDown])
     play(&desk)
     desk.settle()
-    #expect(desk.loop.keyTimeout(at: desk.state.realNow, isStale: false) >= 0)
+    #expect(desk.loop.keyTimeout(at: desk.state.realNow, isFramePutOff: false) >= 0)
     desk.sleep(microseconds: 1_000_000)
     desk.frame()
-    #expect(desk.loop.keyTimeout(at: desk.state.realNow, isStale: false) < 0)
+    #expect(desk.loop.keyTimeout(at: desk.state.realNow, isFramePutOff: false) < 0)
   }
 
   @Test func onceItsSummaryIsReachedItOpensAtItsBeginning() throws {
