@@ -32,6 +32,8 @@ package struct ChartMeter: Sendable {
   private var lastLookAt: Tick
   /// Whether anything but a heartbeat has been recorded since then.
   private var isStirred: Bool = false
+  /// Whether many workloads have all been up.
+  private var hasStarted: Bool = false
 
   /// The copy advances in short slices for a while after an input, or any write but a heartbeat.
   private static let shortSlice: TimeSpan = .milliseconds(20)
@@ -40,6 +42,7 @@ package struct ChartMeter: Sendable {
   /// A server begins to listen without any record, so the meter also looks at these intervals.
   private static let looksWhileRestless: TimeSpan = .seconds(1)
   private static let looksAtRest: TimeSpan = .seconds(10)
+  private static let manyWorkloads: Int = 16
 
   /// - Parameter first: the input with which the story begins.
   package init(_ timeline: Timeline, fromInput first: Int) {
@@ -128,7 +131,8 @@ package struct ChartMeter: Sendable {
     census = present
     if isNews { lastNewsAt = world.now }
     let interval = isRestless ? Self.looksWhileRestless : Self.looksAtRest
-    if isNews || isStirred && wasInAftermath || world.now - lastLookAt >= interval {
+    let isEager = (isNews || isStirred && wasInAftermath) && !isStartingLargeApplication
+    if isEager || world.now - lastLookAt >= interval {
       lastLookAt = world.now
       isStirred = false
       keep(Sample(of: world))
@@ -144,12 +148,19 @@ package struct ChartMeter: Sendable {
     }
   }
 
+  /// Many workloads that start from nothing write all the time, and have yet nothing to lose.
+  private var isStartingLargeApplication: Bool {
+    points[0].sample.workloads.isEmpty && latest.workloads.count >= Self.manyWorkloads
+      && !hasStarted && world.activeFaults.isEmpty
+  }
+
   private var isRestless: Bool {
     isStirred || latest.reading(in: .users) != nil || latest.reading(in: .dns) != nil
       || world.activeFaults.contains { if case .flap = $0.effect { true } else { false } }
   }
 
   private mutating func keep(_ sample: Sample) {
+    hasStarted = hasStarted || sample.workloads.count >= Self.manyWorkloads && sample.isFine
     if sample != latest { points.append(Chart.Point(at: world.now, sample: sample)) }
   }
 }

@@ -198,7 +198,8 @@ extension AppState {
     // Plain mode says nothing about a boot.
     guard hasScreen || !status.opening.isBooting else { return }
     let isRecent = realNow < lastRefresh + slowInterval
-    if status.clock.isSeeking, isRecent, hasScreen { return }
+    // A seek also refreshes before each frame, which is enough where that is dear.
+    if status.clock.isSeeking, isRecent || observation.isCrowded, hasScreen { return }
     let mayWait = observation.isCrowded && isRecent || isNearlyFresh
     // Views read etcd's members live, so refresh at once when the healthy count changes to keep the
     // quorum line consistent with them.
@@ -209,7 +210,8 @@ extension AppState {
 
   /// The real microseconds between two refreshes during a boot or a seek, and of a crowded cluster.
   package var slowInterval: UInt64 {
-    status.opening.isBooting && observation.isCrowded ? 1_000_000 : 250_000
+    let showsOnlyProgress = status.opening.isBooting || status.clock.isSeeking
+    return showsOnlyProgress && observation.isCrowded ? 1_000_000 : 250_000
   }
 
   /// Whether the snapshot is a moment old, and nothing that a viewer could follow has happened since.
