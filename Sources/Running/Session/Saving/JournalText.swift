@@ -46,6 +46,10 @@ struct JournalText {
     return UInt32(truncatingIfNeeded: digest.value)
   }
 
+  static func hasWholeHeader(_ recording: [UInt8]) -> Bool {
+    recording.firstRange(of: lastHeaderLine.utf8) != nil
+  }
+
   static func line(for checksum: UInt32) -> String {
     checksumStart + String(checksum, radix: 16) + "\n"
   }

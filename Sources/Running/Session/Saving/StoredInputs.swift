@@ -91,11 +91,11 @@ struct StoredInputs: Sendable {
   func run(of id: BranchID) throws -> (run: RecordedRun, losses: [String]) {
     do { return try salvagedRun(of: id) } catch {
       // What the parser makes of a damaged header would not name the cause.
-      guard let line = journal?.damagedLine else { throw error }
+      let isCutShort = journal?.recording(of: id).map { !JournalText.hasWholeHeader($0) } == true
+      guard isCutShort || journal?.damagedLine != nil else { throw error }
       throw ManifestProblem(
         SourceLocation(file: path(of: id)),
-        "the journal is damaged in line \(line), so the run's start is missing. "
-          + "The file is kept as it is")
+        "the journal is damaged, and the run's start is missing. The file is kept as it is")
     }
   }
 
