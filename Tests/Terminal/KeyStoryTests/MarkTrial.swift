@@ -103,6 +103,8 @@ struct MarkTrial {
     }
     var network = console
     network.looksAhead = false
+    // A command that has failed meanwhile shows its output.
+    if !network.state.overlays.isEmpty { network.press("esc") }
     network.press("7")
     let rows = network.screen(width: Self.size.width, height: Self.size.height)
       .split(separator: "\n").filter { $0.contains(/^.{1,3}(web|cache) +ClusterIP/) }
