@@ -17,8 +17,8 @@ extension Benchmark {
         ("bytes", .integer(Int64(undone.bytes))),
         ("bytesRatio", .number(decimal(Double(undone.bytes) / Double(plain.bytes)))),
         ("moreOpenFiles", .integer(Int64(undone.openFiles - plain.openFiles))),
-        ("slowestSaveForAKeyMs", .number(decimal(undone.slowestSaveForKey * 1000))),
-        ("slowestSaveMs", .number(decimal(undone.slowestSave * 1000))),
+        ("slowestSaveForAKeyMs", .number(decimal(undone.slowestSaveForKey / 1000))),
+        ("slowestSaveMs", .number(decimal(undone.slowestSave / 1000))),
         ("resumeRatio", .number(decimal(undone.resumeTime / plain.resumeTime))),
       ])
   }
@@ -29,7 +29,7 @@ private struct SavedRunCost {
   let bytes: Int
   let openFiles: Int
   let resumeTime: Double
-  /// In seconds: what comes between a key and its frame, and what follows the frame.
+  /// In microseconds: what comes between a key and its frame, and what follows the frame.
   let slowestSaveForKey: Double
   let slowestSave: Double
 
