@@ -13,6 +13,13 @@ struct Streak {
     total = holds ? total + span : total
   }
 
+  /// Says that it has held for so long, although it seemed to pause.
+  mutating func extend(to span: Span) {
+    current = max(current, span)
+    longest = max(longest, current)
+    total = max(total, longest)
+  }
+
   /// `for 5m48s`, or `and does not recover`.
   var words: String {
     guard !holds else { return "and does not recover" }

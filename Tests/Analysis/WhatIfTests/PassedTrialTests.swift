@@ -203,16 +203,14 @@ struct PassedTrialTests {
   @Test(.enabled(if: Repository.playsLongTests)) func whatPassesHasNoOutage() throws {
     let seeds: [UInt64] = Array(Repository.sweep(1...24, cutTo: 5))
     let results = try seeds.map { try disagreements(seed: $0) }
-    for (seed, result) in zip(seeds, results) {
-      let atProxy = result.wrong.filter { $0.hasSuffix(": front") }
-      #expect(result.wrong == atProxy)
-      withKnownIssue("`ErrorPages` counts a proxy's failure only if all its attempts fail") {
-        #expect(atProxy == [])
-      } when: {
-        [9, 11].contains(seed)
-      }
-    }
+    #expect(results.flatMap(\.wrong) == [])
     #expect(results.reduce(0) { $0 + $1.played } >= results.count)
+  }
+
+  /// In these seeds, a proxy calls a workload that has accepted its findings and loses some pods.
+  @Test(.enabled(if: Repository.playsLongTests), arguments: [9, 11] as [UInt64])
+  func aPartialOutageIsSeenThroughAProxy(seed: UInt64) throws {
+    #expect(try disagreements(seed: seed).wrong == [])
   }
 
   @Test func theSeedsCoverEachFeature() {

@@ -29,6 +29,14 @@ extension Answer {
     self.init(part: part, percent: failure == nil ? 100 : 0, failure: failure, reason: reason)
   }
 
+  /// For single requests, in which nil stands for a success. Nil if there are none.
+  init?(part: Int, results: [ConnectionFailure?], reason: String) {
+    let shares = results.map {
+      (answer: Answer(part: part, failure: $0, reason: reason), weight: 1)
+    }
+    self.init(part: part, shares: shares)
+  }
+
   /// For requests that are divided by weight. Nil if there are no shares.
   init?(part: Int, shares: [(answer: Answer, weight: Int)]) {
     guard let worst = shares.map(\.answer).min(by: { $0.percent < $1.percent }) else { return nil }

@@ -76,16 +76,18 @@ struct RequestSender {
     }
     let host = endpoint?.nodeName.flatMap(world.host(named:))
     var pages = ErrorPages(followsEveryProxy: true)
-    let ports = service.spec.ports.map { port -> ConnectionFailure? in
+    let ports = service.spec.ports.map { port -> [ConnectionFailure?] in
       let backend = world.backends(of: service.key, portName: port.name).first {
         endpoint?.addresses.contains($0.ip) == true
       }
-      guard let host, let backend else { return .noEndpoint }
-      return world.outcome(from: host.id, to: backend) ?? pages.failure(at: backend, in: world)
+      guard let host, let backend else { return [.noEndpoint] }
+      let obstacle = world.outcome(from: host.id, to: backend)
+      return pages.results(at: backend, unless: obstacle, in: world)
     }
     let address: ConnectionFailure? = host?.isPowered == true ? nil : .noEndpoint
-    return ([address] + ports).enumerated().map {
-      Answer(part: $0, failure: $1, reason: "\(member).\(service.key.name) does not answer")
+    let reason = "\(member).\(service.key.name) does not answer"
+    return ([[address]] + ports).enumerated().compactMap {
+      Answer(part: $0, results: $1, reason: reason)
     }
   }
 
@@ -133,11 +135,10 @@ struct RequestSender {
     case nil:
       let endpoints = (try? world.endpoints(of: route).get()) ?? []
       let policies = world.networkPolicies
-      let shares = endpoints.map { endpoint -> (answer: Answer, weight: Int) in
-        let failure = world.failure(ofProxyAt: endpoint, policies, Reach.unlimited, page: path)
-        return (Answer(part: 0, failure: failure, reason: "\(name) does not answer"), 1)
+      let results = endpoints.flatMap {
+        world.results(ofProxyAt: $0, policies, Reach.unlimited, page: path)
       }
-      return Answer(part: 0, shares: shares) ?? unusable
+      return Answer(part: 0, results: results, reason: "\(name) does not answer") ?? unusable
     }
   }
 }

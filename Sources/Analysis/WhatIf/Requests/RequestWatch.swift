@@ -35,6 +35,8 @@ struct RequestWatch {
     var lostSeconds: Double = 0
     var lastTotalFailure: Answer?
     var lastFailure: Answer?
+    /// When a request first failed since a pod last changed.
+    var firstFailureAt: Tick?
   }
 
   private struct Record {
@@ -75,6 +77,9 @@ struct RequestWatch {
       records[place]?.changedAt = now
       records[place]?.nextCall = now
       records[place]?.waitsForNews = false
+      for part in entrances[place].parts.indices {
+        records[place]?.parts[part].firstFailureAt = nil
+      }
     }
   }
 
@@ -179,6 +184,12 @@ struct RequestWatch {
       record.parts[index].some.holds = counts
       record.parts[index].failingShare = counts ? Double(100 - percent) / 100 : 0
       if counts { record.parts[index].lastFailure = answer }
+      if counts, entrance.isIndirect {
+        // A proxy asks one upstream pod by chance, so a good answer between two failures ends nothing.
+        let first = record.parts[index].firstFailureAt ?? world.now
+        record.parts[index].firstFailureAt = first
+        record.parts[index].some.extend(to: world.now - first)
+      }
       if percent == 0 { record.parts[index].lastTotalFailure = answer }
     }
     record.nextCall = nextCall(after: record, isIndirect: entrance.isIndirect, at: world.now)

@@ -8,35 +8,43 @@ import SimulationKernel
 /// Finds the endpoints that accept a user's request, and then answer it with an error. It asks each
 /// endpoint of one world only once.
 package struct ErrorPages {
-  private var known: [(ip: String, port: Int32, status: Int?)] = []
+  private var known: [(ip: String, port: Int32, statuses: [Int?])] = []
 
   /// A proxy's upstream may be chosen by chance, so one failure says little.
-  private static let proxiedAttempts: UInt64 = 8
+  private static let proxiedAttempts: Int = 8
 
   private let followsEveryProxy: Bool
   private let path: String
 
   /// - Parameter followsEveryProxy: false asks a proxy's upstream only in a small cluster, which is
-  ///   cheap to copy.
+  ///   cheap to copy, and only until it gives one good answer.
   package init(followsEveryProxy: Bool = false, path: String = "/") {
     self.followsEveryProxy = followsEveryProxy
     self.path = path
   }
 
-  /// For a connection that the backend has accepted.
+  /// For a connection that the backend has accepted. Nil if any request succeeds.
   package mutating func failure(at backend: Backend, in world: World) -> ConnectionFailure? {
-    status(at: backend, in: world).map { $0 == Page.forbidden ? .forbidden : .serverError }
+    status(at: backend, in: world).map(Self.failure)
   }
 
-  /// Nil unless the backend answers with an error that its users would call an outage.
+  /// What becomes of a few requests, of which each backend gets equally many. A proxy may fail only
+  /// some of them.
+  ///
+  /// - Parameter obstacle: what keeps them from reaching the backend.
+  package mutating func results(
+    at backend: Backend, unless obstacle: ConnectionFailure?, in world: World
+  ) -> [ConnectionFailure?] {
+    guard followsEveryProxy else { return [obstacle ?? failure(at: backend, in: world)] }
+    let results =
+      obstacle != nil ? [obstacle] : statuses(at: backend, in: world).map { $0.map(Self.failure) }
+    return (0..<Self.proxiedAttempts).map { results[$0 % results.count] }
+  }
+
+  /// Nil unless the backend answers every request with an error that its users would call an outage.
   package mutating func status(at backend: Backend, in world: World) -> Int? {
-    guard !backend.isUDP else { return nil }
-    if let entry = known.first(where: { $0.ip == backend.ip && $0.port == backend.port }) {
-      return entry.status
-    }
-    let status = ask(world.located(backend), in: world)
-    known.append((backend.ip, backend.port, status))
-    return status
+    let all = statuses(at: backend, in: world)
+    return all.contains(nil) ? nil : all[all.count - 1]
   }
 
   /// Whether the backend's answer is another server's.
@@ -44,13 +52,28 @@ package struct ErrorPages {
     !backend.isUDP && frontPage(of: world.located(backend), in: world) == .proxied
   }
 
-  private func ask(_ backend: Backend, in world: World) -> Int? {
+  private static func failure(for status: Int) -> ConnectionFailure {
+    status == Page.forbidden ? .forbidden : .serverError
+  }
+
+  /// One for each request that was sent, and nil for a good answer. Never empty.
+  private mutating func statuses(at backend: Backend, in world: World) -> [Int?] {
+    guard !backend.isUDP else { return [nil] }
+    if let entry = known.first(where: { $0.ip == backend.ip && $0.port == backend.port }) {
+      return entry.statuses
+    }
+    let statuses = ask(world.located(backend), in: world)
+    known.append((backend.ip, backend.port, statuses))
+    return statuses
+  }
+
+  private func ask(_ backend: Backend, in world: World) -> [Int?] {
     switch frontPage(of: backend, in: world) {
-    case .unremarkable: return nil
-    case .error(let status): return status
+    case .unremarkable: return [nil]
+    case .error(let status): return [status]
     case .proxied:
       guard followsEveryProxy || world.spec.isSmall, let node = world.host(named: backend.nodeName)
-      else { return nil }
+      else { return [nil] }
       return fetch(from: backend, by: node.ip, on: world)
     }
   }
@@ -65,17 +88,17 @@ package struct ErrorPages {
       time: world.time(of: runtime.id))
   }
 
-  /// The status of real requests on a copy, if all of them meet a server error.
-  private func fetch(from backend: Backend, by client: String, on world: World) -> Int? {
+  /// Sends real requests on a copy.
+  private func fetch(from backend: Backend, by client: String, on world: World) -> [Int?] {
     var copy = world
     var request = FrontPage.request(to: backend.ip, port: backend.port, path: path)
-    var status: Int?
+    var statuses: [Int?] = []
     for attempt in 0..<Self.proxiedAttempts {
-      request.attempt = attempt
+      request.attempt = UInt64(attempt)
       let page = copy.page(for: request, at: backend, from: client, cause: .none)
-      guard page.isServerError else { return nil }
-      status = page.status
+      statuses.append(page.isServerError ? page.status : nil)
+      if !page.isServerError, !followsEveryProxy { break }
     }
-    return status
+    return statuses
   }
 }

@@ -122,7 +122,7 @@ extension World {
     }
   }
 
-  /// The result of a request to each endpoint of an Ingress rule; never empty.
+  /// The results of requests to each endpoint of an Ingress rule; never empty.
   func outcomes(
     of route: IngressRoute, _ policies: [NetworkPolicy],
     _ limits: Reach.Limits = Reach.sampled, readsPages: Bool = true
@@ -174,24 +174,25 @@ extension World {
     switch endpoints {
     case .failure(let failure): [failure]
     case .success(let endpoints):
-      endpoints.spread(limits.endpoints).map {
-        failure(ofProxyAt: $0, policies, limits, page: page)
+      endpoints.spread(limits.endpoints).flatMap {
+        results(ofProxyAt: $0, policies, limits, page: page)
       }
     }
   }
 
-  /// Nil if a request that the cloud's proxy passes to the backend succeeds.
+  /// What becomes of the requests that the cloud's proxy passes to the backend. Nil stands for a
+  /// success.
   ///
   /// - Parameter page: the path to ask for; nil only connects.
-  package func failure(
+  package func results(
     ofProxyAt backend: Backend, _ policies: [NetworkPolicy],
     _ limits: Reach.Limits = Reach.sampled, page: String? = "/"
-  ) -> ConnectionFailure? {
-    guard isAllowed(from: ingressProxy, to: backend, "TCP", by: policies) else { return .denied }
-    if let failure = outcome(from: ingressProxy.host, to: backend) { return failure }
-    guard let page else { return nil }
+  ) -> [ConnectionFailure?] {
+    let passes = isAllowed(from: ingressProxy, to: backend, "TCP", by: policies)
+    let obstacle = passes ? outcome(from: ingressProxy.host, to: backend) : .denied
+    guard let page else { return [obstacle] }
     var pages = ErrorPages(followsEveryProxy: limits.followsEveryProxy, path: page)
-    return pages.failure(at: backend, in: self)
+    return pages.results(at: backend, unless: obstacle, in: self)
   }
 
   /// The nodes that clients run on or come in through: the workers that are on and connected to the
@@ -227,12 +228,12 @@ extension World {
       let backends = forwarding.backends.spread(limits.endpoints)
       if isRetried,
         backends.contains(where: {
-          ways.failure(from: node, at: $0, &check, &pages, in: self) == nil
+          ways.results(from: node, at: $0, &check, &pages, in: self).contains(nil)
         })
       {
         return [nil]
       }
-      return backends.map { ways.failure(from: node, at: $0, &check, &pages, in: self) }
+      return backends.flatMap { ways.results(from: node, at: $0, &check, &pages, in: self) }
     }
     let groups =
       alike.count == 1

@@ -91,11 +91,11 @@ package struct ServiceWays {
       of: frontend, from: client, isNodeAddress: isOuter, isInternal: false)
   }
 
-  /// Nil if a request that a node passes to the backend succeeds.
-  package func failure(
+  /// What becomes of the requests that a node passes to the backend. Nil stands for a success.
+  package func results(
     from node: HostID, at endpoint: Backend, _ check: inout PolicyCheck, _ pages: inout ErrorPages,
     in world: World
-  ) -> ConnectionFailure? {
+  ) -> [ConnectionFailure?] {
     let source = TrafficSource(host: node)
     var backend = endpoint
     backend.isUDP = frontend.protocolName == "UDP"
@@ -103,8 +103,8 @@ package struct ServiceWays {
       isOuter
       ? world.isAllowed(from: source, to: backend, frontend.protocolName, by: check.policies)
       : check.allows(source, to: backend, frontend.protocolName, in: world)
-    guard passes else { return .denied }
-    return world.outcome(from: node, to: backend) ?? pages.failure(at: backend, in: world)
+    let obstacle = passes ? world.outcome(from: node, to: backend) : .denied
+    return pages.results(at: backend, unless: obstacle, in: world)
   }
 }
 

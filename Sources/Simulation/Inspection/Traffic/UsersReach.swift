@@ -48,9 +48,9 @@ extension World {
   package func reaches(ofPortsOfHeadless service: Service, _ limits: Reach.Limits) -> [Reach] {
     var pages = ErrorPages(followsEveryProxy: limits.followsEveryProxy)
     return service.spec.ports.enumerated().compactMap { position, port in
-      let outcomes = backends(of: service.key, portName: port.name).map { backend in
+      let outcomes = backends(of: service.key, portName: port.name).flatMap { backend in
         let node = host(named: backend.nodeName)?.id ?? ingressProxy.host
-        return outcome(from: node, to: backend) ?? pages.failure(at: backend, in: self)
+        return pages.results(at: backend, unless: outcome(from: node, to: backend), in: self)
       }
       var reach = Reach(
         service.reference, .clusterIP, [outcomes.isEmpty ? [.noEndpoint] : outcomes])

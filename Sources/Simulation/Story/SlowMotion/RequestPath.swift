@@ -89,7 +89,7 @@ package struct RequestPath: Sendable {
       var path = RequestPath(entrance, to: service.key, endingIn: obstacle)
       path.node = world.hosts[node].name
       path.choose(among: forwarding?.backends ?? [], sticky: forwarding?.sticky) {
-        ways.failure(from: node, at: $0, &check, &pages, in: world)
+        ways.results(from: node, at: $0, &check, &pages, in: world)[0]
       }
       return path
     }
@@ -107,7 +107,7 @@ package struct RequestPath: Sendable {
       switch endpoints {
       case .failure(let failure): path.obstacle = failure
       case .success(let backends):
-        path.choose(among: backends, sticky: nil) { world.failure(ofProxyAt: $0, policies) }
+        path.choose(among: backends, sticky: nil) { world.results(ofProxyAt: $0, policies)[0] }
       }
       return path
     }
