@@ -50,6 +50,10 @@ private struct Narration {
         if !hasDelivered { timeline.advance(to: end) }
         player.observe(timeline, after: .toldMove)
         goal.note(hasDelivered: hasDelivered)
+      case .run(let end):
+        timeline.advance(to: end)
+        player.observe(timeline, after: .toldMove)
+        goal.note(hasDelivered: false)
       case .deliverUntold: goal.note(hasDelivered: timeline.step())
       case .rewind(let time): timeline.rewind(to: time)
       case .hold: continue

@@ -17,6 +17,7 @@ extension ClusterSession {
     while true {
       switch story.work(toward: &goal, on: playhead.timeline, in: surroundings, while: hasTime) {
       case .deliver(let end): goal.note(hasDelivered: deliverEvent(through: end))
+      case .run(let end): goal.note(hasDelivered: stride(toward: end))
       case .deliverUntold:
         goal.note(hasDelivered: Playhead.move(.delivery(through: .distantFuture), in: &self))
       case .rewind(let time): Playhead.jump(to: .time(time), in: &self)
@@ -38,6 +39,14 @@ extension ClusterSession {
   private mutating func deliverEvent(through end: Tick) -> Bool {
     guard !isPlayingScene else { return stepScript(through: end, isTold: true) && isPlayingScene }
     return Playhead.move(.deliveryOrTime(end), isTold: true, in: &self)
+  }
+
+  /// Returns false once the clock is there.
+  private mutating func stride(toward end: Tick) -> Bool {
+    let longestStride = TimeSpan.milliseconds(100)
+    let next = max(min(end, timeline.now + longestStride), timeline.now)
+    Playhead.move(.to(next), isTold: true, in: &self)
+    return next < end
   }
 
   /// Lets `[` undo a press of `N` or `R`, for as long as the user does nothing else.

@@ -21,15 +21,17 @@ struct Skipping: Pursuit {
     hasDelivered: Bool?, while hasTime: () -> Bool
   ) -> ClockRequest {
     if hasDelivered == true {
-      let isTimeToAsk = timeline.world.events.isMultiple(of: Self.deliveriesPerTimeCheck)
-      return isTimeToAsk && !hasTime() ? .hold : .deliver(through: goal)
+      let isTimeToAsk =
+        surroundings.allowsStrides
+        || timeline.world.events.isMultiple(of: Self.deliveriesPerTimeCheck)
+      return isTimeToAsk && !hasTime() ? .hold : move(in: surroundings)
     }
     if hasDelivered == false, !hasTime() { return .hold }
     repeat {
       if let time = nextStop(&player, on: timeline, in: surroundings, while: hasTime) {
         goal = time
         let isTooFar = time - start >= Self.longestSkip
-        return isTooFar ? .done(.neverEnds(Self.longestSkip)) : .deliver(through: time)
+        return isTooFar ? .done(.neverEnds(Self.longestSkip)) : move(in: surroundings)
       }
       let isWorking = player.isLooking && !player.isStoryOver || player.isChartBehind
       guard isWorking, !player.hasWholeChart(of: timeline) else {
@@ -37,6 +39,10 @@ struct Skipping: Pursuit {
       }
     } while hasTime()
     return .hold
+  }
+
+  private func move(in surroundings: Surroundings) -> ClockRequest {
+    surroundings.allowsStrides ? .run(toward: goal) : .deliver(through: goal)
   }
 
   /// Nil while nothing is known to come.
@@ -64,5 +70,12 @@ struct Skipping: Pursuit {
     player.putStepAway()
     let hasStory = timeline.now != start || player.hasEnding(on: timeline, in: surroundings)
     return .done(hasStory ? .reached : .noStory)
+  }
+}
+
+extension Surroundings {
+  /// A script gives its inputs between two deliveries, and the copy has foreseen exactly when.
+  fileprivate var allowsStrides: Bool {
+    script == nil && !hasUnforeseenInputs && !commands.isAnyWaiting
   }
 }

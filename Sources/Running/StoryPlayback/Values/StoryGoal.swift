@@ -58,10 +58,13 @@ package struct StoryGoal: Sendable {
 
 /// What the player asks of whoever holds the clock, as its answer to `work`.
 ///
-/// The caller carries out one of the first three, and calls `work` again at once.
+/// The caller carries out one of the first four, and calls `work` again at once.
 package enum ClockRequest: Sendable {
   /// Make the next delivery if it is due by then, or else go to that time. Report a `.toldMove`.
   case deliver(through: Tick)
+  /// Go on toward that time, by a stride of any length. Report a `.toldMove`. There was something
+  /// to deliver unless the time has been reached.
+  case run(toward: Tick)
   /// Make the next delivery, whenever it is due. Report nothing.
   case deliverUntold
   case rewind(to: Tick)
