@@ -38,6 +38,7 @@ extension AppState {
     _ events: [SessionEvent], status new: SessionStatus, view: SessionView
   ) {
     let shown = ShownSteps(status.story)
+    let wasSeeking = status.clock.isSeeking
     let clients = status.clients
     let risk = typingAtRisk
     boxedStatus = Shared(wrappedValue: new)
@@ -49,7 +50,9 @@ extension AppState {
       notice = nil
     }
     defer {
-      if shown != ShownSteps(status.story) {
+      // A seek passes many steps between two frames.
+      let isBetweenFrames = status.clock.isSeeking && hasScreen
+      if !isBetweenFrames, wasSeeking || shown != ShownSteps(status.story) {
         readRows()
         settleCursors()
       }
