@@ -93,8 +93,8 @@ struct EventDiagnosis {
   /// The processes that write Events about an object of this kind.
   private func reporters(of object: ObjectReference) -> [Process] {
     func leader(_ role: Process.Role) -> Process? {
-      let candidates = world.installedProcesses.filter { $0.role == role }
-      return candidates.first { $0.isRunning && world.believesToLead($0) } ?? candidates.first
+      ClusterFacts(world).leader(of: role).active.first
+        ?? world.installedProcesses.first { $0.role == role }
     }
     func kubelet(_ node: String) -> Process? {
       world.host(named: node).flatMap { world.process(.kubelet, on: $0.id) }

@@ -53,7 +53,7 @@ extension World {
   }
 
   private var leadingControllerManagerProcess: Process? {
-    processes.first { $0.role == .controllerManager && $0.isRunning && believesToLead($0) }
+    ClusterFacts(self).leader(of: .controllerManager).active.first
   }
 
   /// When a pod on a lost node will be evicted or garbage collected, whichever comes first.

@@ -183,10 +183,12 @@ extension World {
     pods: PodTable, nodes: [Observation.Node], load: Observation.Load
   ) -> Observation {
     let members = newestEtcdState?.members ?? []
+    let leaders = LeaderFacts.roles.map(ClusterFacts(self).leader)
     return Observation(
       now: now, seed: spec.seed, events: events, revision: store?.revision ?? 0, nodes: nodes,
-      pods: pods, members: etcd.members.indices.map(observeMember), control: observeControl(),
-      leases: observeLeases(wallClock), faults: activeFaults, violations: monitor.violations,
+      pods: pods, members: etcd.members.indices.map(observeMember),
+      control: observeControl(active: leaders.flatMap(\.active).map(\.id)),
+      leases: leaders.compactMap(\.stored), faults: activeFaults, violations: monitor.violations,
       load: load, etcdRestores: etcd.restoreCount, machinesVersion: machineChanges.version,
       healthyMembers: healthyMembers(),
       voters: etcdVoters, learners: members.count { $0.isLearner },
@@ -270,7 +272,7 @@ extension World {
       revision: member.revision, dbSize: member.store?.size ?? 0)
   }
 
-  private func observeControl() -> [Observation.ControlProcess] {
+  private func observeControl(active: [ProcessID]) -> [Observation.ControlProcess] {
     var rows: [Observation.ControlProcess] = []
     for host in masterHosts {
       for id in hosts[host].processes {
@@ -282,25 +284,13 @@ extension World {
             Observation.ControlProcess(
               process: id, host: hosts[host].name, role: process.role, state: process.state,
               isHeldDown: process.isHeldDown, restarts: process.restarts,
-              isLeader: process.isRunning && believesToLead(process),
+              isLeader: active.contains(id),
               isReady: process.role != .apiServer || isAPIServerReady(on: hosts[host].name)))
         default: break
         }
       }
     }
     return rows
-  }
-
-  private func observeLeases(_ wall: Timestamp) -> [Observation.LeaseHolder] {
-    Self.leaderLeases.compactMap { name in
-      let key = ObjectKey(namespace: "kube-system", name: name)
-      guard let lease = object(.lease, key)?.lease else { return nil }
-      return Observation.LeaseHolder(
-        lease: name, holder: lease.spec.holderIdentity ?? "",
-        renewAge: heartbeats.leaders[name].map { now - $0 } ?? wall
-          - (lease.spec.renewTime ?? wall),
-        transitions: Int(lease.spec.leaseTransitions ?? 0))
-    }
   }
 
   /// The newest records worth reading, newest first.

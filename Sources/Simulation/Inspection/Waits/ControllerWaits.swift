@@ -8,15 +8,12 @@ package struct ControllerWaits {
   private let silenced: String?
 
   package init(_ world: World) {
-    hosts = world.masterHosts.flatMap { world.hosts[$0].processes }.compactMap { id in
-      let role = world.processes[id].role
-      guard role == .controllerManager || role == .cloudControllerManager else { return nil }
-      let process = world.processes[id]
-      guard process.isRunning, world.believesToLead(process) else { return nil }
-      return role == .controllerManager
-        ? world.controllerManagers[process.index].host
-        : world.cloudControllerManagers[process.index].host
-    }
+    let facts = ClusterFacts(world)
+    hosts =
+      facts.leader(of: .controllerManager).active.map { world.controllerManagers[$0.index].host }
+      + facts.leader(of: .cloudControllerManager).active.map {
+        world.cloudControllerManagers[$0.index].host
+      }
     silenced = world.isPlanted(.statefulSetGivesNoReason) ? "statefulset-controller" : nil
   }
 
