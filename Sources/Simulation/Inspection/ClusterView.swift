@@ -65,12 +65,6 @@ package final class ClusterView: Sendable {
     ControlPlaneStatus(world, masters, after: last)
   }
 
-  package func picture(_ observation: Observation, waits: [Wait], after last: ClusterPicture?)
-    -> ClusterPicture
-  {
-    ClusterPicture(world, observation, waits: waits, after: last)
-  }
-
   // MARK: etcd
 
   package var etcdMemberNames: [String] { world.etcdMemberNames }

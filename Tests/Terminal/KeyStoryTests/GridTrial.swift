@@ -15,7 +15,8 @@ struct GridTrial {
 
   init(_ world: World) {
     self.world = world
-    let grid = LoopGrid(ClusterPicture(world, world.observe(), waits: [], after: nil), of: world)
+    let grid = LoopGrid(
+      ClusterPicture(ClusterFacts(world), world.observe(), waits: [], after: nil), of: world)
     order = Dictionary(
       uniqueKeysWithValues: grid.workloads.map {
         ("\($0.reference)", $0.columns.compactMap(\.pod).compactMap { Self.uid(of: $0, in: world) })

@@ -36,7 +36,9 @@ struct PictureState {
     for backend in world.loadBalancer.backends where backend.isUp {
       values[.backend(world.hosts[world.processes[backend.server].host].name)] = "up"
     }
-    for tile in ClusterPicture(world, seen, waits: [], after: nil).workloads.flatMap(\.tiles) {
+    for tile in ClusterPicture(ClusterFacts(world), seen, waits: [], after: nil).workloads.flatMap(
+      \.tiles)
+    {
       values[.existence(tile.key)] = tile.isTerminating ? "terminating" : "there"
       values[.place(tile.key)] = tile.node.isEmpty ? nil : tile.node
       if tile.facts.stored == .ready { values[.tile(tile.key)] = "ready" }

@@ -88,7 +88,10 @@ package struct ApplicationPicture: Sendable {
   /// How many Services are drawn.
   private static let serviceLimit: Int = 100
 
-  init(_ world: World, _ picture: ClusterPicture, draws: (Attachment.Topic) -> Bool) {
+  /// - Parameter draws: whether objects of a topic are wanted.
+  package init(_ facts: ClusterFacts, _ picture: ClusterPicture, draws: (Attachment.Topic) -> Bool)
+  {
+    let world = facts.world
     let workloads = picture.workloads
     let pods = workloads.map { $0.tiles.compactMap { world.object(.pod, $0.key)?.pod } }
     let labels = workloads.indices.map { index in
@@ -97,7 +100,7 @@ package struct ApplicationPicture: Sendable {
       return (template.map { [$0.metadata.labels] } ?? []) + pods[index].map(\.metadata.labels)
     }
     bands = workloads.indices.map { Band(workload: $0) }
-    var finder = RouteFinder(world, isDetailed: picture.hasTiles)
+    var finder = RouteFinder(facts, isDetailed: picture.hasTiles)
     for service in finder.services.prefix(Self.serviceLimit) {
       let near = workloads.indices.filter {
         workloads[$0].reference.key.namespace == service.key.namespace
@@ -224,9 +227,11 @@ private struct RouteFinder {
   private var check: PolicyCheck
   private var pages: ErrorPages = ErrorPages()
 
-  init(_ world: World, isDetailed: Bool) {
-    (self.world, self.isDetailed, check) = (world, isDetailed, PolicyCheck(world))
-    facts = ClusterFacts(world)
+  init(_ facts: ClusterFacts, isDetailed: Bool) {
+    self.facts = facts
+    self.isDetailed = isDetailed
+    world = facts.world
+    check = PolicyCheck(world)
     services = world.userObjects(.service).compactMap(\.service).filter {
       !$0.spec.selector.isEmpty && $0.key.namespace != "kube-system"
     }
@@ -295,11 +300,4 @@ private struct RouteFinder {
 
 extension ClusterView {
   package func hasFailedProbe(_ pod: ObjectKey) -> Bool { world.hasFailedProbe(pod) }
-
-  /// - Parameter draws: whether objects of a topic are wanted.
-  package func application(_ picture: ClusterPicture, draws: (Attachment.Topic) -> Bool)
-    -> ApplicationPicture
-  {
-    ApplicationPicture(world, picture, draws: draws)
-  }
 }

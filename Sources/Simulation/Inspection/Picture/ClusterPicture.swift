@@ -88,8 +88,9 @@ package struct ClusterPicture: Sendable {
   }
 
   package init(
-    _ world: World, _ observation: Observation, waits: [Wait], after last: ClusterPicture?
+    _ facts: ClusterFacts, _ observation: Observation, waits: [Wait], after last: ClusterPicture?
   ) {
+    let world = facts.world
     hasTiles = observation.pods.userCount <= Self.tileLimit
     self.waits = waits
     let owners = world.oldestFirst(world.topWorkloads)
@@ -121,7 +122,6 @@ package struct ClusterPicture: Sendable {
     let pods = world.oldestFirst(
       observation.pods.userPods.compactMap { world.object(.pod, $0.key) })
     var placed: [String: [Tile]] = [:]
-    let facts = ClusterFacts(world)
     for count in WorkloadCount.all(facts, owners: owners, pods: pods) {
       let index = indices[count.reference] ?? workloads.count
       if index == workloads.count {

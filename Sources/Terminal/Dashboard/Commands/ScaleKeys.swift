@@ -33,8 +33,9 @@ struct ScaleKeys: ContextReader {
       return scalable(selected)
     }
     let last = context.snapshot.log.rows.last { $0.step.actor == .user }?.step.subjects ?? []
-    let oldest = ClusterView(timeline).picture(observation, waits: [], after: nil).workloads.map(
-      \.reference)
+    let oldest = ClusterPicture(ClusterFacts(timeline.world), observation, waits: [], after: nil)
+      .workloads.map(
+        \.reference)
     return (last + oldest).lazy.compactMap(scalable).first
   }
 }

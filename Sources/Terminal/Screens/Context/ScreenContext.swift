@@ -10,6 +10,8 @@ import TerminalCore
 /// key.
 package final class ScreenContext {
   package let cluster: ClusterView
+  /// All that this context draws shares one reading.
+  package private(set) lazy var facts: ClusterFacts = cluster.facts
   package let rows: PaneRows
   package let screen: ScreenID
   package let focus: Pane
@@ -110,8 +112,8 @@ package final class ScreenContext {
 
   func selectedRow(in pane: Pane) -> RowID? { rows.selected(in: pane) }
   func picture(after last: ClusterPicture?) -> ClusterPicture {
-    cluster.picture(
-      observation, waits: next != nil && parts.has(.nodeStatus) ? snapshot.health.waits : [],
+    ClusterPicture(
+      facts, observation, waits: next != nil && parts.has(.nodeStatus) ? snapshot.health.waits : [],
       after: last)
   }
 

@@ -16,7 +16,7 @@ struct ApplicationReading: Sendable {
       self = last
       return
     }
-    let whole = context.cluster.application(picture, draws: context.parts.draws)
+    let whole = ApplicationPicture(context.facts, picture, draws: context.parts.draws)
     let isNarrowed = context.parts.stage?.workloads.isEmpty == false
     application = (isNarrowed ? whole.without(foldedIn: picture) : whole).leading(
       with: context.calledService)

@@ -27,7 +27,7 @@ struct NodeNotes {
   /// What is really wrong with the machine, in a word or two.
   func badge(columns: Int) -> Box? {
     let alarm = picture.theme[.boxAlarm]
-    let words = NodeMark(context.cluster.facts.facts(of: node)).badge
+    let words = NodeMark(context.facts.facts(of: node)).badge
     if !words.isEmpty { return picture.badge(words, alarm, columns: columns) }
     if unseenFault != nil, !context.rules.isPuzzling {
       return picture.badge(["FAULT", "!"], alarm, columns: columns)
@@ -221,7 +221,7 @@ extension Observation.Node {
   /// Ready and that is true.
   func belief(in context: ScreenContext) -> (forms: [String], role: Role)? {
     guard context.parts.has(.nodeStatus) || context.parts.has(.nodeReadiness) else { return nil }
-    let facts = context.cluster.facts.facts(of: self)
+    let facts = context.facts.facts(of: self)
     if facts.stored == .notReady, isJoining { return (["NotReady"], .pending) }
     let mark = NodeMark(facts)
     if !mark.words.isEmpty { return (mark.words, mark.role) }

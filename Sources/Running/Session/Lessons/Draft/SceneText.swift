@@ -115,7 +115,7 @@ struct SceneText {
   // MARK: The outcome
 
   private func workloads(in world: World) -> [ClusterPicture.Workload] {
-    let all = ClusterPicture(world, world.observe(), waits: [], after: nil).workloads
+    let all = ClusterPicture(ClusterFacts(world), world.observe(), waits: [], after: nil).workloads
     return stage.workloads.compactMap { reference in all.first { $0.reference == reference } }
   }
 
