@@ -61,4 +61,15 @@ import Testing
     let screen = console.screen(width: 120, height: 36)
     #expect(screen.contains("[web") && !screen.contains("↓"), "\(screen)")
   }
+
+  @Test func noWaitHidesANodesStatus() {
+    var console = Console.atRest(Console.Start())
+    console.enter("fail node/worker-3 cut")
+    for (time, status) in [("80s", "Ready"), ("3m", "NotReady")] {
+      console.enter("goto " + time)
+      let cards = console.screen(width: 80, height: 24).split(separator: "\n").dropFirst(12).prefix(
+        4)
+      #expect(cards.contains { $0.contains(status) }, "\(cards)")
+    }
+  }
 }

@@ -168,7 +168,7 @@ struct MasterCard {
       let drawn = PodTiles(cluster: rows.picture, picture: picture).box(tiles, capacity: 0)
       let pods = tiles.isEmpty ? [] : [drawn.height(.growing(least: 1, most: height, share: 1))]
       let present = Array(
-        ([notes.wait, notes.belief].compactMap(\.self)).prefix(max(height - 1 - pods.count, 0)))
+        ([notes.belief, notes.wait].compactMap(\.self)).prefix(max(height - 1 - pods.count, 0)))
       let room = height - present.count - pods.count
       var lines = past(rows: room).map { picture.note($0, .text) }
       // The name has left no room for the badge.

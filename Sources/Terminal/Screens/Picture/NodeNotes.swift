@@ -36,20 +36,23 @@ struct NodeNotes {
     return picture.badge(["RISK"], picture.theme[.boxWaiting], columns: max(columns, "RISK".count))
   }
 
-  /// The most important first.
+  /// The most important first. That is the Node's status, which so keeps its line at every step.
   ///
   /// - Parameter drawn: the components that have a place of their own on the card.
   func all(besides drawn: [Process.Role]) -> [Box] {
-    components(besides: drawn) + ofMachine
+    [belief].compactMap(\.self) + components(besides: drawn) + besideBelief
   }
 
-  var ofMachine: [Box] {
-    [wait, belief, deletedPods, rules, verdict, fault, labels, shortage].compactMap(\.self)
+  var ofMachine: [Box] { [belief].compactMap(\.self) + besideBelief }
+
+  private var besideBelief: [Box] {
+    [wait, deletedPods, rules, verdict, fault, labels, shortage].compactMap(\.self)
   }
 
   /// Those that are worth more than the names of the node's pods.
   func urgent(besides drawn: [Process.Role]) -> [Box] {
-    components(besides: drawn) + [wait, belief, deletedPods, fault].compactMap(\.self)
+    [belief].compactMap(\.self) + components(besides: drawn)
+      + [wait, deletedPods, fault].compactMap(\.self)
   }
 
   // MARK: The machine
