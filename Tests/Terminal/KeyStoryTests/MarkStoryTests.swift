@@ -1,5 +1,7 @@
 import Basics
 import Engine
+import Inspection
+import KubeAPI
 import TestSupport
 import Testing
 
@@ -71,5 +73,17 @@ import Testing
         4)
       #expect(cards.contains { $0.contains(status) }, "\(cards)")
     }
+  }
+
+  @Test func aPodWhoseSidecarCrashesHasCrashed() {
+    var console = Console.atRest(Console.Start())
+    let sidecar = #"{"name":"log","image":"busybox","restartPolicy":"Always","command":["false"]}"#
+    console.enter(
+      #"run side --image=nginx --overrides='{"spec":{"initContainers":[\#(sidecar)]}}'"#)
+    console.enter("goto 4m")
+    let pod = console.world.objects(.pod).compactMap(\.pod).first { $0.key.name == "side" }
+    let facts = pod.map { ClusterFacts(console.world).facts(of: $0, PodSummary($0)) }
+    #expect(facts?.stored == .crashed)
+    #expect(facts?.isWorking == false)
   }
 }

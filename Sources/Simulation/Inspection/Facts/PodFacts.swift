@@ -81,7 +81,12 @@ extension PodFacts.Stored {
 
 extension Pod {
   fileprivate var hasExit: Bool {
-    status.containerStatuses.flatMap { [$0.state, $0.lastState] }.contains {
+    let sidecars = spec.initContainers.filter(\.isSidecar).map(\.name)
+    // Any other init container is meant to end.
+    let failedInits = status.initContainerStatuses.filter {
+      sidecars.contains($0.name) || !$0.ready
+    }
+    return (status.containerStatuses + failedInits).flatMap { [$0.state, $0.lastState] }.contains {
       if case .terminated = $0 { true } else { false }
     }
   }
