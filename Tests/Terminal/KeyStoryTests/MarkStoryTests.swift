@@ -48,6 +48,11 @@ import Testing
     #expect(trials[0].falseMarks.contains { $0.contains("is drawn ready") })
   }
 
+  @Test func aChartThatTrustsTheStatusIsFound() {
+    let trials = play([.line("fail node/worker-2")], bug: .chartTrustsStatus)
+    #expect(trials.flatMap(\.falseFigures).contains { $0.contains("chart 100") })
+  }
+
   @Test(arguments: [nil, PlantedBug.networkViewTriesOnePort])
   func aSecondFigureIsFound(bug: PlantedBug?) {
     let ports = #"[{"name":"http","port":80},{"name":"admin","port":81}]"#

@@ -24,7 +24,8 @@ package struct Sample: Sendable, Equatable {
   package init(of world: World) {
     let facts = ClusterFacts(world)
     requests = facts.requests.map {
-      Requests(target: $0.target, failedPercent: 100 - $0.percent)
+      let isOverlooked = world.isPlanted(.chartTrustsStatus) && $0.failure == .unreachable
+      return Requests(target: $0.target, failedPercent: isOverlooked ? 0 : 100 - $0.percent)
     }
     if let dns = facts.lookups, dns.percent < 100, !requests.isEmpty {
       lookups = Reading(.failing(percent: 100 - dns.percent), cause: world.lossOfDNSPods)
