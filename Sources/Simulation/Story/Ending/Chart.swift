@@ -64,7 +64,10 @@ package struct Chart: Sendable, Equatable {
       world.object($0.kind, $0.key).map { $0.metadata.deletionTimestamp != nil } ?? true
     }
     isClosed = isOver && !isRecurring && points[points.count - 1].sample.isFine
-    let failing = points.lazy.flatMap(\.sample.requests).filter { $0.failedPercent > 0 }
+    // A sample that the next replaces in the same instant makes no bar.
+    let replaced = zip(points, points.dropFirst()).map { $0.at == $1.at } + [false]
+    let held = zip(points, replaced).lazy.filter { !$1 }.map(\.0)
+    let failing = held.flatMap(\.sample.requests).filter { $0.failedPercent > 0 }
     let harmed = failing.map(\.name).unique
     self.harmed = harmed
     let services =
