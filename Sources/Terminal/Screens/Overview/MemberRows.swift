@@ -16,6 +16,7 @@ struct MemberRows {
   private static let widthOfRole: Int = 10
   private static let mostEntries: Int = 3
   private static let widthForLog: Int = 32
+  private static let widthForStars: Int = 48
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let observation = canvas.context.observation
@@ -145,7 +146,10 @@ struct MemberRows {
       member.name, columns: nameWidth, ellipsis: canvas.glyphs.ellipsis)
     var state = word(member, canvas.context.cluster)
     let entries = stepsEntry(canvas)
-    let besideName = rect.width - nameWidth - 1
+    let star = Mark.leader.sign(canvas.glyphs) + " "
+    let hasStars = canvas.context.parts.stage == nil && rect.width >= Self.widthForStars
+    let sign = !hasStars ? "" : role == .leader ? star : padded("", star.count)
+    let besideName = rect.width - nameWidth - 1 - sign.count
     // The term gives way to the name of what a step has written.
     let leastEntry = entries.last.map(TextWidth.of) ?? 0
     let needsRoom =
@@ -160,7 +164,7 @@ struct MemberRows {
     let head = [
       Span(padded(name, nameWidth + 1), canvas.colour(member.state == .running ? .text : .error)),
       Span(
-        padded(state + " ", hasTerm && !isBehind ? Self.widthOfTerm : Self.widthOfRole),
+        sign + padded(state + " ", hasTerm && !isBehind ? Self.widthOfTerm : Self.widthOfRole),
         canvas.colour(role).adding(role == .text ? [] : .bold)),
     ]
     draw(head, of: member, &canvas, in: rect)

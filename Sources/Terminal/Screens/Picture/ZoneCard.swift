@@ -152,32 +152,38 @@ struct ZoneCard {
     (width + 1) / (Self.namedCellWidth + 1) * height >= zone.members.count
   }
 
-  /// Each cell has its pods' signs below it, if there are rows for them.
+  /// Each cell has its pods' signs below it, if there are rows for them, and else a bar.
   private func namedCells(width: Int, height: Int) -> Box? {
     guard namedCellsFit(width: width, height: height) else { return nil }
     let count = zone.members.count
     let leastRows = count.dividedRoundingUp(by: (width + 1) / (Self.namedCellWidth + 1))
     let hasPods = rows.picture.hasTiles && leastRows * 2 <= height
     let perRow = count.dividedRoundingUp(by: leastRows)
+    let mostPods = zone.members.map { userPods(on: nodes[$0]).all }.reduce(Self.podsOfFullBar, max)
     let widestCell = 12
     let cellWidth = min((width + 1) / perRow - 1, widestCell)
     let lines = stride(from: 0, to: count, by: perRow).map { first in
       let cells = (first..<min(first + perRow, count)).map {
-        namedCell($0, width: cellWidth, hasPods: hasPods).width(.exactly(cellWidth))
+        namedCell($0, width: cellWidth, hasPods: hasPods, mostPods: mostPods).width(
+          .exactly(cellWidth))
       }
       return Box.row(cells, gap: 1).height(.exactly(hasPods ? 2 : 1))
     }
     return .column(lines)
   }
 
-  private func namedCell(_ member: Int, width: Int, hasPods: Bool) -> Box {
+  private func namedCell(_ member: Int, width: Int, hasPods: Bool, mostPods: Int) -> Box {
     let node = nodes[zone.members[member]]
     let digits = node.name.reversed().prefix(while: \.isNumber).count
     let short =
       node.name.hasPrefix("worker-") && digits > 0
       ? "w" + node.name.suffix(digits) : picture.theme.glyphs.ellipsis + node.name.suffix(width - 1)
-    let label = picture.label([node.name, short], picture.theme[look(of: member)])
-      .tagged(picture.tag(.item(.node(node.name))))
+    let count = hasPods ? 0 : userPods(on: node).all
+    let bar = count > 0 ? Self.bar(count, of: mostPods, picture.theme.glyphs) : ""
+    let label = picture.label(
+      [node.name + bar, short + bar, short], picture.theme[look(of: member)]
+    )
+    .tagged(picture.tag(.item(.node(node.name))))
     guard hasPods else { return label }
     let pods = PodTiles(cluster: rows.picture, picture: picture)
     return .column([
