@@ -71,9 +71,11 @@ struct Footer {
     let bar = RoleBar(context: layers)
     let (above, barPlace) = layout.message.cut(bottom: bar.height)
     let (dock, below): (Rect, Rect) = above.cut(top: dockRows - bar.height)
-    if let notice = state.notice, showsBelowNext(notice, in: spareRow) {
-      render(
-        notice.text, theme[notice.role], into: &frame, in: spareRow.inset(horizontal: 1), theme)
+    if let notice = state.notice, showsNoticeBelowNext {
+      let top = spareRow.isEmpty ? layout.main.y : spareRow.y
+      let place = Rect(x: 0, y: top, width: width, height: coveredRows)
+      frame.buffer.fill(place, theme.base)
+      render(notice.text, theme[notice.role], into: &frame, in: place.inset(horizontal: 1), theme)
       return renderKeys(into: &frame, in: layout.hints, view: view, theme)
     }
     if layers.showsPicture || state.sceneStage != nil {
@@ -96,11 +98,10 @@ struct Footer {
     renderKeys(into: &frame, in: layout.hints, view: view, theme)
   }
 
-  /// There it covers nothing of a picture that fills the screen.
-  private func showsBelowNext(_ notice: AppState.Notice, in spareRow: Rect) -> Bool {
+  /// There it covers at most the top edge of a picture that fills the screen.
+  private var showsNoticeBelowNext: Bool {
     let isFull = layers.showsPicture && state.sceneStage == nil && keptRows + dockRows == 0
-    let fits = !spareRow.isEmpty && TextWidth.of(notice.text) <= spareRow.width - 2
-    return isFull && fits && state.overlays.isEmpty && state.status.shell == nil
+    return isFull && state.overlays.isEmpty && state.status.shell == nil
   }
 
   private func renderKeys(

@@ -31,9 +31,12 @@ struct CommandLogView {
     guard context.commandLog.isVisible else { return status }
     let docked = context.commandLog.entries.filter(\.isDocked)
     let followsLateResult = docked.dropLast().last?.isLate == true
-    let printed = docked.suffix(followsLateResult ? 2 : 1).flatMap { entry in
-      [TextRun("$ " + entry.line.escapingControls, .hintKey)]
-        + wrapped(entry.linesAboveStatus.dropFirst().suffix(rowLimit))
+    let printed = docked.suffix(followsLateResult ? 2 : 1).flatMap { entry -> [TextRun] in
+      let output = wrapped(entry.linesAboveStatus.dropFirst().suffix(rowLimit))
+      let line = "$ " + entry.line.escapingControls
+      let whole = TextWidth.wrapped(line, columns: columns)
+      let fits = whole.count + output.count + status.count <= rowLimit + 1
+      return (fits ? whole : [line]).map { TextRun($0, .hintKey) } + output
     }
     let makesWay = docked.last?.isWaiting == true && context.status.clock.isRunning
     let room = makesWay ? min(wanted, rowLimit + 1) : rowLimit + 1
