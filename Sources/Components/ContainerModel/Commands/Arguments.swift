@@ -27,6 +27,8 @@ package struct Arguments: Sendable {
     // As in `tail -5`.
     let isCounting = program == "head" || program == "tail"
     let typed = zip(words, words.dropFirst()).map { before, word in
+      // In `awk -F=` and `cut -d=`, the sign is the value, and the parser would take it for a joint.
+      if word.count == "-F=".count, word.first == "-", word.last == "=" { return word + "=" }
       let isCount = word.count > 1 && word.first == "-" && word.dropFirst().allSatisfy(\.isDigit)
       return isCounting && isCount && !["-n", "-c"].contains(before)
         ? "-n" + word.dropFirst() : word

@@ -12,7 +12,8 @@ struct TextFilter {
 
   static let options: [String: String] = [
     "cat": "", "tee": "a|append", "head": "n|lines= c=", "tail": "n|lines= c= -fFq", "wc": "-lwc",
-    "grep": "-qcsFnwxohHrRl v|invert-match i|ignore-case E|extended-regexp e= A= B= C= m= color",
+    "grep": "-qcsFnwxohHrRl v|invert-match i|ignore-case E|extended-regexp e= A= B= C= m= color "
+      + "a|text",
     "cut": "d= f= c=", "sort": "-rnuh k= t=", "base64": "d|decode w|wrap=", "tr": "-ds",
     "uniq": "c", "hexdump": "C", "strings": "",
     "sed": "-niEr e=", "awk": "F=", "rev": "", "xargs": "r n= I=", "sha256sum": "",
