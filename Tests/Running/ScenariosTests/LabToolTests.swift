@@ -11,4 +11,14 @@ struct LabToolTests {
       - {ssh: master-1, run: "echo crimson | grep -a crim | rev", output: nosmirc}
       """)
   }
+
+  @Test func sudoCleansTheEnvironmentUnlessToldToKeepIt() throws {
+    try expectPasses(
+      """
+      - {ssh: master-1, run: export A=kept; sudo env | grep kept, exitCode: 1}
+      - {ssh: master-1, run: export A=kept; sudo true; sudo -E env | tr = +, output: A+kept}
+      - {ssh: master-1, run: sudo B=given env | tr = +, output: B+given}
+      - {ssh: master-1, run: sudo false, exitCode: 1}
+      """)
+  }
 }

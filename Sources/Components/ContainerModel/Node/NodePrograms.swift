@@ -66,13 +66,7 @@ extension Shell {
   mutating func nodeCommand(_ name: String, _ rest: [String]) -> Int32? {
     if name == "chroot" { return changeRoot(rest) }
     guard process.isOnNode || name == "kubectl" else { return nil }
-    if name == "sudo" {
-      // The user is root already.
-      let command = rest.drop { ["-i", "-s", "-E", "-H", "--", "su", "-"].contains($0) }
-      guard command.first?.first != "-" else { return nil }
-      push(.invoke(command.isEmpty ? ["bash"] : ["env"] + command))
-      return 0
-    }
+    if name == "sudo" { return sudo(rest) }
     guard NodeImage.tools.contains(name) else { return nil }
     push(.call([name] + rest))
     return 0

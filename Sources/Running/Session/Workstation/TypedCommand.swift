@@ -37,7 +37,9 @@ struct TypedCommand {
     var (words, variables) = (call.words.map { $0 ?? "" }[...], settings.variables)
     for entry in call.assignments.entries { variables[entry.key] = entry.value }
     while let word = words.first, ["sudo", "-E", "env"].contains(word) || word.contains("=") {
-      if let (name, value) = words.removeFirst().cut(at: "=") { variables[name] = value }
+      words.removeFirst()
+      if word == "sudo", words.first != "-E" { variables = StringMap() }
+      if let (name, value) = word.cut(at: "=") { variables[name] = value }
     }
     guard let program = words.first, !settings.names.contains(program) else { return }
     let own = words.prefix { $0 != "--" }
