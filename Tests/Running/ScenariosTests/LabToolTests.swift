@@ -21,4 +21,13 @@ struct LabToolTests {
       - {ssh: master-1, run: sudo false, exitCode: 1}
       """)
   }
+
+  @Test func etcdsImageHasNoShell() throws {
+    try expectPasses(
+      """
+      - kubectl: -n kube-system exec etcd-master-1 -- sh -c 'etcdctl version'
+        exitCode: 1
+        output: 'exec: "sh": executable file not found in $PATH'
+      """)
+  }
 }

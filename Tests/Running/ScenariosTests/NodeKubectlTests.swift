@@ -122,8 +122,8 @@ extension NodeKubectlTests {
     try expectPasses(
       """
       - kubectl: >
-          -n kube-system exec etcd-master-1 -- sh -c "ETCDCTL_API=3 etcdctl --cacert \(pki)/ca.crt
-          --cert \(pki)/server.crt --key \(pki)/server.key snapshot save /var/lib/etcd/a.db"
+          -n kube-system exec etcd-master-1 -- etcdctl --cacert \(pki)/ca.crt
+          --cert \(pki)/server.crt --key \(pki)/server.key snapshot save /var/lib/etcd/a.db
         output: Snapshot saved at /var/lib/etcd/a.db
       - ssh: workstation
         run: k -n kube-system exec etcd-master-1 -- etcdutl snapshot status /var/lib/etcd/a.db -w table

@@ -12,18 +12,18 @@ extension World {
     -> KubeletResponse?
   {
     let command = options.command
-    let script = command.count == 3 && command[0].hasSuffix("sh") && command[1] == "-c"
-    let words = script ? ShellWords.split(command[2]) : command
-    let program = words.first { !$0.contains("=") && $0 != "env" }?.baseName
-    let asksVersion = program == "etcd" && words.dropFirst() == ["--version"]
-    guard asksVersion || ["etcdctl", "etcdutl"].contains(program) else {
-      let subject = "\(program ?? "env") in etcd's container; only etcdctl and etcdutl run there"
-      return .failure(.badRequest("[orrery] not simulated: " + subject))
+    let program = command.first ?? ""
+    guard ["etcd", "etcdctl", "etcdutl"].contains(program.baseName) else {
+      return .failure(.internalError(Self.failureOfExec(lacking: program)))
     }
-    let paths = words.drop { $0.baseName != program }.dropFirst().map {
+    let asksVersion = program.baseName == "etcd"
+    guard !asksVersion || command.dropFirst() == ["--version"] else {
+      return .failure(.badRequest("[orrery] not simulated: a second etcd in etcd's container"))
+    }
+    let paths = command.dropFirst().map {
       $0.cut(at: "=")?.after ?? $0
     }
-    if words.contains("snapshot"),
+    if command.contains("snapshot"),
       let path = paths.first(where: {
         ($0.first == "/" || $0.hasSuffix(".db")) && pod.hostPath(of: $0) != $0
       })
@@ -33,8 +33,7 @@ extension World {
       return .failure(
         .badRequest("\(path) in etcd's container is not simulated; use a path below " + mounts))
     }
-    var line = script ? ["bash", "-c", command[2]] : command
-    if asksVersion { line = ["echo", "etcd Version: " + EtcdConfig.version] }
+    let line = asksVersion ? ["echo", "etcd Version: " + EtcdConfig.version] : command
     let login = NodeLogin(
       host: pod.spec.nodeName, terminal: options.terminal == 0 ? unusedTerminal : options.terminal,
       command: line.map(ShellWords.quoted).joined(separator: " "), isTTY: options.isTTY)
@@ -42,6 +41,16 @@ extension World {
       return .failure(.internalError(error.message))
     }
     return options.terminal == 0 ? nil : .output(ContainerOutput())
+  }
+
+  /// The image has etcd's three programs, and no shell.
+  private static func failureOfExec(lacking program: String) -> String {
+    let reason =
+      program.contains("/")
+      ? "stat \(program): no such file or directory" : "executable file not found in $PATH"
+    return "error executing command in container: failed to exec in container: "
+      + "OCI runtime exec failed: exec failed: unable to start container process: "
+      + "exec: \"\(program)\": \(reason)"
   }
 
   /// Answers the exec that has waited for this terminal's end, if there is one.
