@@ -30,4 +30,14 @@ struct LabToolTests {
         output: 'exec: "sh": executable file not found in $PATH'
       """)
   }
+
+  @Test func theLeadersLogHasTheWordsOfClientGo() throws {
+    try expectPasses(
+      """
+      - kubectl: logs -n kube-system -l component=kube-scheduler --tail=200
+        output: '"Attempting to acquire leader lease..." lock="kube-system/kube-scheduler"'
+      - kubectl: logs -n kube-system -l component=kube-controller-manager --tail=500
+        output: '"Successfully acquired lease" lock="kube-system/kube-controller-manager"'
+      """)
+  }
 }

@@ -144,7 +144,10 @@ extension World {
     let routine = routineLog(of: process.id).filter {
       options.cursor == nil && ($0.at < process.startedAt) == isEarlier
     }
-    let lines = entries.reversed().map { (at: $0.at, line: logLine(of: $0)) } + routine
+    let lines =
+      entries.reversed().flatMap { entry in
+        logLines(of: entry, by: process).map { (at: entry.at, line: $0) }
+      } + routine
     for (at, line) in lines.sorted(by: { $0.at < $1.at }) {
       log.append(line + "\n", at: spec.startTime + (at - Tick.zero))
     }

@@ -12,7 +12,7 @@ timeline:
         -e 's#^  volumes:#&\n  - {name: own, hostPath: {path: /etc/kubernetes/own.yaml}}#' manifests/kube-scheduler.yaml
     output: "not simulated: the effect of --config=/own.yaml"
   - wait: 40s
-  - {kubectl: logs -n kube-system kube-scheduler-master-1, output: became leader}
+  - {kubectl: logs -n kube-system kube-scheduler-master-1, output: Successfully acquired lease}
   - {ssh: master-1, run: "echo 'profiles: []' >>/etc/kubernetes/own.yaml", output: which --config names}
   - ssh: master-1
     run: kubectl apply -f /etc/kubernetes/manifests/kube-apiserver.yaml
