@@ -40,4 +40,19 @@ struct LabToolTests {
         output: '"Successfully acquired lease" lock="kube-system/kube-controller-manager"'
       """)
   }
+
+  @Test func onlyTheAPIServerHasAConnectionToEtcd() throws {
+    try expectPasses(
+      """
+      - {ssh: master-1, run: ss -tnp | grep :2379 | grep -c kube-, output: "1"}
+      - {ssh: master-1, run: ss -tnp | grep :2379, output: kube-apiserver}
+      - {ssh: master-1, run: ss -tnp | grep LISTEN, exitCode: 1}
+      - {ssh: master-1, run: ss -ltnp | grep ESTAB, exitCode: 1}
+      - {ssh: master-1, run: netstat -tnp | grep :6443, output: /kube-scheduler}
+      - {ssh: worker-1, run: ss -tnp | grep :6443, output: kubelet}
+      - {ssh: worker-1, run: ss -tnp | grep :2379, exitCode: 1}
+      - {ssh: master-1, run: mv /etc/kubernetes/manifests/kube-scheduler.yaml /root; sleep 5}
+      - {ssh: master-1, run: ss -tnp | grep kube-scheduler, exitCode: 1}
+      """)
+  }
 }

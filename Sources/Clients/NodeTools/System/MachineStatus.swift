@@ -4,11 +4,10 @@ import Engine
 import KubeAPI
 import Kubelet
 
-/// `df`, `free`, `uptime`, `ps`, `ss`, `netstat` and `ip`.
+/// `df`, `free`, `uptime`, `ps` and `ip`.
 struct MachineStatus: NodeProgram {
   private static let options: [String: String] = [
-    "df": "-hkPT x=", "free": "-hmgk", "uptime": "", "ps": "-auxefAw", "ss": "-ltnpua4",
-    "netstat": "-ltnpua4", "ip": "4 br|brief",
+    "df": "-hkPT x=", "free": "-hmgk", "uptime": "", "ps": "-auxefAw", "ip": "4 br|brief",
   ]
 
   /// What Debian and the Kubernetes packages take, roughly.
@@ -27,20 +26,6 @@ struct MachineStatus: NodeProgram {
       io.print(" \(world.wallClock(of: host.id).formatted("%T") ?? "") up \(minutes) min,  1 user")
     case "ps" where words.allSatisfy { $0.allSatisfy("auxw".contains) }:
       printProcesses(of: host, &io, world)
-    case "ss" where words.isEmpty, "netstat" where words.isEmpty:
-      let rows = world.runningProcesses(on: host).flatMap { process in
-        Self.addresses(of: process, in: world).map {
-          [
-            "LISTEN", "0", "4096", $0, "*:*",
-            "users:((\"\(process.role.name.prefix(15))\",pid=\(process.pid)))",
-          ]
-        }
-      }
-      let head = [
-        ["State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process"],
-        ["LISTEN", "0", "128", "*:22", "*:*", "users:((\"sshd\",pid=512))"],
-      ]
-      io.print(columns: head + rows)
     case "ip"
     where words.first.map("address".hasPrefix) == true
       && ["show", "list"].contains(where: { $0.hasPrefix(words.dropFirst().first ?? "") }):
@@ -121,31 +106,10 @@ struct MachineStatus: NodeProgram {
       columns: [["USER", "PID", "STAT", "COMMAND"], ["root", "1", "Ss", "/sbin/init"]] + rows,
       gap: 1)
   }
-
-  private static func addresses(of process: Process, in world: World) -> [String] {
-    let flags = CommandFlags(world.commandLine(of: process).dropFirst())
-    func secure(_ usual: String) -> [String] {
-      ["\(flags["bind-address"] ?? "*"):\(flags["secure-port"] ?? usual)"]
-    }
-    switch process.role {
-    case .etcd:
-      let urls = ["client", "peer", "metrics"].compactMap { flags["listen-\($0)-urls"] }.flatMap {
-        $0.split(separator: ",")
-      }
-      return urls.isEmpty ? ["*:2379", "*:2380"] : urls.map(\.baseName)
-    case .apiServer: return secure("6443")
-    case .scheduler: return secure("10259")
-    case .controllerManager: return secure("10257")
-    case .cloudControllerManager: return secure("10258")
-    case .kubelet: return ["127.0.0.1:10248", "*:10250"]
-    case .kubeProxy: return ["127.0.0.1:10249", "*:10256"]
-    default: return []
-    }
-  }
 }
 
 extension World {
-  fileprivate func runningProcesses(on host: Host) -> [Process] {
+  func runningProcesses(on host: Host) -> [Process] {
     host.processes.map { processes[$0] }.filter { $0.exists && $0.role != .user }
   }
 
