@@ -211,7 +211,12 @@ public struct KubectlInvocation: Sendable {
 
   private mutating func log(_ request: APIRequest, _ response: APIResponse?, now: Timestamp) {
     guard options.verbosity >= RequestLog.verbosity else { return }
-    take(Piece(text: RequestLog.line(request, response, server: server, now: now), isError: true))
+    if options.verbosity >= RequestLog.verbosityOfHeaders, warned.insert(RequestLog.notice) {
+      take(Piece(text: RequestLog.notice, isError: true))
+    }
+    let lines = RequestLog.lines(
+      request, response, server: server, level: options.verbosity, now: now)
+    take(Piece(text: lines, isError: true))
   }
 
   /// Receives the edited draft and the name of its file.

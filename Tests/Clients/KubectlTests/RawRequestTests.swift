@@ -44,4 +44,12 @@ struct RawRequestTests {
     #expect(try run("-v 8 get pod absent").errorOutput.contains("404 Not Found"))
     #expect(try run("get pods -v=5").errorOutput.isEmpty)
   }
+
+  @Test func verbosityEightAddsTheBodies() throws {
+    let log = try run("create configmap note --from-literal=colour=crimson -v=8").errorOutput
+    let bodies = log.split(separator: "\n").filter { $0.contains("crimson") }
+    #expect(bodies.map { $0.contains("\"Request Body\"") } == [true, false])
+    #expect(bodies.last?.contains("resourceVersion") == true)
+    #expect(try !run("get configmap note -v=7").errorOutput.contains("crimson"))
+  }
 }

@@ -129,7 +129,7 @@ extension NodeKubectlTests {
         run: k -n kube-system exec etcd-master-1 -- etcdutl snapshot status /var/lib/etcd/a.db -w table
         output: TOTAL KEYS
       - {ssh: master-1, run: ls /var/lib/etcd, output: a.db}
-      - {kubectl: -n kube-system exec etcd-master-1 -- ls, exitCode: 1, output: only etcdctl}
+      - {kubectl: -n kube-system exec etcd-master-1 -- ls, exitCode: 1, output: executable file not found}
       - kubectl: -n kube-system --as jane exec etcd-master-1 -- etcdctl version
         exitCode: 1
         output: Forbidden

@@ -42,7 +42,7 @@ extension APIStatus {
 
   var httpCode: Int { isTransport ? 503 : code }
 
-  func document(about resource: ResourceKind?) -> JSONValue {
+  package func document(about resource: ResourceKind?) -> JSONValue {
     let group: String? = kind == resource?.plural || kind == resource?.kind ? resource?.group : nil
     let listed: [JSONValue] = causes.map {
       .fields(["reason": $0.reason.nonEmpty, "message": $0.message, "field": $0.field.nonEmpty])

@@ -1,19 +1,65 @@
 import Basics
-import Platform
 import KubeAPI
+import KubeREST
+import Platform
 
-/// The line that `-v=6` and above print for each request, in klog's format.
+/// The lines that `-v=6` and above print for each request, in klog's format.
 enum RequestLog {
   static let verbosity: Int = 6
+  /// From this level on, the request has a line of its own, with its headers.
+  static let verbosityOfHeaders: Int = 7
+  private static let verbosityOfBodies: Int = 8
+
+  static let notice: String =
+    "[orrery] not simulated: headers, and bodies in protobuf or as a Table; those are shown as JSON\n"
 
   /// - Parameter response: nil for a watch or a stream, which is logged when it is sent.
-  static func line(_ request: APIRequest, _ response: APIResponse?, server: String, now: Timestamp)
-    -> String
-  {
+  static func lines(
+    _ request: APIRequest, _ response: APIResponse?, server: String, level: Int, now: Timestamp
+  ) -> String {
     let head: String = "I\(time(now)) round_trippers.go]"
     let fields: String = "verb=\"\(method(request.verb))\" url=\"\(url(request, at: server))\""
-    guard let response else { return "\(head) \"Request\" \(fields)\n" }
-    return "\(head) \"Response\" \(fields) status=\"\(status(request, response))\"\n"
+    let sent = "\(head) \"Request\" \(fields)\n"
+    guard let response else { return sent }
+    let outcome = "status=\"\(status(request, response))\"\n"
+    guard level >= verbosityOfHeaders else { return "\(head) \"Response\" \(fields) \(outcome)" }
+    func line(_ label: String, _ body: JSONValue?) -> String {
+      guard level >= verbosityOfBodies, let body else { return "" }
+      let text = JSONValue.string(truncated(body.text(), at: level)).text()
+      return "I\(time(now)) request.go] \"\(label)\" body=\(text)\n"
+    }
+    return line("Request Body", body(of: request)) + sent + "\(head) \"Response\" \(outcome)"
+      + line("Response Body", body(of: response, to: request))
+  }
+
+  private static func body(of request: APIRequest) -> JSONValue? {
+    switch request.body {
+    case .object(let object)?: object.json()
+    case .patch(let patch)?: patch.document
+    default: nil
+    }
+  }
+
+  private static func body(of response: APIResponse, to request: APIRequest) -> JSONValue? {
+    switch response {
+    case .object(let object): return object.json()
+    case .list(let objects, let version, _):
+      return .fields([
+        "kind": request.kind.kind + "List", "apiVersion": request.kind.apiVersion,
+        "metadata": JSONValue.fields(["resourceVersion": String(version)]),
+        "items": JSONValue.array(objects.map { $0.json() }),
+      ])
+    case .status(let status): return status.code == 0 ? nil : status.document(about: request.kind)
+    case .warned(_, let answer): return body(of: answer, to: request)
+    case .token, .output: return nil
+    }
+  }
+
+  /// client-go keeps 1 KiB of a body at level 8, and 10 KiB at level 9.
+  private static func truncated(_ body: String, at level: Int) -> String {
+    let limit = level == verbosityOfBodies ? 1_024 : level == verbosityOfBodies + 1 ? 10_240 : .max
+    let excess = body.count - min(body.count, limit)
+    return excess == 0 ? body : "\(body.prefix(limit)) [truncated \(excess) chars]"
   }
 
   /// What client-go prints at any verbosity when it can neither watch nor go on from a list.

@@ -49,7 +49,7 @@ struct CommandOutput: ContextReader {
       if parts.last?.isEmpty ?? false { parts.removeLast() }
       for line in parts {
         var role = Role.text
-        if piece.isError { role = line.contains(" round_trippers.go] ") ? .info : .error }
+        if piece.isError { role = line.prefix(1) == "I" && line.contains(".go] ") ? .info : .error }
         lines.append(SheetLine(Self.untabbed(line), role))
       }
     }
