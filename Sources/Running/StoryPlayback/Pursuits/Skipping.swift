@@ -9,10 +9,16 @@ struct Skipping: Pursuit {
   let start: Tick
   /// The end of the step that it is going to.
   private var goal: Tick = .zero
+  /// Where the cluster stood when it set out for that.
+  private var departure: (at: Tick, events: UInt64)?
 
   /// It gives up on a story that is still going on after this time.
   private static let longestSkip: TimeSpan = .minutes(30)
   private static let deliveriesPerTimeCheck: UInt64 = 64
+
+  /// So many deliveries in each virtual second are far more than heartbeats.
+  private static let busyRate: Double = 1_000
+  private static let stepWhileBusy: TimeSpan = .milliseconds(200)
 
   init(start: Tick) { self.start = start }
 
@@ -28,8 +34,11 @@ struct Skipping: Pursuit {
     }
     if hasDelivered == false, !hasTime() { return .hold }
     repeat {
-      if let time = nextStop(&player, on: timeline, in: surroundings, while: hasTime) {
+      if let time = stopWhileBusy(&player, on: timeline, in: surroundings)
+        ?? nextStop(&player, on: timeline, in: surroundings, while: hasTime)
+      {
         goal = time
+        departure = (timeline.now, timeline.world.events)
         let isTooFar = time - start >= Self.longestSkip
         return isTooFar ? .done(.neverEnds(Self.longestSkip)) : move(in: surroundings)
       }
@@ -43,6 +52,22 @@ struct Skipping: Pursuit {
 
   private func move(in surroundings: Surroundings) -> ClockRequest {
     surroundings.allowsStrides ? .run(toward: goal) : .deliver(through: goal)
+  }
+
+  /// While a whole application starts, a copy would only do all its work a second time. So the clock
+  /// goes on unguided, and may stop a moment after the last step.
+  private func stopWhileBusy(
+    _ player: inout StoryPlayer, on timeline: Timeline, in surroundings: Surroundings
+  ) -> Tick? {
+    guard let departure, timeline.now > departure.at, surroundings.allowsStrides,
+      player.isAbridged(at: timeline.now)
+    else { return nil }
+    let rate =
+      Double(timeline.world.events - departure.events) / (timeline.now - departure.at).seconds
+    guard rate >= Self.busyRate else { return nil }
+    player.dropStaleCopy(of: timeline, in: surroundings)
+    player.pace?.skipTold()
+    return timeline.now + Self.stepWhileBusy
   }
 
   /// Nil while nothing is known to come.

@@ -213,8 +213,8 @@ extension AppState {
 
   /// The real microseconds between two refreshes during a boot or a seek, and of a crowded cluster.
   package var slowInterval: UInt64 {
-    let showsOnlyProgress = status.opening.isBooting || status.clock.isSeeking
-    return showsOnlyProgress && observation.isCrowded ? 1_000_000 : 250_000
+    let isSlow = status.clock.isSeeking || status.opening.isBooting && observation.isCrowded
+    return isSlow ? 1_000_000 : 250_000
   }
 
   /// Whether the snapshot is a moment old, and nothing that a viewer could follow has happened since.
