@@ -15,6 +15,12 @@ public struct YAMLTree: Sendable {
     /// Where the key is written.
     public var place: Place
     public var tree: YAMLTree
+
+    package init(key: String, place: Place, tree: YAMLTree) {
+      self.key = key
+      self.place = place
+      self.tree = tree
+    }
   }
 
   /// How duplicate mapping keys are handled.

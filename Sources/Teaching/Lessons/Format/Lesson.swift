@@ -140,6 +140,12 @@ public struct Scene: Sendable {
   public var hints: [String] = []
   /// The model solution, which runs if the learner asks for it.
   public var solution: [LessonStep] = []
+  /// Empty unless the task is divided. Its solution is then made from these, and it has no run.
+  public internal(set) var taskSteps: [TaskStep] = []
+  /// Whether only what works on a real cluster may solve the task.
+  public internal(set) var needsRealCommands: Bool = false
+  /// Whether `heal` is an answer to the task, although its solution does without.
+  var allowsHeal: Bool = false
   public var steps: [LessonStep] = []
   public var pace: Pace = .film
   /// What `--present` gives a scene that a learner sees as a film.

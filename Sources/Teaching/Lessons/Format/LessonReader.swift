@@ -41,7 +41,11 @@ public struct LessonReader {
     application = LessonApplication(tree["application"])
     let metadata: YAMLTree = try syntax.required("metadata", in: tree)
     try syntax.check(
-      metadata, ["name", "title", "description", "minutes", "level", "uid", "handout", "beats"])
+      metadata,
+      [
+        "name", "title", "description", "minutes", "level", "uid", "handout", "beats",
+        "realCommands",
+      ])
     let id: String = try prose(syntax.required("name", in: metadata))
     let title: String = try prose(syntax.required("title", in: metadata))
     let objective: String = try prose(metadata["description"])
@@ -54,10 +58,13 @@ public struct LessonReader {
     var isStepped = false
     let areBeatsForRoom = metadata["beats"]?.json == .string("presented")
     if let field = metadata["beats"], !areBeatsForRoom { isStepped = try syntax.bool(field) }
+    var needsRealCommands = false
+    if let field = metadata["realCommands"] { needsRealCommands = try syntax.bool(field) }
     var scenes: [Scene] = []
     var stage: Scene.Stage?
     for item in try syntax.list(syntax.required("scenes", in: tree), of: "scenes", 1...100) {
       var scene = try scene(item, after: scenes.last, cluster: cluster)
+      scene.needsRealCommands = needsRealCommands
       scene.pace = try pace(of: scene, item["beats"], isStepped: isStepped)
       let current = (scenes + [scene]).compactMap(\.cluster).last ?? cluster
       if let field = item["stage"] {
@@ -91,7 +98,7 @@ public struct LessonReader {
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
         "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
         "slow", "puzzle", "edition", "decider", "spoilers", "beats", "summary", "cards", "optional",
-        "whatIf",
+        "whatIf", "steps", "allowsHeal", "earlierTask",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     let digests = SceneDigests(tree: tree)
@@ -127,6 +134,8 @@ public struct LessonReader {
     scene.filter = try prose(tree["filter"])
     (scene.narration, scene.openingTerms) = Self.unmarking(
       try passage(syntax.required("say", in: tree)))
+    try readSteps(of: tree, into: &scene)
+    if let field = tree["allowsHeal"] { scene.allowsHeal = try syntax.bool(field) }
     if let field = tree["predict"] { scene.prediction = try question(field, isPoll: false) }
     if let field = tree["poll"] {
       guard scene.prediction == nil else {
@@ -144,7 +153,7 @@ public struct LessonReader {
     if let hints: YAMLTree = tree["hints"], scene.task == nil {
       throw syntax.problem(hints, "expected a task that these hints help with")
     }
-    scene.isPuzzle = scene.asksForCause
+    scene.isPuzzle = scene.asksForCause && !scene.hasSteps
     if let puzzle = tree["puzzle"] {
       guard scene.task != nil else {
         throw syntax.problem(puzzle, "expected a task that is the puzzle")

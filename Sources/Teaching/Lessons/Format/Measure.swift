@@ -18,7 +18,8 @@ extension Measure {
   private enum Kind: String, CaseIterable {
     case since, oneOf, leader, follower, memberID, etcd, nodes, apiServers
     case pods, readyPods, restarts, podName, nodeOf, containers, copies, traffic, rolledOut
-    case podNames, remaining, exits, key, firstStep, application, kubectl
+    case podNames, remaining, exits, key, firstStep, application, kubectl, running, modRevision,
+      file
   }
   private enum StepFigure: String, CaseIterable { case actor, delay }
   private enum Origin: String, CaseIterable { case run, fault }
@@ -53,6 +54,21 @@ extension Measure {
     case .leader:
       let component: String = Self.elected[try syntax.index(value, in: Self.elected)]
       self = .name { $0.leaders(of: component).first }
+    case .running:
+      let name = try syntax.text(value)
+      guard let role = Process.Role.allCases.first(where: { $0.name == name }) else {
+        throw syntax.problem(value, "expected a component, such as kube-scheduler or kubelet")
+      }
+      self = .running(role, on: try option("node"))
+    case .file:
+      let path = try syntax.text(value)
+      let node = try option("node") ?? NodeLogin.workstation
+      self = .count { world in
+        world.host(named: node).map { world[filesOf: $0.id].exists(path) } == true ? 1 : 0
+      }
+    case .modRevision:
+      let key = Key(try syntax.text(value))
+      self = .count { Int($0.store?.get(key)?.modRevision ?? 0) }
     case .oneOf:
       var names: [String] = []
       for item in try syntax.list(value, of: "names", 1...100) {
@@ -175,6 +191,15 @@ extension Measure {
       let step = SceneChain(in: world, since: state.startedAt).firstReaction(about: name)
       guard figure == .delay else { return .text(step?.actor.name ?? "none") }
       return .duration((step?.at ?? world.now) - state.startedAt)
+    }
+  }
+
+  /// How many copies of a component run, on one machine or on all.
+  private static func running(_ role: Process.Role, on name: String?) -> Measure {
+    count { world in
+      world.hosts.count { host in
+        (name ?? host.name) == host.name && world.process(role, on: host.id)?.isRunning == true
+      }
     }
   }
 

@@ -6,25 +6,28 @@ import Manifests
 struct SceneDigests {
   let tree: YAMLTree
 
-  var current: String { digest(run: tree["run"]?.json) }
+  var current: String { digest(task: tree["task"], run: tree["run"]?.json) }
 
-  /// A wait after the last checkpoint decides no mark, so the scene is the same without it.
+  /// A wait after the last checkpoint decides no mark, so the scene is the same without it. So it is
+  /// with its `earlierTask`.
   var equivalents: [String] {
-    var digests = [current]
+    var runs = [tree["run"]?.json]
     var steps = tree["run"]?.json.arrayValue ?? []
-    while let last = steps.popLast(), last["wait"] != nil {
-      digests.append(digest(run: .array(steps)))
-    }
-    return digests
+    while let last = steps.popLast(), last["wait"] != nil { runs.append(.array(steps)) }
+    let tasks = [tree["task"]] + (tree["earlierTask"].map { [$0] } ?? [])
+    return tasks.flatMap { task in runs.map { digest(task: task, run: $0) } }
   }
 
-  private func digest(run: JSONValue?) -> String {
+  private func digest(task: YAMLTree?, run: JSONValue?) -> String {
     var digest = Digest()
-    for field in ["cluster", "setup", "predict", "task"] {
-      digest.combine(tree[field].map(Self.withoutArrangement) ?? "")
+    for field in [tree["cluster"], tree["setup"], tree["predict"], task] {
+      digest.combine(field.map(Self.withoutArrangement) ?? "")
     }
     digest.combine(run?.text() ?? "")
     if let poll = tree["poll"] { digest.combine(Self.withoutArrangement(poll)) }
+    for step in tree["steps"]?.items ?? [] {
+      for field in ["that", "let", "finding"] { digest.combine(step[field]?.json.text() ?? "") }
+    }
     return digest.hexadecimal
   }
 

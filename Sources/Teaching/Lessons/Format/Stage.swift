@@ -120,6 +120,12 @@ extension Scene {
       has(isWorker ? .workers : .masters) || machines.contains(name)
     }
 
+    package func withholding(_ hidden: Set<Part>) -> Self {
+      var stage = self
+      stage.parts.subtract(hidden)
+      return stage
+    }
+
     func changing(adding added: Set<Part>, dropping dropped: Set<Part>) -> Self {
       var stage = self
       stage.parts = Set(Part.allCases.filter(has)).union(added).subtracting(dropped)

@@ -9,7 +9,9 @@ enum HealRule {
 
   /// Whether the learner has healed one of the scene's own faults, which its solution does not.
   static func isBroken(in scene: Scene, from start: World, to work: World) -> Bool {
-    guard scene.task != nil, !scene.solution.contains(where: { $0.verb == "heal" }) else {
+    guard scene.task != nil, !scene.allowsHeal,
+      !scene.solution.contains(where: { $0.verb == "heal" })
+    else {
       return false
     }
     let first = min(start.recordedInputs.endIndex, work.recordedInputs.endIndex)

@@ -32,6 +32,12 @@ extension Scene {
     }
     scene.task = task.map(change)
     scene.hints = hints.map(change)
+    for (index, step) in taskSteps.enumerated() {
+      scene.taskSteps[index].goal = change(step.goal)
+      scene.taskSteps[index].commands = step.commands.map(change)
+      scene.taskSteps[index].hints = step.hints.map(change)
+      scene.taskSteps[index].finding?.accepted = step.finding?.accepted.map(change) ?? []
+    }
     scene.focus = focus.map(change)
     scene.summary = summary.map {
       SummaryRow(part: change($0.part), job: change($0.job), without: change($0.without))
