@@ -17,14 +17,17 @@ public struct AnswerSheet: Sendable {
     let engineRevision: Int
     /// Whether it solved its task on that revision. Nil in files up to 0.13.0, and until it is judged.
     let isSolved: Bool?
+    /// One for each step that was done, in a scene that has steps.
+    let marks: [StepProgress.Mark]
 
     /// What counts on another revision, where a replay may differ.
     var standingVerdict: Bool? { engineRevision == Recording.engineRevision ? nil : isSolved }
 
     init(
       actions: [(input: Input, at: Span, events: UInt64)], duration: Span, events: UInt64?,
-      engineRevision: Int, isSolved: Bool? = nil
+      engineRevision: Int, isSolved: Bool? = nil, marks: [StepProgress.Mark] = []
     ) {
+      self.marks = marks
       self.isSolved = isSolved
       self.actions = actions
       self.duration = duration
@@ -50,6 +53,7 @@ public struct AnswerSheet: Sendable {
     var prediction: Int?
     var attempt: Attempt?
     var sawSolution: Bool = false
+    var wrongTries: [WrongTry] = []
     /// The task was judged before the scene was played, so a prediction may still follow.
     var isUnplayed: Bool = false
     /// The scene as the learner saw it, and the text of the chosen option. Nil in older files.
@@ -102,7 +106,10 @@ public struct AnswerSheet: Sendable {
   }
 
   /// Keeps the latest attempt.
-  mutating func record(_ work: Timeline, on scene: Scene, at index: Int, from start: World) {
+  mutating func record(
+    _ work: Timeline, on scene: Scene, at index: Int, from start: World,
+    marks: [StepProgress.Mark] = []
+  ) {
     var entry = scenes[index] ?? Entry(isUnplayed: true, title: scene.title, digest: scene.digest)
     let end = min(work.now, start.now + Self.longestAttempt)
     // A branch with another etcd topology has unrelated event counts, so avoid an underflow.
@@ -112,7 +119,14 @@ public struct AnswerSheet: Sendable {
     entry.attempt = Attempt(
       actions: actions, duration: max(end - start.now, .zero),
       events: work.world.events - min(work.world.events, start.events),
-      engineRevision: Recording.engineRevision)
+      engineRevision: Recording.engineRevision, marks: marks.filter { $0.at <= Self.longestAttempt }
+    )
+    scenes[index] = entry
+  }
+
+  mutating func record(_ wrong: WrongTry, on scene: Scene, at index: Int) {
+    var entry = scenes[index] ?? Entry(isUnplayed: true, title: scene.title, digest: scene.digest)
+    if entry.wrongTries.count < WrongTry.mostInScene { entry.wrongTries.append(wrong) }
     scenes[index] = entry
   }
 
@@ -122,7 +136,7 @@ public struct AnswerSheet: Sendable {
     else { return }
     scenes[index]?.attempt = Attempt(
       actions: attempt.actions, duration: attempt.duration, events: attempt.events,
-      engineRevision: attempt.engineRevision, isSolved: isSolved)
+      engineRevision: attempt.engineRevision, isSolved: isSolved, marks: attempt.marks)
   }
 
   /// Merges in a later sheet of the same lesson and seed. Returns whether this sheet changed.
@@ -140,7 +154,9 @@ public struct AnswerSheet: Sendable {
       var entry: Entry = old?.isUnplayed == false ? old ?? new : new
       entry.attempt = new.attempt ?? old?.attempt
       entry.sawSolution = entry.sawSolution || new.sawSolution
-      if entry.attempt !== old?.attempt || entry.sawSolution != old?.sawSolution
+      if new.wrongTries.count > entry.wrongTries.count { entry.wrongTries = new.wrongTries }
+      if entry.attempt !== old?.attempt || entry.wrongTries != old?.wrongTries
+        || entry.sawSolution != old?.sawSolution
         || entry.prediction != old?.prediction
       {
         isChanged = true
@@ -167,6 +183,7 @@ public struct AnswerSheet: Sendable {
         text += "  prediction: \(Prediction.letters[option])\n"
       }
       if entry.sawSolution { text += "  sawSolution: true\n" }
+      text += entry.wrongTries.text
       guard let attempt: Attempt = entry.attempt else { continue }
       if attempt.engineRevision != engineRevision {
         text += "  engineRevision: \(attempt.engineRevision)\n"
@@ -174,6 +191,7 @@ public struct AnswerSheet: Sendable {
       if let isSolved = attempt.isSolved { text += "  solved: \(isSolved)\n" }
       text += "  ranAt: \(attempt.duration.microseconds)us\n"
       if let events = attempt.events { text += "  events: \(events)\n" }
+      text += attempt.marks.text
       if !attempt.actions.isEmpty { text += "  actions:\n" }
       var recording: Recording = Recording(ClusterSpec())
       for action in attempt.actions {
@@ -227,7 +245,7 @@ public struct AnswerSheet: Sendable {
         item,
         [
           "scene", "title", "digest", "option", "prediction", "sawSolution", "engineRevision",
-          "solved", "ranAt", "events", "actions",
+          "solved", "ranAt", "events", "actions", "steps", "wrongTries",
         ])
       let number: Int = try syntax.integer(syntax.required("scene", in: item), 1...100)
       guard scenes[number - 1] == nil else {
@@ -238,6 +256,7 @@ public struct AnswerSheet: Sendable {
         entry.prediction = try syntax.index(field, in: Prediction.letters)
       }
       if let field: YAMLTree = item["sawSolution"] { entry.sawSolution = try syntax.bool(field) }
+      entry.wrongTries = try [WrongTry](item["wrongTries"], syntax)
       if let field = item["title"] { entry.title = try syntax.text(field) }
       if let field = item["digest"] { entry.digest = try syntax.text(field) }
       if let field = item["option"] { entry.option = try syntax.text(field) }
@@ -265,10 +284,11 @@ public struct AnswerSheet: Sendable {
     if let field = tree["events"] { events = UInt64(try syntax.integer(field, 0...1 << 50)) }
     var isSolved: Bool?
     if let field = tree["solved"] { isSolved = try syntax.bool(field) }
+    let marks = try [StepProgress.Mark](tree["steps"], until: duration, syntax)
     guard let list: YAMLTree = tree["actions"] else {
       return Attempt(
         actions: [], duration: duration, events: events, engineRevision: revision,
-        isSolved: isSolved)
+        isSolved: isSolved, marks: marks)
     }
     let items: [YAMLTree] = try syntax.list(list, of: "actions", 0...100_000)
     let expectation: String = "expected a recorded action, with a time no later than ranAt"
@@ -285,7 +305,7 @@ public struct AnswerSheet: Sendable {
     }
     return Attempt(
       actions: actions, duration: duration, events: events, engineRevision: revision,
-      isSolved: isSolved)
+      isSolved: isSolved, marks: marks)
   }
 }
 

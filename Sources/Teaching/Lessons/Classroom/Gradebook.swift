@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import KubeAPI
 import Manifests
 import Scenarios
 import Synchronization
@@ -93,14 +94,21 @@ public struct Gradebook: Sendable {
           changes.append("Scene \(index + 1) stays \(grade?.outcome.text ?? ""), \(difference).")
         }
         if entry?.sawSolution == true { notes.append("saw the solution") }
+        if let tries = entry?.wrongTries, !tries.isEmpty {
+          notes.append(counted(tries.count, "wrong answer"))
+        }
         if grade?.outcome == .solved { solved += 1 }
         cells.append((grade?.outcome.cell ?? "") + (entry?.sawSolution == true ? "(s)" : ""))
       }
       guard !notes.isEmpty else { continue }
       lines.append("  \(index + 1). \(scene.title): " + notes.joined(separator: ", "))
+      lines += (entry?.wrongTries ?? []).grouped(by: \.step).map { step, tries in
+        "     step \(step + 1), wrong: "
+          + tries.map(\.answer.escapingControls).joined(separator: ", ")
+      }
       guard let grade, grade.outcome == .notSolved else { continue }
       // Only the names: what a checkpoint found can be a command's output, such as a token.
-      lines += grade.run.checkpoints.filter { !$0.holds }.map { "     FAIL  " + $0.name }
+      lines += grade.checkpoints.filter { !$0.holds }.map { "     FAIL  " + $0.name }
     }
     loaders.bySeed.withLock { $0[sheet.seed] = loader }
     let row: GradeTable.Row = GradeTable.Row(

@@ -16,7 +16,7 @@ struct TaskGrade {
   }
 
   private(set) var outcome: Outcome
-  private(set) var run: ScriptRun
+  private(set) var checkpoints: [ScriptRun.Checkpoint]
   /// What the replay says, if a stored verdict overrules it.
   private(set) var difference: String?
 
@@ -30,7 +30,8 @@ struct TaskGrade {
   /// - Parameter check: runs the scene's steps on a cluster.
   init(_ attempt: AnswerSheet.Attempt, from start: World, check: (World) -> ScriptRun) {
     var world = attempt.replay(from: start)
-    run = check(world)
+    let run = check(world)
+    checkpoints = run.checkpoints
     outcome = run.passed ? .solved : .notSolved
     guard !run.passed else { return }
 
@@ -45,12 +46,17 @@ struct TaskGrade {
     } while isCut && attempt.isAwaitingAnswer(in: world) && world.now < limit
     let later = check(world)
     if later.passed {
-      run = later
+      checkpoints = later.checkpoints
       outcome = .solved
     } else if isCut {
       let passes = !evictions.isEmpty && check(Self.draining(world, with: evictions)).passed
       outcome = .incomplete(passesIfDrainGoesOn: passes)
     }
+  }
+
+  init(_ progress: StepProgress) {
+    checkpoints = progress.checkpoints
+    outcome = progress.isComplete ? .solved : .notSolved
   }
 
   mutating func keep(isSolved: Bool) {
@@ -72,7 +78,7 @@ struct TaskGrade {
 }
 
 extension AnswerSheet.Attempt {
-  fileprivate func replay(from start: World) -> World {
+  func replay(from start: World) -> World {
     guard engineRevision == Recording.engineRevision else {
       var runner = ScenarioRunner(recording(from: start), world: start)
       // Recorded steps report what fails, and never throw.

@@ -49,6 +49,9 @@ public struct LessonPlayer: Sendable {
   /// The script's last command, while it is played one event at a time.
   @Shared private var slowAction: SlowAction? = nil
 
+  /// Nil unless the scene has steps.
+  @Shared public private(set) var progress: StepProgress? = nil
+
   @Shared private var judge: TaskJudge = TaskJudge()
   /// The timeline's position when the checkpoints were last looked at.
   private var lastLook: Mark?
@@ -112,6 +115,7 @@ public struct LessonPlayer: Sendable {
     index = scene
     continuity = scene > 0 && loader.lesson.scenes[scene].cluster != nil ? .isNew : .goesOn
     undisturbed = Mark(Timeline(start.world))
+    if self.scene.hasSteps { progress = StepProgress(of: self.scene, from: start) }
   }
 
   public var lesson: Lesson { loader.lesson }
@@ -133,17 +137,22 @@ public struct LessonPlayer: Sendable {
     scene.isBlind && (phase == .intro || phase == .running || canRetry)
   }
 
-  /// Whether the learner has changed the cluster in this scene. Reading does not count.
+  /// Whether the learner has changed the cluster in this scene. Reading does not count, unless it has
+  /// led to a finding.
   public func hasActed(on timeline: Timeline) -> Bool {
-    timeline.inputs[..<timeline.seen].contains(where: \.input.isChange)
+    progress?.marks.isEmpty == false
+      || timeline.inputs[..<timeline.seen].contains(where: \.input.isChange)
   }
 
   /// The figures that are measured so far.
-  public var figures: Figures { (run?.state ?? start.state).figures }
+  public var figures: Figures { (run?.state ?? progress?.state ?? start.state).figures }
   /// A question with a right answer is open, so nothing may forecast it.
   public var isAsking: Bool { phase == .intro && scene.prediction?.answer != nil }
   /// The learner is working on a task.
   public var isSolving: Bool { phase == .intro && scene.task != nil }
+
+  /// Whether the scene is one in which the learner types commands.
+  public var hasTerminal: Bool { scene.asksForCommand && !lesson.isPresented && phase != .summary }
 
   /// A puzzle is open, and the learner has asked for no hint, so nothing may tell its cause.
   public var isPuzzling: Bool {
@@ -162,6 +171,7 @@ public struct LessonPlayer: Sendable {
   /// changed nothing since. Nil for one that only a run of the scene can decide.
   @_optimize(none)  // The optimiser of Swift 6.3.1 crashes on this function.
   public func checkpoints(on timeline: Timeline) -> [ScriptRun.Checkpoint?] {
+    if let progress { return progress.checkpoints }
     if let failedRun, submitted.map(Mark.init) == Mark(timeline) { return failedRun.checkpoints }
     let preview = script(on: timeline).preview(in: timeline.world)
     guard let failure = judge.failure, failure.inputs == timeline.seen,
@@ -180,7 +190,7 @@ public struct LessonPlayer: Sendable {
   public var isJudging: Bool { isSolving && (judge.trial != nil || reactionEnd != nil) }
 
   private func isOpen(on timeline: Timeline) -> Bool {
-    isSolving && !solved.contains(index) && hasActed(on: timeline)
+    isSolving && !scene.hasSteps && !solved.contains(index) && hasActed(on: timeline)
   }
 
   @_optimize(none)  // See `checkpoints`.
@@ -241,6 +251,7 @@ public struct LessonPlayer: Sendable {
   ///
   /// - Parameter isHandedIn: the work counts as an attempt, even if it fails.
   public mutating func conclude(_ timeline: Timeline, isHandedIn: Bool = false) {
+    if isSolving, progress != nil, hasActed(on: timeline) { recordSteps(on: timeline) }
     if phase == .running, let submitted { noteVerdict(isSolved: check(submitted).passed) }
     if let trial = judge.proceed(while: { true }), trial.run.passed { record(trial) }
     guard isOpen(on: timeline),
@@ -289,11 +300,73 @@ public struct LessonPlayer: Sendable {
     noteVerdict(isSolved: verdict.passed)
   }
 
+  // MARK: Steps
+
+  /// Ticks off the steps that are done without a finding, and takes back those that have been undone.
+  public mutating func followSteps(on timeline: Timeline) {
+    guard isSolving, let before = progress?.marks.count else { return }
+    progress?.forgetMarks(after: timeline)
+    while !timeline.isInPast, case .done? = progress?.judge(timeline) {}
+    if progress?.marks.count != before { moveToNextStep(on: timeline) }
+  }
+
+  /// Takes what the learner has typed for the current step's finding.
+  public mutating func answer(_ typed: String, on timeline: Timeline) -> FindingReply {
+    guard isSolving, let step = progress?.marks.count, progress?.current?.finding != nil else {
+      return .notAsked
+    }
+    guard !timeline.isInPast else { return .tooEarly("The clock is in the past") }
+    let answer = String(typed.prefix(WrongTry.longestAnswer))
+    switch progress?.judge(timeline, answer: answer) {
+    case .done?:
+      moveToNextStep(on: timeline)
+      return .right
+    case .wrong(let feedback)?:
+      if !solved.contains(index) {
+        answers.record(WrongTry(step: step, answer: answer), on: scene, at: index)
+      }
+      return .wrong(feedback: feedback)
+    case .notYet(let reason)?: return .tooEarly(reason)
+    case .needsFinding?, nil: return .notAsked
+    }
+  }
+
+  /// Takes the steps of the stored attempt, whose actions the timeline has repeated.
+  package mutating func recallSteps(on timeline: Timeline, isAtResult: Bool) {
+    guard isSolving, scene.hasSteps, let attempt = answers.scenes[index]?.attempt else { return }
+    var recalled = StepProgress(of: scene, from: start, replaying: attempt)
+    if !isAtResult { recalled.forgetMarks(after: timeline) }
+    // Who has begun a solved scene again has no stored steps of this visit.
+    guard recalled.isComplete == isAtResult else { return }
+    progress = recalled
+    if isAtResult { showResultOfSteps(on: timeline) }
+  }
+
+  private mutating func moveToNextStep(on timeline: Timeline) {
+    hintsShown = 0
+    recordSteps(on: timeline)
+    if progress?.isComplete == true { showResultOfSteps(on: timeline) }
+  }
+
+  private mutating func recordSteps(on timeline: Timeline) {
+    guard let progress, !solved.contains(index) else { return }
+    answers.record(timeline, on: scene, at: index, from: start.world, marks: progress.marks)
+    noteVerdict(isSolved: progress.isComplete)
+  }
+
+  private mutating func showResultOfSteps(on timeline: Timeline) {
+    run = ScriptRun([], state: progress?.state ?? start.state, at: timeline.now)
+    phase = .result
+  }
+
   // MARK: Moving on
 
   public mutating func showHint() {
-    if isSolving { hintsShown = min(hintsShown + 1, scene.hints.count) }
+    if isSolving { hintsShown = min(hintsShown + 1, hintCount) }
   }
+
+  /// Those of the task, or of its current step.
+  public var hintCount: Int { progress?.current?.hintCount ?? scene.hints.count }
 
   /// Starts the task again, with the model solution.
   public mutating func showSolution() throws(ManifestProblem) -> Timeline? {
@@ -330,6 +403,7 @@ public struct LessonPlayer: Sendable {
     lastLook = nil
     inputsWhenSolved = nil
     slowAction = nil
+    progress = self.scene.hasSteps ? StepProgress(of: self.scene, from: start) : nil
     let timeline: Timeline = Timeline(start.world)
     undisturbed = Mark(timeline)
     return timeline
@@ -337,7 +411,7 @@ public struct LessonPlayer: Sendable {
 
   public mutating func forward(from timeline: Timeline) throws(ManifestProblem) -> Timeline? {
     switch phase {
-    case .intro where isSolving && !hasActed(on: timeline):
+    case .intro where isSolving && (scene.hasSteps || !hasActed(on: timeline)):
       return solved.contains(index) ? try openNext(after: timeline.world) : nil
     case .intro where !scene.steps.isEmpty || scene.prediction != nil:
       begin(on: timeline, withSolution: false)

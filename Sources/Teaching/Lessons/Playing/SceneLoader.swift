@@ -158,6 +158,9 @@ public struct SceneLoader: Sendable {
     {
       run.refuse(because: HealRule.explanation)
     }
+    if !withSolution, RealCommandsRule.isBroken(in: scene, from: start.world, to: timeline.world) {
+      run.refuse(because: RealCommandsRule.explanation)
+    }
     return run
   }
 
@@ -183,6 +186,9 @@ public struct SceneLoader: Sendable {
       return try earlier.grade(attempt, scene: scene)
     }
     let start: Position = try open(scene)
+    guard !lesson.scenes[scene].hasSteps else {
+      return TaskGrade(StepProgress(of: lesson.scenes[scene], from: start, replaying: attempt))
+    }
     let allowsHeal = attempt.isSolved == nil && attempt.engineRevision < HealRule.firstRevision
     return TaskGrade(attempt, from: start.world) { [self] work in
       var world = work
