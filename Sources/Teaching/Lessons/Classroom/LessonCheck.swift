@@ -29,7 +29,12 @@ public struct LessonCheck: Sendable {
       let figures: Figures = try loader.open(index).state.figures
       let (run, world): (ScriptRun, World) = try loader.playModel(index)
       if run.isInvalid, let problem: ManifestProblem = run.problem { throw problem }
-      lines += Self.transcript(scene, figures, run).map { "   " + $0 }
+      var steps: StepCheck?
+      if run.passed, scene.hasSteps { steps = StepCheck(of: scene, from: try loader.open(index)) }
+      lines += Self.transcript(scene, figures, run, steps: steps?.lines ?? []).map { "   " + $0 }
+      lines += (steps?.problems ?? []).map { "   FAIL  " + $0 }
+      if let steps { held += max(scene.taskSteps.count - steps.problems.count, 0) }
+      if steps?.problems.isEmpty == false { passed = false }
       if let violation: InvariantMonitor.Violation = world.monitor.violations.first {
         lines.append("   FAIL  an invariant broke: \(violation)")
         brokeInvariant = true
@@ -43,21 +48,25 @@ public struct LessonCheck: Sendable {
       isBlocked = !run.passed
       passed = passed && run.passed && !brokeInvariant && misplaced.isEmpty
     }
-    let total: Int = lesson.scenes.flatMap(\.checkpoints).count
+    let total: Int = lesson.scenes.reduce(0) { $0 + $1.checkpoints.count + $1.taskSteps.count }
     lines.append("\(passed ? "PASS" : "FAIL") \(lesson.name): \(held) of \(total) checkpoints hold")
     guard !misplaced.isEmpty else { return }
     lines[lines.count - 1] +=
       "; see the screen of scene \(misplaced.joined(separator: ", ")) with --check --screens"
   }
 
-  private static func transcript(_ scene: Scene, _ figures: Figures, _ run: ScriptRun) -> [String] {
+  private static func transcript(
+    _ scene: Scene, _ figures: Figures, _ run: ScriptRun, steps: [String]
+  ) -> [String] {
     var lines: [String] = []
-    if let task: String = scene.task { lines.append("Task: " + figures.fill(task)) }
+    if let task: String = scene.task, !scene.hasSteps {
+      lines.append("Task: " + figures.fill(task))
+    }
     for action in run.actions {
       lines.append(action.text)
       if action.showsOutput { lines += action.output.split(separator: "\n").map { "  " + $0 } }
     }
-    lines += run.verdicts
+    lines += steps + run.verdicts
     guard run.passed else { return lines }
     if let prediction = scene.prediction, let answer = prediction.answer {
       lines.append(figures.fill("\(prediction.question) \(prediction.label(answer))"))
