@@ -19,6 +19,10 @@ extension LessonExport {
   package func handout(isForTeacher: Bool, pictures: (any StagePrinter)? = nil)
     throws(ManifestProblem) -> String
   {
+    if lesson.scenes.allSatisfy(\.hasSteps) {
+      let blocks = try LabSheet(lesson: lesson, isForTeacher: isForTeacher).blocks()
+      return mask.hiding(in: blocks.filter { !$0.isEmpty }.joined(separator: "\n\n"))
+    }
     let isLecture = lesson.scenes.contains(where: \.hasBeats)
     if lesson.handoutForm != .worksheet, isLecture || !isForTeacher {
       var images = HandoutImages(drawnBy: pictures, hiding: mask)
@@ -44,6 +48,12 @@ extension LessonExport {
     for (index, written) in lesson.scenes.enumerated() {
       let scene = isForTeacher ? written : written.withoutSpoilers
       let listsActions = scene.showsItsSteps && (isForTeacher || !scene.spoilers.contains(.run))
+      guard !scene.hasSteps else {
+        let measured = isForTeacher ? try loader.playModel(index).run.state.figures : nil
+        blocks += LabSheet(lesson: lesson, isForTeacher: isForTeacher).blocks(
+          ofScene: index, measured: measured)
+        continue
+      }
       let start = try loader.open(index)
       let figures = start.state.figures
       let (run, end) = try loader.playModel(index)

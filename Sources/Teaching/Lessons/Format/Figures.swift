@@ -76,6 +76,9 @@ public struct Figures: Sendable {
     Self.expand(text) { values[$0]?.text ?? "____" }
   }
 
+  /// `text` with each figure's name in capitals, for a reader who has to find the value.
+  static func withPlaceholders(_ text: String) -> String { expand(text) { $0.uppercased() } }
+
   /// `tree` with its references filled in. A value that is just one reference keeps its type.
   func fill(_ tree: YAMLTree, _ syntax: ScenarioSyntax) throws(ManifestProblem) -> YAMLTree {
     var filled: YAMLTree = tree
