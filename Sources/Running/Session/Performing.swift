@@ -48,6 +48,8 @@ extension ClusterSession {
     case .nextWrite where clock.isSearching, .nextReconcile where clock.isSearching,
       .nextStep where clock.isSearching:
       break
+    case _ where needsRealCommands && request.isSimulatorsOwn:
+      say(RealCommandsRule.explanation, .warn)
     case .toggleRun where hasBeatsAhead: togglePlayingBeats()
     case .toggleRun: toggleRun()
     case .pause: clock.pause()
@@ -129,6 +131,14 @@ extension SessionCommand {
   fileprivate var isOnlyBookkeeping: Bool {
     switch self {
     case .noteMoment, .enter, .listInShell: true
+    default: false
+    }
+  }
+
+  fileprivate var isSimulatorsOwn: Bool {
+    switch self {
+    case .apply(let input, _): RealCommandsRule.refuses(input)
+    case .applyAll(let inputs, _): inputs.contains(where: RealCommandsRule.refuses)
     default: false
     }
   }

@@ -1,5 +1,6 @@
 import Basics
 import Inspection
+import Lessons
 import Story
 
 /// What a session reports to its front end.
@@ -31,6 +32,8 @@ package enum SessionEvent: Sendable {
   /// A lesson has taken the place of the user's own cluster.
   case setClusterAside
   case sceneFinished
+  /// The learner has typed a finding outside a shell.
+  case replied(FindingReply)
   case reachedBeat
   /// The user has made a change that the scene did not plan.
   case leftScript

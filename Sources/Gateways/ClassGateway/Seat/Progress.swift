@@ -15,7 +15,10 @@ extension ClusterSession {
   /// Changes with everything that must be saved at once: a scene, a vote or a result.
   var shape: [Int] {
     let scene = lesson.map {
-      [$0.index, $0.phase.hashValue, $0.choice ?? -1, $0.hintsShown, $0.solved.count]
+      [
+        $0.index, $0.phase.hashValue, $0.choice ?? -1, $0.hintsShown, $0.solved.count,
+        $0.progress?.marks.count ?? 0,
+      ]
     }
     let drill = drill.map { [$0.index, $0.results.count, $0.hintsShown] }
     return (scene ?? drill ?? []) + [beat?.number ?? 0, timeline.branchCount, setup == nil ? 0 : 1]
@@ -48,7 +51,7 @@ extension SeatStatus {
     (isWorking, hints) = (
       player.isSolving && !player.solved.contains(player.index), player.hintsShown
     )
-    if player.isSolving {
+    if player.isSolving || player.scene.hasSteps {
       checkpoints = player.checkpoints(on: session.timeline).map { $0?.holds }
     } else if player.scene.task != nil, player.phase == .result {
       checkpoints = player.run?.checkpoints.map(\.holds) ?? []

@@ -83,7 +83,8 @@ extension Teacher {
       let room = roster
       try ask(
         room.isOpen && room.voters > 0 && room.counts.max() == 0 ? "nobody has voted yet" : nil)
-      let skips = player.isSolving && !player.hasActed(on: app.state.timeline)
+      let skips =
+        player.isSolving && (player.scene.hasSteps || !player.hasActed(on: app.state.timeline))
       guard !skips || player.index + 1 < player.lesson.scenes.count else {
         throw ClassProblem("this task is the last scene")
       }

@@ -70,9 +70,16 @@ extension ClusterSession {
   mutating func resume(_ saved: SavedScene, with player: LessonPlayer) throws {
     play(player)
     if let choice = saved.choice { perform(lesson: .choose(choice)) }
-    for _ in 0..<min(max(saved.hints, 0), 100) { perform(lesson: .showHint) }
+    let isOnOwnSteps = player.scene.hasSteps && !saved.showsSolution
+    if !isOnOwnSteps { showHints(saved.hints) }
     var start = player.start.world
-    if saved.phase != .intro, player.scene.hasBeats {
+    if isOnOwnSteps {
+      try reopen(saved.cluster, from: start)
+      activity.lesson?.acceptInputs(of: playhead.timeline)
+      activity.lesson?.recallSteps(on: playhead.timeline, isAtResult: saved.phase != .intro)
+      if saved.phase == .summary, lesson?.phase == .result { perform(lesson: .forward) }
+      return showHints(saved.hints)
+    } else if saved.phase != .intro, player.scene.hasBeats {
       show(beat: saved.phase == .running ? max(saved.beat ?? 0, 0) : .max)
       if saved.phase == .summary { perform(lesson: .forward) }
       guard saved.detour != nil else { return }
@@ -94,5 +101,9 @@ extension ClusterSession {
     try reopen(saved.cluster, from: start)
     activity.lesson?.acceptInputs(of: playhead.timeline)
     if let detour = saved.detour { beginDetour(atInput: detour.input, of: detour.branch) }
+  }
+
+  private mutating func showHints(_ count: Int) {
+    for _ in 0..<min(max(count, 0), 100) { perform(lesson: .showHint) }
   }
 }

@@ -4,6 +4,7 @@ import Etcdctl
 import FileAccess
 import Inspection
 import Kubectl
+import Lessons
 import SessionInterface
 
 /// Starts and stops kubectl and etcdctl commands.
@@ -23,6 +24,9 @@ extension ClusterSession {
     }
     if let problem = command.missingTool {
       return emit(.commandRefused(line: line, reason: problem))
+    }
+    if needsRealCommands, command.callsEtcd {
+      return emit(.commandRefused(line: line, reason: RealCommandsRule.explanationForEtcd))
     }
     switch command.route {
     case .etcdctl(let words, let input):

@@ -62,7 +62,7 @@ struct LessonPlayback: Sendable {
           inputs: current.seen, at: current.now.microseconds, events: current.world.events)
       }
       replacement = try player.forward(from: current)
-    case .start, .leave, .reset, .choose, .showHint:
+    case .start, .leave, .reset, .choose, .showHint, .answer:
       assertionFailure("\(action) does not turn a scene")
       return nil
     }
@@ -202,6 +202,16 @@ struct LessonPlayback: Sendable {
     player.conclude(timeline, isHandedIn: isHandedIn)
   }
 
+  mutating func followSteps(on timeline: Timeline) { player.followSteps(on: timeline) }
+
+  mutating func answer(_ finding: String, on timeline: Timeline) -> FindingReply {
+    player.answer(finding, on: timeline)
+  }
+
+  mutating func recallSteps(on timeline: Timeline, isAtResult: Bool) {
+    player.recallSteps(on: timeline, isAtResult: isAtResult)
+  }
+
   mutating func beginHandIn() {
     assert(player.isSolving, "there is no task to hand in")
     isHandingIn = true
@@ -209,6 +219,8 @@ struct LessonPlayback: Sendable {
   }
 
   var hasFollowedUp: Bool { followedUp != nil }
+
+  func hasNewInputs(on timeline: Timeline) -> Bool { timeline.seen > followedUp ?? 0 }
 
   /// Takes the inputs so far as needing no reaction.
   mutating func followUp(_ timeline: Timeline) { followedUp = timeline.seen }
@@ -241,6 +253,8 @@ struct LessonPlayback: Sendable {
 extension LessonPlayer {
   /// Whether the user's own changes belong to the lesson, or nothing is said that they could make untrue.
   fileprivate var expectsChanges: Bool {
-    isSolving || isChecking || canRetry || hidesCluster || phase == .summary
+    // A task's terminal stays, and must not give way to the dashboard in the middle of a line.
+    let isStillTyping = phase == .result && hasTerminal
+    return isSolving || isChecking || canRetry || hidesCluster || phase == .summary || isStillTyping
   }
 }

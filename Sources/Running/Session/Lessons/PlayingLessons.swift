@@ -9,6 +9,8 @@ extension ClusterSession {
   public var lesson: LessonPlayer? { activity.lesson?.player }
   package var isPlayingScene: Bool { activity.rules.driver == .scene }
 
+  var needsRealCommands: Bool { lesson.map { $0.isSolving && $0.scene.needsRealCommands } == true }
+
   /// The user's own session, which is suspended while a lesson plays.
   var outsideLesson: ClusterSession { activity.lesson?.suspended?.session ?? self }
 
@@ -58,7 +60,8 @@ extension ClusterSession {
   mutating func perform(lesson command: LessonAction) {
     switch command {
     case .forward where isOnDetour, .back where isOnDetour: returnToScene()
-    case .forward where delaysHandIn(): break
+    case .forward where isOnSteps && !mayLeaveSteps: skipWait()
+    case .forward where !isOnSteps && delaysHandIn(): break
     default: if !turnBeat(command) { act(inLesson: command) }
     }
   }
@@ -66,7 +69,7 @@ extension ClusterSession {
   mutating func act(inLesson action: LessonAction) {
     defer { if let lesson { savedWork.note(lesson) } }
     switch action {
-    case .choose, .showHint: break
+    case .choose, .showHint, .answer: break
     case .forward:
       if let time = lesson?.settlingTime(on: timeline) { Playhead.move(.to(time), in: &self) }
     case .start, .leave, .back, .reset, .openScene, .showSolution: concludeTask()
@@ -77,6 +80,7 @@ extension ClusterSession {
       case .leave: leaveLesson()
       case .choose(let option): activity.lesson?.choose(option)
       case .showHint: activity.lesson?.showHint()
+      case .answer(let finding): answer(finding: finding)
       case .reset: perform(lesson: .openScene(lesson?.index ?? 0))
       case .forward where isPlayingScene:
         clock.pause()

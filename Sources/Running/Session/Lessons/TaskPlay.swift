@@ -47,6 +47,7 @@ extension ClusterSession {
     else {
       return
     }
+    guard !isOnSteps else { return followSteps() }
     if isHandingIn, isRunning { clock.pause() }
     let isIdle = !isRunning && !jobs.hasImmediate && !isShellWaiting
     if isIdle { playWaitingCommands(after: elapsed, hasTime) }
@@ -107,10 +108,12 @@ extension ClusterSession {
     emit(.worldChanged)
   }
 
-  /// Starts the guided pace for a scene that plays, or for the learner's work on a task.
+  /// Starts the guided pace for a scene that plays, or for a task that is solved with keys. In a
+  /// terminal, each command has to see what the last one did.
   mutating func guideScene() {
     guard let lesson else { return }
-    let showsWork = lesson.isSolving && !lesson.hidesCluster && hasScreen
+    if isOnSteps, hasScreen { return clock.setRunning(true) }
+    let showsWork = lesson.isSolving && !lesson.hidesCluster && !lesson.hasTerminal && hasScreen
     guard isPlayingScene || isAtBeat || showsWork else { return }
     let scene = lesson.scene
     story.startGuidedPace(at: playhead.timeline) {

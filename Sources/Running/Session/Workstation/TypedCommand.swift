@@ -98,6 +98,15 @@ struct TypedCommand {
     return isTool ? "\(name): no such command here, or not simulated" : nil
   }
 
+  /// Whether it runs one of etcd's programs on the workstation itself.
+  var callsEtcd: Bool {
+    if case .etcdctl = route { return true }
+    return line.calls.contains { call in
+      let program = call.words.first { $0 != "sudo" } ?? nil
+      return program.map(EtcdctlInvocation.programs.contains) == true
+    }
+  }
+
   /// Whether it only looks at the cluster, and filters what it sees.
   var isReading: Bool {
     let calls = line.calls.map { $0.words.map { $0 ?? "" } }

@@ -94,6 +94,8 @@ package enum LessonAction: Sendable {
   case forward, back, reset, leave, showHint, showSolution
   case openScene(Int)
   case choose(Int)
+  /// The finding that the current step asks for.
+  case answer(String)
 }
 
 /// What the user does in a drill. The dashboard sends it as a `SessionCommand`, and one that is not
