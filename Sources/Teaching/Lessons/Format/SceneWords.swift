@@ -62,7 +62,8 @@ extension Scene {
   package var asksForCommand: Bool {
     let keyVerbs = ["move", "fail", "heal", "wait", "until", "expect", "let"]
     let quotesCommand = ([task ?? ""] + hints).contains { $0.contains(/(^|[\s`]):[a-z]/) }
-    return task != nil && (quotesCommand || solution.contains { !keyVerbs.contains($0.verb) })
+    return hasSteps
+      || task != nil && (quotesCommand || solution.contains { !keyVerbs.contains($0.verb) })
   }
 
   /// Whether the task's own words make it a puzzle.
@@ -77,14 +78,6 @@ extension Scene {
     let sentences = (task ?? "").replacing(/([.?])\s+/) { $0.1 + "\n" }.split(separator: "\n")
     let kept = sentences.filter { !$0.contains(input) }
     return kept.isEmpty ? nil : kept.joined(separator: " ")
-  }
-
-  /// The letters that the scene's texts tell the learner to press.
-  package var namedKeys: [String] {
-    let texts = ([narration, task ?? ""] + hints).joined(separator: " ")
-    return texts.matches(of: /\b(?:[Pp]ress|[Tt]hen|[Ww]ith) `?([b-z])\b(?![-:])/).map {
-      String($0.1)
-    }
   }
 }
 

@@ -29,7 +29,7 @@ struct ScenePlay {
   ///
   /// - Parameter visit: is called with each step's or hop's caption, and with none at the result.
   mutating func play(visit: (inout App, _ caption: String) -> Void) {
-    guard !scene.steps.isEmpty else { return }
+    guard !scene.steps.isEmpty || scene.hasSteps else { return }
     app.run([.lesson(app.state.lesson?.isSolving == true ? .showSolution : .forward)])
     while let beat = app.session.beat {
       visit(&app, beat.panel.caption)

@@ -27,7 +27,7 @@ struct SceneScreens {
     let before = ScenePlay(player, size: sizes[0]).app
     var after = before
     var beats: [App] = []
-    if !player.scene.steps.isEmpty {
+    if !player.scene.steps.isEmpty || player.scene.hasSteps {
       after.run([.lesson(player.isSolving ? .showSolution : .forward)])
       while after.session.isAtBeat {
         beats.append(after)
@@ -171,7 +171,7 @@ struct SceneScreens {
 
   var lines: [String] {
     var lines = transcript(of: opening, when: "as it opens")
-    guard !player.scene.steps.isEmpty else { return lines }
+    guard !player.scene.steps.isEmpty || player.scene.hasSteps else { return lines }
     for (index, beat) in beats.enumerated() {
       lines += transcript(of: frame(of: beat), when: "at beat \(index + 1)")
     }

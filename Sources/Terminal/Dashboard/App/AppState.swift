@@ -170,6 +170,7 @@ public struct AppState: Sendable {
   /// it.
   package mutating func openLongNotice() {
     guard let notice, notice.role == .error || notice.role == .warn, screenSize.width > 2,
+      !hasTerminal,
       TextWidth.of(notice.text) > screenSize.width - 2
     else { return }
     overlays.append(MessageSheet(notice.text, notice.role))

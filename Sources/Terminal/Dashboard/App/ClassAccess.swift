@@ -43,7 +43,8 @@ extension AppState {
       $0.scene.task != nil && !$0.solved.contains($0.index) && !$0.showsSolution
         && $0.hasActed(on: timeline)
     }
-    return isSolving == true || isOnCall || isInShell && status.shell?.typedLine?.isEmpty == false
+    return isSolving == true || isOnCall || isInTerminal && typedText?.isEmpty == false
+      || isInShell && status.shell?.typedLine?.isEmpty == false
   }
 
   /// What the learner is to do, for the side of the editor.
@@ -95,12 +96,13 @@ extension AppState {
   /// The lesson's text as paragraphs, without the question that is open.
   package var paragraphs: [String] {
     guard let lesson else { return [] }
-    guard lesson.phase != .intro else {
+    guard lesson.phase != .intro || lesson.scene.hasSteps else {
       return [lesson.scene.narration, lesson.scene.task.map { "Task: " + $0 } ?? ""]
         .filter { !$0.isEmpty }.map(lesson.start.state.figures.fill)
     }
     return Narration(
-      lesson, choice: nil, on: timeline, columns: 10_000, rows: 8, beat: sessionView.scene?.beat
+      lesson, choice: nil, on: timeline, columns: 10_000, rows: lesson.scene.hasSteps ? 100 : 8,
+      beat: sessionView.scene?.beat
     ).blocks.joined()
       .flatMap { $0.map(\.text) }.filter { !$0.allSatisfy(\.isWhitespace) }
   }

@@ -70,6 +70,9 @@ extension AppState {
       case .effect(let effect): effects.append(effect)
       case .apply(let intent): apply(intent)
       case .press(let key): take(key)
+      case .ask(let text) where hasTerminal && status.shell == nil:
+        ask(.command)
+        take(.paste(text))
       case .ask(let text):
         ask(.command)
         withMode(\.prompt) { $0.type(.paste(text), in: $1) }
@@ -142,7 +145,7 @@ extension AppState {
   }
 
   package mutating func guardTyping(because cause: TypingGuard.Cause) {
-    guard hasScreen, !isInShell else { return }
+    guard hasScreen, !isInShell, !isInTerminal else { return }
     modes.typingGuard = TypingGuard(cause: cause)
     modes.shell.typedAhead = ""
   }
@@ -166,12 +169,15 @@ extension AppState {
     guard let lesson,
       let whole = modes.lesson.stage(of: lesson, on: homeScreen, isUnderBanner: framing.isAbove)
     else { return nil }
+    if lesson.isSolving, let finding = lesson.progress?.current?.finding {
+      return whole.withholding(finding.hiddenParts)
+    }
     return (lesson.phase == .intro ? lesson.scene.openingStage : sessionView.scene?.beat?.stage)
       ?? whole
   }
 
-  /// What stands on the bottom line, while that is open.
-  package var typedText: String? { prompt?.text }
+  /// What stands on the bottom line while that is open, or has been typed into a task's terminal.
+  package var typedText: String? { prompt?.text ?? modes.terminal.line.input?.text }
   /// Whether a lesson shows an answer for a moment, so that frames must follow each other.
   package var hasFreshAnswer: Bool { modes.lesson.hasFreshAnswer }
 
@@ -192,14 +198,17 @@ extension AppState {
     status.commands.foreground.map { !$0.isFinished && $0.traits.contains(.opensTerminal) } ?? false
   }
   var isInShell: Bool {
-    status.shell != nil && modes.shell.isFocused && overlays.isEmpty && prompt == nil
+    guard status.shell != nil else { return false }
+    return hasTerminal ? isInTerminal : modes.shell.isFocused && overlays.isEmpty && prompt == nil
   }
 
   /// What to say if the place that takes the user's text closes; nil if keys are not text. The
   /// command line is not among these places, because only the user closes it.
   package var typingAtRisk: TypingGuard.Cause? {
     if context == .menu { return .menuClosed }
-    if modes.shell.isFocused && status.shell != nil || isShellOpening { return .shellClosed }
+    if modes.shell.isFocused && status.shell != nil || isShellOpening || isInTerminal {
+      return .shellClosed
+    }
     return modes.drill.typesWithoutColon && isOnCall ? .drillEnded : nil
   }
 }

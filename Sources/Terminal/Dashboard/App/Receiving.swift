@@ -41,6 +41,7 @@ extension AppState {
     let wasSeeking = status.clock.isSeeking
     let clients = status.clients
     let risk = typingAtRisk
+    var shell = status.shell
     boxedStatus = Shared(wrappedValue: new)
     lend(view)
     // A caption replaces whatever was said before it.
@@ -59,8 +60,12 @@ extension AppState {
     }
     for event in events {
       receive(event)
-      if case .timelineReplaced = event { guardTyping(ifLost: risk) }
+      if case .timelineReplaced = event {
+        guardTyping(ifLost: risk)
+        shell = nil
+      }
     }
+    followShellInTerminal(after: shell)
     if risk == .drillEnded, !isOnCall { guardTyping(ifLost: risk) }
     dropStaleWhatIf()
     if timeline.now != observation.now || snapshot.isStale(timeline.world) { refreshIfDue() }
@@ -95,6 +100,7 @@ extension AppState {
     case .setClusterAside:
       if notice == nil { say("Your own cluster waits. Press P and Enter to return to it") }
     case .sceneFinished: withMode(\.lesson) { $0.showResult(in: $1) }
+    case .replied(let reply): show(reply)
     case .reachedBeat: showBeat()
     case .leftScript: showDetour()
     case .opened: startFresh()
@@ -116,7 +122,7 @@ extension AppState {
     case .lineIsDue(let line):
       submit(line)
       settleCursors()
-    case .scriptQueued: if !(overlays.last is LogSheet) { apply(.commandLog) }
+    case .scriptQueued: if !(overlays.last is LogSheet), !hasTerminal { apply(.commandLog) }
     case .misspelt(let line, let meant): offer(meant, for: line)
     case .commandStarted:
       guard let command = status.commands.foreground else { return }
@@ -131,13 +137,17 @@ extension AppState {
     case .commandRefused(let line, let reason):
       commandLog.begin(line, output: [SheetLine(reason, .error)])
       refreshOverlays(isForced: true)
-      if !(overlays.last is LogSheet) { receive(.refused(reason)) }
+      if !(overlays.last is LogSheet), !hasTerminal { receive(.refused(reason)) }
+      if lesson?.progress?.current?.finding != nil, !line.contains(" ") {
+        say("If that is your finding, type: answer " + line)
+      }
     case .lost(let losses):
       withCommandLog { log, _ in log.report(losses) }
       refreshOverlays(isForced: true)
     case .shellOpened:
       updateCommandLog()
       modes.typingGuard = TypingGuard()
+      modes.terminal.isFocused = true
       withMode(\.shell) { shell, _ in shell.didOpen() }
     case .movedToBackground: overlays.moveOutputToBackground()
     case .needsConfirmation(let question): overlays.append(QuestionBox(question))
@@ -146,7 +156,9 @@ extension AppState {
         TextSheet(
           comparing: comparison, among: timeline.branches, at: moment, with: notes,
           alphabet: hasScreen ? geometry.alphabet : nil))
-    case .listedFiles(let paths): modes.prompt.fileChoices = paths
+    case .listedFiles(let paths):
+      modes.prompt.fileChoices = paths
+      modes.terminal.offer(files: paths)
     }
   }
 
@@ -186,7 +198,11 @@ extension AppState {
     modes.drill = DrillMode()
     modes.role = RoleMode()
     modes.quiz.quiz = nil
-    commandLog = CommandLog(status, timeline)
+    // After a failed check, the learner goes on in the same terminal.
+    if lesson?.failedRun == nil || lesson?.hasTerminal != true {
+      commandLog = CommandLog(status, timeline)
+      modes.terminal = TaskTerminal()
+    }
     whatIf = nil
     let stagehand = lesson.map(Stagehand.init)
     screen = stagehand?.view(with: layout) ?? .overview

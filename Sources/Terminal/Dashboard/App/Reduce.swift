@@ -118,7 +118,7 @@ extension AppState {
 
   /// Whether keys are text at the moment.
   private var isTyping: Bool {
-    prompt != nil || isInShell || isShellOpening || modes.typingGuard.cause != nil
+    prompt != nil || isInShell || isInTerminal || isShellOpening || modes.typingGuard.cause != nil
   }
 
   /// Tells the user what to press instead of a key that is not bound in this context.
@@ -165,7 +165,7 @@ extension AppState {
     case .slower: send(.changePace(-1))
     case .undo where status.isShellOpen, .redo where status.isShellOpen,
       .startOver where status.isShellOpen:
-      say("close the shell with Esc first", .warn)
+      say(hasTerminal ? "leave the shell with exit first" : "close the shell with Esc first", .warn)
     case .undo: send(.undo)
     case .redo: send(.redo)
     case .startOver: send(.startOver)
@@ -238,6 +238,8 @@ extension AppState {
     case .edit: act { ObjectCommands(context: $0).edit() }
     case .logs: act { ObjectCommands(context: $0).logs() }
     case .describe: act { ObjectCommands(context: $0).describe() }
+    case .workstation where hasTerminal, .podShell where hasTerminal && status.isShellOpen:
+      modes.terminal.isFocused = true
     case .leaveShell where !status.isShellOpen: say("no shell is open")
     case .workstation where !status.isShellOpen || status.shell?.place != .workstation:
       send(.run("ssh " + NodeLogin.workstation))

@@ -26,7 +26,8 @@ struct BannerScreen {
       buffer: CellBuffer(width: width, height: height, style: theme.base))
     var below: AppState = state
     below.modes.lesson.isHidden = true
-    let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
+    let isInOwnShell = state.isInShell && !state.hasTerminal
+    let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty && !isInOwnShell
     if rows < height {
       below.framing.isAbove = true
       below.framing.hidesKeys = hasKeys

@@ -104,7 +104,7 @@ struct Footer {
     return isFull && state.overlays.isEmpty && state.status.shell == nil
   }
 
-  private func renderKeys(
+  func renderKeys(
     into frame: inout ScreenFrame, in row: Rect, view: ScreenContext, _ theme: Theme
   ) {
     guard !state.framing.hidesKeys else { return }

@@ -16,6 +16,7 @@ struct KeyRow {
     // A shell takes every key, and a popup has keys of its own.
     var hinting = state.context == .main ? stack : []
     if state.isInShell { hinting = [state.modes.shell] }
+    if state.isInTerminal { hinting = [state.modes.lesson, state.modes.terminal] }
     let own = hinting.flatMap { $0.hints(in: context, theme.glyphs) }
     let taken = hinting.flatMap { $0.takenKeys(in: context) }
     let hasBanner = state.lesson != nil || state.status.activity.isDrill

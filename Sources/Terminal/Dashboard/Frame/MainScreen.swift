@@ -33,11 +33,12 @@ public enum MainScreen {
     let footer = Footer(state: state, width: width, height: height)
     let layout = ScreenLayout(
       width: width, height: height,
-      messageRows: state.framing.hidesMessages ? 0 : footer.messageRows,
+      messageRows: state.framing.hidesMessages || footer.layers.hasTerminal
+        ? 0 : footer.messageRows,
       storyRows: footer.storyRows)
     var canvas = Canvas(
       context: ScreenContext(state, beside: footer.layers), frame: frame, theme: theme)
-    canvas.coveredRows = footer.coveredRows
+    canvas.coveredRows = footer.layers.hasTerminal ? 0 : footer.coveredRows
     frame.buffer = CellBuffer(width: 0, height: 0)
     renderView(state, footer, &canvas, layout)
     frame = canvas.frame
@@ -71,21 +72,31 @@ public enum MainScreen {
     }
     let layers = footer.layers
     let shell = ShellView(context: layers)
+    let terminal =
+      layers.hasTerminal ? TaskTerminalView(context: layers, notice: state.notice) : nil
     let (main, below) = layout.main.cut(
-      bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
+      bottom: terminal?.reservedRows(of: layout.main)
+        ?? shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
     if OnCall(context: layers).showsList {
       if !main.isEmpty { state.openScreen.render(&canvas, in: main) }
-    } else if state.isBlind {
+    } else if state.isBlind, terminal == nil {
       let bottom = below.isEmpty ? layout.message.y : below.y
       if state.isOnCall { canvas.frame.geometry.view = main }
       BlindScreen.render(
         layers, &canvas,
         in: Rect(x: 0, y: 1, width: layout.header.width, height: bottom - 1))
-    } else {
+    } else if !state.isBlind {
       canvas.frame.geometry.view = main
       canvas.frame.geometry.plannedHeight = canvas.plannedHeight(of: main) + canvas.context.dockRows
       if below.isEmpty || !main.isEmpty { state.openScreen.render(&canvas, in: main) }
 
+    }
+    if let terminal {
+      let place = terminal.place(in: layout.main, below: canvas.frame.geometry.stage)
+      // The scene's focus is sought in the view, and what lies around it is dimmed.
+      canvas.frame.geometry.view = main.cut(top: max(place.y - main.y, 0)).top
+      terminal.render(&canvas, in: place)
+      return footer.renderKeys(into: &canvas.frame, in: layout.hints, view: canvas.context, theme)
     }
     if !below.isEmpty { canvas.frame.buffer.fill(below, theme.base) }
     shell.render(&canvas, in: below)

@@ -39,7 +39,8 @@ extension QueuedLine {
 extension CommandWord {
   static func isForSimulator(_ line: String) -> Bool {
     let word = String(line.split(whereSeparator: \.isWhitespace).first ?? "")
-    return word != "ssh" && (names + ["drill", "hint", "q!"]).contains(word)
+    return word != "ssh"
+      && (names + ["drill", "hint", "q!", TaskTerminal.answerWord]).contains(word)
   }
 }
 

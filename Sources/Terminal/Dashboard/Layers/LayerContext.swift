@@ -39,6 +39,8 @@ final class LayerContext {
 
   // What else is open.
   let overlays: [any Overlay]
+  let hasTerminal: Bool
+  let isInTerminal: Bool
   let isInShell: Bool
   let isShellOpening: Bool
   let hasWarning: Bool
@@ -71,6 +73,8 @@ final class LayerContext {
     themeName = state.themeName
     themeNames = state.themeNames
     overlays = state.overlays
+    hasTerminal = state.hasTerminal
+    isInTerminal = state.isInTerminal
     isInShell = state.isInShell
     isShellOpening = state.isShellOpening
     hasWarning = state.notice?.role == .warn

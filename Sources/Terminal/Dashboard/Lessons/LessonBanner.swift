@@ -51,6 +51,7 @@ struct LessonBanner {
     var most = min(spare, isPhone ? 12 : 8)
     // A stage needs fewer rows than the whole dashboard.
     if hasTable, isStaged, !isPhone { most = min(spare + 2, Self.summaryRows) }
+    if player.scene.hasSteps, !isPhone { most = min(spare, Self.rowsOfSteps(height: height)) }
     if isBrief { most = 2 }
     if fills { most = height - 2 }
     let caption = isStaged ? Self.caption(in: context) : nil
@@ -58,7 +59,8 @@ struct LessonBanner {
       Narration(
         player, choice: choice, on: context.timeline, columns: min(width, StageView.widest) - 2,
         rows: isStaged && player.phase == .running ? min(most, Self.stageRows) : most,
-        caption: caption, beat: beat)
+        caption: caption, beat: beat,
+        glyphs: context.geometry.alphabet == .ascii ? .ascii : .unicode)
     }
     let own: Narration = narration(player.choice)
     var needed: Int = own.leastRows
@@ -69,9 +71,17 @@ struct LessonBanner {
       needed = texts.map { hasRoom ? $0.blocks.joined().count : $0.leastRows }.max() ?? needed
     }
     let least = isStaged ? Self.stageRows : 1
-    let text: Int = fills || isTall || isBrief || isPhone ? most : min(max(needed, least), most)
+    var text: Int = fills || isTall || isBrief || isPhone ? most : min(max(needed, least), most)
+    // The current step is never cut, and the picture moves only for a long one.
+    if player.scene.hasSteps, !fills, !isBrief {
+      text = min(max(player.isSolving ? needed : 0, most), spare)
+    }
     rows = fills ? height : text + (isTall ? 2 : 1)
     pages = Self.paginate(own.blocks, rows: text)
+  }
+
+  private static func rowsOfSteps(height: Int) -> Int {
+    max(height / 4 + (height >= 30 ? 1 : 0), stageRows)
   }
 
   private static func paginate(_ blocks: [[Narration.Line]], rows: Int) -> [[Narration.Line]] {
@@ -147,6 +157,11 @@ struct LessonBanner {
   }
 
   private var status: String {
+    if player.isSolving, let progress = player.progress,
+      player.hasActed(on: context.timeline) || verdict == nil
+    {
+      return "Step \(progress.marks.count + 1) of \(progress.steps.count)"
+    }
     if player.isSolving, let verdict { return verdict }
     if case .beat(let number, let count)? = context.status.activity.lesson?.play {
       return "\(number) of \(count)"

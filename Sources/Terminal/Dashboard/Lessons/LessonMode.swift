@@ -54,9 +54,6 @@ struct LessonMode: Mode {
 
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
     if strayTyping.drops(key) { return [Self.ignoring(in: context)] }
-    if case .paste(let text) = key, takesTyping(in: context) {
-      return [.closeOverlays, .ask(text)]
-    }
     // Turning the page puts the notes away.
     let turnsPage = key == .pageDown || key == .pageUp
     guard turnsPage, context.overlays.last is NotesSheet else { return lookUp(key, in: context) }
@@ -71,9 +68,7 @@ struct LessonMode: Mode {
       answers(lesson, context, hasHint: !hasMore), forward(lesson, context, hasMore: hasMore),
     ]
       + help(lesson, hasHint: !hasMore) + backward(lesson, context) + extras(lesson, context)
-      + arrows(lesson, context) + [blankButton(context)] + [
-        typing(lesson, context), strayLetters(lesson, context),
-      ]
+      + arrows(lesson, context) + [blankButton(context), strayLetters(lesson, context)]
   }
 
   /// Some clickers send these in place of PgDn and PgUp.
@@ -100,7 +95,7 @@ struct LessonMode: Mode {
     Self
   > {
     let isUntouched = lesson.isSolving && !lesson.hasActed(on: context.timeline)
-    let isStuck = isUntouched && !lesson.solved.contains(lesson.index)
+    let isStuck = isUntouched && !lesson.solved.contains(lesson.index) && !lesson.scene.hasSteps
     let isPresented = lesson.lesson.isPresented
     let title: String? =
       switch lesson.phase {
@@ -108,6 +103,8 @@ struct LessonMode: Mode {
       case .summary: isPresented ? nil : lesson.lesson.next.map { _ in "Next lesson" }
       case .intro where isPresented && lesson.isSolving: lesson.hasHintsLeft ? "Hint" : "Solution"
       case .running: lesson.scene.hasBeats ? "Next" : "Skip ahead"
+      case .intro where lesson.scene.hasSteps:
+        isUntouched && lesson.solved.contains(lesson.index) ? "Next" : "Skip a wait"
       case .intro where isStuck: nil
       case .intro where lesson.isSolving && !isUntouched:
         lesson.solved.contains(lesson.index) ? "Go on" : "Check my work"
@@ -116,7 +113,7 @@ struct LessonMode: Mode {
       }
     return LayerKey(
       .reserved([.pageDown]), "Go on", if: context.overlays.isEmpty,
-      hint: isHidden ? nil : title.map { ModeHint($0) }
+      hint: isHidden || context.modes.terminal.scroll > 0 ? nil : title.map { ModeHint($0) }
     ) { mode, _ in
       if mode.isHidden { return mode.toggleText() }
       if hasMore {
@@ -134,6 +131,8 @@ struct LessonMode: Mode {
       if lesson.phase == .summary, !isPresented, let next = lesson.lesson.next {
         return mode.proceed(.start(next.name))
       }
+      // A command that is still under way is what the learner waits for.
+      if lesson.isSolving, lesson.scene.hasSteps { return [.send(.lesson(.forward))] }
       guard isStuck, !context.status.commands.hasUnfinishedWork else {
         return mode.proceed(.forward)
       }
@@ -150,7 +149,8 @@ struct LessonMode: Mode {
       "Reset", priority: lesson.isSolving ? 11 : 7, label: context.label(ofReserved: "R"))
     return [
       LayerKey(
-        .reserved([.pageUp]), "Go back", if: context.overlays.isEmpty, hint: hasBack ? back : nil
+        .reserved([.pageUp]), "Go back", if: context.overlays.isEmpty,
+        hint: hasBack && !context.isInTerminal ? back : nil
       ) {
         mode, _ in
         guard mode.page > 0 else { return [.send(.lesson(.back))] }
@@ -202,7 +202,9 @@ struct LessonMode: Mode {
   private func answers(_ lesson: LessonPlayer, _ context: LayerContext, hasHint: Bool) -> LayerKey<
     Self
   > {
-    let prediction = lesson.phase == .intro && !isHidden ? lesson.scene.prediction : nil
+    let isOpen =
+      lesson.phase == .intro && !isHidden && (lesson.choice == nil || !context.isInTerminal)
+    let prediction = isOpen ? lesson.scene.prediction : nil
     let hint = prediction.map { prediction in
       let (verb, done) = prediction.answer == nil ? ("Vote", "Voted") : ("Predict", "Predicted")
       let title = lesson.choice.map { "\(done): \(prediction.letter(of: $0))" } ?? verb
@@ -237,16 +239,6 @@ struct LessonMode: Mode {
     ]
   }
 
-  /// In a task that asks for a command, typing goes to the command line, as in any shell.
-  private func typing(_ lesson: LessonPlayer, _ context: LayerContext) -> LayerKey<Self> {
-    let isOn = takesTyping(in: context)
-    let kept = isOn ? lesson.scene.namedKeys + ["q"] : []
-    let letters = Key.lowercaseLetters.filter { !kept.contains($0.text) }
-    return LayerKey(.spare(letters), "Type the task's command", if: isOn) { _, key in
-      [.closeOverlays, .ask(key.text)]
-    }
-  }
-
   private func strayLetters(_ lesson: LessonPlayer, _ context: LayerContext) -> LayerKey<Self> {
     let isPlaying = lesson.isChecking || lesson.phase == .running && context.status.clock.isRunning
     let isOn = isPlaying && !isHidden && context.overlays.isEmpty && context.screen != .slowMotion
@@ -266,13 +258,6 @@ struct LessonMode: Mode {
     return .say("Letters do nothing while \(state). \(onward)", .warn)
   }
 
-  private func takesTyping(in context: LayerContext) -> Bool {
-    guard let lesson = context.lesson, lesson.isSolving, !isHidden else { return false }
-    // Long output opens in a sheet, which the next command replaces.
-    let isFree = context.overlays.isEmpty || context.overlays.showsOutput
-    return isFree && context.screen != .slowMotion && lesson.scene.asksForCommand
-  }
-
   // MARK: Beside the lesson
 
   private func extras(_ lesson: LessonPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
@@ -285,7 +270,7 @@ struct LessonMode: Mode {
     let notes = ModeHint("Notes", priority: 4, label: context.label(ofReserved: "N"))
     return [
       LayerKey(
-        .spare([.char("?")]), "", if: isStaged && context.overlays.isEmpty,
+        .spare([.char("?")]), "", if: isStaged && context.overlays.isEmpty && !context.isInTerminal,
         hint: ModeHint("Words", priority: 13), .apply(.words)),
       LayerKey(.reserved([.ctrl("t")]), "Hide or show the text", hint: text) { mode, _ in
         mode.toggleText()
@@ -311,6 +296,8 @@ struct LessonMode: Mode {
     case .failOrHeal where context.sceneStage?.has(.selection) == true: .raise(to: 14)
     case .toggleRun where isStaged && !lesson.isSolving: .drop
     case .toggleRun: .show("Let time pass", priority: lesson.isSolving ? 10 : 3)
+    case .undo where context.hasTerminal, .quit where context.hasTerminal: .raise(to: 15)
+    case .prompt where context.hasTerminal: .drop
     case .prompt where lesson.isSolving: .show("Command", priority: 12)
     case .nextMoment where isStaged && isPlaying: .show("Next step", priority: 10)
     case .quit where isStaged: .raise(to: 5)
@@ -368,7 +355,7 @@ struct LessonMode: Mode {
 }
 
 extension LessonPlayer {
-  var hasHintsLeft: Bool { isSolving && hintsShown < scene.hints.count }
+  var hasHintsLeft: Bool { isSolving && hintsShown < hintCount }
 }
 
 extension Lesson {
@@ -384,7 +371,8 @@ extension Lesson {
     let course = LessonMode.builtInLessons
     // One click too many must not take a lecture's summary off the screen.
     let endsOnSummary = scenes.last?.summary.isEmpty == false
-    guard isBuiltIn, !endsOnSummary, let place = course.firstIndex(where: { $0.name == name })
+    guard isBuiltIn, !endsOnSummary, id != LessonLibrary.lab,
+      let place = course.firstIndex(where: { $0.name == name })
     else { return nil }
     return course.dropFirst(place + 1).first
   }

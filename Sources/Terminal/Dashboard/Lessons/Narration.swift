@@ -25,13 +25,15 @@ struct Narration {
   /// The rows that it needs. Feedback may push the explanation to a second page, to leave the rows
   /// to the view.
   private(set) var leastRows: Int = 0
-  private var columns: Int
+  private(set) var columns: Int
+  let glyphs: Glyphs
 
   /// - Parameter caption: the step that is playing, if it is told here and not under the picture.
   init(
     _ player: LessonPlayer, choice: Int?, on timeline: WorldTimeline, columns: Int, rows: Int,
-    caption: String? = nil, beat: Storyboard.Panel? = nil
+    caption: String? = nil, beat: Storyboard.Panel? = nil, glyphs: Glyphs = .unicode
   ) {
+    self.glyphs = glyphs
     self.columns = columns
     switch (player.phase, player.run) {
     case (.summary, _):
@@ -59,6 +61,8 @@ struct Narration {
       let told = Array(wrap(caption ?? "", .changed).prefix(max(rows - 1, 0)))
       blocks = [progress(player, run, rows: rows - told.count) + told]
     case (.result, let run?): blocks = run.passed ? result(player, run, choice) : failure(run)
+    case _ where player.isSolving && player.scene.hasSteps:
+      blocks = [StepList(player, in: timeline.world, wrappedBy: self).lines(rows: rows)]
     case _ where player.isSolving:
       let told = Array(wrap(caption ?? "", .changed).prefix(2))
       blocks = task(player, timeline, rows: rows - told.count) + [told]
@@ -74,7 +78,7 @@ struct Narration {
     }
   }
 
-  private func wrap(
+  func wrap(
     _ text: String, _ role: Role = .text, option: Int? = nil, isOutput: Bool = false
   ) -> [Line] {
     text.escapingControls.split(separator: "\n").flatMap { (part: Substring) -> [Line] in
@@ -96,7 +100,7 @@ struct Narration {
   }
 
   /// A text that may have lists and code. Each term is marked where it first stands.
-  private func passage(_ text: String, introducing terms: [Glossary.Term]) -> [Line] {
+  func passage(_ text: String, _ role: Role = .text, introducing terms: [Glossary.Term]) -> [Line] {
     var (lines, unmarked, isCode): ([Line], [Glossary.Term], Bool) = ([], terms, false)
     for paragraph in text.split(separator: "\n").map(String.init) {
       guard !paragraph.hasPrefix("```") else {
@@ -104,27 +108,34 @@ struct Narration {
         continue
       }
       guard !isCode else {
-        lines += wrap("  " + paragraph, .info, isOutput: true)
+        lines += code(paragraph)
         continue
       }
       let first = lines.count
-      lines += item(paragraph)
+      lines += item(paragraph, role)
       mark(&unmarked, in: &lines[first...])
     }
     return lines
   }
 
   /// The later rows of a list's item hang under its first word.
-  private func item(_ paragraph: String) -> [Line] {
+  private func item(_ paragraph: String, _ role: Role) -> [Line] {
     guard let bullet = paragraph.prefixMatch(of: /\s*(?:[-*]|\d+\.)\s/)?.0,
       bullet.count < columns / 2
-    else { return wrap(paragraph) }
+    else { return wrap(paragraph, role) }
+    return hanging(String(paragraph.dropFirst(bullet.count)), role, from: String(bullet))
+  }
+
+  /// A text whose later rows begin under its first word.
+  func hanging(_ text: String, _ role: Role, from lead: String, isOutput: Bool = false) -> [Line] {
     var narrower = self
-    narrower.columns -= bullet.count
-    return narrower.wrap(String(paragraph.dropFirst(bullet.count))).enumerated().map { row, line in
-      [Phrase(text: row == 0 ? String(bullet) : padded("", bullet.count), role: .text)] + line
+    narrower.columns -= lead.count
+    return narrower.wrap(text, role, isOutput: isOutput).enumerated().map { row, line in
+      [Phrase(text: row == 0 ? lead : padded("", lead.count), role: role)] + line
     }
   }
+
+  private func code(_ line: String) -> [Line] { wrap("  " + line, .info, isOutput: true) }
 
   private func mark(_ terms: inout [Glossary.Term], in lines: inout ArraySlice<Line>) {
     guard !terms.isEmpty else { return }
@@ -174,8 +185,9 @@ struct Narration {
       }
       blocks.append(wrap(figures.fill(prediction.question), .title) + flow(options))
     }
-    if let task: String = player.scene.task {
-      blocks.append(wrap("Task: " + figures.fill(task), .title))
+    if let task: String = player.scene.task, !player.scene.hasSteps {
+      let lead = task.hasPrefix("```") ? "Task:\n" : "Task: "
+      blocks.append(passage(lead + figures.fill(task), .title, introducing: []))
     }
     return blocks
   }
@@ -193,7 +205,8 @@ struct Narration {
     var room: Int { rows - text.joined().count - notes.joined().count }
     if !notes.isEmpty || player.hasActed(on: timeline) {
       // Once the learner is at work, the introduction and earlier hints give way.
-      if room < min(checkpoints.count, 2) { text.removeFirst() }
+      let hasCommands = player.scene.narration.contains("```")
+      if room < min(checkpoints.count, 2), !hasCommands { text.removeFirst() }
       while notes.count > 1, room < min(checkpoints.count, 1) { notes.removeFirst() }
     }
     return text + notes + [Array(checkpoints.prefix(max(room, 0)))]
@@ -292,7 +305,10 @@ struct Narration {
         feedback = wrap(player.start.state.figures.fill(prediction.feedback[choice] ?? ""), .warn)
       }
     }
-    if player.showsSolution {
+    if player.showsSolution, player.scene.hasSteps {
+      verdict.append(Phrase(text: "Solution:", role: .ok))
+      feedback = StepList.solution(of: player, wrappedBy: self)
+    } else if player.showsSolution {
       verdict.append(Phrase(text: "Solution:", role: .ok))
       verdict += run.solutionActions.map { Phrase(text: $0.text, role: .info) }
     } else if player.scene.task != nil {

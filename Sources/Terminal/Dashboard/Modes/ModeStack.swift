@@ -4,6 +4,7 @@ import Widgets
 /// The modes, each with its state.
 struct Modes: Sendable {
   var typingGuard: TypingGuard = TypingGuard()
+  var terminal: TaskTerminal = TaskTerminal()
   var shell: ShellMode = ShellMode()
   var prompt: PromptMode = PromptMode()
   var quiz: QuizMode = QuizMode()
@@ -14,7 +15,7 @@ struct Modes: Sendable {
   var announced: Set<String> = []
 
   /// From the top.
-  private var all: [any Mode] { [typingGuard, shell, prompt, quiz, role, lesson, drill] }
+  private var all: [any Mode] { [typingGuard, terminal, shell, prompt, quiz, role, lesson, drill] }
 
   func stack(in context: LayerContext) -> [any Mode] { all.filter { $0.isActive(in: context) } }
 
@@ -22,6 +23,7 @@ struct Modes: Sendable {
   mutating func store(_ mode: any Mode) {
     switch mode {
     case let mode as TypingGuard: typingGuard = mode
+    case let mode as TaskTerminal: terminal = mode
     case let mode as ShellMode: shell = mode
     case let mode as PromptMode: prompt = mode
     case let mode as QuizMode: quiz = mode

@@ -114,7 +114,17 @@ struct ShellMode: Mode {
   }
 
   mutating func handle(_ key: Key, in context: LayerContext) -> [LayerAction]? {
+    let isInTask = context.lesson?.hasTerminal == true
+    if isInTask, TaskTerminal.passes(key) || context.hasTerminal && !context.isInTerminal {
+      return nil
+    }
     if hold(key, in: context) { return [] }
+    if key == .enter, context.isInShell, let line = context.status.shell?.typedLine,
+      let answer = context.actions(forFinding: line)
+    {
+      return answer
+    }
+    if context.isInTerminal { isFocused = true }
     guard context.modes.prompt.input == nil else { return nil }
     if let actions = keepForLater(key, in: context) { return actions }
     guard context.status.shell != nil else { return nil }
@@ -164,11 +174,13 @@ struct ShellMode: Mode {
     return [key == .tab ? .completeInShell : .send(.typeInShell(Array(key.terminalText.utf8)))]
   }
 
-  /// The line is read from the shell's echo, so Tab waits for that, and later keys wait for Tab.
+  /// The line is read from the shell's echo, so Tab waits for that, and so does Enter if the line may be a
+  /// finding. Later keys wait for them.
   private mutating func hold(_ key: Key, in context: LayerContext) -> Bool {
     if key == .ctrl("c") { heldKeys = [] }
     let isOnNode = context.isInShell && context.status.shell?.isOnMachine == true
-    guard key == .tab && isOnNode && context.status.shell?.isEchoing == true || !heldKeys.isEmpty
+    let readsLine = key == .tab || key == .enter && context.lesson?.scene.hasSteps == true
+    guard readsLine && isOnNode && context.status.shell?.isEchoing == true || !heldKeys.isEmpty
     else {
       return false
     }

@@ -20,6 +20,9 @@ struct CommandLog: Sendable {
 
     /// False for an action that a key or a menu has made.
     var isCommand: Bool = true
+    /// It has only been typed, and a command that starts from it takes its place.
+    var isEcho: Bool = false
+    var hasSucceeded: Bool = false
 
     var lines: [SheetLine] { [SheetLine((isCommand ? "$ " : "") + line, .hintKey)] + output }
     /// Without the status that a row of its own shows.
@@ -67,6 +70,9 @@ struct CommandLog: Sendable {
   mutating func begin(
     _ line: String, output: [SheetLine] = [], running: Int? = nil, isDocked: Bool = false
   ) {
+    if isDocked || running != nil || !output.isEmpty, entries.last?.isEcho == true {
+      entries.removeLast()
+    }
     entries.append(Entry(line: line, output: output, running: running, isDocked: isDocked))
     if entries.count > Self.entryLimit, let old = entries.firstIndex(where: { $0.running == nil }) {
       entries.remove(at: old)
@@ -74,6 +80,21 @@ struct CommandLog: Sendable {
     if isDocked { isVisible = true }
     finishedAt = nil
   }
+
+  /// Enters a line that has been typed into a terminal.
+  mutating func echo(_ line: String) {
+    begin(line)
+    entries[entries.count - 1].isEcho = true
+  }
+
+  /// Adds to the output of the last command.
+  mutating func print(_ lines: [SheetLine]) {
+    guard let index = entries.lastIndex(where: \.isCommand) else { return }
+    entries[index].output += lines.suffix(Self.outputLimit)
+    entries[index].isEcho = false
+  }
+
+  mutating func clear() { entries.removeAll { $0.running == nil } }
 
   mutating func dock(_ number: Int) {
     guard let index = entries.lastIndex(where: { $0.running == number }) else { return }
@@ -120,13 +141,17 @@ struct CommandLog: Sendable {
         ? [SheetLine("(\(omitted) earlier lines omitted)", .dim)] + lines.dropFirst(omitted) : lines
       if run.isFinished {
         entries[index].running = nil
+        entries[index].hasSucceeded = run.progress == .exited(code: 0)
         if entries[index].isWaiting, run.number != shown { results.append(index) }
       }
       entries[index].isWaiting = waiting.contains { $0.number == run.number }
     }
     for (moved, index) in results.enumerated() {
       let entry = entries.remove(at: index - moved)
-      begin(entry.line, output: entry.output, isDocked: true)
+      entries.append(entry)
+      entries[entries.count - 1].isDocked = true
+      isVisible = true
+      finishedAt = nil
       entries[entries.count - 1].isLate = true
     }
   }
@@ -137,7 +162,7 @@ extension CommandLog {
   /// Enters the command that has just started.
   mutating func begin(in context: LayerContext) -> [LayerAction] {
     guard let run = context.status.commands.foreground else { return [] }
-    let isInLog = context.overlays.last is LogSheet
+    let isInLog = context.overlays.last is LogSheet || context.hasTerminal
     let isDocked =
       OnCall(context: context).showsLog || run.traits.contains(.redirected)
       || run.traits.isDisjoint(with: [.reads, .etcdStream])
@@ -174,7 +199,7 @@ extension CommandLog {
 
   /// Opens a docked command's result in a sheet if it is too long for the dock.
   mutating func expandLongOutput(in context: LayerContext) -> [LayerAction] {
-    guard let run = context.status.commands.foreground, run.isFinished,
+    guard !context.hasTerminal, let run = context.status.commands.foreground, run.isFinished,
       !run.traits.contains(.printsProgress), isVisible,
       run.traits.contains(.onNode) || !run.traits.contains(.waitsForCluster),
       entries.last?.line == run.title,

@@ -45,7 +45,7 @@ struct CommandLogView {
 
   /// The dock's height in rows, including the title.
   var height: Int {
-    guard pane == nil else { return 0 }
+    guard pane == nil, !context.hasTerminal else { return 0 }
     guard briefResult == nil else { return 1 }
     return rows.isEmpty ? 0 : rows.count + 1
   }
