@@ -24,7 +24,7 @@ struct LessonsCommand: ParsableCommand {
     let byLevel = Lesson.Level.allCases.map { level in (level, lessons.filter { $0.level == level })
     }
     print("For one class period")
-    for id in [LessonLibrary.lecture, LessonLibrary.failures] {
+    for id in LessonLibrary.oneDay {
       print(line(about: try LessonLibrary.load(id), progress))
     }
     print()

@@ -3,7 +3,7 @@
 
 // In teaching order: each lesson needs only those before it. A new lesson also needs its #embed below.
 #define LESSONS(X)                                                             \
-  X(tour) X(tour2) X(tour3) X(architecture3) X(failures)                       \
+  X(tour) X(tour2) X(tour3) X(architecture3) X(failures) X(lab)                \
   X(L01) X(L02) X(L10) X(L11) X(L27) X(L28) X(L03) X(L04) X(L25)               \
   X(L13) X(L22) X(L24) X(L21) X(L26) X(L16) X(L08) X(L17) X(L05) X(L06) X(L12) \
   X(L09) X(L15) X(L18) X(L07) X(L14) X(L19) X(L23) X(L20)
@@ -28,6 +28,9 @@ static const unsigned char architecture3[] = {
 };
 static const unsigned char failures[] = {
 #embed "data/failures.yaml" suffix(, 0)
+};
+static const unsigned char lab[] = {
+#embed "data/lab.yaml" suffix(, 0)
 };
 static const unsigned char glossary[] = {
 #embed "data/glossary.yaml" suffix(, 0)

@@ -6,13 +6,16 @@ import Scenarios
 public enum LessonLibrary {
   /// The course, in teaching order.
   public static let ids: [String] = embedded.filter {
-    EarlierEdition(rawValue: $0) == nil && $0 != lecture && $0 != failures
+    EarlierEdition(rawValue: $0) == nil && !oneDay.contains($0)
   }
   /// It stands beside the course, and needs no other lesson.
   public static let lecture: String = "architecture3"
   /// The same for five failures of any application.
   public static let failures: String = "failures"
-  public static let listed: [String] = [lecture, failures] + ids
+  /// It follows the lecture.
+  public static let lab: String = "lab"
+  public static let oneDay: [String] = [lecture, lab, failures]
+  public static let listed: [String] = oneDay + ids
 
   private static let embedded: [String] = (0..<orrery_lesson_count()).map {
     String(cString: orrery_lesson_id($0))
