@@ -55,4 +55,14 @@ struct LabToolTests {
       - {ssh: master-1, run: ss -tnp | grep kube-scheduler, exitCode: 1}
       """)
   }
+
+  @Test func aNewPodRepairsAStoppedKubeProxy() throws {
+    try expectPasses(
+      """
+      - fail: process/worker-1/kube-proxy
+      - kubectl: delete pod -n kube-system -l k8s-app=kube-proxy
+      - {kubectl: rollout status daemonset kube-proxy -n kube-system, timeout: 1m}
+      - {ssh: worker-1, run: crictl ps, output: kube-proxy}
+      """)
+  }
 }

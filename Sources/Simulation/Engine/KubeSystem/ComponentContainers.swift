@@ -86,6 +86,8 @@ extension World {
         processes[id].container?.starts = 0
         processes[id].container?.waiting = nil
         sendSIGTERM(to: id, cause: cause)
+        // What has stopped kube-proxy goes with its pod, so a new pod repairs it.
+        if processes[id].role == .kubeProxy { release(id) }
       }
     }
   }

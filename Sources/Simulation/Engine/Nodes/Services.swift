@@ -21,13 +21,18 @@ extension World {
 
   /// Starts it without delay if it is stopped or waiting for its restart.
   package mutating func startService(_ id: ProcessID, cause: TraceID) {
-    let target = target(of: id)
-    faultState.active.removeAll { $0.target == target && [.stop, .terminate].contains($0.effect) }
-    (processes[id].isHeldDown, processes[id].backoff) = (false, .zero)
+    release(id)
     guard !processes[id].isAlive else { return }
     endIncarnation(of: id)
     setState(of: id, to: .starting)
     schedule(.control(.start), to: id, at: now + .milliseconds(50), cause: cause)
+  }
+
+  /// Ends the faults that keep a process from starting.
+  mutating func release(_ id: ProcessID) {
+    let target = target(of: id)
+    faultState.active.removeAll { $0.target == target && [.stop, .terminate].contains($0.effect) }
+    (processes[id].isHeldDown, processes[id].backoff) = (false, .zero)
   }
 
   package mutating func restartService(_ id: ProcessID, cause: TraceID) {
