@@ -127,7 +127,7 @@ scenes:
     task: Create a Service named web on port 80, and count its endpoints.
     hints:
       - The expose command creates a Service for the pods of a Deployment.
-      - Type :expose deployment NAME --port=PORT.
+      - Type `kubectl expose deployment NAME --port=PORT`.
     solution:
       - kubectl: expose deployment web --port=80
     run:

@@ -167,12 +167,15 @@ scenes:
       requests]
     focus: [worker-1]
     say: One component is still missing on worker-1, where the requests come from.
-    task: Make every request to web succeed. Start a process with :heal process/NODE/NAME.
+    task: Make every request to web succeed.
+    earlierTask: Make every request to web succeed. Start a process with :heal process/NODE/NAME.
+    allowsHeal: true
     hints:
       - The component that writes the routing rules is kube-proxy.
-      - Type :heal process/worker-1/kube-proxy
+      - It runs in a pod, and Kubernetes replaces a pod of it that you delete.
+      - Type `kubectl delete pod -n kube-system -l k8s-app=kube-proxy`.
     solution:
-      - heal: process/worker-1/kube-proxy
+      - kubectl: delete pod -n kube-system -l k8s-app=kube-proxy
     run:
       - {check: Every request succeeds, that: {traffic: web, atLeast: 100}, within: 30s}
       - wait: 2s

@@ -171,7 +171,7 @@ scenes:
     task: Get a web pod onto worker-2, and keep six replicas.
     hints:
       - Running pods never move. The scheduler places only new ones.
-      - Delete a pod, or replace them all with :rollout restart deployment NAME.
+      - Delete a pod, or replace them all with `kubectl rollout restart deployment NAME`.
     solution:
       - kubectl: rollout restart deployment web
     run:

@@ -124,7 +124,7 @@ scenes:
     task: Power on as few masters as will do, with :heal node/NAME.
     hints:
       - Each master runs one of the three etcd members, and etcd needs a majority.
-      - Type :heal node/master-1, then do the same for one more master.
+      - No real command switches a machine on. Type :heal node/master-1, then do the same for one more master.
     solution:
       - heal: node/master-1
       - heal: node/master-2

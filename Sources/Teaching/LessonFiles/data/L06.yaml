@@ -111,13 +111,15 @@ scenes:
     stage: [members]
     focus: [3 healthy, quorum 3, can lose 0 more]
     say: This cluster has five members.
-    task: Stop as many as you can without stopping writes. Use :fail etcd/etcd-1 and so on.
+    task: Stop as many as you can without stopping writes. Use `ssh etcd-1 systemctl stop etcd` and so on.
+    earlierTask: Stop as many as you can without stopping writes. Use :fail etcd/etcd-1 and so on.
+    puzzle: true
     hints:
       - Writes need more than half of the five members.
       - Three members must stay up, so stop the other two.
     solution:
-      - fail: etcd/etcd-1
-      - fail: etcd/etcd-2
+      - {ssh: etcd-1, run: systemctl stop etcd}
+      - {ssh: etcd-2, run: systemctl stop etcd}
     run:
       - wait: 6s
       - {check: Exactly a quorum is left, that: {etcd: {healthy: 3, quorum: true}}}

@@ -125,10 +125,11 @@ scenes:
       - kubectl: expose deployment web --port=80
       - until: {endpoints: web, ready: 2}
     say: A restore leaves a cluster like this one. web runs, but every later change is lost.
-    task: Bring back api with two replicas of nginx. Use :create deployment.
+    task: Bring back api with two replicas of nginx.
+    earlierTask: Bring back api with two replicas of nginx. Use :create deployment.
     hints:
       - etcd has no trace of api, so you must create it again.
-      - Type :create deployment NAME --image=nginx:1.27 --replicas=2.
+      - Type `kubectl create deployment NAME --image=nginx:1.27 --replicas=2`.
     solution:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2
     run:

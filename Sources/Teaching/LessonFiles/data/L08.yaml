@@ -154,7 +154,7 @@ scenes:
     task: Leave exactly one db-0 running.
     hints:
       - The old copy stops if its machine stops, or if its kubelet reconnects.
-      - Power worker-2 off with :fail node/worker-2, or repair it with :heal all.
+      - No real command reaches a machine that is cut off. Power worker-2 off with :fail node/worker-2, or repair it with :heal all.
     solution:
       - fail: node/worker-2
     run:

@@ -101,10 +101,10 @@ scenes:
     task: Power off as many masters as you can while the API stays up.
     hints:
       - API servers do not vote, so they need no majority.
-      - Leave one master running. Use :fail node/NAME for the others.
+      - Leave one master running. Use `ssh NAME poweroff` for the others.
     solution:
-      - fail: node/master-1
-      - fail: node/master-2
+      - {ssh: master-1, run: poweroff}
+      - {ssh: master-2, run: poweroff}
     run:
       - wait: 30s
       - {check: Just enough API servers are left, that: {value: {apiServers: ready}, is: 1}}

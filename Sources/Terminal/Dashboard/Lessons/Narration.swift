@@ -216,8 +216,8 @@ struct Narration {
   private func checkpointLines(_ player: LessonPlayer, _ timeline: WorldTimeline) -> [Line] {
     let isBlind: Bool = player.scene.isBlind
     guard !isBlind || player.failedRun != nil else { return [] }
-    // A beginner reads the state off the stage, and is told it only after a try that falls short.
-    let readsStage = player.scene.stage != nil && player.lesson.level == .beginner
+    // The learner reads the state off the stage, and is told what it should be only after a try.
+    let readsStage = player.scene.stage != nil
     let hasFallenShort = player.hasActed(on: timeline) && !player.isJudging
     let hidesDetails = isBlind || (readsStage || player.isPuzzling) && !hasFallenShort
     var rows: [(line: Line, isFailing: Bool)] = []
