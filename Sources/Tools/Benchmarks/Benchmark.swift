@@ -38,7 +38,7 @@ package struct Benchmark: Sendable {
   #endif
 
   #if Gateways && os(Linux)
-    private static let classes: [Benchmark] = [class30, class100, class100Shared]
+    private static let classes: [Benchmark] = [class30, class100, class100Shared, class100Lab]
   #else
     private static let classes: [Benchmark] = []
   #endif

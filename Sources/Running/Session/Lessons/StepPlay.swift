@@ -14,6 +14,12 @@ extension ClusterSession {
 
   var isOnSteps: Bool { lesson?.isSolving == true && lesson?.progress != nil }
 
+  /// Whether the clock runs in real time, and no command is about to print anything.
+  package var onlyAwaitsLearner: Bool {
+    isOnSteps && speed == .real && seek == nil && gateway == nil && !hasUnfinishedWork
+      && !hasCommandUnderWay
+  }
+
   /// Whether the learner has solved the scene earlier, and has not begun it again.
   var mayLeaveSteps: Bool {
     lesson.map { $0.solved.contains($0.index) && !$0.hasActed(on: timeline) } == true

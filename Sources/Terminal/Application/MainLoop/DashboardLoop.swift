@@ -99,6 +99,8 @@ public struct DashboardLoop {
   static let worldBudget: UInt64 = 12_000
   /// While nothing moves, turns are this far apart, and the simulation may use most of that.
   private static let calmFrameTime: UInt64 = 100_000
+  /// A whole class may sit in a scene with steps, whose clock runs while they read.
+  private static let labFrameTime: UInt64 = 500_000
   private static let calmWorldBudget: UInt64 = 70_000
   /// The longest wait between two simulation turns, in real microseconds, even at a low frame rate.
   /// The other half of `longestGap` is left for the turn itself.
@@ -330,7 +332,10 @@ public struct DashboardLoop {
     return state.status.story.guided != nil || session.speed == .real
   }
 
-  private var frameInterval: UInt64 { isCalm ? max(frameTime, Self.calmFrameTime) : frameTime }
+  private var frameInterval: UInt64 {
+    if session.onlyAwaitsLearner { return max(frameTime, Self.labFrameTime) }
+    return isCalm ? max(frameTime, Self.calmFrameTime) : frameTime
+  }
 
   private var isOnlyLookingAhead: Bool {
     session.isLookingAhead && !state.isBusy && !isFramePutOff && state.investigations.isEmpty

@@ -8,38 +8,44 @@
     static let class30: Benchmark = classroom(of: 30)
     static let class100: Benchmark = classroom(of: 100)
     static let class100Shared: Benchmark = classroom(of: 100, isShared: true)
+    static let class100Lab: Benchmark = classroom(of: 100, playing: .lab)
 
-    /// Learners play L01, and type a command in each scene at five keys a second.
+    /// Learners play a lesson, and type its commands at five keys a second.
     ///
     /// - Parameter isShared: they also receive the teacher's screen, on which the clock runs.
-    private static func classroom(of count: Int, isShared: Bool = false) -> Benchmark {
-      let name = "class-\(count)" + (isShared ? "-shared" : "")
+    private static func classroom(
+      of count: Int, playing course: Typist.Course = .first, isShared: Bool = false
+    ) -> Benchmark {
+      let name = "class-\(count)" + (course == .lab ? "-lab" : "") + (isShared ? "-shared" : "")
       return Benchmark(name: name) {
         let stopwatch = Stopwatch()
         let folder = FileManager.default.temporaryDirectory.path + "/orrery-class-\(UUID())"
         defer { try? FileManager.default.removeItem(atPath: folder) }
         do {
-          let served = try ServedClass(["/proc/\(getpid())/exe"], ["L01", "--folder", folder])
+          let served = try ServedClass(
+            ["/proc/\(getpid())/exe"], [course.rawValue, "--folder", folder])
           if isShared {
             try served.command("lesson off\nshare", expecting: "every browser shows")
           }
-          return figures(name, stopwatch, try measure(served, learners: count))
+          return figures(name, stopwatch, try measure(served, learners: count, playing: course))
         } catch {
           return figures(name, stopwatch, [("problem", .string("\(error)"))])
         }
       }
     }
 
-    private static func measure(_ served: ServedClass, learners: Int) throws -> [(
-      String, JSONValue
-    )] {
+    private static func measure(_ served: ServedClass, learners: Int, playing course: Typist.Course)
+      throws -> [(
+        String, JSONValue
+      )]
+    {
       let results = Mutex<[Result<Typist.Figures, any Error>]>([])
       let (seated, finished) = (DispatchGroup(), DispatchGroup())
       for number in 0..<learners {
         seated.enter()
         finished.enter()
         Parallel.detach { [link = served.link] in
-          let result = Result { try Typist.play(as: number, at: link, with: seated) }
+          let result = Result { try Typist.play(course, as: number, at: link, with: seated) }
           results.withLock { $0.append(result) }
           finished.leave()
         }
@@ -78,6 +84,11 @@
 
   /// One learner. A key counts as drawn once a frame has the cursor behind it.
   private struct Typist {
+    enum Course: String { case first = "L01", lab }
+
+    /// The column at which a task's terminal takes the first letter.
+    private static let afterPrompt: Int = 3
+
     let socket: LoopbackSocket
     var prng: PRNG
     var figures: Figures = Figures()
@@ -88,7 +99,9 @@
       var sharedFrames: Int = 0
     }
 
-    static func play(as number: Int, at link: ServedClass.Link, with others: DispatchGroup) throws
+    static func play(
+      _ course: Course, as number: Int, at link: ServedClass.Link, with others: DispatchGroup
+    ) throws
       -> Figures
     {
       let seated = Result {
@@ -101,18 +114,42 @@
       var typist = try seated.get()
       while others.wait(timeout: .now()) == .timedOut { try typist.rest(100) }
       try typist.rest(Int(typist.prng.below(5_000)))
-      for _ in 0..<3 {
-        try typist.press("b", "page-down")
-        try typist.type(":get pods -o wide")
-        try typist.press("enter", "esc", "page-down")
-        try typist.rest(1_000)
-        try typist.press("page-down")
-      }
-      try typist.type(":expose deployment web --port=80")
-      try typist.press("enter", "page-down", "page-down")
+      if course == .lab { try typist.playLab() } else { try typist.playFirstLesson() }
       try typist.rest(2_000)
       typist.socket.send(#"{"type":"view"}"#.utf8)
       return typist.figures
+    }
+
+    private mutating func playFirstLesson() throws {
+      for _ in 0..<3 {
+        try press("b", "page-down")
+        try type(":get pods -o wide")
+        try press("enter", "esc", "page-down")
+        try rest(1_000)
+        try press("page-down")
+      }
+      try type("kubectl expose deployment web --port=80", from: Self.afterPrompt)
+      try press("enter", "page-down", "page-down")
+    }
+
+    /// The first exercise, and the start of the next, which is on a node.
+    private mutating func playLab() throws {
+      let pods = "kubectl get pods -n kube-system --field-selector spec.nodeName="
+      let lines = [
+        "kubectl get nodes", "answer 3", pods + "worker-1", "answer kube-proxy", pods + "master-1",
+        "answer etcd",
+      ]
+      for line in lines {
+        try type(line, from: Self.afterPrompt)
+        try press("enter")
+      }
+      try press("page-down")
+      try rest(1_000)
+      try type("ssh master-1", from: Self.afterPrompt)
+      try press("enter")
+      try rest(1_000)
+      try type("ls /etc/kubernetes/manifests", from: " root@master-1:~# ".count)
+      try press("enter")
     }
 
     private func send(_ key: String) { socket.send(#"{"type":"key","name":"\#(key)"}"#.utf8) }
@@ -124,8 +161,8 @@
       }
     }
 
-    private mutating func type(_ line: String) throws {
-      for (column, key) in zip(1..., line) {
+    private mutating func type(_ line: String, from first: Int = 0) throws {
+      for (column, key) in zip((first + 1)..., line) {
         let start = DispatchTime.now().uptimeNanoseconds
         send(String(key))
         try expect("\"cursor\":[\(column),")
