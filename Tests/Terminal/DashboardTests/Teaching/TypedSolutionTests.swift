@@ -31,14 +31,14 @@ struct TypedSolutionTests {
           desk.settle()
           continue
         }
-        let line =
-          step.verb == "ssh" ? json.string("run") : "\(step.verb) \(json.string(step.verb))"
+        var line = "\(step.verb) \(json.string(step.verb))"
+        if step.verb == "ssh" { line = line.trimmingPrefix("ssh workstation") + " " + json.string("run") }
         if scene.asksForCommand {
           let file = " " + folder.url.path + "/snapshot.db"
           desk.typeAtOnce(player.figures.fill(line).replacing(/\s\w+\.db/, with: file))
           desk.press("enter")
         } else {
-          #expect(scene.namedKeys.contains("f"), "\(scene.title) names neither a command nor a key")
+          #expect((scene.hints + [scene.task ?? ""]).joined().contains(/\bf\b/), "\(scene.title) names neither a command nor a key")
           desk.press("f")
         }
         desk.settle()

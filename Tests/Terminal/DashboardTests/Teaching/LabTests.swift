@@ -1,0 +1,151 @@
+import Basics
+import Engine
+import TerminalCore
+import TestSupport
+import Testing
+
+@testable import Application
+@testable import Dashboard
+@testable import Lessons
+@testable import Session
+
+/// The lab, typed into its terminal.
+@Suite(.enabled(if: Repository.playsLongTests)) struct LabTests {
+  private static let exercises = Array(0..<12)
+  private static let takeover = 5
+
+  private func desk(at exercise: Int) throws -> Desk {
+    let player = try LessonPlayer(builtIn: "lab", scene: exercise)
+    var desk = Desk(cold: Desk.options)
+    desk.frameMicroseconds = 100_000
+    desk.loop.edit { $0.play(player) }
+    desk.frame()
+    return desk
+  }
+
+  private func isSolvedByGrade(_ desk: Desk, editing edit: (String) -> String = { $0 }) throws -> Bool {
+    let player = try #require(desk.session.lesson)
+    let sheet = try AnswerSheet(bytes: Array(edit(player.answers.text).utf8), file: "a")
+    var loader = player.loader
+    let attempt = sheet.scenes[player.index]?.attempt
+    return try attempt.map { try loader.grade($0, scene: player.index).outcome } == .solved
+  }
+
+  @Test(arguments: Repository.sweep(exercises, takingEvery: 3))
+  func itsCommandsSolveAnExerciseAndAWrongFindingDoesNot(exercise: Int) throws {
+    var desk = try desk(at: exercise)
+    var findings = 0
+    while let step = desk.currentStep {
+      let done = desk.stepsDone
+      desk.typeCommands(of: step)
+      if step.finding != nil {
+        desk.enter("answer worker-9")
+        #expect(desk.stepsDone == done && desk.text.contains("That is not it"), "\(desk.text)")
+        desk.enter("answer " + desk.finding(of: step).uppercased())
+        findings += 1
+      }
+      try #require(desk.stepsDone == done + 1, "\(desk.text)")
+    }
+    let player = try #require(desk.session.lesson)
+    #expect(player.phase == .result && player.solved.contains(exercise))
+    #expect(player.answers.scenes[exercise]?.wrongTries.count == findings)
+    #expect(try isSolvedByGrade(desk))
+    #expect(try !isSolvedByGrade(desk) { $0.replacing("finding: \"", with: "finding: \"x") })
+  }
+
+  @Test(arguments: Repository.sweep(exercises, takingEvery: 3))
+  func neitherTheSimulatorsCommandsNorWaitingSolveAnExercise(exercise: Int) throws {
+    var desk = try desk(at: exercise)
+    let lines = [
+      "fail process/masters/kube-controller-manager", ":fail process/worker-1/kubelet",
+      "kill process/master-1/kube-scheduler", "heal all", "etcdctl snapshot save a.db",
+    ]
+    for line in lines { desk.enter(line) }
+    #expect(desk.text.contains("On a real cluster"), "\(desk.text)")
+    #expect(desk.state.timeline.inputs.isEmpty)
+    desk.press("page-down page-down")
+    desk.loop.pass(.minutes(2))
+    desk.frame()
+    #expect(desk.stepsDone == 0)
+    #expect(desk.session.lesson?.solved.isEmpty == true)
+  }
+
+  @Test func aFaultInAnAnswersFileEarnsNothing() throws {
+    let player = try LessonPlayer(builtIn: "lab", scene: 7)
+    var timeline = WorldTimeline(player.start.world)
+    try timeline.apply(.fail(Fault(.process(host: "worker-1", name: "kubelet"), .stop)))
+    timeline.advance(to: timeline.now + .seconds(1))
+    var progress = try #require(player.progress)
+    _ = progress.judge(timeline)
+    #expect(progress.marks.isEmpty)
+  }
+
+  @Test func theStarIsWithheldUntilItHasBeenFound() throws {
+    var desk = try desk(at: Self.takeover)
+    let step = try #require(desk.currentStep)
+    #expect(!desk.text.contains("★"), "\(desk.text)")
+    desk.enter("answer " + desk.finding(of: step))
+    #expect(desk.text.contains("★"), "\(desk.text)")
+  }
+
+  @Test func undoTakesBackLaterTicks() throws {
+    var desk = try desk(at: Self.takeover)
+    let holder = desk.finding(of: try #require(desk.currentStep))
+    desk.enter("answer " + holder)
+    desk.enter("ssh \(holder) mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/")
+    desk.press("page-down")
+    #expect(desk.stepsDone == 2, "\(desk.text)")
+    desk.enter("undo")
+    #expect(desk.stepsDone == 1, "\(desk.text)")
+  }
+
+  @Test func aLearnerComesBackToTheStepThatTheyLeft() throws {
+    var desk = try desk(at: Self.takeover)
+    desk.enter("answer " + desk.finding(of: try #require(desk.currentStep)))
+    var session = desk.session
+    let saved = try #require(session.savedScene())
+    let earlier = try #require(session.lesson)
+    var resumed = Desk(cold: Desk.options).session
+    try resumed.resume(
+      saved, with: LessonPlayer(earlier.lesson, scene: Self.takeover, answers: earlier.answers))
+    #expect(resumed.lesson?.progress?.marks == earlier.progress?.marks)
+    #expect(resumed.lesson?.progress?.marks.count == 1)
+  }
+
+  @Test func lettersAreTextUntilTheKeysAreGivenBack() throws {
+    var desk = try desk(at: 0)
+    desk.type("qef")
+    #expect(desk.text.contains("$ qef") && desk.state.effects.isEmpty, "\(desk.text)")
+    desk.press("ctrl-c ctrl-c ctrl-]")
+    #expect(desk.state.effects.isEmpty)
+    desk.press("q")
+    #expect(desk.state.effects.contains(.quit))
+  }
+}
+
+extension Desk {
+  fileprivate var currentStep: TaskStep? { session.lesson?.progress?.current }
+  fileprivate var stepsDone: Int { session.lesson?.progress?.marks.count ?? 0 }
+
+  /// Types a line, and waits until it has ended.
+  fileprivate mutating func enter(_ line: String) {
+    frame(keys: line.unicodeScalars.map(Key.char) + [.enter])
+    for _ in 0..<4 { frame() }
+    for _ in 0..<300 where session.isOnSteps && !session.onlyAwaitsLearner && session.isRunning {
+      frame()
+    }
+  }
+
+  fileprivate mutating func typeCommands(of step: TaskStep) {
+    let done = stepsDone
+    for command in step.commands { enter(session.lesson?.figures.fill(command) ?? "") }
+    guard stepsDone == done, session.lesson?.progress?.shortfall(in: state.timeline.world) != nil
+    else { return }
+    press("page-down")
+  }
+
+  fileprivate func finding(of step: TaskStep) -> String {
+    guard let state = session.lesson?.progress?.state else { return "" }
+    return step.measuring(self.state.timeline.world, state).figures.fill(step.finding?.accepted[0] ?? "")
+  }
+}
