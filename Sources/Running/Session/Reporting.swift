@@ -72,7 +72,8 @@ extension ClusterSession {
         LessonStatus(
           play: play(of: lesson), hasBeatsAhead: lesson.hasBeatsAhead,
           isShowingEffects: lesson.isShowingEffects, endings: sceneEndings,
-          hasOwnClusterWaiting: lesson.suspended != nil))
+          hasOwnClusterWaiting: lesson.suspended != nil,
+          hasTerminal: !lesson.isOnDetour && lesson.player.hasTerminal))
     }
   }
 

@@ -41,16 +41,19 @@ package struct LessonStatus: Sendable, Equatable {
   package let endings: [SceneEnding]
   /// Whether leaving the lesson leads back to the user's own cluster.
   package let hasOwnClusterWaiting: Bool
+  /// Whether the scene is one in which the learner types commands.
+  package let hasTerminal: Bool
 
   package init(
     play: Play, hasBeatsAhead: Bool, isShowingEffects: Bool, endings: [SceneEnding],
-    hasOwnClusterWaiting: Bool
+    hasOwnClusterWaiting: Bool, hasTerminal: Bool
   ) {
     self.play = play
     self.hasBeatsAhead = hasBeatsAhead
     self.isShowingEffects = isShowingEffects
     self.endings = endings
     self.hasOwnClusterWaiting = hasOwnClusterWaiting
+    self.hasTerminal = hasTerminal
   }
 
   package var isAtBeat: Bool { if case .beat = play { true } else { false } }

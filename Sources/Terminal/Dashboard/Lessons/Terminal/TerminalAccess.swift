@@ -7,9 +7,7 @@ import TerminalCore
 extension AppState {
   /// Whether a task's terminal is on the screen.
   var hasTerminal: Bool {
-    guard status.activity.lesson != nil, hasScreen, lesson?.hasTerminal == true else {
-      return false
-    }
+    guard status.activity.lesson?.hasTerminal == true, hasScreen else { return false }
     // Without room for both, the lesson's text fills the screen.
     let isTooShort = (1..<ScreenLayout.minimum.height + 3).contains(screenSize.height)
     return !isTooShort && (!modes.lesson.isHidden || framing.isAbove)
