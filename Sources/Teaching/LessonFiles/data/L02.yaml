@@ -168,7 +168,7 @@ scenes:
     focus: [worker-1]
     say: One component is still missing on worker-1, where the requests come from.
     task: Make every request to web succeed.
-    earlierTask: Make every request to web succeed. Start a process with :heal process/NODE/NAME.
+    earlierDigests: "576953d373b160db"
     allowsHeal: true
     hints:
       - The component that writes the routing rules is kube-proxy.

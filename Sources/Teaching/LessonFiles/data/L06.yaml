@@ -112,7 +112,7 @@ scenes:
     focus: [3 healthy, quorum 3, can lose 0 more]
     say: This cluster has five members.
     task: Stop as many as you can without stopping writes. Use `ssh etcd-1 systemctl stop etcd` and so on.
-    earlierTask: Stop as many as you can without stopping writes. Use :fail etcd/etcd-1 and so on.
+    earlierDigests: "d62d37660ac717f4"
     puzzle: true
     hints:
       - Writes need more than half of the five members.

@@ -126,7 +126,7 @@ scenes:
       - until: {endpoints: web, ready: 2}
     say: A restore leaves a cluster like this one. web runs, but every later change is lost.
     task: Bring back api with two replicas of nginx.
-    earlierTask: Bring back api with two replicas of nginx. Use :create deployment.
+    earlierDigests: "97c771ea990dd9fe"
     hints:
       - etcd has no trace of api, so you must create it again.
       - Type `kubectl create deployment NAME --image=nginx:1.27 --replicas=2`.

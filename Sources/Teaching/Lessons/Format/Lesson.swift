@@ -104,7 +104,7 @@ public struct Scene: Sendable {
   public var title: String
   /// Identifies the scene as written, so that saved answers notice an edit.
   var digest: String = ""
-  /// That one, and those that it had before it gained the waits at its end.
+  /// That one, and those that it had before edits that change no mark.
   var equivalentDigests: [String] = []
   /// The edition of the lesson that added it. Saved progress numbers the older scenes first.
   var edition: Int = 1

@@ -98,12 +98,12 @@ public struct LessonReader {
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
         "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
         "slow", "puzzle", "edition", "decider", "spoilers", "beats", "summary", "cards", "optional",
-        "whatIf", "steps", "allowsHeal", "earlierTask",
+        "whatIf", "steps", "allowsHeal", "earlierDigests",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     let digests = SceneDigests(tree: tree)
     scene.digest = digests.current
-    scene.equivalentDigests = digests.equivalents
+    scene.equivalentDigests = try digests.equivalents + texts(tree["earlierDigests"], of: "digests")
     if let spoilers = tree["spoilers"] {
       for item in try syntax.list(spoilers, of: "fields", 0...Scene.Spoiler.allCases.count) {
         scene.spoilers.insert(try syntax.choice(item))

@@ -6,22 +6,20 @@ import Manifests
 struct SceneDigests {
   let tree: YAMLTree
 
-  var current: String { digest(task: tree["task"], run: tree["run"]?.json) }
+  var current: String { digest(run: tree["run"]?.json) }
 
-  /// A wait after the last checkpoint decides no mark, so the scene is the same without it. So it is
-  /// with its `earlierTask`.
+  /// A wait after the last checkpoint decides no mark, so the scene is the same without it.
   var equivalents: [String] {
     var runs = [tree["run"]?.json]
     var steps = tree["run"]?.json.arrayValue ?? []
     while let last = steps.popLast(), last["wait"] != nil { runs.append(.array(steps)) }
-    let tasks = [tree["task"]] + (tree["earlierTask"].map { [$0] } ?? [])
-    return tasks.flatMap { task in runs.map { digest(task: task, run: $0) } }
+    return runs.map(digest)
   }
 
-  private func digest(task: YAMLTree?, run: JSONValue?) -> String {
+  private func digest(run: JSONValue?) -> String {
     var digest = Digest()
-    for field in [tree["cluster"], tree["setup"], tree["predict"], task] {
-      digest.combine(field.map(Self.withoutArrangement) ?? "")
+    for field in ["cluster", "setup", "predict", "task"] {
+      digest.combine(tree[field].map(Self.withoutArrangement) ?? "")
     }
     digest.combine(run?.text() ?? "")
     if let poll = tree["poll"] { digest.combine(Self.withoutArrangement(poll)) }
