@@ -39,7 +39,7 @@ scenes:
   - title: Who starts the control plane
     cluster: new
     stage: [masters, api-server, etcd, scheduler, controller-manager, kubelet, master-agents]
-    say: A static pod runs from a manifest, which is a file on its node.
+    say: A [[static pod]] runs from a manifest, which is a file on its node.
     steps:
       - goal: Which has no manifest on master-1, but runs as a service? etcd or kubelet?
         commands: |
@@ -149,7 +149,7 @@ scenes:
       7 minutes. On a real node, install etcdctl first. The values there are protobuf, which is why
       grep needs -a. Who takes more than five minutes may find the old revision compacted already.
 
-  - title: The scheduler waits for a node that fits
+  - title: A pod waits for a node that fits
     cluster: new
     stage: [workers, labels]
     say: A pod can ask for a node with a certain label.
@@ -273,7 +273,7 @@ scenes:
       - kubectl: create deployment web --image=nginx --replicas=4
       - until: {pods: {selector: app=web, ready: 4}}
       - let: {placed: {pods: app=web, node: worker-1}}
-    say: Each node's kubelet starts its pods, and sends heartbeats to the API server.
+    say: Each node's kubelet starts its pods, and reports every ten seconds that it is alive.
     steps:
       - goal: Stop the kubelet on worker-1.
         commands: ssh worker-1 sudo systemctl stop kubelet
@@ -346,6 +346,7 @@ scenes:
       - goal: Stop the member on master-3 too. Which still answers, kubectl or curl?
         commands: |
           mv /etc/kubernetes/manifests/etcd.yaml /root/
+          sleep 5
           curl -sI worker-1:30080 | head -n 1
           kubectl get nodes --request-timeout=5s
         exitCode: 1
