@@ -39,7 +39,7 @@ scenes:
   - title: Who starts the control plane
     cluster: new
     stage: [masters, api-server, etcd, scheduler, controller-manager, kubelet, master-agents]
-    say: A [[static pod]] runs from a manifest, which is a file on its node.
+    say: A static pod runs from a manifest, which is a file on its node.
     steps:
       - goal: Which has no manifest on master-1, but runs as a service? etcd or kubelet?
         commands: |
@@ -94,7 +94,7 @@ scenes:
       - goal: etcd listens on port 2379. Which other program has a connection to it?
         commands: |
           ssh master-1
-          ss -tnp | grep :2379
+          ss -tnp | grep :2379 | tr -s ' '
         hints: [Each line ends with the program that owns one end of the connection.]
         finding: [kube-apiserver, API server, the API server]
         wrong: {etcd: That is etcd's own end of the connection., kubectl: kubectl is not in the list.}
@@ -116,7 +116,8 @@ scenes:
         commands: |
           ssh master-1
           cd /etc/kubernetes/pki/etcd
-          export ETCDCTL_CACERT=ca.crt ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
+          export ETCDCTL_CACERT=ca.crt
+          export ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
           etcdctl get /registry/configmaps/default/note -w fields | grep ModRevision
         let: {old: {modRevision: /registry/configmaps/default/note}}
         finding: $(old)
@@ -163,9 +164,9 @@ scenes:
         finding: Pending
       - goal: The pod's last Event says why. Which component is it from?
         commands: kubectl describe pod db | tail -n 3
-        hints: [Look under From.]
+        hints: [It stands after the Event's reason and its age.]
         finding: [default-scheduler, kube-scheduler, scheduler, the scheduler]
-        wrong: {FailedScheduling: That is the Event's reason. Look under From.}
+        wrong: {FailedScheduling: That is the Event's reason. Look after its age.}
       - goal: Give worker-2 the label, so that the pod runs there.
         commands: kubectl label node worker-2 disk=ssd
         folded: true
@@ -320,13 +321,18 @@ scenes:
       - until: {leader: etcd, is: $(chosen)}
     say: etcd has a member on each master. They elect one leader.
     steps:
-      - goal: Which master has the member that says true for "is leader"?
+      - goal: How many members does etcd list?
         commands: |
           ssh master-3
           cd /etc/kubernetes/pki/etcd
-          export ETCDCTL_CACERT=ca.crt ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
-          etcdctl endpoint status --cluster | cut -d, -f1,9
+          export ETCDCTL_CACERT=ca.crt
+          export ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
           etcdctl member list | cut -d, -f3,5
+        finding: [3, three]
+        hides: [raft]
+      - goal: The leader says true. Which master has that address?
+        commands: etcdctl endpoint status --cluster | cut -d, -f1,9
+        hints: [The list of members has each one's name and address. PgUp scrolls back to it.]
         let: {leader: {leader: etcd}}
         finding: $(leader)
         hides: [raft]
@@ -383,7 +389,8 @@ scenes:
         commands: |
           ssh master-1
           cd /etc/kubernetes/pki/etcd
-          export ETCDCTL_CACERT=ca.crt ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
+          export ETCDCTL_CACERT=ca.crt
+          export ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
           etcdctl snapshot save /opt/backup.db
         that: {value: {file: /opt/backup.db, node: master-1}, is: 1}
         otherwise: master-1 has no file /opt/backup.db.
@@ -446,7 +453,7 @@ scenes:
         otherwise: There is no Service named second.
         finding: [<pending>, pending]
     explain: >
-      A Service of type LoadBalancer is only a wish. The service controller in the cloud controller
+      A Service of type LoadBalancer is only desired state. The service controller in the cloud controller
       manager has the cloud make one, and writes its address into the Service. A cluster without a
       cloud has nobody to do that.
     notes: >
