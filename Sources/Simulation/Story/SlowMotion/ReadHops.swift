@@ -2,7 +2,7 @@ import Branching
 import Engine
 import KubeAPI
 
-/// The hops of the user's read of one object: the call, the checks, etcd and the answer.
+/// The hops of the user's read: the call, the checks, etcd and the answer.
 struct ReadHops {
   private typealias Hop = SlowMotion.Hop
   private typealias Message = SlowMotion.Message
@@ -10,7 +10,10 @@ struct ReadHops {
   let replay: RequestReplay
 
   private var request: APIRequest { replay.request }
-  private var labels: [String] { ["\(request.kind.kind) \(request.name)", request.kind.kind] }
+  private var labels: [String] {
+    guard request.verb == .get else { return [request.kind.plural] }
+    return ["\(request.kind.kind) \(request.name)", request.kind.kind]
+  }
 
   var motion: SlowMotion? {
     SlowMotion("Read: get \(request.kind.singular)", [call] + replay.moments.compactMap(hop))
@@ -49,7 +52,7 @@ struct ReadHops {
   private func answer(_ answer: APIResponse, in world: World) -> Hop {
     let error = answer.refusal.map { "the error \($0.code)" }
     let words = "gets " + (error ?? "the \(request.kind.kind)")
-    let label = error == nil ? labels : ["error"]
+    let label = answer.refusal.map { ["\($0.code) \($0.reason.rawValue)", "error"] } ?? ["200 OK"]
     return Hop(.response, words, ["\(request.clientName) \(words)."], by: replay.client, in: world)
       .sending([Message(from: replay.server, to: replay.client, label: label)])
       .failing(error != nil)

@@ -54,7 +54,7 @@ extension SlowMotion {
     case request(TraceID)
     /// A write by anyone, by its record.
     case write(TraceID)
-    /// The last write among these inputs of the timeline, or else the last read of one object.
+    /// The last write among these inputs of the timeline, or else the last read.
     case inputs(Range<Int>)
     case lastWrite
     case lastElection
@@ -104,17 +104,27 @@ extension SlowMotion {
   private static func lastWrite(in timeline: Timeline) -> SlowMotion? {
     let inputs = timeline.inputs[..<timeline.seen]
     let direct = inputs.lastIndex { $0.input.isWrite || $0.input.writesToEtcd }
+    if let write = writeOfCommand(among: inputs[(direct ?? inputs.startIndex)...], in: timeline) {
+      return write
+    }
+    guard let record = direct.map({ inputs[$0].record }) else { return nil }
+    return etcdctlWrite(record, in: timeline) ?? SlowMotion(.request(record), in: timeline)
+  }
+
+  private static func writeOfCommand(
+    among inputs: ArraySlice<Timeline.Recorded>, in timeline: Timeline
+  )
+    -> SlowMotion?
+  {
     let (mostCommands, commandTime) = (3, Span.seconds(10))
-    let commands = inputs[(direct ?? inputs.startIndex)...].filter(\.input.runsCommand)
-    for command in commands.suffix(mostCommands).reversed() {
+    for command in inputs.filter(\.input.runsCommand).suffix(mostCommands).reversed() {
       let period = command.at...min(timeline.now, command.at + commandTime)
       let replay = RequestReplay(during: period, revision: nil, in: timeline) { request, client in
         client.role == .user && !request.opensStream
       }
       if let replay { return SlowMotion(replay, from: command.input.pod, in: timeline) }
     }
-    guard let record = direct.map({ inputs[$0].record }) else { return nil }
-    return etcdctlWrite(record, in: timeline) ?? SlowMotion(.request(record), in: timeline)
+    return nil
   }
 
   private static func lastRequest(among range: Range<Int>, in timeline: Timeline) -> SlowMotion? {
@@ -123,7 +133,9 @@ extension SlowMotion {
       return etcdctlWrite(write.record, in: timeline)
         ?? SlowMotion(.request(write.record), in: timeline)
     }
-    let read = inputs.lastIndex(where: \.input.readsOneObject)
+    if let write = writeOfCommand(among: inputs, in: timeline) { return write }
+    let read =
+      inputs.lastIndex(where: \.input.readsOneObject) ?? inputs.lastIndex(where: \.input.isList)
     return read.flatMap { RequestReplay(ofInput: $0, in: timeline) }.flatMap {
       ReadHops(replay: $0).motion
     }
@@ -228,6 +240,10 @@ extension Input {
   fileprivate var readsOneObject: Bool {
     guard case .request(let request) = self else { return false }
     return request.verb == .get && request.subresource == nil
+  }
+
+  fileprivate var isList: Bool {
+    if case .request(let request) = self { request.verb == .list } else { false }
   }
 
   /// The pod in which it runs a command.

@@ -164,7 +164,7 @@ struct WriteHops {
     return hop(
       "gets its answer",
       "\(sender.name) hears that the change is stored. Nobody has acted on it yet.",
-      says: ["stored"])
+      says: request.verb == .create ? ["201 Created", "201"] : ["200 OK", "200"])
   }
 
   // MARK: The watchers
