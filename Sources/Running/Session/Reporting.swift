@@ -19,8 +19,10 @@ extension ClusterSession {
     if activity.lesson?.isOnDetour == false {
       scene = .init(beat: beat?.panel, beatsSoFar: panelsSoFar, counterpart: counterpart)
     }
-    return SessionView(
+    var view = SessionView(
       timeline: timeline, track: history.track, lesson: lesson, scene: scene, drill: drill)
+    view.speakersCall = activity.lesson?.beats.speakersCall?.call
+    return view
   }
 
   private var clockStatus: ClockStatus {

@@ -31,6 +31,8 @@ package struct SessionView: Sendable {
   /// Nil outside a lesson, and while the user has left its script.
   @Shared package private(set) var scene: ShownScene?
   @Shared package private(set) var drill: DrillPlayer?
+  /// The call of the command that has been typed into a scene about the API server.
+  package var speakersCall: RESTCall?
 
   package init(
     timeline: Timeline, track: TimeTrack, lesson: LessonPlayer?, scene: ShownScene?,

@@ -10,7 +10,7 @@ extension ClusterSession {
   var isAnswering: Bool { jobs.hasImmediate && (hasScreen ? isSlow : !isRunning) }
 
   /// Runs each command that can succeed to its end, at once.
-  mutating func finishCommands() {
+  package mutating func finishCommands() {
     guard !timeline.isInPast, seek == nil else { return }
     while !isDownloading {
       if jobs.hasImmediate {

@@ -15,6 +15,8 @@ struct BeatPlay: Sendable {
   /// Those of the open scene and its neighbours, by scene.
   var storyboards: [Int: Storyboard] = [:]
   var endings: [Int: [SceneEnding]] = [:]
+  /// Nil on a stage without the API server's checks.
+  var speakersCall: SpeakersCall?
 
   /// A mark travels, and the eye finds it, before anybody reads.
   static let timeToLook: UInt64 = 1_500_000
@@ -55,6 +57,12 @@ extension ClusterSession {
     if let beat { return beat.panel.counterpart }
     return lesson?.phase == .intro
       ? storyboard?.openingOnOtherTopology : storyboard?.endOnOtherTopology
+  }
+
+  /// Reads the call of a command that has ended.
+  mutating func followSpeakersCall() {
+    guard jobs.waiting.isEmpty, !jobs.hasImmediate else { return }
+    activity.lesson?.followSpeakersCall(on: playhead.timeline)
   }
 
   // MARK: Preparing

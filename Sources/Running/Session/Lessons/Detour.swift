@@ -24,10 +24,10 @@ extension ClusterSession {
   /// The scene's stage while the user is off its script, if that can show what they have changed.
   package var stageOfDetour: Scene.Stage? {
     guard case .detour(_, let first)? = activity.lesson?.course, let player = lesson,
-      player.lesson.isStepped, player.scene.view == .overview
+      player.lesson.isStepped
     else { return nil }
     let changes = timeline.inputs[..<timeline.seen].dropFirst(first).map(\.input)
-    return player.scene.stage?.showing(changes, in: timeline.world)
+    return player.scene.stage(showing: changes, in: timeline.world)
   }
 
   /// Runs a little more of the script. Returns false at the limit, or if the script has been left.

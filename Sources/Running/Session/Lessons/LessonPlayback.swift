@@ -52,6 +52,7 @@ struct LessonPlayback: Sendable {
     -> Timeline?
   {
     let replacement: Timeline?
+    beats.speakersCall = nil
     switch action {
     case .showSolution: replacement = try player.showSolution()
     case .back: replacement = try player.back()
@@ -62,7 +63,7 @@ struct LessonPlayback: Sendable {
           inputs: current.seen, at: current.now.microseconds, events: current.world.events)
       }
       replacement = try player.forward(from: current)
-    case .start, .leave, .reset, .choose, .showHint, .answer:
+    case .start, .leave, .reset, .choose, .showHint, .answer, .showBeat:
       assertionFailure("\(action) does not turn a scene")
       return nil
     }
@@ -181,8 +182,15 @@ struct LessonPlayback: Sendable {
     player.adopt(board, isAtResult: panel == nil)
     beats.shown = panel == nil ? nil : index
     beats.elapsed = 0
+    beats.speakersCall = nil
     if panel == nil { endings = beats.endings[board.index] ?? [] }
     return panel
+  }
+
+  mutating func followSpeakersCall(on timeline: Timeline) {
+    guard player.scene.stage?.has(.checks) == true, player.scene.hasBeats else { return }
+    if beats.speakersCall == nil { beats.speakersCall = SpeakersCall(after: timeline) }
+    beats.speakersCall?.follow(timeline)
   }
 
   /// Returns the real microseconds for which the beat has been shown in all.

@@ -69,7 +69,7 @@ extension ClusterSession {
   mutating func act(inLesson action: LessonAction) {
     defer { if let lesson { savedWork.note(lesson) } }
     switch action {
-    case .choose, .showHint, .answer: break
+    case .choose, .showHint, .answer, .showBeat: break
     case .forward:
       if let time = lesson?.settlingTime(on: timeline) { Playhead.move(.to(time), in: &self) }
     case .start, .leave, .back, .reset, .openScene, .showSolution: concludeTask()
@@ -80,6 +80,7 @@ extension ClusterSession {
       case .leave: leaveLesson()
       case .choose(let option): activity.lesson?.choose(option)
       case .showHint: activity.lesson?.showHint()
+      case .showBeat(let index): if lesson?.scene.hasBeats == true { show(beat: index) }
       case .answer(let finding): answer(finding: finding)
       case .reset: perform(lesson: .openScene(lesson?.index ?? 0))
       case .forward where isPlayingScene:

@@ -107,6 +107,7 @@ struct Playhead: Sendable {
   static func rest(in session: inout ClusterSession) {
     session.history.noteSecond(of: session.playhead.timeline, isBooting: session.opening.isBooting)
     session.noticeDetour()
+    session.followSpeakersCall()
     session.story.observe(session.playhead.timeline, after: .untoldMove)
     session.commands.followJump(to: session.playhead.timeline, telling: &session.frontEnd)
     tellPlayerOfRest(in: &session)

@@ -93,6 +93,8 @@ package enum LessonAction: Sendable {
   case start(String)
   case forward, back, reset, leave, showHint, showSolution
   case openScene(Int)
+  /// By its index. One before the first is the scene's opening, and one after the last its result.
+  case showBeat(Int)
   case choose(Int)
   /// The finding that the current step asks for.
   case answer(String)

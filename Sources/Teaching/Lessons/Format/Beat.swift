@@ -15,6 +15,8 @@ extension Scene {
       /// A write of this object, given as `serviceaccount/default`.
       case write(object: String)
       case check(name: String)
+      /// The moment of the beat before.
+      case same
     }
 
     var anchor: Anchor
@@ -31,6 +33,8 @@ extension Scene {
     public internal(set) var stage: Stage?
     /// Whether its picture stands for the scene on paper.
     var isPrinted: Bool = false
+    /// Whether its command's output and its caption have the whole screen.
+    var isSlide: Bool = false
     /// Whether the room sees what its command has printed.
     var showsAnswer: Bool = true
     /// What its caption says of the cluster, and of the one with the other kind of etcd.
@@ -68,7 +72,7 @@ extension LessonReader {
     }
     var beats: [Scene.Beat] = []
     for item in try syntax.list(tree, of: "beats", 0...Scene.Beat.most) {
-      beats.append(try beat(item, in: scene))
+      beats.append(try beat(item, in: scene, isFirst: beats.isEmpty))
     }
     return .beats(beats)
   }
@@ -92,17 +96,25 @@ extension LessonReader {
       }
       beats[index].stage = scene.stage
     }
+    if let whole = scene.stage {
+      scene.openingStage = scene.openingStage?.leading(to: whole)
+      for index in beats.indices { beats[index].stage = beats[index].stage?.leading(to: whole) }
+    }
     scene.pace = .beats(beats)
   }
 
-  private func beat(_ tree: YAMLTree, in scene: Scene) throws(ManifestProblem) -> Scene.Beat {
+  private func beat(_ tree: YAMLTree, in scene: Scene, isFirst: Bool) throws(ManifestProblem)
+    -> Scene.Beat
+  {
     try syntax.check(
       tree,
       Self.anchors + [
         "with", "hop", "say", "focus", "otherTopology", "add", "print", "output", "that",
-        "thatOnOtherTopology",
+        "thatOnOtherTopology", "slide",
       ])
-    var beat = Scene.Beat(anchor: try anchor(tree, in: scene))
+    let staysAtMoment = !isFirst && Self.anchors.allSatisfy { tree[$0] == nil }
+    var beat = Scene.Beat(anchor: staysAtMoment ? .same : try anchor(tree, in: scene))
+    if let slide = tree["slide"] { beat.isSlide = try syntax.bool(slide) }
     if let hop = tree["hop"] { beat.hop = try syntax.choice(hop) as SlowMotion.Stage }
     beat.caption = try prose(tree["say"])
     beat.focus = try texts(tree["focus"], of: "names or texts")

@@ -171,6 +171,11 @@ public struct Scene: Sendable {
   /// Those, and in a beginner's lesson the terms that no lesson before it has introduced.
   public internal(set) var unintroducedTerms: [Glossary.Term] = []
 
+  /// Whether it has only text, which then gets the whole screen.
+  public var isSlide: Bool {
+    stage?.isEmpty == true && view == .overview && steps.isEmpty && task == nil
+  }
+
   /// The names of the checkpoints, in order.
   public var checkpoints: [String] { steps.compactMap(\.checkpoint) }
 }

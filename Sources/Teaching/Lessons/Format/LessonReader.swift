@@ -62,7 +62,9 @@ public struct LessonReader {
     if let field = metadata["realCommands"] { needsRealCommands = try syntax.bool(field) }
     var scenes: [Scene] = []
     var stage: Scene.Stage?
-    for item in try syntax.list(syntax.required("scenes", in: tree), of: "scenes", 1...100) {
+    let items = try syntax.list(syntax.required("scenes", in: tree), of: "scenes", 1...100)
+    let hasCards = items.contains { $0["cards"] != nil }
+    for item in items {
       var scene = try scene(item, after: scenes.last, cluster: cluster)
       scene.needsRealCommands = needsRealCommands
       scene.pace = try pace(of: scene, item["beats"], isStepped: isStepped)
@@ -72,6 +74,7 @@ public struct LessonReader {
       }
       // The other views have a stage only if they ask for one.
       if scene.view == .overview || item["stage"] != nil { scene.stage = stage }
+      scene.stage?.keepsRoomForInset = hasCards
       try furnish(&scene, from: item, on: current)
       if areBeatsForRoom, scene.hasBeats {
         (scene.paceWhenPresented, scene.pace) = (scene.pace, .film)

@@ -24,8 +24,10 @@ extension Scene {
       case masterAgents = "master-agents"
       // Details
       case raft, leaders, heartbeats, labels, addresses, selection
-      /// What the scheduler gives each node that fits.
-      case scores
+      /// Which nodes fit a pod that has none yet, and what the scheduler gives each of those.
+      case filter, scores
+      /// The taints that evict pods.
+      case taints
       /// What the pods on each worker have requested, and where its kube-proxy sends requests.
       case cpu, rules
       /// What the cluster believes about a node, and the deadlines on its card.
@@ -59,6 +61,8 @@ extension Scene {
       // Close-ups
       /// A beat's REST call with the API server's checks, and the token that kubectl has printed.
       case checks, token
+      /// Three controllers, each as a loop that watches, compares and acts.
+      case controlLoops = "control-loops"
       /// Every machine with its proxy and its rules.
       case routes
       /// Stacked and external etcd, side by side.
@@ -80,7 +84,11 @@ extension Scene {
     public private(set) var workloads: [String] = []
 
     package func isAbout(workload: ObjectReference) -> Bool {
-      workloads.isEmpty || workloads.contains("\(workload.kind.singular)/\(workload.key.name)")
+      workloads.isEmpty || place(ofWorkload: workload) != nil
+    }
+
+    package func place(ofWorkload workload: ObjectReference) -> Int? {
+      workloads.firstIndex(of: "\(workload.kind.singular)/\(workload.key.name)")
     }
 
     /// What the keys that etcd lists begin with. Empty for the user's own keys and workloads.
@@ -88,6 +96,17 @@ extension Scene {
 
     /// They belong to one scene, and the next does not inherit them.
     public internal(set) var cards: [Card] = []
+
+    /// The parts that later beats add. The picture keeps their places free, so that nothing moves.
+    var comingParts: Set<Part> = []
+    /// Whether some scene of the lesson has an inset. An only master then stands beside its place in all.
+    package internal(set) var keepsRoomForInset: Bool = false
+
+    var isEmpty: Bool { parts.isEmpty && machines.isEmpty && keyPrefixes.isEmpty && cards.isEmpty }
+
+    package func hasPlace(for role: Process.Role) -> Bool {
+      draws(role) || comingParts.contains(Part(role))
+    }
 
     public func has(_ part: Part) -> Bool {
       parts.contains(part) || isImplied(part)
@@ -98,6 +117,7 @@ extension Scene {
       switch part {
       case .etcdKeys: !keyPrefixes.isEmpty
       case .log: parts.contains(.entries)
+      case .nodeStatus: parts.contains(.controlLoops)
       case .masters: hasInset || parts.contains(.topologies) || parts.contains(.routes)
       case .etcd: hasInset && !parts.contains(.apiServer) || parts.contains(.topologies)
       case .apiServer: hasInset || parts.contains(.topologies) || parts.contains(.routes)
@@ -123,6 +143,14 @@ extension Scene {
     package func withholding(_ hidden: Set<Part>) -> Self {
       var stage = self
       stage.parts.subtract(hidden)
+      return stage
+    }
+
+    /// The same stage, in a scene whose beats make it `whole`. The cards come with etcd.
+    func leading(to whole: Self) -> Self {
+      var stage = self
+      stage.comingParts = whole.parts.subtracting(parts)
+      if stage.comingParts.contains(.etcd) { stage.cards = [] }
       return stage
     }
 
@@ -155,7 +183,9 @@ extension Scene {
     /// As a box, or as a row of the grid.
     package func shows(_ part: Part) -> Bool {
       let inGrid: [Part] = [.controllerManager, .scheduler, .kubelet, .kubeProxy]
-      return has(part) || has(.loops) && inGrid.contains(part) || part == .etcd && hasInset
+      let isInPane =
+        has(.loops) && inGrid.contains(part) || has(.controlLoops) && part == .controllerManager
+      return has(part) || isInPane || part == .etcd && hasInset
     }
   }
 }

@@ -20,6 +20,7 @@ package struct Storyboard: Sendable {
     /// Nil for the scene's own.
     package let stage: Scene.Stage?
     package let isPrinted: Bool
+    package let isSlide: Bool
     /// The cluster at the beat before, so that the picture can light what has changed.
     @Shared package private(set) var earlier: Timeline
     /// The same moment with the other kind of etcd, if the stage draws both.
@@ -166,6 +167,7 @@ package struct Storyboard: Sendable {
 
   private func find(_ beat: Scene.Beat, in number: Int) -> Int? {
     let (moments, place) = (playthroughs[number].moments, places[number])
+    if case .same = beat.anchor { return place.moment >= 0 ? place.moment : nil }
     let mayStay = place.moment >= 0 && (place.isInHop || beat.hop != nil)
     return moments.indices.dropFirst(place.moment + (mayStay ? 0 : 1)).first {
       moments[$0].fits(beat.anchor, run.state.figures)
@@ -199,7 +201,7 @@ package struct Storyboard: Sendable {
         isOnOtherTopology: beat.isOnOtherTopology, timeline: timeline,
         entry: hop == nil ? moment?.entry : nil, motion: motion, command: moment?.action,
         stage: beat.stage,
-        isPrinted: beat.isPrinted,
+        isPrinted: beat.isPrinted, isSlide: beat.isSlide,
         earlier: panels.last { $0.isOnOtherTopology == beat.isOnOtherTopology }?.timeline
           ?? Timeline(playthrough.timeline.branchLog.keyframes[0].world),
         counterpart: counterpart, call: call, showsAnswer: beat.showsAnswer,
