@@ -7,10 +7,7 @@ import Widgets
 struct CallPane {
   let stage: Scene.Stage
 
-  private static let labelColumns: Int = 10
-  private static let questions: [(check: String, words: String)] = [
-    ("who", "Who asks?"), ("may", "May they?"), ("valid", "Is it valid?"),
-  ]
+  private static let labelColumns: Int = 9
 
   /// With a blank row and its title.
   var height: Int { stage.has(.checks) ? 5 : stage.has(.token) ? 4 : 0 }
@@ -32,10 +29,11 @@ struct CallPane {
     -> [(label: String, spans: [Span])]
   {
     var checks: [Span] = []
-    for (name, words) in Self.questions {
-      let isPassed = call?.checks.first { $0.name == name }?.isPassed
+    for check in RESTCall.checks {
+      let isPassed = call?.verdicts[check]
       let sign = isPassed.map { $0 ? canvas.glyphs.check : canvas.glyphs.cross } ?? " "
-      checks.append(canvas.span("\(words) \(sign)   ", isPassed.map { $0 ? .ok : .error } ?? .text))
+      let role: Role = isPassed.map { $0 ? .ok : .error } ?? .text
+      checks.append(canvas.span("\(check.rawValue) \(sign)  ", role))
     }
     var answer: [Span] = []
     if let (status, isRefusal) = call?.answer {

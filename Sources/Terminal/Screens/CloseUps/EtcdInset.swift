@@ -27,11 +27,12 @@ struct EtcdInset {
     return 1 + (stage.cards.isEmpty ? usualListRows : stage.cards.map(plannedRows).reduce(0, +))
   }
 
-  /// Whether it stands beside the only master, wired to its etcd.
+  /// Whether its place is beside the only master, wired to its etcd.
   static func isBesideMaster(_ context: ScreenContext, width: Int) -> Bool {
-    guard let stage = context.parts.stage, context.masters.count == 1, !context.hasExternalEtcd
+    guard let stage = context.parts.stage, context.masters.count == 1, !context.hasExternalEtcd,
+      stage.hasInset || stage.keepsRoomForInset && stage.has(.masters)
     else { return false }
-    return (1...mostRowsBesideMaster).contains(rows(on: stage)) && width >= widthBesideMaster
+    return rows(on: stage) <= mostRowsBesideMaster && width >= widthBesideMaster
   }
 
   private static func plannedRows(of card: Scene.Card) -> Int {

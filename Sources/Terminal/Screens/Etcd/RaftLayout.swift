@@ -1,10 +1,10 @@
 import TerminalCore
 
 /// Where the members' cards and wires are. Up to three members have a wire for each pair. With more,
-/// the leader stands in the middle, with a spoke to each of the others.
+/// only the leader has one to each of the others. A member keeps its seat, whoever leads.
 struct RaftLayout {
   let cards: [Rect]
-  /// The member in the middle; nil for up to three.
+  /// The member that is wired to all others; nil for up to three.
   let hub: Int?
 
   /// The rows that the smallest cards need.
@@ -26,14 +26,12 @@ struct RaftLayout {
       cards = [[], [middle], [left, right], [left, top, right]][count]
       return
     }
-    // A new leader changes places with one member, and the others stay where they are.
-    let (middle, hub) = (count / 2, leader ?? count / 2)
+    let middle = count / 2
     let width = min(max(area.width * 27 / 100, 16), 46)
     let margin = max((area.width - 3 * width) / 8, 0)
     let height = min(
       max((area.height - (area.height >= middle * 6 ? middle - 1 : 0)) / middle, 3), 9)
-    cards = (0..<count).map { index in
-      let place = index == hub ? middle : index == middle ? hub : index
+    cards = (0..<count).map { place in
       guard place != middle else {
         return area.centered(width: width + 2, height: min(max(height, 5), max(area.height - 4, 3)))
       }
@@ -51,22 +49,40 @@ struct RaftLayout {
   /// The cells from one card to another, outside all cards.
   func wire(from: Int, to: Int) -> [Point] {
     guard from != to else { return [] }
-    guard to == hub || from < to && from != hub else { return wire(from: to, to: from).reversed() }
-    let (start, end) = (cards[from].middle, cards[to].middle)
-    var corners = [start, Point(x: end.x, y: min(start.y, end.y)), end]
-    if let middle = hub.map({ cards[$0] }) {
-      let isLeft = start.x < middle.x
-      let lane = isLeft ? cards[from].right + 1 : cards[from].x - 2
-      let x = to == hub ? middle.middle.x + (isLeft ? -middle.width / 4 : middle.width / 4) : lane
-      let isLevel = to == hub && (middle.y + 1..<middle.bottom - 1).contains(start.y)
-      // A spoke does not run along the edge of the card in the middle.
-      let y =
-        start.y == middle.y ? start.y - 1 : start.y == middle.bottom - 1 ? start.y + 1 : start.y
-      corners =
-        [Point(x: start.x, y: y), Point(x: x, y: y)] + (isLevel ? [] : [Point(x: x, y: end.y)])
-        + (to == hub ? [] : [end])
+    let middle = hub.map { _ in cards.count / 2 }
+    guard to == middle || from < to && from != middle else {
+      return wire(from: to, to: from).reversed()
     }
+    let (start, end) = (cards[from].middle, cards[to].middle)
+    let corners =
+      switch middle {
+      case nil: [start, Point(x: end.x, y: min(start.y, end.y)), end]
+      case to: spoke(from: cards[from], to: cards[to])
+      case let middle?: way(from: cards[from], to: cards[to], around: cards[middle])
+      }
     return Point.path(corners).filter { point in !cards.contains { $0.contains(point) } }
+  }
+
+  private func spoke(from card: Rect, to middle: Rect) -> [Point] {
+    let start = card.middle
+    let x = middle.middle.x + (start.x < middle.x ? -middle.width / 4 : middle.width / 4)
+    let isLevel = (middle.y + 1..<middle.bottom - 1).contains(start.y)
+    // A spoke does not run along the edge of the card in the middle.
+    let y = start.y == middle.y ? start.y - 1 : start.y == middle.bottom - 1 ? start.y + 1 : start.y
+    let bend = [Point(x: start.x, y: y), Point(x: x, y: y)]
+    return isLevel ? bend : bend + [Point(x: x, y: middle.middle.y)]
+  }
+
+  /// Between two cards at the sides. It crosses above or below the card in the middle.
+  private func way(from card: Rect, to other: Rect, around middle: Rect) -> [Point] {
+    func lane(_ card: Rect) -> Int { card.x < middle.x ? card.right + 1 : card.x - 2 }
+    let (start, end) = (card.middle, other.middle)
+    let free = [start.y, end.y].first { !(middle.y..<middle.bottom).contains($0) }
+    let y = lane(card) == lane(other) ? start.y : free ?? middle.y - 1
+    return [
+      start, Point(x: lane(card), y: start.y), Point(x: lane(card), y: y),
+      Point(x: lane(other), y: y), Point(x: lane(other), y: end.y), end,
+    ]
   }
 
   /// A wire with the cells at which it meets its cards, so that it is drawn right up to them.

@@ -7,6 +7,8 @@ struct RaftView {
   let model: EtcdContents
 
   private static let namedEntries: Int = 3
+  /// How far back the write of a stage's key is looked for.
+  private static let searchedEntries: Int = 100
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let (context, count) = (canvas.context, model.members.count)
@@ -24,7 +26,11 @@ struct RaftView {
     let usualStep = max(digits + 1, rect.width >= 160 ? 9 : 6)
     let step =
       isByContent ? max((rect.width - 2 - nameWidth) / Self.namedEntries, usualStep) : usualStep
-    let picture = context.cluster.raftPicture(entries: (rect.width - 2 - nameWidth) / step)
+    let columns = (rect.width - 2 - nameWidth) / step
+    let keys = context.parts.stage?.keyPrefixes ?? []
+    let picture = context.cluster.raftPicture(
+      entries: keys.isEmpty ? columns : Self.searchedEntries)
+    let indices = Self.indices(of: picture, columns: columns, keeping: keys, context)
     let quorum = canvas.span(
       context.quorumLine(columns: rect.width - 16), context.observation.quorumRole)
     let members = canvas.framed(.etcd, in: top, title: "Members", subtitle: [quorum])
@@ -43,7 +49,7 @@ struct RaftView {
     }
     let pitch = log.height >= 2 * count + 5 ? 2 : 1
     let (head, rest) = log.cut(top: log.height > count ? 1 : 0)
-    for (column, index) in picture.indices.enumerated() {
+    for (column, index) in indices.enumerated() {
       canvas.frame.buffer.line(
         "\(index)", in: head.cut(left: nameWidth + column * step).rest.cut(left: step - 1).left,
         style: canvas.theme[index == picture.notableIndex ? .title : .dim], align: .center)
@@ -59,11 +65,26 @@ struct RaftView {
             Span(sign, canvas.colour(role)),
           ], in: name)
       }
-      renderLog(of: member, picture.indices, step: step, &canvas, in: cells) {
+      renderLog(of: member, indices, step: step, &canvas, in: cells) {
         isByContent ? RaftPicture.action(of: $0, in: context.cluster.registry) : ["\($0.term)"]
       }
     }
     if !isByContent { renderEntries(picture, &canvas, in: rest.cut(top: count * pitch).rest) }
+  }
+
+  /// The newest entries. The last write of one of the keys keeps the first column once it is older.
+  private static func indices(
+    of picture: RaftPicture, columns: Int, keeping keys: [String], _ context: ScreenContext
+  ) -> [UInt64] {
+    let newest = Array(picture.indices.suffix(max(columns, 1)))
+    let kept = picture.indices.last { index in
+      guard !keys.isEmpty, let entry = picture.members.lazy.compactMap({ $0.log[index] }).first
+      else { return false }
+      let action = RaftPicture.action(of: entry, in: context.cluster.registry)[0]
+      return keys.contains { action.hasPrefix("put " + $0) }
+    }
+    guard let kept, !newest.contains(kept) else { return newest }
+    return [kept] + newest.dropFirst()
   }
 
   /// Where the rows are short, a leader and a member with an uncommitted entry keep theirs.
@@ -79,11 +100,11 @@ struct RaftView {
   }
 
   private func renderLog(
-    of member: RaftPicture.Member, _ indices: Range<UInt64>, step: Int, _ canvas: inout Canvas,
+    of member: RaftPicture.Member, _ indices: [UInt64], step: Int, _ canvas: inout Canvas,
     in rect: Rect, labels: (RaftPicture.Entry) -> [String]
   ) {
-    guard member.lastIndex >= indices.lowerBound else {
-      let behind = indices.upperBound - 1 - member.lastIndex
+    guard member.lastIndex >= indices.first ?? 1 else {
+      let behind = (indices.last ?? 0) - member.lastIndex
       let text = "its log ends at entry \(member.lastIndex), \(behind) behind"
       return canvas.line(member.lastIndex == 0 ? "no entries" : text, .dim, in: rect)
     }

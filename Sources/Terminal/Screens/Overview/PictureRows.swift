@@ -19,6 +19,8 @@ package struct PictureRows: RowSource {
   @Shared private(set) var board: LoopBoard?
   /// The latest step of the loop whose decision the user has opened.
   let openedLoop: Step?
+  /// The steps so far, for a stage that draws control loops.
+  let controlSteps: [Step]
   /// The rows that the application wants.
   let applicationHeight: Int
   private let parts: [RowID]
@@ -72,6 +74,7 @@ package struct PictureRows: RowSource {
           } : []
       }
       ?? Array(shown)
+    controlSteps = stage?.has(.controlLoops) == true ? shown.map(\.latest) : []
     let hasLoops = picture.hasTiles && (stage?.has(.loops) ?? !isApplicationAlone)
     let board =
       hasLoops

@@ -32,12 +32,13 @@ package struct StageView {
     let call = CallPane(stage: stage)
     let isInsetBelow = !EtcdInset.isBesideMaster(canvas.context, width: width - 2)
     let insetHeight = isInsetBelow ? EtcdInset.rows(on: stage) : 0
-    let cloudHeight = stage.has(.cloudProvider) ? CloudCard.rows : 0
+    let cloudHeight = stage.has(.cloudProvider) && isInsetBelow ? CloudCard.rows : 0
+    let loopsHeight = stage.has(.controlLoops) ? ControlLoopPane.rows : 0
     let middle = middleHeight(canvas.context, width: width)
     let endings = SceneEndingPane(stage: stage, width: width)
     let leastActions = max(leastActionsHeight, endings.height)
     let loops = rows.board == nil ? 0 : LoopBand.leastRows
-    let panes = call.height + cloudHeight + middle + loops + leastActions
+    let panes = call.height + cloudHeight + loopsHeight + middle + loops + leastActions
     let room = rest.height - accessHeight - insetHeight - panes
     if stage.has(.topologies) {
       _ = take(TopologyPair().render(&canvas, in: rest.cut(top: room).top))
@@ -61,6 +62,10 @@ package struct StageView {
     call.render(&canvas, in: take(call.height))
     if cloudHeight > 0 {
       canvas.draw(in: take(cloudHeight).inset(horizontal: 1)) { CloudCard(picture: $0).box }
+    }
+    if loopsHeight > 0 {
+      ControlLoopPane(picture: picture, steps: rows.controlSteps)
+        .render(&canvas, in: take(loopsHeight))
     }
     access?.render(&canvas, in: take(accessHeight))
     renderMiddle(&canvas, in: take(min(middle, max(rest.height - loops - leastActions, 2))))

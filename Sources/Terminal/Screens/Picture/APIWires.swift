@@ -44,20 +44,17 @@ struct APIWires {
     if let store = placed[.etcd, on: master] {
       add(Point(x: trunk, y: store.bottom - 1), Point(x: trunk, y: server.y))
     }
-    let managers = placed[.controllerManager, on: master]?.y
-    let isCloudBeside =
-      managers != nil && placed[.cloudControllerManager, on: master]?.y == managers
-    for role in [
-      isCloudBeside ? .cloudControllerManager : Process.Role.scheduler, .controllerManager,
-    ] {
+    let managers: [Process.Role] = [.scheduler, .controllerManager]
+    let hasManagers = managers.contains { placed[$0, on: master] != nil }
+    let belowServer = hasManagers ? managers : [.cloudControllerManager]
+    for role in belowServer {
       guard let box = placed[role, on: master] else { continue }
       add(Point(x: box.middle.x, y: server.bottom - 1), Point(x: box.middle.x, y: box.y))
     }
     // The runtime is the one component that does not talk to the API server.
-    for role in [Process.Role.kubelet, .cloudControllerManager, .kubeProxy] {
-      guard let box = placed[role, on: master], box.y > server.y, box.y != managers else {
-        continue
-      }
+    for role in [Process.Role.kubelet, .cloudControllerManager, .kubeProxy]
+    where !belowServer.contains(role) {
+      guard let box = placed[role, on: master], box.y > server.y else { continue }
       let isLeft = box.right <= trunk
       guard isLeft || box.x > trunk else { continue }
       add(Point(x: isLeft ? box.right - 1 : box.x, y: box.y), Point(x: trunk, y: box.y))

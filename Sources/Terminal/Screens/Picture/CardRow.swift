@@ -22,11 +22,12 @@ struct CardRow {
     gap += 1
   }
 
-  /// One master that leaves the right half of the row to an inset.
+  /// One master that leaves the right of the row to an inset.
   init(besideInsetIn width: Int) {
-    let roomForKubectl = 4
-    self.init(masters: 1, in: width / 2 + roomForKubectl)
-    cardWidth = min(cardWidth, width >= 100 ? 37 : 31)
+    let (insetColumns, margins, widest) = (35, 4, 55)
+    let room = min(width - insetColumns - margins, widest)
+    let odd = room - (room + 1) % 2
+    self.init(1, in: odd + margins, widest: odd)
   }
 
   func box(_ cards: [Box], beside inset: Box) -> Box {

@@ -129,8 +129,8 @@ struct ComponentBox {
   var style: Style {
     let theme = picture.theme
     return switch look {
-    case .working: theme.resting(isTinted: Self.tinted.contains(process.role))
-    case .carrying: theme[.box]
+    case .working: forRoom(theme.resting(isTinted: Self.tinted.contains(process.role)))
+    case .carrying: forRoom(theme[.box])
     case .standingBy: theme[.dim]
     // Its gold would draw the eye from the harm that the chart shows.
     case .leading where picture.context.hasEnded && !picture.context.observation.faults.isEmpty:
@@ -147,6 +147,10 @@ struct ComponentBox {
     }
   }
 
+  private func forRoom(_ style: Style) -> Style {
+    picture.context.rules.isForRoom ? picture.theme.standingOut(style) : style
+  }
+
   // MARK: States
 
   private mutating func describe(_ look: Look, _ state: String, sign: String? = nil) {
@@ -154,7 +158,10 @@ struct ComponentBox {
     let marked = sign.map { sign in title.flatMap { ["\(sign) \($0)", sign + $0] } } ?? []
     // "controllers" is plural, and the states are not.
     let subjects = process.role == .controllerManager ? [title[0], "manager"] : title.prefix(2)
-    title = subjects.map { "\($0) \(state)" } + marked + title
+    let lastWord = state.split(separator: " ").suffix(state.contains("not") ? 2 : 1)
+    let states =
+      [state] + (picture.context.rules.isForRoom ? [lastWord.joined(separator: " ")] : [])
+    title = states.flatMap { state in subjects.map { "\($0) \(state)" } } + marked + title
   }
 
   private mutating func describe(_ path: LitPath) {

@@ -26,6 +26,8 @@ struct MachineDiagram {
       APIWires(placed: placed, plan: plan, wiring: rows.wiring, circuit: circuit)
         .render(isBar: HubRow.isBar(plan, picture), &canvas, in: rect)
       wireInset(placed, &canvas)
+      CloudCard.wire(placed, &canvas, in: rect)
+      RoomEdges(placed: placed).render(&canvas)
       EtcdctlWire(placed: placed).render(&canvas, in: rect)
       FaultyLinks(wiring: rows.wiring, circuit: circuit).render(&labels, &canvas)
       if let hop = canvas.context.hop {
@@ -75,7 +77,7 @@ struct MachineDiagram {
       case .cells: zoneCards(picture, width: width)
       }
     let masterRow =
-      plan.insetRows > 0
+      plan.insetRows != nil
       ? CardRow(besideInsetIn: width) : CardRow(masters: plan.masters.count, in: width)
     return plan.tree { tier in
       switch tier {
@@ -105,8 +107,12 @@ struct MachineDiagram {
       )
       .box
     }
-    guard plan.insetRows > 0, let stage = picture.context.parts.stage else { return row.box(cards) }
-    return row.box(cards, beside: EtcdInset(stage: stage, picture: picture).box)
+    guard plan.insetRows != nil, let stage = picture.context.parts.stage else {
+      return row.box(cards)
+    }
+    let inset = stage.hasInset ? EtcdInset(stage: stage, picture: picture).box : .spacer
+    let cloud = stage.has(.cloudProvider) ? [CloudCard(picture: picture).box] : []
+    return row.box(cards, beside: .column([inset.height(.rest)] + cloud))
   }
 
   private func workerCards(_ picture: PictureContext, columns: Int, width: Int) -> ([Box], CardRow)

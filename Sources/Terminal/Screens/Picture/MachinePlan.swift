@@ -43,8 +43,8 @@ struct MachinePlan {
   private(set) var workerRows: Int
   /// Whether it has had to give up rows that its smallest form has.
   private(set) var isSqueezed: Bool = false
-  /// The rows of etcd's inset beside the only master; 0 without one.
-  let insetRows: Int
+  /// The rows of what stands beside the only master: etcd's inset and the cloud. Nil if it has no place.
+  let insetRows: Int?
   private let hasZones: Bool
 
   static let widestMaster: Int = 49
@@ -68,7 +68,7 @@ struct MachinePlan {
       if hasRaftRow { tiers.append(tier(.raftWire, rows: 1)) }
       if etcdRows > 0 { tiers += [tier(.etcd, rows: etcdRows), tier(.storeWire, rows: 1)] }
       tiers += [
-        tier(.masters, rows: max(master.height, insetRows)),
+        tier(.masters, rows: max(master.height, insetRows ?? 0)),
         tier(.hub, rows: hasUplinks ? 2 : 1),
       ]
     }
@@ -149,7 +149,8 @@ struct MachinePlan {
     hasZones = nodes.hasZones
     let hasInset = EtcdInset.isBesideMaster(context, width: width)
     let titleRows = scale == .compact ? 1 : 0
-    insetRows = hasInset ? (parts.stage.map(EtcdInset.rows) ?? 0) - titleRows : 0
+    let cloudRows = parts.has(.cloudProvider) ? CloudCard.rows : 0
+    insetRows = hasInset ? (parts.stage.map(EtcdInset.rows) ?? 0) - titleRows + cloudRows : nil
     master = MasterForm(
       scale, context, cardWidth: Self.cardWidth(masters.count, in: width, Self.widestMaster),
       statusRows: min(nodes.statusRows, scale >= .medium ? Self.mostPodRows : 2))

@@ -51,6 +51,8 @@ struct MachineRows: Sendable {
       choice =
         last?.choice?.step == step.id
         ? last?.choice : context.cluster.schedulingChoice(for: pod).map { (step.id, $0) }
+    } else if context.parts.has(.filter), let pod = picture.queue.first {
+      choice = context.cluster.schedulingChoice(for: pod.key).map { (nil, $0) }
     } else if context.step == nil, let pod = picture.queue.first,
       let found = context.cluster.schedulingChoice(for: pod.key), found.chosen == nil,
       !found.verdicts.values.contains(where: { if case .fits = $0 { true } else { false } })

@@ -98,7 +98,8 @@ struct MasterCard {
   }
 
   private func component(_ role: Process.Role) -> ComponentBox? {
-    context.parts.draws(role) ? ComponentBox(role, on: node.host, rows.wiring, picture) : nil
+    let isDrawn = context.parts.draws(role) && (role != .kubelet || plan.master.hasAgents)
+    return isDrawn ? ComponentBox(role, on: node.host, rows.wiring, picture) : nil
   }
 
   private func row(of components: [ComponentBox?], roles: [Process.Role], height: Int, width: Int)

@@ -30,6 +30,8 @@ struct MasterForm {
   private(set) var tiers: [Tier] = []
   /// Whether the scheduler stands beside the controllers, although the card is too narrow for that.
   private(set) var isCramped: Bool = false
+  /// Whether it has its own kubelet, runtime and proxy.
+  let hasAgents: Bool
 
   /// Below this width, the names of the scheduler and the controllers do not fit side by side.
   static let widthForPair: Int = 25
@@ -69,11 +71,16 @@ struct MasterForm {
     let isTall = scale == .tall
     let isNarrow = cardWidth < Self.widthForPair
     let isStacked = isNarrow && scale >= .medium
+    let hasAgents = parts.drawsAgents(onWorker: false, at: scale)
+    self.hasAgents = hasAgents
+    func hasPlace(_ role: Process.Role) -> Bool {
+      parts.hasPlace(for: role) && (role != .kubelet || hasAgents)
+    }
     func add(_ roles: [Process.Role], rows: Int, isWired: Bool) {
-      guard roles.contains(where: parts.draws) else { return }
+      guard roles.contains(where: hasPlace) else { return }
       if isWired, !tiers.isEmpty, !isStacked { tiers.append(.wires) }
       let cutsNames = roles.contains(.scheduler) ? isNarrow : cardWidth < Self.widthForAgents
-      let groups = isStacked || cutsNames ? roles.filter(parts.draws).map { [$0] } : [roles]
+      let groups = isStacked || cutsNames ? roles.filter(hasPlace).map { [$0] } : [roles]
       tiers += groups.map { .components($0, rows: rows) }
     }
     /// A tall box has a row above and below its lines.
@@ -88,22 +95,13 @@ struct MasterForm {
     }
     add([.apiServer], rows: rows(lines: 1), isWired: isWired)
     let pairRows = isTall && parts.has(.leaders) ? 2 : rows(lines: 1)
-    let hasAgents = parts.drawsAgents(onWorker: false, at: scale)
-    let hasCloud = !parts.isOverview && parts.has(.cloudControllerManager) && !hasAgents
-    // Without a scheduler, the two managers stand side by side.
-    let isCloudBeside = hasCloud && !parts.has(.scheduler)
-    let isCloudAlone = isCloudBeside && !parts.has(.controllerManager)
-    let pair: [Process.Role] = [
-      isCloudBeside ? .cloudControllerManager : .scheduler, .controllerManager,
-    ]
-    add(isCloudAlone ? [.cloudControllerManager] : pair, rows: pairRows, isWired: isWired)
-    if hasAgents {
-      add([.kubelet, .cloudControllerManager], rows: 1, isWired: isTall)
-      add([.containerRuntime, .kubeProxy], rows: 1, isWired: false)
-    } else if hasCloud, !isCloudBeside {
-      if isTall { tiers.append(.wires) }
-      tiers.append(.components([.cloudControllerManager], rows: 1))
+    add([.scheduler, .controllerManager], rows: pairRows, isWired: isWired)
+    if hasAgents || !parts.isOverview {
+      let isBelowServer = roles.last == .apiServer
+      add(
+        [.kubelet, .cloudControllerManager], rows: 1, isWired: isTall || isWired && isBelowServer)
     }
+    if hasAgents { add([.containerRuntime, .kubeProxy], rows: 1, isWired: false) }
     let leastStatusRows = scale >= .medium || tiers.isEmpty ? 1 : 0
     if max(statusRows, leastStatusRows) > 0 {
       tiers.append(.status(rows: max(statusRows, leastStatusRows)))

@@ -46,7 +46,7 @@ struct NodeNotes {
   var ofMachine: [Box] { [belief].compactMap(\.self) + besideBelief }
 
   private var besideBelief: [Box] {
-    [wait, deletedPods, rules, verdict, fault, labels, shortage].compactMap(\.self)
+    [taints, wait, deletedPods, rules, verdict, fault, labels, shortage].compactMap(\.self)
   }
 
   /// Those that are worth more than the names of the node's pods.
@@ -162,7 +162,7 @@ struct NodeNotes {
         isBrief ? Array(forms.suffix(forms.count > 2 ? 2 : 1)) : forms,
         choice.chosen == nil ? .warn : .dim)
     case .fits(let score):
-      let isChosen = choice.chosen == node.name
+      let isChosen = choice.chosen == node.name && rows.choice?.step != nil
       let word = isChosen ? "chosen" : "fits"
       let scored = score.map { ["score \($0): \(word)"] } ?? []
       return .text(
@@ -203,6 +203,12 @@ struct NodeNotes {
     return picture.note(forms.map { $0.joined(separator: " ") }, .info)
   }
 
+  private var taints: Box? {
+    guard picture.has(.taints), let taint = node.evictingTaints.first else { return nil }
+    let forms = ["taint \(taint.shortKey):NoExecute", "taint " + taint.shortKey, "tainted"]
+    return picture.note(forms, .warn)
+  }
+
   private var rules: Box? { RulesNote(node: node, picture: picture).box }
 
   /// The CPU, once little of it is left, or on a stage that asks for it.
@@ -220,6 +226,8 @@ struct NodeNotes {
 }
 
 extension Observation.Node {
+  var evictingTaints: [Taint] { taints.filter { $0.effect == "NoExecute" } }
+
   /// What the cluster believes about the node, from the longest form to the shortest. Nil if it is
   /// Ready and that is true.
   func belief(in context: ScreenContext) -> (forms: [String], role: Role)? {

@@ -18,6 +18,7 @@ enum PicturePart: Hashable {
   case raftRow, storeRow, hub, usersRow
   /// What a stage shows of etcd's contents.
   case inset
+  case cloudProvider
   /// Where a wire of the application starts, turns or ends.
   case anchor(Int)
 }
@@ -49,8 +50,10 @@ package final class PictureContext {
   }
 
   func isActing(_ process: Process) -> Bool {
-    let startsContainers =
-      process.role == .containerRuntime && context.step?.kind.isContainerStart == true
+    let isStart = context.step.map {
+      $0.kind.isContainerStart || !$0.kind.startedComponents.isEmpty
+    }
+    let startsContainers = process.role == .containerRuntime && isStart == true
     return context.isActing(
       startsContainers ? .kubelet : process.role, on: context.cluster.hosts[process.host].name)
   }

@@ -19,13 +19,15 @@ package enum PictureParts {
   func has(_ part: Part) -> Bool {
     if case .stage(let stage) = self { return stage.has(part) }
     return switch part {
-    case .labels, .addresses, .cpu, .rules, .etcdKeys, .snapshot, .scores: false
+    case .labels, .addresses, .cpu, .rules, .etcdKeys, .snapshot, .filter, .scores, .taints: false
     case .cloud: isMap
     default: true
     }
   }
 
   func draws(_ role: Process.Role) -> Bool { stage?.draws(role) ?? true }
+
+  func hasPlace(for role: Process.Role) -> Bool { stage?.hasPlace(for: role) ?? true }
 
   /// Whether a card has its runtime and its proxy, and a master's its kubelet too.
   func drawsAgents(onWorker isWorker: Bool, at scale: PictureScale) -> Bool {

@@ -173,7 +173,14 @@ struct PodTiles {
   }
 
   private func hue(of tile: Tile) -> (box: Style, text: Style) {
-    picture.theme.workload(tile.workload ?? 0, revision: tile.revision)
+    picture.theme.workload(tile.workload.map(colour) ?? 0, revision: tile.revision)
+  }
+
+  /// A workload that the stage names keeps its colour, even if an older one goes.
+  private func colour(ofWorkload index: Int) -> Int {
+    guard let stage = picture.context.parts.stage, !stage.has(.workloads), !stage.has(.loops)
+    else { return index }
+    return stage.place(ofWorkload: cluster.workloads[index].reference) ?? index
   }
 
   // MARK: Words
@@ -228,7 +235,15 @@ struct PodTiles {
     if look.mark == .ready, tile.restarts > 0 {
       return [counted(tile.restarts, "restart"), "\(picture.isAscii ? "r" : "↻")\(tile.restarts)"]
     }
+    if look.mark == .starting, lacksRuntime(tile.node) { return ["cannot start", "stuck"] }
     return look.mark == .failing ? look.words.filter(picture.context.isUnderstood) : look.words
+  }
+
+  private func lacksRuntime(_ node: String) -> Bool {
+    let cluster = picture.context.cluster
+    guard let host = cluster.host(named: node), host.isPowered, !picture.context.rules.isPuzzling
+    else { return false }
+    return cluster.process(.containerRuntime, on: host.id)?.isHeldDown == true
   }
 
   /// `v2` for a pod whose workload has had several templates.

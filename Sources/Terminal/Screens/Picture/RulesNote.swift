@@ -27,7 +27,8 @@ struct RulesNote {
     let dead = hosts.count { $0.map(off.contains) == true }
     guard gone + dead > 0 else { return picture.note(["rules: " + route, route, pods], .info) }
     let flaw = gone > 0 ? "\(gone) stale" : "\(dead) dead"
-    return picture.note(["rules: \(route), \(flaw)", "\(route), \(flaw)", flaw], .error)
+    return picture.note(
+      ["rules: \(route), \(flaw)", "\(route), \(flaw)", "\(pods), \(flaw)", flaw], .error)
   }
 
   static func isUsers(_ service: ObjectKey) -> Bool {

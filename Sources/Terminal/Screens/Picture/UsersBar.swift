@@ -57,7 +57,9 @@ struct UsersBar {
     let role = role(of: traffic, canvas)
     let name = canvas.wholeWords(20).text(traffic.target.key.name.escapingControls)
     var states = ["\(traffic.percent)% ok", "\(traffic.percent)%"]
-    if role == .ok { states = traffic.isAssumed ? ["ok, assumed", "ok?"] : ["ok"] }
+    // A room has been told by its lesson what is assumed.
+    let isAssumed = traffic.isAssumed && !canvas.context.rules.isForRoom
+    if role == .ok { states = isAssumed ? ["ok, assumed", "ok?"] : ["ok"] }
     if role == .pending { states = ["not up yet"] }
     var forms = states.map { " \(name): \($0) " } + states.map { " \($0) " }
     if let remark = canvas.context.snapshot.health.remarkOnReach {

@@ -56,10 +56,9 @@ struct WorkerCard {
   }
 
   private func row(of roles: [Process.Role], height: Int) -> Box {
-    let boxes = roles.map { role in
-      ComponentBox(role, on: node.host, rows.wiring, picture)?.box(
-        rows: height)
-        ?? .spacer
+    let boxes = roles.map { role -> Box in
+      guard picture.context.parts.draws(role) else { return .spacer }
+      return ComponentBox(role, on: node.host, rows.wiring, picture)?.box(rows: height) ?? .spacer
     }
     return Box.row(boxes, gap: 1).height(.exactly(height))
   }
@@ -108,7 +107,7 @@ struct WorkerForm {
 
   init(_ scale: PictureScale, _ parts: PictureParts, cardWidth: Int) {
     upperRows = scale == .tall ? 3 : 1
-    if parts.draws(.kubelet) { upper = [[.kubelet]] }
+    if parts.hasPlace(for: .kubelet) { upper = [[.kubelet]] }
     let hasRoomInOverview = scale == .medium && cardWidth >= Self.widthForTwo
     guard hasRoomInOverview || parts.drawsAgents(onWorker: true, at: scale) else { return }
     let others = [Process.Role.containerRuntime, .kubeProxy].filter(parts.draws)

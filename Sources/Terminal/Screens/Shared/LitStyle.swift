@@ -28,5 +28,5 @@ extension Theme {
 }
 
 extension Color {
-  fileprivate var asRGB: Color? { (rgbValue ?? slotIndex.map(Color.rgbOfSlot)).map(Color.rgb) }
+  var asRGB: Color? { (rgbValue ?? slotIndex.map(Color.rgbOfSlot)).map(Color.rgb) }
 }
