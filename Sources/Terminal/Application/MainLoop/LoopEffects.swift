@@ -79,10 +79,11 @@ extension DashboardLoop {
     let pictureTitle = pictureTitle(hiding: secrets)
     buffer.hideSecrets(secrets)
     let start = format == .html ? ExportFormat.htmlStart : ""
+    let isFilm = state.screen == .slowMotion && !isPaneAlone
     switch format {
     case .text: return buffer.plainText()
     case .ansi: return buffer.ansiText(depth: depth)
-    case .svg where state.screen == .slowMotion, .html where state.screen == .slowMotion:
+    case .svg where isFilm, .html where isFilm:
       var animation = emptyAnimation(title: pictureTitle)
       HopFilm(of: state, hiding: secrets, theme: theme).write(into: &animation)
       return start + animation.text

@@ -182,8 +182,7 @@ package struct LessonPage {
     return .fields([
       "title": JSONValue.string(scene.title),
       "narration": paragraphs(fill(scene.narration).replacing("PgDn", with: "Next")),
-      "notice": JSONValue.string(
-        player.index > 0 && scene.cluster != nil ? "This is a new cluster." : ""),
+      "notice": JSONValue.string(player.continuityNotice.map { $0 + "." } ?? ""),
       "question": JSONValue.string(fill(scene.prediction?.question ?? "")),
       "options": JSONValue.array(options),
       "task": paragraphs(scene.goal.map { "Think first: " + fill($0) } ?? ""),

@@ -12,7 +12,7 @@ package struct PrintedStage: StagePrinter {
   package init() {}
 
   package func svg(of player: LessonPlayer, hiding mask: SecretMask) -> String? {
-    guard player.scene.stage != nil else { return nil }
+    guard player.scene.stage != nil, !player.scene.isSlide else { return nil }
     var app =
       player.lesson.printsBeats
       ? Self.app(atPrintedBeatOf: player, size: Self.size)

@@ -97,6 +97,8 @@ struct SceneScreens {
     }
   }
 
+  var whatIfProblems: [String] { WhatIfRehearsal(result: app).problems }
+
   var keyProblems: [String] {
     player.scene.keys.filter { !AppState.arrangesView($0) }.map {
       "keys: \"\($0)\" does not arrange a view; expected keys such as v, z, tab, j or page-down"
@@ -207,7 +209,8 @@ extension LessonCheck {
       } else {
         warnings += screens[0].focusProblems
       }
-      var further = screens[0].subjectProblems + screens[0].beatFocusProblems
+      var further =
+        screens[0].subjectProblems + screens[0].beatFocusProblems + screens[0].whatIfProblems
       for problem in screens.dropFirst().flatMap(\.focusProblems) + screens.flatMap(\.termProblems)
       where !further.contains(problem) {
         further.append(problem)

@@ -163,7 +163,7 @@ extension AppState {
   var isOnCall: Bool { status.activity.isOnCall }
   package var sceneStage: Scene.Stage? {
     if status.activity.lesson?.isOnDetour == true {
-      return homeScreen == .overview && !modes.lesson.isHidden
+      return homeScreen == modes.lesson.view && !modes.lesson.isHidden
         ? status.activity.lesson?.stageOfDetour : nil
     }
     guard let lesson,

@@ -174,7 +174,8 @@ extension AppState {
     modes.lesson.ownLayout = modes.lesson.ownLayout ?? self[OverviewScreen.self].layout
     self[OverviewScreen.self].layout = .picture
     refresh()
-    show(isAboutKeys ? .etcd : .overview)
+    let keepsView = isAboutKeys || status.activity.lesson?.stageOfDetour != nil
+    show(keepsView ? homeScreen : .overview)
     filter = ""
     isZoomed = false
     readRows()

@@ -12,6 +12,13 @@ extension AppState {
   /// The words of the hop that slow motion shows.
   package var hopCaption: String { hopLines?.sentences.first ?? "" }
 
+  /// Whether a lesson for a clicker shows its question, so that the next press would play the scene.
+  package var isAskingRoom: Bool {
+    guard let lesson, lesson.lesson.isStepped, lesson.phase == .intro else { return false }
+    let hasKeys = overlays.isEmpty && prompt == nil && !modes.lesson.isHidden
+    return lesson.scene.prediction != nil && hasKeys && modes.lesson.page + 1 >= pageCount
+  }
+
   /// Whether the picture is drawn without the selection.
   package var isForSlide: Bool {
     get { framing.isForSlide }
@@ -25,6 +32,23 @@ extension AppState {
 
   package func isShown(_ target: SceneFocus, in frame: ScreenFrame) -> Bool {
     Spotlight(layerContext).isShown(target, in: frame)
+  }
+
+  /// The lines that a text tells its reader to type.
+  package static func commands(quotedIn text: String) -> [String] {
+    QuotedCommand.all(in: text).map(\.line)
+  }
+
+  /// Whether the last line was turned down before it became a command.
+  package var hasRefusedLine: Bool {
+    [.warn, .error].contains(notice?.role) || overlays.last is MessageSheet
+  }
+
+  /// Takes a line as if it had been typed after the colon.
+  package mutating func type(line: String) {
+    overlays = []
+    notice = nil
+    submit(line)
   }
 
   /// Whether a scene may use this key to arrange its view.

@@ -89,12 +89,15 @@ extension ViewRules {
 extension CloseUpFacts {
   fileprivate init(_ view: SessionView) {
     self.init()
-    guard let player = view.lesson, let scene = view.scene else { return }
+    guard let player = view.lesson else { return }
     opening = ClusterView(WorldTimeline(player.start.world))
+    call = view.speakersCall
+    guard let scene = view.scene else { return }
     // A scene that plays by itself lights all that it has changed.
     earlier = player.scene.hasBeats ? scene.beat.map { ClusterView($0.earlier) } : opening
     counterpart = scene.counterpart.map(ClusterView.init)
-    call = scene.beat?.call
+    // The result keeps the call that it follows from.
+    call = call ?? scene.beatsSoFar.last?.call
     answers = scene.beatsSoFar.compactMap(\.answer)
   }
 }

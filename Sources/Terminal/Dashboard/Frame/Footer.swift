@@ -55,7 +55,8 @@ struct Footer {
   /// The rows that the message takes from the view. A picture is planned as if it had them.
   var coveredRows: Int {
     guard state.sceneStage == nil else {
-      return messageRows - RoleBar(context: layers).height
+      // Before a room, the picture makes way for a command, which is a question about it.
+      return messageRows - (layers.isBeforeRoom ? dockRows : RoleBar(context: layers).height)
     }
     guard isFlexible, let text = state.notice?.text ?? (storyRows > 0 ? nil : state.caption?.text)
     else { return 0 }

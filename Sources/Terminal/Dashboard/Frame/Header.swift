@@ -103,7 +103,7 @@ struct Header {
 
   /// From the longest form to the shortest.
   private func requestWords(_ screenWidth: Int) -> [RequestWords] {
-    guard state.snapshot.health.reach?.isAssumed != true else {
+    guard state.snapshot.health.reach?.isAssumed != true || state.layerContext.isBeforeRoom else {
       return [
         RequestWords(noun: "test requests", verb: " assumed"), RequestWords(verb: " assumed"),
         RequestWords(verb: "?"),

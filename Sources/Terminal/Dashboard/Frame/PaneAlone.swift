@@ -1,3 +1,4 @@
+import Screens
 import TerminalCore
 
 extension AppState {
@@ -9,6 +10,7 @@ extension AppState {
     shown.overlays = []
     shown.framing.isForSlide = true
     shown.commandLog.isVisible = false
+    shown[SlowMotionScreen.self].travel = .arrived
     let frame = MainScreen.render(shown, width: size.width, height: size.height, theme: theme)
     let pane = sceneStage == nil ? frame.geometry.panes[focus] : nil
     let place = (pane ?? frame.geometry.view).lowered(

@@ -40,12 +40,13 @@ struct LessonBanner {
     self.context = context
     self.player = player
     isTall = height >= 36
+    let beat = context.sessionView.scene?.beat
+    let isSlide = context.sceneStage != nil && (player.scene.isSlide || beat?.isSlide == true)
     // If there is no space for both, the narration fills the screen until the user hides it.
-    let fills: Bool = spare < 3
+    let fills: Bool = spare < 3 || isSlide
     let isStaged = context.sceneStage != nil
     // A phone has rows to spare, and needs them.
     let isPhone = isStaged && width < 70 || width < ScreenLayout.minimum.width
-    let beat = context.sessionView.scene?.beat
     let isBrief = !isTall && !isStaged && player.phase == .running && beat == nil
     let hasTable = !player.scene.summary.isEmpty
     var most = min(spare, isPhone ? 12 : 8)
@@ -58,7 +59,7 @@ struct LessonBanner {
     func narration(_ choice: Int?) -> Narration {
       Narration(
         player, choice: choice, on: context.timeline, columns: min(width, StageView.widest) - 2,
-        rows: isStaged && player.phase == .running ? min(most, Self.stageRows) : most,
+        rows: isStaged && !isSlide && player.phase == .running ? min(most, Self.stageRows) : most,
         caption: caption, beat: beat,
         glyphs: context.geometry.alphabet == .ascii ? .ascii : .unicode)
     }
@@ -108,7 +109,7 @@ struct LessonBanner {
       let missing = spotlight.targets.filter { !spotlight.isShown($0, in: frame) }
       frame.geometry.missingFocus = missing.map(\.text)
     }
-    if isTall {
+    if isTall, rows < frame.buffer.height {
       let rule = String(repeating: String(theme.glyphs.box.horizontal), count: frame.buffer.width)
       frame.buffer.text(rule, x: 0, y: rows - 1, style: theme[.border])
     }
@@ -166,7 +167,7 @@ struct LessonBanner {
     if case .beat(let number, let count)? = context.status.activity.lesson?.play {
       return "\(number) of \(count)"
     }
-    if player.phase == .intro, let change = player.continuity.notice { return change }
+    if player.phase == .intro, let change = player.continuityNotice { return change }
     if context.sceneStage != nil || !player.scene.part.isEmpty {
       return context.screenSize.width < 70 ? "" : player.scene.part
     }
@@ -215,12 +216,13 @@ struct LessonBanner {
   }
 }
 
-extension LessonPlayer.Continuity {
-  /// Nil if the cluster is the one that the learner has just seen.
-  var notice: String? {
-    switch self {
+extension LessonPlayer {
+  /// Nil if the cluster is the one that the learner has just seen, or if every scene has its own.
+  package var continuityNotice: String? {
+    let startsEachAfresh = lesson.scenes.allSatisfy { $0.cluster != nil || $0.isSlide }
+    return switch continuity {
     case .goesOn: nil
-    case .isNew: "This is a new cluster"
+    case .isNew: startsEachAfresh && lesson.isStepped ? nil : "This is a new cluster"
     case .followsModel: "Goes on from the lesson's solution"
     }
   }

@@ -45,7 +45,8 @@ struct LessonMode: Mode {
 
   /// The scene's stage, unless the user has asked for the whole dashboard or for another view.
   func stage(of lesson: LessonPlayer, on screen: ScreenID, isUnderBanner: Bool) -> Scene.Stage? {
-    let isOver = lesson.phase == .summary && lesson.scene.summary.isEmpty
+    let endsOnStage = !lesson.scene.summary.isEmpty || lesson.lesson.isStepped
+    let isOver = lesson.phase == .summary && !endsOnStage
     guard !isOver, screen == view, !isHidden || isUnderBanner else { return nil }
     return lesson.scene.stage
   }
@@ -359,9 +360,10 @@ extension LessonPlayer {
 }
 
 extension Lesson {
-  /// A room that has not voted gets no mark for its predictions.
+  /// A room gets no mark, and nor does a learner who has predicted nothing.
   func score(of player: LessonPlayer) -> String {
-    score(
+    guard !isPresented else { return "" }
+    return score(
       predictions: player.answers.hasPredictions ? player.answers.rightPredictions(in: self) : nil,
       tasks: player.solved.count)
   }
@@ -376,4 +378,9 @@ extension Lesson {
     else { return nil }
     return course.dropFirst(place + 1).first
   }
+}
+
+extension LayerContext {
+  /// Whether a stage is shown to a room.
+  var isBeforeRoom: Bool { sceneStage != nil && sessionView.lesson?.lesson.isStepped == true }
 }

@@ -42,11 +42,16 @@ struct Narration {
         blocks = [heading + table(player.scene.summary) { _ in true }]
         break
       }
+      guard !player.lesson.isStepped else {
+        let conclusion = player.scene.isSlide ? player.scene.narration : player.scene.explanation
+        blocks = [heading, passage(player.figures.fill(conclusion), introducing: [])]
+        break
+      }
       blocks = [
         heading,
         wrap(player.lesson.objective.isEmpty ? "" : "Test yourself: " + player.lesson.objective),
         wrap(
-          (player.lesson.isPresented ? nil : player.lesson.next).map {
+          player.lesson.next.map {
             "PgDn opens the next lesson, \($0.name): \($0.title)."
           } ?? "",
           .info),

@@ -62,8 +62,11 @@ struct NotesSheet: SheetOverlay {
     guard !isLearner, let lesson = context.lesson, !lesson.scene.notes.isEmpty else {
       return .say("This scene has no speaker's notes.")
     }
-    let lines = lesson.figures.fill(lesson.scene.notes).split(separator: "\n")
-    return .open(NotesSheet(sheet: Sheet("Speaker's notes", lines.map { SheetLine(String($0)) })))
+    let notes = lesson.figures.fill(lesson.scene.notes).split(separator: "\n")
+    let lines =
+      notes.map { SheetLine(String($0)) }
+      + lesson.scene.whatIfs.map { SheetLine("What if: " + lesson.figures.fill($0), .info) }
+    return .open(NotesSheet(sheet: Sheet("Speaker's notes", lines)))
   }
 }
 

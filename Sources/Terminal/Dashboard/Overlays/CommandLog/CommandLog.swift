@@ -163,8 +163,9 @@ extension CommandLog {
   mutating func begin(in context: LayerContext) -> [LayerAction] {
     guard let run = context.status.commands.foreground else { return [] }
     let isInLog = context.overlays.last is LogSheet || context.hasTerminal
+    let sparesStage = context.isBeforeRoom && !run.traits.contains(.etcdStream)
     let isDocked =
-      OnCall(context: context).showsLog || run.traits.contains(.redirected)
+      OnCall(context: context).showsLog || run.traits.contains(.redirected) || sparesStage
       || run.traits.isDisjoint(with: [.reads, .etcdStream])
     begin(run.title, running: run.number, isDocked: isDocked && !isInLog)
     return isDocked || isInLog ? [] : [.open(OutputSheet(run, in: context))]
