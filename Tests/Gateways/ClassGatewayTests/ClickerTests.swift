@@ -6,7 +6,7 @@ import Testing
 /// `PgDn` alone plays the lecture, also outside a terminal.
 @Suite(.enabled(if: Repository.playsLongTests)) struct ClickerTests {
   private static let mostPresses = 120
-  private static let lastRow = "holds the cluster's state"
+  private static let lastRow = "holds all state"
 
   @Test(.enabled(if: Tool.find("chromium") != nil, "needs chromium"))
   func inItsWebPage() async throws {
@@ -28,7 +28,23 @@ import Testing
     #expect(presses <= Self.mostPresses)
     try window.see(Self.lastRow)
     try window.picture("lecture-end")
+    let pdf = try window.call("Page.printToPDF", ["preferCSSPageSize": true])["data"] as? String
+    let printed = String(decoding: Data(base64Encoded: pdf ?? "") ?? Data(), as: UTF8.self)
+    #expect(printed.matches(of: /\/Type \/Page\b/).count == presses)
     #expect(browser.errors == [])
+  }
+
+  @Test func aLearnersScreenFollowsTheTeachersBeats() throws {
+    let folder = try TemporaryFolder()
+    let teacher = try ServedClass("architecture", in: folder)
+    let ada = try Learner("Ada", at: teacher)
+    try ada.see("Who starts it?")
+    try ada.press("b")
+    try ada.see("Predicted: b")
+    _ = try teacher.command("next", expecting: "you are at")
+    try ada.see("kind: Deployment")
+    for _ in 0..<6 { _ = try teacher.command("next", expecting: "you are at") }
+    try ada.see("You chose: b")
   }
 
   @Test func inAClass() throws {

@@ -8,7 +8,7 @@ import { copyText, draw, fit, focus, noteSelection, projector } from "./terminal
 /**
  * @typedef {import("./grid.js").Frame} Frame
  * @typedef {{title: string, paragraphs: string[], key: string, question: string,
- *   options: string[]}} Stage
+ *   options: string[], feedback: string[]}} Stage
  * @typedef {{name: string, hasHandUp: boolean, notice: string, stage: Stage, vote?: number,
  *   canVote: boolean, counts: number[], canJoin: boolean, isInExam: boolean, isPaused: boolean,
  *   isShared: boolean, speech?: {number: number, text: string}, run?: number}} Room
@@ -154,6 +154,7 @@ function voteButton({ stage, vote, canVote }, label, number) {
 /** @param {Room} state */
 function votingStatus({ stage, vote, canVote, counts }) {
   if (!stage.question) return "";
+  if (vote !== undefined && stage.feedback[vote]) return stage.feedback[vote];
   if (!canVote) return counts.length ? "Voting is closed." : "You have seen the answer, so you cannot vote.";
   return vote === undefined ? "Choose an answer." : "Your vote counts. You can still change it.";
 }

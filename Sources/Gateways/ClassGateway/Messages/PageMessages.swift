@@ -83,6 +83,8 @@ struct Stage: Encodable, Equatable {
   var options: [String] = []
   /// For each of those, the number that a vote for it stores.
   var order: [Int] = []
+  /// For each of those, what to tell its voters. Empty until the answer has been shown.
+  var feedback: [String] = []
 }
 
 extension Encodable {

@@ -69,6 +69,8 @@ enum SeatOrder: Codable {
   case choose(QuestionID, option: Int)
   /// The learner asks for the teacher's scene.
   case join(QuestionID)
+  /// The teacher has gone to a beat of a scene, as `LessonAction.showBeat` numbers them.
+  case showBeat(QuestionID, index: Int)
   /// Stops or restarts the seat's clock, with that of an exam.
   case hold(Bool)
   case archive(name: String, votes: [QuestionID: Int], open: Set<QuestionID>)

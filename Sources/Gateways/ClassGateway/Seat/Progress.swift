@@ -12,6 +12,14 @@ extension ClusterSession {
     lesson?.scene.prediction == nil || lesson?.phase == .summary ? nil : scene
   }
 
+  /// Where a lesson for a clicker stands in a scene that has left its opening.
+  var beatIndex: Int? {
+    guard let lesson, lesson.lesson.isStepped, lesson.scene.hasBeats, lesson.phase != .intro,
+      !isOnDetour
+    else { return nil }
+    return beat.map { $0.number - 1 } ?? .max
+  }
+
   /// Changes with everything that must be saved at once: a scene, a vote or a result.
   var shape: [Int] {
     let scene = lesson.map {

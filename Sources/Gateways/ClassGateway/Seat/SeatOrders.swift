@@ -27,6 +27,11 @@ extension Seat {
     case .choose(let question, let option):
       guard loop.session.question == question else { return }
       loop.edit { $0.run([.lesson(.choose(option))]) }
+    case .showBeat(let scene, let index):
+      guard loop.session.scene == scene, !loop.session.isOnDetour, !loop.app.isAtWork else {
+        return
+      }
+      loop.edit { $0.run([.lesson(.showBeat(index))]) }
     case .archive(let name, let votes, let open): sendArchive(of: name, votes: votes, open: open)
     }
     page.redraw()

@@ -53,6 +53,8 @@ extension Room {
     order(.hold(isOn))
   }
 
+  func showBeat(_ index: Int, of scene: QuestionID) { order(.showBeat(scene, index: index)) }
+
   func say(_ text: String) {
     speech = text.isEmpty ? nil : PageOutput.Speech(text: text)
     tellAll()

@@ -8,6 +8,8 @@ import Widgets
 public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
   private enum Mode: Equatable {
     case dashboard, board, join, help
+    /// The votes alone, for the room.
+    case votes
     case watching(seat: Int, isProjector: Bool)
   }
 
@@ -22,6 +24,8 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
   /// What the dashboard gets before the terminal's next key.
   private var lastKeys: [Key] = []
   private var isEnding: Bool = false
+  /// Whether the clicker's next press would play a scene whose question is on the screen.
+  private var isAtQuestion: Bool = false
 
   public init(_ teacher: Teacher, on terminal: Terminal) {
     (self.teacher, self.terminal) = (teacher, terminal)
@@ -42,6 +46,7 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
         }
         while !commands.isEmpty { perform(commands.removeFirst(), &app) }
         teacher.follow(&app)
+        isAtQuestion = app.state.isAskingRoom
       }
       theme = loop.currentTheme
       updateViewer()
@@ -111,12 +116,22 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
       return key
     case .resize, .focus: return key
     case .function(2): mode = mode == .dashboard ? .board : .dashboard
+    case .pageDown where closesQuestion, .right where closesQuestion:
+      mode = .votes
+      commands.append(TeacherCommand("reveal"))
+    case .pageDown where mode == .votes, .right where mode == .votes:
+      mode = .dashboard
+      return key
     case _ where mode == .dashboard || key == .ctrl("z"): return key
     case .redraw: break
     default: take(key)
     }
     // The dashboard ignores this key, but draws at once.
     return .focus(true)
+  }
+
+  private var closesQuestion: Bool {
+    mode == .dashboard && isAtQuestion && board.roster.isOpen && board.roster.voters > 0
   }
 
   private func take(_ key: Key) {
@@ -131,7 +146,9 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
     switch (mode, key) {
     case (.watching(let seat, let isProjector), .char("p")):
       mode = .watching(seat: seat, isProjector: !isProjector)
-    case (.board, .escape), (.join, .escape), (.join, .enter): mode = .dashboard
+    case (.board, .escape), (.join, .escape), (.join, .enter), (.votes, .escape), (.votes, .pageUp),
+      (.votes, .left):
+      mode = .dashboard
     case (.board, .tab): mode = .join
     case (.board, _): takeOnBoard(key)
     case (.join, .char(":")), (.join, .char("q")), (.join, .char("?")), (_, .ctrl("c")):
@@ -183,13 +200,14 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
       shownCursor = cursor
     case .board: shownCursor = board.render(into: &buffer, invitation: join.summary, theme: theme)
     case .join: join.render(into: &buffer, roster: board.roster, theme: theme)
+    case .votes: VotesView(roster: board.roster).render(into: &buffer, theme: theme)
     case .help: BoardView.renderHelp(into: &buffer, theme: theme)
     case .watching(let seat, let isProjector):
       board.render(seat: seat, isProjector: isProjector, into: &buffer, theme: theme)
     }
     terminal.present(buffer, cursor: shownCursor)
     // The board and a watched seat show what other learners have typed.
-    let isPublic = if case .watching(_, isProjector: true) = mode { true } else { false }
+    let isPublic = if case .watching(_, isProjector: true) = mode { true } else { mode == .votes }
     teacher.project { (isPublic ? buffer : dashboard, theme.base) }
   }
 

@@ -27,6 +27,8 @@ public final class Teacher {
   private var scene: QuestionID?
   private(set) var question: QuestionID?
   private var wasPlayed: Bool = false
+  /// The beat that the learners have been taken to.
+  private var beatIndex: Int?
   /// Keeps the quiz's questions apart from those of an earlier meeting.
   private let firstQuizNumber: Int = .random(in: 0..<1 << 40)
   private var projector: (encoder: FrameEncoder, at: UInt64)?
@@ -91,10 +93,12 @@ public final class Teacher {
     }
     guard app.session.shape != shape || Seat.now() - savedAt > 1_000_000 else { return }
     if app.session.scene != scene {
-      scene = app.session.scene
+      (scene, beatIndex) = (app.session.scene, nil)
       offerScene(&app)
     }
     save(&app)
+    // This comes last, since a learner who has seen a beat can no longer vote.
+    defer { leadToBeat(of: app.session) }
     var (new, asked) = (Stage(app), app.session.question)
     if case .drills(let plan)? = course.assignment { (new, asked) = (Stage(plan), nil) }
     var isPlayed = app.session.lesson?.phase != .intro
@@ -114,6 +118,13 @@ public final class Teacher {
     }
     guard isUnanswered == true, app.state.quiz == nil else { return }
     app.state.announce("The question closed without votes; :class reopen opens it", isProblem: true)
+  }
+
+  private func leadToBeat(of session: ClusterSession) {
+    guard let scene, !session.isOnDetour, session.beatIndex != beatIndex else { return }
+    beatIndex = session.beatIndex
+    let opening = -1
+    server.inRoom { [beatIndex] in $0.showBeat(beatIndex ?? opening, of: scene) }
   }
 
   private func offerScene(_ app: inout App) {
@@ -200,6 +211,11 @@ extension Stage {
     (key, question) = ("\(lesson.id) \(player.index)", figures.fill(prediction.question))
     order = prediction.order
     options = order.map { figures.fill(prediction.label($0)) }
+    guard player.phase == .result, prediction.answer != nil else { return }
+    feedback = order.map { option in
+      let reason = figures.fill(prediction.feedback[option] ?? "")
+      return prediction.isRight(option) ? "You were right." : "That was not it. " + reason
+    }
   }
 }
 
