@@ -9,6 +9,9 @@ static const unsigned char lesson_html[] = {
 static const unsigned char lesson_js[] = {
 #embed "page/lesson.js" suffix(, 0)
 };
+static const unsigned char lesson_paper_js[] = {
+#embed "page/paper.js" suffix(, 0)
+};
 static const unsigned char lesson_parts_js[] = {
 #embed "../../Gateways/CClass/page/parts.js" suffix(, 0)
 };
@@ -25,12 +28,14 @@ static const unsigned char lesson_grid_js[] = {
 
 EMBED(lesson_html, "page/lesson.html")
 EMBED(lesson_js, "page/lesson.js")
+EMBED(lesson_paper_js, "page/paper.js")
 EMBED(lesson_parts_js, "../../Gateways/CClass/page/parts.js")
 EMBED(lesson_grid_js, "../../Gateways/CClass/page/grid.js")
 
 #endif
 
-static const unsigned char *const scripts[] = {lesson_parts_js, lesson_grid_js, lesson_js};
+static const unsigned char *const scripts[] = {
+    lesson_parts_js, lesson_grid_js, lesson_paper_js, lesson_js};
 
 const char *orrery_lesson_page(void) { return (const char *)lesson_html; }
 long orrery_lesson_script_count(void) { return sizeof scripts / sizeof scripts[0]; }

@@ -2,6 +2,7 @@
 
 import { Grid } from "../../../Gateways/CClass/page/grid.js";
 import { find, make, part } from "../../../Gateways/CClass/page/parts.js";
+import { printedPages } from "./paper.js";
 
 /**
  * @typedef {import("../../../Gateways/CClass/page/grid.js").Run} Run
@@ -124,14 +125,17 @@ function drawFrames([rows, ...rest], width, interval) {
 }
 
 function showPicture() {
-  const [smallest, readable, largest, columnsPerSize] = [7, 10, 20, 0.61];
-  const sizeFor = (/** @type {number} */ columns) => part("pane").clientWidth / columns / columnsPerSize;
+  const [smallest, readable, columnsPerSize, rowsPerSize] = [7, 10, 0.61, 1.17];
   const picture = scene().pictures[pictureIndex];
-  const phoneRows = sizeFor(lesson.width) < readable ? picture.phoneRows : undefined;
+  part("deck").classList.toggle("slide", picture.rows.length === 0);
+  const sizeFor = (/** @type {number} */ columns) => part("pane").clientWidth / columns / columnsPerSize;
+  const isPhone = getComputedStyle(part("pane")).position === "static";
+  const sizeForRows = isPhone ? Infinity : part("pane").clientHeight / picture.rows.length / rowsPerSize;
+  const phoneRows = isPhone && sizeFor(lesson.width) < readable ? picture.phoneRows : undefined;
   const prefersStillness = matchMedia("(prefers-reduced-motion: reduce)").matches;
   const travel = (prefersStillness ? [] : phoneRows ? picture.phoneTravel : picture.travel) ?? [];
   const width = phoneRows ? lesson.phoneWidth : lesson.width;
-  grid.setTextSize(Math.max(smallest, Math.min(largest, sizeFor(width))));
+  grid.setTextSize(Math.max(smallest, Math.min(sizeForRows, sizeFor(width)) || smallest));
   drawFrames([...travel, phoneRows ?? picture.rows], width, millisecondsOfTravel / (travel.length || 1));
   offerScrolling();
   part("spoken").replaceChildren(...picture.text.map((line) => make("li", line)));
@@ -166,6 +170,7 @@ function show() {
   for (const id of ["play", "next"]) find(id, HTMLButtonElement).disabled = isAtEnd;
   if (isAtEnd) showEnd();
   else showScene();
+  if (isAtEnd && keepsSummary) showPicture();
 }
 
 function showScene() {
@@ -249,6 +254,7 @@ function takeKey(event) {
   event.preventDefault();
 }
 
+document.body.classList.add("deck");
 part("command").textContent = lesson.command;
 part("contents").append(...lesson.scenes.map(({ title }, index) => {
   const item = make("li");
@@ -266,6 +272,7 @@ part("play").onclick = () => {
   show();
 };
 addEventListener("keydown", takeKey);
+addEventListener("beforeprint", () => part("paper").replaceChildren(...printedPages(lesson)));
 addEventListener("hashchange", openLinkedScene);
 addEventListener("resize", () => isAtEnd || showPicture());
 openLinkedScene();

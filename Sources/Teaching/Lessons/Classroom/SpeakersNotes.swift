@@ -22,6 +22,8 @@ struct SpeakersNotes {
       if !run.solutionActions.isEmpty {
         blocks.append(Markdown.code(run.solutionActions.map(\.text)))
       }
+      let whatIfs = scene.whatIfs.map(run.state.figures.fill)
+      if !whatIfs.isEmpty { blocks += ["What if:", Markdown.code(whatIfs)] }
       blocks.append(scene.summaryTable(isFilled: true))
     }
     return blocks
