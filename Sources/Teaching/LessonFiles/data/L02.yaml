@@ -49,7 +49,7 @@ scenes:
   - title: Add the API server
     stage: [masters, kubectl, api-server, etcd, application]
     focus: [API server, Service]
-    say: We start the API server, then create a Deployment with two replicas and a Service.
+    say: We start the API server, kube-apiserver, then create a Deployment with two replicas and a Service.
     predict:
       question: No controller runs. What do we get?
       options: [An error, Two Pending pods, An address for the Service]
@@ -84,7 +84,7 @@ scenes:
   - title: Add the controller manager
     stage: [masters, kubectl, api-server, etcd, controller-manager, loops]
     focus: [controller manager]
-    say: We start the controller manager, which was off when we created the Deployment.
+    say: We start kube-controller-manager, which was off when we created the Deployment.
     predict:
       question: What happens?
       options: ["Nothing: it missed the request", Two Pending pods appear, Two pods run]
@@ -113,7 +113,7 @@ scenes:
     stage: [masters, workers, api-server, etcd, controller-manager, scheduler, kubelet, addresses]
     focus: [scheduler, worker-1]
     say: >
-      We start the scheduler, and it gives both pods of web to worker-1. The kubelet there is stopped.
+      We start kube-scheduler, and it gives both pods of web to worker-1. The kubelet there is stopped.
     predict:
       question: What else do the pods get?
       options: [Nothing yet, An IP address, A container]

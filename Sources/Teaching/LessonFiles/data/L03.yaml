@@ -10,7 +10,7 @@ metadata:
 cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: The first seconds
-    stage: [workers, kube-proxy, rules, node-status, workloads, requests]
+    stage: [workers, kube-proxy, rules, node-readiness, workloads, requests]
     focus: [node/worker-2, still marked Ready]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
@@ -73,7 +73,7 @@ scenes:
         say: "The node controller gives up waiting, and marks worker-2 NotReady."
         that: {node: worker-2, condition: Ready, status: Unknown}
       - {check: Every request succeeds again, say: "Its pods have left the Service, so every request succeeds."}
-      - {check: The node is tainted, say: "A taint on the node starts the five minutes until its pods are evicted."}
+      - {check: The node is tainted, add: [taints], say: "A taint on the node starts the five minutes until its pods are evicted."}
     explain: >
       It took $(delay). Fifty seconds after the last heartbeat, a controller marked the node and its
       pods not ready, which took the pods out of the Service.
@@ -81,6 +81,7 @@ scenes:
       A shorter grace period notices sooner, and mistakes more slow nodes for dead ones.
 
   - title: The pods on the dead node
+    earlierDigests: "2de71f048a07c52e"
     stage: [masters, workers, api-server, controller-manager, heartbeats, node-status, workloads]
     focus: [node/worker-2, Terminating]
     setup:
@@ -101,12 +102,14 @@ scenes:
       - let: {total: {since: fault}}
       - {check: Eviction waits five minutes, that: {value: {since: run}, atLeast: 295s, atMost: 320s}}
       - {check: The old pod stays Terminating, that: {pods: {name: $(old), terminating: 1}}}
+      - kubectl: get pods
     beats:
       - step: taint-eviction
         with: evicts
         say: "The five minutes are over, and the two pods are evicted."
         that: {pods: {selector: app=web, terminating: 2}}
-      - check: The old pod stays Terminating
+      - command: get pods
+        slide: true
         say: "Six pods are ready, and the two old ones are still listed. That makes eight."
         that: {pods: {selector: app=web, ready: 6, terminating: 2}}
     explain: >

@@ -42,7 +42,7 @@ scenes:
         say: "The other two leaders are where they were."
         that: {leader: kube-controller-manager, is: $(manager)}
     explain: >
-      Raft elected $(new) in $(raft). The other two leaders each hold a Lease, and give up only after
+      Raft elected $(new) in $(raft). The other two have won a leader election: each holds a Lease, and gives up only after
       failing to renew it for 10 seconds.
     notes: >
       Both Leases are stored in etcd. An outage of more than 10 seconds would end those leaders too.

@@ -36,7 +36,6 @@ scenes:
         say: "One member is stopped. The other two are a majority, so the write succeeds."
         that: {etcd: {healthy: 2, quorum: true}}
       - command: put /failed two
-        output: false
         say: "A second member is stopped. One of three is no majority, so this write fails."
         that: {etcd: {healthy: 1, quorum: false}}
     explain: A write needs a quorum, which is more than half of all members, alive or not.
@@ -64,7 +63,7 @@ scenes:
     beats:
       - {step: you, say: "We cut the link. Both members still run."}
       - check: The leader steps down
-        say: "Each has one vote of two. Neither leads, and neither has accepted our write."
+        say: "Each asks for pre-votes, a trial election, and gets only its own. Neither has accepted our write."
     explain: >
       The quorum of two is two. Like a single member, this cluster survives no failure, and it has
       more parts that can fail.
@@ -97,7 +96,6 @@ scenes:
         say: "One member is stopped. Three of four are a majority."
         that: {etcd: {healthy: 3, quorum: true}}
       - command: put /failed two
-        output: false
         say: "A second one is stopped. Two of four are only half, so the write fails."
         that: {etcd: {healthy: 2, quorum: false}}
     explain: >

@@ -4,7 +4,7 @@ metadata:
   name: architecture3
   title: How Kubernetes is built
   description: Say what each component does, and what stops without it.
-  minutes: 40
+  minutes: 45
   handout: pictures
   beats: true
 cluster:
@@ -17,14 +17,37 @@ cluster:
 scenes:
   - title: Masters and workers
     cluster: {masters: 1, workers: 1}
-    stage: [masters, workers, kubelet]
+    earlierDigests: "b905ba6e193704fa"
+    stage: [masters, workers]
+    cards:
+      - kind: deployment
+        name: web
+        fields: {spec.replicas: spec.replicas, status.readyReplicas: status.readyReplicas}
     setup:
-      - kubectl: create deployment web --image=nginx:1.27
+      - ssh: workstation
+        run: |
+          cat > web.yaml <<END
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: web
+          spec:
+            replicas: 2
+            selector:
+              matchLabels: {app: web}
+            template:
+              metadata:
+                labels: {app: web}
+              spec:
+                containers:
+                  - {name: nginx, image: nginx:1.27}
+          END
+          sed 's/replicas: 2/replicas: 1/' web.yaml | kubectl apply -f -
       - {until: {pods: {selector: app=web, ready: 1}}, within: 1m}
       - wait: 5s
     say: >
-      Kubernetes runs our programs on several machines. Here are two: a master on top, and a worker
-      below. The worker runs one copy of our application, web.
+      Kubernetes runs containers on a cluster of machines, called nodes. Here are two: a master on top,
+      and a worker below. The worker runs one copy of our application, web.
     predict:
       question: We ask for a second copy. Who starts it?
       options: ["Our own laptop, from outside the two machines", The master, "The worker's agent, its kubelet"]
@@ -33,36 +56,44 @@ scenes:
         a: We only say what we want.
         b: A master only records what should run, and where.
     run:
-      - kubectl: scale deployment web --replicas=2
+      - {ssh: workstation, run: cat web.yaml}
+      - {ssh: workstation, run: kubectl apply -f web.yaml}
       - {check: Two pods are ready, that: {pods: {selector: app=web, ready: 2}}, within: 1m}
+      - wait: 2s
     beats:
-      - command: scale
+      - command: cat web.yaml
+        slide: true
+        say: >
+          We describe what we want, the desired state, in a file called a manifest. This one's spec asks for
+          two replicas, or copies.
+      - command: apply
         hop: client
         add: [kubectl, api-server]
-        say: With a tool named kubectl, we send our wish to the master's API server.
+        say: The tool kubectl sends the manifest to the master's API server, kube-apiserver.
       - step: you
         add: [etcd]
-        say: That stores our wish in a database named etcd.
+        say: That stores it in the database etcd. Beside our spec is the status, which tells the current state.
         that: {field: {kind: deployment, name: web, path: spec.replicas, equals: 2}}
       - step: replicaset
         add: [controller-manager]
-        say: A controller sees that we want two copies and have one. It writes down another, called a pod.
+        say: In kube-controller-manager, a controller sees the gap. It creates a second pod, which is one copy.
         that: {pods: {selector: app=web, count: 2, ready: 1}}
       - step: scheduler
         add: [scheduler]
-        say: The scheduler chooses a worker for the new pod, and writes that down too.
+        say: kube-scheduler chooses a node for the new pod, and has that stored too.
         that: {pods: {node: worker-1, count: 2, ready: 1}}
-      - {step: kubelet, print: true, say: "The worker's kubelet sees its new pod, and starts it."}
+      - {step: kubelet, add: [kubelet], print: true, say: "The worker's agent, its kubelet, sees the pod and starts it."}
     explain: >
-      The master's four parts are called the control plane. They decide and record, and only a kubelet starts
-      anything. Kubernetes now calls a master a control plane node.
-    notes: A machine is a node, and all of them together are a cluster. Each box gets a scene of its own.
+      The current state now matches the desired state. The master's four components are the control plane, so
+      the documentation says "control plane node". They decide and record, and only a kubelet starts anything.
+    notes: Each box gets a scene of its own. Nothing in the manifest says how or where to start a pod.
     whatIf:
       - The worker dies? Type :fail node/worker-1, and press Space.
       - We want five? Type :scale deployment web --replicas=5, and press Space.
 
   - title: The API server
     cluster: new
+    earlierDigests: "b2075ebf8f543448"
     stage: [kubectl, api-server, etcd, checks]
     cards: [{kind: pod}]
     setup: &web
@@ -75,8 +106,8 @@ scenes:
       - &ready {until: {endpoints: web, ready: 3}, within: 1m}
       - wait: 30s
     say: >
-      The API server is the cluster's one door. Everybody sends it REST calls, which are web requests, and
-      only it talks to etcd. We ask it for a pod named My_Pod, which is not a valid name.
+      kube-apiserver is the cluster's one door. Everybody sends it REST calls, which are web requests, and only
+      it talks to etcd. We try a pod named hello, and then one named My_Pod, which is not a valid name.
     predict:
       question: We ask for a pod with an invalid name. What does etcd hold afterwards?
       options: [A failed pod, Nothing new at all, A renamed pod]
@@ -85,23 +116,21 @@ scenes:
         a: Only a pod that has been accepted can fail.
         c: The API server guesses no name.
     run:
-      - {kubectl: run My_Pod --image=nginx:1.27, exitCode: 1, output: is invalid}
-      - {check: Nothing is stored, that: {pods: {count: 3, ready: 3}}}
-      - wait: 1s
       - kubectl: run hello --image=nginx:1.27
       - {until: {pods: {name: hello, ready: 1}}, within: 1m}
       - kubectl: get pod hello
+      - kubectl: delete pod hello
+      - wait: 1s
+      - {kubectl: run My_Pod --image=nginx:1.27, exitCode: 1, output: is invalid}
+      - {check: Nothing is stored, that: {pods: {count: 3, ready: 3}}}
     beats:
-      - {command: run My_Pod, hop: client}
-      - command: run My_Pod
+      - {command: run hello, hop: client}
+      - command: run hello
+        hop: authorization
+        say: Authentication finds out who asks. Authorization decides whether they may do this.
+      - command: run hello
         hop: checks
-        print: true
-        say: The API server checks who asks, whether they may, and whether the object is valid. This name is not.
-      - command: run My_Pod
-        hop: response
-        say: The refusal goes back to kubectl, and etcd never hears of it.
-        that: {pods: {count: 3}}
-      - {command: run hello, hop: checks, say: We try again with the name hello. This call passes every check.}
+        say: Admission may change or refuse the object, as a quota does. Validation checks its fields.
       - command: run hello
         hop: response
         say: The API server has written the pod to etcd, and says so.
@@ -109,9 +138,17 @@ scenes:
       - command: get pod hello
         hop: read
         say: To answer a question about the pod, the API server reads it back from etcd.
+      - command: run My_Pod
+        hop: checks
+        say: We have deleted hello, and ask for My_Pod. It fails validation.
+      - command: run My_Pod
+        hop: response
+        print: true
+        say: The refusal goes back to kubectl, and etcd never hears of it.
+        that: {pods: {count: 3}}
     explain: >
-      The API server checks every call before it writes to etcd, which holds the cluster's whole state.
-      All other parts use the same door, so nobody gets around the checks.
+      A write must pass authentication, authorization, admission and validation before it reaches etcd, which
+      holds the cluster's whole state. All other components use the same door.
     notes: etcd would store anything. That is why the checks come first.
     whatIf:
       - Somebody without rights asks? Type :get pods --as=guest.
@@ -122,7 +159,9 @@ scenes:
     stage: [masters, workers, kubectl, etcd, api-server, scheduler, controller-manager, kubelet, node-readiness,
       requests, users, ending]
     setup: *web
-    say: This cluster has only one master, and it is about to lose power. Users keep sending requests to web.
+    say: >
+      This cluster has only one master, and it is about to lose power. Users keep sending requests to web.
+      We have moved the cluster's DNS servers to the workers, so that they do not go down with it.
     predict:
       question: The only master is lost. How many of the users' requests fail?
       options: [None of them, About one in three, All of them]
@@ -146,20 +185,20 @@ scenes:
       Without the control plane, what runs keeps running, and kubelets still restart containers. But nobody
       can change anything, or replace a lost pod, which the screen calls self-repair.
     notes: >
-      Here the cluster's DNS runs on workers. If its pods were all on this master, lookups would fail. So would
-      a request to a node port at the master's own address, which a running master answers.
+      With --masters 1, kubeadm's DNS pods start on the master, so a student who repeats this sees lookups fail.
+      So would a request to a node port at the master's own address.
     whatIf:
       - A worker dies too? Type :fail node/worker-2, and press Space.
       - The master returns? Type :heal all, and press Space.
 
   - title: Three masters
     cluster: {masters: 3, workers: 3}
-    stage: [masters, kubectl, load-balancer, etcd, api-server, scheduler, controller-manager, leaders]
+    stage: [masters, kubectl, load-balancer, etcd, api-server, scheduler, controller-manager, leaders, raft]
     cards: [{kind: lease, name: kube-controller-manager, namespace: kube-system, fields: {holder: spec.holderIdentity}}]
     setup: *web
     say: >
       So we run three masters. Their API servers all work at once, behind a load balancer. But two sets of
-      controllers would clash. The active one holds a Lease, a lock in etcd that it must keep renewing.
+      controllers would clash, so the active one holds a Lease: a lock in etcd that it must keep renewing.
     predict:
       question: The master with the active controllers is lost. When does another take over?
       options: [Within a second, After 15 to 20 seconds, When an administrator says so]
@@ -179,7 +218,7 @@ scenes:
       - {check: It has waited, that: {value: {since: fault}, atLeast: 13s}}
       - wait: 8s
     beats:
-      - {step: you, say: "We store a note. Each master's etcd gets a copy, so the masters stay in step."}
+      - {step: you, say: "We store a note. It travels along the wire on top, so each master's etcd has a copy."}
       - step: you
         with: $(old)
         say: $(old) loses power, and with it the holder of the Lease.
@@ -189,8 +228,8 @@ scenes:
         say: A standby takes the expired Lease, and its controllers go to work.
         that: {leader: kube-controller-manager, isNot: $(old)}
     explain: >
-      One master's controllers are active, and the others wait for the Lease. Each etcd has all the data,
-      so an outage lasts seconds and ends by itself. That is high availability.
+      This is leader election: one copy is active, and the others wait for its Lease. Each etcd has all the
+      data, so an outage lasts seconds and ends by itself. That is high availability.
     notes: A takeover comes after 13 to 24 seconds. The schedulers have a Lease of their own. Two active copies would both replace one lost pod.
     whatIf:
       - Two masters die? Type :fail node/master-1 and :fail node/master-2.
@@ -198,16 +237,17 @@ scenes:
 
   - title: The scheduler
     cluster: new
-    stage: [workers, etcd, api-server, scheduler, kubelet, labels, scores]
+    earlierDigests: "5a9d83d1e973f2eb"
+    stage: [workers, kubectl, etcd, api-server, scheduler, kubelet, labels]
     cards: [{kind: pod, name: db, fields: [spec.nodeSelector, spec.nodeName]}]
     setup:
       - kubectl: >-
-          run busy --image=nginx:1.27 --overrides='{"spec":{"nodeName":"worker-2","containers":[{"name":"busy",
+          run cache --image=nginx:1.27 --overrides='{"spec":{"nodeName":"worker-2","containers":[{"name":"cache",
           "image":"nginx:1.27","resources":{"requests":{"cpu":"1"}}}]}}'
-      - {until: {pods: {name: busy, ready: 1}}, within: 1m}
+      - {until: {pods: {name: cache, ready: 1}}, within: 1m}
       - wait: 5s
     say: >
-      A new pod has no node, and the scheduler finds it one. Users can set constraints: our new pod, db,
+      A new pod has no node, and kube-scheduler finds it one. Users can set constraints: our new pod, db,
       asks for a node with the label disk=ssd.
     predict:
       question: The scheduler has picked a node. What does it do next?
@@ -223,16 +263,18 @@ scenes:
       - step: you
         say: We create db. It waits, because it has no node yet.
         that: {field: {kind: pod, name: db, path: spec.nodeName, exists: false}}
-      - step: scheduler
+      - add: [filter]
+        say: First the scheduler filters. It rules out each node on which the pod cannot run.
+      - add: [scores]
         print: true
-        say: >
-          The scheduler rules out each node that does not fit. It scores the others, and writes the best one's name
-          into the pod.
+        say: Then it scores the nodes that fit. Free CPU counts, and cache has asked for some of worker-2's.
+      - step: scheduler
+        say: Last it binds the pod to the best node, which sets the pod's nodeName.
         that: {pods: {name: db, node: worker-3, count: 1}}
       - step: kubelet
         say: Each kubelet watches the API server for pods with its node's name. This one starts db.
     explain: >
-      The scheduler filters, scores and writes. It never talks to a worker. If no node fitted, the pod would
+      The scheduler filters, scores and binds. It never talks to a worker. If no node fitted, the pod would
       wait as Pending.
     notes: >
       The filter also compares the CPU and memory that pods have requested with what a node has. It ignores
@@ -243,12 +285,16 @@ scenes:
 
   - title: "Controllers: nodes and pods"
     cluster: new
-    stage: [workers, api-server, scheduler, controller-manager, heartbeats, node-status, requests, loops]
-    cards: [{kind: deployment, name: web, fields: {wants: spec.replicas, has: status.readyReplicas}}]
+    earlierDigests: "a9e9b7acefa115fa"
+    stage: [workers, api-server, scheduler, controller-manager, heartbeats, requests, control-loops]
+    cards:
+      - kind: deployment
+        name: web
+        fields: {spec.replicas: spec.replicas, status.readyReplicas: status.readyReplicas}
     setup: *web
     say: >
-      The controller manager runs many loops. Each compares what is wanted with what is, and acts on
-      the difference. One listens for the nodes' heartbeats. Another counts web's pods.
+      kube-controller-manager runs many control loops. Each watches some objects, compares the desired state
+      with the current state, and acts to reconcile the two. Here are three such loops.
     predict:
       question: worker-2 loses power. When does web have three ready pods again?
       options: [In seconds, In about a minute, In about six minutes]
@@ -259,37 +305,50 @@ scenes:
     run:
       - fail: node/worker-2
       - {until: {field: {kind: deployment, name: web, path: status.readyReplicas, equals: 2}}, within: 90s}
+      - wait: 8s
+      - {check: Requests succeed again, that: {traffic: web, atLeast: 100}, within: 10s}
+      - {check: The node is tainted, that: {node: worker-2, taint: node.kubernetes.io/unreachable, effect: NoExecute}}
       - {check: Three are ready again, that: {field: {kind: deployment, name: web, path: status.readyReplicas,
         equals: 3}}, within: 6m}
       - {check: That takes six minutes, that: {value: {since: fault}, atLeast: 330s}}
       - wait: 2s
     beats:
       - step: you
-        say: "worker-2 loses power. Nobody is told: its heartbeats just stop."
+        say: "worker-2 loses power, and a third of the requests fail. Nobody is told: its heartbeats just stop."
         that: {node: worker-2, condition: Ready, status: "True"}
       - step: node controller
-        print: true
-        say: The node controller gives up waiting for a heartbeat. Our wish, a Deployment, now wants three and has two.
+        say: The node controller gives up waiting for a heartbeat, and marks the node NotReady.
         that: {field: {kind: deployment, name: web, path: status.readyReplicas, equals: 2}}
+      - check: Requests succeed again
+        say: Requests now avoid the dead pod, so users are served again. The pod is not replaced yet.
+      - check: The node is tainted
+        add: [taints]
+        print: true
+        say: The node has a taint, a mark that drives pods away. Each pod has a toleration, which lasts five minutes.
       - step: taint-eviction
         with: evicts
-        say: The node has not come back, so a controller gives up on its pod and deletes it.
+        say: The toleration has run out, so the second loop deletes the pod. That is an eviction.
         that: {pods: {selector: app=web, count: 2, terminating: 1}}
       - step: replicaset
-        say: The controller that counts web's pods finds one too few. It creates another.
+        say: The third loop counts web's pods, and finds one too few. It creates another.
         that: {pods: {selector: app=web, count: 3, ready: 2}}
-      - {check: Three are ready again, say: "A living worker has started it, so web has what it wants."}
+      - {check: Three are ready again, say: "A living worker has started it, so the status matches the spec."}
     explain: >
-      Three loops each closed one gap, and none gave another an order. The five minutes of patience spare
-      the pods of a node that only restarts.
-    notes: Ask why requests failed for under a minute, when the repair took six. The next scene answers that.
+      Three control loops each closed one gap, and none gave another an order. Users suffered for under a
+      minute, although the repair took six.
+    notes: >
+      The five minutes spare the pods of a node that only restarts. Ask how requests came to avoid the dead
+      pod. The next scene answers that.
     whatIf:
       - The worker returns? Type :heal all, and press Space. Pods never move back.
-      - Somebody deletes the pods? Type :delete pods -l app=web, and press Space.
+      - >-
+        Why five minutes, and can it be 30 seconds? Admission gives each pod that toleration, unless it has its own. Type
+        :patch deploy web -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists","key":"node.kubernetes.io/unreachable","effect":"NoExecute","tolerationSeconds":30}]}}}}',
+        press Space until the new pods run, and type :fail node/worker-1.
 
   - title: "Controllers: endpoints"
     cluster: new
-    stage: [workers, api-server, controller-manager, kube-proxy, requests, loops]
+    stage: [workers, etcd, api-server, controller-manager, kube-proxy, addresses, rules, requests]
     cards:
       - kind: endpointslice
         selector: kubernetes.io/service-name=web
@@ -298,7 +357,7 @@ scenes:
     setup: *web
     say: >
       Pods come and go, so clients call a Service: one lasting address. Its endpoints are the list of its
-      pods. On each node, a proxy turns that list into rules that lead to them.
+      pods. On each node, a proxy named kube-proxy turns that list into rules that lead to them.
     predict:
       question: We remove one of web's pods. How do the proxies find out?
       options: [The pod says goodbye to each, They see a change in the list, The scheduler sends a message]
@@ -317,10 +376,10 @@ scenes:
         that: {pods: {selector: app=web, count: 2, terminating: 1}}
       - step: endpointslice
         print: true
-        say: Another controller keeps the list. It writes down that this pod is no longer ready.
+        say: Another controller keeps the list, an EndpointSlice. It writes down that this pod is no longer ready.
         that: {endpoints: web, ready: 2}
       - step: kube-proxy
-        say: Each proxy watches the list, and now leads only to the other two.
+        say: Each kube-proxy has a watch on the list, so it hears at once. Its rules now lead to two pods.
         that: {proxy: worker-1, service: web, endpoints: 2}
       - {check: Every request succeeds, say: "The pod is gone, and so is its address.", that: {pods: {count: 2, terminating: 0}}}
       - {check: Every request succeeds, hop: kube-proxy, say: A user's request follows a node's rules to a pod.}
@@ -335,7 +394,8 @@ scenes:
   - title: "Controllers: accounts"
     optional: true
     cluster: new
-    stage: [kubectl, etcd, api-server, controller-manager, token]
+    earlierDigests: "6ab6bea2acdfe1c9"
+    stage: [kubectl, etcd, api-server, controller-manager, workers, token]
     cards:
       - {kind: serviceaccount, name: default, namespace: shop}
       - {kind: pod, name: app, namespace: shop, fields: {account: spec.serviceAccountName,
@@ -357,7 +417,8 @@ scenes:
       - kubectl: run app -n shop --image=bitnami/kubectl --command -- sleep infinity
       - {until: {pods: {name: app, namespace: shop, ready: 1}}, within: 1m}
       - kubectl: exec app -n shop -- cat /var/run/secrets/kubernetes.io/serviceaccount/token
-      - kubectl: exec app -n shop -- kubectl auth whoami -o jsonpath={..username}
+      - kubectl: exec app -n shop -- kubectl create configmap note
+        exitCode: 1
         output: "system:serviceaccount:shop:default"
     beats:
       - write: serviceaccount/default
@@ -366,13 +427,14 @@ scenes:
         that: {object: {kind: serviceaccount, namespace: shop, name: default}}
       - command: run app
         hop: response
-        say: Our pod names no account, so the API server fills in that one.
+        say: Our pod names no account, so admission fills in that one.
         that: {field: {kind: pod, namespace: shop, name: app, path: spec.serviceAccountName, equals: default}}
       - command: cat /var/run
         output: false
         print: true
         say: The pod finds a file with a token, which is a signed note that gives its account.
-      - {command: whoami, say: "It sends the token with each call, so the API server knows its name."}
+      - {command: create configmap, hop: client, say: "The pod calls the API server, and sends the token along."}
+      - {command: create configmap, say: "So the API server knows its name. It has no rights yet, and is refused."}
     explain: >
       A controller makes an account in each namespace. The API server signs its tokens, and the kubelet
       hands one to each pod.
@@ -391,7 +453,7 @@ scenes:
     setup: *web
     say: >
       These machines are rented from a cloud provider. The controllers that call its API run apart, in
-      the cloud controller manager. We ask for a Service that users can reach from the internet.
+      cloud-controller-manager. We ask for a Service that users can reach from the internet.
     run:
       - kubectl: expose deployment web --name=public --port=80 --type=LoadBalancer
       - check: The Service has an address outside
@@ -419,11 +481,12 @@ scenes:
 
   - title: A master is a node too
     cluster: new
+    earlierDigests: "3f62878d518e6dee"
     stage: [masters, etcd, api-server, scheduler, controller-manager, master-agents, kubelet, runtime, kube-proxy]
     setup: *web
     say: >
-      A master has a kubelet and a proxy too. And like every node it has a runtime, which runs containers
-      for the kubelet. The control plane's own programs are such containers.
+      Like every node, a master has a kubelet, kube-proxy and a container runtime, which runs containers for the
+      kubelet. The control plane's components are static pods: the kubelet reads them from files.
     predict:
       question: A master's scheduler crashes. Who starts it again?
       options: [The controller manager, That master's kubelet, Another master]
@@ -445,6 +508,8 @@ scenes:
       - heal: process/master-1/kubelet
       - wait: 20s
       - {check: It stays down without a runtime, that: *unplaced}
+      - heal: process/master-1/containerd
+      - {check: It runs again, that: {value: {running: kube-scheduler, node: master-1}, is: 1}, within: 2m}
     beats:
       - {step: you, say: The scheduler crashes., that: {leader: kube-scheduler, exists: false}}
       - {step: kubelet, say: "The kubelet notices, and has the runtime start it again."}
@@ -453,10 +518,11 @@ scenes:
         say: This time we have stopped the kubelet first. The crashed scheduler stays down.
       - check: It stays down without a runtime
         say: The kubelet is back, but we have stopped the runtime. The scheduler still stays down.
+      - {check: It runs again, say: "The runtime is back too, and the kubelet has it start the scheduler."}
     explain: >
-      The kubelet decides what must run on its node, and the runtime runs it. A restart needs both.
+      The kubelet decides what must run on its node, and the container runtime runs it. A restart needs both.
       Containers that already run go on without either.
-    notes: These are static pods, described by files on the master. Who else could start the first API server?
+    notes: The files are in /etc/kubernetes/manifests. Ask who else could start the first API server.
     whatIf:
       - The API server crashes? Type :kill process/master-1/kube-apiserver, and press Space.
       - Where are the files? Type :ssh master-1 ls /etc/kubernetes/manifests.
@@ -464,10 +530,10 @@ scenes:
   - title: A master's proxy
     optional: true
     cluster: {masters: 1, workers: 2}
-    stage: [routes, kube-proxy, requests]
+    stage: [routes, kube-proxy, requests, users]
     setup: *web
     say: >
-      Every node has a proxy, the master too. Its rules serve the calls that start on its node, and those
+      Every node has a kube-proxy, the master too. Its rules serve the calls that start on its node, and those
       that arrive there from outside. Our users come in through the workers.
     predict:
       question: The master's proxy stops, and one of three pods goes. What do users notice?
@@ -511,7 +577,7 @@ scenes:
       - wait: 2s
     say: >
       etcd stores keys and values. With its own tool, etcdctl, we have set the key /color to red, and then
-      to blue. Each write gets the next number, its revision.
+      to blue. Each write, to any key, gets a higher number: its revision.
     predict:
       question: We make /color green. For how long can we still read red?
       options: [Not at all, For some minutes, Forever]
@@ -528,7 +594,7 @@ scenes:
       - {etcdctl: get /color --rev=$(red), exitCode: 1, output: compacted}
       - {etcdctl: get /color, output: green}
     beats:
-      - {command: put /color, print: true, say: "We write green. etcd appends it, and overwrites nothing.", that: &green {value: {key: /color}, is: green}}
+      - {command: put /color, print: true, say: "We write green, and etcd overwrites nothing. The numbers between went to the cluster's own writes.", that: &green {value: {key: /color}, is: green}}
       - {command: --rev, say: "So we can ask for the old revision, and get red."}
       - command: --rev
         say: The old revisions have been discarded. That is called compaction.
@@ -544,8 +610,8 @@ scenes:
 
   - title: A backup
     cluster: new
-    stage: [workers, etcdctl, etcd, api-server, kubelet, requests, snapshot]
-    cards: [{kind: deployment, fields: {wants: spec.replicas}}]
+    stage: [workers, etcdctl, etcd, api-server, kubelet, requests, snapshot, deployment/web, deployment/blog]
+    cards: [{kind: deployment, fields: {spec.replicas: spec.replicas}}]
     setup: *web
     say: >
       More copies of etcd do not help against a mistake, because they all copy it. So we save a snapshot:
@@ -599,7 +665,7 @@ scenes:
   - title: Raft
     cluster: {masters: 3, workers: 1}
     view: etcd
-    stage: [members, entries, etcd, raft]
+    stage: [members, entries, etcd, raft, /note]
     setup:
       - wait: 5s
       - let: {follower: {follower: 1}}
@@ -630,15 +696,15 @@ scenes:
         say: The write counts once the leader knows that two of the three have it. Such a majority is a quorum.
         that: {etcd: {healthy: 3, quorum: true}}
       - {step: you, with: $(old), say: The leader loses power., that: {leader: etcd, exists: false}}
-      - {step: etcd, with: leads, hop: votes, say: "A follower misses the leader's heartbeats, and asks for votes."}
+      - {step: etcd, with: leads, hop: votes, say: "A follower misses the leader's heartbeats. It begins a new term, or round, and asks for votes."}
       - step: etcd
         with: leads
         hop: count
-        say: One vote arrives. With its own it has two of three, so it leads.
+        say: One vote arrives. With its own it has two of three, so it leads in this term.
         that: [{etcd: {healthy: 2}}, {leader: etcd, isNot: $(old)}]
     explain: >
       The leader takes every write. A write needs a quorum, and so does a leader. Any two quorums share a
-      member, so no write that counted is ever lost.
+      member, so no write that counted is ever lost. Our note is still there.
     notes: A member does not vote for one whose log is behind its own. Ask why four members are no safer than three.
     whatIf:
       - A member is cut off? Type :fail node/master-1 cut, and press Space.
@@ -690,14 +756,14 @@ scenes:
     setup: *web
     say: Each press takes one part out of every machine that runs it. What stops?
     summary:
-      - {part: kubelet, job: keeps its node's pods going, without: requests fail in a minute, check: No kubelet}
-      - {part: runtime, job: runs the containers, without: no container starts, check: No runtime}
-      - {part: proxy, job: writes its node's rules, without: calls go to old pods, check: No proxy}
-      - {part: cloud controllers, job: call the provider, without: no new load balancer, check: No cloud controller}
-      - {part: scheduler, job: picks a node for each pod, without: new pods wait, check: No scheduler}
-      - {part: controllers, job: turn wishes into facts, without: lost pods are not replaced, check: No controllers}
-      - {part: API server, job: checks and stores each call, without: no change and no repair, check: No API server}
-      - {part: etcd, job: holds the cluster's state, without: no change and no repair, check: No etcd}
+      - {part: kubelet, job: runs its node's pods, without: requests fail in a minute, check: No kubelet}
+      - {part: container runtime, job: runs the containers, without: no container starts, check: No runtime}
+      - {part: kube-proxy, job: writes Service rules, without: calls go to old pods, check: No proxy}
+      - {part: cloud-controller-manager, job: calls the provider, without: no new load balancer, check: No cloud controller}
+      - {part: kube-scheduler, job: binds pods to nodes, without: new pods wait, check: No scheduler}
+      - {part: kube-controller-manager, job: runs the control loops, without: no pod is replaced, check: No controllers}
+      - {part: kube-apiserver, job: checks and stores calls, without: no change and no repair, check: No API server}
+      - {part: etcd, job: holds all state, without: no change and no repair, check: No etcd}
     run:
       - fail: process/worker-1/kubelet
       - fail: process/worker-2/kubelet
@@ -761,7 +827,7 @@ scenes:
       - *whole
     beats:
       - {check: No kubelet, say: "The workers fall silent, so their pods are taken off the list."}
-      - {check: No runtime, say: "We ask for a fourth pod. It gets a node, and does not start."}
+      - {check: No runtime, say: "We ask for a fourth pod. It gets a node, and cannot start."}
       - {check: No proxy, say: "We scale down to two pods, and the old rules still lead to one that has gone."}
       - {check: No cloud controller, say: "We ask for a load balancer, and two minutes later there is none."}
       - {check: No scheduler, say: "We ask for a third pod, and it gets no node."}
@@ -772,4 +838,4 @@ scenes:
     notes: Let the room guess each row before you press. The part before is put back first.
     whatIf:
       - A whole worker dies? Type :fail node/worker-1, and press Space.
-      - Which single failure hurts most? Press W.
+      - All masters die? Type :fail node/master-1 and :fail node/master-2 and :fail node/master-3.

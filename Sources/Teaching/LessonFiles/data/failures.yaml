@@ -10,7 +10,7 @@ metadata:
 cluster: {masters: 3, workers: 3, turns: true}
 scenes:
   - title: The application comes up
-    stage: [masters, workers, kubectl, api-server, scheduler, controller-manager, leaders, loops]
+    stage: [masters, workers, kubectl, api-server, scheduler, controller-manager, leaders, workloads]
     setup:
       # The cluster's DNS moves to the workers, so that a lost master does not take it along.
       - &dns
@@ -18,8 +18,8 @@ scenes:
           patch deployment coredns -n kube-system -p '{"spec":{"template":{"spec":{"tolerations":null}}}}'
       - &rest {wait: 30s}
     say: >
-      Here are three masters, and three empty workers. We apply the application's files. Each row below
-      is one loop, and each pod will get a column.
+      Here are three masters, and three empty workers. We apply the application's manifests. Orrery does not
+      run its programs: it assumes that a ready pod answers its Service's requests.
     run:
       - &deploy {deploy: application}
       - let: {wanted: {application: wanted}}
@@ -30,11 +30,11 @@ scenes:
       - let: {running: {application: running}, requests: {application: requests}}
       - {check: The cluster rests, that: *whole}
     beats:
-      - {check: The files are stored, say: "The cluster has stored what we want. Nothing runs yet."}
+      - {check: The files are stored, say: "The cluster has stored the desired state. Nothing runs yet."}
       - {step: scheduler, say: "Controllers have written pods down, and the scheduler gives them nodes.", that: *noneRuns}
       - {check: A pod runs, say: The kubelets start the pods of their nodes.}
       - {check: The cluster rests, print: true, say: "$(running) of $(running) pods run, and $(requests)."}
-    explain: Nobody gave an order. Each loop saw what the one before it had stored, and did its own part.
+    explain: Nobody gave an order. Each control loop saw what the one before it had stored, and did its own part.
     notes: >
       Requests are sent to each Service from outside its pods. What the programs in those pods do is mostly not
       simulated, so no scene says how one part of the application depends on another.
@@ -43,6 +43,7 @@ scenes:
 
   - title: A worker is lost
     cluster: new
+    earlierDigests: "6f2374b611f84d0b"
     stage: [masters, workers, api-server, controller-manager, leaders, heartbeats, node-status, users, requests, ending]
     setup: &running
       - *dns
@@ -67,7 +68,10 @@ scenes:
       - wait: 3s
       - let: {noticed: {application: requests}}
       - {check: It is noticed, that: *unknown}
-      - wait: 7m
+      - let: {aftermath: {application: aftermath}}
+      - {until: {value: {since: fault}, atLeast: 5m}, within: 5m}
+      - {until: {value: {application: evicted}, atLeast: 1}, within: 2m}
+      - wait: 10s
       - let: {later: {application: running}, late: {application: requests}}
       - {check: It is still away, that: *unknown}
     beats:
@@ -77,8 +81,7 @@ scenes:
       - {step: taint-eviction, with: evicts, say: "The node has not come back, so its pods are evicted.", that: *unknown}
       - {check: It is still away, say: "$(later) of $(wanted) pods run, and $(late)."}
     explain: >
-      Within a minute, the Services stop using the dead pods. Five minutes later, a Deployment replaces its
-      own. A StatefulSet does not, while it cannot know that they have stopped.
+      Within a minute, the Services stop using the dead pods. $(aftermath)
     notes: Ask which workloads have only one replica. Their Services have no pod until that is replaced.
     whatIf:
       - The worker returns? Type :heal all, and press Space.

@@ -66,6 +66,9 @@ terms:
     also: [tainted]
     lesson: tour3
     means: A mark on a node that keeps pods away, unless they tolerate it.
+  - term: score
+    lesson: tour3
+    means: The scheduler's rating of a node that fits a pod. The highest wins.
   - term: controller manager
     also: [controller-manager]
     lesson: tour3
@@ -173,6 +176,9 @@ terms:
   - term: snapshot
     lesson: tour3
     means: A file with all that etcd held at one moment, from which it can be restored.
+  - term: static pod
+    lesson: tour3
+    means: A pod that a kubelet runs from a file on its node. The control plane runs so.
   - term: EndpointSlice
     also: [endpointslice]
     lesson: tour3
@@ -281,8 +287,6 @@ terms:
   - term: admission
     also: [admits]
     means: The step at which the API server's plugins may change or refuse an object, before it is stored.
-  - term: score
-    means: The scheduler's rating of a node that fits a pod. The highest wins.
   - term: sandbox
     means: What the runtime sets up for a pod before its containers. It holds the pod's address.
   - term: garbage collector
@@ -299,8 +303,6 @@ terms:
     means: The controller that has a disk attached to a node.
   - term: attach-detach
     means: The controller that decides to which node each disk should be attached.
-  - term: static pod
-    means: A pod that a kubelet runs from a file on its node. The control plane runs so.
   - term: kubeadm
     means: The tool that turns machines into a cluster.
 # Orrery's own words. Many are everyday words too, so lessons neither introduce nor avoid them, and

@@ -25,7 +25,7 @@ scenes:
           spec: {nodeName: worker-1, containers: [{name: web, image: nginx}]}
       - &webIsReady {until: {pods: {name: web, ready: 1}}}
     say: |
-      The box below is a machine, and web is a container that runs on it. The [[runtime]], containerd, started it, as Docker would. Kubernetes calls a machine a [[node]].
+      The box below is a machine, and web is a container that runs on it. The container [[runtime]], containerd, started it, as Docker would. Kubernetes calls a machine a [[node]].
       Press PgDn, and web will crash.
     run:
       - fail: container/default/web
@@ -61,8 +61,7 @@ scenes:
     stage: {add: [workers, masters, api-server, kubectl], drop: [worker-1]}
     focus: [API server, kubectl]
     say: >
-      With more machines, you would have to log in to each one. So one of them runs the
-      [[API server]], the one place to ask. The kubelets ask it what to run, and you talk to it
+      With more machines, you would have to log in to each one. So one of them runs the [[API server]], kube-apiserver. The kubelets ask it what to run, and you talk to it
       with the command [[kubectl]].
     task: Remove the pod. Type `:kubectl delete pod web` and press Enter.
     hints:
@@ -72,7 +71,7 @@ scenes:
     run:
       - {check: web is gone, that: {object: {kind: pod, name: web, present: false}}, within: 1m}
     explain: >
-      You never touched worker-1. The API server noted your wish, the kubelet saw it there, and the
+      You never touched worker-1. The API server noted your request, the kubelet saw it there, and the
       runtime stopped the container. Everything in Kubernetes works this way.
     notes: The master never calls a worker to give orders. Each kubelet watches the API server.
 
@@ -129,8 +128,8 @@ scenes:
       - {check: Nothing has changed, that: {pods: {count: 1, ready: 1}}}
     slow: write
     explain: >
-      The API server checks every call: who asks, whether they may, and whether it makes sense.
-      One that fails a check changes nothing.
+      The API server checks every call: who asks (authentication), whether they may
+      (authorization), and whether it makes sense (validation). One that fails changes nothing.
 
   - title: The API server restarts
     focus: [API server, Running]
@@ -215,8 +214,8 @@ scenes:
           spec: {nodeSelector: {disk: hdd}, containers: [{name: cache, image: redis}]}
       - wait: 1s
     say: >
-      The [[scheduler]] does it for you. It rules out the nodes that do not fit, such as the master,
-      whose [[taint]] keeps your pods away. Of the others, it takes the best.
+      The [[scheduler]], kube-scheduler, does it for you. It filters out the nodes that do not fit, such as the master,
+      whose [[taint]] keeps your pods away. It [[scores]] the others, and takes the best.
     predict:
       question: It chooses worker-1 for the pod cache. What does it do then?
       options: [Starts cache there, Calls that kubelet, Tells the API server]
@@ -229,7 +228,7 @@ scenes:
       - {check: cache runs, that: {pods: {name: cache, node: worker-1, ready: 1}}, within: 1m}
     slow: write by scheduler
     explain: >
-      Like you, it only wrote the node's name into the pod. The kubelet on worker-1 did the rest.
+      Like you, it only wrote the node's name into the pod: it bound the pod to that node. The kubelet on worker-1 did the rest.
 
   - title: No node fits
     focus: [pod/model, gpu=yes]
@@ -280,7 +279,7 @@ scenes:
       - wait: 20s
     say: >
       worker-2 is back, and we have removed all pods. This time, do not ask for a pod. Ask for a
-      number of like pods, or [[replicas]]. Such a wish is a [[Deployment]].
+      number of like pods, or [[replicas]]. The object for that is a [[Deployment]].
     task: Type `:kubectl create deployment web --image=nginx --replicas=4`.
     hints:
       - &type Type the command, or click it. If an earlier try is in the way, Ctrl-R starts again.
@@ -290,14 +289,14 @@ scenes:
       - {check: The wish is stored, that: {field: {kind: deployment, name: web, path: spec.replicas, equals: 4}}}
       - wait: 2s
     explain: >
-      etcd now says "want 4", and no pod appears. The API server only stores wishes. Somebody has to
-      compare them with what there is.
+      etcd has the desired state, the Deployment's spec, and no pod appears. Somebody has to compare
+      it with the current state, which an object's status reports.
 
   - title: Desired and current
     stage: {add: [role], drop: [workloads]}
     focus: [node/worker-1]
     say: >
-      That is the work of a [[controller]], a loop that compares what is wanted with what there is.
+      That is the work of a [[controller]], a control loop that compares desired and current state.
       The Deployment keeps its number in a [[ReplicaSet]], and for now you are the controller for it.
     task: Create pods until web has four. The arrow keys choose a move, and Enter makes it.
     hints:
@@ -320,7 +319,7 @@ scenes:
       - handBack: replicaset-controller
       - wait: 3s
     say: >
-      The real controllers run in the [[controller manager]]. One of them [[evicts]] the pods of a
+      The real controllers run in the [[controller manager]], kube-controller-manager. One of them [[evicts]] the pods of a
       node that stays NotReady: it deletes them. Now worker-2 loses power again.
     predict:
       question: When are four pods ready again?
@@ -543,7 +542,7 @@ scenes:
     run:
       - {check: Another scheduler leads, that: {leader: kube-scheduler, isNot: $(old)}, within: 1m}
     explain: >
-      The Lease ran out after 15 seconds, and another scheduler took it. It had nothing to copy from
+      This is leader election. The Lease ran out after 15 seconds, and another scheduler took it. It had nothing to copy from
       the dead one, because all is in etcd. Controller managers do the same.
 
   - title: External etcd
@@ -870,7 +869,7 @@ scenes:
     focus: [kubelet, scheduler]
     say: >
       And who starts the control plane? Its components are containers, so a master needs a runtime.
-      Its kubelet reads their pods from files on its disk.
+      Its kubelet reads their pods from files on its disk: they are [[static pods]].
     predict:
       question: That kubelet stops, and the scheduler crashes. Who restarts the scheduler?
       options: [The controller manager, The runtime, Nobody]
