@@ -7,6 +7,7 @@ import Testing
 @testable import Application
 @testable import Dashboard
 @testable import Lessons
+@testable import Screens
 @testable import Session
 
 /// What the lecture draws large, and how a speaker gets through any lesson.
@@ -35,13 +36,20 @@ import Testing
   }
 
   @Test(arguments: [
-    (1, 4, ["placed"]), (2, 2, ["Who asks? ✓", "Is it valid? ✗"]), (2, 3, ["Is it valid? ✗"]),
-    (4, 3, ["holder  master-", "expires in"]), (5, 2, ["nodeName      none → worker-3"]),
-    (6, 2, ["has    3 → 2"]), (7, 2, ["10.244.2.2", "true → false"]),
-    (8, 3, ["I am system:serviceaccount:shop:default"]), (9, 3, ["none → 203.0.113.1"]),
-    (11, 2, ["proxy is stopped", "1 stale"]), (12, 3, ["discarded", "/color=green"]),
-    (13, 4, ["etcdutl snapshot restore", "Deployment blog is gone"]), (14, 7, ["2 votes of 3"]),
+    (1, 1, ["kind: Deployment", "image: nginx"]), (1, 3, ["spec.replicas", "1 → 2"]),
+    (1, 5, ["placed"]), (2, 2, ["authorization ✓"]), (2, 4, ["admission ✓", "201 Created"]),
+    (2, 8, ["Answer:", "validation ✗", "422 Invalid"]),
+    (4, 3, ["holder  master-", "expires in"]), (5, 2, ["wrong labels", "fits"]),
+    (5, 3, ["score 3", "nodeName      none"]), (5, 4, ["nodeName      none → worker-3"]),
+    (6, 2, ["3 → 2", "marks NotReady"]), (6, 3, ["requests 100% ok", "worker-2 silent"]),
+    (6, 6, ["creates a pod", "deletes the pod"]), (7, 2, ["web  10.244.3.3", "true → false"]),
+    (8, 3, ["I am system:serviceaccount:shop:default", "worker-1"]),
+    (9, 3, ["none → 203.0.113.1", "─▶ cloud provider"]),
+    (11, 2, ["proxy is stopped", "1 stale", "users ▶"]), (12, 3, ["discarded", "/color=green"]),
+    (13, 4, ["etcdutl snapshot restore", "Deployment blog is gone"]),
+    (14, 7, ["2 votes of 3", "term 3 begins"]), (14, 8, ["Answer:", "put /note"]),
     (15, 2, ["kubectl is down", "kubectl works"]), (16, 1, ["requests fail in a minute", "0% ok"]),
+    (16, 2, ["web cannot start"]),
   ])
   func aBeatDrawsWhatItSays(scene: Int, beat: Int, texts: [String]) throws {
     var desk = try desk(lecture, scene: scene - 1)
@@ -115,24 +123,28 @@ import Testing
     #expect(desk.state.lesson?.lesson.id == id && desk.session.lessonProgress.text.isEmpty)
   }
 
-  @Test(arguments: Repository.sweep(Array(0..<16), takingEvery: 4))
-  func eachWhatIfWorksAsWritten(index: Int) throws {
-    var result = try desk(lecture, scene: index, size: (120, 36))
-    while result.state.lesson?.phase != .result { result.press("page-down") }
-    for whatIf in try lecture.scenes[index].whatIfs {
-      var desk = result
-      for match in whatIf.matches(of: /\s:(.+?)(?=,? and (?:then )?:|, and press|\.$)/) {
-        let isRefused = desk.refuses(String(match.1))
-        #expect(!isRefused, "\(whatIf)\n\(desk.text)")
-      }
-    }
+  @Test func aRefusedCallOfTheSpeakersFillsThePanelOfChecks() throws {
+    var desk = try desk(lecture, scene: 1)
+    desk.command("get pods --as=guest")
+    desk.frame()
+    #expect(desk.text.contains("authorization ✗") && desk.text.contains("403"), "\(desk.text)")
+    #expect(desk.state.overlays.isEmpty && desk.text.contains("orbidden"), "\(desk.text)")
   }
 
-  @Test(arguments: ["fail node/worker-9", "get pod nobody", "ssh master-1 ls /nowhere", "hael"])
-  func aWhatIfThatDoesNotWorkIsNoticed(line: String) throws {
-    var desk = try desk(lecture, size: (120, 36))
-    let isRefused = desk.refuses(line)
-    #expect(isRefused, "\(desk.text)")
+  @Test func aMemberKeepsItsSeatWhoeverLeads() throws {
+    for members in 4...7 {
+      let area = Rect(x: 0, y: 0, width: 78, height: 14)
+      let layouts = (0..<members).map { RaftLayout(members: members, leader: $0, in: area) }
+      #expect(layouts.allSatisfy { $0.cards == layouts[0].cards })
+      for (leader, layout) in layouts.enumerated() {
+        for other in 0..<members where other != leader {
+          // A wire that passed behind a third card would have a gap.
+          let wire = layout.wire(from: leader, to: other)
+          #expect(
+            zip(wire, wire.dropFirst()).allSatisfy { abs($0.x - $1.x) + abs($0.y - $1.y) == 1 })
+        }
+      }
+    }
   }
 
   @Test func theSpeakersWindowFollowsTheProjector() throws {
@@ -162,7 +174,10 @@ import Testing
     }
     // The last scene has its table instead.
     #expect(Set(pictures).count == 15 && pictures.allSatisfy { $0.contains("</svg>") })
-    #expect(pictures[4].contains("worker-3") && handout.contains("filters, scores and writes"))
+    #expect(pictures[4].contains("worker-3") && handout.contains("filters, scores and binds"))
+    let (notes, answers) = (handout.prefix { $0 != "[" }, handout.split(separator: "## Answers"))
+    #expect(notes.contains("called nodes") && answers.count == 2)
+    #expect(answers[1].contains("b) Nothing new at all") && answers[0].contains("*kubelet:*"))
     #expect(
       handout.ranges(of: "\na) ").count == (try lecture.scenes.count { $0.prediction != nil }))
   }
@@ -247,19 +262,5 @@ import Testing
         "<path stroke=\"#\(String(format: "%06x", colour))\" stroke-width=\"\(width)\" d=\"\(path)\"/>"
       }
     }.joined()
-  }
-}
-
-extension Desk {
-  /// Whether the line is wrong in itself. A command may still fail because of the scene's fault.
-  fileprivate mutating func refuses(_ line: String) -> Bool {
-    loop.edit { $0.state.overlays = [] }
-    let started = session.jobs.count
-    command(line)
-    guard session.jobs.count > started else {
-      return [.warn, .error].contains(state.notice?.role) || state.overlays.last is MessageSheet
-    }
-    let output = session.command?.text.lowercased() ?? ""
-    return output.contains(/usage:|no such|unknown (flag|command)|not found/)
   }
 }

@@ -12,6 +12,15 @@ import Testing
 /// The lecture, and a teacher who leaves the script of a scene.
 @Suite(.enabled(if: Repository.playsLongTests))
 struct LectureTests {
+  /// What a student must have heard, to read kubernetes.io afterwards.
+  private static let wordsOfKubernetes = [
+    "kube-apiserver", "kube-scheduler", "kube-controller-manager", "cloud-controller-manager",
+    "kubelet", "container runtime", "kube-proxy", "manifest", "desired state", "current state",
+    "spec", "status", "watch", "control loop", "reconcile", "authentication", "authorization",
+    "admission", "validation", "filter", "score", "bind", "static pod", "leader election", "lease",
+    "taint", "toleration", "quorum", "term", "revision", "compaction", "snapshot",
+  ]
+
   private func desk(_ lesson: String, scene: Int) throws -> Desk {
     let player = try LessonPlayer(builtIn: lesson, scene: scene)
     var desk = Desk(cold: Desk.options, overview: .picture)
@@ -48,7 +57,9 @@ struct LectureTests {
     #expect(lecture.scenes.allSatisfy { !$0.notes.isEmpty && $0.whatIfs.count == 2 })
     let plan = LecturePlan(lecture)
     #expect(plan.seconds(withOptionalScenes: true) <= 60 * (lecture.minutes ?? 0))
-    #expect(plan.seconds(withOptionalScenes: false) <= 60 * 32)
+    #expect(plan.seconds(withOptionalScenes: false) <= 60 * 37)
+    let talk = screens.joined().split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(Self.wordsOfKubernetes.filter { !talk.lowercased().contains($0) } == [])
 
     for screen in screens.reversed() {
       desk.frame(keys: [.pageUp])
