@@ -24,7 +24,7 @@ struct CardRow {
 
   /// One master that leaves the right of the row to an inset.
   init(besideInsetIn width: Int) {
-    let (insetColumns, margins, widest) = (35, 4, 55)
+    let (insetColumns, margins, widest) = (35, 4, 59)
     let room = min(width - insetColumns - margins, widest)
     let odd = room - (room + 1) % 2
     self.init(1, in: odd + margins, widest: odd)

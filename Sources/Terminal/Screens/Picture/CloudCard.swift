@@ -31,7 +31,7 @@ struct CloudCard {
       \.target.place)
     let machines = context.observation.nodes.count { !terminated.contains($0.name) }
     let content = Box.column([picture.label([counted(machines, "machine")], style), balancers])
-    let titles = ["cloud provider, outside Kubernetes", "cloud provider"]
+    let titles = ["cloud provider, with its own API", "cloud provider"]
     let title = Box.text(titles, Style(attributes: .bold))
     let body = cluster.hasCloud ? content : Box.text(["none"], .plain, .center)
     // A card's own ground would join it to the workers above.
