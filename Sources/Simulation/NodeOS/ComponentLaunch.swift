@@ -166,6 +166,7 @@ extension NodeSystem {
         ? LaunchFailure(text, code: 2)
         : LaunchFailure(prefix + text + (program == "kubelet" ? "\"" : ""))
     }
+    if let problem = flags.given.problem { throw error(problem) }
     let isElecting = flags.given["leader-elect"].flatMap(RealFlagValue.truth) != false
     for (name, value) in flags.given.entries {
       let flag = ClusterSpec.ComponentFlag(component: program, name: name, value: value)
@@ -286,7 +287,7 @@ extension NodeSystem {
     func fatal(_ text: String) -> LaunchFailure {
       LaunchFailure(ProcessRole.apiServer.fatal(text))
     }
-    let servers = flags.values(of: "etcd-servers").joined(separator: ",")
+    let servers = flags["etcd-servers"] ?? ""
     guard !servers.isEmpty else {
       throw fatal("--etcd-servers must be specified")
     }
@@ -301,7 +302,6 @@ extension NodeSystem {
     where !modes.contains(String(mode)) {
       throw fatal("authorization-mode \"\(mode)\" is not a valid mode")
     }
-    // A flag that takes a list may be repeated.
     for (flag, list) in flags.given.entries where flag.hasSuffix("able-admission-plugins") {
       for plugin in list.split(separator: ",")
       where !KubeadmManifests.admissionPlugins.contains(String(plugin)) {

@@ -43,9 +43,15 @@ extension NodeSystem {
   package func staticPod(of role: ProcessRole) -> Pod? {
     guard var pod = KubeadmManifests.staticPods.first(where: { $0.metadata.name == role.name })
     else { return nil }
-    let flags = spec.flags.filter { $0.component == role.name }.map { "--\($0.name)=\($0.value)" }
-    pod.spec.containers[0].command =
-      pod.spec.containers[0].command.filter(applies).map(expand) + flags
+    let own = spec.flags.filter { $0.component == role.name }
+    let flags = own.map { "--\($0.name)=\($0.value)" }
+    let words = pod.spec.containers[0].command.filter(applies).map(expand) + flags
+    // These replace kubeadm's values, so a flag that adds up must stand only once.
+    let lists = own.map(\.name).filter(CommandFlags.cumulative.contains).map { "--\($0)=" }
+    pod.spec.containers[0].command = words.indices.filter { index in
+      guard let list = lists.first(where: words[index].hasPrefix) else { return true }
+      return !words[(index + 1)...].contains { $0.hasPrefix(list) }
+    }.map { words[$0] }
     pod.spec.containers[0].image = expand(pod.spec.containers[0].image)
     return pod
   }

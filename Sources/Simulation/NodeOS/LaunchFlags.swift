@@ -60,7 +60,7 @@ package struct LaunchFlags: Sendable {
 
   package subscript(name: String) -> String? { values(of: name).last }
 
-  /// A flag that takes a list may be repeated.
+  /// Every value of a flag that is repeated.
   package func values(of name: String) -> [String] {
     assert(acts(name), "--\(name) of \(role.name) is in no table")
     return given.entries.filter { $0.name == name }.map(\.value)

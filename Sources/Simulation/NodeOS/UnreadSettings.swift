@@ -37,9 +37,11 @@ extension NodeSystem {
     var launch = Launch()
     if NodeFiles.resolve("..", in: path) == state.staticPodPath {
       guard let manifest = manifests(in: state).found.first(where: { $0.path == path }),
-        let pod = manifest.pod,
-        let role = components.first(where: { $0.name == manifest.component })
+        let pod = manifest.pod
       else { return [] }
+      guard let role = components.first(where: { $0.name == manifest.component }) else {
+        return misplacedComponent(in: pod).map { [$0] } ?? []
+      }
       try? readManifest(pod, of: role, into: &launch)
     } else if path.contains("kubelet"), Self.readPaths.contains(where: path.isWithin) {
       try? readKubeletFiles(unit: kubeletUnit(), into: &launch)
@@ -61,6 +63,16 @@ extension NodeSystem {
       return ["the effect of \(path), which --\(flag) names"]
     }
     return launch.unsimulated
+  }
+
+  /// The control plane's programs run only where the cluster's definition has them.
+  private func misplacedComponent(in pod: Pod) -> String? {
+    let roles: [ProcessRole] = [
+      .etcd, .apiServer, .scheduler, .controllerManager, .cloudControllerManager,
+    ]
+    let programs = pod.spec.containers.compactMap { $0.command.first?.baseName }
+    let misplaced = roles.first { programs.contains($0.name) && !components.contains($0) }
+    return misplaced.map { "\($0.name) on this machine; its pod will run, but do nothing" }
   }
 
   /// A flag without effect, which a user has given to a component to make it read this file.

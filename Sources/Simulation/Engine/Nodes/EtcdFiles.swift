@@ -77,7 +77,9 @@ extension World {
     guard let number = EtcdFiles.number(in: text) else { return text.losslessBytes }
     var state: AppliedState?
     switch etcd.files.contents[number] {
-    case .snapshot(let bytes)?: return bytes
+    // What has been appended to the file spoils the snapshot's size and its hash.
+    case .snapshot(let bytes)?:
+      return bytes + text.utf8.dropFirst(EtcdFiles.text(of: number).utf8.count)
     case .restored(_, let cluster, _)?: state = cluster.state
     case .directory(let directory)?: state = directory.state
     case nil:
