@@ -172,6 +172,8 @@ struct Troubleshooter {
         RBACDiagnosis(world).nearMiss(of: access, by: user)
         ?? "no role that is bound to them allows it"
     case .process(let role, let name): finding.advice = advice(role, on: name) ?? finding.advice
+    case .node(let name) where world.host(named: name) == nil:
+      finding.advice = "Delete the Node with \(Command.kubectl(["delete", "node", name]))"
     case .node(let name):
       let join = world.host(named: name).flatMap {
         ControlPlaneDiagnosis(world).blockedJoin(of: $0.id)
@@ -267,6 +269,11 @@ struct Troubleshooter {
     var blamed = finding.symptom
     if case .part(let part)? = finding.culprit { blamed = part }
     var cause = search.cause(of: blamed, isLasting: isLasting, &lab)
+    lab.budget = Self.budgets.cause * scale / share
+    if search.isOnlyTrigger(cause, of: blamed, &lab) {
+      blamed = .newPods
+      cause = search.cause(of: blamed, isLasting: isLasting, &lab)
+    }
     lab.budget = Self.budgets.test * scale
     search.qualify(&cause, of: blamed, for: finding.symptom, &lab)
     if case .oneOfSeveral = cause.kind, let culprit = finding.culprit {

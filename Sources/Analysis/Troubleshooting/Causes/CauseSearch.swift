@@ -163,6 +163,23 @@ struct CauseSearch {
     return Cause(kind: hasWorked ? .unexplained(acts[turn].at) : .none, hasWorked: hasWorked)
   }
 
+  /// Whether the acts have only asked for pods, at a time when no new pod could start anyway.
+  mutating func isOnlyTrigger(_ cause: Cause, of symptom: Symptom, _ lab: inout Lab) -> Bool {
+    guard case .workload = symptom, let first = cause.acts.first,
+      cause.acts.allSatisfy(asksForPods),
+      let before = world(before: first, &lab)
+    else { return false }
+    return lab.test(.newPods, in: before).isFailure
+  }
+
+  /// A scale, or the deletion of a pod that is then replaced. Neither has a value that could be bad.
+  private func asksForPods(_ act: UserAction) -> Bool {
+    act.inputs.map { timeline.inputs[$0].input }.filter(\.isChange).allSatisfy { input in
+      guard case .request(let request) = input else { return false }
+      return request.subresource == .scale || request.kind == .pod && request.verb == .delete
+    }
+  }
+
   /// Keeps a cause from claiming more than is true of the symptom under which it is told. It may have
   /// been sought for a part that the symptom only depends on.
   mutating func qualify(

@@ -27,7 +27,7 @@ package struct Checklist {
     guard !world.masterHosts.isEmpty else { return found }
     found +=
       [.writes, .oneEtcd, .staleCaches, .names(from: nil), .newPods]
-      + machines.map { .node($0.name) }
+      + (machines.map(\.name) + Triage(world).nodesWithoutMachine).map(Symptom.node)
     found += machines.flatMap(manifestSymptoms)
     found += world.masterHosts.filter(expectsKubectl).map { .kubectl(onNode: world.hosts[$0].name) }
     let services = world.userObjects(.service).filter { $0.key != ObjectKey.apiService }
@@ -217,7 +217,8 @@ package struct Checklist {
   }
 
   package func symptoms(aboutMachine name: String) -> [Symptom] {
-    (world.host(named: name)?.processes ?? []).map { world.processes[$0] }
+    guard let host = world.host(named: name) else { return [.node(name)] }
+    return host.processes.map { world.processes[$0] }
       .sorted { $0.role == .kubelet && $1.role != .kubelet }
       .filter { $0.role != .user && $0.role != .cloud }.flatMap(symptoms(about:))
   }

@@ -102,12 +102,13 @@ struct Mechanism {
       return
         "the variable in \(calls.destination) was not expanded: it must be defined earlier in env"
     }
+    let home = labels.count > 2 && labels[2] != "svc" ? labels[2] : calls.pod.namespace
     if labels.count > 1,
-      world.object(.service, ObjectKey(namespace: calls.pod.namespace, name: labels[1]))?.service?
+      world.object(.service, ObjectKey(namespace: home, name: labels[1]))?.service?
         .spec
         .isHeadless == true
     {
-      let pod = world.object(.pod, ObjectKey(namespace: calls.pod.namespace, name: name))?.pod
+      let pod = world.object(.pod, ObjectKey(namespace: home, name: name))?.pod
       guard let subdomain = pod?.boxed.json()["spec"]?.string("subdomain") else {
         return "there is no pod \(name)"
       }

@@ -124,7 +124,10 @@ struct Readings {
   }
 
   private func reading(ofNode name: String) -> Reading {
-    guard let host = world.host(named: name), !host.isRemoved else { return .absent }
+    guard let host = world.host(named: name), !host.isRemoved else {
+      guard triage.nodesWithoutMachine.contains(name) else { return .absent }
+      return .fails("the Node \(name) is NotReady, and no machine has that name", urgency: .node)
+    }
     return triage.state(of: host).map { .fails(words(for: $0, of: host), urgency: .node) } ?? .works
   }
 
