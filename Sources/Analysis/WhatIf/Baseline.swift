@@ -366,12 +366,3 @@ extension World {
     object(controller.kind, controller.key)?.workload?.desired.map(Int.init)
   }
 }
-
-extension [String] {
-  /// `a, b and 3 more`.
-  func listed(limit: Int) -> String {
-    let shown = count > limit + 1 ? prefix(limit) + ["\(count - limit) more"] : self[...]
-    guard shown.count > 1, let last = shown.last else { return joined() }
-    return shown.dropLast().joined(separator: ", ") + " and " + last
-  }
-}

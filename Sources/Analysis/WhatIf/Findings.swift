@@ -87,7 +87,7 @@ extension Trial {
       }
       if let webhook = deadWebhook {
         finding.cause.append(
-          "The webhook \(webhook) fails closed and has no backend, so it refuses the writes that a recovery needs."
+          "The webhook \(webhook) fails closed and has no backend, so it refuses the writes that it covers."
         )
       }
       if finding.outage > .zero, failure.kind == "drain" || failure == .upgrade,
@@ -100,7 +100,7 @@ extension Trial {
     }
     let isDNS = workload.services.contains { baseline.entrances[$0].reference == Reach.dnsService }
     if isDNS, finding.down > .zero, finding.outage > .zero {
-      finding.effect += "; no pod can resolve a name meanwhile"
+      finding.effect += "; lookups in the cluster's DNS fail meanwhile"
     }
     // The cluster's own CoreDNS is of interest only if lookups fail.
     if isDNS, finding.outage == .zero, finding.lostRequests > 0 {
@@ -237,13 +237,13 @@ extension Trial {
       $0.isReady && $0.host.map { isAffected(world.hosts[$0]) } == true
     }
     let drained = failure.kind == "drain" ? " The drain does not wait for a replacement." : ""
-    if hit == 0 { return "None of its replicas runs \(place)." }
+    if hit == 0 { return "None of its ready replicas runs \(place)." }
     if workload.strength == 1 {
       return "Its only \(workload.replicas.count > 1 ? "ready " : "")replica runs \(place)."
         + drained
     }
     return
-      "\(hit >= workload.strength ? "All" : String(hit)) of its replicas \(hit == 1 ? "runs" : "run") \(place)."
+      "\(hit >= workload.replicas.count ? "All" : String(hit)) of its replicas \(hit == 1 ? "runs" : "run") \(place)."
       + drained
   }
 
@@ -266,8 +266,10 @@ extension Trial {
     guard !affinity.isEmpty,
       allowsOnlyFailedNodes({ affinity.matches($0.metadata.labels, name: $0.key.name) })
     else { return nil }
-    return
-      "Its \(spec.nodeSelector.isEmpty ? "node affinity" : "nodeSelector") lets it run only \(place)."
+    let isBySelector =
+      !spec.nodeSelector.isEmpty
+      && allowsOnlyFailedNodes { spec.nodeSelector.isSubset(of: $0.metadata.labels) }
+    return "Its \(isBySelector ? "nodeSelector" : "node affinity") lets it run only \(place)."
   }
 
   /// Nil unless a lost pod's volume can be used only on machines that have failed.

@@ -1,4 +1,5 @@
 import Basics
+import Explain
 import Inspection
 import KubeAPI
 

@@ -1,3 +1,4 @@
+import Explain
 import KubeAPI
 import Manifests
 import Scenarios

@@ -335,8 +335,12 @@ struct Trial {
     }
   }
 
-  /// Why the workload is not back at full strength.
+  /// Why the workload is not back at full strength. A chain whose goal is reached explains nothing.
   func obstacle(_ entry: Watched) -> WhyNot? {
+    chain(for: entry).flatMap { $0.unmet == nil ? nil : $0 }
+  }
+
+  private func chain(for entry: Watched) -> WhyNot? {
     let waiting = entry.replicas.filter { $0.isLeaving || !$0.isServing(in: world) }
     if let new = waiting.first(where: { !$0.isLeaving && !isStranded($0) }) {
       return WhyNot(.running(new.pod.key), in: world)

@@ -80,6 +80,10 @@ extension Trial {
     {
       lines.append("It selects only \(selected.map(\.key.name).listed(limit: 3)).")
     }
+    if entrance.object.service?.spec.publishNotReadyAddresses == true, outage.streak.holds {
+      lines.append(
+        "With publishNotReadyAddresses, its pods stay endpoints when they are not ready.")
+    }
     let hasProbe = pods.flatMap(\.spec.containers).contains { $0.readinessProbe != nil }
     if outage.answer?.failure == .refused, !pods.isEmpty, !hasProbe {
       lines.append("Its pods have no readiness probe.")
