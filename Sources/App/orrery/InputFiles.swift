@@ -36,12 +36,15 @@ struct InputFiles {
   private var definesTurns: Bool
   /// The files of the given folders that are not manifests.
   private var skipped: [String] = []
+  /// A sentence for each object that a folder defines twice.
+  private var repeats: [String] = []
 
   private static let mostNamedFiles: Int = 5
 
   /// What the user should be told about the files and the components' flags.
   var notices: [String] {
-    skipNotices + scenario.cluster.flags.flatMap(\.unsimulated).map { "not simulated: " + $0 }
+    skipNotices + repeats.prefix(Self.mostNamedFiles)
+      + scenario.cluster.flags.flatMap(\.unsimulated).map { "not simulated: " + $0 }
   }
 
   /// Whether the components take turns if the cluster is shown in a dashboard.
@@ -55,6 +58,18 @@ struct InputFiles {
     let rest = skipped.count > named.count ? " and \(skipped.count - named.count) more" : ""
     let reason = skipped.count == 1 ? "not a Kubernetes manifest" : "not Kubernetes manifests"
     return ["skipped \(named.joined(separator: ", "))\(rest): \(reason)"]
+  }
+
+  private static func repeats(among documents: [ManifestDocument]) -> [String] {
+    var places: [ObjectReference: SourceLocation] = [:]
+    return documents.filter { $0.refusal == nil && !$0.object.key.name.isEmpty }.compactMap {
+      var key = $0.object.key
+      if key.namespace == "default" { key = ObjectKey(name: key.name) }
+      let earlier = places.updateValue($0.location, forKey: ObjectReference($0.object.kind, key))
+      guard let earlier else { return nil }
+      return "\($0.object.kind.kind) \(key.name) is defined twice, in \(earlier.file) and "
+        + "\($0.location.file); the later one counts"
+    }
   }
 
   /// Reads the files, or exits with code 2.
@@ -134,6 +149,7 @@ struct InputFiles {
         path: path, isRecursive: options?.recursive == true, registry: registry,
         keepsUnknown: true, skip: { others.append($0) })
       skipped += others
+      repeats += Self.repeats(among: documents)
       paths += others
       return .manifests(documents)
     }

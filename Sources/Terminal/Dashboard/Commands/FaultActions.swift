@@ -122,7 +122,8 @@ struct FaultActions: ContextReader {
   func fail(_ words: [String]) -> [LayerAction] {
     guard !status.opening.isBooting else { return [.sayBooting] }
     do throws(FaultProblem) {
-      let fault = try Fault(words: words)
+      let target = try words.first.map(names.target)
+      let fault = try Fault(words: (target.map { [$0.text] } ?? []) + words.dropFirst())
       guard case .process("masters", let name) = fault.target else {
         return [injectUnlessFinal(fault)]
       }
@@ -135,19 +136,24 @@ struct FaultActions: ContextReader {
 
   func heal(_ words: [String]) -> [LayerAction] {
     guard let word = words.first, word != "all" else { return healAll() }
-    guard let target = Fault.Target(word) else {
-      return [.say("\"\(word)\" is not a target; \(Fault.Target.forms)", .error)]
-    }
+    let target: Fault.Target
+    do { target = try names.target(word) } catch { return [.say(error.message, .error)] }
     guard case .process("masters", let name) = target else { return [.send(healing(of: target))] }
     return snapshot.masters.map { .send(.heal(.process(host: $0, name: name))) }
   }
 
-  static func kill(_ words: [String]) -> LayerAction {
-    guard case .process(let host, let name)? = words.first.flatMap({ Fault.Target($0) }) else {
-      return .say("kill process/HOST/NAME", .warn)
+  func kill(_ words: [String]) -> LayerAction {
+    do throws(FaultProblem) {
+      guard case .process(let host, let name)? = try words.first.map(names.target) else {
+        return .say("kill process/HOST/NAME", .warn)
+      }
+      return .send(.kill(name, on: host))
+    } catch {
+      return .say(error.message, .warn)
     }
-    return .send(.kill(name, on: host))
   }
+
+  private var names: LooseNames { LooseNames(world: context.timeline.world) }
 
   /// The harmless choice comes first.
   static var restartItems: [MenuItem] {

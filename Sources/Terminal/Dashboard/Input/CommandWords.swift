@@ -82,7 +82,7 @@ extension AppState {
     case "heal" where isBlind && (rest.isEmpty || rest == ["all"]):
       say("In this scene, name what to heal", .warn)
     case "heal": act { FaultActions(context: $0).heal(rest) }
-    case "kill": perform([FaultActions.kill(rest)])
+    case "kill": act { [FaultActions(context: $0).kill(rest)] }
     case "load": act { [LoadCommand(context: $0).run(rest)] }
     case "restart": act { FaultActions(context: $0).restart(rest) }
     case "undo" where !rest.isEmpty, "reset" where !rest.isEmpty:

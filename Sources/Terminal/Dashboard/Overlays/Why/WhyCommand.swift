@@ -179,6 +179,12 @@ struct WhyCommand: ContextReader {
 
   private func key(of kind: ResourceKind, named text: String) throws(Problem) -> ObjectKey {
     let parts = text.split(separator: "/").map(String.init)
+    if kind == .pod, let name = parts.last, parts.count <= 2 {
+      let found = LooseNames(world: timeline.world).pods(named: name, in: parts.dropLast().first)
+      let isExact = found.contains { $0.name == name }
+      if found.count == 1 { return found[0] }
+      if found.count > 1, !isExact { throw Problem(text: LooseNames.ambiguity(of: name, found)) }
+    }
     if parts.count == 2 { return ObjectKey(namespace: parts[0], name: parts[1]) }
     let usual = ObjectKey(namespace: "default", name: text)
     if timeline.world.object(kind, usual) != nil { return usual }
