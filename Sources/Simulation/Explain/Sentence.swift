@@ -15,3 +15,12 @@ extension String {
     return text.last == "." ? text : text + "."
   }
 }
+
+extension [String] {
+  /// `a, b and 3 more`.
+  package func listed(limit: Int) -> String {
+    let shown = count > limit + 1 ? prefix(limit) + ["\(count - limit) more"] : self[...]
+    guard shown.count > 1, let last = shown.last else { return joined() }
+    return shown.dropLast().joined(separator: ", ") + " and " + last
+  }
+}

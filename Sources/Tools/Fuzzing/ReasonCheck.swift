@@ -125,6 +125,7 @@ struct ReasonCheck {
     case .controller(.aboutToCreate), .controller(.generationNotObserved), .controller(.surging),
       .pod(.statusLags), .pod(.notReceived), .pod(.container(_, .notCreated)),
       .pod(.container(_, .waiting("ContainerCreating", _))), .scheduling(.notQueued),
+      .scheduling(.unwatched),
       .scheduling(.queued), .eviction(.budgetNotCounted):
       true
     default: false

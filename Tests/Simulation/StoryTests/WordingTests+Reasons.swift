@@ -108,6 +108,7 @@ extension WordingTests {
     ]
     let problems: [Obstacle.Component.Problem] = [
       .machineOff, .lacksEtcd, .failedProbe, .exited(error: "leaderelection lost"), .paused,
+      .ownServerDown(isRunning: false),
       .deadEndpoint(address: "https://10.0.0.11:6443", master: "master-1", isPowered: false),
       .noDaemonSet, .untolerated(taint: "team=a:NoSchedule"), .otherImage("nginx"), .unheard,
       .unreachable, .notJoined, .heldDown,
@@ -154,7 +155,7 @@ extension WordingTests {
     let all: [Obstacle.Network] = [
       .noSelector, .selectsNoPod(namespace: "default", selector: "app=web"),
       .noNamedPort("http", others: ["web"]), .sliceLacksPods,
-      .sliceStillLists(address: "10.244.1.5"),
+      .sliceStillLists(address: "10.244.1.5"), .publishesUnready(pod: "web-1"),
       .stillAnEndpoint(Obstacle.Component(role: .kubelet, host: "worker-2", problem: .machineOff)),
       .cutOff(clients: "worker-1", pod: "web-1", node: "worker-2"), .cachesFromBeforeRestore,
       .staleRules(proxy: proxy),

@@ -198,7 +198,7 @@ struct WordingTests {
       }
     let all: [Obstacle.Scheduling] = [
       .otherScheduler("batch"), .outsideScheduler("kube-scheduler"), .playedByUser, .mayNotBind,
-      .notQueued,
+      .notQueued, .unwatched,
       .gated("SchedulingGates"), .queued, .awaitsVictims(node: "worker-1"),
       .binding(node: "worker-1"),
       .preempted(clause: "the pod vip has preempted it", rejections[6]),
@@ -210,6 +210,7 @@ struct WordingTests {
       .skew(
         domain: "worker-1", pods: 1, maxSkew: 1, .emptiest("master-1", pods: 0, isTainted: true)),
       .skew(domain: "zone-a", pods: 1, maxSkew: 1, .missingDomains(2, needed: 3)),
+      .affinityElsewhere(onHost, pods: [data]),
       .affinity(onHost, namespaces: ["default"]), .antiAffinity(inZone, matching: data),
       .existingAntiAffinity(onHost, of: data),
     ]

@@ -28,6 +28,8 @@ public enum Objection: Sendable, Equatable {
   /// The node's domain has no pod that the pod's affinity asks for. It looks in these namespaces,
   /// or in all if there are none.
   case affinity(Term, namespaces: [String])
+  /// The pods that the pod's affinity asks for are all in other domains. Never empty.
+  case affinityElsewhere(Term, pods: [ObjectKey])
   /// The pod's own anti-affinity matches this pod in the node's domain.
   case antiAffinity(Term, matching: ObjectKey)
   /// The anti-affinity of this pod in the node's domain matches the pod.

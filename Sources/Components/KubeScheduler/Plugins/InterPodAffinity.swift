@@ -196,9 +196,15 @@ struct InterPodAffinity: FilterPlugin {
     // A pod counts only if it matches all the terms.
     let selectors = affinityTerms.map { Objection.Term($0).selector }
     let term = affinityTerms.first { $0.topologyKey == key }
+    let whole = Objection.Term(selector: selectors.joined(separator: " and "), topologyKey: key)
+    let matching = cache.tree.order.flatMap { cache.details[Int($0)].pods }.filter { other in
+      affinityTerms.allSatisfy {
+        $0.matches(namespace: other.namespace, labels: other.labels, namespaceLabels: StringMap())
+      }
+    }
+    guard matching.isEmpty else { return .affinityElsewhere(whole, pods: matching.map(\.key)) }
     return .affinity(
-      Objection.Term(selector: selectors.joined(separator: " and "), topologyKey: key),
-      namespaces: term?.namespaceSelector == nil ? term?.namespaces ?? [] : [])
+      whole, namespaces: term?.namespaceSelector == nil ? term?.namespaces ?? [] : [])
   }
 
   /// Updates the counts for a pod that is added to a node (`sign` 1) or removed (−1).

@@ -142,7 +142,10 @@ package struct EvictionDiagnosis {
     var chain = chain
     let own = NodeZone.name(of: node.metadata.labels)
     let zones = world.zoneStates.filter { zone in
-      zone.state != .normal && zone.state != .initial && zone.name == own
+      // A zone that is wholly down has the usual rate, unless all zones are.
+      let isSlowed =
+        zone.state == .partialDisruption || zone.state == .fullDisruption && zone.isHeldBack
+      return isSlowed && zone.name == own
     }
     chain.fail(
       .eviction(.notTainted(isThrottled: !zones.isEmpty)),

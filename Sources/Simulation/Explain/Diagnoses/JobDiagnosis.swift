@@ -42,7 +42,9 @@ struct JobDiagnosis {
     -> WhyNot
   {
     var chain = start
-    let progress = "it has \(job.succeeded) of \(job.completions ?? 1) completions"
+    let progress =
+      job.completions.map { "it has \(job.succeeded) of \($0) completions" }
+      ?? "it has \(counted(Int(job.succeeded), "completion"))"
     let live = pods.count(where: \.isActive)
     if job.failed > 0 {
       let failures = Obstacle.Controller.failedPods(Int(job.failed), backoffLimit: job.backoffLimit)

@@ -46,7 +46,7 @@ struct PlacementDiagnosis {
         $0.process == process.id && ($0.subject == pod.reference || $0.topic == .watch)
       }
       return chain.waiting(
-        .scheduling(.notQueued),
+        .scheduling(world.schedulers[process.index].isWatchingPods ? .notQueued : .unwatched),
         for: .next(
           message, else: world.name(of: process.id), "receives the pod, or finishes binding it"))
     }
@@ -113,11 +113,12 @@ struct PlacementDiagnosis {
     guard let pod: Pod = world.object(.pod, key)?.pod else {
       return chain.observed(
         "the pod does not exist, and a deleted pod never comes back",
-        advice: "Look for the replacement that its owner created")
+        advice: "If it had a controller, look for its replacement")
     }
     if pod.spec.nodeName.isEmpty { return whyNotScheduled(pod, chain) }
     return chain.observed(
       "the pod is bound to \(pod.spec.nodeName), and no component moves a running pod",
-      advice: "Delete it or drain its node, and its owner will create a new one")
+      advice:
+        "Delete it or drain its node, and its controller, if it has one, will create a new one")
   }
 }

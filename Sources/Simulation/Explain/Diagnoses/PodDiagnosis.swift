@@ -204,6 +204,9 @@ struct PodDiagnosis {
       return killed + "exited with code \(end.exitCode) (\(end.reason))"
     case .running:
       if !killed.isEmpty { return killed + "running again, not ready yet" }
+      guard spec?.readinessProbe != nil || spec?.startupProbe != nil else {
+        return container.isInit && spec?.isSidecar != true ? "still running" : "running"
+      }
       return "running, its \(pod.awaitedProbe(of: container.name).kind) probe "
         + (container.probeProblem == nil ? "has not passed" : "fails\(found)")
     default: return "not created yet"

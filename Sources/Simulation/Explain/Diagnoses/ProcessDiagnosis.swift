@@ -68,7 +68,8 @@ package struct ProcessDiagnosis {
     case .paused: return .paused
     case .running:
       let isConnected = world.isOpen(process.host, 0) && world.isOpen(0, process.host)
-      return deadEndpoint(of: process) ?? (isConnected ? .unheard : .unreachable)
+      return deadEndpoint(of: process)
+        ?? (isConnected ? ownServerDown(for: process) ?? .unheard : .unreachable)
     }
   }
 
@@ -100,6 +101,13 @@ package struct ProcessDiagnosis {
       world.process(.apiServer, on: master.id)?.isRunning != true
     else { return nil }
     return .deadEndpoint(address: address, master: master.name, isPowered: master.isPowered)
+  }
+
+  private func ownServerDown(for process: Process) -> Obstacle.Component.Problem? {
+    guard let server = world.localServer(of: process.id).map({ world.processes[$0] }),
+      server.host == process.host, !world.isAPIServerReady(on: world.hosts[server.host].name)
+    else { return nil }
+    return .ownServerDown(isRunning: server.isRunning)
   }
 
   private func lastError(of process: Process) -> String? {

@@ -23,6 +23,10 @@ package struct RoutingDiagnosis {
     }
     let isReady = endpoint.map { $0.ready ?? true } ?? false
     if let leftover = whyLeftInSlice(service, address, chain) { return leftover }
+    let publishesUnready = world.object(.service, service)?.service?.spec.publishNotReadyAddresses
+    if let pod, isReady, publishesUnready == true {
+      return chain.blocked(.network(.publishesUnready(pod: pod.key.name)))
+    }
     chain.require(
       !isReady, "the EndpointSlice is up to date",
       else: .network(.sliceStillLists(address: address)))

@@ -32,8 +32,13 @@ struct SchedulingDiagnosis {
       let near = nodes.filter { volume.isAccessible(from: $0.metadata.labels) }
       guard near.count < nodes.count else { continue }
       guard !near.isEmpty else {
+        let isSelectorToBlame =
+          !selector.isEmpty
+          && !world.objects(.node).map(\.metadata.labels).contains {
+            selector.isSubset(of: $0) && volume.isAccessible(from: $0)
+          }
         return .volumeOutOfReach(
-          claim: claim, place: volume.place, selector: selector.isEmpty ? nil : selector.text)
+          claim: claim, place: volume.place, selector: isSelectorToBlame ? selector.text : nil)
       }
       nodes = near
       limit = .volume(claim: claim, place: volume.place)
@@ -51,7 +56,18 @@ struct SchedulingDiagnosis {
         name: closest.name,
         problem: surgingDaemonSet(objection) ?? problem(with: closest, objection),
         reasons: closest.reasons.joined(separator: ", "), limit: limit, objection: objection,
-        barredMasters: selector.isEmpty ? [] : masters.map(\.0.name)))
+        barredMasters: selector.isEmpty ? [] : masters.map(\.0.name),
+        followedPods: place(ofPodsFollowedIn: objection)))
+  }
+
+  /// A pod that is being deleted still counts for an affinity.
+  private func place(ofPodsFollowedIn objection: Objection?) -> String {
+    guard case .affinityElsewhere(_, let keys)? = objection else { return "" }
+    let pods = keys.compactMap { world.object(.pod, $0)?.pod }
+    guard !pods.isEmpty else { return "" }
+    let areTerminating = pods.allSatisfy { $0.metadata.deletionTimestamp != nil }
+    let nodes = pods.map(\.spec.nodeName).unique.listed(limit: 2)
+    return (areTerminating ? "Terminating on " : "on ") + nodes
   }
 
   /// The taint that the pod does not tolerate. The scheduler's own message does not name it.
@@ -153,7 +169,7 @@ extension Objection {
   fileprivate var rival: ObjectKey? {
     switch self {
     case .portInUse(_, let pod), .antiAffinity(_, let pod), .existingAntiAffinity(_, let pod): pod
-    case .missingTopologyKey, .affinity, .skew: nil
+    case .missingTopologyKey, .affinity, .affinityElsewhere, .skew: nil
     }
   }
 }

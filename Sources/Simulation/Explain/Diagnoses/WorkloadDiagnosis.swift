@@ -3,6 +3,7 @@ import ControllerRuntime
 import Engine
 import Inspection
 import KubeAPI
+import KubeScheduler
 import SimulationKernel
 
 /// Why a workload of any kind is not as it should be. It follows the reason of the workload's
@@ -203,7 +204,8 @@ struct WorkloadDiagnosis {
       (world.host(named: $0.key.name)?.role == .worker || pods.isEmpty)
         && !served.contains($0.key.name)
     }.map { node in
-      let taint = node.spec.taints.first { taint in
+      let suits = RequiredNodeAffinity(spec).matches(node.metadata.labels, name: node.key.name)
+      let taint = (suits ? node.spec.taints : []).first { taint in
         taint.effect != "PreferNoSchedule" && !spec.tolerations.contains { $0.tolerates(taint) }
       }
       return "\(node.key.name): "

@@ -66,10 +66,20 @@ extension Triage {
       }
     }
     var list = TroubleList(lasting: downMachines(besides: Set(found.map(\.name))))
+    let registered = observation.nodes.count { $0.age != nil }
+    let orphans = world.objects(.node).count > registered ? nodesWithoutMachine : []
+    if !orphans.isEmpty { list.lasting.append(.nodes(orphans, .notReady)) }
     for (state, members) in (found + machinesInTransit).grouped(by: { $0.state }) {
       list.add(.nodes(members.map(\.name), state), isOutstanding: state.isOutstanding)
     }
     return list
+  }
+
+  /// The Nodes that are not Ready, and whose name no machine has.
+  package var nodesWithoutMachine: [String] {
+    world.objects(.node).compactMap(\.node).filter {
+      !$0.isReady && world.host(named: $0.key.name) == nil
+    }.map(\.key.name)
   }
 
   /// A sound node misses a heartbeat when its API server fails, and then turns to another. A kubelet

@@ -20,6 +20,8 @@ extension Obstacle {
       case otherImage(String)
       /// Its kubeconfig names one master, which does not answer.
       case deadEndpoint(address: String, master: String, isPowered: Bool)
+      /// It uses only the API server of its own master, which is stopped or not ready.
+      case ownServerDown(isRunning: Bool)
       case unheard
       case unreachable
 
@@ -64,6 +66,8 @@ extension Obstacle.Component: OneClause {
     case .deadEndpoint(let address, let master, let isPowered):
       "\(name) dials \(address), which is \(master) alone, and that "
         + (isPowered ? "has no API server running" : "is off")
+    case .ownServerDown(let isRunning):
+      "\(name) uses only its own master's API server, which is not \(isRunning ? "ready" : "running")"
     case .unheard: "\(name) is running, but nothing is heard from it"
     case .unreachable: "\(host) is unreachable"
     case .notJoined: "\(host) is not joined to the cluster: it has no kubelet.conf"
@@ -97,7 +101,7 @@ extension Obstacle.Component: OneClause {
     case .trustsOtherCluster: "\(logIn), run kubeadm reset, and join it to this cluster"
     case .cannotDial: "\(logIn), correct its kubeconfig in /etc/kubernetes, and restart it"
     case .machineOff, .noDaemonSet, .untolerated, .otherImage, .lacksEtcd, .failedProbe, .exited,
-      .notRunning, .noManifest, .paused, .deadEndpoint,
+      .notRunning, .noManifest, .paused, .deadEndpoint, .ownServerDown,
       .unheard, .unreachable, .kubeadmFailed:
       nil
     }

@@ -110,7 +110,7 @@ extension Obstacle.ControlPlane: ObstacleWords {
     case .noEtcdLeader: return "etcd is still electing a leader"
     case .splitEtcd(let clusters):
       let list = clusters.map { $0.joined(separator: " and ") }.joined(separator: "; ")
-      return "etcd has split into \(clusters.count) clusters with different cluster IDs (\(list))"
+      return "etcd has split into \(clusters.count) separate clusters (\(list))"
     case .joinBlocked(_, let members):
       return "etcd takes no new member while its member \(members.joined(separator: " and ")) "
         + "is unhealthy"

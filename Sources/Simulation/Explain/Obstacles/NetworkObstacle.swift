@@ -12,6 +12,7 @@ extension Obstacle {
     case noNamedPort(String, others: [String])
     case sliceLacksPods
     case sliceStillLists(address: String)
+    case publishesUnready(pod: String)
     /// With what has made its node fall silent, if anything has.
     case stillAnEndpoint(Component?)
     /// The pod is named by its workload.
@@ -69,10 +70,12 @@ extension Obstacle.Network: OneClause {
         + (others.isEmpty ? "(they name none)" : "(they have: \(others.joined(separator: ", ")))")
     case .sliceLacksPods: "the EndpointSlice does not list the pods yet"
     case .sliceStillLists(let address): "the EndpointSlice still lists \(address) as ready"
+    case .publishesUnready(let pod):
+      "the Service has publishNotReadyAddresses, so \(pod) stays an endpoint although it is not ready"
     case .stillAnEndpoint(let silent?): "\(silent.long), but its pod is still a ready endpoint"
     case .stillAnEndpoint(nil): "a pod that does not answer is still a ready endpoint"
     case .cutOff(let clients, let pod, let node):
-      "\(clients) cannot reach the \(pod) pod on \(node), which stays ready because its probes run there"
+      "\(clients) cannot reach the \(pod) pod on \(node), which stays ready because only its own node checks it"
 
     case .cachesFromBeforeRestore: "caches still hold the state from before the etcd restore"
     case .staleRules(let proxy):
@@ -139,6 +142,7 @@ extension Obstacle.Network: OneClause {
     case .noSelector: "Add a selector, or write its Endpoints or EndpointSlices yourself"
     case .stillRouted(_, nil, _):
       "Give its containers a preStop sleep, so that they serve until every node has new rules"
+    case .publishesUnready: "Remove that field, or give clients a second Service without it"
     case .listensOnLoopback: "Make the server listen on 0.0.0.0"
     case .errorPage: "Request the page, and then look for the reason in that pod's log"
     case .neverBalanced: "Give it a node port, or put an Ingress in front of it"

@@ -13,6 +13,8 @@ extension Obstacle {
     case playedByUser
     case mayNotBind
     case notQueued
+    /// The scheduler's watch of pods has ended, and it has not started another.
+    case unwatched
     case gated(String)
     case queued
     case binding(node: String)
@@ -58,6 +60,8 @@ extension Obstacle {
     package var objection: Objection? = nil
     /// The masters that have the labels too, and the control plane's taint.
     package var barredMasters: [String] = []
+    /// Where the pods are that its affinity follows, as `Terminating on worker-2`.
+    package var followedPods: String = ""
   }
 }
 
@@ -69,6 +73,7 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .playedByUser: "a pod waits for you to choose a node"
     case .mayNotBind: long
     case .notQueued, .queued: "it waits for the scheduler"
+    case .unwatched: "the scheduler is not watching pods yet"
     case .binding: "the scheduler is placing a pod"
     case .gated: "a pod has a scheduling gate"
     case .awaitsVictims(let node): "a pod waits for those that it preempted on \(node) to stop"
@@ -85,6 +90,8 @@ extension Obstacle.Scheduling: ObstacleWords {
     case .playedByUser: "you have taken the scheduler's place, and have not bound the pod"
     case .mayNotBind: "RBAC does not allow the scheduler to bind the pod"
     case .notQueued: "the pod has not reached the scheduler's queue"
+    case .unwatched:
+      "the scheduler's watch of pods has not come back, so it has not heard of the pod"
     case .gated(let gate): "the pod is gated: \(gate)"
     case .queued: "the pod is waiting its turn in the scheduler's queue"
     case .binding(let node): "the scheduler has chosen \(node), and has yet to bind the pod"
@@ -101,7 +108,9 @@ extension Obstacle.Scheduling: ObstacleWords {
     switch self {
     case .otherScheduler: "Name a scheduler that exists, or bind the pod yourself"
     case .playedByUser: "Bind the pod, or hand the work back"
-    case .outsideScheduler, .mayNotBind, .notQueued, .queued, .binding, .awaitsVictims: nil
+    case .outsideScheduler, .mayNotBind, .notQueued, .unwatched, .queued, .binding,
+      .awaitsVictims:
+      nil
     case .gated: "Remove its scheduling gates, or wait for any preemption to finish"
     case .preempted:
       "Make room for both, or give the pod a priorityClassName that is higher still"
@@ -153,7 +162,10 @@ extension Obstacle.ClosestNode {
     }
   }
 
-  fileprivate var long: String { verdict + (objection.map { "; " + $0.clause(about: name) } ?? "") }
+  fileprivate var long: String {
+    verdict + (objection.map { "; " + $0.clause(about: name) } ?? "")
+      + (followedPods.isEmpty ? "" : ", " + followedPods)
+  }
 
   /// The scheduler's own words do not name a taint.
   private var grounds: String {
@@ -204,6 +216,9 @@ extension Objection {
     case .affinity(let term, let namespaces):
       "its affinity needs a pod with \(term.selector) \(term.place(near: node)), and there is none"
         + (namespaces.isEmpty ? "" : " in namespace " + namespaces.joined(separator: " or "))
+    case .affinityElsewhere(let term, let pods):
+      "its affinity keeps it near a pod with \(term.selector), and there "
+        + "\(pods.count == 1 ? "is" : "are") only \(pods.map(\.name).listed(limit: 2))"
     case .antiAffinity(let term, let other):
       "its anti-affinity avoids pods with \(term.selector), and pod \(other.name) is "
         + term.place(near: node)

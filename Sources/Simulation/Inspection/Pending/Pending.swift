@@ -304,7 +304,7 @@ extension World {
     var silentNodes: Set<String> = []
     let isDisturbed = !activeFaults.isEmpty || !nodes.isEmpty
     for id in processes.incarnations.indices
-    where processes.incarnations[id].role == .kubelet
+    where processes.incarnations[id].role == .kubelet && !hosts[processes[id].host].isRemoved
       && (!processes.incarnations[id].isRunning || isDisturbed && isSilenced(processes[id].host))
     {
       silentNodes.insert(hosts[processes[id].host].name)
