@@ -145,13 +145,14 @@ struct LessonMode: Mode {
 
   private func backward(_ lesson: LessonPlayer, _ context: LayerContext) -> [LayerKey<Self>] {
     let hasBack = !isHidden && (lesson.phase != .running || lesson.scene.hasBeats)
+    let scrollsTerminal = context.isInTerminal && context.commandLog.hasCommands
     let back = ModeHint("Back", priority: lesson.isSolving ? 7 : 11)
     let reset = ModeHint(
       "Reset", priority: lesson.isSolving ? 11 : 7, label: context.label(ofReserved: "R"))
     return [
       LayerKey(
         .reserved([.pageUp]), "Go back", if: context.overlays.isEmpty,
-        hint: hasBack && !context.isInTerminal ? back : nil
+        hint: hasBack && !scrollsTerminal ? back : nil
       ) {
         mode, _ in
         guard mode.page > 0 else { return [.send(.lesson(.back))] }

@@ -55,7 +55,6 @@ struct TaskTerminal: Mode {
   func keys(in context: LayerContext) -> [LayerKey<Self>] {
     let isOn = context.isInTerminal
     let page = max(context.geometry.shell.height - 1, 1)
-    let hasOutput = context.commandLog.entries.contains(where: \.isCommand)
     let mayReturn = !isFocused && context.overlays.isEmpty
     return [
       LayerKey(
@@ -73,7 +72,7 @@ struct TaskTerminal: Mode {
         return []
       },
       LayerKey(
-        .reserved([.pageUp]), "Scroll back", if: isOn && hasOutput,
+        .reserved([.pageUp]), "Scroll back", if: isOn && context.commandLog.hasCommands,
         hint: ModeHint("Scroll", priority: 12)
       ) { terminal, _ in terminal.scroll(by: page, in: context) },
       LayerKey(

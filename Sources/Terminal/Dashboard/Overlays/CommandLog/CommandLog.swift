@@ -39,6 +39,8 @@ struct CommandLog: Sendable {
 
   init() {}
 
+  var hasCommands: Bool { entries.contains(where: \.isCommand) }
+
   /// With the actions that the user's own cluster has seen already.
   init(_ status: SessionStatus, _ timeline: WorldTimeline) {
     guard status.history.startsAtPowerOn, !status.activity.isDrill else { return }
