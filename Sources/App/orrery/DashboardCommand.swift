@@ -196,6 +196,9 @@ struct DashboardCommand: ParsableCommand {
     options.dashboard.themeNames = user.themeNames
     options.dashboard.themeName =
       display.theme ?? user.configuration.theme ?? ThemeLibrary.standard.name
+    if let problem = user.problem(ofTheme: options.dashboard.themeName) {
+      Failure.badInput(problem)
+    }
     guard options.dashboard.themeNames.contains(options.dashboard.themeName) else {
       let known = options.dashboard.themeNames.joined(separator: ", ")
       Failure.badInput("--theme \(options.dashboard.themeName): no such theme; there are \(known)")

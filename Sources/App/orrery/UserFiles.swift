@@ -8,51 +8,35 @@ import Themes
 /// The user's files: configuration, themes and command history.
 struct UserFiles {
   let configuration: Configuration
-  let themes: [ThemeDefinition]
+  private let own: UserThemes
 
-  /// Reads `config.yaml` and the themes next to it. Exits with a one-line error and code 2 if any
-  /// is invalid.
+  /// Reads `config.yaml` and the themes next to it. Exits with a one-line error and code 2 if the
+  /// configuration is invalid.
   init(configurationPath: String?) {
     let folder: String = Paths.userFolder("XDG_CONFIG_HOME", fallback: ".config")
     let path = configurationPath ?? Paths.join(folder, "config.yaml")
-    themes = Self.themes(
-      URL(fileURLWithPath: path).deletingLastPathComponent().appendingPathComponent("themes"))
+    own = UserThemes(
+      in: URL(fileURLWithPath: path).deletingLastPathComponent().appendingPathComponent("themes"))
     guard configurationPath != nil || FileManager.default.fileExists(atPath: path) else {
       configuration = Configuration()
       return
     }
     do throws(ManifestProblem) {
       configuration = try Configuration.read(
-        try ManifestReader.bytes(path: path), file: path, themes: Self.names(themes))
+        try ManifestReader.bytes(path: path), file: path,
+        themes: own.usableNames + own.problems.keys.sorted())
     } catch {
       Failure.badInput(error.description)
     }
   }
 
-  /// Every theme's name, the user's own first.
-  var themeNames: [String] { Self.names(themes) }
+  var themes: [ThemeDefinition] { own.valid }
 
-  private static func names(_ own: [ThemeDefinition]) -> [String] {
-    let names = own.map(\.name)
-    return names + ThemeLibrary.names.filter { !names.contains($0) }
-  }
+  /// The name of every theme that can be shown, the user's own first.
+  var themeNames: [String] { own.usableNames }
 
-  private static func themes(_ folder: URL) -> [ThemeDefinition] {
-    let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
-    return files.filter { $0.hasSuffix(".yaml") }.sorted().map { name in
-      let path = folder.appendingPathComponent(name).path
-      let bytes: [UInt8]
-      do throws(FileProblem) { bytes = try InputFile.read(path) } catch {
-        Failure.badInput(error.description)
-      }
-      let file = ThemeFile(
-        TextDecoding.text(bytes), name: String(name.dropLast(".yaml".count)))
-      if let problem = file.problems.first {
-        Failure.badInput("\(path):\(problem.line):\(problem.column): \(problem.message)")
-      }
-      return file.theme
-    }
-  }
+  /// Why the user's theme of this name cannot be shown.
+  func problem(ofTheme name: String) -> String? { own.problems[name] }
 
   // MARK: State
 

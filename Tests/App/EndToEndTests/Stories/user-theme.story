@@ -5,6 +5,11 @@ appearance: dark
 roles:
   text: {rgb: "#ffffff", ansi: white}
 end
+# A broken theme that is not selected does no harm.
+file orrery/themes/draft.yaml
+roles:
+  nonsense: red
+end
 file orrery/config.yaml
 theme: mine
 end
