@@ -74,6 +74,15 @@ struct ManualTests {
       _ = try run("orrery run a.yaml", files: ["a.yaml": text])
     } else if text.hasPrefix("apiVersion:") {
       _ = try run("orrery run a.yaml --until converged", files: ["a.yaml": text])
+    } else if text.hasPrefix("  - title:") {
+      let opening = """
+        apiVersion: orrery/v1
+        kind: Lesson
+        metadata: {name: slides, title: Slides}
+        scenes:
+
+        """
+      _ = try run("orrery lesson a.yaml --check", files: ["a.yaml": opening + text])
     } else if text.hasPrefix("  - ") {
       let opening = """
         apiVersion: orrery/v1
@@ -186,9 +195,9 @@ struct ManualTests {
   @Test func theListHasTheReadmesGroups() throws {
     let listed = try run("orrery manual").output.matches(of: /(?m)^([a-z-]+) +(?:(\w+) {2})?/)
       .flatMap { [$0.2, $0.1] }.compactMap { $0 }
-    let rows = Self.text("README.md").matches(of: /\n\| (\w+) \|.*\| (\[.*)/)
-    #expect(rows.map(\.1) == ["Start", "Teach", "Practise", "Rehearse", "Reference"])
-    #expect(listed == rows.flatMap { [$0.1] + $0.2.matches(of: /\[([a-z-]+)\]/).map(\.1) })
+    let rows = Self.text("README.md").matches(of: /\n\| (?:\*\*(\w+)\*\*|\[([a-z-]+)\]\S+ \| \w)/)
+    #expect(rows.compactMap(\.1) == ["Start", "Teach", "Practise", "Rehearse", "Reference"])
+    #expect(listed == rows.compactMap { $0.1 ?? $0.2 })
   }
 
   @Test(arguments: topics) func linksLeadToPagesAndHeadings(topic: String) {

@@ -25,28 +25,23 @@ import Testing
   }
 
   @Test(.enabled(if: Repository.playsLongTests))
-  func theMovingPictureOfALostMaster() throws {
+  func theMovingPictureOfALostWorker() throws {
     var desk = Desk(picture: Self.size)
     desk.loop.edit { $0.state.travel.isOn = true }
-    desk.press("up right space")
+    desk.press("j space")
     perform("cast \(folder.url.path)/lost.svg", &desk)
-    func play(_ key: Unicode.Scalar, until words: String, for frames: Int) {
-      var framesSince = 0
-      for frame in 0..<3_000 where framesSince < frames {
-        desk.frame(keys: frame == 20 ? [.char(key)] : [])
-        desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
-        if framesSince > 0 || frame > 20 && desk.text.contains(words) { framesSince += 1 }
-      }
+    let frameOfFault = 60
+    var framesOfChart = 0
+    for frame in 0..<6_000 where framesOfChart < 240 {
+      desk.frame(keys: frame == frameOfFault ? [.char("f")] : [])
+      desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
+      if desk.text.contains("What it cost") { framesOfChart += 1 }
     }
-    play(")", until: "LAST  kube-proxy", for: 75)
-    play("f", until: "etcd can lose no more members", for: 240)
     perform("cast off", &desk)
     let svg = folder.read("lost.svg")
-    #expect(
-      ["<animate", "new Pod", "was the etcd leader", "asks for votes", "NEW LEADER"].allSatisfy(
-        svg.contains))
+    #expect(["<animate", "NotReady", "evicts"].allSatisfy(svg.contains))
     #expect(desk.text.contains(" COST ") && desk.text.contains("What it cost"), "\(desk.text)")
-    expectGolden(svg, path: "../../../Sources/Manual/lost-master.svg")
+    expectGolden(svg, path: "../../../Sources/Manual/lost-worker.svg")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aSavedDemonstration() throws {

@@ -14,13 +14,18 @@ import Testing
     ["marked Ready", "requests to", "NotReady", "evicts", "8 pods are ready"],
     ["Why? worker-2", "you cut the power of worker-2", "Undone: worker-2 loses power"],
     ["takes the leader's Lease", "you powered on master-1"], ["reports web rolled out"],
-    ["is held, and does nothing", "web 6/8", "□"], ["2 pods of web", "scheduler     ■■■■■■■■"],
+    ["is held, and does nothing", "web 6/8", "□"],
+    ["2 pods of web", "scheduler     ■■■■■■■■", "routes requests for web to 8 pods"],
   ]
 
   private func steps(in page: String) throws -> [[String]] {
     try String(contentsOfFile: Repository.path(page), encoding: .utf8)
       .matches(of: /\n\d\. (.*(?:\n   .*)*)/)
-      .map { $0.1.matches(of: /`([^`]+)`/).map { String($0.1) } }
+      .map { step in
+        step.1.matches(of: /`([^`]+)`( six times)?/).flatMap {
+          Array(repeating: String($0.1), count: $0.2 == nil ? 1 : 6)
+        }
+      }
   }
 
   @Test func theReadmeNeedsAtMostEightKeys() throws {
