@@ -270,7 +270,9 @@ struct Troubleshooter {
     if case .part(let part)? = finding.culprit { blamed = part }
     var cause = search.cause(of: blamed, isLasting: isLasting, &lab)
     lab.budget = Self.budgets.cause * scale / share
+    var triggers: [Int] = []
     if search.isOnlyTrigger(cause, of: blamed, &lab) {
+      triggers = cause.acts.map(\.start)
       blamed = .newPods
       cause = search.cause(of: blamed, isLasting: isLasting, &lab)
     }
@@ -298,7 +300,8 @@ struct Troubleshooter {
     if steps.count > 1 { undoing.append(Repair(steps: steps.flatMap { $0 }, isUndo: true)) }
     if cause.spared != nil, let first = cause.acts.first {
       // One mistake may hide another that was made shortly before or after it.
-      let near = search.acts.filter { first.at - $0.at < .seconds(10) }.prefix(4)
+      let suspects = search.acts.filter { !triggers.contains($0.start) }
+      let near = suspects.filter { first.at - $0.at < .seconds(10) }.prefix(4)
       steps = near.reversed().compactMap { search.undo($0, &lab)?.steps }
       undoing.append(Repair(steps: steps.flatMap { $0 }, isUndo: true))
     }
