@@ -32,12 +32,12 @@ package struct PrintedStage: StagePrinter {
   /// The dashboard at the beat that stands for a scene, or else at its result.
   static func app(atPrintedBeatOf player: LessonPlayer, size: SceneScreens.Size) -> App {
     var play = ScenePlay(player, size: size)
-    var printed: App?
-    play.play { app, _ in
-      if printed == nil, app.session.beat?.panel.isPrinted == true { printed = app }
+    let opening = play
+    if !play.playToPrintedBeat() {
+      play = opening
+      play.play { _, _ in }
     }
-    var app = printed ?? play.app
-    app.state[SlowMotionScreen.self].travel = .arrived
-    return app
+    play.app.state[SlowMotionScreen.self].travel = .arrived
+    return play.app
   }
 }

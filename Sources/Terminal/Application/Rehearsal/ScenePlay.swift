@@ -25,6 +25,13 @@ struct ScenePlay {
     _ = app.renderOffScreen()
   }
 
+  /// Plays to the beat that stands for the scene on paper. Returns false if there is none.
+  mutating func playToPrintedBeat() -> Bool {
+    guard scene.hasBeats else { return false }
+    repeat { app.run([.lesson(.forward)]) } while app.session.beat?.panel.isPrinted == false
+    return app.session.beat != nil
+  }
+
   /// Plays to the result, and then through any slow motion.
   ///
   /// - Parameter visit: is called with each step's or hop's caption, and with none at the result.
