@@ -30,12 +30,12 @@ struct FlagParsingTests {
 
   @Test func aClustersOwnFlagReplacesKubeadmsList() throws {
     try expectPasses(
-      cluster: "masters: 1, workers: 1, flags: {kube-controller-manager: {controllers: '*,-job'}}",
       """
       - ssh: master-1
         run: grep -c -e --controllers= /etc/kubernetes/manifests/kube-controller-manager.yaml | sed s/^/lines:/
         output: "lines:1"
-      """)
+      """,
+      cluster: "masters: 1, workers: 1, flags: {kube-controller-manager: {controllers: '*,-job'}}")
   }
 
   @Test func oneDashBeginsShortFlags() throws {
