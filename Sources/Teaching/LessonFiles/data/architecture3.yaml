@@ -130,7 +130,7 @@ scenes:
         say: Authentication finds out who asks. Authorization decides whether they may do this.
       - command: run hello
         hop: checks
-        say: Admission may change or refuse the object, as a quota does. Validation checks its fields.
+        say: Admission may add defaults to the object, or refuse it. Validation checks its fields.
       - command: run hello
         hop: response
         say: The API server has written the pod to etcd, and says so.
@@ -161,7 +161,7 @@ scenes:
     setup: *web
     say: >
       This cluster has only one master, and it is about to lose power. Users keep sending requests to web.
-      We have moved the cluster's DNS servers to the workers, so that they do not go down with it.
+      Cluster DNS, the addon that gives Services their names, runs on the workers here.
     predict:
       question: The only master is lost. How many of the users' requests fail?
       options: [None of them, About one in three, All of them]
@@ -218,7 +218,7 @@ scenes:
       - {check: It has waited, that: {value: {since: fault}, atLeast: 13s}}
       - wait: 8s
     beats:
-      - {step: you, say: "We store a note. It travels along the wire on top, so each master's etcd has a copy."}
+      - {step: you, say: "We store a note, as a ConfigMap. It travels along the top wire, so each master's etcd has a copy."}
       - step: you
         with: $(old)
         say: $(old) loses power, and with it the holder of the Lease.
@@ -228,8 +228,8 @@ scenes:
         say: A standby takes the expired Lease, and its controllers go to work.
         that: {leader: kube-controller-manager, isNot: $(old)}
     explain: >
-      This is leader election: one copy is active, and the others wait for its Lease. Each etcd has all the
-      data, so an outage lasts seconds and ends by itself. That is high availability.
+      This is leader election: one copy is active, and the others wait for its Lease. While most etcds
+      live, an outage lasts seconds and ends by itself. That is high availability.
     notes: A takeover comes after 13 to 24 seconds. The schedulers have a Lease of their own. Two active copies would both replace one lost pod.
     whatIf:
       - Two masters die? Type :fail node/master-1 and :fail node/master-2.
@@ -533,7 +533,7 @@ scenes:
     stage: [routes, kube-proxy, requests, users]
     setup: *web
     say: >
-      Every node has a kube-proxy, the master too. Its rules serve the calls that start on its node, and those
+      Here every node has a kube-proxy, the master too. Its rules serve the calls that start on its node, and those
       that arrive there from outside. Our users come in through the workers.
     predict:
       question: The master's proxy stops, and one of three pods goes. What do users notice?
@@ -649,7 +649,7 @@ scenes:
       - {check: The API server is stopped, say: "Before a restore, we stop the rest of the control plane."}
       - command: snapshot restore
         print: true
-        say: We restore the file. etcd has web again, and has never heard of blog, which still runs.
+        say: The tool etcdutl restores the file. etcd has web again, and has never heard of blog, which still runs.
         output: false
         that: [{object: {kind: deployment, name: web}}, {value: {copies: blog}, is: 1}]
       - check: Only web runs
@@ -704,7 +704,7 @@ scenes:
         that: [{etcd: {healthy: 2}}, {leader: etcd, isNot: $(old)}]
     explain: >
       The leader takes every write. A write needs a quorum, and so does a leader. Any two quorums share a
-      member, so no write that counted is ever lost. Our note is still there.
+      member, which votes only for a log as new as its own. So our note is still there.
     notes: A member does not vote for one whose log is behind its own. Ask why four members are no safer than three.
     whatIf:
       - A member is cut off? Type :fail node/master-1 cut, and press Space.
@@ -754,7 +754,7 @@ scenes:
     stage: [masters, workers, kubectl, etcd, api-server, scheduler, controller-manager,
       cloud-controller-manager, kubelet, runtime, kube-proxy, node-readiness, leaders, requests]
     setup: *web
-    say: Each press takes one part out of every machine that runs it. What stops?
+    say: Each press stops one component, on all workers or on all masters. What fails?
     summary:
       - {part: kubelet, job: runs its node's pods, without: requests fail in a minute, check: No kubelet}
       - {part: container runtime, job: runs the containers, without: no container starts, check: No runtime}
@@ -826,14 +826,14 @@ scenes:
       - wait: 1m
       - *whole
     beats:
-      - {check: No kubelet, say: "The workers fall silent, so their pods are taken off the list."}
-      - {check: No runtime, say: "We ask for a fourth pod. It gets a node, and cannot start."}
-      - {check: No proxy, say: "We scale down to two pods, and the old rules still lead to one that has gone."}
-      - {check: No cloud controller, say: "We ask for a load balancer, and two minutes later there is none."}
-      - {check: No scheduler, say: "We ask for a third pod, and it gets no node."}
-      - {check: No controllers, say: "We delete the pods on worker-1, and nobody replaces them."}
-      - {check: No API server, say: "kubectl gets no answer, while users still do.", that: *noAPI}
-      - {check: No etcd, say: "The API server can store nothing, while users still get answers.", that: {etcd: {healthy: 0}}}
+      - {check: No kubelet, say: "No kubelets: the workers fall silent, and their pods are marked not ready."}
+      - {check: No runtime, say: "No runtimes: we ask for a fourth pod. It gets a node, and cannot start."}
+      - {check: No proxy, say: "No kube-proxy: we scale from four pods to two. The rules still lead to all four."}
+      - {check: No cloud controller, say: "No cloud controller: we ask for a load balancer, and never get one."}
+      - {check: No scheduler, say: "No scheduler: we ask for a third pod, and it gets no node."}
+      - {check: No controllers, say: "No controllers: nobody replaces a deleted pod, or takes it out of the Service."}
+      - {check: No API server, say: "No API server: kubectl gets no answer, while users still do.", that: *noAPI}
+      - {check: No etcd, say: "No etcd: the API server can store nothing, while users still get answers.", that: {etcd: {healthy: 0}}}
     explain: Every part is back. Containers ran on, but users did not always reach them.
     notes: Let the room guess each row before you press. The part before is put back first.
     whatIf:
