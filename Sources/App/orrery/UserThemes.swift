@@ -1,6 +1,7 @@
 import FileAccess
 import Manifests
 import Platform
+import TerminalCore
 import Themes
 
 /// The themes in the user's folder. A broken one matters only to someone who selects it.

@@ -39,9 +39,9 @@ import Testing
       let done = desk.stepsDone
       desk.typeCommands(of: step)
       if step.finding != nil {
-        desk.enter("answer worker-9")
+        desk.submit("answer worker-9")
         #expect(desk.stepsDone == done && desk.text.contains("That is not it"), "\(desk.text)")
-        desk.enter("answer " + desk.finding(of: step).uppercased())
+        desk.submit("answer " + desk.finding(of: step).uppercased())
         findings += 1
       }
       try #require(desk.stepsDone == done + 1, "\(desk.text)")
@@ -60,7 +60,7 @@ import Testing
       "fail process/masters/kube-controller-manager", ":fail process/worker-1/kubelet",
       "kill process/master-1/kube-scheduler", "heal all", "etcdctl snapshot save a.db",
     ]
-    for line in lines { desk.enter(line) }
+    for line in lines { desk.submit(line) }
     #expect(desk.text.contains("On a real cluster"), "\(desk.text)")
     #expect(desk.state.timeline.inputs.isEmpty)
     desk.press("page-down page-down")
@@ -84,26 +84,27 @@ import Testing
     var desk = try desk(at: Self.takeover)
     let step = try #require(desk.currentStep)
     #expect(!desk.text.contains("★"), "\(desk.text)")
-    desk.enter("answer " + desk.finding(of: step))
+    desk.submit("answer " + desk.finding(of: step))
     #expect(desk.text.contains("★"), "\(desk.text)")
   }
 
   @Test func undoTakesBackLaterTicks() throws {
     var desk = try desk(at: Self.takeover)
     let holder = desk.finding(of: try #require(desk.currentStep))
-    desk.enter("answer " + holder)
-    desk.enter("ssh \(holder) mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/")
+    desk.submit("answer " + holder)
+    desk.submit("ssh \(holder) mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/")
     desk.press("page-down")
     #expect(desk.stepsDone == 2, "\(desk.text)")
-    desk.enter("undo")
+    desk.submit("undo")
     #expect(desk.stepsDone == 1, "\(desk.text)")
   }
 
   @Test func aLearnerComesBackToTheStepThatTheyLeft() throws {
     var desk = try desk(at: Self.takeover)
-    desk.enter("answer " + desk.finding(of: try #require(desk.currentStep)))
+    desk.submit("answer " + desk.finding(of: try #require(desk.currentStep)))
     var session = desk.session
-    let saved = try #require(session.savedScene())
+    let place = session.savedScene()
+    let saved = try #require(place)
     let earlier = try #require(session.lesson)
     var resumed = Desk(cold: Desk.options).session
     try resumed.resume(
@@ -128,7 +129,7 @@ extension Desk {
   fileprivate var stepsDone: Int { session.lesson?.progress?.marks.count ?? 0 }
 
   /// Types a line, and waits until it has ended.
-  fileprivate mutating func enter(_ line: String) {
+  fileprivate mutating func submit(_ line: String) {
     frame(keys: line.unicodeScalars.map(Key.char) + [.enter])
     for _ in 0..<4 { frame() }
     for _ in 0..<300 where session.isOnSteps && !session.onlyAwaitsLearner && session.isRunning {
