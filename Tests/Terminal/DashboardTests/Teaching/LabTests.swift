@@ -23,7 +23,9 @@ import Testing
     return desk
   }
 
-  private func isSolvedByGrade(_ desk: Desk, editing edit: (String) -> String = { $0 }) throws -> Bool {
+  private func isSolvedByGrade(_ desk: Desk, editing edit: (String) -> String = { $0 }) throws
+    -> Bool
+  {
     let player = try #require(desk.session.lesson)
     let sheet = try AnswerSheet(bytes: Array(edit(player.answers.text).utf8), file: "a")
     var loader = player.loader
@@ -88,6 +90,13 @@ import Testing
     #expect(desk.text.contains("★"), "\(desk.text)")
   }
 
+  @Test func aCommandKeepsItsQuotesInTheTerminal() throws {
+    var desk = try desk(at: Self.takeover)
+    let line = #"kubectl run db --image=redis --overrides='{"spec":{}}'"#
+    desk.submit(line)
+    #expect(desk.text.contains("$ " + line), "\(desk.text)")
+  }
+
   @Test func undoTakesBackLaterTicks() throws {
     var desk = try desk(at: Self.takeover)
     let holder = desk.finding(of: try #require(desk.currentStep))
@@ -139,7 +148,7 @@ extension Desk {
 
   fileprivate mutating func typeCommands(of step: TaskStep) {
     let done = stepsDone
-    for command in step.commands { enter(session.lesson?.figures.fill(command) ?? "") }
+    for command in step.commands { submit(session.lesson?.figures.fill(command) ?? "") }
     guard stepsDone == done, session.lesson?.progress?.shortfall(in: state.timeline.world) != nil
     else { return }
     press("page-down")
@@ -147,6 +156,7 @@ extension Desk {
 
   fileprivate func finding(of step: TaskStep) -> String {
     guard let state = session.lesson?.progress?.state else { return "" }
-    return step.measuring(self.state.timeline.world, state).figures.fill(step.finding?.accepted[0] ?? "")
+    return step.measuring(self.state.timeline.world, state).figures.fill(
+      step.finding?.accepted[0] ?? "")
   }
 }

@@ -8,6 +8,7 @@ struct Transcript {
   let columns: Int
 
   static let prompt: String = "$ "
+  private static let comment: String = "  # "
 
   /// At least so many of the last rows, if there are that many. They include those of an open shell.
   func rows(last count: Int) -> [[TextRun]] {
@@ -40,8 +41,8 @@ struct Transcript {
       TextWidth.wrapped(String($0), columns: columns)
     }
     .map { [TextRun($0, .hintKey)] }
-    if let remark, output.isEmpty, TextWidth.of(line + "  " + remark.text) <= columns {
-      rows[rows.count - 1].append(TextRun("  " + remark.text, .dim))
+    if let remark, output.isEmpty, TextWidth.of(line + Self.comment + remark.text) <= columns {
+      rows[rows.count - 1].append(TextRun(Self.comment + remark.text, .dim))
     }
     var printed = PrintedLines(columns: columns, wrapsTables: true)
     return rows + output.flatMap { run in printed.wrap(run.text).map { [TextRun($0, run.role)] } }

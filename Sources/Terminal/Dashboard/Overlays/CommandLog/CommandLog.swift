@@ -72,8 +72,11 @@ struct CommandLog: Sendable {
   mutating func begin(
     _ line: String, output: [SheetLine] = [], running: Int? = nil, isDocked: Bool = false
   ) {
+    var line = line
     if isDocked || running != nil || !output.isEmpty, entries.last?.isEcho == true {
-      entries.removeLast()
+      let typed = entries.removeLast().line
+      // A command's title has lost the quotes that a real shell needs.
+      if Self.withoutQuotes(typed) == Self.withoutQuotes(line) { line = typed }
     }
     entries.append(Entry(line: line, output: output, running: running, isDocked: isDocked))
     if entries.count > Self.entryLimit, let old = entries.firstIndex(where: { $0.running == nil }) {
@@ -81,6 +84,10 @@ struct CommandLog: Sendable {
     }
     if isDocked { isVisible = true }
     finishedAt = nil
+  }
+
+  private static func withoutQuotes(_ line: String) -> String {
+    line.filter { $0 != "'" && $0 != "\"" }
   }
 
   /// Enters a line that has been typed into a terminal.
