@@ -11,7 +11,7 @@ cluster: {masters: 3, workers: 2}
 scenes:
   - title: What runs where
     stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kube-proxy]
-    say: Type each step's command below, and press Enter. The commands also work on a real cluster.
+    say: Type each step's command below. If a step shows none, Ctrl-G helps. They work on a real cluster too.
     steps:
       - goal: How many nodes have the role control-plane? These are the masters.
         commands: kubectl get nodes
@@ -20,19 +20,20 @@ scenes:
         wrong: {5: That counts the workers too., 2: Those are the workers.}
       - goal: Kubernetes runs most of its own parts as pods. Which part runs on worker-1?
         commands: kubectl get pods -n kube-system --field-selector spec.nodeName=worker-1
-        hints: [Give the pod's name without its last five characters.]
-        finding: kube-proxy
+        hints: [Give the name that you see under NAME.]
+        let: {proxy: {podName: k8s-app=kube-proxy, namespace: kube-system, node: worker-1}}
+        finding: [kube-proxy, $(proxy)]
         wrong: {kubelet: "The kubelet runs there, but it is no pod."}
         hides: [kube-proxy]
-      - goal: A master has more. Which of its pods is the database, whose name has no "kube"?
+      - goal: A master has more. Which of its pods is the database? It has the shortest name.
         commands: kubectl get pods -n kube-system --field-selector spec.nodeName=master-1
         hints: ["Press Up to get the last command back, and change the node's name."]
         finding: [etcd, etcd-master-1]
         hides: [etcd]
     explain: >
       The control plane runs only on the masters: kube-apiserver, etcd, kube-scheduler and
-      kube-controller-manager. kube-proxy runs on every node. All of them are pods in the namespace
-      kube-system.
+      kube-controller-manager, and in a cloud also cloud-controller-manager. kube-proxy runs on every node.
+      All of them are pods in the namespace kube-system.
     notes: >
       4 minutes. kubeadm and the documentation say "control plane node" for a master.
 
@@ -61,8 +62,8 @@ scenes:
         let: {attempt: {exits: master-1/kube-scheduler}}
         finding: $(attempt)
         wrong: {0: That was the first container. Run the command again.}
-      - goal: Somebody has started a new container. Whose log tells of it?
-        commands: journalctl -u kubelet -n 3
+      - goal: The program that reads the manifests has restarted it. Whose setting names their folder?
+        commands: grep -H staticPodPath /var/lib/kubelet/config.yaml
         finding: [kubelet, the kubelet]
         wrong:
           kube-controller-manager: No controller looks after a static pod.
@@ -197,7 +198,7 @@ scenes:
           mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/
         that: {value: {running: kube-scheduler, node: $(holder)}, is: 0}
         otherwise: The scheduler on $(holder) still runs.
-      - goal: Which master holds the Lease now?
+      - goal: Look until the Lease has a new HOLDER. Which master is it?
         commands: kubectl get lease kube-scheduler -n kube-system
         folded: true
         that: {leader: kube-scheduler, isNot: $(holder)}
@@ -206,7 +207,7 @@ scenes:
         finding: $(successor)
         wrong: {$(holder): That scheduler has stopped. Read the Lease again.}
         hides: [leaders]
-      - goal: A holder that loses power cannot give up its Lease. How many seconds does that last?
+      - goal: A holder that loses power cannot give up its Lease. After how many seconds does it expire?
         commands: kubectl get lease kube-scheduler -n kube-system -o yaml | grep Duration
         folded: true
         hints: [Print the Lease with -o yaml.]
@@ -254,7 +255,7 @@ scenes:
         otherwise: There is no namespace shop.
         finding: [0, none, zero]
         wrong: {1: The namespace default has one. Look in shop.}
-      - goal: Start one controller manager again, and wait until web has its pods.
+      - goal: Start one controller manager again. Within 20 seconds, web gets its pods.
         commands: ssh master-1 sudo mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests/
         folded: true
         hints: [Move one of the manifests back.]
@@ -279,12 +280,13 @@ scenes:
       - goal: Stop the kubelet on worker-1.
         commands: ssh worker-1 sudo systemctl stop kubelet
         folded: true
-        hints: ["It is a service of systemd, so use ssh and systemctl stop."]
+        hints: ["It is a service of systemd, so use ssh and systemctl stop. Then type exit."]
         that: {value: {running: kubelet, node: worker-1}, is: 0}
         otherwise: The kubelet on worker-1 still runs.
       - goal: Wait a minute, or press PgDn. What is the STATUS of worker-1 then?
         commands: kubectl get nodes
         folded: true
+        hints: ["A worker has no kubeconfig for kubectl. If you are logged in there, type exit first."]
         that: {node: worker-1, condition: Ready, status: Unknown}
         otherwise: The cluster has not noticed. PgDn skips the wait.
         finding: NotReady
@@ -330,7 +332,7 @@ scenes:
           etcdctl member list | cut -d, -f3,5
         finding: [3, three]
         hides: [raft]
-      - goal: The leader says true. Which master has that address?
+      - goal: Print each member's address, and whether it leads. Which master leads?
         commands: etcdctl endpoint status --cluster | cut -d, -f1,9
         hints: [The list of members has each one's name and address. PgUp scrolls back to it.]
         let: {leader: {leader: etcd}}
@@ -415,7 +417,7 @@ scenes:
         folded: true
         that: {value: {kubectl: state}, is: works}
         otherwise: The API server has not come back. PgDn skips the wait.
-        finding: [web, deployment web]
+        finding: [web, deployment web, deployment/web, deployment.apps/web]
         wrong: {later: Look again., both: Look again., neither: Look again.}
         hides: [workloads]
     explain: >
@@ -464,7 +466,7 @@ scenes:
     optional: true
     cluster: {masters: 3, workers: 2, etcd: external}
     stage: [masters, api-server, etcd]
-    say: This cluster has external etcd, which runs on three machines of its own.
+    say: This cluster has external etcd, which systemd runs on three machines of its own.
     steps:
       - goal: How many members of etcd does the API server on master-1 know?
         commands: |
