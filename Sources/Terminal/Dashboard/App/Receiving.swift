@@ -41,6 +41,7 @@ extension AppState {
     let wasSeeking = status.clock.isSeeking
     let clients = status.clients
     let risk = typingAtRisk
+    let wasInTerminal = isInTerminal
     var shell = status.shell
     boxedStatus = Shared(wrappedValue: new)
     lend(view)
@@ -61,7 +62,8 @@ extension AppState {
     for event in events {
       receive(event)
       if case .timelineReplaced = event {
-        guardTyping(ifLost: risk)
+        // Only the learner's own key ends a task here, and the next letter answers the next scene.
+        if !wasInTerminal { guardTyping(ifLost: risk) }
         shell = nil
       }
     }
@@ -138,7 +140,7 @@ extension AppState {
       commandLog.begin(line, output: [SheetLine(reason, .error)])
       refreshOverlays(isForced: true)
       if !(overlays.last is LogSheet), !hasTerminal { receive(.refused(reason)) }
-      if lesson?.progress?.current?.finding != nil, !line.contains(" ") {
+      if lesson?.progress?.current?.finding != nil, !line.contains(where: \.isWhitespace) {
         say("If that is your finding, type: answer " + line)
       }
     case .lost(let losses):
