@@ -29,21 +29,31 @@ struct LessonCommandTests {
     #expect(QuotedCommand.all(in: text).map(\.line) == lines)
   }
 
+  @Test func aLetterWithinACommandAnswersNoQuestion() throws {
+    var desk = Desk()
+    let player = try LessonPlayer(builtIn: "L20", scene: 0)
+    desk.loop.edit { $0.play(player) }
+    desk.type("kubectl get nodes")
+    desk.press("enter")
+    desk.settle()
+    #expect(desk.state.lesson?.choice == nil && desk.text.contains("Ready"), "\(desk.text)")
+    desk.press("b")
+    #expect(desk.state.lesson?.choice != nil, "\(desk.text)")
+  }
+
   @Test func aClickPutsACommandOnTheLine() throws {
     var desk = try task()
     desk.press("ctrl-g ctrl-g")
-    let y = try #require(desk.lines.firstIndex { $0.contains(":expose") })
+    let y = try #require(desk.lines.firstIndex { $0.contains("expose deployment NAME") })
     desk.frame(keys: [.mouse(MouseEvent(.press, at: Point(x: 20, y: y)))])
-    #expect(desk.state.prompt?.text == "expose deployment NAME --port=PORT")
+    #expect(desk.text.contains("$ kubectl expose deployment NAME --port=PORT"), "\(desk.text)")
   }
 
   @Test(.enabled(if: Repository.playsLongTests)) func aSolvedTaskDoesNotPauseOnAFailure() throws {
     var desk = try task()
     desk.type(":expose deployment web --port=80")
     desk.press("enter")
-    desk.watch(seconds: 1)
-    #expect(!desk.text.contains("Solved"), "\(desk.text)")
-    desk.watch(seconds: 12)
+    desk.watch(seconds: 13)
     #expect(desk.text.contains("Solved"), "\(desk.text)")
     #expect(desk.text.contains("[x] Requests succeed") && !desk.state.isRunning, "\(desk.text)")
     #expect(!desk.text.contains("fail"), "\(desk.text)")

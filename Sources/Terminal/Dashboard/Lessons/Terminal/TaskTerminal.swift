@@ -93,10 +93,9 @@ struct TaskTerminal: Mode {
       return scroll(by: -count, in: context)
     }
     guard !Self.passes(key) else { return nil }
-    if let prediction = context.lesson?.openPrediction {
-      guard prediction.option(lettered: key.text) == nil else { return nil }
-      return [.say("Answer the question first, with one of its letters.", .warn)]
-    }
+    // A letter answers an open question only where no command has been begun.
+    let isAnswer = context.lesson?.openPrediction?.option(lettered: key.text) != nil
+    if isAnswer, line.input?.isEmpty != false, !hasColon { return nil }
     scroll = 0
     return context.status.shell == nil ? type(key, in: context) : nil
   }
