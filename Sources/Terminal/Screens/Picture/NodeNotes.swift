@@ -49,6 +49,12 @@ struct NodeNotes {
     [taints, wait, deletedPods, rules, verdict, fault, labels, shortage].compactMap(\.self)
   }
 
+  /// For a stage that asks for countdowns, and has a single line: a countdown implies the status.
+  func forOneLine(besides drawn: [Process.Role]) -> [Box] {
+    let wantsCountdown = !context.parts.isOverview && picture.has(.nodeStatus)
+    return (wantsCountdown ? [wait].compactMap(\.self) : []) + all(besides: drawn)
+  }
+
   /// Those that are worth more than the names of the node's pods.
   func urgent(besides drawn: [Process.Role]) -> [Box] {
     [belief].compactMap(\.self) + components(besides: drawn)

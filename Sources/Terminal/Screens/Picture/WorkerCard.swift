@@ -74,8 +74,10 @@ struct WorkerCard {
       let namesInARow = max(width / Self.widthOfShortName, 1)
       let isFull =
         picture.context.parts.isOverview && height == 2 && tiles.count { $0 != nil } > namesInARow
-      let all =
-        isFull ? notes.urgent(besides: plan.worker.roles) : notes.all(besides: plan.worker.roles)
+      let drawn = plan.worker.roles
+      let hasOneLine = height - (hasPods ? 1 : 0) <= 1
+      let usual = hasOneLine ? notes.forOneLine(besides: drawn) : notes.all(besides: drawn)
+      let all = isFull ? notes.urgent(besides: drawn) : usual
       guard height == 1, hasPods, let note = all.first else {
         return .column([pods] + all.prefix(height - (hasPods ? 1 : 0)).reversed())
       }
