@@ -42,11 +42,11 @@ public struct FileUse: Sendable, Equatable {
         switch (field.key, field.tree.json) {
         case ("apply", _): manifests(field.tree)
         case ("kubectl", .string(let line)):
-          for path in KubectlInvocation.inputPaths(of: ShellWords.split(line), in: scope) {
+          for path in KubectlInvocation.inputPaths(of: ShellWords.split(ofStep: line), in: scope) {
             add(path, field.tree)
           }
         case ("etcdctl", .string(let line)), ("etcdutl", .string(let line)):
-          let command: [String] = [field.key] + ShellWords.split(line)
+          let command: [String] = [field.key] + ShellWords.split(ofStep: line)
           guard case (let name, let isWritten)? = SnapshotFiles.file(of: command) else { continue }
           let path: String = isWritten ? Paths.expanded(name) : scope.resolve(name)
           add(path, field.tree, isWritten: isWritten)

@@ -112,9 +112,9 @@ extension ScenarioParser {
     case .kubectl:
       let line = try text(value)
       if let why = KubectlInvocation.shellProblem(in: line) { throw problem(value, why) }
-      return .kubectl(ShellWords.split(line), exitCode: try exitCode(step))
+      return .kubectl(ShellWords.split(ofStep: line), exitCode: try exitCode(step))
     case .etcdctl, .etcdutl, .etcd:
-      let words = [verb.rawValue] + ShellWords.split(try text(value))
+      let words = [verb.rawValue] + ShellWords.split(ofStep: try text(value))
       let code = try exitCode(step)
       return .etcdctl(words, input: try optional(step["input"], text), exitCode: code)
     case .ssh:
@@ -226,7 +226,7 @@ extension ScenarioParser {
 
   /// Parses a fault in the syntax of the dashboard's `fail` command.
   private func recordedFault(_ tree: YAMLTree) throws(ManifestProblem) -> Fault {
-    let words: [String] = ShellWords.split(try text(tree))
+    let words: [String] = ShellWords.split(ofStep: try text(tree))
     do throws(FaultProblem) { return try Fault(words: words) } catch {
       throw problem(tree, error.message)
     }
