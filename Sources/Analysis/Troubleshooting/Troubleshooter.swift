@@ -270,9 +270,8 @@ struct Troubleshooter {
     if case .part(let part)? = finding.culprit { blamed = part }
     var cause = search.cause(of: blamed, isLasting: isLasting, &lab)
     lab.budget = Self.budgets.cause * scale / share
-    var triggers: [Int] = []
-    if search.isOnlyTrigger(cause, of: blamed, &lab) {
-      triggers = cause.acts.map(\.start)
+    let triggers = search.triggers(in: cause, of: blamed, &lab).map(\.start)
+    if !triggers.isEmpty {
       blamed = .newPods
       cause = search.cause(of: blamed, isLasting: isLasting, &lab)
     }

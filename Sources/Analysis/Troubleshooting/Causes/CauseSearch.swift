@@ -163,13 +163,13 @@ struct CauseSearch {
     return Cause(kind: hasWorked ? .unexplained(acts[turn].at) : .none, hasWorked: hasWorked)
   }
 
-  /// Whether the acts have only asked for pods, at a time when no new pod could start anyway.
-  mutating func isOnlyTrigger(_ cause: Cause, of symptom: Symptom, _ lab: inout Lab) -> Bool {
-    guard case .workload = symptom, let first = cause.acts.first,
-      cause.acts.allSatisfy(asksForPods),
+  /// The cause's last acts, if they have only asked for pods at a time when no new pod could start anyway.
+  mutating func triggers(in cause: Cause, of symptom: Symptom, _ lab: inout Lab) -> [UserAction] {
+    let requests = Array(cause.acts.reversed().prefix(while: asksForPods))
+    guard case .workload = symptom, let first = requests.last,
       let before = world(before: first, &lab)
-    else { return false }
-    return lab.test(.newPods, in: before).isFailure
+    else { return [] }
+    return lab.test(.newPods, in: before).isFailure ? requests : []
   }
 
   /// A scale, or the deletion of a pod that is then replaced. Neither has a value that could be bad.
