@@ -126,6 +126,12 @@ package struct RaftPicture: Sendable {
     return (Self.action(of: entry, in: registry)[0], fate, isCommitted)
   }
 
+  /// Nil for an entry that stores no value.
+  package static func key(putBy logged: Entry) -> String? {
+    guard let (key, isDeletion) = logged.content.write, !isDeletion else { return nil }
+    return key.text
+  }
+
   /// What an entry does, from the longest form to the shortest.
   package static func action(of logged: Entry, in registry: ResourceRegistry) -> [String] {
     let entry = logged.content

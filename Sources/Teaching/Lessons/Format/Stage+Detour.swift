@@ -91,7 +91,7 @@ extension Fault.Target {
     switch self {
     case .host(let name): world.etcdMemberNames.contains(name)
     case .link, .disk: world.etcdMemberNames.contains(place)
-    default: role == .etcd
+    case .process, .clock, .zone, .cloud, .container, .loop: role == .etcd
     }
   }
 }

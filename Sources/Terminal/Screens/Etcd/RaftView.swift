@@ -30,7 +30,7 @@ struct RaftView {
     let keys = context.parts.stage?.keyPrefixes ?? []
     let picture = context.cluster.raftPicture(
       entries: keys.isEmpty ? columns : Self.searchedEntries)
-    let indices = Self.indices(of: picture, columns: columns, keeping: keys, context)
+    let indices = Self.indices(of: picture, columns: columns, keeping: keys)
     let quorum = canvas.span(
       context.quorumLine(columns: rect.width - 16), context.observation.quorumRole)
     let members = canvas.framed(.etcd, in: top, title: "Members", subtitle: [quorum])
@@ -74,14 +74,13 @@ struct RaftView {
 
   /// The newest entries. The last write of one of the keys keeps the first column once it is older.
   private static func indices(
-    of picture: RaftPicture, columns: Int, keeping keys: [String], _ context: ScreenContext
+    of picture: RaftPicture, columns: Int, keeping keys: [String]
   ) -> [UInt64] {
     let newest = Array(picture.indices.suffix(max(columns, 1)))
     let kept = picture.indices.last { index in
       guard !keys.isEmpty, let entry = picture.members.lazy.compactMap({ $0.log[index] }).first
       else { return false }
-      let action = RaftPicture.action(of: entry, in: context.cluster.registry)[0]
-      return keys.contains { action.hasPrefix("put " + $0) }
+      return RaftPicture.key(putBy: entry).map { keys.contains(where: $0.hasPrefix) } ?? false
     }
     guard let kept, !newest.contains(kept) else { return newest }
     return [kept] + newest.dropFirst()
