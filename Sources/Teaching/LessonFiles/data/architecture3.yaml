@@ -828,10 +828,10 @@ scenes:
     beats:
       - {check: No kubelet, say: "No kubelets: the workers fall silent, and their pods are marked not ready."}
       - {check: No runtime, say: "No runtimes: we ask for a fourth pod. It gets a node, and cannot start."}
-      - {check: No proxy, say: "No kube-proxy: we scale from four pods to two. The rules still lead to all four."}
+      - {check: No proxy, say: "No kube-proxy: we scale from four pods to two, and the rules stay at four."}
       - {check: No cloud controller, say: "No cloud controller: we ask for a load balancer, and never get one."}
       - {check: No scheduler, say: "No scheduler: we ask for a third pod, and it gets no node."}
-      - {check: No controllers, say: "No controllers: nobody replaces a deleted pod, or takes it out of the Service."}
+      - {check: No controllers, say: "No controllers: a deleted pod is not replaced, and stays in the Service."}
       - {check: No API server, say: "No API server: kubectl gets no answer, while users still do.", that: *noAPI}
       - {check: No etcd, say: "No etcd: the API server can store nothing, while users still get answers.", that: {etcd: {healthy: 0}}}
     explain: Every part is back. Containers ran on, but users did not always reach them.
