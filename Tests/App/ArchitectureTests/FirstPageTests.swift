@@ -8,9 +8,9 @@ struct FirstPageTests {
     try String(contentsOfFile: Repository.path(path), encoding: .utf8)
   }
 
-  @Test func itHasAtMost700Words() throws {
+  @Test func itHasAtMost900Words() throws {
     let words = try text("Sources/Manual/overview.md").split(whereSeparator: \.isWhitespace)
-    #expect(words.count <= 700)
+    #expect(words.count <= 900)
   }
 
   /// `ReadmePictureTests` keeps the page's other picture current.

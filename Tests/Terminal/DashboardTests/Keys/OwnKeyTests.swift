@@ -27,7 +27,10 @@ struct OwnKeyTests {
 
   private static let modes: [String: @Sendable (inout Desk) throws -> Void] = [
     "question": { $0.command("lesson L01") },
-    "task": { $0.command("lesson L27") },
+    "task": {
+      $0.command("lesson L27")
+      $0.loop.edit { $0.state.modes.terminal.isFocused = false }
+    },
     "role": { $0.press("O s") },
     "quiz": {
       $0.command("create deployment shop --image=nginx")

@@ -57,7 +57,7 @@ import Testing
     desk.type("scale web --replicas=4")
     desk.press("enter")
     #expect(
-      desk.text.contains("CHECKING") && desk.text.contains("Letters do nothing"), "\(desk.text)")
+      desk.text.contains("CHECKING") && desk.text.contains("Press Enter again"), "\(desk.text)")
     #expect(
       desk.state.screen == screen && desk.state.overlays.isEmpty && desk.loop.app.draft == nil)
   }

@@ -19,7 +19,8 @@ private struct Masters {
   let parts: [Part]
 
   private static let names: [(String, Process.Role)] = [
-    ("API server", .apiServer), ("cloud(?: controller)?(?: manager)?", .cloudControllerManager),
+    ("API server(?: is stopped| not ready)?", .apiServer),
+    ("cloud(?: controller)?(?: manager)?", .cloudControllerManager),
     ("controllers?(?: manager)?", .controllerManager), ("scheduler", .scheduler),
     ("kubelet", .kubelet), ("(?:container )?runtime", .containerRuntime),
     ("(?:kube-)?proxy", .kubeProxy),

@@ -137,6 +137,8 @@ struct LectureTests {
       }
       let beat = desk.session.beat?.number
       let before = try #require(desk.state.lesson)
+      // In a task's terminal, the learner goes on experimenting, and there is nothing to return to.
+      if before.hasTerminal, before.phase == .result { continue }
       let machine = pick(desk.state.observation.nodes.filter(\.isPowered).map(\.name))
       let fault = Fault(.host(machine), pick([.powerOff, .cut]))
       desk.loop.edit { $0.run([.apply(.fail(fault), notice: "")]) }

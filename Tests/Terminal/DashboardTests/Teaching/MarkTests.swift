@@ -123,7 +123,10 @@ struct MarkTests {
     var hasSaidSolved = false
     for line in lines where desk.session.lesson?.phase != .result {
       let checksEarly = dice.roll(2) == 0
-      desk.frame(keys: typing(line) + [.escape] + (checksEarly ? [.pageDown] : []))
+      // The terminal takes no line during a check, but a class's teacher can send one.
+      let isChecking = desk.session.isPlayingScene
+      if isChecking { desk.loop.edit { _ = $0.start(teachersLine: line) } }
+      desk.frame(keys: (isChecking ? [] : typing(line)) + (checksEarly ? [.pageDown] : []))
       if dice.roll(4) == 0 { desk.loop.edit { $0.run([.toggleRun]) } }
       // Half of the early checks have begun when the next line is typed.
       let awaitsCheck = checksEarly && dice.roll(2) == 0

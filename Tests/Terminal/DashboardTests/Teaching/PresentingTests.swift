@@ -100,10 +100,10 @@ import Testing
     #expect(desk.session.beat?.number == 1 && desk.state.overlays.isEmpty)
   }
 
-  @Test(arguments: [("fail node/worker-1", true), ("fail link/master-1/worker-1", false)])
-  func aDetourKeepsTheStageThatCanShowIt(line: String, keepsStage: Bool) throws {
+  @Test(arguments: ["fail node/worker-1", "fail link/master-1/worker-1"])
+  func aDetourKeepsTheStage(line: String) throws {
     var desk = try desk(LessonLibrary.lecture, scene: 0)
     desk.command(line)
-    #expect(desk.session.isOnDetour && (desk.state.sceneStage != nil) == keepsStage)
+    #expect(desk.session.isOnDetour && desk.state.sceneStage != nil)
   }
 }
