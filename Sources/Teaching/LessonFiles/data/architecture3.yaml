@@ -65,7 +65,7 @@ scenes:
         slide: true
         say: >
           We describe what we want, the desired state, in a file called a manifest. This one's spec asks for
-          two replicas, or copies.
+          a second copy.
       - command: apply
         hop: client
         add: [kubectl, api-server]
@@ -76,7 +76,7 @@ scenes:
         that: {field: {kind: deployment, name: web, path: spec.replicas, equals: 2}}
       - step: replicaset
         add: [controller-manager]
-        say: In kube-controller-manager, a controller sees the gap. It creates a second pod, which is one copy.
+        say: kube-controller-manager sees the gap. It creates a second pod, which is one copy.
         that: {pods: {selector: app=web, count: 2, ready: 1}}
       - step: scheduler
         add: [scheduler]
