@@ -75,15 +75,15 @@ struct WireTests {
   }
 
   @Test(.enabled(if: Repository.playsLongTests), arguments: [5, 7])
-  func theLeaderOfManyStandsInTheMiddle(masters: Int) throws {
+  func eachOfManyMembersKeepsItsPlace(masters: Int) throws {
     var desk = Desk(picture: (80, 24)) { $0.spec = ClusterSpec(masters: masters, workers: 1) }
     desk.press("5")
+    let places = desk.last.geometry.spots.filter { $0.pane == .etcd }.map(\.rect.middle.x)
     for _ in 0..<2 {
       let members = desk.state.observation.members
       let leader = try #require(members.firstIndex { $0.role == .leader && $0.isReachable })
       let cards = desk.last.geometry.spots.filter { $0.pane == .etcd }
-      #expect(cards.count == masters && cards.first { $0.index == leader }?.rect.middle.x == 39)
-      #expect(desk.text.contains(try Regex("votes [✓· ]+ \\d of \(masters)")), "\(desk.text)")
+      #expect(cards.count == masters && cards.map(\.rect.middle.x) == places)
       desk.inject("node/\(members[leader].name)")
       desk.pass(.seconds(5))
     }

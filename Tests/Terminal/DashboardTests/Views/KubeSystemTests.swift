@@ -32,6 +32,7 @@ import Testing
   @Test func aBlindSceneHidesItsFault() {
     var desk = Desk()
     desk.command("lesson L20")
+    desk.press("ctrl-]")
     for key in ["1", "6", "A", "w", "H"] {
       desk.press(key)
       #expect(desk.text.contains("On call") && !desk.text.contains("kube-scheduler"))
