@@ -67,7 +67,6 @@ terms:
     lesson: tour3
     means: A mark on a node that keeps pods away, unless they tolerate it.
   - term: score
-    lesson: tour3
     means: The scheduler's rating of a node that fits a pod. The highest wins.
   - term: controller manager
     also: [controller-manager]
