@@ -24,7 +24,8 @@ struct TaskStepTests {
   }
 
   @Test func aCheckPlaysTheCommands() throws {
-    let step = "{goal: Make it., commands: kubectl create cm NAME, that: {object: {kind: cm, name: a}}, within: 1s}"
+    let check = "that: {object: {kind: cm, name: a}}, within: 1s"
+    let step = "{goal: Make it., commands: kubectl create cm NAME, \(check)}"
     #expect(try failures(of: step.replacing("NAME", with: "a")) == [])
     #expect(try failures(of: step.replacing("NAME", with: "b")).count == 1)
   }

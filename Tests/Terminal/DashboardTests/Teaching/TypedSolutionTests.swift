@@ -32,13 +32,16 @@ struct TypedSolutionTests {
           continue
         }
         var line = "\(step.verb) \(json.string(step.verb))"
-        if step.verb == "ssh" { line = line.trimmingPrefix("ssh workstation") + " " + json.string("run") }
+        if step.verb == "ssh" {
+          line = line.trimmingPrefix("ssh workstation") + " " + json.string("run")
+        }
         if scene.asksForCommand {
           let file = " " + folder.url.path + "/snapshot.db"
           desk.typeAtOnce(player.figures.fill(line).replacing(/\s\w+\.db/, with: file))
           desk.press("enter")
         } else {
-          #expect((scene.hints + [scene.task ?? ""]).joined().contains(/\bf\b/), "\(scene.title) names neither a command nor a key")
+          let advice = (scene.hints + [scene.task ?? ""]).joined()
+          #expect(advice.contains(/\bf\b/), "\(scene.title) names neither a command nor a key")
           desk.press("f")
         }
         desk.settle()
