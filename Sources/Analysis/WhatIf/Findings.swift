@@ -242,9 +242,8 @@ extension Trial {
       return "Its only \(workload.replicas.count > 1 ? "ready " : "")replica runs \(place)."
         + drained
     }
-    return
-      "\(hit >= workload.replicas.count ? "All" : String(hit)) of its replicas \(hit == 1 ? "runs" : "run") \(place)."
-      + drained
+    let share = hit >= workload.replicas.count ? "All" : String(hit)
+    return "\(share) of its replicas \(hit == 1 ? "runs" : "run") \(place)." + drained
   }
 
   private var place: String { (failure.kind == "zone" ? "in zone " : "on ") + failure.name }

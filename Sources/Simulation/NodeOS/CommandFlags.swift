@@ -50,7 +50,8 @@ package struct CommandFlags: Sendable {
         problems.append("flag needs an argument: " + dashes + flag.name)
         return ""
       })
-    (operands, problem) = (written.operands, problems.first)
+    operands = written.operands
+    problem = problems.first
     for (name, value) in written.options {
       let isPath = name.namesFile || name == "data-dir"
       if isPath, value.isEmpty, types[name] != nil {

@@ -57,7 +57,8 @@ enum RequestLog {
 
   /// client-go keeps 1 KiB of a body at level 8, and 10 KiB at level 9.
   private static func truncated(_ body: String, at level: Int) -> String {
-    let limit = level == verbosityOfBodies ? 1_024 : level == verbosityOfBodies + 1 ? 10_240 : .max
+    let limits = [verbosityOfBodies: 1_024, verbosityOfBodies + 1: 10_240]
+    let limit = limits[level] ?? .max
     let excess = body.count - min(body.count, limit)
     return excess == 0 ? body : "\(body.prefix(limit)) [truncated \(excess) chars]"
   }

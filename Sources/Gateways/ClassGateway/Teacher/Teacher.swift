@@ -93,7 +93,8 @@ public final class Teacher {
     }
     guard app.session.shape != shape || Seat.now() - savedAt > 1_000_000 else { return }
     if app.session.scene != scene {
-      (scene, beatIndex) = (app.session.scene, nil)
+      scene = app.session.scene
+      beatIndex = nil
       offerScene(&app)
     }
     save(&app)

@@ -32,7 +32,8 @@ extension World {
   mutating func release(_ id: ProcessID) {
     let target = target(of: id)
     faultState.active.removeAll { $0.target == target && [.stop, .terminate].contains($0.effect) }
-    (processes[id].isHeldDown, processes[id].backoff) = (false, .zero)
+    processes[id].isHeldDown = false
+    processes[id].backoff = .zero
   }
 
   package mutating func restartService(_ id: ProcessID, cause: TraceID) {

@@ -125,7 +125,9 @@ extension YAMLTree {
   /// Another value, which errors find at this place.
   fileprivate func holding(_ value: JSONValue) -> YAMLTree {
     var tree = self
-    (tree.json, tree.fields, tree.items) = (value, [], [])
+    tree.json = value
+    tree.fields = []
+    tree.items = []
     return tree
   }
 

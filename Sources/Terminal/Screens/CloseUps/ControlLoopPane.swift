@@ -127,6 +127,12 @@ struct ControlLoopPane {
       name: "ReplicaSet", watched: "pods of \(workload?.reference.key.name ?? "none")",
       comparison: "desired \(desired), current \(before)\(current)",
       hasGap: desired != current - created
-    ) { $0 == .createsPod ? "creates a pod" : $0 == .deletesPod ? "deletes a pod" : nil }
+    ) { kind in
+      switch kind {
+      case .createsPod: "creates a pod"
+      case .deletesPod: "deletes a pod"
+      default: nil
+      }
+    }
   }
 }

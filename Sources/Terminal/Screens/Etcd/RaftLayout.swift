@@ -68,7 +68,8 @@ struct RaftLayout {
     let x = middle.middle.x + (start.x < middle.x ? -middle.width / 4 : middle.width / 4)
     let isLevel = (middle.y + 1..<middle.bottom - 1).contains(start.y)
     // A spoke does not run along the edge of the card in the middle.
-    let y = start.y == middle.y ? start.y - 1 : start.y == middle.bottom - 1 ? start.y + 1 : start.y
+    var y = start.y
+    if start.y == middle.y { y -= 1 } else if start.y == middle.bottom - 1 { y += 1 }
     let bend = [Point(x: start.x, y: y), Point(x: x, y: y)]
     return isLevel ? bend : bend + [Point(x: x, y: middle.middle.y)]
   }

@@ -148,7 +148,8 @@ struct MemberRows {
     let entries = stepsEntry(canvas)
     let star = Mark.leader.sign(canvas.glyphs) + " "
     let hasStars = canvas.context.parts.stage == nil && rect.width >= Self.widthForStars
-    let sign = !hasStars ? "" : role == .leader ? star : padded("", star.count)
+    let starOrGap = role == .leader ? star : padded("", star.count)
+    let sign = hasStars ? starOrGap : ""
     let besideName = rect.width - nameWidth - 1 - sign.count
     // The term gives way to the name of what a step has written.
     let leastEntry = entries.last.map(TextWidth.of) ?? 0
