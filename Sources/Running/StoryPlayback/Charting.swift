@@ -89,11 +89,11 @@ extension StoryPlayer {
 }
 
 extension Surroundings {
-  /// The last change, unless a lesson or a drill has words of its own, or the user has not seen it made.
+  /// The last change, unless a lesson or a drill has words of its own, or it gets no chart.
   fileprivate func endableChange(in timeline: Timeline) -> Int? {
     guard hasChart, timeline.world.spec.isSmall, let change = timeline.lastEffectiveChange else {
       return nil
     }
-    return timeline.inputs[change].at < unseenUntil ? nil : change
+    return timeline.inputs[change].at < unchartedUntil ? nil : change
   }
 }

@@ -63,7 +63,7 @@ extension ClusterSession {
     if case .step(let goal)? = clock.seek { all.goal = goal }
     all.isServed = outsiders.gateway != nil
     all.hasUnforeseenInputs = all.isServed || shells.isOwnOpen
-    if opening.appliedAt == nil { all.unseenUntil = opening.setupEnd ?? .zero }
+    all.unchartedUntil = opening.unchartedUntil
     all.hasScreen = frontEnd.hasScreen
     all.sharesCore = frontEnd.sharesItsCore
     all.namespaceOfTrials = commands.kubectlContext.defaultNamespace

@@ -2,6 +2,7 @@ import Basics
 import Branching
 import Engine
 import Inspection
+import Story
 
 /// How a session begins: the boot, the first manifests, and the scenario's steps that follow them.
 struct Opening: Sendable {
@@ -30,6 +31,7 @@ struct Opening: Sendable {
   private var undoneGuides: [BranchID: Guide] = [:]
   /// When the setup had applied its manifests.
   private var settlingSince: Tick?
+  private var hasManyWorkloads: Bool = false
 
   init(_ setup: Setup?, then guide: Guide? = nil, startsPaused: Bool = false) {
     self.setup = setup
@@ -42,6 +44,13 @@ struct Opening: Sendable {
 
   /// The user's writes before this time are really the setup's.
   var setupEnd: Tick? { setup?.hasApplied == false ? .distantFuture : settlingSince }
+
+  /// The changes before this time get no chart. Either the user has not seen them made, or they
+  /// start so many workloads that a replay would be a long wait, only to find that nothing was lost.
+  var unchartedUntil: Tick {
+    let isCharted = appliedAt != nil && !hasManyWorkloads
+    return isCharted ? .zero : setupEnd ?? .zero
+  }
 
   /// Whether a time is within the initial boot and apply. The last microsecond is excluded, because
   /// a jump to just before the user's first change can land there.
@@ -61,6 +70,8 @@ struct Opening: Sendable {
     }
     if setup?.stage == .settling, settlingSince == nil {
       settlingSince = access.timeline.now
+      hasManyWorkloads =
+        ClusterFacts(access.timeline.world).workloads.count >= ChartMeter.manyWorkloads
       reached.append(.applied)
     }
     command = setup?.command?.recorded ?? command

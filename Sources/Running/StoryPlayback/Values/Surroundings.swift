@@ -45,8 +45,8 @@ package struct Surroundings: Sendable {
 
   /// Whether a story ends on its chart. A scene and a drill have words of their own.
   package var hasChart: Bool = true
-  /// Changes before this time are no story, because the user has not seen them made.
-  package var unseenUntil: Tick = .zero
+  /// Changes before this time get no chart.
+  package var unchartedUntil: Tick = .zero
   /// False in plain mode.
   package var hasScreen: Bool = true
   /// Whether the copy must leave the core to others whenever its time is up.

@@ -42,7 +42,7 @@ package struct ChartMeter: Sendable {
   /// A server begins to listen without any record, so the meter also looks at these intervals.
   private static let looksWhileRestless: TimeSpan = .seconds(1)
   private static let looksAtRest: TimeSpan = .seconds(10)
-  private static let manyWorkloads: Int = 16
+  package static let manyWorkloads: Int = 16
 
   /// - Parameter first: the input with which the story begins.
   package init(_ timeline: Timeline, fromInput first: Int) {

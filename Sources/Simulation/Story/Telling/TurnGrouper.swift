@@ -97,8 +97,9 @@ struct TurnGrouper: StepGrouper {
   }
 
   mutating func remove(_ entry: Storyteller.Entry) -> Bool {
+    let told = Dictionary(grouping: entry.members, by: \.id)
     func isTold(_ member: Member) -> Bool {
-      entry.members.contains { $0.id == member.step.id && $0.form == member.step.form }
+      told[member.step.id]?.contains { $0.form == member.step.form } == true
     }
     guard open.contains(where: { $0.members.contains(where: isTold) }) else { return false }
     for index in open.indices { open[index].members.removeAll(where: isTold) }
