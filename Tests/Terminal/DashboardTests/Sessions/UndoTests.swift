@@ -396,6 +396,21 @@ struct UndoTests {
     withExtendedLifetime(home) {}
   }
 
+  @Test(arguments: [
+    (0, 2, "sees the gap"), (1, 2, "The refusal"), (4, 1, "binds the pod"), (5, 3, "counts web's"),
+    (7, 3, "knows its name"),
+  ])
+  func aPlaceFromBeforeTheNewBeatsShowsTheSameStep(scene: Int, beat: Int, words: String) throws {
+    let home = try TemporaryFolder()
+    let folder = PrivateFolder(home.url.path)
+    let place = #"{"lesson":"architecture3","scene":\#(scene),"beat":\#(beat)}"#
+    try folder.write(place, as: "lecture.json")
+    var desk = Desk()
+    desk.loop.edit { $0.resume(nil, lecture: LecturePlace(in: folder)) }
+    #expect(desk.session.beat?.panel.caption.contains(words) == true, "\(desk.text)")
+    withExtendedLifetime(home) {}
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func inALessonOnlyTheLearnersActionsAreUndone() {
     var desk = Desk()
     desk.command("lesson architecture")
