@@ -42,7 +42,10 @@ import Testing
     try ada.see("kind: ConfigMap")
     try expectCopy()
     try ada.picture("page-copy")
-    try ada.press("Escape", "Escape", "$")
+    // Scene 5 has no terminal of its own.
+    try teacher.command("scene 5", expecting: "everyone is at")
+    try ada.click("Join the teacher")
+    try ada.press("Escape", "$")
     try ada.see("root@workstation")
     try ada.call("Input.insertText", ["text": "cat pods x.yaml; echo $((6 * 7))!\n"])
     try ada.see("42!")
@@ -115,10 +118,10 @@ import Testing
     let hint = try ada.ends(of: "deployment NAME").start
     try ada.drag(from: hint, to: hint)
     try eventually("no prompt on:\n\(ada.text)") {
-      try ada.text.contains(/\n:expose deployment NAME --port=PORT\s/)
+      try ada.text.contains(/\n \$ kubectl expose deployment NAME --port=PORT\s/)
     }
     try ada.picture("page-clicked")
-    try ada.press("Escape")
+    try ada.press("u", modifiers: 2)
 
     // Each of these would reset the scene, hide its text or open something.
     try ada.command("create configmap kept")

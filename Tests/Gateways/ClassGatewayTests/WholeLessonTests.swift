@@ -107,6 +107,10 @@ struct WholeLessonTests {
     try bo.click("Join the teacher")
     try bo.see("What state is the pod in")
 
+    // Ada may still be typing, so her letters are no votes yet.
+    try ada.see("The task's terminal has closed.")
+    try ada.press("Escape")
+
     // The download has no mark for the question that is still open.
     try ada.press("b")
     try ada.command("create configmap from-class")

@@ -206,9 +206,8 @@ extension AppState {
   /// command line is not among these places, because only the user closes it.
   package var typingAtRisk: TypingGuard.Cause? {
     if context == .menu { return .menuClosed }
-    if modes.shell.isFocused && status.shell != nil || isShellOpening || isInTerminal {
-      return .shellClosed
-    }
+    if isInTerminal { return .terminalClosed }
+    if modes.shell.isFocused && status.shell != nil || isShellOpening { return .shellClosed }
     return modes.drill.typesWithoutColon && isOnCall ? .drillEnded : nil
   }
 }

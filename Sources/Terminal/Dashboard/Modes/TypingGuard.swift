@@ -7,6 +7,7 @@ import Widgets
 package struct TypingGuard: Mode {
   package enum Cause: String, Sendable {
     case shellClosed = "Your shell has closed."
+    case terminalClosed = "The task's terminal has closed."
     case menuClosed = "The menu has closed."
     case drillEnded = "The drill has ended."
     case restarted = "Your cluster has restarted."
