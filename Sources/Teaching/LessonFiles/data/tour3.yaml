@@ -215,7 +215,7 @@ scenes:
       - wait: 1s
     say: >
       The [[scheduler]], kube-scheduler, does it for you. It filters out the nodes that do not fit, such as the master,
-      whose [[taint]] keeps your pods away. It scores the others, and takes the best.
+      whose [[taint]] keeps your pods away. Of the others, it takes the best.
     predict:
       question: It chooses worker-1 for the pod cache. What does it do then?
       options: [Starts cache there, Calls that kubelet, Tells the API server]
