@@ -24,7 +24,7 @@ struct ManualTests {
     var headlessLines: [String] {
       lines.filter {
         $0.contains(
-          /^orrery (run|examples|lessons|manual|(lesson|drill) .*--(list|check|handout))\b/)
+          /^orrery (run|examples|lessons|manual|(lesson|drill) .*--(list|check|handout|source))\b/)
       }
     }
   }
@@ -106,6 +106,19 @@ struct ManualTests {
               - kubectl: run web --image=nginx
               - {check: It runs, that: {pods: {ready: 1}}, within: 1m}
             explain: It runs.
+
+        """
+      let fields = text.split(separator: "\n").map { "    \($0)\n" }.joined()
+      _ = try run("orrery lesson a.yaml --check", files: ["a.yaml": opening + fields])
+    } else if text.hasPrefix("steps:") {
+      let opening = """
+        apiVersion: orrery/v1
+        kind: Lesson
+        metadata: {name: steps, title: Steps}
+        scenes:
+          - title: The scheduler
+            say: One scheduler is active.
+            explain: A standby takes over.
 
         """
       let fields = text.split(separator: "\n").map { "    \($0)\n" }.joined()
