@@ -79,6 +79,23 @@ struct RepairTests {
   @Test(
     .enabled(if: Repository.playsLongTests),
     arguments: [
+      ("[''], resources: [pods], verbs: [list]", "get nodes", "says pods"),
+      ("[apps], resources: ['*'], verbs: [list]", "get pods", "has pods"),
+    ])
+  func aRuleAboutSomethingElseIsNoNearMiss(rule: String, request: String, words: String) throws {
+    var timeline = Clusters.booted()[0]
+    let role = Self.role(rule).replacing("kind: Role", with: "kind: ClusterRole")
+    for line in [role, "create clusterrolebinding r --clusterrole=r --user=jane"] {
+      try timeline.perform(line)
+    }
+    #expect(timeline.exitCode(of: request + " --as=jane") == 1)
+    let text = timeline.why(.answered).text
+    #expect(text.contains("jane") && !text.contains(words), "\(text)")
+  }
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
       ("--role=r --user=jane", "-n kube-system --as=jane", "applies only in namespace default"),
       ("--role=other --user=jane", "--as=jane", "refers to Role other, which does not exist"),
       (

@@ -116,4 +116,19 @@ struct GatewayAPITests {
     )
     #expect(answer.unmet?.words.contains("GatewayClass any, which does not exist") == true)
   }
+
+  @Test func whyTakesNoServiceForAGateway() throws {
+    let service = "{name: edge, kind: Service, group: \"\"}"
+    let rules = "rules: [{backendRefs: [{name: one, port: 8080}]}]"
+    let world = try play(
+      Self.gateway,
+      Self.apply("HTTPRoute", "both", "parentRefs: [{name: edge}, \(service)], \(rules)"),
+      Self.apply("HTTPRoute", "mesh", "parentRefs: [\(service)], \(rules)"), "- wait: 30s")
+    func reason(_ name: String) -> String? {
+      let route = ObjectReference(.httpRoute, ObjectKey(namespace: "default", name: name))
+      return world.whyNot(.served(TrafficProbe(route))).unmet?.words
+    }
+    #expect(reason("both") == nil)
+    #expect(reason("mesh")?.contains("names no Gateway") == true)
+  }
 }

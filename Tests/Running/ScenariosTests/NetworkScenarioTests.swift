@@ -58,5 +58,9 @@ struct NetworkScenarioTests {
     #expect(
       world.whyNot(.autoscaled(key("old"))).summary.contains(
         "unable to get the target's current scale"))
+    var stopped = world
+    try stopped.apply(.fail(Fault(.loop("horizontal-pod-autoscaler"))))
+    let answer = stopped.whyNot(.autoscaled(key("bare"))).summary
+    #expect(answer.contains("stopped") && !answer.contains("missing request"), "\(answer)")
   }
 }

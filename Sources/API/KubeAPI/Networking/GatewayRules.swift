@@ -112,11 +112,16 @@ package struct GatewayRules {
 
   // MARK: Routes
 
+  /// In a service mesh, a route's parent may be a Service.
+  package static func namesGateway(_ parent: JSONValue) -> Bool {
+    parent["kind"]?.stringValue ?? "Gateway" == "Gateway"
+  }
+
   /// The listeners that one of a route's `parentRefs` attaches it to. Nil if no Gateway that the
   /// proxy serves has that name; the route then gets no status for it.
   package func attachment(of route: APIObject, to parent: JSONValue) -> Result<[Listener], Problem>?
   {
-    guard parent["kind"]?.stringValue ?? "Gateway" == "Gateway",
+    guard Self.namesGateway(parent),
       let gateway = gateways.first(where: { $0.key == Self.key(parent, from: route) }),
       isServed(gateway)
     else { return nil }

@@ -16,6 +16,9 @@ struct AutoscalerDiagnosis {
     guard
       let autoscaler: HorizontalPodAutoscaler = world.object(.horizontalPodAutoscaler, key)?.view()
     else { return chain.notFound("autoscaler") }
+    if let absence = ControllerDiagnosis(world).absence(of: "horizontal-pod-autoscaler") {
+      return chain.blocked(absence)
+    }
     let election: WhyNot = CommitDiagnosis(world).whyNoLeader("kube-controller-manager")
     guard chain.require(election, "its controller runs", else: "its controller is not running")
     else { return chain.answer(election.waiter) }
@@ -24,9 +27,9 @@ struct AutoscalerDiagnosis {
         WhyNot.Waiter($0)
       }
     }
-    let size: String =
-      "\(autoscaler.targetName) stays at \(counted(Int(autoscaler.desiredReplicas), "pod")) "
-      + "(\(autoscaler.metricsSummary))"
+    let pods: String =
+      "\(counted(Int(autoscaler.desiredReplicas), "pod")) (\(autoscaler.metricsSummary))"
+    let size: String = "\(autoscaler.targetName) stays at \(pods)"
     let wait = ControllerWaits(world).on(autoscaler.reference).first
     chain.follow(wait)
     guard let wait else {
@@ -40,6 +43,8 @@ struct AutoscalerDiagnosis {
     case .stabilizing:
       return chain.waiting(size, behind: .waiting(wait), for: waiter(.grace) ?? waiter(.poll))
     case .scalingLimited("TooFewReplicas", _): return chain.excused("\(size), which is its minimum")
+    case .scalingLimited("ScaleUpLimit", _), .scalingLimited("ScaleDownLimit", _):
+      chain.fail("\(autoscaler.targetName) is limited to \(pods) for now", behind: .waiting(wait))
     case .scalingLimited(let reason, _):
       let isIdle = !world.loads.contains { $0.target.key.namespace == key.namespace }
       let advice: Advice =

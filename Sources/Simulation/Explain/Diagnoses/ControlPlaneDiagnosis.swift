@@ -20,6 +20,7 @@ package struct ControlPlaneDiagnosis {
     let masters = world.masterHosts.map { world.hosts[$0] }
     // A member whose disk is full counts as down, but each of its restarts lets a write through.
     let fullDisks = world.activeFaults.filter { $0.effect == .full }.map(\.target.place)
+      .filter { world.host(named: $0)?.isPowered == true }
     var cause = Obstacle.Quorum.Cause.membersDown
     if masters.count == 1, !masters[0].isPowered {
       cause = .onlyMasterOff(masters[0].name)

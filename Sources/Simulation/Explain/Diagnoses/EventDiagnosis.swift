@@ -24,8 +24,11 @@ struct EventDiagnosis {
     let prefix = object.key.name + "."
     let written = world.trace.newest(1, scanning: .max) { entry in
       let note = entry.record.note
-      return note.kind == .write && note.subject?.kind == .event
-        && note.subject?.key.name.hasPrefix(prefix) == true
+      guard note.kind == .write, let event = note.subject, event.kind == .event else {
+        return false
+      }
+      // One that still exists is about another object of that name.
+      return event.key.name.hasPrefix(prefix) && world.object(.event, event.key) == nil
     }.first
     let said = world.trace.newest(1, scanning: .max) { entry in
       let note = entry.record.note
@@ -41,7 +44,9 @@ struct EventDiagnosis {
       let isOver = world.now - written.at > ttl
       let age = "\((world.now - written.at).brief) old; event-ttl \(ttl.brief)"
       return chain.observed(
-        isOver ? "its last Event has expired (\(age))" : "its last Event was deleted (\(age))",
+        isOver
+          ? "an Event under its name has expired (\(age))"
+          : "an Event under its name is gone (\(age))",
         advice: isOver ? "Raise --event-ttl to keep Events longer" : "")
     }
     let down = reporters.filter { !$0.isRunning }

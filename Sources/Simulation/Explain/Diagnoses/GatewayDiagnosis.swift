@@ -41,7 +41,7 @@ package struct GatewayDiagnosis {
   func whyRouteFails(_ route: APIObject, url: String?, _ start: RequirementChain) -> WhyNot {
     var chain = start
     let (rules, name) = (world.gatewayRules, "HTTPRoute \(route.key.name)")
-    let parents = route.spec.items("parentRefs")
+    let parents = route.spec.items("parentRefs").filter(GatewayRules.namesGateway)
     guard !parents.isEmpty else {
       return chain.blocked(.network(.noParent(route: route.key.name)))
     }
@@ -52,7 +52,7 @@ package struct GatewayDiagnosis {
         if let answer = closedListener(among: listeners, rules, &chain) { return answer }
       case .failure(let problem)?:
         return chain.blocked(
-          "\(name) is not accepted (\(problem.reason))",
+          "\(name) is not accepted by Gateway \(key.name) (\(problem.reason))",
           behind: .network(.gatewayCondition(message: problem.message)))
       case nil:
         return world.object(.gateway, key).map { whyNotListening($0, chain) }

@@ -23,7 +23,7 @@ struct IngressDiagnosis {
       let rule: String = "\(route.text) of Ingress \(route.ingress.name)"
       let endpoints = world.backends(of: route)
       if let answer: WhyNot = whyBackendFails(
-        of: route, endpoints, "the requests for \(rule) fail", chain)
+        of: route, endpoints, "requests for \(rule) fail", chain)
       {
         return answer
       }

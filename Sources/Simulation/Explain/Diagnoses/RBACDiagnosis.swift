@@ -101,7 +101,11 @@ package struct RBACDiagnosis {
       return corrected.allows(access)
     }
     func typo(of wanted: String, in values: [String]) -> String? {
-      values.first { $0.lowercased().editDistance(to: wanted) <= (wanted.count > 4 ? 2 : 1) }
+      // "pods" is no slip for "nodes".
+      let unknown = values.filter { ResourceKind(commandLineName: $0)?.plural != $0 }
+      return unknown.first {
+        $0.lowercased().editDistance(to: wanted) <= (wanted.count > 4 ? 2 : 1)
+      }
     }
     let resource: String = access.fullResource
     if allows(with: \.resources, resource) {
@@ -114,7 +118,7 @@ package struct RBACDiagnosis {
         return Miss(rank: 7, words: "has \(access.resource), which does not include \(resource)")
       }
     }
-    if allows(with: \.apiGroups, access.group) {
+    if rule.resources.contains(resource), allows(with: \.apiGroups, access.group) {
       let given: String = rule.apiGroups.map { $0.json.text() }.joined(separator: ", ")
       return Miss(
         rank: 2, words: "has \(resource) in API group \(given), not \(access.group.json.text())")

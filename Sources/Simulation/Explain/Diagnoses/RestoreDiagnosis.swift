@@ -14,13 +14,12 @@ struct RestoreDiagnosis {
     guard let report: RestoreReport = world.restores.last else {
       return chain.observed("no snapshot has been restored", advice: "Ask again after a restore")
     }
-    chain.pass("revision \(report.snapshotRevision) was restored at \(report.at.clock)")
+    chain.pass("a snapshot was restored at \(report.at.clock)")
     let loss: RestoreReport.Loss? = report.loss(of: object)
     if let loss, loss.kind != .deleted {
-      return chain.observed(
-        loss.text,
-        ["revisions \(report.snapshotRevision + 1) to \(report.revisionBefore) are lost"],
-        advice: "Apply it again")
+      let isCreatedAgain = loss.kind == .created && world.object(object.kind, object.key) != nil
+      guard !isCreatedAgain else { return chain.reached("it has been created again since") }
+      return chain.observed(loss.text, advice: "Apply it again")
     }
     guard loss != nil || world.object(object.kind, object.key) != nil else {
       return chain.notFound(object.kind.singular)

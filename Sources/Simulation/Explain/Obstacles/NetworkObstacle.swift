@@ -106,7 +106,9 @@ extension Obstacle.Network: OneClause {
     case .noLoadBalancer: "it has no load balancer yet"
     case .neverBalanced(let missing): missing.reason
     case .noAddress(let object): "\(object) has no address yet"
-    case .noIngressRule(let url): "no Ingress rule matches \(url ?? "any request") (404)"
+    case .noIngressRule(let url):
+      url.map { "no Ingress rule matches \($0) (404)" }
+        ?? "the Ingress has no path and no default backend"
     case .noBackendService(let service, let elsewhere):
       "there is no service \(service?.text ?? "behind it")"
         + (elsewhere.map {
@@ -117,7 +119,7 @@ extension Obstacle.Network: OneClause {
         + (others.isEmpty ? "" : ", only " + others.map { String($0) }.joined(separator: ", "))
     case .noRoute(let gateway):
       "no HTTPRoute is attached to Gateway \(gateway), so every request gets 404"
-    case .noParent(let route): "HTTPRoute \(route) has no parentRefs"
+    case .noParent(let route): "HTTPRoute \(route) names no Gateway in its parentRefs"
     case .noGateway(let gateway, let route):
       "HTTPRoute \(route) names Gateway \(gateway.text), which does not exist"
     case .noGatewayClass(let name, let gateway):
@@ -146,7 +148,7 @@ extension Obstacle.Network: OneClause {
     case .listensOnLoopback: "Make the server listen on 0.0.0.0"
     case .errorPage: "Request the page, and then look for the reason in that pod's log"
     case .neverBalanced: "Give it a node port, or put an Ingress in front of it"
-    case .noRoute: "Name it in a route's parentRefs"
+    case .noRoute: "Name it in a route's parentRefs; if a route does, read that route's status"
     case .noParent: "Name a Gateway there"
     case .dnsPolicy(_, let usesHostNetwork):
       "Set dnsPolicy to ClusterFirst\(usesHostNetwork ? "WithHostNet" : "")"

@@ -100,8 +100,7 @@ extension Inquiry {
         world.restores.isEmpty ? "no snapshot has been restored" : "the trace no longer holds it")
     }
     let question =
-      "what did the restore leave out? \(report.losses.count) objects; revisions "
-      + "\(report.snapshotRevision + 1) to \(report.revisionBefore)"
+      "what did the restore leave out? \(counted(report.losses.count, "object"))"
     // Revision numbers are reused after a restore, so search only the records before it.
     var steps: [Explanation.Step] = []
     for loss in report.losses where loss.revision > 0 && steps.count < 4 {
