@@ -7,6 +7,8 @@ struct LabToolTests {
     try expectPasses(
       """
       - {ssh: master-1, run: "echo a=b=c | awk -F= '{print $2 $3 $1}'", output: bca}
+      - {ssh: master-1, run: "echo a --v=2 | grep -- -v=", output: "a --v=2"}
+      - {ssh: master-1, run: "echo b -e=2 | grep -e -e=", output: "b -e=2"}
       - {ssh: master-1, run: "echo a=b=c | cut -d= -f2- | tr = +", output: b+c}
       - {ssh: master-1, run: "echo crimson | grep -a crim | rev", output: nosmirc}
       """)

@@ -24,11 +24,17 @@ package struct Arguments: Sendable {
     func entry(_ name: Substring) -> Substring? {
       entries.first { $0.split { "|=".contains($0) }.contains(name) }
     }
+    func awaitsValue(_ word: some StringProtocol) -> Bool {
+      word.first == "-" && entry(String(word.dropFirst())[...])?.last == "="
+    }
     // As in `tail -5`.
     let isCounting = program == "head" || program == "tail"
     let typed = zip(words, words.dropFirst()).map { before, word in
       // In `awk -F=` and `cut -d=`, the sign is the value, and the parser would take it for a joint.
-      if word.count == "-F=".count, word.first == "-", word.last == "=" { return word + "=" }
+      let isOption = before != "--" && !awaitsValue(before)
+      if isOption, word.count == "-F=".count, word.last == "=", awaitsValue(word.dropLast()) {
+        return word + "="
+      }
       let isCount = word.count > 1 && word.first == "-" && word.dropFirst().allSatisfy(\.isDigit)
       return isCounting && isCount && !["-n", "-c"].contains(before)
         ? "-n" + word.dropFirst() : word
