@@ -110,7 +110,7 @@ struct SocketTable {
   }
 
   private static func addresses(of process: Process, in world: World) -> [String] {
-    let flags = CommandFlags(world.commandLine(of: process).dropFirst())
+    let flags = CommandFlags(world.commandLine(of: process).dropFirst(), of: process.role)
     func secure(_ usual: String) -> [String] {
       ["\(flags["bind-address"] ?? "*"):\(flags["secure-port"] ?? usual)"]
     }
