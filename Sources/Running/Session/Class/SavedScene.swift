@@ -32,6 +32,7 @@ struct SavedScene: Codable, Equatable, Sendable {
   var detour: Detour?
   /// The index of the beat that is shown, or from which the detour has started.
   var beat: Int?
+  var beatsVersion: Int?
 
   /// That of the tour, when editions were not yet saved.
   private static let unsavedEdition: Int = 3
@@ -41,6 +42,10 @@ struct SavedScene: Codable, Equatable, Sendable {
     let assumed = lesson.isBuiltIn ? Self.unsavedEdition : lesson.edition
     var saved = self
     saved.index = lesson.index(ofScene: index, inEdition: edition ?? assumed)
+    if let beat, lesson.isBuiltIn, lesson.id == LessonLibrary.lecture {
+      saved.beat = LectureBeats.index(of: beat, inScene: saved.index, savedBy: beatsVersion)
+      saved.beatsVersion = LectureBeats.version
+    }
     return saved
   }
 }
@@ -63,7 +68,8 @@ extension ClusterSession {
       lesson: player.lesson.nameInClass, index: player.index, phase: phase, choice: player.choice,
       hints: player.hintsShown, showsSolution: player.showsSolution,
       attempt: phase == .intro ? nil : activity.lesson?.attempt, cluster: savedCluster(),
-      edition: player.lesson.edition, detour: detour, beat: activity.lesson?.beats.shown)
+      edition: player.lesson.edition, detour: detour, beat: activity.lesson?.beats.shown,
+      beatsVersion: LectureBeats.version)
   }
 
   /// Repeats what the learner did, with a player that has just opened the scene.

@@ -9,15 +9,9 @@ public struct LecturePlace: Codable, Equatable, Sendable {
   /// Nil at the scene's opening, and beyond the last beat at its result.
   private let beat: Int?
   private let choice: Int?
-  /// Nil up to engine revision 13, when five scenes had other beats.
-  private let version: Int?
+  private let beatsVersion: Int?
 
   static let file: String = "lecture.json"
-  private static let presentVersion: Int = 2
-  /// For those scenes, the beat that shows what each of the former ones did.
-  private static let formerBeats: [Int: [Int]] = [
-    0: [1, 2, 3, 4, 5], 1: [0, 5, 6, 2, 3, 4], 4: [0, 3, 4], 5: [0, 1, 4, 5, 6], 7: [0, 1, 2, 4],
-  ]
 
   /// Nil unless the last dashboard was left in this edition of the lecture.
   public init?(in state: PrivateFolder) {
@@ -36,14 +30,7 @@ public struct LecturePlace: Codable, Equatable, Sendable {
     scene = player.index
     beat = player.phase == .result ? Int(Int32.max) : session.activity.lesson?.beats.shown
     choice = player.choice
-    version = Self.presentVersion
-  }
-
-  private var presentBeat: Int? {
-    guard let beat, version == nil, let moved = Self.formerBeats[scene],
-      moved.indices.contains(beat)
-    else { return beat }
-    return moved[beat]
+    beatsVersion = LectureBeats.version
   }
 
   fileprivate var text: String {
@@ -57,7 +44,8 @@ public struct LecturePlace: Codable, Equatable, Sendable {
     if session.lesson?.index != scene { session.perform(lesson: .openScene(scene)) }
     guard session.lesson?.index == scene else { return }
     if let choice { session.perform(lesson: .choose(choice)) }
-    if let beat = presentBeat, beat >= 0 { session.show(beat: beat) }
+    guard let beat, beat >= 0 else { return }
+    session.show(beat: LectureBeats.index(of: beat, inScene: scene, savedBy: beatsVersion))
   }
 }
 
