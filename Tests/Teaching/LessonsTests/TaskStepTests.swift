@@ -60,6 +60,16 @@ struct TaskStepTests {
     #expect(try lesson.handout(isForTeacher: true).contains("Answer (`HOLDER`): master-1"))
   }
 
+  @Test func theStudentsSheetLeavesOutSpoilers() throws {
+    let rest = "setup: [{kubectl: create cm swordfish}], spoilers: [title, say, run]"
+    let lesson = try lesson(steps: "{goal: Find the word., finding: swordfish}", beside: rest)
+    let (sheet, key) = (try lesson.handout(), try lesson.handout(isForTeacher: true))
+    #expect(sheet.contains("Find the word."))
+    for words in ["1. One", "Look.", "create cm swordfish"] {
+      #expect(key.contains(words) && !sheet.contains(words), "\(sheet)")
+    }
+  }
+
   @Test(.enabled(if: Repository.playsLongTests), arguments: Repository.sweep(1...10, cutTo: 1))
   func theLabPassesWithAnySeed(seed: UInt64) throws {
     var lab = try LessonLibrary.load(LessonLibrary.lab)

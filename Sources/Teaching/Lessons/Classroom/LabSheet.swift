@@ -30,19 +30,21 @@ struct LabSheet {
 
   /// - Parameter measured: nil for the students.
   func blocks(ofScene index: Int, measured: Figures?) -> [String] {
-    let scene = lesson.scenes[index]
+    let scene = isForTeacher ? lesson.scenes[index] : lesson.scenes[index].withoutSpoilers
+    let hidden = isForTeacher ? [] : scene.spoilers
     let optional = scene.isOptional ? " (optional)" : ""
     var blocks = [
       Markdown.heading("\(index + 1). \(scene.title)\(optional)", level: 2),
       Markdown.text(Figures.withPlaceholders(scene.narration)),
     ]
     let setup = scene.setup.compactMap { $0.shownTree["kubectl"]?.json.stringValue }
-    if !setup.isEmpty {
+    if !setup.isEmpty, !hidden.contains(.run) {
       let lines = setup.map { "kubectl " + Figures.withPlaceholders($0) }
       blocks += [
         "Orrery has run these already. On a real cluster, begin with them:", Markdown.code(lines),
       ]
     }
+    guard !hidden.contains(.task) else { return blocks + [Markdown.text(scene.task ?? "")] }
     for (number, step) in scene.taskSteps.enumerated() {
       blocks += self.blocks(of: step, number: number + 1, measured: measured)
     }

@@ -9,9 +9,11 @@ struct PictureSheet {
     var loader = SceneLoader(lesson)
     var notes = [Markdown.heading(lesson.title, level: 1), Markdown.text(lesson.objective)]
     var (questions, answers) = ([String](), [String]())
-    for (index, scene) in lesson.scenes.enumerated() {
+    for (index, scene) in lesson.scenes.map(\.withoutSpoilers).enumerated() {
       let figures = scene.citesFigures ? try loader.playModel(index).run.state.figures : Figures()
       func text(_ words: String) -> String { Markdown.text(figures.fill(words)) }
+      // The next scene goes on from here.
+      _ = try loader.open(index)
       let picture =
         scene.summary.isEmpty ? images.image(of: try LessonPlayer(loader, scene: index)) : nil
       notes += [
