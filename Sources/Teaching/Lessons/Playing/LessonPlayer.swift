@@ -33,7 +33,7 @@ public struct LessonPlayer: Sendable {
   /// The learner's last attempt at this task, if it did not pass.
   @Shared public private(set) var failedRun: ScriptRun?
   @Shared public private(set) var start: SceneLoader.Position
-  @Shared private(set) var loader: SceneLoader
+  @Shared package private(set) var loader: SceneLoader
   /// The learner's submitted attempt, restored for a retry if it does not pass.
   @Shared private var submitted: Timeline?
   /// The timeline's position after the script's last step; nil once the learner has moved or
@@ -304,10 +304,10 @@ public struct LessonPlayer: Sendable {
 
   /// Ticks off the steps that are done without a finding, and takes back those that have been undone.
   public mutating func followSteps(on timeline: Timeline) {
-    guard isSolving, let before = progress?.marks.count else { return }
-    progress?.forgetMarks(after: timeline)
+    guard isSolving, let before = progress?.marks else { return }
+    progress?.follow(timeline)
     while !timeline.isInPast, case .done? = progress?.judge(timeline) {}
-    if progress?.marks.count != before { moveToNextStep(on: timeline) }
+    if progress?.marks != before { moveToNextStep(on: timeline) }
   }
 
   /// Takes what the learner has typed for the current step's finding.
@@ -349,7 +349,7 @@ public struct LessonPlayer: Sendable {
   }
 
   private mutating func recordSteps(on timeline: Timeline) {
-    guard let progress, !solved.contains(index) else { return }
+    guard let progress, !solved.contains(index), !timeline.isInPast else { return }
     answers.record(timeline, on: scene, at: index, from: start.world, marks: progress.marks)
     noteVerdict(isSolved: progress.isComplete)
   }

@@ -18,6 +18,10 @@ public struct StepProgress: Sendable {
   public private(set) var marks: [Mark] = []
   /// At the start, and after each mark.
   private var states: [ScriptState]
+  /// The branch that the marks are on. Nil before the first look at a timeline.
+  private var branch: BranchID?
+  /// What was done on the branches that have been left, such as by an undo.
+  private var elsewhere: [BranchID: (marks: [Mark], states: [ScriptState])] = [:]
   private let scene: Scene
   @Shared private var start: World
 
@@ -78,6 +82,16 @@ public struct StepProgress: Sendable {
     let verdict = verdict(in: timeline.world, answer: answer)
     if case .done(let state) = verdict { add(mark(at: timeline, finding: answer), state) }
     return verdict
+  }
+
+  /// Keeps the marks that belong to the timeline's branch. A look at its past takes none back.
+  mutating func follow(_ timeline: Timeline) {
+    if let branch, branch != timeline.branchID {
+      elsewhere[branch] = (marks, states)
+      if let kept = elsewhere[timeline.branchID] { (marks, states) = kept }
+    }
+    branch = timeline.branchID
+    if !timeline.isInPast { forgetMarks(after: timeline) }
   }
 
   /// Takes back the marks that lie in the timeline's future.

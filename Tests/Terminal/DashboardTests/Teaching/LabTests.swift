@@ -106,6 +106,19 @@ import Testing
     #expect(desk.stepsDone == 2, "\(desk.text)")
     desk.submit("undo")
     #expect(desk.stepsDone == 1, "\(desk.text)")
+    desk.submit("redo")
+    #expect(desk.stepsDone == 2, "\(desk.text)")
+  }
+
+  @Test func aLookAtThePastTakesNoTickBack() throws {
+    var desk = try desk(at: Self.takeover)
+    for _ in 0..<50 { desk.frame() }
+    desk.submit("answer " + desk.finding(of: try #require(desk.currentStep)))
+    let stored = desk.session.lesson?.answers.scenes[Self.takeover]?.attempt?.marks
+    desk.submit("goto -3s")
+    #expect(desk.state.timeline.isInPast && desk.stepsDone == 1, "\(desk.text)")
+    #expect(stored?.count == 1)
+    #expect(desk.session.lesson?.answers.scenes[Self.takeover]?.attempt?.marks == stored)
   }
 
   @Test func aLearnerComesBackToTheStepThatTheyLeft() throws {
