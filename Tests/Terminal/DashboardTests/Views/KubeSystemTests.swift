@@ -35,7 +35,7 @@ import Testing
     desk.press("ctrl-]")
     for key in ["1", "6", "A", "w", "H"] {
       desk.press(key)
-      #expect(desk.text.contains("On call") && !desk.text.contains("kube-scheduler"))
+      #expect(desk.text.contains("the views are hidden") && !desk.text.contains("kube-scheduler"))
     }
     desk.command("heal all")
     #expect(desk.state.observation.faults.count == 1)
