@@ -64,6 +64,7 @@ public struct Timeline: Sendable {
   public var now: Tick { world.now }
   /// The earliest time that can be rewound to.
   public var start: Tick { branchLog.keyframes[0].world.now }
+  package var lastRecordAtStart: TraceID { TraceID(branchLog.keyframes[0].world.trace.total) }
   /// The latest time that this branch has reached.
   public var end: Tick { branchLog.end }
   /// All inputs of this branch, in order. `advance` replays those after the present.

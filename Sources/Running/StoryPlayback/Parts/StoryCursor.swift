@@ -54,7 +54,11 @@ struct StoryCursor: Sendable {
     assert(!readsOn || canReadOn(to: timeline), "this history is not the one that was read")
     if !readsOn {
       let isTold = story.isTold
-      story = Storyteller(before: timeline)
+      // A lesson's story begins with its scene.
+      story = Storyteller(ignoringAllThrough: timeline.lastRecordAtStart)
+      if isTold == nil || !story.canCatchUp(with: timeline) {
+        story = Storyteller(before: timeline)
+      }
       story.isTold = isTold
       story.followsSubject = isTold == nil
     }

@@ -50,8 +50,13 @@ struct StepReader: Sendable {
   /// How many records may lie between a step and its cause.
   private static let causeDistance: Int = 16
 
-  /// - Parameter start: the last record to leave out.
-  init(after start: TraceID) { seen = start }
+  /// - Parameters:
+  ///   - start: the last record to leave out.
+  ///   - isAtRest: whether what was under way at the start may be ignored.
+  init(after start: TraceID, isAtRest: Bool = false) {
+    seen = start
+    hasReadLeadIn = isAtRest
+  }
 
   /// The decisions that it has read, and cannot tell yet.
   var heldSteps: [Step] { uncommitted.map(\.step) + early.map(\.step) }

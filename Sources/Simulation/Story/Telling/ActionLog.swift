@@ -38,7 +38,7 @@ package struct ActionLog: Sendable {
   private var shown: Page = Page()
   /// Those of the newest row, which LAST needs in every frame.
   private var newestCaptions: [Statement] = []
-  private var story: Storyteller = Storyteller(after: .none)
+  private var story: Storyteller
 
   /// For a front end that prints each step: those that end after a record, until they are taken.
   private var news: (after: TraceID, entries: [Storyteller.Entry])?
@@ -46,7 +46,8 @@ package struct ActionLog: Sendable {
   private static let mostRows: Int = 400
   private static let mostMembers: Int = 100
 
-  package init() {}
+  /// - Parameter start: the last record to leave out.
+  package init(after start: TraceID = .none) { story = Storyteller(ignoringAllThrough: start) }
 
   /// - Parameters:
   ///   - inputs: those that the world has had, for the user's command lines.

@@ -114,6 +114,11 @@ package struct Storyteller: Sendable {
     reader.setupEnd = setupEnd
   }
 
+  /// A story that ignores all up to a record, even what was still under way then.
+  package init(ignoringAllThrough start: TraceID) {
+    reader = StepReader(after: start, isAtRest: true)
+  }
+
   /// A story that has the timeline's recent past yet to read.
   @inline(never)  // Swift 6.3's optimiser crashes where it is inlined.
   package init(before timeline: borrowing Timeline) {

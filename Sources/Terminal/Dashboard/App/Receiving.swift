@@ -1,6 +1,7 @@
 import Basics
 import Inspection
 import KubeAPI
+import Lessons
 import Screens
 import SessionInterface
 import StoryPlayback
@@ -186,7 +187,8 @@ extension AppState {
 
   /// Discards everything read from the previous timeline, and opens the scene's view, if there is one.
   mutating func adoptTimeline() {
-    snapshot = Snapshot(timeline)
+    let hidesSetup = lesson?.scene.hidesStepsOfSetup == true
+    snapshot = Snapshot(timeline, stepsAfter: hidesSetup ? timeline.lastRecordAtStart : .none)
     let layout = modes.lesson.ownLayout ?? self[OverviewScreen.self].layout
     screens = Self.freshScreens
     lastFocus = [:]
@@ -293,4 +295,9 @@ extension Role {
     case .error: self = .error
     }
   }
+}
+
+extension Scene {
+  /// Each beat has a timeline of its own, and reading the boot again would be most of its time.
+  fileprivate var hidesStepsOfSetup: Bool { hasBeats && stage?.has(.actions) == false }
 }

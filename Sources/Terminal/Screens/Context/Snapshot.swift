@@ -18,7 +18,7 @@ package struct Snapshot: Sendable {
   package private(set) var events = EventIndex()
   /// The times of the user inputs and leadership changes that the last refresh read.
   package private(set) var turningPoints: [Tick] = []
-  package private(set) var log: ActionLog = ActionLog()
+  package private(set) var log: ActionLog
   package var setupEnd: Tick?
   private var lastTrace = TraceID.none
   private var processStates: [Process.State] = []
@@ -29,14 +29,20 @@ package struct Snapshot: Sendable {
 
   private static let actionLimit = 500
 
-  package init(_ timeline: Timeline) {
-    self.init(timeline.world, inputs: timeline.inputs[..<timeline.seen])
+  /// - Parameter start: the last record that the lists of steps and actions leave out.
+  package init(_ timeline: Timeline, stepsAfter start: TraceID = .none) {
+    self.init(timeline.world, inputs: timeline.inputs[..<timeline.seen], stepsAfter: start)
     branch = timeline.branchID
   }
 
-  init(_ cluster: ClusterView) { self.init(cluster.world, inputs: []) }
+  /// A cluster that is drawn for one moment has no list of the steps that led there.
+  init(_ cluster: ClusterView) {
+    self.init(cluster.world, inputs: [], stepsAfter: TraceID(cluster.world.trace.total))
+  }
 
-  private init(_ world: World, inputs: ArraySlice<Timeline.Recorded>) {
+  private init(_ world: World, inputs: ArraySlice<Timeline.Recorded>, stepsAfter start: TraceID) {
+    log = ActionLog(after: start)
+    lastTrace = start
     observation = world.observe()
     masters = Self.masters(of: world)
     readActions(world, inputs)
