@@ -30,8 +30,8 @@ public struct SceneLoader: Sendable {
   private var ends: [Int: Position] = [:]
   /// Where `prepare` ran out of time.
   @Shared private var unfinished: PartRun? = nil
-  /// The cluster that was booted last. Most scenes that start afresh ask for the same one.
-  @Shared private var booted: (cluster: ClusterSpec, world: World)? = nil
+  /// Most scenes that start afresh ask for a cluster that has been booted before.
+  private var booted: [(cluster: ClusterSpec, world: World)] = []
 
   /// For the attempts that an earlier release has recorded.
   @Shared private var withoutTurns: SceneLoader? = nil
@@ -53,7 +53,7 @@ public struct SceneLoader: Sendable {
   /// slices, so it is left to `open`, as is reporting a step that fails.
   package mutating func prepare(_ index: Int, while hasTime: () -> Bool) -> Bool {
     guard lesson.scenes.indices.contains(index), starts[index] == nil else { return false }
-    if let cluster = cluster(of: index), cluster != booted?.cluster { return false }
+    if let cluster = cluster(of: index), bootedWorld(of: cluster) == nil { return false }
     do { try proceed(toward: index, while: hasTime) } catch { return false }
     return starts[index] == nil
   }
@@ -137,10 +137,14 @@ public struct SceneLoader: Sendable {
   }
 
   private mutating func boot(_ cluster: ClusterSpec) -> World {
-    if let booted, booted.cluster == cluster { return booted.world }
+    if let world = bootedWorld(of: cluster) { return world }
     let world = ScenarioRunner(Scenario(name: lesson.id, cluster: cluster)).world
-    booted = (cluster, world)
+    booted.append((cluster, world))
     return world
+  }
+
+  private func bootedWorld(of cluster: ClusterSpec) -> World? {
+    booted.first { $0.cluster == cluster }?.world
   }
 
   /// The steps of a scene that opened at `start`, ready to run on `timeline`.

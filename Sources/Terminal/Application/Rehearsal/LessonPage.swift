@@ -8,9 +8,15 @@ import TerminalCore
 
 /// A lesson as one web page: the frames that the dashboard draws, and the scenes' texts.
 package struct LessonPage {
-  /// Each distinct row of any frame, as JSON.
-  private var rows: [String] = []
-  private var numbersOfRows: [String: Int] = [:]
+  /// A picture at one width.
+  private struct Still {
+    /// The numbers of its rows.
+    let rows: JSONValue
+    /// The same for each frame in which a mark is still on its way. Null if nothing moves.
+    let travel: JSONValue
+  }
+
+  private var table: RowTable = RowTable(base: Self.base)
   private var scenes: [JSONValue] = []
   private let lesson: Lesson
   private let mask: SecretMask
@@ -28,16 +34,10 @@ package struct LessonPage {
   package init(_ export: LessonExport) throws(ManifestProblem) {
     lesson = export.lesson
     mask = export.mask
-    var players: [LessonPlayer] = []
-    let check = try LessonCheck(lesson) { player in
-      players.append(player)
-      return ([], [])
+    var loader = SceneLoader(lesson)
+    for index in lesson.scenes.indices {
+      loader = try record(LessonPlayer(lesson, scene: index, prepared: loader))
     }
-    guard check.passed else {
-      throw ManifestProblem(
-        SourceLocation(file: lesson.file), "the lesson fails; --check shows where")
-    }
-    for player in players { record(player) }
   }
 
   /// - Parameter course: the lessons whose pages lie beside this one, with an index.
@@ -57,9 +57,9 @@ package struct LessonPage {
       "scenes": hidingSecrets(in: .array(scenes)), "objective": lesson.objective,
       "hasIndex": JSONValue.bool(!course.isEmpty), "previous": link(by: -1), "next": link(by: 1),
     ])
-    let table = rows.map { "[\($0)]" }.joined(separator: ",")
     return PageTemplate.page(
-      around: String(decoding: head.encoded().dropLast(), as: UTF8.self) + ",\"rows\":[\(table)]}")
+      around: String(decoding: head.encoded().dropLast(), as: UTF8.self)
+        + ",\"rows\":\(table.json)}")
   }
 
   private func hidingSecrets(in value: JSONValue) -> JSONValue {
@@ -75,14 +75,23 @@ package struct LessonPage {
 
   // MARK: Frames
 
-  private mutating func record(_ player: LessonPlayer) {
+  /// Returns a loader that knows how the scene has ended.
+  private mutating func record(_ player: LessonPlayer) throws(ManifestProblem) -> SceneLoader {
     var play = ScenePlay(player, size: Self.size)
+    play.app.state.hideKeys()
     var pictures = [picture(of: &play.app, caption: "")]
     play.play { app, caption in pictures.append(picture(of: &app, caption: caption)) }
-    scenes.append(Self.texts(of: player, after: play.app.state.lesson, pictures: pictures))
+    guard let after = play.app.state.lesson, after.run?.passed != false,
+      play.app.session.timeline.world.monitor.violations.isEmpty
+    else {
+      throw ManifestProblem(
+        SourceLocation(file: lesson.file), "the lesson fails; --check shows where")
+    }
+    scenes.append(Self.texts(of: player, after: after, pictures: pictures))
     if player.index == lesson.scenes.count - 1 {
       lastPicture = svg(of: &play.app, title: player.scene.title)
     }
+    return after.loader
   }
 
   private func frame(of app: inout App) -> ScreenFrame {
@@ -114,56 +123,63 @@ package struct LessonPage {
     if isHop { app.state[SlowMotionScreen.self].travel = .arrived }
     let beat = app.session.beat?.panel
     let moves = isHop || beat?.entry != nil
-    let wide = rowNumbers(of: &app, dropsBlankRows: false)
+    let frame = self.frame(of: &app)
+    let wide = still(frame, of: app, isOnPhone: false, moves: moves)
     var phone = app
     phone.state.screenSize = Self.phoneSize
-    let narrow = phone.state.showsPicture ? rowNumbers(of: &phone, dropsBlankRows: true) : .null
-    let travel = moves ? self.travel(of: app, dropsBlankRows: false) : .null
-    let phoneTravel =
-      moves && phone.state.showsPicture ? self.travel(of: phone, dropsBlankRows: true) : .null
-    let frame = self.frame(of: &app)
+    var narrow: Still?
+    if phone.state.showsPicture {
+      let frame = self.frame(of: &phone)
+      narrow = still(frame, of: phone, isOnPhone: true, moves: moves)
+    }
     let text = SpokenPicture(frame, rows: Self.pictureRows(of: frame.buffer, in: app)).lines
     return .fields([
-      "caption": JSONValue.string(caption), "rows": wide, "phoneRows": narrow,
+      "caption": JSONValue.string(caption), "rows": wide.rows, "phoneRows": narrow?.rows ?? .null,
       "command": JSONValue.string(
         [beat?.command?.text, beat?.answer].compactMap(\.self).joined(separator: "\n")),
-      "travel": travel, "phoneTravel": phoneTravel,
+      "travel": wide.travel, "phoneTravel": narrow?.travel ?? .null,
       "text": JSONValue.array(text.map(JSONValue.string)),
     ])
   }
 
-  /// The frames in which a hop's messages, or a beat's mark, are still on their way.
-  private mutating func travel(of shown: App, dropsBlankRows: Bool) -> JSONValue {
-    var app = shown
-    let frames = HopTravel.exportedPositions.dropLast().map { position in
-      app.state[SlowMotionScreen.self].travel = .resting(at: position)
-      app.state.restMark(at: position)
-      return rowNumbers(of: &app, dropsBlankRows: dropsBlankRows)
+  /// - Parameter moves: whether a hop's messages, or a beat's mark, may travel to where they are.
+  private mutating func still(
+    _ frame: ScreenFrame, of shown: App, isOnPhone: Bool, moves: Bool
+  ) -> Still {
+    let place = Self.pictureRows(of: frame.buffer, in: shown)
+    let arrived = place.map { table.number(ofRow: $0, in: frame.buffer) }
+    var state = shown.state
+    func rows(at position: Int) -> [Int] {
+      state[SlowMotionScreen.self].travel = .resting(at: position)
+      state.restMark(at: position)
+      var buffer = state.offScreenFrame().buffer
+      buffer.hideSecrets(mask)
+      return zip(place, arrived).map { row, known in
+        buffer.row(row) == frame.buffer.row(row) ? known : table.number(ofRow: row, in: buffer)
+      }
     }
-    return .array(frames)
-  }
-
-  private mutating func rowNumbers(of app: inout App, dropsBlankRows: Bool) -> JSONValue {
-    let buffer = frame(of: &app).buffer
-    let blank = CellBuffer(width: buffer.width, height: 1, style: Self.base)
-      .pageRuns(row: 0, base: Self.base)
-    var runs = Self.pictureRows(of: buffer, in: app).map {
-      buffer.pageRuns(row: $0, base: Self.base)
+    let blank = table.number(
+      ofRow: 0, in: CellBuffer(width: frame.buffer.width, height: 1, style: Self.base))
+    func json(_ rows: [Int]) -> JSONValue {
+      let trailing = isOnPhone ? rows.reversed().prefix { $0 == blank }.count : 0
+      return .array(rows.dropLast(trailing).map { .integer(Int64($0)) })
     }
-    while dropsBlankRows, runs.last == blank { runs.removeLast() }
-    return .array(runs.map { .integer(Int64(number(of: $0))) })
-  }
-
-  private mutating func number(of row: String) -> Int {
-    if let known = numbersOfRows[row] { return known }
-    numbersOfRows[row] = rows.count
-    rows.append(row)
-    return rows.count - 1
+    // A step whose way is not on the stage has no mark, which one frame is enough to show.
+    guard moves, case let first = rows(at: 0), first != arrived else {
+      return Still(rows: json(arrived), travel: .null)
+    }
+    // A phone's wires are half as long, so half as many frames move a mark by as many cells.
+    let positions = HopTravel.exportedPositions
+    let gap = isOnPhone ? 2 : 1
+    let later = stride(from: gap, to: positions.count - 1, by: gap).map {
+      rows(at: positions[$0])
+    }
+    return Still(rows: json(arrived), travel: .array(([first] + later).map(json)))
   }
 
   // MARK: Texts
 
-  private static func texts(of player: LessonPlayer, after: LessonPlayer?, pictures: [JSONValue])
+  private static func texts(of player: LessonPlayer, after: LessonPlayer, pictures: [JSONValue])
     -> JSONValue
   {
     let (scene, fill) = (player.scene, player.figures.fill as (String) -> String)
@@ -172,13 +188,13 @@ package struct LessonPage {
         "label": JSONValue.string(fill(scene.prediction?.label(option) ?? "")),
         "isRight": JSONValue.bool(scene.prediction?.isRight(option) == true),
         "feedback": JSONValue.string(
-          after?.figures.fill(scene.prediction?.feedback[option] ?? "") ?? ""),
+          after.figures.fill(scene.prediction?.feedback[option] ?? "")),
       ])
     }
-    let shown = (after?.run?.actions ?? []).filter(\.showsOutput).map {
+    let shown = (after.run?.actions ?? []).filter(\.showsOutput).map {
       code(($0.text + "\n" + $0.output).split(separator: "\n"))
     }
-    let explanation = after?.figures.fill(scene.explanation) ?? ""
+    let explanation = after.figures.fill(scene.explanation)
     return .fields([
       "title": JSONValue.string(scene.title),
       "narration": paragraphs(fill(scene.narration).replacing("PgDn", with: "Next")),
@@ -187,7 +203,7 @@ package struct LessonPage {
       "options": JSONValue.array(options),
       "task": paragraphs(scene.goal.map { "Think first: " + fill($0) } ?? ""),
       "solution": JSONValue.string(
-        (after?.run?.solutionActions ?? []).map(\.text).joined(separator: "\n")),
+        (after.run?.solutionActions ?? []).map(\.text).joined(separator: "\n")),
       "summary": JSONValue.array(
         scene.summary.map { .array([$0.part, $0.job, $0.without].map(JSONValue.string)) }),
       "result": paragraphs(explanation, after: shown), "pictures": JSONValue.array(pictures),

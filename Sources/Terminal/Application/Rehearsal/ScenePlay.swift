@@ -1,4 +1,5 @@
 import Dashboard
+import Engine
 import Inspection
 import Lessons
 import Screens
@@ -16,7 +17,8 @@ struct ScenePlay {
   /// The scene has just opened.
   init(_ player: LessonPlayer, size: SceneScreens.Size) {
     var options = App.Options()
-    options.session.world = player.start.world
+    // The scene replaces this cluster at once, so it need not have run.
+    options.session.world = World(player.start.world.spec)
     scene = player.scene
     app = App(options)
     app.state.screenSize = size

@@ -25,6 +25,9 @@ extension AppState {
     set { framing.isForSlide = newValue }
   }
 
+  /// For a page, which has buttons of its own.
+  package mutating func hideKeys() { framing.hidesKeys = true }
+
   /// Holds a step's mark at this place on its way, in thousandths.
   package mutating func restMark(at position: Int) { travel.restingAt = position }
   package mutating func showPage(_ page: Int) { modes.lesson.page = page }

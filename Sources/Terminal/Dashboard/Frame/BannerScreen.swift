@@ -63,7 +63,7 @@ struct BannerScreen {
       return MainScreen.render(below, width: width, height: height, theme: theme)
     }
     banner.render(into: &frame, theme: theme)
-    guard hasKeys else {
+    guard hasKeys, !state.framing.hidesKeys else {
       frame.geometry.lessonKeys = [:]
       return frame
     }
