@@ -68,11 +68,13 @@ package struct Cost {
 
   /// ` for 46s`. Empty for what has just begun.
   private func time(of bar: Chart.Bar, in lane: Chart.Lane) -> String {
-    guard bar.length >= .seconds(1) else {
-      return bar.lasts ? "" : bar.isFromBefore ? " at the start" : " for under 1s"
-    }
     let alike = chart.bars(in: lane).count {
       !$0.isStart && ($0.worst.hasDegrees || $0.worst == bar.worst)
+    }
+    guard bar.length >= .seconds(1) else {
+      if bar.lasts { return "" }
+      if bar.isFromBefore { return " at the start" }
+      return " for under 1s" + (alike > 1 ? " at a time" : "")
     }
     let isOneOfSeveral = alike > 1 && !bar.lasts && bar.isEven
     return " for \(bar.isFromBefore ? "at least " : "")\(bar.length.chartText)"
