@@ -125,7 +125,9 @@ struct Present {
     {
       return [Statement("\(pod.name): \(reason.short)".asSentence, claim)]
     }
-    return [Statement("\(top.clause): \(reason.short)".asSentence, claim)]
+    // The reason is why the deletion does not finish, and not why it began.
+    let joint = if case .deleting = top { ", but " } else { ": " }
+    return [Statement((top.clause + joint + reason.short).asSentence, claim)]
   }
 
   // MARK: The rest
