@@ -80,7 +80,7 @@ struct MemberRows {
       case _ where observation.hasNoEtcd || observation.isEtcdStarting || observation.voters == 1:
         nil
       case ..<0: "needs \(observation.quorum)"
-      default: canvas.context.next == nil ? nil : "can lose \(observation.spareMembers)"
+      default: canvas.context.next == nil ? nil : observation.spareText
       }
     let term = members.first { role(of: $0) == .leader }.map { "term \($0.term)" }
     let notes = [(margin, observation.quorumRole), (term, .dim)].compactMap { text, role in
@@ -110,7 +110,7 @@ struct MemberRows {
       "\(observation.healthyMembers) of \(observation.voters) \(isAnyCutOff ? "connected" : "up")"
     // While a question is open, it does not say how many members may fail.
     guard context.next != nil else { return count }
-    return ["\(count), can lose \(observation.spareMembers)", count].fitting(columns)
+    return ["\(count), \(observation.spareText)", count].fitting(columns)
   }
 
   private func word(_ member: Observation.Member, _ cluster: ClusterView) -> String {

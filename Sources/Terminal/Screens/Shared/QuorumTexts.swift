@@ -24,13 +24,25 @@ extension Observation {
       : isEtcdStarting ? "no quorum yet" : members.count == 1 ? "DOWN" : "QUORUM LOST"
   }
 
+  /// `can lose 1`, or what is wrong. With a broken link, it depends on which member is lost.
+  var spareText: String {
+    guard spareMembers >= 0 else { return missingQuorum }
+    return spareMembers > 0 && hasBrokenPeerLink ? "link broken" : "can lose \(spareMembers)"
+  }
+
+  private var hasBrokenPeerLink: Bool {
+    faults.contains { fault in
+      guard case .link(let from, let to, _) = fault.target else { return false }
+      if case .delay = fault.effect { return false }
+      return [from, to].allSatisfy { name in members.contains { $0.name == name } }
+    }
+  }
+
   /// `3 members, 3 healthy, quorum 2, can lose 1 more`.
   package var quorumText: String {
     if let splitText { return splitText }
-    let rest =
-      alarmText
-      ?? (spareMembers >= 0
-        ? "can lose \(spareMembers) more" : missingQuorum)
+    let isCounted = spareMembers >= 0 && !hasBrokenPeerLink
+    let rest = alarmText ?? spareText + (isCounted ? " more" : "")
     let size =
       learners == 0
       ? counted(voters, "member") : counted(voters, "voter") + ", " + counted(learners, "learner")
@@ -52,9 +64,7 @@ extension Observation {
     guard !hasNoEtcd else { return missingQuorum }
     let healthy = "\(healthyMembers)/\(voters) healthy"
     guard forecasts || spareMembers < 0 || alarmText != nil else { return healthy }
-    let rest =
-      alarmText
-      ?? (spareMembers >= 0 ? "can lose \(spareMembers)" : missingQuorum)
+    let rest = alarmText ?? spareText
     let lines = [
       quorumText, "\(healthy), quorum \(quorum), \(rest)", "\(healthy), \(rest)",
     ]
