@@ -61,6 +61,6 @@ struct NetworkScenarioTests {
     var stopped = world
     try stopped.apply(.fail(Fault(.loop("horizontal-pod-autoscaler"))))
     let answer = stopped.whyNot(.autoscaled(key("bare"))).summary
-    #expect(answer.contains("stopped") && !answer.contains("missing request"), "\(answer)")
+    #expect(answer.contains("is held") && !answer.contains("missing request"), "\(answer)")
   }
 }
