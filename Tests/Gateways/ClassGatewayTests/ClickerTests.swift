@@ -41,6 +41,7 @@ import Testing
     try ada.see("Who starts it?")
     try ada.press("b")
     try ada.see("Predicted: b")
+    try teacher.board(showing: "1 of 1 voted")
     _ = try teacher.command("next", expecting: "you are at")
     try ada.see("kind: Deployment")
     for _ in 0..<6 { _ = try teacher.command("next", expecting: "you are at") }
