@@ -44,7 +44,7 @@ import Testing
     try ada.picture("page-copy")
     // Scene 5 has no terminal of its own.
     try teacher.command("scene 5", expecting: "everyone is at")
-    try ada.click("Join the teacher")
+    try ada.see("What state is the pod in")
     try ada.press("Escape", "$")
     try ada.see("root@workstation")
     try ada.call("Input.insertText", ["text": "cat pods x.yaml; echo $((6 * 7))!\n"])
