@@ -147,8 +147,20 @@ function voteButton({ stage, vote, canVote }, label, number) {
   const button = make("button", label);
   button.disabled = !canVote;
   button.setAttribute("aria-pressed", String(number === vote));
+  button.dataset.question = stage.key;
   button.onclick = () => send({ type: "vote", name: stage.key, number });
   return button;
+}
+
+/**
+ * Keeps the buttons if they are the same. One that is replaced under a finger loses its click.
+ * @param {HTMLElement} row
+ * @param {HTMLElement[]} buttons
+ */
+function showButtons(row, buttons) {
+  const isSame = buttons.length === row.children.length
+    && buttons.every((button, index) => button.isEqualNode(row.children[index]));
+  if (!isSame) row.replaceChildren(...buttons);
 }
 
 /** @param {Room} state */
@@ -182,7 +194,7 @@ function showScene(state) {
   part("scene").textContent = stage.title || "The teacher has no lesson open.";
   part("narration").replaceChildren(...stage.paragraphs.flatMap(blocksOf));
   part("question").textContent = stage.question;
-  part("options").replaceChildren(...stage.options.map((label, number) => {
+  showButtons(part("options"), stage.options.map((label, number) => {
     const button = voteButton(state, label, number);
     if (counts.length) button.append(make("b", `${counts[number]} vote${counts[number] === 1 ? "" : "s"}`));
     return button;
@@ -202,7 +214,7 @@ function showStrip(state) {
   part("where").textContent = canJoin ? `The teacher is at ${stage.title}`
     : [isShared ? "This is the teacher's screen." : "", advice || votingStatus(state)].join(" ");
   const letters = canJoin && !isShared ? [] : stage.options.map((label) => label[0]);
-  part("letters").replaceChildren(...letters.map((letter, number) => voteButton(state, letter, number)));
+  showButtons(part("letters"), letters.map((letter, number) => voteButton(state, letter, number)));
 }
 
 start({ opened: layOut, received });
