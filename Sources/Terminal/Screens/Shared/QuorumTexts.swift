@@ -27,11 +27,12 @@ extension Observation {
   /// `can lose 1`, or what is wrong. With a broken link, it depends on which member is lost.
   var spareText: String {
     guard spareMembers >= 0 else { return missingQuorum }
-    return spareMembers > 0 && hasBrokenPeerLink ? "link broken" : "can lose \(spareMembers)"
+    return isSpareInDoubt ? "link broken" : "can lose \(spareMembers)"
   }
 
-  private var hasBrokenPeerLink: Bool {
-    faults.contains { fault in
+  private var isSpareInDoubt: Bool {
+    guard spareMembers > 0 else { return false }
+    return faults.contains { fault in
       guard case .link(let from, let to, _) = fault.target else { return false }
       if case .delay = fault.effect { return false }
       return [from, to].allSatisfy { name in members.contains { $0.name == name } }
@@ -41,7 +42,7 @@ extension Observation {
   /// `3 members, 3 healthy, quorum 2, can lose 1 more`.
   package var quorumText: String {
     if let splitText { return splitText }
-    let isCounted = spareMembers >= 0 && !hasBrokenPeerLink
+    let isCounted = spareMembers >= 0 && !isSpareInDoubt
     let rest = alarmText ?? spareText + (isCounted ? " more" : "")
     let size =
       learners == 0

@@ -391,6 +391,15 @@ import Testing
     #expect(desk.text.contains("Cut one way: master-1 to"))
   }
 
+  @Test("no member is promised as spare while two followers cannot reach each other")
+  func noSpareOverLinks() throws {
+    var desk = Desk(width: 120, height: 40)
+    let leader = try #require(desk.state.timeline.world.leaders(of: "etcd").first)
+    let others = ["master-1", "master-2", "master-3"].filter { $0 != leader }
+    desk.command("fail link/\(others[0])/\(others[1]) cut")
+    #expect(desk.text.contains("quorum 2, link broken"), "\(desk.text)")
+  }
+
   @Test("what a fault costs etcd is known of cut links too")
   func quorumOverLinks() throws {
     var desk = Desk(width: 120, height: 40)
