@@ -234,6 +234,8 @@ extension AppState {
 
   /// The real microseconds between two refreshes during a boot or a seek, and of a crowded cluster.
   package var slowInterval: UInt64 {
+    // There, a refresh each second would be a tenth of the wait.
+    if status.clock.isSeeking, observation.isCrowded { return 2_000_000 }
     let isSlow = status.clock.isSeeking || status.opening.isBooting && observation.isCrowded
     return isSlow ? 1_000_000 : 250_000
   }
