@@ -42,7 +42,8 @@ import Testing
     try ada.see("kind: ConfigMap")
     try expectCopy()
     try ada.picture("page-copy")
-    // Scene 5 has no terminal of its own.
+    // The screen stands still while text is selected. Scene 5 has no terminal of its own.
+    try ada.press("Escape")
     try teacher.command("scene 5", expecting: "everyone is at")
     try ada.see("What state is the pod in")
     try ada.press("Escape", "$")
