@@ -55,16 +55,23 @@ struct RequestWatch {
   /// Time for a change of a pod to reach kube-proxy's rules, even while the client is throttled.
   static let routingDelay: Span = .seconds(5)
   private static let longestPause: Span = .seconds(2)
+  /// What follows from a record without making another, such as an expired DNS answer, comes by then.
+  private static let aftermath: Span = .seconds(35)
+  /// After that, a proxy that works is called only this often. Each call sends real requests.
+  private static let pauseAtRest: Span = .seconds(10)
 
   private let entrances: [Entrance]
   private let indirect: [Int]
   /// By position in `entrances`.
   private var records: [Int: Record] = [:]
   private var lastRecord: TraceID
+  /// When anything but a heartbeat was last recorded.
+  private var lastNewsAt: Tick
 
   init(_ entrances: [Entrance], in world: World) {
     self.entrances = entrances
     lastRecord = TraceID(world.trace.total)
+    lastNewsAt = world.now
     indirect = entrances.indices.filter { entrances[$0].isIndirect }
   }
 
@@ -156,11 +163,19 @@ struct RequestWatch {
 
   private mutating func noteNews(in world: World) {
     defer { lastRecord = TraceID(world.trace.total) }
-    guard records.values.contains(where: \.waitsForNews),
+    guard !indirect.isEmpty || records.values.contains(where: \.waitsForNews),
       world.trace.after(lastRecord).contains(where: { !$0.record.note.isRoutine })
     else { return }
     for position in records.values.indices { records.values[position].waitsForNews = false }
+    if isAtRest(at: world.now) {
+      for place in indirect where records[place]?.isFailing == false {
+        records[place]?.nextCall = world.now
+      }
+    }
+    lastNewsAt = world.now
   }
+
+  private func isAtRest(at now: Tick) -> Bool { now - lastNewsAt >= Self.aftermath }
 
   private func newRecord(of place: Int, at now: Tick) -> Record {
     Record(parts: entrances[place].parts.map { _ in PartRecord() }, changedAt: now)
@@ -204,6 +219,7 @@ struct RequestWatch {
   private func nextCall(after record: Record, isIndirect: Bool, at now: Tick) -> Tick? {
     let quiet = now - record.changedAt
     if record.isFailing { return now + max(min(quiet / 4, Self.longestPause), quiet / 10) }
+    if isIndirect, quiet >= Self.aftermath, isAtRest(at: now) { return now + Self.pauseAtRest }
     return quiet < Self.routingDelay || isIndirect ? now + min(quiet, Self.longestPause) : nil
   }
 }
