@@ -121,12 +121,12 @@
     }
 
     private mutating func playFirstLesson() throws {
-      for _ in 0..<3 {
+      for scene in 1...3 {
         try press("b", "page-down")
         try type(":get pods -o wide")
         try press("enter", "esc", "page-down")
         try rest(1_000)
-        try press("page-down")
+        try open(scene: scene + 1)
       }
       try type("kubectl expose deployment web --port=80", from: Self.afterPrompt)
       try press("enter", "page-down", "page-down")
@@ -143,12 +143,18 @@
         try type(line, from: Self.afterPrompt)
         try press("enter")
       }
-      try press("page-down")
+      try open(scene: 2)
       try rest(1_000)
       try type("ssh master-1", from: Self.afterPrompt)
       try press("enter")
       try rest(1_000)
       try type("ls /etc/kubernetes/manifests", from: " root@master-1:~# ".count)
+      try press("enter")
+    }
+
+    /// How many presses of PgDn would lead there depends on the machine's speed.
+    private mutating func open(scene: Int) throws {
+      for key in ":lesson \(scene)" { try press(String(key)) }
       try press("enter")
     }
 
