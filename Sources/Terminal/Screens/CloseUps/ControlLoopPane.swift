@@ -111,7 +111,7 @@ struct ControlLoopPane {
     let tolerated = wait.map { "tolerated for \(context.timeLeft(of: $0.countdown))" }
     return Loop(
       name: "taint eviction", watched: "nodes' taints",
-      comparison: tolerated ?? (isTainted ? "no longer tolerated" : "none evicts"),
+      comparison: tolerated ?? (isTainted ? "no longer tolerated" : "no eviction is due"),
       hasGap: wait != nil
     ) { if case .evicts = $0 { "deletes the pod" } else { nil } }
   }
