@@ -41,6 +41,7 @@ extension ClusterSession {
     options.world = replacement.world
     options.speed = speed
     options.isPaused = true
+    options.keepsHistory = history.samples
     var fresh: ClusterSession = ClusterSession(options)
     fresh.playhead = Playhead(replacement)
     fresh.activity.lesson = activity.lesson

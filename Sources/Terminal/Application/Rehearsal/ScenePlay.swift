@@ -20,6 +20,7 @@ struct ScenePlay {
     // The scene replaces this cluster at once, so it need not have run.
     options.session.world = World(player.start.world.spec)
     scene = player.scene
+    options.session.keepsHistory = scene.mayShowGraphs
     app = App(options)
     app.state.screenSize = size
     app.play(player)
@@ -74,4 +75,9 @@ struct ScenePlay {
   private mutating func runToPause() {
     while app.session.isRunning { app.advance(now: app.state.realNow + 1) { true } }
   }
+}
+
+extension Scene {
+  /// A stage has none, and only a key would lead away from it.
+  fileprivate var mayShowGraphs: Bool { stage == nil || view != .overview || !keys.isEmpty }
 }
