@@ -130,7 +130,7 @@ package struct LessonPage {
     var narrow: Still?
     if phone.state.showsPicture {
       let frame = self.frame(of: &phone)
-      narrow = still(frame, of: phone, isOnPhone: true, moves: wide.travel != .null)
+      narrow = still(frame, of: phone, isOnPhone: true, moves: moves)
     }
     let text = SpokenPicture(frame, rows: Self.pictureRows(of: frame.buffer, in: app)).lines
     return .fields([
