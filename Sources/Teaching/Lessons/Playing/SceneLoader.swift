@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import KubeAPI
 import Manifests
 import Scenarios
 
@@ -71,6 +72,7 @@ public struct SceneLoader: Sendable {
   private mutating func proceed(toward index: Int, while hasTime: () -> Bool)
     throws(ManifestProblem)
   {
+    if let start = startOfTwin(of: index) { return starts[index] = start }
     var run = firstMissingPart(before: index)
     if let begun = unfinished.take(), begun.part == run.part { run = begun }
     repeat { run.script.step(on: &run.world) } while !run.script.isFinished && hasTime()
@@ -84,6 +86,16 @@ public struct SceneLoader: Sendable {
     case .setup(let scene): starts[scene] = position
     case .model(let scene): ends[scene] = position
     }
+  }
+
+  /// That of another scene which runs the same setup on the same new cluster, if it has been opened.
+  private func startOfTwin(of index: Int) -> Position? {
+    guard let own = cluster(of: index) else { return nil }
+    func setup(of scene: Int) -> [JSONValue] { lesson.scenes[scene].setup.map(\.tree.json) }
+    let twin = lesson.scenes.indices.first {
+      starts[$0] != nil && cluster(of: $0) == own && setup(of: $0) == setup(of: index)
+    }
+    return twin.flatMap { starts[$0] }
   }
 
   /// What a scene's setup starts from; nil until the scene before it has been played.
