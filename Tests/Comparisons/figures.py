@@ -56,6 +56,9 @@ BENCHMARKS = [
     Benchmark("frame-200x60-1000-nodes", "Draws 1,000 workers and 10,000 pods", DRAWING),
     Benchmark("applications-100", "Shows 100 Deployments starting",
               "{dashboardRatio:.1f} times the CPU time of the simulation alone"),
+    Benchmark("waits", "Times the keys that make you wait, here with 80 workloads",
+              "`N` {workloads80Commands30[next]:,} ms, `}}` {workloads80Commands30[skip]:,} ms, "
+              "undo {workloads80Commands30[undo]:,} ms, `w` {workloads80Commands30[why]:,} ms"),
     Benchmark("converge-services", "Starts 100 workers, 3,000 pods and 300 Services",
               CPU_AND_MEMORY),
     Benchmark("converge-1000", "Starts 1,000 workers and 10,000 pods", CPU_AND_MEMORY),
