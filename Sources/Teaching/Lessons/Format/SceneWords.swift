@@ -60,10 +60,12 @@ extension Scene {
 
   /// Whether the task is done by typing, and not with keys.
   package var asksForCommand: Bool {
+    // Every frame asks, so the text is searched last.
+    guard !hasSteps else { return true }
+    guard let task else { return false }
     let keyVerbs = ["move", "fail", "heal", "wait", "until", "expect", "let"]
-    let quotesCommand = ([task ?? ""] + hints).contains { $0.contains(/(^|[\s`]):[a-z]/) }
-    return hasSteps
-      || task != nil && (quotesCommand || solution.contains { !keyVerbs.contains($0.verb) })
+    return solution.contains { !keyVerbs.contains($0.verb) }
+      || ([task] + hints).contains { $0.contains(/(^|[\s`]):[a-z]/) }
   }
 
   /// Whether the task's own words make it a puzzle.

@@ -125,7 +125,9 @@ struct Narration {
 
   /// The later rows of a list's item hang under its first word.
   private func item(_ paragraph: String, _ role: Role) -> [Line] {
-    guard let bullet = paragraph.prefixMatch(of: /\s*(?:[-*]|\d+\.)\s/)?.0,
+    // A pattern is compiled each time that it is used, and most paragraphs begin with a word.
+    guard paragraph.first?.isLetter != true,
+      let bullet = paragraph.prefixMatch(of: /\s*(?:[-*]|\d+\.)\s/)?.0,
       bullet.count < columns / 2
     else { return wrap(paragraph, role) }
     return hanging(String(paragraph.dropFirst(bullet.count)), role, from: String(bullet))
