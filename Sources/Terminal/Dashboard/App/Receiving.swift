@@ -242,7 +242,9 @@ extension AppState {
 
   /// Whether the snapshot is a moment old, and nothing that a viewer could follow has happened since.
   private var isNearlyFresh: Bool {
-    guard !drawsOnlySnapshot else {
+    // In the lab the clock runs while the learner types, and each key would read the cluster again.
+    let isInLab = screen == .overview && lesson?.scene.hasSteps == true
+    guard !drawsOnlySnapshot, !isInLab else {
       // A step that is held may be that of an election, whose votes are seen in flight.
       let followsMessages = status.story.guided?.tempo.isHolding ?? status.isSlow
       return snapshot.lacksOnlyHousekeeping(of: timeline)
