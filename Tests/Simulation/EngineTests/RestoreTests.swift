@@ -179,6 +179,16 @@ struct RestoreTests {
     }
   }
 
+  @Test func aReportGivesTheBumpedRevision() throws {
+    var world = try World.booted(workers: 2)
+    let saved = try #require(world.etcdState(on: "master-1")).store.revision
+    try Self.restoreAll(&world, Self.snapshot(world), bump: 1000)
+    let report = try #require(world.restores.last)
+    let basis = try #require(world.trace[report.record]?.record.note.basis)
+    let revision = Basis.Input("revision after the restore", .count(Int(saved) + 1000), .server)
+    #expect(basis.inputs.contains(revision))
+  }
+
   @Test(.enabled(if: Repository.playsLongTests)) func aRestoreIsReplayed() throws {
     let (world, bytes) = try Self.prepared()
     var timeline = Timeline(world)

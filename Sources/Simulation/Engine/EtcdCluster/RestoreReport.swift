@@ -32,7 +32,7 @@ public final class RestoreReport: Sendable {
 
   /// The difference between the previous cluster and the snapshot.
   struct Difference {
-    let snapshotRevision: Int64
+    let revisionAfter: Int64
     let revisionBefore: Int64
     let losses: [Loss]
     let routine: Int
@@ -42,7 +42,8 @@ public final class RestoreReport: Sendable {
   public let record: TraceID
   public let at: Tick
   public let host: String
-  public let snapshotRevision: Int64
+  /// The snapshot's revision, plus any `--bump-revision`.
+  public let revisionAfter: Int64
   /// The cluster's latest revision before the restore.
   public let revisionBefore: Int64
   /// Excludes heartbeats and Events, which are only counted in `routine`.
@@ -54,7 +55,7 @@ public final class RestoreReport: Sendable {
     self.record = record
     self.at = at
     host = restore.host
-    snapshotRevision = difference.snapshotRevision
+    revisionAfter = difference.revisionAfter
     revisionBefore = difference.revisionBefore
     losses = difference.losses
     routine = difference.routine
@@ -108,7 +109,7 @@ extension RestoreReport.Difference {
         at.new += 1
       }
     }
-    snapshotRevision = restored.revision
+    revisionAfter = restored.revision
     revisionBefore = before.revision
     self.losses = losses
     self.routine = routine
@@ -120,7 +121,7 @@ extension RestoreReport.Difference {
       "etcdutl snapshot restore",
       inputs: [
         Basis.Input("newest revision before", .count(Int(revisionBefore)), .server),
-        Basis.Input("revision of the snapshot", .count(Int(snapshotRevision)), .server),
+        Basis.Input("revision after the restore", .count(Int(revisionAfter)), .server),
         Basis.Input("heartbeats and Events between them", .count(routine), .server),
       ],
       alternatives: losses.prefix(40).map {

@@ -142,7 +142,7 @@ struct ServiceDiagnosis {
       return false
     }
     return world.object(reference.kind, reference.key)?.resourceVersion ?? 0
-      <= report.snapshotRevision
+      <= report.revisionAfter
   }
 
   /// Why a backend to which a proxy routes no longer listens; nil if its pod is up.

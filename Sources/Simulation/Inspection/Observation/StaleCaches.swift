@@ -72,7 +72,7 @@ package struct StaleCaches {
     return restore.losses.contains { loss in
       loss.kind == .changed && loss.object.kind == .endpointSlice
         && world.object(.endpointSlice, loss.object.key)?.resourceVersion ?? .max
-          <= restore.snapshotRevision
+          <= restore.revisionAfter
     }
   }
 }
