@@ -48,4 +48,13 @@ import Testing
       #expect(try !loader.playModel(index).run.passed, "scene \(index + 1)")
     }
   }
+
+  /// With this seed, etcd-2 leads, and tries to hand over to etcd-1, which has just stopped.
+  @Test func theQuorumTaskWaitsForALeaderThatIsSlowToStop() throws {
+    var lesson = try LessonLibrary.load("L06")
+    lesson.seed = 2
+    let index = try #require(lesson.scenes.firstIndex { $0.title == "Five members" })
+    var loader = SceneLoader(lesson)
+    #expect(try loader.playModel(index).run.passed)
+  }
 }

@@ -110,7 +110,7 @@ scenes:
     focus: [3 healthy, quorum 3, can lose 0 more]
     say: This cluster has five members.
     task: Stop as many as you can without stopping writes. Use `ssh etcd-1 systemctl stop etcd` and so on.
-    earlierDigests: "d62d37660ac717f4"
+    earlierDigests: ["d62d37660ac717f4", "9aeb218927ae28e0"]
     puzzle: true
     hints:
       - Writes need more than half of the five members.
@@ -119,7 +119,8 @@ scenes:
       - {ssh: etcd-1, run: systemctl stop etcd}
       - {ssh: etcd-2, run: systemctl stop etcd}
     run:
-      - wait: 6s
+      # A leader that hands over to a member that has just stopped gives up only after 7s.
+      - wait: 12s
       - {check: Exactly a quorum is left, that: {etcd: {healthy: 3, quorum: true}}}
       - {check: etcd has a leader, that: {leader: etcd}}
       - {etcdctl: put /failed two, show: true}
