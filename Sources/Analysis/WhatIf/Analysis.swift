@@ -32,6 +32,8 @@ package final class Analysis: Sendable {
   /// The result of `start`, once it is there.
   package var report: Report? { state.withLock { $0.report } }
 
+  package var isInterrupted: Bool { isCancelled.load(ordering: .relaxed) }
+
   /// Safe in a signal handler.
   package func cancel() { isCancelled.store(true, ordering: .relaxed) }
 

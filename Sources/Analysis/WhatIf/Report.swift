@@ -23,6 +23,7 @@ package struct Report: Sendable, Equatable {
   package var check: Check?
   /// The folders with Kubernetes objects that were not read.
   package var unreadFolders: [String] = []
+  package var isInterrupted: Bool = false
   /// Nil unless a change was applied.
   private(set) var changes: [Change]?
   let span: Span
@@ -94,7 +95,7 @@ package struct Report: Sendable, Equatable {
   /// The notes, and what was not read.
   var allNotes: [String] { (unreadProblem.map { ["Not judged: \($0)."] } ?? []) + notes }
 
-  package var isComplete: Bool { outcomes.count == total }
+  package var isComplete: Bool { outcomes.count == total && !isInterrupted }
 
   /// The machines whose loss takes a workload or the control plane down, worst first.
   package var criticalMachines: [String] {

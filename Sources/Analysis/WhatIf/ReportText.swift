@@ -71,9 +71,9 @@ extension Report {
     return lines.map { $0.count > 80 ? $0.prefix(77) + "..." : $0 } + (verdict.map { [$0] } ?? [])
   }
 
-  /// Nil without a check.
+  /// Nil without a check, and after an interruption.
   var verdict: String? {
-    guard let check else { return nil }
+    guard let check, isComplete else { return nil }
     let hasZones = outcomes.contains { $0.failure.kind == "zone" }
     let failures = "the loss of each node\(hasZones ? " and zone" : ""), each drain and an upgrade"
     let ports = calledCount == 1 ? "1 port or route" : "\(calledCount) ports and routes"

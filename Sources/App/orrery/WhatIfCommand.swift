@@ -82,6 +82,7 @@ struct WhatIfCommand: ParsableCommand {
       if earlier.isComplete { report.compare(with: earlier) }
     }
     signal(SIGINT, usualInterrupt)
+    report.isInterrupted = Self.analysis.isInterrupted
     switch output {
     case .text:
       StandardStream.output.print(
