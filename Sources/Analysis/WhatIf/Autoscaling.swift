@@ -75,7 +75,7 @@ extension Baseline {
     guard !counts.isEmpty else { return nil }
     scaled.advance(to: scaled.now + .seconds(2))
     scaled.comeToRest(isCancelled: isCancelled)
-    var baseline = Baseline(scaled)
+    var baseline = Baseline(scaled, allowances: allowances)
     baseline.unjudged += refused
     baseline.scaling = counts.listed(limit: 5)
     return baseline

@@ -85,8 +85,11 @@ package struct Baseline: Sendable {
     var budget: (name: String, needed: Int, isFloor: Bool)?
     /// An operator keeps one such pod on each node.
     var isPerNode: Bool = false
+    /// How many of a StatefulSet's members may be lost, if the user has said so.
+    var mayLose: Int?
 
     var isDaemonSet: Bool { controller?.kind == .daemonSet }
+    var isStatefulSet: Bool { controller?.kind == .statefulSet }
     /// Its controller is an operator, which is not simulated.
     var isOperated: Bool { controller == nil && name.kind != "Pod" }
     var isClusterDNS: Bool { controller.map(Baseline.isClusterDNS) == true }
@@ -96,9 +99,11 @@ package struct Baseline: Sendable {
         && service.spec.selector.isSubset(of: labels)
     }
 
-    /// For a StatefulSet of three or more.
+    /// For a StatefulSet of three or more, unless the user has said that it needs none.
     var majority: Int? {
-      controller?.kind == .statefulSet && strength >= 3 ? Majority(of: strength).size : nil
+      guard isStatefulSet, strength >= 3 else { return nil }
+      let size = Majority(of: strength).size
+      return strength - (mayLose ?? 0) < size ? nil : size
     }
   }
 
@@ -126,25 +131,33 @@ package struct Baseline: Sendable {
   /// The minimums of the autoscalers that the manifests have, but the cluster does not.
   let skippedFloors: [ReplicaFloor]
   let floors: [ReplicaFloor]
+  /// Those of the command line, which count instead of an annotation.
+  let allowances: [LossAllowance]
   /// The workloads that `atMinimum` has scaled, in words.
   var scaling: String?
 
   /// - Parameters:
   ///   - world: a cluster that has come to rest.
   ///   - standIns: what was changed in the manifests that the cluster runs.
-  package init(_ world: World, standIns: StandIns? = nil) {
-    self.init(world, notes: standIns?.notes ?? [], skippedFloors: standIns?.skippedFloors ?? [])
+  package init(_ world: World, standIns: StandIns? = nil, allowances: [LossAllowance] = []) {
+    self.init(
+      world, notes: standIns?.notes ?? [], skippedFloors: standIns?.skippedFloors ?? [],
+      allowances: allowances)
     unjudged += standIns?.skippedWorkloads ?? []
   }
 
-  init(_ world: World, notes: [String], skippedFloors: [ReplicaFloor]) {
+  init(
+    _ world: World, notes: [String], skippedFloors: [ReplicaFloor], allowances: [LossAllowance]
+  ) {
     var answering = world
     EntranceSurvey.waitForAnswers(in: &answering)
     self.world = answering
     self.notes = notes
     self.skippedFloors = skippedFloors
+    self.allowances = allowances
     floors = ReplicaFloor.all(in: answering) + skippedFloors
     findControllers()
+    findAllowances()
     findPods()
     findShortfalls()
     findPreemptors()
@@ -209,6 +222,18 @@ package struct Baseline: Sendable {
           name: WorkloadName(object.reference), controller: object.reference,
           annotations: object.metadata.annotations,
           labels: object.workload?.template.metadata.labels ?? StringMap()))
+    }
+  }
+
+  private mutating func findAllowances() {
+    for (index, workload) in workloads.enumerated() where workload.isStatefulSet {
+      let written = workload.annotations[LossAllowance.annotation]
+      let given = allowances.last { $0.statefulSet == workload.controller?.key }
+      workloads[index].mayLose = given?.count ?? written.flatMap(LossAllowance.count)
+      guard let written, workloads[index].mayLose == nil else { continue }
+      notes.append(
+        "\(workload.name.text) has \(LossAllowance.annotation): \"\(written)\", which is no number of "
+          + "members, and so does not count.")
     }
   }
 

@@ -10,11 +10,12 @@ package struct Check: Sendable, Equatable {
     let workload: WorkloadName
   }
 
-  /// A finding of an earlier report.
-  private struct Known: Equatable {
+  /// What a check asks of a finding, also of one in an earlier report.
+  private struct Harm: Equatable {
     let severity: Severity
     let outage: Span
     let isLasting: Bool
+    let blocksDrain: Bool
 
     func covers(_ finding: Impact) -> Bool {
       guard finding.outage > .zero || finding.isLasting else { return finding.severity == severity }
@@ -28,7 +29,7 @@ package struct Check: Sendable, Equatable {
   /// Whether blocked drains fail too.
   let isStrict: Bool
   /// The findings that failed in an earlier report.
-  private var known: [Topic: [Known]] = [:]
+  private var known: [Topic: [Harm]] = [:]
   private var knownUnjudged: Set<WorkloadName> = []
 
   package init(limit: Span, isStrict: Bool = false) {
@@ -53,11 +54,12 @@ package struct Check: Sendable, Equatable {
         let seconds = (entry["outageSeconds"] ?? entry["downSeconds"])?.integerValue ?? 0
         let isLasting =
           entry["lasting"].map { $0 == .bool(true) } ?? (seconds > 0 && !entry.isTrue("recovers"))
-        let earlier = Known(
+        let earlier = Harm(
           severity: Severity(rawValue: entry.string("severity")) ?? .down,
           outage: .seconds(Int(clamping: min(max(seconds, 0), Self.longestSeconds))),
-          isLasting: isLasting)
-        guard exceeds(earlier.severity, earlier.outage, isLasting: isLasting) else { continue }
+          isLasting: isLasting,
+          blocksDrain: entry.isTrue("blocksDrain") || entry.string("severity") == "blocksDrain")
+        guard exceeds(earlier) else { continue }
         known[Topic(kind: kind, workload: name(entry)), default: []].append(earlier)
       }
     }
@@ -68,15 +70,16 @@ package struct Check: Sendable, Equatable {
   /// More than any trial lasts, and little enough for a `Span`.
   private static let longestSeconds: Int64 = 1_000_000_000
 
-  private func exceeds(_ severity: Severity, _ outage: Span, isLasting: Bool) -> Bool {
-    isLasting || Span.seconds(outage.secondsRoundedUp) > limit || severity == .unknown
-      || isStrict && severity == .blocksDrain
+  private func exceeds(_ harm: Harm) -> Bool {
+    harm.isLasting || Span.seconds(harm.outage.secondsRoundedUp) > limit
+      || harm.severity == .unknown || isStrict && harm.blocksDrain
   }
 
   func fails(_ finding: Impact, in failure: SingleFailure) -> Bool {
-    guard finding.accepted == nil,
-      exceeds(finding.severity, finding.outage, isLasting: finding.isLasting)
-    else { return false }
+    let harm = Harm(
+      severity: finding.severity, outage: finding.outage, isLasting: finding.isLasting,
+      blocksDrain: finding.blocksDrain)
+    guard finding.accepted == nil, exceeds(harm) else { return false }
     let earlier = known[Topic(kind: failure.kind, workload: finding.workload)] ?? []
     return !earlier.contains { $0.covers(finding) }
   }

@@ -76,6 +76,7 @@ extension Trial {
       finding.cause = ["The controller of \(workload.name.kind) is not simulated."]
     } else {
       judge(&finding, entry, workload)
+      if let members = entry.members { finding.add(members, of: workload) }
       let silent = baseline.entrances.indices.filter(requests.isSilent)
       let deadWebhook = finding.isLasting ? webhook(servedBy: silent) : nil
       finding.cause = cause(of: finding, entry, workload, canEvict: deadWebhook == nil)

@@ -8,6 +8,8 @@ package enum Severity: String, Sendable, Comparable, CaseIterable {
   /// An operator would decide.
   case unknown
   case blocksDrain, staysShort, belowBudget
+  /// A StatefulSet goes without more members than the user has said it may lose.
+  case losesMember
   /// Some requests fail for longer than it takes to notice a dead node.
   case partlyDown
   case controlPlaneDown, losesMajority, down, staysDown
@@ -55,6 +57,8 @@ package struct Impact: Sendable, Equatable {
   var wasRemedyTried: Bool = false
   /// The reason in its `orrery/accept` annotation.
   var accepted: String?
+  /// What the user could state of a StatefulSet about which they have said nothing.
+  var missingAllowance: LossAllowance?
 
   package var downSeconds: Int { down.secondsRoundedUp }
 

@@ -34,7 +34,8 @@ struct RemedySearch {
       world.advance(to: world.now + .seconds(2))
       world.comeToRest(isCancelled: isCancelled)
       guard HarmCheck(world).harm(since: baseline.world) == nil else { continue }
-      let changed = Baseline(world, notes: [], skippedFloors: baseline.skippedFloors)
+      let changed = Baseline(
+        world, notes: [], skippedFloors: baseline.skippedFloors, allowances: baseline.allowances)
       // A change that keeps replicas from starting is no remedy.
       guard let patched = changed.workloads.first(where: { $0.name == workload.name }),
         patched.strength >= patched.controller.flatMap(world.desiredReplicas) ?? 1
@@ -96,6 +97,9 @@ struct RemedySearch {
         "selector"],
       selector["matchLabels"] != nil
     else { return [] }
+    // Wherever the members run, a failure takes one.
+    let losesOnlyOne = finding.severity == .losesMember && finding.missingAllowance != nil
+    guard !losesOnlyOne || finding.blocksDrain else { return [] }
     let isEviction = failure.kind == "drain" || failure == .upgrade
     let budgets = baseline.world.objects(.podDisruptionBudget).map(PodDisruptionBudget.init).filter
     { $0.covers(pod) }

@@ -37,6 +37,8 @@ package struct Report: Sendable, Equatable {
   /// How many Services have pods that are only taken to answer.
   let assumedCount: Int
   let hasPeerServices: Bool
+  /// What the user has said of StatefulSets, in an annotation or on the command line.
+  let allowances: [LossAllowance]
 
   /// - Parameter minimum: the cluster at its autoscalers' minimum, if that was tried too.
   init(
@@ -78,6 +80,10 @@ package struct Report: Sendable, Equatable {
     calledCount = calledCounts.max() ?? 0
     assumedCount = tried.map(\.assumedCount).max() ?? 0
     hasPeerServices = tried.contains(where: \.hasPeerServices)
+    allowances = baseline.workloads.filter { isWanted($0.name) }.compactMap { workload in
+      guard let count = workload.mayLose, let key = workload.controller?.key else { return nil }
+      return LossAllowance(key, count: count)
+    }
     let judged = tried.flatMap(\.workloads).filter {
       $0.strength > 0 && isWanted($0.name)
         && (!$0.isClusterDNS || !baseline.world.spec.preload.isEmpty)

@@ -57,9 +57,9 @@ extension Report {
         ("recovers", .bool(finding.recovers)),
         ("severity", .string(finding.severity.rawValue)), ("verdict", .string(finding.verdict)),
         ("outageSeconds", .integer(Int64(finding.outage.secondsRoundedUp))),
-        ("lasting", .bool(finding.isLasting)),
+        ("lasting", .bool(finding.isLasting)), ("blocksDrain", .bool(finding.blocksDrain)),
         ("lostRequests", .integer(Int64(finding.lostRequests))), ("cause", finding.cause.json),
-        ("remedy", remedy),
+        ("remedy", remedy), ("flag", finding.missingAllowance.map { .string($0.flag) }),
         ("accepted", finding.accepted.map(JSONValue.string)),
         ("fails", .bool(fails(finding, in: failure))),
       ])

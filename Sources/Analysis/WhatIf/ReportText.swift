@@ -15,7 +15,7 @@ extension Report {
 
   package var lines: [Line] { summary.map(Line.plain) + body }
 
-  /// At most 22 lines of 80 columns, and then the verdict.
+  /// At most 23 lines of 80 columns, and then the verdict.
   var summary: [String] {
     let classes: [(Severity, String)] = [
       (.staysDown, "a workload is down and does not recover"),
@@ -23,6 +23,7 @@ extension Report {
       (.losesMajority, "a StatefulSet loses its majority"),
       (.controlPlaneDown, "the control plane is down"),
       (.partlyDown, "some requests keep failing"),
+      (.losesMember, "a StatefulSet loses a member that it may need"),
       (.belowBudget, "a workload falls below its budget"),
       (.staysShort, "a workload stays short of replicas"),
       (.blocksDrain, "the drain is blocked"),
@@ -83,8 +84,10 @@ extension Report {
     let retried =
       hasPeerServices
       ? "a StatefulSet's members skip the peers that do not answer, " : ""
+    let stated = allowances.map { "\($0.statefulSet.text) may lose \(counted($0.count, "member"))" }
     return "The check \(breach == nil ? "passes" : "fails") at \(check.limit.brief). "
       + "Tried: \(failures), with requests to \(ports). "
+      + (stated.isEmpty ? "" : "You have said that \(stated.listed(limit: 8)). ")
       + "Assumed: \(unsimulated)\(retried)a workload without a Service works once it is Ready, "
       + "and only a simulated proxy needs another workload."
   }
@@ -218,6 +221,13 @@ extension Impact {
   var details: [(label: String, text: String)] {
     var lines = cause.enumerated().map { (label: $0 == 0 ? "cause" : "", text: $1) }
     if let accepted { return lines + [("accepted", accepted)] }
+    if let allowance = missingAllowance {
+      lines += [
+        ("unknown", "Its members may be shards, a primary and its replicas, or a quorum."),
+        ("", "If it works with one member lost, add \(allowance.flag)"),
+        ("", "or give it the annotation \(LossAllowance.annotation): \"\(allowance.count)\""),
+      ]
+    }
     if let remedy {
       let caveat = workload.kind == "StatefulSet" && remedy.addsReplicas
       let steps =
@@ -229,7 +239,7 @@ extension Impact {
         steps.enumerated().map { ($0 == 0 ? "remedy" : "", $1) } + [
           ("result", "With that, on a copy: " + remedy.result)
         ]
-    } else if severity >= .blocksDrain, !workload.takesRequests {
+    } else if severity >= .blocksDrain, !workload.takesRequests, missingAllowance == nil {
       lines.append(
         (
           "remedy",

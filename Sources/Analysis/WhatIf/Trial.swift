@@ -24,6 +24,8 @@ struct Trial {
     var down: Streak = Streak()
     var belowMajority: Streak = Streak()
     var belowBudget: Streak = Streak()
+    /// Nil unless it is a StatefulSet.
+    var members: MemberLoss?
     /// What Why said about each long wait while the workload was down.
     var delays: [WhyNot] = []
     var explainedAt: Tick = .zero
@@ -138,7 +140,7 @@ struct Trial {
     watched.append(
       Watched(
         index: index, replicas: workload.replicas, wanted: workload.strength, changedAt: world.now,
-        fewest: workload.strength))
+        fewest: workload.strength, members: workload.memberLoss(in: baseline.world)))
     return watched.count - 1
   }
 
@@ -204,6 +206,7 @@ struct Trial {
     entry.down.holds = serving.isEmpty && (entry.wanted > 0 || workload.isDaemonSet)
     entry.belowMajority.holds = serving.count < workload.majority ?? 0
     entry.belowBudget.holds = staying < workload.budget?.needed ?? 0
+    entry.members?.note(serving: serving.map(\.pod.key.name), wanted: entry.wanted)
     entry.missing = max(0, entry.wanted - staying)
     entry.fewest = min(entry.fewest, workload.strength - entry.missing)
     watched[position] = entry
@@ -226,6 +229,7 @@ struct Trial {
       watched[position].down.add(span)
       watched[position].belowMajority.add(span)
       watched[position].belowBudget.add(span)
+      watched[position].members?.add(span)
     }
   }
 

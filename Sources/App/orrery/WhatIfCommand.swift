@@ -33,6 +33,11 @@ struct WhatIfCommand: ParsableCommand {
       "Accept the findings of this earlier JSON report, unless they have grown.", valueName: "file")
   )
   var baseline: String?
+  @Option(
+    help: ArgumentHelp(
+      "Say how many members of a StatefulSet may be lost, as db=1 or shop/db=1. It can be repeated.",
+      valueName: "name=count"))
+  var mayLose: [String] = []
   @Flag(help: "Also fail on blocked drains.") var strict: Bool = false
   @Option(
     help: ArgumentHelp(
@@ -54,6 +59,7 @@ struct WhatIfCommand: ParsableCommand {
 
   func run() throws {
     let check = check
+    let allowances = allowances
     let length = span.map { Span.option("--for", $0, allowsZero: false) } ?? Analysis.defaultSpan
     let input = InputFiles(files, cluster: cluster, options: manifests)
     for notice in input.notices { Failure.warn(notice) }
@@ -62,6 +68,9 @@ struct WhatIfCommand: ParsableCommand {
     let namespaces = only?.split(separator: ",").map(String.init) ?? []
     for name in namespaces where world.object(.namespace, ObjectKey(name: name)) == nil {
       Failure.badInput("--only \(name): the cluster has no such namespace")
+    }
+    for key in allowances.map(\.statefulSet) where world.object(.statefulSet, key) == nil {
+      Failure.badInput("--may-lose: the namespace \(key.namespace) has no StatefulSet \(key.name)")
     }
     let usualInterrupt = signal(SIGINT) { _ in WhatIfCommand.analysis.cancel() }
     func analyse(_ baseline: Baseline, triesRemedies: Bool) -> Report {
@@ -72,13 +81,15 @@ struct WhatIfCommand: ParsableCommand {
         triesRemedies: triesRemedies
       ) { progress?.update($0.text) }
     }
-    var report = analyse(Baseline(world, standIns: prepared), triesRemedies: true)
+    var report = analyse(
+      Baseline(world, standIns: prepared, allowances: allowances), triesRemedies: true)
     report.check = check
     report.unreadFolders = UnreadFiles(below: files, read: input.paths).folders
     if input.isChange, report.isComplete {
       var unchanged = input.scenario
       unchanged.steps.removeLast(input.manifestSteps)
-      let earlier = analyse(Baseline(ScenarioRunner.atRest(unchanged).world), triesRemedies: false)
+      let before = Baseline(ScenarioRunner.atRest(unchanged).world, allowances: allowances)
+      let earlier = analyse(before, triesRemedies: false)
       if earlier.isComplete { report.compare(with: earlier) }
     }
     signal(SIGINT, usualInterrupt)
@@ -104,6 +115,14 @@ struct WhatIfCommand: ParsableCommand {
 
   private static let usualLimit: String = "60s"
 
+  private var allowances: [LossAllowance] {
+    mayLose.map { text in
+      guard let given = LossAllowance(text, defaultNamespace: manifests.namespace ?? "default")
+      else { Failure.badInput("--may-lose \(text): expected a StatefulSet and a number, as db=1") }
+      return given
+    }
+  }
+
   /// Nil unless a flag asks for one.
   private var check: Check? {
     guard maxDown != nil || baseline != nil || strict || output == .junit else { return nil }
@@ -122,7 +141,7 @@ struct WhatIfCommand: ParsableCommand {
 
   /// This command line without the subcommand and the flags that only it has.
   private var dashboardCommand: String {
-    let own = ["--output", "--max-down", "--for", "--threads", "--baseline", "--only"]
+    let own = ["--output", "--max-down", "--for", "--threads", "--baseline", "--only", "--may-lose"]
     var (kept, rest) = (["orrery"], CommandLine.arguments.dropFirst(2))
     while let word = rest.popFirst() {
       if own.contains(word) {

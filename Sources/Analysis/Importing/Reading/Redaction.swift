@@ -108,7 +108,7 @@ enum Redaction {
       json.editMap(at: "metadata.annotations") { $0[StorageAnnotation.defaultClass] = isDefault }
     }
     for field in full[at: "metadata.annotations"]?.objectValue?.fields ?? []
-    where field.key.hasPrefix("orrery/accept") {
+    where field.key.hasPrefix("orrery/accept") || field.key == "orrery/may-lose" {
       json.editMap(at: "metadata.annotations") { $0[field.key] = field.value }
     }
     if let path = kind == .pod ? "spec" : kind.templatePath.map({ $0 + ".spec" }),
