@@ -349,8 +349,9 @@ let package: Package = Package(
     module(
       "Analysis/WhatIf",
       [
-        "Basics", "ControllerRuntime", "Engine", "Explain", "Inspection", "KubeAPI", "Kubectl",
-        "MVCC", "Manifests", "Platform", "Scenarios", "SimulationKernel", "Troubleshooting",
+        "Basics", "ContainerModel", "ControllerRuntime", "Engine", "Explain", "Inspection",
+        "KubeAPI", "KubeProxy", "Kubectl", "MVCC", "Manifests", "Platform", "Scenarios",
+        "SimulationKernel", "Troubleshooting",
       ]),
     data("Teaching/LessonFiles", exclude: ["data", "drills", "page"]),
     module(

@@ -330,12 +330,16 @@ package struct Baseline: Sendable {
     assumedCount = survey.assumedCount
     hasPeerServices = survey.hasPeerServices
     unjudged += survey.unjudged
+    if !survey.unreachedLocations.isEmpty {
+      notes.append(
+        "Not tried, because Orrery has found no request that the proxy passes on: the location "
+          + survey.unreachedLocations.listed(limit: 8) + ".")
+    }
     for (place, entrance) in entrances.enumerated() {
       for index in entrance.members {
         workloads[index].entrances.append(place)
-        guard entrance.object.service?.isAlias == false, entrance.isServed(by: index) else {
-          continue
-        }
+        let isOwnService = entrance.object.service?.isAlias == false && entrance.location == nil
+        guard isOwnService, entrance.isServed(by: index) else { continue }
         workloads[index].services.append(place)
       }
     }

@@ -1,3 +1,4 @@
+import ContainerModel
 import Inspection
 import KubeAPI
 
@@ -32,6 +33,8 @@ struct Entrance: Sendable {
   let isIndirect: Bool
   /// The Jobs that it serves, if no other workload is behind it.
   let jobs: [ObjectKey]
+  /// What is asked of a Service's proxies. Nil for its front page, and for a route.
+  var location: ProxiedLocation?
 
   var reference: ObjectReference { object.reference }
   var isService: Bool { object.kind == .service }
@@ -76,4 +79,9 @@ struct Exempt: Sendable, Equatable {
 
   let name: WorkloadName
   let reason: Reason
+}
+
+extension ProxiedLocation {
+  /// ` for the location /api/ of shop.example`
+  var words: String { " for the location " + name + (host.map { " of " + $0 } ?? "") }
 }

@@ -24,9 +24,10 @@ extension Trial {
     let members = outage.part.sources.flatMap(\.servers).map { baseline.workloads[$0] }
     let streak = outage.streak
     let port = outage.answer?.port.map { " at port \($0)" } ?? ""
+    let location = entrance.location?.words ?? ""
     var finding = Impact(
       workload: WorkloadName(entrance.reference), severity: outage.severity,
-      effect: (outage.isTotal ? "answers no request" : "fails some requests") + port
+      effect: (outage.isTotal ? "answers no request" : "fails some requests") + location + port
         + (streak.holds ? ", " : " ") + streak.words,
       down: outage.isTotal ? streak.longest : .zero, outage: streak.longest,
       isLasting: streak.holds, recovers: !streak.holds,

@@ -1,7 +1,9 @@
 import Basics
+import ContainerModel
 import Engine
 import Inspection
 import KubeAPI
+import KubeProxy
 
 /// Sends requests to every Service and route before any failure, and sorts them by the result.
 struct EntranceSurvey {
@@ -25,6 +27,8 @@ struct EntranceSurvey {
   private(set) var assumedCount: Int = 0
   /// Whether the clients of any Service are taken to try another address.
   private(set) var hasPeerServices: Bool = false
+  /// The proxies' locations to which no request could be sent, in words.
+  private(set) var unreachedLocations: [String] = []
 
   private let world: World
   private let workloads: [Baseline.Workload]
@@ -96,6 +100,51 @@ struct EntranceSurvey {
         Unjudged(workload: WorkloadName(service.reference), reason: reason, accepted: accepted))
     }
     add(service, answers, found, hasOptionalPorts: service.hasOptionalPorts)
+    surveyLocations(of: service, found, beside: answers)
+  }
+
+  /// Each location that the Service's proxies pass on is an entrance of its own, since it can fail alone.
+  private mutating func surveyLocations(
+    of service: Service, _ found: Surveyed, beside frontPages: [Answer]
+  ) {
+    let firstPort = service.spec.isHeadless ? 1 : 0
+    let byPort = service.spec.ports.map { port in
+      world.backends(of: service.key, portName: port.name).flatMap(otherLocations)
+    }
+    var surveyed: [ProxiedLocation] = []
+    for location in byPort.joined() where !surveyed.contains(location) {
+      surveyed.append(location)
+      guard location.path != nil else {
+        unreachedLocations.append("\(location.name) of \(WorkloadName(service.reference).text)")
+        continue
+      }
+      let answers = sender.answers(of: service.reference, at: location).filter {
+        $0.part >= firstPort && byPort[$0.part - firstPort].contains(location)
+      }
+      let results = answers.map { answer -> (answer: Answer, sources: [Entrance.Source]) in
+        (answer, found.sources[answer.part].map { [$0] } ?? [])
+      }
+      let failing = results.filter { result in
+        frontPages.contains { $0.part == result.answer.part && $0.percent > result.answer.percent }
+      }
+      noteFailure(of: service.boxed, failing, at: location)
+      let parts = results.filter { $0.answer.percent > 0 }.map {
+        Entrance.Part(
+          position: $0.answer.part, expectedPercent: $0.answer.percent, sources: $0.sources)
+      }
+      guard !parts.isEmpty else { continue }
+      entrances.append(
+        Entrance(
+          object: service.boxed, parts: parts, members: found.members, isIndirect: true,
+          jobs: found.jobs, location: location))
+    }
+  }
+
+  /// Those that the requests for its front page do not reach.
+  private func otherLocations(at backend: Backend) -> [ProxiedLocation] {
+    world.proxiedLocations(at: backend).filter {
+      $0.path != "/" || !ErrorPages().isProxy(backend, in: world)
+    }
   }
 
   private func sources(of service: Service, among behind: [Int], _ annotations: [StringMap])
@@ -292,16 +341,17 @@ struct EntranceSurvey {
 
   /// Tells the worst part that nobody has accepted, or else the worst.
   private mutating func noteFailure(
-    of object: APIObject, _ failing: [(answer: Answer, sources: [Entrance.Source])]
+    of object: APIObject, _ failing: [(answer: Answer, sources: [Entrance.Source])],
+    at location: ProxiedLocation? = nil
   ) {
     let workloads = workloads
     let entries = failing.sorted { $0.answer.percent < $1.answer.percent }.map { part -> Unjudged in
       let answer = part.answer
-      let port = answer.port.map { " at port \($0)" } ?? ""
+      let place = (location?.words ?? "") + (answer.port.map { " at port \($0)" } ?? "")
       let share = answer.percent == 0 ? "All requests" : "\(100 - answer.percent)% of the requests"
       return Unjudged(
         workload: WorkloadName(object.reference),
-        reason: "\(share)\(port) fail before any failure: \(answer.reason).",
+        reason: "\(share)\(place) fail before any failure: \(answer.reason).",
         accepted: object.metadata.annotations.acceptance(of: "start")
           ?? part.sources.acceptance(of: "start", among: workloads) { _ in true })
     }

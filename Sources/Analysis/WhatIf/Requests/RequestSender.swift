@@ -1,3 +1,4 @@
+import ContainerModel
 import Engine
 import Inspection
 import KubeAPI
@@ -26,12 +27,25 @@ struct RequestSender {
     guard let object = world.object(target.kind, target.key) else { return [] }
     guard let service = object.service else { return answers(ofRoute: object) }
     switch Alias(service, in: world) {
-    case nil: return reaches(of: service).map { Answer($0) }
+    case nil: return reaches(of: service, Reach.unlimited).map { Answer($0) }
     case .outside?: return []
     case .nowhere?: return [Self.danglingAlias]
     case .inside(let real, let member?, _)?: return answers(ofMember: member, of: real)
     case .inside(let real, nil, _)?: return answers(of: real.reference)
     }
+  }
+
+  /// The same for one location that a Service's proxies pass on.
+  mutating func answers(of target: ObjectReference, at location: ProxiedLocation) -> [Answer] {
+    guard let service = world.object(target.kind, target.key)?.service else { return [] }
+    var limits = Reach.unlimited
+    limits.location = location
+    return reaches(of: service, limits).map { Answer($0) }
+  }
+
+  mutating func answers(of entrance: Entrance) -> [Answer] {
+    guard let location = entrance.location else { return answers(of: entrance.reference) }
+    return answers(of: entrance.reference, at: location)
   }
 
   /// Whether a pod behind the Service only is taken to answer, because its program is not simulated.
@@ -41,26 +55,26 @@ struct RequestSender {
 
   // MARK: Services
 
-  private mutating func reaches(of service: Service) -> [Reach] {
+  private mutating func reaches(of service: Service, _ limits: Reach.Limits) -> [Reach] {
     if service.spec.isHeadless {
       let pods =
         ClusterFacts(world).requests(toHeadless: service.boxed, Reach.unlimited).map { [$0] } ?? []
-      return pods + world.reaches(ofPortsOfHeadless: service, Reach.unlimited)
+      return pods + world.reaches(ofPortsOfHeadless: service, limits)
     }
     guard service.isExposed, service.spec.externalTrafficPolicy == "Local" else {
-      return world.reaches(of: service.boxed, from: nodes, Reach.unlimited, &check)
+      return world.reaches(of: service.boxed, from: nodes, limits, &check)
     }
-    return reaches(ofLocal: service)
+    return reaches(ofLocal: service, limits)
   }
 
   /// Clients in the cluster take other ways than those outside. A node port drops requests where
   /// no pod runs, as it is meant to, so only a load balancer is called from outside.
-  private mutating func reaches(ofLocal service: Service) -> [Reach] {
+  private mutating func reaches(ofLocal service: Service, _ limits: Reach.Limits) -> [Reach] {
     var inner = service
     inner.spec.type = "ClusterIP"
-    let inside = world.reaches(of: inner.boxed, from: nodes, Reach.unlimited, &check)
+    let inside = world.reaches(of: inner.boxed, from: nodes, limits, &check)
     guard service.spec.type == "LoadBalancer" else { return inside }
-    let outside = world.reaches(of: service.boxed, from: nodes, Reach.unlimited, &check)
+    let outside = world.reaches(of: service.boxed, from: nodes, limits, &check)
     return outside.map { outer in
       inside.first { $0.part == outer.part && $0.percent < outer.percent } ?? outer
     }

@@ -186,7 +186,7 @@ struct RequestWatch {
     let isOver =
       !entrance.jobs.isEmpty
       && entrance.jobs.allSatisfy { world.object(.job, $0)?.hasCompleted ?? true }
-    var answers = isOver ? [] : sender.answers(of: entrance.reference)
+    var answers = isOver ? [] : sender.answers(of: entrance)
     if world.isPlanted(.whatIfTrustsReadiness) { answers.removeAll { $0.failure == .refused } }
     let isFine = answers.allSatisfy { $0.percent == 100 }
     if isFine, records[place] == nil { return }

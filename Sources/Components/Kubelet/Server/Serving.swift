@@ -27,12 +27,27 @@ extension ContainerRuntime {
   )
     -> FrontPage
   {
+    let machine = machine(listeningAt: ip, socket, meaning: pod, disks: disks)
+    return machine?.frontPage(at: socket, path: path, time: time) ?? .unremarkable
+  }
+
+  /// What the same pod passes on to other servers.
+  public func proxiedLocations(
+    at ip: String, _ socket: Socket, meaning pod: ObjectKey?, disks: VolumeStore, time: HostTime
+  ) -> [ProxiedLocation] {
+    let machine = machine(listeningAt: ip, socket, meaning: pod, disks: disks)
+    return machine?.proxiedLocations(at: socket, time: time) ?? []
+  }
+
+  private func machine(
+    listeningAt ip: String, _ socket: Socket, meaning pod: ObjectKey?, disks: VolumeStore
+  ) -> PodMachine? {
     guard let (number, _) = listener(at: ip, socket) ?? listener(onNodeAt: socket, meaning: pod),
       containers[number]?.hasMachine == true
-    else { return .unremarkable }
+    else { return nil }
     var machine = machine(of: number)
     machine.load(from: disks)
-    return machine.frontPage(at: socket, path: path, time: time)
+    return machine
   }
 
   mutating func serve(_ inbound: InboundRequest, _ time: HostTime, _ effects: inout RuntimeEffects)

@@ -15,12 +15,18 @@ package struct ErrorPages {
 
   private let followsEveryProxy: Bool
   private let path: String
+  private let location: ProxiedLocation?
 
-  /// - Parameter followsEveryProxy: false asks a proxy's upstream only in a small cluster, which is
-  ///   cheap to copy, and only until it gives one good answer.
-  package init(followsEveryProxy: Bool = false, path: String = "/") {
+  /// - Parameters:
+  ///   - followsEveryProxy: false asks a proxy's upstream only in a small cluster, which is cheap to
+  ///     copy, and only until it gives one good answer.
+  ///   - location: what to ask a proxy for, in place of the path.
+  package init(
+    followsEveryProxy: Bool = false, path: String = "/", location: ProxiedLocation? = nil
+  ) {
     self.followsEveryProxy = followsEveryProxy
     self.path = path
+    self.location = location
   }
 
   /// For a connection that the backend has accepted. Nil if any request succeeds.
@@ -68,7 +74,7 @@ package struct ErrorPages {
   }
 
   private func ask(_ backend: Backend, in world: World) -> [Int?] {
-    switch frontPage(of: backend, in: world) {
+    switch location == nil ? frontPage(of: backend, in: world) : .proxied {
     case .unremarkable: return [nil]
     case .error(let status): return [status]
     case .proxied:
@@ -91,7 +97,9 @@ package struct ErrorPages {
   /// Sends real requests on a copy.
   private func fetch(from backend: Backend, by client: String, on world: World) -> [Int?] {
     var copy = world
-    var request = FrontPage.request(to: backend.ip, port: backend.port, path: path)
+    var request =
+      location?.request(to: backend.ip, port: backend.port)
+      ?? FrontPage.request(to: backend.ip, port: backend.port, path: path)
     var statuses: [Int?] = []
     for attempt in 0..<Self.proxiedAttempts {
       request.attempt = UInt64(attempt)
@@ -100,5 +108,18 @@ package struct ErrorPages {
       if !page.isServerError, !followsEveryProxy { break }
     }
     return statuses
+  }
+}
+
+extension World {
+  /// What the backend passes on to other servers, if it is a simulated proxy.
+  package func proxiedLocations(at endpoint: Backend) -> [ProxiedLocation] {
+    let backend = located(endpoint)
+    guard !backend.isUDP, let node = host(named: backend.nodeName),
+      let runtime = process(.containerRuntime, on: node.id)
+    else { return [] }
+    return runtimes[runtime.index].proxiedLocations(
+      at: backend.ip, Socket(port: backend.port, scope: .external, isUDP: false),
+      meaning: backend.target, disks: volumeFiles, time: time(of: runtime.id))
   }
 }

@@ -35,6 +35,8 @@ package struct Reach: Sendable, Hashable {
     package let ports: Int
     /// Whether a proxy's upstream is asked even in a large cluster, which is dear to copy.
     let followsEveryProxy: Bool
+    /// What a Service's proxies are asked for, in place of the front page.
+    package var location: ProxiedLocation?
   }
 
   /// What a screen can afford.
@@ -220,7 +222,7 @@ extension World {
       return Reach(service.reference, path, [[.noAddress]])
     }
     let entries = ways.entries(among: nodes, in: self).spread(limits.nodes)
-    var pages = ErrorPages(followsEveryProxy: limits.followsEveryProxy)
+    var pages = ErrorPages(followsEveryProxy: limits.followsEveryProxy, location: limits.location)
     let alike = ways.grouping(entries, hasPolicies: !check.policies.isEmpty, in: self)
     let results = alike.map { node, _ -> [ConnectionFailure?] in
       guard let forwarding = ways.forwarding(on: node, in: self) else { return [.noRules] }

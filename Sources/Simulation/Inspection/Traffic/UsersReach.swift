@@ -46,7 +46,7 @@ extension World {
 
   /// One for each port that a headless Service lists. Their `part` counts from 1.
   package func reaches(ofPortsOfHeadless service: Service, _ limits: Reach.Limits) -> [Reach] {
-    var pages = ErrorPages(followsEveryProxy: limits.followsEveryProxy)
+    var pages = ErrorPages(followsEveryProxy: limits.followsEveryProxy, location: limits.location)
     return service.spec.ports.enumerated().compactMap { position, port in
       let outcomes = backends(of: service.key, portName: port.name).flatMap { backend in
         let node = host(named: backend.nodeName)?.id ?? ingressProxy.host
