@@ -143,6 +143,13 @@ struct ClassCommand: ParsableCommand {
       }
     }
 
+    /// The file, or those of the folder that are meant for a cluster.
+    private static func manifests(at path: String) -> [String] {
+      ManifestReader.manifestPaths(path, isRecursive: false).filter {
+        $0 == path || !Course.isTeachersOwn($0)
+      }
+    }
+
     /// The lesson that the arguments name, if they do.
     private func lesson() throws -> String? {
       guard let name = files.first else { return nil }
@@ -165,10 +172,7 @@ struct ClassCommand: ParsableCommand {
       let lesson = try lesson()
       if lesson == nil { _ = Self.start(from: files, asksFirst: !plain) }
       // A seat is given files, and has no folders to look in.
-      let paths = (lesson == nil ? files : []).flatMap {
-        ManifestReader.manifestPaths($0, isRecursive: false)
-      }
-      .map(Paths.canonical)
+      let paths = (lesson == nil ? files : []).flatMap(Self.manifests).map(Paths.canonical)
       guard given != nil || !resume else { throw ClassProblem("--resume: no class is saved") }
       let earlier = given?.exists == true ? given : nil
       if let folder, earlier == nil,
@@ -183,11 +187,13 @@ struct ClassCommand: ParsableCommand {
       }
       let begun = try earlier?.register().lesson
       var course = try earlier?.course() ?? Course()
-      guard earlier == nil || paths.isEmpty || paths == course.paths else {
+      let known = course.paths.filter { paths.contains($0) || !Course.isTeachersOwn($0) }
+      guard earlier == nil || paths.isEmpty || paths == known else {
         throw ClassProblem(
           "--resume: the class started from other files; apply these, and hand out your cluster")
       }
       if earlier == nil { course.paths = paths }
+      course.withdrawUnnamedFiles(keeping: (try? begun.map(Course.paths(readBy:))) ?? [])
       let (options, used) = Self.start(from: course.paths)
       if earlier == nil {
         course.files = try Course.files(at: used)

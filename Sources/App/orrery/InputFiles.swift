@@ -112,7 +112,8 @@ struct InputFiles {
       // Objects of unknown kinds are fatal only if there are no other objects.
       let refusals: [ManifestProblem] = files.joined().compactMap(\.refusal)
       if let first = refusals.first, refusals.count == files.joined().count { throw first }
-      paths += Set(files.joined().map(\.location.file))
+      // The fallback has a name, but no file.
+      if !arguments.isEmpty { paths += Set(files.joined().map(\.location.file)) }
       files = try ManifestImport.prepare(files, namespace: options?.namespace)
       manifestSteps = files.count
       scenario.steps += zip(files, arguments.dropFirst(isChange ? 1 : 0) + ["demo"]).map {

@@ -193,7 +193,9 @@ extension Teacher {
       for path in paths {
         let isFolder = FileStatus(path)?.isFolder == true
         let inside = isFolder ? Paths.names(in: path).filter { $0.first != "." }.sorted() : []
-        let files = inside.map { Paths.join(path, $0) }.filter { FileStatus($0)?.isRegular == true }
+        let files = inside.map { Paths.join(path, $0) }.filter {
+          FileStatus($0)?.isRegular == true && !Course.isTeachersOwn($0)
+        }
         guard !isFolder || !files.isEmpty else {
           throw ClassProblem("\(path): the folder has no files")
         }

@@ -1,5 +1,6 @@
 import FileAccess
 import Lessons
+import Manifests
 import Platform
 
 /// What the teacher has told every seat to do.
@@ -47,8 +48,17 @@ package struct Course: Codable, Sendable {
   package private(set) var lines: [Line] = []
   package private(set) var lineCount: Int = 0
   package private(set) var homeFiles: [HomeFile] = []
+  /// The number of the last file that was handed out, even if it has been withdrawn.
+  private var homeFileCount: Int = 0
   /// Every drill and exam that has been set.
   package private(set) var drills: [DrillPlan] = []
+  /// Whether it was read from a file of 0.15.0 or earlier.
+  private var mayHaveUnnamedFiles: Bool = false
+
+  private enum CodingKeys: String, CodingKey {
+    case paths, files, assignment, number, isOffer, lines, lineCount, homeFiles, homeFileCount
+    case drills
+  }
 
   package init() {}
 
@@ -67,6 +77,9 @@ package struct Course: Codable, Sendable {
     lines = try fields.decodeIfPresent([Line].self, forKey: .lines) ?? []
     lineCount = try fields.decodeIfPresent(Int.self, forKey: .lineCount) ?? 0
     homeFiles = try fields.decodeIfPresent([HomeFile].self, forKey: .homeFiles) ?? []
+    let count = try fields.decodeIfPresent(Int.self, forKey: .homeFileCount)
+    homeFileCount = count ?? homeFiles.last?.number ?? 0
+    mayHaveUnnamedFiles = count == nil
     drills = try fields.decodeIfPresent([DrillPlan].self, forKey: .drills) ?? []
   }
 
@@ -114,8 +127,29 @@ extension Course {
       throw ClassProblem("\(path): a class hands out at most \(Self.homeLimit.all >> 20) MiB")
     }
     let earlier = old.map { Array(($0.earlier + [$0.text]).suffix(3)) } ?? []
-    let number = (homeFiles.last?.number ?? 0) + 1
-    homeFiles = others + [HomeFile(number: number, name: name, text: text, earlier: earlier)]
+    homeFileCount += 1
+    homeFiles = others + [HomeFile(number: homeFileCount, name: name, text: text, earlier: earlier)]
+  }
+
+  /// Whether a file is one of Orrery's own kinds, such as a lesson or a learner's answers. Those hold
+  /// answers, so a folder that is handed out leaves them behind.
+  package static func isTeachersOwn(_ path: String) -> Bool {
+    guard let bytes = try? InputFile.read(path, limit: limit),
+      let trees = try? YAMLTree.documents(bytes, file: path)
+    else { return false }
+    return trees.contains { $0["apiVersion"]?.json == .string("orrery/v1") }
+  }
+
+  /// Up to 0.15.0, a class on the demo application began by handing out any `demo.yaml` that lay in
+  /// the teacher's folder. Those who join from now on do not get it.
+  ///
+  /// - Parameter needed: the files that the class's lesson reads.
+  package mutating func withdrawUnnamedFiles(keeping needed: [String]) {
+    let name = "demo.yaml"
+    guard mayHaveUnnamedFiles, paths.isEmpty, !needed.map(Paths.name(of:)).contains(name),
+      files.keys.map(Paths.name(of:)).contains(name)
+    else { return }
+    homeFiles.removeAll { $0.number == 1 && $0.name == name }
   }
 
   /// Reads the files that the seats need a copy of.
