@@ -30,6 +30,10 @@ public struct ClassAccess {
     if address.isSecure, !earlier.isSecure {
       address.notices.append("The class has moved to HTTPS, so learners need the new link")
     }
+    if earlier.isSecure, !address.isSecure {
+      address.notices.append(
+        "The class has left HTTPS. Learners need the new link, and `release SEAT` to get their seats")
+    }
     if listen == nil, let host = earlier.host, Self.isNetwork(host) {
       address.closedHost = host
     }

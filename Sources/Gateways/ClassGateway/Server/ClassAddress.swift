@@ -50,6 +50,7 @@ public struct ClassAddress: Sendable {
 
   /// Notes what `--resume` restores.
   func save(in register: inout Register) {
+    if register.isSecure, !isSecure { register.returnsToHTTP = (register.returnsToHTTP ?? 0) + 1 }
     register.port = listen.port
     register.host = closedHost ?? listen.hostText
     register.url = url.map { $0.origin + $0.path }

@@ -8,8 +8,21 @@ extension Room {
     let address: String
   }
 
-  /// Browsers send a host's cookies to all its ports, so each class names its own.
-  private var cookiePrefix: String { "orrery-\(register.id)=" }
+  private var cookiePrefix: String { cookiePrefix(after: register.returnsToHTTP ?? 0) }
+
+  /// Browsers send a host's cookies to all its ports, so each class names its own. Over HTTP they
+  /// refuse to replace a cookie that they got over HTTPS, so each return to HTTP needs a new name.
+  private func cookiePrefix(after returns: Int) -> String {
+    "orrery-\(register.id)" + (returns == 0 ? "" : "-\(returns)") + "="
+  }
+
+  /// Those under the latest name come first.
+  private func tokens(in claim: Claim) -> [SeatToken] {
+    (0...max(register.returnsToHTTP ?? 0, 0)).reversed().map(cookiePrefix).flatMap { prefix in
+      claim.cookies.filter { $0.hasPrefix(prefix) }
+        .map { SeatToken(String($0.dropFirst(prefix.count))) }
+    }
+  }
 
   func admit(_ name: String, code: String, from visitor: Visitor, isSecure: Bool) throws(Refusal)
     -> String
@@ -24,12 +37,10 @@ extension Room {
 
   /// The seat that the claim is good for. Its token then replaces the others.
   func seat(for claim: Claim) throws(Refusal) -> (number: Int, token: SeatToken) {
-    let prefix = cookiePrefix
-    let tokens = claim.cookies.filter { $0.hasPrefix(prefix) }
-      .map { SeatToken(String($0.dropFirst(prefix.count))) }
-    for learner in register.learners {
-      let valid = tokens.first { learner.standing(of: $0, at: claim.address) == .valid }
-      guard let token = valid else { continue }
+    let tokens = tokens(in: claim)
+    for token in tokens {
+      let owner = register.learners.first { $0.standing(of: token, at: claim.address) == .valid }
+      guard let learner = owner else { continue }
       try requireFree(learner.seat, for: claim.address)
       var changed = learner
       changed.use(token, at: claim.address)

@@ -62,6 +62,8 @@ package struct Register: Codable, Sendable {
   package var port: Int = 0
   /// Whether the class has served HTTPS itself. Browsers then send its cookies over nothing else.
   package var servesHTTPS: Bool?
+  /// How often it has gone back to HTTP. Nil if it never has.
+  package var returnsToHTTP: Int?
   /// The host of the last `--listen`, as a URL has it. Nil in the files of earlier releases.
   package var host: String?
   package var url: String?
