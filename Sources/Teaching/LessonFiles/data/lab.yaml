@@ -11,7 +11,7 @@ cluster: {masters: 3, workers: 2}
 scenes:
   - title: What runs where
     stage: [masters, workers, api-server, etcd, scheduler, controller-manager, kube-proxy]
-    say: Type each step's command below. If a step shows none, Ctrl-G helps. They work on a real cluster too.
+    say: Type each step's command below. If a step shows none, Ctrl-G helps.
     steps:
       - goal: How many nodes have the role control-plane? These are the masters.
         commands: kubectl get nodes
@@ -148,8 +148,8 @@ scenes:
       it stopped. Old revisions are lost only in a compaction, and the API server asks for one every
       five minutes.
     notes: >
-      7 minutes. On a real node, install etcdctl first. The values there are protobuf, which is why
-      grep needs -a. Who takes more than five minutes may find the old revision compacted already.
+      7 minutes. Kubernetes stores protobuf, which is why grep has -a. Who takes more than five minutes
+      may find the old revision compacted already.
 
   - title: A pod waits for a node that fits
     cluster: new
@@ -376,9 +376,10 @@ scenes:
       without etcd the API server can neither write nor read. The application went on answering,
       because its requests pass through no part of the control plane.
     notes: >
-      7 minutes. On a real cluster, begin on a master that is not etcd's leader, and log in with ssh -A.
+      7 minutes.
 
   - title: Restore a snapshot
+    onSheet: false
     cluster: {masters: 1, workers: 2}
     stage: [masters, api-server, etcd, workloads]
     setup:
@@ -425,7 +426,8 @@ scenes:
       snapshot is gone. --bump-revision and --mark-compacted made the other components drop their
       caches, and read everything again.
     notes: >
-      7 minutes. Current etcd has restore only in etcdutl. A snapshot has no volume's data.
+      7 minutes. Current etcd has restore only in etcdutl. A snapshot has no volume's data. With several
+      masters, these commands would split etcd: there, every member must be restored.
 
   - title: A load balancer from the cloud
     optional: true
@@ -489,4 +491,4 @@ scenes:
       With stacked etcd, each API server uses only the member on its own master, and fails with it. With
       external etcd, --etcd-servers lists all members, so each API server outlives any one of them.
     notes: >
-      5 minutes. kubeadm's guide runs external members as static pods. Move the manifest there.
+      5 minutes. kubeadm's guide runs external members as static pods.

@@ -42,7 +42,7 @@ extension LessonExport {
     var blocks = [
       Markdown.heading(heading + (isForTeacher ? " (teacher's copy)" : ""), level: 1),
       Markdown.text(lesson.objective),
-      Markdown.text("\(start) `\(lesson.startingCommand)`. PgDn goes forward and PgUp goes back."),
+      Markdown.text("\(start) \(lesson.startingAdvice) PgDn goes forward and PgUp goes back."),
       hasStandIns ? "Stand-ins such as `xxxxxx` take the place of the Secrets' values." : "",
     ]
     for (index, written) in lesson.scenes.enumerated() {

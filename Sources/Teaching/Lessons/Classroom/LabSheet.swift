@@ -2,8 +2,7 @@ import Engine
 import KubeAPI
 import Manifests
 
-/// The handout of a lesson whose scenes have steps. It has no measured name, so it gives nothing away,
-/// and also works on a real cluster.
+/// The handout of a lesson whose scenes have steps. It has no measured name, so it gives nothing away.
 struct LabSheet {
   let lesson: Lesson
   /// Adds the answers, what each exercise has shown, and the notes.
@@ -17,9 +16,8 @@ struct LabSheet {
       Markdown.heading(lesson.title + (isForTeacher ? " (teacher's copy)" : ""), level: 1),
       Markdown.text(lesson.objective),
       Markdown.text(
-        "Start with `\(lesson.startingCommand)`. On a real kubeadm cluster, use your own machines' "
-          + "names, and run `sudo -i` after each `ssh`. A word in capitals, such as `HOLDER`, stands "
-          + "for what you have found out in an earlier step."),
+        "Start with \(lesson.startingAdvice) Type the commands in Orrery's terminal. A word in "
+          + "capitals, such as `HOLDER`, stands for what you have found out in an earlier step."),
     ]
     for index in lesson.scenes.indices {
       let measured = isForTeacher ? try loader.playModel(index).run.state.figures : nil
@@ -37,19 +35,26 @@ struct LabSheet {
       Markdown.heading("\(index + 1). \(scene.title)\(optional)", level: 2),
       Markdown.text(Figures.withPlaceholders(scene.narration)),
     ]
+    guard scene.isOnSheet else {
+      return blocks + ["The steps of this exercise are on the screen."]
+        + conclusion(of: scene, measured: measured)
+    }
     let setup = scene.setup.compactMap { $0.shownTree["kubectl"]?.json.stringValue }
     if !setup.isEmpty, !hidden.contains(.run) {
       let lines = setup.map { "kubectl " + Figures.withPlaceholders($0) }
-      blocks += [
-        "Orrery has run these already. On a real cluster, begin with them:", Markdown.code(lines),
-      ]
+      blocks += ["Orrery has run these already:", Markdown.code(lines)]
     }
     guard !hidden.contains(.task) else { return blocks + [Markdown.text(scene.task ?? "")] }
     for (number, step) in scene.taskSteps.enumerated() {
       blocks += self.blocks(of: step, number: number + 1, measured: measured)
     }
-    guard let measured else { return blocks }
-    blocks.append(Markdown.text(measured.fill(scene.explanation), labelled: "What it shows"))
+    return blocks + conclusion(of: scene, measured: measured)
+  }
+
+  /// Only the teacher's copy has one.
+  private func conclusion(of scene: Scene, measured: Figures?) -> [String] {
+    guard let measured else { return [] }
+    var blocks = [Markdown.text(measured.fill(scene.explanation), labelled: "What it shows")]
     if !scene.notes.isEmpty {
       blocks.append(Markdown.text(measured.fill(scene.notes), labelled: "Notes"))
     }

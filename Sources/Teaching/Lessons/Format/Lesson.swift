@@ -80,6 +80,17 @@ public struct Lesson: Sendable {
   /// What users type and see.
   public var name: String { isBuiltIn ? LessonLibrary.name(ofID: id) : id }
 
+  /// How a learner starts it, and hands the work in.
+  var startingAdvice: String {
+    let handIn =
+      "To hand your work in, add `--answers FILE`, at the start or at the end, and send that file "
+      + "to your teacher."
+    return "`\(startingCommand)`." + (isMarked ? " " + handIn : "")
+  }
+
+  /// Whether it has a task, or a question with a right answer.
+  public var isMarked: Bool { scenes.contains { $0.task != nil || $0.prediction?.answer != nil } }
+
   /// What a learner types to play it. It gives no folder away.
   public var startingCommand: String {
     let fileName = file.split(separator: "/").last.map(String.init) ?? file
@@ -157,6 +168,8 @@ public struct Scene: Sendable {
   public var explanation: String = ""
   /// What the students' handout leaves out.
   var spoilers: Set<Spoiler> = []
+  /// Whether a handout has its steps. Otherwise they are only on the screen.
+  var isOnSheet: Bool = true
   /// For the teacher.
   public var notes: String = ""
   /// What the speaker can try here, each with its keys.

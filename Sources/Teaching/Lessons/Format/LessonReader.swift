@@ -101,7 +101,7 @@ public struct LessonReader {
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
         "explain", "blind", "focus", "layout", "keys", "hints", "stage", "poll", "notes", "part",
         "slow", "puzzle", "edition", "decider", "spoilers", "beats", "summary", "cards", "optional",
-        "whatIf", "steps", "allowsHeal", "earlierDigests",
+        "whatIf", "steps", "allowsHeal", "earlierDigests", "onSheet",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     let digests = SceneDigests(tree: tree)
@@ -179,6 +179,7 @@ public struct LessonReader {
     scene.notes = try passage(tree["notes"])
     scene.whatIfs = try texts(tree["whatIf"], of: "texts")
     if let optional = tree["optional"] { scene.isOptional = try syntax.bool(optional) }
+    if let onSheet = tree["onSheet"] { scene.isOnSheet = try syntax.bool(onSheet) }
     scene.summary = try summary(tree["summary"], checkpoints: scene.checkpoints)
     if let stray: LessonStep = (scene.setup + scene.solution).first(where: { $0.verb == "check" }) {
       throw syntax.problem(stray.tree, "expected until or expect; a check belongs under run")

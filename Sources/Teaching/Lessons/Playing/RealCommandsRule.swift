@@ -3,7 +3,7 @@ import Engine
 /// A lab takes only what a student could also do on a real cluster.
 package enum RealCommandsRule {
   package static let explanation: String =
-    "This lab takes only commands that work on a real cluster"
+    "This lab refuses the simulator's own commands. Use kubectl and ssh"
   package static let explanationForEtcd: String =
     "On a real cluster, etcd takes only clients with its certificates. Use ssh to run this on a master"
 
