@@ -17,7 +17,7 @@ extension ClusterSession {
     next.frontEnd.turn(to: other.frontEnd)
     next.savedWork.succeed(savedWork)
     next.commands.succeed(commands)
-    next.knownSecrets.unread = knownSecrets.unread
+    next.knownSecrets = knownSecrets
     next.knownSecrets.sources = secretSources
     for note in notes { next.say(note.text, .warn) }
     next.outsiders.serve(through: gateway)
@@ -47,10 +47,10 @@ extension ClusterSession {
     fresh.activity.lesson = activity.lesson
     fresh.activity.lesson?.changeTimeline()
     fresh.commands.resume(held)
-    fresh.knownSecrets.isClusterMadeUp = lesson?.lesson.isBuiltIn == true
     fresh.savedWork.start(
       at: lesson.map { .scene(lesson: $0.lesson.nameInClass, index: $0.index) })
     become(fresh)
+    if let lesson { knownSecrets.madeUp.add(sceneOf: lesson) }
     Playhead.open(timeline.branchID, at: .distantFuture, in: &self)
     emit(.timelineReplaced)
     files.setApart(filesOf: lesson?.start.world)

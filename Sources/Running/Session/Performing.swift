@@ -25,7 +25,7 @@ extension ClusterSession {
       return false
     }
     // The command may delete a Secret, or go back to before it.
-    if !knownSecrets.isClusterMadeUp { knownSecrets.sources.add(playhead.timeline.world) }
+    knownSecrets.sources.add(playhead.timeline.world)
     endOpening(for: request)
     // Before the command, so that its own records become steps, and after it for the caption.
     story.observe(playhead.timeline, after: .untoldMove)

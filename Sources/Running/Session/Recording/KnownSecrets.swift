@@ -9,8 +9,7 @@ struct KnownSecrets: Sendable {
   var sources: SecretSources = SecretSources()
   /// The files of a resumed run. They are read only once a picture is to be covered.
   var unread: BranchStore?
-  /// Whether the cluster is a built-in lesson's, whose Secrets may be seen.
-  var isClusterMadeUp: Bool = false
+  var madeUp: MadeUpSecrets = MadeUpSecrets()
 
   mutating func readSavedRun() {
     guard let store = unread.take() else { return }
@@ -24,7 +23,6 @@ extension ClusterSession {
   /// All that the run has known, on any branch and in any of its clusters.
   var secretSources: SecretSources {
     var sources = knownSecrets.sources
-    guard !knownSecrets.isClusterMadeUp else { return sources }
     sources.add(timeline)
     sources.add(commands: wordsOfLocalCommands, files: filesOfCommands)
     return sources
@@ -33,7 +31,6 @@ extension ClusterSession {
   /// What a picture of the screen must not show.
   package mutating func secrets() -> ScreenSecrets {
     knownSecrets.readSavedRun()
-    return ScreenSecrets(
-      secretSources, shownIn: timeline.world, areMadeUp: knownSecrets.isClusterMadeUp)
+    return ScreenSecrets(secretSources, shownIn: timeline.world, except: knownSecrets.madeUp)
   }
 }

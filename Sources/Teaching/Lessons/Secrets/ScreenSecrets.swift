@@ -6,7 +6,11 @@ import Platform
 /// The Secrets of a live cluster, whose screen can be covered, but not played again with stand-ins.
 package struct ScreenSecrets: Sendable {
   private var secrets: SecretValues = SecretValues()
-  private var areMadeUp: Bool = true
+  /// Finds the values that may be seen.
+  private var madeUp: SecretMask = SecretMask()
+  private var madeUpBytes: Set<[UInt8]> = []
+  /// Whether it also covers what only looks like a Secret's manifest.
+  private var coversManifests: Bool = false
   package private(set) var mask: SecretMask = SecretMask()
 
   /// A shorter piece would be found on any screen.
@@ -16,10 +20,13 @@ package struct ScreenSecrets: Sendable {
 
   package init() {}
 
-  /// - Parameter areMadeUp: whether the world's own Secrets may be seen, as in a built-in lesson.
-  package init(_ sources: SecretSources, shownIn world: World, areMadeUp: Bool = false) {
-    secrets = SecretValues(sources, shownIn: world)
-    self.areMadeUp = areMadeUp
+  package init(_ sources: SecretSources, shownIn world: World, except exempt: MadeUpSecrets) {
+    let shown = exempt.values(shownIn: world)
+    let bytes = Set(shown.all.map(\.bytes))
+    secrets = SecretValues(sources, shownIn: world).filter { !bytes.contains($0.bytes) }
+    madeUp = SecretMask(covering: shown)
+    madeUpBytes = bytes
+    coversManifests = true
     mask = SecretMask(covering: secrets)
   }
 
@@ -36,7 +43,7 @@ package struct ScreenSecrets: Sendable {
   /// The same, for a screen on which the manifests have been dealt with already.
   package var valuesAlone: ScreenSecrets {
     var alone = self
-    alone.areMadeUp = true
+    alone.coversManifests = false
     return alone
   }
 
@@ -50,7 +57,7 @@ package struct ScreenSecrets: Sendable {
     var given = GivenSecrets(origin: "a command")
     given.add(shellLine: line)
     given.add(command: line.split(separator: " ").map(String.init))
-    return areMadeUp ? self : including(given.values)
+    return including(given.values.filter { !madeUpBytes.contains($0.bytes) })
   }
 
   private func including(_ values: [SecretValue]) -> ScreenSecrets {
@@ -63,7 +70,11 @@ package struct ScreenSecrets: Sendable {
 
   /// The cells that may show all or part of a value, among those of a screen of this width.
   package func hiddenIndexes(in cells: [Unicode.Scalar], width: Int) -> [Int] {
-    var hidden = areMadeUp ? [] : ShownManifest(cells, width: width).valueIndexes
+    var hidden = coversManifests ? ShownManifest(cells, width: width).valueIndexes : []
+    if !hidden.isEmpty, !madeUpBytes.isEmpty {
+      let shown = Set(madeUp.hiddenIndexes(in: cells))
+      hidden.removeAll(where: shown.contains)
+    }
     guard !secrets.all.isEmpty else { return hidden }
     hidden += mask.hiddenIndexes(in: cells)
     let text = BareText(source: cells)
