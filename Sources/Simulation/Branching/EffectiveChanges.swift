@@ -73,7 +73,7 @@ extension ReportedEffect {
     switch effect {
     case .changedCluster: true
     case .changedFiles, .changedProcesses: host != NodeLogin.workstation
-    case .keptRunning, .connected: false
+    case .keptRunning, .connected, .read, .wrote: false
     }
   }
 }

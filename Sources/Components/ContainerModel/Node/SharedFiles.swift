@@ -19,8 +19,11 @@ struct SharedFiles: Sendable {
   var home: UInt64 = 0
   /// Set for the length of one step of the user's command.
   var watch: FileWatch?
+  /// Set for the length of one step on the workstation, also if it shares no path.
+  var uses: FileUses?
 
   mutating func note(_ kind: WriteKind, of path: String) {
+    uses?.note(.wrote(path: path))
     if watch != nil, writes[path] ?? .mode == .mode { writes[path] = kind }
   }
 
@@ -70,7 +73,9 @@ extension FileTree {
   /// The entry, for a caller that uses a file's text.
   func loadedEntry(at path: String) -> FileEntry? {
     let entry = entry(at: path)
-    if let file = entry?.file, file.text == nil { shared.need(.contents, of: path) }
+    guard let file = entry?.file else { return entry }
+    shared.uses?.note(.read(path: path))
+    if file.text == nil { shared.need(.contents, of: path) }
     return entry
   }
 
@@ -81,6 +86,7 @@ extension FileTree {
       shared.writes[path] ?? .mode == .mode,
       shared.watch?.paths.contains(where: path.isWithin) == true
     else { return nil }
+    shared.uses?.note(.read(path: path))
     shared.need(.search(search), of: path)
     return shared.result(of: search, in: path)?.lines ?? ""
   }
@@ -108,6 +114,7 @@ extension NodeFiles {
   package var withoutRequests: NodeFiles {
     var files = self
     files.tree.shared.watch = nil
+    files.tree.shared.uses = nil
     return files
   }
 
@@ -133,6 +140,9 @@ extension NodeFiles {
   package mutating func forgetRequests() { tree.shared.requests = [] }
 
   package mutating func receive(_ delivery: FileDelivery, at time: Timestamp) {
+    // No command has written what is delivered.
+    let uses = tree.shared.uses.take()
+    defer { tree.shared.uses = uses }
     for update in delivery.updates {
       let (path, before) = (Self.resolve(update.path), tree.count)
       guard path != "/" else { continue }

@@ -1,4 +1,4 @@
-/// What a line that the user typed has done, besides reading and printing.
+/// What a line that the user typed has done, besides printing.
 public enum LineEffect: Sendable, Equatable {
   case changedFiles
   /// It sent a signal, or started or stopped a server.
@@ -9,6 +9,10 @@ public enum LineEffect: Sendable, Equatable {
   case changedCluster
   /// A tool opened another shell, whose own lines have their effects.
   case connected
+  /// It read the text of this file on the workstation.
+  case read(path: String)
+  /// It wrote or removed this path on the workstation.
+  case wrote(path: String)
 }
 
 extension Shell {

@@ -24,6 +24,14 @@ package enum ReadingLine {
     }
   }
 
+  /// Whether it matches, and asks nothing of the cluster or the network either.
+  package static func matchesWithoutCluster(_ text: String) -> Bool {
+    let local = programs.subtracting(["dig", "nslookup", "ping"]).union(["find", "less", "more"])
+    let line = ShellLine(text)
+    return line.isPlain && !line.isRedirected
+      && line.calls.allSatisfy { ($0.words.first ?? nil).map(local.contains) == true }
+  }
+
   private static func onlyReads(_ words: [String]) -> Bool {
     guard let program = words.first else { return false }
     if KubectlInvocation.names.contains(program) { return KubectlInvocation.onlyReads(words) }

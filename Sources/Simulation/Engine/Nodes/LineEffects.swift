@@ -20,6 +20,17 @@ extension World {
     lineEffects.append(new)
   }
 
+  /// Takes one step on a machine. On the workstation, it reports the files that the step has used.
+  mutating func reportingFileUses<Result>(on host: HostID, _ step: (inout World) -> Result)
+    -> Result
+  {
+    guard host == workstation else { return step(&self) }
+    self[filesOf: host].beginNotingUses()
+    let result = step(&self)
+    for effect in self[filesOf: host].endNotingUses() { report(effect, on: host) }
+    return result
+  }
+
   /// Takes one step of a tool, and reports what it has changed.
   mutating func reportingEffects(on host: HostID?, _ step: (inout World) -> Void) {
     func fileVersions() -> [Int] { nodes.sortedKeys.map { self[filesOf: $0].version } }

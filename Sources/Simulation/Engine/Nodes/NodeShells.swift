@@ -59,7 +59,7 @@ extension World {
     if mayReadLogs(event), host != workstation { software.writeLogs(on: host, in: &self) }
     guard var state = nodes[host] else { return }
     let time = hosts[host].clock.read(at: now)
-    let actions = state.step(event, disks: &volumeFiles, at: time)
+    let actions = reportingFileUses(on: host) { state.step(event, disks: &$0.volumeFiles, at: time) }
     nodes[host] = state
     if let due = state.shells?.wakeTime {
       wakeNode(host, at: now + max(due - time.monotonic, .milliseconds(1)))
@@ -182,7 +182,9 @@ extension World {
     let (host, paths) = (io.host, run.call.sharedPaths)
     let before = paths.isEmpty ? nil : (self, run)
     if before != nil { self[filesOf: host].beginStep(sharing: paths) }
-    reportingEffects(on: run.isInPod ? nil : host) { run.program?.step(&io, in: &$0) }
+    reportingFileUses(on: host) { world in
+      world.reportingEffects(on: run.isInPod ? nil : host) { run.program?.step(&io, in: &$0) }
+    }
     guard let before else { return true }
     let lacking = self[filesOf: host].endStep()
     guard !lacking.isEmpty else { return true }

@@ -113,8 +113,8 @@ public struct AnswerSheet: Sendable {
     var entry = scenes[index] ?? Entry(isUnplayed: true, title: scene.title, digest: scene.digest)
     let end = min(work.now, start.now + Self.longestAttempt)
     // A branch with another etcd topology has unrelated event counts, so avoid an underflow.
-    let actions: [(input: Input, at: Span, events: UInt64)] = work.inputs[..<work.seen]
-      .filter { $0.at >= start.now && $0.at <= end }
+    let actions: [(input: Input, at: Span, events: UInt64)] = HandedInWork(work, in: scene)
+      .inputs.filter { $0.at >= start.now && $0.at <= end }
       .map { ($0.input, $0.at - start.now, $0.events - min($0.events, start.events)) }
     entry.attempt = Attempt(
       actions: actions, duration: max(end - start.now, .zero),

@@ -79,20 +79,9 @@ struct TaskGrade {
 
 extension AnswerSheet.Attempt {
   func replay(from start: World) -> World {
-    guard engineRevision == Recording.engineRevision else {
-      var runner = ScenarioRunner(recording(from: start), world: start)
-      // Recorded steps report what fails, and never throw.
-      try? runner.run()
-      return runner.world
-    }
-    let inputs = actions.map {
-      Timeline.Recorded(
-        at: start.now + $0.at, events: start.events + $0.events, input: $0.input, command: nil)
-    }
-    var rerun = Rerun(start, inputs: inputs[...])
-    rerun.giveInputs(through: .distantFuture)
-    rerun.world.reach(start.now + duration, events: events.map { start.events + $0 })
-    return rerun.world
+    var replay = AttemptReplay(from: start)
+    replay.play(self)
+    return replay.world
   }
 
   fileprivate func hasCommandRunning(in world: World) -> Bool {
