@@ -81,12 +81,8 @@ extension Impact {
     let isOnlyMemberDown = workload.strength == 1 && down > .zero && severity >= .down
     guard !isOnlyMemberDown, streak.longest > outage || streak.holds && !isLasting else { return }
     let isNews = streak.longest.isFarLonger(than: outage) || streak.holds != isLasting
-    let doubt =
-      workload.mayLose.map { "only \($0) may be lost" }
-      ?? "Orrery cannot know whether others stand in"
-    let pause = streak.holds ? "," : ""
-    let words =
-      "loses \(loss.most) of \(counted(workload.strength, "member"))\(pause) \(streak.words); \(doubt)"
+    let lost = "loses \(loss.most) of \(counted(workload.strength, "member"))"
+    let words = lost + (streak.holds ? ", " : " ") + streak.words
     if severity < .losesMember {
       severity = .losesMember
       effect = words

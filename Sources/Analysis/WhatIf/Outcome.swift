@@ -64,6 +64,7 @@ package struct Impact: Sendable, Equatable {
 
   package var verdict: String {
     effect + (lostRequests > 0 ? "; loses about \(counted(lostRequests, "request"))" : "")
+      + (missingAllowance == nil ? "" : "; Orrery cannot know whether other members stand in")
   }
 
   /// Whether two failures do the same to it. Times differ a little with the phase of the heartbeats.

@@ -86,10 +86,21 @@ extension Report {
       ? "a StatefulSet's members skip the peers that do not answer, " : ""
     let stated = allowances.map { "\($0.statefulSet.text) may lose \(counted($0.count, "member"))" }
     return "The check \(breach == nil ? "passes" : "fails") at \(check.limit.brief). "
-      + "Tried: \(failures), with requests to \(ports). "
+      + doubt + "Tried: \(failures), with requests to \(ports). "
       + (stated.isEmpty ? "" : "You have said that \(stated.listed(limit: 8)). ")
       + "Assumed: \(unsimulated)\(retried)a workload without a Service works once it is Ready, "
       + "and only a simulated proxy needs another workload."
+  }
+
+  /// What the check fails on because no manifest says it. Empty if there is no such thing.
+  private var doubt: String {
+    let missing = outcomes.flatMap { outcome in
+      outcome.findings.filter { fails($0, in: outcome.failure) }.compactMap(\.missingAllowance)
+    }.unique
+    guard !missing.isEmpty else { return "" }
+    return "Orrery cannot know whether the members of "
+      + "\(missing.map(\.statefulSet.text).listed(limit: 8)) stand in for each other. If they do, add "
+      + "`\(missing.prefix(8).map(\.flag).joined(separator: " "))`. "
   }
 
   private var exemptions: [String] {

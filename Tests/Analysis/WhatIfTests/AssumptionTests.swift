@@ -41,8 +41,10 @@ struct AssumptionTests {
       + service(name, "selector: {app: \(name)}, ports: [{port: 80}]")
   }
 
-  private static func database(headless: String = "") -> String {
-    WhatIfTests.deployment("db", replicas: 2).replacing("Deployment", with: "StatefulSet")
+  private static func database(headless: String = "", mayLose: String? = "1") -> String {
+    let annotations = mayLose.map { "orrery/may-lose: '\($0)'" } ?? ""
+    return WhatIfTests.deployment("db", replicas: 2).replacing("Deployment", with: "StatefulSet")
+      .replacing("{name: db}", with: "{name: db, annotations: {\(annotations)}}")
       .replacing("  replicas:", with: "  serviceName: db\n  replicas:")
       + service("db", "clusterIP: None, selector: {app: db}, ports: [{port: 80}], \(headless)")
   }
@@ -62,6 +64,73 @@ struct AssumptionTests {
       return (outcome?.findings ?? []).filter { check.fails($0, in: failure) }
     }
     return Set(findings.map { "\($0.workload.kind) \($0.workload.name)" })
+  }
+
+  /// Two pods of nginx with this configuration, one on each worker.
+  private static func proxy(_ configuration: String) -> String {
+    WhatIfTests.deployment("front", replicas: 2, "volumes: [{name: c, configMap: {name: front}}]")
+      .replacing(
+        "name: app,", with: "name: app, volumeMounts: [{name: c, mountPath: /etc/nginx/conf.d}],")
+      + service("front", "selector: {app: front}, ports: [{port: 80}]")
+      + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: front}, "
+      + "data: {default.conf: '\(configuration)'}}\n"
+  }
+
+  @Test(arguments: [(nil, true), ("0", true), ("one", true), ("1", false)] as [(String?, Bool)])
+  func noMemberMayBeLostUnlessTheUserSaysSo(mayLose: String?, fails: Bool) {
+    let budget =
+      "---\n{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: db}, "
+      + "spec: {maxUnavailable: 1, selector: {matchLabels: {app: db}}}}\n"
+    #expect(
+      Self.failing(Self.database(mayLose: mayLose) + budget) == (fails ? ["StatefulSet db"] : []))
+  }
+
+  @Test func twoStatefulSetsBehindOneServiceDoNotStandInEither() {
+    let sets = ["primary", "replica"].enumerated().map { place, name in
+      WhatIfTests.deployment(name, replicas: 1, "nodeName: worker-\(place + 1)")
+        .replacing("Deployment", with: "StatefulSet")
+        .replacing("metadata: {labels: {", with: "metadata: {labels: {tier: db, ")
+    }
+    let text = sets.joined() + Self.service("db", "selector: {tier: db}, ports: [{port: 80}]")
+    #expect(Self.failing(text) == ["StatefulSet primary", "StatefulSet replica"])
+  }
+
+  @Test func membersThatAreAwayInTurnAreTimedOneByOne() {
+    var loss = MemberLoss(members: ["db-0", "db-1"], allowed: 0)
+    for serving in ["db-0", "db-1"] {
+      loss.note(serving: [serving], wanted: 2)
+      loss.add(.seconds(40))
+    }
+    #expect(loss.streak.longest == .seconds(40))
+  }
+
+  @Test(
+    .enabled(if: Repository.playsLongTests),
+    arguments: [
+      "location /api/ { PASS }", "location = /api { PASS }",
+      #"location ~ ^/(api|v[0-9]+)/.*\.json$ { PASS }"#,
+      "location /a/ { location /a/b/ { PASS } }",
+      "location /app/ { try_files $uri @app; } location @app { PASS }",
+      "} server { listen 80; server_name *.shop.example; location / { PASS }",
+    ])
+  func eachLocationOfAProxyIsRequested(location: String) {
+    let passing = location.replacing("PASS", with: "proxy_pass http://db-0.db;")
+    let site = "server { listen 80; location / { root /usr/share/nginx/html; } \(passing) }"
+    #expect(Self.failing(Self.database() + Self.proxy(site)) == ["Service front"])
+  }
+
+  @Test func aLocationThatNoRequestReachesIsNamed() {
+    let site = "server { listen 80; location /in/ { internal; proxy_pass http://10.0.0.9; } }"
+    let notes = Self.baseline(Self.proxy(site)).notes
+    #expect(notes.contains { $0.contains("the location /in/ of Service default/front") })
+  }
+
+  @Test func anInterruptedAnalysisHasNoVerdict() {
+    let analysis = Analysis()
+    analysis.cancel()
+    var report = analysis.run(Self.baseline(Self.app("web", replicas: 2)), threads: 1)
+    report.check = Check(limit: .seconds(60))
+    #expect(report.summary.first?.hasPrefix("Interrupted") == true && report.verdict == nil)
   }
 
   @Test func theServicesOfSingleMembersAreJudged() {
